@@ -1,4 +1,4 @@
-//! The README's tour: its Python is taken from the page and run against a real node, with stubs made
+//! The tour of docs/start.md: its Python is taken from the page and run against a real node, with stubs made
 //! from the .proto files, so that the page cannot go stale.
 
 use crate::harness;
@@ -7,10 +7,10 @@ use harness::Start;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-/// The text of the README's one block in this language.
-fn block(readme: &str, language: &str) -> String {
+/// The text of the page's one block in this language.
+fn block(page: &str, language: &str) -> String {
     let fence = format!("```{language}\n");
-    let (_, rest) = readme.split_once(&fence).expect("the README has such a block");
+    let (_, rest) = page.split_once(&fence).expect("the page has such a block");
     let (code, after) = rest.split_once("\n```").expect("the block ends");
     assert!(!after.contains(&fence), "more than one block in {language}: which is the tour?");
     code.to_owned()
@@ -25,7 +25,7 @@ fn run(command: &mut Command) -> String {
 }
 
 #[test]
-fn the_tour_in_the_readme_works() {
+fn the_documented_tour_works() {
     let Some(python) = std::env::var_os("CENTRALITA_PYTHON") else {
         eprintln!("skipped: CENTRALITA_PYTHON is not set; ./test sets it up and runs this");
         return;
@@ -44,9 +44,9 @@ fn the_tour_in_the_readme_works() {
         .arg(format!("--python_out={}", folder.path().display()))
         .arg(format!("--grpc_python_out={}", folder.path().display()))
         .args(&files));
-    let readme = std::fs::read_to_string(root.join("README.md")).expect("the README");
+    let page = std::fs::read_to_string(root.join("docs/start.md")).expect("the page");
     let tour = folder.path().join("tour.py");
-    std::fs::write(&tour, block(&readme, "python")).expect("written");
+    std::fs::write(&tour, block(&page, "python")).expect("written");
 
     let data = tempfile::TempDir::new().expect("a folder");
     let node = Start::new(data.path()).serve();

@@ -1,4 +1,4 @@
-//! docs/routing/TESTS.md names a test for each line of the contract: each of them is there, and no promise and
+//! docs/contribute/test-map.md names a test for each line of the contract: each of them is there, and no promise and
 //! no failure is left out.
 
 use std::collections::BTreeSet;
@@ -41,18 +41,18 @@ fn has_test(source: &str, name: &str) -> bool {
 
 #[test]
 fn every_test_that_is_named_is_there() {
-    let page = read("docs/routing/TESTS.md");
+    let page = read("docs/contribute/test-map.md");
     let named = named(&page);
     assert!(named.len() > 90, "only {} names were found", named.len());
     let missing: Vec<_> = named.iter().filter(|(name, file)| !has_test(&read(file), name)).collect();
-    assert!(missing.is_empty(), "docs/routing/TESTS.md names what is not there: {missing:?}");
+    assert!(missing.is_empty(), "docs/contribute/test-map.md names what is not there: {missing:?}");
     assert!(!has_test("fn lost() {}", "lost"), "what is no test is none");
     assert!(!has_test("#[test]\nfn found_too() {}", "found"), "nor is one with a longer name");
 }
 
 #[test]
 fn no_promise_and_no_failure_is_left_out() {
-    let page = read("docs/routing/TESTS.md");
+    let page = read("docs/contribute/test-map.md");
     let rows: BTreeSet<&str> =
         page.lines().filter_map(|line| line.strip_prefix("| R-")?.split(' ').next()).collect();
     let all: BTreeSet<String> = (1..=20).map(|number| number.to_string()).collect();
@@ -61,5 +61,5 @@ fn no_promise_and_no_failure_is_left_out() {
     let tests =
         failures.split("#[test]\nfn ").skip(1).filter_map(|rest| rest.split_once('(').map(|(name, _)| name));
     let left_out: Vec<&str> = tests.filter(|name| !page.contains(&format!("`{name}`"))).collect();
-    assert!(left_out.is_empty(), "docs/routing/TESTS.md leaves out {left_out:?}");
+    assert!(left_out.is_empty(), "docs/contribute/test-map.md leaves out {left_out:?}");
 }

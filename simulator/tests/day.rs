@@ -45,10 +45,10 @@ fn a_day_keeps_every_promise_and_a_planted_fault_does_not() {
     }
 }
 
-/// The example of docs/profiles.md, as it stands there.
+/// The example of docs/reference/profiles.md, as it stands there.
 #[test]
 fn the_documented_profile_runs() {
-    let page = include_str!("../../docs/profiles.md");
+    let page = include_str!("../../docs/reference/profiles.md");
     let (_, rest) = page.split_once("```toml\n").unwrap();
     let profile = Profile::parse(rest.split_once("```").unwrap().0).unwrap();
     let day = Day { make: Box::new(|seed| profile.day(seed)), logged: None };
@@ -283,7 +283,7 @@ fn the_real_fortnight_comes_out_near_its_log() {
     near(total.simulated.waited_share, total.logged.waited_share, 0.10);
     near(total.simulated.wait_mean_s, total.logged.wait_mean_s, 10.0);
     near(total.simulated.service_mean_s, total.logged.service_mean_s, 3.0);
-    // As docs/routing/expected-wait.md has them.
+    // As docs/guide/waiting.md has them.
     let expected = report.expected_wait.unwrap();
     assert_eq!((expected.answered, expected.abandoned, expected.unknown), (6_286, 2_494, 1_030));
     for (way, waits, absolute_mean_s, root_mean_square_s, bias_s) in [

@@ -202,7 +202,7 @@ fn every_command_that_a_text_names_can_be_run() {
     }
     let mut pages = files(&root.join("docs"), "md");
     // Decisions tell what was true when they were made.
-    pages.retain(|page| !page.starts_with(root.join("docs/adr")));
+    pages.retain(|page| !page.starts_with(root.join("docs/contribute/decisions")));
     pages.push(root.join("README.md"));
     for page in pages {
         let text = std::fs::read_to_string(&page).expect("a page");
