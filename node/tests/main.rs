@@ -42,6 +42,7 @@ mod three_nodes;
 mod told;
 mod tour;
 mod traces;
+mod typed_input;
 mod upgrade;
 mod waits;
 mod weights;

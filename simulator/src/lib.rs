@@ -8,6 +8,7 @@ pub mod checker;
 pub mod commands;
 #[cfg(feature = "tools")]
 pub mod day;
+pub mod duration;
 #[cfg(feature = "tools")]
 pub mod load;
 pub mod replay;

@@ -1,5 +1,6 @@
 //! `centralita demo`: a whole cluster with a day of calls, by one command.
 
+use super::time_of_day;
 use crate::demo::{Children, Hours, Input, Launch, show, wait_until_led};
 use crate::failure::{Failure, Kind};
 use crate::terminal;
@@ -25,7 +26,7 @@ pub struct Args {
     #[arg(long, requires = "trace")]
     date: Option<Date>,
     /// Only these hours of the day, as 9-11.
-    #[arg(long, value_name = "FROM-TO")]
+    #[arg(long, value_name = "FROM-TO", value_parser = hours)]
     hours: Option<Hours>,
     /// Log time runs this many times as fast as real time; a whole day at 600 takes 144 s.
     #[arg(long, default_value_t = 600, value_parser = clap::value_parser!(u32).range(1..=10_000))]
@@ -51,6 +52,16 @@ pub struct Args {
     /// Plants a fault in every node, to show that the checker sees it.
     #[arg(long, value_name = "BUG", hide = true)]
     plant: Option<String>,
+}
+
+/// Reads `9-11` or `9:30-11:00`.
+fn hours(text: &str) -> Result<Hours, String> {
+    let decimal = |part: &str| {
+        time_of_day::parse(part)
+            .map_or_else(|_| part.to_owned(), |seconds| (f64::from(seconds) / 3_600.0).to_string())
+    };
+    // The error quotes the text as it was typed.
+    text.split('-').map(decimal).collect::<Vec<_>>().join("-").parse().or_else(|_: String| text.parse())
 }
 
 /// Runs the command.
@@ -166,4 +177,18 @@ fn finish(args: &Args, mut outcome: Outcome) -> anyhow::Result<()> {
     // A planted fault is meant to be seen.
     anyhow::ensure!(broken == 0 || args.plant.is_some(), "promises were broken: please report this");
     Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn hours_are_read_as_typed() {
+        for (text, range) in [("9-11", (9.0, 11.0)), ("9:30-11:00", (9.5, 11.0)), ("9.5-10:15", (9.5, 10.25))]
+        {
+            assert_eq!(hours(text).map(|hours| (hours.from, hours.to)), Ok(range));
+        }
+        assert!(hours("11:00-9:00").expect_err("backwards").contains("'11:00-9:00'"));
+    }
 }

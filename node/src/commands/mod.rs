@@ -5,3 +5,4 @@ pub mod ctl;
 pub mod demo;
 pub mod restore;
 pub mod serve;
+mod time_of_day;

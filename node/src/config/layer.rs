@@ -60,7 +60,7 @@ pub(crate) const STATE_BYTES_LEAST: u64 = 1 << 20;
 /// The smallest store of events.
 pub(crate) const EVENTS_BYTES_LEAST: u64 = 16 << 10;
 /// The highest limit of age that is not none: a hundred years.
-pub(crate) const AGE_S_MOST: u64 = 100 * 365 * 24 * 60 * 60;
+const AGE_S_MOST: u64 = 100 * 365 * 24 * 60 * 60;
 
 /// What one source says.
 #[derive(Debug, Clone, Default, PartialEq)]
@@ -130,7 +130,7 @@ impl Layer {
             "events_bytes_max" => {
                 number(text, EVENTS_BYTES_LEAST, u64::MAX).map(|bytes| self.events_bytes_max = Some(bytes))
             }
-            "events_age_max_s" => number(text, 0, AGE_S_MOST).map(|age| self.events_age_max_s = Some(age)),
+            "events_age_max_s" => age_s(text).map(|age| self.events_age_max_s = Some(age)),
             "log" => text_of(text).map(|log| self.log = Some(log)),
             "log_format" => format(text).map(|format| self.log_format = Some(format)),
             "otlp" => text_of(text).map(|otlp| self.otlp = Some(otlp)),
@@ -190,6 +190,17 @@ fn number(text: &str, least: u64, most: u64) -> Result<u64, String> {
         _ if most == u64::MAX => Err(format!("'{text}' is not a whole number from {least}")),
         _ => Err(format!("'{text}' is not a whole number from {least} to {most}")),
     }
+}
+
+/// Reads the age limit of events, in seconds or with units.
+///
+/// # Errors
+/// A sentence with an example.
+pub(crate) fn age_s(text: &str) -> Result<u64, String> {
+    let age = simulator::duration::seconds(text).ok().filter(|age| *age <= AGE_S_MOST);
+    age.ok_or_else(|| {
+        format!("'{text}' is not a whole number from 0 to {AGE_S_MOST}: give seconds, or a time as 7d")
+    })
 }
 
 /// Reads `HOST:PORT`.
@@ -264,7 +275,7 @@ mod tests {
             ("state_bytes_max", "1048575"),
             ("events_bytes_max", "1GiB"),
             ("events_bytes_max", "16383"),
-            ("events_age_max_s", "7d"),
+            ("events_age_max_s", "7 months"),
             ("members", "1=a:1,1=b:1"),
             ("members", "a:1"),
             ("log_format", "xml"),

@@ -9,7 +9,7 @@ mod settings;
 
 pub use env::from_environment;
 pub use file::{from_file, from_text};
-pub(crate) use layer::{AGE_S_MOST, EVENTS_BYTES_LEAST, STATE_BYTES_LEAST, address, member, zone};
+pub(crate) use layer::{EVENTS_BYTES_LEAST, STATE_BYTES_LEAST, address, age_s, member, zone};
 pub use layer::{KEYS, Key, Layer};
 pub use nearest::{is_meant, nearest};
 pub use settings::{Said, Settings, resolve};

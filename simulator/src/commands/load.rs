@@ -270,13 +270,9 @@ async fn progress(watcher: Watcher) {
 }
 
 fn duration(text: &str) -> Result<Span, String> {
-    let wrong = || format!("'{text}' is no duration: it looks like 60s, 5m or 2h");
-    let (number, unit_s) = match text.char_indices().last() {
-        Some((at, 's')) => (&text[..at], 1.0),
-        Some((at, 'm')) => (&text[..at], 60.0),
-        Some((at, 'h')) => (&text[..at], 3_600.0),
-        _ => (text, 1.0),
-    };
-    let number: f64 = number.parse().map_err(|_| wrong())?;
-    if number > 0.0 && number.is_finite() { Ok(span_of(number * unit_s)) } else { Err(wrong()) }
+    let duration = crate::duration::parse_or_seconds(text)?;
+    if duration.is_zero() {
+        return Err("must be more than 0, for example 60s".to_owned());
+    }
+    Ok(span_of(duration.as_secs_f64()))
 }

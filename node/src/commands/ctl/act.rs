@@ -4,6 +4,7 @@ use super::client::{Client, mutation};
 use super::json::from_json;
 use super::output::Output;
 use super::settings::millis;
+use super::{get, queue_name};
 use crate::failure::Failure;
 use clap::ValueEnum;
 use proto::v1;
@@ -61,16 +62,25 @@ struct To {
 }
 
 impl Transfer {
-    pub(super) async fn run(self, client: &Client, out: Output, supervisor: String) -> Result<(), Failure> {
+    pub(super) async fn run(
+        mut self,
+        client: &Client,
+        out: Output,
+        supervisor: String,
+    ) -> Result<(), Failure> {
+        let domain = get::domain_of(&self.conversation);
+        queue_name::resolve_in(client, &domain, self.to.to_queue.iter_mut().chain(&mut self.to.to_inbox))
+            .await?;
         let To { to_agent, to_queue, to_inbox, to_touchpoint } = self.to;
         let inside =
             to_agent.map(Target::Agent).or(to_queue.map(Target::Queue)).or(to_inbox.map(Target::Inbox));
         let target = inside.or(to_touchpoint.map(Target::Touchpoint));
-        let (fallback, fallback_queue) = match self.fallback.as_str() {
+        let (fallback, mut fallback_queue) = match self.fallback.as_str() {
             "source" => (v1::TransferFallback::Source, String::new()),
             "last-queues" => (v1::TransferFallback::LastQueues, String::new()),
             _ => (v1::TransferFallback::Queue, self.fallback),
         };
+        queue_name::resolve_in(client, &domain, [&mut fallback_queue]).await?;
         act!(
             client,
             out,
@@ -165,7 +175,13 @@ pub(super) struct Pause {
 }
 
 impl Pause {
-    pub(super) async fn run(self, client: &Client, out: Output, supervisor: String) -> Result<(), Failure> {
+    pub(super) async fn run(
+        mut self,
+        client: &Client,
+        out: Output,
+        supervisor: String,
+    ) -> Result<(), Failure> {
+        queue_name::resolve(client, &mut self.queue).await?;
         let (queue, paused) = (self.queue, !self.resume);
         let request = v1::PauseQueueRequest { mutation: mutation(), supervisor, queue, paused };
         act!(client, out, pause_queue, request)

@@ -2,6 +2,7 @@
 
 use super::client::{Client, mutation};
 use super::output::Output;
+use super::{get, queue_name};
 use crate::failure::Failure;
 use proto::v1;
 use proto::v1::routing_client::RoutingClient;
@@ -49,7 +50,13 @@ pub(super) struct Consult {
 }
 
 impl Consult {
-    pub(super) async fn run(self, client: &Client, out: Output, supervisor: String) -> Result<(), Failure> {
+    pub(super) async fn run(
+        mut self,
+        client: &Client,
+        out: Output,
+        supervisor: String,
+    ) -> Result<(), Failure> {
+        queue_name::resolve_in(client, &get::domain_of(&self.conversation), &mut self.queue).await?;
         let Self { conversation, agent, queue, minutes, end, complete } = self;
         let supervise = || SupervisorClient::new(client.channel());
         let mutation = mutation();

@@ -3,6 +3,7 @@
 use super::client::{Client, mutation};
 use super::json::from_json;
 use super::output::Output;
+use super::queue_name;
 use super::settings::{accept, base, channel, millis, missing};
 use crate::failure::Failure;
 use clap::{Subcommand, ValueEnum};
@@ -150,7 +151,15 @@ fn id(created: &v1::Created) -> String {
 }
 
 impl What {
-    pub(super) async fn run(self, client: &Client, out: Output, supervisor: String) -> Result<(), Failure> {
+    pub(super) async fn run(
+        mut self,
+        client: &Client,
+        out: Output,
+        supervisor: String,
+    ) -> Result<(), Failure> {
+        if let What::Agent { domain, queues, .. } | What::Touchpoint { domain, queues, .. } = &mut self {
+            queue_name::resolve_in(client, domain, queues).await?;
+        }
         let admin = || AdminClient::new(client.channel());
         let mutation = mutation();
         match self {

@@ -2,6 +2,7 @@
 
 use super::client::Client;
 use super::output::{Output, seconds, short, show, table};
+use super::queue_name;
 use super::settings;
 use crate::failure::{Failure, Kind};
 use proto::v1;
@@ -47,7 +48,8 @@ impl ExpectedWait {
         Ok(v1::ExpectedWaitRequest { who: Some(who) })
     }
 
-    pub(super) async fn run(self, client: &Client, out: Output) -> Result<(), Failure> {
+    pub(super) async fn run(mut self, client: &Client, out: Output) -> Result<(), Failure> {
+        queue_name::resolve(client, &mut self.id).await?;
         let request = self.request()?;
         let call = || async { SupervisorClient::new(client.channel()).expected_wait(request.clone()).await };
         out.print("ExpectedWaitResponse", &client.call(call).await?, |expected| {

@@ -1,8 +1,8 @@
 //! `ctl explain`: why a conversation waits, why an agent was offered one, why a queue's agents get nothing.
 
 use super::client::Client;
-use super::get;
 use super::output::{Output, seconds, show, stage, table};
+use super::{get, queue_name};
 use crate::failure::{Failure, Kind};
 use clap::Subcommand;
 use proto::v1;
@@ -141,7 +141,8 @@ async fn live_offer(client: &Client, id: String) -> Result<String, Failure> {
     })
 }
 
-async fn for_queue(client: &Client, out: Output, queue: String) -> Result<(), Failure> {
+async fn for_queue(client: &Client, out: Output, mut queue: String) -> Result<(), Failure> {
+    queue_name::resolve(client, &mut queue).await?;
     let request = v1::ExplainQueueRequest { queue };
     let call = || async { SupervisorClient::new(client.channel()).explain_queue(request.clone()).await };
     out.print("ExplainQueueResponse", &client.call(call).await?, |why| {

@@ -4,7 +4,7 @@ use super::client::Client;
 use super::output::{Output, facts, short};
 use super::schedule::instant;
 use super::settings::missing;
-use super::{get, parts};
+use super::{get, parts, queue_name};
 use crate::failure::Failure;
 use proto::v1;
 use proto::v1::hours::Closing;
@@ -44,7 +44,13 @@ pub(super) struct Hours {
 }
 
 impl Hours {
-    pub(super) async fn run(self, client: &Client, out: Output, supervisor: String) -> Result<(), Failure> {
+    pub(super) async fn run(
+        mut self,
+        client: &Client,
+        out: Output,
+        supervisor: String,
+    ) -> Result<(), Failure> {
+        queue_name::resolve(client, &mut self.queue).await?;
         if self.schedule.is_none() && !self.serve_out && !self.hold && !self.none {
             let queue = get::queue(client, &self.queue).await?;
             let hours = queue.hours.clone().unwrap_or_default();

@@ -3,7 +3,7 @@
 use super::client::Client;
 use super::output::{Output, channel as name};
 use super::settings::channel;
-use super::{get, parts};
+use super::{channel_name, get, parts};
 use crate::failure::Failure;
 use proto::v1;
 use proto::v1::admin_client::AdminClient;
@@ -28,7 +28,7 @@ pub(super) struct Interruptible {
     #[arg(value_name = "CHANNELS", value_delimiter = ',', value_parser = channel)]
     channels: Vec<v1::Channel>,
     /// Takes away all channels, or this one, before others are set. Several: given again.
-    #[arg(long, value_name = "CHANNEL", num_args = 0..=1, require_equals = true)]
+    #[arg(long, value_name = "CHANNEL", num_args = 0..=1, require_equals = true, value_parser = channel_name::canonical)]
     clear: Option<Vec<String>>,
     /// Nothing can be interrupted.
     #[arg(long, conflicts_with_all = ["channels", "clear"])]

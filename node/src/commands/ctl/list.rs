@@ -2,7 +2,7 @@
 
 use super::client::Client;
 use super::output::{Output, channel, intent, seconds, stage, table, table_and};
-use super::{callback, consult, criteria, hours, policy, settings, skills};
+use super::{callback, consult, criteria, hours, policy, queue_name, settings, skills};
 use crate::failure::Failure;
 use clap::{Subcommand, ValueEnum};
 use comfy_table::Table;
@@ -157,17 +157,12 @@ impl What {
                 })
             }
             What::Domains { account } => {
-                let request = |after: &str| v1::ListDomainsRequest {
-                    account: account.clone(),
-                    after: after.to_owned(),
-                    limit: PAGE,
-                };
-                let found = pages!(client, list_domains, domains, request);
+                let found = fetch_domains(client, &account, usize::MAX).await?;
                 let list = v1::ListDomainsResponse { domains: found, ..Default::default() };
                 out.print("ListDomainsResponse", &list, |list| domains(&list.domains))
             }
             What::Queues(of) => {
-                let queues = pages!(client, list_queues, queues, |after: &str| of.request(after), of.limit);
+                let queues = fetch_queues(client, &of.domain, of.limit).await?;
                 let list = v1::ListQueuesResponse { queues, ..Default::default() };
                 out.print("ListQueuesResponse", &list, |list| queue_table(&list.queues))
             }
@@ -182,7 +177,8 @@ impl What {
                 let list = v1::ListTouchpointsResponse { touchpoints, ..Default::default() };
                 out.print("ListTouchpointsResponse", &list, |list| touchpoints_table(&list.touchpoints))
             }
-            What::Conversations { of, stages, queue, agent, channels, customer, reference } => {
+            What::Conversations { of, stages, mut queue, agent, channels, customer, reference } => {
+                queue_name::resolve_in(client, &of.domain, [&mut queue]).await?;
                 let wanted = v1::ListConversationsRequest {
                     domain: of.domain,
                     limit: PAGE,
@@ -198,6 +194,30 @@ impl What {
             }
         }
     }
+}
+
+/// The first domains of an account; of all accounts if it is empty.
+pub(super) async fn fetch_domains(
+    client: &Client,
+    account: &str,
+    limit: usize,
+) -> Result<Vec<v1::Domain>, Failure> {
+    let request = |after: &str| v1::ListDomainsRequest {
+        account: account.to_owned(),
+        after: after.to_owned(),
+        limit: PAGE,
+    };
+    Ok(pages!(client, list_domains, domains, request, limit, false))
+}
+
+/// The first queues of a domain.
+pub(super) async fn fetch_queues(
+    client: &Client,
+    domain: &str,
+    limit: usize,
+) -> Result<Vec<v1::Queue>, Failure> {
+    let of = InDomain { domain: domain.to_owned(), limit };
+    Ok(pages!(client, list_queues, queues, |after: &str| of.request(after), limit))
 }
 
 async fn conversations(

@@ -4,6 +4,7 @@ mod abandon;
 mod act;
 mod backup;
 mod callback;
+mod channel_name;
 mod channel_rules;
 mod client;
 mod cluster;
@@ -35,6 +36,7 @@ mod pace;
 mod parts;
 mod picture;
 mod policy;
+mod queue_name;
 mod replicas;
 mod ring;
 mod schedule;
@@ -294,7 +296,10 @@ pub async fn run(args: Args) -> Result<(), Failure> {
         Command::Update(update) => Box::pin(update.run(client, out, by)),
         Command::Delete(delete) => Box::pin(delete.run(client, out, by)),
         Command::List { what } => Box::pin(what.run(client, out)),
-        Command::Get { id } => Box::pin(async move { get::run(client, out, &id).await }),
+        Command::Get { mut id } => Box::pin(async move {
+            queue_name::resolve(client, &mut id).await?;
+            get::run(client, out, &id).await
+        }),
         Command::Watch { what } => Box::pin(what.run(client, out)),
         Command::Picture(picture) => Box::pin(picture.run(client, out)),
         Command::Explain { what } => Box::pin(what.run(client, out)),

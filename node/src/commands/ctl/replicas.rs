@@ -29,7 +29,7 @@ pub(super) struct Replicas {
     /// 1, 3 or 5; a cluster begins with 5.
     replicas: u32,
     /// How long to wait until every shard has them, in seconds.
-    #[arg(long, default_value_t = 120, value_name = "SECONDS")]
+    #[arg(long, default_value_t = 120, value_name = "TIME", value_parser = simulator::duration::seconds)]
     wait: u64,
 }
 

@@ -1,8 +1,8 @@
 //! `ctl ring`: to how many agents a queue offers a conversation at once.
 
 use super::client::{Client, mutation};
-use super::get;
 use super::output::Output;
+use super::{get, queue_name};
 use crate::failure::Failure;
 use proto::v1;
 use proto::v1::supervisor_client::SupervisorClient;
@@ -27,7 +27,13 @@ pub(super) struct Ring {
 }
 
 impl Ring {
-    pub(super) async fn run(self, client: &Client, out: Output, supervisor: String) -> Result<(), Failure> {
+    pub(super) async fn run(
+        mut self,
+        client: &Client,
+        out: Output,
+        supervisor: String,
+    ) -> Result<(), Failure> {
+        queue_name::resolve(client, &mut self.queue).await?;
         let Some(agents) = self.agents else {
             let queue = get::queue(client, &self.queue).await?;
             return out.print("Queue", &queue, line);

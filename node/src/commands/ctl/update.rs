@@ -3,7 +3,7 @@
 use super::client::Client;
 use super::json::overlay;
 use super::output::Output;
-use super::{get, parts};
+use super::{get, parts, queue_name};
 use crate::failure::{Failure, Kind};
 use proto::v1;
 use proto::v1::admin_client::AdminClient;
@@ -40,7 +40,13 @@ macro_rules! change {
 }
 
 impl Update {
-    pub(super) async fn run(self, client: &Client, out: Output, supervisor: String) -> Result<(), Failure> {
+    pub(super) async fn run(
+        mut self,
+        client: &Client,
+        out: Output,
+        supervisor: String,
+    ) -> Result<(), Failure> {
+        queue_name::resolve(client, &mut self.id).await?;
         out.done(&parts::change(|| self.once(client, supervisor.clone())).await?)
     }
 

@@ -3,7 +3,7 @@
 use super::client::{Client, mutation};
 use super::output::{Output, channel as name};
 use super::settings::channel;
-use super::{get, parts};
+use super::{channel_name, get, parts};
 use crate::failure::Failure;
 use proto::v1;
 use proto::v1::admin_client::AdminClient;
@@ -35,7 +35,7 @@ pub(super) struct WeightBounds {
     #[arg(long, value_name = "CHANNEL=LEAST-MOST", value_parser = bounds)]
     own: Vec<v1::ChannelBounds>,
     /// Takes away all bounds, or those of this channel, before others are set. Several: given again.
-    #[arg(long, value_name = "CHANNEL", num_args = 0..=1, require_equals = true)]
+    #[arg(long, value_name = "CHANNEL", num_args = 0..=1, require_equals = true, value_parser = channel_name::canonical)]
     clear: Option<Vec<String>>,
     /// No conversation has a weight of its own from now on.
     #[arg(long, conflicts_with_all = ["own", "clear"])]

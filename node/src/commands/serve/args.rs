@@ -2,7 +2,7 @@
 
 use super::faults::Faults;
 use crate::config::{
-    AGE_S_MOST, EVENTS_BYTES_LEAST, Layer, STATE_BYTES_LEAST, Settings, from_environment, from_file, resolve,
+    EVENTS_BYTES_LEAST, Layer, STATE_BYTES_LEAST, Settings, from_environment, from_file, resolve,
 };
 use crate::failure::{Failure, Kind};
 use crate::telemetry::Format;
@@ -75,7 +75,7 @@ pub struct Args {
     #[arg(long, value_name = "BYTES", value_parser = clap::value_parser!(u64).range(EVENTS_BYTES_LEAST..))]
     pub events_bytes_max: Option<u64>,
     /// Seconds of log time that events are kept, 0 for no limit [default: 604800, 7 days].
-    #[arg(long, value_name = "SECONDS", value_parser = clap::value_parser!(u64).range(..=AGE_S_MOST))]
+    #[arg(long, value_name = "TIME", value_parser = crate::config::age_s)]
     pub events_age_max_s: Option<u64>,
     /// Which log lines are written, for example info or warn,actors=debug [default: info].
     #[arg(long, value_name = "FILTER")]

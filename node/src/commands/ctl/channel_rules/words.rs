@@ -1,5 +1,6 @@
 //! Rules between channels in words, as people write them and as they are shown.
 
+use crate::commands::ctl::channel_name;
 use proto::v1;
 use proto::v1::channel_rule::Effect;
 use routing::{Channel, ChannelSet};
@@ -37,15 +38,14 @@ fn channels(words: &[&str]) -> Parsed<Vec<i32>> {
         return Err(format!("no channel: name them with commas between, or say `{ALL}`"));
     }
     let joined = words.concat();
-    if joined == ALL {
+    if joined.eq_ignore_ascii_case(ALL) {
         return Ok(codes(ChannelSet::ALL));
     }
     // Without a comma two words are not one channel.
     if let Some(pair) = words.windows(2).find(|pair| !pair[0].ends_with(',') && !pair[1].starts_with(',')) {
         return Err(format!("'{}' is too much after '{}': put a comma between", pair[1], pair[0]));
     }
-    let channel = |name: &str| name.parse::<Channel>().map_err(|bad| bad.to_string());
-    joined.split(',').map(channel).collect::<Parsed<ChannelSet>>().map(codes)
+    joined.split(',').map(channel_name::parse).collect::<Parsed<ChannelSet>>().map(codes)
 }
 
 fn codes(set: ChannelSet) -> Vec<i32> {

@@ -36,7 +36,7 @@ pub(in crate::commands::ctl) struct Drain {
     #[arg(long)]
     dry_run: bool,
     /// How long to wait until it is done, in seconds.
-    #[arg(long, default_value_t = 120, value_name = "SECONDS")]
+    #[arg(long, default_value_t = 120, value_name = "TIME", value_parser = simulator::duration::seconds)]
     wait: u64,
 }
 

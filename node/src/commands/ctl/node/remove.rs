@@ -25,7 +25,7 @@ pub(in crate::commands::ctl) struct Remove {
     #[arg(long)]
     dry_run: bool,
     /// How long to wait until it has left, in seconds.
-    #[arg(long, default_value_t = 120, value_name = "SECONDS")]
+    #[arg(long, default_value_t = 120, value_name = "TIME", value_parser = simulator::duration::seconds)]
     wait: u64,
 }
 

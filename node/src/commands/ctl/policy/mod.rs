@@ -8,7 +8,7 @@ pub(super) use words::{level, standing, under};
 use super::client::Client;
 use super::output::{Output, facts, note, seconds, table};
 use super::settings::from_file;
-use super::{get, parts};
+use super::{get, parts, queue_name};
 use crate::failure::{Failure, Kind};
 use clap::ValueEnum;
 use proto::v1;
@@ -84,7 +84,13 @@ pub(super) struct Policy {
 }
 
 impl Policy {
-    pub(super) async fn run(self, client: &Client, out: Output, supervisor: String) -> Result<(), Failure> {
+    pub(super) async fn run(
+        mut self,
+        client: &Client,
+        out: Output,
+        supervisor: String,
+    ) -> Result<(), Failure> {
+        queue_name::resolve(client, &mut self.queue).await?;
         if !self.changes() {
             let queue = get::queue(client, &self.queue).await?;
             let state = queue.policy.unwrap_or_default();
@@ -93,6 +99,7 @@ impl Policy {
         let all = from_file("Policy", self.file.as_deref())?;
         // What is wrong with the rules does not need a node to say so.
         self.over(v1::Policy::default())?;
+        self.resolve_names(client).await?;
         let (done, policy) = parts::change(|| async {
             let found = get::queue(client, &self.queue).await?;
             let present = found.policy.and_then(|state| state.policy).unwrap_or_default();
@@ -118,6 +125,24 @@ impl Policy {
             }
         }
         out.done(&done)
+    }
+
+    /// Rewrites the given rules with ids in place of queues' names, so that they compare with the present rules.
+    async fn resolve_names(&mut self, client: &Client) -> Result<(), Failure> {
+        let domain = get::domain_of(&self.queue);
+        for text in self.rules.iter_mut().chain(&mut self.add_rule) {
+            let typed = parse::rule(text).map_err(|bad| wrong(text, &bad))?;
+            let mut rule = typed.clone();
+            let mut queues: Vec<_> = rule.when.iter_mut().map(|condition| &mut condition.of).collect();
+            if let Some(Then::AddQueue(queue) | Then::MoveTo(queue)) = &mut rule.then {
+                queues.push(queue);
+            }
+            queue_name::resolve_in(client, &domain, queues).await?;
+            if rule != typed {
+                *text = words::rule(&rule);
+            }
+        }
+        Ok(())
     }
 
     /// Whether it is to be changed, not shown.

@@ -1,6 +1,7 @@
 //! Rules and targets in words, as people write them.
 
 use crate::commands::ctl::json::from_json;
+use crate::commands::ctl::queue_name::is_name;
 use crate::commands::ctl::settings::millis;
 use crate::commands::ctl::skills::skill;
 use proto::v1;
@@ -12,6 +13,8 @@ use std::str::FromStr;
 const RULE: &str = "a rule looks like `20s when available < 1 then move queue_1_2`";
 const CONDITION: &str = "a condition looks like `waiting >= 5` or `available of queue_1_2 < 1`";
 const ACTIONS: &str = "use `priority N`, `add QUEUE`, `move QUEUE`, `inbox`, `send TOUCHPOINT`, `close \"REASON\"`, `callback`, or `ask SKILL=LEVEL...`, `ask anybody`, `ask CRITERIA` as JSON";
+/// A number and a unit each, from days to milliseconds.
+const DURATION_WORDS_MAX: usize = 10;
 /// Asks for nothing.
 pub(super) const ANYBODY: &str = "anybody";
 const TARGET: &str = "a service target looks like `80% in 20s`";
@@ -62,6 +65,20 @@ impl<'a> Words<'a> {
         found
     }
 
+    /// Takes the longest run of words that is a duration: `20s`, `1 min 30 s`.
+    fn duration(&mut self) -> Parsed<u64> {
+        let start = self.rest;
+        let mut longest = millis(self.next().unwrap_or_default());
+        let mut ahead = Words { rest: self.rest };
+        for _ in 1..DURATION_WORDS_MAX {
+            ahead.next();
+            if let Ok(ms) = millis(&start[..start.len() - ahead.rest.len()]) {
+                (longest, self.rest) = (Ok(ms), ahead.rest);
+            }
+        }
+        longest
+    }
+
     /// Refuses more words.
     fn end(&self) -> Parsed<()> {
         match self.rest.trim() {
@@ -74,8 +91,8 @@ impl<'a> Words<'a> {
 /// Reads `AFTER [when CONDITION [and CONDITION]...] then ACTION`.
 pub(super) fn rule(text: &str) -> Parsed<v1::Rule> {
     let mut words = Words { rest: text };
-    let after = words.next().ok_or_else(|| format!("is empty: {RULE}"))?;
-    let after_ms = millis(after).map_err(|bad| format!("its time: {bad}"))?;
+    words.peek().ok_or_else(|| format!("is empty: {RULE}"))?;
+    let after_ms = words.duration().map_err(|bad| format!("its time: {bad}"))?;
     let mut when = Vec::new();
     match words.next() {
         Some("then") => {}
@@ -106,7 +123,7 @@ fn condition(words: &mut Words<'_>) -> Parsed<v1::Condition> {
         let all: Vec<&str> = MEASURES.iter().map(|(name, _)| *name).collect();
         format!("'{word}' is no measure: use one of {}", all.join(", "))
     })?;
-    let of = if words.take("of") { id::<QueueId>("`of`", words.next())? } else { String::new() };
+    let of = if words.take("of") { queue("`of`", words)? } else { String::new() };
     let comparison = words.next().ok_or_else(|| format!("`< N` or `>= N` is missing: {CONDITION}"))?;
     let bound = words.peek().and_then(|word| bound(measure, word));
     let is = match (comparison, bound) {
@@ -142,8 +159,8 @@ fn action(words: &mut Words<'_>) -> Parsed<Then> {
                 priority.map_err(|_| format!("'{word}' is no priority: use 0 to 255, higher goes first"))?;
             Ok(Then::Prioritise(priority.into()))
         }
-        Some("add") => Ok(Then::AddQueue(id::<QueueId>("`add`", words.next())?)),
-        Some("move") => Ok(Then::MoveTo(id::<QueueId>("`move`", words.next())?)),
+        Some("add") => Ok(Then::AddQueue(queue("`add`", words)?)),
+        Some("move") => Ok(Then::MoveTo(queue("`move`", words)?)),
         Some("inbox") => Ok(Then::ToInbox(true)),
         Some("send") => Ok(Then::SendTo(id::<TouchpointId>("`send`", words.next())?)),
         Some("callback") => Ok(Then::CallBack(true)),
@@ -169,6 +186,18 @@ fn asked(text: &str) -> Parsed<v1::Criteria> {
         );
     }
     Ok(v1::Criteria { steps: vec![v1::Step { required, ..Default::default() }] })
+}
+
+/// Reads a queue's id or name; a name of several words is in double quotes.
+fn queue(after: &str, words: &mut Words<'_>) -> Parsed<String> {
+    if words.rest.trim_start().starts_with('"') {
+        let name = quoted(words).ok().filter(|name| !name.is_empty());
+        return name.ok_or_else(|| format!("after {after}: put the name between two double quotes"));
+    }
+    match words.next() {
+        Some(word) if is_name(word) && !word.starts_with(compares) => Ok(word.to_owned()),
+        word => id::<QueueId>(after, word),
+    }
 }
 
 fn id<T: FromStr<Err = BadId>>(after: &str, word: Option<&str>) -> Parsed<String> {
@@ -211,7 +240,7 @@ pub(super) fn target(text: &str) -> Parsed<v1::ServiceTarget> {
     if !words.take("in") {
         return Err(format!("`in` is missing after the percentage: {TARGET}"));
     }
-    let within_ms = millis(words.next().unwrap_or_default())?;
+    let within_ms = words.duration()?;
     words.end()?;
     Ok(v1::ServiceTarget { within_ms, percent })
 }
@@ -241,6 +270,8 @@ mod tests {
             assert_eq!(rule(&words::rule(&parsed)), Ok(parsed));
         }
         let written = [
+            ("90 s then move Sales", "90s then move Sales"),
+            ("1 min 30 s when waiting<1 then inbox", "90s when waiting < 1 then inbox"),
             (
                 "  60s  when waiting>=5  and available<1 then inbox ",
                 "1m when waiting >= 5 and available < 1 then inbox",
@@ -255,9 +286,12 @@ mod tests {
             r#"30s then ask {"steps": [{"required": [{"name": "es", "level": 50}], "lasts_ms": 30000}]}"#;
         let parsed = rule(in_json).expect("criteria");
         assert_eq!(rule(&words::rule(&parsed)), Ok(parsed));
-        for (text, shown) in
-            [("80% in 20s", "80% in 20s"), ("80 % in 60s", "80% in 1m"), ("1 in 1h", "1% in 1h")]
-        {
+        for (text, shown) in [
+            ("80% in 20s", "80% in 20s"),
+            ("80 % in 60s", "80% in 1m"),
+            ("80% in 20 s", "80% in 20s"),
+            ("1 in 1h", "1% in 1h"),
+        ] {
             let parsed = target(text).expect(text);
             assert_eq!(words::target(parsed), shown);
             assert_eq!(target(shown), Ok(parsed));
@@ -275,7 +309,7 @@ mod tests {
             ("20s when", "condition 1: is missing: a condition looks like"),
             ("20s when then inbox", "condition 1: 'then' is no measure: use one of signed_on, available"),
             ("20s when waiting < 1 and busy < 1 then inbox", "condition 2: 'busy' is no measure"),
-            ("20s when waiting of sales < 1 then inbox", "condition 1: after `of`: "),
+            ("20s when waiting of agent_1_1 < 1 then inbox", "condition 1: after `of`: "),
             (
                 "20s when waiting of",
                 "condition 1: what follows `of` is missing: a queue id looks like queue_1_1",

@@ -49,7 +49,7 @@ pub(super) struct Schedule {
     week: Vec<words::Openings>,
     /// A date with times of its own, or closed. Several: given again.
     #[arg(long = "date", value_name = "DATE [TIMES]", value_parser = words::date)]
-    dates: Vec<v1::ScheduleDate>,
+    dates: Vec<words::Dates>,
     /// Takes away all days and dates, all of one kind (week, dates), or this date, before others are set. Several: given
     /// again.
     #[arg(long, value_name = "PART", num_args = 0..=1, require_equals = true, value_parser = words::part)]
@@ -114,18 +114,23 @@ impl Schedule {
             match part {
                 Part::Week => week.clear(),
                 Part::Dates => dates.clear(),
-                Part::Date(date) if dates.remove(date).is_none() => {
+                Part::Range(range) if !range.iter().any(|date| dates.contains_key(date)) => {
+                    let date = match range.as_slice() {
+                        [first, .., last] => format!("{first}..{last}"),
+                        single => single.concat(),
+                    };
                     let known: Vec<_> = dates.into_keys().collect();
                     return Err(Failure::new(Kind::Config, format!("{date} has no times of its own"))
                         .remedy(format!("dates that have: {}", known.join(", "))));
                 }
-                Part::Date(_) => {}
+                Part::Range(range) => dates.retain(|date, _| !range.contains(date)),
             }
         }
         week.retain(|one| !self.week.iter().any(|given| given.days.contains(&one.day)));
         week.extend(self.week.iter().flat_map(Openings::each));
-        dates.retain(|date, _| !self.dates.iter().any(|given| given.date == *date));
-        for one in &self.dates {
+        let given_dates = || self.dates.iter().flat_map(|range| &range.0);
+        dates.retain(|date, _| !given_dates().any(|given| given.date == *date));
+        for one in given_dates() {
             let of = dates.entry(one.date.clone());
             let of = of.or_insert_with(|| v1::ScheduleDate { date: one.date.clone(), openings: Vec::new() });
             of.openings.extend(one.openings.iter().copied());

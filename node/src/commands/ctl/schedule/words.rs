@@ -1,13 +1,17 @@
 //! Days and times of schedules as people write them, both ways.
 
+use crate::commands::time_of_day::{self, DAY_S};
 use crate::convert::hours;
+use jiff::ToSpan;
 use proto::v1;
 use std::fmt::Write;
 
 const DAYS: [&str; 7] = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"];
-const DAY_S: u32 = 86_400;
 const WEEK: &str = "it looks like 'mon-fri 09:00-18:00' or 'sat,sun 10:00-14:00,16:00-20:00'";
 const TIMES: &str = "times look like 09:00-18:00, with commas between several";
+
+/// Most dates of a range: all that a schedule holds.
+const RANGE_MAX: usize = routing::hours::limits::DATES_MAX;
 
 /// Instead of times.
 const CLOSED: &str = "closed";
@@ -39,8 +43,8 @@ pub(super) enum Part {
     Week,
     /// All dates.
     Dates,
-    /// One date.
-    Date(String),
+    /// One date, or those of a range.
+    Range(Vec<String>),
 }
 
 impl Part {
@@ -55,11 +59,12 @@ pub(super) fn part(text: &str) -> Result<Part, String> {
     match text {
         "week" => Ok(Part::Week),
         "dates" => Ok(Part::Dates),
+        range_text if range_text.contains("..") => range(range_text).map(Part::Range),
         date => {
             let read = hours::date(date);
             let bad =
                 || format!("'{date}' is no part of a schedule: use week, dates, or a date as 2026-12-25");
-            Ok(Part::Date(read.ok_or_else(bad)?.to_string()))
+            Ok(Part::Range(vec![read.ok_or_else(bad)?.to_string()]))
         }
     }
 }
@@ -72,19 +77,40 @@ pub(super) fn week(text: &str) -> Result<Openings, String> {
     Ok(Openings { days: days(days_text)?, times })
 }
 
-/// Reads a date, with times or without.
-pub(super) fn date(text: &str) -> Result<v1::ScheduleDate, String> {
-    let (date, rest) = text.trim().split_once(' ').unwrap_or((text.trim(), ""));
-    let bad = || {
-        format!(
-            "'{date}' is not a date: it looks like 2026-12-25, with opening hours '2026-12-25 09:00-14:00'"
-        )
-    };
-    let read = hours::date(date).ok_or_else(bad)?;
+/// The dates of one `--date`.
+#[derive(Debug, Clone, PartialEq)]
+pub(super) struct Dates(pub(super) Vec<v1::ScheduleDate>);
+
+/// Reads a date or a range of dates, with optional times.
+pub(super) fn date(text: &str) -> Result<Dates, String> {
+    let text = text.replace(" to ", "..").split("..").map(str::trim).collect::<Vec<_>>().join("..");
+    let (dates, rest) = text.split_once(' ').unwrap_or((&text, ""));
+    let dates = range(dates)?;
     let times = if matches!(rest.trim(), "" | CLOSED) { Vec::new() } else { times(rest)? };
-    let openings =
+    let openings: Vec<_> =
         times.into_iter().map(|(from_s, to_s)| v1::schedule_date::Opening { from_s, to_s }).collect();
-    Ok(v1::ScheduleDate { date: read.to_string(), openings })
+    Ok(Dates(dates.into_iter().map(|date| v1::ScheduleDate { date, openings: openings.clone() }).collect()))
+}
+
+/// Every date of `FIRST..LAST`, both included, or a single date.
+fn range(text: &str) -> Result<Vec<String>, String> {
+    let read = |date: &str| {
+        hours::date(date.trim()).ok_or_else(|| {
+            format!(
+                "'{date}' is not a date: it looks like 2026-12-25, with opening hours '2026-12-25 09:00-14:00', \
+                 as a range 2026-12-24..2026-12-26"
+            )
+        })
+    };
+    let (first, last) = text.split_once("..").unwrap_or((text, text));
+    let (first, last) = (read(first)?, read(last)?);
+    let dates = first.series(1.day()).take_while(|date| *date <= last).take(RANGE_MAX + 1);
+    let dates: Vec<String> = dates.map(|date| date.to_string()).collect();
+    match dates.len() {
+        0 => Err(format!("'{text}' ends before it begins: put the earlier date first")),
+        1..=RANGE_MAX => Ok(dates),
+        _ => Err(format!("'{text}' is too long: give at most {RANGE_MAX} dates")),
+    }
 }
 
 /// Codes of days, from 1.
@@ -111,31 +137,13 @@ fn times(text: &str) -> Result<Vec<(u32, u32)>, String> {
     let one = |part: &str| {
         let (from, to) =
             part.trim().split_once('-').ok_or_else(|| format!("'{}' is not a time: {TIMES}", part.trim()))?;
-        let (from, to) = (clock(from)?, clock(to)?);
+        let (from, to) = (time_of_day::parse(from)?, time_of_day::parse(to)?);
         if from >= DAY_S {
             return Err(format!("'{}' begins after midnight: put it on the next day", part.trim()));
         }
         Ok((from, if to > from { to } else { to + DAY_S }))
     };
     text.split(',').map(one).collect()
-}
-
-/// Seconds from midnight of 09:00 or 09:00:30, up to 48:00.
-fn clock(text: &str) -> Result<u32, String> {
-    let bad = || format!("'{text}' is not a time of day: it looks like 09:00, or 09:00:30");
-    let parts: Vec<&str> = text.trim().split(':').collect();
-    let number = |part: &str, below: u32| {
-        let digits = part.len() == 2 && part.bytes().all(|byte| byte.is_ascii_digit());
-        part.parse::<u32>().ok().filter(|number| digits && *number < below).ok_or_else(bad)
-    };
-    let [hour, minute, rest @ ..] = &parts[..] else { return Err(bad()) };
-    let second = match rest {
-        [] => 0,
-        [second] => number(second, 60)?,
-        _ => return Err(bad()),
-    };
-    let all = number(hour, 49)? * 3_600 + number(minute, 60)? * 60 + second;
-    if all > 2 * DAY_S { Err(bad()) } else { Ok(all) }
 }
 
 fn of_clock(second: u32) -> String {
@@ -216,8 +224,29 @@ mod tests {
         assert_eq!((night[0].from_s, night[0].to_s), (79_200, 93_600));
         for text in ["2026-12-24 09:00-13:00", "2026-12-25 closed"] {
             let read = date(text).expect(text);
-            assert_eq!(of_date(&read), text);
+            assert_eq!(of_date(&read.0[0]), text);
             assert_eq!(date(text.trim_end_matches(" closed")), Ok(read));
+        }
+    }
+
+    #[test]
+    fn ranges_include_both_ends() {
+        for (text, count, last) in [
+            ("2026-12-24..2026-12-24", 1, "2026-12-24 closed"),
+            ("2026-12-31 to 2027-01-02 closed", 3, "2027-01-02 closed"),
+            ("2028-02-28 .. 2028-03-01 9:00-13:00", 3, "2028-03-01 09:00-13:00"),
+            ("2028-01-01..2028-12-31", 366, "2028-12-31 closed"),
+        ] {
+            let Dates(dates) = date(text).expect(text);
+            assert_eq!(dates.len(), count, "{text}");
+            assert_eq!(of_date(&dates[count - 1]), last);
+        }
+        for (text, message) in [
+            ("2026-12-26..2026-12-24", "ends before it begins"),
+            ("2028-01-01..2029-01-01", "at most 366"),
+            ("2026-12-24..", "is not a date"),
+        ] {
+            assert!(date(text).expect_err(text).contains(message), "{text}");
         }
     }
 
