@@ -13,6 +13,7 @@ mod ctl;
 mod demo;
 mod devices;
 mod drain;
+mod event_types;
 mod expected_wait;
 mod export_log;
 mod golden;

@@ -2,6 +2,7 @@
 //! nodes.
 
 pub mod codec;
+mod event_json;
 pub mod log_file;
 
 /// The public API, generated from `proto/centralita/v1`.

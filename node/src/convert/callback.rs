@@ -5,7 +5,6 @@ use super::scalar::{millis, span};
 use crate::problem::Problem;
 use proto::v1;
 use routing::callback::{Callback, CallbackSettings};
-use serde_json::{Value, json};
 
 /// Reads how a domain calls back; absent: it does not.
 ///
@@ -51,17 +50,6 @@ pub fn write_callback(callback: &Callback) -> v1::Callback {
     }
 }
 
-/// How a domain calls back in events, as the message of that name in the API.
-pub(super) fn fields(settings: Option<CallbackSettings>) -> Value {
-    let Some(settings) = settings else { return Value::Null };
-    let v1::CallbackSettings { attempts, retry_after_ms, dial_ms, expires_after_ms, resume_within_ms } =
-        write(settings);
-    json!({
-        "attempts": attempts, "retry_after_ms": retry_after_ms, "dial_ms": dial_ms,
-        "expires_after_ms": expires_after_ms, "resume_within_ms": resume_within_ms,
-    })
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -79,8 +67,6 @@ mod tests {
         let wire = write(settings);
         assert_eq!(read(Some(wire)), Ok(Some(settings)));
         assert_eq!(read(None), Ok(None));
-        assert_eq!(fields(Some(settings))["expires_after_ms"], json!(3_600_000));
-        assert_eq!(fields(None), Value::Null);
         let field = |wire| read(Some(wire)).expect_err("wrong").field;
         let many = v1::CallbackSettings { attempts: 256, ..wire };
         assert_eq!(field(many).as_deref(), Some("callback.attempts"));

@@ -7,7 +7,6 @@ use proto::v1;
 use proto::v1::channel_rule::Effect as Wire;
 use routing::ChannelSet;
 use routing::blocks::{ChannelRule, Effect};
-use serde_json::{Value, json};
 
 /// Reads rules that must be there.
 ///
@@ -64,23 +63,6 @@ fn effect(effect: Effect) -> Wire {
     }
 }
 
-/// Channels in events.
-pub(super) fn names(channels: ChannelSet) -> Value {
-    let name = |channel| v1::Channel::try_from(channel_code(channel)).unwrap_or_default().as_str_name();
-    channels.iter().map(name).collect()
-}
-
-/// Rules in events, as the message of that name in the API.
-pub(super) fn fields(rules: &[ChannelRule]) -> Value {
-    let rule = |rule: &ChannelRule| {
-        json!({
-            "effect": effect(rule.effect).as_str_name(),
-            "channels": names(rule.channels), "during": names(rule.during),
-        })
-    };
-    rules.iter().map(rule).collect()
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -115,16 +97,5 @@ mod tests {
         assert_eq!(field(v1::ChannelRule { channels, ..good.clone() }), "rules.rules[1].channels[1]");
         assert_eq!(field(v1::ChannelRule { during: vec![8], ..good.clone() }), "rules.rules[1].during[0]");
         assert_eq!(read_required(None).expect_err("missing").field.as_deref(), Some("rules"));
-    }
-
-    #[test]
-    fn events_name_them_as_the_api_does() {
-        let rules = [rule(Effect::Block, &[Channel::Chat, Channel::DigitalConnect], &[Channel::Voice])];
-        let wanted = json!([{
-            "effect": "EFFECT_BLOCK",
-            "channels": ["CHANNEL_CHAT", "CHANNEL_DIGITAL_CONNECT"],
-            "during": ["CHANNEL_VOICE"],
-        }]);
-        assert_eq!(fields(&rules), wanted);
     }
 }

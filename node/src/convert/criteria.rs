@@ -87,7 +87,7 @@ pub fn write_some(criteria: &Criteria) -> Option<v1::Criteria> {
 }
 
 /// The agents whom a step names by their ids.
-pub(super) fn named(step: &Step) -> impl Iterator<Item = &AgentId> {
+fn named(step: &Step) -> impl Iterator<Item = &AgentId> {
     step.agents.iter().filter(|agent| **agent != LAST_AGENT)
 }
 

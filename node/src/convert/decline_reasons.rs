@@ -4,7 +4,6 @@ use super::Read;
 use super::scalar::{millis, span};
 use proto::v1;
 use routing::decline::DeclineReason;
-use serde_json::{Value, json};
 
 /// Reads reasons; without any: none.
 ///
@@ -28,12 +27,6 @@ pub fn write(reasons: &[DeclineReason]) -> Vec<v1::DeclineReason> {
     reasons.iter().map(one).collect()
 }
 
-/// Reasons in events, as the message of that name in the API.
-pub(super) fn fields(reasons: &[DeclineReason]) -> Value {
-    let one = |DeclineReason { reason, excluded }: &DeclineReason| json!({ "reason": reason, "excluded_ms": millis(*excluded) });
-    reasons.iter().map(one).collect()
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -43,7 +36,6 @@ mod tests {
     fn what_is_written_can_be_read_and_what_is_wrong_names_its_field() {
         let reasons = vec![DeclineReason { reason: "busy".into(), excluded: Span::seconds(30) }];
         let wire = write(&reasons);
-        assert_eq!(fields(&reasons), json!([{ "reason": "busy", "excluded_ms": 30_000 }]));
         let for_ever = v1::DeclineReason { reason: "never".into(), excluded_ms: u64::MAX };
         let wrong = read(vec![wire[0].clone(), for_ever]).expect_err("too long");
         assert_eq!(wrong.field.as_deref(), Some("reasons[1].excluded_ms"));

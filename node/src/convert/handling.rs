@@ -6,7 +6,6 @@ use crate::problem::Problem;
 use proto::v1;
 use routing::handling::Handling;
 use routing::{Channel, Points};
-use serde_json::{Value, json};
 
 /// Reads a handling that must be there.
 ///
@@ -52,24 +51,6 @@ pub fn write(handling: &Handling) -> Option<v1::Handling> {
     (!handling.is_empty()).then(|| v1::Handling { channels, extend_max_ms: millis(handling.extend_max) })
 }
 
-/// A handling in events, as the message of that name in the API.
-pub(super) fn fields(handling: &Handling) -> Value {
-    let name = |channel| v1::Channel::try_from(channel_code(channel)).unwrap_or_default().as_str_name();
-    let one = |channel: Channel| {
-        let (connect, idle) = (handling.connect[channel.index()], handling.idle[channel.index()]);
-        (connect.is_some() || idle.is_some()).then(|| {
-            json!({
-                "channel": name(channel), "connect_ms": connect.map(millis),
-                "idle_weight": idle.map(|points| points.0),
-            })
-        })
-    };
-    json!({
-        "channels": Channel::ALL.into_iter().filter_map(one).collect::<Value>(),
-        "extend_max_ms": millis(handling.extend_max),
-    })
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -83,12 +64,6 @@ mod tests {
         let written = write(&handling).expect("something");
         assert_eq!(written.channels.len(), 2);
         assert_eq!(read_required(Some(written)), Ok(handling.clone()));
-        let shown = fields(&handling);
-        assert_eq!(shown["channels"][0]["channel"], "CHANNEL_VOICE");
-        assert_eq!(
-            (&shown["channels"][1]["idle_weight"], &shown["extend_max_ms"]),
-            (&0.into(), &60_000.into())
-        );
         assert_eq!(write(&Handling::default()), None);
         assert_eq!(read_required(Some(v1::Handling::default())), Ok(Handling::default()));
     }

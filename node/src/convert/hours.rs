@@ -12,7 +12,6 @@ use proto::v1::hours::Closing as WireClosing;
 use proto::v1::queue_hours::State as WireState;
 use routing::hours::limits::OFFSETS_MAX;
 use routing::hours::{Closing, Hours, HoursState, HoursView, OfDate, Offset, Opening, Schedule, Weekday};
-use serde_json::{Value, json};
 
 /// For how many years from the one of a request a zone's clocks are looked up.
 const YEARS: i16 = 20;
@@ -191,20 +190,6 @@ pub(super) fn opens(opens_ms: Option<u64>) -> String {
     at.map_or_else(|| "its schedule never opens it".to_owned(), |at| format!("opens at {at}"))
 }
 
-/// A schedule in events, as the message of that name in the API.
-pub(super) fn fields(schedule: &Schedule) -> Value {
-    let wire = write_schedule(schedule);
-    let day = |code| v1::Weekday::try_from(code).unwrap_or_default().as_str_name();
-    let week =
-        wire.week.iter().map(|one| json!({ "day": day(one.day), "from_s": one.from_s, "to_s": one.to_s }));
-    let opening = |one: &v1::schedule_date::Opening| json!({ "from_s": one.from_s, "to_s": one.to_s });
-    let dates = wire
-        .dates
-        .iter()
-        .map(|of| json!({ "date": of.date, "openings": of.openings.iter().map(opening).collect::<Value>() }));
-    json!({ "zone": wire.zone, "week": week.collect::<Value>(), "dates": dates.collect::<Value>() })
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -235,9 +220,6 @@ mod tests {
         let known = write_known("office", &read, MADE_MS);
         assert_eq!((known.open, known.until_ms), (true, Some(1_796_058_000_000)));
         assert!(known.known_until_ms > Some(2_384_000_000_000), "{known:?}");
-        let shown = fields(&read);
-        assert_eq!(shown["week"][0]["day"], "WEEKDAY_MONDAY");
-        assert_eq!(shown["dates"][1], json!({ "date": "2026-12-25", "openings": [] }));
         // Asked again later in the year, it is the same.
         assert_eq!(read_schedule(office(), MADE_MS + 86_400_000), Ok(read));
         let plain = read_schedule(v1::Schedule { zone: "UTC".into(), ..office() }, MADE_MS).expect("sound");

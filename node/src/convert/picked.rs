@@ -8,37 +8,35 @@ use routing::picked::{Order, Picked, Way};
 use routing::settings::PickPolicy;
 use routing::view::Gate;
 use routing::{Event, LogTime};
-use serde_json::{Value, json};
 
-/// The fields in an event, for machines.
-#[must_use]
-pub fn fields(picked: &Picked) -> Value {
-    let passed = picked
-        .passed_over
-        .iter()
-        .map(|(agent, gate)| json!({ "agent": agent.to_string(), "gate": write_gate(gate, LogTime(0)).0 }));
+/// The reason in an offer's event.
+pub(super) fn write_reason(picked: &Picked) -> v1::PickReason {
+    let passed = picked.passed_over.iter().map(|(agent, gate)| v1::PickPassedOver {
+        agent: agent.to_string(),
+        gate: write_gate(gate, LogTime(0)).0.to_owned(),
+    });
     let next = picked
         .next
         .iter()
-        .map(|one| json!({ "agent": one.agent.to_string(), "place": one.order.map(order_fields) }));
-    json!({
-        "way": way_name(picked.way),
-        "policy": policy(picked.way).map(policy_name),
-        "held": match picked.way {
+        .map(|one| v1::PickCandidate { agent: one.agent.to_string(), place: one.order.map(write_order) });
+    v1::PickReason {
+        way: way_name(picked.way).to_owned(),
+        policy: policy(picked.way).map(|policy| policy_name(policy).to_owned()),
+        held: match picked.way {
             Way::Held(conversation) => Some(conversation.to_string()),
             _ => None,
         },
-        "named": match picked.way {
-            Way::Named(place) => Some(place),
+        named: match picked.way {
+            Way::Named(place) => Some(place.into()),
             _ => None,
         },
-        "priority": picked.priority.0,
-        "arrived_at_us": picked.arrived_at.0,
-        "preferred": picked.preferred,
-        "place": picked.order.map(order_fields),
-        "passed_over": passed.collect::<Value>(),
-        "next": next.collect::<Value>(),
-    })
+        priority: picked.priority.0.into(),
+        arrived_at_us: picked.arrived_at.0,
+        preferred: picked.preferred.into(),
+        place: picked.order.map(write_order),
+        passed_over: passed.collect(),
+        next: next.collect(),
+    }
 }
 
 /// Writes the explanation of an offer by its event; `None` if it is not the event of an offer.
@@ -132,13 +130,14 @@ fn way_text(way: Way, queue: &str) -> String {
     }
 }
 
-fn order_fields(order: Order) -> Value {
+fn write_order(order: Order) -> v1::PickOrder {
+    let idle = |since: LogTime| v1::PickOrder { idle_since_us: Some(since.0), ..Default::default() };
     match order {
-        Order::IdleSince(since) => json!({ "idle_since_us": since.0 }),
-        Order::Load(load, since) => json!({ "load": load, "idle_since_us": since.0 }),
-        Order::LastOffer(number) => json!({ "last_offer": number }),
-        Order::Skills(skills, since) => json!({ "skills": skills, "idle_since_us": since.0 }),
-        Order::Proficiency(levels, since) => json!({ "proficiency": levels, "idle_since_us": since.0 }),
+        Order::IdleSince(since) => idle(since),
+        Order::Load(load, since) => v1::PickOrder { load: Some(load), ..idle(since) },
+        Order::LastOffer(number) => v1::PickOrder { last_offer: Some(number), ..Default::default() },
+        Order::Skills(skills, since) => v1::PickOrder { skills: Some(skills), ..idle(since) },
+        Order::Proficiency(levels, since) => v1::PickOrder { proficiency: Some(levels), ..idle(since) },
     }
 }
 
@@ -234,14 +233,5 @@ mod tests {
         assert_eq!((why.way.as_str(), why.passed_over.len(), why.waited_us), ("", 0, 0));
         assert!(why.detail.contains("level 8"));
         assert_eq!(write(&at(EventKind::DomainCreated)), None);
-    }
-
-    #[test]
-    fn machines_get_numbers() {
-        let said = fields(&picked());
-        assert_eq!(said["policy"], "longest_idle");
-        assert_eq!(said["place"]["idle_since_us"], 20_000_000);
-        assert_eq!(said["passed_over"][0], json!({ "agent": "agent_3_1", "gate": "skill" }));
-        assert_eq!(said["next"][0]["place"]["idle_since_us"], 40_000_000);
     }
 }

@@ -114,7 +114,7 @@ fn read_measure(field: &str, code: i32) -> Read<Measure> {
 }
 
 /// A measure as the API names it.
-pub(super) fn measure(measure: Measure) -> v1::condition::Measure {
+fn measure(measure: Measure) -> v1::condition::Measure {
     use v1::condition::Measure as Wire;
     match measure {
         Measure::SignedOn => Wire::SignedOn,

@@ -6,7 +6,6 @@ use crate::problem::Problem;
 use proto::v1;
 use routing::weights::{Bounds, WeightBounds};
 use routing::{Channel, Points};
-use serde_json::{Value, json};
 
 /// Reads bounds that must be there.
 ///
@@ -47,14 +46,6 @@ pub fn write(bounds: &WeightBounds) -> Option<v1::WeightBounds> {
     (!channels.is_empty()).then_some(v1::WeightBounds { channels })
 }
 
-/// Bounds in events, as the message of that name in the API.
-pub(super) fn fields(bounds: &WeightBounds) -> Value {
-    let name = |channel| v1::Channel::try_from(channel).unwrap_or_default().as_str_name();
-    let one = |one: v1::ChannelBounds| json!({ "channel": name(one.channel), "least": one.least, "most": one.most });
-    let channels = write(bounds).unwrap_or_default().channels;
-    json!({ "channels": channels.into_iter().map(one).collect::<Value>() })
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -64,8 +55,6 @@ mod tests {
         let mut bounds = WeightBounds::default();
         bounds.own[Channel::Email.index()] = Some(Bounds { least: Points(5), most: Points(80) });
         assert_eq!(read_required(write(&bounds)), Ok(bounds));
-        let email = json!({ "channel": "CHANNEL_EMAIL", "least": 5, "most": 80 });
-        assert_eq!(fields(&bounds), json!({ "channels": [email] }));
         assert_eq!((write(&WeightBounds::default()), read_own(None)), (None, Ok(None)));
         let good = write(&bounds).expect("some").channels[0];
         let field = |channels: Vec<v1::ChannelBounds>| {

@@ -58,6 +58,8 @@ fn clock(wall_ms: u64) -> String {
 /// Prints events as they come, to the end of the stream.
 async fn print(mut events: Streaming<v1::Event>, out: Output) -> Result<(), Failure> {
     while let Some(event) = events.message().await.map_err(|status| refused(&status))? {
+        // The typed form would repeat `json`, and change lines that scripts compare.
+        let event = v1::Event { kind: None, ..event };
         out.line("Event", &event, |event| {
             let at = clock(event.wall_ms);
             format!("{:>6} {at} {:<17} {}", event.sequence, event.r#type, event.json)
