@@ -16,6 +16,7 @@ mod drain;
 mod event_types;
 mod expected_wait;
 mod export_log;
+mod forgotten;
 mod golden;
 mod grow;
 mod handling;

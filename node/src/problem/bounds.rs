@@ -11,7 +11,7 @@ const MESSAGE_BYTES_MAX: usize = 1 << 10;
 /// Longest name of a field, and longest fact.
 const FACT_BYTES_MAX: usize = 128;
 /// Facts at most.
-const FACTS_MAX: usize = 4;
+const FACTS_MAX: usize = 5;
 /// Choices that a long list names.
 const CHOICES_MAX: usize = 10;
 /// What the core puts before a list of choices, and between them.
@@ -112,6 +112,7 @@ mod tests {
             .with("state", text())
             .with("agent", text())
             .with("other", text())
+            .with("excess", text())
             .retry_after(Duration::from_millis(123_456_789));
         let bytes = headers(longest.clone());
         assert!(bytes <= HEADERS_BYTES_MAX, "{bytes}");

@@ -52,7 +52,7 @@ impl From<WatchError> for Problem {
                 Problem::new(Code::NotFound, "UNKNOWN_DOMAIN", message).with("domain", domain)
             }
             WatchError::Compacted { oldest } => {
-                let what = "take a picture of the domain (Events/Picture, or `centralita ctl picture DOMAIN`), \
+                let what = "read a snapshot of the domain (Events/Picture, or `centralita ctl picture DOMAIN`), \
                             then watch from the event after it";
                 Problem::new(Code::OutOfRange, "COMPACTED", format!("{message}: {what}"))
                     .with("oldest", oldest.0)
@@ -60,14 +60,14 @@ impl From<WatchError> for Problem {
             WatchError::Behind { at } => Problem::new(
                 Code::Unavailable,
                 "BEHIND",
-                format!("{message}: try again, or ask another node"),
+                format!("{message}: try again, or call another node"),
             )
             .with("sequence", at.0)
             .retry_after(BEHIND_RETRY_AFTER),
             WatchError::NotHere { ask } => Problem::new(
                 Code::Unavailable,
                 "NOT_HERE",
-                format!("{message}: ask that one, or try again with another node"),
+                format!("{message}: call a node that has a replica"),
             )
             .with("ask", ask.unwrap_or_default()),
             WatchError::Stopping => {
@@ -92,7 +92,7 @@ impl Problem {
         Self::new(
             Code::Internal,
             "BUG",
-            format!("internal error: {what}; the node's log says more, please report it"),
+            format!("internal error: {what}; please report it with the node's log"),
         )
     }
 }

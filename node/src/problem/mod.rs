@@ -21,7 +21,7 @@ pub const ERROR_DOMAIN: &str = "centralita";
 pub struct Problem {
     /// The standard code.
     pub code: Code,
-    /// Machine-readable, upper snake case; `Rejected::Unknown` makes it from the kind.
+    /// Machine-readable, upper snake case: one of [`reasons::REASONS`].
     pub reason: &'static str,
     /// For people: what is wrong and what to do.
     pub message: String,
@@ -69,7 +69,8 @@ impl Problem {
         self
     }
 
-    fn fact(&self, key: &str) -> Option<&str> {
+    /// The value of a fact.
+    pub(crate) fn fact(&self, key: &str) -> Option<&str> {
         self.facts.iter().find(|(named, _)| *named == key).map(|(_, value)| value.as_str())
     }
 

@@ -1,6 +1,7 @@
 //! What every service shares: the engine, the bounds, and how a unary call runs.
 
 use super::deadline::Deadline;
+use super::forgotten::Forgotten;
 use super::limits::{
     CALLS_MAX, DEADLINE_DEFAULT, EXPORTS_MAX, FOLLOWED_MAX, PICTURES_MAX, SESSIONS_MAX, SUBMITS_MAX,
     WATCHES_MAX,
@@ -14,6 +15,7 @@ use std::cell::RefCell;
 use std::future::Future;
 use std::sync::Arc;
 use std::time::Duration;
+use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
 use tonic::metadata::{Ascii, MetadataValue};
 use tonic::{Code, Request, Response, Status};
@@ -50,6 +52,7 @@ pub struct Shared {
     pub(super) followed: Arc<Shares>,
     pub(super) exports: Arc<Shares>,
     pub(super) pictures: Arc<Shares>,
+    pub(super) forgotten: Forgotten,
     pub(super) stopping: CancellationToken,
     pub(super) allow_fault_injection: bool,
     calls: Arc<Shares>,
@@ -60,6 +63,7 @@ impl Shared {
     #[must_use]
     pub fn new(engine: Engine, stopping: CancellationToken, allow_fault_injection: bool) -> Self {
         Self {
+            forgotten: Forgotten::new(engine.clone()),
             engine,
             sessions: Shares::new(SESSIONS_MAX),
             submits: Shares::new(SUBMITS_MAX),
@@ -91,6 +95,7 @@ impl Shared {
     {
         let place = permit(&self.calls, CALLS, None)?;
         let deadline = Deadline::of(request.metadata());
+        let until = Instant::now() + deadline.work;
         let span = telemetry::rpc_span(method, request.metadata());
         let work = work(self.engine.clone(), request.into_inner(), deadline.work);
         let work = deadline.keep(work.instrument(span.clone()));
@@ -106,6 +111,7 @@ impl Shared {
                 Ok(response)
             }
             Err(problem) => {
+                let problem = self.forgotten.explain(problem, until).await;
                 telemetry::note_problem(&span, &problem);
                 Err(problem.into())
             }

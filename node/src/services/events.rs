@@ -17,8 +17,8 @@ pub struct EventsService(pub Shared);
 
 fn restored(known: u64, incarnation: u64) -> Problem {
     let message = format!(
-        "RESTORED: the cluster was restored from a backup; events of incarnation {known} are of another record: \
-         take a picture of the domain (Events/Picture), then watch from the event after it in incarnation {incarnation}"
+        "RESTORED: the cluster was restored from a backup; events of incarnation {known} belong to another record: \
+         read a snapshot of the domain (Events/Picture), then watch from the event after it in incarnation {incarnation}"
     );
     Problem::new(Code::FailedPrecondition, "RESTORED", message).with("incarnation", incarnation)
 }

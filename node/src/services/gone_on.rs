@@ -24,8 +24,8 @@ fn named(command: &Command) -> Option<ConversationId> {
     }
 }
 
-/// Carries out what a customer does. Whoever brought the customer in knows the conversation by the id that it began with: if
-/// it is refused because it has gone on elsewhere, the refusal says as what.
+/// Carries out a customer's command. The caller knows the conversation by its first id: after a transfer to another domain
+/// the refusal names the new one.
 pub(super) async fn execute_for_customer(
     engine: &Engine,
     request: CoreRequest,
@@ -41,6 +41,6 @@ pub(super) async fn execute_for_customer(
     let left = until.saturating_duration_since(Instant::now());
     let stage = reads::conversation(engine, conversation, left).await.map(|(seen, _)| seen.stage);
     let Ok(Stage::Ended(Ending::Moved { to })) = stage else { return Err(refused) };
-    let message = format!("{}: it has gone on as {to}, say so of that one", refused.message);
+    let message = format!("{}: it was transferred to another domain as {to}: use that id", refused.message);
     Err(Problem { message, ..refused }.with("moved_to", to))
 }

@@ -8,6 +8,7 @@ mod deadline;
 mod desk;
 mod events;
 mod expected_wait;
+mod forgotten;
 mod gone_on;
 mod pages;
 mod picture;
@@ -60,6 +61,8 @@ pub mod limits {
     pub const PICTURE_SLOW_MAX: Duration = Duration::from_secs(10);
     /// Exports of logs under way at once at this node: each may hold a snapshot in memory.
     pub const EXPORTS_MAX: usize = 2;
+    /// Searches for the end of a forgotten conversation under way at once at this node: up to four of one domain.
+    pub const SEARCHES_MAX: usize = 5;
     /// Commands of one `Submit` stream under way at once; further ones are not read meanwhile.
     pub const SUBMIT_IN_FLIGHT_MAX: usize = 1_024;
     /// Requests of one desk under way at once; further ones are not read meanwhile.

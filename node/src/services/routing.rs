@@ -15,6 +15,7 @@ use ::routing::{Command, ConversationId, EventKind};
 use futures::stream;
 use proto::v1;
 use proto::v1::routing_server::Routing;
+use tokio::time::Instant;
 use tonic::{Code, Request, Response, Status, Streaming};
 
 /// The service.
@@ -96,7 +97,7 @@ pub(super) fn read_close(close: v1::CloseRequest) -> Read<CoreRequest> {
 
 fn broken_off() -> Problem {
     let message =
-        "WATCH_ENDED: this node cannot go on telling of the conversation: watch it again, then read it";
+        "WATCH_ENDED: this node can no longer stream the conversation's events: watch it again, then read it";
     Problem::new(Code::Unavailable, "WATCH_ENDED", message)
 }
 
@@ -192,7 +193,11 @@ impl Routing for RoutingService {
         let permit = permit(&self.0.followed, "conversations watched", Some(wanted.domain))?;
         let incarnation = self.0.engine.incarnation();
         let events = async { self.0.engine.watch_conversation(wanted).await.map_err(Problem::from) };
-        let events = deadline.keep(events).await?;
+        let until = Instant::now() + deadline.work;
+        let events = match deadline.keep(events).await {
+            Ok(events) => events,
+            Err(problem) => return Err(self.0.forgotten.explain(problem, until).await.into()),
+        };
         // The permit lives as long as the stream, which is over with the conversation and not before.
         let events = stream::unfold((events, permit, false), move |(mut events, permit, over)| async move {
             if over {
@@ -223,8 +228,7 @@ impl Routing for RoutingService {
         request: Request<Streaming<v1::SubmitRequest>>,
     ) -> Result<Response<Self::SubmitStream>, Status> {
         let permit = permit(&self.0.submits, submit::STREAMS, None)?;
-        let stream =
-            submit::run(self.0.engine.clone(), request.into_inner(), self.0.stopping.clone(), permit);
+        let stream = submit::run(&self.0, request.into_inner(), permit);
         Ok(Response::new(Box::pin(stream)))
     }
 }

@@ -1,6 +1,7 @@
 //! The heavy path: many commands on one stream, answered as they are done.
 
-use super::call::{execute, give, unexpected};
+use super::call::{Shared, execute, give, unexpected};
+use super::forgotten::Forgotten;
 use super::gone_on::execute_for_customer;
 use super::limits::{DEADLINE_DEFAULT, SUBMIT_IN_FLIGHT_MAX};
 use super::routing::{read_abandon, read_close, read_end_contact, read_start, read_wake};
@@ -18,6 +19,7 @@ use proto::v1::submit_request::Command;
 use proto::v1::submit_response::Result as Outcome;
 use std::future::Future;
 use std::pin::Pin;
+use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
 use tonic::{Code, Status, Streaming};
 use tracing::Instrument;
@@ -29,6 +31,7 @@ type InFlight = FuturesUnordered<Pin<Box<dyn Future<Output = v1::SubmitResponse>
 
 struct Submit {
     engine: Engine,
+    forgotten: Forgotten,
     /// `None` once the client has sent its last command.
     inbound: Option<Streaming<v1::SubmitRequest>>,
     in_flight: InFlight,
@@ -40,12 +43,13 @@ struct Submit {
 /// Runs a stream. Nothing is read while [`SUBMIT_IN_FLIGHT_MAX`] commands are under way, and
 /// nothing is done while the client does not take its answers.
 pub(super) fn run(
-    engine: Engine,
+    shared: &Shared,
     inbound: Streaming<v1::SubmitRequest>,
-    stopping: CancellationToken,
     permit: Place,
-) -> impl Stream<Item = Result<v1::SubmitResponse, Status>> + Send + 'static {
-    let submit = Submit { engine, inbound: Some(inbound), in_flight: InFlight::new(), stopping, permit };
+) -> impl Stream<Item = Result<v1::SubmitResponse, Status>> + Send + use<> {
+    let Shared { engine, forgotten, stopping, .. } = shared.clone();
+    let submit =
+        Submit { engine, forgotten, inbound: Some(inbound), in_flight: InFlight::new(), stopping, permit };
     stream::unfold(Some(submit), |submit| async {
         let mut submit = submit?;
         match submit.next().await? {
@@ -83,7 +87,7 @@ impl Submit {
                             return Some(Ok(v1::SubmitResponse { tag: request.tag, result }));
                         }
                         let engine = self.engine.clone();
-                        self.in_flight.push(Box::pin(answer(engine, request)));
+                        self.in_flight.push(Box::pin(answer(engine, self.forgotten.clone(), request)));
                     }
                     Ok(None) => self.inbound = None,
                     // The client is gone or sent what is no message; what is under way is done all
@@ -113,13 +117,18 @@ fn stopping() -> Problem {
     Problem::new(Code::Unavailable, "STOPPING", "this node is stopping: go on at another one")
 }
 
-async fn answer(engine: Engine, request: v1::SubmitRequest) -> v1::SubmitResponse {
+async fn answer(engine: Engine, forgotten: Forgotten, request: v1::SubmitRequest) -> v1::SubmitResponse {
     let span = telemetry::stream_span("centralita.v1.Routing/Submit");
+    let until = Instant::now() + DEADLINE_DEFAULT;
     let outcome = carry_out(&engine, request.command).instrument(span.clone()).await;
-    let result = outcome.unwrap_or_else(|problem| {
-        telemetry::note_problem(&span, &problem);
-        Outcome::Failure(problem.failure())
-    });
+    let result = match outcome {
+        Ok(outcome) => outcome,
+        Err(problem) => {
+            let problem = forgotten.explain(problem, until).await;
+            telemetry::note_problem(&span, &problem);
+            Outcome::Failure(problem.failure())
+        }
+    };
     v1::SubmitResponse { tag: request.tag, result: Some(result) }
 }
 
