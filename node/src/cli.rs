@@ -4,7 +4,7 @@ use crate::commands::{config, ctl, demo, restore, serve};
 use crate::failure::{EXIT_CODES, Failure, Kind};
 use clap::{Parser, Subcommand};
 
-/// Routes conversations of every channel to agents, on a replicated log.
+/// Route conversations of every channel to agents, on a replicated log.
 #[derive(Debug, Parser)]
 #[command(name = "centralita", version, after_help = EXIT_CODES, arg_required_else_help = true)]
 pub struct Cli {
@@ -16,15 +16,15 @@ pub struct Cli {
 /// The commands, one file each.
 #[derive(Debug, Subcommand)]
 pub enum Command {
-    /// Runs a node.
+    /// Run a node.
     Serve(Box<serve::Args>),
-    /// Starts a cluster in a temporary folder and lets a day of calls run through it.
+    /// Start a cluster in a temporary folder and run a day of calls through it.
     Demo(Box<demo::Args>),
-    /// Checks configuration files.
+    /// Check configuration files.
     Config(config::Args),
-    /// Operates a running cluster.
+    /// Operate a running cluster.
     Ctl(Box<ctl::Args>),
-    /// Begins a cluster from a backup.
+    /// Restore a cluster from a backup.
     Restore(restore::Args),
 }
 

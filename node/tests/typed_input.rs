@@ -65,5 +65,21 @@ async fn typed_input_reaches_the_node() {
     let call = client.start(&tenant.call()).await.conversation;
     ctl(&["transfer", &call, "--to-queue", name]);
     shows(&["list", "conversations", "--domain", domain, "--queue", name], &call);
+
+    // New and released names are the same commands.
+    ctl(&["callback", "settings", domain, "--attempts=3", "--expire=1d"]);
+    shows(&["callback", domain], "within 24h");
+    assert_eq!(ctl(&["callback", "--json", "settings", domain]), ctl(&["--json", "callback", domain]));
+    assert!(node.ctl(&["callback", domain, "--none", "settings", domain]).is_err());
+    assert!(node.ctl(&["callback", "--none", "settings", domain]).is_err());
+    ctl(&["callback", "request", &call]);
+    ctl(&["call-back", &call, "--cancel"]);
+    assert_eq!(ctl(&["offer-rate-limit", domain]), ctl(&["pace", domain]));
+    assert_eq!(ctl(&["simultaneous-offers", &queue]), ctl(&["ring", &queue]));
+    shows(&["snapshot", domain], &queue);
+    shows(
+        &["--json", "create", "domain", "--account", &tenant.account, "Third", "--reservation-max=1m17s"],
+        "77000",
+    );
     node.assert_no_errors();
 }

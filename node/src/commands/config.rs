@@ -16,14 +16,14 @@ pub struct Args {
 
 #[derive(Debug, Subcommand)]
 enum Command {
-    /// Reads a file and prints what a node would run with.
+    /// Check a file and print the resulting settings.
     ///
     /// Example: centralita config check centralita.toml
     Check {
         /// The TOML file.
         file: PathBuf,
     },
-    /// Lists every key with its meaning and default.
+    /// List every key with its meaning and default.
     Keys,
 }
 

@@ -25,31 +25,31 @@ pub struct Args {
     /// The day of the trace, as 1999-02-10.
     #[arg(long, requires = "trace")]
     date: Option<Date>,
-    /// Only these hours of the day, as 9-11.
+    /// Run only these hours of the day, as 9-11 or 9:30-11:00.
     #[arg(long, value_name = "FROM-TO", value_parser = hours)]
     hours: Option<Hours>,
-    /// Log time runs this many times as fast as real time; a whole day at 600 takes 144 s.
+    /// Speed of log time relative to real time; a whole day at 600 takes 144 s.
     #[arg(long, default_value_t = 600, value_parser = clap::value_parser!(u32).range(1..=10_000))]
     speed: u32,
-    /// Everything random comes from it.
+    /// Seed of all random choices.
     #[arg(long, default_value_t = 1)]
     seed: u64,
-    /// Nodes.
+    /// Number of nodes.
     #[arg(long, default_value_t = 3, value_parser = clap::value_parser!(u32).range(1..=7))]
     nodes: u32,
-    /// Shards.
+    /// Number of shards.
     #[arg(long, default_value_t = 3, value_parser = clap::value_parser!(u32).range(1..=64))]
     shards: u32,
     /// Write the figures as JSON.
     #[arg(long, value_name = "FILE")]
     json: Option<PathBuf>,
-    /// Write the report there instead of the folder for temporary files.
+    /// Write the report to this file instead of the temporary folder.
     #[arg(long, value_name = "FILE")]
     report: Option<PathBuf>,
-    /// Write what became of each call as CSV, one line per call.
+    /// Write the outcome of each call as CSV, one line per call.
     #[arg(long, value_name = "FILE")]
     calls: Option<PathBuf>,
-    /// Plants a fault in every node, to show that the checker sees it.
+    /// Inject a bug into every node, to show that the checker finds it.
     #[arg(long, value_name = "BUG", hide = true)]
     plant: Option<String>,
 }

@@ -19,9 +19,9 @@ use std::sync::Arc;
 use tokio_util::bytes::Bytes;
 
 const EXAMPLES: &str = "\
-The former cluster must not run on: what it did after the backup is unknown here. Ids that it may have
-given out are not given out again, agents sign in anew, and readers of events begin again, because the
-new cluster has another incarnation (docs/backup.md).
+Stop the former cluster first: its changes after the backup are lost. Ids that it may have issued
+are not reused. Agents sign in again and event readers start again, because the new cluster has
+another incarnation (docs/backup.md).
 
 Examples:
   centralita restore /var/backups/centralita --dry-run
@@ -33,7 +33,7 @@ Examples:
 /// The founder of what is restored.
 const FOUNDER: NodeId = NodeId(1);
 
-/// Begins a cluster from a backup: checks it, applies it, and writes the data folder of its first node.
+/// Restore a cluster from a backup: check it, apply it, and write the first node's data folder.
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Args {
@@ -42,22 +42,22 @@ pub struct Args {
     /// The folder of the first node: a new or an empty one.
     #[arg(long, value_name = "DIR", required_unless_present = "dry_run")]
     data: Option<PathBuf>,
-    /// Where the other nodes and clients will reach this one, HOST:PORT.
+    /// Address at which other nodes and clients reach this node, HOST:PORT.
     #[arg(long, value_name = "ADDRESS", required_unless_present = "dry_run")]
     advertise: Option<String>,
     /// The new cluster's name; the former one's by default.
     #[arg(long, value_name = "NAME")]
     cluster: Option<String>,
-    /// Leaves out what came after this moment, as 2026-11-23T09:30:00Z.
+    /// Omit changes after this moment, as 2026-11-23T09:30:00Z.
     #[arg(long, value_name = "TIME", value_parser = ValueParser::new(moment))]
     until: Option<Timestamp>,
-    /// Leaves out what came after this index of a group's log; may be repeated. Group 0 is the cluster's own, group N is shard N.
+    /// Omit entries after this index of a group's log. Group 0 is the cluster's own, group N is shard N. Repeatable.
     #[arg(long, value_name = "GROUP=INDEX", value_parser = ValueParser::new(at), conflicts_with = "until")]
     at: Vec<(u32, u64)>,
-    /// Checks the backup and shows what would be restored.
+    /// Check and summarise the backup without restoring it.
     #[arg(long)]
     dry_run: bool,
-    /// Prints JSON instead of a table.
+    /// Print JSON instead of a table.
     #[arg(long)]
     json: bool,
 }

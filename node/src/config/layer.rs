@@ -19,7 +19,7 @@ pub const KEYS: &[Key] = &[
     Key { name: "listen", about: "HOST:PORT for clients and peers; default 127.0.0.1:7400" },
     Key {
         name: "advertise",
-        about: "HOST:PORT at which the others reach this node; default what it listens at",
+        about: "HOST:PORT at which other nodes reach this node; default the listen address",
     },
     Key {
         name: "join",
@@ -29,14 +29,11 @@ pub const KEYS: &[Key] = &[
         name: "bootstrap_expect",
         about: "nodes that found the cluster together, 1 to 9: they find each other by `join`; default none",
     },
-    Key {
-        name: "zone",
-        about: "what this node shares its fate with, for example its availability zone; default none",
-    },
+    Key { name: "zone", about: "failure zone of this node, for example its availability zone; default none" },
     Key { name: "node", about: "this node's number, from 1; default 1" },
     Key { name: "cluster", about: "the cluster's name, the same on every node; default centralita" },
     Key { name: "members", about: "table of node number = \"HOST:PORT\"; default this node alone" },
-    Key { name: "shards", about: "Raft groups, fixed when the cluster is born; default 8" },
+    Key { name: "shards", about: "Raft groups, fixed when the cluster is created; default 8" },
     Key { name: "speed", about: "log time per real time, above 1 for demonstrations only; default 1" },
     Key {
         name: "state_bytes_max",
@@ -48,7 +45,7 @@ pub const KEYS: &[Key] = &[
     },
     Key {
         name: "events_age_max_s",
-        about: "seconds of log time that events are kept, as seen from the shard's newest; 0: no limit; default 604800 (7 days)",
+        about: "retention of events in log time before the shard's newest, in seconds or as 30d; 0: no limit; default 604800 (7 days)",
     },
     Key { name: "log", about: "filter of log lines, for example info or warn,actors=debug; default info" },
     Key { name: "log_format", about: "human or json; default human" },

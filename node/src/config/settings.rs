@@ -80,7 +80,7 @@ pub fn resolve(layer: Layer) -> Result<Settings, ConfigError> {
         return Err(ConfigError::at("join", problem));
     }
     if join.is_empty() && layer.bootstrap_expect.is_some_and(|nodes| nodes > 1) {
-        let problem = "the others must be found: give the addresses of some of them with join";
+        let problem = "addresses of other nodes are missing: give some with join";
         return Err(ConfigError::at("bootstrap_expect", problem));
     }
     // A member that says nothing else listens where its peers look for it.

@@ -1,6 +1,7 @@
 //! The command lines of `centralita` and `centralita-sim`: each command with its arguments, a line of JSON each.
 
 use super::{assert_kept, folder};
+use clap::builder::PossibleValue;
 use clap::{Arg, Command, CommandFactory};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -37,7 +38,7 @@ struct Argument {
     separator: Option<char>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     default: Vec<String>,
-    /// Empty: it is no choice.
+    /// With their aliases. Empty: it is no choice.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     choices: Vec<String>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -72,7 +73,12 @@ fn argument(arg: &Arg) -> Argument {
         value: arg.get_value_names().unwrap_or_default().iter().map(ToString::to_string).collect(),
         separator: arg.get_value_delimiter(),
         default: arg.get_default_values().iter().map(|value| value.to_string_lossy().into_owned()).collect(),
-        choices: arg.get_possible_values().iter().map(|value| value.get_name().to_owned()).collect(),
+        choices: arg
+            .get_possible_values()
+            .iter()
+            .flat_map(PossibleValue::get_name_and_aliases)
+            .map(ToOwned::to_owned)
+            .collect(),
         variable: arg.get_env().map(|name| name.to_string_lossy().into_owned()),
         required: arg.is_required_set(),
         equals: arg.is_require_equals_set(),
@@ -242,6 +248,11 @@ fn a_changed_command_line_is_noticed() {
         [""; 0],
         "the former name is an alias"
     );
+
+    let choice = |value: PossibleValue| flag(clear().value_parser([value]));
+    let was = choice(PossibleValue::new("old"));
+    assert_eq!(lost(&was, &choice(PossibleValue::new("new").alias("old"))), [""; 0]);
+    assert_eq!(lost(&was, &choice(PossibleValue::new("new"))), ["`centralita --clear`: fewer choices"]);
 
     let under =
         |list: Command| lines([Command::new("centralita").subcommand(list), Command::new("centralita-sim")]);

@@ -9,13 +9,14 @@ use proto::v1::routing_client::RoutingClient;
 pub(super) const EXAMPLES: &str = "\
 Example: centralita ctl abandon conv_1_9
 
-What waits or rings ends, as abandoned; what an agent has is over for the customer, and wrap-up follows where there is
-one. Who is to be called back has hung up already: centralita ctl call-back conv_1_9 --cancel";
+A waiting or ringing conversation ends as abandoned. An assigned one ends for the customer, and
+wrap-up follows if enabled. To end a callback, use
+`centralita ctl callback request conv_1_9 --cancel`.";
 
 /// Says that a customer has left.
 #[derive(Debug, clap::Args)]
 pub(super) struct Abandon {
-    /// Which conversation's.
+    /// Conversation id, for example conv_1_9.
     conversation: String,
 }
 

@@ -26,20 +26,20 @@ Examples:
   centralita ctl transfer conv_1_9 --to-agent agent_1_2 --fallback queue_1_2
   centralita ctl transfer conv_1_9 --to-queue queue_1_2 --criteria '{}'
 
-With --criteria '{}' it asks for no skills any more. What goes to another domain has another id there, which
-`centralita ctl get conv_1_9` shows.";
+--criteria '{}' removes all criteria. A conversation gets a new id in another domain;
+`centralita ctl get conv_1_9` shows it.";
 
 /// Moves a conversation.
 #[derive(Debug, clap::Args)]
 pub(super) struct Transfer {
-    /// Which.
+    /// Conversation id, for example conv_1_9.
     conversation: String,
     #[command(flatten)]
     to: To,
-    /// What becomes of it if nobody there takes it: source, last-queues, or a queue.
+    /// Fallback if the target does not take it: source, last-queues, or a queue's id or name.
     #[arg(long, value_name = "WHERE", default_value = "source")]
     fallback: String,
-    /// What it asks of agents from now on: a `Criteria` as JSON. Without: as before.
+    /// New agent criteria: a `Criteria` as JSON. Unchanged by default.
     #[arg(long, value_name = "JSON")]
     criteria: Option<String>,
 }
@@ -47,16 +47,16 @@ pub(super) struct Transfer {
 #[derive(Debug, clap::Args)]
 #[group(required = true, multiple = false)]
 struct To {
-    /// To an agent, who gets an offer.
+    /// Offer it to this agent.
     #[arg(long, value_name = "AGENT")]
     to_agent: Option<String>,
-    /// To a queue, at its age.
+    /// Move it to this queue (id or name); it keeps its age.
     #[arg(long, value_name = "QUEUE")]
     to_queue: Option<String>,
-    /// To the inbox of a queue's agents, at its age.
+    /// Move it to the inbox of this queue (id or name); it keeps its age.
     #[arg(long, value_name = "QUEUE")]
     to_inbox: Option<String>,
-    /// To another domain of the account, as if it had reached this touchpoint there, at its age.
+    /// Move it to this touchpoint in another domain of the account; it keeps its age.
     #[arg(long, value_name = "TOUCHPOINT")]
     to_touchpoint: Option<String>,
 }
@@ -101,9 +101,9 @@ impl Transfer {
 /// Closes a conversation.
 #[derive(Debug, clap::Args)]
 pub(super) struct Close {
-    /// Which.
+    /// Conversation id, for example conv_1_9.
     conversation: String,
-    /// Why.
+    /// Reason to record.
     #[arg(long, default_value = "closed by a supervisor")]
     reason: String,
 }
@@ -119,25 +119,25 @@ impl Close {
 /// An agent's intent.
 #[derive(Debug, Clone, Copy, ValueEnum)]
 enum Intent {
-    /// Takes offers, once its desk is connected.
+    /// Receive offers once the desk is connected.
     Available,
-    /// Takes none.
+    /// Receive no offers.
     Unavailable,
-    /// Takes no more; unavailable when the last work is done.
+    /// Finish current work, then become unavailable.
     Draining,
 }
 
 /// Sets an agent's presence.
 #[derive(Debug, clap::Args)]
 pub(super) struct Presence {
-    /// Whose.
+    /// Agent id, for example agent_1_1.
     agent: String,
-    /// What it means to do.
+    /// New presence.
     intent: Intent,
-    /// Why unavailable.
+    /// Reason for being unavailable.
     #[arg(long, default_value = "set by a supervisor")]
     reason: String,
-    /// Its desk may set nothing else until a supervisor sets its presence again.
+    /// Lock the presence until a supervisor sets it again.
     #[arg(long)]
     force: bool,
 }
@@ -167,9 +167,9 @@ impl Presence {
 /// Pauses a queue, or lets it go on.
 #[derive(Debug, clap::Args)]
 pub(super) struct Pause {
-    /// Which.
+    /// Queue id or name.
     queue: String,
-    /// Lets it go on.
+    /// Resume the queue.
     #[arg(long)]
     resume: bool,
 }
@@ -191,7 +191,7 @@ impl Pause {
 /// Ends an agent's session.
 #[derive(Debug, clap::Args)]
 pub(super) struct LogOut {
-    /// Whose.
+    /// Agent id, for example agent_1_1.
     agent: String,
 }
 
@@ -205,9 +205,9 @@ impl LogOut {
 /// Changes the priority of waiting work.
 #[derive(Debug, clap::Args)]
 pub(super) struct Reprioritise {
-    /// Which.
+    /// Conversation id, for example conv_1_9.
     conversation: String,
-    /// 0 to 255, higher goes first.
+    /// New priority, 0 to 255; higher goes first.
     priority: u32,
 }
 
@@ -222,9 +222,9 @@ impl Reprioritise {
 /// Says that a conversation waits on its customer.
 #[derive(Debug, clap::Args)]
 pub(super) struct Idle {
-    /// Which.
+    /// Conversation id, for example conv_1_9.
     conversation: String,
-    /// It no longer waits.
+    /// Clear the mark.
     #[arg(long)]
     over: bool,
 }
@@ -240,7 +240,7 @@ impl Idle {
 /// Ends the contact of a conversation.
 #[derive(Debug, clap::Args)]
 pub(super) struct EndContact {
-    /// Which.
+    /// Conversation id, for example conv_1_9.
     conversation: String,
 }
 
@@ -255,9 +255,9 @@ impl EndContact {
 /// Lets a wrap-up last longer.
 #[derive(Debug, clap::Args)]
 pub(super) struct Extend {
-    /// Which conversation's.
+    /// Conversation id, for example conv_1_9.
     conversation: String,
-    /// By how much, for example 90s or 2m.
+    /// Extra time, for example 90s or 2m.
     #[arg(value_parser = millis)]
     longer: u64,
 }

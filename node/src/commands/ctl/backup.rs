@@ -13,9 +13,9 @@ use tokio::time::Instant;
 
 /// Shown by `--help`.
 pub(super) const EXAMPLES: &str = "\
-The first time everything is copied, then what came since: a backup every few minutes costs little.
-Every file is read again before it counts. The files hold the names and numbers of customers and
-agents: treat them as such. `centralita restore` begins a cluster from it (docs/backup.md).
+The first backup is full, later ones are incremental: one every few minutes costs little. Every
+file is read back and checked. Protect the files: they hold names and numbers of customers and
+agents. `centralita restore` restores a cluster from them (docs/backup.md).
 
 Examples:
   centralita ctl backup /var/backups/centralita
@@ -34,11 +34,11 @@ const SETTLE: Duration = Duration::from_secs(1);
 /// Where to.
 #[derive(Debug, clap::Args)]
 pub(super) struct Backup {
-    /// Copies everything again, beside what is there.
+    /// Add a full copy; keep the existing files.
     #[arg(long)]
     full: bool,
-    /// The backup's folder, which is made if there is none, or in an object store s3://BUCKET/PREFIX,
-    /// gs://BUCKET/PREFIX, az://CONTAINER/PREFIX.
+    /// Backup folder, created if missing, or an object store: s3://BUCKET/PREFIX, gs://BUCKET/PREFIX,
+    /// az://CONTAINER/PREFIX.
     place: String,
 }
 
@@ -220,10 +220,10 @@ fn say(vault: &Vault, manifest: &Manifest, all: &[Added], (behind, torn): (bool,
     show(rows);
     show(format_args!("{vault}: {bytes} bytes added"));
     if behind {
-        note("warning: the node is behind the others; what they had done since is in the next backup");
+        note("warning: the node is behind the others; their later changes will be in the next backup");
     }
     if torn {
-        note("warning: domains moved all the while, one may be in none of the files: make another backup");
+        note("warning: domains kept moving, so one may be missing: make another backup");
     }
     show(format_args!("look at it: centralita restore {vault} --dry-run"));
 }
@@ -236,8 +236,8 @@ async fn keep(vault: &mut Vault, name: String, written: &Written) -> Result<Part
     let unread = |error: std::io::Error| Failure::new(Kind::Data, format!("{path}: {error}"));
     let there = check(vault.open(&name, written.bytes).map_err(unread)?, written.bytes)?;
     if there != *written {
-        let message = format!("{path} is not what the node sent");
-        return Err(Failure::new(Kind::Data, message).remedy("look at the disk or the store"));
+        let message = format!("{path} differs from the received log");
+        return Err(Failure::new(Kind::Data, message).remedy("check the disk or the store"));
     }
     Ok(part(name, written))
 }

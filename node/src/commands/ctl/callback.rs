@@ -1,4 +1,4 @@
-//! `ctl callback`: how a domain calls customers back; `ctl call-back`: who is to be.
+//! `ctl callback settings`: how a domain calls customers back; `ctl callback request`: who is to be.
 
 use super::client::{Client, mutation};
 use super::output::{Output, time};
@@ -9,22 +9,23 @@ use proto::v1;
 use proto::v1::admin_client::AdminClient;
 use proto::v1::routing_client::RoutingClient;
 
-pub(super) const EXAMPLES: &str = "\
+const SETTINGS_EXAMPLES: &str = "\
 Examples:
-  centralita ctl callback dom_1
-  centralita ctl callback dom_1 --attempts 3 --retry 10m --dial 30s --expire 4h --resume 2m
-  centralita ctl callback dom_1 --retry 5m      # all else as it is
-  centralita ctl callback dom_1 --none
+  centralita ctl callback settings dom_1
+  centralita ctl callback settings dom_1 --attempts 3 --retry 10m --dial 30s --expire 4h --resume 2m
+  centralita ctl callback settings dom_1 --retry 5m      # the rest is kept
+  centralita ctl callback settings dom_1 --none
 
-Who is to be called back keeps the place in line and may hang up; the agent who is offered it accepts, dials, and says
-whether the customer was reached. --resume TIME is for how long the place of a customer who left can be resumed.
-What is not given stays; at first --retry is 5m, --dial 30s and --resume 0s. Callbacks under way go on as they began.";
+A customer with a callback keeps the place in line and may hang up. The agent accepts, dials, and
+reports whether the customer was reached.
+Omitted settings are unchanged. Defaults: --retry 5m, --dial 30s, --resume 0s. Pending callbacks
+keep their settings.";
 
-pub(super) const CALL_BACK_EXAMPLES: &str = "\
+pub(super) const REQUEST_EXAMPLES: &str = "\
 Examples:
-  centralita ctl call-back conv_1_9 --contact '+34 600 111 222'
-  centralita ctl call-back conv_1_9 --in 30m
-  centralita ctl call-back conv_1_9 --cancel    # it ends, as abandoned";
+  centralita ctl callback request conv_1_9 --contact '+34 600 111 222'
+  centralita ctl callback request conv_1_9 --in 30m
+  centralita ctl callback request conv_1_9 --cancel    # it ends, as abandoned";
 
 /// What a domain begins with where its first settings do not say.
 const FIRST: v1::CallbackSettings = v1::CallbackSettings {
@@ -35,32 +36,68 @@ const FIRST: v1::CallbackSettings = v1::CallbackSettings {
     resume_within_ms: 0,
 };
 
+/// Callback commands. Without a subcommand the arguments are those of `settings`, as in the first release.
+#[derive(Debug, clap::Args)]
+#[command(subcommand_negates_reqs = true, arg_required_else_help = true)]
+#[command(
+    override_usage = "centralita ctl callback request CONVERSATION\n       centralita ctl callback settings DOMAIN"
+)]
+#[command(mut_args(|arg| arg.hide(true)))]
+pub(super) struct Callback {
+    #[command(subcommand)]
+    command: Option<Command>,
+    #[command(flatten)]
+    settings: Option<Settings>,
+}
+
+#[derive(Debug, clap::Subcommand)]
+enum Command {
+    /// Request or cancel a callback for a waiting customer.
+    #[command(after_help = REQUEST_EXAMPLES)]
+    Request(Request),
+    /// Show or change a domain's callback settings.
+    #[command(after_help = SETTINGS_EXAMPLES)]
+    Settings(Settings),
+}
+
+impl Callback {
+    pub(super) async fn run(self, client: &Client, out: Output, supervisor: String) -> Result<(), Failure> {
+        match (self.command, self.settings) {
+            (Some(Command::Request(request)), None) => request.run(client, out).await,
+            (Some(Command::Settings(settings)), None) | (None, Some(settings)) => {
+                settings.run(client, out, supervisor).await
+            }
+            _ => Err(missing("put `request` or `settings` before the other arguments")),
+        }
+    }
+}
+
 /// Shows how a domain calls customers back, or changes it.
 #[derive(Debug, clap::Args)]
-pub(super) struct Callback {
-    /// Whose.
+struct Settings {
+    /// Domain id, for example dom_1.
     domain: String,
     /// Attempts to reach a customer: 1 to 10.
     #[arg(long, value_name = "NUMBER", value_parser = clap::value_parser!(u32).range(1..=10))]
     attempts: Option<u32>,
-    /// From an attempt that failed to the next offer: 1 s to 24 h.
+    /// Delay after a failed attempt: 1 s to 24 h.
     #[arg(long, value_name = "TIME", value_parser = millis)]
     retry: Option<u64>,
-    /// How long a connection may take after an accept: 1 s to 5 min.
+    /// Connect timeout after an accept: 1 s to 5 min.
     #[arg(long, value_name = "TIME", value_parser = millis)]
     dial: Option<u64>,
-    /// How long a callback may stand: 1 min to 7 days.
+    /// Lifetime of a callback: 1 min to 7 days.
     #[arg(long, value_name = "TIME", value_parser = millis)]
     expire: Option<u64>,
-    /// For how long an abandoned place can be resumed: at most as long as the domain keeps what ended.
+    /// Time to resume an abandoned place: at most the domain's retention of ended conversations.
     #[arg(long, value_name = "TIME", value_parser = millis)]
     resume: Option<u64>,
-    /// Nobody is called back, and no place is resumed.
+    /// Disable callbacks and resuming.
     #[arg(long, conflicts_with_all = ["attempts", "retry", "dial", "expire", "resume"])]
     none: bool,
 }
 
-impl Callback {
+impl Settings {
     /// Whether any setting is given.
     fn changes(&self) -> bool {
         self.attempts.is_some()
@@ -73,7 +110,7 @@ impl Callback {
             Some(present) => present,
             None if self.attempts.is_some() && self.expire.is_some() => FIRST,
             None => {
-                let what = "the domain calls nobody back yet: give --attempts and --expire, as --attempts 3 --expire 4h";
+                let what = "callbacks are disabled in this domain: give --attempts and --expire, as --attempts 3 --expire 4h";
                 return Err(missing(what));
             }
         };
@@ -86,7 +123,7 @@ impl Callback {
         })
     }
 
-    pub(super) async fn run(self, client: &Client, out: Output, supervisor: String) -> Result<(), Failure> {
+    async fn run(self, client: &Client, out: Output, supervisor: String) -> Result<(), Failure> {
         if !self.changes() && !self.none {
             let shown = get::domain(client, &self.domain).await?.callback.unwrap_or_default();
             return out.print("CallbackSettings", &shown, |shown| {
@@ -110,21 +147,21 @@ impl Callback {
 
 /// Says that a customer is to be called back, or ends that.
 #[derive(Debug, clap::Args)]
-pub(super) struct CallBack {
-    /// Which conversation's.
+pub(super) struct Request {
+    /// Conversation id, for example conv_1_9.
     conversation: String,
-    /// Where the customer is to be reached, up to 64 bytes.
+    /// The customer's number or address, up to 64 bytes.
     #[arg(long, value_name = "TEXT", default_value = "")]
     contact: String,
-    /// Nobody is offered it for so long.
+    /// Delay before the first offer.
     #[arg(long = "in", value_name = "TIME", default_value = "0s", value_parser = millis)]
     not_before: u64,
-    /// Nobody is to be called back any more: it ends, as abandoned.
+    /// Cancel the callback; the conversation ends as abandoned.
     #[arg(long)]
     cancel: bool,
 }
 
-impl CallBack {
+impl Request {
     pub(super) async fn run(self, client: &Client, out: Output) -> Result<(), Failure> {
         let (mutation, conversation) = (mutation(), self.conversation);
         let routing = || RoutingClient::new(client.channel());
@@ -187,7 +224,7 @@ mod tests {
     #[derive(Parser)]
     struct Only {
         #[command(flatten)]
-        callback: Callback,
+        callback: Settings,
     }
 
     #[test]

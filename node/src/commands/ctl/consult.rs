@@ -10,29 +10,29 @@ use proto::v1::supervisor_client::SupervisorClient;
 
 pub(super) const EXAMPLES: &str = "\
 Examples:
-  centralita ctl consult conv_1_9                                  # who is consulted about it
+  centralita ctl consult conv_1_9                                  # show the consultation
   centralita ctl consult conv_1_9 --agent agent_1_2
   centralita ctl consult conv_1_9 --agent agent_1_2 --minutes 5
-  centralita ctl consult conv_1_9 --queue queue_1_3                 # whoever of it is next
-  centralita ctl consult conv_1_9 --complete                        # the other agent has it now
+  centralita ctl consult conv_1_9 --queue queue_1_3                # the queue's next agent
+  centralita ctl consult conv_1_9 --complete                       # hand it over
   centralita ctl consult conv_1_9 --end                            # its owner keeps it
 
-The agent who is asked is made an offer; the conversation stays its owner's until the consultation is completed. If the
-owner's session ends meanwhile, whoever is consulted takes over. A queue is asked by an enquiry, a conversation of its own that
-waits there and ends with the one that it is about.";
+The consulted agent gets an offer; the owner keeps the conversation until the consultation is
+completed. If the owner's session ends meanwhile, the consulted agent takes over. A queue consult
+waits in the queue as a separate conversation and ends with the original one.";
 
 /// Shows who is consulted about a conversation, or asks an agent, hands it over to whoever was asked, or ends that.
 #[derive(Debug, clap::Args)]
 pub(super) struct Consult {
-    /// About which.
+    /// Conversation id, for example conv_1_9.
     conversation: String,
-    /// Asks this agent.
+    /// Consult this agent.
     #[arg(long, value_name = "AGENT", conflicts_with_all = ["end", "complete"])]
     agent: Option<String>,
-    /// Asks whoever of this queue is next.
+    /// Consult the next agent of this queue (id or name).
     #[arg(long, value_name = "QUEUE", conflicts_with_all = ["agent", "end", "complete"])]
     queue: Option<String>,
-    /// How long it may last once the agent has accepted: 1 to 240 minutes.
+    /// Time limit after the agent accepts: 1 to 240 minutes.
     #[arg(
         long,
         value_name = "NUMBER",
@@ -41,10 +41,10 @@ pub(super) struct Consult {
         value_parser = clap::value_parser!(u64).range(1..=240)
     )]
     minutes: u64,
-    /// It is over, or is not to begin; the owner keeps the conversation.
+    /// End or cancel the consultation; the owner keeps the conversation.
     #[arg(long, conflicts_with = "complete")]
     end: bool,
-    /// Whoever is consulted has the conversation from now on.
+    /// Hand the conversation over to the consulted agent.
     #[arg(long)]
     complete: bool,
 }

@@ -25,41 +25,44 @@ pub(super) enum Pick {
 /// What a touchpoint does with a new conversation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub(super) enum Way {
-    /// Waits in the queues for an offer.
+    /// Wait in the queues for an offer.
     ToQueue,
-    /// Shows in the inbox of the queues' agents.
+    /// Show in the inbox of the queues' agents.
     Simplified,
-    /// Waits for one agent.
+    /// Wait for one agent.
     Dedicated,
 }
 
 /// What can be made. `--settings` takes all of a message of types.proto as JSON; flags go on top.
 #[derive(Debug, Subcommand)]
 pub(super) enum What {
-    /// A customer of the cluster.
+    /// Create an account: a tenant of the cluster.
     Account {
-        /// Its name.
+        /// Name.
         name: String,
     },
-    /// A domain: the agents and queues that can be matched with one another.
+    /// Create a domain: agents and queues that are matched with one another.
     Domain {
-        /// Whose.
+        /// Account id, for example acct_1.
         #[arg(long)]
         account: String,
-        /// Its name.
+        /// Name.
         name: String,
+        /// Time that an agent's free capacity is first reserved for a heavier conversation: 30s by default, 0s disables it.
+        #[arg(long, value_name = "TIME", value_parser = millis)]
+        reservation_max: Option<u64>,
         /// A `DomainSettings` as JSON.
         #[arg(long, value_name = "JSON")]
         settings: Option<String>,
     },
-    /// A queue.
+    /// Create a queue.
     Queue {
-        /// In which domain.
+        /// Domain id, for example dom_1.
         #[arg(long)]
         domain: String,
-        /// Its name.
+        /// Name.
         name: String,
-        /// How agents are picked.
+        /// Policy for picking agents.
         #[arg(long)]
         pick: Option<Pick>,
         /// Longest wrap-up, for example 30s.
@@ -69,59 +72,59 @@ pub(super) enum What {
         #[arg(long, value_name = "JSON")]
         settings: Option<String>,
     },
-    /// An agent.
+    /// Create an agent.
     Agent {
-        /// In which domain.
+        /// Domain id, for example dom_1.
         #[arg(long)]
         domain: String,
-        /// Its name.
+        /// Name.
         name: String,
-        /// A queue it belongs to; repeat for several.
+        /// A queue of the agent (id or name). Repeatable.
         #[arg(long = "queue", value_name = "QUEUE")]
         queues: Vec<String>,
-        /// A channel it handles; repeat for several. None: all.
+        /// A channel of the agent; all by default. Repeatable.
         #[arg(long = "channel", value_name = "CHANNEL", value_parser = channel)]
         channels: Vec<v1::Channel>,
-        /// Points in all, 1 to 100.
+        /// Capacity in points, 1 to 100.
         #[arg(long)]
         capacity: Option<u32>,
         /// An `AgentSettings` as JSON.
         #[arg(long, value_name = "JSON")]
         settings: Option<String>,
     },
-    /// A touchpoint: an address customers reach.
+    /// Create a touchpoint: an address that customers reach.
     Touchpoint {
-        /// In which domain.
+        /// Domain id, for example dom_1.
         #[arg(long)]
         domain: String,
         /// The address: a number, a mail address, a widget's id.
         address: String,
-        /// Its channel.
+        /// Channel, for example voice, chat or email.
         #[arg(long, value_parser = channel)]
         channel: v1::Channel,
-        /// What it does with a new conversation.
+        /// Routing of new conversations.
         #[arg(long, default_value = "to-queue")]
         mode: Way,
-        /// A queue it leads to, in order of preference; repeat for several.
+        /// A target queue (id or name), in order of preference. Repeatable.
         #[arg(long = "queue", value_name = "QUEUE")]
         queues: Vec<String>,
         /// The agent of mode dedicated.
         #[arg(long)]
         agent: Option<String>,
-        /// Priority of what arrives here, 0 to 255.
+        /// Priority of new conversations, 0 to 255.
         #[arg(long, default_value_t = 0)]
         priority: u32,
-        /// How long an offer rings, for example 20s.
-        #[arg(long, value_parser = millis)]
+        /// Time to accept an offer, for example 20s.
+        #[arg(long = "ring-timeout", visible_alias = "ring", value_name = "TIME", value_parser = millis)]
         ring: Option<u64>,
-        /// The desk confirms offers by itself within this time, for example 3s.
+        /// Accept offers automatically; the desk confirms within this time, for example 3s.
         #[arg(long, value_parser = millis, conflicts_with = "ring")]
         automatic: Option<u64>,
-        /// When the dedicated agent does not come for this long, it waits in the queue.
+        /// Time to wait for the dedicated agent before falling back to the queue.
         #[arg(long, value_parser = millis, default_value = "60s")]
         fallback_after: u64,
     },
-    /// A conversation, as if a customer had reached a touchpoint.
+    /// Start a conversation, as if a customer had reached a touchpoint.
     Conversation {
         /// The touchpoint reached.
         #[arg(long)]
@@ -131,16 +134,16 @@ pub(super) enum What {
         /// Your own reference.
         #[arg(long, default_value = "")]
         reference: String,
-        /// Overrides the touchpoint's priority.
+        /// Override the touchpoint's priority.
         #[arg(long)]
         priority: Option<u32>,
-        /// What it asks of agents, instead of what its touchpoint says: a `Criteria` as JSON.
+        /// Override the touchpoint's agent criteria: a `Criteria` as JSON.
         #[arg(long, value_name = "JSON")]
         criteria: Option<String>,
-        /// What it weighs, within the domain's bounds for its channel.
+        /// Own weight, within the domain's bounds for its channel.
         #[arg(long, value_name = "POINTS")]
         weight: Option<u32>,
-        /// The former conversation of the customer that this one goes on with.
+        /// The customer's earlier conversation that this one continues.
         #[arg(long, value_name = "CONVERSATION", default_value = "")]
         continues: String,
     },
@@ -168,8 +171,10 @@ impl What {
                 let call = || async { admin().create_account(request.clone()).await };
                 out.line("Account", &client.call(call).await?, |account| account.id.clone())
             }
-            What::Domain { account, name, settings } => {
-                let settings = v1::DomainSettings { name, ..base("DomainSettings", settings.as_deref())? };
+            What::Domain { account, name, reservation_max, settings } => {
+                let mut settings =
+                    v1::DomainSettings { name, ..base("DomainSettings", settings.as_deref())? };
+                settings.hold_max_ms = reservation_max.or(settings.hold_max_ms);
                 let request = v1::CreateDomainRequest { mutation, account, settings: Some(settings) };
                 let call = || async { admin().create_domain(request.clone()).await };
                 out.line("Domain", &client.call(call).await?, |domain| domain.id.clone())
@@ -216,6 +221,7 @@ impl What {
                     continues,
                     criteria: criteria.map(|json| from_json("Criteria", &json)).transpose()?,
                     weight,
+                    ..Default::default()
                 };
                 let call = || async { RoutingClient::new(client.channel()).start(request.clone()).await };
                 out.line("StartResponse", &client.call(call).await?, |started| {

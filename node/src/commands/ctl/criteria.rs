@@ -20,17 +20,18 @@ Examples:
       '{\"steps\": [{\"required\": [{\"name\": \"es\", \"level\": 50}], \"lasts_ms\": 60000}]}'
   centralita ctl criteria conv_1_9 --anybody
 
-A touchpoint's are for those who arrive there from now on; a conversation's count at once, from the first step.";
+A touchpoint's criteria apply to new conversations. A conversation's criteria apply at once, from
+the first step.";
 
 /// Shows what is asked of agents, or replaces it.
 #[derive(Debug, clap::Args)]
 pub(super) struct Criteria {
     /// A touchpoint, or a conversation that waits: touch_1_1, conv_1_9.
     id: String,
-    /// All that is asked from now on: a `Criteria` as JSON. None: shows what is.
+    /// New criteria: a `Criteria` as JSON. Omit to show the current ones.
     #[arg(value_name = "JSON")]
     criteria: Option<String>,
-    /// Nothing is asked any more.
+    /// Remove all criteria.
     #[arg(long, conflicts_with = "criteria")]
     anybody: bool,
 }
@@ -67,7 +68,7 @@ impl Criteria {
                 client.call(call).await?
             }
             _ => {
-                return Err(Failure::new(Kind::Config, format!("'{id}' asks for nobody"))
+                return Err(Failure::new(Kind::Config, format!("'{id}' has no criteria"))
                     .remedy("name a touchpoint or a conversation: touch_1_1, conv_1_9"));
             }
         };

@@ -15,21 +15,21 @@ Examples:
   centralita ctl decline-reasons dom_1 --clear='by mistake'
   centralita ctl decline-reasons dom_1 --none
 
-An agent who declines for one of these reasons is not offered that conversation again for its time; for any other reason
-it is the domain's exclude_rejected_ms. Reasons that are not named stay.";
+An agent who declines is not offered that conversation again for the reason's time. The default is
+the domain's exclude_rejected_ms. Omitted reasons are unchanged.";
 
 /// Shows for how long declines exclude by their reasons, or changes it.
 #[derive(Debug, clap::Args)]
 pub(super) struct DeclineReasons {
-    /// Whose.
+    /// Domain id, for example dom_1.
     domain: String,
-    /// As desks give it, and for how long it excludes: up to 30 days; 0s: not at all.
+    /// A reason as desks send it, and its exclusion time: 0s to 30d.
     #[arg(value_name = "REASON=TIME", value_parser = reason)]
     reasons: Vec<v1::DeclineReason>,
-    /// Takes away all reasons, or this one, before others are set. Several: given again.
+    /// First remove all reasons, or this one. Repeatable.
     #[arg(long, value_name = "REASON", num_args = 0..=1, require_equals = true)]
     clear: Option<Vec<String>>,
-    /// All reasons exclude alike.
+    /// Remove all reasons.
     #[arg(long, conflicts_with_all = ["reasons", "clear"])]
     none: bool,
 }

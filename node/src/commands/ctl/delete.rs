@@ -11,12 +11,13 @@ Examples:
   centralita ctl delete queue_1_2
   centralita ctl delete agent_1_1
 
-An agent's work waits again at its age. What waits in a queue alone ends as expired.";
+A deleted agent's conversations wait again and keep their age. Conversations that wait only in a
+deleted queue end as expired.";
 
 /// Takes something out of its domain.
 #[derive(Debug, clap::Args)]
 pub(super) struct Delete {
-    /// For example queue_1_1, agent_1_1 or touch_1_1.
+    /// An id, not a name: queue_1_1, agent_1_1 or touch_1_1.
     id: String,
 }
 

@@ -12,15 +12,15 @@ Examples:
   centralita ctl devices dom_1
   centralita ctl devices dom_1 2
 
-Offers ring on all of them, and the first that accepts has it. An agent is gone when the last one is. It counts from an
-agent's next session on: of more than are allowed the oldest ends. With 1 a new session ends the one before.";
+Offers ring on all devices; the first to accept gets the conversation. An agent is gone when the
+last device is. The limit applies from an agent's next session: above it, the oldest session ends.";
 
 /// Shows on how many devices agents may be, or changes it.
 #[derive(Debug, clap::Args)]
 pub(super) struct Devices {
-    /// Whose.
+    /// Domain id, for example dom_1.
     domain: String,
-    /// 1 to 4.
+    /// Devices per agent: 1 to 4.
     most: Option<u32>,
 }
 

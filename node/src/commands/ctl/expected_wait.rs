@@ -19,13 +19,13 @@ Examples:
 /// Shows position and expected wait.
 #[derive(Debug, clap::Args)]
 pub(super) struct ExpectedWait {
-    /// A conversation that waits, or a queue for somebody who would arrive there now.
+    /// A waiting conversation, or a queue (id or name) for a new arrival.
     #[arg(value_name = "CONVERSATION|QUEUE")]
     id: String,
-    /// By which channel somebody would arrive; voice by default.
+    /// Channel of the arrival; voice by default.
     #[arg(long, value_name = "CHANNEL", value_parser = settings::channel)]
     channel: Option<v1::Channel>,
-    /// With which priority, 0 to 255; 0 by default.
+    /// Priority of the arrival, 0 to 255; 0 by default.
     #[arg(long, value_name = "N")]
     priority: Option<u32>,
 }
@@ -38,10 +38,13 @@ impl ExpectedWait {
             Who::OnArrival(OnArrival { queue: id, channel, priority: priority.unwrap_or(0) })
         } else if !id.starts_with("conv_") {
             let remedy = "name a conversation that waits, as conv_1_9, or a queue, as queue_1_1";
-            return Err(Failure::new(Kind::Config, format!("nobody waits for '{id}'")).remedy(remedy));
+            return Err(
+                Failure::new(Kind::Config, format!("'{id}' is not a conversation or a queue")).remedy(remedy)
+            );
         } else if channel.is_some() || priority.is_some() {
-            let remedy = "leave out --channel and --priority, or name a queue: they are for who would arrive";
-            return Err(Failure::new(Kind::Config, format!("{id} has its own")).remedy(remedy));
+            let remedy = "leave out --channel and --priority, or name a queue: they describe a new arrival";
+            return Err(Failure::new(Kind::Config, format!("{id} already has a channel and a priority"))
+                .remedy(remedy));
         } else {
             Who::Conversation(id)
         };

@@ -13,22 +13,22 @@ use proto::v1::supervisor_client::SupervisorClient;
 /// What can be explained.
 #[derive(Debug, Subcommand)]
 pub(super) enum What {
-    /// Why a conversation waits: for each agent of its queues, the first gate that fails.
+    /// Explain why a conversation waits: the first failing gate of each agent of its queues.
     Wait {
-        /// The conversation.
+        /// Conversation id, for example conv_1_9.
         conversation: String,
     },
-    /// Why an offer went to its agent: its place, who was passed over and why, who was next.
+    /// Explain why an offer went to its agent, with the agents passed over and the next ones.
     #[command(
         after_help = "Examples:\n  centralita ctl explain pick offer_1_7\n  centralita ctl explain pick conv_1_3"
     )]
     Pick {
-        /// The offer, live or over; or a conversation, for the offer that it has now.
+        /// An offer, live or ended, or a conversation for its current offer.
         offer: String,
     },
-    /// Why nobody of a queue gets work: its agents by the first gate that fails.
+    /// Explain why a queue's agents get no work, grouped by the first failing gate.
     Queue {
-        /// The queue.
+        /// Queue id or name.
         queue: String,
     },
 }

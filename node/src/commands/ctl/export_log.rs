@@ -26,10 +26,10 @@ pub(super) struct ExportLog {
     /// The shard that holds this domain.
     #[arg(long, conflicts_with = "shard")]
     domain: Option<String>,
-    /// Begins at the node's last snapshot although its log goes further back: a smaller file.
+    /// Start at the node's last snapshot, for a smaller file.
     #[arg(long)]
     from_snapshot: bool,
-    /// Replaces the file if there is one.
+    /// Overwrite an existing file.
     #[arg(long)]
     force: bool,
     /// The file to write.
@@ -39,7 +39,7 @@ pub(super) struct ExportLog {
 impl ExportLog {
     pub(super) async fn run(self, client: &Client, out: Output) -> Result<(), Failure> {
         if self.file.exists() && !self.force {
-            let there = format!("{} is there already", self.file.display());
+            let there = format!("{} already exists", self.file.display());
             return Err(Failure::new(Kind::Config, there).remedy("name another file, or give --force"));
         }
         let shard = self.shard(client).await?;

@@ -92,7 +92,8 @@ fn check_file(part: &Path) -> Result<Written, Failure> {
 
 /// Reads a file of so many bytes once more, from its beginning to its end.
 pub(super) fn check(from: impl Read, bytes: u64) -> Result<Written, Failure> {
-    let damaged = |error| Failure::new(Kind::Other, format!("what the node sent is not whole: {error}"));
+    let damaged =
+        |error| Failure::new(Kind::Other, format!("the received log is incomplete or damaged: {error}"));
     let mut reader = LogReader::open(from).map_err(damaged)?;
     let first = reader.header().first;
     let snapshot = reader.take_snapshot().map(|snapshot| snapshot.head.index);

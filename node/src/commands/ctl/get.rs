@@ -63,7 +63,7 @@ pub(super) async fn run(client: &Client, out: Output, id: &str) -> Result<(), Fa
                 with_settings(&table, "TouchpointSettings", &settings, &[])
             })
         }
-        _ => Err(Failure::new(Kind::Config, format!("'{id}' is no id"))
+        _ => Err(Failure::new(Kind::Config, format!("'{id}' is not the id of a resource"))
             .remedy("ids look like dom_1, queue_1_1, agent_1_1, touch_1_1 or conv_1_1")),
     }
 }
@@ -154,7 +154,8 @@ fn conversation(found: &v1::Conversation, rules: Option<usize>) -> String {
 
 /// The page that holds one id alone: lists are in the order of ids.
 fn only(wanted: &str, id: &str) -> Result<v1::ListRequest, Failure> {
-    let other = || Failure::new(Kind::Config, format!("'{id}' is something else: name one as {wanted}_1_1"));
+    let other =
+        || Failure::new(Kind::Config, format!("'{id}' is the wrong kind of id: give one like {wanted}_1_1"));
     let parts: Vec<&str> = id.split('_').collect();
     let [prefix, domain, number] = parts[..] else { return Err(other()) };
     let number: u64 = number.parse().map_err(|_| other())?;

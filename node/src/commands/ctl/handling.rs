@@ -14,52 +14,53 @@ use std::path::PathBuf;
 pub(super) const EXAMPLES: &str = "\
 Examples:
   centralita ctl handling dom_1
-  centralita ctl handling dom_1 --connect voice=10s
-  centralita ctl handling dom_1 --connect voice=10s --idle whatsapp=5 --idle email=0 --extend 5m
-  centralita ctl handling dom_1 --connect voice=none    # accepted in one step again
-  centralita ctl handling dom_1 --clear=idle
+  centralita ctl handling dom_1 --connect-timeout voice=10s
+  centralita ctl handling dom_1 --awaiting-customer-weight email=0 --wrap-up-extension 5m
+  centralita ctl handling dom_1 --connect-timeout voice=none    # accepted in one step again
+  centralita ctl handling dom_1 --clear=awaiting-customer-weight
   centralita ctl --json handling dom_1 > handling.json
   centralita ctl handling dom_2 --file handling.json
   centralita ctl handling dom_1 --none
 
---connect CHANNEL=TIME makes an accept of that channel a matter of two steps: who accepts is to be connected
-with the customer, and has the conversation once the desk says so, within the time; else it is a miss.
---idle CHANNEL=POINTS is what a conversation weighs while it waits on its customer.
---extend TIME is by how much a wrap-up may be extended in all.
-What is not given stays. What is under way goes on as it began.";
+With a connect timeout an accept has two steps: the agent accepts, then the desk reports the
+connection. No connection in time is a miss.
+Omitted settings are unchanged. Work in progress keeps its settings.";
 
 /// A part of a domain's handling.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 enum Part {
-    /// All of --connect.
+    /// All connect timeouts.
+    #[value(name = "connect-timeout", alias = "connect")]
     Connect,
-    /// All of --idle.
+    /// All awaiting-customer weights.
+    #[value(name = "awaiting-customer-weight", alias = "idle")]
     Idle,
-    /// --extend.
+    /// The wrap-up extension.
+    #[value(name = "wrap-up-extension", alias = "extend")]
     Extend,
 }
 
 /// Shows a domain's handling, or changes it.
 #[derive(Debug, clap::Args)]
 pub(super) struct Handling {
-    /// Whose.
+    /// Domain id, for example dom_1.
     domain: String,
-    /// How long a connection may take after an accept: 1 s to 5 min, or none. Several: given again.
-    #[arg(long, value_name = "CHANNEL=TIME", value_parser = within)]
+    /// Time to connect after an accept: 1 s to 5 min, or none. Repeatable.
+    #[arg(long = "connect-timeout", visible_alias = "connect", value_name = "CHANNEL=TIME", value_parser = within)]
     connect: Vec<(i32, Option<u64>)>,
-    /// Points of a conversation that waits on its customer: 0 to 100, or none. Several: given again.
-    #[arg(long, value_name = "CHANNEL=POINTS", value_parser = points)]
+    /// Weight of a conversation that awaits its customer: 0 to 100, or none. Repeatable.
+    #[arg(long = "awaiting-customer-weight", visible_alias = "idle", value_name = "CHANNEL=POINTS", value_parser = points)]
     idle: Vec<(i32, Option<u32>)>,
-    /// By how much a wrap-up may be extended in all: up to 4 h.
-    #[arg(long, value_name = "TIME", value_parser = millis)]
+    /// Limit of a wrap-up's total extension: up to 4 h.
+    #[arg(long = "wrap-up-extension", visible_alias = "extend", value_name = "TIME", value_parser = millis)]
     extend: Option<u64>,
-    /// Takes away all of it, or this part, before others are set. Several: given again.
+    /// First remove all settings, or this part. Repeatable.
     #[arg(long, value_name = "PART", num_args = 0..=1, require_equals = true)]
     clear: Option<Vec<Part>>,
-    /// All of it as JSON, as `ctl --json handling` prints it.
+    /// All settings as JSON, as `ctl --json handling` prints them.
     #[arg(long, value_name = "FILE", conflicts_with_all = ["connect", "idle", "extend", "clear"])]
     file: Option<PathBuf>,
-    /// Takes all of it away.
+    /// Remove all settings.
     #[arg(long, conflicts_with_all = ["connect", "idle", "extend", "clear", "file"])]
     none: bool,
 }
@@ -82,7 +83,7 @@ fn points(text: &str) -> Result<(i32, Option<u32>), String> {
     if points == NONE {
         return Ok((channel, None));
     }
-    let read = points.parse().map_err(|_| format!("'{points}' is no number of points: use 0 to 100"))?;
+    let read = points.parse().map_err(|_| format!("'{points}' is not a number of points: use 0 to 100"))?;
     Ok((channel, Some(read)))
 }
 
@@ -116,8 +117,8 @@ impl Handling {
 
     /// The present handling with what is given in place of it.
     fn over(&self, mut present: v1::Handling) -> Result<v1::Handling, Failure> {
-        once("--connect", self.connect.iter().map(|(channel, _)| *channel))?;
-        once("--idle", self.idle.iter().map(|(channel, _)| *channel))?;
+        once("--connect-timeout", self.connect.iter().map(|(channel, _)| *channel))?;
+        once("--awaiting-customer-weight", self.idle.iter().map(|(channel, _)| *channel))?;
         let clears = |part| match self.clear.as_deref() {
             None => self.none,
             Some(parts) => parts.is_empty() || parts.contains(&part),
@@ -217,14 +218,16 @@ mod tests {
             (["--connect", "fax=10s"], "fax"),
             (["--connect", "voice"], "should look like voice="),
             (["--connect", "voice=soon"], "soon"),
-            (["--idle", "email=few"], "'few' is no number of points"),
+            (["--idle", "email=few"], "'few' is not a number of points"),
         ] {
             let error = given(&args).expect_err("wrong");
             assert!(error.contains(said), "{error}");
         }
         let twice =
             given(&["--idle", "email=1", "--idle", "email=2"]).expect("parsed").over(v1::Handling::default());
-        assert!(twice.expect_err("twice").message.contains("--idle names a channel twice"));
+        assert!(
+            twice.expect_err("twice").message.contains("--awaiting-customer-weight names a channel twice")
+        );
     }
 
     #[test]

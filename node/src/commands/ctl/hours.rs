@@ -19,26 +19,27 @@ Examples:
   centralita ctl hours queue_1_1 --hold              # the same schedule
   centralita ctl hours queue_1_1 --none
 
-While its hours last a queue makes offers. After them it is closed: who waits there waits on, at its age, and what
-rings goes on ringing. With --serve-out it goes on making offers until nobody waits for one and none rings.
-What is not given stays. The queue's policy decides about those who come while it is closed:
+A queue makes offers during its opening hours. After closing, conversations keep waiting with
+their age, and current offers keep ringing. With --serve-out, offers continue until no
+conversation waits or rings. Omitted settings are unchanged.
+The queue's policy handles arrivals while it is closed:
   centralita ctl policy queue_1_1 --add-rule '0s when open < 1 then close \"we are closed\"'";
 
 /// Shows a queue's hours, or lets it keep to a schedule.
 #[derive(Debug, clap::Args)]
 pub(super) struct Hours {
-    /// Whose.
+    /// Queue id or name.
     queue: String,
     /// The name of a schedule of its domain.
     #[arg(conflicts_with = "none")]
     schedule: Option<String>,
-    /// Who waits when hours end is served out.
+    /// Serve the waiting conversations after closing time.
     #[arg(long)]
     serve_out: bool,
-    /// Who waits when hours end waits on: the default.
+    /// Keep conversations waiting until the next opening: the default.
     #[arg(long, conflicts_with = "serve_out")]
     hold: bool,
-    /// It is always open.
+    /// Remove the opening hours: the queue is always open.
     #[arg(long, conflicts_with_all = ["serve_out", "hold"])]
     none: bool,
 }
@@ -85,7 +86,7 @@ impl Hours {
         let schedule = schedule.ok_or_else(|| {
             let domain = get::domain_of(&self.queue);
             missing(&format!(
-                "{} keeps to no schedule yet: name one of those that `centralita ctl schedules {domain}` lists",
+                "{} has no schedule yet: name one of those that `centralita ctl schedules {domain}` lists",
                 self.queue
             ))
         })?;

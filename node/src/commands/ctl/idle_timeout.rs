@@ -14,18 +14,18 @@ Examples:
   centralita ctl idle-timeout dom_1 15m
   centralita ctl idle-timeout dom_1 --none
 
-An agent that is available, has nothing in hand, and whose desk shows nobody for so long becomes unavailable as `idle`,
-and is available again when it says so. Desks say with their heartbeats that somebody is there.";
+An available agent with no work and no desk activity for this time becomes unavailable with reason
+`idle`, until it sets itself available again. Desks report activity with their heartbeats.";
 
 /// Shows a domain's idle time-out, or replaces it.
 #[derive(Debug, clap::Args)]
 pub(super) struct IdleTimeout {
-    /// Whose.
+    /// Domain id, for example dom_1.
     domain: String,
-    /// After how long: 10 s to 24 h.
+    /// Timeout: 10 s to 24 h.
     #[arg(value_name = "TIME", value_parser = millis)]
     after: Option<u64>,
-    /// Agents wait for work for as long as they like.
+    /// Disable the timeout.
     #[arg(long, conflicts_with = "after")]
     none: bool,
 }

@@ -15,9 +15,9 @@ Examples:
 /// Shows what an agent may pull, the first in line first.
 #[derive(Debug, clap::Args)]
 pub(super) struct Inbox {
-    /// Whose.
+    /// Agent id, for example agent_1_1.
     agent: String,
-    /// Shows at most so many: 1 to 1,000.
+    /// Maximum number of conversations: 1 to 1,000.
     #[arg(long, value_name = "NUMBER", default_value_t = 100, value_parser = clap::value_parser!(u32).range(1..=1_000))]
     limit: u32,
 }

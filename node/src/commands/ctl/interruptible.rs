@@ -16,21 +16,21 @@ Examples:
   centralita ctl interruptible dom_1 --clear=sms
   centralita ctl interruptible dom_1 --none
 
-Work of these channels is laid aside for calls and all other work: only that counts when such work is offered. What can be
-interrupted is offered while there is room beside everything that the agent has. Channels that are not named stay.";
+Interruptible work does not count against an agent's capacity when other work is offered. It is
+offered only if it fits with all of the agent's work. Omitted channels are unchanged.";
 
 /// Shows which work can be interrupted in a domain, or changes it.
 #[derive(Debug, clap::Args)]
 pub(super) struct Interruptible {
-    /// Whose.
+    /// Domain id, for example dom_1.
     domain: String,
-    /// Channels whose work can be interrupted from now on, with commas between; never voice.
+    /// Channels to make interruptible, separated by commas; never voice.
     #[arg(value_name = "CHANNELS", value_delimiter = ',', value_parser = channel)]
     channels: Vec<v1::Channel>,
-    /// Takes away all channels, or this one, before others are set. Several: given again.
+    /// First remove all channels, or this one. Repeatable.
     #[arg(long, value_name = "CHANNEL", num_args = 0..=1, require_equals = true, value_parser = channel_name::canonical)]
     clear: Option<Vec<String>>,
-    /// Nothing can be interrupted.
+    /// Disable interruptions.
     #[arg(long, conflicts_with_all = ["channels", "clear"])]
     none: bool,
 }

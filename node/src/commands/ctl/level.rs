@@ -11,9 +11,9 @@ use proto::v1::cluster_client::ClusterClient;
 
 /// Shown by `--help`.
 pub(super) const EXAMPLES: &str = "\
-A cluster runs at one feature level, a release knows all up to its own. The level rises by itself as soon as
-all nodes run a release that knows the next; from then on no node can go back to the release before. To
-try a release first: hold the level, upgrade all nodes, and let it rise when you are content.
+A cluster runs at one feature level. The level rises automatically once all nodes support the next
+one; after that no node can be downgraded. To try a release, hold the level, upgrade all nodes,
+and release the level when you are satisfied.
 
 Examples:
   centralita ctl level
@@ -23,10 +23,10 @@ Examples:
 /// What to do about it; nothing: show it.
 #[derive(Debug, clap::Args)]
 pub(super) struct Level {
-    /// Stay at the present level, whatever the nodes know.
+    /// Keep the current level, even if all nodes support a higher one.
     #[arg(long, conflicts_with = "release")]
     hold: bool,
-    /// Let it rise again.
+    /// Let the level rise again.
     #[arg(long)]
     release: bool,
 }

@@ -47,41 +47,41 @@ impl Stage {
 /// What can be listed.
 #[derive(Debug, Subcommand)]
 pub(super) enum What {
-    /// All accounts.
+    /// List accounts.
     Accounts,
-    /// All domains.
+    /// List domains.
     Domains {
-        /// Only this account's.
+        /// Filter by account.
         #[arg(long, default_value = "")]
         account: String,
     },
-    /// Queues with their present figures.
+    /// List queues with their current figures.
     Queues(InDomain),
-    /// Agents with what they do now.
+    /// List agents with their presence and load.
     Agents(InDomain),
-    /// Touchpoints.
+    /// List touchpoints.
     Touchpoints(InDomain),
-    /// Conversations the core still knows.
+    /// List live and recently ended conversations.
     Conversations {
         /// Of which domain, and how many.
         #[command(flatten)]
         of: InDomain,
-        /// Only in this stage; repeat for several.
+        /// Filter by stage. Repeatable.
         #[arg(long = "stage", value_name = "STAGE")]
         stages: Vec<Stage>,
-        /// Only those of this queue.
+        /// Filter by queue (id or name).
         #[arg(long, default_value = "")]
         queue: String,
-        /// Only those that this agent has, or that ring there.
+        /// Filter by the assigned or offered agent.
         #[arg(long, default_value = "")]
         agent: String,
-        /// Only those that came by this channel; repeat for several.
+        /// Filter by channel. Repeatable.
         #[arg(long = "channel", value_name = "CHANNEL", value_parser = settings::channel)]
         channels: Vec<v1::Channel>,
-        /// Only this customer's: a number or mail address in any notation, or any other name to the letter.
+        /// Filter by customer: a number or mail address in any notation, or an exact name.
         #[arg(long, default_value = "")]
         customer: String,
-        /// Only those with this reference of yours, to the letter.
+        /// Filter by your exact reference.
         #[arg(long, default_value = "")]
         reference: String,
     },
@@ -90,10 +90,10 @@ pub(super) enum What {
 /// Of which domain, and how many.
 #[derive(Debug, clap::Args)]
 pub(super) struct InDomain {
-    /// The domain.
+    /// Domain id, for example dom_1.
     #[arg(long)]
     domain: String,
-    /// Lists at most so many.
+    /// Maximum number of entries.
     #[arg(long, default_value_t = 1_000)]
     limit: usize,
 }

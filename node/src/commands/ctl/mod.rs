@@ -67,16 +67,16 @@ Examples:
   centralita ctl skills agent_1_1 es=90 billing=50
   centralita ctl policy queue_1_1 --service '80% in 20s' --rule '60s then move queue_1_2'
   centralita ctl channel-rules dom_1 --rule 'block chat,sms during voice'
-  centralita ctl handling dom_1 --connect voice=10s --idle whatsapp=5 --extend 5m
-  centralita ctl pace dom_1 --offers 3 --per 60s
+  centralita ctl handling dom_1 --connect-timeout voice=10s --wrap-up-extension 5m
+  centralita ctl offer-rate-limit dom_1 --offers 3 --per 60s
   centralita ctl weight-bounds dom_1 --own email=5-80
   centralita ctl idle-timeout dom_1 15m
   centralita ctl decline-reasons dom_1 busy=30s wrong-skill=1h
-  centralita ctl callback dom_1 --attempts 3 --retry 10m --expire 4h --resume 2m
-  centralita ctl call-back conv_1_9 --contact '+34 600 111 222'
+  centralita ctl callback settings dom_1 --attempts 3 --retry 10m --expire 4h --resume 2m
+  centralita ctl callback request conv_1_9 --contact '+34 600 111 222'
   centralita ctl schedule dom_1 office --zone Europe/Madrid --week 'mon-fri 09:00-18:00'
   centralita ctl hours queue_1_1 office --serve-out
-  centralita ctl ring queue_1_1 3
+  centralita ctl simultaneous-offers queue_1_1 3
   centralita ctl consult conv_1_9 --agent agent_1_2
   centralita ctl abandon conv_1_9
   centralita ctl inbox agent_1_1
@@ -90,20 +90,20 @@ Examples:
   centralita ctl backup /var/backups/centralita
   centralita ctl watch queues --domain dom_1
   centralita ctl watch conversation conv_1_9
-  centralita ctl picture dom_1
+  centralita ctl snapshot dom_1
   centralita ctl --json get agent_1_1 | jq .load";
 
-/// Operates a running cluster.
+/// Operate a running cluster.
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Args {
-    /// A node, or several with commas between; the first that answers is asked.
+    /// Node addresses, separated by commas; the first that answers is used.
     #[arg(long, env = "CENTRALITA_TARGET", default_value = "127.0.0.1:7400", global = true)]
     target: String,
-    /// Prints JSON instead of tables.
+    /// Print JSON instead of tables.
     #[arg(long, global = true)]
     json: bool,
-    /// Who acts, as events will say.
+    /// Supervisor name to record in events.
     #[arg(long = "as", value_name = "NAME", env = "USER", default_value = "ctl", global = true)]
     supervisor: String,
     /// What to do.
@@ -113,82 +113,82 @@ pub struct Args {
 
 #[derive(Debug, Subcommand)]
 enum Command {
-    /// Shows nodes, shards, leaders, lag, what moves, and what is wrong with what to do.
+    /// Show nodes, shards, leaders, lag, moves, and problems with their remedies.
     Cluster,
-    /// Takes nodes out of service, for good or for a while.
+    /// Drain, undrain or remove a node.
     Node {
         /// What to do.
         #[command(subcommand)]
         what: node::Node,
     },
-    /// Moves a domain to another shard while it works.
+    /// Move a running domain to another shard.
     #[command(name = "move", after_help = move_domain::EXAMPLES)]
     Move(move_domain::MoveDomain),
-    /// Shows the cluster's feature level, holds it, or lets it rise.
+    /// Show, hold or release the cluster's feature level.
     #[command(after_help = level::EXAMPLES)]
     Level(level::Level),
-    /// Says how many replicas every shard should have, and waits until they do.
+    /// Set the number of replicas per shard and wait for them.
     #[command(after_help = replicas::EXAMPLES)]
     Replicas(replicas::Replicas),
-    /// Makes something; prints its id.
+    /// Create a resource and print its id.
     Create {
         /// What to make.
         #[command(subcommand)]
         what: create::What,
     },
-    /// Changes settings of what there is.
+    /// Update the settings of a resource.
     #[command(after_help = update::EXAMPLES)]
     Update(update::Update),
-    /// Takes a queue, an agent or a touchpoint out of its domain.
+    /// Delete a queue, an agent or a touchpoint.
     #[command(after_help = delete::EXAMPLES)]
     Delete(delete::Delete),
-    /// Lists what there is.
+    /// List resources.
     List {
         /// What to list.
         #[command(subcommand)]
         what: list::What,
     },
-    /// Shows one thing, by its id.
+    /// Show one resource.
     Get {
-        /// For example dom_1, queue_1_1, agent_1_1, touch_1_1 or conv_1_1.
+        /// An id (dom_1, queue_1_1, agent_1_1, touch_1_1, conv_1_1) or a queue's name.
         id: String,
     },
-    /// Follows what happens, until Ctrl-C.
+    /// Follow events or queues until Ctrl-C.
     Watch {
         /// What to follow.
         #[command(subcommand)]
         what: watch::What,
     },
-    /// Shows a whole domain as of one event, and how to watch its events from there.
-    #[command(after_help = picture::EXAMPLES)]
+    /// Show a whole domain as of one event, and the command to watch later events.
+    #[command(name = "snapshot", visible_alias = "picture", after_help = picture::EXAMPLES)]
     Picture(picture::Picture),
-    /// Explains a decision.
+    /// Explain a routing decision.
     Explain {
         /// What to explain.
         #[command(subcommand)]
         what: explain::What,
     },
-    /// Shows position and expected wait: of a conversation, or of who would arrive at a queue now.
+    /// Show the position and expected wait of a conversation or a new arrival.
     #[command(after_help = expected_wait::EXAMPLES)]
     ExpectedWait(expected_wait::ExpectedWait),
-    /// Writes a shard's log into a file, to be applied again with `centralita-sim replay`.
+    /// Export a shard's log to a file for `centralita-sim replay`.
     #[command(after_help = export_log::EXAMPLES)]
     ExportLog(export_log::ExportLog),
-    /// Brings a backup up to date: a folder from which a cluster can begin again.
+    /// Create or update a backup.
     #[command(after_help = backup::EXAMPLES)]
     Backup(backup::Backup),
-    /// Moves a conversation.
+    /// Transfer a conversation.
     #[command(after_help = act::TRANSFER_EXAMPLES)]
     Transfer(act::Transfer),
-    /// Closes a conversation, in whatever state it is.
+    /// Close a conversation in any state.
     #[command(after_help = "Example: centralita ctl close conv_1_9 --reason spam")]
     Close(act::Close),
-    /// Sets an agent's presence.
+    /// Set an agent's presence.
     #[command(
         after_help = "Examples: centralita ctl presence agent_1_1 unavailable --reason lunch\n          centralita ctl presence agent_1_1 unavailable --reason coaching --force"
     )]
     Presence(act::Presence),
-    /// Pauses a queue, or lets it go on.
+    /// Pause or resume a queue.
     #[command(
         after_help = "Examples: centralita ctl pause queue_1_1\n          centralita ctl pause queue_1_1 --resume"
     )]
@@ -196,82 +196,83 @@ enum Command {
     /// Show or change an agent's skills.
     #[command(after_help = skills::EXAMPLES)]
     Skills(skills::Skills),
-    /// Shows what a touchpoint or a conversation asks of agents, or replaces it.
+    /// Show or set the agent criteria of a touchpoint or a conversation.
     #[command(after_help = criteria::EXAMPLES)]
     Criteria(criteria::Criteria),
-    /// Show or change a queue's policy: rules for those who wait, and its service.
+    /// Show or change a queue's policy: waiting rules and service target.
     #[command(after_help = policy::EXAMPLES)]
     Policy(policy::Policy),
-    /// Ends an agent's session; its work waits again at its age.
+    /// Log an agent out; its conversations wait again and keep their age.
     #[command(after_help = "Example: centralita ctl log-out agent_1_1")]
     LogOut(act::LogOut),
-    /// Changes the priority of waiting work; its age stays.
+    /// Set the priority of a waiting conversation; it keeps its age.
     #[command(after_help = "Example: centralita ctl reprioritise conv_1_9 2")]
     Reprioritise(act::Reprioritise),
 
-    /// Show or change what agents are not offered while they work on something else.
+    /// Show or change the channels that are blocked during work on other channels.
     #[command(after_help = channel_rules::EXAMPLES)]
     ChannelRules(channel_rules::ChannelRules),
-    /// Show or change how a domain handles contacts that an agent has accepted.
+    /// Show or change connect timeouts, awaiting-customer weights and the wrap-up extension.
     #[command(after_help = handling::EXAMPLES)]
     Handling(handling::Handling),
-    /// Show or change how many conversations agents are offered within a time.
-    #[command(after_help = pace::EXAMPLES)]
+    /// Show or change the limit of offers per agent and period.
+    #[command(name = "offer-rate-limit", visible_alias = "pace", after_help = pace::EXAMPLES)]
     Pace(pace::Pace),
-    /// Show or change within which bounds conversations may have a weight of their own.
+    /// Show or change the bounds of conversations' own weights.
     #[command(after_help = weights::EXAMPLES)]
     WeightBounds(weights::WeightBounds),
-    /// Gives a conversation a weight of its own, or takes it away.
+    /// Set or clear a conversation's own weight.
     #[command(after_help = weights::WEIGHT_EXAMPLES)]
     Weight(weights::Weight),
     /// Show or set the agents' idle timeout.
     #[command(after_help = idle_timeout::EXAMPLES)]
     IdleTimeout(idle_timeout::IdleTimeout),
-    /// Show or set on how many devices an agent may be at once.
+    /// Show or set the number of devices per agent.
     #[command(after_help = devices::EXAMPLES)]
     Devices(devices::Devices),
-    /// Show or change which work is laid aside for calls and other work.
+    /// Show or change the channels that other work may interrupt.
     #[command(after_help = interruptible::EXAMPLES)]
     Interruptible(interruptible::Interruptible),
     /// Show or change the exclusion time for each decline reason.
     #[command(after_help = decline_reasons::EXAMPLES)]
     DeclineReasons(decline_reasons::DeclineReasons),
-    /// Show or change how a domain calls customers back.
-    #[command(after_help = callback::EXAMPLES)]
+    /// Request or cancel a callback; show or change callback settings.
     Callback(callback::Callback),
-    /// Says that a customer who waits is to be called back, or ends a callback.
-    #[command(after_help = callback::CALL_BACK_EXAMPLES)]
-    CallBack(callback::CallBack),
-    /// Shows to how many agents a queue offers a conversation at once, or changes it.
-    #[command(after_help = ring::EXAMPLES)]
+    /// Request or cancel a callback: an alias of `ctl callback request`.
+    #[command(hide = true, after_help = callback::REQUEST_EXAMPLES)]
+    CallBack(callback::Request),
+    /// Show or set the number of agents that a queue offers a conversation to at once.
+    #[command(name = "simultaneous-offers", visible_alias = "ring", after_help = ring::EXAMPLES)]
     Ring(ring::Ring),
-    /// Shows who is consulted about a conversation, or asks an agent, hands it over, or ends that.
+    /// Show, start, complete or end a consultation.
     #[command(after_help = consult::EXAMPLES)]
     Consult(consult::Consult),
-    /// Says that a conversation waits on its customer, or no longer does.
+    /// Mark a conversation as awaiting its customer, or clear the mark.
     #[command(
-        after_help = "Examples: centralita ctl idle conv_1_9\n          centralita ctl idle conv_1_9 --over"
+        name = "awaiting-customer",
+        visible_alias = "idle",
+        after_help = "Examples: centralita ctl awaiting-customer conv_1_9\n          centralita ctl awaiting-customer conv_1_9 --over"
     )]
     Idle(act::Idle),
-    /// Ends the contact of a conversation that an agent has; wrap-up follows.
+    /// End the contact of an assigned conversation; wrap-up follows.
     #[command(after_help = "Example: centralita ctl end-contact conv_1_9")]
     EndContact(act::EndContact),
-    /// Says that a customer has left.
+    /// Report that a customer has left.
     #[command(after_help = abandon::EXAMPLES)]
     Abandon(abandon::Abandon),
-    /// Shows what an agent may pull.
+    /// List the conversations that an agent may pull.
     #[command(after_help = inbox::EXAMPLES)]
     Inbox(inbox::Inbox),
-    /// Lets a wrap-up last longer.
+    /// Extend a wrap-up.
     #[command(after_help = "Example: centralita ctl extend conv_1_9 2m")]
     Extend(act::Extend),
-    /// Show, make, change or delete a schedule of a domain.
+    /// Show, create, change or delete a schedule of a domain.
     #[command(after_help = schedule::EXAMPLES)]
     Schedule(schedule::Schedule),
-    /// Lists the schedules of a domain.
+    /// List the schedules of a domain.
     #[command(after_help = "Example: centralita ctl schedules dom_1")]
     Schedules(schedule::Schedules),
-    /// Show whether a queue is open, or let it keep to a schedule of its domain.
+    /// Show or set a queue's opening hours.
     #[command(after_help = hours::EXAMPLES)]
     Hours(hours::Hours),
 }

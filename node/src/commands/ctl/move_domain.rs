@@ -11,24 +11,24 @@ use proto::v1::cluster_state::r#move::Progress;
 
 /// Shown by `--help`.
 pub(super) const EXAMPLES: &str = "\
-A domain stays on the shard that it was born on until you move it. It rests while it is sent, for some tens
-of milliseconds and longer the larger it is: calls wait for that, sessions go on, events go on without a
-gap, and its time stands still meanwhile. A shard takes part in one move at a time.
+A domain stays on its first shard until you move it. A move pauses it for some tens of
+milliseconds, longer for a large domain: calls wait, its clock stops, and sessions and events
+continue without a gap. A shard takes part in one move at a time.
 
 Examples:
   centralita ctl move dom_7 --to 3
-  centralita ctl cluster               # shows what is on its way
-  centralita ctl move dom_7 --cancel   # it stays, if it has no new place yet";
+  centralita ctl cluster               # show moves in progress
+  centralita ctl move dom_7 --cancel   # possible until the domain has arrived";
 
 /// Which domain, and where.
 #[derive(Debug, clap::Args)]
 pub(super) struct MoveDomain {
     /// The domain, for example dom_7.
     domain: String,
-    /// The number of the shard that it is to go to.
+    /// Number of the target shard.
     #[arg(long, required_unless_present = "cancel", conflicts_with = "cancel")]
     to: Option<u32>,
-    /// It is to stay where it is.
+    /// Cancel the move.
     #[arg(long)]
     cancel: bool,
 }

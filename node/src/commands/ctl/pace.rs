@@ -1,4 +1,4 @@
-//! `ctl pace`: how many conversations agents are offered within a time.
+//! `ctl offer-rate-limit`: how many conversations agents are offered within a time.
 
 use super::client::Client;
 use super::output::{Output, time};
@@ -10,26 +10,26 @@ use proto::v1::admin_client::AdminClient;
 
 pub(super) const EXAMPLES: &str = "\
 Examples:
-  centralita ctl pace dom_1
-  centralita ctl pace dom_1 --offers 3 --per 60s
-  centralita ctl pace dom_1 --offers 5               # within the same time
-  centralita ctl pace dom_1 --none
+  centralita ctl offer-rate-limit dom_1
+  centralita ctl offer-rate-limit dom_1 --offers 3 --per 60s
+  centralita ctl offer-rate-limit dom_1 --offers 5               # within the same time
+  centralita ctl offer-rate-limit dom_1 --none
 
-No agent is offered more than so many conversations within so long, in a window that slides: who is first in the
-morning does not take the whole backlog. Transfers to an agent count, and are made all the same.";
+The limit applies to each agent in a sliding window, so the first agent of the morning does not
+get the whole backlog. Transfers to an agent count, but are never blocked.";
 
 /// Shows a domain's pace of offers, or changes it.
 #[derive(Debug, clap::Args)]
 pub(super) struct Pace {
-    /// Whose.
+    /// Domain id, for example dom_1.
     domain: String,
-    /// How many: 1 to 20.
+    /// Offers per agent and period: 1 to 20.
     #[arg(long, value_name = "NUMBER", value_parser = clap::value_parser!(u32).range(1..=20))]
     offers: Option<u32>,
-    /// Within how long: 1 s to 1 h.
+    /// Period: 1 s to 1 h.
     #[arg(long, value_name = "TIME", value_parser = millis)]
     per: Option<u64>,
-    /// As many as there are.
+    /// Disable the limit.
     #[arg(long, conflicts_with_all = ["offers", "per"])]
     none: bool,
 }
@@ -61,7 +61,7 @@ impl Pace {
         let per_ms = self.per.or(present.map(|pace| pace.per_ms));
         let (Some(offers), Some(per_ms)) = (offers, per_ms) else {
             return Err(missing(
-                "the domain has no pace yet: give --offers and --per, as --offers 3 --per 60s",
+                "the domain has no offer rate limit yet: give --offers and --per, as --offers 3 --per 60s",
             ));
         };
         Ok(v1::Pace { offers, per_ms })

@@ -1,4 +1,4 @@
-//! `ctl picture`: a domain as of one event.
+//! `ctl snapshot`: a domain as of one event.
 
 use super::client::{Client, refused};
 use super::fetch::leader_of;
@@ -13,22 +13,23 @@ use tonic::Streaming;
 
 pub(super) const EXAMPLES: &str = "\
 Examples:
-  centralita ctl picture dom_1
-  centralita ctl --json picture dom_1 | jq -c '.agents.agents[]? | {id, load}'
+  centralita ctl snapshot dom_1
+  centralita ctl --json snapshot dom_1 | jq -c '.agents.agents[]? | {id, load}'
 
-The queues, agents, touchpoints and live conversations of a domain, all as of one event, from the
-replica of the node that is asked, or of the leader where that has none. With --json: one batch a line, the header first. Events from
-there on, without a gap or an overlap: as the line `go on with` says.";
+A snapshot holds a domain's queues, agents, touchpoints and live conversations. It comes from the
+target node's replica, or from the leader if the node has none. --json prints one batch per line,
+the header first. The line `go on with` gives the command for later events, without gap or
+overlap.";
 
 /// Shows a whole domain as of one event.
 #[derive(Debug, clap::Args)]
 pub(super) struct Picture {
     /// The domain, for example dom_1.
     domain: String,
-    /// Not before this event, for whoever has seen it: a node that is behind is waited for.
+    /// Wait until the node has applied this event.
     #[arg(long, value_name = "SEQUENCE", default_value_t = 0)]
     not_before: u64,
-    /// Only if the record is still the one of this incarnation, as an event seen before says.
+    /// Fail unless the event record has this incarnation, taken from an earlier event.
     #[arg(long, default_value_t = 0)]
     incarnation: u64,
 }

@@ -26,9 +26,9 @@ const LOOK: Duration = Duration::from_millis(500);
 /// How many.
 #[derive(Debug, clap::Args)]
 pub(super) struct Replicas {
-    /// 1, 3 or 5; a cluster begins with 5.
+    /// Replicas per shard: 1, 3 or 5. A new cluster has 5.
     replicas: u32,
-    /// How long to wait until every shard has them, in seconds.
+    /// Time to wait for completion: seconds, or a time as 5m.
     #[arg(long, default_value_t = 120, value_name = "TIME", value_parser = simulator::duration::seconds)]
     wait: u64,
 }
@@ -59,7 +59,7 @@ impl Replicas {
                 let message =
                     format!("{left} shards do not have {replicas} replicas within {wait} s; it goes on");
                 return Err(Failure::new(Kind::Other, message)
-                    .remedy("`centralita ctl cluster` says what it waits for: all nodes should be up"));
+                    .remedy("`centralita ctl cluster` shows the cause: all nodes should be up"));
             }
             tokio::time::sleep(LOOK).await;
         }

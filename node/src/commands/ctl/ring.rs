@@ -1,4 +1,4 @@
-//! `ctl ring`: to how many agents a queue offers a conversation at once.
+//! `ctl simultaneous-offers`: to how many agents a queue offers a conversation at once.
 
 use super::client::{Client, mutation};
 use super::output::Output;
@@ -9,19 +9,20 @@ use proto::v1::supervisor_client::SupervisorClient;
 
 pub(super) const EXAMPLES: &str = "\
 Examples:
-  centralita ctl ring queue_1_1
-  centralita ctl ring queue_1_1 3
-  centralita ctl ring queue_1_1 1     # one after the other, as at first
+  centralita ctl simultaneous-offers queue_1_1
+  centralita ctl simultaneous-offers queue_1_1 3
+  centralita ctl simultaneous-offers queue_1_1 1     # one at a time: the default
 
-The first agent who accepts has it; the others stop ringing. Those beside the first ring only if they are free while
-nothing waits for them, and only where agents accept by hand. What rings goes on as it began.";
+The first agent to accept gets the conversation; the other offers end. Additional agents ring only
+if they are free, no other conversation waits for them, and offers are accepted manually. Current
+offers are not affected.";
 
 /// Shows to how many agents a queue offers a conversation at once, or changes it.
 #[derive(Debug, clap::Args)]
 pub(super) struct Ring {
-    /// Whose.
+    /// Queue id or name.
     queue: String,
-    /// To how many: 1 to 10.
+    /// Number of agents: 1 to 10.
     #[arg(value_parser = clap::value_parser!(u32).range(1..=10))]
     agents: Option<u32>,
 }

@@ -27,7 +27,7 @@ pub(super) fn channel(text: &str) -> Result<v1::Channel, String> {
     v1::Channel::try_from(crate::convert::scalar::channel_code(channel)).map_err(|error| error.to_string())
 }
 
-/// How an offer is accepted, from `--ring` or `--automatic`.
+/// How an offer is accepted, from `--ring-timeout` or `--automatic`.
 pub(super) fn accept(ring: Option<u64>, automatic: Option<u64>) -> Option<v1::AcceptMode> {
     use v1::accept_mode::{Automatic, Manual, Mode};
     let mode = match (ring, automatic) {

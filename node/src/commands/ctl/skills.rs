@@ -16,18 +16,18 @@ Examples:
   centralita ctl skills agent_1_1 --clear es=90      # only this one
   centralita ctl skills agent_1_1 --clear
 
-A skill is a name at a level from 1 to 100; languages are skills. Skills that are not named stay.
+A skill is a name at a level from 1 to 100; languages are skills. Omitted skills are unchanged.
 Conversations ask for skills with criteria: see Criteria in types.proto.";
 
 /// Shows an agent's skills, or changes them.
 #[derive(Debug, clap::Args)]
 pub(super) struct Skills {
-    /// Whose.
+    /// Agent id, for example agent_1_1.
     agent: String,
-    /// Skills that it has from now on, each with its level.
+    /// Skills to set, each with its level.
     #[arg(value_name = "NAME=LEVEL", value_parser = skill)]
     skills: Vec<v1::Skill>,
-    /// Takes away all skills, or this one, before others are set. Several: given again.
+    /// First remove all skills, or this one. Repeatable.
     #[arg(long, value_name = "NAME", num_args = 0..=1, require_equals = true)]
     clear: Option<Vec<String>>,
 }

@@ -14,12 +14,13 @@ Examples:
   centralita ctl update agent_1_1 '{\"capacity\": 60, \"queues\": [\"queue_1_1\", \"queue_1_2\"]}'
   centralita ctl update dom_1 '{\"overdraft\": false}'
 
-What is not named stays as it is; a list is replaced as a whole. `ctl --json get ID` shows all settings.";
+Omitted settings are unchanged; a list is replaced as a whole.
+`ctl --json get ID` shows all settings.";
 
 /// Changes settings.
 #[derive(Debug, clap::Args)]
 pub(super) struct Update {
-    /// For example dom_1, queue_1_1, agent_1_1 or touch_1_1.
+    /// An id (dom_1, queue_1_1, agent_1_1, touch_1_1) or a queue's name.
     id: String,
     /// The settings that change, as JSON.
     #[arg(value_name = "JSON")]

@@ -16,28 +16,29 @@ Examples:
   centralita ctl weight-bounds dom_1 --clear=chat
   centralita ctl weight-bounds dom_1 --none
 
-A conversation of these channels may come with a weight of its own, or be given one by its owner or a supervisor; all
-others weigh what their channel does, and voice always weighs 51. Channels that are not named stay.";
+A conversation of these channels may have its own weight, set on arrival, by its owner or by a
+supervisor. Other conversations have their channel's weight; voice always weighs 51. Omitted
+channels are unchanged.";
 
 pub(super) const WEIGHT_EXAMPLES: &str = "\
 Examples:
   centralita ctl weight conv_1_9 60
   centralita ctl weight conv_1_9 --none
 
-Who has the conversation holds so many points for it at once. A live offer stays as it was made.";
+The owner's load changes at once. A live offer keeps its weight.";
 
 /// Shows the bounds of conversations' own weights, or changes them.
 #[derive(Debug, clap::Args)]
 pub(super) struct WeightBounds {
-    /// Whose.
+    /// Domain id, for example dom_1.
     domain: String,
-    /// The least and the most of a channel, within 1 to 100. Several: given again.
+    /// Minimum and maximum weight of a channel, within 1 to 100. Repeatable.
     #[arg(long, value_name = "CHANNEL=LEAST-MOST", value_parser = bounds)]
     own: Vec<v1::ChannelBounds>,
-    /// Takes away all bounds, or those of this channel, before others are set. Several: given again.
+    /// First remove all bounds, or those of this channel. Repeatable.
     #[arg(long, value_name = "CHANNEL", num_args = 0..=1, require_equals = true, value_parser = channel_name::canonical)]
     clear: Option<Vec<String>>,
-    /// No conversation has a weight of its own from now on.
+    /// Disable own weights.
     #[arg(long, conflicts_with_all = ["own", "clear"])]
     none: bool,
 }
@@ -91,12 +92,12 @@ pub(super) fn line(bounds: Option<&v1::WeightBounds>) -> String {
 /// Gives a conversation a weight of its own, or takes it away.
 #[derive(Debug, clap::Args)]
 pub(super) struct Weight {
-    /// Which.
+    /// Conversation id, for example conv_1_9.
     conversation: String,
-    /// Within the domain's bounds for its channel.
+    /// Weight, within the domain's bounds for the channel.
     #[arg(required_unless_present = "none")]
     points: Option<u32>,
-    /// It weighs what its channel does.
+    /// Use the channel's weight.
     #[arg(long, conflicts_with = "points")]
     none: bool,
 }

@@ -12,9 +12,9 @@ const EXAMPLES: &str = "\
 Examples:
   One durable node, data in ./centralita-data:
     centralita serve
-  A node more for a cluster that runs:
+  Another node for a running cluster:
     centralita serve --data d2 --listen 10.0.0.2:7400 --join 10.0.0.1:7400
-  Three nodes that found a cluster together, started in any order (the same on each, with its own --listen):
+  Three nodes that form a new cluster, started in any order (the same on each, with its own --listen):
     centralita serve --listen 10.0.0.1:7400 --join 10.0.0.1:7400,10.0.0.2:7400,10.0.0.3:7400 --bootstrap-expect 3
   Three nodes from a fixed list (the same members on each, another --node and --data):
     centralita serve --node 1 --data d1 --member 1=10.0.0.1:7400 --member 2=10.0.0.2:7400 \\
@@ -22,11 +22,11 @@ Examples:
   From a file, with one setting changed:
     centralita serve --config centralita.toml --log debug
 
-Flags go before the environment (CENTRALITA_ and the key in capitals), the environment before the
+Flags override the environment (CENTRALITA_ and the key in capitals), which overrides the
 file. `centralita config keys` lists every key. When the node serves, it prints one line of JSON on
 stdout: {\"ready\":true,\"address\":…}. SIGINT, SIGTERM and SIGHUP stop it gracefully.";
 
-/// Runs a node.
+/// Run a node.
 #[derive(Debug, Default, clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Args {
@@ -36,19 +36,19 @@ pub struct Args {
     /// Folder of this node's data [default: ./centralita-data].
     #[arg(long, value_name = "DIR")]
     pub data: Option<PathBuf>,
-    /// Where to listen, for clients and peers [default: this member's address, or 127.0.0.1:7400].
+    /// Listen address for clients and peers [default: this member's address, or 127.0.0.1:7400].
     #[arg(long, value_name = "HOST:PORT", value_parser = crate::config::address)]
     pub listen: Option<String>,
-    /// Where the others reach this node [default: where it listens].
+    /// Address at which other nodes reach this node [default: the listen address].
     #[arg(long, value_name = "HOST:PORT", value_parser = crate::config::address)]
     pub advertise: Option<String>,
-    /// Nodes of the cluster to join, one that answers is enough. A node that has joined does not need it.
+    /// Join the cluster of these nodes; one that answers is enough. Optional after the first start.
     #[arg(long, value_name = "HOST:PORT", value_delimiter = ',', value_parser = crate::config::address)]
     pub join: Vec<String>,
-    /// Founds a cluster together with others, once so many have found each other by --join.
+    /// Form a new cluster once this many nodes have found each other by --join.
     #[arg(long, value_name = "NODES", value_parser = clap::value_parser!(u32).range(1..=9))]
     pub bootstrap_expect: Option<u32>,
-    /// What this node shares its fate with, for example its availability zone: replicas are spread over zones.
+    /// Failure zone of this node, for example its availability zone. Replicas are spread over zones.
     #[arg(long, value_name = "NAME", value_parser = crate::config::zone)]
     pub zone: Option<String>,
     /// This node's number, from 1 [default: 1]; one that joins gets its number from the cluster.
@@ -57,36 +57,34 @@ pub struct Args {
     /// The cluster's name, the same on every node [default: centralita].
     #[arg(long, value_name = "NAME")]
     pub cluster: Option<String>,
-    /// A member of the cluster, this node included; repeat for each. None: this node alone.
+    /// A member of the cluster, this node included. Repeatable [default: this node alone].
     #[arg(long = "member", value_name = "N=HOST:PORT", value_parser = crate::config::member)]
     pub members: Vec<(u64, String)>,
-    /// Raft groups that hold domains, fixed when the cluster is born [default: 8].
+    /// Number of Raft groups that hold domains, fixed when the cluster is created [default: 8].
     #[arg(long, value_name = "COUNT", value_parser = clap::value_parser!(u32).range(1..=1_024))]
     pub shards: Option<u32>,
-    /// Log time runs this many times as fast as real time; above 1 for demonstrations only
-    /// [default: 1].
+    /// Speed of log time relative to real time; above 1 for demonstrations only [default: 1].
     #[arg(long, value_name = "FACTOR", value_parser = clap::value_parser!(u32).range(1..=10_000))]
     pub speed: Option<u32>,
-    /// Bytes that the state of a shard may take; close to that it takes no new queues, agents and touchpoints
-    /// [default: 4 GiB].
+    /// Size limit of a shard's state; near it new queues, agents and touchpoints are refused [default: 4 GiB].
     #[arg(long, value_name = "BYTES", value_parser = clap::value_parser!(u64).range(STATE_BYTES_LEAST..))]
     pub state_bytes_max: Option<u64>,
     /// Bytes of events kept per shard; the oldest go first [default: 1 GiB].
     #[arg(long, value_name = "BYTES", value_parser = clap::value_parser!(u64).range(EVENTS_BYTES_LEAST..))]
     pub events_bytes_max: Option<u64>,
-    /// Seconds of log time that events are kept, 0 for no limit [default: 604800, 7 days].
+    /// Retention of events in log time: seconds, or a time as 30d; 0 for no limit [default: 7d].
     #[arg(long, value_name = "TIME", value_parser = crate::config::age_s)]
     pub events_age_max_s: Option<u64>,
-    /// Which log lines are written, for example info or warn,actors=debug [default: info].
+    /// Log filter, for example info or warn,actors=debug [default: info].
     #[arg(long, value_name = "FILTER")]
     pub log: Option<String>,
-    /// How log lines look [default: human].
+    /// Log format [default: human].
     #[arg(long, value_enum)]
     pub log_format: Option<Format>,
     /// An OTLP collector for traces, for example http://127.0.0.1:4317 [default: none].
     #[arg(long, value_name = "ENDPOINT")]
     pub otlp: Option<String>,
-    /// Stops when its standard input ends: a parent that dies takes its nodes with it.
+    /// Stop when standard input ends, so that nodes do not outlive their parent.
     #[arg(long, hide = true)]
     pub stop_on_stdin_eof: bool,
     /// Faults on purpose, for tests.
@@ -103,7 +101,7 @@ impl Args {
         self,
         variables: impl IntoIterator<Item = (String, String)>,
     ) -> Result<(Settings, Faults), Failure> {
-        // An empty one says nothing: that is what is left of one that was to come from elsewhere.
+        // Ignore empty variables: templates leave them behind.
         let variables: Vec<(String, String)> =
             variables.into_iter().filter(|(_, value)| !value.is_empty()).collect();
         let variable =

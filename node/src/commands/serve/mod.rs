@@ -155,9 +155,9 @@ fn reached_at(settings: &Settings, address: SocketAddr) -> Result<String, Failur
     match &settings.advertise {
         Some(advertised) => Ok(advertised.clone()),
         None if others && address.ip().is_unspecified() => {
-            let message = format!("the others cannot reach this node at {address}");
+            let message = format!("other nodes cannot reach this node at {address}");
             Err(Failure::new(Kind::Config, message)
-                .remedy("give the address at which they do, with --advertise HOST:PORT"))
+                .remedy("give a reachable address with --advertise HOST:PORT"))
         }
         None => Ok(address.to_string()),
     }
@@ -223,7 +223,7 @@ fn refused(error: &StartError) -> Failure {
     let failure = Failure::new(kind, error);
     match kind {
         Kind::Data => {
-            failure.remedy("nothing was changed; choose another folder with --data, or put this one right")
+            failure.remedy("nothing was changed; choose another folder with --data, or repair this one")
         }
         Kind::Config => failure.remedy("see `centralita config keys` for every key with its meaning"),
         _ => failure,

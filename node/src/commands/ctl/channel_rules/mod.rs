@@ -23,28 +23,27 @@ Examples:
   centralita ctl channel-rules dom_2 --file rules.json
   centralita ctl channel-rules dom_1 --none
 
-A rule is block CHANNELS during CHANNELS, or allow CHANNELS during CHANNELS: names with commas between,
-or all. While an agent works on something of the second, that is, has an offer, a contact or a wrap-up
-that holds points, it is not offered the first. Of the rules about a channel and one that is worked on
-the last one decides; where there is none, it is allowed. A channel may block itself.
---rule replaces all rules of the domain, --add-rule puts another one after them. What agents have and what rings is
-left to them.";
+A rule is block CHANNELS during CHANNELS, or allow CHANNELS during CHANNELS: names separated by
+commas, or all. The first channels are blocked or allowed while an agent has an offer, a contact
+or a wrap-up that holds points on one of the second. The last matching rule decides; the default
+is allow. A channel may block itself.
+Current contacts and offers are not affected.";
 
 /// Shows a domain's rules between channels, or changes them.
 #[derive(Debug, clap::Args)]
 pub(super) struct ChannelRules {
-    /// Whose.
+    /// Domain id, for example dom_1.
     domain: String,
-    /// All rules from now on, in words; of those about the same channels the last one decides. Several: given again.
+    /// Replace all rules; the last matching rule decides. Repeatable.
     #[arg(long = "rule", value_name = "RULE")]
     rules: Vec<String>,
-    /// A rule after the present ones, which stay. Several: given again.
+    /// Append a rule. Repeatable.
     #[arg(long, value_name = "RULE", conflicts_with = "rules")]
     add_rule: Vec<String>,
     /// Rules as JSON, as `ctl --json channel-rules` prints them.
     #[arg(long, value_name = "FILE", conflicts_with_all = ["rules", "add_rule"])]
     file: Option<PathBuf>,
-    /// Takes all of them away.
+    /// Remove all rules.
     #[arg(long, conflicts_with_all = ["rules", "add_rule", "file"])]
     none: bool,
 }
@@ -84,7 +83,7 @@ impl ChannelRules {
         let rule = |(place, text): (usize, &String)| {
             words::rule(text).map_err(|bad| {
                 Failure::new(Kind::Config, format!("rule {} ('{text}'): {bad}", place + 1))
-                    .remedy("`centralita ctl channel-rules --help` says what rules look like")
+                    .remedy("`centralita ctl channel-rules --help` describes the rule syntax")
             })
         };
         let given = self.rules.iter().chain(&self.add_rule).enumerate();

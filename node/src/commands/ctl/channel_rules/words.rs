@@ -43,7 +43,7 @@ fn channels(words: &[&str]) -> Parsed<Vec<i32>> {
     }
     // Without a comma two words are not one channel.
     if let Some(pair) = words.windows(2).find(|pair| !pair[0].ends_with(',') && !pair[1].starts_with(',')) {
-        return Err(format!("'{}' is too much after '{}': put a comma between", pair[1], pair[0]));
+        return Err(format!("'{}' is unexpected after '{}': put a comma between", pair[1], pair[0]));
     }
     joined.split(',').map(channel_name::parse).collect::<Parsed<ChannelSet>>().map(codes)
 }
@@ -122,8 +122,8 @@ mod tests {
             ("block chat during", "after `during`: no channel"),
             ("block fax during voice", "before `during`: 'fax' is not a channel: use voice, chat"),
             ("block chat, during voice", "before `during`: '' is not a channel"),
-            ("block chat sms during voice", "before `during`: 'sms' is too much after 'chat'"),
-            ("block chat during voice now", "after `during`: 'now' is too much after 'voice'"),
+            ("block chat sms during voice", "before `during`: 'sms' is unexpected after 'chat'"),
+            ("block chat during voice now", "after `during`: 'now' is unexpected after 'voice'"),
             ("block all,chat during voice", "before `during`: 'all' is not a channel"),
         ] {
             let bad = rule(text).expect_err(text);

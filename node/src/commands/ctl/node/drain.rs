@@ -12,8 +12,8 @@ use proto::v1;
 use proto::v1::cluster_client::ClusterClient;
 
 pub(super) const EXAMPLES: &str = "\
-To restart a node nothing of this is needed: a node that is told to stop (SIGTERM) hands over what it leads
-before it ends. It is refused what would take a group below a quorum.
+A restart needs no drain: on SIGTERM a node hands over its leadership before it stops. A drain
+that would cost a group its quorum is refused.
 
 Examples:
   centralita ctl node drain 3 --dry-run
@@ -28,14 +28,13 @@ const STAYS: &str =
 pub(in crate::commands::ctl) struct Drain {
     /// The node's number, as `ctl cluster` shows it.
     node: u64,
-    /// It stays a member with all its replicas, and leads nothing until it is undrained, also after it was
-    /// restarted.
+    /// Keep the node and its replicas; it leads nothing until undrained, even after a restart.
     #[arg(long)]
     keep: bool,
-    /// Only says what would be done.
+    /// Show the plan without changing anything.
     #[arg(long)]
     dry_run: bool,
-    /// How long to wait until it is done, in seconds.
+    /// Time to wait for completion: seconds, or a time as 5m.
     #[arg(long, default_value_t = 120, value_name = "TIME", value_parser = simulator::duration::seconds)]
     wait: u64,
 }

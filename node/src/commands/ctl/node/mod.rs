@@ -13,19 +13,18 @@ use clap::Subcommand;
 /// What to do with a node.
 #[derive(Debug, Subcommand)]
 pub(super) enum Node {
-    /// Takes a running node out of service: others lead what it leads, then others take its places, then its
-    /// process ends. With `--keep` it stays a member that leads nothing, for work on its machine.
+    /// Take a running node out of service: hand over its leadership and replicas, then stop it. With `--keep`, hand
+    /// over leadership only, for maintenance.
     #[command(after_help = drain::EXAMPLES)]
     Drain(drain::Drain),
-    /// Lets a node lead again that was drained with `--keep`.
+    /// Let a node lead again after a drain with `--keep`.
     #[command(after_help = "Example: centralita ctl node undrain 3")]
     Undrain {
         /// The node's number, as `ctl cluster` shows it.
         node: u64,
     },
-    /// Has a node leave the cluster: others take its places, then it stops. Also for a node that is
-    /// dead for good. Its work goes on without a gap that a caller would see; its data folder is of
-    /// no use afterwards.
+    /// Remove a running or dead node permanently. Other nodes take over its replicas without interrupting callers; its
+    /// data folder cannot be reused.
     #[command(after_help = remove::EXAMPLES)]
     Remove(remove::Remove),
 }

@@ -79,7 +79,7 @@ impl<'a> Progress<'a> {
                 Err(_) => {}
             }
             if now >= self.until {
-                let message = format!("not done in time, and it goes on: {}", self.told);
+                let message = format!("the wait timed out, the operation continues: {}", self.told);
                 return Err(Failure::new(Kind::Other, message).remedy(remedy));
             }
             tokio::time::sleep(LOOK).await;

@@ -14,17 +14,17 @@ use proto::v1::cluster_client::ClusterClient;
 pub(super) const EXAMPLES: &str = "Examples: centralita ctl node remove 3 --dry-run
           centralita ctl node remove 3";
 
-const WAITS: &str = "`centralita ctl cluster` says what it waits for: a majority of the others must be up";
+const WAITS: &str = "`centralita ctl cluster` shows the cause: a majority of the others must be up";
 
 /// Which node.
 #[derive(Debug, clap::Args)]
 pub(in crate::commands::ctl) struct Remove {
     /// The node's number, as `ctl cluster` shows it.
     node: u64,
-    /// Only says what would be done.
+    /// Show the plan without changing anything.
     #[arg(long)]
     dry_run: bool,
-    /// How long to wait until it has left, in seconds.
+    /// Time to wait for completion: seconds, or a time as 5m.
     #[arg(long, default_value_t = 120, value_name = "TIME", value_parser = simulator::duration::seconds)]
     wait: u64,
 }

@@ -33,7 +33,7 @@ Examples:
   centralita ctl policy queue_1_2 --file policy.json
   centralita ctl policy queue_1_1 --none
 
-A rule is AFTER [when CONDITION [and CONDITION]...] then ACTION. It is decided once, so long after
+A rule is AFTER [when CONDITION [and CONDITION]...] then ACTION. It is decided once, this long after
 the conversation began to wait in the queue:
   AFTER      0s (on the way in), 500ms, 20s, 2m, 1h; no rule is earlier than the one before it
   CONDITION  MEASURE [of QUEUE] < N, or >= N; the measures are
@@ -45,9 +45,9 @@ the conversation began to wait in the queue:
                free           1 if an agent of the queue has room for this one now, else 0
                open           1 while its opening hours last (always without any), else 0
   ACTION     priority N | add QUEUE | move QUEUE | inbox | send TOUCHPOINT | close \"REASON\" | callback
-             ask SKILL=LEVEL... | ask anybody | ask CRITERIA (JSON): what it asks of agents from now on
---rule replaces all rules, --add-rule puts another one among them at its time. What is not given stays.
-Those who wait keep the version that they stand under.";
+             ask SKILL=LEVEL... | ask anybody | ask CRITERIA (JSON): new agent criteria
+QUEUE is an id or a name; put a name of several words in double quotes.
+Omitted parts are unchanged. Waiting conversations keep their version of the policy.";
 
 /// A part of a policy.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
@@ -61,24 +61,24 @@ enum Part {
 /// Shows a queue's policy and how its service goes, or changes the policy.
 #[derive(Debug, clap::Args)]
 pub(super) struct Policy {
-    /// Whose.
+    /// Queue id or name.
     queue: String,
-    /// All rules from now on, in words and in the order of their times. Several: given again.
+    /// Replace all rules; give them in the order of their times. Repeatable.
     #[arg(long = "rule", value_name = "RULE")]
     rules: Vec<String>,
-    /// A rule in addition to the present ones, which stay. Several: given again.
+    /// Add a rule at its time. Repeatable.
     #[arg(long, value_name = "RULE", conflicts_with = "rules")]
     add_rule: Vec<String>,
-    /// What its service is measured by, for example '80% in 20s'.
+    /// Service target, for example '80% in 20s'.
     #[arg(long, value_name = "N% in TIME")]
     service: Option<String>,
-    /// Takes away all of it, or this part, before others are set. Several: given again.
+    /// First remove the whole policy, or this part. Repeatable.
     #[arg(long, value_name = "PART", num_args = 0..=1, require_equals = true)]
     clear: Option<Vec<Part>>,
     /// A whole policy as JSON, as `ctl --json policy` prints it under "policy".
     #[arg(long, value_name = "FILE", conflicts_with_all = ["rules", "add_rule", "service", "clear"])]
     file: Option<PathBuf>,
-    /// Takes it away.
+    /// Remove the policy.
     #[arg(long, conflicts_with_all = ["rules", "add_rule", "service", "clear", "file"])]
     none: bool,
 }
@@ -119,8 +119,8 @@ impl Policy {
             // What was set is set, whether this can be said or not.
             if get::domain(client, &domain).await.is_ok_and(|found| found.callback.is_none()) {
                 note(format_args!(
-                    "note: {domain} calls nobody back, so the rule with `callback` does nothing: \
-                     `centralita ctl callback {domain} --attempts 3 --expire 4h` enables it"
+                    "note: callbacks are disabled in {domain}, so the rule with `callback` does nothing: \
+                     `centralita ctl callback settings {domain} --attempts 3 --expire 4h` enables it"
                 ));
             }
         }
@@ -178,7 +178,7 @@ impl Policy {
 
 fn wrong(what: &str, bad: &str) -> Failure {
     Failure::new(Kind::Config, format!("{what}: {bad}"))
-        .remedy("`centralita ctl policy --help` says what rules look like")
+        .remedy("`centralita ctl policy --help` describes the rule syntax")
 }
 
 /// A queue's policy as tables.

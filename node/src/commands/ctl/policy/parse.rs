@@ -83,7 +83,7 @@ impl<'a> Words<'a> {
     fn end(&self) -> Parsed<()> {
         match self.rest.trim() {
             "" => Ok(()),
-            more => Err(format!("'{more}' is too much: nothing follows here")),
+            more => Err(format!("'{more}' is unexpected: nothing follows here")),
         }
     }
 }
@@ -121,7 +121,7 @@ fn condition(words: &mut Words<'_>) -> Parsed<v1::Condition> {
     let measure = MEASURES.iter().find(|(name, _)| *name == word).map(|(_, measure)| *measure);
     let measure = measure.ok_or_else(|| {
         let all: Vec<&str> = MEASURES.iter().map(|(name, _)| *name).collect();
-        format!("'{word}' is no measure: use one of {}", all.join(", "))
+        format!("'{word}' is not a measure: use one of {}", all.join(", "))
     })?;
     let of = if words.take("of") { queue("`of`", words)? } else { String::new() };
     let comparison = words.next().ok_or_else(|| format!("`< N` or `>= N` is missing: {CONDITION}"))?;
@@ -134,10 +134,10 @@ fn condition(words: &mut Words<'_>) -> Parsed<v1::Condition> {
             return Err(format!("{found} after `{comparison}` should be a number"));
         }
         (">", Some(bound)) => {
-            return Err(format!("`> {bound}` cannot be said: say `>= {}`", u64::from(bound) + 1));
+            return Err(format!("`> {bound}` is not supported: use `>= {}`", u64::from(bound) + 1));
         }
         ("<=", Some(bound)) => {
-            return Err(format!("`<= {bound}` cannot be said: say `< {}`", u64::from(bound) + 1));
+            return Err(format!("`<= {bound}` is not supported: use `< {}`", u64::from(bound) + 1));
         }
         (other, _) => return Err(format!("'{other}' should be `<` or `>=`: {CONDITION}")),
     };
@@ -155,8 +155,8 @@ fn action(words: &mut Words<'_>) -> Parsed<Then> {
         Some("priority") => {
             let word = words.next().unwrap_or_default();
             let priority: Result<u8, _> = word.parse();
-            let priority =
-                priority.map_err(|_| format!("'{word}' is no priority: use 0 to 255, higher goes first"))?;
+            let priority = priority
+                .map_err(|_| format!("'{word}' is not a priority: use 0 to 255, higher goes first"))?;
             Ok(Then::Prioritise(priority.into()))
         }
         Some("add") => Ok(Then::AddQueue(queue("`add`", words)?)),
@@ -166,7 +166,7 @@ fn action(words: &mut Words<'_>) -> Parsed<Then> {
         Some("callback") => Ok(Then::CallBack(true)),
         Some("close") => quoted(words).map(Then::Close),
         Some("ask") => asked(std::mem::take(&mut words.rest).trim()).map(Then::Ask),
-        Some(other) => Err(format!("'{other}' is no action: {ACTIONS}")),
+        Some(other) => Err(format!("'{other}' is not an action: {ACTIONS}")),
         None => Err(format!("is missing: {ACTIONS}")),
     }
 }
@@ -182,7 +182,7 @@ fn asked(text: &str) -> Parsed<v1::Criteria> {
     let required = text.split_whitespace().map(skill).collect::<Parsed<Vec<_>>>()?;
     if required.is_empty() {
         return Err(
-            "what is asked for is missing: give skills, for example `ask es=50`, or `ask anybody`".to_owned()
+            "the criteria are missing: give skills, for example `ask es=50`, or `ask anybody`".to_owned()
         );
     }
     Ok(v1::Criteria { steps: vec![v1::Step { required, ..Default::default() }] })
@@ -205,7 +205,7 @@ fn id<T: FromStr<Err = BadId>>(after: &str, word: Option<&str>) -> Parsed<String
     match word.parse::<T>() {
         Ok(_) => Ok(word.to_owned()),
         Err(bad) if word.is_empty() => {
-            Err(format!("what follows {after} is missing: {} looks like {}", bad.expected, bad.example))
+            Err(format!("the value after {after} is missing: {} looks like {}", bad.expected, bad.example))
         }
         Err(bad) => Err(format!("after {after}: {bad}")),
     }
@@ -235,7 +235,7 @@ pub(super) fn target(text: &str) -> Parsed<v1::ServiceTarget> {
     let mut words = Words { rest: text };
     let word = words.next().unwrap_or_default();
     let percent = word.strip_suffix('%').unwrap_or(word).parse();
-    let percent = percent.map_err(|_| format!("'{word}' is no percentage: {TARGET}"))?;
+    let percent = percent.map_err(|_| format!("'{word}' is not a percentage: {TARGET}"))?;
     words.take("%");
     if !words.take("in") {
         return Err(format!("`in` is missing after the percentage: {TARGET}"));
@@ -307,18 +307,18 @@ mod tests {
             ("20s", "after its time: `then` is missing"),
             ("20s if waiting < 1 then inbox", "after its time: 'if' should be `when` or `then`"),
             ("20s when", "condition 1: is missing: a condition looks like"),
-            ("20s when then inbox", "condition 1: 'then' is no measure: use one of signed_on, available"),
-            ("20s when waiting < 1 and busy < 1 then inbox", "condition 2: 'busy' is no measure"),
+            ("20s when then inbox", "condition 1: 'then' is not a measure: use one of signed_on, available"),
+            ("20s when waiting < 1 and busy < 1 then inbox", "condition 2: 'busy' is not a measure"),
             ("20s when waiting of agent_1_1 < 1 then inbox", "condition 1: after `of`: "),
             (
                 "20s when waiting of",
-                "condition 1: what follows `of` is missing: a queue id looks like queue_1_1",
+                "condition 1: the value after `of` is missing: a queue id looks like queue_1_1",
             ),
             ("20s when waiting", "condition 1: `< N` or `>= N` is missing"),
             ("20s when waiting is 3 then inbox", "condition 1: 'is' should be `<` or `>=`"),
             ("20s when waiting = 3 then inbox", "condition 1: '=' should be `<` or `>=`"),
-            ("20s when waiting > 3 then inbox", "condition 1: `> 3` cannot be said: say `>= 4`"),
-            ("20s when waiting <= 3 then inbox", "condition 1: `<= 3` cannot be said: say `< 4`"),
+            ("20s when waiting > 3 then inbox", "condition 1: `> 3` is not supported: use `>= 4`"),
+            ("20s when waiting <= 3 then inbox", "condition 1: `<= 3` is not supported: use `< 4`"),
             ("20s when waiting < many then inbox", "condition 1: 'many' after `<` should be a number"),
             ("20s when waiting < 80% then inbox", "condition 1: '80%' after `<` should be a number"),
             ("20s when waiting < -1 then inbox", "condition 1: '-1' after `<` should be a number"),
@@ -329,31 +329,34 @@ mod tests {
                 "after condition 1: 'or' should be `and` or `then`",
             ),
             ("20s then", "its action: is missing: use `priority N`"),
-            ("20s then overflow queue_1_2", "its action: 'overflow' is no action: use `priority N`"),
-            ("20s then priority", "its action: '' is no priority"),
-            ("20s then priority 256", "its action: '256' is no priority: use 0 to 255"),
-            ("20s then move", "its action: what follows `move` is missing: a queue id looks like queue_1_1"),
+            ("20s then overflow queue_1_2", "its action: 'overflow' is not an action: use `priority N`"),
+            ("20s then priority", "its action: '' is not a priority"),
+            ("20s then priority 256", "its action: '256' is not a priority: use 0 to 255"),
+            (
+                "20s then move",
+                "its action: the value after `move` is missing: a queue id looks like queue_1_1",
+            ),
             ("20s then add touch_1_1", "its action: after `add`: "),
             ("20s then send queue_1_1", "its action: after `send`: "),
-            ("20s then inbox queue_1_1", "its action: 'queue_1_1' is too much"),
-            ("20s then ask", "its action: what is asked for is missing: give skills"),
+            ("20s then inbox queue_1_1", "its action: 'queue_1_1' is unexpected"),
+            ("20s then ask", "its action: the criteria are missing: give skills"),
             ("20s then ask es", "its action: 'es' is no skill with a level"),
             ("20s then ask {\"steps\": 1}", "its action: not a Criteria"),
             ("20s then close late", "its action: put the reason in double quotes"),
             ("20s then close \"late", "its action: the reason's closing quote is missing"),
-            ("20s then close \"late\" now", "its action: 'now' is too much"),
+            ("20s then close \"late\" now", "its action: 'now' is unexpected"),
         ];
         for (text, said) in table {
             let bad = rule(text).expect_err(text);
             assert!(bad.starts_with(said), "{text}: {bad}");
         }
         for (text, said) in [
-            ("", "'' is no percentage: a service target looks like `80% in 20s`"),
-            ("most in 20s", "'most' is no percentage"),
+            ("", "'' is not a percentage: a service target looks like `80% in 20s`"),
+            ("most in 20s", "'most' is not a percentage"),
             ("80%", "`in` is missing"),
             ("80% within 20s", "`in` is missing"),
             ("80% in 20", "'20' is not a time"),
-            ("80% in 20s or so", "'or so' is too much"),
+            ("80% in 20s or so", "'or so' is unexpected"),
         ] {
             let bad = target(text).expect_err(text);
             assert!(bad.starts_with(said), "{text}: {bad}");

@@ -20,44 +20,44 @@ Examples:
   centralita ctl schedule dom_1 office --zone Europe/Madrid --week 'mon-fri 09:00-18:00' \\
       --week 'sat 10:00-14:00' --date 2026-12-25 --date '2026-12-24 09:00-13:00'
   centralita ctl schedule dom_1 bar --zone Europe/Lisbon --week 'fri,sat 22:00-04:00'
-  centralita ctl schedule dom_1 office --date 2027-01-06 --week 'sat closed'     # all else as it is
+  centralita ctl schedule dom_1 office --date 2027-01-06 --week 'sat closed'     # the rest is kept
   centralita ctl schedule dom_1 office --clear=2026-12-24
   centralita ctl --json schedule dom_1 office | jq .schedule > office.json
   centralita ctl schedule dom_2 office --file office.json
   centralita ctl schedule dom_1 bar --none
 
---week DAYS TIMES: mon, mon-fri, sat,sun; 09:00-18:00, or 09:00-13:00,15:00-18:00. A time that ends before it begins
-ends on the next day. Times that overlap or touch are one.
---date DATE [TIMES]: what begins on that date instead of what the week says; without times it is closed all day.
-Times are what local clocks read: what they skip in spring is no time at all, what they repeat in autumn is there twice.
-Days, dates and the zone stay where they are not named. The zone is looked up for twenty years; where its law changes,
-set it again.
-A queue keeps to a schedule by ctl hours.";
+--week DAYS TIMES: mon, mon-fri, sat,sun; 9:00-18:00, or 9:00-13:00,15:00-18:00. An end before the
+start is on the next day. Overlapping or adjacent times are merged.
+--date DATE [TIMES] replaces the weekly times that start on that date. A range includes both ends.
+Times are local: the hour skipped in spring does not count, the hour repeated in autumn counts
+twice.
+Omitted days, dates and zone are unchanged. The zone's rules are stored for twenty years; set it
+again if they change.
+Assign a schedule to a queue with `centralita ctl hours queue_1_1 office`.";
 
 /// Shows a schedule, or makes or changes it.
 #[derive(Debug, clap::Args)]
 pub(super) struct Schedule {
-    /// Whose.
+    /// Domain id, for example dom_1.
     domain: String,
-    /// Its name.
+    /// Name.
     name: String,
-    /// The time zone, as the IANA names it: Europe/Madrid, UTC.
+    /// IANA time zone: Europe/Madrid, UTC.
     #[arg(long)]
     zone: Option<String>,
-    /// Days of the week and all their times, or closed. Several: given again.
+    /// Weekdays and all their times, or closed. Repeatable.
     #[arg(long = "week", value_name = "DAYS TIMES", value_parser = words::week)]
     week: Vec<words::Openings>,
-    /// A date with times of its own, or closed. Several: given again.
+    /// A date or a range (2026-12-24..2026-12-26) with its own times; closed by default. Repeatable.
     #[arg(long = "date", value_name = "DATE [TIMES]", value_parser = words::date)]
     dates: Vec<words::Dates>,
-    /// Takes away all days and dates, all of one kind (week, dates), or this date, before others are set. Several: given
-    /// again.
+    /// First remove all days and dates, one kind (week, dates), a date or a range. Repeatable.
     #[arg(long, value_name = "PART", num_args = 0..=1, require_equals = true, value_parser = words::part)]
     clear: Option<Vec<words::Part>>,
-    /// All of it as JSON, as `ctl --json schedule` prints it under "schedule".
+    /// The whole schedule as JSON, as `ctl --json schedule` prints it under "schedule".
     #[arg(long, value_name = "FILE", conflicts_with_all = ["zone", "week", "dates", "clear"])]
     file: Option<PathBuf>,
-    /// Deletes it.
+    /// Delete the schedule.
     #[arg(long, conflicts_with_all = ["zone", "week", "dates", "clear", "file"])]
     none: bool,
 }
@@ -121,7 +121,7 @@ impl Schedule {
                     };
                     let known: Vec<_> = dates.into_keys().collect();
                     return Err(Failure::new(Kind::Config, format!("{date} has no times of its own"))
-                        .remedy(format!("dates that have: {}", known.join(", "))));
+                        .remedy(format!("dates with their own times: {}", known.join(", "))));
                 }
                 Part::Range(range) => dates.retain(|date, _| !range.contains(date)),
             }
@@ -136,8 +136,9 @@ impl Schedule {
             of.openings.extend(one.openings.iter().copied());
         }
         if week.is_empty() && dates.is_empty() {
-            return Err(Failure::new(Kind::Config, "the schedule would never be open")
-                .remedy("say when it is: --week 'mon-fri 09:00-18:00', --date '2026-12-24 09:00-13:00'"));
+            return Err(Failure::new(Kind::Config, "the schedule would never be open").remedy(
+                "give opening hours: --week 'mon-fri 09:00-18:00', --date '2026-12-24 09:00-13:00'",
+            ));
         }
         Ok(v1::Schedule { zone, week, dates: dates.into_values().collect() })
     }
@@ -146,7 +147,7 @@ impl Schedule {
 /// Lists a domain's schedules.
 #[derive(Debug, clap::Args)]
 pub(super) struct Schedules {
-    /// Whose.
+    /// Domain id, for example dom_1.
     domain: String,
 }
 

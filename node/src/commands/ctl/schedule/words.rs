@@ -63,7 +63,7 @@ pub(super) fn part(text: &str) -> Result<Part, String> {
         date => {
             let read = hours::date(date);
             let bad =
-                || format!("'{date}' is no part of a schedule: use week, dates, or a date as 2026-12-25");
+                || format!("'{date}' is not a part of a schedule: use week, dates, or a date as 2026-12-25");
             Ok(Part::Range(vec![read.ok_or_else(bad)?.to_string()]))
         }
     }

@@ -153,7 +153,7 @@ impl Cluster for Meeting {
         let request = request.into_inner();
         if request.cluster != self.cluster {
             let message = format!(
-                "this node is to be of cluster '{}', not '{}': check --join and --cluster",
+                "this node is configured for cluster '{}', not '{}': check --join and --cluster",
                 self.cluster, request.cluster
             );
             return Err(Problem::new(Code::FailedPrecondition, "OTHER_CLUSTER", message).into());

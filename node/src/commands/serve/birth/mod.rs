@@ -76,7 +76,7 @@ pub(super) async fn settle(
 fn check(settings: &Settings, record: &Record) -> Result<(), Failure> {
     let folder = settings.data.display();
     if !settings.members.is_empty() {
-        let message = format!("the data folder {folder} belongs to a node that is not of a list of members");
+        let message = format!("the data folder {folder} belongs to a node without a member list");
         return Err(Failure::new(Kind::Data, message)
             .remedy("start it without --member: the cluster knows its members; or choose another --data"));
     }
@@ -104,7 +104,7 @@ fn agree(settings: &Settings, belongs: &Belongs) -> Result<(), Failure> {
             differs(format!("the data folder {folder} holds {}, not {}", belongs.node, NodeId(node)))
         }
         (_, Some(shards), _) if shards != belongs.shards => {
-            differs(format!("the cluster was born with {} shards, not {shards}", belongs.shards))
+            differs(format!("the cluster was created with {} shards, not {shards}", belongs.shards))
         }
         (_, _, Some(speed)) if speed != belongs.speed => {
             differs(format!("the cluster runs at speed {}, not {speed}", belongs.speed))

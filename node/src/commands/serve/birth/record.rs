@@ -88,7 +88,7 @@ pub(super) fn is_used(folder: &Path) -> bool {
 fn unusable(folder: &Path, error: &impl ToString) -> Failure {
     let message = format!("the data folder {}: {}", folder.display(), error.to_string());
     Failure::new(Kind::Data, message)
-        .remedy("nothing was changed; choose another folder with --data, or put this one right")
+        .remedy("nothing was changed; choose another folder with --data, or repair this one")
 }
 
 fn write(record: &Record) -> Value {

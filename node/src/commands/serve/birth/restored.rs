@@ -37,11 +37,11 @@ impl Restored {
     }
 }
 
-/// Refuses a folder in which a restore did not come to its end.
+/// Refuses a folder in which a restore did not finish.
 pub(super) fn check(folder: &Path) -> Result<(), Failure> {
     if !folder.join(UNFINISHED).exists() {
         return Ok(());
     }
-    let message = format!("a restore into the data folder {} did not come to its end", folder.display());
+    let message = format!("a restore into the data folder {} did not finish", folder.display());
     Err(Failure::new(Kind::Data, message).remedy("empty the folder and restore again"))
 }
