@@ -32,6 +32,7 @@ mod pipe;
 mod policies;
 mod presence;
 mod quorum;
+mod reference;
 mod released;
 mod replicas;
 mod ring;

@@ -4,6 +4,7 @@
 
 mod bounds;
 mod engine;
+pub mod reasons;
 mod rejected;
 
 use proto::v1;
