@@ -9,7 +9,6 @@ use crate::{
 };
 use consensus::{Group, GroupId, GroupMember, GroupMembers, Leads, NodeId};
 use futures::future::BoxFuture;
-use proto::codec;
 use routing::{DomainId, LogTime, ShardId};
 use std::collections::BTreeMap;
 use std::sync::atomic::Ordering;

@@ -20,7 +20,6 @@ use crate::{
 use consensus::env::{SharedClock, SharedEntropy};
 use consensus::{Consensus, GroupId, Leadership, NodeId, PeerService};
 use futures::future::BoxFuture;
-use proto::codec;
 use ractor::ActorRef;
 use routing::entry::Request;
 use routing::settings::DomainSettings;
@@ -142,7 +141,10 @@ impl Engine {
             let shard = self.inner.router.place(query.domain(), deadline).await?.shard;
             let call = |shard| PeerCall::Query { shard, query: query.clone() };
             let answer = self.inner.router.where_it_is(shard, deadline, true, call).await?;
-            answer.whole().map_err(|other| odd(&other))
+            match answer {
+                PeerAnswer::Answer(answer) => Ok(*answer),
+                other => Err(odd(&other)),
+            }
         })
     }
 

@@ -2,13 +2,12 @@
 //! which whoever applies it again can tell that it came out the same.
 
 use crate::Engine;
-use crate::meta::{MetaState, hash_of};
+use crate::meta::MetaState;
 use bytes::Bytes;
 use consensus::{Batch, BatchPosition, Export, Exported, Group, GroupId};
 use futures::StreamExt;
 use futures::future::BoxFuture;
 use futures::stream::BoxStream;
-use proto::codec;
 use proto::log_file::{self, Header, LoggedBatch, PART_BYTES, Record, SnapshotHead};
 use routing::{Shard, ShardId};
 use std::io;
@@ -225,10 +224,9 @@ async fn stored(log: &Export, shard: ShardId) -> Result<Option<Stored>, ExportEr
     let Some((at, data)) = log.snapshot().await.map_err(unreadable)? else { return Ok(None) };
     let damaged = |error: codec::CodecError| ExportError::Damaged(format!("the snapshot: {error}"));
     let hash = if shard == META {
-        MetaState::decode(&data).map_err(damaged)?;
-        hash_of(&data)
+        MetaState::decode(&data).map_err(damaged)?.hash()
     } else {
-        codec::decode::<Shard>(&data).map_err(damaged)?.state_hash()
+        Shard::decode(&data).map_err(damaged)?.state_hash()
     };
     Ok(Some(Stored { at, hash, data }))
 }

@@ -7,8 +7,7 @@ use bytes::Bytes;
 use consensus::{NodeId, PeerHandler};
 use futures::FutureExt;
 use futures::future::BoxFuture;
-use proto::codec;
-use routing::{Rejected, level};
+use routing::Rejected;
 use std::sync::Weak;
 
 pub(crate) struct Handler(pub(crate) Weak<Inner>);
@@ -38,25 +37,6 @@ async fn changed(change: impl Future<Output = Result<(), StartError>> + Send + '
     encoded(&PeerAnswer::Replica(done))
 }
 
-impl Inner {
-    /// An answer as the other node's release can read it.
-    fn readable(&self, by: NodeId, answer: PeerAnswer) -> PeerAnswer {
-        readable_at(self.router.peers.about(by).map(|about| about.level), answer)
-    }
-}
-
-/// An answer as a release can read it that knows levels up to this one; one that has not said so is an early one.
-fn readable_at(level: Option<u32>, answer: PeerAnswer) -> PeerAnswer {
-    match answer {
-        PeerAnswer::Failed(CallError::DomainOverloaded { retry_after_ms, .. })
-            if level.is_none_or(|level| level < level::SHARES) =>
-        {
-            PeerAnswer::Failed(CallError::Overloaded { retry_after_ms })
-        }
-        answer => answer,
-    }
-}
-
 impl PeerHandler for Handler {
     fn call(&self, from: NodeId, message: Bytes) -> BoxFuture<'static, Bytes> {
         let inner = self.0.upgrade();
@@ -72,7 +52,7 @@ impl PeerHandler for Handler {
                 Ok(PeerCall::Look) => encoded(&inner.look()),
                 Ok(call) => {
                     let answer = inner.router.leader.answer(from, call).await;
-                    encoded_within(inner.consensus_config.limits.message_bytes, &inner.readable(from, answer))
+                    encoded_within(inner.consensus_config.limits.message_bytes, &answer)
                 }
                 Err(error) => {
                     let text = format!(
@@ -104,10 +84,6 @@ impl PeerHandler for Handler {
             }
             Ok(PeerCast::StateHash(said)) => inner.replicas.hashes.heard(from, said),
             Ok(PeerCast::Deliver(parcel)) => inner.front.deliver(parcel),
-            Ok(PeerCast::DeliverHandled(mut parcel, beside)) => {
-                beside.put_back_messages(&mut parcel.messages);
-                inner.front.deliver(parcel);
-            }
             Ok(PeerCast::Detach { shard, seats }) => {
                 if let Some(shard) = inner.shards.get(shard) {
                     for seat in seats {
@@ -132,28 +108,5 @@ impl PeerHandler for Handler {
             }
         }
         inner.front.peer_changed(peer);
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use routing::DomainId;
-
-    #[test]
-    fn an_earlier_release_is_told_in_its_own_words() {
-        let said = |level| {
-            let (domain, retry_after_ms) = (DomainId(7), 9);
-            readable_at(level, PeerAnswer::Failed(CallError::DomainOverloaded { domain, retry_after_ms }))
-        };
-        for early in [None, Some(level::SHARES - 1)] {
-            let plain = said(early);
-            assert!(
-                matches!(plain, PeerAnswer::Failed(CallError::Overloaded { retry_after_ms: 9 })),
-                "{plain:?}"
-            );
-        }
-        let named = said(Some(level::SHARES));
-        assert!(matches!(named, PeerAnswer::Failed(CallError::DomainOverloaded { .. })), "{named:?}");
     }
 }

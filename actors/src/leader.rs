@@ -10,7 +10,6 @@ use crate::wire::{Attached, EventsPart, PeerAnswer, PeerCall, Seat, ShardAnswer}
 use crate::{CallError, Place, Query, SessionEnd, SessionHello, WatchError};
 use consensus::env::SharedClock;
 use consensus::{Group, NodeId, ProposeError};
-use proto::codec;
 use routing::entry::Request;
 use routing::outcome::DoneWhat;
 use routing::view::Lease;
@@ -179,7 +178,7 @@ impl Leader {
             let why = "this node was not started to allow faults on purpose".to_owned();
             return rejected(Rejected::NotAllowed { why });
         }
-        let command = codec::encode(&request);
+        let command = request.encode();
         if command.len() > self.command_bytes_max {
             let problem = format!("{} bytes, at most {}", command.len(), self.command_bytes_max);
             return rejected(Rejected::Invalid { field: "command".to_owned(), problem });
@@ -222,7 +221,7 @@ impl Leader {
             return not_proposed(error);
         }
         match shard.read(query) {
-            Ok(answer) => answer.into(),
+            Ok(answer) => PeerAnswer::Answer(Box::new(answer)),
             Err(refused) => rejected(refused),
         }
     }

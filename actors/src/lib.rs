@@ -6,8 +6,6 @@
 
 mod alarms;
 pub mod api;
-mod beside;
-mod callback_beside;
 mod clocks;
 mod cluster;
 mod config;
@@ -17,27 +15,19 @@ mod export;
 mod far;
 mod front;
 mod handler;
-mod handling_beside;
-mod hours_beside;
 mod leader;
 mod membership;
 mod meta;
-mod pace_beside;
-mod policies_beside;
 mod post;
-mod presence_beside;
 mod probe;
 mod quorum;
 mod restore;
-mod ring_beside;
 mod router;
-mod rules_beside;
 mod seeded;
 mod shard;
 mod shares;
 mod start;
 mod tree;
-mod weights_beside;
 mod wire;
 
 pub use api::*;

@@ -1,7 +1,7 @@
 //! The cluster's own group made again from a backup, offline.
 
 use crate::export::META;
-use crate::meta::{MetaMachine, MetaState, SharedMeta, hash_of};
+use crate::meta::{MetaMachine, MetaState, SharedMeta, released};
 use crate::seeded::Seeded;
 use crate::{Account, PlacedDomain};
 use consensus::{Batch, BatchPosition, GroupId, NodeId, StateMachine};
@@ -48,6 +48,8 @@ pub struct MetaReplay {
     machine: MetaMachine,
     /// Index and term of the last entry.
     at: Option<(u64, u64)>,
+    /// Whether release 2d9a98c wrote the last file.
+    released: bool,
 }
 
 impl MetaReplay {
@@ -59,6 +61,7 @@ impl MetaReplay {
             machine: MetaMachine::new(state.clone(), level::REHEARSAL, Seeded::default()),
             state,
             at: None,
+            released: false,
         }
     }
 
@@ -73,6 +76,7 @@ impl MetaReplay {
         goes_on: impl Fn(u64, Option<u64>) -> bool,
     ) -> Result<bool, MetaReplayError> {
         let mut reader = LogReader::open(from)?;
+        self.released = reader.is_released();
         let header = reader.header().clone();
         let follows = reader.goes_on() && self.at.is_some_and(|(index, _)| index + 1 == header.first);
         if header.shard != META.0 || (reader.goes_on() || self.at.is_some()) && !follows {
@@ -87,10 +91,11 @@ impl MetaReplay {
         };
         if let Some(snapshot) = reader.take_snapshot() {
             let (index, term) = (snapshot.head.index, snapshot.head.term);
-            same(index, snapshot.head.hash, hash_of(&snapshot.data))?;
+
             self.machine
                 .restore(position(index, term), &snapshot.data)
                 .map_err(|why| undecodable(format!("the snapshot after {index}"), why))?;
+            same(index, snapshot.head.hash, self.hash())?;
             self.at = Some((index, term));
         }
         while let Some(item) = reader.next_item()? {
@@ -122,10 +127,10 @@ impl MetaReplay {
         self.at
     }
 
-    /// Hash of the state, as the nodes have it.
+    /// Hash of the state, as the node that wrote the last file took it.
     #[must_use]
     pub fn hash(&self) -> u64 {
-        self.state().hash()
+        if self.released { released::hash(&self.state()) } else { self.state().hash() }
     }
 
     /// All accounts.

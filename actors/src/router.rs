@@ -6,7 +6,6 @@ use crate::seeded::SeededBug;
 use crate::wire::{PeerAnswer, PeerCall};
 use crate::{CallError, PlacedDomain};
 use consensus::{Consensus, GroupId, NodeId, PeerError, Peers};
-use proto::codec;
 use routing::entry::Request;
 use routing::outcome::DoneWhat;
 use routing::{Command, DomainId, Done, LogTime, Rejected, RequestId, Sequence, ShardId, Version};

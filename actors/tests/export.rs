@@ -4,7 +4,6 @@ use crate::harness;
 
 use actors::{Engine, EngineConfig, ExportError, ExportFrom, LogExport, META, MetaReplay};
 use harness::{Cluster, Site, eventually};
-use proto::codec;
 use proto::log_file::{Item, LogReader};
 use routing::{Effects, Entry, LogTime, Position, Shard, ShardId, Span};
 
@@ -55,7 +54,7 @@ fn apply(file: &[u8]) -> (Shard, usize) {
     let mut shard = match reader.take_snapshot() {
         None => Shard::new(ShardId(reader.header().shard)),
         Some(snapshot) => {
-            let shard: Shard = codec::decode(&snapshot.data).unwrap();
+            let shard = Shard::decode(&snapshot.data).unwrap();
             assert_eq!(shard.state_hash(), snapshot.head.hash);
             shard
         }

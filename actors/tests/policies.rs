@@ -1,6 +1,7 @@
 //! Policies between nodes: in answers of the leader, and carried out by whoever leads.
 
 use crate::harness;
+use routing::settings::QueueSetting;
 
 use actors::{CallError, Engine, Found, Query};
 use harness::{Cluster, LONG, Site, run};
@@ -20,7 +21,7 @@ fn rule(after: Span, then: Action) -> Rule {
 }
 
 fn set(queue: QueueId, policy: Policy) -> Command {
-    Command::SetPolicy { queue, policy, by: By::System }
+    QueueSetting::Policy(policy).set(queue, By::System)
 }
 
 /// Until the shard is at the level that knows of them.
@@ -95,11 +96,11 @@ async fn nothing_is_sent_to_another_account_by_a_rule_or_with_other_criteria() {
     assert!(matches!(foreign, Err(CallError::Rejected(Rejected::NotAllowed { .. }))), "{foreign:?}");
     let nowhere = run(engine, site.domain, set(site.queue, send(routing::DomainId(99)))).await;
     assert_eq!(nowhere, Err(CallError::Rejected(Rejected::UnknownDomain)));
-    let transfer = Command::TransferAnew {
+    let transfer = Command::Transfer {
         conversation: site.start(engine).await,
         target: TransferTarget::Touchpoint(other.touchpoint),
         fallback: TransferFallback::LastQueues,
-        criteria: Criteria::default(),
+        criteria: Some(Criteria::default()),
         by: By::System,
     };
     let foreign = run(engine, site.domain, transfer).await;

@@ -12,8 +12,8 @@ use routing::command::{Arrival, By, Decline, Desk, Intent};
 use routing::entry::Request;
 use routing::outcome::DoneWhat;
 use routing::settings::{
-    AcceptMode, AgentSettings, DomainSettings, PickPolicy, QueueSettings, RoutingMode, ToQueue,
-    TouchpointSettings, limits,
+    AcceptMode, AgentSettings, DomainSetting, DomainSettings, PickPolicy, QueueSettings, RoutingMode,
+    ToQueue, TouchpointSettings, limits,
 };
 use routing::{
     AccountId, AgentId, Channel, Command, ConversationId, DomainId, Effects, Entry, Epoch, EventKind,
@@ -114,8 +114,8 @@ impl World {
         };
         world.raise_level();
         world.must(Command::CreateDomain { account: AccountId(1), settings: world.domain_settings() });
-        if plan.hostile && plan.level >= level::BLOCKS {
-            world.must(Command::SetChannelRules { rules: channel_rules(), by: By::System });
+        if plan.hostile && plan.level >= level::RELEASED {
+            world.must(DomainSetting::ChannelRules(channel_rules()).set(By::System));
         }
         for number in 0..plan.queues {
             world.create_queue(number);
@@ -368,7 +368,7 @@ impl World {
             return ("", Command::Start(arrival));
         }
         match skills::of_conversation(&mut self.rng, lasts_s) {
-            Some((kind, criteria)) => (kind, Command::StartWith { arrival, criteria }),
+            Some((kind, criteria)) => (kind, Command::Start(Arrival { criteria: Some(criteria), ..arrival })),
             None => ("", Command::Start(arrival)),
         }
     }
@@ -488,13 +488,7 @@ fn channel_rules() -> Vec<ChannelRule> {
 /// A customer at a touchpoint.
 #[must_use]
 pub fn arrival(touchpoint: TouchpointId) -> Arrival {
-    Arrival {
-        touchpoint,
-        customer: "+4930123456".to_owned(),
-        reference: "order 4711".to_owned(),
-        priority: None,
-        continues: None,
-    }
+    Arrival { reference: "order 4711".to_owned(), ..Arrival::new(touchpoint, "+4930123456".to_owned()) }
 }
 
 /// Whether an outcome may happen in a benchmark.

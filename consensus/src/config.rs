@@ -19,8 +19,6 @@ pub const MEMBERS_MAX: usize = 9;
 
 /// The feature level of builds that say nothing of levels.
 pub const LEVEL_FIRST: u32 = 1;
-/// From this feature level on, nodes take snapshots in parts.
-pub const LEVEL_PARTS: u32 = 5;
 /// Longest zone in bytes.
 pub const ZONE_BYTES_MAX: usize = 100;
 

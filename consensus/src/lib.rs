@@ -29,8 +29,7 @@ pub mod wal;
 pub use api::*;
 pub use balance::Leads;
 pub use config::{
-    About, Config, LEVEL_PARTS, Limits, MEMBERS_MAX, NODES_MAX, SHARDS_MAX, SPEED_MAX, StartError, Timing,
-    World, is_zone,
+    About, Config, Limits, MEMBERS_MAX, NODES_MAX, SHARDS_MAX, SPEED_MAX, StartError, Timing, World, is_zone,
 };
 pub use consensus::Consensus;
 pub use env::{Clock, Entropy};

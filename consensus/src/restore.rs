@@ -94,6 +94,6 @@ async fn begin(
     };
     snapshots.save(&meta, state).await?;
     // A vote below the last entry's term could be given to a leader that lacks it.
-    wal.save_vote(group, proto::codec::encode(&Vote::new(term, node))).await?;
-    wal.purge(group, index, proto::codec::encode(&last))
+    wal.save_vote(group, codec::encode(&Vote::new(term, node))).await?;
+    wal.purge(group, index, codec::encode(&last))
 }

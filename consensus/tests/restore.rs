@@ -12,7 +12,7 @@ const TERM: u64 = 7;
 
 fn beginning(group: u32, commands: &[&[u8]]) -> Beginning {
     let commands: Vec<Vec<u8>> = commands.iter().map(|command| command.to_vec()).collect();
-    let state = Bytes::from(proto::codec::encode(&(commands, 5_000_000u64)));
+    let state = Bytes::from(codec::encode(&(commands, 5_000_000u64)));
     Beginning { group: GroupId(group), index: INDEX, term: TERM, state }
 }
 

@@ -3,14 +3,12 @@
 use crate::harness;
 use crate::piped;
 
-use consensus::{Config, LEVEL_PARTS, NodeId, seed_thread};
+use consensus::{Config, NodeId, seed_thread};
 use harness::{eventually, logged};
 use piped::Cluster;
 
 /// Frames of a snapshot in one, and of one in parts.
-const IN_ONE: u8 = 11;
-const OFFER: u8 = 15;
-const PART: u8 = 16;
+const PART: u8 = 14;
 
 const COMMANDS: usize = 40;
 const COMMAND_BYTES: usize = 50_000;
@@ -18,15 +16,7 @@ const COMMAND_BYTES: usize = 50_000;
 const CARRIED: usize = 700_000;
 
 fn in_parts(config: &mut Config) {
-    config.about.level = LEVEL_PARTS;
     config.limits.snapshot_entries = 10;
-}
-
-fn mixed(config: &mut Config) {
-    in_parts(config);
-    if config.node == NodeId(3) {
-        config.about.level = LEVEL_PARTS - 1;
-    }
 }
 
 /// Three nodes of which one has stopped, and then so much came that it needs a snapshot; it is not the one
@@ -69,24 +59,10 @@ async fn a_snapshot_comes_through_links_that_break_in_the_middle_of_it() {
     assert!(cluster.nodes[&behind].ledger.seen.lock().unwrap().restored > 0, "not by the log alone");
     assert!(figures.snapshots_resumed() >= 2, "{figures:?}");
     assert!(cluster.net.dialled.lock().unwrap().len() - dialled >= 3, "each link broke");
-    assert_eq!(cluster.net.sent(IN_ONE), 0);
+
     let parts = cluster.net.sent(PART);
     let needed = COMMANDS * COMMAND_BYTES / (128 << 10);
     assert!(parts < 3 * needed, "{parts} parts, of which {needed} are needed");
-    cluster.stop_all().await;
-}
-
-/// A node of the release before gets no frame that it cannot read, and its snapshot in one message.
-#[tokio::test(start_paused = true)]
-async fn a_node_that_knows_no_parts_gets_a_snapshot_in_one() {
-    logged();
-    seed_thread(2);
-    let (mut cluster, behind) = behind(mixed).await;
-    cluster.run(behind).await.unwrap();
-    cluster.agreed(1 + COMMANDS).await;
-    assert!(cluster.nodes[&behind].ledger.seen.lock().unwrap().restored > 0, "not by the log alone");
-    assert!(cluster.net.sent(IN_ONE) > 0);
-    assert_eq!((cluster.net.sent(OFFER), cluster.net.sent(PART)), (0, 0));
     cluster.stop_all().await;
 }
 

@@ -17,7 +17,7 @@ mod event_types;
 mod expected_wait;
 mod export_log;
 mod forgotten;
-mod golden;
+
 mod grow;
 mod handling;
 mod harness;

@@ -1,7 +1,5 @@
-//! The wire: the public API `centralita.v1` and the codec of everything stored or sent between
-//! nodes.
+//! The wire: the public API `centralita.v1`, and the file format of exported logs.
 
-pub mod codec;
 mod event_json;
 pub mod log_file;
 

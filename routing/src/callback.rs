@@ -1,5 +1,4 @@
-//! Calling customers back, and resuming the place of one who left (docs/adr/0034). From feature level
-//! [`CALLBACK`](crate::level::CALLBACK) on.
+//! Calling customers back, and resuming the place of one who left (docs/adr/0034).
 
 use crate::{LogTime, Span};
 use serde::{Deserialize, Serialize};

@@ -5,19 +5,12 @@ mod transfer;
 
 pub use transfer::{Crossing, Incoming, MovePart, Recall, TransferFallback, TransferTarget};
 
-use crate::blocks::ChannelRule;
-use crate::callback::CallbackSettings;
 use crate::criteria::{Criteria, Skill};
-use crate::decline::DeclineReason;
-use crate::handling::Handling;
-use crate::hours::{Hours, Schedule};
-use crate::pace::Pace;
-use crate::policy::Policy;
-use crate::settings::{AgentSettings, DomainSettings, QueueSettings, TouchpointSettings};
-use crate::weights::WeightBounds;
+use crate::settings::{
+    AgentSettings, DomainSetting, DomainSettings, QueueSetting, QueueSettings, TouchpointSettings,
+};
 use crate::{
-    AccountId, AgentId, ChannelSet, ConversationId, Epoch, OfferId, Points, Priority, QueueId, Span,
-    TouchpointId,
+    AccountId, AgentId, ConversationId, Epoch, OfferId, Points, Priority, QueueId, Span, TouchpointId,
 };
 use serde::{Deserialize, Serialize};
 
@@ -79,8 +72,28 @@ pub struct Arrival {
     /// Overrides the touchpoint's priority.
     pub priority: Option<Priority>,
     /// The closed conversation this one continues, if any. If the customer left that one a moment ago, this one has its
-    /// place: see [`CallbackSettings::resume_within`].
+    /// place: see [`crate::callback::CallbackSettings::resume_within`].
     pub continues: Option<ConversationId>,
+    /// Overrides the touchpoint's criteria; without steps it has none.
+    pub criteria: Option<Criteria>,
+    /// Overrides the channel's weight, within the domain's bounds.
+    pub weight: Option<Points>,
+}
+
+impl Arrival {
+    /// A customer at a touchpoint, routed by that touchpoint's settings.
+    #[must_use]
+    pub fn new(touchpoint: TouchpointId, customer: String) -> Self {
+        Self {
+            touchpoint,
+            customer,
+            reference: String::new(),
+            priority: None,
+            continues: None,
+            criteria: None,
+            weight: None,
+        }
+    }
 }
 
 /// Everything that can be asked of a shard. Variants only grow at the end: they are in logs.
@@ -105,7 +118,14 @@ pub enum Command {
         /// How it works.
         settings: DomainSettings,
     },
-    /// Replaces a domain's settings.
+    /// Changes some settings of a domain, all or none of them. By a supervisor.
+    ChangeDomain {
+        /// The new values, each setting once.
+        settings: Vec<DomainSetting>,
+        /// Who did it.
+        by: By,
+    },
+    /// Replaces a domain's [basic](DomainSetting::is_basic) settings; the others stay.
     UpdateDomain {
         /// All settings anew.
         settings: DomainSettings,
@@ -115,7 +135,16 @@ pub enum Command {
         /// How it works.
         settings: QueueSettings,
     },
-    /// Replaces a queue's settings.
+    /// Changes some settings of a queue, all or none of them. By a supervisor.
+    ChangeQueue {
+        /// Which.
+        queue: QueueId,
+        /// The new values, each setting once.
+        settings: Vec<QueueSetting>,
+        /// Who did it.
+        by: By,
+    },
+    /// Replaces a queue's [basic](QueueSetting::is_basic) settings; the others stay.
     UpdateQueue {
         /// Which.
         queue: QueueId,
@@ -266,6 +295,8 @@ pub enum Command {
         fallback: TransferFallback,
         /// Who did it.
         by: By,
+        /// Replaces its criteria; without steps it has none from now on.
+        criteria: Option<Criteria>,
     },
     /// Closes a conversation in any live state that the caller may close: its owner, or anybody
     /// but agents while nobody owns it.
@@ -327,7 +358,7 @@ pub enum Command {
     /// A step of a domain's move from one shard to another; to the shard, not to the domain.
     Move(Box<MovePart>),
 
-    // ----- skills and criteria, from level 6 on -----
+    // ----- skills and criteria -----
     /// Replaces what an agent can. Names that are new become known in the domain. By a supervisor.
     SetSkills {
         /// Which.
@@ -347,13 +378,6 @@ pub enum Command {
         /// Who did it.
         by: By,
     },
-    /// A conversation arrives with criteria of its own instead of its touchpoint's.
-    StartWith {
-        /// As of `Start`.
-        arrival: Arrival,
-        /// What it asks for; without steps: nothing.
-        criteria: Criteria,
-    },
     /// Replaces the criteria of a waiting conversation in place, to begin with their first step; its age
     /// stays. By a supervisor.
     ChangeCriteria {
@@ -364,51 +388,8 @@ pub enum Command {
         /// Who did it.
         by: By,
     },
-    /// As `Transfer`, with other criteria; that one keeps them.
-    TransferAnew {
-        /// Which.
-        conversation: ConversationId,
-        /// Where to.
-        target: TransferTarget,
-        /// For targets that can refuse.
-        fallback: TransferFallback,
-        /// What it asks for from now on; without steps: nothing.
-        criteria: Criteria,
-        /// Who did it.
-        by: By,
-    },
 
-    // ----- policies, from level 7 on -----
-    /// Replaces a queue's policy: what happens to those who wait there too long, and what its service is
-    /// measured by. Those who wait keep the version that they stand under. By a supervisor.
-    SetPolicy {
-        /// Which.
-        queue: QueueId,
-        /// All of it anew; an empty one takes it away.
-        policy: Policy,
-        /// Who did it.
-        by: By,
-    },
-
-    // ----- rules between channels, from level 8 on -----
-    /// Replaces the domain's rules between channels: what an agent is not offered while it works on something
-    /// else. Conversations under way and live offers stay. By a supervisor.
-    SetChannelRules {
-        /// All of them anew, in order, at most 32.
-        rules: Vec<ChannelRule>,
-        /// Who did it.
-        by: By,
-    },
-
-    // ----- handling, from level 9 on -----
-    /// Replaces how the domain handles contacts. What is connecting, rests or is wrapped up goes on as it began. By
-    /// a supervisor.
-    SetHandling {
-        /// All of it anew.
-        handling: Handling,
-        /// Who did it.
-        by: By,
-    },
+    // ----- handling -----
     /// The second step of an accept: agent and customer are connected, and the conversation is the agent's.
     Connected {
         /// The desk.
@@ -445,45 +426,7 @@ pub enum Command {
         by: By,
     },
 
-    // ----- the pace of offers, from level 10 on -----
-    /// No agent is offered more than so many conversations within so long, from now on. By a supervisor.
-    SetPace {
-        /// `None`: as many as there are.
-        pace: Option<Pace>,
-        /// Who did it.
-        by: By,
-    },
-
-    // ----- opening hours, from level 10 on -----
-    /// Makes, replaces or deletes a schedule of the domain; queues that keep to it follow at once. Refused to delete
-    /// one that a queue keeps to. By a supervisor.
-    SetSchedule {
-        /// Its name, 1 to 64 bytes.
-        name: String,
-        /// All of it anew; `None`: it goes.
-        schedule: Option<Schedule>,
-        /// Who did it.
-        by: By,
-    },
-    /// A queue keeps to a schedule from now on, or is always open. By a supervisor.
-    SetHours {
-        /// Which.
-        queue: QueueId,
-        /// How; `None`: it is always open.
-        hours: Option<Hours>,
-        /// Who did it.
-        by: By,
-    },
-
-    // ----- callbacks, from level 11 on -----
-    /// Replaces how customers are called back, and for how long the place of one who left can be resumed. Callbacks
-    /// under way go on as they began. By a supervisor.
-    SetCallback {
-        /// All of it anew; `None`: nobody is called back, and no place is resumed.
-        callback: Option<CallbackSettings>,
-        /// Who did it.
-        by: By,
-    },
+    // ----- callbacks -----
     /// A conversation that waits in line, or rings, is to be called back: it keeps its place, and its customer may
     /// hang up.
     RequestCallback {
@@ -499,18 +442,8 @@ pub enum Command {
         /// Which.
         conversation: ConversationId,
     },
-    // ----- offers to several, from level 11 on -----
-    /// To how many agents a queue offers a conversation at once, from its next offer on; the first who accepts has it.
-    /// By a supervisor.
-    SetRing {
-        /// Which.
-        queue: QueueId,
-        /// 1 to 10.
-        agents: u8,
-        /// Who did it.
-        by: By,
-    },
-    // ----- consultations, from level 12 on -----
+
+    // ----- consultations -----
     /// The owner asks another agent before it transfers the conversation, or instead. The agent is offered a part in
     /// it; who owns it stays. By the owner or a supervisor.
     Consult {
@@ -539,24 +472,7 @@ pub enum Command {
         by: By,
     },
 
-    // ----- weights of conversations' own, from level 13 on -----
-    /// Replaces the bounds within which conversations may have a weight of their own. Those that have one keep it. By a
-    /// supervisor.
-    SetWeightBounds {
-        /// All of them anew.
-        bounds: WeightBounds,
-        /// Who did it.
-        by: By,
-    },
-    /// A conversation arrives with a weight of its own instead of its channel's.
-    StartWeighing {
-        /// As of `Start`.
-        arrival: Arrival,
-        /// As of `StartWith`; `None`: its touchpoint's.
-        criteria: Option<Criteria>,
-        /// Within the domain's bounds for its channel.
-        weight: Points,
-    },
+    // ----- weights of conversations' own -----
     /// A conversation has another weight from now on: what its owner holds for it follows at once, a live offer stays as
     /// it was made. By its owner or a supervisor.
     ChangeWeight {
@@ -567,15 +483,8 @@ pub enum Command {
         /// Who did it.
         by: By,
     },
-    // ----- presence, from level 13 on -----
-    /// Agents that are available, have nothing in hand, and show no sign of a person for so long are unavailable as
-    /// `idle`, from now on. By a supervisor.
-    SetIdleTimeout {
-        /// 10 s to 24 h; `None`: they are not.
-        after: Option<Span>,
-        /// Who did it.
-        by: By,
-    },
+
+    // ----- presence -----
     /// Somebody is at the desk.
     NoteActivity {
         /// The desk.
@@ -590,25 +499,8 @@ pub enum Command {
         /// Who did it.
         by: By,
     },
-    // ----- work that can be interrupted, from level 14 on -----
-    /// Replaces the channels whose work can be interrupted: it does not stand in the way of what comes by others. By a
-    /// supervisor.
-    SetInterruptible {
-        /// All of them; never voice.
-        channels: ChannelSet,
-        /// Who did it.
-        by: By,
-    },
-    // ----- agents on several devices, from level 14 on -----
-    /// On how many devices an agent may be at once, each with a session of its own, from its next session on. By a
-    /// supervisor.
-    SetDevices {
-        /// 1 to 4; 1: a new session ends the one before.
-        most: u8,
-        /// Who did it.
-        by: By,
-    },
-    // ----- who configures, from level 16 on -----
+
+    // ----- who configures -----
     /// A change of configuration with who makes it, for the event right before that of the change. By a supervisor.
     Configure {
         /// Makes, changes or deletes a queue, an agent or a touchpoint, or changes the domain.
@@ -616,7 +508,8 @@ pub enum Command {
         /// Who does it. It is no part of the request's content: a repetition may name somebody else.
         by: By,
     },
-    // ----- enquiries, from level 17 on -----
+
+    // ----- enquiries -----
     /// The owner consults a queue: whoever of its agents is next is offered an enquiry, a conversation of its own that
     /// waits there like any other and ends with this one. [`Command::EndConsult`] ends it; once an agent has it,
     /// [`Command::CompleteConsult`] gives that agent this conversation. By the owner or a supervisor.
@@ -625,15 +518,6 @@ pub enum Command {
         conversation: ConversationId,
         /// Who is asked.
         queue: QueueId,
-        /// Who did it.
-        by: By,
-    },
-    // ----- reasons for a decline, from level 17 on -----
-    /// Replaces what the domain says of reasons for a decline: for how long each excludes. Exclusions that there are stay.
-    /// By a supervisor.
-    SetDeclineReasons {
-        /// All of them anew, each once, at most 32.
-        reasons: Vec<DeclineReason>,
         /// Who did it.
         by: By,
     },

@@ -1,6 +1,6 @@
 //! What the log holds, as the core sees it.
 
-use crate::{Command, DomainId, LogTime, Version};
+use crate::{Command, DomainId, LogTime, Version, released};
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
 
@@ -53,6 +53,20 @@ pub struct Request {
 }
 
 impl Request {
+    /// The record that a log holds.
+    #[must_use]
+    pub fn encode(&self) -> Vec<u8> {
+        codec::encode(self)
+    }
+
+    /// Reads a record of a log.
+    ///
+    /// # Errors
+    /// The record is damaged, or of a later release.
+    pub fn decode(record: &[u8]) -> Result<Self, codec::CodecError> {
+        if codec::released::wrote(record) { released::read_request(record) } else { codec::decode(record) }
+    }
+
     /// What it asks for: the same in every repetition. Who configures is not, since nodes of before leave it out.
     #[must_use]
     pub fn content(&self) -> Cow<'_, Self> {

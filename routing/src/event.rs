@@ -335,7 +335,7 @@ pub enum EventKind {
         /// What it does.
         action: Action,
     },
-    /// As `Offered`, with why this agent: from feature level [`PICKS`](crate::level::PICKS) on.
+    /// As `Offered`, with why this agent.
     OfferedBecause(Box<Offered>, Box<Picked>),
     /// What agents are not offered while they work on something else changed.
     ChannelRulesChanged {
@@ -633,6 +633,15 @@ pub enum EventKind {
     DeclineReasonsChanged {
         /// All reasons of which the domain says it, after the change.
         reasons: Vec<DeclineReason>,
+        /// Who did it.
+        by: By,
+    },
+    /// Settings of the domain or of a queue have other values. It follows every such change.
+    SettingsChanged {
+        /// The domain, or the queue.
+        of: Subject,
+        /// The names of those settings.
+        names: Vec<String>,
         /// Who did it.
         by: By,
     },

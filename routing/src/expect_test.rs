@@ -1,12 +1,12 @@
 //! What is said of waits that are to come.
 
-use crate::command::{By, Decline, Desk, Intent};
+use crate::command::{Arrival, By, Decline, Desk, Intent};
 use crate::domain::QueueNo;
 use crate::expected::{Estimate, ExpectedWait, InQueue, Unknown, Way};
 use crate::outcome::DoneWhat;
 use crate::policy::{Policy, Target};
 use crate::scene::{Scene, names, person, requires};
-use crate::settings::{QueueSettings, RankPolicy};
+use crate::settings::{QueueSetting, QueueSettings, RankPolicy};
 use crate::testing::{DOMAIN, World, supervisor};
 use crate::{Channel, Command, ConversationId, LogTime, Priority, QueueId, Span, TouchpointId, level};
 
@@ -23,14 +23,14 @@ struct Line {
 impl Line {
     fn new(measured: bool) -> Self {
         let mut world = World::new();
-        world.ok(Command::SetLevel { level: level::POLICIES });
+        world.ok(Command::SetLevel { level: level::RELEASED });
         let settings =
             QueueSettings { name: "q".to_owned(), wrap_up_max: Span::ZERO, ..QueueSettings::default() };
         let queue = world.queue_with(settings);
         if measured {
             let target = Some(Target { within: Span::seconds(20), percent: 80 });
             let policy = Policy { rules: Vec::new(), target };
-            world.ok(Command::SetPolicy { queue, policy, by: supervisor() });
+            world.ok(QueueSetting::Policy(policy).set(queue, supervisor()));
         }
         let agent = world.agent_with(person(&[queue]));
         let agent = world.desk(agent);
@@ -314,10 +314,9 @@ fn what_requires_a_skill_goes_by_its_own_line() {
     let asking = |line: &mut Line, second: u64| {
         line.at(second);
         let (touchpoint, customer, reference) = (line.voice, "c".to_owned(), String::new());
-        let arrival =
-            crate::command::Arrival { touchpoint, customer, reference, priority: None, continues: None };
+        let arrival = crate::command::Arrival { reference, ..Arrival::new(touchpoint, customer) };
         let criteria = crate::criteria::Criteria { steps: vec![requires(&[("es", 50)], 0)] };
-        match line.world.ok(Command::StartWith { arrival, criteria }).what {
+        match line.world.ok(Command::Start(Arrival { criteria: Some(criteria), ..arrival })).what {
             DoneWhat::Conversation { id, .. } => id,
             other => panic!("{other:?}"),
         }

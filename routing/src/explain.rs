@@ -73,7 +73,7 @@ impl Domain {
     /// The first gate between an agent and a conversation that waits, for an offer or in an inbox.
     fn gate_to(&self, agent: &Agent, no: ConvNo) -> Gate {
         let conversation = self.conv(no);
-        if conversation.place != PlaceKind::Inbox || self.index.0.level < level::TOLD_MORE {
+        if conversation.place != PlaceKind::Inbox || self.index.0.level < level::RELEASED {
             return self.first_gate(agent, no);
         }
         // What a pull is refused for, in the order in which it is.

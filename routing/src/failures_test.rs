@@ -19,7 +19,7 @@ use crate::{
 
 fn arrival(touchpoint: TouchpointId) -> Arrival {
     let (customer, reference) = ("c".to_owned(), String::new());
-    Arrival { touchpoint, customer, reference, priority: None, continues: None }
+    Arrival { reference, ..Arrival::new(touchpoint, customer) }
 }
 
 fn decline() -> Decline {
@@ -94,9 +94,8 @@ fn three_instances_each_read_under_limit() {
 fn accepted_then_gone_after_failover() {
     let mut s = Scene::new();
     s.assigned();
-    let config = bincode::config::standard();
-    let bytes = bincode::serde::encode_to_vec(&s.world.shard, config).expect("stored");
-    let shard = bincode::serde::decode_from_slice::<Shard, _>(&bytes, config).expect("loaded").0;
+    let bytes = s.world.shard.encode();
+    let shard = Shard::decode(&bytes).expect("loaded");
     let mut world = World { shard, ..s.world };
     assert_eq!(world.stage(s.id), "assigned");
     world.tick();
@@ -145,7 +144,7 @@ fn agents_stuck_in_reserved() {
     s.away(s.a);
     let target = TransferTarget::Inbox(s.plain);
     let (fallback, by) = (TransferFallback::Source, By::Agent(s.a));
-    s.world.ok(Command::Transfer { conversation: s.id, target, fallback, by });
+    s.world.ok(Command::Transfer { conversation: s.id, target, fallback, by, criteria: None });
     assert_eq!(s.world.load(s.a), 0, "sent on");
 }
 
@@ -169,6 +168,7 @@ fn a_late_write_revives_an_ended_call() {
             target: TransferTarget::Queue(s.plain),
             fallback: TransferFallback::Source,
             by,
+            criteria: None,
         },
     ];
     let before = s.world.shard.conversation(conversation);
@@ -192,6 +192,7 @@ fn zombie_offers() {
             target: TransferTarget::Inbox(s.plain),
             fallback: TransferFallback::Source,
             by: supervisor(),
+            criteria: None,
         },
     ];
     for end in ends {
@@ -249,7 +250,7 @@ fn back_of_the_line_after_a_transfer() {
     s.away(s.a);
     let target = TransferTarget::Queue(s.plain);
     let (fallback, by) = (TransferFallback::Source, By::Agent(s.a));
-    s.world.ok(Command::Transfer { conversation: transferred, target, fallback, by });
+    s.world.ok(Command::Transfer { conversation: transferred, target, fallback, by, criteria: None });
     s.ready(s.b);
     assert_eq!((s.rings(transferred), s.rings(younger)), (Some(s.b.agent), None));
 }
@@ -351,9 +352,8 @@ fn divergence() {
     for entry in &entries[..half] {
         drop(world.shard.apply(entry, &mut world.effects));
     }
-    let config = bincode::config::standard();
-    let bytes = bincode::serde::encode_to_vec(&world.shard, config).expect("stored");
-    let loaded = bincode::serde::decode_from_slice::<Shard, _>(&bytes, config).expect("loaded").0;
+    let bytes = world.shard.encode();
+    let loaded = Shard::decode(&bytes).expect("loaded");
     assert_eq!(play(loaded, half).0, hash);
 }
 
@@ -446,7 +446,7 @@ fn lost_or_doubled_in_transfer() {
     let to = TouchpointId::new(DomainId(2), 1);
     let (fallback, by) = (TransferFallback::LastQueues, supervisor());
     let target = TransferTarget::Touchpoint(to);
-    s.world.ok(Command::Transfer { conversation: s.id, target, fallback, by });
+    s.world.ok(Command::Transfer { conversation: s.id, target, fallback, by, criteria: None });
     assert_eq!(s.stage(), "transferring", "nobody's here until it is settled");
     s.ready(s.a);
     assert_eq!(s.rings(s.id), None);

@@ -1,4 +1,4 @@
-//! Maps with a fixed hasher: the same in every process. Their order is never used.
+//! Hashes and maps that are the same in every process. The order of a map is never used.
 
 use std::hash::{BuildHasherDefault, Hasher};
 
@@ -58,4 +58,12 @@ impl Hasher for Mix {
         self.write_u64(value as u64);
         self.write_u64((value >> 64) as u64);
     }
+}
+
+/// The hash of a value's encoding: a new field does not change it until it is used.
+#[must_use]
+pub fn fingerprint<T: serde::Serialize + ?Sized>(value: &T) -> u64 {
+    let mut writer = codec::Writer::default();
+    writer.push(value);
+    twox_hash::XxHash3_64::oneshot(writer.bytes())
 }

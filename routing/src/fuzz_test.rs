@@ -1,7 +1,7 @@
 //! Random commands in hostile order: nothing panics, a restored shard decides alike, and no
 //! agent with room is left beside work that fits it.
 
-use crate::command::{By, Decline, Desk, Intent, TransferFallback, TransferTarget};
+use crate::command::{Arrival, By, Decline, Desk, Intent, TransferFallback, TransferTarget};
 use crate::settings::{
     AcceptMode, AgentSettings, DomainSettings, QueueSettings, RankPolicy, RoutingMode, WrapUpHold,
 };
@@ -14,20 +14,16 @@ use crate::{
 use rand::{Rng, RngExt, SeedableRng};
 use rand_chacha::ChaCha8Rng;
 
-const CONFIG: bincode::config::Configuration = bincode::config::standard();
-
 fn stored(shard: &Shard) -> Vec<u8> {
-    bincode::serde::encode_to_vec(shard, CONFIG).expect("serialises")
+    shard.encode()
 }
 
 fn restored(shard: &Shard) -> Shard {
-    bincode::serde::decode_from_slice(&stored(shard), CONFIG).expect("deserialises").0
+    Shard::decode(&stored(shard)).expect("deserialises")
 }
 
 fn in_pieces(frozen: &Frozen) -> Vec<u8> {
-    let bytes =
-        frozen.pieces().map(|piece| bincode::serde::encode_to_vec(piece, CONFIG).expect("serialises"));
-    bytes.flatten().collect()
+    frozen.encode()
 }
 
 fn pick<T: Copy>(rng: &mut ChaCha8Rng, all: &[T]) -> Option<T> {
@@ -200,11 +196,8 @@ fn command(rng: &mut ChaCha8Rng, known: &Known, shard: &Shard) -> Option<Command
             Command::SetPresence { agent: agent?, intent, by: supervisor() }
         }
         32..50 => Command::Start(crate::command::Arrival {
-            touchpoint: pick(rng, &known.touchpoints)?,
-            customer: "c".to_owned(),
-            reference: String::new(),
             priority: rng.random_bool(0.3).then(|| Priority(rng.random_range(0..4))),
-            continues: None,
+            ..Arrival::new(pick(rng, &known.touchpoints)?, "c".to_owned())
         }),
         50..52 => Command::Abandon { conversation: conversation? },
         52..66 => {
@@ -236,7 +229,13 @@ fn command(rng: &mut ChaCha8Rng, known: &Known, shard: &Shard) -> Option<Command
                 1 => TransferTarget::Inbox(queue),
                 _ => TransferTarget::Agent(agent?),
             };
-            Command::Transfer { conversation: conversation?, target, fallback, by: supervisor() }
+            Command::Transfer {
+                conversation: conversation?,
+                target,
+                fallback,
+                by: supervisor(),
+                criteria: None,
+            }
         }
         94 => Command::Close { conversation: conversation?, reason: String::new(), by: by(rng, desk?) },
         95 => Command::ForceClose { conversation: conversation?, reason: String::new(), by: supervisor() },
@@ -368,7 +367,7 @@ fn check_pictures(pictures: &mut Vec<(Picture, DomainView)>, seed: u64, step: u3
 fn check_frozen(frozen: &mut Vec<(Frozen, Vec<u8>)>, seed: u64, step: u32) {
     for (at, (frozen, bytes)) in frozen.iter().enumerate() {
         assert!(in_pieces(frozen) == *bytes, "seed {seed} step {step}: the copy {at} is not as it was");
-        let then: Shard = bincode::serde::decode_from_slice(bytes, CONFIG).expect("deserialises").0;
+        let then: Shard = Shard::decode(bytes).expect("deserialises");
         assert_eq!(frozen.state_hash(), then.state_hash(), "seed {seed} step {step}: the copy {at}");
     }
     frozen.truncate(frozen.len() / 2);

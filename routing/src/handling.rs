@@ -1,5 +1,5 @@
 //! How contacts are handled once an agent has said yes: connected first, resting while the customer is
-//! waited for, wrapped up for longer (docs/adr/0030). From feature level [`HANDLING`](crate::level::HANDLING) on.
+//! waited for, wrapped up for longer (docs/adr/0030).
 
 use crate::{Channel, Points, Span};
 use serde::{Deserialize, Serialize};

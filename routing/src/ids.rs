@@ -4,7 +4,8 @@
 //! Text forms (the API's): `acct_3`, `dom_7`, `agent_7_12`, `queue_7_1`, `touch_7_1`, `conv_7_99`,
 //! `offer_7_1234`: the prefix, then the domain, then a counter of that domain.
 
-use serde::{Deserialize, Serialize};
+use serde::ser::SerializeStruct;
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::fmt;
 use std::str::FromStr;
 
@@ -67,15 +68,43 @@ impl DomainId {
     pub const SHARD: DomainId = DomainId(0);
 }
 
+/// An id never grows, so it is stored as a pair, which needs no length.
+fn serialize_id<S: Serializer>(
+    name: &'static str,
+    id: (DomainId, u64),
+    serializer: S,
+) -> Result<S::Ok, S::Error> {
+    if !serializer.is_human_readable() {
+        return id.serialize(serializer);
+    }
+    let mut fields = serializer.serialize_struct(name, 2)?;
+    fields.serialize_field("domain", &id.0)?;
+    fields.serialize_field("number", &id.1)?;
+    fields.end()
+}
+
 macro_rules! entity_id {
     ($(#[$doc:meta])* $name:ident, $prefix:literal, $expected:literal) => {
         $(#[$doc])*
-        #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+        #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
         pub struct $name {
             /// The domain that minted the id.
             pub domain: DomainId,
             /// Counter within the domain, from 1.
             pub number: u64,
+        }
+
+        impl Serialize for $name {
+            fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+                serialize_id(stringify!($name), (self.domain, self.number), serializer)
+            }
+        }
+
+        impl<'de> Deserialize<'de> for $name {
+            fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+                let (domain, number) = Deserialize::deserialize(deserializer)?;
+                Ok(Self { domain, number })
+            }
         }
 
         impl $name {

@@ -12,7 +12,6 @@ mod commands;
 pub mod criteria;
 mod deadlines;
 pub mod decline;
-mod digest;
 mod domain;
 pub mod effects;
 pub mod entry;
@@ -47,6 +46,7 @@ pub mod picked;
 mod pictures;
 pub mod policy;
 pub mod presence;
+pub mod released;
 pub mod requests;
 #[cfg(test)]
 mod scene;
@@ -62,17 +62,16 @@ mod views;
 pub mod weights;
 
 pub use command::Command;
-pub use digest::fingerprint;
 pub use domain::MovePiece;
 pub use domain::crossings::Owed;
 pub use effects::{Alarm, Effects};
 pub use entry::{Entry, Position, RequestId};
 pub use event::{Event, EventKind};
+pub use fixed::fingerprint;
 pub use ids::*;
 pub use outcome::{Done, Outcome, Rejected};
 pub use pictures::{Look, Pictures};
 pub use shard::{
-    Frozen, Gathered, Leaving, Picture, Piece, PlantedBug, Reading, Reconciled, Shard, UnknownBug,
-    Whereabouts,
+    Frozen, Gathered, Leaving, Picture, PlantedBug, Reading, Reconciled, Shard, UnknownBug, Whereabouts,
 };
 pub use units::*;

@@ -19,41 +19,15 @@ impl Domain {
 
     /// The same but for what time alone changes.
     pub(crate) fn is_still(&self, view: &DomainSummary) -> bool {
-        let DomainSummary {
-            id,
-            account,
-            version,
-            settings,
-            sequence,
-            quarantined,
-            pending: _,
-            channel_rules,
-            handling,
-            pace,
-            idle_timeout,
-            schedules,
-            callback,
-            weight_bounds,
-            interruptible,
-            devices,
-            decline_reasons,
-        } = view;
+        let DomainSummary { id, account, version, settings, sequence, quarantined, pending: _, schedules } =
+            view;
         self.id == *id
             && self.account == *account
             && self.version == *version
             && self.sequence == *sequence
             && self.quarantined == *quarantined
             && self.settings == *settings
-            && *self.channel_rules == **channel_rules
-            && self.handling == *handling
-            && self.pace == *pace
-            && self.idle_timeout.map(|timeout| timeout.after) == *idle_timeout
             && self.schedules == *schedules
-            && self.callback == *callback
-            && self.weight_bounds == *weight_bounds
-            && self.interruptible == *interruptible
-            && self.devices == *devices
-            && *self.decline_reasons == **decline_reasons
     }
 
     /// Whether a queue is as shown.
@@ -70,7 +44,6 @@ impl Domain {
             longest_since,
             policy,
             hours,
-            ring,
         } = view;
         let figures = self.queue_figures(queue);
         queue.no.id(self.id) == *id
@@ -78,7 +51,6 @@ impl Domain {
             && queue.paused == *paused
             && figures == (*agents, *staffed, *waiting, *inbox, *longest_since)
             && queue.settings == *settings
-            && queue.ring == *ring
             && queue.policies.is_like(policy)
             && match (queue.hours.as_deref(), hours) {
                 (Some(ours), Some(shown)) => ours.is_like(shown),

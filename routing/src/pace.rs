@@ -1,5 +1,4 @@
-//! How many conversations an agent is offered within a time, at most (docs/adr/0033). From feature level
-//! [`PACE`](crate::level::PACE) on.
+//! How many conversations an agent is offered within a time, at most (docs/adr/0033).
 
 use crate::Span;
 use serde::{Deserialize, Serialize};

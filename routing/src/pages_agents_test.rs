@@ -7,6 +7,7 @@ use crate::handling::Handling;
 use crate::outcome::DoneWhat;
 use crate::pages_test::{done, from_now, later, scene, seen};
 use crate::scene::{Scene, lunch};
+use crate::settings::DomainSetting;
 use crate::testing::supervisor;
 use crate::view::{AgentView, Stage};
 use crate::{Channel, Command, EventKind, Rejected, Span};
@@ -35,7 +36,7 @@ fn a_call_is_an_agents_once_it_is_connected() {
     let (ana, ben) = (s.a, s.b);
     let mut handling = Handling::default();
     handling.connect[Channel::Voice.index()] = Some(Span::seconds(10));
-    s.world.ok(Command::SetHandling { handling, by: supervisor() });
+    s.world.ok(DomainSetting::Handling(handling).set(supervisor()));
     rings_at_the_first(&mut s);
     let (call, arrived_at) = (s.id, seen(&s, s.id).arrived_at);
 
@@ -85,7 +86,7 @@ fn a_wrap_up_takes_longer_as_far_as_the_domain_lets_it() {
     let mut s = scene();
     let ana = s.a;
     let handling = Handling { extend_max: Span::seconds(300), ..Handling::default() };
-    s.world.ok(Command::SetHandling { handling, by: supervisor() });
+    s.world.ok(DomainSetting::Handling(handling).set(supervisor()));
     s.wrapping();
     let (nine, conversation) = (s.world.shard.now(), s.id);
     let ends_after = |s: &Scene| seen(s, conversation).deadline.expect("it ends by itself").since(nine);
@@ -186,7 +187,7 @@ fn who_declined_or_missed_is_asked_again_in_time() {
         reason: reason.to_owned(),
         excluded: Span::seconds(seconds),
     });
-    s.world.ok(Command::SetDeclineReasons { reasons: reasons.into(), by: supervisor() });
+    s.world.ok(DomainSetting::DeclineReasons(reasons.into()).set(supervisor()));
     // Carla is on a call.
     s.world.ready(&[queue]);
     s.waiting();

@@ -81,7 +81,7 @@ fn five_minutes_later() -> Scene {
 }
 
 fn transfer(s: &Scene, target: TransferTarget, fallback: TransferFallback) -> Command {
-    Command::Transfer { conversation: s.id, target, fallback, by: By::Agent(s.a) }
+    Command::Transfer { conversation: s.id, target, fallback, by: By::Agent(s.a), criteria: None }
 }
 
 fn to_ben(s: &mut Scene, fallback: TransferFallback) {
@@ -187,7 +187,13 @@ fn a_transfer_arrives_or_falls_back_at_its_age() {
             |s| {
                 let (target, fallback) = (TransferTarget::Queue(s.plain), TransferFallback::Source);
                 let (conversation, criteria, by) = (s.id, Criteria::default(), By::Agent(s.a));
-                s.world.ok(Command::TransferAnew { conversation, target, fallback, criteria, by });
+                s.world.ok(Command::Transfer {
+                    conversation,
+                    target,
+                    fallback,
+                    criteria: Some(criteria),
+                    by,
+                });
             },
             "in Billing, rings at Ben",
         ),

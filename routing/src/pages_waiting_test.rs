@@ -7,14 +7,14 @@ use crate::outcome::DoneWhat;
 use crate::pages_test::{declines, done, from_now, hangs_up, later, scene, seen};
 use crate::policy::{Action, Policy, Rule, Service, Target};
 use crate::scene::{Scene, lunch, names, requires};
-use crate::settings::QueueSettings;
+use crate::settings::{QueueSetting, QueueSettings};
 use crate::testing::supervisor;
 use crate::view::{Gate, Stage};
 use crate::{Channel, ChannelSet, Command, ConversationId, QueueId, Rejected, Span};
 
 fn call(s: &Scene, continues: Option<ConversationId>) -> Command {
     let (touchpoint, customer, reference) = (s.voice, "c".to_owned(), String::new());
-    Command::Start(Arrival { touchpoint, customer, reference, priority: None, continues })
+    Command::Start(Arrival { reference, continues, ..Arrival::new(touchpoint, customer) })
 }
 
 /// After so long it is moved to that queue.
@@ -92,18 +92,18 @@ fn who_waits_keeps_the_rules_that_it_began_with() {
     let [nights, sales] = [(); 2].map(|()| s.world.queue());
     let set = |after, to| {
         let policy = Policy { rules: moves(after, to), target: None };
-        Command::SetPolicy { queue, policy, by: supervisor() }
+        QueueSetting::Policy(policy).set(queue, supervisor())
     };
     let under = |s: &Scene, id| seen(s, id).standing.map(|standing| standing.number);
     let older = |s: &Scene| s.world.shard.queue(queue).expect("made").policy.older;
 
-    assert_eq!(done(&mut s, set(60, nights)), "PolicyChanged", "9:00:00");
+    assert_eq!(done(&mut s, set(60, nights)), "PolicyChanged SettingsChanged", "9:00:00");
     s.waiting();
     let first = s.id;
     assert_eq!(under(&s, first), Some(1));
 
     later(&mut s, 10);
-    assert_eq!(done(&mut s, set(20, sales)), "PolicyChanged", "9:00:10");
+    assert_eq!(done(&mut s, set(20, sales)), "PolicyChanged SettingsChanged", "9:00:10");
     s.waiting();
     let second = s.id;
     assert_eq!((under(&s, first), under(&s, second), older(&s)), (Some(1), Some(2), vec![1]));
@@ -139,7 +139,7 @@ fn five_calls_and_what_the_figures_say_of_them() {
     let nights = s.world.queue();
     let target = Some(Target { within: Span::seconds(20), percent: 80 });
     let policy = Policy { rules: moves(60, nights), target };
-    s.world.ok(Command::SetPolicy { queue, policy, by: supervisor() });
+    s.world.ok(QueueSetting::Policy(policy).set(queue, supervisor()));
     let nine = s.world.time;
     let last_quarter =
         |s: &Scene| s.world.shard.queue(queue).expect("made").policy.last(15, s.world.shard.now());

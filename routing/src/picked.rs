@@ -5,8 +5,7 @@ use crate::view::Gate;
 use crate::{AgentId, ConversationId, LogTime, Points, Priority};
 use serde::{Deserialize, Serialize};
 
-/// Why an agent was offered a conversation, as decided. From feature level
-/// [`PICKS`](crate::level::PICKS) on.
+/// Why an agent was offered a conversation, as decided.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Picked {
     /// How the agent came to be the one.

@@ -46,24 +46,6 @@ impl Policy {
     pub fn is_empty(&self) -> bool {
         self.rules.is_empty() && self.target.is_none()
     }
-
-    /// Whether a condition of a rule looks at this.
-    #[must_use]
-    pub fn measures(&self, measure: Measure) -> bool {
-        self.rules.iter().flat_map(|rule| &rule.when).any(|condition| condition.measure == measure)
-    }
-
-    /// Whether a rule makes callbacks.
-    #[must_use]
-    pub fn calls_back(&self) -> bool {
-        self.rules.iter().any(|rule| rule.then == Action::CallBack)
-    }
-
-    /// Whether a rule changes what is asked of agents.
-    #[must_use]
-    pub fn asks(&self) -> bool {
-        self.rules.iter().any(|rule| matches!(rule.then, Action::Ask(_)))
-    }
 }
 
 /// What is decided once about a conversation that waits.

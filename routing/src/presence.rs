@@ -1,5 +1,4 @@
-//! When an agent is taken for gone, and what a supervisor holds an agent to (docs/adr/0038). From feature level
-//! [`PRESENCE`](crate::level::PRESENCE) on.
+//! When an agent is taken for gone, and what a supervisor holds an agent to (docs/adr/0038).
 
 use crate::command::{By, Intent};
 use serde::{Deserialize, Serialize};

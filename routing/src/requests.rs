@@ -181,6 +181,11 @@ impl<C: PartialEq + Clone, A: Clone, const MAX: usize> Requests<C, A, MAX> {
         }
     }
 
+    /// The remembered answer to a request with this id and content.
+    pub(crate) fn answer(&self, id: RequestId, content: &C) -> Option<A> {
+        self.known(id.0).filter(|known| known.content == *content).map(|known| known.answer.clone())
+    }
+
     fn known(&self, id: u128) -> Option<&Known<C, A>> {
         match *self.places.get(&id)? {
             Place::Order(number) => self.order.get(number).map(|met| &met.known),
@@ -270,11 +275,6 @@ impl<C: PartialEq + Clone, A: Clone, const MAX: usize> Requests<C, A, MAX> {
 impl<C, A, const MAX: usize> Requests<C, A, MAX> {
     pub(crate) fn clock_and_floor(&self) -> (Option<ReferenceClock>, Floor) {
         (self.clock, Floor::of(self.floor_ms, self.correction))
-    }
-
-    /// How many are in order, and how many far ahead.
-    pub(crate) fn lens(&self) -> [usize; 2] {
-        [self.order.len(), self.ahead.len()]
     }
 
     pub(crate) fn in_order(&self) -> impl Iterator<Item = (LogTime, u128, &C, &A)> {

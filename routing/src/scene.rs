@@ -117,7 +117,7 @@ impl Scene {
         self.ready(self.b);
         let target = TransferTarget::Agent(self.b.agent);
         let by = By::Agent(self.a);
-        self.world.ok(Command::Transfer { conversation: self.id, target, fallback, by });
+        self.world.ok(Command::Transfer { conversation: self.id, target, fallback, by, criteria: None });
         self.offer = self.world.offer_of(self.id).expect("offered").0;
     }
 
@@ -132,7 +132,7 @@ impl Scene {
 
     /// At the level of skills.
     pub(crate) fn raised(&mut self) {
-        self.world.ok(Command::SetLevel { level: level::SKILLS });
+        self.world.ok(Command::SetLevel { level: level::RELEASED });
     }
 
     /// From now on an agent can this.
@@ -143,8 +143,8 @@ impl Scene {
     /// A call with criteria of its own.
     pub(crate) fn asking(&mut self, steps: Vec<Step>) -> ConversationId {
         let (touchpoint, customer, reference) = (self.voice, "c".to_owned(), String::new());
-        let arrival = Arrival { touchpoint, customer, reference, priority: None, continues: None };
-        match self.world.ok(Command::StartWith { arrival, criteria: Criteria { steps } }).what {
+        let arrival = Arrival { reference, ..Arrival::new(touchpoint, customer) };
+        match self.world.ok(Command::Start(Arrival { criteria: Some(Criteria { steps }), ..arrival })).what {
             DoneWhat::Conversation { id, .. } => self.id = id,
             other => panic!("{other:?}"),
         }

@@ -1,6 +1,13 @@
 //! Configuration of domains, queues, agents and touchpoints: replicated values, never files.
 
-use crate::{AgentId, Channel, ChannelSet, Points, Priority, QueueId, Span, level};
+mod declare;
+mod domain;
+mod queue;
+
+pub use domain::{DomainSetting, DomainSettings};
+pub use queue::{QueueSetting, QueueSettings};
+
+use crate::{AgentId, Channel, ChannelSet, Points, Priority, QueueId, Span};
 use serde::{Deserialize, Serialize};
 
 /// Limits of the core. Everything that can grow has one; relations are asserted at compile time.
@@ -118,87 +125,6 @@ pub struct LeasePolicy {
     pub then: LeaseLoss,
 }
 
-/// Settings of a domain. The account's choices, carried by each of its domains.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct DomainSettings {
-    /// Name for people.
-    pub name: String,
-    /// Weight per channel by [`Channel::index`], 1 to 100; voice must be [`Points::VOICE`].
-    /// A change never touches conversations under way.
-    pub weights: [Points; 7],
-    /// Order among waiting conversations.
-    pub rank: RankPolicy,
-    /// Room a wrap-up holds.
-    pub wrap_up_hold: WrapUpHold,
-    /// Whether a human (pull, direct transfer, supervisor) may exceed an agent's capacity.
-    pub overdraft: bool,
-    /// How long an agent's free points are held for a better-ranked, bigger conversation.
-    /// Zero switches the rule off.
-    pub hold_max: Span,
-    /// Exclusion of an agent for a conversation it rejected, for a reason of which the domain says nothing else
-    /// ([`DeclineReason`](crate::decline::DeclineReason)).
-    pub exclude_rejected: Span,
-    /// Exclusion of an agent for a conversation whose offer it let time out.
-    pub exclude_missed: Span,
-    /// Offers missed in a row after which an agent is made unavailable; 0 means never.
-    pub miss_limit: u32,
-    /// After how long an agent made unavailable by misses is available again by itself;
-    /// `None` means it must say so. Either way it may say so at once.
-    pub miss_return: Option<Span>,
-    /// By [`Channel::index`].
-    pub lease: [LeasePolicy; 7],
-    /// How long terminal conversations stay readable in the core.
-    pub closed_retention: Span,
-    /// How long answers of request ids are remembered.
-    pub request_window: Span,
-    /// Longest time a conversation may wait anywhere; then it is closed as expired. By the default, [`WAIT_MAX`],
-    /// letters and messages may wait for [`WAIT_MAX_WRITTEN`]; any other value counts for all channels.
-    pub wait_max: Span,
-    /// Longest time a conversation may be assigned without its contact ending; `None` is no limit.
-    pub assigned_max: Option<Span>,
-}
-
-impl Default for DomainSettings {
-    fn default() -> Self {
-        let lease = |grace_s, then| LeasePolicy { grace: Span::seconds(grace_s), then };
-        Self {
-            name: String::new(),
-            // voice, chat, sms, email, whatsapp, messenger, digital_connect
-            weights: [Points::VOICE, Points(25), Points(20), Points(20), Points(25), Points(25), Points(25)],
-            rank: RankPolicy::Priority,
-            wrap_up_hold: WrapUpHold::All,
-            overdraft: true,
-            hold_max: Span::seconds(30),
-            exclude_rejected: Span::seconds(60),
-            exclude_missed: Span::seconds(30),
-            miss_limit: 3,
-            miss_return: None,
-            lease: [
-                lease(20, LeaseLoss::Requeue),
-                lease(60, LeaseLoss::Requeue),
-                lease(300, LeaseLoss::Requeue),
-                lease(3_600, LeaseLoss::Keep),
-                lease(300, LeaseLoss::Requeue),
-                lease(300, LeaseLoss::Requeue),
-                lease(60, LeaseLoss::Requeue),
-            ],
-            closed_retention: Span::seconds(300),
-            request_window: Span::seconds(300),
-            wait_max: WAIT_MAX,
-            assigned_max: None,
-        }
-    }
-}
-
-impl DomainSettings {
-    /// The longest wait of a conversation by this channel, at this feature level.
-    #[must_use]
-    pub fn longest_wait(&self, channel: Channel, at_level: u32) -> Span {
-        let written = at_level >= level::WAITS && !channel.is_live();
-        if written && self.wait_max == WAIT_MAX { WAIT_MAX_WRITTEN } else { self.wait_max }
-    }
-}
-
 /// How a queue chooses among agents that could take a conversation. Ties: lowest agent id.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum PickPolicy {
@@ -208,43 +134,12 @@ pub enum PickPolicy {
     LeastLoaded,
     /// The agent whose last offer is longest ago.
     RoundRobin,
-    /// Fewest skills, then longest idle: those who can do much are kept free for what few can do. From feature
-    /// level [`PICKS`](crate::level::PICKS) on.
+    /// Fewest skills, then longest idle: those who can do much are kept free for what few can do.
     LeastFlexible,
     /// Highest levels, in all, of the skills that the conversation asks for, then longest idle; where it asks for
     /// none, longest idle. Exact among those whom [`PULLS_MAX`](limits::PULLS_MAX) looks reach, which is everybody
-    /// where one skill is asked for. From feature level [`PROFICIENT`](crate::level::PROFICIENT) on.
+    /// where one skill is asked for.
     MostProficient,
-}
-
-/// Settings of a queue.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct QueueSettings {
-    /// Name for people.
-    pub name: String,
-    /// How agents are picked.
-    pub pick: PickPolicy,
-    /// How long a wrap-up may take; then it ends by itself. Zero: no wrap-up, contacts end closed.
-    pub wrap_up_max: Span,
-    /// Dispositions agents may choose from; empty means free text.
-    pub dispositions: Vec<String>,
-    /// Whether a wrap-up needs a disposition (a time-out closes with none all the same).
-    pub disposition_required: bool,
-    /// Conversations that may wait at once; more are refused with `Full`.
-    pub waiting_max: u64,
-}
-
-impl Default for QueueSettings {
-    fn default() -> Self {
-        Self {
-            name: String::new(),
-            pick: PickPolicy::LongestIdle,
-            wrap_up_max: Span::ZERO,
-            dispositions: Vec::new(),
-            disposition_required: false,
-            waiting_max: 100_000,
-        }
-    }
 }
 
 /// Settings of an agent.

@@ -3,13 +3,12 @@
 mod apply;
 #[cfg(test)]
 mod apply_test;
-mod frozen;
 mod gather;
 #[cfg(test)]
 mod ids_test;
 #[cfg(test)]
 mod moved_test;
-mod moves;
+pub(crate) mod moves;
 mod picture;
 mod planted;
 mod reading;
@@ -18,35 +17,32 @@ mod reads;
 mod reads_test;
 mod reborn;
 mod reconcile;
+mod snapshot;
 
-pub use frozen::{Frozen, Piece};
 pub use gather::Gathered;
 pub use moves::{Leaving, Whereabouts};
 pub use picture::Picture;
 pub use planted::{PlantedBug, UnknownBug};
 pub use reading::Reading;
 pub use reconcile::Reconciled;
+pub use snapshot::Frozen;
 
-use crate::domain::addition::{self, Addition, Visit, visit_all};
-use crate::domain::{Derived, Domain, Unindexed};
+use crate::domain::{Derived, Domain};
 use crate::{DomainId, LogTime, ShardId, level};
 use moves::Moves;
-use serde::de::{Error, SeqAccess, Visitor};
-use serde::ser::SerializeStruct;
-use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::collections::{BTreeMap, BTreeSet};
-use std::fmt;
-use std::marker::PhantomData;
 
 /// All domains of one Raft group. The same entries make the same state, on every replica and in
 /// every replay.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Shard {
     id: ShardId,
-    now: LogTime,
-    level: u32,
-    domains: BTreeMap<DomainId, Domain>,
-    moves: Moves,
+    pub(crate) now: LogTime,
+    pub(crate) level: u32,
+    pub(crate) domains: BTreeMap<DomainId, Domain>,
+    pub(crate) moves: Moves,
+    /// The domain that is on its way here, as far as it has come; without indexes.
+    pub(crate) coming: Option<Box<Domain>>,
     index: Derived<ShardIndex>,
 }
 
@@ -70,6 +66,8 @@ struct ShardIndex {
     planted: Option<PlantedBug>,
     /// Expiries that an entry may do, where it is not what the limits say.
     expiries_most: Option<usize>,
+    /// Memory that the hashing of requests reuses.
+    scratch: codec::Writer,
 }
 
 impl Shard {
@@ -82,6 +80,7 @@ impl Shard {
             level: level::FIRST,
             domains: BTreeMap::new(),
             moves: Moves::default(),
+            coming: None,
             index: Derived(ShardIndex::default()),
         }
     }
@@ -130,16 +129,6 @@ impl Shard {
         }
     }
 
-    /// All domains that something is stored of here: with one that is on its way here.
-    fn all_domains(&self) -> impl Iterator<Item = &Domain> {
-        self.domains.values().chain(self.moves.coming())
-    }
-
-    fn any_domain_mut(&mut self, id: DomainId) -> Option<&mut Domain> {
-        let Self { domains, moves, .. } = self;
-        domains.get_mut(&id).or_else(|| moves.coming_mut().filter(|domain| domain.id == id))
-    }
-
     /// Takes a domain that is not in service out of what has to be looked at.
     fn unlist(&mut self, id: DomainId) {
         let index = &mut self.index.0;
@@ -166,7 +155,7 @@ impl Shard {
     /// The same but for a domain's rules between channels.
     #[cfg(test)]
     pub(crate) fn forget_rules(&mut self, id: DomainId) {
-        self.domains.get_mut(&id).expect("here").channel_rules = std::sync::Arc::default();
+        self.domains.get_mut(&id).expect("here").settings.channel_rules.clear();
     }
 
     /// How many expiries an entry may do, for tests of what is left to later ones; the limits say 256. Not replicated, not
@@ -183,108 +172,5 @@ impl Shard {
         for domain in self.domains.values_mut() {
             domain.index.0.planted = Some(bug);
         }
-    }
-}
-
-/// Writes what is stored of additions after the rest.
-struct Write<'a, I> {
-    shard: &'a Shard,
-    image: &'a mut I,
-}
-
-impl<I: SerializeStruct> Visit for Write<'_, I> {
-    type Error = I::Error;
-
-    fn visit<A: Addition>(&mut self) -> Result<(), I::Error> {
-        if self.shard.level < A::SINCE {
-            return Ok(());
-        }
-        let some = self.shard.all_domains().filter(|domain| A::is_in(domain));
-        let all: BTreeMap<DomainId, A> = some.map(|domain| (domain.id, A::of(domain))).collect();
-        self.image.serialize_field(A::NAME, &all)
-    }
-}
-
-impl Serialize for Shard {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let Self { id, now, level, domains, moves, index: _ } = self;
-        let since = addition::SINCE.iter().chain([&level::MOVES]);
-        let mut image =
-            serializer.serialize_struct("Shard", 4 + since.filter(|since| level >= since).count())?;
-        image.serialize_field("id", id)?;
-        image.serialize_field("now", now)?;
-        image.serialize_field("level", level)?;
-        image.serialize_field("domains", domains)?;
-        if *level >= level::MOVES {
-            image.serialize_field("moves", moves)?;
-        }
-        visit_all(&mut Write { shard: self, image: &mut image })?;
-        image.end()
-    }
-}
-
-impl<'de> Deserialize<'de> for Shard {
-    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        let mut shard = deserializer.deserialize_struct("Shard", addition::FIELDS, Image)?;
-        // A quarantined domain may be torn: it is kept as it is, for reading, and never matched again.
-        for domain in shard.domains.values_mut() {
-            domain.index.0.level = shard.level;
-            if domain.quarantined.is_none() {
-                domain.index_anew();
-            }
-        }
-        let ids: Vec<DomainId> = shard.domains.keys().copied().collect();
-        for id in ids {
-            shard.reindex(id);
-        }
-        Ok(shard)
-    }
-}
-
-/// Reads what a shard is stored as, in the order of its fields: which there are, its level says. Nothing is indexed.
-struct Image;
-
-impl<'de> Visitor<'de> for Image {
-    type Value = Shard;
-
-    fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("a shard")
-    }
-
-    fn visit_seq<A: SeqAccess<'de>>(self, mut fields: A) -> Result<Shard, A::Error> {
-        let (id, now, level) = (next(&mut fields)?, next(&mut fields)?, next(&mut fields)?);
-        let domains: BTreeMap<DomainId, Unindexed> = next(&mut fields)?;
-        let domains = domains.into_iter().map(|(id, Unindexed(domain))| (id, domain)).collect();
-        let moves = if level >= level::MOVES { next(&mut fields)? } else { Moves::default() };
-        let mut shard = Shard { id, now, level, domains, moves, index: Derived(ShardIndex::default()) };
-        visit_all(&mut Read { shard: &mut shard, fields: &mut fields, of: PhantomData })?;
-        Ok(shard)
-    }
-}
-
-fn next<'de, T: Deserialize<'de>, A: SeqAccess<'de>>(fields: &mut A) -> Result<T, A::Error> {
-    fields.next_element()?.ok_or_else(|| A::Error::custom("a field of a shard is missing"))
-}
-
-/// Reads additions and puts them in their place.
-struct Read<'a, 'de, F> {
-    shard: &'a mut Shard,
-    fields: &'a mut F,
-    of: PhantomData<&'de ()>,
-}
-
-impl<'de, F: SeqAccess<'de>> Visit for Read<'_, 'de, F> {
-    type Error = F::Error;
-
-    fn visit<A: Addition>(&mut self) -> Result<(), F::Error> {
-        if self.shard.level < A::SINCE {
-            return Ok(());
-        }
-        let all: BTreeMap<DomainId, A> = next(self.fields)?;
-        for (id, addition) in all {
-            let domain = self.shard.any_domain_mut(id);
-            addition.put(domain.ok_or_else(|| F::Error::custom("of a domain that is not there"))?);
-        }
-        Ok(())
     }
 }

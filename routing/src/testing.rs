@@ -198,11 +198,9 @@ impl World {
         priority: Option<Priority>,
     ) -> (ConversationId, Option<(OfferId, AgentId)>) {
         let arrival = Arrival {
-            touchpoint,
-            customer: "customer".to_owned(),
             reference: "ref".to_owned(),
             priority,
-            continues: None,
+            ..Arrival::new(touchpoint, "customer".to_owned())
         };
         match self.ok(Command::Start(arrival)).what {
             DoneWhat::Conversation { id, offer, agent } => (id, offer.zip(agent)),
@@ -251,13 +249,9 @@ pub(crate) fn supervisor() -> By {
     By::Supervisor("s".to_owned())
 }
 
-/// As a snapshot is written: piece by piece, which is what the whole is written as.
+/// The shard as it is read from its snapshot.
 pub(crate) fn through_bytes(shard: &mut Shard) -> Shard {
-    let config = bincode::config::standard();
-    let encoded = |piece| bincode::serde::encode_to_vec(piece, config).expect("serialises");
-    let frozen = shard.freeze();
-    assert_eq!(frozen.level(), shard.level());
-    let bytes: Vec<u8> = frozen.pieces().flat_map(encoded).collect();
-    assert_eq!(bytes, bincode::serde::encode_to_vec(&*shard, config).expect("serialises"));
-    bincode::serde::decode_from_slice(&bytes, config).expect("deserialises").0
+    let bytes = shard.freeze().encode();
+    assert_eq!(bytes, shard.encode());
+    Shard::decode(&bytes).expect("a snapshot")
 }

@@ -1,22 +1,17 @@
 //! Plain pictures of the state, for reads, invariants, the naive model and tests. Nothing here
 //! is stored: each is made from state when asked for.
 
-use crate::blocks::ChannelRule;
-use crate::callback::{Callback, CallbackSettings};
+use crate::callback::Callback;
 use crate::command::{By, Intent, Recall, TransferFallback};
 use crate::criteria::{Criteria, Seeking, Skill};
-use crate::decline::DeclineReason;
 use crate::event::{Ending, Place};
-use crate::handling::Handling;
 use crate::hours::{HoursView, Schedule};
-use crate::pace::Pace;
 use crate::policy::{PolicyView, Standing};
 use crate::presence::Forced;
 use crate::settings::{AcceptMode, AgentSettings, DomainSettings, QueueSettings, TouchpointSettings};
-use crate::weights::WeightBounds;
 use crate::{
-    AccountId, AgentId, Channel, ChannelSet, ConversationId, DomainId, Epoch, LogTime, OfferId, Points,
-    Priority, QueueId, Sequence, Span, TouchpointId, Version,
+    AccountId, AgentId, Channel, ConversationId, DomainId, Epoch, LogTime, OfferId, Points, Priority,
+    QueueId, Sequence, TouchpointId, Version,
 };
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -104,8 +99,7 @@ pub struct OfferView {
     pub deadline: LogTime,
     /// For a transfer to an agent: what happens if it fails.
     pub transfer: Option<TransferFallback>,
-    /// It is accepted, and agent and customer are being connected. Not part of the encoded form.
-    #[serde(skip)]
+    /// It is accepted, and agent and customer are being connected.
     pub connecting: bool,
 }
 
@@ -165,30 +159,21 @@ pub struct ConversationView {
     pub last_agent: Option<AgentId>,
     /// Its way to another domain, if it is on one.
     pub departure: Option<Box<DepartureView>>,
-    /// What it asks of agents, if it came with criteria. Not part of the encoded form.
-    #[serde(skip)]
+    /// What it asks of agents, if it came with criteria.
     pub seeking: Option<Box<Seeking>>,
-    /// The policy that it stands under, if it does. Not part of the encoded form.
-    #[serde(skip)]
+    /// The policy that it stands under, if it does.
     pub standing: Option<Box<Standing>>,
-    /// Whether its owner waits on the customer. Not part of the encoded form.
-    #[serde(skip)]
+    /// Whether its owner waits on the customer.
     pub idle: bool,
-    /// What it weighs instead of what its channel does, for offers made from now on. Not part of the encoded form.
-    #[serde(skip)]
+    /// What it weighs instead of what its channel does, for offers made from now on.
     pub own_weight: Option<Points>,
-    /// That it is to be called back, if it is. Not part of the encoded form.
-    #[serde(skip)]
+    /// That it is to be called back, if it is.
     pub callback: Option<Box<Callback>>,
-    /// What it goes on from, perhaps in another domain. Not part of the encoded form.
-    #[serde(skip)]
+    /// What it goes on from, perhaps in another domain.
     pub continues: Option<ConversationId>,
-    /// The enquiry about it, while its owner consults a queue. Not part of the encoded form.
-    #[serde(skip)]
+    /// The enquiry about it, while its owner consults a queue.
     pub enquiry: Option<ConversationId>,
-    /// Its other live offers, where it rings at several agents, in the order they were made. Not part of the encoded
-    /// form.
-    #[serde(skip)]
+    /// Its other live offers, where it rings at several agents, in the order they were made.
     pub also: Vec<OfferView>,
 }
 
@@ -225,8 +210,7 @@ pub struct HoldingView {
     pub weight: Points,
     /// Whether it is in wrap-up.
     pub wrapping: bool,
-    /// Whether it waits on its customer. Not part of the encoded form.
-    #[serde(skip)]
+    /// Whether it waits on its customer.
     pub idle: bool,
 }
 
@@ -261,28 +245,19 @@ pub struct AgentView {
     pub last_offer: u64,
     /// Free points held for this bigger, better-ranked conversation until then.
     pub held_for: Option<(ConversationId, LogTime)>,
-    /// What it can, in the order of names. Not part of the encoded form, which is older: see
-    /// [`crate::criteria`].
-    #[serde(skip)]
+    /// What it can, in the order of names.
     pub skills: Vec<Skill>,
-    /// It is offered nothing until then: it had as much as the domain's pace allows. Not part of the encoded form.
-    #[serde(skip)]
+    /// It is offered nothing until then: it had as much as the domain's pace allows.
     pub paced_until: Option<LogTime>,
-    /// It is unavailable as `idle` then, if it waits for work until then and nobody shows at its desk. Not part of the
-    /// encoded form.
-    #[serde(skip)]
+    /// It is unavailable as `idle` then, if it waits for work until then and nobody shows at its desk.
     pub idle_at: Option<LogTime>,
-    /// Its live sessions, the oldest first, where they are not that of `epoch` alone. Not part of the encoded form.
-    #[serde(skip)]
+    /// Its live sessions, the oldest first, where they are not that of `epoch` alone.
     pub devices: Vec<Epoch>,
-    /// What it must keep to. Not part of the encoded form.
-    #[serde(skip)]
+    /// What it must keep to.
     pub forced: Option<Box<Forced>>,
-    /// Points of its work above its capacity; of work that can be interrupted none count. Not part of the encoded form.
-    #[serde(skip)]
+    /// Points of its work above its capacity; of work that can be interrupted none count.
     pub overdraft: u32,
-    /// When it is available again after too many misses, if that is by itself. Not part of the encoded form.
-    #[serde(skip)]
+    /// When it is available again after too many misses, if that is by itself.
     pub returns_at: Option<LogTime>,
 }
 
@@ -322,20 +297,10 @@ pub struct QueueView {
     pub inbox: u64,
     /// Arrival of the longest waiting conversation.
     pub longest_since: Option<LogTime>,
-    /// What it does with those who wait, and how its service goes. Not part of the encoded form.
-    #[serde(skip)]
+    /// What it does with those who wait, and how its service goes.
     pub policy: PolicyView,
-    /// What it keeps to and how it stands; `None`: it is always open. Not part of the encoded form.
-    #[serde(skip)]
+    /// What it keeps to and how it stands; `None`: it is always open.
     pub hours: Option<HoursView>,
-    /// To how many agents it offers a conversation at once. Not part of the encoded form.
-    #[serde(skip, default = "alone")]
-    pub ring: u8,
-}
-
-/// As it is where nothing is said.
-fn alone() -> u8 {
-    1
 }
 
 /// A touchpoint.
@@ -347,8 +312,7 @@ pub struct TouchpointView {
     pub version: Version,
     /// Its settings.
     pub settings: TouchpointSettings,
-    /// What conversations that arrive here ask for. Not part of the encoded form.
-    #[serde(skip)]
+    /// What conversations that arrive here ask for.
     pub criteria: Criteria,
 }
 
@@ -369,36 +333,8 @@ pub struct DomainSummary {
     pub quarantined: Option<String>,
     /// Whether work is left over for a `Continue`.
     pub pending: bool,
-    /// Its rules between channels. Not part of the encoded form.
-    #[serde(skip)]
-    pub channel_rules: Vec<ChannelRule>,
-    /// How contacts are handled. Not part of the encoded form.
-    #[serde(skip)]
-    pub handling: Handling,
-    /// How many conversations agents are offered within a time. Not part of the encoded form.
-    #[serde(skip)]
-    pub pace: Option<Pace>,
-    /// After how long without a sign of a person agents are idle. Not part of the encoded form.
-    #[serde(skip)]
-    pub idle_timeout: Option<Span>,
-    /// Its schedules by name; shared with the state. Not part of the encoded form.
-    #[serde(skip)]
+    /// Its schedules by name; shared with the state.
     pub schedules: Arc<BTreeMap<String, Schedule>>,
-    /// How customers are called back. Not part of the encoded form.
-    #[serde(skip)]
-    pub callback: Option<CallbackSettings>,
-    /// Within which bounds conversations may have a weight of their own. Not part of the encoded form.
-    #[serde(skip)]
-    pub weight_bounds: WeightBounds,
-    /// The channels whose work can be interrupted. Not part of the encoded form.
-    #[serde(skip)]
-    pub interruptible: ChannelSet,
-    /// On how many devices an agent may be. Not part of the encoded form.
-    #[serde(skip, default = "alone")]
-    pub devices: u8,
-    /// The reasons for a decline of which it says for how long they exclude. Not part of the encoded form.
-    #[serde(skip)]
-    pub decline_reasons: Vec<DeclineReason>,
 }
 
 /// A whole domain, for invariants and models. Costs time and memory in proportion to the domain.

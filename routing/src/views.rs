@@ -54,16 +54,7 @@ impl Domain {
             sequence: self.sequence,
             quarantined: self.quarantined.clone(),
             pending: self.is_pending(now),
-            channel_rules: self.channel_rules.to_vec(),
-            handling: self.handling.clone(),
-            pace: self.pace,
-            idle_timeout: self.idle_timeout.map(|timeout| timeout.after),
             schedules: self.schedules.clone(),
-            callback: self.callback,
-            weight_bounds: self.weight_bounds,
-            interruptible: self.interruptible,
-            devices: self.devices,
-            decline_reasons: self.decline_reasons.to_vec(),
         }
     }
 
@@ -101,7 +92,6 @@ impl Domain {
             longest_since,
             policy: queue.policies.view(),
             hours: queue.hours.as_deref().map(QueueHours::view),
-            ring: queue.ring,
         }
     }
 
@@ -173,12 +163,12 @@ impl Domain {
 
     /// Not before every node can read it.
     pub(crate) fn shown_overdraft(&self, agent: &Agent) -> u32 {
-        if self.index.0.level < level::TOLD_MORE { 0 } else { agent.overdraft(self.pools().firm()) }
+        if self.index.0.level < level::RELEASED { 0 } else { agent.overdraft(self.pools().firm()) }
     }
 
     /// Not before every node can read it.
     pub(crate) fn shown_return(&self, agent: &Agent) -> Option<LogTime> {
-        agent.miss_return.filter(|_| self.index.0.level >= level::TOLD_MORE)
+        agent.miss_return.filter(|_| self.index.0.level >= level::RELEASED)
     }
 
     fn offer_view(&self, conversation: &Conversation, offer: &Offer) -> Option<OfferView> {

@@ -1,5 +1,4 @@
-//! Weights of conversations' own: a long e-mail, a quick question (docs/adr/0037). From feature level
-//! [`WEIGHTS`](crate::level::WEIGHTS) on.
+//! Weights of conversations' own: a long e-mail, a quick question (docs/adr/0037).
 
 use crate::{Channel, Points};
 use serde::{Deserialize, Serialize};

@@ -1,6 +1,5 @@
 //! `replay` as a user runs it, on a log made by hand.
 
-use proto::codec;
 use proto::log_file::{self, Header, LoggedBatch, Record};
 use routing::command::Arrival;
 use routing::entry::Request;
@@ -36,15 +35,8 @@ impl Log {
         let queue = QueueId::new(DOMAIN, 1);
         let accept = AcceptMode::Manual { ring: Span::seconds(20) };
         let mode = RoutingMode::ToQueue(ToQueue { queues: vec![queue], priority: Priority(0), accept });
-        let start = |customer: &str| {
-            Command::Start(Arrival {
-                touchpoint: TouchpointId::new(DOMAIN, 1),
-                customer: customer.to_owned(),
-                reference: String::new(),
-                priority: None,
-                continues: None,
-            })
-        };
+        let start =
+            |customer: &str| Command::Start(Arrival::new(TouchpointId::new(DOMAIN, 1), customer.to_owned()));
         let settings = DomainSettings { name: "Support".into(), ..DomainSettings::default() };
         let batches = [
             vec![Command::CreateDomain { account: AccountId(1), settings }],

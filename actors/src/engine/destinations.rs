@@ -2,6 +2,7 @@
 
 use routing::command::TransferTarget;
 use routing::policy::{Action, Rule};
+use routing::settings::QueueSetting;
 use routing::{Command, DomainId};
 use std::collections::BTreeSet;
 
@@ -12,15 +13,17 @@ pub(super) fn destinations(command: &Command) -> BTreeSet<DomainId> {
         TransferTarget::Agent(_) | TransferTarget::Queue(_) | TransferTarget::Inbox(_) => None,
     };
     match command {
-        Command::Transfer { target: to, .. } | Command::TransferAnew { target: to, .. } => {
-            target(to).into_iter().collect()
-        }
-        Command::SetPolicy { policy, .. } => {
+        Command::Transfer { target: to, .. } => target(to).into_iter().collect(),
+        Command::ChangeQueue { settings, .. } => {
             let send = |rule: &Rule| match rule.then {
                 Action::SendTo(there) => Some(there.domain),
                 _ => None,
             };
-            policy.rules.iter().filter_map(send).collect()
+            let rules = settings.iter().flat_map(|setting| match setting {
+                QueueSetting::Policy(policy) => policy.rules.as_slice(),
+                _ => &[],
+            });
+            rules.filter_map(send).collect()
         }
         _ => BTreeSet::new(),
     }

@@ -3,7 +3,6 @@
 
 use super::segment::Segment;
 use consensus::disk::DiskFile;
-use proto::codec;
 use routing::Event;
 use std::io;
 use std::sync::Arc;

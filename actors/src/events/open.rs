@@ -7,7 +7,6 @@ use super::table::Table;
 use super::{EventLimits, EventStore, Shared, writer};
 use crate::alarms::Alarms;
 use consensus::disk::{Disk, OpenMode, SharedDisk};
-use proto::codec;
 use routing::{DomainId, Event, LogTime, Sequence};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;

@@ -7,7 +7,6 @@ use crate::WatchError;
 use crate::alarms::Alarms;
 use consensus::Clock;
 use consensus::disk::{MemDisk, OpenMode};
-use proto::codec;
 use routing::settings::DomainSettings;
 use routing::view::DomainSummary;
 use routing::{AccountId, DomainId, Event, EventKind, LogTime, Position, QueueId, Sequence, Span, Version};
@@ -300,7 +299,7 @@ async fn a_domain_whose_events_are_all_gone_is_not_taken_for_one_that_lacks_them
 }
 
 #[tokio::test]
-async fn an_index_of_a_build_that_knew_no_times_is_read_from_the_segment() {
+async fn an_index_that_does_not_decode_is_read_from_the_segment() {
     let disk = MemDisk::new();
     let limits = EventLimits { retained_age_max: None, ..tight() };
     let store = open(&disk, limits.clone()).await;
@@ -312,11 +311,11 @@ async fn an_index_of_a_build_that_knew_no_times_is_read_from_the_segment() {
     let file = mounted.open(&path, OpenMode::Existing).await.unwrap();
     let len = usize::try_from(file.size().await.unwrap()).unwrap();
     let record = file.read_at(0, len).await.unwrap();
-    let SegmentIndex { len, domains, times } = codec::decode(&record).unwrap();
+    let SegmentIndex { times, .. } = codec::decode(&record).unwrap();
     assert!(times.is_some());
     mounted.remove(&path).await.unwrap();
     let file = mounted.open(&path, OpenMode::CreateNew).await.unwrap();
-    file.write_at_and_sync(0, codec::encode(&(len, domains)).into()).await.unwrap();
+    file.write_at_and_sync(0, codec::encode(&u64::MAX).into()).await.unwrap();
     let store = open(&disk, limits).await;
     assert_dense(&read(&store, A, 1).await.unwrap(), A, 1, 200);
     assert_eq!(store.table().segments[&1].times(), times);
@@ -362,15 +361,6 @@ fn summary(id: DomainId, sequence: u64) -> DomainSummary {
         sequence: Sequence(sequence),
         quarantined: None,
         pending: false,
-        channel_rules: Vec::new(),
-        pace: None,
-        idle_timeout: None,
-        handling: routing::handling::Handling::default(),
         schedules: std::sync::Arc::default(),
-        callback: None,
-        weight_bounds: Default::default(),
-        interruptible: Default::default(),
-        devices: 1,
-        decline_reasons: Vec::new(),
     }
 }

@@ -5,7 +5,6 @@ use super::frame;
 use super::open::{IndexedDomain, Lasts, SegmentIndex};
 use super::segment::{Segment, events_path, index_path};
 use consensus::disk::OpenMode;
-use proto::codec;
 use routing::{DomainId, Event};
 use std::io;
 use std::sync::{Arc, MutexGuard, PoisonError};

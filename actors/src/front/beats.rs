@@ -5,7 +5,6 @@ use crate::router::Router;
 use crate::shard::ShardTable;
 use crate::wire::PeerCast;
 use consensus::GroupId;
-use proto::codec;
 use routing::{AgentId, Epoch, ShardId};
 use std::collections::BTreeMap;
 use std::sync::{Arc, PoisonError};
@@ -16,11 +15,6 @@ const BEAT_DESKS_MAX: usize = 2_000;
 
 /// Tells the leaders of shards at which desks somebody was.
 fn tell_people(router: &Router, shards: &ShardTable, people: BTreeMap<ShardId, Vec<(AgentId, Epoch)>>) {
-    // Nodes of an earlier release could not read it.
-    let level = router.leader.meta.read().unwrap_or_else(PoisonError::into_inner).level();
-    if level < routing::level::PRESENCE {
-        return;
-    }
     for (id, desks) in people {
         let leader = router.consensus.leader(GroupId(id.0)).and_then(|told| told.borrow().leader);
         let Some(leader) = leader else { continue };

@@ -7,7 +7,6 @@ use crate::meta::{Member, MetaCommand};
 use crate::seeded::SeededBug;
 use crate::wire::ShardAnswer;
 use consensus::{About, Group, NodeId};
-use proto::codec;
 use routing::entry::Request;
 use routing::{Command, DomainId, ShardId};
 use std::collections::BTreeMap;
@@ -56,7 +55,7 @@ impl Tender {
         }
         let command = Command::SetLevel { level };
         let request = Request { id: None, domain: DomainId::SHARD, expected_version: None, command };
-        match tokio::time::timeout(STEP_MAX, group.propose(codec::encode(&request))).await {
+        match tokio::time::timeout(STEP_MAX, group.propose(request.encode())).await {
             Ok(Ok(answer)) => match codec::decode::<ShardAnswer>(&answer) {
                 Ok(Ok(Ok(_))) => tracing::info!(group = %group.id(), level, "the shard is at the level"),
                 other => self.alarms.raise(format!(

@@ -10,7 +10,6 @@ use crate::wire::PeerCall;
 use crate::{CallError, WatchError};
 use consensus::GroupId;
 use consensus::env::{SharedClock, SharedEntropy};
-use proto::codec;
 use routing::command::MovePart;
 use routing::entry::Request;
 use routing::outcome::DoneWhat;

@@ -14,7 +14,6 @@ use consensus::env::{SharedClock, SharedEntropy};
 use consensus::{About, Consensus, Group, GroupId, GroupMembers, MemberChange, NodeId};
 use futures::StreamExt;
 use futures::stream::FuturesUnordered;
-use proto::codec;
 use routing::{Rejected, ShardId};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, PoisonError};

@@ -6,7 +6,6 @@ use crate::shard::unreadable;
 use consensus::{Batch, BatchPosition, StateMachine};
 use futures::FutureExt;
 use futures::future::BoxFuture;
-use proto::codec;
 use routing::level;
 use std::sync::{Arc, PoisonError, RwLock};
 

@@ -2,8 +2,9 @@
 
 mod machine;
 mod moves;
+pub(crate) mod released;
 mod state;
 
 pub(crate) use machine::{MetaMachine, SharedMeta};
 pub(crate) use moves::{DomainMove, MoveStage};
-pub(crate) use state::{Member, MetaCommand, MetaDone, MetaRequest, MetaState, hash_of};
+pub(crate) use state::{Member, MetaCommand, MetaDone, MetaRequest, MetaState};

@@ -4,7 +4,6 @@ use super::moves::Moves;
 use crate::seeded::{Seeded, SeededBug};
 use crate::{Account, PlacedDomain};
 use consensus::{NODES_MAX, NodeId};
-use proto::codec;
 use routing::requests::{Requests, Seen};
 use routing::{AccountId, DomainId, LogTime, Rejected, RequestId, ShardId, Span, level};
 use serde::{Deserialize, Serialize};
@@ -124,13 +123,12 @@ impl MetaCommand {
             | MetaCommand::SetReplicas { .. }
             // Only said when all know the level that it names.
             | MetaCommand::SetLevel { .. } => level::FIRST,
-            MetaCommand::HoldLevel { .. } => 2,
-            MetaCommand::SetZone { .. } => 3,
-            MetaCommand::MoveDomain { .. }
+            MetaCommand::HoldLevel { .. }
+            | MetaCommand::SetZone { .. }
+            | MetaCommand::MoveDomain { .. }
             | MetaCommand::PlaceMoved { .. }
             | MetaCommand::CancelMove { .. }
-            | MetaCommand::EndMove { .. } => level::MOVES,
-            MetaCommand::Drain { .. } => level::DRAINS,
+            | MetaCommand::EndMove { .. } | MetaCommand::Drain { .. } => level::RELEASED,
         }
     }
 }
@@ -175,7 +173,7 @@ struct Placed {
 
 /// What can be set for the whole cluster.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-struct Settings {
+pub(super) struct Settings {
     /// Replicas of every shard, as far as there are nodes.
     replicas: u8,
 }
@@ -188,7 +186,7 @@ impl Default for Settings {
 
 /// Which level the cluster runs at.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-struct Levels {
+pub(super) struct Levels {
     now: u32,
     /// It is not to be raised.
     held: bool,
@@ -214,28 +212,21 @@ pub(crate) struct MetaState {
     members: BTreeMap<NodeId, Member>,
     last_node: u64,
     last_account: u32,
+    requests: Requests<MetaCommand, MetaOutcome, REQUESTS_MAX>,
+    pub(super) settings: Settings,
+    pub(super) levels: Levels,
+    /// The zones of nodes that have one.
+    pub(super) zones: Zones,
+    /// Domains on their way.
+    pub(super) moves: Moves,
+    /// Nodes that are to lead nothing.
+    pub(super) drained: BTreeSet<NodeId>,
     /// Index of the last entry it includes; none before the first. Part of where a snapshot stands.
     #[serde(skip)]
     pub(super) index: Option<u64>,
-    /// Written after the rest, if there is anything to say: see [`MetaState::encode`].
-    #[serde(skip)]
-    settings: Settings,
-    /// Written after the settings, likewise.
-    #[serde(skip)]
-    levels: Levels,
-    /// What nodes share their fate with, where it was said. Written after the levels, likewise.
-    #[serde(skip)]
-    zones: Zones,
-    /// Domains on their way. Written after the zones, likewise.
-    #[serde(skip)]
-    pub(super) moves: Moves,
-    /// Nodes that are to lead nothing. Written after the moves, likewise.
-    #[serde(skip)]
-    drained: BTreeSet<NodeId>,
     /// The mistake of this node, if it makes one.
     #[serde(skip)]
     pub(super) seeded: Seeded,
-    requests: Requests<MetaCommand, MetaOutcome, REQUESTS_MAX>,
 }
 
 impl MetaState {
@@ -424,23 +415,9 @@ impl MetaState {
         hash_of(&self.encode())
     }
 
-    /// The state as it is in a snapshot. Settings that nobody has changed are not written: such a state
-    /// is what builds that knew none write and read.
+    /// The state as it is in a snapshot.
     pub(crate) fn encode(&self) -> Vec<u8> {
-        if !self.drained.is_empty() {
-            let (zones, moves, drained) = (&self.zones, &self.moves, &self.drained);
-            codec::encode(&(self, self.settings, self.levels, zones, moves, drained))
-        } else if self.moves != Moves::default() {
-            codec::encode(&(self, self.settings, self.levels, &self.zones, &self.moves))
-        } else if !self.zones.is_empty() {
-            codec::encode(&(self, self.settings, self.levels, &self.zones))
-        } else if self.levels != Levels::default() {
-            codec::encode(&(self, self.settings, self.levels))
-        } else if self.settings != Settings::default() {
-            codec::encode(&(self, self.settings))
-        } else {
-            codec::encode(self)
-        }
+        codec::encode(self)
     }
 
     /// Reads what [`MetaState::encode`] wrote.
@@ -448,29 +425,7 @@ impl MetaState {
     /// # Errors
     /// As of [`codec::decode`].
     pub(crate) fn decode(encoded: &[u8]) -> Result<Self, codec::CodecError> {
-        type Drained = BTreeSet<NodeId>;
-        if let Ok((state, settings, levels, zones, moves, drained)) =
-            codec::decode::<(Self, Settings, Levels, Zones, Moves, Drained)>(encoded)
-        {
-            return Ok(Self { settings, levels, zones, moves, drained, ..state });
-        }
-        if let Ok((state, settings, levels, zones, moves)) =
-            codec::decode::<(Self, Settings, Levels, Zones, Moves)>(encoded)
-        {
-            return Ok(Self { settings, levels, zones, moves, ..state });
-        }
-        if let Ok((state, settings, levels, zones)) =
-            codec::decode::<(Self, Settings, Levels, Zones)>(encoded)
-        {
-            return Ok(Self { settings, levels, zones, ..state });
-        }
-        if let Ok((state, settings, levels)) = codec::decode::<(Self, Settings, Levels)>(encoded) {
-            return Ok(Self { settings, levels, ..state });
-        }
-        match codec::decode::<(Self, Settings)>(encoded) {
-            Ok((state, settings)) => Ok(Self { settings, ..state }),
-            Err(_) => codec::decode(encoded),
-        }
+        if codec::released::wrote(encoded) { super::released::read(encoded) } else { codec::decode(encoded) }
     }
 
     /// What nodes share their fate with, where it was said.

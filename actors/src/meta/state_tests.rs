@@ -103,8 +103,7 @@ fn a_node_joins_once_and_its_number_is_not_given_again() {
 fn settings_are_in_a_snapshot_and_one_without_them_is_read() {
     let mut state = MetaState::new(2);
     account(&mut state, 1, "Acme").unwrap();
-    let before = state.encode();
-    assert_eq!(before, codec::encode(&state), "as builds without settings write it");
+    let before = crate::meta::released::record(&state);
     assert_eq!(MetaState::decode(&before).unwrap().replicas(), 5);
     let mut set = |number, replicas| {
         let command = MetaCommand::SetReplicas { replicas };
@@ -112,7 +111,7 @@ fn settings_are_in_a_snapshot_and_one_without_them_is_read() {
     };
     assert!(matches!(set(2, 4), Err(Rejected::Invalid { .. })));
     set(3, 3).unwrap();
-    let read = MetaState::decode(&state.encode()).unwrap();
+    let read = through_both_formats(&state);
     assert_eq!(read.replicas(), 3);
     assert_eq!((read.hash(), &read), (state.hash(), &state));
     assert!(MetaState::decode(&before[..before.len() - 1]).is_err());
@@ -130,14 +129,17 @@ fn the_level_only_rises_and_is_in_a_snapshot() {
     let raise = |level| MetaCommand::SetLevel { level };
     assert_eq!(state.level(), 1);
     assert_eq!(ask(&mut state, hold(true)), Err(Rejected::Level { level: 1 }), "others may not know it");
-    ask(&mut state, raise(2)).unwrap();
-    ask(&mut state, raise(2)).unwrap();
+    ask(&mut state, raise(level::RELEASED)).unwrap();
+    ask(&mut state, raise(level::RELEASED)).unwrap();
     assert!(matches!(ask(&mut state, raise(1)), Err(Rejected::Invalid { .. })));
     ask(&mut state, hold(true)).unwrap();
     for replicas in [5, 3] {
         ask(&mut state, MetaCommand::SetReplicas { replicas }).unwrap();
-        let read = MetaState::decode(&state.encode()).unwrap();
-        assert_eq!((read.level(), read.level_held(), read.replicas()), (2, true, usize::from(replicas)));
+        let read = through_both_formats(&state);
+        assert_eq!(
+            (read.level(), read.level_held(), read.replicas()),
+            (level::RELEASED, true, usize::from(replicas))
+        );
         assert_eq!((read.hash(), &read), (state.hash(), &state));
     }
     ask(&mut state, hold(false)).unwrap();
@@ -155,17 +157,17 @@ fn zones_are_of_members_and_in_a_snapshot() {
     let zone = |node, zone: &str| MetaCommand::SetZone { node: NodeId(node), zone: zone.to_owned() };
     let members = (1..=2).map(|id| (NodeId(id), format!("host:{id}"))).collect();
     ask(&mut state, MetaCommand::Found { members }).unwrap();
-    ask(&mut state, MetaCommand::SetLevel { level: 2 }).unwrap();
-    assert_eq!(ask(&mut state, zone(1, "a")), Err(Rejected::Level { level: 2 }));
-    ask(&mut state, MetaCommand::SetLevel { level: 3 }).unwrap();
+
+    assert_eq!(ask(&mut state, zone(1, "a")), Err(Rejected::Level { level: level::FIRST }));
+    ask(&mut state, MetaCommand::SetLevel { level: level::RELEASED }).unwrap();
     assert!(matches!(ask(&mut state, zone(1, "a b")), Err(Rejected::Invalid { .. })));
     ask(&mut state, zone(1, "a")).unwrap();
     ask(&mut state, zone(2, "b")).unwrap();
     ask(&mut state, zone(9, "c")).unwrap();
     let zones = |state: &MetaState| state.zones().values().cloned().collect::<String>();
     assert_eq!(zones(&state), "ab");
-    let read = MetaState::decode(&state.encode()).unwrap();
-    assert_eq!((zones(&read).as_str(), read.level(), &read), ("ab", 3, &state));
+    let read = through_both_formats(&state);
+    assert_eq!((zones(&read).as_str(), read.level(), &read), ("ab", level::RELEASED, &state));
     ask(&mut state, zone(1, "")).unwrap();
     ask(&mut state, MetaCommand::Leave { node: NodeId(2) }).unwrap();
     ask(&mut state, MetaCommand::Gone { node: NodeId(2) }).unwrap();
@@ -183,9 +185,9 @@ fn somebody_can_always_lead_and_who_cannot_is_in_a_snapshot() {
     let drain = |node, drained| MetaCommand::Drain { node: NodeId(node), drained };
     let members = (1..=3).map(|id| (NodeId(id), format!("host:{id}"))).collect();
     ask(&mut state, MetaCommand::Found { members }).unwrap();
-    ask(&mut state, MetaCommand::SetLevel { level: level::MOVES }).unwrap();
-    assert_eq!(ask(&mut state, drain(1, true)), Err(Rejected::Level { level: level::MOVES }));
-    ask(&mut state, MetaCommand::SetLevel { level: level::DRAINS }).unwrap();
+
+    assert_eq!(ask(&mut state, drain(1, true)), Err(Rejected::Level { level: level::FIRST }));
+    ask(&mut state, MetaCommand::SetLevel { level: level::RELEASED }).unwrap();
     let before = state.encode();
     assert!(matches!(ask(&mut state, drain(9, true)), Err(Rejected::Unknown { .. })));
     ask(&mut state, drain(1, true)).unwrap();
@@ -193,7 +195,7 @@ fn somebody_can_always_lead_and_who_cannot_is_in_a_snapshot() {
     ask(&mut state, MetaCommand::Leave { node: NodeId(2) }).unwrap();
     let last = ask(&mut state, drain(3, true));
     assert!(matches!(last, Err(Rejected::InUse { .. })), "one leaves, one is drained: {last:?}");
-    let read = MetaState::decode(&state.encode()).unwrap();
+    let read = through_both_formats(&state);
     assert_eq!((read.drained(), &read), (&BTreeSet::from([NodeId(1)]), &state));
     assert_eq!(read.hash(), state.hash());
     assert!(MetaState::decode(&before).unwrap().drained().is_empty(), "of a build that knew none");
@@ -219,4 +221,9 @@ fn domains_go_to_the_emptiest_shard_and_are_listed_once_confirmed() {
     state.apply(MetaRequest { id: id(1_000, 8), command: confirm }, 2, 1_000).unwrap();
     assert_eq!(state.domains().len(), 1);
     assert_eq!(state.domains_on(ShardId(2)), 1);
+}
+
+fn through_both_formats(state: &MetaState) -> MetaState {
+    let released = MetaState::decode(&crate::meta::released::record(state)).unwrap();
+    MetaState::decode(&released.encode()).unwrap()
 }

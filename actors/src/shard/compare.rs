@@ -6,8 +6,7 @@
 use crate::alarms::Alarms;
 use crate::wire::{PeerCast, StateHash};
 use consensus::{Consensus, NodeId};
-use proto::codec;
-use routing::{Frozen, LogTime, ShardId, level};
+use routing::{Frozen, LogTime, ShardId};
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
@@ -60,10 +59,8 @@ impl StateHashes {
             self.heard(self.node, said);
             let peers = consensus.peers();
             for peer in consensus.leads().into_keys() {
-                if peers.about(peer).is_some_and(|about| about.level >= level::STATE_HASHES) {
-                    // Who misses it is told the next one.
-                    let _ = peers.cast(peer, codec::encode(&PeerCast::StateHash(said)).into());
-                }
+                // Who misses it is told the next one.
+                let _ = peers.cast(peer, codec::encode(&PeerCast::StateHash(said)).into());
             }
         }
     }

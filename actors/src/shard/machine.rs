@@ -15,7 +15,6 @@ use consensus::env::SharedClock;
 use consensus::{Batch, BatchPosition, NodeId, StateMachine};
 use futures::FutureExt;
 use futures::future::BoxFuture;
-use proto::codec;
 use routing::command::{Desk, MovePart, TransferTarget};
 use routing::entry::Request;
 use routing::{
@@ -236,7 +235,7 @@ impl StateMachine for ShardMachine {
         let mut apply = |ordinal: usize, command: &Vec<u8>| -> Result<Vec<u8>, String> {
             let last_of_batch = ordinal + 1 == batch.commands.len();
             let ordinal = u32::try_from(ordinal).unwrap_or(u32::MAX);
-            let request: Request = codec::decode(command).map_err(|error| {
+            let request = Request::decode(command).map_err(|error| {
                 let error = error.to_string();
                 if let Some(probe) = &self.probe {
                     probe.undecodable(self.at, ordinal, &error);
@@ -338,7 +337,7 @@ impl StateMachine for ShardMachine {
     }
 
     fn restore(&mut self, at: BatchPosition, snapshot: &[u8]) -> Result<(), String> {
-        let mut shard: Shard = codec::decode(snapshot).map_err(|error| error.to_string())?;
+        let mut shard = Shard::decode(snapshot).map_err(|error| error.to_string())?;
         level::check(shard.level(), self.knows).map_err(|error| error.to_string())?;
         let domains = shard.domains();
         let mut replica = self.replica.write();

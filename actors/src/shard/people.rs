@@ -2,7 +2,6 @@
 
 use super::ShardRuntime;
 use futures::StreamExt;
-use proto::codec;
 use routing::command::Desk;
 use routing::entry::Request;
 use routing::{AgentId, Command, Epoch, LogTime};
@@ -33,7 +32,7 @@ impl ShardRuntime {
                 let command = Command::NoteActivity { desk };
                 let request =
                     Request { id: None, domain: desk.agent.domain, expected_version: None, command };
-                shard.group.propose(codec::encode(&request))
+                shard.group.propose(request.encode())
             });
             signs.buffer_unordered(SIGNS_AT_ONCE).for_each(|_| std::future::ready(())).await;
         });

@@ -9,11 +9,9 @@ use super::machine::SharedReplica;
 use crate::alarms::Alarms;
 use consensus::env::SharedClock;
 use routing::command::MovePart;
-use routing::{Command, Rejected, ShardId, level};
+use routing::{Command, Rejected, ShardId};
 use tokio::sync::Mutex;
 
-/// What nodes of releases before [`level::LARGE_STATES`] can read at most.
-const FORMER_MAX: u64 = 1 << 30;
 /// A change of something that is there passes up to this size, so that settings can be made smaller in a full shard.
 const SMALL_CHANGE_BYTES: usize = 16 << 10;
 /// The next count waits for so many times as long as the last one took.
@@ -33,7 +31,7 @@ enum Adds {
 impl Adds {
     fn of(command: &Command, bytes: usize) -> Self {
         match command {
-            Command::Start(_) | Command::StartWith { .. } | Command::StartWeighing { .. } => Self::Work,
+            Command::Start(_) => Self::Work,
             Command::CreateDomain { .. }
             | Command::CreateQueue { .. }
             | Command::CreateAgent { .. }
@@ -107,11 +105,10 @@ impl StateSize {
     }
 
     /// What the state may be for something to be added.
-    fn limit_for(&self, adds: Adds, level: u32) -> u64 {
+    fn limit_for(&self, adds: Adds) -> u64 {
         match adds {
             Adds::Little => u64::MAX,
             Adds::Work => self.limit,
-            Adds::Settings if level < level::LARGE_STATES => self.for_settings().min(FORMER_MAX),
             Adds::Settings => self.for_settings(),
         }
     }
@@ -148,7 +145,7 @@ impl Counting {
         }
         let refusal = || {
             let replica = replica.read();
-            let limit = replica.size.limit_for(adds, replica.shard.level());
+            let limit = replica.size.limit_for(adds);
             (replica.size.at_most() > limit).then(|| full(replica.shard.id(), limit))
         };
         if refusal().is_none() {

@@ -3,7 +3,6 @@
 
 use crate::router::Router;
 use crate::shard::ShardRuntime;
-use proto::codec;
 use routing::entry::Request;
 use routing::outcome::{DoneWhat, Landing};
 use routing::{Command, ConversationId, DomainId, LogTime, Owed, Shard};
@@ -121,7 +120,7 @@ pub(crate) async fn carry(router: Router, shard: Arc<ShardRuntime>, term: u64, o
     let (conversation, number) = key(&owed);
     let command = Command::Settle { conversation, number, recall: owed.recall, landing };
     let request = Request { id: None, domain: conversation.domain, expected_version: None, command };
-    shard.group.propose_in_term(term, codec::encode(&request)).await.is_ok()
+    shard.group.propose_in_term(term, request.encode()).await.is_ok()
 }
 
 /// What the other domain answers; none where that is not known.
@@ -176,13 +175,13 @@ mod tests {
             for _ in 0..*count {
                 let touchpoint = TouchpointId::new(HOME, 1);
                 let (customer, reference) = ("c".to_owned(), String::new());
-                let arrival = Arrival { touchpoint, customer, reference, priority: None, continues: None };
+                let arrival = Arrival { reference, ..Arrival::new(touchpoint, customer) };
                 let DoneWhat::Conversation { id: conversation, .. } = apply(Command::Start(arrival)) else {
                     panic!("no conversation")
                 };
                 let target = TransferTarget::Touchpoint(TouchpointId::new(DomainId(*domain), 1));
                 let (fallback, by) = (TransferFallback::Source, By::System);
-                apply(Command::Transfer { conversation, target, fallback, by });
+                apply(Command::Transfer { conversation, target, fallback, by, criteria: None });
             }
         }
         shard

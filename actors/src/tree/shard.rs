@@ -14,7 +14,6 @@ use crate::wire::Parcel;
 use consensus::NodeId;
 use consensus::env::SharedClock;
 use futures::StreamExt;
-use proto::codec;
 use ractor::concurrency::JoinHandle;
 use ractor::{Actor, ActorId, ActorProcessingErr, ActorRef, MessagingErr, SupervisionEvent};
 use routing::command::Desk;
@@ -113,7 +112,7 @@ fn set(timer: &mut Option<Timer>, new: Option<Timer>) {
 
 /// A command that the cluster makes itself.
 fn own(domain: DomainId, command: Command) -> Vec<u8> {
-    codec::encode(&Request { id: None, domain, expected_version: None, command })
+    Request { id: None, domain, expected_version: None, command }.encode()
 }
 
 impl ShardState {

@@ -265,13 +265,7 @@ impl Site {
     }
 
     pub async fn start_at(&self, engine: &Engine, touchpoint: TouchpointId) -> ConversationId {
-        let arrival = Arrival {
-            touchpoint,
-            customer: "Ana".into(),
-            reference: String::new(),
-            priority: None,
-            continues: None,
-        };
+        let arrival = Arrival::new(touchpoint, "Ana".into());
         let done = run(engine, self.domain, Command::Start(arrival)).await.unwrap();
         let DoneWhat::Conversation { id, .. } = done.what else { panic!("{done:?}") };
         id

@@ -85,11 +85,8 @@ fn take(world: &mut World, commands: usize) -> Snapshot {
     // As if the encoding had not got far yet: all that changes is copied.
     let beside = run(world);
     let start = Instant::now();
-    let mut encoder = proto::codec::Encoder::default();
-    for piece in frozen.pieces() {
-        encoder.push(&piece);
-    }
-    Snapshot { held, encoding: start.elapsed(), bytes: encoder.finish().len(), alone, beside }
+    let bytes = frozen.encode().len();
+    Snapshot { held, encoding: start.elapsed(), bytes, alone, beside }
 }
 
 fn json(one: &Snapshot) -> serde_json::Value {

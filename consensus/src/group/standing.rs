@@ -25,7 +25,7 @@ impl Standing {
     /// A damaged log.
     pub fn of(wal: &Wal, log: &LogStore) -> io::Result<Option<Standing>> {
         let Some(body) = wal.standing(log.group()) else { return Ok(None) };
-        let standing = proto::codec::decode(&body).map_err(|error| {
+        let standing = codec::decode(&body).map_err(|error| {
             let message = format!("the log's standing of {}: {error}", log.group());
             io::Error::new(io::ErrorKind::InvalidData, message)
         })?;
@@ -34,6 +34,6 @@ impl Standing {
 
     /// The bytes for the log.
     pub fn encode(&self) -> Vec<u8> {
-        proto::codec::encode(self)
+        codec::encode(self)
     }
 }

@@ -145,7 +145,7 @@ impl<M: Serialize + DeserializeOwned + Clone + Send + Sync + 'static> SnapshotSt
     async fn write(&self, path: &Path, meta: &M, data: Bytes) -> io::Result<()> {
         // Left by an attempt that failed.
         remove_if_there(&self.disk, path).await?;
-        let meta = Bytes::from(proto::codec::encode(meta));
+        let meta = Bytes::from(codec::encode(meta));
         let header = Header::of(&meta, &data).encode();
         let file = self.disk.open(path, OpenMode::CreateNew).await?;
         let mut offset = 0;
@@ -181,7 +181,7 @@ impl<M: Serialize + DeserializeOwned + Clone + Send + Sync + 'static> SnapshotSt
         if !header.matches(&content) {
             return Err(damaged("its length or checksum differs".into()));
         }
-        let meta = proto::codec::decode(&content[..header.meta_bytes as usize])
+        let meta = codec::decode(&content[..header.meta_bytes as usize])
             .map_err(|error| damaged(error.to_string()))?;
         Ok(Some((meta, content.slice(header.meta_bytes as usize..))))
     }

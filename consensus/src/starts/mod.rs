@@ -120,7 +120,7 @@ impl Starts {
         }
         let (change, bytes) = {
             let state = self.state();
-            (state.change, proto::codec::encode(&state.record))
+            (state.change, codec::encode(&state.record))
         };
         let (temporary, path) = (self.folder.join(TEMPORARY), self.folder.join(FILE));
         if self.disk.list(&self.folder).await?.iter().any(|name| name == TEMPORARY) {
@@ -285,7 +285,7 @@ async fn read(disk: &SharedDisk, folder: &Path) -> io::Result<Record> {
     }
     let path = folder.join(FILE);
     let bytes = disk.open(&path, OpenMode::Existing).await?.read_at(0, BYTES_MAX).await?;
-    proto::codec::decode(&bytes).map_err(|error| {
+    codec::decode(&bytes).map_err(|error| {
         let text = format!("{} is damaged: {error}. {REMEDY}", path.display());
         io::Error::new(io::ErrorKind::InvalidData, text)
     })

@@ -5,7 +5,7 @@ use crate::disk::{FolderLock, OpenMode, SharedDisk};
 use crate::env::Entropy;
 use crate::starts::REMEDY;
 use bytes::Bytes;
-use proto::codec::{self, CodecError};
+use codec::CodecError;
 use serde::{Deserialize, Serialize};
 use std::io;
 use std::path::{Path, PathBuf};
@@ -31,10 +31,10 @@ pub struct Identity {
 
 /// The identity file's content.
 #[derive(Debug, Serialize, Deserialize)]
-struct Stored {
-    layout: u32,
-    identity: Identity,
-    salt: u64,
+pub(super) struct Stored {
+    pub(super) layout: u32,
+    pub(super) identity: Identity,
+    pub(super) salt: u64,
 }
 
 /// Why a data folder is not opened. Each message says what to do.
@@ -119,7 +119,7 @@ impl DataFolder {
         let mut folder = DataFolder { path: path.to_owned(), salt: 0, _lock: lock };
         let names = disk.list(path).await?;
         folder.salt = if names.iter().any(|name| name == IDENTITY_FILE) {
-            folder.check(disk, identity).await?
+            folder.check(disk, identity, &names).await?
         } else {
             folder.write(disk, identity, entropy.next_u64(), &names).await?
         };
@@ -127,7 +127,12 @@ impl DataFolder {
     }
 
     /// Checks whose the folder is; returns its salt.
-    async fn check(&self, disk: &SharedDisk, wanted: &Identity) -> Result<u64, FolderError> {
+    async fn check(
+        &self,
+        disk: &SharedDisk,
+        wanted: &Identity,
+        names: &[String],
+    ) -> Result<u64, FolderError> {
         let file = disk.open(&self.path.join(IDENTITY_FILE), OpenMode::Existing).await?;
         let bytes = file.read_at(0, IDENTITY_BYTES_MAX).await?;
         let version =
@@ -142,6 +147,10 @@ impl DataFolder {
         if stored.identity != *wanted {
             let (folder, found, wanted) = (self.path.clone(), stored.identity, wanted.clone());
             return Err(FolderError::Foreign { folder, found, wanted });
+        }
+        if codec::released::wrote(&bytes) {
+            // From now on that release refuses the folder at its start, instead of taking new records for damage.
+            self.store(disk, &stored, names).await?;
         }
         // The process before this one may have died before it made the name durable, and what is
         // written from now on is data without an identity if the name is lost.
@@ -163,16 +172,21 @@ impl DataFolder {
         if let Some(name) = disk.list(&log).await?.first() {
             return Err(self.damaged(format!("there is no file {IDENTITY_FILE}, but log/{name}")));
         }
+        self.store(disk, &Stored { layout: LAYOUT_VERSION, identity: identity.clone(), salt }, names).await?;
+        Ok(salt)
+    }
+
+    /// Makes or replaces the identity file in one step.
+    async fn store(&self, disk: &SharedDisk, stored: &Stored, names: &[String]) -> io::Result<()> {
         let temporary = self.path.join(IDENTITY_TEMPORARY);
         if names.iter().any(|name| name == IDENTITY_TEMPORARY) {
             disk.remove(&temporary).await?;
         }
-        let stored = Stored { layout: LAYOUT_VERSION, identity: identity.clone(), salt };
+
         let file = disk.open(&temporary, OpenMode::CreateNew).await?;
-        file.write_at_and_sync(0, Bytes::from(codec::encode(&stored))).await?;
+        file.write_at_and_sync(0, Bytes::from(codec::encode(stored))).await?;
         disk.rename(&temporary, &self.path.join(IDENTITY_FILE)).await?;
-        disk.sync_dir(&self.path).await?;
-        Ok(salt)
+        disk.sync_dir(&self.path).await
     }
 
     fn damaged(&self, what: String) -> FolderError {

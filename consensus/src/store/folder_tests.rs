@@ -110,7 +110,7 @@ fn another_layout_is_named() {
         let (disk, path) = (MemDisk::new().mount(), Path::new("/data"));
         drop(open(&disk, path, &identity("a", 1)).await.expect("an empty folder is taken"));
         let file = disk.open(&path.join("identity"), OpenMode::Existing).await.expect("it exists");
-        let newer = proto::codec::encode(&(2_u32, identity("a", 1), 11_u64));
+        let newer = codec::encode(&super::folder::Stored { layout: 2, identity: identity("a", 1), salt: 11 });
         file.write_at_and_sync(0, newer.into()).await.expect("the disk works");
         let error = refused(&disk, path, &identity("a", 1)).await;
         assert!(matches!(error, FolderError::Version { found: 2, supported: 1, .. }), "{error}");

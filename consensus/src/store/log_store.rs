@@ -43,7 +43,7 @@ impl LogStore {
     }
 
     fn decode<T: DeserializeOwned>(&self, what: &str, body: &Bytes) -> io::Result<T> {
-        proto::codec::decode(body).map_err(|error| {
+        codec::decode(body).map_err(|error| {
             let message = format!("the log's {what} of {}: {error}", self.group);
             io::Error::new(io::ErrorKind::InvalidData, message)
         })
@@ -207,11 +207,11 @@ impl RaftLogStorage<TypeConfig> for LogStore {
     }
 
     async fn save_vote(&mut self, vote: &Vote) -> io::Result<()> {
-        self.wal.save_vote(self.group, proto::codec::encode(vote)).await
+        self.wal.save_vote(self.group, codec::encode(vote)).await
     }
 
     async fn save_committed(&mut self, committed: Option<LogId>) -> io::Result<()> {
-        let committed = committed.map(|log_id| (log_id.index, proto::codec::encode(&log_id)));
+        let committed = committed.map(|log_id| (log_id.index, codec::encode(&log_id)));
         self.wal.save_committed(self.group, committed)
     }
 
@@ -225,7 +225,7 @@ impl RaftLogStorage<TypeConfig> for LogStore {
         I::IntoIter: OptionalSend,
     {
         let entries: Vec<(u64, Vec<u8>)> =
-            entries.into_iter().map(|entry| (entry.index(), proto::codec::encode(&entry))).collect();
+            entries.into_iter().map(|entry| (entry.index(), codec::encode(&entry))).collect();
         self.wal.append(self.group, entries, Box::new(|result| callback.io_completed(result))).await
     }
 
@@ -234,6 +234,6 @@ impl RaftLogStorage<TypeConfig> for LogStore {
     }
 
     async fn purge(&mut self, log_id: LogId) -> io::Result<()> {
-        self.wal.purge(self.group, log_id.index, proto::codec::encode(&log_id))
+        self.wal.purge(self.group, log_id.index, codec::encode(&log_id))
     }
 }

@@ -37,25 +37,21 @@ pub enum Kind {
     AppendAnswer = 9,
     /// The follower ends the stream of appends.
     AppendOver = 10,
-    /// A snapshot.
-    Snapshot = 11,
     /// The request to a group was certainly not handled.
-    RaftRefused = 12,
-    /// The rest of a snapshot will not come.
-    Abort = 13,
+    RaftRefused = 11,
     /// The receiver leads the group with this id, and the sender has not heard so from the group.
-    Ask = 14,
-    /// A snapshot is to come in parts; not to nodes below [`LEVEL_PARTS`](crate::LEVEL_PARTS).
-    SnapshotOffer = 15,
+    Ask = 12,
+    /// A snapshot is to come in parts.
+    SnapshotOffer = 13,
     /// A part of it.
-    SnapshotPart = 16,
+    SnapshotPart = 14,
 }
 
 impl Kind {
     fn from_byte(byte: u8) -> Option<Kind> {
         use Kind::{
-            Abort, Answer, Append, AppendAnswer, AppendEnd, AppendOver, Ask, Call, Cast, Ping, Raft,
-            RaftAnswer, RaftRefused, Refused, Snapshot, SnapshotOffer, SnapshotPart,
+            Answer, Append, AppendAnswer, AppendEnd, AppendOver, Ask, Call, Cast, Ping, Raft, RaftAnswer,
+            RaftRefused, Refused, SnapshotOffer, SnapshotPart,
         };
         let all = [
             Ping,
@@ -69,9 +65,7 @@ impl Kind {
             AppendEnd,
             AppendAnswer,
             AppendOver,
-            Snapshot,
             RaftRefused,
-            Abort,
             Ask,
             SnapshotOffer,
             SnapshotPart,
@@ -153,7 +147,7 @@ mod tests {
     fn what_is_written_is_read() {
         let mut wire = BytesMut::new();
         let body = Bytes::from(vec![7u8; 2 * FRAGMENT_BYTES + 5]);
-        let frames: Vec<Frame> = Frame::cut(Kind::Snapshot, GroupId(9), 77, body.clone()).collect();
+        let frames: Vec<Frame> = Frame::cut(Kind::Call, GroupId(9), 77, body.clone()).collect();
         assert_eq!(frames.iter().map(|frame| frame.more).collect::<Vec<_>>(), [true, true, false]);
         let empty: Vec<Frame> = Frame::cut(Kind::Cast, GroupId(1), 1, Bytes::new()).collect();
         assert_eq!(empty.len(), 1);

@@ -8,7 +8,7 @@ use tonic::Status;
 use tonic::metadata::{MetadataMap, MetadataValue};
 
 /// Version of the frames and of what is in them. Nodes of different versions do not talk.
-pub const PROTOCOL: u32 = 2;
+pub const PROTOCOL: u32 = 3;
 const KEY: &str = "centralita-hello-bin";
 /// Beside the introduction, for builds that do not know it to pass over.
 const LEVEL_KEY: &str = "centralita-level";
@@ -36,7 +36,7 @@ pub struct Hello {
 impl Hello {
     /// Puts it into a call's metadata.
     pub fn write(&self, metadata: &mut MetadataMap) {
-        metadata.insert_bin(KEY, MetadataValue::from_bytes(&proto::codec::encode(self)));
+        metadata.insert_bin(KEY, MetadataValue::from_bytes(&codec::encode(self)));
     }
 
     /// Takes it out of a call's metadata.
@@ -44,8 +44,7 @@ impl Hello {
         let value = metadata.get_bin(KEY).and_then(|value| value.to_bytes().ok()).ok_or_else(|| {
             Status::unauthenticated("no introduction: only nodes of the cluster may call this")
         })?;
-        proto::codec::decode(&value)
-            .map_err(|error| Status::failed_precondition(format!("introduction: {error}")))
+        codec::decode(&value).map_err(|error| Status::failed_precondition(format!("introduction: {error}")))
     }
 
     /// Whether `other`, who says so to us, may have a link with us.

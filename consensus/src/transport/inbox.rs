@@ -113,16 +113,10 @@ impl Reader {
     /// Puts fragments together.
     fn whole(&mut self, mut frame: Frame) -> Result<Option<Frame>, String> {
         let key = (frame.kind, frame.id);
-        if frame.kind == Kind::Abort {
-            self.partial.remove(&(Kind::Snapshot, frame.id));
-            return Ok(None);
-        }
         if !frame.more && !self.partial.contains_key(&key) {
             return Ok(Some(frame));
         }
-        let limits = &self.inbox.limits;
-        // A snapshot is as large as the group's state.
-        let most = if frame.kind == Kind::Snapshot { usize::MAX } else { limits.message_bytes };
+        let most = self.inbox.limits.message_bytes;
         if self.partial.len() >= PARTIAL_MESSAGES {
             return Err("too many unfinished messages".into());
         }
@@ -141,7 +135,6 @@ impl Reader {
     fn frame(&mut self, frame: Frame) {
         let Frame { kind, group, id, body, .. } = frame;
         match kind {
-            Kind::Abort => {}
             Kind::Ping => self.inbox.liveness.pinged(self.link.peer(), id, body),
             Kind::Ask => self.inbox.liveness.asked(GroupId(u32::try_from(id).unwrap_or(u32::MAX))),
             Kind::Call => self.call(id, body),
@@ -158,7 +151,7 @@ impl Reader {
             Kind::AppendOver => {
                 self.link.close_appends(id);
             }
-            Kind::Raft | Kind::Snapshot => self.raft(kind, group, id, body),
+            Kind::Raft => self.raft(group, id, body),
             Kind::SnapshotOffer | Kind::SnapshotPart => self.snapshot(kind, group, id, body),
             Kind::Append => self.append(group, id, body),
             Kind::AppendEnd => {
@@ -194,7 +187,7 @@ impl Reader {
         });
     }
 
-    fn raft(&self, kind: Kind, group: GroupId, id: u64, body: Bytes) {
+    fn raft(&self, group: GroupId, id: u64, body: Bytes) {
         let Some(Served { replica, .. }) = self.inbox.served().get(&group).cloned() else {
             self.refuse(Kind::RaftRefused, id);
             return;
@@ -203,10 +196,7 @@ impl Reader {
         let inbox = Arc::clone(&self.inbox);
         tokio::spawn(async move {
             let refuses = || inbox.liveness.refuses(group, link.peer());
-            let answer = match kind {
-                Kind::Snapshot => raft_inbound::snapshot(&replica.raft, body).await,
-                _ => raft_inbound::request(&replica, &body, &inbox.starts, refuses).await,
-            };
+            let answer = raft_inbound::request(&replica, &body, &inbox.starts, refuses).await;
             let _ = match answer {
                 Some(answer) => link.send(Lane::Urgent, Kind::RaftAnswer, group, id, answer).await,
                 None => link.send(Lane::Urgent, Kind::RaftRefused, group, id, Bytes::new()).await,

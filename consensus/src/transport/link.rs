@@ -195,29 +195,6 @@ impl Link {
         Ok(())
     }
 
-    /// Queues a message of any size bit by bit in the bulk lane; `stall` bounds the wait for the
-    /// next bit. When this is given up half-way, the peer is told to forget the rest.
-    pub async fn send_bulk(
-        self: &Arc<Self>,
-        kind: Kind,
-        group: GroupId,
-        id: u64,
-        body: Bytes,
-        stall: Duration,
-    ) -> Result<(), Lost> {
-        let mut abort = Abort { link: Arc::clone(self), id, armed: true };
-        for frame in Frame::cut(kind, group, id, body) {
-            tokio::select! {
-                biased;
-                () = self.lost.cancelled() => return Err(Lost),
-                () = tokio::time::sleep(stall) => return Err(Lost),
-                sent = self.bulk.send(frame) => sent.map_err(|_| Lost)?,
-            }
-        }
-        abort.armed = false;
-        Ok(())
-    }
-
     /// Queues a message of one frame in the bulk lane; `stall` bounds the wait for room.
     pub async fn send_bulk_frame(
         &self,
@@ -316,21 +293,5 @@ impl Expected {
 impl Drop for Expected {
     fn drop(&mut self) {
         self.link.waiting().calls.remove(&(self.kind, self.id));
-    }
-}
-
-/// Tells the peer to forget a message that will not be finished.
-struct Abort {
-    link: Arc<Link>,
-    id: u64,
-    armed: bool,
-}
-
-impl Drop for Abort {
-    fn drop(&mut self) {
-        if self.armed && self.link.try_send(Lane::Urgent, Kind::Abort, self.id, Bytes::new()).is_err() {
-            // Then the peer would hold the part for ever: a fresh link forgets it.
-            self.link.close();
-        }
     }
 }

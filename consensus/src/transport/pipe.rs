@@ -37,13 +37,13 @@ impl Pipe {
     }
 
     async fn send<T: serde::Serialize>(&self, message: &T) -> Result<(), String> {
-        let message = Bytes::from(proto::codec::encode(message));
+        let message = Bytes::from(codec::encode(message));
         self.outgoing.send(message).await.map_err(|_| CLOSED.to_owned())
     }
 
     async fn receive<T: serde::de::DeserializeOwned>(&mut self) -> Result<T, String> {
         let message = self.incoming.recv().await.ok_or(CLOSED)?;
-        proto::codec::decode(&message).map_err(|error| format!("introduction: {error}"))
+        codec::decode(&message).map_err(|error| format!("introduction: {error}"))
     }
 }
 

@@ -7,8 +7,8 @@ use crate::api::GroupId;
 use crate::starts::Starts;
 use crate::store::LogStore;
 use crate::type_config::TypeConfig;
-use crate::type_config::types::{AppendRequest, LogId, Raft, Snapshot, SnapshotMeta, Vote};
-use bytes::{Buf, BufMut, Bytes, BytesMut};
+use crate::type_config::types::{AppendRequest, LogId, Raft, Vote};
+use bytes::Bytes;
 use futures::StreamExt;
 use openraft::raft::{AppendEntriesResponse, TransferLeaderRequest, TransferLeaderResponse};
 use openraft::raft::{VoteRequest, VoteResponse};
@@ -78,16 +78,14 @@ pub async fn request(
         && (asked.last_log_id < *floor || !starts.may_vote(log.group(), asked.leadership_transfer))
     {
         let vote = raft.metrics().borrow_watched().vote;
-        return Some(Bytes::from(proto::codec::encode(&RaftAnswer::Vote(VoteResponse::new(
-            vote, None, false,
-        )))));
+        return Some(Bytes::from(codec::encode(&RaftAnswer::Vote(VoteResponse::new(vote, None, false)))));
     }
     if let RaftRequest::Vote(VoteRequest { leadership_transfer: false, .. }) | RaftRequest::PreVote(_) =
         request
         && let Some(vote) = refuses()
     {
         let answer = RaftAnswer::Vote(VoteResponse::new(vote, None, false));
-        return Some(Bytes::from(proto::codec::encode(&answer)));
+        return Some(Bytes::from(codec::encode(&answer)));
     }
     let answer = match request {
         RaftRequest::Heartbeat(request) => RaftAnswer::Heartbeat(said(raft.append_entries(request).await)?),
@@ -102,32 +100,7 @@ pub async fn request(
             RaftAnswer::Transfer(said(raft.handle_transfer_leader(request).await)?)
         }
     };
-    Some(Bytes::from(proto::codec::encode(&answer)))
-}
-
-/// A snapshot as one message: length of the head (4 bytes), head, data.
-pub fn write_snapshot(vote: Vote, meta: &SnapshotMeta, data: &[u8]) -> Bytes {
-    let head = proto::codec::encode(&(vote, meta));
-    let mut body = BytesMut::with_capacity(4 + head.len() + data.len());
-    body.put_u32_le(u32::try_from(head.len()).unwrap_or(u32::MAX));
-    body.put_slice(&head);
-    body.put_slice(data);
-    body.freeze()
-}
-
-/// Installs a snapshot.
-pub async fn snapshot(raft: &Raft, mut body: Bytes) -> Option<Bytes> {
-    if body.len() < 4 {
-        return None;
-    }
-    let head_len = body.get_u32_le() as usize;
-    if head_len > body.len() {
-        return None;
-    }
-    let head = body.split_to(head_len);
-    let (vote, meta) = read::<(Vote, SnapshotMeta)>(&head)?;
-    let installed = raft.install_full_snapshot(vote, Snapshot { meta, snapshot: body }).await;
-    Some(Bytes::from(proto::codec::encode(&RaftAnswer::Snapshot(said(installed)?.vote))))
+    Some(Bytes::from(codec::encode(&answer)))
 }
 
 /// Serves one stream of appends until either side ends it.
@@ -139,7 +112,7 @@ pub async fn appends(raft: Raft, link: Arc<Link>, id: u64, requests: mpsc::Recei
     let mut answers = pin!(raft.stream_append(requests));
     while let Some(answer) = answers.next().await {
         let Some(answer) = said(answer) else { break };
-        let body = Bytes::from(proto::codec::encode(&answer));
+        let body = Bytes::from(codec::encode(&answer));
         if link.send(Lane::Urgent, Kind::AppendAnswer, GroupId::META, id, body).await.is_err() {
             return;
         }
@@ -148,7 +121,7 @@ pub async fn appends(raft: Raft, link: Arc<Link>, id: u64, requests: mpsc::Recei
 }
 
 fn read<T: serde::de::DeserializeOwned>(body: &[u8]) -> Option<T> {
-    proto::codec::decode(body).inspect_err(|error| tracing::error!("message between nodes: {error}")).ok()
+    codec::decode(body).inspect_err(|error| tracing::error!("message between nodes: {error}")).ok()
 }
 
 fn said<T, E: std::fmt::Display>(result: Result<T, E>) -> Option<T> {

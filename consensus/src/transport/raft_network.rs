@@ -3,11 +3,10 @@
 use super::frame::Kind;
 use super::link::{Lane, Link, Lost, Reply};
 use super::peers::Peers;
-use super::raft_inbound::{APPEND_WINDOW, RaftAnswer, RaftRequest, write_snapshot};
+use super::raft_inbound::{APPEND_WINDOW, RaftAnswer, RaftRequest};
 use super::rejoin::Rejoins;
 use super::snapshot_send::Sender;
 use crate::api::{GroupId, NodeId};
-use crate::config::LEVEL_PARTS;
 use crate::seeded::{Seeded, SeededBug};
 use crate::type_config::types::{AppendRequest, AppendResult, RpcError, Snapshot, Vote};
 use crate::type_config::{Member, TypeConfig};
@@ -31,8 +30,6 @@ use tokio::sync::mpsc;
 const APPEND_STALL: Duration = Duration::from_secs(5);
 /// Commands in one message of appends, about; larger requests are split.
 const APPEND_BYTES: usize = 4 << 20;
-/// A snapshot of which no part could be sent for this long is given up.
-const SNAPSHOT_STALL: Duration = Duration::from_secs(10);
 /// Time a follower has to install a snapshot that it has received: this, and a second for every
 /// [`INSTALL_BYTES_PER_S`].
 const INSTALL_MIN: Duration = Duration::from_secs(30);
@@ -119,7 +116,7 @@ impl Client {
         request: &RaftRequest,
         option: &RPCOption,
     ) -> Result<RaftAnswer, RpcError> {
-        let body = Bytes::from(proto::codec::encode(request));
+        let body = Bytes::from(codec::encode(request));
         let mut expected = link.expect(Kind::RaftAnswer).map_err(|lost| unreachable(&lost))?;
         let exchange = async {
             link.send(Lane::Urgent, Kind::Raft, self.group, expected.id, body).await?;
@@ -133,34 +130,9 @@ impl Client {
     }
 }
 
-impl Client {
-    /// Sends a snapshot as one message, which begins anew when the link breaks: for a peer that knows no
-    /// parts. Its vote, or what went wrong.
-    async fn snapshot_in_one(
-        &self,
-        link: Arc<Link>,
-        vote: Vote,
-        snapshot: &Snapshot,
-        install: Duration,
-    ) -> Result<Vote, String> {
-        let mut expected = link.expect(Kind::RaftAnswer).map_err(|lost| lost.to_string())?;
-        let body = write_snapshot(vote, &snapshot.meta, &snapshot.snapshot);
-        tracing::info!(group = %self.group, target = %self.target, bytes = body.len(), "sending a snapshot in one");
-        let exchange = async {
-            link.send_bulk(Kind::Snapshot, self.group, expected.id, body, SNAPSHOT_STALL).await?;
-            tokio::time::timeout(install, expected.answer()).await.map_err(|_| Lost)?
-        };
-        match read_answer(exchange.await.map_err(|lost| lost.to_string())?) {
-            Ok(RaftAnswer::Snapshot(vote)) => Ok(vote),
-            Ok(other) => Err(unexpected(&other).to_string()),
-            Err(error) => Err(error.to_string()),
-        }
-    }
-}
-
 fn read_answer(reply: Reply) -> Result<RaftAnswer, RpcError> {
     match reply {
-        Reply::Body(body) => proto::codec::decode(&body).map_err(|error| network(&error)),
+        Reply::Body(body) => codec::decode(&body).map_err(|error| network(&error)),
         Reply::Refused => Err(unreachable(&"the peer's group has stopped")),
     }
 }
@@ -257,11 +229,7 @@ impl RaftNetworkV2<TypeConfig> for Client {
         let link = self.link_of_member(vote).await.map_err(|_| gone("the peer is not ready"))?;
         let install =
             INSTALL_MIN + Duration::from_secs((snapshot.snapshot.len() / INSTALL_BYTES_PER_S) as u64);
-        let in_parts = self.peers.about(self.target).is_some_and(|about| about.level >= LEVEL_PARTS);
         let exchange = async {
-            if !in_parts {
-                return self.snapshot_in_one(link, vote, &snapshot, install).await;
-            }
             let Client { group, part_bytes, .. } = *self;
             let sent = Sender { link, group, part_bytes, install }.send(vote, &snapshot).await;
             sent.map_err(|error| error.to_string())
@@ -355,7 +323,7 @@ impl<S: Stream<Item = AppendRequest> + Unpin> Pipeline<S> {
             while self.in_flight < APPEND_WINDOW
                 && let Some(request) = self.queued.pop_front()
             {
-                let body = Bytes::from(proto::codec::encode(&request));
+                let body = Bytes::from(codec::encode(&request));
                 let AppendStream { link, id } = &self.stream;
                 if let Err(lost) = link.send(Lane::Normal, Kind::Append, self.group, *id, body).await {
                     return Some(Err(unreachable(&lost)));
@@ -379,7 +347,7 @@ impl<S: Stream<Item = AppendRequest> + Unpin> Pipeline<S> {
                         return (self.in_flight > 0).then(|| Err(unreachable(&Lost)));
                     };
                     self.in_flight = self.in_flight.saturating_sub(1);
-                    let answer: Result<AppendResult, _> = proto::codec::decode(&body);
+                    let answer: Result<AppendResult, _> = codec::decode(&body);
                     self.accepted = matches!(answer, Ok(Ok(_)));
                     if self.accepted && self.in_flight < self.presumed {
                         self.presumed -= 1;

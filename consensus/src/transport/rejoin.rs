@@ -197,13 +197,13 @@ impl Rejoins {
 
     async fn question(&self, link: &Arc<Link>, question: Rejoin) -> Option<bool> {
         let mut expected = link.expect(Kind::RaftAnswer).ok()?;
-        let body = Bytes::from(proto::codec::encode(&RaftRequest::Rejoin(question)));
+        let body = Bytes::from(codec::encode(&RaftRequest::Rejoin(question)));
         let exchange = async {
             link.send(Lane::Urgent, Kind::Raft, self.group, expected.id, body).await.ok()?;
             expected.answer().await.ok()
         };
         let Ok(Some(Reply::Body(body))) = tokio::time::timeout(ANSWER, exchange).await else { return None };
-        match proto::codec::decode(&body) {
+        match codec::decode(&body) {
             Ok(RaftAnswer::Rejoin(ready)) => Some(ready),
             _ => None,
         }

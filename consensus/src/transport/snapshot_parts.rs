@@ -3,7 +3,7 @@
 //! The sender offers it ([`Kind::SnapshotOffer`](super::frame::Kind)): its vote and which one it is. The receiver
 //! answers how much of it is here, and the sender goes on from there: parts of up to a frame, some of them
 //! on their way at a time, each answered with how much is here then, the last one with the receiver's vote
-//! when the whole is installed. Nodes below [`LEVEL_PARTS`](crate::LEVEL_PARTS) do not know these frames.
+//! when the whole is installed.
 
 use super::frame::FRAGMENT_BYTES;
 use crate::snapshots::{Part, Whole};

@@ -69,7 +69,7 @@ impl Receiver {
             let answer =
                 if kind == Kind::SnapshotOffer { self.offer(&body).await } else { self.part(body).await };
             let (kind, body) = match answer {
-                Some(answer) => (Kind::RaftAnswer, Bytes::from(proto::codec::encode(&answer))),
+                Some(answer) => (Kind::RaftAnswer, Bytes::from(codec::encode(&answer))),
                 None => (Kind::RaftRefused, Bytes::new()),
             };
             // Without the link nobody waits for it.
@@ -85,7 +85,7 @@ impl Receiver {
     }
 
     async fn offer(&mut self, body: &[u8]) -> Option<PartAnswer> {
-        let offer = proto::codec::decode::<Offer>(body);
+        let offer = codec::decode::<Offer>(body);
         let Offer { vote, whole } =
             offer.inspect_err(|error| tracing::error!("message between nodes: {error}")).ok()?;
         let (own, applied) = {

@@ -54,7 +54,7 @@ impl Sender {
     pub async fn send(&self, vote: Vote, snapshot: &Snapshot) -> Result<Vote, SendError> {
         let data = &snapshot.snapshot;
         let whole = Whole::of(snapshot.meta.clone(), data).await;
-        let offer = Bytes::from(proto::codec::encode(&Offer { vote, whole: whole.clone() }));
+        let offer = Bytes::from(codec::encode(&Offer { vote, whole: whole.clone() }));
         let mut offered = self.link.expect(Kind::RaftAnswer)?;
         self.link.send(Lane::Normal, Kind::SnapshotOffer, self.group, offered.id, offer).await?;
         let from = match answer(&mut offered, STALL).await? {
@@ -102,9 +102,7 @@ impl Sender {
 
 async fn answer(expected: &mut Expected, patience: Duration) -> Result<PartAnswer, SendError> {
     match tokio::time::timeout(patience, expected.answer()).await.map_err(|_| Lost)?? {
-        Reply::Body(body) => {
-            proto::codec::decode(&body).map_err(|error| SendError::Answer(error.to_string()))
-        }
+        Reply::Body(body) => codec::decode(&body).map_err(|error| SendError::Answer(error.to_string())),
         Reply::Refused => Err(SendError::Refused),
     }
 }

@@ -105,7 +105,7 @@ impl StateMachine for Ledger {
         let padding = self.padding;
         Box::pin(async move {
             let mut picture = vec![7u8; padding];
-            picture.extend(proto::codec::encode(&(seen.commands, seen.time_us)));
+            picture.extend(codec::encode(&(seen.commands, seen.time_us)));
             Ok(picture)
         })
     }
@@ -113,7 +113,7 @@ impl StateMachine for Ledger {
     fn restore(&mut self, _at: BatchPosition, snapshot: &[u8]) -> Result<(), String> {
         let picture = snapshot.get(self.padding..).ok_or("too short")?;
         let (commands, time_us): (Vec<Vec<u8>>, u64) =
-            proto::codec::decode(picture).map_err(|error| error.to_string())?;
+            codec::decode(picture).map_err(|error| error.to_string())?;
         let mut seen = self.seen.lock().unwrap();
         let restored = seen.restored + 1;
         *seen = Seen { commands, time_us, restored, ..Seen::default() };

@@ -32,6 +32,8 @@ impl Until {
 pub struct PlayedShard {
     /// The state.
     pub shard: Shard,
+    /// Its hash, comparable with those in the backup.
+    pub hash: u64,
     /// Index of the last entry it includes.
     pub index: u64,
     /// Term of that entry.
@@ -160,5 +162,5 @@ fn shard(vault: &Vault, group: u32, chain: &Chain, until: &Until) -> Result<Opti
     let Some(player) = played else { return Ok(None) };
     let Some(index) = player.index() else { return Ok(None) };
     let (term, wall_ms) = (player.summary().term, player.summary().wall_ms.map(|(_, last)| last));
-    Ok(Some(PlayedShard { index, term, wall_ms, shard: player.into_shard() }))
+    Ok(Some(PlayedShard { index, term, wall_ms, hash: player.state_hash(), shard: player.into_shard() }))
 }

@@ -187,7 +187,7 @@ fn beginnings(played: Played, address: &str, places: &BTreeMap<DomainId, ShardId
     });
     let shards = shards.into_iter().map(|(group, mut played)| {
         played.shard.reborn();
-        let state = Bytes::from(proto::codec::encode(&played.shard));
+        let state = Bytes::from(played.shard.encode());
         Beginning { group: GroupId(group), index: played.index, term: played.term, state }
     });
     own.into_iter().chain(shards).collect()
@@ -205,7 +205,7 @@ fn facts(manifest: &Manifest, played: &Played) -> serde_json::Value {
         let conversations: usize = views.iter().map(|view| view.conversations.len()).sum();
         let agents: usize = views.iter().map(|view| view.agents.len()).sum();
         serde_json::json!({
-            "shard": group, "index": played.index, "state_hash": format!("{:016x}", played.shard.state_hash()),
+            "shard": group, "index": played.index, "state_hash": format!("{:016x}", played.hash),
             "last_change": time(played.wall_ms), "domains": views.len(), "agents": agents, "conversations": conversations,
         })
     };

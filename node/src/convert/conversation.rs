@@ -18,11 +18,10 @@ use routing::{Done, LogTime};
 /// `INVALID_ARGUMENT` that names the field.
 pub fn read_arrival(start: &v1::StartRequest) -> Read<Arrival> {
     Ok(Arrival {
-        touchpoint: id("touchpoint", &start.touchpoint)?,
-        customer: start.customer.clone(),
         reference: start.reference.clone(),
         priority: start.priority.map(|given| priority("priority", given)).transpose()?,
         continues: optional_id("continues", &start.continues)?,
+        ..Arrival::new(id("touchpoint", &start.touchpoint)?, start.customer.clone())
     })
 }
 

@@ -45,6 +45,7 @@ pub fn read_settings(settings: Option<v1::DomainSettings>) -> Read<DomainSetting
         wait_max: or("wait_max_ms", wire.wait_max_ms, default.wait_max)?,
         assigned_max: optional_span("settings.assigned_max_ms", wire.assigned_max_ms)?,
         name: wire.name,
+        ..default
     })
 }
 
@@ -172,15 +173,15 @@ pub fn write(domain: &DomainSummary, shard: ShardId) -> v1::Domain {
         sequence: domain.sequence.0,
         quarantined: domain.quarantined.clone().unwrap_or_default(),
         shard: shard.0,
-        channel_rules: channel_rules::write(&domain.channel_rules),
-        handling: handling::write(&domain.handling),
-        pace: domain.pace.map(pace::write),
-        idle_timeout_ms: domain.idle_timeout.map(millis),
-        callback: domain.callback.map(callback::write),
-        weight_bounds: weights::write(&domain.weight_bounds),
-        interruptible: domain.interruptible.iter().map(channel_code).collect(),
-        devices: domain.devices.into(),
-        decline_reasons: decline_reasons::write(&domain.decline_reasons),
+        channel_rules: channel_rules::write(&domain.settings.channel_rules),
+        handling: handling::write(&domain.settings.handling),
+        pace: domain.settings.offer_rate_limit.map(pace::write),
+        idle_timeout_ms: domain.settings.idle_timeout.map(millis),
+        callback: domain.settings.callback.map(callback::write),
+        weight_bounds: weights::write(&domain.settings.weight_bounds),
+        interruptible: domain.settings.interruptible.iter().map(channel_code).collect(),
+        devices: domain.settings.devices.into(),
+        decline_reasons: decline_reasons::write(&domain.settings.decline_reasons),
     }
 }
 

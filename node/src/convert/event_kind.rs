@@ -19,6 +19,9 @@ pub(super) fn write(kind: &EventKind) -> Kind {
         EventKind::Quarantined { reason } => {
             Kind::Quarantined(v1::QuarantinedEvent { reason: reason.clone() })
         }
+        EventKind::SettingsChanged { names, by, .. } => {
+            Kind::SettingsChanged(v1::SettingsChangedEvent { names: names.clone(), by: by_text(by) })
+        }
         EventKind::ChangedBy { what, by } => {
             Kind::ChangedBy(v1::ChangedByEvent { subject: Some(parts::subject(*what)), by: by_text(by) })
         }

@@ -21,6 +21,7 @@ pub fn read_settings(settings: Option<v1::QueueSettings>) -> Read<QueueSettings>
         dispositions: wire.dispositions,
         disposition_required: wire.disposition_required,
         waiting_max: wire.waiting_max.unwrap_or(QueueSettings::default().waiting_max),
+        ..QueueSettings::default()
     })
 }
 
@@ -88,7 +89,7 @@ pub fn write(queue: &QueueView, now: LogTime) -> v1::Queue {
         longest_wait_us: queue.longest_since.map(|since| now.since(since).0),
         policy: policy::write_state(&queue.policy, now),
         hours: queue.hours.as_ref().map(hours::write_view),
-        ring: queue.ring.into(),
+        ring: queue.settings.simultaneous_offers.into(),
     }
 }
 

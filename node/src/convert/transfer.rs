@@ -28,10 +28,8 @@ pub(crate) fn read_transfer(transfer: Transfer<'_>) -> Read<Command> {
     let conversation = id("conversation", conversation)?;
     let target = read_target(target)?;
     let fallback = read_fallback(fallback, queue)?;
-    Ok(match criteria.map(criteria::read).transpose()? {
-        None => Command::Transfer { conversation, target, fallback, by },
-        Some(criteria) => Command::TransferAnew { conversation, target, fallback, criteria, by },
-    })
+    let criteria = criteria.map(criteria::read).transpose()?;
+    Ok(Command::Transfer { conversation, target, fallback, by, criteria })
 }
 
 /// Reads a target.
@@ -99,6 +97,8 @@ mod tests {
         };
         assert!(matches!(read(None), Command::Transfer { .. }));
         let anew = read(Some(v1::Criteria::default()));
-        assert!(matches!(anew, Command::TransferAnew { criteria, .. } if criteria.steps.is_empty()));
+        assert!(
+            matches!(anew, Command::Transfer { criteria: Some(criteria), .. } if criteria.steps.is_empty())
+        );
     }
 }

@@ -76,7 +76,7 @@ async fn configure(
     change: Command,
 ) -> Result<Done, Problem> {
     let mutation = Mutation::read(asked.mutation)?;
-    if !asked.supervisor.is_empty() && engine.level() >= level::CONFIGURED {
+    if !asked.supervisor.is_empty() && engine.level() >= level::RELEASED {
         let by = By::Supervisor(asked.supervisor);
         let signed = Command::Configure { change: Box::new(change.clone()), by };
         let done = execute(engine, mutation.request(domain, signed), deadline).await;
@@ -306,7 +306,7 @@ impl Admin for AdminService {
             .unary("centralita.v1.Admin/SetChannelRules", request, |engine, call, deadline| async move {
                 let of = id("domain", &call.domain)?;
                 let rules = channel_rules::read_required(call.rules)?;
-                let command = Command::SetChannelRules { rules, by: by(call.supervisor)? };
+                let command = DomainSetting::ChannelRules(rules).set(by(call.supervisor)?);
                 Ok(receipt(&apply(&engine, deadline, call.mutation, of, command).await?))
             })
             .await
@@ -317,7 +317,7 @@ impl Admin for AdminService {
             .unary("centralita.v1.Admin/SetHandling", request, |engine, call, deadline| async move {
                 let of = id("domain", &call.domain)?;
                 let handling = handling::read_required(call.handling)?;
-                let command = Command::SetHandling { handling, by: by(call.supervisor)? };
+                let command = DomainSetting::Handling(handling).set(by(call.supervisor)?);
                 Ok(receipt(&apply(&engine, deadline, call.mutation, of, command).await?))
             })
             .await
@@ -327,7 +327,7 @@ impl Admin for AdminService {
         self.0
             .unary("centralita.v1.Admin/SetPace", request, |engine, call, deadline| async move {
                 let of = id("domain", &call.domain)?;
-                let command = Command::SetPace { pace: pace::read(call.pace)?, by: by(call.supervisor)? };
+                let command = DomainSetting::OfferRateLimit(pace::read(call.pace)?).set(by(call.supervisor)?);
                 Ok(receipt(&apply(&engine, deadline, call.mutation, of, command).await?))
             })
             .await
@@ -338,7 +338,7 @@ impl Admin for AdminService {
             .unary("centralita.v1.Admin/SetWeightBounds", request, |engine, call, deadline| async move {
                 let of = id("domain", &call.domain)?;
                 let bounds = weights::read_required(call.bounds)?;
-                let command = Command::SetWeightBounds { bounds, by: by(call.supervisor)? };
+                let command = DomainSetting::WeightBounds(bounds).set(by(call.supervisor)?);
                 Ok(receipt(&apply(&engine, deadline, call.mutation, of, command).await?))
             })
             .await
@@ -349,7 +349,7 @@ impl Admin for AdminService {
             .unary("centralita.v1.Admin/SetIdleTimeout", request, |engine, call, deadline| async move {
                 let of = id("domain", &call.domain)?;
                 let after = scalar::optional_span("after_ms", call.after_ms)?;
-                let command = Command::SetIdleTimeout { after, by: by(call.supervisor)? };
+                let command = DomainSetting::IdleTimeout(after).set(by(call.supervisor)?);
                 Ok(receipt(&apply(&engine, deadline, call.mutation, of, command).await?))
             })
             .await
@@ -363,7 +363,7 @@ impl Admin for AdminService {
                 let channels =
                     named.map(|(place, code)| scalar::channel(&format!("channels[{place}]"), *code));
                 let channels = channels.collect::<Result<_, _>>()?;
-                let command = Command::SetInterruptible { channels, by: by(call.supervisor)? };
+                let command = DomainSetting::Interruptible(channels).set(by(call.supervisor)?);
                 Ok(receipt(&apply(&engine, deadline, call.mutation, of, command).await?))
             })
             .await
@@ -375,7 +375,7 @@ impl Admin for AdminService {
                 let of = id("domain", &call.domain)?;
                 // Whatever is too large for the core is refused there, with its bounds.
                 let most = u8::try_from(call.most).unwrap_or(u8::MAX);
-                let command = Command::SetDevices { most, by: by(call.supervisor)? };
+                let command = DomainSetting::Devices(most).set(by(call.supervisor)?);
                 Ok(receipt(&apply(&engine, deadline, call.mutation, of, command).await?))
             })
             .await
@@ -389,7 +389,7 @@ impl Admin for AdminService {
             .unary("centralita.v1.Admin/SetDeclineReasons", request, |engine, call, deadline| async move {
                 let of = id("domain", &call.domain)?;
                 let reasons = decline_reasons::read(call.reasons)?;
-                let command = Command::SetDeclineReasons { reasons, by: by(call.supervisor)? };
+                let command = DomainSetting::DeclineReasons(reasons).set(by(call.supervisor)?);
                 Ok(receipt(&apply(&engine, deadline, call.mutation, of, command).await?))
             })
             .await
@@ -403,7 +403,7 @@ impl Admin for AdminService {
                 // By the request id's own time, so that a repetition says the same.
                 let made_ms = mutation.id.made_at_ms();
                 let schedule = call.schedule.map(|one| hours::read_schedule(one, made_ms)).transpose()?;
-                let command = Command::SetSchedule { name: call.name, schedule, by: by(call.supervisor)? };
+                let command = DomainSetting::Schedule(call.name, schedule).set(by(call.supervisor)?);
                 Ok(receipt(&execute(&engine, mutation.request(of, command), deadline).await?))
             })
             .await
@@ -433,7 +433,7 @@ impl Admin for AdminService {
             .unary("centralita.v1.Admin/SetCallback", request, |engine, call, deadline| async move {
                 let of = id("domain", &call.domain)?;
                 let callback = callback::read(call.callback)?;
-                let command = Command::SetCallback { callback, by: by(call.supervisor)? };
+                let command = DomainSetting::Callback(callback).set(by(call.supervisor)?);
                 Ok(receipt(&apply(&engine, deadline, call.mutation, of, command).await?))
             })
             .await

@@ -15,6 +15,7 @@ use ::routing::{Command, ConversationId, EventKind};
 use futures::stream;
 use proto::v1;
 use proto::v1::routing_server::Routing;
+use routing::command::Arrival;
 use tokio::time::Instant;
 use tonic::{Code, Request, Response, Status, Streaming};
 
@@ -27,11 +28,7 @@ pub(super) fn read_start(start: v1::StartRequest) -> Read<CoreRequest> {
     let arrival = conversation::read_arrival(&start)?;
     let domain = arrival.touchpoint.domain;
     let criteria = start.criteria.map(criteria::read).transpose()?;
-    let command = match (weights::read_own(start.weight)?, criteria) {
-        (Some(weight), criteria) => Command::StartWeighing { arrival, criteria, weight },
-        (None, None) => Command::Start(arrival),
-        (None, Some(criteria)) => Command::StartWith { arrival, criteria },
-    };
+    let command = Command::Start(Arrival { criteria, weight: weights::read_own(start.weight)?, ..arrival });
     Ok(Mutation::read(start.mutation)?.request(domain, command))
 }
 

@@ -16,10 +16,11 @@ use crate::normal_form::is_same_customer;
 use crate::problem::Problem;
 use ::routing::command::By;
 use ::routing::view::ConversationView;
-use ::routing::{AgentId, ChannelSet, Command, ConversationId, DomainId, OfferId, QueueId, Rejected, level};
+use ::routing::{AgentId, ChannelSet, Command, ConversationId, DomainId, OfferId, QueueId, Rejected};
 use actors::{Engine, Query};
 use proto::v1;
 use proto::v1::supervisor_server::Supervisor;
+use routing::settings::QueueSetting;
 use std::time::Duration;
 use tonic::{Request, Response, Status};
 
@@ -361,7 +362,7 @@ impl Supervisor for SupervisorService {
             .unary("centralita.v1.Supervisor/SetHours", request, |engine, call, deadline| async move {
                 let queue: ::routing::QueueId = id("queue", &call.queue)?;
                 let hours = call.hours.map(hours::read).transpose()?;
-                let command = Command::SetHours { queue, hours, by: by(call.supervisor)? };
+                let command = QueueSetting::Hours(hours).set(queue, by(call.supervisor)?);
                 about(engine, deadline, call.mutation, queue.domain, command).await
             })
             .await
@@ -372,7 +373,7 @@ impl Supervisor for SupervisorService {
             .unary("centralita.v1.Supervisor/SetRing", request, |engine, call, deadline| async move {
                 let of: ::routing::QueueId = id("queue", &call.queue)?;
                 let agents = queue::read_ring(call.agents)?;
-                let command = Command::SetRing { queue: of, agents, by: by(call.supervisor)? };
+                let command = QueueSetting::SimultaneousOffers(agents).set(of, by(call.supervisor)?);
                 about(engine, deadline, call.mutation, of.domain, command).await
             })
             .await
@@ -414,7 +415,7 @@ impl Supervisor for SupervisorService {
             .unary("centralita.v1.Supervisor/SetPolicy", request, |engine, call, deadline| async move {
                 let queue: ::routing::QueueId = id("queue", &call.queue)?;
                 let policy = policy::read_required(call.policy)?;
-                let command = Command::SetPolicy { queue, policy, by: by(call.supervisor)? };
+                let command = QueueSetting::Policy(policy).set(queue, by(call.supervisor)?);
                 about(engine, deadline, call.mutation, queue.domain, command).await
             })
             .await
@@ -459,11 +460,6 @@ impl Supervisor for SupervisorService {
         self.0
             .unary("centralita.v1.Supervisor/ExplainQueue", request, |engine, call, deadline| async move {
                 let query = Query::ExplainQueue(id("queue", &call.queue)?);
-                // Nodes of an older release cannot read this question.
-                let level = engine.level();
-                if level < level::PICKS {
-                    return Err(Rejected::Level { level }.into());
-                }
                 let (found, _) = reads::one_queue_explained(&engine, query, deadline).await?;
                 Ok(explain_queue::write(&found))
             })

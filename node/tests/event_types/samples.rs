@@ -256,5 +256,6 @@ pub fn all() -> Vec<E> {
     ] {
         all.push(E::ChangedBy { what, by: by() });
     }
+    all.push(E::SettingsChanged { of: Subject::Queue(queue), names: vec!["pick".to_owned()], by: by() });
     all
 }

@@ -123,7 +123,7 @@ fn hash_at(file: &Path, index: u64) -> String {
     while player.index() != Some(index) {
         assert!(player.step(&mut |_| {}).expect("a state like the node's"), "it ends before {index}");
     }
-    format!("{:016x}", player.shard().state_hash())
+    format!("{:016x}", routing::released::state_hash(player.shard()))
 }
 
 /// An agent at work: customers call, and are answered, declined, or leave, again and again.

@@ -1,7 +1,7 @@
 //! Why an exported log cannot be read.
 
 use super::MAGIC;
-use crate::codec::CodecError;
+use codec::CodecError;
 use std::io;
 
 /// What is wrong, and where.

@@ -1,7 +1,6 @@
 //! Reading the file, with everything in it checked that can be checked without applying it.
 
 use super::{Fault, Header, LogFileError, LoggedBatch, MAGIC, RECORD_BYTES_MAX, Record, SnapshotHead};
-use crate::codec;
 use std::io::{ErrorKind, Read};
 
 /// A snapshot that the entries go on from.
@@ -50,6 +49,7 @@ pub struct LogReader<R> {
     /// Index of the next entry.
     next: u64,
     over: bool,
+    released: bool,
 }
 
 impl<R: Read> LogReader<R> {
@@ -63,6 +63,11 @@ impl<R: Read> LogReader<R> {
             reader.read_snapshot()?;
         }
         Ok(reader)
+    }
+
+    /// Whether release 2d9a98c wrote the file, which took its hashes in another way.
+    pub fn is_released(&self) -> bool {
+        self.released
     }
 
     /// Has read the header alone.
@@ -85,6 +90,7 @@ impl<R: Read> LogReader<R> {
             goes_on: false,
             next: 0,
             over: false,
+            released: false,
         };
         reader.magic()?;
         match reader.record()? {
@@ -222,6 +228,7 @@ impl<R: Read> LogReader<R> {
         if self.fill(&mut bytes)? < bytes.len() {
             return Err(self.fault(Fault::Short));
         }
+        self.released = codec::released::wrote(&bytes);
         codec::decode(&bytes).map_err(|error| self.fault(error.into()))
     }
 

@@ -85,6 +85,6 @@ pub struct LoggedBatch {
     pub time_us: u64,
     /// The leader's wall time, Unix milliseconds.
     pub wall_ms: u64,
-    /// The commands, as [`crate::codec`] holds requests.
+    /// The commands, as [`codec`] holds requests.
     pub commands: Vec<Bytes>,
 }

@@ -133,6 +133,6 @@ fn other_files_and_layouts_are_named() {
 fn golden_bytes() {
     let mut out = Vec::new();
     write(&mut out, &Record::Batch(LoggedBatch { commands: vec![Bytes::from_static(b"ab")], ..batch(8) }));
-    let golden = [16, 0, 0, 0, 1, 242, 59, 192, 235, 3, 8, 3, 251, 64, 31, 5, 1, 2, 97, 98];
+    let golden = [17, 0, 0, 0, 2, 78, 174, 75, 104, 3, 10, 8, 3, 251, 64, 31, 5, 1, 2, 97, 98];
     assert_eq!(out, golden);
 }

@@ -1,7 +1,6 @@
 //! Writing the file: bytes are appended to a buffer, whoever has it sends or stores them.
 
 use super::{MAGIC, Record};
-use crate::codec;
 
 /// Bytes of a snapshot in one record.
 pub const PART_BYTES: usize = 256 << 10;

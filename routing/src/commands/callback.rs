@@ -1,34 +1,17 @@
-//! `SetCallback`: how customers are called back from now on.
+//! Ranges of the setting `callback`.
 
-use super::checks::{Answered, done, invalid, supervisors_only};
+use super::checks::invalid;
+use crate::Rejected;
 use crate::callback::{CallbackSettings, limits};
-use crate::command::By;
-use crate::domain::{Cx, Domain};
-use crate::event::{EventKind, Subject};
 use crate::handling::limits::{CONNECT_MAX, CONNECT_MIN};
-use crate::outcome::DoneWhat;
-use crate::{Rejected, Span};
+use crate::settings::DomainSettings;
 
-pub(super) fn set(
-    domain: &mut Domain,
-    cx: &mut Cx<'_>,
-    callback: Option<CallbackSettings>,
-    by: &By,
-) -> Answered {
-    domain.caller(by)?;
-    if let Some(settings) = &callback {
-        check(settings, domain.settings.closed_retention)?;
-    }
-    supervisors_only(by)?;
-    if domain.callback != callback {
-        domain.callback = callback;
-        domain.emit(cx, EventKind::CallbackChanged { callback, by: by.clone() });
-    }
-    done(DoneWhat::Ok, Subject::Domain(domain.id))
-}
-
-fn check(settings: &CallbackSettings, retention: Span) -> Result<(), Rejected> {
-    let CallbackSettings { attempts, retry_after, dial, expires_after, resume_within } = *settings;
+pub(super) fn check(settings: &DomainSettings) -> Result<(), Rejected> {
+    let Some(CallbackSettings { attempts, retry_after, dial, expires_after, resume_within }) =
+        settings.callback
+    else {
+        return Ok(());
+    };
     if !(1..=limits::ATTEMPTS_MAX).contains(&attempts) {
         return invalid("callback.attempts", format!("{attempts}, use 1 to {}", limits::ATTEMPTS_MAX));
     }
@@ -41,7 +24,7 @@ fn check(settings: &CallbackSettings, retention: Span) -> Result<(), Rejected> {
     if !(limits::EXPIRES_MIN..=limits::EXPIRES_MAX).contains(&expires_after) {
         return invalid("callback.expires_after", "use 60 s to 604800 s");
     }
-    if resume_within > retention {
+    if resume_within > settings.closed_retention {
         return invalid(
             "callback.resume_within",
             "longer than the domain keeps what ended: use at most its closed_retention, or raise that",

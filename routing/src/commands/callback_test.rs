@@ -6,6 +6,7 @@ use crate::event::Ending;
 use crate::outcome::DoneWhat;
 use crate::policy::{Action, Policy, Rule};
 use crate::scene::{Row, Scene, names, play, requires};
+use crate::settings::{DomainSetting, QueueSetting};
 use crate::testing::{DOMAIN, supervisor};
 use crate::view::{Gate, Stage};
 use crate::{Channel, Command, ConversationId, LogTime, Priority, Rejected, Span, TouchpointId, level};
@@ -21,8 +22,8 @@ fn settings() -> CallbackSettings {
 }
 
 fn with(s: &mut Scene, callback: CallbackSettings) {
-    s.world.ok(Command::SetLevel { level: level::CALLBACK });
-    s.world.ok(Command::SetCallback { callback: Some(callback), by: supervisor() });
+    s.world.ok(Command::SetLevel { level: level::RELEASED });
+    s.world.ok(DomainSetting::Callback(Some(callback)).set(supervisor()));
 }
 
 fn on(s: &mut Scene) {
@@ -65,7 +66,7 @@ fn dialling(s: &mut Scene) {
 
 fn start(touchpoint: TouchpointId, continues: ConversationId) -> Command {
     let (customer, reference) = ("c".to_owned(), String::new());
-    Command::Start(Arrival { touchpoint, customer, reference, priority: None, continues: Some(continues) })
+    Command::Start(Arrival { reference, continues: Some(continues), ..Arrival::new(touchpoint, customer) })
 }
 
 #[test]
@@ -84,24 +85,24 @@ fn settings_are_checked() {
         ("for ever", |c| c.resume_within = Span(u64::MAX)),
     ];
     let mut s = Scene::new();
-    let set = |callback| Command::SetCallback { callback, by: supervisor() };
+    let set = |callback| DomainSetting::Callback(callback).set(supervisor());
     assert_eq!(s.world.refused(set(Some(settings()))), Rejected::Level { level: 1 });
-    s.world.ok(Command::SetLevel { level: level::CALLBACK });
+    s.world.ok(Command::SetLevel { level: level::RELEASED });
     for (what, spoil) in rows {
         let mut callback = settings();
         spoil(&mut callback);
         assert!(matches!(s.world.refused(set(Some(callback))), Rejected::Invalid { .. }), "{what}");
     }
     let by = By::Agent(s.a);
-    let by_agent = Command::SetCallback { callback: Some(settings()), by };
+    let by_agent = DomainSetting::Callback(Some(settings())).set(by);
     assert!(matches!(s.world.refused(by_agent), Rejected::NotAllowed { .. }));
     s.world.ok(set(Some(settings())));
     assert_eq!(s.world.events(), ["CallbackChanged"]);
     s.world.ok(set(Some(settings())));
     assert_eq!(s.world.events(), [""; 0], "the same again");
-    assert_eq!(s.world.shard.domain(DOMAIN).expect("made").callback, Some(settings()));
+    assert_eq!(s.world.shard.domain(DOMAIN).expect("made").settings.callback, Some(settings()));
     s.world.ok(set(None));
-    assert_eq!(s.world.shard.domain(DOMAIN).expect("made").callback, None);
+    assert_eq!(s.world.shard.domain(DOMAIN).expect("made").settings.callback, None);
 }
 
 #[test]
@@ -150,7 +151,7 @@ fn requests() {
         (
             "the domain calls nobody back",
             |s| {
-                s.world.ok(Command::SetLevel { level: level::CALLBACK });
+                s.world.ok(Command::SetLevel { level: level::RELEASED });
                 s.waiting()
             },
             now_please,
@@ -236,7 +237,7 @@ fn requests() {
             |s| {
                 let target = TransferTarget::Inbox(s.plain);
                 let fallback = TransferFallback::Source;
-                Command::Transfer { conversation: s.id, target, fallback, by: supervisor() }
+                Command::Transfer { conversation: s.id, target, fallback, by: supervisor(), criteria: None }
             },
             "WrongState queued",
             "",
@@ -247,7 +248,7 @@ fn requests() {
             |s| {
                 let target = TransferTarget::Queue(s.plain);
                 let fallback = TransferFallback::Source;
-                Command::Transfer { conversation: s.id, target, fallback, by: supervisor() }
+                Command::Transfer { conversation: s.id, target, fallback, by: supervisor(), criteria: None }
             },
             "done queued",
             "TransferStarted Waiting",
@@ -388,7 +389,7 @@ fn what_rests_is_in_no_line_and_comes_back_at_its_age() {
 fn a_rejected_callback_is_offered_to_the_next_and_what_is_under_way_keeps_its_settings() {
     let mut s = Scene::new();
     called(&mut s);
-    s.world.ok(Command::SetCallback { callback: None, by: supervisor() });
+    s.world.ok(DomainSetting::Callback(None).set(supervisor()));
     s.ready(s.a);
     let (offer, _) = s.world.offer_of(s.id).expect("offered");
     s.ready(s.b);
@@ -404,7 +405,7 @@ fn a_rejected_callback_is_offered_to_the_next_and_what_is_under_way_keeps_its_se
 #[test]
 fn a_rule_makes_callbacks_and_none_takes_them_away() {
     let mut s = Scene::new();
-    s.world.ok(Command::SetLevel { level: level::CALLBACK });
+    s.world.ok(Command::SetLevel { level: level::RELEASED });
     let rule = |seconds, then| Rule { after: Span::seconds(seconds), when: Vec::new(), then };
     let close = Action::Close { reason: "too long".to_owned() };
     let rules = vec![
@@ -414,12 +415,12 @@ fn a_rule_makes_callbacks_and_none_takes_them_away() {
         rule(40, close),
     ];
     let policy = Policy { rules, target: None };
-    s.world.ok(Command::SetPolicy { queue: s.queue, policy, by: supervisor() });
+    s.world.ok(QueueSetting::Policy(policy).set(s.queue, supervisor()));
     s.waiting();
     s.pass(10);
     s.world.tick();
     assert_eq!(s.world.events(), [""; 0], "passed over: the domain calls nobody back");
-    s.world.ok(Command::SetCallback { callback: Some(settings()), by: supervisor() });
+    s.world.ok(DomainSetting::Callback(Some(settings())).set(supervisor()));
     s.pass(10);
     s.world.tick();
     assert_eq!(s.world.events(), ["RuleApplied", "CallbackRequested"]);
@@ -438,7 +439,7 @@ fn rules_rest_with_it() {
     let rules =
         vec![Rule { after: Span::seconds(5), when: Vec::new(), then: Action::Prioritise(Priority(7)) }];
     let policy = Policy { rules, target: None };
-    s.world.ok(Command::SetPolicy { queue: s.queue, policy, by: supervisor() });
+    s.world.ok(QueueSetting::Policy(policy).set(s.queue, supervisor()));
     s.waiting();
     let command = request(&s, 30);
     s.world.ok(command);
@@ -502,7 +503,7 @@ fn a_supervisor_may_have_it_called_before() {
     s.world.presence(s.b, Intent::Available);
     assert_eq!(s.rings(s.id), None);
     let (target, fallback) = (TransferTarget::Agent(s.b.agent), TransferFallback::Source);
-    s.world.ok(Command::Transfer { conversation: s.id, target, fallback, by: supervisor() });
+    s.world.ok(Command::Transfer { conversation: s.id, target, fallback, by: supervisor(), criteria: None });
     let (offer, _) = s.world.offer_of(s.id).expect("offered");
     s.world.ok(Command::Accept { desk: s.b, offer });
     let command = failed(&s, s.b);
@@ -605,7 +606,7 @@ fn limits_and_rules_count_from_its_own_start() {
     let rules =
         vec![Rule { after: Span::seconds(50), when: Vec::new(), then: Action::Prioritise(Priority(7)) }];
     let policy = Policy { rules, target: None };
-    s.world.ok(Command::SetPolicy { queue: s.queue, policy, by: supervisor() });
+    s.world.ok(QueueSetting::Policy(policy).set(s.queue, supervisor()));
     s.waiting();
     s.pass(40);
     s.world.ok(Command::Abandon { conversation: s.id });

@@ -4,7 +4,7 @@ use crate::blocks::limits::CHANNEL_RULES_MAX;
 use crate::blocks::{ChannelRule, Effect};
 use crate::command::{By, TransferFallback, TransferTarget};
 use crate::scene::{Row, Scene, as_it_is, names, play};
-use crate::settings::{AcceptMode, RoutingMode, WrapUpHold};
+use crate::settings::{AcceptMode, DomainSetting, RoutingMode, WrapUpHold};
 use crate::testing::{DOMAIN, World, supervisor};
 use crate::view::Gate;
 use crate::{Channel, ChannelSet, Command, ConversationId, Points, Priority, Rejected, Shard, Span, level};
@@ -24,12 +24,12 @@ fn allow(channels: &[Channel], during: &[Channel]) -> ChannelRule {
 }
 
 fn set(rules: &[ChannelRule]) -> Command {
-    Command::SetChannelRules { rules: rules.to_vec(), by: supervisor() }
+    DomainSetting::ChannelRules(rules.to_vec()).set(supervisor())
 }
 
 /// At the level of rules between channels.
 fn raised(s: &mut Scene) {
-    s.world.ok(Command::SetLevel { level: level::BLOCKS });
+    s.world.ok(Command::SetLevel { level: level::RELEASED });
 }
 
 fn with(s: &mut Scene, rules: &[ChannelRule]) {
@@ -72,35 +72,35 @@ fn what_is_taken() {
         (
             "by the system",
             raised,
-            |_| Command::SetChannelRules { rules: vec![block(&[Chat], &[Chat])], by: By::System },
+            |_| DomainSetting::ChannelRules(vec![block(&[Chat], &[Chat])]).set(By::System),
             "done",
             "ChannelRulesChanged",
         ),
         (
             "by an agent",
             raised,
-            |s| Command::SetChannelRules { rules: Vec::new(), by: By::Agent(s.a) },
+            |s| DomainSetting::ChannelRules(Vec::new()).set(By::Agent(s.a)),
             "NotAllowed",
             "",
         ),
         (
             "by a stale desk",
             raised,
-            |s| Command::SetChannelRules { rules: Vec::new(), by: By::Agent(s.stale()) },
+            |s| DomainSetting::ChannelRules(Vec::new()).set(By::Agent(s.stale())),
             "StaleEpoch",
             "",
         ),
         (
             "not sound, by the customer",
             raised,
-            |_| Command::SetChannelRules { rules: vec![block(&[], &[Voice])], by: By::Customer },
+            |_| DomainSetting::ChannelRules(vec![block(&[], &[Voice])]).set(By::Customer),
             "Invalid",
             "",
         ),
         (
             "by the customer",
             raised,
-            |_| Command::SetChannelRules { rules: Vec::new(), by: By::Customer },
+            |_| DomainSetting::ChannelRules(Vec::new()).set(By::Customer),
             "NotAllowed",
             "",
         ),
@@ -279,7 +279,10 @@ fn a_change_takes_nothing_away() {
     assert_eq!((s.world.events().join(" "), s.rings(chat)), ("ChannelRulesChanged".into(), Some(s.a.agent)));
     s.world.accept(chat);
     s.set(|settings| settings.hold_max = Span::seconds(5));
-    assert_eq!(s.world.shard.domain(DOMAIN).expect("made").channel_rules, [block(&[Chat], &[Voice])]);
+    assert_eq!(
+        s.world.shard.domain(DOMAIN).expect("made").settings.channel_rules,
+        [block(&[Chat], &[Voice])]
+    );
     let next = comes(&mut s, Chat);
     assert_eq!((s.rings(next), gate(&s, next)), (None, Gate::Blocked { by: Voice }), "they go on");
 }
@@ -299,7 +302,7 @@ fn a_human_may_go_beyond_them_where_overdraft_is_allowed() {
         let chat = comes(&mut s, Chat);
         let target = TransferTarget::Agent(s.a.agent);
         let (fallback, by) = (TransferFallback::Source, supervisor());
-        let transfer = Command::Transfer { conversation: chat, target, fallback, by };
+        let transfer = Command::Transfer { conversation: chat, target, fallback, by, criteria: None };
         if overdraft {
             s.world.ok(pull);
             s.world.ok(transfer);
@@ -355,39 +358,30 @@ fn what_is_held_stays_held_to_its_time() {
 }
 
 fn loaded(bytes: &[u8]) -> Shard {
-    bincode::serde::decode_from_slice(bytes, bincode::config::standard()).expect("deserialises").0
+    Shard::decode(bytes).expect("deserialises")
 }
 
 fn stored(shard: &Shard) -> Vec<u8> {
-    bincode::serde::encode_to_vec(shard, bincode::config::standard()).expect("serialises")
+    shard.encode()
 }
 
 #[test]
-fn what_is_stored_says_all_and_only_from_the_level_on() {
+fn rules_are_stored_and_hashed() {
     let mut s = Scene::new();
-    s.world.ok(Command::SetLevel { level: level::BLOCKS - 1 });
     s.assigned();
     let chat = comes(&mut s, Chat);
-    let below = s.world.shard.clone();
     raised(&mut s);
-    let without = s.world.shard.clone();
-    // A level is one byte, and so is that there are no rules.
-    assert_eq!(stored(&without).len(), stored(&below).len() + 1);
     s.world.ok(Command::Abandon { conversation: chat });
     s.world.ok(set(&[block(&[Chat], &[Voice]), allow(&[Sms], &[Voice])]));
     let mut other = s.world.shard.clone();
     let bytes = stored(&s.world.shard);
-    let config = bincode::config::standard();
     let again = loaded(&bytes);
     assert_eq!(again, s.world.shard);
     assert_eq!(again.view(DOMAIN), s.world.shard.view(DOMAIN));
     assert_eq!(again.state_hash(), s.world.shard.state_hash());
     let frozen = s.world.shard.freeze();
     assert_eq!(frozen.state_hash(), again.state_hash());
-    let pieces: Vec<u8> = frozen
-        .pieces()
-        .flat_map(|piece| bincode::serde::encode_to_vec(&piece, config).expect("serialises"))
-        .collect();
+    let pieces = frozen.encode();
     assert!(pieces == bytes, "written in pieces it is the same");
 
     // Two states that differ in their rules alone.

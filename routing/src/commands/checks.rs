@@ -7,6 +7,7 @@ use crate::settings::limits::TEXT_BYTES_MAX;
 use crate::shard::PlantedBug;
 use crate::view::Lease;
 use crate::{Rejected, Version, event::Subject};
+use std::collections::BTreeSet;
 
 /// What a command that was carried out answers, before matching.
 pub(crate) struct Answer {
@@ -90,4 +91,12 @@ pub(crate) fn supervises(by: &By) -> bool {
 /// Refuses everybody but supervisors and the system.
 pub(crate) fn supervisors_only(by: &By) -> Result<(), Rejected> {
     if supervises(by) { Ok(()) } else { not_allowed("only a supervisor may do this") }
+}
+
+/// Refuses a change that names a setting twice.
+pub(crate) fn each_once(mut names: impl Iterator<Item = &'static str>) -> Result<(), Rejected> {
+    let mut seen = BTreeSet::new();
+    names
+        .find(|name| !seen.insert(*name))
+        .map_or(Ok(()), |name| invalid(name, "named twice: give it one value"))
 }

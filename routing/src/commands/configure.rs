@@ -32,7 +32,7 @@ mod tests {
     /// A scene at the level of these commands, and a change that is no change.
     fn scene() -> (Scene, Command) {
         let mut s = Scene::new();
-        s.world.ok(Command::SetLevel { level: level::CONFIGURED });
+        s.world.ok(Command::SetLevel { level: level::RELEASED });
         let settings = s.world.shard.queue(s.queue).expect("made").settings;
         let same = Command::UpdateQueue { queue: s.queue, settings };
         (s, same)

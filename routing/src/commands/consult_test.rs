@@ -7,14 +7,14 @@ use crate::outcome::DoneWhat;
 use crate::picked::Way;
 use crate::scene::{Row, Scene, as_it_is, lunch, play};
 use crate::settings::limits::HOPS_MAX;
-use crate::settings::{LeaseLoss, LeasePolicy};
+use crate::settings::{DomainSetting, LeaseLoss, LeasePolicy};
 use crate::testing::{DOMAIN, supervisor, through_bytes};
 use crate::{AgentId, Channel, Command, LogTime, OfferId, Rejected, Span, level};
 
 const LASTS: Span = Span::seconds(600);
 
 fn raised(s: &mut Scene) {
-    s.world.ok(Command::SetLevel { level: level::CONSULT });
+    s.world.ok(Command::SetLevel { level: level::RELEASED });
 }
 
 /// The first desk has a call, the second one is ready.
@@ -125,7 +125,13 @@ fn asking() {
             "",
         ),
         ("who has no room", |s| busy(s, false), ask, "NoCapacity", ""),
-        ("who has no room, and may overdraw", |s| busy(s, true), ask, "done assigned", begins),
+        (
+            "who has no room, and may overdraw",
+            |s| busy(s, true),
+            ask,
+            "done assigned",
+            "ConsultStarted Offered Overdrawn",
+        ),
         ("below its level", Scene::assigned, ask, "Level", ""),
         (
             "about what waits",
@@ -172,7 +178,7 @@ fn asking() {
             |s| {
                 let (target, by) = (TransferTarget::Agent(s.b.agent), By::Agent(s.a));
                 let fallback = TransferFallback::Advice { lasts: LASTS };
-                Command::Transfer { conversation: s.id, target, fallback, by }
+                Command::Transfer { conversation: s.id, target, fallback, by, criteria: None }
             },
             "Invalid",
             "",
@@ -260,7 +266,7 @@ fn once_it_is_accepted() {
             consulting,
             |s| Command::EndContact { conversation: s.id, by: By::Customer },
             "done wrapping",
-            "OfferEnded ConsultEnded Wrapping",
+            "OfferEnded ConsultEnded ContactEnded Wrapping",
         ),
         (
             "closed",
@@ -277,6 +283,7 @@ fn once_it_is_accepted() {
                 target: TransferTarget::Inbox(s.plain),
                 fallback: TransferFallback::Source,
                 by: By::Agent(s.a),
+                criteria: None,
             },
             "done in_inbox",
             "OfferEnded ConsultEnded TransferStarted Released Waiting",
@@ -393,7 +400,7 @@ fn there_is_no_second_step_to_it() {
     both(&mut s);
     let mut handling = Handling::default();
     handling.connect[Channel::Voice.index()] = Some(Span::seconds(5));
-    s.world.ok(Command::SetHandling { handling, by: supervisor() });
+    s.world.ok(DomainSetting::Handling(handling).set(supervisor()));
     let command = ask(&mut s);
     s.world.ok(command);
     s.offer = s.world.offer_of(s.id).expect("asked").0;
@@ -482,19 +489,21 @@ fn it_is_in_the_picture_that_is_stored() {
 /// What is told of somebody who is asked beside another call, and of who hands one on to such an agent.
 #[test]
 fn who_is_offered_more_than_there_is_room_for_is_overdrawn() {
-    for at_level in [level::OVERDRAWN - 1, level::OVERDRAWN] {
-        let mut s = Scene::new();
-        busy(&mut s, true);
-        s.world.ok(Command::SetLevel { level: at_level });
-        let tells = at_level >= level::OVERDRAWN;
-        let command = consult(&s, s.b.agent, Span::seconds(60), By::Agent(s.a));
-        s.world.ok(command);
-        let events = s.world.events().join(" ");
-        assert_eq!(events, if tells { "ConsultStarted Offered Overdrawn" } else { "ConsultStarted Offered" });
-        let (target, fallback) = (TransferTarget::Agent(s.b.agent), TransferFallback::Source);
-        s.world.ok(Command::Transfer { conversation: s.id, target, fallback, by: By::Agent(s.a) });
-        let last = s.world.effects.events.last().expect("some").kind.clone();
-        let overdrawn = EventKind::Overdrawn { conversation: s.id, agent: s.b.agent, overdraft: 2 };
-        assert_eq!(last == overdrawn, tells, "{last:?}");
-    }
+    let mut s = Scene::new();
+    busy(&mut s, true);
+    let command = consult(&s, s.b.agent, Span::seconds(60), By::Agent(s.a));
+    s.world.ok(command);
+    let events = s.world.events().join(" ");
+    assert_eq!(events, "ConsultStarted Offered Overdrawn");
+    let (target, fallback) = (TransferTarget::Agent(s.b.agent), TransferFallback::Source);
+    s.world.ok(Command::Transfer {
+        conversation: s.id,
+        target,
+        fallback,
+        by: By::Agent(s.a),
+        criteria: None,
+    });
+    let last = s.world.effects.events.last().expect("some").kind.clone();
+    let overdrawn = EventKind::Overdrawn { conversation: s.id, agent: s.b.agent, overdraft: 2 };
+    assert_eq!(last, overdrawn);
 }

@@ -48,13 +48,13 @@ fn change(criteria: Criteria, by: By, s: &Scene) -> Command {
 
 fn start(touchpoint: TouchpointId, criteria: Criteria) -> Command {
     let (customer, reference) = ("c".to_owned(), String::new());
-    let arrival = Arrival { touchpoint, customer, reference, priority: None, continues: None };
-    Command::StartWith { arrival, criteria }
+    let arrival = Arrival { reference, ..Arrival::new(touchpoint, customer) };
+    Command::Start(Arrival { criteria: Some(criteria), ..arrival })
 }
 
 fn transfer(target: TransferTarget, criteria: Criteria, by: By, s: &Scene) -> Command {
     let fallback = TransferFallback::Source;
-    Command::TransferAnew { conversation: s.id, target, fallback, criteria, by }
+    Command::Transfer { conversation: s.id, target, fallback, criteria: Some(criteria), by }
 }
 
 fn to_plain(criteria: Criteria, by: By, s: &Scene) -> Command {
@@ -262,7 +262,7 @@ fn of_a_conversation() {
 #[test]
 fn of_what_arrives() {
     let plainly = |s: &mut Scene| match start(s.voice, none()) {
-        Command::StartWith { arrival, .. } => Command::Start(arrival),
+        Command::Start(arrival) => Command::Start(Arrival { criteria: None, ..arrival }),
         other => other,
     };
     let rows: &[Row] = &[
@@ -511,7 +511,7 @@ fn sets_of_required_skills_are_bounded_and_free_again_when_conversations_end() {
     s.world.ok(start(s.voice, known));
     let of_touchpoint = set(more.clone(), supervisor(), &s);
     s.world.ok(of_touchpoint);
-    let Command::StartWith { arrival, .. } = start(s.voice, none()) else { unreachable!("just made") };
+    let arrival = Arrival::new(s.voice, "c".to_owned());
     assert!(full(s.world.refused(Command::Start(arrival))), "what its touchpoint asks for");
     s.world.ok(Command::Abandon { conversation: calls[9] });
     s.world.ok(start(s.voice, more));

@@ -63,7 +63,7 @@ impl Two {
 
     fn leave(&mut self, to: TouchpointId, fallback: TransferFallback, by: By) {
         let (conversation, target) = (self.s.id, TransferTarget::Touchpoint(to));
-        self.s.world.ok(Command::Transfer { conversation, target, fallback, by });
+        self.s.world.ok(Command::Transfer { conversation, target, fallback, by, criteria: None });
     }
 
     /// Owned by the first desk, then sent to the second domain.
@@ -154,7 +154,7 @@ fn a_priority_goes_with_it_and_it_may_come_home() {
     assert_eq!((view.priority, view.stage.name()), (Priority(7), "queued"));
     let target = TransferTarget::Touchpoint(two.s.voice);
     let (fallback, by) = (TransferFallback::Source, supervisor());
-    two.ok(THERE, Command::Transfer { conversation: id, target, fallback, by });
+    two.ok(THERE, Command::Transfer { conversation: id, target, fallback, by, criteria: None });
     let home = arrived(two.carry());
     assert_eq!((home.domain, two.s.world.shard.conversation(home).expect("home").hops), (two.s.id.domain, 2));
     assert_eq!((two.stage_of(two.s.id), two.stage_of(id)), ("closed", "closed"));
@@ -228,11 +228,12 @@ fn refusals_and_their_fallbacks() {
         let queue = if hop % 2 == 0 { two.s.plain } else { two.s.queue };
         let (conversation, target) = (two.s.id, TransferTarget::Queue(queue));
         let (fallback, by) = (TransferFallback::Source, supervisor());
-        two.s.world.ok(Command::Transfer { conversation, target, fallback, by });
+        two.s.world.ok(Command::Transfer { conversation, target, fallback, by, criteria: None });
     }
     let (conversation, target) = (two.s.id, TransferTarget::Touchpoint(two.voice));
     let (fallback, by) = (TransferFallback::Source, supervisor());
-    let refused = two.s.world.refused(Command::Transfer { conversation, target, fallback, by });
+    let refused =
+        two.s.world.refused(Command::Transfer { conversation, target, fallback, by, criteria: None });
     assert_eq!(refused, Rejected::HopLimit { limit: limits::HOPS_MAX });
 }
 
@@ -308,7 +309,7 @@ fn a_customer_who_leaves_on_the_way_has_left_in_whichever_domain_it_is() {
     let first = two.message();
     let id = arrived(two.deliver(&first));
     let (target, fallback) = (TransferTarget::Touchpoint(two.s.voice), TransferFallback::Source);
-    two.ok(THERE, Command::Transfer { conversation: id, target, fallback, by: supervisor() });
+    two.ok(THERE, Command::Transfer { conversation: id, target, fallback, by: supervisor(), criteria: None });
     two.s.world.ok(Command::Abandon { conversation: two.s.id });
     let recall = two.owed().into_iter().find(|owed| owed.to == THERE).expect("owed");
     let landing = two.deliver(&recall);
@@ -352,7 +353,7 @@ fn nobody_touches_it_on_the_way() {
     let (target, fallback) = (TransferTarget::Queue(two.s.plain), TransferFallback::Source);
     let priority = Priority(1);
     for command in [
-        Command::Transfer { conversation, target, fallback, by: by.clone() },
+        Command::Transfer { conversation, target, fallback, by: by.clone(), criteria: None },
         Command::Reprioritise { conversation, priority, by: by.clone() },
         Command::EndContact { conversation, by: by.clone() },
         Command::Assign { desk: two.s.b, conversation },
@@ -386,14 +387,15 @@ fn a_touchpoint_of_its_own_domain_is_refused_and_the_outbox_is_bounded() {
     two.s.waiting();
     let (fallback, by) = (TransferFallback::Source, supervisor());
     let home = TransferTarget::Touchpoint(two.s.mail);
-    let command = Command::Transfer { conversation: two.s.id, target: home, fallback, by: by.clone() };
+    let command =
+        Command::Transfer { conversation: two.s.id, target: home, fallback, by: by.clone(), criteria: None };
     assert!(matches!(two.s.world.refused(command), Rejected::Invalid { .. }));
     let target = TransferTarget::Touchpoint(two.voice);
     for _ in 0..limits::CROSSINGS_MAX {
         let conversation = two.s.world.start(two.s.voice);
-        two.s.world.ok(Command::Transfer { conversation, target, fallback, by: by.clone() });
+        two.s.world.ok(Command::Transfer { conversation, target, fallback, by: by.clone(), criteria: None });
     }
-    let command = Command::Transfer { conversation: two.s.id, target, fallback, by };
+    let command = Command::Transfer { conversation: two.s.id, target, fallback, by, criteria: None };
     assert!(matches!(two.s.world.refused(command.clone()), Rejected::Full { .. }));
     assert_eq!(two.s.world.shard.owed(LogTime(0), 7, &|_, _, _| false).len(), 7);
     let first = two.owed().remove(0);
@@ -408,9 +410,8 @@ fn a_snapshot_between_two_messages_goes_on_and_a_restored_domain_counts_on() {
     two.left(two.voice, TransferFallback::Source);
     let owed = two.message();
     let id = arrived(two.deliver(&owed));
-    let config = bincode::config::standard();
-    let bytes = bincode::serde::encode_to_vec(&two.s.world.shard, config).expect("a state");
-    let again: crate::Shard = bincode::serde::decode_from_slice(&bytes, config).expect("the same state").0;
+    let bytes = two.s.world.shard.encode();
+    let again: crate::Shard = Shard::decode(&bytes).expect("the same state");
     assert_eq!(again.state_hash(), two.s.world.shard.state_hash());
     two.s.world.shard = again;
     assert_eq!(two.message(), owed);

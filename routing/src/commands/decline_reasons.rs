@@ -1,27 +1,12 @@
-//! `SetDeclineReasons`: for how long who declines is excluded, by the reason.
+//! Ranges of the setting `decline_reasons`.
 
-use super::checks::{Answered, done, invalid, supervisors_only, text};
+use super::checks::{invalid, text};
 use super::validate::span;
 use crate::Rejected;
-use crate::command::By;
 use crate::decline::DeclineReason;
-use crate::domain::{Cx, Domain};
-use crate::event::{EventKind, Subject};
-use crate::outcome::DoneWhat;
 use crate::settings::limits::{DECLINE_REASON_BYTES_MAX, DECLINE_REASONS_MAX};
 
-pub(super) fn set(domain: &mut Domain, cx: &mut Cx<'_>, reasons: &[DeclineReason], by: &By) -> Answered {
-    domain.caller(by)?;
-    check(reasons)?;
-    supervisors_only(by)?;
-    if *domain.decline_reasons != *reasons {
-        domain.decline_reasons = reasons.into();
-        domain.emit(cx, EventKind::DeclineReasonsChanged { reasons: reasons.to_vec(), by: by.clone() });
-    }
-    done(DoneWhat::Ok, Subject::Domain(domain.id))
-}
-
-fn check(reasons: &[DeclineReason]) -> Result<(), Rejected> {
+pub(super) fn check(reasons: &[DeclineReason]) -> Result<(), Rejected> {
     if reasons.len() > DECLINE_REASONS_MAX {
         let count = reasons.len();
         return invalid("reasons", format!("{count} reasons, at most {DECLINE_REASONS_MAX} are kept"));

@@ -3,6 +3,7 @@
 use crate::command::{By, Decline};
 use crate::decline::DeclineReason;
 use crate::scene::{Row, Scene, as_it_is, play};
+use crate::settings::DomainSetting;
 use crate::settings::limits::{DECLINE_REASON_BYTES_MAX, DECLINE_REASONS_MAX};
 use crate::testing::{DOMAIN, supervisor, through_bytes};
 use crate::{Command, LogTime, Span, level};
@@ -10,7 +11,7 @@ use crate::{Command, LogTime, Span, level};
 const MONTH_S: u64 = 30 * 24 * 3_600;
 
 fn raised(s: &mut Scene) {
-    s.world.ok(Command::SetLevel { level: level::DECLINES });
+    s.world.ok(Command::SetLevel { level: level::RELEASED });
 }
 
 /// Reasons, with the seconds for which each excludes.
@@ -19,13 +20,13 @@ fn set(reasons: &[(&str, u64)], by: By) -> Command {
         reason: (*reason).to_owned(),
         excluded: Span::seconds(*seconds),
     };
-    Command::SetDeclineReasons { reasons: reasons.iter().map(one).collect(), by }
+    DomainSetting::DeclineReasons(reasons.iter().map(one).collect()).set(by)
 }
 
 /// So many different ones.
 fn many(count: usize) -> Command {
     let one = |number: usize| DeclineReason { reason: number.to_string(), excluded: Span::ZERO };
-    Command::SetDeclineReasons { reasons: (0..count).map(one).collect(), by: supervisor() }
+    DomainSetting::DeclineReasons((0..count).map(one).collect()).set(supervisor())
 }
 
 /// One of so many bytes, which excludes for as long as one may.
@@ -80,7 +81,7 @@ fn a_listed_reason_excludes_for_its_time_and_any_other_for_the_domains() {
         listed(&mut s);
         let copy = through_bytes(&mut s.world.shard);
         assert_eq!(copy, s.world.shard);
-        assert_eq!(copy.domain(DOMAIN).expect("made").decline_reasons.len(), LISTED.len());
+        assert_eq!(copy.domain(DOMAIN).expect("made").settings.decline_reasons.len(), LISTED.len());
         s.world.shard = copy;
         s.offered();
         let decline = Decline { reason: reason.to_owned() };

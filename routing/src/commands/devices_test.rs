@@ -3,16 +3,17 @@
 use crate::command::{By, Desk, Intent};
 use crate::event::EventKind;
 use crate::scene::{Row, Scene, as_it_is, play};
+use crate::settings::DomainSetting;
 use crate::testing::{DOMAIN, supervisor, through_bytes};
 use crate::view::Lease;
 use crate::{Command, Epoch, Rejected, level};
 
 fn raised(s: &mut Scene) {
-    s.world.ok(Command::SetLevel { level: level::DEVICES });
+    s.world.ok(Command::SetLevel { level: level::RELEASED });
 }
 
 fn set(most: u8, by: By) -> Command {
-    Command::SetDevices { most, by }
+    DomainSetting::Devices(most).set(by)
 }
 
 /// Agents may be on two devices, and the first one is.
@@ -167,7 +168,7 @@ fn a_snapshot_knows_the_devices_and_a_leader_their_leases() {
     let copy = through_bytes(&mut s.world.shard);
     assert_eq!(copy, s.world.shard);
     s.world.shard = copy;
-    assert_eq!(s.world.shard.domain(DOMAIN).expect("made").devices, 2);
+    assert_eq!(s.world.shard.domain(DOMAIN).expect("made").settings.devices, 2);
     let live = s.world.shard.leases();
     let wanted = [(s.a.agent, s.a.epoch), (s.a.agent, s.b.epoch)];
     assert!(wanted.iter().all(|one| live.contains(one)), "{live:?}");

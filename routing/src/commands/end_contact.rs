@@ -45,7 +45,7 @@ mod tests {
     fn the_record_says_who_ended_it() {
         let ended_by = |end: &dyn Fn(&mut Scene)| {
             let mut s = Scene::new();
-            s.world.ok(Command::SetLevel { level: crate::level::CONTACT_ENDED });
+            s.world.ok(Command::SetLevel { level: crate::level::RELEASED });
             s.set(|settings| settings.assigned_max = Some(Span::seconds(60)));
             s.assigned();
             end(&mut s);

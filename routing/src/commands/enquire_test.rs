@@ -5,7 +5,7 @@ use crate::event::EventKind;
 use crate::policy::{Action, Policy, Rule};
 use crate::scene::{Row, Scene, play};
 use crate::settings::limits::HOPS_MAX;
-use crate::settings::{LeaseLoss, LeasePolicy};
+use crate::settings::{DomainSetting, LeaseLoss, LeasePolicy, QueueSetting};
 use crate::testing::{DOMAIN, supervisor, through_bytes};
 use crate::{
     Channel, Command, ConversationId, DomainId, LogTime, Priority, QueueId, Rejected, Span, TouchpointId,
@@ -29,7 +29,7 @@ fn complete(s: &Scene, by: By) -> Command {
 }
 
 fn raised(s: &mut Scene) {
-    s.world.ok(Command::SetLevel { level: level::ENQUIRIES });
+    s.world.ok(Command::SetLevel { level: level::RELEASED });
 }
 
 /// The first desk has a call, and nobody else is there.
@@ -209,6 +209,7 @@ fn its_end() {
                 target: TransferTarget::Inbox(s.plain),
                 fallback: TransferFallback::Source,
                 by: By::Agent(s.a),
+                criteria: None,
             },
             "done in_inbox",
             "TransferStarted EnquiryEnded Released Waiting Ended",
@@ -298,6 +299,7 @@ fn who_asks_may_be_given_it_back() {
         target: TransferTarget::Agent(s.a.agent),
         fallback: TransferFallback::Source,
         by: By::Agent(s.b),
+        criteria: None,
     });
     s.world.accept(asked);
     assert_eq!(s.world.shard.conversation(s.id).expect("known").enquiry, None);
@@ -318,7 +320,7 @@ fn rules_and_transfers_for_customers_are_not_for_it() {
         expires_after: Span::seconds(3_600),
         resume_within: Span::ZERO,
     });
-    s.world.ok(Command::SetCallback { callback, by: supervisor() });
+    s.world.ok(DomainSetting::Callback(callback).set(supervisor()));
     let rule = |after, then| Rule { after: Span::seconds(after), when: Vec::new(), then };
     let away = TouchpointId::new(DomainId(2), 1);
     let rules = vec![
@@ -327,7 +329,7 @@ fn rules_and_transfers_for_customers_are_not_for_it() {
         rule(7, Action::Prioritise(Priority(9))),
     ];
     let policy = Policy { rules, target: None };
-    s.world.ok(Command::SetPolicy { queue: s.plain, policy, by: supervisor() });
+    s.world.ok(QueueSetting::Policy(policy).set(s.plain, supervisor()));
     waits(&mut s);
     let asked = enquiry(&s);
     s.pass(10);
@@ -341,8 +343,13 @@ fn rules_and_transfers_for_customers_are_not_for_it() {
     });
     assert!(matches!(refused, Rejected::NotAllowed { .. }), "{refused:?}");
     let (target, fallback) = (TransferTarget::Touchpoint(away), TransferFallback::Source);
-    let refused =
-        s.world.refused(Command::Transfer { conversation: asked, target, fallback, by: supervisor() });
+    let refused = s.world.refused(Command::Transfer {
+        conversation: asked,
+        target,
+        fallback,
+        by: supervisor(),
+        criteria: None,
+    });
     assert!(matches!(refused, Rejected::NotAllowed { .. }), "{refused:?}");
 }
 
@@ -361,7 +368,13 @@ fn one_agent_may_have_both_on_offer() {
     let (target, fallback) = (TransferTarget::Agent(s.b.agent), TransferFallback::LastQueues);
     s.world.ok(ask(&s, s.plain, By::Agent(s.a)));
     let asked = enquiry(&s);
-    s.world.ok(Command::Transfer { conversation: s.id, target, fallback, by: By::Agent(s.a) });
+    s.world.ok(Command::Transfer {
+        conversation: s.id,
+        target,
+        fallback,
+        by: By::Agent(s.a),
+        criteria: None,
+    });
     // The transfer is the first of the two by now.
     let (offer, _) = s.world.offer_of(asked).expect("it rings");
     let decline = Decline { reason: String::new() };

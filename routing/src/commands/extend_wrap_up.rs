@@ -23,7 +23,7 @@ pub(super) fn apply(
     if *by == By::Customer || caller.is_some_and(|caller| caller != owner) {
         return not_allowed("only its owner or a supervisor extends a wrap-up");
     }
-    let left = domain.handling.extend_max.0.saturating_sub(domain.conv(no).handled.longer.0);
+    let left = domain.settings.handling.extend_max.0.saturating_sub(domain.conv(no).handled.longer.0);
     if longer < Span::seconds(1) || longer.0 > left {
         let problem = match left {
             0 => "the domain lets no wrap-up last longer than this one does: complete it".to_owned(),

@@ -19,7 +19,7 @@ fn alone(level: u32) -> Scene {
 }
 
 fn hand_on(s: &mut Scene, target: TransferTarget, fallback: TransferFallback, by: By) {
-    s.world.ok(Command::Transfer { conversation: s.id, target, fallback, by });
+    s.world.ok(Command::Transfer { conversation: s.id, target, fallback, by, criteria: None });
 }
 
 fn to_plain(s: &mut Scene, by: By) {
@@ -31,7 +31,7 @@ fn a_queue_s_next_call_is_not_the_one_that_an_agent_just_handed_on() {
     for by_supervisor in [false, true] {
         let by = |s: &Scene| if by_supervisor { supervisor() } else { By::Agent(s.a) };
 
-        let mut s = alone(level::DECLINES);
+        let mut s = alone(level::RELEASED);
         let who = by(&s);
         to_plain(&mut s, who);
         assert_eq!(rings_at(&s), Some(s.a.agent), "as it was before");
@@ -56,7 +56,7 @@ fn a_queue_s_next_call_is_not_the_one_that_an_agent_just_handed_on() {
 
 #[test]
 fn what_nobody_took_and_falls_back_to_a_queue_was_handed_on_too() {
-    for (level, back) in [(level::DECLINES, true), (level::HANDED_ON, false)] {
+    for (level, back) in [(level::RELEASED, true), (level::HANDED_ON, false)] {
         let mut s = alone(level);
         s.ready(s.b);
         let (to_b, by) = (TransferTarget::Agent(s.b.agent), By::Agent(s.a));

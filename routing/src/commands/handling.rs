@@ -1,25 +1,10 @@
-//! `SetHandling`: how the domain handles contacts from now on.
+//! Ranges of the setting `handling`.
 
-use super::checks::{Answered, done, invalid, supervisors_only};
-use crate::command::By;
-use crate::domain::{Cx, Domain};
-use crate::event::{EventKind, Subject};
+use super::checks::invalid;
 use crate::handling::{Handling, limits};
-use crate::outcome::DoneWhat;
 use crate::{Channel, Points, Rejected};
 
-pub(super) fn set(domain: &mut Domain, cx: &mut Cx<'_>, handling: &Handling, by: &By) -> Answered {
-    domain.caller(by)?;
-    check(handling)?;
-    supervisors_only(by)?;
-    if domain.handling != *handling {
-        domain.handling = handling.clone();
-        domain.emit(cx, EventKind::HandlingChanged { handling: handling.clone(), by: by.clone() });
-    }
-    done(DoneWhat::Ok, Subject::Domain(domain.id))
-}
-
-fn check(handling: &Handling) -> Result<(), Rejected> {
+pub(super) fn check(handling: &Handling) -> Result<(), Rejected> {
     for channel in Channel::ALL {
         let connect = handling.connect[channel.index()];
         if connect.is_some_and(|within| !(limits::CONNECT_MIN..=limits::CONNECT_MAX).contains(&within)) {

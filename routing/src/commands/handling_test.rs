@@ -5,7 +5,7 @@ use crate::event::{EventKind, OfferEnd};
 use crate::handling::Handling;
 use crate::outcome::DoneWhat;
 use crate::scene::{Row, Scene, as_it_is, lunch, play};
-use crate::settings::WrapUpHold;
+use crate::settings::{DomainSetting, WrapUpHold};
 use crate::testing::{DOMAIN, supervisor, through_bytes};
 use crate::{Channel, Command, ConversationId, LogTime, OfferId, Points, Rejected, Span, level};
 
@@ -20,11 +20,11 @@ fn ways() -> Handling {
 }
 
 fn set(handling: Handling, by: By) -> Command {
-    Command::SetHandling { handling, by }
+    DomainSetting::Handling(handling).set(by)
 }
 
 fn raised(s: &mut Scene) {
-    s.world.ok(Command::SetLevel { level: level::HANDLING });
+    s.world.ok(Command::SetLevel { level: level::RELEASED });
 }
 
 fn handled(s: &mut Scene) {
@@ -297,6 +297,7 @@ fn an_accept_in_two_steps() {
                 target: TransferTarget::Queue(s.plain),
                 fallback: TransferFallback::Source,
                 by: supervisor(),
+                criteria: None,
             },
             "done offered",
             "OfferEnded TransferStarted Waiting Offered",
@@ -397,7 +398,7 @@ fn the_source_of_a_transfer_keeps_it_until_the_other_is_connected() {
     s.world.ok(command);
     s.ready(s.b);
     let (target, fallback, by) = (TransferTarget::Agent(s.b.agent), TransferFallback::Source, By::Agent(s.a));
-    s.world.ok(Command::Transfer { conversation: s.id, target, fallback, by });
+    s.world.ok(Command::Transfer { conversation: s.id, target, fallback, by, criteria: None });
     let offer = s.world.offer_of(s.id).expect("offered").0;
     s.world.ok(Command::Accept { desk: s.b, offer });
     assert_eq!((s.world.load(s.a), s.world.load(s.b), s.stage()), (51, 51, "assigned"));
@@ -502,7 +503,7 @@ fn while_the_customer_is_waited_for() {
             idle,
             |s| Command::EndContact { conversation: s.id, by: By::Agent(s.a) },
             "done wrapping",
-            "IdleChanged Wrapping",
+            "ContactEnded IdleChanged Wrapping",
         ),
         (
             "it is moved on",
@@ -512,6 +513,7 @@ fn while_the_customer_is_waited_for() {
                 target: TransferTarget::Inbox(s.plain),
                 fallback: TransferFallback::Source,
                 by: By::Agent(s.a),
+                criteria: None,
             },
             "done in_inbox",
             "TransferStarted Released Waiting",

@@ -7,6 +7,7 @@ use crate::hours::{Closing, Hours, HoursState, OfDate, Offset, Opening, Schedule
 use crate::level;
 use crate::policy::{Action, Bound, Condition, Measure, Policy, Rule};
 use crate::scene::{Row, Scene, as_it_is, play, requires};
+use crate::settings::{DomainSetting, QueueSetting};
 use crate::testing::{DOMAIN, supervisor, through_bytes};
 use crate::view::Gate;
 use crate::{Channel, Command, Outcome, Points, Priority, QueueId, Span};
@@ -31,12 +32,12 @@ fn open(times: &[(u32, u32)]) -> Schedule {
 }
 
 fn set(name: &str, schedule: Option<Schedule>, by: By) -> Command {
-    Command::SetSchedule { name: name.to_owned(), schedule, by }
+    DomainSetting::Schedule(name.to_owned(), schedule).set(by)
 }
 
 fn keep(queue: QueueId, closing: Closing) -> Command {
     let hours = Some(Hours { schedule: "office".to_owned(), closing });
-    Command::SetHours { queue, hours, by: supervisor() }
+    QueueSetting::Hours(hours).set(queue, supervisor())
 }
 
 fn raised() -> Scene {
@@ -100,7 +101,13 @@ fn table() {
     let rows: &[Row] = &[
         ("below the level", as_it_is, |_| set("office", Some(open(&[(0, 10)])), supervisor()), "Level", ""),
         ("hours below the level", as_it_is, |s| keep(s.queue, Closing::Hold), "Level", ""),
-        ("made", up, |_| set("office", Some(open(&[])), supervisor()), "done", "ScheduleChanged"),
+        (
+            "made",
+            up,
+            |_| set("office", Some(open(&[])), supervisor()),
+            "done",
+            "ScheduleChanged SettingsChanged",
+        ),
         ("again", shut, |_| set("office", Some(open(&[(500, 600)])), supervisor()), "done", ""),
         ("by an agent", up, |s| set("office", Some(open(&[])), By::Agent(s.a)), "NotAllowed", ""),
         ("by the customer", up, |_| set("office", None, By::Customer), "NotAllowed", ""),
@@ -117,14 +124,14 @@ fn table() {
             },
             |_| set("office", None, supervisor()),
             "done",
-            "ScheduleChanged",
+            "ScheduleChanged SettingsChanged",
         ),
         ("hours of an unknown schedule", up, |s| keep(s.queue, Closing::Hold), "Unknown", ""),
         ("hours of an unknown queue", shut, |_| keep(QueueId::new(DOMAIN, 9), Closing::Hold), "Unknown", ""),
         (
             "hours by an agent",
             shut,
-            |s| Command::SetHours { queue: s.queue, hours: None, by: By::Agent(s.a) },
+            |s| QueueSetting::Hours(None).set(s.queue, By::Agent(s.a)),
             "NotAllowed",
             "",
         ),
@@ -138,7 +145,7 @@ fn table() {
             },
             |s| keep(s.queue, Closing::Hold),
             "done offered",
-            "HoursChanged QueueHours",
+            "HoursChanged QueueHours SettingsChanged",
         ),
         (
             "without hours again, what waits is offered",
@@ -147,9 +154,9 @@ fn table() {
                 s.ready(s.a);
                 s.waiting();
             },
-            |s| Command::SetHours { queue: s.queue, hours: None, by: supervisor() },
+            |s| QueueSetting::Hours(None).set(s.queue, supervisor()),
             "done offered",
-            "HoursChanged QueueHours Offered",
+            "HoursChanged QueueHours SettingsChanged Offered",
         ),
         (
             "a schedule that opens it now",
@@ -160,7 +167,7 @@ fn table() {
             },
             |_| set("office", Some(open(&[(0, 9)])), supervisor()),
             "done offered",
-            "ScheduleChanged QueueHours Offered",
+            "ScheduleChanged SettingsChanged QueueHours Offered",
         ),
         (
             "closed, what waits in its inbox is pulled",
@@ -175,14 +182,14 @@ fn table() {
         (
             "a policy that asks whether it is open, below the level",
             as_it_is,
-            |s| Command::SetPolicy { queue: s.queue, policy: turns_away(Bound::Below(1)), by: By::System },
+            |s| QueueSetting::Policy(turns_away(Bound::Below(1))).set(s.queue, By::System),
             "Level",
             "",
         ),
         (
             "that asks for more than open",
             up,
-            |s| Command::SetPolicy { queue: s.queue, policy: turns_away(Bound::AtLeast(2)), by: By::System },
+            |s| QueueSetting::Policy(turns_away(Bound::AtLeast(2))).set(s.queue, By::System),
             "Invalid",
             "",
         ),
@@ -386,7 +393,7 @@ fn who_changes_places_while_it_closes_changes_nothing() {
 fn a_rule_turns_away_who_comes_outside_hours() {
     let mut s = kept(&[(0, 10), (30, 40)], Closing::ServeOut);
     let policy = turns_away(Bound::Below(1));
-    s.world.ok(Command::SetPolicy { queue: s.queue, policy, by: supervisor() });
+    s.world.ok(QueueSetting::Policy(policy).set(s.queue, supervisor()));
     s.waiting();
     assert_eq!(s.world.stage(s.id), "queued");
     tick_at(&mut s, 10);
@@ -478,11 +485,11 @@ fn a_deleted_queue_leaves_nothing_of_its_hours() {
     let mut s = kept(&[(30, 40)], Closing::Hold);
     let queue = s.world.queue();
     s.world.ok(keep(queue, Closing::Hold));
-    s.world.ok(Command::SetHours { queue: s.queue, hours: None, by: supervisor() });
+    s.world.ok(QueueSetting::Hours(None).set(s.queue, supervisor()));
     s.world.ok(Command::DeleteQueue { queue });
     assert_eq!(s.world.shard.next_change_ms(), None);
     s.world.ok(set("office", None, supervisor()));
-    assert!(level::HOURS <= s.world.shard.level());
+    assert!(level::RELEASED <= s.world.shard.level());
 }
 
 /// The worked example of docs/routing/opening-hours.md.
@@ -507,15 +514,7 @@ fn a_desk_in_madrid_over_a_weekend_of_summer_time() {
     let hour = 3_600_000;
     assert_eq!((state(&s), until(&s)), (HoursState::Open, Some(friday + hour)));
     // At 17:50 somebody waits; at 18:00 the desk closes for others, and serves that one.
-    let arrival = |s: &Scene| {
-        Command::Start(crate::command::Arrival {
-            touchpoint: s.voice,
-            customer: "c".to_owned(),
-            reference: String::new(),
-            priority: None,
-            continues: None,
-        })
-    };
+    let arrival = |s: &Scene| Command::Start(crate::command::Arrival::new(s.voice, "c".to_owned()));
     let start = arrival(&s);
     by_wall(&mut s, start, friday + hour - 600_000).expect("done");
     s.id = crate::ConversationId::new(DOMAIN, 1);

@@ -3,17 +3,17 @@
 use crate::command::{By, Desk, TransferFallback, TransferTarget};
 use crate::event::EventKind;
 use crate::scene::{Row, Scene, as_it_is, play};
-use crate::settings::AcceptMode;
+use crate::settings::{AcceptMode, DomainSetting, QueueSetting};
 use crate::testing::{DOMAIN, supervisor, through_bytes};
 use crate::view::Gate;
 use crate::{Channel, ChannelSet, Command, ConversationId, Points, Rejected, Span, TouchpointId, level};
 
 fn raised(s: &mut Scene) {
-    s.world.ok(Command::SetLevel { level: level::INTERRUPTIBLE });
+    s.world.ok(Command::SetLevel { level: level::RELEASED });
 }
 
 fn set(channels: &[Channel], by: By) -> Command {
-    Command::SetInterruptible { channels: channels.iter().copied().collect(), by }
+    DomainSetting::Interruptible(channels.iter().copied().collect()).set(by)
 }
 
 /// E-mails, which weigh 20, can be interrupted.
@@ -24,7 +24,7 @@ fn mails_wait(s: &mut Scene) {
 
 #[test]
 fn it_is_said() {
-    let odd = |_: &mut Scene| Command::SetInterruptible { channels: ChannelSet(0x80), by: supervisor() };
+    let odd = |_: &mut Scene| DomainSetting::Interruptible(ChannelSet(0x80)).set(supervisor());
     let rows: &[Row] = &[
         (
             "some",
@@ -124,7 +124,8 @@ fn a_call_beside_letters_is_no_overdraft_and_a_letter_beside_a_call_is() {
     // By hand, too, only the call stands in the way of another one.
     let other = s.world.start(s.voice);
     let (target, fallback) = (TransferTarget::Agent(ana.agent), TransferFallback::Source);
-    let transfer = Command::Transfer { conversation: other, target, fallback, by: supervisor() };
+    let transfer =
+        Command::Transfer { conversation: other, target, fallback, by: supervisor(), criteria: None };
     let refused = s.world.refused(transfer);
     assert_eq!(refused, Rejected::NoCapacity { load: 51, capacity: 60, weight: 51 });
     let gates = s.world.shard.explain_wait(other).expect("known").agents;
@@ -190,7 +191,7 @@ fn a_snapshot_knows_it_and_what_is_laid_aside() {
     assert_eq!(copy, s.world.shard);
     s.world.shard = copy;
     assert_eq!(
-        s.world.shard.domain(DOMAIN).expect("made").interruptible,
+        s.world.shard.domain(DOMAIN).expect("made").settings.interruptible,
         ChannelSet::default().with(Channel::Email)
     );
     s.waiting();
@@ -203,7 +204,7 @@ fn a_letter_rings_at_those_who_hold_room_for_calls() {
     let mut s = Scene::new();
     mails_wait(&mut s);
     let (queue, ana, ben) = (s.queue, s.a, s.b);
-    s.world.ok(Command::SetRing { queue, agents: 2, by: supervisor() });
+    s.world.ok(QueueSetting::SimultaneousOffers(2).set(queue, supervisor()));
     s.set(|settings| settings.weights[Channel::Chat.index()] = Points(50));
     let [chats, mails] = [Channel::Chat, Channel::Email].map(|channel| s.world.touchpoint(channel, &[queue]));
     s.change(ben.agent, |settings| settings.channels = ChannelSet::default().with(Channel::Email));

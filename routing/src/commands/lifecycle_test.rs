@@ -1,9 +1,9 @@
 //! The ordinary way of a contact, and restoring in the middle of it.
 
-use crate::Channel;
 use crate::command::{Decline, Intent};
 use crate::settings::QueueSettings;
 use crate::testing::World;
+use crate::{Channel, Shard};
 use crate::{Command, Rejected, Span};
 
 #[test]
@@ -82,11 +82,9 @@ fn a_restored_shard_is_equal_and_goes_on_alike() {
     let desk = world.ready(&[queue]);
     let conversations: Vec<_> = (0..7).map(|_| world.start(touchpoint)).collect();
     world.accept(conversations[0]);
-    let config = bincode::config::standard();
-    let bytes = bincode::serde::encode_to_vec(&world.shard, config).expect("serialises");
-    let (restored, read): (crate::Shard, usize) =
-        bincode::serde::decode_from_slice(&bytes, config).expect("deserialises");
-    assert_eq!(read, bytes.len());
+    let bytes = world.shard.encode();
+    let restored: crate::Shard = Shard::decode(&bytes).expect("deserialises");
+
     assert_eq!(restored, world.shard);
     assert_eq!(restored.state_hash(), world.shard.state_hash());
     assert_eq!(restored.next_deadline(), world.shard.next_deadline());

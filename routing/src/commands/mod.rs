@@ -29,9 +29,9 @@ mod decline_reasons;
 mod decline_reasons_test;
 mod delete_agent;
 mod delete_queue;
-mod devices;
 #[cfg(test)]
 mod devices_test;
+mod domain_settings;
 mod end_contact;
 mod enquire;
 #[cfg(test)]
@@ -43,19 +43,15 @@ mod handed_on_test;
 mod handling;
 #[cfg(test)]
 mod handling_test;
-mod hours;
 #[cfg(test)]
 mod hours_test;
 mod idle;
-mod idle_timeout;
-mod interruptible;
 #[cfg(test)]
 mod interruptible_test;
 #[cfg(test)]
 mod lifecycle_test;
 mod log_out;
 mod note_activity;
-mod pace;
 #[cfg(test)]
 mod pace_test;
 mod pause_queue;
@@ -68,7 +64,6 @@ mod queues;
 mod reject;
 mod reprioritise;
 mod request_callback;
-mod ring;
 #[cfg(test)]
 mod ring_test;
 mod schedule;
@@ -79,7 +74,7 @@ mod skills;
 mod start;
 mod touchpoints;
 mod transfer;
-mod update_domain;
+
 mod validate;
 #[cfg(test)]
 mod waits_test;
@@ -95,7 +90,8 @@ use crate::{Command, ConversationId, OfferId, Rejected};
 
 /// Refuses settings that a domain must not have.
 pub(crate) fn check_domain(settings: &DomainSettings) -> Result<(), Rejected> {
-    validate::domain(settings)
+    validate::domain(settings)?;
+    callback::check(settings)
 }
 
 impl Domain {
@@ -110,7 +106,9 @@ impl Domain {
             }
             Command::Move(_) => checks::invalid("domain", "a move is the shard's"),
             Command::CreateDomain { .. } => Err(Rejected::DomainExists),
-            Command::UpdateDomain { settings } => update_domain::apply(self, cx, settings),
+            Command::UpdateDomain { settings } => domain_settings::update(self, cx, settings),
+            Command::ChangeDomain { settings, by } => domain_settings::change(self, cx, settings, by),
+            Command::ChangeQueue { queue, settings, by } => queues::change(self, cx, *queue, settings, by),
             Command::CreateQueue { settings } => queues::create(self, cx, settings),
             Command::UpdateQueue { queue, settings } => queues::update(self, cx, *queue, settings),
             Command::PauseQueue { queue, paused, by } => pause_queue::apply(self, cx, *queue, *paused, by),
@@ -128,7 +126,7 @@ impl Domain {
             Command::LoseLease { desk } => sessions::lose(self, cx, *desk),
             Command::SetPresence { agent, intent, by } => set_presence::apply(self, cx, *agent, intent, by),
             Command::LogOut { agent, by } => log_out::apply(self, cx, *agent, by),
-            Command::Start(arrival) => start::apply(self, cx, arrival, None, None),
+            Command::Start(arrival) => start::apply(self, cx, arrival),
             Command::Abandon { conversation } => abandon::apply(self, cx, *conversation),
             Command::Accept { desk, offer } => accept::apply(self, cx, *desk, *offer),
             Command::Reject { desk, offer, decline } => reject::apply(self, cx, *desk, *offer, decline),
@@ -137,8 +135,8 @@ impl Domain {
             Command::Complete { desk, conversation, disposition, notes } => {
                 complete::apply(self, cx, *desk, *conversation, disposition.as_deref(), notes)
             }
-            Command::Transfer { conversation, target, fallback, by } => {
-                transfer::apply(self, cx, *conversation, *target, *fallback, by, None)
+            Command::Transfer { conversation, target, fallback, by, criteria } => {
+                transfer::apply(self, cx, *conversation, *target, *fallback, by, criteria.as_ref())
             }
             Command::Close { conversation, reason, by } => close::apply(self, cx, *conversation, reason, by),
             Command::ForceClose { conversation, reason, by } => {
@@ -154,25 +152,12 @@ impl Domain {
             Command::SetCriteria { touchpoint, criteria, by } => {
                 criteria::of_touchpoint(self, cx, *touchpoint, criteria, by)
             }
-            Command::StartWith { arrival, criteria } => start::apply(self, cx, arrival, Some(criteria), None),
             Command::ChangeCriteria { conversation, criteria, by } => {
                 criteria::of_conversation(self, cx, *conversation, criteria, by)
             }
-            Command::TransferAnew { conversation, target, fallback, criteria, by } => {
-                transfer::apply(self, cx, *conversation, *target, *fallback, by, Some(criteria))
-            }
-            Command::StartWeighing { arrival, criteria, weight } => {
-                start::apply(self, cx, arrival, criteria.as_ref(), Some(*weight))
-            }
-            Command::SetWeightBounds { bounds, by } => weights::set_bounds(self, cx, *bounds, by),
             Command::ChangeWeight { conversation, weight, by } => {
                 weights::change(self, cx, *conversation, *weight, by)
             }
-            Command::SetPolicy { queue, policy, by } => policy::set(self, cx, *queue, policy, by),
-            Command::SetChannelRules { rules, by } => channel_rules::set(self, cx, rules, by),
-            Command::SetHandling { handling, by } => handling::set(self, cx, handling, by),
-            Command::SetPace { pace, by } => pace::set(self, cx, *pace, by),
-            Command::SetCallback { callback, by } => callback::set(self, cx, *callback, by),
             Command::RequestCallback { conversation, contact, not_before } => {
                 request_callback::apply(self, cx, *conversation, contact, *not_before)
             }
@@ -185,11 +170,6 @@ impl Domain {
             Command::ExtendWrapUp { conversation, longer, by } => {
                 extend_wrap_up::apply(self, cx, *conversation, *longer, by)
             }
-            Command::SetSchedule { name, schedule, by } => {
-                schedule::set(self, cx, name, schedule.as_ref(), by)
-            }
-            Command::SetHours { queue, hours, by } => hours::set(self, cx, *queue, hours.as_ref(), by),
-            Command::SetRing { queue, agents, by } => ring::set(self, cx, *queue, *agents, by),
             Command::Consult { conversation, agent, lasts, by } => {
                 consult::begin(self, cx, *conversation, *agent, *lasts, by)
             }
@@ -198,15 +178,11 @@ impl Domain {
             }
             Command::EndConsult { conversation, by } => consult::end(self, cx, *conversation, by),
             Command::CompleteConsult { conversation, by } => consult::complete(self, cx, *conversation, by),
-            Command::SetIdleTimeout { after, by } => idle_timeout::set(self, cx, *after, by),
             Command::NoteActivity { desk } => note_activity::apply(self, cx, *desk),
             Command::ForcePresence { agent, intent, by } => {
                 force_presence::apply(self, cx, *agent, intent, by)
             }
             Command::Configure { change, by } => configure::apply(self, cx, change, by),
-            Command::SetDevices { most, by } => devices::set(self, cx, *most, by),
-            Command::SetInterruptible { channels, by } => interruptible::set(self, cx, *channels, by),
-            Command::SetDeclineReasons { reasons, by } => decline_reasons::set(self, cx, reasons, by),
             Command::Settle { conversation, number, recall, landing } => {
                 settle::apply(self, cx, *conversation, *number, recall.as_ref(), landing)
             }
@@ -217,24 +193,13 @@ impl Domain {
     /// exist yet.
     pub(crate) fn subject_of(&self, command: &Command) -> Option<Subject> {
         match command {
-            Command::CreateDomain { .. }
-            | Command::UpdateDomain { .. }
-            | Command::SetChannelRules { .. }
-            | Command::SetHandling { .. }
-            | Command::SetPace { .. }
-            | Command::SetIdleTimeout { .. }
-            | Command::SetCallback { .. }
-            | Command::SetSchedule { .. }
-            | Command::SetWeightBounds { .. }
-            | Command::SetInterruptible { .. }
-            | Command::SetDevices { .. }
-            | Command::SetDeclineReasons { .. } => Some(Subject::Domain(self.id)),
+            Command::CreateDomain { .. } | Command::UpdateDomain { .. } | Command::ChangeDomain { .. } => {
+                Some(Subject::Domain(self.id))
+            }
             Command::Configure { change, .. } => self.subject_of(change),
             Command::UpdateQueue { queue, .. }
             | Command::PauseQueue { queue, .. }
-            | Command::SetPolicy { queue, .. }
-            | Command::SetHours { queue, .. }
-            | Command::SetRing { queue, .. }
+            | Command::ChangeQueue { queue, .. }
             | Command::DeleteQueue { queue } => Some(Subject::Queue(*queue)),
             Command::UpdateAgent { agent, .. }
             | Command::DeleteAgent { agent }
@@ -260,7 +225,6 @@ impl Domain {
             | Command::ForceClose { conversation, .. }
             | Command::Settle { conversation, .. }
             | Command::ChangeCriteria { conversation, .. }
-            | Command::TransferAnew { conversation, .. }
             | Command::SetIdle { conversation, .. }
             | Command::ExtendWrapUp { conversation, .. }
             | Command::Consult { conversation, .. }

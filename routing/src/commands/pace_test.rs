@@ -3,13 +3,13 @@
 use crate::command::{Arrival, By, Desk, TransferFallback, TransferTarget};
 use crate::pace::Pace;
 use crate::scene::{Row, Scene, as_it_is, play};
-use crate::settings::{AcceptMode, RoutingMode, ToQueue};
+use crate::settings::{AcceptMode, DomainSetting, RoutingMode, ToQueue};
 use crate::testing::{supervisor, through_bytes};
 use crate::view::Gate;
 use crate::{Channel, Command, ConversationId, LogTime, Points, Priority, Rejected, Span, level};
 
 fn raised(s: &mut Scene) {
-    s.world.ok(Command::SetLevel { level: level::PACE });
+    s.world.ok(Command::SetLevel { level: level::RELEASED });
 }
 
 fn pace(offers: u8, seconds: u64) -> Option<Pace> {
@@ -17,7 +17,7 @@ fn pace(offers: u8, seconds: u64) -> Option<Pace> {
 }
 
 fn set(pace: Option<Pace>, by: By) -> Command {
-    Command::SetPace { pace, by }
+    DomainSetting::OfferRateLimit(pace).set(by)
 }
 
 fn paced(s: &mut Scene) {
@@ -160,7 +160,13 @@ fn transfers_count_and_are_made_all_the_same() {
     m.s.change(ana.agent, |settings| settings.capacity = Points(100));
     let target = TransferTarget::Agent(ana.agent);
     let fallback = TransferFallback::LastQueues;
-    m.s.world.ok(Command::Transfer { conversation: second, target, fallback, by: supervisor() });
+    m.s.world.ok(Command::Transfer {
+        conversation: second,
+        target,
+        fallback,
+        by: supervisor(),
+        criteria: None,
+    });
     assert_eq!(m.s.rings(second), Some(ana.agent), "a human chose");
     let later = LogTime(m.s.world.time) + Span::seconds(60);
     assert_eq!(m.until(ana), Some(later), "and it counts");
@@ -209,13 +215,7 @@ fn who_is_paced_holds_no_room() {
     let held = |m: &Morning| m.s.world.shard.agent(ana.agent).expect("made").held_for;
     assert_eq!(held(&m).map(|(held, _)| held), Some(call));
     // The one that it gets for its rank is its second.
-    let arrival = Arrival {
-        touchpoint: email,
-        customer: "c".to_owned(),
-        reference: String::new(),
-        priority: Some(Priority(9)),
-        continues: None,
-    };
+    let arrival = Arrival { priority: Some(Priority(9)), ..Arrival::new(email, "c".to_owned()) };
     m.s.world.ok(Command::Start(arrival));
     assert_eq!((held(&m), m.until(ana).is_some()), (None, true));
 }

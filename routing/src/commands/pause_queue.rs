@@ -34,11 +34,11 @@ pub(super) fn apply(domain: &mut Domain, cx: &mut Cx<'_>, id: QueueId, paused: b
 
 #[cfg(test)]
 mod tests {
-    use crate::Command;
     use crate::command::By;
     use crate::scene::{Row, Scene, as_it_is, play};
     use crate::testing::{DOMAIN, supervisor};
     use crate::{Channel, Points, QueueId, level};
+    use crate::{Command, Shard};
 
     fn set(s: &Scene, paused: bool, by: By) -> Command {
         Command::PauseQueue { queue: s.queue, paused, by }
@@ -127,21 +127,21 @@ mod tests {
 
     #[test]
     fn no_room_is_held_for_what_waits_in_a_paused_queue() {
-        let (mut s, letter) = room_is_held(level::PAUSED_HOLDS);
+        let (mut s, letter) = room_is_held(level::RELEASED);
         paused(&mut s);
         assert_eq!((held_for(&s), s.world.stage(letter)), (None, "offered"));
     }
 
     #[test]
     fn below_its_level_room_is_held_until_its_time() {
-        let (mut s, letter) = room_is_held(level::PAUSED_HOLDS - 1);
+        let (mut s, letter) = room_is_held(level::FIRST);
         paused(&mut s);
         assert_eq!((held_for(&s), s.world.stage(letter)), (Some(s.id), "queued"));
     }
 
     #[test]
     fn room_is_held_on_when_another_queue_is_paused() {
-        let (mut s, letter) = room_is_held(level::PAUSED_HOLDS);
+        let (mut s, letter) = room_is_held(level::RELEASED);
         s.world.ok(Command::PauseQueue { queue: s.plain, paused: true, by: supervisor() });
         assert_eq!((held_for(&s), s.world.stage(letter)), (Some(s.id), "queued"));
     }
@@ -156,11 +156,9 @@ mod tests {
         paused(&mut s);
         assert_eq!(s.world.effects.events.len(), 1 + 2 * 256);
         assert!(s.world.shard.is_pending());
-        let bytes = bincode::serde::encode_to_vec(&s.world.shard, bincode::config::standard());
-        let restored: (crate::Shard, usize) =
-            bincode::serde::decode_from_slice(&bytes.expect("serialises"), bincode::config::standard())
-                .expect("deserialises");
-        assert_eq!(restored.0.next_deadline(), s.world.shard.next_deadline());
+        let bytes = s.world.shard.encode();
+        let restored = Shard::decode(&bytes).expect("deserialises");
+        assert_eq!(restored.next_deadline(), s.world.shard.next_deadline());
 
         let desk = s.world.present_desk(agent);
         let refused = s.world.refused(Command::Accept { desk, offer });
@@ -169,7 +167,7 @@ mod tests {
         assert!(!s.world.shard.is_pending());
         assert!(desks.iter().all(|desk| s.world.load(*desk) == 0));
 
-        let mut world = crate::testing::World { shard: restored.0, ..s.world };
+        let mut world = crate::testing::World { shard: restored, ..s.world };
         world.ok(Command::PauseQueue { queue: s.queue, paused: false, by: supervisor() });
         let entries =
             (0..100).take_while(|_| world.shard.is_pending() && world.apply(Command::Continue).is_ok());

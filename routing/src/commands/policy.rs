@@ -1,30 +1,21 @@
-//! `SetPolicy`: what a queue does with those who wait too long, and what its service is measured by.
+//! A queue's policy: its waiting rules and its service target.
 
-use super::checks::{Answered, done, invalid, supervisors_only, text};
+use super::checks::{invalid, text};
 use super::criteria;
 use crate::command::By;
 use crate::domain::{Cx, Domain, QueueNo};
-use crate::event::{EventKind, Subject};
-use crate::outcome::DoneWhat;
+use crate::event::EventKind;
 use crate::policy::limits::{
     AFTER_MAX, CONDITIONS_MAX, MOVES_MAX, REASON_BYTES_MAX, RULES_MAX, VERSIONS_MAX, WITHIN_MAX, WITHIN_MIN,
 };
 use crate::policy::{Action, Bound, Condition, Measure, Policy, Rule, Target};
-use crate::{QueueId, Rejected, level};
+use crate::{QueueId, Rejected};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-pub(super) fn set(domain: &mut Domain, cx: &mut Cx<'_>, id: QueueId, policy: &Policy, by: &By) -> Answered {
-    domain.caller(by)?;
-    let no = domain.named_queue(id)?;
-    check(domain, id, policy)?;
-    supervisors_only(by)?;
-    let policies = &domain.queue(no).policies;
-    if policies.present().map_or(policy.is_empty(), |present| present == policy) {
-        return done(DoneWhat::Ok, Subject::Queue(id));
-    }
+/// Refuses a sound policy that the present state has no room for.
+pub(super) fn check_possible(domain: &Domain, no: QueueNo, policy: &Policy) -> Result<(), Rejected> {
     check_moves(domain, no, policy)?;
-    let number = policies.number();
     let queue = domain.queue(no);
     if queue.index.0.standing.len() >= VERSIONS_MAX {
         return Err(Rejected::Full {
@@ -33,8 +24,14 @@ pub(super) fn set(domain: &mut Domain, cx: &mut Cx<'_>, id: QueueId, policy: &Po
             remedy: "change it when some of those do not wait any more, or transfer them".to_owned(),
         });
     }
-    let stands = queue.index.0.standing.contains_key(&number);
+    Ok(())
+}
+
+pub(super) fn set(domain: &mut Domain, cx: &mut Cx<'_>, no: QueueNo, policy: &Policy, by: &By) {
+    let id = no.id(domain.id);
     let queue = domain.queue_mut(no);
+    let number = queue.policies.number();
+    let stands = queue.index.0.standing.contains_key(&number);
     let policies = Arc::make_mut(&mut queue.policies);
     policies.push(policy.clone());
     if !stands {
@@ -42,11 +39,10 @@ pub(super) fn set(domain: &mut Domain, cx: &mut Cx<'_>, id: QueueId, policy: &Po
     }
     let number = queue.policies.number();
     domain.emit(cx, EventKind::PolicyChanged { queue: id, number, policy: policy.clone(), by: by.clone() });
-    done(DoneWhat::Ok, Subject::Queue(id))
 }
 
 /// Refuses unknown names, values out of range, and rules that can never be reached.
-fn check(domain: &Domain, own: QueueId, policy: &Policy) -> Result<(), Rejected> {
+pub(super) fn check(domain: &Domain, own: QueueId, policy: &Policy) -> Result<(), Rejected> {
     let rules = &policy.rules;
     if rules.len() > RULES_MAX {
         return invalid("policy.rules", format!("{} rules, at most {RULES_MAX} are kept", rules.len()));
@@ -64,9 +60,6 @@ fn check(domain: &Domain, own: QueueId, policy: &Policy) -> Result<(), Rejected>
         check_action(domain, own, &rule.then, &field("then"))?;
     }
     policy.target.map_or(Ok(()), check_target)?;
-    if domain.index.0.level < level::RULES_ASK {
-        return Ok(());
-    }
     let levels = rules.iter().flat_map(|rule| &rule.when).filter(|one| one.measure == Measure::ServiceLevel);
     let unmeasured = levels.map(|condition| condition.of.unwrap_or(own)).find(|of| {
         let present = QueueNo::of(*of, domain.id).and_then(|no| domain.queue(no).policies.present());

@@ -7,14 +7,14 @@ use crate::policy::limits::{CONDITIONS_MAX, MOVES_MAX, REASON_BYTES_MAX, RULES_M
 use crate::policy::{Action, Bound, Condition, Measure, Policy, Rule, Service, Standing, Target};
 use crate::scene::{Row, Scene, name, play, requires};
 use crate::settings::limits::HOPS_MAX;
-use crate::settings::{RoutingMode, ToQueue};
+use crate::settings::{QueueSetting, RoutingMode, ToQueue};
 use crate::testing::{DOMAIN, supervisor};
 use crate::view::{QueueView, Stage};
 use crate::{Channel, Command, DomainId, LogTime, Priority, QueueId, Rejected, Span, TouchpointId, level};
 
 /// At the level of policies.
 fn raised(s: &mut Scene) {
-    s.world.ok(Command::SetLevel { level: level::POLICIES });
+    s.world.ok(Command::SetLevel { level: level::RELEASED });
 }
 
 fn rule(after: u64, then: Action) -> Rule {
@@ -42,7 +42,7 @@ fn target(within: u64, percent: u8) -> Policy {
 }
 
 fn set(queue: QueueId, policy: Policy) -> Command {
-    Command::SetPolicy { queue, policy, by: supervisor() }
+    QueueSetting::Policy(policy).set(queue, supervisor())
 }
 
 /// The voice queue has this policy.
@@ -119,7 +119,7 @@ fn what_is_no_sound_policy_is_refused() {
         ("of an unknown queue", only(of(nowhere)), "Unknown"),
         ("below 0", only(when(0, Measure::Waiting, Bound::Below(0), wait())), "Invalid"),
         ("at least 0", only(when(0, Measure::Position, Bound::AtLeast(0), wait())), "Invalid"),
-        ("all of a hundred", level(Bound::AtLeast(100)), "done"),
+        ("all of a hundred", Policy { target: target(20, 80).target, ..level(Bound::AtLeast(100)) }, "done"),
         ("more than a hundred", level(Bound::AtLeast(101)), "Invalid"),
         ("below more than a hundred", level(Bound::Below(101)), "Invalid"),
         ("to where it is", only(rule(1, Action::MoveTo(own))), "Invalid"),
@@ -168,14 +168,14 @@ fn table() {
         (
             "by an agent",
             raised,
-            |s| Command::SetPolicy { queue: s.queue, policy: target(20, 80), by: By::Agent(s.a) },
+            |s| QueueSetting::Policy(target(20, 80)).set(s.queue, By::Agent(s.a)),
             "NotAllowed",
             "",
         ),
         (
             "by a desk that is no more",
             raised,
-            |s| Command::SetPolicy { queue: s.queue, policy: target(20, 80), by: By::Agent(s.stale()) },
+            |s| QueueSetting::Policy(target(20, 80)).set(s.queue, By::Agent(s.stale())),
             "StaleEpoch",
             "",
         ),
@@ -404,7 +404,7 @@ fn to_another_domain_and_when_that_fails_the_next_rule_follows() {
         let target = TransferTarget::Queue(if hop % 2 == 0 { s.plain } else { s.queue });
         let (fallback, by) = (TransferFallback::Source, supervisor());
         s.away(s.a);
-        s.world.ok(Command::Transfer { conversation: s.id, target, fallback, by });
+        s.world.ok(Command::Transfer { conversation: s.id, target, fallback, by, criteria: None });
     }
     raised(&mut s);
     s.world.ok(set(s.plain, rules(vec![rule(5, Action::SendTo(far)), rule(6, Action::ToInbox)])));
@@ -531,7 +531,7 @@ fn what_is_stored_says_all() {
 
 /// Four rules that change what is asked, over a call that asks for Spanish.
 fn asking_anew(s: &mut Scene) {
-    s.world.ok(Command::SetLevel { level: level::RULES_ASK });
+    s.world.ok(Command::SetLevel { level: level::RELEASED });
     s.can(s.a, &[("es", 50), ("billing", 50)]);
     let ask = |steps| Action::Ask(Criteria { steps });
     let policy = rules(vec![
@@ -581,7 +581,7 @@ fn what_a_rule_asks_is_checked_when_it_is_set() {
     let widen = Step { widen: vec![spare], ..Step::default() };
     let last = Step { agents: vec![LAST_AGENT], ..Step::default() };
     assert_eq!(name(&s.world.refused(set(s.queue, ask(widen.clone())))), "Level");
-    s.world.ok(Command::SetLevel { level: level::RULES_ASK });
+    s.world.ok(Command::SetLevel { level: level::RELEASED });
     for step in [Step::default(), last] {
         let Rejected::Invalid { field, .. } = s.world.refused(set(s.queue, ask(step.clone()))) else {
             panic!("{step:?}")
@@ -598,15 +598,13 @@ fn who_looks_at_the_service_level_must_measure_it() {
     let mut s = Scene::new();
     let low = when(10, Measure::ServiceLevel, Bound::Below(80), Action::Prioritise(Priority(9)));
     raised(&mut s);
-    s.world.ok(set(s.queue, only(low.clone())));
-    s.world.ok(Command::SetLevel { level: level::RULES_ASK });
     let policy = |target| Policy { rules: vec![low.clone()], target };
     let Rejected::Invalid { field, .. } = s.world.refused(set(s.plain, policy(None))) else {
         panic!("another")
     };
     assert_eq!(field, "policy.rules");
     s.world.ok(set(s.plain, policy(target(20, 80).target)));
-    // The other one was set before, and has none.
+    // The other one has no target.
     let of_other = |queue| {
         let mut rule = low.clone();
         rule.when[0].of = Some(queue);
@@ -622,7 +620,7 @@ fn a_queue_helps_out_when_somebody_is_free() {
     let mut s = Scene::new();
     let experts = s.world.queue();
     let there = s.world.ready(&[experts]);
-    s.world.ok(Command::SetLevel { level: level::MEASURES_FREE });
+    s.world.ok(Command::SetLevel { level: level::RELEASED });
     let free = |after, is| Rule {
         after: Span::seconds(after),
         when: vec![Condition { of: Some(experts), measure: Measure::Free, is }],

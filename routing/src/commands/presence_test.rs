@@ -4,6 +4,7 @@ use crate::command::{By, Decline, Desk, Intent};
 use crate::handling::Handling;
 use crate::presence::{Forced, IDLE};
 use crate::scene::{Row, Scene, as_it_is, play};
+use crate::settings::DomainSetting;
 use crate::testing::{supervisor, through_bytes};
 use crate::{Channel, Command, LogTime, Rejected, Span, level};
 
@@ -11,15 +12,15 @@ use crate::{Channel, Command, LogTime, Rejected, Span, level};
 type Act = fn(&mut Scene);
 
 fn raised(s: &mut Scene) {
-    s.world.ok(Command::SetLevel { level: level::PRESENCE });
+    s.world.ok(Command::SetLevel { level: level::RELEASED });
 }
 
 fn after(seconds: u64, by: By) -> Command {
-    Command::SetIdleTimeout { after: Some(Span::seconds(seconds)), by }
+    DomainSetting::IdleTimeout(Some(Span::seconds(seconds))).set(by)
 }
 
 fn never(by: By) -> Command {
-    Command::SetIdleTimeout { after: None, by }
+    DomainSetting::IdleTimeout(None).set(by)
 }
 
 /// Idle after a minute.
@@ -220,7 +221,7 @@ fn who_accepted_was_there() {
     watched(&mut s);
     let mut handling = Handling::default();
     handling.connect[Channel::Voice.index()] = Some(Span::seconds(100));
-    s.world.ok(Command::SetHandling { handling, by: supervisor() });
+    s.world.ok(DomainSetting::Handling(handling).set(supervisor()));
     s.offered();
     let (desk, offer) = (s.a, s.offer);
     s.world.ok(Command::Accept { desk, offer });

@@ -17,7 +17,7 @@ pub(super) fn apply(
 ) -> Answered {
     text("contact", contact, CONTACT_BYTES_MAX)?;
     let no = domain.named_conversation(id)?;
-    let Some(terms) = domain.callback else {
+    let Some(terms) = domain.settings.callback else {
         return not_allowed("the domain calls nobody back: SetCallback says how");
     };
     if not_before.is_some_and(|span| span >= terms.expires_after) {

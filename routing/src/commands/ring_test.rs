@@ -5,16 +5,16 @@ use crate::event::{EventKind, OfferEnd, Revoked};
 use crate::handling::Handling;
 use crate::picked::Way;
 use crate::scene::{Row, Scene, as_it_is, person, play, requires};
-use crate::settings::{AcceptMode, RoutingMode, ToQueue};
+use crate::settings::{AcceptMode, DomainSetting, QueueSetting, RoutingMode, ToQueue};
 use crate::testing::{supervisor, through_bytes};
 use crate::{AgentId, Channel, Command, ConversationId, OfferId, Points, Priority, Rejected, Span, level};
 
 fn raised(s: &mut Scene) {
-    s.world.ok(Command::SetLevel { level: level::RING });
+    s.world.ok(Command::SetLevel { level: level::RELEASED });
 }
 
 fn set(s: &Scene, agents: u8, by: By) -> Command {
-    Command::SetRing { queue: s.queue, agents, by }
+    QueueSetting::SimultaneousOffers(agents).set(s.queue, by)
 }
 
 fn ringing(s: &mut Scene) {
@@ -35,10 +35,9 @@ fn table() {
         (
             "an unknown queue",
             raised,
-            |_| Command::SetRing {
-                queue: crate::QueueId::new(crate::testing::DOMAIN, 9),
-                agents: 2,
-                by: supervisor(),
+            |_| {
+                QueueSetting::SimultaneousOffers(2)
+                    .set(crate::QueueId::new(crate::testing::DOMAIN, 9), supervisor())
             },
             "Unknown",
             "",
@@ -193,6 +192,7 @@ fn what_ends_it_ends_all_of_it() {
                 target: crate::command::TransferTarget::Agent(r.desks[3].agent),
                 fallback: crate::command::TransferFallback::LastQueues,
                 by: supervisor(),
+                criteria: None,
             },
             "offered",
         ),
@@ -239,7 +239,7 @@ fn who_accepts_in_two_steps_has_it_alone_from_the_first_on() {
     let mut r = ring(2, 2);
     let mut handling = Handling::default();
     handling.connect[Channel::Voice.index()] = Some(Span::seconds(9));
-    r.s.world.ok(Command::SetHandling { handling, by: supervisor() });
+    r.s.world.ok(DomainSetting::Handling(handling).set(supervisor()));
     let call = r.s.world.start(r.s.voice);
     let command = r.accept(call, 1);
     r.s.world.ok(command);
@@ -353,16 +353,10 @@ fn an_agent_that_goes_stops_ringing_alone() {
 fn the_pace_counts_what_rings() {
     let mut r = ring(2, 2);
     let pace = Some(crate::pace::Pace { offers: 1, per: Span::seconds(60) });
-    r.s.world.ok(Command::SetPace { pace, by: supervisor() });
+    r.s.world.ok(DomainSetting::OfferRateLimit(pace).set(supervisor()));
     let first = r.s.world.start(r.s.voice);
     assert_eq!(r.at(first), [0, 1]);
-    let arrival = Arrival {
-        touchpoint: r.s.voice,
-        customer: "c".to_owned(),
-        reference: String::new(),
-        priority: None,
-        continues: None,
-    };
+    let arrival = Arrival::new(r.s.voice, "c".to_owned());
     r.s.world.ok(Command::Abandon { conversation: first });
     r.s.world.ok(Command::Start(arrival));
     assert_eq!(r.loads(), [0, 0]);

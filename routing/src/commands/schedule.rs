@@ -1,67 +1,55 @@
-//! `SetSchedule`: when something of the domain is open.
+//! A domain's schedules, which say when its queues are open.
 
-use super::checks::{Answered, done, invalid, supervisors_only, text};
+use super::checks::{invalid, text};
 use crate::Rejected;
-use crate::command::By;
-use crate::domain::{Cx, Domain};
-use crate::event::{EventKind, Subject};
+use crate::domain::{Domain, Queue};
 use crate::hours::limits::{
     DATE_MAX, DATES_MAX, DAY_MAX, NAME_BYTES_MAX, OFFSET_MAX_S, OFFSETS_MAX, SCHEDULES_MAX, TO_MAX_S,
     WEEK_MAX, ZONE_BYTES_MAX,
 };
 use crate::hours::{OfDate, Offset, Opening, Schedule};
-use crate::outcome::DoneWhat;
 use std::sync::Arc;
 
-pub(super) fn set(
-    domain: &mut Domain,
-    cx: &mut Cx<'_>,
-    name: &str,
-    schedule: Option<&Schedule>,
-    by: &By,
-) -> Answered {
-    domain.caller(by)?;
+/// Refuses names and values out of range.
+pub(super) fn check_named(name: &str, schedule: Option<&Schedule>) -> Result<(), Rejected> {
     if name.is_empty() {
         return invalid("name", "empty: give the schedule a name");
     }
     text("name", name, NAME_BYTES_MAX)?;
-    schedule.map_or(Ok(()), check)?;
-    supervisors_only(by)?;
-    let known = domain.schedules.get(name);
-    if known == schedule {
-        return done(DoneWhat::Ok, Subject::Domain(domain.id));
+    schedule.map_or(Ok(()), check)
+}
+
+/// Refuses one schedule too many, and the deletion of one that a queue uses.
+pub(super) fn check_possible(
+    domain: &Domain,
+    name: &str,
+    schedule: Option<&Schedule>,
+) -> Result<(), Rejected> {
+    if !domain.schedules.contains_key(name) && domain.schedules.len() >= SCHEDULES_MAX {
+        return Err(Rejected::Full {
+            what: "schedules of the domain".to_owned(),
+            limit: SCHEDULES_MAX as u64,
+            remedy: "delete one that no queue keeps to".to_owned(),
+        });
     }
+    let uses = |queue: &&Queue| queue.hours.as_ref().is_some_and(|kept| kept.hours.schedule == name);
+    if schedule.is_none()
+        && let Some(queue) = domain.queues.iter().find(uses)
+    {
+        let why = format!("{} keeps to it: give that queue other hours first", queue.no.id(domain.id));
+        return Err(Rejected::InUse { why });
+    }
+    Ok(())
+}
+
+pub(super) fn set(domain: &mut Domain, name: &str, schedule: Option<Schedule>) {
+    let schedules = Arc::make_mut(&mut domain.schedules);
     match schedule {
-        Some(schedule) => {
-            if known.is_none() && domain.schedules.len() >= SCHEDULES_MAX {
-                return Err(Rejected::Full {
-                    what: "schedules of the domain".to_owned(),
-                    limit: SCHEDULES_MAX as u64,
-                    remedy: "delete one that no queue keeps to".to_owned(),
-                });
-            }
-            Arc::make_mut(&mut domain.schedules).insert(name.to_owned(), schedule.clone());
-        }
-        None => {
-            let keeps = |kept: &str| kept == name;
-            let user = domain
-                .queues
-                .iter()
-                .find(|queue| queue.hours.as_ref().is_some_and(|kept| keeps(&kept.hours.schedule)));
-            if let Some(queue) = user {
-                let why =
-                    format!("{} keeps to it: give that queue other hours first", queue.no.id(domain.id));
-                return Err(Rejected::InUse { why });
-            }
-            Arc::make_mut(&mut domain.schedules).remove(name);
-        }
-    }
-    let event =
-        EventKind::ScheduleChanged { name: name.to_owned(), schedule: schedule.cloned(), by: by.clone() };
-    domain.emit(cx, event);
+        Some(schedule) => schedules.insert(name.to_owned(), schedule),
+        None => schedules.remove(name),
+    };
     // After this command, within this entry's bound of expiries, the rest by later entries.
     domain.look_again(|hours| hours.schedule == name);
-    done(DoneWhat::Ok, Subject::Domain(domain.id))
 }
 
 fn check(schedule: &Schedule) -> Result<(), Rejected> {

@@ -10,7 +10,7 @@ use crate::shard::PlantedBug;
 
 pub(super) fn open(domain: &mut Domain, cx: &mut Cx<'_>, id: AgentId) -> Answered {
     let no = domain.named_agent(id)?;
-    let most = domain.devices;
+    let most = domain.settings.devices;
     let agent = domain.agent_mut(no);
     agent.join_session(most);
     let (epoch, live) = (agent.epoch, agent.live_sessions().to_vec());

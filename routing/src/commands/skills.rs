@@ -67,7 +67,7 @@ mod tests {
     }
 
     fn raised(s: &mut Scene) {
-        s.world.ok(Command::SetLevel { level: level::SKILLS });
+        s.world.ok(Command::SetLevel { level: level::RELEASED });
     }
 
     #[test]

@@ -2,7 +2,6 @@
 
 use super::checks::{Answered, done, invalid, text};
 use crate::command::{Arrival, By};
-use crate::criteria::Criteria;
 use crate::domain::{
     AgentNo, Asked, ConvNo, Conversation, Cx, Domain, Handled, PlaceKind, QueueNo, State, TouchNo,
 };
@@ -46,13 +45,8 @@ pub(super) struct Way {
     pub(super) fallback: Option<Span>,
 }
 
-pub(super) fn apply(
-    domain: &mut Domain,
-    cx: &mut Cx<'_>,
-    arrival: &Arrival,
-    criteria: Option<&Criteria>,
-    weight: Option<Points>,
-) -> Answered {
+pub(super) fn apply(domain: &mut Domain, cx: &mut Cx<'_>, arrival: &Arrival) -> Answered {
+    let (criteria, weight) = (&arrival.criteria, arrival.weight);
     text("customer", &arrival.customer, TEXT_BYTES_MAX)?;
     text("reference", &arrival.reference, TEXT_BYTES_MAX)?;
     if arrival.continues.is_some_and(|continued| continued.domain != domain.id) {
@@ -210,7 +204,7 @@ pub(super) fn enter(
         calling: None,
         own_weight: None,
         resumed: false,
-        continues: admission.continues.filter(|_| cx.level >= level::LINKS).map(Box::new),
+        continues: admission.continues.filter(|_| cx.level >= level::RELEASED).map(Box::new),
         enquiry: None,
         also: None,
         refusals: None,
@@ -272,7 +266,7 @@ mod tests {
 
     fn arrival(touchpoint: TouchpointId) -> Arrival {
         let (customer, reference) = ("c".to_owned(), String::new());
-        Arrival { touchpoint, customer, reference, priority: None, continues: None }
+        Arrival { reference, ..Arrival::new(touchpoint, customer) }
     }
 
     fn call(s: &mut Scene) -> Command {
@@ -432,5 +426,25 @@ mod tests {
         s.world.accept(s.id);
         s.world.ok(Command::LogOut { agent: s.a.agent, by: supervisor() });
         assert_eq!(s.stage(), "queued", "waits for its agent again");
+    }
+
+    #[test]
+    fn the_continued_conversation_is_shown_and_stored_from_its_level_on() {
+        for at_level in [crate::level::FIRST, crate::level::RELEASED] {
+            let mut s = Scene::new();
+            s.world.ok(Command::SetLevel { level: at_level });
+            s.abandoned();
+            let former = s.id;
+            let (touchpoint, customer, reference) = (s.voice, "c".to_owned(), String::new());
+            let arrival =
+                Arrival { reference, continues: Some(former), ..Arrival::new(touchpoint, customer) };
+            s.world.ok(Command::Start(arrival));
+            let again = crate::ConversationId::new(former.domain, former.number + 1);
+            let shown = |s: &Scene| s.world.shard.conversation(again).expect("known").continues;
+            assert_eq!(shown(&s), (at_level >= crate::level::RELEASED).then_some(former));
+            let before = shown(&s);
+            s.world.shard = crate::testing::through_bytes(&mut s.world.shard);
+            assert_eq!(shown(&s), before);
+        }
     }
 }

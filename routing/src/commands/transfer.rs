@@ -174,7 +174,7 @@ mod tests {
     const SOURCE: TransferFallback = TransferFallback::Source;
 
     fn to(target: TransferTarget, fallback: TransferFallback, by: By, s: &Scene) -> Command {
-        Command::Transfer { conversation: s.id, target, fallback, by }
+        Command::Transfer { conversation: s.id, target, fallback, by, criteria: None }
     }
 
     fn to_b(s: &mut Scene) -> Command {

@@ -1,14 +1,19 @@
 //! Ranges of configuration.
 
 use super::checks::{invalid, named, text};
+use super::{channel_rules, decline_reasons, handling, weights};
 use crate::domain::{AgentNo, Domain, QueueNo, TouchNo};
+use crate::pace::Pace;
+use crate::pace::limits::{OFFERS_MAX, PER_MAX, PER_MIN};
+use crate::presence::limits::{IDLE_MAX, IDLE_MIN};
 use crate::settings::limits::{
-    CREDITS_MAX, QUEUES_PER_AGENT_MAX, QUEUES_PER_CONVERSATION_MAX, RING_MAX, TEXT_BYTES_MAX,
+    CREDITS_MAX, DEVICES_MAX, QUEUES_PER_AGENT_MAX, QUEUES_PER_CONVERSATION_MAX, RING_AGENTS_MAX, RING_MAX,
+    TEXT_BYTES_MAX,
 };
 use crate::settings::{
     AcceptMode, AgentSettings, DomainSettings, QueueSettings, RankPolicy, RoutingMode, TouchpointSettings,
 };
-use crate::{Channel, Points, QueueId, Rejected, Span};
+use crate::{Channel, ChannelSet, Points, QueueId, Rejected, Span};
 
 /// The longest span any setting may have.
 const SPAN_MAX: Span = Span::seconds(30 * 24 * 3_600);
@@ -64,12 +69,42 @@ pub(super) fn domain(settings: &DomainSettings) -> Result<(), Rejected> {
     for policy in settings.lease {
         span("lease.grace", policy.grace)?;
     }
+    // `callback` depends on `closed_retention`, and is checked only when it is set.
+    channel_rules::check(&settings.channel_rules)?;
+    handling::check(&settings.handling)?;
+    settings.offer_rate_limit.map_or(Ok(()), pace)?;
+    weights::check_bounds(settings.weight_bounds)?;
+    if settings.idle_timeout.is_some_and(|after| !(IDLE_MIN..=IDLE_MAX).contains(&after)) {
+        return invalid("after", "use 10 s to 86400 s");
+    }
+    interruptible(settings.interruptible)?;
+    count("most", settings.devices, DEVICES_MAX)?;
+    decline_reasons::check(&settings.decline_reasons)
+}
+
+fn count(field: &str, count: u8, most: u8) -> Result<(), Rejected> {
+    if (1..=most).contains(&count) { Ok(()) } else { invalid(field, format!("{count}, use 1 to {most}")) }
+}
+
+fn pace(Pace { offers, per }: Pace) -> Result<(), Rejected> {
+    count("pace.offers", offers, OFFERS_MAX)?;
+    if (PER_MIN..=PER_MAX).contains(&per) { Ok(()) } else { invalid("pace.per", "use 1 s to 3600 s") }
+}
+
+fn interruptible(channels: ChannelSet) -> Result<(), Rejected> {
+    if channels.0 & !ChannelSet::ALL.0 != 0 {
+        return invalid("channels", "name known channels");
+    }
+    if channels.contains(Channel::Voice) {
+        return invalid("channels", "nobody lays a call aside for another one: leave voice out");
+    }
     Ok(())
 }
 
 /// Settings of a queue.
 pub(super) fn queue(settings: &QueueSettings) -> Result<(), Rejected> {
     named("name", &settings.name)?;
+    count("ring.agents", settings.simultaneous_offers, RING_AGENTS_MAX)?;
     span("wrap_up_max", settings.wrap_up_max)?;
     if settings.dispositions.len() > CREDITS_MAX {
         return invalid("dispositions", format!("more than {CREDITS_MAX}"));

@@ -6,6 +6,7 @@ use crate::event::Ending;
 use crate::hours::{Closing, Hours, Offset, Opening, Schedule, Weekday};
 use crate::policy::{Action, Policy, Rule};
 use crate::scene::Scene;
+use crate::settings::{DomainSetting, QueueSetting};
 use crate::testing::{supervisor, through_bytes};
 use crate::view::Stage;
 use crate::{Channel, Command, ConversationId, LogTime, QueueId, Span, level};
@@ -47,9 +48,9 @@ fn office(days: &[Weekday]) -> Schedule {
 
 fn keeps(s: &mut Scene, queue: QueueId, name: &str, days: &[Weekday]) {
     let (name, schedule) = (name.to_owned(), Some(office(days)));
-    s.world.ok(Command::SetSchedule { name: name.clone(), schedule, by: supervisor() });
+    s.world.ok(DomainSetting::Schedule(name.clone(), schedule).set(supervisor()));
     let hours = Some(Hours { schedule: name, closing: Closing::Hold });
-    s.world.ok(Command::SetHours { queue, hours, by: supervisor() });
+    s.world.ok(QueueSetting::Hours(hours).set(queue, supervisor()));
 }
 
 const TO_THURSDAY: &[Weekday] = &[Weekday::Monday, Weekday::Tuesday, Weekday::Wednesday, Weekday::Thursday];
@@ -149,13 +150,14 @@ fn what_is_moved_while_it_is_closed_has_lost_nothing() {
     at(&mut s, FRIDAY, 12, 0);
     let target = crate::command::TransferTarget::Queue(plain);
     let fallback = crate::command::TransferFallback::Source;
-    s.world.ok(Command::Transfer { conversation: s.id, target, fallback, by: supervisor() });
+    s.world.ok(Command::Transfer { conversation: s.id, target, fallback, by: supervisor(), criteria: None });
     at(&mut s, MONDAY, 10, 0);
     s.world.ok(Command::Transfer {
         conversation: s.id,
         target: crate::command::TransferTarget::Queue(s.queue),
         fallback,
         by: supervisor(),
+        criteria: None,
     });
     at(&mut s, MONDAY, 10, 59);
     assert!(!expired(&s, s.id));
@@ -173,7 +175,7 @@ fn a_callback_promised_before_closing_time_is_kept_on_the_next_day() {
         expires_after: Span::seconds(4 * 3_600),
         resume_within: Span::ZERO,
     });
-    s.world.ok(Command::SetCallback { callback, by: supervisor() });
+    s.world.ok(DomainSetting::Callback(callback).set(supervisor()));
     at(&mut s, MONDAY, 17, 0);
     s.waiting();
     let request = |s: &Scene| Command::RequestCallback {
@@ -221,7 +223,7 @@ fn a_queue_that_never_opens_again_lets_nobody_wait_for_ever() {
     s.waiting();
     at(&mut s, FRIDAY, 12, 0);
     let schedule = Some(office(&[]));
-    s.world.ok(Command::SetSchedule { name: "office".to_owned(), schedule, by: supervisor() });
+    s.world.ok(DomainSetting::Schedule("office".to_owned(), schedule).set(supervisor()));
     at(&mut s, FRIDAY + 1, 11, 59);
     assert!(!expired(&s, s.id));
     at(&mut s, FRIDAY + 1, 12, 0);
@@ -235,7 +237,7 @@ fn rules_are_decided_in_their_time_all_the_same() {
     let then = Action::Close { reason: "we are closed".to_owned() };
     let rules = vec![Rule { after: Span::seconds(600), when: Vec::new(), then }];
     let policy = Policy { rules, target: None };
-    s.world.ok(Command::SetPolicy { queue: s.queue, policy, by: By::System });
+    s.world.ok(QueueSetting::Policy(policy).set(s.queue, By::System));
     s.waiting();
     at(&mut s, THURSDAY, 18, 39);
     assert_eq!(s.stage(), "queued");

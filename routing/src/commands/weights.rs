@@ -1,16 +1,15 @@
-//! `SetWeightBounds` and `ChangeWeight`: what conversations weigh of their own.
+//! `ChangeWeight`, and the bounds of a conversation's own weight.
 
-use super::checks::{Answered, done, invalid, not_allowed, supervises, supervisors_only};
+use super::checks::{Answered, done, invalid, not_allowed, supervises};
 use super::wrong_state;
 use crate::command::By;
 use crate::domain::{Cx, Domain, State};
-use crate::event::{EventKind, Subject};
+use crate::event::Subject;
 use crate::outcome::DoneWhat;
 use crate::weights::{Bounds, WeightBounds};
 use crate::{Channel, ConversationId, Points, Rejected};
 
-pub(super) fn set_bounds(domain: &mut Domain, cx: &mut Cx<'_>, bounds: WeightBounds, by: &By) -> Answered {
-    domain.caller(by)?;
+pub(super) fn check_bounds(bounds: WeightBounds) -> Result<(), Rejected> {
     for (channel, bounds) in Channel::ALL.into_iter().zip(bounds.own) {
         let Some(Bounds { least, most }) = bounds else { continue };
         let field = format!("bounds[{channel}]");
@@ -21,12 +20,7 @@ pub(super) fn set_bounds(domain: &mut Domain, cx: &mut Cx<'_>, bounds: WeightBou
             return invalid(&field, format!("{} to {}, use 1 to 100, the least first", least.0, most.0));
         }
     }
-    supervisors_only(by)?;
-    if domain.weight_bounds != bounds {
-        domain.weight_bounds = bounds;
-        domain.emit(cx, EventKind::WeightBoundsChanged { bounds, by: by.clone() });
-    }
-    done(DoneWhat::Ok, Subject::Domain(domain.id))
+    Ok(())
 }
 
 pub(super) fn change(
@@ -72,10 +66,10 @@ pub(super) fn change(
 
 /// Refuses a weight that a conversation of this channel may not have of its own.
 pub(super) fn check(domain: &Domain, channel: Channel, weight: Points) -> Result<(), Rejected> {
-    if domain.weight_bounds.allow(channel, weight) {
+    if domain.settings.weight_bounds.allow(channel, weight) {
         return Ok(());
     }
-    match domain.weight_bounds.own[channel.index()] {
+    match domain.settings.weight_bounds.own[channel.index()] {
         Some(Bounds { least, most }) => invalid(
             "weight",
             format!("{}, the domain allows {} to {} for {channel}", weight.0, least.0, most.0),

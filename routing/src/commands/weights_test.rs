@@ -4,6 +4,7 @@ use crate::command::{Arrival, By, Desk, TransferFallback, TransferTarget};
 use crate::handling::Handling;
 use crate::outcome::DoneWhat;
 use crate::scene::{Row, Scene, as_it_is, names, play, requires};
+use crate::settings::DomainSetting;
 use crate::testing::{DOMAIN, supervisor, through_bytes};
 use crate::view::Gate;
 use crate::weights::{Bounds, WeightBounds};
@@ -17,7 +18,7 @@ fn bounds(channel: Channel, least: u8, most: u8) -> WeightBounds {
 }
 
 fn raised(s: &mut Scene) {
-    s.world.ok(Command::SetLevel { level: level::WEIGHTS });
+    s.world.ok(Command::SetLevel { level: level::RELEASED });
 }
 
 /// E-mails may weigh 5 to 80.
@@ -27,13 +28,13 @@ fn bounded(s: &mut Scene) {
 }
 
 fn set(bounds: WeightBounds, by: By) -> Command {
-    Command::SetWeightBounds { bounds, by }
+    DomainSetting::WeightBounds(bounds).set(by)
 }
 
 fn weighing(touchpoint: TouchpointId, weight: u8, criteria: Option<Criteria>) -> Command {
     let (customer, reference) = ("c".to_owned(), String::new());
-    let arrival = Arrival { touchpoint, customer, reference, priority: None, continues: None };
-    Command::StartWeighing { arrival, criteria, weight: Points(weight) }
+    let arrival = Arrival { reference, ..Arrival::new(touchpoint, customer) };
+    Command::Start(Arrival { criteria, weight: Some(Points(weight)), ..arrival })
 }
 
 fn start(s: &mut Scene, touchpoint: TouchpointId, weight: u8) -> ConversationId {
@@ -246,7 +247,7 @@ fn a_live_offer_stays_as_it_was_made_and_the_next_one_is_of_the_new_weight() {
     s.world.ok(command);
     assert_eq!(load(&s, s.a), 30);
     let (target, fallback) = (TransferTarget::Queue(s.plain), TransferFallback::Source);
-    s.world.ok(Command::Transfer { conversation: s.id, target, fallback, by: supervisor() });
+    s.world.ok(Command::Transfer { conversation: s.id, target, fallback, by: supervisor(), criteria: None });
     assert_eq!((s.rings(s.id), load(&s, s.a)), (Some(s.a.agent), 30), "it keeps its weight");
 }
 
@@ -256,7 +257,7 @@ fn what_waits_on_its_customer_weighs_no_more_than_that() {
     handled(&mut s);
     let mut handling = Handling::default();
     handling.idle[Channel::Email.index()] = Some(Points(10));
-    s.world.ok(Command::SetHandling { handling, by: supervisor() });
+    s.world.ok(DomainSetting::Handling(handling).set(supervisor()));
     let idle = |s: &Scene, idle| Command::SetIdle { conversation: s.id, idle, by: supervisor() };
     s.world.ok(idle(&s, true));
     assert_eq!(load(&s, s.a), 10);
@@ -322,7 +323,7 @@ fn bounds_that_change_take_no_weight_away_and_a_snapshot_knows_both() {
     assert_eq!(copy, s.world.shard);
     let seen = copy.conversation(s.id).expect("known");
     assert_eq!((seen.weight, seen.own_weight), (Points(70), Some(Points(70))));
-    assert_eq!(copy.domain(DOMAIN).expect("made").weight_bounds, bounds(Channel::Chat, 2, 3));
+    assert_eq!(copy.domain(DOMAIN).expect("made").settings.weight_bounds, bounds(Channel::Chat, 2, 3));
     s.world.ok(change(&s, None, supervisor()));
     assert_eq!(s.world.shard.conversation(s.id).expect("known").weight, Points(20));
 }

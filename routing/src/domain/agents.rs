@@ -251,7 +251,7 @@ mod tests {
                 }
                 let mut fresh = through_bytes(&mut s.world.shard);
                 let (touchpoint, customer, reference) = (voices[round % 2], "c".to_owned(), String::new());
-                let arrival = Arrival { touchpoint, customer, reference, priority: None, continues: None };
+                let arrival = Arrival { reference, ..Arrival::new(touchpoint, customer) };
                 let entry = s.world.entry(DOMAIN, Command::Start(arrival), None);
                 let (mut live, mut other) = Default::default();
                 assert_eq!(s.world.shard.apply(&entry, &mut live), fresh.apply(&entry, &mut other));

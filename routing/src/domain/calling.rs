@@ -1,16 +1,12 @@
-//! Conversations that are to be called back, abandoned ones whose place was resumed, and what is stored of both
-//! beside a domain, from level 11 on.
+//! Callbacks, and abandoned conversations whose place is resumed.
 
-use super::addition::{Addition, AdditionPiece, parts};
-use super::moving::Piece;
 use super::{ConvNo, Conversation, Cx, Domain, State};
 use crate::callback::{Callback, CallbackSettings, EXPIRED, NOT_REACHED};
 use crate::command::By;
 use crate::event::{Ending, EventKind, OfferEnd, Requeued, Revoked};
 use crate::shard::PlantedBug;
-use crate::{LogTime, Span, level};
+use crate::{LogTime, Span};
 use serde::{Deserialize, Serialize};
-use std::iter::once;
 
 /// A callback under way.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -22,75 +18,6 @@ pub(crate) struct Calling {
     pub(crate) due: Option<LogTime>,
 }
 
-/// What is stored of callbacks beside a domain.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct CallbackBeside {
-    /// Of a move only the first part has it.
-    settings: Option<CallbackSettings>,
-    calling: Vec<(ConvNo, Calling)>,
-    resumed: Vec<ConvNo>,
-}
-
-/// Some of what [`CallbackBeside`] is stored as: its fields, in order.
-#[derive(Debug, Serialize)]
-#[serde(untagged)]
-pub(crate) enum CallbackPiece<'a> {
-    Settings(Option<CallbackSettings>),
-    Count(usize),
-    Calling(ConvNo, &'a Calling),
-    Resumed(ConvNo),
-}
-
-impl Addition for CallbackBeside {
-    const NAME: &'static str = "callbacks";
-    const SINCE: u32 = level::CALLBACK;
-    const SENT_AS: fn(Box<Self>) -> Piece = Piece::Callbacks;
-
-    fn is_in(domain: &Domain) -> bool {
-        // What began under settings goes on without them.
-        domain.callback.is_some() || domain.calling().next().is_some() || domain.resumed().next().is_some()
-    }
-
-    fn of(domain: &Domain) -> Self {
-        Self {
-            settings: domain.callback,
-            calling: domain.calling().map(|(no, calling)| (no, calling.clone())).collect(),
-            resumed: domain.resumed().collect(),
-        }
-    }
-
-    fn pieces(domain: &Domain) -> impl Iterator<Item = AdditionPiece<'_>> + Send {
-        once(CallbackPiece::Settings(domain.callback))
-            .chain(once(CallbackPiece::Count(domain.calling().count())))
-            .chain(domain.calling().map(|(no, calling)| CallbackPiece::Calling(no, calling)))
-            .chain(once(CallbackPiece::Count(domain.resumed().count())))
-            .chain(domain.resumed().map(CallbackPiece::Resumed))
-            .map(AdditionPiece::Callbacks)
-    }
-
-    fn parts(self) -> Vec<Self> {
-        let none = Self::default;
-        let first = self.settings.map(|settings| Self { settings: Some(settings), ..none() });
-        let calling = parts(self.calling).map(|calling| Self { calling, ..none() });
-        let resumed = parts(self.resumed).map(|resumed| Self { resumed, ..none() });
-        first.into_iter().chain(calling).chain(resumed).collect()
-    }
-
-    fn put(self, domain: &mut Domain) {
-        domain.callback = self.settings.or(domain.callback);
-        for (no, calling) in self.calling {
-            if let Some(conversation) = domain.conversations.get_mut(&no) {
-                conversation.calling = Some(Box::new(calling));
-            }
-        }
-        for no in self.resumed {
-            if let Some(conversation) = domain.conversations.get_mut(&no) {
-                conversation.resumed = true;
-            }
-        }
-    }
-}
-
 impl Conversation {
     /// Until when nobody is offered it: it stands in no line.
     pub(crate) fn rests_until(&self) -> Option<LogTime> {
@@ -99,14 +26,6 @@ impl Conversation {
 }
 
 impl Domain {
-    fn calling(&self) -> impl Iterator<Item = (ConvNo, &Calling)> {
-        self.conversations.values().filter_map(|conv| Some((conv.no, conv.calling.as_deref()?)))
-    }
-
-    fn resumed(&self) -> impl Iterator<Item = ConvNo> {
-        self.conversations.values().filter(|conv| conv.resumed).map(|conv| conv.no)
-    }
-
     /// Callbacks that wait and stand in no line.
     pub(crate) fn resting(&self) -> impl Iterator<Item = &Conversation> {
         self.index.0.resting.iter().map(|no| self.conv(*no)).filter(|conv| conv.state == State::Waiting)
@@ -117,7 +36,7 @@ impl Domain {
         let conversation = self.conv(no);
         match &conversation.calling {
             Some(calling) => Some(calling.terms.dial),
-            None => self.handling.connects_within(conversation.channel),
+            None => self.settings.handling.connects_within(conversation.channel),
         }
     }
 
@@ -240,7 +159,7 @@ impl Domain {
 
     /// The abandoned conversation whose place one that starts now by this channel has again, if there is one.
     pub(crate) fn resumes(&self, cx: &Cx<'_>, former: ConvNo, channel: crate::Channel) -> bool {
-        let within = self.callback.map_or(Span::ZERO, |settings| settings.resume_within);
+        let within = self.settings.callback.map_or(Span::ZERO, |settings| settings.resume_within);
         self.conversations.get(&former).is_some_and(|conversation| {
             let lately = conversation.ended_at.is_some_and(|ended| ended + within >= cx.now);
             let free = !conversation.resumed || cx.planted(PlantedBug::ResumedTwice);

@@ -1,13 +1,10 @@
 //! The clock of a wait: it stands still while all queues that a conversation waits in are closed and open again by
-//! themselves. docs/routing/RULES.md is exact. What is stored of it stands beside a domain, from level 18 on.
+//! themselves. docs/routing/RULES.md is exact.
 
-use super::addition::{Addition, AdditionPiece, parts};
-use super::moving::Piece;
 use super::{ConvNo, Conversation, Cx, Domain, LineSet, PlaceKind, Queue, QueueNo, State};
 use crate::shard::PlantedBug;
 use crate::{LogTime, Span, level};
 use serde::{Deserialize, Serialize};
-use std::iter::once;
 
 /// Clocks looked at that count as an expiry more, so that one entry has a bound for them too.
 const CLOCKS_PER_EXPIRY: usize = 64;
@@ -19,50 +16,6 @@ pub(crate) struct Stopped {
     total: Span,
     /// Since when it stands still now.
     since: Option<LogTime>,
-}
-
-/// The clocks that have stood still.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct StoppedClocks(Vec<(ConvNo, Stopped)>);
-
-/// Some of what [`StoppedClocks`] is stored as.
-#[derive(Debug, Serialize)]
-#[serde(untagged)]
-pub(crate) enum StoppedPiece {
-    Count(usize),
-    Of(ConvNo, Stopped),
-}
-
-impl Addition for StoppedClocks {
-    const NAME: &'static str = "stopped_clocks";
-    const SINCE: u32 = level::WAITS;
-    const SENT_AS: fn(Box<Self>) -> Piece = Piece::StoppedClocks;
-
-    fn is_in(domain: &Domain) -> bool {
-        domain.stopped_clocks().next().is_some()
-    }
-
-    fn of(domain: &Domain) -> Self {
-        Self(domain.stopped_clocks().collect())
-    }
-
-    fn pieces(domain: &Domain) -> impl Iterator<Item = AdditionPiece<'_>> + Send {
-        once(StoppedPiece::Count(domain.stopped_clocks().count()))
-            .chain(domain.stopped_clocks().map(|(no, stopped)| StoppedPiece::Of(no, stopped)))
-            .map(AdditionPiece::StoppedClocks)
-    }
-
-    fn parts(self) -> Vec<Self> {
-        parts(self.0).map(Self).collect()
-    }
-
-    fn put(self, domain: &mut Domain) {
-        for (no, stopped) in self.0 {
-            if let Some(conversation) = domain.conversations.get_mut(&no) {
-                conversation.stopped = Some(Box::new(stopped));
-            }
-        }
-    }
 }
 
 impl Conversation {
@@ -90,10 +43,6 @@ impl Queue {
 }
 
 impl Domain {
-    fn stopped_clocks(&self) -> impl Iterator<Item = (ConvNo, Stopped)> {
-        self.conversations.values().filter_map(|conv| Some((conv.no, *conv.stopped.as_deref()?)))
-    }
-
     /// A conversation comes to wait, or waits no more, or elsewhere: its clock is looked at when the entry is done.
     pub(super) fn note_clock_of(&mut self, no: ConvNo) {
         // Without a schedule no queue is closed.

@@ -83,12 +83,12 @@ impl Crossings {
         self.origins.iter().map(|(from, origin)| (*from, origin))
     }
 
-    pub(super) fn put_route(&mut self, to: DomainId, route: Route) {
+    pub(crate) fn put_route(&mut self, to: DomainId, route: Route) {
         self.leaving += route.open.len() as u64;
         self.routes.insert(to, route);
     }
 
-    pub(super) fn put_origin(&mut self, from: DomainId, origin: Origin) {
+    pub(crate) fn put_origin(&mut self, from: DomainId, origin: Origin) {
         self.origins.insert(from, origin);
     }
 }

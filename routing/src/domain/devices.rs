@@ -1,71 +1,10 @@
-//! Agents with several live sessions, one on each of their devices, and what is stored of that beside a domain, from
-//! level 14 on.
+//! Agents with several live sessions, one on each of their devices.
 
-use super::addition::{Addition, AdditionPiece, parts};
-use super::moving::Piece;
 use super::{Agent, AgentNo, Cx, Domain};
+use crate::Epoch;
 use crate::event::EventKind;
 use crate::shard::PlantedBug;
 use crate::view::Lease;
-use crate::{Epoch, level};
-use serde::{Deserialize, Serialize};
-use std::iter::once;
-
-/// What is stored of devices beside a domain.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct DevicesBeside {
-    /// On how many an agent may be, where it is more than one. Of a move only the first part has it.
-    most: Option<u8>,
-    /// Live sessions of those agents alone that have others than their latest one.
-    live: Vec<(AgentNo, Vec<Epoch>)>,
-}
-
-/// Some of what [`DevicesBeside`] is stored as: its fields, in order.
-#[derive(Debug, Serialize)]
-#[serde(untagged)]
-pub(crate) enum DevicesPiece<'a> {
-    Most(Option<u8>),
-    Count(usize),
-    Live(AgentNo, &'a [Epoch]),
-}
-
-impl Addition for DevicesBeside {
-    const NAME: &'static str = "devices";
-    const SINCE: u32 = level::DEVICES;
-    const SENT_AS: fn(Box<Self>) -> Piece = Piece::Devices;
-
-    fn is_in(domain: &Domain) -> bool {
-        // Who is on several stays there when the domain allows fewer.
-        domain.most_devices().is_some() || domain.with_devices().next().is_some()
-    }
-
-    fn of(domain: &Domain) -> Self {
-        let live = domain.with_devices().map(|(no, live)| (no, live.to_vec())).collect();
-        Self { most: domain.most_devices(), live }
-    }
-
-    fn pieces(domain: &Domain) -> impl Iterator<Item = AdditionPiece<'_>> + Send {
-        once(DevicesPiece::Most(domain.most_devices()))
-            .chain(once(DevicesPiece::Count(domain.with_devices().count())))
-            .chain(domain.with_devices().map(|(no, live)| DevicesPiece::Live(no, live)))
-            .map(AdditionPiece::Devices)
-    }
-
-    fn parts(self) -> Vec<Self> {
-        let first = self.most.map(|most| Self { most: Some(most), live: Vec::new() });
-        let live = parts(self.live).map(|live| Self { most: None, live });
-        first.into_iter().chain(live).collect()
-    }
-
-    fn put(self, domain: &mut Domain) {
-        domain.devices = self.most.unwrap_or(domain.devices);
-        for (no, live) in self.live {
-            if let Some(agent) = domain.agents.get_mut(no.0) {
-                agent.devices = Some(Box::new(live));
-            }
-        }
-    }
-}
 
 impl Agent {
     /// Its live sessions, the oldest first.
@@ -111,14 +50,5 @@ impl Domain {
         let agent = no.id(self.id);
         self.emit(cx, EventKind::DeviceLeft { agent, epoch, silent });
         true
-    }
-
-    fn most_devices(&self) -> Option<u8> {
-        Some(self.devices).filter(|most| *most > 1)
-    }
-
-    fn with_devices(&self) -> impl Iterator<Item = (AgentNo, &[Epoch])> {
-        let some = self.agents.iter().filter(|agent| agent.devices.is_some());
-        some.map(|agent| (agent.no, agent.on_devices()))
     }
 }

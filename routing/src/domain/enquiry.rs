@@ -1,69 +1,17 @@
-//! Enquiries: an owner consults a queue. What waits there is a conversation of its own, so that every rule of waiting
-//! holds for it, and it ends with the one that it is about. What is stored of that beside a domain, from level 17 on.
+//! Enquiries: an owner consults a queue. An enquiry is a conversation of its own, so that every rule of waiting holds for
+//! it, and it ends with the one that it is about.
 
-use super::addition::{Addition, AdditionPiece, parts};
-use super::moving::Piece;
 use super::{AgentNo, ConvNo, Cx, Domain, State};
 use crate::command::{By, TransferFallback, TransferTarget};
 use crate::event::{Ending, EventKind, How, Revoked};
 use crate::shard::PlantedBug;
 use crate::view::Lease;
-use crate::{Points, Span, level};
-use serde::{Deserialize, Serialize};
-use std::iter::once;
+use crate::{Points, Span};
 
 /// For how long an enquiry does not ring at who asks: longer than anything waits, and than anybody else is excluded.
 const ASKER_EXCLUDED: Span = Span::seconds(31 * 24 * 3_600);
 
-/// Conversations that there is an enquiry about, with that.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Enquiries(Vec<(ConvNo, ConvNo)>);
-
-/// Some of what [`Enquiries`] is stored as.
-#[derive(Debug, Serialize)]
-#[serde(untagged)]
-pub(crate) enum EnquiriesPiece {
-    Count(usize),
-    Enquiry(ConvNo, ConvNo),
-}
-
-impl Addition for Enquiries {
-    const NAME: &'static str = "enquiries";
-    const SINCE: u32 = level::ENQUIRIES;
-    const SENT_AS: fn(Box<Self>) -> Piece = Piece::Enquiries;
-
-    fn is_in(domain: &Domain) -> bool {
-        domain.enquiries().next().is_some()
-    }
-
-    fn of(domain: &Domain) -> Self {
-        Self(domain.enquiries().collect())
-    }
-
-    fn pieces(domain: &Domain) -> impl Iterator<Item = AdditionPiece<'_>> + Send {
-        once(EnquiriesPiece::Count(domain.enquiries().count()))
-            .chain(domain.enquiries().map(|(no, enquiry)| EnquiriesPiece::Enquiry(no, enquiry)))
-            .map(AdditionPiece::Enquiries)
-    }
-
-    fn parts(self) -> Vec<Self> {
-        parts(self.0).map(Self).collect()
-    }
-
-    fn put(self, domain: &mut Domain) {
-        for (no, enquiry) in self.0 {
-            if let Some(conversation) = domain.conversations.get_mut(&no) {
-                conversation.enquiry = Some(Box::new(enquiry));
-            }
-        }
-    }
-}
-
 impl Domain {
-    fn enquiries(&self) -> impl Iterator<Item = (ConvNo, ConvNo)> {
-        self.conversations.values().filter_map(|conv| Some((conv.no, *conv.enquiry.as_deref()?)))
-    }
-
     /// What an enquiry is about, while it is one.
     pub(crate) fn enquires_about(&self, no: ConvNo) -> Option<ConvNo> {
         let about = ConvNo::of(*self.conv(no).continues.as_deref()?, self.id)?;

@@ -36,21 +36,11 @@ pub(crate) struct Queue {
     pub(crate) version: Version,
     pub(crate) settings: QueueSettings,
     pub(crate) paused: bool,
-    /// Stored beside the rest; shared with copies that are to be stored.
-    #[serde(skip)]
+    /// Shared with copies that are to be stored.
     pub(crate) policies: Arc<Policies>,
-    /// Stored beside the rest.
-    #[serde(skip)]
     pub(crate) hours: Option<Box<QueueHours>>,
-    /// To how many agents it offers at once, 1 to 10. Stored beside the rest where it is more than one.
-    #[serde(skip, default = "one")]
-    pub(crate) ring: u8,
     #[serde(skip)]
     pub(crate) index: Derived<QueueIndex>,
-}
-
-fn one() -> u8 {
-    1
 }
 
 /// Who and what is in a queue. Derived.
@@ -106,21 +96,15 @@ pub(crate) struct Agent {
     pub(crate) idle_since: LogTime,
     pub(crate) last_offer: u64,
     pub(crate) hold: Option<(ConvNo, LogTime)>,
-    /// Stored beside the rest.
-    #[serde(skip)]
     pub(crate) skills: Levels,
-    /// Its last offers, while the domain has a pace. Stored beside the rest.
-    #[serde(skip)]
+    /// Its last offers, while the domain has a pace.
     pub(crate) paced: Option<Box<Paced>>,
-    /// When somebody was last seen at its desk, while the domain has an idle time-out. Stored beside the rest.
-    #[serde(skip)]
+    /// When somebody was last seen at its desk, while the domain has an idle time-out.
     pub(crate) seen: Option<LogTime>,
-    /// Its live sessions, the oldest first, where they are not the latest one alone. Stored beside the rest.
-    #[serde(skip)]
+    /// Its live sessions, the oldest first, where they are not the latest one alone.
     #[expect(clippy::box_collection, reason = "next to no agent has any: eight bytes instead of 24")]
     pub(crate) devices: Option<Box<Vec<Epoch>>>,
-    /// What it must keep to. Stored beside the rest.
-    #[serde(skip)]
+    /// What it must keep to.
     pub(crate) forced: Option<Box<Forced>>,
     #[serde(skip)]
     pub(crate) index: Derived<AgentIndex>,
@@ -250,8 +234,7 @@ pub(crate) struct Touchpoint {
     pub(crate) no: TouchNo,
     pub(crate) version: Version,
     pub(crate) settings: TouchpointSettings,
-    /// What conversations that arrive here ask for. Stored beside the rest.
-    #[serde(skip)]
+    /// What conversations that arrive here ask for.
     pub(crate) criteria: Box<[Asked]>,
 }
 
@@ -291,8 +274,7 @@ pub(crate) struct Offer {
     pub(crate) made_at: LogTime,
     pub(crate) deadline: LogTime,
     pub(crate) transfer: Option<TransferFallback>,
-    /// It is accepted: agent and customer are being connected. Stored beside the rest.
-    #[serde(skip)]
+    /// It is accepted: agent and customer are being connected.
     pub(crate) connecting: bool,
 }
 
@@ -344,40 +326,26 @@ pub(crate) struct Conversation {
     pub(crate) last_agent: Option<AgentNo>,
     /// While it is on its way to another domain.
     pub(crate) departure: Option<Box<Departure>>,
-    /// Stored beside the rest.
-    #[serde(skip)]
     pub(crate) seeking: Option<Box<Seeking>>,
-    /// Stored beside the rest.
-    #[serde(skip)]
     pub(crate) standing: Option<Box<Stand>>,
-    /// Stored beside the rest.
-    #[serde(skip)]
     pub(crate) handled: Handled,
-    /// It is to be called back. Stored beside the rest.
-    #[serde(skip)]
+    /// It is to be called back.
     pub(crate) calling: Option<Box<Calling>>,
-    /// What it weighs instead of what its channel does. Stored beside the rest.
-    #[serde(skip)]
+    /// What it weighs instead of what its channel does.
     pub(crate) own_weight: Option<Points>,
-    /// It was abandoned, and another one has its place. Stored beside the rest.
-    #[serde(skip)]
+    /// It was abandoned, and another one has its place.
     pub(crate) resumed: bool,
-    /// What it goes on from, if that is known; perhaps of another domain. Stored beside the rest.
-    #[serde(skip)]
+    /// What it goes on from, if that is known; perhaps of another domain.
     pub(crate) continues: Option<Box<ConversationId>>,
-    /// The enquiry about it, while there is one: it goes on from this one. Stored beside the rest.
-    #[serde(skip)]
+    /// The enquiry about it, while there is one: it goes on from this one.
     pub(crate) enquiry: Option<Box<ConvNo>>,
     /// Its other live offers, where it rings at several agents: later ones, by their numbers, with the same deadline.
-    /// Never empty. Stored beside the rest.
-    #[serde(skip)]
+    /// Never empty.
     #[expect(clippy::box_collection, reason = "next to no conversation has any: eight bytes instead of 24")]
     pub(crate) also: Option<Box<Vec<Offer>>>,
-    /// For how long the clock of its wait has stood still, if it ever did. Stored beside the rest.
-    #[serde(skip)]
+    /// For how long the clock of its wait has stood still, if it ever did.
     pub(crate) stopped: Option<Box<Stopped>>,
-    /// Agents that declined or missed it since it was last an agent's. Never empty. Stored beside the rest.
-    #[serde(skip)]
+    /// Agents that declined or missed it since it was last an agent's. Never empty.
     #[expect(clippy::box_collection, reason = "next to no conversation has any: eight bytes instead of 24")]
     pub(crate) refusals: Option<Box<Vec<Refusal>>>,
     /// The deadline that it is listed under.

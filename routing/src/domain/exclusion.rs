@@ -12,7 +12,7 @@ use crate::{ChannelSet, LogTime, Span, level};
 pub(crate) const WAIVE_AFTER: Span = Span::seconds(1);
 /// How long after that it is looked again, as long as there are exclusions.
 const WAIVE_AGAIN: Span = Span::seconds(5);
-/// From [`level::WAIVES_SELDOM`] on: after this part of what is left of the first exclusion to end, but not less than that,
+/// From [`level::RELEASED`] on: after this part of what is left of the first exclusion to end, but not less than that,
 const WAIVE_SELDOM: u64 = 10;
 /// and not more than this.
 const WAIVE_AGAIN_MAX: Span = Span::seconds(60);
@@ -105,7 +105,7 @@ impl Domain {
         let conversation = self.conv(no);
         let channel = Open::handles(ChannelSet::default().with(conversation.channel));
         let could = channel | mask(conversation.required());
-        let bounded = self.index.0.level >= level::WAIVES_AGAIN;
+        let bounded = self.index.0.level >= level::RELEASED;
         let mut looks = 0;
         let somebody = match conversation.place {
             PlaceKind::Dedicated(agent) => {
@@ -174,7 +174,7 @@ impl Domain {
         let Some(first) = others.clone().map(|(_, until)| until).min() else { return };
         let pause = others.map(|(pause, _)| pause).filter(|pause| *pause > now).min();
         let mut after = WAIVE_AGAIN;
-        if self.index.0.level >= level::WAIVES_SELDOM {
+        if self.index.0.level >= level::RELEASED {
             after = Span(first.since(now).0 / WAIVE_SELDOM).clamp(WAIVE_AGAIN, WAIVE_AGAIN_MAX);
         }
         let at = now + after;
@@ -185,7 +185,7 @@ impl Domain {
     /// Whether an agent that is not excluded could have a conversation if it were free.
     fn is_left(&self, agent: &Agent, conversation: &Conversation) -> bool {
         let channel = conversation.channel;
-        let has_room = self.index.0.level < level::WAIVES_AGAIN
+        let has_room = self.index.0.level < level::RELEASED
             || agent.capacity() >= u32::from(self.weighs(conversation).0)
                 && agent.settings.caps[channel.index()] != Some(0);
         has_room
@@ -241,7 +241,7 @@ mod tests {
 
     #[test]
     fn when_the_other_one_leaves_who_declined_is_asked_again() {
-        for (level, again) in [(level::PAUSED_HOLDS, None), (level::WAIVES_AGAIN, Some(5))] {
+        for (level, again) in [(level::FIRST, None), (level::RELEASED, Some(6))] {
             let (mut world, call, agent, other) = declined(level, Points(100));
             world.pass(Span::seconds(2));
             world.tick();
@@ -254,7 +254,7 @@ mod tests {
 
     #[test]
     fn who_never_has_room_for_it_is_nobody_to_wait_for() {
-        for (level, again) in [(level::PAUSED_HOLDS, None), (level::WAIVES_AGAIN, Some(1))] {
+        for (level, again) in [(level::FIRST, None), (level::RELEASED, Some(1))] {
             let (mut world, call, agent, _) = declined(level, Points(50));
             assert_eq!(rings_again(&mut world, call, agent), again, "level {level}");
         }

@@ -1,16 +1,11 @@
-//! What a conversation's owner made of it beyond having it, and what is stored of that beside a domain, from
-//! level 9 on.
+//! Accepts in two steps, and conversations that await their customer.
 
-use super::addition::{Addition, AdditionPiece, parts};
-use super::moving::Piece;
 use super::{AgentNo, ConvNo, Conversation, Cx, Domain, PlaceKind, State};
 use crate::command::By;
 use crate::event::EventKind;
-use crate::handling::Handling;
 use crate::shard::PlantedBug;
-use crate::{LogTime, Points, Span, level};
+use crate::{LogTime, Points, Span};
 use serde::{Deserialize, Serialize};
-use std::iter::once;
 
 /// How an owned conversation stands. Gone with its owner.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -21,81 +16,6 @@ pub(crate) struct Handled {
     pub(crate) longer: Span,
 }
 
-/// What is stored of handling beside a domain.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct HandlingBeside {
-    /// Of a move only the first part has it.
-    handling: Option<Handling>,
-    connecting: Vec<ConvNo>,
-    handled: Vec<(ConvNo, Handled)>,
-}
-
-/// Some of what [`HandlingBeside`] is stored as: its fields, in order.
-#[derive(Debug, Serialize)]
-#[serde(untagged)]
-pub(crate) enum HandlingPiece<'a> {
-    Handling(Option<&'a Handling>),
-    Count(usize),
-    Connecting(ConvNo),
-    Handled(ConvNo, Handled),
-}
-
-impl Addition for HandlingBeside {
-    const NAME: &'static str = "handling";
-    const SINCE: u32 = level::HANDLING;
-    const SENT_AS: fn(Box<Self>) -> Piece = Piece::Handling;
-
-    fn is_in(domain: &Domain) -> bool {
-        // What began under a handling goes on without it.
-        domain.own_handling().is_some()
-            || domain.connecting().next().is_some()
-            || domain.handled().next().is_some()
-    }
-
-    fn of(domain: &Domain) -> Self {
-        Self {
-            handling: domain.own_handling().cloned(),
-            connecting: domain.connecting().collect(),
-            handled: domain.handled().collect(),
-        }
-    }
-
-    fn pieces(domain: &Domain) -> impl Iterator<Item = AdditionPiece<'_>> + Send {
-        once(HandlingPiece::Handling(domain.own_handling()))
-            .chain(once(HandlingPiece::Count(domain.connecting().count())))
-            .chain(domain.connecting().map(HandlingPiece::Connecting))
-            .chain(once(HandlingPiece::Count(domain.handled().count())))
-            .chain(domain.handled().map(|(no, handled)| HandlingPiece::Handled(no, handled)))
-            .map(AdditionPiece::Handling)
-    }
-
-    fn parts(self) -> Vec<Self> {
-        let none = Self::default;
-        let first = self.handling.map(|handling| Self { handling: Some(handling), ..none() });
-        let connecting = parts(self.connecting).map(|connecting| Self { connecting, ..none() });
-        let handled = parts(self.handled).map(|handled| Self { handled, ..none() });
-        first.into_iter().chain(connecting).chain(handled).collect()
-    }
-
-    fn put(self, domain: &mut Domain) {
-        if let Some(handling) = self.handling {
-            domain.handling = handling;
-        }
-        for no in self.connecting {
-            let offer =
-                domain.conversations.get_mut(&no).and_then(|conversation| conversation.offer.as_mut());
-            if let Some(offer) = offer {
-                offer.connecting = true;
-            }
-        }
-        for (no, handled) in self.handled {
-            if let Some(conversation) = domain.conversations.get_mut(&no) {
-                conversation.handled = handled;
-            }
-        }
-    }
-}
-
 impl Conversation {
     /// Whether its offer was accepted and is being connected.
     pub(crate) fn is_connecting(&self) -> bool {
@@ -104,19 +24,6 @@ impl Conversation {
 }
 
 impl Domain {
-    fn own_handling(&self) -> Option<&Handling> {
-        Some(&self.handling).filter(|handling| !handling.is_empty())
-    }
-
-    fn connecting(&self) -> impl Iterator<Item = ConvNo> {
-        self.conversations.values().filter(|conv| conv.is_connecting()).map(|conv| conv.no)
-    }
-
-    fn handled(&self) -> impl Iterator<Item = (ConvNo, Handled)> {
-        let handled = self.conversations.values().filter(|conv| conv.handled != Handled::default());
-        handled.map(|conv| (conv.no, conv.handled))
-    }
-
     /// The first step of an accept: the offer lives on until agent and customer are connected, whatever becomes of
     /// the queue it came from.
     pub(crate) fn connect(&mut self, cx: &mut Cx<'_>, no: ConvNo, within: Span) -> LogTime {
@@ -179,7 +86,7 @@ impl Domain {
         let (before, channel) = (conversation.weight, conversation.channel);
         let (after, back) = match conversation.handled.idle {
             Some(full) => (full, None),
-            None => (self.handling.idle_weight(channel, before), Some(before)),
+            None => (self.settings.handling.idle_weight(channel, before), Some(before)),
         };
         let weightless = cx.planted(PlantedBug::WakesForNothing);
         let conversation = self.conv_mut(no);

@@ -19,7 +19,7 @@ impl Domain {
             return None;
         }
         let mut until = conversation.hold_until.unwrap_or(now + Span(first));
-        if self.index.0.level < level::HOLDS_AGAIN {
+        if self.index.0.level < level::RELEASED {
             return Some(until).filter(|until| *until > now);
         }
         let mut long = first;
@@ -66,7 +66,7 @@ impl Domain {
 
     /// Nobody holds room any longer for what waits in a queue that has stopped making offers.
     pub(crate) fn end_holds_for_queue(&mut self, queue: QueueNo) {
-        if self.index.0.level < level::PAUSED_HOLDS {
+        if self.index.0.level < level::RELEASED {
             return;
         }
         let waits_there = |no: &ConvNo| {
@@ -135,8 +135,8 @@ mod tests {
 
     #[test]
     fn a_call_comes_through_however_many_chats_there_are() {
-        assert_eq!(call_among_chats(level::PAUSED_HOLDS), None, "chats take what chats leave");
-        let waited = call_among_chats(level::HOLDS_AGAIN);
+        assert_eq!(call_among_chats(level::FIRST), None, "chats take what chats leave");
+        let waited = call_among_chats(level::RELEASED);
         assert!(waited.is_some_and(|waited| waited <= 6 * 60), "{waited:?}");
     }
 }

@@ -126,7 +126,7 @@ impl Domain {
         let Some(queue) = self.queues.get(no.0) else { return };
         let Some(hours) = queue.hours.as_deref() else { return };
         let served_out = queue.is_served_out();
-        if self.index.0.level < level::SERVED_OUT {
+        if self.index.0.level < level::RELEASED {
             if served_out {
                 self.make_look_due(no);
             }

@@ -1,10 +1,7 @@
 //! One domain: its entities, their indexes, and what every command does to them.
 
-pub(crate) mod addition;
 mod agents;
-mod beside;
 mod blocks;
-mod blocks_beside;
 mod calling;
 mod clocks;
 mod consult;
@@ -15,24 +12,20 @@ mod due;
 mod enquiry;
 mod entities;
 mod exclusion;
-mod frozen;
 mod handled;
 mod holding;
 mod hours;
-mod hours_beside;
-mod image;
+mod indexes;
 pub(crate) mod keys;
 mod leaving;
 mod line_set;
 mod lines;
-mod links;
-mod moving;
 mod numbers;
 mod offers;
 mod owning;
 mod paced;
+mod pieces;
 mod policies;
-mod policies_beside;
 mod pools;
 mod presence;
 mod refusals;
@@ -45,41 +38,37 @@ mod waiting;
 mod weights;
 
 pub(crate) use blocks::Blocks;
+pub(crate) use calling::Calling;
 pub(crate) use entities::{Agent, Conversation, Listed, Offer, PlaceKind, Queue, State, Touchpoint};
-pub(crate) use frozen::DomainPiece;
 pub(crate) use handled::Handled;
 pub(crate) use holding::HELD_LONGER;
 pub(crate) use hours::QueueHours;
 pub(crate) use line_set::LineSet;
-pub use moving::MovePiece;
-pub(crate) use moving::Unindexed;
 pub(crate) use numbers::{AgentNo, ConvNo, QueueNo, TouchNo};
+pub(crate) use paced::Paced;
+pub use pieces::MovePiece;
+pub(crate) use pieces::Piece;
+pub(crate) use policies::Policies;
 pub(crate) use pools::Pool;
-pub(crate) use presence::IdleTimeout;
-pub(crate) use seeking::Asked;
+pub(crate) use seeking::{Asked, Seeking};
+pub(crate) use standing::Stand;
 pub(crate) use table::{Derived, Table};
 
-use crate::blocks::ChannelRule;
-use crate::callback::CallbackSettings;
 use crate::command::By;
 use crate::deadlines::Deadlines;
-use crate::decline::DeclineReason;
 use crate::event::{Event, EventKind, Subject};
 use crate::fixed::FixedMap;
-use crate::handling::Handling;
 use crate::hours::Schedule;
 use crate::level;
 use crate::matching::Dirty;
-use crate::pace::Pace;
 use crate::paged::PagedMap;
 use crate::requests::Requests;
 use crate::settings::DomainSettings;
 use crate::settings::limits::REQUESTS_REMEMBERED_MAX;
 use crate::shard::PlantedBug;
-use crate::weights::WeightBounds;
 use crate::{
-    AccountId, AgentId, Channel, ChannelSet, ConversationId, DomainId, Effects, LogTime, Outcome, Points,
-    Position, QueueId, Rejected, Sequence, TouchpointId, Version,
+    AccountId, AgentId, Channel, ConversationId, DomainId, Effects, LogTime, Outcome, Points, Position,
+    QueueId, Rejected, Sequence, TouchpointId, Version,
 };
 use keys::Ranking;
 use std::collections::{BTreeMap, BTreeSet};
@@ -166,7 +155,7 @@ impl DomainIndex {
             ranking: Ranking::new(&settings.rank),
             waited_by: Vec::new(),
             fits: [0; 101],
-            blocks: Blocks::default(),
+            blocks: Blocks::new(&settings.channel_rules),
             skills: BTreeMap::new(),
             classes: skills::Classes::default(),
             holders: BTreeSet::new(),
@@ -221,7 +210,7 @@ pub(crate) struct Domain {
     pub(crate) sequence: Sequence,
     pub(crate) quarantined: Option<String>,
     pub(crate) counters: Counters,
-    /// Names of skills, by their numbers. Stored beside the rest.
+    /// Names of skills, by their numbers.
     pub(crate) skills: Vec<String>,
     pub(crate) queues: Table<Queue>,
     pub(crate) agents: Table<Agent>,
@@ -231,29 +220,12 @@ pub(crate) struct Domain {
     pub(crate) crossings: crossings::Crossings,
     /// What matching has still to look at.
     pub(crate) dirty: Dirty,
-    /// The rules between channels, in order. Stored beside the rest; shared with copies that are to be stored.
-    pub(crate) channel_rules: Arc<[ChannelRule]>,
-    /// How contacts are handled. Stored beside the rest.
-    pub(crate) handling: Handling,
-    /// How many conversations agents are offered within a time. Stored beside the rest.
-    pub(crate) pace: Option<Pace>,
-    /// After how long without a sign of a person agents are idle. Stored beside the rest.
-    pub(crate) idle_timeout: Option<IdleTimeout>,
-    /// Schedules by name. Stored beside the rest; shared with copies that are to be stored and with pictures.
+    /// Schedules by name. Shared with copies that are to be stored and with pictures.
     pub(crate) schedules: Arc<BTreeMap<String, Schedule>>,
-    /// Wall time by which a queue's hours were told last, Unix milliseconds. Stored beside the rest.
+    /// Wall time by which a queue's hours were told last, Unix milliseconds.
     pub(crate) looked_ms: u64,
-    /// How customers are called back; none: they are not. Stored beside the rest.
-    pub(crate) callback: Option<CallbackSettings>,
-    /// Within which bounds conversations may have a weight of their own. Stored beside the rest.
-    pub(crate) weight_bounds: WeightBounds,
-    /// The channels whose work can be interrupted. Stored beside the rest.
-    pub(crate) interruptible: ChannelSet,
-    /// On how many devices an agent may be. Stored beside the rest where it is more than one.
-    pub(crate) devices: u8,
-    /// The reasons for a decline of which it says for how long they exclude. Stored beside the rest; shared with copies
-    /// that are to be stored.
-    pub(crate) decline_reasons: Arc<[DeclineReason]>,
+    /// When the idle timeout was set: it counts from then at the earliest.
+    pub(crate) idle_timeout_since: LogTime,
     pub(crate) index: Derived<DomainIndex>,
 }
 
@@ -276,17 +248,9 @@ impl Domain {
             requests: Answers::default(),
             crossings: crossings::Crossings::default(),
             dirty: Dirty::default(),
-            channel_rules: Arc::default(),
-            handling: Handling::default(),
-            pace: None,
-            idle_timeout: None,
             schedules: Arc::default(),
             looked_ms: 0,
-            callback: None,
-            weight_bounds: WeightBounds::default(),
-            interruptible: ChannelSet::default(),
-            devices: 1,
-            decline_reasons: Arc::default(),
+            idle_timeout_since: LogTime(0),
         }
     }
 
@@ -392,6 +356,14 @@ impl Domain {
             Subject::Agent(id) => Some(self.agents.get(AgentNo::of(id, self.id)?.0)?.version),
             Subject::Touchpoint(id) => Some(self.touchpoints.get(TouchNo::of(id, self.id)?.0)?.version),
             Subject::Conversation(id) => Some(self.conversations.get(&ConvNo::of(id, self.id)?)?.version),
+        }
+    }
+
+    /// Emits the names of the settings that a command changed, if there are any.
+    pub(crate) fn settings_changed(&mut self, cx: &mut Cx<'_>, of: Subject, names: Vec<&str>, by: &By) {
+        if !names.is_empty() && cx.level >= level::SETTINGS {
+            let names = names.into_iter().map(str::to_owned).collect();
+            self.emit(cx, EventKind::SettingsChanged { of, names, by: by.clone() });
         }
     }
 

@@ -14,7 +14,7 @@ impl Domain {
     /// Says so if an agent has more than its capacity since it was offered a conversation by hand.
     pub(crate) fn tell_overdraft(&mut self, cx: &mut Cx<'_>, no: ConvNo, agent: AgentNo) {
         let overdraft = self.agent(agent).overdraft(self.pools().of(self.conv(no).channel));
-        if overdraft > 0 && cx.level >= level::OVERDRAWN {
+        if overdraft > 0 && cx.level >= level::RELEASED {
             let (conversation, agent) = (no.id(self.id), agent.id(self.id));
             self.emit(cx, EventKind::Overdrawn { conversation, agent, overdraft });
         }
@@ -71,7 +71,7 @@ impl Domain {
         });
         let way = if offer.advises().is_some() { Way::Consult } else { Way::Transfer };
         let chosen = || Box::new(Picked::by(way, conversation.priority, conversation.arrived_at));
-        let event = match picked.or_else(|| (cx.level >= level::PICKS).then(chosen)) {
+        let event = match picked.or_else(|| (cx.level >= level::RELEASED).then(chosen)) {
             Some(picked) => EventKind::OfferedBecause(offered, picked),
             None => EventKind::Offered(offered),
         };

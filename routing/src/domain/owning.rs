@@ -147,7 +147,7 @@ impl Domain {
             self.take_offer(cx, no, OfferEnd::Revoked(Revoked::Closed));
         }
         let owner = self.conv(no).owner().expect("assigned");
-        if cx.level >= level::CONTACT_ENDED {
+        if cx.level >= level::RELEASED {
             let (conversation, agent) = (no.id(self.id), owner.id(self.id));
             self.emit(cx, EventKind::ContactEnded { conversation, agent, by });
         }

@@ -1,15 +1,11 @@
-//! Agents that have been offered as many conversations as the domain's pace allows, and what is stored of that
-//! beside a domain, from level 10 on.
+//! The limit on offers to one agent within a time (the setting `offer_rate_limit`).
 
-use super::addition::{Addition, AdditionPiece, parts};
-use super::moving::Piece;
 use super::{Agent, AgentNo, Cx, Domain};
+use crate::LogTime;
 use crate::deadlines::Due;
 use crate::pace::Pace;
 use crate::shard::PlantedBug;
-use crate::{LogTime, level};
 use serde::{Deserialize, Serialize};
-use std::iter::once;
 
 /// An agent's last offers.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -20,61 +16,6 @@ pub(crate) struct Paced {
     until: Option<LogTime>,
 }
 
-/// What is stored of a pace beside a domain.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct PaceBeside {
-    /// Of a move only the first part has it.
-    pace: Option<Pace>,
-    agents: Vec<(AgentNo, Paced)>,
-}
-
-/// Some of what [`PaceBeside`] is stored as: its fields, in order.
-#[derive(Debug, Serialize)]
-#[serde(untagged)]
-pub(crate) enum PacePiece<'a> {
-    Pace(Option<Pace>),
-    Count(usize),
-    Agent(AgentNo, &'a Paced),
-}
-
-impl Addition for PaceBeside {
-    const NAME: &'static str = "pace";
-    const SINCE: u32 = level::PACE;
-    const SENT_AS: fn(Box<Self>) -> Piece = Piece::Pace;
-
-    fn is_in(domain: &Domain) -> bool {
-        // Without one nothing is kept of agents.
-        domain.pace.is_some()
-    }
-
-    fn of(domain: &Domain) -> Self {
-        let agents = domain.with_offers().map(|(no, paced)| (no, paced.clone())).collect();
-        Self { pace: domain.pace, agents }
-    }
-
-    fn pieces(domain: &Domain) -> impl Iterator<Item = AdditionPiece<'_>> + Send {
-        once(PacePiece::Pace(domain.pace))
-            .chain(once(PacePiece::Count(domain.with_offers().count())))
-            .chain(domain.with_offers().map(|(no, paced)| PacePiece::Agent(no, paced)))
-            .map(AdditionPiece::Pace)
-    }
-
-    fn parts(self) -> Vec<Self> {
-        let first = self.pace.map(|pace| Self { pace: Some(pace), agents: Vec::new() });
-        let agents = parts(self.agents).map(|agents| Self { pace: None, agents });
-        first.into_iter().chain(agents).collect()
-    }
-
-    fn put(self, domain: &mut Domain) {
-        domain.pace = self.pace.or(domain.pace);
-        for (no, paced) in self.agents {
-            if let Some(agent) = domain.agents.get_mut(no.0) {
-                agent.paced = Some(Box::new(paced));
-            }
-        }
-    }
-}
-
 impl Agent {
     /// Until when it is offered nothing, for it had as much as the pace allows.
     pub(crate) fn paced_until(&self) -> Option<LogTime> {
@@ -83,13 +24,9 @@ impl Agent {
 }
 
 impl Domain {
-    fn with_offers(&self) -> impl Iterator<Item = (AgentNo, &Paced)> {
-        self.agents.iter().filter_map(|agent| Some((agent.no, agent.paced.as_deref()?)))
-    }
-
     /// An agent was offered something.
     pub(crate) fn note_offer(&mut self, cx: &Cx<'_>, no: AgentNo) {
-        if self.pace.is_none() || cx.planted(PlantedBug::PaceForgotten) {
+        if self.settings.offer_rate_limit.is_none() || cx.planted(PlantedBug::PaceForgotten) {
             return;
         }
         self.agent_mut(no).paced.get_or_insert_default().offers.push(cx.now);
@@ -98,7 +35,7 @@ impl Domain {
 
     /// Brings an agent up to date with the pace, and what follows from whether it is paced.
     fn follow_pace(&mut self, no: AgentNo, now: LogTime) {
-        let pace = self.pace;
+        let pace = self.settings.offer_rate_limit;
         let agent = self.agent_mut(no);
         let Some(paced) = &mut agent.paced else { return };
         let before = paced.until;
@@ -142,9 +79,9 @@ impl Domain {
     }
 
     /// Another pace: it counts at once, from the last offers that are known.
-    pub(crate) fn set_pace(&mut self, now: LogTime, pace: Option<Pace>) {
-        self.pace = pace;
-        let known: Vec<AgentNo> = self.with_offers().map(|(no, _)| no).collect();
+    pub(crate) fn follow_new_pace(&mut self, now: LogTime) {
+        let known: Vec<AgentNo> =
+            self.agents.iter().filter(|agent| agent.paced.is_some()).map(|agent| agent.no).collect();
         for no in known {
             self.follow_pace(no, now);
         }

@@ -1,4 +1,4 @@
-//! A queue's policy in its versions, and how its service went. Stored beside the queue's older form.
+//! A queue's policy in its versions, and its service counts.
 
 use crate::expected::limits::BUSY_WAIT;
 use crate::policy::limits::MINUTES_MAX;
@@ -17,10 +17,6 @@ pub(crate) struct Policies {
 }
 
 impl Policies {
-    pub(crate) fn is_empty(&self) -> bool {
-        *self == Self::default()
-    }
-
     /// The number of changes.
     pub(crate) fn number(&self) -> u32 {
         self.kept.last().map_or(0, |(number, _)| *number)
@@ -41,11 +37,6 @@ impl Policies {
     pub(crate) fn older(&self) -> impl Iterator<Item = u32> {
         let older = self.kept.len().saturating_sub(1);
         self.kept[..older].iter().map(|(number, _)| *number)
-    }
-
-    /// Rules of all versions that are kept.
-    pub(crate) fn rules(&self) -> usize {
-        self.kept.iter().map(|(_, policy)| policy.rules.len()).sum()
     }
 
     /// Puts another policy in force.

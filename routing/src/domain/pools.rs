@@ -1,12 +1,9 @@
-//! Points that do not stand in each other's way: work that can be interrupted, and all other work. A value of the
-//! domain, from level 14 on. docs/routing/interruptible.md has an example; docs/routing/RULES.md is exact.
+//! Capacity pools: work that can be interrupted, and all other work, do not take each other's points.
+//! docs/routing/RULES.md is exact.
 
-use super::addition::{Addition, AdditionPiece};
-use super::moving::Piece;
 use super::{Agent, Domain};
 use crate::shard::PlantedBug;
-use crate::{Channel, ChannelSet, Points, level};
-use serde::{Deserialize, Serialize};
+use crate::{Channel, ChannelSet, Points};
 
 /// Channels that look at the same free points.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -80,36 +77,6 @@ impl Agent {
 impl Domain {
     pub(crate) fn pools(&self) -> Pools {
         let ignored = self.planted(PlantedBug::NothingInterrupted);
-        Pools { interruptible: if ignored { ChannelSet::default() } else { self.interruptible } }
-    }
-}
-
-/// The channels whose work can be interrupted, as they are stored beside a domain.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Interruptible(ChannelSet);
-
-impl Addition for Interruptible {
-    const NAME: &'static str = "interruptible";
-    const SINCE: u32 = level::INTERRUPTIBLE;
-    const SENT_AS: fn(Box<Self>) -> Piece = Piece::Interruptible;
-
-    fn is_in(domain: &Domain) -> bool {
-        domain.interruptible != ChannelSet::default()
-    }
-
-    fn of(domain: &Domain) -> Self {
-        Self(domain.interruptible)
-    }
-
-    fn pieces(domain: &Domain) -> impl Iterator<Item = AdditionPiece<'_>> + Send {
-        std::iter::once(AdditionPiece::Interruptible(domain.interruptible))
-    }
-
-    fn parts(self) -> Vec<Self> {
-        vec![self]
-    }
-
-    fn put(self, domain: &mut Domain) {
-        domain.interruptible = self.0;
+        Pools { interruptible: if ignored { ChannelSet::default() } else { self.settings.interruptible } }
     }
 }

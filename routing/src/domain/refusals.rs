@@ -1,13 +1,10 @@
-//! How often agents declined or missed a conversation, and for how long each of them is left alone with it: docs/routing/RULES.md,
-//! "Exclusion". Stored beside a domain, from level 18 on.
+//! The growing pause before an agent that declined or missed a conversation is offered it again: docs/routing/RULES.md,
+//! "Exclusion".
 
-use super::addition::{Addition, AdditionPiece, parts};
-use super::moving::Piece;
 use super::{AgentNo, ConvNo, Conversation, Domain};
 use crate::settings::limits::EXCLUSIONS_PER_CONVERSATION_MAX;
-use crate::{LogTime, Span, level};
+use crate::{LogTime, Span};
 use serde::{Deserialize, Serialize};
-use std::iter::once;
 
 /// The pause after an agent's first refusal of a conversation. Each further one doubles it.
 const PAUSE_FIRST: Span = Span::seconds(5);
@@ -32,50 +29,6 @@ pub(crate) struct Refusal {
     pause_ends: LogTime,
 }
 
-/// The refusals of those conversations that have any.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Refusals(Vec<(ConvNo, Vec<Refusal>)>);
-
-/// Some of what [`Refusals`] is stored as.
-#[derive(Debug, Serialize)]
-#[serde(untagged)]
-pub(crate) enum RefusalsPiece<'a> {
-    Count(usize),
-    Of(ConvNo, &'a [Refusal]),
-}
-
-impl Addition for Refusals {
-    const NAME: &'static str = "refusals";
-    const SINCE: u32 = level::PAUSES;
-    const SENT_AS: fn(Box<Self>) -> Piece = Piece::Refusals;
-
-    fn is_in(domain: &Domain) -> bool {
-        domain.refusals().next().is_some()
-    }
-
-    fn of(domain: &Domain) -> Self {
-        Self(domain.refusals().map(|(no, refusals)| (no, refusals.to_vec())).collect())
-    }
-
-    fn pieces(domain: &Domain) -> impl Iterator<Item = AdditionPiece<'_>> + Send {
-        once(RefusalsPiece::Count(domain.refusals().count()))
-            .chain(domain.refusals().map(|(no, refusals)| RefusalsPiece::Of(no, refusals)))
-            .map(AdditionPiece::Refusals)
-    }
-
-    fn parts(self) -> Vec<Self> {
-        parts(self.0).map(Self).collect()
-    }
-
-    fn put(self, domain: &mut Domain) {
-        for (no, refusals) in self.0 {
-            if let Some(conversation) = domain.conversations.get_mut(&no) {
-                conversation.refusals = Some(Box::new(refusals));
-            }
-        }
-    }
-}
-
 impl Conversation {
     /// When the pause of an agent that declined or missed it ends; it may be over.
     pub(super) fn pause_of(&self, agent: AgentNo) -> LogTime {
@@ -85,10 +38,6 @@ impl Conversation {
 }
 
 impl Domain {
-    fn refusals(&self) -> impl Iterator<Item = (ConvNo, &[Refusal])> {
-        self.conversations.values().filter_map(|conv| Some((conv.no, conv.refusals.as_deref()?.as_slice())))
-    }
-
     /// An agent is excluded from a conversation for having declined or missed it: it is left alone for a time that doubles
     /// with each refusal, at most for as long as it is excluded.
     pub(super) fn note_refusal(&mut self, now: LogTime, no: ConvNo, agent: AgentNo, exclusion: Exclusion) {
@@ -110,6 +59,7 @@ mod tests {
     use crate::command::Decline;
     use crate::decline::DeclineReason;
     use crate::scene::Scene;
+    use crate::settings::DomainSetting;
     use crate::testing::{supervisor, through_bytes};
     use crate::{Command, Span, level};
 
@@ -118,7 +68,7 @@ mod tests {
         let mut s = Scene::new();
         s.world.ok(Command::SetLevel { level: at_level });
         let busy = DeclineReason { reason: "busy".to_owned(), excluded: Span::seconds(30) };
-        s.world.ok(Command::SetDeclineReasons { reasons: vec![busy], by: supervisor() });
+        s.world.ok(DomainSetting::DeclineReasons(vec![busy]).set(supervisor()));
         s.offered();
         let once = |s: &mut Scene| {
             let (offer, _) = s.world.offer_of(s.id).expect("offered");

@@ -1,76 +1,8 @@
-//! Conversations that ring at several agents at once, and what is stored of that beside a domain, from level 11 on.
+//! Conversations that are offered to several agents at once.
 
-use super::addition::{Addition, AdditionPiece, parts};
-use super::moving::Piece;
-use super::{AgentNo, ConvNo, Conversation, Cx, Domain, Offer, QueueNo};
+use super::{AgentNo, ConvNo, Conversation, Cx, Domain, Offer};
 use crate::event::{OfferEnd, Revoked};
-use crate::level;
 use crate::shard::PlantedBug;
-use serde::{Deserialize, Serialize};
-use std::iter::once;
-
-/// What is stored of ringing beside a domain.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct RingBeside {
-    /// Queues that offer to several, and to how many.
-    queues: Vec<(QueueNo, u8)>,
-    /// Offers beside a conversation's first one, in the order of their numbers.
-    offers: Vec<(ConvNo, Vec<Offer>)>,
-}
-
-/// Some of what [`RingBeside`] is stored as: its fields, in order.
-#[derive(Debug, Serialize)]
-#[serde(untagged)]
-pub(crate) enum RingPiece<'a> {
-    Count(usize),
-    Queue(QueueNo, u8),
-    Offers(ConvNo, &'a [Offer]),
-}
-
-impl Addition for RingBeside {
-    const NAME: &'static str = "ring";
-    const SINCE: u32 = level::RING;
-    const SENT_AS: fn(Box<Self>) -> Piece = Piece::Ring;
-
-    fn is_in(domain: &Domain) -> bool {
-        // What rings at several goes on when its queue no longer does that.
-        domain.ringing_queues().next().is_some() || domain.with_more_offers().next().is_some()
-    }
-
-    fn of(domain: &Domain) -> Self {
-        Self {
-            queues: domain.ringing_queues().collect(),
-            offers: domain.with_more_offers().map(|(no, offers)| (no, offers.to_vec())).collect(),
-        }
-    }
-
-    fn pieces(domain: &Domain) -> impl Iterator<Item = AdditionPiece<'_>> + Send {
-        once(RingPiece::Count(domain.ringing_queues().count()))
-            .chain(domain.ringing_queues().map(|(no, ring)| RingPiece::Queue(no, ring)))
-            .chain(once(RingPiece::Count(domain.with_more_offers().count())))
-            .chain(domain.with_more_offers().map(|(no, offers)| RingPiece::Offers(no, offers)))
-            .map(AdditionPiece::Ring)
-    }
-
-    fn parts(self) -> Vec<Self> {
-        let queues = parts(self.queues).map(|queues| Self { queues, ..Self::default() });
-        let offers = parts(self.offers).map(|offers| Self { offers, ..Self::default() });
-        queues.chain(offers).collect()
-    }
-
-    fn put(self, domain: &mut Domain) {
-        for (no, ring) in self.queues {
-            if let Some(queue) = domain.queues.get_mut(no.0) {
-                queue.ring = ring;
-            }
-        }
-        for (no, offers) in self.offers {
-            if let Some(conversation) = domain.conversations.get_mut(&no) {
-                conversation.also = Some(Box::new(offers));
-            }
-        }
-    }
-}
 
 impl Conversation {
     /// Its live offers, in the order of their numbers.
@@ -109,14 +41,6 @@ impl Conversation {
 }
 
 impl Domain {
-    fn ringing_queues(&self) -> impl Iterator<Item = (QueueNo, u8)> {
-        self.queues.iter().filter(|queue| queue.ring > 1).map(|queue| (queue.no, queue.ring))
-    }
-
-    fn with_more_offers(&self) -> impl Iterator<Item = (ConvNo, &[Offer])> {
-        self.conversations.values().filter_map(|conv| Some((conv.no, conv.also.as_deref()?.as_slice())))
-    }
-
     /// Makes an agent's offer of a conversation the first one.
     pub(crate) fn bring_forward(&mut self, no: ConvNo, agent: AgentNo) {
         if self.conv(no).also.is_none() {

@@ -204,7 +204,7 @@ impl Domain {
             Action::SendTo(_) | Action::ToInbox | Action::Close { .. } if conversation.calling.is_some() => {
                 false
             }
-            Action::CallBack => self.callback.is_some() && conversation.calling.is_none(),
+            Action::CallBack => self.settings.callback.is_some() && conversation.calling.is_none(),
             Action::Ask(criteria) => {
                 let (steps, asked) = (self.numbered(criteria), conversation.seeking.as_deref());
                 asked.map_or(&[][..], |seeking| &seeking.steps) != &*steps
@@ -248,7 +248,7 @@ impl Domain {
             }
             Action::SendTo(touchpoint) => self.send_by_rule(cx, no, touchpoint),
             Action::CallBack => {
-                let terms = self.callback.expect("just looked at");
+                let terms = self.settings.callback.expect("just looked at");
                 self.call_back(cx, no, terms, String::new(), None);
                 self.set_rule_due(no);
             }

@@ -78,7 +78,7 @@ impl EventKind {
             Self::Offered(offered) | Self::OfferedBecause(offered, _) => {
                 Subject::Conversation(offered.conversation)
             }
-            Self::ChangedBy { what, .. } => *what,
+            Self::ChangedBy { what, .. } | Self::SettingsChanged { of: what, .. } => *what,
         }
     }
 
@@ -181,6 +181,7 @@ impl EventKind {
             | Self::InterruptibleChanged { .. }
             | Self::DevicesChanged { .. }
             | Self::DeclineReasonsChanged { .. }
+            | Self::SettingsChanged { .. }
             // The desk is told what follows.
             | Self::ChangedBy { .. }
             | Self::Overdrawn { .. }

@@ -67,7 +67,7 @@ pub(super) fn kept(step: &Step<'_>, ghost: &Ghost) -> Vec<String> {
     for event in step.events {
         told.take(event);
     }
-    let (has, now, mut broken) = (step.after.summary.callback, step.after.now, Vec::new());
+    let (has, now, mut broken) = (step.after.summary.settings.callback, step.after.now, Vec::new());
     if told.settings.is_some_and(|told| told != has) {
         broken.push(format!("the domain was to call back by {:?} and does by {has:?}", told.settings));
     }
@@ -104,7 +104,7 @@ pub(super) fn resumed(step: &Step<'_>, ghost: &Ghost) -> Vec<String> {
             wrong("somebody had it before");
         }
         let Some(before) = step.before else { continue };
-        let within = before.summary.callback.map_or(0, |settings| settings.resume_within.0);
+        let within = before.summary.settings.callback.map_or(0, |settings| settings.resume_within.0);
         let Some(former) = before.conversations.get(from) else {
             wrong("that is forgotten");
             continue;

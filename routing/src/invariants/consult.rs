@@ -28,7 +28,7 @@ pub(super) fn taken_over(step: &Step<'_>) -> Vec<String> {
 /// For R-18: conversations that wait again since their owner is gone, though somebody was consulted about them.
 pub(super) fn left_alone(step: &Step<'_>) -> Vec<String> {
     // A transfer is its owner's own decision.
-    if matches!(step.entry.request.command, Command::Transfer { .. } | Command::TransferAnew { .. }) {
+    if matches!(step.entry.request.command, Command::Transfer { .. }) {
         return Vec::new();
     }
     let waits = consulted(step).filter_map(|(before, offer)| {

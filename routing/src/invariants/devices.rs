@@ -31,6 +31,6 @@ pub(super) fn too_many(step: &Step<'_>) -> Option<String> {
         _ => None,
     });
     let (agent, live): (AgentId, _) = joined?;
-    let most = usize::from(step.after.summary.devices);
+    let most = usize::from(step.after.summary.settings.devices);
     (live.len() > most).then(|| format!("{agent} is on {} devices, {most} are allowed", live.len()))
 }

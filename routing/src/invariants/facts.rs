@@ -132,12 +132,12 @@ pub fn is_blocked(
     channel: Channel,
     but_for: impl Fn(&OfferView) -> bool,
 ) -> bool {
-    blocked_by(&view.summary.channel_rules, channel, works_on(view, agent, but_for)).is_some()
+    blocked_by(&view.summary.settings.channel_rules, channel, works_on(view, agent, but_for)).is_some()
 }
 
 /// Whether two channels look at the same free points: both can be interrupted, or neither.
 pub fn alike(view: &DomainView, one: Channel, other: Channel) -> bool {
-    let interruptible = view.summary.interruptible;
+    let interruptible = view.summary.settings.interruptible;
     interruptible.contains(one) == interruptible.contains(other)
 }
 
@@ -148,7 +148,7 @@ pub fn counted(
     channel: Channel,
     but_for: impl Fn(&OfferView) -> bool,
 ) -> u32 {
-    let interruptible = view.summary.interruptible;
+    let interruptible = view.summary.settings.interruptible;
     let counts = |of: Channel| interruptible.contains(channel) || !interruptible.contains(of);
     let held = agent.holdings.iter().filter(|holding| counts(holding.channel)).map(|holding| holding.weight);
     let offers = agent.offers.iter().filter(|offer| {

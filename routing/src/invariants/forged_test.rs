@@ -4,7 +4,7 @@ use super::{Ghost, Step, Violation, check_all};
 use crate::command::{Arrival, Desk, Intent};
 use crate::entry::{Entry, RequestId};
 use crate::scene::{Scene, lunch, names};
-use crate::settings::{DomainSettings, QueueSettings};
+use crate::settings::{DomainSetting, DomainSettings, QueueSetting, QueueSettings};
 use crate::testing::{DOMAIN, World, supervisor};
 use crate::view::DomainView;
 use crate::{
@@ -26,10 +26,10 @@ const ROWS: [Row; 5] = [
         "an agent is on more devices than are allowed",
         |s| {
             s.world.ok(Command::SetLevel { level: level::LATEST });
-            s.world.ok(Command::SetDevices { most: 2, by: supervisor() });
+            s.world.ok(DomainSetting::Devices(2).set(supervisor()));
         },
         |s| Command::OpenSession { agent: s.b.agent },
-        |seen, _| seen.after.summary.devices = 1,
+        |seen, _| seen.after.summary.settings.devices = 1,
         "R-3",
     ),
     (
@@ -38,7 +38,7 @@ const ROWS: [Row; 5] = [
         |s| {
             let (customer, reference) = (String::new(), String::new());
             let (touchpoint, priority) = (s.voice, Some(Priority(3)));
-            Command::Start(Arrival { touchpoint, customer, reference, priority, continues: None })
+            Command::Start(Arrival { reference, priority, ..Arrival::new(touchpoint, customer) })
         },
         |seen, _| seen.after.conversations.values_mut().for_each(|call| call.priority = Priority(5)),
         "R-3",
@@ -57,8 +57,8 @@ const ROWS: [Row; 5] = [
     (
         "what rings at two agents rings first where it was offered last",
         |s| {
-            s.world.ok(Command::SetLevel { level: level::RING });
-            s.world.ok(Command::SetRing { queue: s.queue, agents: 2, by: supervisor() });
+            s.world.ok(Command::SetLevel { level: level::RELEASED });
+            s.world.ok(QueueSetting::SimultaneousOffers(2).set(s.queue, supervisor()));
             s.ready(s.a);
             s.ready(s.b);
             s.waiting();

@@ -66,7 +66,7 @@ pub(super) fn sent_away(step: &Step<'_>, ghost: &Ghost) -> Vec<String> {
     let unduly = idle.filter_map(|(event, id)| {
         let agent = before.agents.get(&id)?;
         let seen = ghost.presence.seen.get(&id).copied().unwrap_or_default().max(agent.idle_since);
-        let Some(after) = before.summary.idle_timeout else {
+        let Some(after) = before.summary.settings.idle_timeout else {
             return Some(format!("{id} is idle, without a time-out"));
         };
         let busy = !agent.holdings.is_empty();
@@ -82,7 +82,7 @@ pub(super) fn sent_away(step: &Step<'_>, ghost: &Ghost) -> Vec<String> {
 pub(super) fn overdue(step: &Step<'_>) -> impl Iterator<Item = String> {
     let view = step.after;
     step.agents().filter_map(move |agent| {
-        view.summary.idle_timeout?;
+        view.summary.settings.idle_timeout?;
         let waits = agent.takes_offers() && agent.offers.is_empty() && agent.holdings.is_empty();
         (waits && agent.idle_at.is_none_or(|at| at <= view.now))
             .then(|| format!("{} was to be idle at {:?}, it is {:?}", agent.id, agent.idle_at, view.now))

@@ -52,7 +52,10 @@ fn check(step: &Step<'_>, _: &Ghost) -> Vec<String> {
     }
     broken.extend(consult::taken_over(step));
     for (c, offer) in facts::offers_made(step) {
-        let ring = offer.queue.and_then(|queue| step.after.queues.get(&queue)).map_or(1, |queue| queue.ring);
+        let ring = offer
+            .queue
+            .and_then(|queue| step.after.queues.get(&queue))
+            .map_or(1, |queue| queue.settings.simultaneous_offers);
         if c.offers().count() > usize::from(ring) {
             let offers: Vec<_> = c.offers().collect();
             broken.push(format!("{} is to ring at {ring} and rings at {offers:?}", c.id));

@@ -28,7 +28,6 @@ fn check(step: &Step<'_>, _: &Ghost) -> Vec<String> {
             step.entry.request.command,
             Command::Assign { .. }
                 | Command::Transfer { .. }
-                | Command::TransferAnew { .. }
                 | Command::Consult { .. }
                 | Command::Accept { .. }
                 | Command::Connected { .. }

@@ -166,7 +166,7 @@ fn channel_rules(step: &Step<'_>, ghost: &Ghost) -> Option<String> {
         _ => None,
     });
     let told = told.or(ghost.channel_rules.as_ref())?;
-    let has = &step.after.summary.channel_rules;
+    let has = &step.after.summary.settings.channel_rules;
     (told != has).then(|| format!("the domain was given the rules {told:?} and has {has:?}"))
 }
 
@@ -176,7 +176,7 @@ fn interruptible(step: &Step<'_>, ghost: &Ghost) -> Option<String> {
         EventKind::InterruptibleChanged { channels, .. } => Some(*channels),
         _ => None,
     });
-    let (told, has) = (told.or(ghost.interruptible)?, step.after.summary.interruptible);
+    let (told, has) = (told.or(ghost.interruptible)?, step.after.summary.settings.interruptible);
     (told != has).then(|| format!("{told:?} was said to be interruptible, and {has:?} is"))
 }
 
@@ -187,7 +187,7 @@ fn decline_reasons(step: &Step<'_>, ghost: &Ghost) -> Option<String> {
         _ => None,
     });
     let told = told.or(ghost.decline_reasons.as_ref())?;
-    let has = &step.after.summary.decline_reasons;
+    let has = &step.after.summary.settings.decline_reasons;
     (told != has).then(|| format!("declines were to exclude by {told:?} and do by {has:?}"))
 }
 
@@ -198,7 +198,7 @@ fn handling(step: &Step<'_>, ghost: &Ghost) -> Option<String> {
         _ => None,
     });
     let told = told.or(ghost.handling.as_ref())?;
-    let has = &step.after.summary.handling;
+    let has = &step.after.summary.settings.handling;
     (told != has).then(|| format!("the domain was to handle contacts by {told:?} and does by {has:?}"))
 }
 
@@ -281,6 +281,7 @@ mod tests {
     use crate::handling::Handling;
     use crate::policy::{Policy, Target};
     use crate::scene::Scene;
+    use crate::settings::{DomainSetting, QueueSetting};
     use crate::testing::{DOMAIN, supervisor};
     use crate::view::DomainView;
     use crate::{Channel, ChannelSet, Span, level};
@@ -298,10 +299,10 @@ mod tests {
     #[test]
     fn what_is_connected_does_not_vanish() {
         let mut s = Scene::new();
-        s.world.ok(Command::SetLevel { level: level::HANDLING });
+        s.world.ok(Command::SetLevel { level: level::RELEASED });
         let mut handling = Handling::default();
         handling.connect[Channel::Voice.index()] = Some(Span::seconds(9));
-        s.world.ok(Command::SetHandling { handling, by: supervisor() });
+        s.world.ok(DomainSetting::Handling(handling).set(supervisor()));
         s.offered();
         s.world.accept(s.id);
         let before = s.world.shard.view(DOMAIN).expect("made");
@@ -352,37 +353,37 @@ mod tests {
         type Row = (fn(&Scene) -> Command, fn(&mut DomainView));
         let table: [Row; 8] = [
             (
-                |_| Command::SetCallback { callback: Some(CALLBACK), by: supervisor() },
-                |view| view.summary.callback = None,
+                |_| DomainSetting::Callback(Some(CALLBACK)).set(supervisor()),
+                |view| view.summary.settings.callback = None,
             ),
             (
-                |_| Command::SetInterruptible { channels: EMAIL, by: supervisor() },
-                |view| view.summary.interruptible = ChannelSet(0),
+                |_| DomainSetting::Interruptible(EMAIL).set(supervisor()),
+                |view| view.summary.settings.interruptible = ChannelSet(0),
             ),
             (
                 |_| {
                     let busy = DeclineReason { reason: "busy".to_owned(), excluded: Span::seconds(5) };
-                    Command::SetDeclineReasons { reasons: vec![busy], by: supervisor() }
+                    DomainSetting::DeclineReasons(vec![busy]).set(supervisor())
                 },
-                |view| view.summary.decline_reasons.clear(),
+                |view| view.summary.settings.decline_reasons.clear(),
             ),
             (
                 |_| {
                     let rule = ChannelRule { effect: Effect::Block, channels: EMAIL, during: ChannelSet(1) };
-                    Command::SetChannelRules { rules: vec![rule], by: supervisor() }
+                    DomainSetting::ChannelRules(vec![rule]).set(supervisor())
                 },
-                |view| view.summary.channel_rules = Default::default(),
+                |view| view.summary.settings.channel_rules = Default::default(),
             ),
             (
                 |_| {
                     let handling = Handling { extend_max: Span::seconds(60), ..Handling::default() };
-                    Command::SetHandling { handling, by: supervisor() }
+                    DomainSetting::Handling(handling).set(supervisor())
                 },
-                |view| view.summary.handling = Handling::default(),
+                |view| view.summary.settings.handling = Handling::default(),
             ),
             (
-                |s| Command::SetRing { queue: s.queue, agents: 2, by: supervisor() },
-                |view| view.queues.values_mut().for_each(|queue| queue.ring = 1),
+                |s| QueueSetting::SimultaneousOffers(2).set(s.queue, supervisor()),
+                |view| view.queues.values_mut().for_each(|queue| queue.settings.simultaneous_offers = 1),
             ),
             (
                 |s| {
@@ -395,7 +396,7 @@ mod tests {
                 |s| {
                     let target = Some(Target { within: Span::seconds(20), percent: 80 });
                     let policy = Policy { rules: Vec::new(), target };
-                    Command::SetPolicy { queue: s.queue, policy, by: supervisor() }
+                    QueueSetting::Policy(policy).set(s.queue, supervisor())
                 },
                 |view| view.queues.values_mut().for_each(|queue| queue.policy.policy = Policy::default()),
             ),

@@ -55,6 +55,7 @@ mod tests {
     use super::*;
     use crate::pace::Pace;
     use crate::scene::Scene;
+    use crate::settings::DomainSetting;
     use crate::testing::{DOMAIN, supervisor};
     use crate::{Channel, ChannelSet, Command, Points, Span, level};
 
@@ -63,13 +64,12 @@ mod tests {
     #[test]
     fn what_was_held_back_until_the_pace_was_reached_is_not_passed_over() {
         let mut s = Scene::new();
-        s.world.ok(Command::SetLevel { level: level::INTERRUPTIBLE });
+        s.world.ok(Command::SetLevel { level: level::RELEASED });
         let channels = ChannelSet::default().with(Channel::Email);
-        s.world.ok(Command::SetInterruptible { channels, by: supervisor() });
-        s.world.ok(Command::SetPace {
-            pace: Some(Pace { offers: 2, per: Span::seconds(60) }),
-            by: supervisor(),
-        });
+        s.world.ok(DomainSetting::Interruptible(channels).set(supervisor()));
+        s.world
+            .ok(DomainSetting::OfferRateLimit(Some(Pace { offers: 2, per: Span::seconds(60) }))
+                .set(supervisor()));
         s.set(|settings| {
             settings.weights[Channel::Chat.index()] = Points(30);
             settings.weights[Channel::Email.index()] = Points(60);
@@ -82,6 +82,8 @@ mod tests {
         let mut before = s.world.shard.view(DOMAIN).expect("made");
         assert_eq!(before.agents[&s.a.agent].held_for.map(|(held, _)| held), Some(held));
 
+        // Only at the first level does a hold outlive the pause of its queue.
+        s.world.shard.domains.get_mut(&DOMAIN).expect("made").index.0.level = level::FIRST;
         let pause = Command::PauseQueue { queue: s.queue, paused: true, by: supervisor() };
         let entry = s.world.entry(DOMAIN, pause, None);
         s.world.effects.clear();

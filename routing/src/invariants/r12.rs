@@ -51,6 +51,6 @@ fn check(step: &Step<'_>, ghost: &Ghost) -> Vec<String> {
 /// The longest time for which a domain excludes anybody.
 fn excludes_at_most(domain: &DomainSummary) -> Span {
     let settings = &domain.settings;
-    let by_reason = domain.decline_reasons.iter().map(|listed| listed.excluded);
+    let by_reason = domain.settings.decline_reasons.iter().map(|listed| listed.excluded);
     by_reason.fold(settings.exclude_rejected.max(settings.exclude_missed), Ord::max)
 }

@@ -148,7 +148,7 @@ mod tests {
         s.world.ok(Command::DeleteTouchpoint { touchpoint: s.mail });
         s.world.ok(Command::PauseQueue { queue: s.queue, paused: true, by: By::System });
         s.ready(s.b);
-        s.world.ok(Command::Transfer { conversation: s.id, target, fallback, by });
+        s.world.ok(Command::Transfer { conversation: s.id, target, fallback, by, criteria: None });
         s
     }
 

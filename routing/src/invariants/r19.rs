@@ -114,21 +114,12 @@ fn acts(command: &Command) -> (Option<Desk>, Option<OfferId>) {
         | Command::Complete { desk, .. } => (Some(*desk), None),
         Command::SetPresence { by, .. }
         | Command::ForcePresence { by, .. }
-        | Command::SetIdleTimeout { by, .. }
+        | Command::ChangeDomain { by, .. }
         | Command::EndContact { by, .. }
         | Command::Transfer { by, .. }
-        | Command::TransferAnew { by, .. }
         | Command::SetSkills { by, .. }
         | Command::SetCriteria { by, .. }
-        | Command::SetPolicy { by, .. }
-        | Command::SetChannelRules { by, .. }
-        | Command::SetHandling { by, .. }
-        | Command::SetPace { by, .. }
-        | Command::SetCallback { by, .. }
-        | Command::SetRing { by, .. }
-        | Command::SetInterruptible { by, .. }
-        | Command::SetDevices { by, .. }
-        | Command::SetDeclineReasons { by, .. }
+        | Command::ChangeQueue { by, .. }
         | Command::SetIdle { by, .. }
         | Command::ExtendWrapUp { by, .. }
         | Command::Consult { by, .. }

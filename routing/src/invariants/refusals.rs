@@ -46,7 +46,9 @@ impl Told {
         let listed = match end {
             OfferEnd::Rejected { reason } => {
                 let mut views = step.before.into_iter().chain([step.after]);
-                views.all(|view| view.summary.decline_reasons.iter().any(|listed| listed.reason == *reason))
+                views.all(|view| {
+                    view.summary.settings.decline_reasons.iter().any(|listed| listed.reason == *reason)
+                })
             }
             OfferEnd::TimedOut | OfferEnd::NotConnected { .. } => false,
             _ => return,

@@ -11,7 +11,7 @@ pub(super) fn kept(step: &Step<'_>, ghost: &Ghost) -> Vec<String> {
             _ => None,
         });
         let told = told.or_else(|| ghost.rings.get(&queue.id).copied())?;
-        let has = queue.ring;
+        let has = queue.settings.simultaneous_offers;
         (told != has).then(|| format!("{} was to offer to {told} at once and offers to {has}", queue.id))
     });
     differs.collect()

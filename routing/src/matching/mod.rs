@@ -168,7 +168,7 @@ impl Domain {
             return Tried::Held;
         }
         cx.matches_left -= 1;
-        let picked = (cx.level >= level::PICKS).then(|| self.why(cx, no, &found));
+        let picked = (cx.level >= level::RELEASED).then(|| self.why(cx, no, &found));
         self.make_offer(cx, no, agent, found.queue(), None, picked);
         Tried::Offered
     }

@@ -12,7 +12,7 @@ use crate::{Command, LogTime, Rejected, level};
 
 fn scene() -> Scene {
     let mut s = Scene::new();
-    s.world.ok(Command::SetLevel { level: level::PROFICIENT });
+    s.world.ok(Command::SetLevel { level: level::RELEASED });
     change(&mut s, PickPolicy::MostProficient);
     s
 }
@@ -185,7 +185,7 @@ fn a_search_among_opposites_is_bounded() {
 #[test]
 fn below_its_level_it_is_refused() {
     let mut s = Scene::new();
-    let at = level::PROFICIENT - 1;
+    let at = level::FIRST;
     s.world.ok(Command::SetLevel { level: at });
     let settings = QueueSettings { pick: PickPolicy::MostProficient, ..QueueSettings::default() };
     let queue = s.queue;

@@ -12,14 +12,14 @@ impl Domain {
         // A desk that answers by itself would have it before anybody heard it ring.
         let by_hand = matches!(conversation.accept, AcceptMode::Manual { .. });
         let queue = conversation.offer.as_ref().and_then(|offer| offer.queue);
-        by_hand && queue.is_some_and(|queue| self.queue(queue).ring > 1)
+        by_hand && queue.is_some_and(|queue| self.queue(queue).settings.simultaneous_offers > 1)
     }
 
     /// Offers a conversation to as many more agents of the queue that it is offered from as that says, if they are free
     /// and hold their room for nothing else.
     pub(super) fn ring_at_more(&mut self, cx: &mut Cx<'_>, no: ConvNo) {
         let Some(queue) = self.conv(no).offer.as_ref().and_then(|offer| offer.queue) else { return };
-        let ring = usize::from(self.queue(queue).ring);
+        let ring = usize::from(self.queue(queue).settings.simultaneous_offers);
         while self.conv(no).offers().count() < ring && cx.matches_left > 0 {
             let Some(found) = self.pick_spare(cx, no, queue) else { return };
             let Found { agent, .. } = found;
@@ -28,7 +28,7 @@ impl Domain {
                 return;
             }
             cx.matches_left -= 1;
-            let picked = (cx.level >= level::PICKS).then(|| self.why(cx, no, &found));
+            let picked = (cx.level >= level::RELEASED).then(|| self.why(cx, no, &found));
             self.make_offer(cx, no, agent, found.queue(), None, picked);
         }
     }

@@ -4,7 +4,7 @@ use crate::command::{Arrival, By, Decline, TransferFallback, TransferTarget};
 use crate::criteria::{Criteria, LAST_AGENT, Step, StepStatus};
 use crate::event::{EventKind, Place};
 use crate::outcome::DoneWhat;
-use crate::scene::{Scene, lunch, name, names, prefers, requires};
+use crate::scene::{Scene, lunch, names, prefers, requires};
 use crate::testing::{DOMAIN, supervisor, through_bytes};
 use crate::view::{Gate, Stage};
 use crate::{Command, ConversationId, LogTime, QueueId, Span, level};
@@ -221,7 +221,7 @@ fn a_step_goes_on_whatever_comes_of_an_offer_and_starts_anew_after_an_owner() {
     assert_eq!((s.stage(), seeking.at, seeking.until, seeking.joined), ("queued", 1, after(130), false));
     let target = TransferTarget::Queue(s.plain);
     let (conversation, fallback) = (s.id, TransferFallback::Source);
-    s.world.ok(Command::Transfer { conversation, target, fallback, by: supervisor() });
+    s.world.ok(Command::Transfer { conversation, target, fallback, by: supervisor(), criteria: None });
     assert_eq!((s.seeking().at, s.seeking().until), (0, after(130)), "other people: the first step");
 }
 
@@ -234,7 +234,7 @@ fn in_an_inbox_no_clock_runs_and_nobody_is_found() {
     s.world.accept(s.id);
     let target = TransferTarget::Inbox(s.plain);
     let (conversation, fallback) = (s.id, TransferFallback::Source);
-    s.world.ok(Command::Transfer { conversation, target, fallback, by: supervisor() });
+    s.world.ok(Command::Transfer { conversation, target, fallback, by: supervisor(), criteria: None });
     let seeking = s.seeking();
     assert_eq!((s.stage(), seeking.until, seeking.joined), ("in_inbox", None, false));
 }
@@ -341,7 +341,7 @@ fn a_transfer_that_fails_comes_back_to_the_steps_queues() {
         s.pass(3);
         let (conversation, target) = (s.id, TransferTarget::Agent(s.b.agent));
         let fallback = TransferFallback::Queue(s.plain);
-        s.world.ok(Command::Transfer { conversation, target, fallback, by: supervisor() });
+        s.world.ok(Command::Transfer { conversation, target, fallback, by: supervisor(), criteria: None });
         s.away(s.b);
         assert_eq!(queues(&s), [s.plain, far], "{lasts}");
         assert_eq!(s.seeking().until, until, "its clock went on: {lasts}");
@@ -440,15 +440,9 @@ fn a_snapshot_has_all_of_it_and_goes_on_alike() {
             s.world.tick();
             all.extend(s.world.effects.events.clone());
         }
-        let arrival = Arrival {
-            touchpoint: s.voice,
-            customer: String::new(),
-            reference: String::new(),
-            priority: None,
-            continues: None,
-        };
+        let arrival = Arrival::new(s.voice, String::new());
         let criteria = Criteria { steps: vec![requires(&[("de", 1)], 0)] };
-        s.world.ok(Command::StartWith { arrival, criteria });
+        s.world.ok(Command::Start(Arrival { criteria: Some(criteria), ..arrival }));
         all.extend(s.world.effects.events.clone());
         (all, s.world.shard.state_hash())
     });
@@ -488,7 +482,7 @@ fn the_hash_tells_skills_and_criteria_apart() {
 /// what the touchpoint asks of all others.
 fn calls_again(continues: impl Fn(&Scene) -> Option<ConversationId>) -> Scene {
     let mut s = Scene::new();
-    s.world.ok(Command::SetLevel { level: level::LAST_AGENT });
+    s.world.ok(Command::SetLevel { level: level::RELEASED });
     let last = Step { agents: vec![LAST_AGENT], lasts: Some(Span::seconds(20)), ..Step::default() };
     let criteria = Criteria { steps: vec![last] };
     s.world.ok(Command::SetCriteria { touchpoint: s.voice, criteria, by: supervisor() });
@@ -497,7 +491,7 @@ fn calls_again(continues: impl Fn(&Scene) -> Option<ConversationId>) -> Scene {
     s.world.ok(lunch(s.a));
     s.ready(s.b);
     let (customer, reference) = ("c".to_owned(), String::new());
-    let arrival = Arrival { touchpoint, customer, reference, priority: None, continues };
+    let arrival = Arrival { reference, continues, ..Arrival::new(touchpoint, customer) };
     match s.world.ok(Command::Start(arrival)).what {
         DoneWhat::Conversation { id, .. } => s.id = id,
         other => panic!("{other:?}"),
@@ -540,8 +534,8 @@ fn the_last_agent_stands_where_the_list_has_it() {
     ] {
         let criteria = Criteria { steps: vec![Step { agents: given, ..Step::default() }] };
         let (touchpoint, customer, reference) = (s.voice, "c".to_owned(), String::new());
-        let arrival = Arrival { touchpoint, customer, reference, priority: None, continues: Some(former) };
-        let started = s.world.ok(Command::StartWith { arrival, criteria });
+        let arrival = Arrival { reference, continues: Some(former), ..Arrival::new(touchpoint, customer) };
+        let started = s.world.ok(Command::Start(Arrival { criteria: Some(criteria), ..arrival }));
         let DoneWhat::Conversation { id, .. } = started.what else { panic!("{started:?}") };
         s.id = id;
         assert_eq!(s.seeking().criteria.steps[0].agents, named);
@@ -556,24 +550,7 @@ fn a_transfer_ends_the_search_for_the_last_agent() {
     s.world.accept(s.id);
     s.pass(1);
     let (target, fallback, by) = (TransferTarget::Queue(s.plain), TransferFallback::Source, By::Agent(s.a));
-    s.world.ok(Command::Transfer { conversation: s.id, target, fallback, by });
+    s.world.ok(Command::Transfer { conversation: s.id, target, fallback, by, criteria: None });
     assert_eq!(s.world.events(), ["TransferStarted", "Released", "Relaxed", "Waiting", "Offered"]);
     assert_eq!(s.rings(s.id), Some(s.b.agent), "it has been idle for longer");
-}
-
-#[test]
-fn the_last_agent_is_of_a_level() {
-    let mut s = raised();
-    s.waiting();
-    let last = || Criteria { steps: vec![Step { agents: vec![LAST_AGENT], ..Step::default() }] };
-    let by = supervisor();
-    let commands = [
-        Command::SetCriteria { touchpoint: s.voice, criteria: last(), by: by.clone() },
-        Command::ChangeCriteria { conversation: s.id, criteria: last(), by },
-    ];
-    commands.iter().for_each(|command| assert_eq!(name(&s.world.refused(command.clone())), "Level"));
-    s.world.ok(Command::SetLevel { level: level::LAST_AGENT });
-    for command in commands {
-        s.world.ok(command);
-    }
 }

@@ -10,7 +10,7 @@ use crate::{Channel, Command, EventKind, LogTime, Points, Priority, Rejected, le
 
 fn raised(policy: PickPolicy) -> Scene {
     let mut s = Scene::new();
-    s.world.ok(Command::SetLevel { level: level::PICKS });
+    s.world.ok(Command::SetLevel { level: level::RELEASED });
     let queue = s.queue;
     let settings = QueueSettings { pick: policy, ..s.world.shard.queue(queue).expect("made").settings };
     s.world.ok(Command::UpdateQueue { queue, settings });
@@ -78,10 +78,10 @@ fn why_pau_and_not_lola() {
 #[test]
 fn below_its_level_offers_say_nothing_and_the_order_is_refused() {
     let mut s = Scene::new();
-    s.world.ok(Command::SetLevel { level: level::PICKS - 1 });
+    s.world.ok(Command::SetLevel { level: level::FIRST });
     let (queue, settings) =
         (s.queue, QueueSettings { pick: PickPolicy::LeastFlexible, ..QueueSettings::default() });
-    let at = level::PICKS - 1;
+    let at = level::FIRST;
     let create = Command::CreateQueue { settings: settings.clone() };
     assert_eq!(s.world.refused(create), Rejected::Level { level: at });
     assert_eq!(s.world.refused(Command::UpdateQueue { queue, settings }), Rejected::Level { level: at });
@@ -218,7 +218,7 @@ fn those_who_are_named_dedicated_or_chosen() {
     s.waiting();
     let target = TransferTarget::Agent(s.b.agent);
     let (conversation, fallback) = (s.id, TransferFallback::LastQueues);
-    s.world.ok(Command::Transfer { conversation, target, fallback, by: supervisor() });
+    s.world.ok(Command::Transfer { conversation, target, fallback, by: supervisor(), criteria: None });
     let (agent, picked) = last(&s);
     assert_eq!((agent, picked.way, picked.passed_over.len()), (s.b.agent, Way::Transfer, 0));
 }

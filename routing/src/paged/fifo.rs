@@ -30,6 +30,7 @@ fn at(number: u64) -> usize {
 }
 
 impl<T> Fifo<T> {
+    #[cfg(test)]
     pub(crate) fn len(&self) -> usize {
         usize::try_from(self.next - self.first).expect("what is in memory is counted by a word")
     }

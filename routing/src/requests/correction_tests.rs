@@ -168,14 +168,13 @@ fn a_leader_that_is_behind_for_seconds_sets_nothing_back() {
 
 #[test]
 fn a_corrected_table_is_stored_and_one_that_never_was_is_stored_as_before() {
-    let config = bincode::config::standard();
     let mut fixture = Fixture::new(level::CLOCKS);
     fixture.run_ahead(HOUR, 600);
     let (clock, floor) = fixture.table.clock_and_floor();
     let Floor::At(floor_ms) = floor else { panic!("{floor:?}") };
-    let encoded = |value: &Floor| bincode::serde::encode_to_vec(value, config).expect("stored");
-    assert_eq!(encoded(&floor), bincode::serde::encode_to_vec(Some(floor_ms), config).expect("stored"));
-    assert_eq!(encoded(&Floor::None), bincode::serde::encode_to_vec(None::<u64>, config).expect("stored"));
+    let encoded = |value: &Floor| codec::encode(&value);
+    assert_eq!(encoded(&floor), codec::encode(&Some(floor_ms)));
+    assert_eq!(encoded(&Floor::None), codec::encode(&None::<u64>));
     assert!(clock.is_some());
 
     fixture.leader_off_ms = 0;
@@ -184,8 +183,8 @@ fn a_corrected_table_is_stored_and_one_that_never_was_is_stored_as_before() {
         fixture.now_ms += 1_000;
     }
     assert!(matches!(fixture.table.clock_and_floor().1, Floor::Corrected(Some(_), _)));
-    let bytes = bincode::serde::encode_to_vec(&fixture.table, config).expect("stored");
-    let (restored, _): (Table, _) = bincode::serde::decode_from_slice(&bytes, config).expect("read");
+    let bytes = codec::encode(&fixture.table);
+    let restored: Table = codec::decode(&bytes).expect("read");
     assert_eq!(restored, fixture.table);
 }
 

@@ -120,8 +120,7 @@ fn what_is_stored_comes_back_the_same() {
         meet(&mut requests, ms, made_at(ms + ahead_ms, 1));
     }
     assert!(requests.floor_ms.is_some() && requests.ahead.len() == 2 && requests.order.len() == 1);
-    let config = bincode::config::standard();
-    let bytes = bincode::serde::encode_to_vec(&requests, config).expect("stored");
-    let (restored, _): (Small, _) = bincode::serde::decode_from_slice(&bytes, config).expect("read");
+    let bytes = codec::encode(&requests);
+    let restored: Small = codec::decode(&bytes).expect("read");
     assert_eq!(restored, requests);
 }

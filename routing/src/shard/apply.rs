@@ -2,17 +2,17 @@
 
 use super::{PlantedBug, Shard};
 use crate::commands::{self, About, Answer};
-use crate::digest::digest;
 use crate::domain::{Cx, Domain};
 use crate::effects::Alarm;
+use crate::entry::Request;
 use crate::event::{EventKind, Subject};
-use crate::fixed::Mix;
 use crate::outcome::{Done, DoneWhat};
 use crate::requests::Seen;
 use crate::settings::DomainSettings;
 use crate::settings::limits::{EXPIRIES_PER_ENTRY_MAX, MATCHES_PER_ENTRY_MAX};
-use crate::{AccountId, Command, DomainId, Effects, Entry, Outcome, Rejected, Sequence, Version, level};
-use std::hash::Hasher;
+use crate::{
+    AccountId, Command, DomainId, Effects, Entry, Outcome, Rejected, Sequence, Version, level, released,
+};
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
 impl Shard {
@@ -132,13 +132,18 @@ impl Shard {
         }
         let mut content = 0;
         if let Some(request_id) = request.id {
-            content = content_of(entry);
+            content = content_of(entry, cx.level, &mut self.index.0.scratch);
             let window = domain.settings.request_window;
             match domain.requests.meet(request_id, &content, cx.now, entry.wall_ms, window, cx.level) {
                 Seen::New => {}
                 Seen::Answered(outcome) if !cx.planted(PlantedBug::RequestsForgotten) => return outcome,
                 Seen::Answered(_) => {}
-                Seen::Reused => return Err(Rejected::RequestIdReused),
+                Seen::Reused => {
+                    // The first attempt may have come before the level rose.
+                    let first = released::request_hash(request)
+                        .and_then(|hash| domain.requests.answer(request_id, &hash));
+                    return first.unwrap_or(Err(Rejected::RequestIdReused));
+                }
                 Seen::TooOld => return Err(Rejected::RequestTooOld { window_s: window.0 / 1_000_000 }),
             }
         }
@@ -171,7 +176,7 @@ impl Shard {
         }
         let window = settings.request_window;
         let mut domain = Domain::new(entry.request.domain, account, settings.clone());
-        let content = content_of(entry);
+        let content = content_of(entry, self.level, &mut self.index.0.scratch);
         if let Some(id) = entry.request.id
             && let Seen::TooOld =
                 domain.requests.meet(id, &content, self.now, entry.wall_ms, window, self.level)
@@ -191,10 +196,16 @@ impl Shard {
     }
 }
 
-fn content_of(entry: &Entry) -> u64 {
-    let mut hasher = Mix::default();
-    digest(&*entry.request.content(), &mut hasher);
-    hasher.finish()
+/// The hash by which the repetition of a request is recognised. It is part of the state, so it follows the level.
+fn content_of(entry: &Entry, level: u32, scratch: &mut codec::Writer) -> u64 {
+    let released = if level <= level::RELEASED { released::request_hash(&entry.request) } else { None };
+    released.unwrap_or_else(|| {
+        // Id and domain are the key under which it is kept.
+        let Request { id: _, domain: _, expected_version, command } = &*entry.request.content();
+        scratch.clear();
+        scratch.push(&(expected_version, command));
+        twox_hash::XxHash3_64::oneshot(scratch.bytes())
+    })
 }
 
 /// Does something with a domain; a panic quarantines the domain, the same way on every replica.
@@ -249,7 +260,8 @@ impl Domain {
 
     fn command(&mut self, cx: &mut Cx<'_>, entry: &Entry) -> Result<Answer, Rejected> {
         if let Command::CreateDomain { account, settings } = &entry.request.command {
-            return if *account == self.account && *settings == self.settings {
+            let same = self.settings.clone().with_basics(settings) == self.settings;
+            return if *account == self.account && same {
                 commands::checks::done(DoneWhat::Ok, Subject::Domain(self.id))
             } else {
                 Err(Rejected::DomainExists)

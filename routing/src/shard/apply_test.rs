@@ -5,7 +5,7 @@ use crate::settings::{AgentSettings, DomainSettings};
 use crate::testing::{DOMAIN, World};
 use crate::view::Stage;
 use crate::{
-    AccountId, AgentId, Alarm, Channel, ChannelSet, Command, DomainId, Effects, Rejected, Span, level,
+    AccountId, AgentId, Alarm, Channel, ChannelSet, Command, DomainId, Effects, Rejected, Shard, Span, level,
 };
 
 #[test]
@@ -20,9 +20,8 @@ fn a_panic_quarantines_its_domain_only_and_a_restart_does_not_loop() {
     assert_eq!(world.effects.alarms, [Alarm::Quarantined { domain: DOMAIN, reason: "boom".to_owned() }]);
     assert_eq!(world.events(), ["Quarantined"]);
     assert_eq!(world.effects.events[0].sequence.0, before + 1, "dense");
-    let bytes = bincode::serde::encode_to_vec(&world.shard, bincode::config::standard()).expect("serialises");
-    let (restored, _): (crate::Shard, _) =
-        bincode::serde::decode_from_slice(&bytes, bincode::config::standard()).expect("deserialises");
+    let bytes = world.shard.encode();
+    let restored: crate::Shard = Shard::decode(&bytes).expect("deserialises");
     assert!(restored == world.shard);
     world.shard = restored;
     assert_eq!(

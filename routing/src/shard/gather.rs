@@ -59,12 +59,13 @@ impl Shard {
                 }
                 Some(Hold { domain, side: Side::Coming(coming), .. }) if !best.contains_key(&domain) => {
                     if coming.whole {
-                        shard.settle_in(*coming, &mut Effects::default());
+                        shard.settle_in(coming.at, &mut Effects::default());
                         done.places.insert(domain, id);
                     }
                 }
                 Some(_) | None => {}
             }
+            shard.coming = None;
         }
         done.places.extend(best.into_iter().map(|(domain, (_, home))| (domain, home)));
         done.lost = away.into_iter().filter(|domain| !done.places.contains_key(domain)).collect();

@@ -6,7 +6,7 @@ use crate::domain::MovePiece;
 use crate::entry::{Entry, Position, Request};
 use crate::outcome::DoneWhat;
 use crate::scene::Scene;
-use crate::settings::DomainSettings;
+use crate::settings::{DomainSetting, DomainSettings, QueueSetting};
 use crate::testing::DOMAIN;
 use crate::{AccountId, Command, DomainId, Effects, Event, LogTime, Rejected, ShardId, Span, level};
 
@@ -48,8 +48,8 @@ fn empty(level: u32) -> Shard {
 fn two() -> (Scene, Shard) {
     let mut scene = Scene::new();
     scene.offered();
-    scene.world.ok(Command::SetLevel { level: level::MOVES });
-    (scene, empty(level::MOVES))
+    scene.world.ok(Command::SetLevel { level: level::RELEASED });
+    (scene, empty(level::RELEASED))
 }
 
 /// The shard's log time goes on by so many microseconds.
@@ -68,10 +68,9 @@ fn freeze(number: u64) -> MovePart {
 
 fn pieces(shard: &mut Shard) -> Vec<MovePiece> {
     // As they arrive: what is not encoded stays behind.
-    let config = bincode::config::standard();
     let sent = |piece: MovePiece| {
-        let bytes = bincode::serde::encode_to_vec(piece, config).expect("serialises");
-        bincode::serde::decode_from_slice(&bytes, config).expect("deserialises").0
+        let bytes = codec::encode(&piece);
+        codec::decode(&bytes).expect("deserialises")
     };
     shard.leaving().expect("it rests").pieces().map(sent).collect()
 }
@@ -181,8 +180,8 @@ fn the_record_comes_along_dense_and_not_beyond_the_domain() {
 #[test]
 fn nothing_moves_below_the_level_nor_what_is_quarantined() {
     let (mut scene, _) = two();
-    let mut low = empty(level::MOVES - 1);
-    let refused = Err(Rejected::Level { level: level::MOVES - 1 });
+    let mut low = empty(level::FIRST);
+    let refused = Err(Rejected::Level { level: level::FIRST });
     assert_eq!(ask(&mut low, DOMAIN, freeze(5)), refused);
     assert_eq!(ask(&mut low, DOMAIN, MovePart::End { number: 5, placed: false }), refused);
     scene.world.apply(Command::Panic { message: "on purpose".to_owned() }).expect_err("quarantined");
@@ -257,9 +256,8 @@ fn move_encoded(here: &mut Shard, there: &mut Shard) {
     for (part, piece) in all.chunks(1).enumerate() {
         let part = u32::try_from(part).expect("few");
         ask(there, DOMAIN, take(5, part, part as usize + 1 == all.len(), piece)).expect("taken");
-        let config = bincode::config::standard();
-        let bytes = bincode::serde::encode_to_vec(&*there, config).expect("serialises");
-        let again = bincode::serde::decode_from_slice::<Shard, _>(&bytes, config).expect("deserialises").0;
+        let bytes = there.encode();
+        let again = Shard::decode(&bytes).expect("deserialises");
         assert_eq!(again, *there, "part {part}");
         *there = again;
     }
@@ -284,7 +282,7 @@ fn skills_and_criteria_come_along() {
     scene.ready(scene.b);
     scene.pass(6);
     scene.world.tick();
-    let mut there = empty(level::SKILLS);
+    let mut there = empty(level::RELEASED);
     let here = &mut scene.world.shard;
     let before = here.view(DOMAIN).expect("here");
     let asks = before.conversations[&scene.id].seeking.clone().expect("it asks for something");
@@ -309,7 +307,7 @@ fn policies_come_along() {
     use crate::Span;
     use crate::policy::{Action, Policy, Rule, Target};
     let mut scene = Scene::new();
-    scene.world.ok(Command::SetLevel { level: level::POLICIES });
+    scene.world.ok(Command::SetLevel { level: level::RELEASED });
     let (queue, by) = (scene.queue, crate::testing::supervisor());
     let closes = |after| Rule {
         after: Span::seconds(after),
@@ -318,13 +316,13 @@ fn policies_come_along() {
     };
     let target = Some(Target { within: Span::seconds(20), percent: 80 });
     let first = Policy { rules: vec![closes(20)], target };
-    scene.world.ok(Command::SetPolicy { queue, policy: first, by: by.clone() });
+    scene.world.ok(QueueSetting::Policy(first).set(queue, by.clone()));
     scene.abandoned();
     scene.waiting();
-    scene.world.ok(Command::SetPolicy { queue, policy: Policy { rules: vec![closes(90)], target }, by });
+    scene.world.ok(QueueSetting::Policy(Policy { rules: vec![closes(90)], target }).set(queue, by));
     scene.pass(6);
     scene.world.tick();
-    let mut there = empty(level::POLICIES);
+    let mut there = empty(level::RELEASED);
     let here = &mut scene.world.shard;
     let before = here.view(DOMAIN).expect("here");
     let policy = &before.queues[&queue].policy;
@@ -354,16 +352,16 @@ fn channel_rules_come_along() {
     let rule =
         ChannelRule { effect: Effect::Block, channels: set(Channel::Chat), during: set(Channel::Voice) };
     let mut scene = Scene::new();
-    scene.world.ok(Command::SetLevel { level: level::BLOCKS });
+    scene.world.ok(Command::SetLevel { level: level::RELEASED });
     let by = crate::testing::supervisor();
-    scene.world.ok(Command::SetChannelRules { rules: vec![rule], by });
+    scene.world.ok(DomainSetting::ChannelRules(vec![rule]).set(by));
     scene.assigned();
     let touchpoint = scene.world.touchpoint(Channel::Chat, &[scene.queue]);
     let chat = scene.world.start(touchpoint);
-    let mut there = empty(level::BLOCKS);
+    let mut there = empty(level::RELEASED);
     let here = &mut scene.world.shard;
     let before = here.view(DOMAIN).expect("here");
-    assert_eq!(before.summary.channel_rules, [rule]);
+    assert_eq!(before.summary.settings.channel_rules, [rule]);
     move_encoded(here, &mut there);
     assert_eq!(there.view(DOMAIN), Some(before));
     let rings = |there: &Shard| there.conversation(chat).expect("known").offer.is_some();
@@ -385,23 +383,25 @@ fn handling_comes_along() {
     use crate::command::By;
     use crate::handling::Handling;
     let mut scene = Scene::new();
-    scene.world.ok(Command::SetLevel { level: level::HANDLING });
+    scene.world.ok(Command::SetLevel { level: level::RELEASED });
     let mut handling = Handling { extend_max: Span::seconds(60), ..Handling::default() };
     handling.connect[Channel::Voice.index()] = Some(Span::seconds(9));
     handling.idle[Channel::Email.index()] = Some(crate::Points(3));
     let by = crate::testing::supervisor();
-    scene.world.ok(Command::SetHandling { handling, by: by.clone() });
+    scene.world.ok(DomainSetting::Handling(handling).set(by.clone()));
     scene.pulled();
     let mail = scene.id;
     scene.world.ok(Command::SetIdle { conversation: mail, idle: true, by: by.clone() });
     scene.offered();
     let (call, offer) = (scene.id, scene.offer);
     scene.world.accept(call);
-    let mut there = empty(level::HANDLING);
+    let mut there = empty(level::RELEASED);
     let here = &mut scene.world.shard;
     let before = here.view(DOMAIN).expect("here");
     assert!(before.conversations[&call].offer.as_ref().is_some_and(|offer| offer.connecting));
-    assert!(before.conversations[&mail].idle && before.summary.handling.extend_max == Span::seconds(60));
+    assert!(
+        before.conversations[&mail].idle && before.summary.settings.handling.extend_max == Span::seconds(60)
+    );
     move_encoded(here, &mut there);
     assert_eq!(there.view(DOMAIN), Some(before));
     let mut effects = Effects::default();
@@ -419,15 +419,21 @@ fn handling_comes_along() {
 #[test]
 fn what_rings_at_several_comes_along() {
     let mut scene = Scene::new();
-    scene.world.ok(Command::SetLevel { level: level::RING });
+    scene.world.ok(Command::SetLevel { level: level::RELEASED });
     let (queue, by) = (scene.queue, crate::testing::supervisor());
-    scene.world.ok(Command::SetRing { queue, agents: 2, by });
+    scene.world.ok(QueueSetting::SimultaneousOffers(2).set(queue, by));
     scene.ready(scene.b);
     scene.offered();
-    let mut there = empty(level::RING);
+    let mut there = empty(level::RELEASED);
     let here = &mut scene.world.shard;
     let before = here.view(DOMAIN).expect("here");
-    assert_eq!((before.conversations[&scene.id].offers().count(), before.queues[&queue].ring), (2, 2));
+    assert_eq!(
+        (
+            before.conversations[&scene.id].offers().count(),
+            before.queues[&queue].settings.simultaneous_offers
+        ),
+        (2, 2)
+    );
     let second = before.conversations[&scene.id].also[0].clone();
     move_encoded(here, &mut there);
     assert_eq!(there.view(DOMAIN), Some(before));
@@ -444,19 +450,19 @@ fn pace_and_opening_hours_come_along() {
     use crate::hours::{Closing, Hours, Offset, Opening, Schedule, Weekday};
     use crate::pace::Pace;
     let mut scene = Scene::new();
-    scene.world.ok(Command::SetLevel { level: level::PACE.max(level::HOURS) });
+    scene.world.ok(Command::SetLevel { level: level::RELEASED.max(level::RELEASED) });
     let by = crate::testing::supervisor();
     let pace = Some(Pace { offers: 1, per: Span::seconds(60) });
-    scene.world.ok(Command::SetPace { pace, by: by.clone() });
+    scene.world.ok(DomainSetting::OfferRateLimit(pace).set(by.clone()));
     let week = Weekday::ALL.map(|day| (day, Opening { from: 0, to: 86_400 })).to_vec();
     let offsets = vec![Offset { from: 0, east: 0 }];
     let schedule = Some(Schedule { zone: "UTC".to_owned(), offsets, week, dates: Vec::new() });
-    scene.world.ok(Command::SetSchedule { name: "always".to_owned(), schedule, by: by.clone() });
+    scene.world.ok(DomainSetting::Schedule("always".to_owned(), schedule).set(by.clone()));
     let hours = Some(Hours { schedule: "always".to_owned(), closing: Closing::ServeOut });
-    scene.world.ok(Command::SetHours { queue: scene.plain, hours, by });
+    scene.world.ok(QueueSetting::Hours(hours).set(scene.plain, by));
     scene.offered();
     let agent = scene.a.agent;
-    let mut there = empty(level::PACE.max(level::HOURS));
+    let mut there = empty(level::RELEASED.max(level::RELEASED));
     let here = &mut scene.world.shard;
     let before = here.view(DOMAIN).expect("here");
     let until = before.agents[&agent].paced_until.expect("it had its one");
@@ -478,7 +484,7 @@ fn callbacks_come_along() {
     use crate::callback::CallbackSettings;
     use crate::command::Arrival;
     let mut scene = Scene::new();
-    scene.world.ok(Command::SetLevel { level: level::CALLBACK });
+    scene.world.ok(Command::SetLevel { level: level::RELEASED });
     let callback = Some(CallbackSettings {
         attempts: 3,
         retry_after: Span::seconds(60),
@@ -486,12 +492,12 @@ fn callbacks_come_along() {
         expires_after: Span::seconds(600),
         resume_within: Span::seconds(60),
     });
-    scene.world.ok(Command::SetCallback { callback, by: crate::testing::supervisor() });
+    scene.world.ok(DomainSetting::Callback(callback).set(crate::testing::supervisor()));
     scene.abandoned();
     let left = scene.id;
     let again = |touchpoint| {
         let (customer, reference) = ("c".to_owned(), String::new());
-        Command::Start(Arrival { touchpoint, customer, reference, priority: None, continues: Some(left) })
+        Command::Start(Arrival { reference, continues: Some(left), ..Arrival::new(touchpoint, customer) })
     };
     let voice = scene.voice;
     let resumed = scene.world.ok(again(voice));
@@ -499,7 +505,7 @@ fn callbacks_come_along() {
     let rests = scene.world.start(voice);
     let not_before = Some(Span::seconds(50));
     scene.world.ok(Command::RequestCallback { conversation: rests, contact: "9".to_owned(), not_before });
-    let mut there = empty(level::CALLBACK);
+    let mut there = empty(level::RELEASED);
     let here = &mut scene.world.shard;
     let before = here.view(DOMAIN).expect("here");
     assert!(

@@ -7,53 +7,54 @@
 use super::{PlantedBug, Shard};
 use crate::command::MovePart;
 use crate::commands::checks::invalid;
-use crate::domain::{Domain, DomainPiece, MovePiece, Unindexed};
+use crate::domain::{Domain, MovePiece, Piece};
 use crate::outcome::{Done, DoneWhat};
 use crate::{Alarm, DomainId, Effects, Event, LogTime, Outcome, Rejected, Sequence, ShardId, Version, level};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
-/// What a shard knows of moves. Stored after the domains from [`level::MOVES`] on.
+/// What a shard knows of moves.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Moves {
     /// The last move that is over here.
-    pub(super) last: u64,
+    pub(crate) last: u64,
     /// Where domains went that were here. Bounded by the domains of a cluster.
-    pub(super) gone: BTreeMap<DomainId, ShardId>,
+    pub(crate) gone: BTreeMap<DomainId, ShardId>,
     /// By how many microseconds a domain's log time is ahead of its shard's, where it came from
     /// another one: each shard has a log time of its own, and a domain's never jumps.
-    pub(super) ahead: BTreeMap<DomainId, i64>,
+    pub(crate) ahead: BTreeMap<DomainId, i64>,
     /// The move that the shard takes part in.
-    pub(super) hold: Option<Hold>,
+    pub(crate) hold: Option<Hold>,
 }
 
 /// One side of a move.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) struct Hold {
-    pub(super) number: u64,
-    pub(super) domain: DomainId,
-    pub(super) side: Side,
+pub(crate) struct Hold {
+    pub(crate) number: u64,
+    pub(crate) domain: DomainId,
+    pub(crate) side: Side,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) enum Side {
+pub(crate) enum Side {
     /// It is among the domains, and rests since this instant of its log time.
     Leaving { to: ShardId, at: LogTime },
     /// It is here as far as it has come.
-    Coming(Box<Coming>),
+    Coming(Coming),
 }
 
-/// A domain that is on its way here.
+/// Progress of the domain that is on its way here (`Shard::coming`).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) struct Coming {
+pub(crate) struct Coming {
     /// Parts that are here.
-    pub(super) parts: u32,
+    pub(crate) parts: u32,
     /// Whether that is all of them.
-    pub(super) whole: bool,
+    pub(crate) whole: bool,
     /// The domain's log time when it was stopped: it goes on from there.
-    pub(super) at: LogTime,
-    pub(super) domain: Unindexed,
+    pub(crate) at: LogTime,
+    /// Whether release 2d9a98c sent them, which cut a domain into other parts.
+    pub(crate) released: bool,
 }
 
 /// Where a domain stands with a shard.
@@ -85,81 +86,15 @@ pub struct Leaving {
 impl Leaving {
     /// What is sent, in this order; the same on every replica.
     pub fn pieces(&self) -> impl Iterator<Item = MovePiece> {
-        self.domain.move_pieces(self.at)
+        let forgets = self.domain.planted(PlantedBug::MovedWithoutRequests);
+        self.domain.pieces(self.at).filter(move |piece| !(forgets && piece.is_answer())).map(Piece::into_move)
     }
-}
-
-/// Some of what [`Moves`] are stored as: their fields and those of what they hold, in order.
-#[derive(Debug, Serialize)]
-#[serde(untagged)]
-pub(super) enum MovesPiece<'a> {
-    Plain(u64, &'a BTreeMap<DomainId, ShardId>, &'a BTreeMap<DomainId, i64>),
-    /// All of it.
-    Hold(&'a Option<Hold>),
-    /// The same where a domain comes, as far as that: its fields, and which side it is.
-    Coming(Option<(u64, DomainId, ComingHead)>),
-    Domain(DomainPiece<'a>),
-}
-
-/// As [`Side`] and [`Coming`] begin where there is a domain that comes.
-#[derive(Debug, Serialize)]
-pub(super) enum ComingHead {
-    #[expect(dead_code, reason = "the variants of Side, by their numbers")]
-    Leaving,
-    Coming(u32, bool, LogTime),
 }
 
 impl Moves {
-    /// The domain that is on its way here.
-    pub(super) fn coming(&self) -> Option<&Domain> {
-        match &self.hold.as_ref()?.side {
-            Side::Coming(coming) => Some(&coming.domain.0),
-            Side::Leaving { .. } => None,
-        }
-    }
-
-    /// The same, to be changed.
-    pub(super) fn coming_mut(&mut self) -> Option<&mut Domain> {
-        match &mut self.hold.as_mut()?.side {
-            Side::Coming(coming) => Some(&mut coming.domain.0),
-            Side::Leaving { .. } => None,
-        }
-    }
-
-    /// A copy to be stored.
-    pub(super) fn frozen(&mut self) -> Self {
-        let hold = self.hold.as_mut().map(|hold| {
-            let side = match &mut hold.side {
-                Side::Leaving { to, at } => Side::Leaving { to: *to, at: *at },
-                Side::Coming(coming) => {
-                    let domain = Unindexed(coming.domain.0.frozen());
-                    Side::Coming(Box::new(Coming {
-                        parts: coming.parts,
-                        whole: coming.whole,
-                        at: coming.at,
-                        domain,
-                    }))
-                }
-            };
-            Hold { number: hold.number, domain: hold.domain, side }
-        });
-        Self { last: self.last, gone: self.gone.clone(), ahead: self.ahead.clone(), hold }
-    }
-
-    pub(super) fn pieces(&self) -> impl Iterator<Item = MovesPiece<'_>> {
-        let plain = MovesPiece::Plain(self.last, &self.gone, &self.ahead);
-        let (head, domain) = match &self.hold {
-            Some(Hold { number, domain, side: Side::Coming(coming) }) => (
-                MovesPiece::Coming(Some((
-                    *number,
-                    *domain,
-                    ComingHead::Coming(coming.parts, coming.whole, coming.at),
-                ))),
-                Some(coming.domain.0.pieces().map(MovesPiece::Domain)),
-            ),
-            hold => (MovesPiece::Hold(hold), None),
-        };
-        [plain, head].into_iter().chain(domain.into_iter().flatten())
+    /// Whether a domain is on its way here.
+    pub(crate) fn is_taking(&self) -> bool {
+        matches!(self.hold, Some(Hold { side: Side::Coming(_), .. }))
     }
 
     fn is_held(&self, domain: DomainId) -> bool {
@@ -227,7 +162,7 @@ impl Shard {
     }
 
     pub(super) fn apply_move(&mut self, domain: DomainId, part: &MovePart, effects: &mut Effects) -> Outcome {
-        if self.level < level::MOVES {
+        if self.level < level::RELEASED {
             return Err(Rejected::Level { level: self.level });
         }
         if domain == DomainId::SHARD {
@@ -286,25 +221,37 @@ impl Shard {
         (part, last): (u32, bool),
         pieces: &[MovePiece],
     ) -> Result<DoneWhat, Rejected> {
-        if self.present(domain, number)?.is_none() {
+        let first = pieces.first().map(|piece| &*piece.0);
+        let released = matches!(first, Some(Piece::Released(_)));
+        let begins = self.present(domain, number)?.is_none_or(|hold| {
+            // A move that an upgrade interrupted begins again.
+            matches!(&hold.side, Side::Coming(coming) if coming.released && !coming.whole && !released)
+        });
+        if begins {
             if let Whereabouts::Here = self.whereabouts(domain) {
                 return invalid("domain", "it is here already");
             }
             if part > 0 {
                 return Ok(DoneWhat::Parts(0));
             }
-            let Some((bare, at)) = Domain::begin(domain, pieces) else {
+            let begun = first.and_then(|first| match first {
+                Piece::Released(piece) => piece.begins(domain),
+                piece => piece.begins().filter(|(bare, _)| bare.id == domain),
+            });
+            let Some((bare, at)) = begun else {
                 return invalid("pieces", "the first one begins the domain");
             };
-            let coming = Coming { parts: 0, whole: false, at, domain: Unindexed(bare) };
-            self.moves.hold = Some(Hold { number, domain, side: Side::Coming(Box::new(coming)) });
+            let side = Side::Coming(Coming { parts: 0, whole: false, at, released });
+            (self.moves.hold, self.coming) = (Some(Hold { number, domain, side }), Some(Box::new(bare)));
         }
-        let Some(Hold { side: Side::Coming(coming), .. }) = &mut self.moves.hold else {
+        let (Some(Hold { side: Side::Coming(coming), .. }), Some(bare)) =
+            (&mut self.moves.hold, &mut self.coming)
+        else {
             return invalid("domain", "it is to leave from here");
         };
         // One that was answered and whose answer was lost comes again.
         if part == coming.parts && !coming.whole {
-            pieces.iter().for_each(|piece| coming.domain.0.put(piece));
+            pieces.iter().for_each(|piece| bare.put(Piece::clone(&piece.0)));
             coming.parts += 1;
             coming.whole = last;
         }
@@ -320,10 +267,11 @@ impl Shard {
         events: &[Event],
         effects: &mut Effects,
     ) -> Result<DoneWhat, Rejected> {
-        let Some(Hold { side: Side::Coming(coming), .. }) = self.present(domain, number)? else {
+        self.present(domain, number)?;
+        let Some(coming) = &self.coming else {
             return invalid("domain", "it has not come here");
         };
-        let last = coming.domain.0.sequence;
+        let last = coming.sequence;
         let dense = events.windows(2).all(|two| two[1].sequence.0 == two[0].sequence.0 + 1);
         if !dense || events.iter().any(|event| event.domain != domain || event.sequence > last) {
             return invalid("events", "they are not of the domain's record");
@@ -364,16 +312,16 @@ impl Shard {
             Some(Side::Leaving { at, .. }) => self.go_on_from(domain, at),
             Some(Side::Coming(coming)) if placed => {
                 self.moves.gone.remove(&domain);
-                self.settle_in(*coming, effects);
+                self.settle_in(coming.at, effects);
             }
-            Some(Side::Coming(_)) | None => {}
+            Some(Side::Coming(_)) | None => self.coming = None,
         }
         Ok(DoneWhat::Ok)
     }
 
     /// A domain that came goes into service.
-    pub(super) fn settle_in(&mut self, coming: Coming, effects: &mut Effects) {
-        let Coming { parts: _, whole: _, at, domain: Unindexed(mut domain) } = coming;
+    pub(super) fn settle_in(&mut self, at: LogTime, effects: &mut Effects) {
+        let mut domain = *self.coming.take().expect("it came with the first part");
         let id = domain.id;
         domain.index.0.planted = self.index.0.planted;
         domain.index.0.level = self.level;

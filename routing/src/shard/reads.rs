@@ -3,7 +3,6 @@
 use super::Shard;
 use crate::callback::Callback;
 use crate::command::Desk;
-use crate::digest::digest;
 use crate::domain::crossings::Owed;
 use crate::domain::{Agent, AgentNo, ConvNo, Domain, QueueNo, TouchNo};
 use crate::expected::ExpectedWait;
@@ -15,7 +14,6 @@ use crate::{
     AgentId, Channel, ConversationId, DomainId, Epoch, LogTime, Priority, QueueId, ShardId, Span,
     TouchpointId,
 };
-use std::hash::Hasher;
 
 impl Shard {
     /// Which shard this is.
@@ -86,14 +84,6 @@ impl Shard {
         self.level
     }
 
-    /// Hash of the whole state: equal on all replicas at equal index. Costs a walk of the state.
-    #[must_use]
-    pub fn state_hash(&self) -> u64 {
-        let mut hasher = twox_hash::XxHash3_64::new();
-        digest(self, &mut hasher);
-        hasher.finish()
-    }
-
     pub(crate) fn of(&self, domain: DomainId) -> Option<&Domain> {
         self.domains.get(&domain)
     }
@@ -148,7 +138,7 @@ impl Shard {
     pub fn wants_activity(&self, desk: Desk, now: LogTime) -> bool {
         let id = desk.agent.domain;
         let due = self.of(id).and_then(|domain| {
-            let after = domain.idle_timeout?.after;
+            let after = domain.settings.idle_timeout?;
             let agent = domain.agents.get(AgentNo::of(desk.agent, id)?.0)?;
             let due = agent.index.0.idle_at.filter(|_| agent.live_sessions().contains(&desk.epoch))?;
             Some((due, Span(after.0 / 4 * 3)))

@@ -69,7 +69,7 @@ fn an_estimate_goes_by_the_wait_at_the_time_of_the_question() {
 #[test]
 fn an_inbox_shows_what_waits_in_any_of_an_agents_queues() {
     let mut s = Scene::new();
-    s.world.ok(Command::SetLevel { level: level::TOLD_MORE });
+    s.world.ok(Command::SetLevel { level: level::RELEASED });
     let mode = RoutingMode::Simplified { queues: vec![s.queue, s.plain] };
     let mail = s.world.touchpoint_with(Channel::Email, mode);
     let id = s.world.start(mail);

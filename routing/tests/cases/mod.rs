@@ -7,3 +7,4 @@ mod place_gone;
 mod planted;
 mod policies;
 mod promises;
+mod released;

@@ -121,13 +121,7 @@ impl Log {
         let settings = TouchpointSettings { address, channel: Channel::Email, mode };
         self.then(Command::CreateTouchpoint { settings });
         let touchpoint = TouchpointId { domain: DOMAIN, number };
-        self.then(Command::Start(Arrival {
-            touchpoint,
-            customer: "c".to_owned(),
-            reference: String::new(),
-            priority: None,
-            continues: None,
-        }));
+        self.then(Command::Start(Arrival::new(touchpoint, "c".to_owned())));
         self.then(Command::DeleteTouchpoint { touchpoint });
     }
 
@@ -151,7 +145,7 @@ fn agent() -> AgentSettings {
 }
 
 fn transfer(target: TransferTarget, fallback: TransferFallback) -> Command {
-    Command::Transfer { conversation: IT, target, fallback, by: supervisor() }
+    Command::Transfer { conversation: IT, target, fallback, by: supervisor(), criteria: None }
 }
 
 /// The log up to the open offer and the deletion.

@@ -247,7 +247,6 @@ fn every_fault_of_one_replica_alone_is_in_the_table() {
 }
 
 fn through_a_snapshot(shard: &Shard) -> Shard {
-    let config = bincode::config::standard();
-    let bytes = bincode::serde::encode_to_vec(shard, config).expect("a shard can be written");
-    bincode::serde::decode_from_slice(&bytes, config).expect("what was written can be read").0
+    let bytes = shard.encode();
+    Shard::decode(&bytes).expect("what was written can be read")
 }

@@ -9,7 +9,8 @@ use routing::entry::Request;
 use routing::event::{Ending, EventKind, Place};
 use routing::policy::{Action, Bound, Condition, Measure, Policy, Rule, Service, Target};
 use routing::settings::{
-    AcceptMode, AgentSettings, DomainSettings, QueueSettings, RoutingMode, ToQueue, TouchpointSettings,
+    AcceptMode, AgentSettings, DomainSettings, QueueSetting, QueueSettings, RoutingMode, ToQueue,
+    TouchpointSettings,
 };
 use routing::view::{DomainView, Stage};
 use routing::{
@@ -43,7 +44,7 @@ impl Log {
     /// A domain at the level of policies with so many queues, and a touchpoint for each.
     fn with_queues(queues: u64) -> Self {
         let mut log = Self(Vec::new(), 1_000_000);
-        log.then(Command::SetLevel { level: level::POLICIES });
+        log.then(Command::SetLevel { level: level::RELEASED });
         let settings = DomainSettings {
             name: "d".to_owned(),
             wait_max: DAY,
@@ -80,17 +81,11 @@ impl Log {
 
     fn policy(&mut self, number: u64, rules: Vec<Rule>, target: Option<Target>) {
         let policy = Policy { rules, target };
-        self.then(Command::SetPolicy { queue: queue(number), policy, by: supervisor() });
+        self.then(QueueSetting::Policy(policy).set(queue(number), supervisor()));
     }
 
     fn arrives(&mut self, number: u64) {
-        self.then(Command::Start(Arrival {
-            touchpoint: TouchpointId { domain: DOMAIN, number },
-            customer: "c".to_owned(),
-            reference: String::new(),
-            priority: None,
-            continues: None,
-        }));
+        self.then(Command::Start(Arrival::new(TouchpointId { domain: DOMAIN, number }, "c".to_owned())));
     }
 
     /// Both agree on all of it; what the engine says to the last entry, and how it stands then.
@@ -254,7 +249,7 @@ fn a_rule_does_not_send_on_what_came_too_far() {
     for hop in 0..11 {
         let target = TransferTarget::Queue(queue(2 - hop % 2));
         let (conversation, fallback) = (conversation(1), TransferFallback::Source);
-        log.then(Command::Transfer { conversation, target, fallback, by: supervisor() });
+        log.then(Command::Transfer { conversation, target, fallback, by: supervisor(), criteria: None });
     }
     log.later(Span::seconds(8));
     log.then(Command::Tick);

@@ -12,7 +12,7 @@ use routing::{AgentId, EventKind};
 impl Dom {
     pub fn open_session(&mut self, agent: AgentId) -> Did {
         self.person(agent)?;
-        let (now, most) = (self.now, usize::from(self.devices));
+        let (now, most) = (self.now, usize::from(self.settings.devices));
         let person = self.p(agent);
         person.epoch.0 += 1;
         person.lease = Lease::Live;

@@ -19,8 +19,8 @@ impl Dom {
         if !matches!(by, By::Supervisor(_) | By::System) {
             return Err(not_allowed());
         }
-        if rules != self.channel_rules {
-            self.channel_rules.clone_from(&rules);
+        if rules != self.settings.channel_rules {
+            self.settings.channel_rules.clone_from(&rules);
             for person in self.people.values_mut() {
                 person.holds = None;
             }
@@ -43,7 +43,7 @@ impl Dom {
 
     fn blocks(&self, on: Channel, channel: Channel) -> bool {
         let mut blocked = false;
-        for rule in &self.channel_rules {
+        for rule in &self.settings.channel_rules {
             if rule.during.contains(on) && rule.channels.contains(channel) {
                 blocked = rule.effect == Effect::Block;
             }

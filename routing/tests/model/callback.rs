@@ -7,7 +7,7 @@ use routing::command::By;
 use routing::event::{Ending, OfferEnd, Place, Requeued, Revoked, Subject};
 use routing::outcome::DoneWhat;
 use routing::view::Stage;
-use routing::{Channel, Command, ConversationId, EventKind, LogTime, Rejected, Span};
+use routing::{Channel, ConversationId, EventKind, LogTime, Rejected, Span};
 
 /// A callback under way.
 #[derive(Debug, Clone)]
@@ -17,14 +17,6 @@ pub struct Calling {
     pub terms: CallbackSettings,
     /// Its end waits for an offer's outcome.
     pub lingers: bool,
-}
-
-/// Whether a command is unknown below the level of callbacks.
-pub fn is_of_callbacks(command: &Command) -> bool {
-    matches!(
-        command,
-        Command::SetCallback { .. } | Command::RequestCallback { .. } | Command::CancelCallback { .. }
-    ) || matches!(command, Command::SetPolicy { policy, .. } if policy.calls_back())
 }
 
 /// The refusal of what cannot be done with a callback.
@@ -76,8 +68,8 @@ impl Dom {
         if !matches!(by, By::Supervisor(_) | By::System) {
             return Err(not_allowed());
         }
-        if self.callback != callback {
-            self.callback = callback;
+        if self.settings.callback != callback {
+            self.settings.callback = callback;
             self.emit(EventKind::CallbackChanged { callback, by });
         }
         Ok((DoneWhat::Ok, Subject::Domain(self.id)))
@@ -88,7 +80,7 @@ impl Dom {
             return Err(invalid("contact"));
         }
         let c = self.conv(id)?;
-        let Some(terms) = self.callback else { return Err(not_allowed()) };
+        let Some(terms) = self.settings.callback else { return Err(not_allowed()) };
         if not_before.is_some_and(|span| span >= terms.expires_after) {
             return Err(invalid("not_before"));
         }
@@ -188,7 +180,7 @@ impl Dom {
 
     /// Whether one that starts now by this channel has the place of this one.
     pub fn has_the_place_of(&self, former: ConversationId, channel: Channel) -> bool {
-        let Some(settings) = self.callback else { return false };
+        let Some(settings) = self.settings.callback else { return false };
         let Some(c) = self.convs.get(&former) else { return false };
         let since = self.now.0 - c.ended_at.map_or(0, |at| at.0);
         settings.resume_within > Span::ZERO

@@ -42,7 +42,7 @@ pub fn check_domain(s: &DomainSettings) -> Result<(), Rejected> {
     Ok(())
 }
 
-fn check_queue(s: &QueueSettings) -> Result<(), Rejected> {
+pub fn check_queue(s: &QueueSettings) -> Result<(), Rejected> {
     check_text("name", &s.name, false)?;
     if s.wrap_up_max > MONTH {
         return Err(invalid("wrap_up_max"));
@@ -135,7 +135,6 @@ impl Dom {
                 minutes: Vec::new(),
                 hours: None,
                 look: false,
-                ring: 1,
             },
         );
         self.emit(EventKind::QueueCreated(id));

@@ -4,17 +4,12 @@ use super::Did;
 use super::state::{Conv, Dom, invalid, not_allowed, wrong_state};
 use routing::command::{By, TransferFallback, TransferTarget};
 use routing::event::{OfferEnd, Revoked, Subject};
-use routing::level::OVERDRAWN;
+use routing::level::RELEASED;
 use routing::outcome::DoneWhat;
 use routing::picked::{Picked, Way};
 use routing::settings::limits;
 use routing::view::{OfferView, Stage};
-use routing::{AgentId, Command, ConversationId, EventKind, Rejected, Span};
-
-/// Whether a command is unknown below the level of consultations.
-pub fn is_of_consultations(command: &Command) -> bool {
-    matches!(command, Command::Consult { .. } | Command::EndConsult { .. } | Command::CompleteConsult { .. })
-}
+use routing::{AgentId, ConversationId, EventKind, Rejected, Span};
 
 /// The refusal of what would end it in another way.
 pub fn consulting() -> Rejected {
@@ -36,7 +31,7 @@ impl Dom {
     /// What was offered by hand is more than there was room for.
     pub fn tell_overdraft(&mut self, id: ConversationId, agent: AgentId) {
         let overdraft = self.overdraft(agent, self.convs[&id].channel);
-        if self.level >= OVERDRAWN && overdraft > 0 {
+        if self.level >= RELEASED && overdraft > 0 {
             self.emit(EventKind::Overdrawn { conversation: id, agent, overdraft });
         }
     }

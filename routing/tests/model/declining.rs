@@ -23,8 +23,8 @@ impl Dom {
         if !matches!(by, By::Supervisor(_) | By::System) {
             return Err(not_allowed());
         }
-        if reasons != self.decline_reasons {
-            self.decline_reasons.clone_from(&reasons);
+        if reasons != self.settings.decline_reasons {
+            self.settings.decline_reasons.clone_from(&reasons);
             self.emit(EventKind::DeclineReasonsChanged { reasons, by });
         }
         Ok((DoneWhat::Ok, Subject::Domain(self.id)))
@@ -32,7 +32,7 @@ impl Dom {
 
     /// For how long whoever gives this reason is not asked again, and whether the domain lists it.
     pub fn excluded_by(&self, given: &str) -> (Span, bool) {
-        for one in &self.decline_reasons {
+        for one in &self.settings.decline_reasons {
             if one.reason == given {
                 return (one.excluded, true);
             }

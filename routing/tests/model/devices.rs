@@ -30,8 +30,8 @@ impl Dom {
         if !matches!(by, By::Supervisor(_) | By::System) {
             return Err(not_allowed());
         }
-        if self.devices != most {
-            self.devices = most;
+        if self.settings.devices != most {
+            self.settings.devices = most;
             self.emit(EventKind::DevicesChanged { most, by });
         }
         Ok((DoneWhat::Ok, Subject::Domain(self.id)))

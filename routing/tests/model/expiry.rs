@@ -3,7 +3,7 @@
 use super::state::Dom;
 use routing::command::{By, Intent, Recall};
 use routing::event::{Ending, OfferEnd, Place, Requeued, Revoked};
-use routing::level::{PAUSES, WAIVES_AGAIN};
+use routing::level::{PAUSES, RELEASED};
 use routing::settings::LeaseLoss;
 use routing::view::Stage;
 use routing::{AgentId, Command, ConversationId, LogTime, OfferId, QueueId};
@@ -149,7 +149,7 @@ impl Dom {
                     self.c(id).excluded.clear();
                     self.not_to_who_asks(id);
                 }
-                if self.level >= PAUSES || self.level >= WAIVES_AGAIN && !nobody {
+                if self.level >= PAUSES || self.level >= RELEASED && !nobody {
                     self.c(id).waiver = self.next_look(id);
                 }
             }
@@ -263,7 +263,6 @@ fn touched(command: &Command) -> (Option<ConversationId>, Option<AgentId>, Optio
         | Command::ForceClose { conversation, .. }
         | Command::Settle { conversation, .. }
         | Command::ChangeCriteria { conversation, .. }
-        | Command::TransferAnew { conversation, .. }
         | Command::SetIdle { conversation, .. }
         | Command::ExtendWrapUp { conversation, .. }
         | Command::Reprioritise { conversation, .. } => (Some(*conversation), None, None),

@@ -8,19 +8,7 @@ use routing::event::{OfferEnd, Requeued, Subject};
 use routing::handling::Handling;
 use routing::outcome::DoneWhat;
 use routing::view::Stage;
-use routing::{AgentId, Channel, Command, ConversationId, EventKind, OfferId, Points, Rejected, Span};
-
-/// Whether a command is unknown below the level of handling.
-pub fn is_of_handling(command: &Command) -> bool {
-    matches!(
-        command,
-        Command::SetHandling { .. }
-            | Command::Connected { .. }
-            | Command::ConnectFailed { .. }
-            | Command::SetIdle { .. }
-            | Command::ExtendWrapUp { .. }
-    )
-}
+use routing::{AgentId, Channel, ConversationId, EventKind, OfferId, Points, Rejected, Span};
 
 /// The refusal of what is being connected.
 pub fn connecting() -> Rejected {
@@ -59,8 +47,8 @@ impl Dom {
         if !matches!(by, By::Supervisor(_) | By::System) {
             return Err(not_allowed());
         }
-        if self.handling != handling {
-            self.handling = handling.clone();
+        if self.settings.handling != handling {
+            self.settings.handling = handling.clone();
             self.emit(EventKind::HandlingChanged { handling, by });
         }
         Ok((DoneWhat::Ok, Subject::Domain(self.id)))
@@ -144,7 +132,7 @@ impl Dom {
 
     /// An owned one waits on its customer from now on, or no longer does.
     pub fn rest(&mut self, id: ConversationId, agent: AgentId, idle: bool, by: By) {
-        let rests = self.handling.idle;
+        let rests = self.settings.handling.idle;
         let c = self.c(id);
         match (idle, c.full) {
             (true, Some(_)) | (false, None) => return,
@@ -171,7 +159,7 @@ impl Dom {
         if matches!(&by, By::Customer) || matches!(&by, By::Agent(desk) if desk.agent != agent) {
             return Err(not_allowed());
         }
-        if longer.0 < 1_000_000 || c.longer.0 + longer.0 > self.handling.extend_max.0 {
+        if longer.0 < 1_000_000 || c.longer.0 + longer.0 > self.settings.handling.extend_max.0 {
             return Err(invalid("longer"));
         }
         let c = self.c(id);

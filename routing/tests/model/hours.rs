@@ -7,21 +7,9 @@ use routing::command::By;
 use routing::event::Subject;
 use routing::hours::{Closing, Hours, HoursState, HoursView, Opening, Schedule, Weekday};
 use routing::outcome::DoneWhat;
-use routing::policy::Measure;
-use routing::{Command, EventKind, QueueId, Rejected};
+use routing::{EventKind, QueueId, Rejected};
 
 const DAY: i64 = 24 * 60 * 60;
-
-/// Whether a command is unknown below the level of opening hours.
-pub fn is_of_hours(command: &Command) -> bool {
-    match command {
-        Command::SetSchedule { .. } | Command::SetHours { .. } => true,
-        Command::SetPolicy { policy, .. } => {
-            policy.rules.iter().any(|rule| rule.when.iter().any(|when| when.measure == Measure::Open))
-        }
-        _ => false,
-    }
-}
 
 /// What begins on a day, counted from 1970-01-01.
 fn begins_on(schedule: &Schedule, day: i64) -> Vec<Opening> {

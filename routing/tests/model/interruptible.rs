@@ -18,8 +18,8 @@ impl Dom {
         if !matches!(by, By::Supervisor(_) | By::System) {
             return Err(not_allowed());
         }
-        if self.interruptible != channels {
-            self.interruptible = channels;
+        if self.settings.interruptible != channels {
+            self.settings.interruptible = channels;
             for person in self.people.values_mut() {
                 person.holds = None;
             }
@@ -30,14 +30,14 @@ impl Dom {
 
     /// Whether both can be interrupted, or neither.
     pub fn alike(&self, one: Channel, other: Channel) -> bool {
-        self.interruptible.contains(one) == self.interruptible.contains(other)
+        self.settings.interruptible.contains(one) == self.settings.interruptible.contains(other)
     }
 
     /// What of an agent's load stands in the way of what comes by a channel: of calls and the like, calls and the like
     /// alone; of what can be interrupted, everything.
     pub fn in_the_way(&self, agent: AgentId, channel: Channel) -> u32 {
-        let all = self.interruptible.contains(channel);
-        let counts = |c: &&Conv| all || !self.interruptible.contains(c.channel);
+        let all = self.settings.interruptible.contains(channel);
+        let counts = |c: &&Conv| all || !self.settings.interruptible.contains(c.channel);
         let points = |c: &Conv| {
             let held = if c.stage.owner() == Some(agent) { u32::from(c.weight.0) } else { 0 };
             held + c.offer_to(agent).map_or(0, |offer| u32::from(offer.weight.0))

@@ -3,7 +3,7 @@
 use super::seeking::has_all;
 use super::state::{Conv, Dom, Mint};
 use routing::event::Place;
-use routing::level::{HANDED_ON, HOLDS_AGAIN, PAUSED_HOLDS, PAUSES, PICKS, WAIVES_AGAIN, WAIVES_SELDOM};
+use routing::level::{HANDED_ON, PAUSES, RELEASED};
 use routing::picked::{Offered, Picked};
 use routing::settings::{PickPolicy, RankPolicy, limits};
 use routing::view::{OfferView, Stage};
@@ -176,7 +176,7 @@ impl Dom {
             since = 30 * one + (since - 30 * one) % (32 * one);
         }
         let within = TIMES.into_iter().find(|(from, to)| (from * one..to * one).contains(&since));
-        within.filter(|_| self.level >= HOLDS_AGAIN).map(|(_, to)| LogTime(now + to * one - since))
+        within.filter(|_| self.level >= RELEASED).map(|(_, to)| LogTime(now + to * one - since))
     }
 
     pub fn end_hold_for(&mut self, conversation: ConversationId) {
@@ -187,7 +187,7 @@ impl Dom {
 
     /// Nobody holds for what waits in a queue that has just stopped making offers.
     pub fn end_holds_in(&mut self, queue: QueueId) {
-        if self.level < PAUSED_HOLDS {
+        if self.level < RELEASED {
             return;
         }
         let waits_there =
@@ -235,7 +235,7 @@ impl Dom {
             channel: c.channel,
             customer: c.customer.clone(),
         });
-        self.emit(if self.level < PICKS {
+        self.emit(if self.level < RELEASED {
             EventKind::Offered(offered)
         } else {
             EventKind::OfferedBecause(offered, Box::new(why))
@@ -262,7 +262,7 @@ impl Dom {
             .filter(|p| p.takes_offers() && p.settings.channels.contains(c.channel))
             .filter(|p| {
                 let shut = p.settings.caps[c.channel.index()] == Some(0);
-                self.level < WAIVES_AGAIN || self.weighs(c) <= p.settings.capacity && !shut
+                self.level < RELEASED || self.weighs(c) <= p.settings.capacity && !shut
             })
             .filter(|p| c.asks().is_none_or(|step| has_all(&p.skills, &step.required)))
             .filter(|p| match place {
@@ -301,7 +301,7 @@ impl Dom {
     pub fn next_look(&self, id: ConversationId) -> Option<LogTime> {
         let others = self.on_leave(id);
         let first = others.iter().map(|(_, _, until)| until.0).min()?;
-        let tenth = if self.level >= WAIVES_SELDOM { first.saturating_sub(self.now.0) / 10 } else { 0 };
+        let tenth = if self.level >= RELEASED { first.saturating_sub(self.now.0) / 10 } else { 0 };
         let look = LogTime(self.now.0 + tenth.clamp(5_000_000, 60_000_000));
         let alone = others.into_iter().map(|(_, alone, _)| alone).filter(|alone| *alone > self.now);
         alone.chain([look]).min()

@@ -15,6 +15,7 @@ mod expiry;
 mod handling;
 mod hours;
 mod interruptible;
+mod levels;
 mod matching;
 mod moving;
 mod offers;
@@ -24,6 +25,7 @@ mod policies;
 mod presence;
 mod ring;
 mod seeking;
+mod settings;
 mod state;
 mod views;
 mod waits;
@@ -34,11 +36,7 @@ pub use state::{Conv, Dom, Person};
 
 use routing::command::By;
 use routing::entry::Request;
-use routing::level::{
-    BLOCKS, CALLBACK, CONFIGURED, CONSULT, DECLINES, DEVICES, ENQUIRIES, FIRST, HANDLING, HOURS,
-    INTERRUPTIBLE, LAST_AGENT, MEASURES_FREE, PACE, PICKS, POLICIES, PRESENCE, PROFICIENT, REHEARSAL, RING,
-    RULES_ASK, SKILLS, WEIGHTS,
-};
+use routing::level::{FIRST, REHEARSAL};
 use routing::outcome::DoneWhat;
 use routing::settings::limits;
 use routing::{
@@ -251,9 +249,7 @@ impl Dom {
             Command::Configure { change, .. } => return self.check_version(change, Some(expected)),
             Command::UpdateQueue { queue, .. }
             | Command::PauseQueue { queue, .. }
-            | Command::SetPolicy { queue, .. }
-            | Command::SetHours { queue, .. }
-            | Command::SetRing { queue, .. }
+            | Command::ChangeQueue { queue, .. }
             | Command::DeleteQueue { queue } => Subject::Queue(*queue),
             Command::UpdateAgent { agent, .. }
             | Command::DeleteAgent { agent }
@@ -268,18 +264,9 @@ impl Dom {
             Command::UpdateTouchpoint { touchpoint, .. }
             | Command::SetCriteria { touchpoint, .. }
             | Command::DeleteTouchpoint { touchpoint } => Subject::Touchpoint(*touchpoint),
-            Command::CreateDomain { .. }
-            | Command::UpdateDomain { .. }
-            | Command::SetChannelRules { .. }
-            | Command::SetHandling { .. }
-            | Command::SetPace { .. }
-            | Command::SetIdleTimeout { .. }
-            | Command::SetCallback { .. }
-            | Command::SetSchedule { .. }
-            | Command::SetWeightBounds { .. }
-            | Command::SetInterruptible { .. }
-            | Command::SetDevices { .. }
-            | Command::SetDeclineReasons { .. } => Subject::Domain(self.id),
+            Command::CreateDomain { .. } | Command::UpdateDomain { .. } | Command::ChangeDomain { .. } => {
+                Subject::Domain(self.id)
+            }
             Command::Abandon { conversation }
             | Command::RequestCallback { conversation, .. }
             | Command::CancelCallback { conversation }
@@ -291,7 +278,6 @@ impl Dom {
             | Command::ForceClose { conversation, .. }
             | Command::Settle { conversation, .. }
             | Command::ChangeCriteria { conversation, .. }
-            | Command::TransferAnew { conversation, .. }
             | Command::SetIdle { conversation, .. }
             | Command::ExtendWrapUp { conversation, .. }
             | Command::Consult { conversation, .. }
@@ -323,10 +309,6 @@ impl Dom {
     }
 
     fn configure(&mut self, change: &Command, by: By) -> Did {
-        // What it says may need a later level still.
-        if self.level < CONFIGURED || self.level < change.level() {
-            return Err(Rejected::Level { level: self.level });
-        }
         if !self.caller(&by)? {
             return Err(state::not_allowed());
         }
@@ -338,64 +320,7 @@ impl Dom {
     }
 
     fn carry_out(&mut self, command: &Command) -> Did {
-        if self.level < SKILLS && seeking::is_of_skills(command) {
-            return Err(Rejected::Level { level: self.level });
-        }
-        if self.level < PICKS && picked::is_of_picks(command) {
-            return Err(Rejected::Level { level: self.level });
-        }
-        if self.level < PROFICIENT && picked::is_of_proficiency(command) {
-            return Err(Rejected::Level { level: self.level });
-        }
-        if self.level < POLICIES && matches!(command, Command::SetPolicy { .. }) {
-            return Err(Rejected::Level { level: self.level });
-        }
-        if self.level < BLOCKS && matches!(command, Command::SetChannelRules { .. }) {
-            return Err(Rejected::Level { level: self.level });
-        }
-        if self.level < PACE && matches!(command, Command::SetPace { .. }) {
-            return Err(Rejected::Level { level: self.level });
-        }
-        if self.level < HANDLING && handling::is_of_handling(command) {
-            return Err(Rejected::Level { level: self.level });
-        }
-        if self.level < HOURS && hours::is_of_hours(command) {
-            return Err(Rejected::Level { level: self.level });
-        }
-        if self.level < CALLBACK && callback::is_of_callbacks(command) {
-            return Err(Rejected::Level { level: self.level });
-        }
-        if self.level < RING && matches!(command, Command::SetRing { .. }) {
-            return Err(Rejected::Level { level: self.level });
-        }
-        if self.level < CONSULT && consult::is_of_consultations(command) {
-            return Err(Rejected::Level { level: self.level });
-        }
-        if self.level < WEIGHTS && weights::is_of_weights(command) {
-            return Err(Rejected::Level { level: self.level });
-        }
-        if self.level < PRESENCE && presence::is_of_presence(command) {
-            return Err(Rejected::Level { level: self.level });
-        }
-        if self.level < DEVICES && matches!(command, Command::SetDevices { .. }) {
-            return Err(Rejected::Level { level: self.level });
-        }
-        if self.level < INTERRUPTIBLE && matches!(command, Command::SetInterruptible { .. }) {
-            return Err(Rejected::Level { level: self.level });
-        }
-        if self.level < DECLINES && matches!(command, Command::SetDeclineReasons { .. }) {
-            return Err(Rejected::Level { level: self.level });
-        }
-        if self.level < LAST_AGENT && seeking::is_for_last_agent(command) {
-            return Err(Rejected::Level { level: self.level });
-        }
-        if self.level < RULES_ASK && policies::changes_what_is_asked(command) {
-            return Err(Rejected::Level { level: self.level });
-        }
-        if self.level < MEASURES_FREE && policies::asks_who_is_free(command) {
-            return Err(Rejected::Level { level: self.level });
-        }
-        if self.level < ENQUIRIES && matches!(command, Command::ConsultQueue { .. }) {
+        if self.level < levels::needed(command) {
             return Err(Rejected::Level { level: self.level });
         }
         match command.clone() {
@@ -406,15 +331,17 @@ impl Dom {
             | Command::Panic { .. }
             | Command::Move(_) => Err(Rejected::UnknownDomain),
             Command::CreateDomain { account, settings } => {
-                if account == self.account && settings == self.settings {
+                if account == self.account && self.settings.clone().with_basics(&settings) == self.settings {
                     Ok((DoneWhat::Ok, Subject::Domain(self.id)))
                 } else {
                     Err(Rejected::DomainExists)
                 }
             }
-            Command::UpdateDomain { settings } => self.update_domain(settings),
+            Command::UpdateDomain { settings } => self.replace_domain_basics(&settings),
+            Command::ChangeDomain { settings, by } => self.change_domain(settings, by),
+            Command::ChangeQueue { queue, settings, by } => self.change_queue(queue, settings, by),
             Command::CreateQueue { settings } => self.create_queue(settings),
-            Command::UpdateQueue { queue, settings } => self.update_queue(queue, settings),
+            Command::UpdateQueue { queue, settings } => self.replace_queue_basics(queue, &settings),
             Command::PauseQueue { queue, paused, by } => self.pause_queue(queue, paused, by),
             Command::DeleteQueue { queue } => self.delete_queue(queue),
             Command::CreateAgent { settings } => self.create_agent(settings),
@@ -430,19 +357,10 @@ impl Dom {
             Command::LoseLease { desk } => self.lose_lease(desk),
             Command::SetPresence { agent, intent, by } => self.set_presence(agent, intent, by),
             Command::LogOut { agent, by } => self.log_out(agent, by),
-            Command::Start(arrival) => self.start(arrival, None, None),
-            Command::StartWith { arrival, criteria } => self.start(arrival, Some(criteria), None),
-            Command::StartWeighing { arrival, criteria, weight } => {
-                self.start(arrival, criteria, Some(weight))
-            }
-            Command::SetWeightBounds { bounds, by } => self.set_weight_bounds(bounds, by),
+            Command::Start(arrival) => self.start(arrival.clone(), arrival.criteria, arrival.weight),
             Command::ChangeWeight { conversation, weight, by } => {
                 self.change_weight(conversation, weight, by)
             }
-            Command::SetDevices { most, by } => self.set_devices(most, by),
-            Command::SetInterruptible { channels, by } => self.set_interruptible(channels, by),
-            Command::SetDeclineReasons { reasons, by } => self.set_decline_reasons(reasons, by),
-            Command::SetIdleTimeout { after, by } => self.set_idle_timeout(after, by),
             Command::NoteActivity { desk } => self.note_activity(desk),
             Command::ForcePresence { agent, intent, by } => self.force_presence(agent, intent, by),
             Command::Abandon { conversation } => self.abandon(conversation),
@@ -453,26 +371,15 @@ impl Dom {
             Command::Complete { desk, conversation, disposition, notes } => {
                 self.complete(desk, conversation, disposition, notes)
             }
-            Command::Transfer { conversation, target, fallback, by } => {
-                self.transfer(conversation, target, fallback, by, None)
-            }
-            Command::TransferAnew { conversation, target, fallback, criteria, by } => {
-                self.transfer(conversation, target, fallback, by, Some(criteria))
+            Command::Transfer { conversation, target, fallback, by, criteria } => {
+                self.transfer(conversation, target, fallback, by, criteria)
             }
             Command::SetSkills { agent, skills, by } => self.set_skills(agent, skills, by),
             Command::SetCriteria { touchpoint, criteria, by } => self.set_criteria(touchpoint, criteria, by),
-            Command::SetPolicy { queue, policy, by } => self.set_policy(queue, policy, by),
-            Command::SetChannelRules { rules, by } => self.set_channel_rules(rules, by),
-            Command::SetHandling { handling, by } => self.set_handling(handling, by),
-            Command::SetPace { pace, by } => self.set_pace(pace, by),
-            Command::SetCallback { callback, by } => self.set_callback(callback, by),
             Command::RequestCallback { conversation, contact, not_before } => {
                 self.request_callback(conversation, contact, not_before)
             }
             Command::CancelCallback { conversation } => self.cancel_callback(conversation),
-            Command::SetSchedule { name, schedule, by } => self.set_schedule(name, schedule, by),
-            Command::SetHours { queue, hours, by } => self.set_hours(queue, hours, by),
-            Command::SetRing { queue, agents, by } => self.set_ring(queue, agents, by),
             Command::Connected { desk, offer } => self.connected(desk, offer),
             Command::ConnectFailed { desk, offer, reason } => self.connect_failed(desk, offer, reason),
             Command::SetIdle { conversation, idle, by } => self.set_idle(conversation, idle, by),

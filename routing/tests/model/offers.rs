@@ -7,7 +7,7 @@ use super::state::{Conv, Dom, not_allowed, wrong_state};
 use routing::command::{By, Decline, Desk, TransferFallback};
 use routing::criteria::Criteria;
 use routing::event::{Ending, How, OfferEnd, Place, Requeued, Revoked, Subject};
-use routing::level::CONTACT_ENDED;
+use routing::level::RELEASED;
 use routing::outcome::DoneWhat;
 use routing::settings::WrapUpHold;
 use routing::view::{OfferView, Stage};
@@ -214,7 +214,7 @@ impl Dom {
         }
         let c = &self.convs[&id];
         let Stage::Assigned(agent) = c.stage else { panic!("not assigned") };
-        if self.level >= CONTACT_ENDED {
+        if self.level >= RELEASED {
             self.emit(EventKind::ContactEnded { conversation: id, agent, by });
         }
         let c = &self.convs[&id];
@@ -292,7 +292,7 @@ impl Dom {
         {
             return Ok(self.connect(id, lasts));
         }
-        let by_channel = self.handling.connect[self.convs[&id].channel.index()];
+        let by_channel = self.settings.handling.connect[self.convs[&id].channel.index()];
         let dial = self.convs[&id].calling.as_ref().map(|calling| calling.terms.dial);
         if let Some(within) = dial.or(by_channel) {
             return Ok(self.connect(id, within));

@@ -24,11 +24,11 @@ impl Dom {
         if !matches!(by, By::Supervisor(_) | By::System) {
             return Err(not_allowed());
         }
-        if self.pace == pace {
+        if self.settings.offer_rate_limit == pace {
             return Ok((DoneWhat::Ok, Subject::Domain(self.id)));
         }
         // Of the time before as many offers are known as the former pace asked for.
-        let known = self.pace.map_or(0, |former| usize::from(former.offers));
+        let known = self.settings.offer_rate_limit.map_or(0, |former| usize::from(former.offers));
         for person in self.people.values_mut() {
             let forgotten = person.offered_at.len().saturating_sub(known);
             person.offered_at.drain(..forgotten);
@@ -36,7 +36,7 @@ impl Dom {
                 person.offered_at.clear();
             }
         }
-        self.pace = pace;
+        self.settings.offer_rate_limit = pace;
         let everybody: Vec<AgentId> = self.people.keys().copied().collect();
         for agent in everybody {
             self.count_offers(agent);
@@ -47,7 +47,7 @@ impl Dom {
 
     /// It was offered something.
     pub fn note_offer(&mut self, agent: AgentId) {
-        if self.pace.is_some() {
+        if self.settings.offer_rate_limit.is_some() {
             let now = self.now;
             self.p(agent).offered_at.push(now);
             self.count_offers(agent);
@@ -56,7 +56,7 @@ impl Dom {
 
     /// Whether it had as much as the pace allows.
     fn count_offers(&mut self, agent: AgentId) {
-        let (pace, now) = (self.pace, self.now);
+        let (pace, now) = (self.settings.offer_rate_limit, self.now);
         let person = self.p(agent);
         person.paced = pace.and_then(|Pace { offers, per }| {
             let within = person.offered_at.iter().filter(|at| **at + per > now).count();

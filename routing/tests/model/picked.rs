@@ -7,25 +7,9 @@ use routing::event::Place;
 use routing::picked::{Candidate, Order, Picked, Way};
 use routing::settings::PickPolicy;
 use routing::view::{Gate, Lease, Stage};
-use routing::{AgentId, Command, LogTime, QueueId};
+use routing::{AgentId, LogTime, QueueId};
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
-
-/// Whether a command is of the level of picks.
-pub fn is_of_picks(command: &Command) -> bool {
-    let (Command::CreateQueue { settings } | Command::UpdateQueue { settings, .. }) = command else {
-        return false;
-    };
-    settings.pick == PickPolicy::LeastFlexible
-}
-
-/// The same for the level of the most proficient.
-pub fn is_of_proficiency(command: &Command) -> bool {
-    let (Command::CreateQueue { settings } | Command::UpdateQueue { settings, .. }) = command else {
-        return false;
-    };
-    settings.pick == PickPolicy::MostProficient
-}
 
 impl Dom {
     /// Why this agent, of those who are eligible, gets a conversation that waits.

@@ -5,26 +5,20 @@ use super::seeking::{in_order, names_last_agent};
 use super::state::{Conv, Dom, Line, Person, invalid, not_allowed, unknown};
 use routing::command::{By, TransferFallback, TransferTarget};
 use routing::event::{Ending, Place, Requeued, Revoked, Subject};
-use routing::level::RULES_ASK;
+use routing::level::RELEASED;
 use routing::outcome::DoneWhat;
 use routing::policy::{
     Action, Bound, Condition, Measure, Minute, Policy, PolicyView, Rule, Service, Standing, Target,
 };
 use routing::settings::limits;
 use routing::view::{Lease, Stage};
-use routing::{Command, ConversationId, EventKind, LogTime, Priority, QueueId, Rejected, Span, TouchpointId};
+use routing::{ConversationId, EventKind, LogTime, Priority, QueueId, Rejected, Span, TouchpointId};
 use std::collections::BTreeSet;
 
 const DAY: Span = Span::seconds(86_400);
 
 fn whole_minutes(time: LogTime) -> u64 {
     time.0 / 60_000_000
-}
-
-/// Whether a command sets a rule that changes what is asked of agents.
-pub fn changes_what_is_asked(command: &Command) -> bool {
-    let Command::SetPolicy { policy, .. } = command else { return false };
-    policy.rules.iter().any(|rule| matches!(rule.then, Action::Ask(_)))
 }
 
 /// Whether nothing of a policy follows what was done.
@@ -50,12 +44,6 @@ fn names(policy: &Policy, queue: QueueId) -> bool {
         };
         acts || rule.when.iter().any(|condition| condition.of == Some(queue))
     })
-}
-
-/// Whether a command sets rules that ask whether somebody is free.
-pub fn asks_who_is_free(command: &Command) -> bool {
-    let Command::SetPolicy { policy, .. } = command else { return false };
-    policy.rules.iter().flat_map(|rule| &rule.when).any(|when| when.measure == Measure::Free)
 }
 
 fn check_bound(condition: Condition) -> Result<(), Rejected> {
@@ -155,7 +143,7 @@ impl Dom {
             false => self.queues[&queue].policy().target.is_some(),
         };
         let in_vain = |c: &Condition| c.measure == Measure::ServiceLevel && !has_target(c.of.unwrap_or(own));
-        if self.level >= RULES_ASK && looks.any(in_vain) {
+        if self.level >= RELEASED && looks.any(in_vain) {
             return Err(invalid("target"));
         }
         Ok(())
@@ -360,7 +348,7 @@ impl Dom {
             return false;
         }
         match action {
-            Action::CallBack => self.callback.is_some() && c.calling.is_none(),
+            Action::CallBack => self.settings.callback.is_some() && c.calling.is_none(),
             Action::Ask(criteria) => {
                 let now = c.wish.as_ref().map(|wish| wish.criteria.clone()).unwrap_or_default();
                 now != in_order(criteria.clone()) && self.check_classes(criteria, c.own_weight).is_ok()
@@ -397,7 +385,7 @@ impl Dom {
                 self.begin_step(id);
             }
             Action::CallBack => {
-                let terms = self.callback.expect("looked at");
+                let terms = self.settings.callback.expect("looked at");
                 self.call_back(id, terms, String::new(), None);
             }
             Action::Close { reason } => {

@@ -6,15 +6,7 @@ use routing::command::{By, Desk, Intent};
 use routing::event::Subject;
 use routing::outcome::DoneWhat;
 use routing::presence::Forced;
-use routing::{AgentId, Command, EventKind, LogTime, Span};
-
-/// Whether a command is unknown below the level of presence.
-pub fn is_of_presence(command: &Command) -> bool {
-    matches!(
-        command,
-        Command::SetIdleTimeout { .. } | Command::NoteActivity { .. } | Command::ForcePresence { .. }
-    )
-}
+use routing::{AgentId, EventKind, LogTime, Span};
 
 impl Dom {
     /// When an agent that waits for work is idle.
@@ -39,6 +31,7 @@ impl Dom {
             return Err(not_allowed());
         }
         if self.idle_timeout.map(|(after, _)| after) != after {
+            self.settings.idle_timeout = after;
             self.idle_timeout = after.map(|after| (after, self.now));
             self.emit(EventKind::IdleTimeoutChanged { after, by });
         }

@@ -32,8 +32,8 @@ impl Dom {
         if !matches!(by, By::Supervisor(_) | By::System) {
             return Err(not_allowed());
         }
-        if line.ring != agents {
-            line.ring = agents;
+        if line.settings.simultaneous_offers != agents {
+            line.settings.simultaneous_offers = agents;
             self.emit(EventKind::RingChanged { queue, agents, by });
         }
         Ok((DoneWhat::Ok, Subject::Queue(queue)))
@@ -73,7 +73,8 @@ impl Dom {
             let c = &self.convs[&id];
             let Some(queue) = c.offer.as_ref().and_then(|offer| offer.queue) else { return };
             let by_hand = matches!(c.accept, AcceptMode::Manual { .. });
-            if !by_hand || c.offers().count() >= usize::from(self.queues[&queue].ring) {
+            if !by_hand || c.offers().count() >= usize::from(self.queues[&queue].settings.simultaneous_offers)
+            {
                 return;
             }
             let fitting: Vec<AgentId> =

@@ -8,7 +8,7 @@ use routing::event::{Place, Subject};
 use routing::outcome::DoneWhat;
 use routing::settings::RoutingMode;
 use routing::view::Stage;
-use routing::{AgentId, Command, ConversationId, EventKind, LogTime, Points, Rejected, Span, TouchpointId};
+use routing::{AgentId, ConversationId, EventKind, LogTime, Points, Rejected, Span, TouchpointId};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// What a conversation asks for, and how far that has given way.
@@ -19,31 +19,6 @@ pub struct Wish {
     pub step: usize,
     /// The end of its clock, while that runs.
     pub until: Option<LogTime>,
-}
-
-/// Whether a command is of the level of skills.
-pub fn is_of_skills(command: &Command) -> bool {
-    matches!(
-        command,
-        Command::SetSkills { .. }
-            | Command::SetCriteria { .. }
-            | Command::StartWith { .. }
-            | Command::ChangeCriteria { .. }
-            | Command::TransferAnew { .. }
-    )
-}
-
-/// Whether a command asks for the last agent.
-pub fn is_for_last_agent(command: &Command) -> bool {
-    let criteria = match command {
-        Command::SetCriteria { criteria, .. }
-        | Command::ChangeCriteria { criteria, .. }
-        | Command::TransferAnew { criteria, .. }
-        | Command::StartWith { criteria, .. } => Some(criteria),
-        Command::StartWeighing { criteria, .. } => criteria.as_ref(),
-        _ => None,
-    };
-    criteria.is_some_and(names_last_agent)
 }
 
 pub fn names_last_agent(criteria: &Criteria) -> bool {

@@ -3,26 +3,19 @@
 use super::callback::Calling;
 use super::crossing::{Origin, Route, Way};
 use super::seeking::Wish;
-use routing::blocks::ChannelRule;
-use routing::callback::CallbackSettings;
 use routing::command::{By, Desk, Intent};
 use routing::criteria::{Criteria, Skill};
-use routing::decline::DeclineReason;
 use routing::entry::Request;
 use routing::event::{OfferEnd, Place, Requeued, Subject};
-use routing::handling::Handling;
 use routing::hours::{HoursView, Schedule};
 use routing::level::CLOCKS;
-use routing::pace::Pace;
 use routing::policy::{Minute, Policy, Standing};
 use routing::presence::Forced;
 use routing::settings::{AcceptMode, AgentSettings, DomainSettings, QueueSettings, TouchpointSettings};
 use routing::view::{Lease, OfferView, Stage};
-use routing::weights::WeightBounds;
 use routing::{
-    AccountId, AgentId, Channel, ChannelSet, ConversationId, DomainId, Entry, Epoch, Event, EventKind,
-    LogTime, OfferId, Outcome, Points, Position, Priority, QueueId, Rejected, RequestId, Sequence, Span,
-    TouchpointId, Version,
+    AccountId, AgentId, Channel, ConversationId, DomainId, Entry, Epoch, Event, EventKind, LogTime, OfferId,
+    Outcome, Points, Position, Priority, QueueId, Rejected, RequestId, Sequence, Span, TouchpointId, Version,
 };
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -34,25 +27,10 @@ pub struct Dom {
     pub by: Option<By>,
     pub account: AccountId,
     pub settings: DomainSettings,
-    /// Its rules between channels.
-    pub channel_rules: Vec<ChannelRule>,
-    /// How it handles contacts.
-    pub handling: Handling,
-    /// How many conversations agents are offered within a time.
-    pub pace: Option<Pace>,
     /// After how long agents are idle, and since when that is so.
     pub idle_timeout: Option<(Span, LogTime)>,
-    /// How it calls back.
-    pub callback: Option<CallbackSettings>,
-    pub weight_bounds: WeightBounds,
-    /// Which work can be interrupted.
-    pub interruptible: ChannelSet,
     /// Enquiries that end after what is under way.
     pub left_over: Vec<(ConversationId, By)>,
-    /// On how many devices an agent may be.
-    pub devices: u8,
-    /// For how long declines exclude, by their reasons.
-    pub decline_reasons: Vec<DeclineReason>,
     /// Its schedules by name.
     pub schedules: BTreeMap<String, Schedule>,
     /// Wall time of the entry, and wall time by which hours were told last.
@@ -110,8 +88,6 @@ pub struct Line {
     /// What it keeps to and how it stands, and whether that is to be looked at.
     pub hours: Option<HoursView>,
     pub look: bool,
-    /// To how many agents it offers at once.
-    pub ring: u8,
 }
 
 /// An agent.
@@ -233,16 +209,8 @@ impl Dom {
             id,
             account,
             settings,
-            channel_rules: Vec::new(),
-            handling: Handling::default(),
-            pace: None,
             idle_timeout: None,
-            callback: None,
-            weight_bounds: WeightBounds::default(),
-            interruptible: ChannelSet::default(),
             left_over: Vec::new(),
-            devices: 1,
-            decline_reasons: Vec::new(),
             schedules: BTreeMap::new(),
             wall_ms: 0,
             told_ms: 0,

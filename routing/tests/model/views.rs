@@ -19,15 +19,6 @@ impl Dom {
                 sequence: self.sequence,
                 quarantined: self.quarantined.clone(),
                 pending: false,
-                channel_rules: self.channel_rules.clone(),
-                handling: self.handling.clone(),
-                pace: self.pace,
-                idle_timeout: self.idle_timeout.map(|(after, _)| after),
-                callback: self.callback,
-                weight_bounds: self.weight_bounds,
-                interruptible: self.interruptible,
-                devices: self.devices,
-                decline_reasons: self.decline_reasons.clone(),
                 schedules: std::sync::Arc::new(self.schedules.clone()),
             },
             now,
@@ -74,12 +65,11 @@ impl Dom {
             longest_since: here.into_iter().map(|(_, since)| since).min(),
             policy: self.policy_view(id),
             hours: line.hours.clone(),
-            ring: line.ring,
         }
     }
 
     fn agent_view(&self, p: &Person) -> AgentView {
-        let told = self.level >= routing::level::TOLD_MORE;
+        let told = self.level >= routing::level::RELEASED;
         let offers: Vec<OfferView> = self
             .offers_to(p.id)
             .into_iter()

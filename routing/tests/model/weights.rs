@@ -7,15 +7,7 @@ use routing::event::Subject;
 use routing::outcome::DoneWhat;
 use routing::view::Stage;
 use routing::weights::WeightBounds;
-use routing::{Channel, Command, ConversationId, EventKind, Points, Rejected};
-
-/// Whether a command is unknown below the level of weights.
-pub fn is_of_weights(command: &Command) -> bool {
-    matches!(
-        command,
-        Command::SetWeightBounds { .. } | Command::StartWeighing { .. } | Command::ChangeWeight { .. }
-    )
-}
+use routing::{Channel, ConversationId, EventKind, Points, Rejected};
 
 impl Dom {
     pub fn set_weight_bounds(&mut self, bounds: WeightBounds, by: By) -> Did {
@@ -33,15 +25,15 @@ impl Dom {
         if !matches!(by, By::Supervisor(_) | By::System) {
             return Err(not_allowed());
         }
-        if self.weight_bounds != bounds {
-            self.weight_bounds = bounds;
+        if self.settings.weight_bounds != bounds {
+            self.settings.weight_bounds = bounds;
             self.emit(EventKind::WeightBoundsChanged { bounds, by });
         }
         Ok((DoneWhat::Ok, Subject::Domain(self.id)))
     }
 
     pub fn check_weight(&self, channel: Channel, weight: Points) -> Result<(), Rejected> {
-        match self.weight_bounds.own[channel.index()] {
+        match self.settings.weight_bounds.own[channel.index()] {
             Some(own) if own.least <= weight && weight <= own.most => Ok(()),
             _ => Err(invalid("weight")),
         }
@@ -70,7 +62,7 @@ impl Dom {
         }
         // What it weighs, and what of that its owner holds.
         let full = own.unwrap_or(self.settings.weights[c.channel.index()]);
-        let rests = self.handling.idle[c.channel.index()].filter(|_| c.full.is_some());
+        let rests = self.settings.handling.idle[c.channel.index()].filter(|_| c.full.is_some());
         let holds = rests.map_or(full, |rests| rests.min(full));
         let (before, same) = (c.weight, c.own_weight == own);
         if let Some(owner) = owner {

@@ -5,7 +5,7 @@ use super::state::{Conv, Dom, Mint, invalid, not_allowed, unknown, wrong_state};
 use routing::command::{Arrival, By, Desk, Incoming, Recall};
 use routing::criteria::Criteria;
 use routing::event::{Ending, Place, Revoked, Subject};
-use routing::level::LINKS;
+use routing::level::RELEASED;
 use routing::outcome::DoneWhat;
 use routing::settings::{AcceptMode, RoutingMode, limits};
 use routing::view::Stage;
@@ -40,7 +40,7 @@ impl Dom {
         let mut c = self.newcomer(arrival.touchpoint, arrival.priority)?;
         self.check_classes(&criteria, weight)?;
         c.own_weight = weight;
-        c.continues = arrival.continues.filter(|_| self.level >= LINKS);
+        c.continues = arrival.continues.filter(|_| self.level >= RELEASED);
         c.customer.clone_from(&arrival.customer);
         c.reference.clone_from(&arrival.reference);
         let resumes = arrival.continues.filter(|former| self.has_the_place_of(*former, c.channel));
@@ -74,7 +74,7 @@ impl Dom {
         c.reference.clone_from(&incoming.reference);
         c.arrived_at = LogTime(self.now.0.saturating_sub(incoming.age.0));
         c.hops = incoming.hop;
-        c.continues = Some(incoming.crossing.from).filter(|_| self.level >= LINKS);
+        c.continues = Some(incoming.crossing.from).filter(|_| self.level >= RELEASED);
         let event = EventKind::ArrivedFrom {
             conversation: c.id,
             from: incoming.crossing.from,

@@ -2,7 +2,7 @@
 
 use super::draw::Draw;
 use crate::model::{Conv, Dom};
-use routing::command::{By, TransferFallback, TransferTarget};
+use routing::command::{Arrival, By, TransferFallback, TransferTarget};
 use routing::criteria::{Criteria, LAST_AGENT, Skill, Step};
 use routing::event::Place;
 use routing::level;
@@ -31,9 +31,7 @@ impl Asking {
         let mut draw = Draw::new(seed ^ 0x0a5c_1175);
         let raised = match draw.number(1, 10) {
             1 => None,
-            2 => Some(level::SKILLS - 1),
-            3 => Some(level::SKILLS),
-            4 => Some(level::POLICIES),
+            2 | 3 => Some(level::RELEASED),
             _ => Some(level::LATEST),
         };
         let (percent, unsound_percent) = (draw.among([4, 9, 16]), draw.among([2, 8]));
@@ -52,10 +50,10 @@ impl Asking {
 
     /// Some of the queues that a domain begins with pick by skills.
     pub fn pick(&mut self, mut settings: QueueSettings) -> QueueSettings {
-        if self.level() >= level::PICKS && self.draw.chance(30) {
+        if self.level() >= level::RELEASED && self.draw.chance(30) {
             settings.pick = PickPolicy::LeastFlexible;
         }
-        if self.level() >= level::PROFICIENT && self.draw.chance(45) {
+        if self.level() >= level::RELEASED && self.draw.chance(45) {
             settings.pick = PickPolicy::MostProficient;
         }
         settings
@@ -63,7 +61,7 @@ impl Asking {
 
     /// What a domain begins with: agents with skills, touchpoints that ask for some.
     pub fn begin(&mut self, agents: &[AgentId], queues: &[QueueId], touchpoints: u64) -> Vec<Command> {
-        if self.level() < level::SKILLS {
+        if self.level() < level::RELEASED {
             return Vec::new();
         }
         let by = By::System;
@@ -122,18 +120,18 @@ impl Asking {
             return command;
         }
         if let Command::Start(arrival) = command {
-            return Command::StartWith { arrival, criteria: self.arriving(dom) };
+            return Command::Start(Arrival { criteria: Some(self.arriving(dom)), ..arrival });
         }
         let criteria = self.criteria(dom);
         match command {
-            Command::Transfer { conversation, target, fallback, by } => {
+            Command::Transfer { conversation, target, fallback, by, .. } => {
                 let far = matches!(target, TransferTarget::Touchpoint(_));
                 if far && !self.draw.chance(self.unsound_percent) {
-                    return Command::Transfer { conversation, target, fallback, by };
+                    return Command::Transfer { conversation, target, fallback, by, criteria: None };
                 }
                 // So that what fails comes back to more than one place.
                 let fallback = if self.draw.chance(20) { TransferFallback::LastQueues } else { fallback };
-                Command::TransferAnew { conversation, target, fallback, criteria, by }
+                Command::Transfer { conversation, target, fallback, criteria: Some(criteria), by }
             }
             other => other,
         }
@@ -154,7 +152,7 @@ impl Asking {
     /// What somebody may arrive with: now and then for the agent that it had last.
     fn arriving(&mut self, dom: &Dom) -> Criteria {
         let mut criteria = self.criteria(dom);
-        if dom.level < level::LAST_AGENT && !self.last.chance(1) {
+        if dom.level < level::RELEASED && !self.last.chance(1) {
             return criteria;
         }
         for step in &mut criteria.steps {

@@ -5,6 +5,7 @@ use super::draw::Draw;
 use crate::model::Dom;
 use routing::blocks::{ChannelRule, Effect};
 use routing::command::By;
+use routing::settings::DomainSetting;
 use routing::{Channel, ChannelSet, Command, level};
 
 /// Draws of its own, so that the rest of a run is as without it.
@@ -25,8 +26,8 @@ impl Blocking {
 
     /// What a domain begins with, where the shard is at this level then.
     pub fn begin(&mut self, at_level: u32) -> Option<Command> {
-        let begins = self.begins && at_level >= level::BLOCKS;
-        begins.then(|| Command::SetChannelRules { rules: self.sound(4), by: By::System })
+        let begins = self.begins && at_level >= level::RELEASED;
+        begins.then(|| DomainSetting::ChannelRules(self.sound(4)).set(By::System))
     }
 
     /// A command about them, if it is time for one.
@@ -35,13 +36,13 @@ impl Blocking {
             return None;
         }
         let rules = match self.draw.number(1, 20) {
-            1 => dom.channel_rules.clone(),
+            1 => dom.settings.channel_rules.clone(),
             2..=4 => Vec::new(),
             5 => self.sound(32),
             6..=7 => self.unsound(),
             _ => self.sound(4),
         };
-        Some(Command::SetChannelRules { rules, by: by(&mut self.draw, dom) })
+        Some(DomainSetting::ChannelRules(rules).set(by(&mut self.draw, dom)))
     }
 
     fn sound(&mut self, most: u64) -> Vec<ChannelRule> {

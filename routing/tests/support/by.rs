@@ -33,7 +33,7 @@ impl Signing {
 
     /// The same command, of somebody.
     pub fn signed(&mut self, command: Command, dom: &Dom) -> Command {
-        let known = dom.level >= level::CONFIGURED || self.draw.chance(1);
+        let known = dom.level >= level::RELEASED || self.draw.chance(1);
         let percent = if command.is_configuration() { 50 } else { 1 };
         if !known || !self.draw.chance(percent) {
             return command;

@@ -6,6 +6,7 @@ use crate::model::{Conv, Dom};
 use routing::callback::CallbackSettings;
 use routing::command::{Arrival, By, Desk};
 use routing::event::Ending;
+use routing::settings::DomainSetting;
 use routing::view::Stage;
 use routing::{Command, Span, level};
 
@@ -30,20 +31,20 @@ impl Calling {
 
     /// What a domain begins with, where the shard is at this level then.
     pub fn begin(&mut self, at_level: u32) -> Option<Command> {
-        let begins = self.begins && at_level >= level::CALLBACK;
-        begins.then(|| Command::SetCallback { callback: Some(self.sound()), by: By::System })
+        let begins = self.begins && at_level >= level::RELEASED;
+        begins.then(|| DomainSetting::Callback(Some(self.sound())).set(By::System))
     }
 
     /// A command about them, if it is time for one.
     pub fn command(&mut self, dom: &Dom) -> Option<Command> {
         if self.draw.number(1, 1_000) <= self.permille {
             let callback = match self.draw.number(1, 12) {
-                1 => dom.callback,
+                1 => dom.settings.callback,
                 2 => None,
                 3..=4 => Some(self.unsound()),
                 _ => Some(self.sound()),
             };
-            return Some(Command::SetCallback { callback, by: by(&mut self.draw, dom) });
+            return Some(DomainSetting::Callback(callback).set(by(&mut self.draw, dom)));
         }
         // Before it is over.
         if self.draw.chance(2 * self.percent)
@@ -118,11 +119,9 @@ impl Calling {
         let touchpoint = other.unwrap_or(left.touchpoint);
         let (customer, reference) = ("again".to_owned(), String::new());
         Some(Command::Start(Arrival {
-            touchpoint,
-            customer,
             reference,
-            priority: None,
             continues: Some(left.id),
+            ..Arrival::new(touchpoint, customer)
         }))
     }
 

@@ -5,6 +5,7 @@ use super::draw::Draw;
 use crate::model::Dom;
 use routing::command::By;
 use routing::decline::DeclineReason;
+use routing::settings::DomainSetting;
 use routing::{Command, Span, level};
 
 /// What domains may list. Other declines give none of them.
@@ -28,8 +29,8 @@ impl Declining {
 
     /// What a domain begins with, where the shard is at this level then.
     pub fn begin(&mut self, at_level: u32) -> Option<Command> {
-        let begins = self.begins && at_level >= level::DECLINES;
-        begins.then(|| Command::SetDeclineReasons { reasons: self.sound(), by: By::System })
+        let begins = self.begins && at_level >= level::RELEASED;
+        begins.then(|| DomainSetting::DeclineReasons(self.sound()).set(By::System))
     }
 
     /// A command about them, if it is time for one.
@@ -38,19 +39,19 @@ impl Declining {
             return None;
         }
         let reasons = match self.draw.number(1, 20) {
-            1 => dom.decline_reasons.clone(),
+            1 => dom.settings.decline_reasons.clone(),
             2..=3 => Vec::new(),
             4..=6 => self.unsound(),
             _ => self.sound(),
         };
-        Some(Command::SetDeclineReasons { reasons, by: by(&mut self.draw, dom) })
+        Some(DomainSetting::DeclineReasons(reasons).set(by(&mut self.draw, dom)))
     }
 
     /// A decline may be for a reason that its domain lists.
     pub fn with_reason(&mut self, mut command: Command, dom: &Dom) -> Command {
         if let Command::Reject { decline, .. } = &mut command
             && self.draw.chance(50)
-            && let Some(listed) = self.draw.one(&dom.decline_reasons)
+            && let Some(listed) = self.draw.one(&dom.settings.decline_reasons)
         {
             decline.reason = listed.reason;
         }

@@ -4,6 +4,7 @@ use super::by::by;
 use super::draw::Draw;
 use crate::model::Dom;
 use routing::command::{By, Desk};
+use routing::settings::DomainSetting;
 use routing::{Command, level};
 
 /// Draws of its own, so that the rest of a run is as without it.
@@ -24,8 +25,8 @@ impl Devices {
 
     /// What a domain begins with, where the shard is at this level then.
     pub fn begin(&mut self, at_level: u32) -> Option<Command> {
-        let begins = self.begins && at_level >= level::DEVICES;
-        begins.then(|| Command::SetDevices { most: self.draw.small(2, 4), by: By::System })
+        let begins = self.begins && at_level >= level::RELEASED;
+        begins.then(|| DomainSetting::Devices(self.draw.small(2, 4)).set(By::System))
     }
 
     /// A command about them, if it is time for one: mostly of agents who come and go on some device.
@@ -35,7 +36,7 @@ impl Devices {
         }
         if self.draw.chance(10) {
             let most = self.draw.among([0, 1, 2, 2, 3, 4, 5]);
-            return Some(Command::SetDevices { most, by: by(&mut self.draw, dom) });
+            return Some(DomainSetting::Devices(most).set(by(&mut self.draw, dom)));
         }
         let people: Vec<_> = dom.people.values().filter(|person| !person.live.is_empty()).collect();
         let person = self.draw.one(&people)?;

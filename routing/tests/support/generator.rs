@@ -17,6 +17,7 @@ use super::pacing::Pacing;
 use super::policing::Policing;
 use super::presence::Presence;
 use super::ringing::Ringing;
+use super::settings::Widening;
 use super::stopping::Stopping;
 use super::weighing::Weighing;
 use super::worlds;
@@ -58,6 +59,7 @@ pub struct Generator {
     blocking: Blocking,
     ways: Ways,
     pacing: Pacing,
+    widening: Widening,
     ringing: Ringing,
     opening: Opening,
     calling: Calling,
@@ -109,6 +111,7 @@ impl Generator {
             blocking: Blocking::new(seed),
             ways: Ways::new(seed),
             pacing: Pacing::new(seed),
+            widening: Widening::new(seed),
             ringing: Ringing::new(seed),
             opening: Opening::new(seed),
             calling: Calling::new(seed),
@@ -190,6 +193,7 @@ impl Generator {
             None => self.command(model),
         };
         let mut request = Request { id: None, domain, expected_version: None, command };
+        self.widening.widen(&mut request.command);
         if domain != DomainId::SHARD && !in_script && self.draw.chance(3) && !self.sent.is_empty() {
             // A retry of something sent lately, sometimes with other content.
             let lately = self.sent.len().saturating_sub(40);
@@ -237,7 +241,6 @@ impl Generator {
             | Command::CancelCallback { conversation }
             | Command::EndContact { conversation, .. }
             | Command::Transfer { conversation, .. }
-            | Command::TransferAnew { conversation, .. }
             | Command::ChangeCriteria { conversation, .. }
             | Command::Assign { conversation, .. }
             | Command::Complete { conversation, .. }
@@ -248,19 +251,8 @@ impl Generator {
             | Command::Close { conversation, .. } => Subject::Conversation(*conversation),
             Command::PauseQueue { queue, .. }
             | Command::UpdateQueue { queue, .. }
-            | Command::SetHours { queue, .. }
-            | Command::SetRing { queue, .. }
-            | Command::SetPolicy { queue, .. } => Subject::Queue(*queue),
-            Command::SetChannelRules { .. }
-            | Command::SetHandling { .. }
-            | Command::SetPace { .. }
-            | Command::SetWeightBounds { .. }
-            | Command::SetInterruptible { .. }
-            | Command::SetDevices { .. }
-            | Command::SetDeclineReasons { .. }
-            | Command::SetIdleTimeout { .. }
-            | Command::SetCallback { .. }
-            | Command::SetSchedule { .. } => Subject::Domain(request.domain),
+            | Command::ChangeQueue { queue, .. } => Subject::Queue(*queue),
+            Command::ChangeDomain { .. } => Subject::Domain(request.domain),
             _ => return None,
         };
         Some(if self.draw.chance(15) { Version(1) } else { dom.version(subject) })
@@ -368,13 +360,7 @@ impl Generator {
         let known = self.draw.one(touchpoints).filter(|_| !self.draw.chance(2));
         let touchpoint = known.unwrap_or(TouchpointId::new(DomainId(1), 9_999));
         let priority = self.draw.chance(30).then(|| Priority(self.draw.small(0, 4)));
-        Arrival {
-            touchpoint,
-            customer: format!("c{}", self.index),
-            reference: String::new(),
-            priority,
-            continues,
-        }
+        Arrival { priority, continues, ..Arrival::new(touchpoint, format!("c{}", self.index)) }
     }
 
     fn desk(&mut self, person: &Person) -> Desk {
@@ -539,7 +525,7 @@ impl Generator {
             TransferFallback::Queue(other),
         ]);
         let by = self.by(dom, c.stage.owner());
-        Some(Command::Transfer { conversation: c.id, target, fallback, by })
+        Some(Command::Transfer { conversation: c.id, target, fallback, by, criteria: None })
     }
 
     /// A touchpoint of another domain, as a rule.

@@ -5,6 +5,7 @@ use super::draw::Draw;
 use crate::model::{Conv, Dom};
 use routing::command::{By, Desk};
 use routing::handling::Handling;
+use routing::settings::DomainSetting;
 use routing::view::Stage;
 use routing::{AgentId, Channel, Command, Epoch, OfferId, Points, Span, level};
 
@@ -29,20 +30,20 @@ impl Ways {
 
     /// What a domain begins with, where the shard is at this level then.
     pub fn begin(&mut self, at_level: u32) -> Option<Command> {
-        let begins = self.begins && at_level >= level::HANDLING;
-        begins.then(|| Command::SetHandling { handling: self.sound(), by: By::System })
+        let begins = self.begins && at_level >= level::RELEASED;
+        begins.then(|| DomainSetting::Handling(self.sound()).set(By::System))
     }
 
     /// A command about them, if it is time for one.
     pub fn command(&mut self, dom: &Dom) -> Option<Command> {
         if self.draw.number(1, 1_000) <= self.permille {
             let handling = match self.draw.number(1, 12) {
-                1 => dom.handling.clone(),
+                1 => dom.settings.handling.clone(),
                 2 => Handling::default(),
                 3..=4 => self.unsound(),
                 _ => self.sound(),
             };
-            return Some(Command::SetHandling { handling, by: by(&mut self.draw, dom) });
+            return Some(DomainSetting::Handling(handling).set(by(&mut self.draw, dom)));
         }
         if self.draw.number(1, 100) > self.percent {
             return None;

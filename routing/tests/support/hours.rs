@@ -5,7 +5,7 @@ use super::draw::Draw;
 use crate::model::Dom;
 use routing::command::By;
 use routing::hours::{Closing, Hours, OfDate, Offset, Opening as Time, Schedule, Weekday};
-use routing::settings::{DomainSettings, WAIT_MAX};
+use routing::settings::{DomainSetting, DomainSettings, QueueSetting, WAIT_MAX};
 use routing::{Command, QueueId, level};
 
 const DAY: i64 = 86_400;
@@ -36,18 +36,18 @@ impl Opening {
 
     /// What a domain begins with, where the shard is at this level then.
     pub fn begin(&mut self, at_level: u32, queues: &[QueueId], wall_ms: u64) -> Vec<Command> {
-        if !self.begins || at_level < level::HOURS {
+        if !self.begins || at_level < level::RELEASED {
             return Vec::new();
         }
         let mut all = Vec::new();
         for name in NAMES {
             let schedule = Some(self.sound(wall_ms));
-            all.push(Command::SetSchedule { name: name.to_owned(), schedule, by: By::System });
+            all.push(DomainSetting::Schedule(name.to_owned(), schedule).set(By::System));
         }
         for queue in queues.iter().copied() {
             if self.draw.chance(60) {
                 let hours = Some(self.hours());
-                all.push(Command::SetHours { queue, hours, by: By::System });
+                all.push(QueueSetting::Hours(hours).set(queue, By::System));
             }
         }
         all
@@ -72,7 +72,7 @@ impl Opening {
                 3 => Some(self.unsound(wall_ms)),
                 _ => Some(self.sound(wall_ms)),
             };
-            return Some(Command::SetSchedule { name, schedule, by });
+            return Some(DomainSetting::Schedule(name, schedule).set(by));
         }
         let queues: Vec<_> = dom.queues.keys().copied().collect();
         let queue = self.draw.one(&queues)?;
@@ -83,7 +83,7 @@ impl Opening {
             4 => Some(Hours { schedule: "none".to_owned(), closing: Closing::Hold }),
             _ => Some(self.hours()),
         };
-        Some(Command::SetHours { queue, hours, by })
+        Some(QueueSetting::Hours(hours).set(queue, by))
     }
 
     fn hours(&mut self) -> Hours {

@@ -4,6 +4,7 @@ use super::by::by;
 use super::draw::Draw;
 use crate::model::Dom;
 use routing::command::By;
+use routing::settings::DomainSetting;
 use routing::{Channel, ChannelSet, Command, level};
 
 /// Draws of its own, so that the rest of a run is as without it.
@@ -24,8 +25,8 @@ impl Interrupting {
 
     /// What a domain begins with, where the shard is at this level then.
     pub fn begin(&mut self, at_level: u32) -> Option<Command> {
-        let begins = self.begins && at_level >= level::INTERRUPTIBLE;
-        begins.then(|| Command::SetInterruptible { channels: self.sound(), by: By::System })
+        let begins = self.begins && at_level >= level::RELEASED;
+        begins.then(|| DomainSetting::Interruptible(self.sound()).set(By::System))
     }
 
     /// A command about it, if it is time for one.
@@ -34,13 +35,13 @@ impl Interrupting {
             return None;
         }
         let channels = match self.draw.number(1, 20) {
-            1 => dom.interruptible,
+            1 => dom.settings.interruptible,
             2..=3 => ChannelSet::default(),
             4 => self.sound().with(Channel::Voice),
             5 => ChannelSet(0x80),
             _ => self.sound(),
         };
-        Some(Command::SetInterruptible { channels, by: by(&mut self.draw, dom) })
+        Some(DomainSetting::Interruptible(channels).set(by(&mut self.draw, dom)))
     }
 
     fn sound(&mut self) -> ChannelSet {

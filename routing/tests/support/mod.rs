@@ -20,6 +20,7 @@ pub mod policing;
 pub mod presence;
 pub mod ringing;
 pub mod run;
+mod settings;
 pub mod split;
 pub mod stopping;
 pub mod weighing;

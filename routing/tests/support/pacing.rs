@@ -5,6 +5,7 @@ use super::draw::Draw;
 use crate::model::Dom;
 use routing::command::By;
 use routing::pace::Pace;
+use routing::settings::DomainSetting;
 use routing::{Command, Span, level};
 
 /// Draws of its own, so that the rest of a run is as without it.
@@ -25,8 +26,8 @@ impl Pacing {
 
     /// What a domain begins with, where the shard is at this level then.
     pub fn begin(&mut self, at_level: u32) -> Option<Command> {
-        let begins = self.begins && at_level >= level::PACE;
-        begins.then(|| Command::SetPace { pace: Some(self.sound()), by: By::System })
+        let begins = self.begins && at_level >= level::RELEASED;
+        begins.then(|| DomainSetting::OfferRateLimit(Some(self.sound())).set(By::System))
     }
 
     /// A command about it, if it is time for one.
@@ -35,12 +36,12 @@ impl Pacing {
             return None;
         }
         let pace = match self.draw.number(1, 12) {
-            1 => dom.pace,
+            1 => dom.settings.offer_rate_limit,
             2..=5 => None,
             6 => Some(self.unsound()),
             _ => Some(self.sound()),
         };
-        Some(Command::SetPace { pace, by: by(&mut self.draw, dom) })
+        Some(DomainSetting::OfferRateLimit(pace).set(by(&mut self.draw, dom)))
     }
 
     fn sound(&mut self) -> Pace {

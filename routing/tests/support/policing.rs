@@ -7,7 +7,7 @@ use routing::command::By;
 use routing::criteria::{Criteria, LAST_AGENT, Skill, Step};
 use routing::level;
 use routing::policy::{Action, Bound, Condition, Measure, Policy, Rule, Target};
-use routing::settings::{QueueSettings, RoutingMode};
+use routing::settings::{QueueSetting, QueueSettings, RoutingMode};
 use routing::{Command, Priority, QueueId, Span, TouchpointId};
 
 const HOUR: Span = Span::seconds(3_600);
@@ -87,18 +87,18 @@ impl Policing {
 
     /// What a domain begins with, where the shard is at this level then.
     pub fn begin(&mut self, at_level: u32, queues: &[QueueId], far: &[TouchpointId]) -> Vec<Command> {
-        if at_level < level::POLICIES {
+        if at_level < level::RELEASED {
             return Vec::new();
         }
-        self.open = at_level >= level::HOURS;
-        self.free = at_level >= level::MEASURES_FREE;
-        self.calls = at_level >= level::CALLBACK;
-        self.asks = at_level >= level::RULES_ASK;
+        self.open = at_level >= level::RELEASED;
+        self.free = at_level >= level::RELEASED;
+        self.calls = at_level >= level::RELEASED;
+        self.asks = at_level >= level::RELEASED;
         let mut all = Vec::new();
         let with_policies = if self.begins { queues } else { &[] };
         for own in with_policies.iter().copied() {
             let policy = self.sound(&Around { own, queues, far });
-            all.push(Command::SetPolicy { queue: own, policy, by: By::System });
+            all.push(QueueSetting::Policy(policy).set(own, By::System));
         }
         if let Some(last) = queues.last().filter(|_| self.chained) {
             all.extend(chain(*last));
@@ -119,10 +119,10 @@ impl Policing {
         if !self.draw.chance(self.percent) {
             return None;
         }
-        self.open = dom.level >= level::HOURS;
-        self.free = dom.level >= level::MEASURES_FREE;
-        self.calls = dom.level >= level::CALLBACK;
-        self.asks = dom.level >= level::RULES_ASK || self.asking.chance(1);
+        self.open = dom.level >= level::RELEASED;
+        self.free = dom.level >= level::RELEASED;
+        self.calls = dom.level >= level::RELEASED;
+        self.asks = dom.level >= level::RELEASED || self.asking.chance(1);
         self.skills = dom.known_skills.iter().cloned().collect();
         let queues: Vec<_> = dom.queues.keys().copied().collect();
         let far: Vec<_> = touchpoints.iter().copied().filter(|there| there.domain != dom.id).collect();
@@ -141,7 +141,7 @@ impl Policing {
             self.spoil(&mut policy, &around);
         }
         let odd = QueueId::new(queue.domain, 9_999);
-        Some(Command::SetPolicy { queue: if self.draw.chance(1) { odd } else { queue }, policy, by })
+        Some(QueueSetting::Policy(policy).set(if self.draw.chance(1) { odd } else { queue }, by))
     }
 
     /// The next thing to do so that the doomed queue can go, and its going: what names it names another one.
@@ -150,7 +150,7 @@ impl Policing {
         if let Some((queue, policy)) = naming_policy(dom, doomed) {
             let rules = policy.rules.into_iter().filter(|rule| !names(rule, doomed)).collect();
             let policy = Policy { rules, ..policy };
-            return Some(Command::SetPolicy { queue, policy, by: By::System });
+            return Some(QueueSetting::Policy(policy).set(queue, By::System));
         }
         if let Some((touchpoint, settings)) =
             dom.touchpoints.iter().find(|(_, it)| leads_to(&it.mode, doomed))
@@ -415,7 +415,7 @@ fn chain(from: QueueId) -> Vec<Command> {
         let then = Action::MoveTo(QueueId::new(domain, number + 1));
         let rules = vec![Rule { after: Span::seconds(number / 6), when: Vec::new(), then }];
         let policy = Policy { rules, target: None };
-        all.push(Command::SetPolicy { queue: QueueId::new(domain, number), policy, by: By::System });
+        all.push(QueueSetting::Policy(policy).set(QueueId::new(domain, number), By::System));
     }
     all
 }

@@ -4,6 +4,7 @@ use super::by::by;
 use super::draw::Draw;
 use crate::model::Dom;
 use routing::command::{By, Desk, Intent};
+use routing::settings::DomainSetting;
 use routing::{Command, Epoch, Span, level};
 
 /// Draws of its own, so that the rest of a run is as without it.
@@ -24,8 +25,8 @@ impl Presence {
 
     /// What a domain begins with, where the shard is at this level then.
     pub fn begin(&mut self, at_level: u32) -> Option<Command> {
-        let begins = self.begins && at_level >= level::PRESENCE;
-        begins.then(|| Command::SetIdleTimeout { after: self.sound(), by: By::System })
+        let begins = self.begins && at_level >= level::RELEASED;
+        begins.then(|| DomainSetting::IdleTimeout(self.sound()).set(By::System))
     }
 
     /// A command about it, if it is time for one.
@@ -48,7 +49,7 @@ impl Presence {
                     3 => Some(Span(self.draw.among([9_999_999, 86_400_000_001]))),
                     _ => self.sound(),
                 };
-                Command::SetIdleTimeout { after, by: by(&mut self.draw, dom) }
+                DomainSetting::IdleTimeout(after).set(by(&mut self.draw, dom))
             }
             12..=14 => Command::ForcePresence { agent, intent: self.intent(), by: by(&mut self.draw, dom) },
             15..=16 => Command::SetPresence { agent, intent: self.intent(), by: by(&mut self.draw, dom) },

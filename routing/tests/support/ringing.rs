@@ -4,6 +4,7 @@ use super::by::by;
 use super::draw::Draw;
 use crate::model::Dom;
 use routing::command::By;
+use routing::settings::QueueSetting;
 use routing::{Command, QueueId, level};
 
 /// Draws of its own, so that the rest of a run is as without it.
@@ -24,12 +25,12 @@ impl Ringing {
 
     /// What queues begin with, where the shard is at this level then.
     pub fn begin(&mut self, at_level: u32, queues: &[QueueId]) -> Vec<Command> {
-        if at_level < level::RING {
+        if at_level < level::RELEASED {
             return Vec::new();
         }
         let begin = |queue: &QueueId| {
             let begins = self.draw.chance(self.begins);
-            begins.then(|| Command::SetRing { queue: *queue, agents: self.draw.small(2, 5), by: By::System })
+            begins.then(|| QueueSetting::SimultaneousOffers(self.draw.small(2, 5)).set(*queue, By::System))
         };
         queues.iter().filter_map(begin).collect()
     }
@@ -49,6 +50,6 @@ impl Ringing {
             6 => 10,
             _ => self.draw.small(2, 4),
         };
-        Some(Command::SetRing { queue, agents, by: by(&mut self.draw, dom) })
+        Some(QueueSetting::SimultaneousOffers(agents).set(queue, by(&mut self.draw, dom)))
     }
 }

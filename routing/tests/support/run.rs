@@ -194,7 +194,7 @@ impl Tally {
     fn note_handed(&mut self, command: &Command, outcome: &Outcome, events: &[Event]) {
         let completed = matches!(command, Command::CompleteConsult { .. }) && outcome.is_ok();
         self.consulted[3] += usize::from(completed);
-        if !matches!(command, Command::Transfer { .. } | Command::TransferAnew { .. }) && !completed {
+        if !matches!(command, Command::Transfer { .. }) && !completed {
             let to_agent = |event: &&Event| {
                 matches!(event.kind, EventKind::TransferStarted { target: TransferTarget::Agent(_), .. })
             };
@@ -218,7 +218,7 @@ impl Tally {
     fn note_blocked(&mut self, model: &Model) {
         for dom in model.domains.values().filter(|dom| dom.quarantined.is_none()) {
             let mut unruled = dom.clone();
-            unruled.channel_rules.clear();
+            unruled.settings.channel_rules.clear();
             let mut left = 100;
             unruled.match_waiting(&mut left);
             self.blocked[2] += 100 - left;

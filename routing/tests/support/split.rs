@@ -13,7 +13,6 @@ use routing::{
 };
 use std::collections::BTreeMap;
 
-const CONFIG: bincode::config::Configuration = bincode::config::standard();
 /// The log time of the second shard is ahead of the first one's by so much.
 const SKEW_US: u64 = 5_000_000_007;
 /// Pieces of a part.
@@ -31,19 +30,12 @@ pub struct Split {
 }
 
 fn through_bytes<T: serde::Serialize + serde::de::DeserializeOwned>(value: &T) -> T {
-    let bytes = bincode::serde::encode_to_vec(value, CONFIG).expect("serialises");
-    bincode::serde::decode_from_slice(&bytes, CONFIG).expect("deserialises").0
+    codec::decode(&codec::encode(value)).expect("readable")
 }
 
 /// The state as it is read from a snapshot of it that was written in pieces.
 fn restored(shard: &mut Shard) -> Shard {
-    let frozen = shard.freeze();
-    let bytes: Vec<u8> = frozen
-        .pieces()
-        .flat_map(|piece| bincode::serde::encode_to_vec(piece, CONFIG).expect("serialises"))
-        .collect();
-    let (again, read) = bincode::serde::decode_from_slice::<Shard, _>(&bytes, CONFIG).expect("deserialises");
-    assert_eq!(read, bytes.len(), "all of it is read");
+    let again = Shard::decode(&shard.freeze().encode()).expect("a snapshot");
     assert_eq!(again.state_hash(), shard.state_hash());
     again
 }
@@ -189,7 +181,7 @@ impl Machine for Split {
     }
 
     fn prepare(&mut self) -> Option<Entry> {
-        let command = Command::SetLevel { level: level::MOVES };
+        let command = Command::SetLevel { level: level::RELEASED };
         let request = Request { id: None, domain: DomainId::SHARD, expected_version: None, command };
         Some(Entry { position: Position::default(), time: LogTime(0), wall_ms: 0, request })
     }

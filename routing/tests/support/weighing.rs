@@ -4,6 +4,7 @@ use super::by::by;
 use super::draw::Draw;
 use crate::model::{Conv, Dom};
 use routing::command::{Arrival, By, Desk};
+use routing::settings::DomainSetting;
 use routing::view::Stage;
 use routing::weights::{Bounds, WeightBounds};
 use routing::{Channel, Command, Points, level};
@@ -26,8 +27,8 @@ impl Weighing {
 
     /// What a domain begins with, where the shard is at this level then.
     pub fn begin(&mut self, at_level: u32) -> Option<Command> {
-        let begins = self.begins && at_level >= level::WEIGHTS;
-        begins.then(|| Command::SetWeightBounds { bounds: self.bounds(), by: By::System })
+        let begins = self.begins && at_level >= level::RELEASED;
+        begins.then(|| DomainSetting::WeightBounds(self.bounds()).set(By::System))
     }
 
     /// A command about weights, if it is time for one.
@@ -36,16 +37,16 @@ impl Weighing {
             return None;
         }
         if self.draw.chance(15) {
-            let mut bounds = if self.draw.chance(10) { dom.weight_bounds } else { self.bounds() };
+            let mut bounds = if self.draw.chance(10) { dom.settings.weight_bounds } else { self.bounds() };
             if self.draw.chance(20) {
                 let channel = usize::from(self.draw.small(0, 6));
                 bounds.own[channel] =
                     Some(Bounds { least: Points(self.draw.small(0, 1)), most: Points(101) });
             }
-            return Some(Command::SetWeightBounds { bounds, by: by(&mut self.draw, dom) });
+            return Some(DomainSetting::WeightBounds(bounds).set(by(&mut self.draw, dom)));
         }
         let (any, owned) = (self.draw.chance(5), self.draw.chance(60));
-        let bounded = |c: &&Conv| dom.weight_bounds.own[c.channel.index()].is_some();
+        let bounded = |c: &&Conv| dom.settings.weight_bounds.own[c.channel.index()].is_some();
         let fits = |c: &&Conv| {
             any || bounded(c)
                 && match c.stage {
@@ -70,10 +71,10 @@ impl Weighing {
     pub fn with_weight(&mut self, command: Command, dom: &Dom) -> Command {
         let bounded = |arrival: &Arrival| {
             let reached = dom.touchpoints.get(&arrival.touchpoint)?;
-            dom.weight_bounds.own[reached.channel.index()].map(|_| reached.channel)
+            dom.settings.weight_bounds.own[reached.channel.index()].map(|_| reached.channel)
         };
         let arrival = match &command {
-            Command::Start(arrival) | Command::StartWith { arrival, .. } => arrival.clone(),
+            Command::Start(arrival) => arrival.clone(),
             _ => return command,
         };
         let channel = bounded(&arrival);
@@ -81,8 +82,7 @@ impl Weighing {
             return command;
         }
         let weight = self.weight(dom, channel.unwrap_or(Channel::Voice));
-        let criteria = if let Command::StartWith { criteria, .. } = command { Some(criteria) } else { None };
-        Command::StartWeighing { arrival, criteria, weight }
+        Command::Start(Arrival { weight: Some(weight), ..arrival })
     }
 
     fn bounds(&mut self) -> WeightBounds {
@@ -96,7 +96,7 @@ impl Weighing {
     }
 
     fn weight(&mut self, dom: &Dom, channel: Channel) -> Points {
-        match dom.weight_bounds.own[channel.index()] {
+        match dom.settings.weight_bounds.own[channel.index()] {
             Some(Bounds { least, most }) if !self.draw.chance(4) => Points(self.draw.small(least.0, most.0)),
             _ => Points(self.draw.among([0, 1, 51, 100, 101])),
         }

@@ -136,7 +136,7 @@ impl Run {
     /// Notes the hash of the state now, if it is wanted.
     fn note_hash(&mut self) {
         if let Some(index) = self.player.index().filter(|index| self.wanted.remove(index)) {
-            self.hashes.push((index, self.player.shard().state_hash()));
+            self.hashes.push((index, self.player.state_hash()));
         }
     }
 
@@ -165,7 +165,7 @@ impl Run {
             "time_us": shard.now().0,
             "first_wall_ms": summary.wall_ms.map(|(first, _)| first),
             "wall_ms": summary.wall_ms.map(|(_, last)| last),
-            "state_hash": hash(shard.state_hash()),
+            "state_hash": hash(self.player.state_hash()),
             "hashes_verified": summary.hashes,
             "hashes": self.hashes.iter().map(|(index, one)| json!({ "index": index, "state_hash": hash(*one) }))
                 .collect::<Vec<_>>(),
@@ -200,7 +200,7 @@ impl Run {
             ("last log time", seconds(shard.now().0)),
             ("domains, agents", format!("{}, {}", counts.domains, counts.agents)),
             ("conversations", format!("{}, of which {} live", counts.conversations, counts.live)),
-            ("state", format!("{:016x}, {verified}", shard.state_hash())),
+            ("state", format!("{:016x}, {verified}", self.player.state_hash())),
         ]);
         if let Some(checker) = &self.checker {
             text += &format!("{} broken promises\n", checker.count());

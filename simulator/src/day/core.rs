@@ -9,8 +9,8 @@ use routing::invariants::{Ghost, Step, check_all};
 use routing::outcome::DoneWhat;
 use routing::policy::{Policy, Target};
 use routing::settings::{
-    AcceptMode, AgentSettings, DomainSettings, PickPolicy, QueueSettings, RankPolicy, RoutingMode, ToQueue,
-    TouchpointSettings, limits,
+    AcceptMode, AgentSettings, DomainSettings, PickPolicy, QueueSetting, QueueSettings, RankPolicy,
+    RoutingMode, ToQueue, TouchpointSettings, limits,
 };
 use routing::view::DomainView;
 use routing::{
@@ -258,7 +258,7 @@ pub(super) fn set_up(
         if measured {
             let target = Some(Target { within: Span::seconds(20), percent: 80 });
             let policy = Policy { rules: Vec::new(), target };
-            core.must(start, Command::SetPolicy { queue: id, policy, by: By::System })?;
+            core.must(start, QueueSetting::Policy(policy).set(id, By::System))?;
         }
         let made =
             core.must(start, Command::CreateTouchpoint { settings: touchpoint(&queue.name, id, rings) })?;
@@ -295,17 +295,15 @@ pub(super) fn set_up(
     Ok(Names { queues, touchpoints, desks })
 }
 
-/// The lowest level that knows what is asked for: from [`level::PICKS`] on every offer is explained, which costs time.
+/// The lowest level that knows what is asked for: from [`level::RELEASED`] on every offer is explained, which costs time.
 fn level_for(workload: &Workload, measured: bool) -> Option<u32> {
     let skills = workload.agents.iter().any(|agent| !agent.skills.is_empty())
         || workload.queues.iter().any(|queue| !queue.required.is_empty());
-    let picks = workload.queues.iter().filter_map(|queue| match queue.pick {
-        PickPolicy::LongestIdle | PickPolicy::LeastLoaded | PickPolicy::RoundRobin => None,
-        PickPolicy::LeastFlexible => Some(level::PICKS),
-        PickPolicy::MostProficient => Some(level::PROFICIENT),
-    });
-    let others = [skills.then_some(level::SKILLS), measured.then_some(level::POLICIES)];
-    picks.chain(others.into_iter().flatten()).max()
+    let picks = workload
+        .queues
+        .iter()
+        .any(|queue| matches!(queue.pick, PickPolicy::LeastFlexible | PickPolicy::MostProficient));
+    (skills || picks || measured).then_some(level::RELEASED)
 }
 
 fn unexpected(wanted: &str, got: &DoneWhat) -> Fault {

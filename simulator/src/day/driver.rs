@@ -249,11 +249,8 @@ impl Driver<'_> {
 
     fn arrive(&mut self, call: Call) -> Result<(), Fault> {
         let arrival = Arrival {
-            touchpoint: self.names.touchpoints[call.queue as usize],
-            customer: String::new(),
-            reference: String::new(),
             priority: Some(call.priority),
-            continues: None,
+            ..Arrival::new(self.names.touchpoints[call.queue as usize], String::new())
         };
         let done = self.core.must(self.now, Command::Start(arrival))?;
         let DoneWhat::Conversation { id, offer, .. } = done else {

@@ -1,6 +1,5 @@
 //! Applies the entries of a file one after the other.
 
-use proto::codec;
 use proto::log_file::{Header, Item, LogFileError, LogReader, LoggedBatch};
 use routing::entry::Request;
 use routing::{Effects, Entry, Event, LogTime, Outcome, Position, Shard, ShardId, level};
@@ -148,11 +147,11 @@ impl<R: Read> Player<R> {
             None => (empty, None),
             Some(snapshot) => {
                 let index = snapshot.head.index;
-                let shard: Shard = codec::decode(&snapshot.data).map_err(|error| {
+                let shard = Shard::decode(&snapshot.data).map_err(|error| {
                     let what = format!("the snapshot after {index}");
                     ReplayError::Undecodable { what, why: error.to_string(), version }
                 })?;
-                let (expected, found) = (snapshot.head.hash, shard.state_hash());
+                let (expected, found) = (snapshot.head.hash, hash_for(&reader, &shard));
                 if expected != found {
                     let good = "nowhere: it is the snapshot itself".to_owned();
                     return Err(ReplayError::Differs { index, expected, found, good });
@@ -210,6 +209,11 @@ impl<R: Read> Player<R> {
     /// Whose log it is.
     pub fn header(&self) -> &Header {
         self.reader.header()
+    }
+
+    /// The hash of the state now, as the node that wrote the file took it.
+    pub fn state_hash(&self) -> u64 {
+        hash_for(&self.reader, &self.shard)
     }
 
     /// The state now.
@@ -291,7 +295,7 @@ impl<R: Read> Player<R> {
         self.summary.first_time.get_or_insert(time);
         for (ordinal, command) in (0..).zip(&batch.commands) {
             let position = Position { index: batch.index, ordinal };
-            let request: Request = codec::decode(command).map_err(|error| ReplayError::Undecodable {
+            let request = Request::decode(command).map_err(|error| ReplayError::Undecodable {
                 what: format!("command {ordinal} of index {}", batch.index),
                 why: error.to_string(),
                 version: self.header().version.clone(),
@@ -320,7 +324,7 @@ impl<R: Read> Player<R> {
     }
 
     fn compare(&mut self, index: u64, expected: u64) -> Result<(), ReplayError> {
-        let found = self.shard.state_hash();
+        let found = self.state_hash();
         if found != expected {
             let good = match (self.summary.hashes, self.begins) {
                 (0, _) => "nowhere: this is the first hash of the file".to_owned(),
@@ -332,4 +336,8 @@ impl<R: Read> Player<R> {
         self.summary.hashes += 1;
         Ok(())
     }
+}
+
+fn hash_for<R: Read>(file: &LogReader<R>, shard: &Shard) -> u64 {
+    if file.is_released() { routing::released::state_hash(shard) } else { shard.state_hash() }
 }

@@ -70,11 +70,9 @@ impl Calls {
             _ => {
                 let left = self.one(view, |c| c.stage == Stage::Ended(Ending::Abandoned))?;
                 Some(Command::Start(Arrival {
-                    touchpoint: left.touchpoint,
-                    customer: left.customer,
                     reference: "again".to_owned(),
-                    priority: None,
                     continues: Some(left.id),
+                    ..Arrival::new(left.touchpoint, left.customer)
                 }))
             }
         }

@@ -70,19 +70,13 @@ impl Pair {
 
     /// A call that has left for the other domain.
     fn left(&mut self) -> (ConversationId, Owed) {
-        let arrival = Arrival {
-            touchpoint: TouchpointId::new(HOME, 1),
-            customer: "c".to_owned(),
-            reference: String::new(),
-            priority: None,
-            continues: None,
-        };
+        let arrival = Arrival::new(TouchpointId::new(HOME, 1), "c".to_owned());
         let DoneWhat::Conversation { id, .. } = self.apply(HOME, Command::Start(arrival)) else {
             panic!("no conversation")
         };
         let target = TransferTarget::Touchpoint(TouchpointId::new(FAR, 1));
         let (fallback, by) = (TransferFallback::Source, By::System);
-        self.apply(HOME, Command::Transfer { conversation: id, target, fallback, by });
+        self.apply(HOME, Command::Transfer { conversation: id, target, fallback, by, criteria: None });
         (id, self.owed())
     }
 

@@ -4,6 +4,7 @@ use rand::{RngExt, SeedableRng};
 use rand_chacha::ChaCha8Rng;
 use routing::command::By;
 use routing::decline::DeclineReason;
+use routing::settings::DomainSetting;
 use routing::{Command, Span};
 
 pub struct Declines {
@@ -26,6 +27,6 @@ impl Declines {
             let excluded = Span::seconds(self.rng.random_range(0..10));
             reasons.push(DeclineReason { reason: "no".to_owned(), excluded });
         }
-        Command::SetDeclineReasons { reasons, by }
+        DomainSetting::DeclineReasons(reasons).set(by)
     }
 }

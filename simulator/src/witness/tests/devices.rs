@@ -4,6 +4,7 @@ use rand::{RngExt, SeedableRng};
 use rand_chacha::ChaCha8Rng;
 use routing::Command;
 use routing::command::{By, Desk};
+use routing::settings::DomainSetting;
 use routing::view::{DomainView, Lease};
 
 pub struct Devices {
@@ -21,7 +22,7 @@ impl Devices {
 
     /// A domain allows several, or one again.
     pub fn most(&mut self, by: By) -> Command {
-        Command::SetDevices { most: self.rng.random_range(1..=4), by }
+        DomainSetting::Devices(self.rng.random_range(1..=4)).set(by)
     }
 
     /// Somebody takes up another device, or leaves one.

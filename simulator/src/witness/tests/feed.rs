@@ -21,8 +21,8 @@ use routing::entry::Request;
 use routing::event::Place;
 use routing::outcome::DoneWhat;
 use routing::settings::{
-    AcceptMode, AgentSettings, DomainSettings, QueueSettings, RankPolicy, RoutingMode, ToQueue,
-    TouchpointSettings,
+    AcceptMode, AgentSettings, DomainSetting, DomainSettings, QueueSetting, QueueSettings, RankPolicy,
+    RoutingMode, ToQueue, TouchpointSettings,
 };
 use routing::view::{ConversationView, DomainView, Lease, Stage};
 use routing::{
@@ -138,19 +138,19 @@ impl Feed {
             for queue in queues.iter().copied() {
                 if self.policies.chance(60) {
                     let policy = self.policies.policy(queue, &queues, self.size.domains);
-                    self.script.push((domain, Command::SetPolicy { queue, policy, by: boss() }));
+                    self.script.push((domain, QueueSetting::Policy(policy).set(queue, boss())));
                 }
             }
             if self.blocks.chance(60) {
                 let rules = self.blocks.rules();
-                self.script.push((domain, Command::SetChannelRules { rules, by: boss() }));
+                self.script.push((domain, DomainSetting::ChannelRules(rules).set(boss())));
             }
             if self.ways.chance(60) {
                 let handling = self.ways.handling();
-                self.script.push((domain, Command::SetHandling { handling, by: boss() }));
+                self.script.push((domain, DomainSetting::Handling(handling).set(boss())));
             }
             if self.paces.chance(40) {
-                self.script.push((domain, Command::SetPace { pace: self.paces.pace(), by: boss() }));
+                self.script.push((domain, DomainSetting::OfferRateLimit(self.paces.pace()).set(boss())));
             }
             if self.idlers.chance(40) {
                 let command = self.idlers.time_out(boss());
@@ -171,7 +171,7 @@ impl Feed {
             }
             if self.calls.chance(60) {
                 let callback = self.calls.settings();
-                self.script.push((domain, Command::SetCallback { callback, by: boss() }));
+                self.script.push((domain, DomainSetting::Callback(callback).set(boss())));
             }
             for queue in queues.iter().copied() {
                 if self.rings.chance(50) {
@@ -324,16 +324,16 @@ impl Feed {
         if self.policies.chance(2)
             && let Some((queue, policy)) = self.policies.change(&queues, self.size.domains)
         {
-            return (domain, Command::SetPolicy { queue, policy, by: boss() });
+            return (domain, QueueSetting::Policy(policy).set(queue, boss()));
         }
         if self.blocks.chance(2) {
-            return (domain, Command::SetChannelRules { rules: self.blocks.rules(), by: boss() });
+            return (domain, DomainSetting::ChannelRules(self.blocks.rules()).set(boss()));
         }
         if self.ways.chance(1) {
-            return (domain, Command::SetHandling { handling: self.ways.handling(), by: boss() });
+            return (domain, DomainSetting::Handling(self.ways.handling()).set(boss()));
         }
         if self.paces.chance(1) {
-            return (domain, Command::SetPace { pace: self.paces.pace(), by: boss() });
+            return (domain, DomainSetting::OfferRateLimit(self.paces.pace()).set(boss()));
         }
         if self.idlers.chance(1) {
             return (domain, self.idlers.time_out(boss()));
@@ -358,7 +358,7 @@ impl Feed {
             return (domain, command);
         }
         if self.calls.chance(1) {
-            return (domain, Command::SetCallback { callback: self.calls.settings(), by: boss() });
+            return (domain, DomainSetting::Callback(self.calls.settings()).set(boss()));
         }
         if self.rings.chance(1)
             && let Some(queue) = self.rings.one(&queues)
@@ -397,15 +397,20 @@ impl Feed {
         }
         let touchpoints: Vec<_> = view.touchpoints.keys().copied().collect();
         let arrival = Arrival {
-            touchpoint: self.one(&touchpoints).unwrap_or(TouchpointId::new(domain, 1)),
-            customer: format!("customer {}", self.position.index),
             reference: "reference".to_owned(),
             priority: self.chance(30).then_some(Priority(3)),
-            continues: None,
+            ..Arrival::new(
+                self.one(&touchpoints).unwrap_or(TouchpointId::new(domain, 1)),
+                format!("customer {}", self.position.index),
+            )
         };
         if self.chance(40) {
             let criteria = self.criteria(&view);
-            return (domain, self.weighers.with_weight(Command::StartWith { arrival, criteria }, &view));
+            return (
+                domain,
+                self.weighers
+                    .with_weight(Command::Start(Arrival { criteria: Some(criteria), ..arrival }), &view),
+            );
         }
         (domain, self.weighers.with_weight(Command::Start(arrival), &view))
     }
@@ -500,6 +505,7 @@ impl Feed {
             target,
             fallback: TransferFallback::LastQueues,
             by: boss(),
+            criteria: None,
         })
     }
 

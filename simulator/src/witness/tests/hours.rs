@@ -4,6 +4,7 @@ use rand::{RngExt, SeedableRng};
 use rand_chacha::ChaCha8Rng;
 use routing::command::By;
 use routing::hours::{Closing, Hours, OfDate, Offset, Opening, Schedule, Weekday};
+use routing::settings::{DomainSetting, QueueSetting};
 use routing::{Command, QueueId};
 
 const NAMES: [&str; 2] = ["office", "late"];
@@ -37,7 +38,7 @@ impl Opens {
         }
         let queue = queues[self.rng.random_range(0..queues.len())];
         if self.chance(30) {
-            return Some(Command::SetHours { queue, hours: None, by: by() });
+            return Some(QueueSetting::Hours(None).set(queue, by()));
         }
         Some(self.keep(queue))
     }
@@ -45,7 +46,7 @@ impl Opens {
     fn keep(&mut self, queue: QueueId) -> Command {
         let closing = if self.chance(50) { Closing::ServeOut } else { Closing::Hold };
         let schedule = NAMES[self.rng.random_range(0..NAMES.len())].to_owned();
-        Command::SetHours { queue, hours: Some(Hours { schedule, closing }), by: by() }
+        QueueSetting::Hours(Some(Hours { schedule, closing })).set(queue, by())
     }
 
     /// Open but for breaks of some seconds from now on.
@@ -65,7 +66,7 @@ impl Opens {
         let week = Weekday::ALL.into_iter().map(|day| (day, Opening { from: 0, to: 86_400 })).collect();
         let offsets = vec![Offset { from: 0, east: 0 }];
         let schedule = Some(Schedule { zone: "UTC".to_owned(), offsets, week, dates });
-        Command::SetSchedule { name: name.to_owned(), schedule, by: by() }
+        DomainSetting::Schedule(name.to_owned(), schedule).set(by())
     }
 }
 

@@ -3,6 +3,7 @@
 use rand::{RngExt, SeedableRng};
 use rand_chacha::ChaCha8Rng;
 use routing::command::{By, Desk, Intent};
+use routing::settings::DomainSetting;
 use routing::view::DomainView;
 use routing::{Command, Span};
 
@@ -22,7 +23,7 @@ impl Idlers {
     /// Now and then none.
     pub fn time_out(&mut self, by: By) -> Command {
         let after = Span::seconds(self.rng.random_range(10..60));
-        Command::SetIdleTimeout { after: (!self.chance(15)).then_some(after), by }
+        DomainSetting::IdleTimeout((!self.chance(15)).then_some(after)).set(by)
     }
 
     /// Somebody is at a desk, or an agent is held to a presence or let go.

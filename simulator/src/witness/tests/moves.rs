@@ -34,7 +34,7 @@ impl Pair {
             pair.shards.iter_mut().for_each(|shard| shard.plant(bug));
         }
         for place in 0..2 {
-            pair.apply(place, DomainId::SHARD, None, Command::SetLevel { level: level::MOVES });
+            pair.apply(place, DomainId::SHARD, None, Command::SetLevel { level: level::RELEASED });
         }
         let settings = DomainSettings { name: "d".to_owned(), ..DomainSettings::default() };
         pair.apply(0, HOME, None, Command::CreateDomain { account: AccountId(1), settings });
@@ -78,13 +78,7 @@ impl Pair {
 
     /// A call under this request id.
     fn call(&mut self, place: usize, id: u128) -> DoneWhat {
-        let arrival = Arrival {
-            touchpoint: TouchpointId::new(HOME, 1),
-            customer: "c".to_owned(),
-            reference: String::new(),
-            priority: None,
-            continues: None,
-        };
+        let arrival = Arrival::new(TouchpointId::new(HOME, 1), "c".to_owned());
         let id = RequestId(1_700_000_000_000 << 80 | id);
         self.apply(place, HOME, Some(id), Command::Start(arrival))
     }

@@ -3,6 +3,7 @@
 use rand::{RngExt, SeedableRng};
 use rand_chacha::ChaCha8Rng;
 use routing::command::By;
+use routing::settings::QueueSetting;
 use routing::{Command, QueueId};
 
 pub struct Rings {
@@ -20,7 +21,7 @@ impl Rings {
 
     /// A queue offers to another number of agents.
     pub fn command(&mut self, queue: QueueId, by: By) -> Command {
-        Command::SetRing { queue, agents: self.rng.random_range(1..5), by }
+        QueueSetting::SimultaneousOffers(self.rng.random_range(1..5)).set(queue, by)
     }
 
     /// One of these.

@@ -2,7 +2,8 @@
 
 use rand::{RngExt, SeedableRng};
 use rand_chacha::ChaCha8Rng;
-use routing::command::By;
+use routing::command::{Arrival, By};
+use routing::settings::DomainSetting;
 use routing::view::DomainView;
 use routing::weights::{Bounds, WeightBounds};
 use routing::{Channel, Command, Points};
@@ -31,30 +32,23 @@ impl Weighers {
         for channel in Channel::ALL.into_iter().filter(|channel| *channel != Channel::Voice) {
             bounds.own[channel.index()] = Some(Bounds { least: LEAST, most: MOST });
         }
-        Command::SetWeightBounds { bounds, by }
+        DomainSetting::WeightBounds(bounds).set(by)
     }
 
     /// Which work can be interrupted: some of what there is most of.
     pub fn aside(&mut self, by: By) -> Command {
         let channels = [Channel::Chat, Channel::Email, Channel::Sms];
         let channels = channels.into_iter().filter(|_| self.chance(50)).collect();
-        Command::SetInterruptible { channels, by }
+        DomainSetting::Interruptible(channels).set(by)
     }
 
     /// A fifth of those who come where it is allowed bring a weight.
     pub fn with_weight(&mut self, command: Command, view: &DomainView) -> Command {
-        let (arrival, criteria) = match command {
-            Command::Start(arrival) => (arrival, None),
-            Command::StartWith { arrival, criteria } => (arrival, Some(criteria)),
-            other => return other,
-        };
+        let Command::Start(arrival) = command else { return command };
         let weight = Points(self.rng.random_range(LEAST.0..=MOST.0));
         let channel = view.touchpoints.get(&arrival.touchpoint).map(|touchpoint| touchpoint.settings.channel);
-        let allowed = channel.is_some_and(|channel| view.summary.weight_bounds.allow(channel, weight));
-        match (allowed && self.chance(20), criteria) {
-            (true, criteria) => Command::StartWeighing { arrival, criteria, weight },
-            (false, Some(criteria)) => Command::StartWith { arrival, criteria },
-            (false, None) => Command::Start(arrival),
-        }
+        let allowed =
+            channel.is_some_and(|channel| view.summary.settings.weight_bounds.allow(channel, weight));
+        Command::Start(Arrival { weight: (allowed && self.chance(20)).then_some(weight), ..arrival })
     }
 }
