@@ -1,5 +1,5 @@
 //! Rules between channels: what an agent is not offered while it works on something else. A value of the
-//! domain, from level 8 on. docs/routing/channel-rules.md has an example; docs/routing/RULES.md is exact.
+//! domain. docs/guide/capacity.md has an example; docs/contribute/rules.md is exact.
 
 use crate::{Channel, ChannelSet};
 use serde::{Deserialize, Serialize};

@@ -1,4 +1,4 @@
-//! Calling customers back, and resuming the place of one who left (docs/adr/0034).
+//! Calling customers back, and resuming the place of one who left (docs/guide/callbacks.md).
 
 use crate::{LogTime, Span};
 use serde::{Deserialize, Serialize};

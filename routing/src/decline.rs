@@ -1,5 +1,5 @@
 //! For how long an agent who declines a conversation is not offered it again, by the reason that it gives. A value of
-//! the domain, from level 17 on. docs/routing/RULES.md is exact.
+//! the domain. docs/contribute/rules.md is exact.
 
 use crate::Span;
 use serde::{Deserialize, Serialize};

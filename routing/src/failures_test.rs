@@ -1,6 +1,6 @@
 //! What goes wrong elsewhere, one scenario each, by the name that the contract gives the failure
 //! (the last column of its invariants). The cluster's own share of them, what survives crashes and failovers,
-//! is in the simulator's swarm and in `node/tests`: docs/routing/TESTS.md says where.
+//! is in the simulator's swarm and in `node/tests`: docs/contribute/test-map.md says where.
 
 use crate::command::{Arrival, By, Decline, Desk, Intent, TransferFallback, TransferTarget};
 use crate::entry::RequestId;

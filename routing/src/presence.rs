@@ -1,4 +1,4 @@
-//! When an agent is taken for gone, and what a supervisor holds an agent to (docs/adr/0038).
+//! When an agent is taken for gone, and what a supervisor holds an agent to (docs/guide/agents.md).
 
 use crate::command::{By, Intent};
 use serde::{Deserialize, Serialize};

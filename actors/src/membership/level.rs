@@ -1,5 +1,5 @@
 //! The cluster's feature level rises when all its nodes know the next: first that of the meta group's
-//! state, then that of every shard, each by an entry of its own log (docs/adr/0019).
+//! state, then that of every shard, each by an entry of its own log (docs/contribute/decisions/0019).
 
 use super::Tender;
 use super::tend::STEP_MAX;

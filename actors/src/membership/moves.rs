@@ -1,4 +1,4 @@
-//! Carries out the moves of domains from shards that this node leads (docs/adr/0021). Every step may be
+//! Carries out the moves of domains from shards that this node leads (docs/contribute/decisions/0021). Every step may be
 //! taken twice, by anybody: what was decided is in the meta group, what rests and what has come is in the
 //! shards, and nothing is kept here.
 

@@ -1,4 +1,4 @@
-//! Domains on their way from one shard to another, as the cluster decides them (docs/adr/0021). The entry that
+//! Domains on their way from one shard to another, as the cluster decides them (docs/contribute/decisions/0021). The entry that
 //! gives a domain its new place is the moment of the move: before it the move can be given up, after it not.
 
 use super::state::{MetaDone, MetaOutcome, MetaState, SKIPPED};

@@ -1,5 +1,5 @@
 //! Carries what a shard owes to other domains: conversations on their way, and recalls. What is owed
-//! is in the state alone (ADR 0014); here is only what this leader has under way.
+//! is in the state alone (docs/contribute/decisions/0014); here is only what this leader has under way.
 
 use crate::router::Router;
 use crate::shard::ShardRuntime;

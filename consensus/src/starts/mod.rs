@@ -3,7 +3,7 @@
 //! Raft rests on members that keep what they confirmed. One that comes back with less (an old copy of its folder, an
 //! emptied folder, a disk that lost what it had flushed) could vote for a leader that lacks acknowledged entries. So
 //! each start is numbered, peers remember the last one, and a member that is found out is *reduced*: it votes for
-//! nobody, and stands for no election, until a leader has brought it up to date. See docs/adr/0045.
+//! nobody, and stands for no election, until a leader has brought it up to date. See docs/contribute/decisions/0045.
 
 mod record;
 

@@ -19,7 +19,7 @@ const SHOWN_MAX: usize = 10;
 /// What to show.
 #[derive(Debug, clap::Args)]
 pub struct Args {
-    /// A trace of calls (docs/trace-format.md) instead of the shipped profile of a day.
+    /// A trace of calls (docs/reference/trace-format.md) instead of the shipped profile of a day.
     #[arg(long, value_name = "FILE", requires = "date")]
     trace: Option<PathBuf>,
     /// The day of the trace, as 1999-02-10.

@@ -21,7 +21,7 @@ use tokio_util::bytes::Bytes;
 const EXAMPLES: &str = "\
 Stop the former cluster first: its changes after the backup are lost. Ids that it may have issued
 are not reused. Agents sign in again and event readers start again, because the new cluster has
-another incarnation (docs/backup.md).
+another incarnation (docs/operate/backup.md).
 
 Examples:
   centralita restore /var/backups/centralita --dry-run

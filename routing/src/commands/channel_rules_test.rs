@@ -145,7 +145,7 @@ fn expected_versions_speak_of_the_domain() {
     assert_eq!(outcome, Err(Rejected::VersionMismatch { current: done.version }));
 }
 
-/// The table of docs/routing/channel-rules.md.
+/// A table of docs/guide/capacity.md.
 #[test]
 fn a_call_and_a_chat() {
     let mut s = Scene::new();

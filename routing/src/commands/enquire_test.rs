@@ -239,7 +239,7 @@ fn its_end() {
     play(rows);
 }
 
-/// The example of docs/routing/consult.md.
+/// An example of docs/guide/transfers.md.
 #[test]
 fn ana_asks_the_experts() {
     let mut s = Scene::new();

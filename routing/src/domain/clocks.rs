@@ -1,5 +1,5 @@
 //! The clock of a wait: it stands still while all queues that a conversation waits in are closed and open again by
-//! themselves. docs/routing/RULES.md is exact.
+//! themselves. docs/contribute/rules.md is exact.
 
 use super::{ConvNo, Conversation, Cx, Domain, LineSet, PlaceKind, Queue, QueueNo, State};
 use crate::shard::PlantedBug;

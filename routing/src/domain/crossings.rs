@@ -1,5 +1,5 @@
 //! Conversations on their way between domains: what a domain keeps of those that leave it, and of
-//! those that come. Both sides are state, so that any leader can go on (ADR 0014).
+//! those that come. Both sides are state, so that any leader can go on (docs/contribute/decisions/0014).
 
 use super::{AgentNo, ConvNo, Domain};
 use crate::command::{Command, Crossing, Incoming, Recall, TransferFallback};

@@ -1,4 +1,4 @@
-//! Room that agents hold for a conversation that is bigger than what they have free: docs/routing/RULES.md, "Holding room".
+//! Room that agents hold for a conversation that is bigger than what they have free: docs/contribute/rules.md, "Holding room".
 
 use super::{AgentNo, ConvNo, Conversation, Domain, PlaceKind, QueueNo};
 use crate::deadlines::Due;

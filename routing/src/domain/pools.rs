@@ -1,5 +1,5 @@
 //! Capacity pools: work that can be interrupted, and all other work, do not take each other's points.
-//! docs/routing/RULES.md is exact.
+//! docs/contribute/rules.md is exact.
 
 use super::{Agent, Domain};
 use crate::shard::PlantedBug;

@@ -1,4 +1,4 @@
-//! The growing pause before an agent that declined or missed a conversation is offered it again: docs/routing/RULES.md,
+//! The growing pause before an agent that declined or missed a conversation is offered it again: docs/contribute/rules.md,
 //! "Exclusion".
 
 use super::{AgentNo, ConvNo, Conversation, Domain};

@@ -1,4 +1,4 @@
-//! How old request ids are, as docs/routing/RULES.md says it, apart from the engine.
+//! How old request ids are, as docs/contribute/rules.md says it, apart from the engine.
 
 use crate::{LogTime, RequestId};
 use std::collections::{BTreeMap, BTreeSet};

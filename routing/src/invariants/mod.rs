@@ -105,7 +105,7 @@ pub const ALL: [Promise; 20] = [
 ];
 
 /// The document that makes the promises.
-const SOURCE: &str = "docs/routing/PROMISES.md";
+const SOURCE: &str = "docs/contribute/invariants.md";
 
 /// Checks every promise for one domain after one entry, then lets the ghost remember the entry.
 pub fn check_all(step: &Step<'_>, ghost: &mut Ghost) -> Vec<Violation> {

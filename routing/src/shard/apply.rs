@@ -1,4 +1,4 @@
-//! One entry, step by step, as docs/routing/RULES.md says.
+//! One entry, step by step, as docs/contribute/rules.md says.
 
 use super::{PlantedBug, Shard};
 use crate::commands::{self, About, Answer};

@@ -1,4 +1,4 @@
-//! Domains that move from one shard to another while the cluster works (docs/adr/0021).
+//! Domains that move from one shard to another while the cluster works (docs/contribute/decisions/0021).
 //!
 //! A shard takes part in one move at a time. Moves are numbered by the meta group, and those of one
 //! shard begin one after the other: so the number of the last one that is over here is enough to know

@@ -1,4 +1,4 @@
-//! A naive model of the core: scans everything, keeps no index, written from docs/routing/RULES.md.
+//! A naive model of the core: scans everything, keeps no index, written from docs/contribute/rules.md.
 //!
 //! Slow on purpose. Where it and the engine disagree, the rules say who is wrong.
 

@@ -17,13 +17,13 @@ const SILENT: Duration = Duration::from_secs(2);
 /// What to run: a trace, a profile, or one textbook queue.
 #[derive(Debug, clap::Args)]
 pub struct Args {
-    /// A trace of calls (docs/trace-format.md).
+    /// A trace of calls (docs/reference/trace-format.md).
     #[arg(long, value_name = "FILE", conflicts_with_all = ["profile", "arrivals_per_s"])]
     trace: Option<PathBuf>,
     /// A day of the trace, as 1999-02-10; may be repeated. All days by default.
     #[arg(long, requires = "trace")]
     date: Vec<Date>,
-    /// A profile (docs/profiles.md): a TOML file, or `bank-day`, which is shipped.
+    /// A profile (docs/reference/profiles.md): a TOML file, or `bank-day`, which is shipped.
     #[arg(long, value_name = "FILE|bank-day", conflicts_with = "arrivals_per_s")]
     profile: Option<PathBuf>,
     /// Waiting credit of a priority in seconds, as 2=90; may be repeated. Longest wait less credit

@@ -18,7 +18,7 @@ pub struct Args {
     #[arg(long, value_name = "ADDR[,ADDR…]", value_delimiter = ',', required = true)]
     target: Vec<String>,
 
-    /// A trace of calls (docs/trace-format.md).
+    /// A trace of calls (docs/reference/trace-format.md).
     #[arg(long, value_name = "FILE", requires = "date", conflicts_with_all = ["profile", "agents"])]
     trace: Option<PathBuf>,
     /// The day of the trace, as 1999-02-10.

@@ -1,4 +1,4 @@
-//! Reader of call traces: the CSV format of docs/trace-format.md.
+//! Reader of call traces: the CSV format of docs/reference/trace-format.md.
 
 mod date;
 mod reader;

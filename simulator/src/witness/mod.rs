@@ -5,7 +5,7 @@
 //! own. All other replicas, and the same one when it replays after a restart, are *compared*: same
 //! position, entry, outcome, events, and now and then same state. It knows nothing of the network,
 //! of consensus, of actors or of time. What is checked when, and what it costs, is in
-//! `docs/simulator/checks-inside.md`.
+//! `docs/contribute/simulator-checks.md`.
 
 mod broken;
 mod chain;

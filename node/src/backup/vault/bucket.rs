@@ -83,7 +83,10 @@ impl Bucket {
             _ => return Err(unknown()),
         };
         let store = store.map_err(|error| {
-            VaultError::new(format!("{place}: {error}"), "set the variables of the store (docs/backup.md)")
+            VaultError::new(
+                format!("{place}: {error}"),
+                "set the variables of the store (docs/operate/backup.md)",
+            )
         })?;
         Ok(Self::over(store, prefix, place))
     }
@@ -100,7 +103,7 @@ impl Bucket {
     fn failed(&self, what: &str, error: &Error) -> VaultError {
         let remedy = match error {
             Error::PermissionDenied { .. } | Error::Unauthenticated { .. } => {
-                "the credentials must allow to read and write there (docs/backup.md)"
+                "the credentials must allow to read and write there (docs/operate/backup.md)"
             }
             Error::NotImplemented { .. } => "the store must know conditional writes: name another one",
             _ => "try again; what was there before is whole",

@@ -15,7 +15,7 @@ use tokio::time::Instant;
 pub(super) const EXAMPLES: &str = "\
 The first backup is full, later ones are incremental: one every few minutes costs little. Every
 file is read back and checked. Protect the files: they hold names and numbers of customers and
-agents. `centralita restore` restores a cluster from them (docs/backup.md).
+agents. `centralita restore` restores a cluster from them (docs/operate/backup.md).
 
 Examples:
   centralita ctl backup /var/backups/centralita

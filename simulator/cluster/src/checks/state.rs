@@ -2,7 +2,7 @@
 //! all, are what the events up to their sequence make of it.
 //!
 //! A quarantined domain is left out from its last event on: what it shows may be torn, in the midst
-//! of an entry whose events were never told (`docs/routing/RULES.md`).
+//! of an entry whose events were never told (`docs/contribute/rules.md`).
 
 use super::case::{Case, Who};
 use super::picture::Picture;

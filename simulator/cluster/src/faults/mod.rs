@@ -4,7 +4,7 @@
 //! [`Stage`](stage::Stage) and returns what undoes it in time. [`Director`] calls them, when the
 //! plan says so. What several faults may want at once (a node down, a direction cut, a disk full)
 //! they ask of parts that they share, so that the last one undoes it. How to add one:
-//! docs/simulator/add-a-fault.md.
+//! docs/contribute/simulator.md.
 
 mod blackout;
 mod clock_drift;

@@ -1,6 +1,6 @@
 //! A node comes back with an older copy of its disk, or with an empty one, and without what it had confirmed since.
 //!
-//! What no cluster survives is not drawn (docs/adr/0045): all others know of a start that the copy lacks, they keep what
+//! What no cluster survives is not drawn (docs/contribute/decisions/0045): all others know of a start that the copy lacks, they keep what
 //! they have, there is one such node at a time, and the next one comes when it has all again. In a run in which members
 //! come and go it could be the only replica of a shard, so there it does not happen.
 

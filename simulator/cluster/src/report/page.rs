@@ -52,7 +52,7 @@ fn write(page: &mut String, report: &Report, command: &str) -> std::fmt::Result 
     }
     writeln!(page, "\n  again   {command}")?;
     writeln!(page, "  log     {command} --trace trace.log")?;
-    writeln!(page, "  manual  docs/simulator/read-a-failure.md")
+    writeln!(page, "  manual  docs/contribute/simulator.md")
 }
 
 fn write_broken(page: &mut String, broken: &Broken) -> std::fmt::Result {
@@ -83,7 +83,7 @@ fn promised(id: &str) -> &'static str {
         "replicas" => {
             "Replicas have applied the same entries with the same outcomes, and have the same state."
         }
-        _ => "See docs/simulator/read-a-failure.md.",
+        _ => "See docs/contribute/simulator.md.",
     }
 }
 

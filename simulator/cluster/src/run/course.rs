@@ -27,12 +27,12 @@ const LAST_WORDS: Duration = Duration::from_millis(500);
 /// Whether every node of the core says that the cluster is the core, and that its groups have the voters
 /// that they should.
 fn members_settled(plan: &Plan, core: &[NodeId], states: &[ClusterState]) -> bool {
-    // docs/adr/0013: all of up to three, three of four, five of more.
+    // docs/contribute/decisions/0013: all of up to three, three of four, five of more.
     let voters = |members: usize| match members {
         4 => 3,
         all => all.min(5),
     };
-    // docs/adr/0020: no zone has more of them than it must have.
+    // docs/contribute/decisions/0020: no zone has more of them than it must have.
     let even = |state: &ClusterState, all: &[NodeId], chosen: &[NodeId]| {
         let count = |of: &[NodeId]| {
             let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
@@ -52,7 +52,7 @@ fn members_settled(plan: &Plan, core: &[NodeId], states: &[ClusterState]) -> boo
         let is_drained =
             |id: NodeId| state.nodes.iter().any(|node| node.id == id && node.stage == NodeStage::Drained);
         let group = |shard: &ShardState| {
-            // docs/adr/0025: a node that is drained leads only what nobody else can.
+            // docs/contribute/decisions/0025: a node that is drained leads only what nobody else can.
             let mut others = shard.replicas.iter().filter(|replica| replica.voter);
             if shard.leading && is_drained(*id) && others.any(|voter| !is_drained(voter.node)) {
                 return false;
@@ -62,7 +62,7 @@ fn members_settled(plan: &Plan, core: &[NodeId], states: &[ClusterState]) -> boo
             if shard.group == GroupId::META {
                 return members == core && voting == voters(core.len());
             }
-            // docs/adr/0018: who is no member has no replica.
+            // docs/contribute/decisions/0018: who is no member has no replica.
             let votes = shard.replicas.iter().filter(|replica| replica.voter).map(|replica| replica.node);
             let votes: Vec<NodeId> = votes.collect();
             if !even(state, core, &members) || !even(state, &members, &votes) {
