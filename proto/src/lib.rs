@@ -2,6 +2,7 @@
 
 mod event_json;
 pub mod log_file;
+mod unary;
 
 /// The public API, generated from `proto/centralita/v1`.
 #[allow(missing_docs, clippy::all, reason = "generated code; the documentation is in the .proto files")]

@@ -11,14 +11,15 @@ use crate::telemetry;
 use ::routing::entry::Request as CoreRequest;
 use ::routing::{DomainId, Done};
 use actors::{Engine, NoPlace, Place, Shares, WatchError};
+use futures::future::BoxFuture;
 use std::cell::RefCell;
 use std::future::Future;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
-use tonic::metadata::{Ascii, MetadataValue};
-use tonic::{Code, Request, Response, Status};
+use tonic::metadata::{Ascii, MetadataMap, MetadataValue};
+use tonic::{Code, Extensions, Request, Response, Status};
 use tracing::Instrument;
 
 /// Time for a node to hear what others know.
@@ -90,32 +91,52 @@ impl Shared {
         work: F,
     ) -> Result<Response<T>, Status>
     where
+        T: Send,
         F: FnOnce(Engine, R, Duration) -> W,
-        W: Future<Output = Result<T, Problem>>,
+        W: Future<Output = Result<T, Problem>> + Send,
     {
-        let place = permit(&self.calls, CALLS, None)?;
-        let deadline = Deadline::of(request.metadata());
-        let until = Instant::now() + deadline.work;
-        let span = telemetry::rpc_span(method, request.metadata());
-        let work = work(self.engine.clone(), request.into_inner(), deadline.work);
-        let work = deadline.keep(work.instrument(span.clone()));
-        let about = RefCell::new(About { domain: None, place });
-        let (done, domain) =
-            ABOUT.scope(about, async { (work.await, ABOUT.with(|about| about.borrow().domain)) }).await;
-        match done {
-            Ok(answer) => {
-                let mut response = Response::new(answer);
-                if let Some(leader) = domain.and_then(|domain| self.leader_of(domain)) {
-                    response.metadata_mut().insert(LEADER, leader);
+        let (metadata, _, request) = request.into_parts();
+        let deadline = Deadline::of(&metadata);
+        let (work, mut answer) = (work(self.engine.clone(), request, deadline.work), None);
+        let work = Box::pin(async {
+            answer = Some(work.await?);
+            Ok(())
+        });
+        let metadata = self.bounded(method, &metadata, deadline, work).await?;
+        Ok(Response::from_parts(metadata, answer.expect("the work is done"), Extensions::new()))
+    }
+
+    /// The part of a unary call that is the same for all methods, and so is compiled once; gives the answer's metadata.
+    fn bounded<'a>(
+        &'a self,
+        method: &'static str,
+        metadata: &'a MetadataMap,
+        deadline: Deadline,
+        work: BoxFuture<'a, Result<(), Problem>>,
+    ) -> BoxFuture<'a, Result<MetadataMap, Status>> {
+        Box::pin(async move {
+            let place = permit(&self.calls, CALLS, None)?;
+            let until = Instant::now() + deadline.work;
+            let span = telemetry::rpc_span(method, metadata);
+            let work = deadline.keep(work.instrument(span.clone()));
+            let about = RefCell::new(About { domain: None, place });
+            let (done, domain) =
+                ABOUT.scope(about, async { (work.await, ABOUT.with(|about| about.borrow().domain)) }).await;
+            match done {
+                Ok(()) => {
+                    let mut metadata = MetadataMap::new();
+                    if let Some(leader) = domain.and_then(|domain| self.leader_of(domain)) {
+                        metadata.insert(LEADER, leader);
+                    }
+                    Ok(metadata)
                 }
-                Ok(response)
+                Err(problem) => {
+                    let problem = self.forgotten.explain(problem, until).await;
+                    telemetry::note_problem(&span, &problem);
+                    Err(problem.into())
+                }
             }
-            Err(problem) => {
-                let problem = self.forgotten.explain(problem, until).await;
-                telemetry::note_problem(&span, &problem);
-                Err(problem.into())
-            }
-        }
+        })
     }
 }
 

@@ -2,8 +2,9 @@
 
 use crate::failure::{Failure, Kind};
 use crate::terminal;
+use futures::future::LocalBoxFuture;
 use proto::v1;
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::error::Error;
 use std::future::Future;
 use std::time::Duration;
@@ -44,6 +45,8 @@ enum Silence {
     /// It fails: whether it was done is not known.
     Fails,
 }
+
+type Attempt<'a> = LocalBoxFuture<'a, Result<(), Status>>;
 
 impl Client {
     /// Connects to the first target that answers.
@@ -103,6 +106,24 @@ impl Client {
     where
         W: Future<Output = Result<Response<T>, Status>>,
     {
+        let answer = Cell::new(None);
+        let attempt = || -> Attempt<'_> {
+            Box::pin(async {
+                answer.set(Some(call().await?.into_inner()));
+                Ok(())
+            })
+        };
+        self.until_answered(&attempt, limit, silence).await?;
+        Ok(answer.take().expect("an attempt was answered"))
+    }
+
+    /// The same for all calls, and so compiled once.
+    async fn until_answered<'a>(
+        &self,
+        call: &dyn Fn() -> Attempt<'a>,
+        limit: Option<Duration>,
+        silence: Silence,
+    ) -> Result<(), Failure> {
         let until = Instant::now() + TRY_FOR;
         let mut tried = Vec::new();
         loop {
@@ -111,7 +132,7 @@ impl Client {
                 None => Ok(call().await),
             };
             let why = match answer {
-                Ok(Ok(answer)) => return Ok(answer.into_inner()),
+                Ok(Ok(())) => return Ok(()),
                 Ok(Err(status)) => match (silent(&status), again_after(&status)) {
                     (Some(why), _) => why,
                     (None, Some(after)) if Instant::now() + after < until => {
