@@ -2,14 +2,10 @@
 //!
 //! Each picture is taken apart field by field, so that a new field cannot be forgotten here.
 
+use crate::LogTime;
 use crate::criteria::Skill;
-use crate::domain::crossings::Departure;
-use crate::domain::{Agent, Conversation, Domain, Offer, PlaceKind, Queue, QueueNo, State, Touchpoint};
-use crate::event::Place;
-use crate::view::{
-    AgentView, ConversationView, DomainSummary, HoldingView, OfferView, QueueView, Stage, TouchpointView,
-};
-use crate::{LogTime, QueueId};
+use crate::domain::{Agent, Conversation, Domain, Offer, Queue, State, Touchpoint};
+use crate::view::{AgentView, DomainSummary, HoldingView, OfferView, QueueView, TouchpointView};
 
 impl Domain {
     /// Whether the domain's own facts are as shown.
@@ -135,7 +131,7 @@ impl Domain {
             && held.handled.idle.is_some() == *idle
     }
 
-    fn is_offer(&self, conversation: &Conversation, offer: &Offer, view: &OfferView) -> bool {
+    pub(crate) fn is_offer(&self, conversation: &Conversation, offer: &Offer, view: &OfferView) -> bool {
         let OfferView {
             id,
             conversation: of,
@@ -159,120 +155,10 @@ impl Domain {
             && offer.transfer == *transfer
             && offer.connecting == *connecting
     }
-
-    fn is_place(&self, conversation: &Conversation, view: &Place) -> bool {
-        match (conversation.place, view) {
-            (PlaceKind::Queues, Place::Queues(queues)) | (PlaceKind::Inbox, Place::Inbox(queues)) => {
-                self.are_queues(&conversation.queues, queues)
-            }
-            (PlaceKind::Dedicated(agent), Place::Dedicated(shown)) => agent.id(self.id) == *shown,
-            _ => false,
-        }
-    }
-
-    fn is_stage(&self, conversation: &Conversation, view: &Stage) -> bool {
-        match (&conversation.state, view) {
-            (State::Waiting, Stage::Waiting(place)) | (State::Offered, Stage::Offered(place)) => {
-                self.is_place(conversation, place)
-            }
-            (State::Assigned(agent), Stage::Assigned(shown))
-            | (State::Wrapping(agent), Stage::Wrapping(shown)) => agent.id(self.id) == *shown,
-            (State::Ended(ending), Stage::Ended(shown)) => **ending == *shown,
-            (State::Transferring, Stage::Transferring) => true,
-            _ => false,
-        }
-    }
-
-    fn are_queues(&self, queues: &[QueueNo], view: &[QueueId]) -> bool {
-        let present = queues.iter().filter(|queue| self.queues.get(queue.0).is_some());
-        same(present, view, |queue, shown| queue.id(self.id) == *shown)
-    }
-
-    /// Whether a conversation is as shown.
-    pub(crate) fn is_conversation(&self, conversation: &Conversation, view: &ConversationView) -> bool {
-        let ConversationView {
-            id,
-            version,
-            stage,
-            channel,
-            touchpoint,
-            priority,
-            arrived_at,
-            weight,
-            accept,
-            queues,
-            offer,
-            excluded,
-            hops,
-            deadline,
-            customer,
-            reference,
-            assigned_at,
-            ended_at,
-            last_agent,
-            departure,
-            seeking,
-            standing,
-            idle,
-            own_weight,
-            callback,
-            continues,
-            enquiry,
-            also,
-        } = view;
-        conversation.no.id(self.id) == *id
-            && conversation.version == *version
-            && self.is_stage(conversation, stage)
-            && conversation.channel == *channel
-            && conversation.touchpoint.id(self.id) == *touchpoint
-            && conversation.priority == *priority
-            && conversation.arrived_at == *arrived_at
-            && self.shown_weight(conversation) == *weight
-            && conversation.accept == *accept
-            && self.are_queues(&conversation.queues, queues)
-            && match (&conversation.offer, offer) {
-                (Some(offer), Some(shown)) => self.is_offer(conversation, offer, shown),
-                (None, None) => true,
-                _ => false,
-            }
-            && same(conversation.also.iter().flat_map(|also| also.iter()), also, |offer, shown| {
-                self.is_offer(conversation, offer, shown)
-            })
-            && conversation.excluded.len() == excluded.len()
-            && conversation
-                .excluded
-                .iter()
-                .all(|(agent, until)| excluded.get(&agent.id(self.id)) == Some(until))
-            && conversation.hops == *hops
-            && conversation.shown_deadline() == *deadline
-            && conversation.assigned_at == *assigned_at
-            && conversation.ended_at == *ended_at
-            && conversation.last_agent.map(|agent| agent.id(self.id)) == *last_agent
-            && conversation.departure.as_deref().map(Departure::view).as_ref() == departure.as_deref()
-            && match (&conversation.seeking, seeking) {
-                (Some(ours), Some(shown)) => {
-                    ours.at == shown.at
-                        && ours.until == shown.until
-                        && ours.joined == shown.joined
-                        && self.criteria_view(&ours.steps) == shown.criteria
-                }
-                (None, None) => true,
-                _ => false,
-            }
-            && conversation.standing.as_deref().map(|stand| self.standing_view(stand))
-                == standing.as_deref().copied()
-            && conversation.handled.idle.is_some() == *idle
-            && conversation.own_weight == *own_weight
-            && conversation.continues.as_deref() == continues.as_ref()
-            && conversation.enquiry.as_deref().map(|no| no.id(self.id)) == *enquiry
-            && conversation.calling.as_deref().map(|calling| &calling.callback) == callback.as_deref()
-            && conversation.customer() == customer
-            && conversation.reference() == reference
-    }
 }
 
 /// Whether both have as many, and each is like its counterpart.
-fn same<A, B>(ours: impl Iterator<Item = A>, shown: &[B], like: impl Fn(A, &B) -> bool) -> bool {
+pub(crate) fn same<A, B>(ours: impl Iterator<Item = A>, shown: &[B], like: impl Fn(A, &B) -> bool) -> bool {
     let mut shown = shown.iter();
     for one in ours {
         if !shown.next().is_some_and(|other| like(one, other)) {

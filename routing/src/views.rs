@@ -1,13 +1,14 @@
 //! Plain pictures of a domain's entities.
 
+mod conversation;
+
 use crate::domain::{
     Agent, ConvNo, Conversation, Domain, LineSet, Offer, Queue, QueueHours, QueueNo, State, Touchpoint,
 };
 use crate::event::Ending;
 use crate::shard::PlantedBug;
 use crate::view::{
-    AgentView, ConversationView, DomainSummary, DomainView, HoldingView, OfferView, QueueView, Stage,
-    TouchpointView,
+    AgentView, DomainSummary, DomainView, HoldingView, OfferView, QueueView, Stage, TouchpointView,
 };
 use crate::{LogTime, Points, level};
 use std::collections::BTreeSet;
@@ -194,53 +195,6 @@ impl Domain {
             State::Wrapping(agent) => Stage::Wrapping(agent.id(self.id)),
             State::Ended(ending) => Stage::Ended(Ending::clone(ending)),
             State::Transferring => Stage::Transferring,
-        }
-    }
-
-    pub(crate) fn conversation_view(&self, no: ConvNo) -> ConversationView {
-        let conversation = self.conv(no);
-        ConversationView {
-            id: no.id(self.id),
-            version: conversation.version,
-            stage: self.stage(no),
-            channel: conversation.channel,
-            touchpoint: conversation.touchpoint.id(self.id),
-            priority: conversation.priority,
-            arrived_at: conversation.arrived_at,
-            weight: self.shown_weight(conversation),
-            accept: conversation.accept,
-            queues: self
-                .present_queues(&conversation.queues)
-                .into_iter()
-                .map(|queue: QueueNo| queue.id(self.id))
-                .collect(),
-            offer: conversation.offer.as_ref().and_then(|offer| self.offer_view(conversation, offer)),
-            excluded: conversation
-                .excluded
-                .iter()
-                .map(|(agent, until)| (agent.id(self.id), *until))
-                .collect(),
-            hops: conversation.hops,
-            deadline: conversation.shown_deadline(),
-            customer: conversation.customer().to_owned(),
-            reference: conversation.reference().to_owned(),
-            assigned_at: conversation.assigned_at,
-            ended_at: conversation.ended_at,
-            last_agent: conversation.last_agent.map(|agent| agent.id(self.id)),
-            departure: conversation.departure.as_deref().map(|way| Box::new(way.view())),
-            seeking: conversation.seeking.as_deref().map(|seeking| Box::new(self.seeking_view(seeking))),
-            standing: conversation.standing.as_deref().map(|stand| Box::new(self.standing_view(stand))),
-            idle: conversation.handled.idle.is_some(),
-            own_weight: conversation.own_weight,
-            continues: conversation.continues.as_deref().copied(),
-            enquiry: conversation.enquiry.as_deref().map(|no| no.id(self.id)),
-            callback: conversation.calling.as_deref().map(|calling| Box::new(calling.callback.clone())),
-            also: conversation
-                .also
-                .iter()
-                .flat_map(|also| also.iter())
-                .filter_map(|offer| self.offer_view(conversation, offer))
-                .collect(),
         }
     }
 
