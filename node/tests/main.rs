@@ -36,6 +36,7 @@ mod reference;
 mod released;
 mod replicas;
 mod ring;
+mod settings;
 mod shares;
 mod single_node;
 mod sizes;

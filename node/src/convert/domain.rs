@@ -45,8 +45,25 @@ pub fn read_settings(settings: Option<v1::DomainSettings>) -> Read<DomainSetting
         wait_max: or("wait_max_ms", wire.wait_max_ms, default.wait_max)?,
         assigned_max: optional_span("settings.assigned_max_ms", wire.assigned_max_ms)?,
         name: wire.name,
-        ..default
+        channel_rules: channel_rules::read_required(Some(wire.channel_rules.unwrap_or_default()))?,
+        handling: handling::read_required(Some(wire.handling.unwrap_or_default()))?,
+        offer_rate_limit: pace::read(wire.offer_rate_limit)?,
+        callback: callback::read(wire.callback)?,
+        weight_bounds: weights::read_required(Some(wire.weight_bounds.unwrap_or_default()))?,
+        idle_timeout: optional_span("settings.idle_timeout_ms", wire.idle_timeout_ms)?,
+        interruptible: read_channels("settings.interruptible", &wire.interruptible)?,
+        devices: wire.devices.map_or(default.devices, read_devices),
+        decline_reasons: decline_reasons::read(wire.decline_reasons)?,
     })
+}
+
+pub(crate) fn read_channels(field: &str, codes: &[i32]) -> Read<routing::ChannelSet> {
+    codes.iter().enumerate().map(|(place, code)| channel(&format!("{field}[{place}]"), *code)).collect()
+}
+
+/// The core refuses a number that is too large, and names its bounds.
+pub(crate) fn read_devices(most: u32) -> u8 {
+    u8::try_from(most).unwrap_or(u8::MAX)
 }
 
 fn read_weights(given: &[Weight], mut weights: [Points; 7]) -> Read<[Points; 7]> {
@@ -159,29 +176,40 @@ pub fn write_settings(settings: &DomainSettings) -> v1::DomainSettings {
         request_window_ms: Some(millis(settings.request_window)),
         wait_max_ms: Some(millis(settings.wait_max)),
         assigned_max_ms: settings.assigned_max.map(millis),
+        channel_rules: channel_rules::write(&settings.channel_rules),
+        handling: handling::write(&settings.handling),
+        offer_rate_limit: settings.offer_rate_limit.map(pace::write),
+        idle_timeout_ms: settings.idle_timeout.map(millis),
+        callback: settings.callback.map(callback::write),
+        weight_bounds: weights::write(&settings.weight_bounds),
+        interruptible: settings.interruptible.iter().map(channel_code).collect(),
+        devices: Some(settings.devices.into()),
+        decline_reasons: decline_reasons::write(&settings.decline_reasons),
     }
 }
 
 /// Writes a domain and the shard that holds it.
 #[must_use]
 pub fn write(domain: &DomainSummary, shard: ShardId) -> v1::Domain {
+    let settings = write_settings(&domain.settings);
     v1::Domain {
         id: domain.id.to_string(),
         account: domain.account.to_string(),
         version: domain.version.0,
-        settings: Some(write_settings(&domain.settings)),
+        settings: Some(settings.clone()),
         sequence: domain.sequence.0,
         quarantined: domain.quarantined.clone().unwrap_or_default(),
         shard: shard.0,
-        channel_rules: channel_rules::write(&domain.settings.channel_rules),
-        handling: handling::write(&domain.settings.handling),
-        pace: domain.settings.offer_rate_limit.map(pace::write),
-        idle_timeout_ms: domain.settings.idle_timeout.map(millis),
-        callback: domain.settings.callback.map(callback::write),
-        weight_bounds: weights::write(&domain.settings.weight_bounds),
-        interruptible: domain.settings.interruptible.iter().map(channel_code).collect(),
-        devices: domain.settings.devices.into(),
-        decline_reasons: decline_reasons::write(&domain.settings.decline_reasons),
+        // Released programs read these here.
+        channel_rules: settings.channel_rules,
+        handling: settings.handling,
+        pace: settings.offer_rate_limit,
+        idle_timeout_ms: settings.idle_timeout_ms,
+        callback: settings.callback,
+        weight_bounds: settings.weight_bounds,
+        interruptible: settings.interruptible,
+        devices: settings.devices.unwrap_or_default(),
+        decline_reasons: settings.decline_reasons,
     }
 }
 

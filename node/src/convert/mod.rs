@@ -21,6 +21,7 @@ pub mod hours;
 pub mod ids;
 pub mod intent;
 pub mod limits;
+pub mod mask;
 pub mod mutation;
 pub mod notice;
 pub mod pace;

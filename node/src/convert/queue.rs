@@ -21,7 +21,7 @@ pub fn read_settings(settings: Option<v1::QueueSettings>) -> Read<QueueSettings>
         dispositions: wire.dispositions,
         disposition_required: wire.disposition_required,
         waiting_max: wire.waiting_max.unwrap_or(QueueSettings::default().waiting_max),
-        ..QueueSettings::default()
+        simultaneous_offers: read_ring(wire.simultaneous_offers.unwrap_or(1))?,
     })
 }
 
@@ -71,6 +71,7 @@ pub fn write_settings(settings: &QueueSettings) -> v1::QueueSettings {
         dispositions: settings.dispositions.clone(),
         disposition_required: settings.disposition_required,
         waiting_max: Some(settings.waiting_max),
+        simultaneous_offers: Some(settings.simultaneous_offers.into()),
     }
 }
 

@@ -1,7 +1,7 @@
 //! `Admin`: accounts, domains, queues, agents, touchpoints.
 
 use super::admin_domains::{create_account, create_domain, get_domain, list_accounts, list_domains};
-use super::call::{Shared, execute, unexpected};
+use super::call::{Shared, about, execute, unexpected};
 use super::pages::{self, Page, Paging};
 use super::reads;
 use super::same_address::refuse_same;
@@ -9,7 +9,7 @@ use super::supervisor::by;
 use crate::convert::mutation::{Mutation, receipt};
 use crate::convert::{
     agent, callback, channel_rules, criteria, decline_reasons, domain, handling, hours, ids::id,
-    ids::optional_id, pace, queue, scalar, touchpoint, weights,
+    ids::optional_id, mask, pace, queue, scalar, touchpoint, weights,
 };
 use crate::problem::Problem;
 use ::routing::command::By;
@@ -18,6 +18,7 @@ use ::routing::{AgentId, Command, DomainId, Done, QueueId, TouchpointId, level};
 use actors::{Engine, Query};
 use proto::v1;
 use proto::v1::admin_server::Admin;
+use routing::settings::DomainSetting;
 use std::time::Duration;
 use tonic::{Code, Request, Response, Status};
 
@@ -33,6 +34,19 @@ async fn apply(
     command: Command,
 ) -> Result<Done, Problem> {
     execute(engine, Mutation::read(mutation)?.request(domain, command), deadline).await
+}
+
+/// Carries out a change by mask.
+async fn change(
+    engine: &Engine,
+    deadline: Duration,
+    mutation: Option<v1::Mutation>,
+    domain: DomainId,
+    command: Command,
+) -> Result<v1::Receipt, Problem> {
+    about(domain)?;
+    let done = engine.execute(Mutation::read(mutation)?.request(domain, command), deadline).await;
+    Ok(receipt(&done.map_err(mask::name_setting)?))
 }
 
 fn created(done: &Done) -> Result<v1::Created, Problem> {
@@ -111,6 +125,16 @@ impl Admin for AdminService {
         self.0.unary("centralita.v1.Admin/CreateDomain", request, create_domain).await
     }
 
+    async fn change_domain(&self, request: Request<v1::ChangeDomainRequest>) -> Answer<v1::Receipt> {
+        self.0
+            .unary("centralita.v1.Admin/ChangeDomain", request, |engine, call, deadline| async move {
+                let (of, settings) = (id("domain", &call.domain)?, mask::read_domain(&call)?);
+                let command = Command::ChangeDomain { settings, by: by(call.supervisor)? };
+                change(&engine, deadline, call.mutation, of, command).await
+            })
+            .await
+    }
+
     async fn update_domain(&self, request: Request<v1::UpdateDomainRequest>) -> Answer<v1::Receipt> {
         self.0
             .unary("centralita.v1.Admin/UpdateDomain", request, |engine, call, deadline| async move {
@@ -140,6 +164,16 @@ impl Admin for AdminService {
                 let command = Command::CreateQueue { settings: queue::read_settings(call.settings)? };
                 let asked = Asked { mutation: call.mutation, supervisor: call.supervisor };
                 created(&configure(&engine, deadline, asked, of, command).await?)
+            })
+            .await
+    }
+
+    async fn change_queue(&self, request: Request<v1::ChangeQueueRequest>) -> Answer<v1::Receipt> {
+        self.0
+            .unary("centralita.v1.Admin/ChangeQueue", request, |engine, call, deadline| async move {
+                let (queue, settings) = (id("queue", &call.queue)?, mask::read_queue(&call)?);
+                let command = Command::ChangeQueue { queue, settings, by: by(call.supervisor)? };
+                change(&engine, deadline, call.mutation, queue.domain, command).await
             })
             .await
     }
@@ -359,10 +393,7 @@ impl Admin for AdminService {
         self.0
             .unary("centralita.v1.Admin/SetInterruptible", request, |engine, call, deadline| async move {
                 let of = id("domain", &call.domain)?;
-                let named = call.channels.iter().enumerate();
-                let channels =
-                    named.map(|(place, code)| scalar::channel(&format!("channels[{place}]"), *code));
-                let channels = channels.collect::<Result<_, _>>()?;
+                let channels = domain::read_channels("channels", &call.channels)?;
                 let command = DomainSetting::Interruptible(channels).set(by(call.supervisor)?);
                 Ok(receipt(&apply(&engine, deadline, call.mutation, of, command).await?))
             })
@@ -373,8 +404,7 @@ impl Admin for AdminService {
         self.0
             .unary("centralita.v1.Admin/SetDevices", request, |engine, call, deadline| async move {
                 let of = id("domain", &call.domain)?;
-                // Whatever is too large for the core is refused there, with its bounds.
-                let most = u8::try_from(call.most).unwrap_or(u8::MAX);
+                let most = domain::read_devices(call.most);
                 let command = DomainSetting::Devices(most).set(by(call.supervisor)?);
                 Ok(receipt(&apply(&engine, deadline, call.mutation, of, command).await?))
             })

@@ -12,7 +12,7 @@ use serde_json::Value;
 use std::borrow::Cow;
 use std::sync::OnceLock;
 
-fn descriptor(name: &str) -> Result<MessageDescriptor, Failure> {
+pub(super) fn descriptor(name: &str) -> Result<MessageDescriptor, Failure> {
     static POOL: OnceLock<Option<DescriptorPool>> = OnceLock::new();
     let bug = || Failure::new(Kind::Other, format!("bug: no descriptor of {name}"));
     let pool = POOL.get_or_init(|| DescriptorPool::decode(proto::DESCRIPTORS).ok());
@@ -89,7 +89,7 @@ pub(super) fn overlay<M: Message + Default>(name: &str, present: &M, changes: &s
     from_json(name, &all.to_string())
 }
 
-fn lay_over(descriptor: &MessageDescriptor, all: &mut Value, written: Value) {
+pub(super) fn lay_over(descriptor: &MessageDescriptor, all: &mut Value, written: Value) {
     let (Some(all), Value::Object(written)) = (all.as_object_mut(), written) else { return };
     for (field, value) in written {
         let known =

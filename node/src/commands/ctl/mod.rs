@@ -40,6 +40,7 @@ mod queue_name;
 mod replicas;
 mod ring;
 mod schedule;
+mod set;
 mod settings;
 mod skills;
 mod update;
@@ -63,6 +64,8 @@ Examples:
   centralita ctl create agent --domain dom_1 Ana --queue queue_1_1 --channel voice
   centralita ctl create touchpoint --domain dom_1 --channel voice --queue queue_1_1 +34900123456
   centralita ctl create conversation --touchpoint touch_1_1 +34600111222
+  centralita ctl show dom_1
+  centralita ctl set dom_1 idle_timeout=15m
   centralita ctl update agent_1_1 '{\"capacity\": 60}'
   centralita ctl skills agent_1_1 es=90 billing=50
   centralita ctl policy queue_1_1 --service '80% in 20s' --rule '60s then move queue_1_2'
@@ -136,6 +139,12 @@ enum Command {
         #[command(subcommand)]
         what: create::What,
     },
+    /// Show the settings of a domain or a queue.
+    #[command(after_help = set::EXAMPLES)]
+    Show(set::Show),
+    /// Change settings of a domain or a queue.
+    #[command(after_help = set::EXAMPLES)]
+    Set(set::Set),
     /// Update the settings of a resource.
     #[command(after_help = update::EXAMPLES)]
     Update(update::Update),
@@ -294,6 +303,8 @@ pub async fn run(args: Args) -> Result<(), Failure> {
         Command::Level(level) => Box::pin(level.run(client, out)),
         Command::Replicas(replicas) => Box::pin(replicas.run(client, out)),
         Command::Create { what } => Box::pin(what.run(client, out, by)),
+        Command::Show(show) => Box::pin(show.run(client, out)),
+        Command::Set(set) => Box::pin(set.run(client, out, by)),
         Command::Update(update) => Box::pin(update.run(client, out, by)),
         Command::Delete(delete) => Box::pin(delete.run(client, out, by)),
         Command::List { what } => Box::pin(what.run(client, out)),

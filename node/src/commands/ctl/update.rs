@@ -53,6 +53,9 @@ impl Update {
 
     async fn once(&self, client: &Client, supervisor: String) -> Result<v1::Receipt, Failure> {
         let (id, changes) = (self.id.as_str(), self.changes.as_str());
+        if let Some(receipt) = super::set::beyond_basics(client, id, changes, &supervisor).await? {
+            return Ok(receipt);
+        }
         match id.split_once('_').map(|(prefix, _)| prefix) {
             Some("dom") => {
                 let found = get::domain(client, id).await?;

@@ -57,6 +57,7 @@ pub(super) fn domain(draw: &mut Draw, name: String) -> v1::DomainSettings {
         request_window_ms: Some(*draw.pick(&[300_000, 60_000])),
         wait_max_ms: Some(*draw.pick(&[86_400_000, 86_400_000, 20_000])),
         assigned_max_ms: *draw.pick(&[None, None, Some(15_000)]),
+        ..Default::default()
     }
 }
 
@@ -71,6 +72,7 @@ pub(super) fn queue(draw: &mut Draw, name: String) -> v1::QueueSettings {
         disposition_required: !dispositions.is_empty() && draw.chance(0.5),
         dispositions,
         waiting_max: draw.chance(0.1).then(|| draw.range(5, 50)),
+        ..Default::default()
     }
 }
 
