@@ -33,6 +33,8 @@ pub mod invariants;
 pub mod level;
 mod likeness;
 mod matching;
+#[cfg(test)]
+mod options_test;
 pub mod outcome;
 pub mod pace;
 mod paged;

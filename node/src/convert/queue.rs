@@ -22,6 +22,7 @@ pub fn read_settings(settings: Option<v1::QueueSettings>) -> Read<QueueSettings>
         disposition_required: wire.disposition_required,
         waiting_max: wire.waiting_max.unwrap_or(QueueSettings::default().waiting_max),
         simultaneous_offers: read_ring(wire.simultaneous_offers.unwrap_or(1))?,
+        short_abandon: span("settings.short_abandon_ms", wire.short_abandon_ms)?,
     })
 }
 
@@ -72,6 +73,7 @@ pub fn write_settings(settings: &QueueSettings) -> v1::QueueSettings {
         disposition_required: settings.disposition_required,
         waiting_max: Some(settings.waiting_max),
         simultaneous_offers: Some(settings.simultaneous_offers.into()),
+        short_abandon_ms: millis(settings.short_abandon),
     }
 }
 

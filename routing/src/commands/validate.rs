@@ -105,6 +105,7 @@ fn interruptible(channels: ChannelSet) -> Result<(), Rejected> {
 pub(super) fn queue(settings: &QueueSettings) -> Result<(), Rejected> {
     named("name", &settings.name)?;
     count("ring.agents", settings.simultaneous_offers, RING_AGENTS_MAX)?;
+    span("short_abandon", settings.short_abandon)?;
     span("wrap_up_max", settings.wrap_up_max)?;
     if settings.dispositions.len() > CREDITS_MAX {
         return invalid("dispositions", format!("more than {CREDITS_MAX}"));

@@ -312,7 +312,14 @@ impl Domain {
 
     /// The customer left.
     pub(crate) fn count_abandoned(&mut self, no: ConvNo, now: LogTime) {
-        self.count_service(no, now, |service, _, _| service.abandoned += 1);
+        let is_short = self.conv(no).standing.as_deref().is_some_and(|stand| {
+            self.queues
+                .get(stand.queue.0)
+                .is_some_and(|queue| now.since(stand.since) < queue.settings.short_abandon)
+        });
+        if !is_short {
+            self.count_service(no, now, |service, _, _| service.abandoned += 1);
+        }
     }
 
     fn count_overflow(&mut self, no: ConvNo, now: LogTime) {

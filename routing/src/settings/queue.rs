@@ -35,6 +35,8 @@ settings! {
     further {
         /// Agents that are offered a conversation at once, 1 to 10; the first to accept has it.
         simultaneous_offers: u8 = 1 => SimultaneousOffers,
+        /// A customer who leaves sooner than this is not counted in the queue's service. Zero counts all.
+        short_abandon: Span = Span::ZERO => ShortAbandon,
     }
 }
 

@@ -455,7 +455,9 @@ impl Dom {
     /// It ends.
     pub fn stand_no_more_ended(&mut self, id: ConversationId, ending: &Ending) {
         let Some(standing) = self.c(id).standing.take() else { return };
-        if *ending == Ending::Abandoned {
+        if *ending == Ending::Abandoned
+            && standing.since + self.queues[&standing.queue].settings.short_abandon <= self.now
+        {
             self.count(standing, |service, _| service.abandoned += 1);
         }
     }

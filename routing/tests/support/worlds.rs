@@ -52,6 +52,7 @@ pub fn queue(draw: &mut Draw) -> QueueSettings {
         dispositions: if draw.chance(40) { vec!["sold".to_owned(), "lost".to_owned()] } else { Vec::new() },
         disposition_required: draw.chance(30),
         waiting_max: draw.among([4, 50, 1_000]),
+        short_abandon: Span::seconds(draw.among([0, 0, 2])),
         ..QueueSettings::default()
     }
 }

@@ -1,0 +1,40 @@
+//! Options of arrivals, transfers and waits, each with and without its setting.
+
+use crate::command::{Arrival, By, Decline, Intent, TransferFallback, TransferTarget};
+use crate::criteria::{Criteria, LAST_AGENT, Step};
+use crate::event::{OfferEnd, Place};
+use crate::outcome::DoneWhat;
+use crate::policy::{Action, Bound, Condition, Measure, Policy, Rule, Target};
+use crate::scene::{Scene, name};
+use crate::settings::{AcceptMode, DomainSetting, QueueSetting};
+use crate::testing::{DOMAIN, supervisor, through_bytes};
+use crate::view::Stage;
+use crate::{Command, ConversationId, EventKind, QueueId, Span, level};
+
+fn scene() -> Scene {
+    let mut s = Scene::new();
+    s.world.ok(Command::SetLevel { level: level::LATEST });
+    s
+}
+
+fn set_queue(s: &mut Scene, settings: Vec<QueueSetting>) {
+    s.world.ok(Command::ChangeQueue { queue: s.queue, settings, by: supervisor() });
+}
+
+#[test]
+fn a_short_abandon_does_not_count_against_the_service_level() {
+    for (threshold_s, waited_s, counted) in [(0, 0, 1), (5, 4, 0), (5, 5, 1)] {
+        let mut s = scene();
+        let policy =
+            Policy { rules: Vec::new(), target: Some(Target { within: Span::seconds(20), percent: 80 }) };
+        set_queue(
+            &mut s,
+            vec![QueueSetting::Policy(policy), QueueSetting::ShortAbandon(Span::seconds(threshold_s))],
+        );
+        s.waiting();
+        s.pass(waited_s);
+        let now = s.world.ok(Command::Abandon { conversation: s.id }).at;
+        let service = s.world.shard.queue(s.queue).expect("made").policy.last(5, now);
+        assert_eq!(service.abandoned, counted, "{waited_s} s of {threshold_s} s");
+    }
+}
