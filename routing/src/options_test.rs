@@ -38,3 +38,22 @@ fn a_short_abandon_does_not_count_against_the_service_level() {
         assert_eq!(service.abandoned, counted, "{waited_s} s of {threshold_s} s");
     }
 }
+
+#[test]
+fn the_last_agent_is_skipped_only_without_a_session() {
+    for (skips, gone, offered) in [(false, true, false), (true, false, false), (true, true, true)] {
+        let mut s = scene();
+        s.world.ok(DomainSetting::SkipAbsentLastAgent(skips).set(supervisor()));
+        s.closed();
+        s.away(s.a);
+        if gone {
+            s.world.ok(Command::CloseSession { desk: s.a });
+        }
+        s.ready(s.b);
+        let steps =
+            vec![Step { agents: vec![LAST_AGENT], lasts: Some(Span::seconds(60)), ..Step::default() }];
+        let (continues, criteria) = (Some(s.id), Some(Criteria { steps }));
+        s.world.ok(Command::Start(Arrival { continues, criteria, ..Arrival::new(s.voice, "c".to_owned()) }));
+        assert_eq!(s.rings(ConversationId::new(DOMAIN, 2)), offered.then_some(s.b.agent), "{skips} {gone}");
+    }
+}

@@ -54,6 +54,7 @@ pub fn read_settings(settings: Option<v1::DomainSettings>) -> Read<DomainSetting
         interruptible: read_channels("settings.interruptible", &wire.interruptible)?,
         devices: wire.devices.map_or(default.devices, read_devices),
         decline_reasons: decline_reasons::read(wire.decline_reasons)?,
+        skip_absent_last_agent: wire.skip_absent_last_agent,
     })
 }
 
@@ -185,6 +186,7 @@ pub fn write_settings(settings: &DomainSettings) -> v1::DomainSettings {
         interruptible: settings.interruptible.iter().map(channel_code).collect(),
         devices: Some(settings.devices.into()),
         decline_reasons: decline_reasons::write(&settings.decline_reasons),
+        skip_absent_last_agent: settings.skip_absent_last_agent,
     }
 }
 

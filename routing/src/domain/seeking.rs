@@ -82,6 +82,10 @@ impl Domain {
     pub(crate) fn find_last_agent(&self, steps: &mut [Asked], continues: Option<ConvNo>) {
         let former = continues.and_then(|former| self.conversations.get(&former));
         let Some(last) = former.and_then(|former| former.last_agent) else { return };
+        let is_absent = self.agents.get(last.0).is_none_or(|agent| agent.live_sessions().is_empty());
+        if is_absent && self.settings.skip_absent_last_agent {
+            return;
+        }
         for step in steps.iter_mut().filter(|step| step.agents.contains(&AgentNo::LAST)) {
             let mut agents = Vec::with_capacity(step.agents.len() + 1);
             for agent in &step.agents {

@@ -79,6 +79,8 @@ settings! {
         devices: u8 = 1 => Devices,
         /// Exclusion times by decline reason: at most 32, each once. Running exclusions stay.
         decline_reasons: Vec<DeclineReason> = Vec::new() => DeclineReasons,
+        /// Whether a step for the last agent is skipped when that agent has no session at the arrival.
+        skip_absent_last_agent: bool = false => SkipAbsentLastAgent,
     }
 }
 

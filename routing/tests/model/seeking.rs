@@ -215,6 +215,10 @@ impl Dom {
     /// The same criteria, with the agent who had this conversation last after each mark for it, unless it is there.
     pub fn for_last_agent(&self, criteria: Criteria, continues: Option<ConversationId>) -> Criteria {
         let last = continues.and_then(|former| self.convs.get(&former)?.last_agent);
+        let there = |agent: &routing::AgentId| {
+            self.people.get(agent).is_some_and(|p| p.lease == routing::view::Lease::Live)
+        };
+        let last = last.filter(|agent| there(agent) || !self.settings.skip_absent_last_agent);
         let Some(last) = last else { return criteria };
         let found = |mut step: Step| {
             if let Some(mark) = step.agents.iter().position(|agent| *agent == LAST_AGENT) {
