@@ -3,7 +3,7 @@
 use crate::command::{Arrival, By, Decline, Intent, TransferFallback, TransferTarget};
 use crate::criteria::{Criteria, LAST_AGENT, Step};
 use crate::event::{OfferEnd, Place};
-use crate::outcome::DoneWhat;
+use crate::outcome::{DoneWhat, Unserved};
 use crate::policy::{Action, Bound, Condition, Measure, Policy, Rule, Target};
 use crate::scene::{Scene, name};
 use crate::settings::{AcceptMode, DomainSetting, QueueSetting};
@@ -56,4 +56,22 @@ fn the_last_agent_is_skipped_only_without_a_session() {
         s.world.ok(Command::Start(Arrival { continues, criteria, ..Arrival::new(s.voice, "c".to_owned()) }));
         assert_eq!(s.rings(ConversationId::new(DOMAIN, 2)), offered.then_some(s.b.agent), "{skips} {gone}");
     }
+}
+
+fn to_queue(s: &Scene, queue: QueueId) -> Command {
+    let (target, fallback) = (TransferTarget::Queue(queue), TransferFallback::Source);
+    Command::Transfer { conversation: s.id, target, fallback, by: By::Agent(s.a), criteria: None }
+}
+
+#[test]
+fn a_transfer_to_a_queue_without_agents_warns_or_is_refused() {
+    let mut s = scene();
+    let empty = s.world.queue();
+    s.assigned();
+    s.world.ok(DomainSetting::RefuseUnservedTransfers(true).set(supervisor()));
+    let refused = s.world.refused(to_queue(&s, empty)).to_string();
+    assert!(refused.contains("queue_1_3 has no agent signed on"), "{refused}");
+    assert_eq!(s.stage(), "assigned");
+    s.world.ok(DomainSetting::RefuseUnservedTransfers(false).set(supervisor()));
+    assert_eq!(s.world.ok(to_queue(&s, empty)).what, DoneWhat::Unserved(Unserved::Unstaffed));
 }

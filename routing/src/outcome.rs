@@ -80,6 +80,22 @@ pub enum DoneWhat {
         /// When it ends by itself.
         deadline: LogTime,
     },
+    /// A transfer to a queue that makes no offers now.
+    Unserved(Unserved),
+}
+
+/// Why a queue makes no offers.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
+pub enum Unserved {
+    /// Its opening hours are over.
+    #[error("is closed")]
+    Closed,
+    /// A supervisor paused it.
+    #[error("is paused")]
+    Paused,
+    /// None of its agents has a session.
+    #[error("has no agent signed on")]
+    Unstaffed,
 }
 
 /// What became of a conversation from another domain. Once said it stays so.

@@ -55,6 +55,7 @@ pub fn read_settings(settings: Option<v1::DomainSettings>) -> Read<DomainSetting
         devices: wire.devices.map_or(default.devices, read_devices),
         decline_reasons: decline_reasons::read(wire.decline_reasons)?,
         skip_absent_last_agent: wire.skip_absent_last_agent,
+        refuse_unserved_transfers: wire.refuse_unserved_transfers,
     })
 }
 
@@ -187,6 +188,7 @@ pub fn write_settings(settings: &DomainSettings) -> v1::DomainSettings {
         devices: Some(settings.devices.into()),
         decline_reasons: decline_reasons::write(&settings.decline_reasons),
         skip_absent_last_agent: settings.skip_absent_last_agent,
+        refuse_unserved_transfers: settings.refuse_unserved_transfers,
     }
 }
 

@@ -4,7 +4,9 @@ use super::Read;
 use super::scalar::required;
 use crate::problem::Problem;
 use proto::v1;
+use proto::v1::receipt::Warning;
 use routing::entry::Request;
+use routing::outcome::{DoneWhat, Unserved};
 use routing::{Command, DomainId, Done, RequestId, Version};
 use uuid::Uuid;
 
@@ -63,7 +65,13 @@ fn bad_request_id(field: &str, problem: &str) -> Problem {
 /// The receipt of a command that was carried out.
 #[must_use]
 pub fn receipt(done: &Done) -> v1::Receipt {
-    v1::Receipt { version: done.version.0, sequence: done.sequence.0, at_us: done.at.0 }
+    let warning = match done.what {
+        DoneWhat::Unserved(Unserved::Closed) => Some(Warning::QueueClosed.into()),
+        DoneWhat::Unserved(Unserved::Paused) => Some(Warning::QueuePaused.into()),
+        DoneWhat::Unserved(Unserved::Unstaffed) => Some(Warning::QueueUnstaffed.into()),
+        _ => None,
+    };
+    v1::Receipt { version: done.version.0, sequence: done.sequence.0, at_us: done.at.0, warning }
 }
 
 #[cfg(test)]

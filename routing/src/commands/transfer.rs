@@ -8,7 +8,7 @@ use crate::command::{By, TransferFallback, TransferTarget};
 use crate::criteria::Criteria;
 use crate::domain::{AgentNo, Asked, ConvNo, Cx, Domain, PlaceKind, QueueNo, State};
 use crate::event::{EventKind, Requeued, Revoked, Subject};
-use crate::outcome::DoneWhat;
+use crate::outcome::{DoneWhat, Unserved};
 use crate::settings::limits::HOPS_MAX;
 use crate::{ConversationId, PlantedBug, Rejected, TouchpointId};
 
@@ -81,6 +81,12 @@ pub(super) fn apply(
         check_agent(domain, no, agent, owner)?;
     }
 
+    let what = match to {
+        Target::Place(PlaceKind::Queues, queue) if cx.level >= crate::level::TRANSFER_REPORTS => {
+            check_served(domain, queue)?
+        }
+        _ => DoneWhat::Ok,
+    };
     let seeks = match criteria {
         Some(criteria) => Some(super::criteria::numbered(domain, no, criteria)?),
         None => None,
@@ -127,7 +133,21 @@ pub(super) fn apply(
             domain.keep_from_former(cx, no, owner);
         }
     }
-    done(DoneWhat::Ok, Subject::Conversation(id))
+    done(what, Subject::Conversation(id))
+}
+
+/// The answer to a transfer to this queue: a warning or a refusal, if it makes no offers now.
+fn check_served(domain: &Domain, no: QueueNo) -> Result<DoneWhat, Rejected> {
+    let why = match domain.queue(no) {
+        queue if !queue.is_in_hours() => Unserved::Closed,
+        queue if queue.paused => Unserved::Paused,
+        queue if queue.index.0.signed_on == 0 => Unserved::Unstaffed,
+        _ => return Ok(DoneWhat::Ok),
+    };
+    if domain.settings.refuse_unserved_transfers {
+        return not_allowed(&format!("{} {why}: choose another queue, or its inbox", no.id(domain.id)));
+    }
+    Ok(DoneWhat::Unserved(why))
 }
 
 /// Gives a conversation that stands in no line other criteria, where there are any; whether there are.

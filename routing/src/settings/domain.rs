@@ -81,6 +81,9 @@ settings! {
         decline_reasons: Vec<DeclineReason> = Vec::new() => DeclineReasons,
         /// Whether a step for the last agent is skipped when that agent has no session at the arrival.
         skip_absent_last_agent: bool = false => SkipAbsentLastAgent,
+        /// Whether a transfer to a queue that is closed, paused or without a signed-on agent is refused. Otherwise its answer
+        /// warns.
+        refuse_unserved_transfers: bool = false => RefuseUnservedTransfers,
     }
 }
 

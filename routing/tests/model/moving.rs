@@ -5,7 +5,7 @@ use super::state::{Dom, invalid, not_allowed, unknown, wrong_state};
 use routing::command::{By, TransferFallback, TransferTarget};
 use routing::criteria::Criteria;
 use routing::event::{Place, Requeued, Revoked, Subject};
-use routing::outcome::DoneWhat;
+use routing::outcome::{DoneWhat, Unserved};
 use routing::picked::{Picked, Way};
 use routing::settings::limits;
 use routing::view::Stage;
@@ -74,6 +74,25 @@ impl Dom {
             }
             self.needs_room(agent, id)?;
         }
+        let mut unserved = None;
+        if let TransferTarget::Queue(q) = target
+            && self.level >= routing::level::TRANSFER_REPORTS
+        {
+            let staffed = self
+                .people
+                .values()
+                .any(|p| p.lease == routing::view::Lease::Live && p.settings.queues.contains(&q));
+            let line = &self.queues[&q];
+            let reasons = [
+                (!line.is_in_hours(), Unserved::Closed),
+                (line.paused, Unserved::Paused),
+                (!staffed, Unserved::Unstaffed),
+            ];
+            unserved = reasons.into_iter().find_map(|(holds, why)| holds.then_some(why));
+        }
+        if unserved.is_some() && self.settings.refuse_unserved_transfers {
+            return Err(not_allowed());
+        }
         if let Some(criteria) = &anew {
             self.check_criteria(criteria)?;
             self.check_classes(criteria, self.convs[&id].own_weight)?;
@@ -109,6 +128,6 @@ impl Dom {
                 self.release_asking(id, owner, Place::Inbox(vec![q]), Requeued::Transferred, anew);
             }
         }
-        Ok((DoneWhat::Ok, Subject::Conversation(id)))
+        Ok((unserved.map_or(DoneWhat::Ok, DoneWhat::Unserved), Subject::Conversation(id)))
     }
 }

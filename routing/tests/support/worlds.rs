@@ -30,6 +30,7 @@ pub fn domain(draw: &mut Draw) -> DomainSettings {
     s.closed_retention = Span::seconds(20);
     s.request_window = Span::seconds(40);
     s.skip_absent_last_agent = draw.chance(40);
+    s.refuse_unserved_transfers = draw.chance(25);
     s.wait_max = Span::seconds(60);
     s.assigned_max = draw.chance(30).then_some(Span::seconds(45));
     s

@@ -68,6 +68,12 @@ impl Output {
 
     /// Prints that a change was made.
     pub(super) fn done(self, receipt: &v1::Receipt) -> Result<(), Failure> {
+        if receipt.warning.is_some() && !self.json {
+            note(format_args!(
+                "warning: {}",
+                short(receipt.warning().as_str_name(), "WARNING_").replace('_', " ")
+            ));
+        }
         self.line("Receipt", receipt, |receipt| {
             format!("done (version {}, event {})", receipt.version, receipt.sequence)
         })
