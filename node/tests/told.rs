@@ -20,6 +20,7 @@ async fn who_hands_on_in_vain_is_told_and_the_customers_side_sees_it_all() {
     let node = Start::new(&folder.path().join("data")).serve();
     let client = Client::of(&node);
     let tenant = Tenant::make(&client, 2).await;
+    tenant.raised(&client).await;
     let [ana, ben] = &tenant.agents[..] else { panic!("two agents") };
     node.ctl(&["update", &tenant.queue, r#"{"wrap_up_max_ms": 600000}"#]).expect("a wrap-up");
     let call = client.start(&tenant.call()).await.conversation;
@@ -53,11 +54,11 @@ async fn who_hands_on_in_vain_is_told_and_the_customers_side_sees_it_all() {
     assert!(matches!(bens.ask(Ask::Reject(no)).await, Outcome::Done(_)));
     let failed = anas
         .notice("that nobody took it", |kind| match kind {
-            Kind::TransferFailed(failed) => Some(failed.conversation.clone()),
+            Kind::TransferFailed(failed) => Some(failed.clone()),
             _ => None,
         })
         .await;
-    assert_eq!(failed, call);
+    assert_eq!([failed.conversation, failed.end, failed.why], [call.as_str(), "rejected", "busy"]);
     let none =
         node.ctl(&["list", "conversations", "--domain", &tenant.domain, "--agent", ben]).expect("listed");
     assert!(!none.contains(&call), "{none}");

@@ -3,7 +3,7 @@
 mod about;
 mod course;
 
-pub use course::{Ending, How, OfferEnd, Place, Requeued, Revoked};
+pub use course::{Ending, How, OfferEnd, Place, Requeued, Revoked, TransferFailure};
 
 use crate::blocks::ChannelRule;
 use crate::callback::CallbackSettings;
@@ -217,6 +217,8 @@ pub enum EventKind {
     TransferFailed {
         /// Which.
         conversation: ConversationId,
+        /// The agent that owned it, if any, and the cause.
+        report: Option<(AgentId, TransferFailure)>,
     },
     /// The priority changed in place.
     Reprioritised {

@@ -2,7 +2,7 @@
 
 use crate::command::{Arrival, By, Decline, Intent, TransferFallback, TransferTarget};
 use crate::criteria::{Criteria, LAST_AGENT, Step};
-use crate::event::{OfferEnd, Place};
+use crate::event::{OfferEnd, Place, TransferFailure};
 use crate::outcome::{DoneWhat, Unserved};
 use crate::policy::{Action, Bound, Condition, Measure, Policy, Rule, Target};
 use crate::scene::{Scene, name};
@@ -74,4 +74,17 @@ fn a_transfer_to_a_queue_without_agents_warns_or_is_refused() {
     assert_eq!(s.stage(), "assigned");
     s.world.ok(DomainSetting::RefuseUnservedTransfers(false).set(supervisor()));
     assert_eq!(s.world.ok(to_queue(&s, empty)).what, DoneWhat::Unserved(Unserved::Unstaffed));
+}
+
+#[test]
+fn the_source_of_a_failed_transfer_learns_the_cause_whether_it_keeps_the_conversation_or_not() {
+    for fallback in [TransferFallback::Source, TransferFallback::LastQueues] {
+        let mut s = scene();
+        s.moving(fallback);
+        let (offer, reason) = (s.world.offer_of(s.id).expect("offered").0, "busy".to_owned());
+        s.world.ok(Command::Reject { desk: s.b, offer, decline: Decline { reason: reason.clone() } });
+        let report = Some((s.a.agent, TransferFailure::Offer(OfferEnd::Rejected { reason })));
+        let first = s.world.effects.events.iter().find(|event| event.kind.desk() == Some(s.a.agent));
+        assert_eq!(first.expect("a notice").kind, EventKind::TransferFailed { conversation: s.id, report });
+    }
 }

@@ -267,8 +267,8 @@ impl Desks {
             if let Some(agent) = event.kind.desk() {
                 table.push(agent, event);
             }
-            // Whoever has handed it on in vain still has it, and no event names it.
-            if let EventKind::TransferFailed { conversation } = &event.kind
+            // At the released level the event does not name the agent that still owns it.
+            if let EventKind::TransferFailed { conversation, report: None } = &event.kind
                 && let Some(owner) = now(*conversation).and_then(|view| view.stage.owner())
             {
                 table.push(owner, event);

@@ -151,7 +151,7 @@ mod tests {
             at: LogTime(1),
             wall_ms: 1,
             version: Version(1),
-            kind: EventKind::TransferFailed { conversation: ID },
+            kind: EventKind::TransferFailed { report: None, conversation: ID },
         }
     }
 

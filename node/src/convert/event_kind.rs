@@ -361,7 +361,7 @@ pub(super) fn write(kind: &EventKind) -> Kind {
                 by: by_text(by),
             })
         }
-        EventKind::TransferFailed { conversation } => {
+        EventKind::TransferFailed { conversation, .. } => {
             Kind::TransferFailed(v1::TransferFailedEvent { conversation: conversation.to_string() })
         }
         EventKind::TransferRefused { conversation, why } => Kind::TransferRefused(v1::TransferRefusedEvent {

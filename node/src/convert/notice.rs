@@ -8,7 +8,7 @@ use proto::v1::notice::{
     Assigned, Connecting, ConsultEnded, ConsultQueued, Consulting, Ended, IdleChanged, Notice as Kind,
     OfferEnded, PresenceForced, Released, SessionEnded, TransferFailed, WeightChanged, Wrapping,
 };
-use routing::event::{How, OfferEnd};
+use routing::event::{How, OfferEnd, TransferFailure};
 use routing::picked::{Offered, Way};
 use routing::{Event, EventKind};
 
@@ -106,8 +106,21 @@ pub fn write(event: &Event) -> Option<v1::Notice> {
                 overdraft: *overdraft,
             })
         }
-        EventKind::TransferFailed { conversation } => {
-            Kind::TransferFailed(TransferFailed { conversation: conversation.to_string() })
+        EventKind::TransferFailed { conversation, report } => {
+            let (end, why) = match report.as_ref().map(|(_, cause)| cause) {
+                Some(TransferFailure::Offer(
+                    end @ (OfferEnd::Rejected { reason } | OfferEnd::NotConnected { reason }),
+                )) => (end_name(end), reason.clone()),
+                Some(TransferFailure::Offer(end)) => (end_name(end), why(end)),
+                Some(TransferFailure::Refused(why)) => ("refused", why.to_string()),
+                Some(TransferFailure::Unanswered) => ("unanswered", String::new()),
+                None => ("", String::new()),
+            };
+            Kind::TransferFailed(TransferFailed {
+                conversation: conversation.to_string(),
+                end: end.to_owned(),
+                why,
+            })
         }
         EventKind::Released { conversation, .. } => {
             Kind::Released(Released { conversation: conversation.to_string() })

@@ -103,7 +103,7 @@ pub fn all() -> Vec<E> {
         E::LeaseLost { agent, epoch },
         E::Wrapping { conversation, agent, deadline },
         E::Released { conversation, agent },
-        E::TransferFailed { conversation },
+        E::TransferFailed { report: None, conversation },
         E::Reprioritised { conversation, priority, by: By::System },
         E::ArrivedFrom {
             conversation,

@@ -4,7 +4,7 @@
 use super::crossings::Departure;
 use super::{AgentNo, ConvNo, Cx, Domain, PlaceKind, QueueNo, State};
 use crate::command::{Recall, TransferFallback};
-use crate::event::{Ending, EventKind, Requeued, Revoked};
+use crate::event::{Ending, EventKind, Requeued, Revoked, TransferFailure};
 use crate::outcome::Landing;
 use crate::settings::limits::{BACK_TO_SOURCE_MAX, CROSSING_MAX};
 use crate::{PlantedBug, TouchpointId};
@@ -57,16 +57,17 @@ impl Domain {
         self.retime(no);
         self.crossings.settle(departure.to.domain, departure.number);
         let id = no.id(self.id);
-        match landing {
+        let cause = match landing {
             Landing::Arrived(to) => {
                 self.end(cx, no, Ending::Moved { to }, String::new(), Revoked::Transferred);
                 return;
             }
             Landing::Refused(why) => {
                 self.emit(cx, EventKind::TransferRefused { conversation: id, why });
+                TransferFailure::Refused(why)
             }
-            Landing::Withdrawn => {}
-        }
+            Landing::Withdrawn => TransferFailure::Unanswered,
+        };
         match departure.recall {
             Some(Recall::Abandoned) => {
                 self.end(cx, no, Ending::Abandoned, String::new(), Revoked::Abandoned);
@@ -74,14 +75,14 @@ impl Domain {
             Some(Recall::Closed { reason, by }) => {
                 self.end(cx, no, Ending::Closed { reason, by }, String::new(), Revoked::Closed);
             }
-            None | Some(Recall::TimedOut) => self.come_back(cx, no, &departure),
+            None | Some(Recall::TimedOut) => self.come_back(cx, no, &departure, cause),
         }
     }
 
     /// A transfer to another domain failed: its fallback.
-    fn come_back(&mut self, cx: &mut Cx<'_>, no: ConvNo, departure: &Departure) {
+    fn come_back(&mut self, cx: &mut Cx<'_>, no: ConvNo, departure: &Departure, cause: TransferFailure) {
         let domain = self.id;
-        self.emit(cx, EventKind::TransferFailed { conversation: no.id(domain) });
+        self.transfer_failed(cx, no, departure.source.zip(Some(cause)));
         let queues = self.present_queues(&self.conv(no).queues);
         let named = match departure.fallback {
             TransferFallback::Queue(queue) => {

@@ -3,7 +3,7 @@
 use super::{AgentNo, ConvNo, Cx, Domain, Offer, PlaceKind, QueueNo, State};
 use crate::command::TransferFallback;
 use crate::deadlines::Due;
-use crate::event::{EventKind, OfferEnd, Requeued, Revoked};
+use crate::event::{EventKind, OfferEnd, Requeued, Revoked, TransferFailure};
 use crate::level;
 use crate::picked::{Offered, Picked, Way};
 use crate::settings::AcceptMode;
@@ -189,6 +189,19 @@ impl Domain {
         }
     }
 
+    /// Emits the failure of a transfer, with its cause for the agent that owned the conversation.
+    pub(super) fn transfer_failed(
+        &mut self,
+        cx: &mut Cx<'_>,
+        no: ConvNo,
+        report: Option<(AgentNo, TransferFailure)>,
+    ) {
+        let report = report
+            .filter(|_| cx.level >= level::TRANSFER_REPORTS)
+            .map(|(source, cause)| (source.id(self.id), cause));
+        self.emit(cx, EventKind::TransferFailed { conversation: no.id(self.id), report });
+    }
+
     /// What becomes of a conversation whose offer ended without being accepted: nothing as long as it rings elsewhere.
     /// Says whether it waits, or would if nobody else had it on offer.
     pub(crate) fn wait_after_offer(
@@ -212,7 +225,13 @@ impl Domain {
             return false;
         }
         let domain = self.id;
-        self.emit(cx, EventKind::TransferFailed { conversation: no.id(domain) });
+        let end = cx.effects.events.iter().rev().find_map(|event| match &event.kind {
+            EventKind::OfferEnded { offer: ended, end, .. } if *ended == offer.id(domain) => {
+                Some(end.clone())
+            }
+            _ => None,
+        });
+        self.transfer_failed(cx, no, self.conv(no).owner().zip(end.map(TransferFailure::Offer)));
         let target = match fallback {
             TransferFallback::Queue(queue) => {
                 QueueNo::of(queue, domain).filter(|no| self.queues.get(no.0).is_some())

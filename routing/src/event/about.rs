@@ -51,7 +51,7 @@ impl EventKind {
             | Self::Wrapping { conversation, .. }
             | Self::Released { conversation, .. }
             | Self::TransferStarted { conversation, .. }
-            | Self::TransferFailed { conversation }
+            | Self::TransferFailed { conversation, .. }
             | Self::Reprioritised { conversation, .. }
             | Self::ArrivedFrom { conversation, .. }
             | Self::Recalled { conversation, .. }
@@ -137,6 +137,7 @@ impl EventKind {
             | Self::EnquiryTaken { owner, .. }
             | Self::EnquiryEnded { owner, .. } => Some(*owner),
             Self::Ended { agent, .. } => *agent,
+Self::TransferFailed { report, .. } => report.as_ref().map(|(source, _)| *source),
             Self::WeightChanged { held, .. } => held.map(|(agent, _)| agent),
             // Each by name, so that whoever adds an event says whether a desk is told.
             Self::DomainCreated
@@ -153,7 +154,6 @@ impl EventKind {
             | Self::Arrived { .. }
             | Self::Waiting { .. }
             | Self::TransferStarted { .. }
-            | Self::TransferFailed { .. }
             | Self::Reprioritised { .. }
             | Self::ArrivedFrom { .. }
             | Self::Recalled { .. }

@@ -127,3 +127,14 @@ pub enum Ending {
         to: ConversationId,
     },
 }
+
+/// Why a transfer failed.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub enum TransferFailure {
+    /// The offer to the other agent ended like this.
+    Offer(OfferEnd),
+    /// The other domain refused it.
+    Refused(crate::outcome::NotTaken),
+    /// The other domain did not answer in time.
+    Unanswered,
+}

@@ -30,7 +30,7 @@ fn check(step: &Step<'_>, ghost: &Ghost) -> Vec<String> {
                     }
                     // It was handed on, by its last owner or from that one.
                     EventKind::TransferStarted { conversation, .. }
-                    | EventKind::TransferFailed { conversation } => {
+                    | EventKind::TransferFailed { conversation, .. } => {
                         *conversation == c.id && c.last_agent == Some(*agent)
                     }
                     _ => false,

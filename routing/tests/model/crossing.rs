@@ -3,7 +3,7 @@
 use super::Did;
 use super::state::{Dom, unknown, wrong_state};
 use routing::command::{By, Crossing, Incoming, Recall, TransferFallback};
-use routing::event::{Ending, Place, Requeued, Revoked, Subject};
+use routing::event::{Ending, Place, Requeued, Revoked, Subject, TransferFailure};
 use routing::outcome::{DoneWhat, Landing, NotTaken};
 use routing::settings::limits;
 use routing::view::{DepartureView, Stage};
@@ -98,13 +98,19 @@ impl Dom {
             Some(Recall::Closed { reason, by }) => {
                 self.end(id, Ending::Closed { reason, by }, Revoked::Closed, none);
             }
-            Some(Recall::TimedOut) | None => self.come_back(id, &way),
+            Some(Recall::TimedOut) | None => self.come_back(id, &way, landing),
         }
         done
     }
 
-    fn come_back(&mut self, id: ConversationId, way: &Way) {
-        self.emit(EventKind::TransferFailed { conversation: id });
+    fn come_back(&mut self, id: ConversationId, way: &Way, landing: &Landing) {
+        let cause = if let Landing::Refused(why) = landing {
+            TransferFailure::Refused(*why)
+        } else {
+            TransferFailure::Unanswered
+        };
+        let report = way.source.zip(Some(cause)).filter(|_| self.level >= routing::level::TRANSFER_REPORTS);
+        self.emit(EventKind::TransferFailed { conversation: id, report });
         let (now, wait_max) = (self.now, self.wait_max(self.convs[&id].channel));
         let c = self.c(id);
         c.hold_until = None;

@@ -6,7 +6,7 @@ use super::handling::connecting;
 use super::state::{Conv, Dom, not_allowed, wrong_state};
 use routing::command::{By, Decline, Desk, TransferFallback};
 use routing::criteria::Criteria;
-use routing::event::{Ending, How, OfferEnd, Place, Requeued, Revoked, Subject};
+use routing::event::{Ending, How, OfferEnd, Place, Requeued, Revoked, Subject, TransferFailure};
 use routing::level::RELEASED;
 use routing::outcome::DoneWhat;
 use routing::settings::WrapUpHold;
@@ -51,7 +51,18 @@ impl Dom {
                 place => self.wait(id, place, Some(cause)),
             },
             Some(fallback) => {
-                self.emit(EventKind::TransferFailed { conversation: id });
+                let end = self.events.iter().find_map(|event| match &event.kind {
+                    EventKind::OfferEnded { offer: ended, end, .. } if *ended == offer.id => {
+                        Some(TransferFailure::Offer(end.clone()))
+                    }
+                    _ => None,
+                });
+                let report = self.convs[&id]
+                    .stage
+                    .owner()
+                    .zip(end)
+                    .filter(|_| self.level >= routing::level::TRANSFER_REPORTS);
+                self.emit(EventKind::TransferFailed { conversation: id, report });
                 self.fall_back(id, fallback);
             }
         }

@@ -188,7 +188,9 @@ fn kind(kind: &EventKind) -> Kind {
                 _ => None,
             },
         },
-        EventKind::TransferFailed { conversation } => Kind::TransferFailed { conversation: *conversation },
+        EventKind::TransferFailed { conversation, .. } => {
+            Kind::TransferFailed { conversation: *conversation }
+        }
         EventKind::Reprioritised { conversation, priority, by } => Kind::Reprioritised {
             conversation: *conversation,
             priority: priority.0,

@@ -57,7 +57,7 @@ impl Crossings {
                 EventKind::Ended { conversation, ending: Ending::Moved { to }, .. } => {
                     broken.extend(self.moved(*conversation, *to));
                 }
-                EventKind::TransferFailed { conversation } | EventKind::Ended { conversation, .. } => {
+                EventKind::TransferFailed { conversation, .. } | EventKind::Ended { conversation, .. } => {
                     broken.extend(self.came_back(*conversation));
                 }
                 _ => {}
