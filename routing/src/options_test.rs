@@ -88,3 +88,29 @@ fn the_source_of_a_failed_transfer_learns_the_cause_whether_it_keeps_the_convers
         assert_eq!(first.expect("a notice").kind, EventKind::TransferFailed { conversation: s.id, report });
     }
 }
+
+#[test]
+fn an_agent_has_time_for_notes_after_a_transfer() {
+    for directly in [false, true] {
+        let mut s = scene();
+        s.world.ok(DomainSetting::TransferWrapUp(Span::seconds(20)).set(supervisor()));
+        let next = if directly {
+            s.moving(TransferFallback::Source);
+            let next = s.world.start(s.voice);
+            s.world.accept(s.id);
+            next
+        } else {
+            s.assigned();
+            let (next, elsewhere) = (s.world.start(s.voice), s.world.queue());
+            s.world.ok(to_queue(&s, elsewhere));
+            next
+        };
+        s.pass(19);
+        s.world.tick();
+        let intent = s.world.shard.agent(s.a.agent).expect("made").intent;
+        assert_eq!((intent, s.rings(next)), (Intent::Unavailable { reason: "wrap_up".to_owned() }, None));
+        s.pass(1);
+        s.world.tick();
+        assert_eq!(s.rings(next), Some(s.a.agent));
+    }
+}

@@ -56,6 +56,7 @@ pub fn read_settings(settings: Option<v1::DomainSettings>) -> Read<DomainSetting
         decline_reasons: decline_reasons::read(wire.decline_reasons)?,
         skip_absent_last_agent: wire.skip_absent_last_agent,
         refuse_unserved_transfers: wire.refuse_unserved_transfers,
+        transfer_wrap_up: span("settings.transfer_wrap_up_ms", wire.transfer_wrap_up_ms)?,
     })
 }
 
@@ -189,6 +190,7 @@ pub fn write_settings(settings: &DomainSettings) -> v1::DomainSettings {
         decline_reasons: decline_reasons::write(&settings.decline_reasons),
         skip_absent_last_agent: settings.skip_absent_last_agent,
         refuse_unserved_transfers: settings.refuse_unserved_transfers,
+        transfer_wrap_up_ms: millis(settings.transfer_wrap_up),
     }
 }
 

@@ -61,6 +61,7 @@ pub(super) fn domain(settings: &DomainSettings) -> Result<(), Rejected> {
         ("closed_retention", settings.closed_retention),
         ("request_window", settings.request_window),
         ("wait_max", settings.wait_max),
+        ("transfer_wrap_up", settings.transfer_wrap_up),
         ("miss_return", settings.miss_return.unwrap_or(Span::ZERO)),
         ("assigned_max", settings.assigned_max.unwrap_or(Span::ZERO)),
     ] {

@@ -34,6 +34,7 @@ mod seeking;
 pub(crate) mod skills;
 mod standing;
 mod table;
+mod transfer_wrap_up;
 mod waiting;
 mod weights;
 

@@ -248,7 +248,7 @@ pub fn work_ends_by(event: &Event, settings: &DomainSettings, id: ConversationId
     }
 }
 
-/// The time before which the break is not over that a change of presence began for misses; `None` if it
+/// The time before which the break is not over that a change of presence began for misses or notes; `None` if it
 /// began no such break.
 pub fn break_begun(step: &Step<'_>, event: &Event) -> Option<Option<LogTime>> {
     let EventKind::PresenceChanged { intent: Intent::Unavailable { reason }, by: By::System, .. } =
@@ -256,6 +256,9 @@ pub fn break_begun(step: &Step<'_>, event: &Event) -> Option<Option<LogTime>> {
     else {
         return None;
     };
+    if reason == "wrap_up" {
+        return Some(Some(event.at + step.after.summary.settings.transfer_wrap_up));
+    }
     // It began before what the entry changed of the settings, or after.
     let settings = step.before.into_iter().chain([step.after]).map(|view| &view.summary.settings);
     let shortest = settings.filter_map(|settings| settings.miss_return).min();

@@ -84,6 +84,9 @@ settings! {
         /// Whether a transfer to a queue that is closed, paused or without a signed-on agent is refused. Otherwise its answer
         /// warns.
         refuse_unserved_transfers: bool = false => RefuseUnservedTransfers,
+        /// Time for notes after an agent has transferred a conversation, or has not reached the customer of a callback: the agent
+        /// is unavailable as `wrap_up`, and returns by itself. Zero disables it.
+        transfer_wrap_up: Span = Span::ZERO => TransferWrapUp,
     }
 }
 

@@ -267,7 +267,9 @@ impl Domain {
                 Err(Rejected::DomainExists)
             };
         }
+        let first_event = cx.effects.events.len();
         let answer = self.carry_out(cx, &entry.request.command);
+        self.wrap_up_transfer(cx, &entry.request.command, first_event);
         self.end_left_over(cx);
         answer
     }

@@ -218,11 +218,12 @@ impl Dom {
             self.emit(EventKind::Quarantined { reason: message.clone() });
             return Err(Rejected::Quarantined);
         }
-        let before = self.clone();
+        let (before, first) = (self.clone(), self.events.len());
         let did = self.check_version(command, expected).and_then(|()| self.carry_out(command));
         if did.is_err() {
             *self = before;
         }
+        self.time_for_notes(command, first);
         self.end_left_over();
         while left > 0 && self.expire_one() {
             left -= 1;

@@ -9,9 +9,36 @@ use routing::outcome::{DoneWhat, Unserved};
 use routing::picked::{Picked, Way};
 use routing::settings::limits;
 use routing::view::Stage;
-use routing::{ConversationId, EventKind, Rejected};
+use routing::{Command, ConversationId, EventKind, Rejected};
 
 impl Dom {
+    /// A command is done, whose events begin at `first`: it may have ended a transfer, or an attempt of a callback.
+    pub fn time_for_notes(&mut self, command: &Command, first: usize) {
+        let mut kinds = self.events[first..].iter().map(|event| &event.kind);
+        let writer = match command {
+            Command::ConnectFailed { desk, .. } => {
+                kinds.any(|kind| matches!(kind, EventKind::CallbackTried { .. })).then_some(desk.agent)
+            }
+            Command::Transfer { .. }
+            | Command::Accept { .. }
+            | Command::Connected { .. }
+            | Command::CompleteConsult { .. } => {
+                kinds.find(|kind| matches!(kind, EventKind::Released { .. })).and_then(EventKind::desk)
+            }
+            _ => None,
+        };
+        let until = self.now + self.settings.transfer_wrap_up;
+        if let Some(agent) = writer.filter(|agent| until > self.now && self.people[agent].takes_offers()) {
+            self.set_intent(
+                agent,
+                routing::command::Intent::Unavailable { reason: "wrap_up".to_owned() },
+                By::System,
+            );
+            self.p(agent).returns_at = Some(until);
+            self.stopped(agent, Revoked::Unavailable);
+        }
+    }
+
     pub fn transfer(
         &mut self,
         id: ConversationId,

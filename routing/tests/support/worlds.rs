@@ -31,6 +31,7 @@ pub fn domain(draw: &mut Draw) -> DomainSettings {
     s.request_window = Span::seconds(40);
     s.skip_absent_last_agent = draw.chance(40);
     s.refuse_unserved_transfers = draw.chance(25);
+    s.transfer_wrap_up = Span::seconds(draw.among([0, 0, 3]));
     s.wait_max = Span::seconds(60);
     s.assigned_max = draw.chance(30).then_some(Span::seconds(45));
     s
