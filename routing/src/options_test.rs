@@ -114,3 +114,33 @@ fn an_agent_has_time_for_notes_after_a_transfer() {
         assert_eq!(s.rings(next), Some(s.a.agent));
     }
 }
+
+#[test]
+fn waiting_callers_move_on_when_the_last_agent_leaves() {
+    for (every_s, moves) in [(0, false), (10, true)] {
+        let mut s = scene();
+        let night = s.world.queue();
+        let rule = |measure, is, then| Rule {
+            after: Span::ZERO,
+            when: vec![Condition { of: None, measure, is }],
+            then,
+        };
+        let rules = vec![
+            // Meant for arrivals: it is not decided again when the line grows.
+            rule(Measure::Waiting, Bound::AtLeast(2), Action::ToInbox),
+            rule(Measure::SignedOn, Bound::Below(1), Action::MoveTo(night)),
+            Rule { after: Span::seconds(600), when: Vec::new(), then: Action::ToInbox },
+        ];
+        let policy = QueueSetting::Policy(Policy { rules, target: None });
+        set_queue(&mut s, vec![policy, QueueSetting::RecheckRules(Span::seconds(every_s))]);
+        let [first, ..] = [(); 3].map(|()| s.world.start(s.voice));
+        for (desk, queue) in [(s.a, s.queue), (s.b, if moves { night } else { s.queue })] {
+            s.world.ok(Command::CloseSession { desk });
+            s.world.shard = through_bytes(&mut s.world.shard);
+            s.pass(10);
+            s.world.tick();
+            let stage = s.world.shard.conversation(first).expect("known").stage;
+            assert_eq!(stage, Stage::Waiting(Place::Queues(vec![queue])), "every {every_s} s");
+        }
+    }
+}

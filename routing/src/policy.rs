@@ -59,6 +59,18 @@ pub struct Rule {
     pub then: Action,
 }
 
+impl Rule {
+    /// Whether a queue with `recheck_rules` decides it again: it asks whether a queue is staffed or open. Priorities and
+    /// criteria are set once, since they would undo later rules.
+    #[must_use]
+    pub fn is_rechecked(&self) -> bool {
+        let on_staff = |condition: &Condition| {
+            matches!(condition.measure, Measure::SignedOn | Measure::Available | Measure::Open)
+        };
+        self.when.iter().any(on_staff) && !matches!(self.then, Action::Prioritise(_) | Action::Ask(_))
+    }
+}
+
 /// What must hold of a queue.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Condition {
@@ -184,6 +196,8 @@ pub struct Standing {
     pub decided: u8,
     /// When the next one is, if there is one and it does not wait for an offer's outcome.
     pub due: Option<LogTime>,
+    /// When rules that were decided are [decided again](Rule::is_rechecked), if they are.
+    pub recheck_at: Option<LogTime>,
 }
 
 /// A queue's policy as it stands.

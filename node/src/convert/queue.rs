@@ -23,6 +23,7 @@ pub fn read_settings(settings: Option<v1::QueueSettings>) -> Read<QueueSettings>
         waiting_max: wire.waiting_max.unwrap_or(QueueSettings::default().waiting_max),
         simultaneous_offers: read_ring(wire.simultaneous_offers.unwrap_or(1))?,
         short_abandon: span("settings.short_abandon_ms", wire.short_abandon_ms)?,
+        recheck_rules: span("settings.recheck_rules_ms", wire.recheck_rules_ms)?,
     })
 }
 
@@ -74,6 +75,7 @@ pub fn write_settings(settings: &QueueSettings) -> v1::QueueSettings {
         waiting_max: Some(settings.waiting_max),
         simultaneous_offers: Some(settings.simultaneous_offers.into()),
         short_abandon_ms: millis(settings.short_abandon),
+        recheck_rules_ms: millis(settings.recheck_rules),
     }
 }
 
@@ -109,6 +111,7 @@ mod tests {
             dispositions: vec!["sold".into()],
             disposition_required: true,
             waiting_max: 7,
+            ..Default::default()
         };
         assert_eq!(read_settings(Some(write_settings(&settings))), Ok(settings));
         assert_eq!(read_settings(None).unwrap_err().field.as_deref(), Some("settings"));

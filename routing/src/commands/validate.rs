@@ -107,6 +107,10 @@ pub(super) fn queue(settings: &QueueSettings) -> Result<(), Rejected> {
     named("name", &settings.name)?;
     count("ring.agents", settings.simultaneous_offers, RING_AGENTS_MAX)?;
     span("short_abandon", settings.short_abandon)?;
+    span("recheck_rules", settings.recheck_rules)?;
+    if Span::ZERO < settings.recheck_rules && settings.recheck_rules < Span::seconds(1) {
+        return invalid("recheck_rules", "use at least 1 s, or 0 to disable it");
+    }
     span("wrap_up_max", settings.wrap_up_max)?;
     if settings.dispositions.len() > CREDITS_MAX {
         return invalid("dispositions", format!("more than {CREDITS_MAX}"));

@@ -7,7 +7,7 @@ use crate::policy::limits::LEVEL_MINUTES;
 use crate::policy::{Action, Condition, Measure, Rule, Service, Standing, Target};
 use crate::settings::limits::{HOPS_MAX, QUEUES_PER_CONVERSATION_MAX};
 use crate::shard::PlantedBug;
-use crate::{LogTime, QueueId, TouchpointId};
+use crate::{LogTime, QueueId, Span, TouchpointId};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
@@ -21,13 +21,15 @@ pub(crate) struct Stand {
     pub(crate) decided: u8,
     /// None: no rule is left, or it rests until the conversation comes to wait.
     pub(crate) due: Option<LogTime>,
+    /// When decided rules are decided again.
+    pub(crate) recheck_at: Option<LogTime>,
 }
 
 impl Domain {
     /// What a conversation stands under, as the world knows it.
     pub(crate) fn standing_view(&self, stand: &Stand) -> Standing {
-        let Stand { queue, number, since, decided, due } = *stand;
-        Standing { queue: queue.id(self.id), number, since, decided, due }
+        let Stand { queue, number, since, decided, due, recheck_at } = *stand;
+        Standing { queue: queue.id(self.id), number, since, decided, due, recheck_at }
     }
 
     /// A conversation comes to wait: it stands under the policy of one of its queues, goes on to do so, or
@@ -62,7 +64,7 @@ impl Domain {
         }
         let number = policies.number();
         *self.queue_mut(queue).index.0.standing.entry(number).or_default() += 1;
-        let stand = Stand { queue, number, since, decided: 0, due: None };
+        let stand = Stand { queue, number, since, decided: 0, due: None, recheck_at: None };
         self.conv_mut(no).standing = Some(Box::new(stand));
         self.set_rule_due(no);
     }
@@ -125,29 +127,45 @@ impl Domain {
         }
         let due = self.next_rule(no).map(|(due, _)| due);
         if let Some(stand) = &mut self.conv_mut(no).standing {
-            stand.due = due;
+            stand.due = due.into_iter().chain(stand.recheck_at).min();
             self.retime(no);
         }
     }
 
-    /// The time of a conversation's next rule has come.
+    /// The time of a conversation's next rule has come, or that of deciding former ones again.
     pub(crate) fn rule_due(&mut self, cx: &mut Cx<'_>, no: ConvNo) {
         self.rest_rules(no);
         if self.conv(no).state != State::Waiting || self.conv(no).rests_until().is_some() {
             return;
         }
-        let Some((due, rule)) = self.next_rule(no) else { return };
-        let holds = rule.when.iter().all(|condition| self.condition_holds(no, condition, cx.now));
-        let action = rule.then.clone();
-        let Some(stand) = &mut self.conv_mut(no).standing else { return };
-        stand.decided += 1;
-        let (queue, number, rule) = (stand.queue, stand.number, stand.decided);
-        if cx.planted(PlantedBug::RulesIgnored) || !holds || !self.can_be_done(no, &action) {
+        let Some(mut stand) = self.conv(no).standing.as_deref().copied() else { return };
+        let Some(queue) = self.queues.get(stand.queue.0) else { return };
+        let Some(policy) = queue.policies.version(stand.number) else { return };
+        let next = self.next_rule(no).map(|(due, _)| due);
+        let recheck = stand.recheck_at.take_if(|at| next.is_none_or(|next| *at < next));
+        let Some(due) = recheck.or(next) else { return };
+        stand.decided += u8::from(recheck.is_none());
+        let (decided, every) = (&policy.rules[..usize::from(stand.decided)], queue.settings.recheck_rules);
+        if every > Span::ZERO && decided.iter().any(Rule::is_rechecked) {
+            stand.recheck_at.get_or_insert(cx.now + every);
+        }
+        let applies = (1..).zip(decided).find(|(number, rule)| {
+            let is_asked = if recheck.is_some() {
+                every > Span::ZERO && rule.is_rechecked()
+            } else {
+                *number == stand.decided
+            };
+            is_asked
+                && rule.when.iter().all(|condition| self.condition_holds(no, condition, cx.now))
+                && self.can_be_done(no, &rule.then)
+        });
+        let applies = applies.map(|(number, rule)| (number, rule.then.clone()));
+        self.conv_mut(no).standing = Some(Box::new(stand));
+        let Some((rule, action)) = applies.filter(|_| !cx.planted(PlantedBug::RulesIgnored)) else {
             self.set_rule_due(no);
             return;
-        }
-        let domain = self.id;
-        let (conversation, queue) = (no.id(domain), queue.id(domain));
+        };
+        let (conversation, queue, number) = (no.id(self.id), stand.queue.id(self.id), stand.number);
         self.emit(cx, EventKind::RuleApplied { conversation, queue, number, rule, action: action.clone() });
         self.carry_out_rule(cx, no, due, action);
     }

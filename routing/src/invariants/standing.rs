@@ -51,6 +51,7 @@ fn stands(step: &Step<'_>, ghost: &Ghost, c: &ConversationView) -> Option<String
         return wrong("a rule without conditions was not carried out");
     }
     let next = policy.rules.get(decided).map(|rule| standing.since + rule.after);
+    let next = next.into_iter().chain(standing.recheck_at).min();
     let waits = matches!(c.stage, Stage::Waiting(_)) && !callback::rests(c);
     let known = standing.due == next || (!waits && standing.due.is_none());
     if !known {
@@ -95,7 +96,8 @@ fn applied(step: &Step<'_>, ghost: &Ghost) -> impl Iterator<Item = String> {
         if (standing.queue, standing.number) != (*queue, *number) {
             return None;
         }
-        if standing.decided >= *rule {
+        let again = says.is_rechecked() && standing.recheck_at.is_some_and(|at| at <= event.at);
+        if standing.decided >= *rule && !again {
             return wrong("it was decided before");
         }
         let due = standing.since + says.after;

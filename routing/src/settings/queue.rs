@@ -37,6 +37,9 @@ settings! {
         simultaneous_offers: u8 = 1 => SimultaneousOffers,
         /// A customer who leaves sooner than this is not counted in the queue's service. Zero counts all.
         short_abandon: Span = Span::ZERO => ShortAbandon,
+        /// Interval, at least 1 s, at which waiting rules with a condition on `signed_on`, `available` or `open` are decided
+        /// again. Zero decides each rule once.
+        recheck_rules: Span = Span::ZERO => RecheckRules,
     }
 }
 

@@ -232,7 +232,7 @@ impl Dom {
         let policies = &self.queues[&queue].policies;
         let number = u32::try_from(policies.len()).expect("few");
         let says_something = policies.last().is_some_and(|policy| *policy != Policy::default());
-        says_something.then_some(Standing { queue, number, since, decided: 0, due: None })
+        says_something.then_some(Standing { queue, number, since, decided: 0, due: None, recheck_at: None })
     }
 
     /// What rested waits in line again.
@@ -249,6 +249,7 @@ impl Dom {
         }
         let rules = &self.queues[&standing.queue].version(standing.number).rules;
         let due = rules.get(usize::from(standing.decided)).map(|rule| standing.since + rule.after);
+        let due = [due, standing.recheck_at].into_iter().flatten().min();
         self.c(id).standing = Some(Standing { due, ..standing });
     }
 
@@ -277,18 +278,29 @@ impl Dom {
             return;
         }
         let rules = &self.queues[&standing.queue].version(standing.number).rules;
-        let Rule { when, then, .. } = rules[usize::from(standing.decided)].clone();
-        let decided = standing.decided + 1;
-        self.c(id).standing = Some(Standing { decided, due: None, ..standing });
-        let holds = when.iter().all(|condition| self.holds(id, standing.queue, *condition));
-        if holds && self.can_be_done(id, &then) {
+        let (rules, every) = (rules.clone(), self.queues[&standing.queue].settings.recheck_rules);
+        let first_time =
+            rules.get(usize::from(standing.decided)).is_some_and(|rule| standing.since + rule.after == at);
+        let decided = standing.decided + u8::from(first_time);
+        let again: Vec<u8> =
+            (1..=decided).filter(|rule| every.0 > 0 && rules[usize::from(rule - 1)].is_rechecked()).collect();
+        let recheck_at =
+            standing.recheck_at.filter(|_| first_time).or((!again.is_empty()).then(|| self.now + every));
+        self.c(id).standing = Some(Standing { decided, due: None, recheck_at, ..standing });
+        for rule in if first_time { vec![decided] } else { again } {
+            let Rule { when, then, .. } = rules[usize::from(rule - 1)].clone();
+            let holds = when.iter().all(|condition| self.holds(id, standing.queue, *condition));
+            if !holds || !self.can_be_done(id, &then) {
+                continue;
+            }
             let Standing { queue, number, .. } = standing;
             let action = then.clone();
-            self.emit(EventKind::RuleApplied { conversation: id, queue, number, rule: decided, action });
+            self.emit(EventKind::RuleApplied { conversation: id, queue, number, rule, action });
             if is_last(&then) || matches!(then, Action::SendTo(_)) {
                 self.count(standing, |service, _| service.overflowed += 1);
             }
             self.act(id, then, at);
+            break;
         }
         self.set_due(id);
     }

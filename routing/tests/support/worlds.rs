@@ -56,6 +56,7 @@ pub fn queue(draw: &mut Draw) -> QueueSettings {
         disposition_required: draw.chance(30),
         waiting_max: draw.among([4, 50, 1_000]),
         short_abandon: Span::seconds(draw.among([0, 0, 2])),
+        recheck_rules: Span::seconds(draw.among([0, 0, 2])),
         ..QueueSettings::default()
     }
 }
