@@ -343,7 +343,9 @@ async fn inbox_changes_are_told_to_the_queues_agents() {
     let DoneWhat::Queue(others) = done.what else { panic!("{done:?}") };
     let (target, fallback) = (TransferTarget::Queue(others), TransferFallback::Source);
     let by = By::Supervisor("boss".into());
-    run(engine, site.domain, Command::Transfer { conversation, target, fallback, by }).await.unwrap();
+    run(engine, site.domain, Command::Transfer { conversation, target, fallback, by, criteria: None })
+        .await
+        .unwrap();
     next_of(&mut second, changed).await;
     cluster.stop_all().await;
 }

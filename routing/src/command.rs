@@ -7,7 +7,7 @@ pub use transfer::{Crossing, Incoming, MovePart, Recall, TransferFallback, Trans
 
 use crate::criteria::{Criteria, Skill};
 use crate::settings::{
-    AgentSettings, DomainSetting, DomainSettings, QueueSetting, QueueSettings, TouchpointSettings,
+    AcceptMode, AgentSettings, DomainSetting, DomainSettings, QueueSetting, QueueSettings, TouchpointSettings,
 };
 use crate::{
     AccountId, AgentId, ConversationId, Epoch, OfferId, Points, Priority, QueueId, Span, TouchpointId,
@@ -78,6 +78,10 @@ pub struct Arrival {
     pub criteria: Option<Criteria>,
     /// Overrides the channel's weight, within the domain's bounds.
     pub weight: Option<Points>,
+    /// Overrides the touchpoint's queues or its dedicated agent, unless empty.
+    pub queues: Vec<QueueId>,
+    /// Overrides the touchpoint's accept mode. At an inbox touchpoint the conversation is offered instead.
+    pub accept: Option<AcceptMode>,
 }
 
 impl Arrival {
@@ -92,6 +96,8 @@ impl Arrival {
             continues: None,
             criteria: None,
             weight: None,
+            queues: Vec::new(),
+            accept: None,
         }
     }
 }

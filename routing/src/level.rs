@@ -25,6 +25,8 @@ pub const PAUSES: u32 = 18;
 pub const WAITS: u32 = 18;
 /// Any settings change in one command, and one event names them.
 pub const SETTINGS: u32 = 18;
+/// An arrival names its queues, its accept mode, or its owner.
+pub const ARRIVALS: u32 = 18;
 /// A transfer reports a queue that is not served, and the cause of its failure.
 pub const TRANSFER_REPORTS: u32 = 18;
 

@@ -144,3 +144,29 @@ fn waiting_callers_move_on_when_the_last_agent_leaves() {
         }
     }
 }
+
+#[test]
+fn an_arrival_names_its_queues_and_accept_mode() {
+    let Scene { voice, mail, plain, .. } = scene();
+    let automatic = |seconds| Some(AcceptMode::Automatic { confirm: Span::seconds(seconds) });
+    let table = [
+        (voice, vec![plain], None, Ok(Place::Queues(vec![plain]))),
+        (mail, vec![plain], None, Ok(Place::Inbox(vec![plain]))),
+        (mail, vec![plain], automatic(2), Ok(Place::Queues(vec![plain]))),
+        (voice, vec![plain, plain], None, Err("Invalid")),
+        (voice, vec![QueueId::new(crate::DomainId(9), 1)], None, Err("Invalid")),
+        (voice, vec![], automatic(0), Err("Invalid")),
+    ];
+    for (touchpoint, queues, accept, wanted) in table {
+        let mut s = scene();
+        let start = Command::Start(Arrival { queues, accept, ..Arrival::new(touchpoint, "c".to_owned()) });
+        match wanted {
+            Err(refusal) => assert_eq!(name(&s.world.refused(start)), refusal),
+            Ok(place) => {
+                s.world.ok(start);
+                let view = s.world.shard.conversation(ConversationId::new(DOMAIN, 1)).expect("started");
+                assert_eq!((view.stage, view.accept), (Stage::Waiting(place), accept.unwrap_or(view.accept)));
+            }
+        }
+    }
+}

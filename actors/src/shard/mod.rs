@@ -17,8 +17,6 @@ pub(crate) use compare::StateHashes;
 pub(crate) use desks::{DeskFound, Desks, Outgoing};
 pub(crate) use leases::{Leases, Silence};
 pub(crate) use machine::{Parts, ShardMachine, SharedReplica, unreadable};
-#[cfg(test)]
-pub(crate) use reads::read;
 pub(crate) use replicas::Replicas;
 pub(crate) use runtime::{Counters, ShardRuntime};
 pub(crate) use state_size::{Counting, StateSize};

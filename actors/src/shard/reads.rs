@@ -49,9 +49,3 @@ pub(crate) fn read_at(shard: &Shard, now: LogTime, query: &Query) -> Result<Answ
     };
     Ok(Answer { now: seen.now_of(query.domain()), found })
 }
-
-/// The same at the time of the last entry.
-#[cfg(test)]
-pub(crate) fn read(shard: &Shard, query: &Query) -> Result<Answer, Rejected> {
-    read_at(shard, shard.now(), query)
-}

@@ -21,6 +21,8 @@ pub fn read_arrival(start: &v1::StartRequest) -> Read<Arrival> {
         reference: start.reference.clone(),
         priority: start.priority.map(|given| priority("priority", given)).transpose()?,
         continues: optional_id("continues", &start.continues)?,
+        queues: super::ids::ids("queues", &start.queues)?,
+        accept: start.accept.map(|mode| super::touchpoint::read_accept("accept", Some(mode))).transpose()?,
         ..Arrival::new(id("touchpoint", &start.touchpoint)?, start.customer.clone())
     })
 }

@@ -57,7 +57,7 @@ fn read_dedicated(dedicated: &Dedicated) -> Read<RoutingMode> {
     })
 }
 
-fn read_accept(field: &str, accept: Option<v1::AcceptMode>) -> Read<AcceptMode> {
+pub(super) fn read_accept(field: &str, accept: Option<v1::AcceptMode>) -> Read<AcceptMode> {
     Ok(match accept.and_then(|accept| accept.mode) {
         None => AcceptMode::Manual { ring: RING_DEFAULT },
         Some(WireAccept::Manual(manual)) => {

@@ -1,7 +1,7 @@
 //! The feature level that a command needs.
 
 use super::Command;
-use crate::level::{FIRST, RELEASED, SETTINGS};
+use crate::level::{ARRIVALS, FIRST, RELEASED, SETTINGS};
 use crate::settings::{DomainSetting, PickPolicy, QueueSetting};
 
 impl Command {
@@ -21,6 +21,7 @@ impl Command {
                 _ => SETTINGS,
             },
             Self::Configure { change, .. } => change.level().max(RELEASED),
+            Self::Start(arrival) if !arrival.queues.is_empty() || arrival.accept.is_some() => ARRIVALS,
             Self::Start(arrival) if arrival.criteria.is_some() || arrival.weight.is_some() => RELEASED,
             Self::CreateQueue { settings } | Self::UpdateQueue { settings, .. }
                 if matches!(settings.pick, PickPolicy::LeastFlexible | PickPolicy::MostProficient) =>

@@ -1,13 +1,14 @@
 //! `Start`: a conversation arrives.
 
 use super::checks::{Answered, done, invalid, text};
+use super::validate;
 use crate::command::{Arrival, By};
 use crate::domain::{
     AgentNo, Asked, ConvNo, Conversation, Cx, Domain, Handled, PlaceKind, QueueNo, State, TouchNo,
 };
 use crate::event::{EventKind, Subject};
 use crate::outcome::DoneWhat;
-use crate::settings::limits::{CONVERSATIONS_LIVE_MAX, TEXT_BYTES_MAX};
+use crate::settings::limits::{CONVERSATIONS_LIVE_MAX, QUEUES_PER_CONVERSATION_MAX, TEXT_BYTES_MAX};
 use crate::settings::{AcceptMode, RoutingMode};
 use crate::{Channel, ConversationId, LogTime, Points, Priority, QueueId, Rejected, Span, Version, level};
 
@@ -45,6 +46,56 @@ pub(super) struct Way {
     pub(super) fallback: Option<Span>,
 }
 
+impl Way {
+    /// A touchpoint's channel and routing.
+    fn of(domain: &Domain, touchpoint: TouchNo, own_priority: Option<Priority>) -> (Channel, Self) {
+        let settings = &domain.touchpoints.get(touchpoint.0).expect("just found").settings;
+        let channel = settings.channel;
+        let numbers = |queues: &[QueueId]| {
+            queues.iter().filter_map(|queue| QueueNo::of(*queue, domain.id)).collect::<Box<[_]>>()
+        };
+        let (place, queues, accept, priority, fallback) = match &settings.mode {
+            RoutingMode::Simplified { queues } => {
+                (PlaceKind::Inbox, numbers(queues), INBOX_ACCEPT, Priority::default(), None)
+            }
+            RoutingMode::Dedicated { agent, accept, fallback } => {
+                let agent = AgentNo::of(*agent, domain.id).expect("checked when the touchpoint was made");
+                let queues = fallback.map_or_else(Box::default, |(queue, _)| numbers(&[queue]));
+                (
+                    PlaceKind::Dedicated(agent),
+                    queues,
+                    *accept,
+                    Priority::default(),
+                    fallback.map(|(_, after)| after),
+                )
+            }
+            RoutingMode::ToQueue(step) => {
+                (PlaceKind::Queues, numbers(&step.queues), step.accept, step.priority, None)
+            }
+        };
+        (channel, Self { place, queues, accept, priority: own_priority.unwrap_or(priority), fallback })
+    }
+
+    /// Takes the routing that an arrival names.
+    fn follow(&mut self, domain: &Domain, arrival: &Arrival) -> Result<(), Rejected> {
+        if !arrival.queues.is_empty() {
+            validate::queues(domain, &arrival.queues, 1, QUEUES_PER_CONVERSATION_MAX)?;
+            self.queues = arrival.queues.iter().filter_map(|queue| QueueNo::of(*queue, domain.id)).collect();
+            if let PlaceKind::Dedicated(_) = self.place {
+                (self.place, self.fallback) = (PlaceKind::Queues, None);
+            }
+        }
+        if let Some(accept) = arrival.accept {
+            validate::accept(accept)?;
+            self.accept = accept;
+            if self.place == PlaceKind::Inbox {
+                self.place = PlaceKind::Queues;
+            }
+        }
+        Ok(())
+    }
+}
+
 pub(super) fn apply(domain: &mut Domain, cx: &mut Cx<'_>, arrival: &Arrival) -> Answered {
     let (criteria, weight) = (&arrival.criteria, arrival.weight);
     text("customer", &arrival.customer, TEXT_BYTES_MAX)?;
@@ -53,10 +104,11 @@ pub(super) fn apply(domain: &mut Domain, cx: &mut Cx<'_>, arrival: &Arrival) -> 
         return invalid("continues", "a conversation of another domain");
     }
     let touchpoint = domain.named_touchpoint(arrival.touchpoint)?;
+    let (channel, mut way) = Way::of(domain, touchpoint, arrival.priority);
+    way.follow(domain, arrival)?;
     let mut seeks = match criteria {
         Some(own) => {
-            let settings = &domain.touchpoints.get(touchpoint.0).expect("just found").settings;
-            if matches!(settings.mode, RoutingMode::Simplified { .. }) && !own.steps.is_empty() {
+            if way.place == PlaceKind::Inbox && !own.steps.is_empty() {
                 return invalid(
                     "criteria",
                     "what is pulled from an inbox asks for nobody: use a touchpoint that routes",
@@ -66,7 +118,6 @@ pub(super) fn apply(domain: &mut Domain, cx: &mut Cx<'_>, arrival: &Arrival) -> 
         }
         None => domain.touchpoints.get(touchpoint.0).expect("just found").criteria.clone(),
     };
-    let channel = domain.touchpoints.get(touchpoint.0).expect("just found").settings.channel;
     if let Some(weight) = weight {
         super::weights::check(domain, channel, weight)?;
     }
@@ -86,7 +137,8 @@ pub(super) fn apply(domain: &mut Domain, cx: &mut Cx<'_>, arrival: &Arrival) -> 
         continues: arrival.continues,
         enquires: None,
     };
-    let id = admit(domain, cx, &admission, |id, channel, priority| EventKind::Arrived {
+    let priority = way.priority;
+    let id = enter(domain, cx, &admission, channel, way, |id| EventKind::Arrived {
         conversation: id,
         touchpoint: arrival.touchpoint,
         channel,
@@ -113,32 +165,8 @@ pub(super) fn admit(
     admission: &Admission<'_>,
     event: impl FnOnce(ConversationId, Channel, Priority) -> EventKind,
 ) -> Result<ConversationId, Rejected> {
-    let settings = &domain.touchpoints.get(admission.touchpoint.0).expect("just found").settings;
-    let channel = settings.channel;
-    let numbers = |queues: &[QueueId]| {
-        queues.iter().filter_map(|queue| QueueNo::of(*queue, domain.id)).collect::<Box<[_]>>()
-    };
-    let (place, queues, accept, priority, fallback) = match &settings.mode {
-        RoutingMode::Simplified { queues } => {
-            (PlaceKind::Inbox, numbers(queues), INBOX_ACCEPT, Priority::default(), None)
-        }
-        RoutingMode::Dedicated { agent, accept, fallback } => {
-            let agent = AgentNo::of(*agent, domain.id).expect("checked when the touchpoint was made");
-            let queues = fallback.map_or_else(Box::default, |(queue, _)| numbers(&[queue]));
-            (
-                PlaceKind::Dedicated(agent),
-                queues,
-                *accept,
-                Priority::default(),
-                fallback.map(|(_, after)| after),
-            )
-        }
-        RoutingMode::ToQueue(step) => {
-            (PlaceKind::Queues, numbers(&step.queues), step.accept, step.priority, None)
-        }
-    };
-    let priority = admission.priority.unwrap_or(priority);
-    let way = Way { place, queues, accept, priority, fallback };
+    let (channel, way) = Way::of(domain, admission.touchpoint, admission.priority);
+    let priority = way.priority;
     enter(domain, cx, admission, channel, way, |id| event(id, channel, priority))
 }
 

@@ -118,7 +118,7 @@ pub(super) fn queue(settings: &QueueSettings) -> Result<(), Rejected> {
     settings.dispositions.iter().try_for_each(|disposition| named("dispositions", disposition))
 }
 
-fn queues(domain: &Domain, queues: &[QueueId], min: usize, max: usize) -> Result<(), Rejected> {
+pub(super) fn queues(domain: &Domain, queues: &[QueueId], min: usize, max: usize) -> Result<(), Rejected> {
     if queues.len() < min || queues.len() > max {
         return invalid("queues", format!("{} queues: use {min} to {max}", queues.len()));
     }
@@ -148,7 +148,7 @@ pub(super) fn agent(domain: &Domain, settings: &AgentSettings) -> Result<(), Rej
     queues(domain, &settings.queues, 0, QUEUES_PER_AGENT_MAX)
 }
 
-fn accept(mode: AcceptMode) -> Result<(), Rejected> {
+pub(super) fn accept(mode: AcceptMode) -> Result<(), Rejected> {
     match mode {
         AcceptMode::Manual { ring } if ring < Span::seconds(1) || ring > RING_MAX => {
             invalid("accept.ring", "use 1 s to 600 s")

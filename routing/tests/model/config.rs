@@ -50,7 +50,7 @@ pub fn check_queue(s: &QueueSettings) -> Result<(), Rejected> {
     Ok(())
 }
 
-fn check_accept(accept: AcceptMode) -> Result<(), Rejected> {
+pub fn check_accept(accept: AcceptMode) -> Result<(), Rejected> {
     let (least, most) = match accept {
         AcceptMode::Manual { .. } => (Span::seconds(1), Span::seconds(600)),
         AcceptMode::Automatic { .. } => (Span::millis(500), Span::seconds(60)),

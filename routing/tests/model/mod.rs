@@ -3,6 +3,7 @@
 //! Slow on purpose. Where it and the engine disagree, the rules say who is wrong.
 
 mod agents;
+mod arrivals;
 mod blocks;
 mod callback;
 mod config;
@@ -358,7 +359,7 @@ impl Dom {
             Command::LoseLease { desk } => self.lose_lease(desk),
             Command::SetPresence { agent, intent, by } => self.set_presence(agent, intent, by),
             Command::LogOut { agent, by } => self.log_out(agent, by),
-            Command::Start(arrival) => self.start(arrival.clone(), arrival.criteria, arrival.weight),
+            Command::Start(arrival) => self.start_as_named(arrival),
             Command::ChangeWeight { conversation, weight, by } => {
                 self.change_weight(conversation, weight, by)
             }

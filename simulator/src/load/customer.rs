@@ -34,6 +34,7 @@ pub(super) async fn run(target: Arc<Target>, site: Arc<Site>, call: usize, inten
         continues: String::new(),
         criteria: None,
         weight: None,
+        ..Default::default()
     };
     let asked = Asked::Start { reference };
     let start = |channel| {

@@ -113,6 +113,7 @@ async fn come_back(caller: &mut Caller, left: ConversationId, touchpoint: String
         continues: left.to_string(),
         criteria: None,
         weight: None,
+        ..Default::default()
     };
     caller
         .settle(&Asked::Start(reference), id, Manner::ORDINARY, |line, deadline| {

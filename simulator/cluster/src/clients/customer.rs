@@ -52,6 +52,7 @@ impl Customer {
             continues: if draw.chance(AGAIN) { former } else { String::new() },
             criteria: draw.chance(ASKS).then(|| self.realm.criteria_on_arrival(draw)),
             weight: None,
+            ..Default::default()
         };
         let impatient = draw.chance(IMPATIENT);
         let vanishes = draw.chance(VANISH);

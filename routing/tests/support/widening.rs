@@ -1,10 +1,10 @@
-//! Changes of several settings at once.
+//! Commands with more in them: several settings at once, arrivals that name their routing.
 
 use super::draw::Draw;
 use super::worlds;
-use routing::Command;
 use routing::command::By;
-use routing::settings::{DomainSetting, QueueSetting};
+use routing::settings::{AcceptMode, DomainSetting, QueueSetting};
+use routing::{Command, QueueId, Span};
 
 pub struct Widening(Draw);
 
@@ -28,6 +28,14 @@ impl Widening {
                 let mut others = worlds::later_queue(draw).each();
                 others.retain(|one| !matches!(one, QueueSetting::SimultaneousOffers(_)) && draw.chance(30));
                 settings.extend(others);
+            }
+            Command::Start(arrival) if draw.chance(6) => {
+                arrival.queues.extend(
+                    draw.chance(70).then(|| QueueId::new(arrival.touchpoint.domain, draw.number(1, 4))),
+                );
+                arrival.accept = draw
+                    .chance(50)
+                    .then(|| AcceptMode::Automatic { confirm: Span::seconds(draw.number(0, 9)) });
             }
             _ => {}
         }
