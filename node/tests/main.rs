@@ -26,6 +26,7 @@ mod large_state;
 mod moves;
 #[cfg(feature = "object-store")]
 mod object_store;
+mod outbound;
 mod pace;
 mod picture;
 mod pipe;

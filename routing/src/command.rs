@@ -82,6 +82,8 @@ pub struct Arrival {
     pub queues: Vec<QueueId>,
     /// Overrides the touchpoint's accept mode. At an inbox touchpoint the conversation is offered instead.
     pub accept: Option<AcceptMode>,
+    /// The agent that begins it, and owns it at once. Its queues count for the wrap-up, and if that agent is lost.
+    pub owner: Option<Desk>,
 }
 
 impl Arrival {
@@ -98,6 +100,7 @@ impl Arrival {
             weight: None,
             queues: Vec::new(),
             accept: None,
+            owner: None,
         }
     }
 }

@@ -1,7 +1,7 @@
 //! What a desk asks for, alike in its stream and in the unary twins.
 
 use super::consult::{Consult, read_consult};
-use super::ids::id;
+use super::ids::{id, ids, optional_id};
 use super::mutation::{Mutation, receipt};
 use super::scalar::span;
 use super::transfer::{Transfer, read_transfer};
@@ -9,7 +9,7 @@ use super::weights::read_own;
 use super::{Read, intent};
 use crate::problem::Problem;
 use proto::v1;
-use routing::command::{By, Decline, Desk};
+use routing::command::{Arrival, By, Decline, Desk};
 use routing::entry::Request;
 use routing::outcome::DoneWhat;
 use routing::{AgentId, Command, Done, Epoch};
@@ -64,6 +64,14 @@ desk_call!(RejectRequest, |desk, call| Command::Reject {
     offer: id("offer", &call.offer)?,
     decline: Decline { reason: call.reason },
 });
+desk_call!(DeskStartRequest, |desk, call| Command::Start(Arrival {
+    owner: Some(desk),
+    reference: call.reference,
+    continues: optional_id("continues", &call.continues)?,
+    queues: ids("queues", &call.queues)?,
+    weight: read_own(call.weight)?,
+    ..Arrival::new(id("touchpoint", &call.touchpoint)?, call.customer)
+}));
 desk_call!(AssignRequest, |desk, call| Command::Assign {
     desk,
     conversation: id("conversation", &call.conversation)?,

@@ -82,6 +82,13 @@ impl AgentDesk for DeskService {
         self.0.unary("centralita.v1.AgentDesk/Assign", request, accepted).await
     }
 
+    async fn start(
+        &self,
+        request: Request<v1::DeskStartRequest>,
+    ) -> Result<Response<v1::AcceptResponse>, Status> {
+        self.0.unary("centralita.v1.AgentDesk/Start", request, accepted).await
+    }
+
     async fn end_contact(
         &self,
         request: Request<v1::DeskEndContactRequest>,

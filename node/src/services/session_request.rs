@@ -48,6 +48,7 @@ pub(super) fn read(request: v1::DeskRequest, agent: AgentId, epoch: Epoch) -> Re
         Some(Message::Accept(call)) => command(call, of),
         Some(Message::Reject(call)) => command(call, of),
         Some(Message::Assign(call)) => command(call, of),
+        Some(Message::Start(call)) => command(call, of),
         Some(Message::EndContact(call)) => command(call, of),
         Some(Message::Complete(call)) => command(call, of),
         Some(Message::Transfer(call)) => command(call, of),

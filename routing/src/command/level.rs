@@ -21,7 +21,11 @@ impl Command {
                 _ => SETTINGS,
             },
             Self::Configure { change, .. } => change.level().max(RELEASED),
-            Self::Start(arrival) if !arrival.queues.is_empty() || arrival.accept.is_some() => ARRIVALS,
+            Self::Start(arrival)
+                if !arrival.queues.is_empty() || arrival.accept.is_some() || arrival.owner.is_some() =>
+            {
+                ARRIVALS
+            }
             Self::Start(arrival) if arrival.criteria.is_some() || arrival.weight.is_some() => RELEASED,
             Self::CreateQueue { settings } | Self::UpdateQueue { settings, .. }
                 if matches!(settings.pick, PickPolicy::LeastFlexible | PickPolicy::MostProficient) =>

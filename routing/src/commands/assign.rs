@@ -6,7 +6,7 @@ use crate::command::Desk;
 use crate::domain::{AgentNo, ConvNo, Cx, Domain, PlaceKind, State};
 use crate::event::{How, Subject};
 use crate::outcome::DoneWhat;
-use crate::{ConversationId, Points, Rejected};
+use crate::{Channel, ConversationId, Points, Rejected};
 
 pub(super) fn apply(domain: &mut Domain, cx: &mut Cx<'_>, desk: Desk, id: ConversationId) -> Answered {
     let agent = domain.desk(desk)?;
@@ -33,7 +33,13 @@ pub(super) fn apply(domain: &mut Domain, cx: &mut Cx<'_>, desk: Desk, id: Conver
         return not_allowed("it is not in an inbox of this agent");
     }
     check_room(domain, agent, no)?;
-    let (channel, weight) = (conversation.channel, domain.weighs(conversation));
+    pull(domain, cx, no, agent);
+    answer
+}
+
+/// Gives a waiting conversation to an agent, without an offer.
+pub(super) fn pull(domain: &mut Domain, cx: &mut Cx<'_>, no: ConvNo, agent: AgentNo) {
+    let (channel, weight) = (domain.conv(no).channel, domain.weighs(domain.conv(no)));
     domain.leave_lines(no);
     domain.change_load(agent, |agent| {
         agent.hold_points(channel, Points(0), weight);
@@ -41,18 +47,26 @@ pub(super) fn apply(domain: &mut Domain, cx: &mut Cx<'_>, desk: Desk, id: Conver
     });
     domain.conv_mut(no).from_queue = None;
     domain.assign(cx, no, agent, weight, How::Pull);
-    answer
 }
 
 /// Refuses what a human asks for when the agent does not handle the channel, or has no room or works on what
 /// blocks it and the domain allows no overdraft.
 pub(super) fn check_room(domain: &Domain, agent: AgentNo, no: ConvNo) -> Result<(), Rejected> {
-    let channel = domain.conv(no).channel;
+    check_room_for(domain, agent, domain.conv(no).channel, domain.weighs(domain.conv(no)))
+}
+
+/// The same for a conversation that is still to begin.
+pub(super) fn check_room_for(
+    domain: &Domain,
+    agent: AgentNo,
+    channel: Channel,
+    weight: Points,
+) -> Result<(), Rejected> {
     let agent = domain.agent(agent);
     if !agent.settings.channels.contains(channel) {
         return not_allowed("the agent does not handle the channel");
     }
-    let weight = domain.weighs(domain.conv(no));
+
     let pool = domain.pools().of(channel);
     let room = agent.free(pool) >= weight.0 && !agent.cap_reached(channel);
     if domain.settings.overdraft {

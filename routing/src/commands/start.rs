@@ -1,7 +1,7 @@
 //! `Start`: a conversation arrives.
 
 use super::checks::{Answered, done, invalid, text};
-use super::validate;
+use super::{assign, validate};
 use crate::command::{Arrival, By};
 use crate::domain::{
     AgentNo, Asked, ConvNo, Conversation, Cx, Domain, Handled, PlaceKind, QueueNo, State, TouchNo,
@@ -97,6 +97,7 @@ impl Way {
 }
 
 pub(super) fn apply(domain: &mut Domain, cx: &mut Cx<'_>, arrival: &Arrival) -> Answered {
+    let owner = arrival.owner.map(|desk| domain.desk(desk)).transpose()?;
     let (criteria, weight) = (&arrival.criteria, arrival.weight);
     text("customer", &arrival.customer, TEXT_BYTES_MAX)?;
     text("reference", &arrival.reference, TEXT_BYTES_MAX)?;
@@ -121,9 +122,14 @@ pub(super) fn apply(domain: &mut Domain, cx: &mut Cx<'_>, arrival: &Arrival) -> 
     if let Some(weight) = weight {
         super::weights::check(domain, channel, weight)?;
     }
+    if let Some(owner) = owner {
+        assign::check_room_for(domain, owner, channel, weight.unwrap_or(domain.weight(channel)))?;
+        // It passes through the agent's own line, so that no queue counts it as answered.
+        (way.place, way.fallback, seeks) = (PlaceKind::Dedicated(owner), None, Box::default());
+    }
     let continues = arrival.continues.and_then(|former| ConvNo::of(former, domain.id));
     domain.find_last_agent(&mut seeks, continues);
-    let resumes = continues.filter(|former| domain.resumes(cx, *former, channel));
+    let resumes = continues.filter(|former| owner.is_none() && domain.resumes(cx, *former, channel));
     let admission = Admission {
         touchpoint,
         customer: &arrival.customer,
@@ -147,6 +153,13 @@ pub(super) fn apply(domain: &mut Domain, cx: &mut Cx<'_>, arrival: &Arrival) -> 
         reference: arrival.reference.clone(),
         continues: arrival.continues,
     })?;
+    if let Some(owner) = owner {
+        assign::pull(domain, cx, ConvNo(id.number), owner);
+        return done(
+            DoneWhat::Assigned { conversation: id, agent: owner.id(domain.id) },
+            Subject::Conversation(id),
+        );
+    }
     let (offer, agent) = (None, None);
     let what = match resumes {
         Some(_) => DoneWhat::Resumed { id, offer, agent },

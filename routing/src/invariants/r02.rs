@@ -27,6 +27,7 @@ fn check(step: &Step<'_>, _: &Ghost) -> Vec<String> {
         let by_a_human = matches!(
             step.entry.request.command,
             Command::Assign { .. }
+                | Command::Start(crate::command::Arrival { owner: Some(_), .. })
                 | Command::Transfer { .. }
                 | Command::Consult { .. }
                 | Command::Accept { .. }

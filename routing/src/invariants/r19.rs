@@ -112,6 +112,7 @@ fn acts(command: &Command) -> (Option<Desk>, Option<OfferId>) {
         | Command::LoseLease { desk }
         | Command::Assign { desk, .. }
         | Command::Complete { desk, .. } => (Some(*desk), None),
+        Command::Start(arrival) => (arrival.owner, None),
         Command::SetPresence { by, .. }
         | Command::ForcePresence { by, .. }
         | Command::ChangeDomain { by, .. }

@@ -2,13 +2,19 @@
 
 use super::Did;
 use super::config::check_accept;
-use super::state::{Dom, invalid};
-use routing::Priority;
-use routing::command::Arrival;
-use routing::settings::{RoutingMode, ToQueue};
+use super::state::{Dom, invalid, not_allowed};
+use routing::command::{Arrival, Desk};
+use routing::criteria::Criteria;
+use routing::event::{How, Subject};
+use routing::outcome::DoneWhat;
+use routing::settings::{AcceptMode, RoutingMode, ToQueue};
+use routing::{Priority, Span};
 
 impl Dom {
     pub fn start_as_named(&mut self, arrival: Arrival) -> Did {
+        if let Some(desk) = arrival.owner {
+            return self.start_owned(desk, arrival);
+        }
         let before = self.touchpoints.clone();
         if let Some(touchpoint) = self.touchpoints.get_mut(&arrival.touchpoint) {
             if arrival.queues.iter().any(|queue| !self.queues.contains_key(queue)) {
@@ -20,6 +26,35 @@ impl Dom {
         let did = self.start(arrival.clone(), arrival.criteria, arrival.weight);
         self.touchpoints = before;
         did
+    }
+
+    /// A call on a line that is the agent's alone, and that the agent pulls. A refusal undoes all of it.
+    fn start_owned(&mut self, desk: Desk, arrival: Arrival) -> Did {
+        self.check_desk(desk)?;
+        let (agent, before, mut queues) = (desk.agent, self.touchpoints.clone(), Vec::new());
+        if let Some(touchpoint) = self.touchpoints.get_mut(&arrival.touchpoint) {
+            let accept;
+            (queues, accept) = match touchpoint.mode.clone() {
+                RoutingMode::Simplified { queues } => {
+                    (queues, AcceptMode::Manual { ring: Span::seconds(30) })
+                }
+                RoutingMode::Dedicated { accept, fallback, .. } => {
+                    (fallback.iter().map(|(queue, _)| *queue).collect(), accept)
+                }
+                RoutingMode::ToQueue(step) => (step.queues, step.accept),
+            };
+            touchpoint.mode = RoutingMode::Dedicated { agent, accept, fallback: None };
+        }
+        let (_, subject) = self.start(arrival.clone(), Some(Criteria::default()), arrival.weight)?;
+        let Subject::Conversation(id) = subject else { unreachable!("it started") };
+        self.touchpoints = before;
+        self.c(id).queues = queues;
+        if !self.people[&agent].settings.channels.contains(self.convs[&id].channel) {
+            return Err(not_allowed());
+        }
+        self.needs_room(agent, id)?;
+        self.give(id, agent, How::Pull, self.weighs(&self.convs[&id]));
+        Ok((DoneWhat::Assigned { conversation: id, agent }, subject))
     }
 }
 

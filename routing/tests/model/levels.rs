@@ -32,7 +32,11 @@ pub fn needed(command: &Command) -> u32 {
             return change(settings.iter().map(|one| one.name()).collect());
         }
         Command::Configure { change, .. } => return needed(change).max(RELEASED),
-        Command::Start(arrival) if arrival.accept.is_some() || !arrival.queues.is_empty() => return LATEST,
+        Command::Start(arrival)
+            if arrival.owner.is_some() || arrival.accept.is_some() || !arrival.queues.is_empty() =>
+        {
+            return LATEST;
+        }
         Command::Start(arrival) => arrival.criteria.is_none() && arrival.weight.is_none(),
         Command::Transfer { criteria, .. } => criteria.is_none(),
         Command::CreateQueue { settings } | Command::UpdateQueue { settings, .. } => {

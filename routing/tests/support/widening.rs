@@ -2,9 +2,9 @@
 
 use super::draw::Draw;
 use super::worlds;
-use routing::command::By;
+use routing::command::{Arrival, By};
 use routing::settings::{AcceptMode, DomainSetting, QueueSetting};
-use routing::{Command, QueueId, Span};
+use routing::{Command, Priority, QueueId, Span, TouchpointId};
 
 pub struct Widening(Draw);
 
@@ -36,6 +36,12 @@ impl Widening {
                 arrival.accept = draw
                     .chance(50)
                     .then(|| AcceptMode::Automatic { confirm: Span::seconds(draw.number(0, 9)) });
+            }
+            Command::Assign { desk, .. } if draw.chance(20) => {
+                let arrival =
+                    Arrival::new(TouchpointId::new(desk.agent.domain, draw.number(1, 6)), "c".to_owned());
+                *command =
+                    Command::Start(Arrival { owner: Some(*desk), priority: Some(Priority(1)), ..arrival });
             }
             _ => {}
         }

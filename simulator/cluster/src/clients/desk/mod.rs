@@ -657,6 +657,7 @@ pub(super) async fn unary(
         Message::EndConsult(call) => twin!(call, end_consult),
         Message::CompleteConsult(call) => twin!(call, complete_consult),
         Message::Close(call) => twin!(call, close),
+        Message::Start(call) => twin!(call, start),
         Message::SetPresence(call) => twin!(call, set_presence),
         Message::Hello(_) | Message::Heartbeat(_) | Message::Bye(_) | Message::ListInbox(_) => {
             Settled::Unknown
