@@ -3,7 +3,7 @@
 
 use crate::harness;
 
-use harness::{Client, Node, Start, Tenant, free_addresses, run, until};
+use harness::{BINARY, Client, Desk, Node, Start, Tenant, free_addresses, run, run_by, until};
 use routing::level;
 use simulator::replay::Player;
 use std::path::{Path, PathBuf};
@@ -16,11 +16,11 @@ struct Cluster {
 }
 
 impl Cluster {
-    async fn start() -> Self {
+    async fn start(binary: &Path) -> Self {
         let folder = TempDir::new().expect("a folder");
         let mut cluster = Self { folder, addresses: free_addresses(3), nodes: vec![None, None, None] };
         for id in 0..3 {
-            cluster.nodes[id] = Some(cluster.how(id, false).serve());
+            cluster.nodes[id] = Some(cluster.how(id, false).by(binary).serve());
         }
         until("three members", || async {
             let state = cluster.client(0).state().await;
@@ -99,7 +99,7 @@ fn replayed(file: &Path) -> u32 {
 
 #[tokio::test]
 async fn a_cluster_of_two_releases_works_and_rises_when_all_have_the_next() {
-    let mut cluster = Cluster::start().await;
+    let mut cluster = Cluster::start(Path::new(BINARY)).await;
     cluster.runs_at(level::LATEST).await;
     let tenant = Tenant::make(&cluster.client(2), 1).await;
     cluster.works(&tenant).await;
@@ -154,4 +154,64 @@ async fn a_cluster_of_two_releases_works_and_rises_when_all_have_the_next() {
     assert!(refused.errors.contains("install the release that the others run"), "{}", refused.errors);
     cluster.nodes[2] = Some(cluster.how(2, true).serve());
     cluster.works(&tenant).await;
+}
+
+/// The steps of docs/operate/upgrade.md, with a call in hand and one that waits.
+#[tokio::test]
+#[ignore = "needs the binary of release 2d9a98c in RELEASED: ./test upgrade builds it"]
+async fn a_cluster_of_the_first_release_is_stopped_and_started_with_this_one() {
+    let released = PathBuf::from(std::env::var("RELEASED").expect("RELEASED"));
+    let mut cluster = Cluster::start(&released).await;
+    let tenant = Tenant::make(&cluster.client(0), 2).await;
+    tenant.raised(&cluster.client(0)).await;
+    cluster.ctl(&["idle-timeout", &tenant.domain, "15m"]);
+    let mut desk = Desk::open(&cluster.client(1), &tenant.agents[1]).await;
+    desk.available().await;
+    let in_hand = cluster.client(0).start(&tenant.call()).await.conversation;
+    let offer = desk.offer().await;
+    desk.accept(&offer.id).await;
+    let backup = cluster.folder.path().join("backup");
+    let backup = backup.to_str().expect("a path of text");
+    assert!(
+        run_by(&released, &["ctl", "--target", &cluster.addresses[1], "backup", backup]).status.success()
+    );
+
+    // One node misses the last entries, and gets them from the others in the former format.
+    assert!(cluster.nodes[2].take().expect("a running node").stop().0.success());
+    let request = tenant.call();
+    let waiting = cluster.client(0).start(&request).await;
+    assert!(cluster.nodes[0].take().expect("a running node").stop().0.success());
+    cluster.nodes[1].take().expect("a running node").kill();
+    std::thread::scope(|scope| {
+        let starting =
+            [0, 1, 2].map(|id| cluster.how(id, false)).map(|start| scope.spawn(move || start.serve()));
+        cluster.nodes = starting.map(|node| Some(node.join().expect("it serves"))).into();
+    });
+
+    cluster.runs_at(level::LATEST).await;
+    cluster.replays_at(&tenant, level::LATEST).await;
+    let client = cluster.client(2);
+    assert_eq!(client.start(&request).await, waiting, "a repetition gets the first answer");
+    assert_eq!(client.conversation(&in_hand).await.agent, tenant.agents[1]);
+    assert!(cluster.ctl(&["idle-timeout", &tenant.domain]).contains("15m"));
+    let mut other = Desk::open(&client, &tenant.agents[0]).await;
+    other.available().await;
+    assert_eq!(other.offer().await.conversation, waiting.conversation);
+
+    // The release's ctl works on, and its backup is continued.
+    for command in [
+        &["cluster"][..],
+        &["pace", &tenant.domain, "--offers", "3", "--per", "1m"],
+        &["update", &tenant.domain, r#"{"miss_limit": 5}"#],
+    ] {
+        let done = run_by(&released, &[&["ctl", "--target", &cluster.addresses[0]], command].concat());
+        assert!(done.status.success(), "{command:?}: {}", String::from_utf8_lossy(&done.stderr));
+    }
+    cluster.ctl(&["backup", backup]);
+    let restored = run(&["restore", backup, "--dry-run"]);
+    assert!(restored.status.success(), "{}", String::from_utf8_lossy(&restored.stderr));
+
+    assert!(cluster.nodes[2].take().expect("a running node").stop().0.success());
+    let refused = cluster.how(2, false).by(&released).refuse();
+    assert!(refused.errors.contains("run the build that wrote it"), "{}", refused.errors);
 }
