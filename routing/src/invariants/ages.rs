@@ -20,6 +20,8 @@ pub(super) struct Ages {
     /// The same, had it been set back as soon as a leader and a client agreed that it was ahead. That it was is known once an
     /// id is taken that would have been too old.
     set_back_us: u64,
+    /// The same, had it been set back at the last such moment. The clock that was set back is between the two.
+    set_back_late_us: Option<u64>,
     /// Answered ids by the time from which their window counts.
     kept: BTreeSet<(LogTime, RequestId)>,
     /// Ids whose window is over, but which the reference has not reached.
@@ -59,22 +61,24 @@ impl Ages {
             }
             Some((shown, before)) => {
                 self.set_back_us = follow(self.set_back_us, before);
+                self.set_back_late_us = self.set_back_late_us.map(|late| follow(late, before));
                 follow(shown, before)
             }
         };
         let agree = made_us.abs_diff(wall_us) / 1_000 <= AGREE_MS.min(window_us / 5_000);
         if wall_us + window_us < shown && agree {
             self.set_back_us = self.set_back_us.min(wall_us).min(made_us);
+            self.set_back_late_us = self.set_back_late_us.max(Some(wall_us.min(made_us)));
         }
         let was_set_back = taken && made_us + window_us < shown / 1_000 * 1_000;
         if was_set_back {
-            shown = self.set_back_us;
+            shown = self.set_back_late_us.take().unwrap_or(self.set_back_us);
             self.former_floor_ms = self.former_floor_ms.max(self.floor_ms);
             self.floor_ms = self.floor_ms.map(|floor_ms| floor_ms.min(shown / 1_000));
         }
         self.reference = Some((shown, now));
         self.forget(now, shown / 1_000, window_us);
-        was_set_back.then_some(shown / 1_000)
+        was_set_back.then_some(self.set_back_us / 1_000)
     }
 
     /// The reference clock was set back: this id, forgotten before, may be taken for new again.
@@ -165,5 +169,20 @@ mod tests {
         assert!(!ages.may_be_forgotten(ahead));
         ages.meet(id(wall_ms), LogTime(3 * WINDOW_US), ahead.made_at_ms(), WINDOW_US, false);
         assert!(ages.may_be_forgotten(ahead));
+    }
+
+    /// A leader whose clock is behind comes between the first doubt and the correction.
+    #[test]
+    fn a_clock_may_have_been_set_back_late() {
+        const WINDOW_US: u64 = 40_000_000;
+        let id = |made_s: u64| RequestId(u128::from(made_s * 1_000) << 80);
+        let mut ages = Ages { whole: true, ..Ages::default() };
+        for (now_s, wall_s, made_s, taken) in
+            [(0, 9_000, 9_000, true), (288, 288, 288, false), (341, 41, 341, false), (367, 367, 367, true)]
+        {
+            ages.meet(id(made_s), LogTime(now_s * 1_000_000), wall_s * 1_000, WINDOW_US, taken);
+        }
+        assert!(ages.may_be_over(id(326), 367_000, WINDOW_US));
+        assert!(!ages.may_be_over(id(327), 367_000, WINDOW_US));
     }
 }

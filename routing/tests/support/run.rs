@@ -461,9 +461,12 @@ fn fail<M: Machine>(new: &impl Fn() -> M, seed: u64, log: Vec<Entry>, how: &str)
 
 /// A log for people, one entry a line.
 pub fn listed(log: &[Entry]) -> String {
-    let line = |e: &Entry| {
-        let request = &e.request;
-        format!("  {} {} {:?} {:?}\n", e.time.0, request.domain, request.command, request.expected_version)
+    let line = |Entry { time, wall_ms, request, .. }: &Entry| {
+        let (made_ms, version) = (request.id.map(|id| id.made_at_ms()), request.expected_version);
+        format!(
+            "  {} wall {wall_ms} id {made_ms:?} {} {:?} {version:?}\n",
+            time.0, request.domain, request.command
+        )
     };
     log.iter().map(line).collect()
 }
