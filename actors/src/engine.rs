@@ -8,6 +8,7 @@ use crate::alarms::Alarms;
 use crate::front::{Front, FrontSession, Opened};
 use crate::leader::check_watched;
 use crate::meta::{MetaCommand, MetaDone, MetaRequest, MetaState};
+use crate::opaque::Opaque;
 use crate::router::{Router, odd};
 use crate::seeded::SeededBug;
 use crate::shard::{Replicas, ShardRuntime, ShardTable};
@@ -48,7 +49,7 @@ const HAND_OVER_MAX: Duration = Duration::from_secs(2);
 /// One node's engine. Cheap to clone; all clones are the same engine.
 #[derive(Clone)]
 pub struct Engine {
-    pub(crate) inner: Arc<Inner>,
+    pub(crate) inner: Opaque<Inner>,
 }
 
 impl std::fmt::Debug for Engine {

@@ -18,6 +18,7 @@ mod handler;
 mod leader;
 mod membership;
 mod meta;
+mod opaque;
 mod post;
 mod probe;
 mod quorum;

@@ -169,7 +169,7 @@ impl Engine {
             inner.consensus.set_handler(Arc::new(Handler(Arc::downgrade(&inner))));
             inner.run(tender);
             inner.spawn(hashes.run(states, inner.consensus.clone()));
-            Ok(Engine { inner })
+            Ok(Engine { inner: inner.into() })
         })
     }
 }
