@@ -269,7 +269,12 @@ pub fn break_begun(step: &Step<'_>, event: &Event) -> Option<Option<LogTime>> {
 /// entry must change nothing at all. True long after the window too: then it is refused.
 pub fn is_repeat(step: &Step<'_>, ghost: &Ghost) -> bool {
     matches!(step.outcome, Err(Rejected::RequestTooOld { .. } | Rejected::RequestIdReused))
-        || step.entry.request.id.is_some_and(|id| ghost.answers.contains_key(&id) && !ghost.ages.is_lost(id))
+        || step.entry.request.id.is_some_and(|id| {
+            // An answer that may have been forgotten may also have been kept.
+            ghost.answers.get(&id).is_some_and(|(_, first, _)| {
+                !ghost.ages.is_lost(id) || (first == step.outcome && step.is_unchanged())
+            })
+        })
 }
 
 /// Whether the entry was this domain's to work on, so that nothing due may be left in it.
