@@ -222,9 +222,7 @@ impl Consensus {
                 Some(opened) => {
                     self.hub.inbox.forget(id);
                     opened.stop.cancel();
-                    if let Err(error) = opened.raft.shutdown().await {
-                        tracing::warn!(group = %id, "did not stop cleanly: {error}");
-                    }
+                    stop_raft(id, opened.raft.clone()).await;
                     opened.group.export().retire().await;
                     self.hub.liveness.forget(id);
                 }
@@ -318,9 +316,7 @@ impl Consensus {
         let rafts: Vec<(GroupId, Raft)> =
             self.opened().iter().map(|(id, opened)| (*id, opened.raft.clone())).collect();
         for (id, raft) in rafts {
-            if let Err(error) = raft.shutdown().await {
-                tracing::warn!(group = %id, "did not stop cleanly: {error}");
-            }
+            stop_raft(id, raft).await;
         }
     }
 
@@ -481,6 +477,13 @@ async fn tell_leader(group: Group, hub: Arc<Hub>, stop: CancellationToken) {
                 return;
             },
         }
+    }
+}
+
+/// In a task of its own: if openraft's `shutdown` is dropped while it waits, every later call of that group panics.
+async fn stop_raft(id: GroupId, raft: Raft) {
+    if let Ok(Err(error)) | Err(error) = tokio::spawn(async move { raft.shutdown().await }).await {
+        tracing::warn!(group = %id, "did not stop cleanly: {error}");
     }
 }
 
