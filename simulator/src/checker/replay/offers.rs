@@ -105,7 +105,8 @@ impl Replay<'_> {
         if !(was_live || accepted_here && end == OfferEnd::Accepted) {
             self.broken(Promise::R1, &who, "an offer ends that was over".to_owned());
         }
-        if end == OfferEnd::Accepted && was_live && event.at_us >= deadline_us {
+        let late = end == OfferEnd::Accepted && was_live && event.at_us >= deadline_us;
+        if late && !(consult && connecting && self.grace_may_end_first(event, id, deadline_us)) {
             self.broken(Promise::R4, &who, "accepted after its deadline".to_owned());
         }
         if end == OfferEnd::NotConnected && !connecting {
@@ -125,6 +126,14 @@ impl Replay<'_> {
             self.conversations.entry(id).or_default().again = true;
             self.stand(id);
         }
+    }
+
+    /// An entry carries out all that fell due since the last one, in the order of deadlines. A lost owner's grace time may
+    /// so hand a conversation to the consulted agent in the first entry after the consultation's deadline.
+    fn grace_may_end_first(&self, event: &Event, id: ConversationId, deadline_us: u64) -> bool {
+        let owner = self.conversations.get(&id).and_then(|known| self.agents.get(&known.owner?));
+        let before = self.events[..self.now].iter().rfind(|earlier| earlier.entry != event.entry);
+        owner.is_some_and(|owner| !owner.live) && before.is_some_and(|before| before.at_us < deadline_us)
     }
 
     pub(super) fn drop_offer(&mut self, id: ConversationId, offer: OfferId, agent: AgentId) {

@@ -168,3 +168,18 @@ fn it_is_read_from_the_wire() {
         "why":"system"}"#;
     assert_eq!(read("consult_ended", ended), over(1, 2, OfferEnd::ConsultOver));
 }
+
+#[test]
+fn a_handover_past_the_deadline_needs_a_lost_owner_and_no_entry_between() {
+    let lost = || Kind::LeaseLost { agent: agent(1) };
+    for (before, late_entries, broken) in
+        [(lost(), 1, false), (lost(), 2, true), (presence(1, false), 1, true)]
+    {
+        let mut history = consults(vec![vec![before], handed_over()]);
+        let last = history.events.last().expect("events").entry.0;
+        for event in history.events.iter_mut().filter(|event| event.entry.0 > last - late_entries) {
+            event.at_us += LATER;
+        }
+        assert_eq!(check(&history).breaks(Promise::R4), broken);
+    }
+}
