@@ -15,6 +15,10 @@ fn is_the_connection_s(status: &Status) -> bool {
 
 /// How long to wait before the call is made again; `None` when the answer is definite.
 pub(crate) fn after(status: &Status, pause: Duration) -> Option<Duration> {
+    let outdated = |reason: &str| matches!(reason, "STALE_EPOCH" | "VERSION_MISMATCH");
+    if status.get_details_error_info().is_some_and(|info| outdated(&info.reason)) {
+        return None;
+    }
     let again = is_the_connection_s(status)
         || matches!(
             status.code(),
@@ -43,6 +47,15 @@ mod tests {
         let mut broken = Status::internal("h2 protocol error: http2 error");
         broken.set_source(std::sync::Arc::new(std::io::Error::other("the connection ends")));
         assert_eq!(after(&broken, pause), Some(pause));
+    }
+
+    #[test]
+    fn an_outdated_epoch_or_version_is_definite() {
+        for (reason, again) in [("STALE_EPOCH", false), ("VERSION_MISMATCH", false), ("TOO_SLOW", true)] {
+            let details = ErrorDetails::with_error_info(reason, "centralita", []);
+            let status = Status::with_error_details(Code::Aborted, "", details);
+            assert_eq!(after(&status, Duration::ZERO).is_some(), again, "{reason}");
+        }
     }
 
     #[test]
