@@ -243,6 +243,14 @@ impl Agent {
         u32::try_from(self.work().filter(|work| work.channel == Some(channel)).count()).unwrap_or(u32::MAX)
     }
 
+    /// Whether work that came after this event has filled the channel's cap. A hold from before then goes on.
+    pub(super) fn reached_cap_after(&self, channel: Channel, event: usize) -> bool {
+        let cap = self.facts.as_ref().and_then(|facts| facts.caps.get(&channel));
+        let before =
+            || self.work().filter(|work| work.channel == Some(channel) && work.since <= event).count();
+        cap.is_some_and(|cap| self.held_of(channel) >= *cap && before() < *cap as usize)
+    }
+
     /// Whether the channel is handled and its cap, if any, not reached.
     pub(super) fn has_channel(&self, channel: Channel) -> bool {
         self.facts.as_ref().is_some_and(|facts| {

@@ -571,8 +571,10 @@ impl<'a> Replay<'a> {
         let facts = agent_known.facts.as_ref()?;
         let channel = known.channel?;
         let weight = known.own_weight.or_else(|| self.facts.weights.get(&channel).copied())?;
+        let capped_since =
+            self.lines.since(id).is_some_and(|since| agent_known.reached_cap_after(channel, since));
         let open = agent_known.takes_offers()
-            && agent_known.has_channel(channel)
+            && (agent_known.has_channel(channel) || capped_since)
             && known.step().is_none_or(|step| agent_known.meets(agent, step))
             && known.enquiry.is_none_or(|enquiry| enquiry.asker != agent)
             && weight <= facts.capacity;
@@ -581,6 +583,7 @@ impl<'a> Replay<'a> {
             Gate::Shut => None,
             // Room may be held for it all the same.
             Gate::ShutSince => Some(false),
+            Gate::Open if capped_since => Some(false),
             Gate::Open => Some(weight <= self.aside.free(agent_known, Some(channel))?),
         }
     }

@@ -161,3 +161,26 @@ fn it_is_read_as_the_core_and_the_api_tell_it() {
         assert!(from_wire(&wire(bad)).is_err(), "{bad}");
     }
 }
+
+#[test]
+fn r9_a_hold_outlasts_a_cap_that_was_reached_later() {
+    let capped = |chats: Vec<Vec<Kind>>| {
+        let mut history = with(
+            [
+                vec![vec![told(&[Email])]],
+                chats,
+                vec![[comes(3, Sms), offered_at_once(4, Email, 20)].concat()],
+            ]
+            .concat(),
+        );
+        for agent in history.facts.agents.values_mut() {
+            agent.caps.insert(Chat, 1);
+        }
+        history
+    };
+    let later = [offered_at_once(1, Chat, 20), comes(2, Chat)];
+    caught(&capped(later.to_vec()), Promise::R9);
+    let [mut first, second] = later;
+    let offer = first.split_off(first.len() - 1);
+    assert_eq!(check(&capped(vec![[first, second, offer].concat()])).violations, []);
+}

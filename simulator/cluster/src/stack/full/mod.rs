@@ -33,6 +33,8 @@ pub fn run(parts: &Parts) -> Report {
         .tick_duration(TICK)
         .simulation_duration(LONGEST)
         .tcp_capacity(65_536)
+        // turmoil never frees the port of a refused connection, and its default 16,384 run out in long outages.
+        .ephemeral_ports(8_192..=65_535)
         .min_message_latency(plan.net.latency_min)
         .max_message_latency(plan.net.latency_max)
         .build();
