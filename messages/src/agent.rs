@@ -1,0 +1,112 @@
+//! An agent's acts: answer, note, read, begin.
+
+use crate::address::{self, Address};
+use crate::contacts::{self, Identity};
+use crate::conversations::{self, Conversation, Origin, Stage};
+use crate::entrances::Entrance;
+use crate::limits::PAGE;
+use crate::message::{self, Author, Draft, Kind};
+use crate::outbox::{self, Task};
+use crate::signals::Topic;
+use crate::threads::{self, Details};
+use crate::{Error, Result, Store, Tx, customer, now, resources};
+
+/// Silence after an answer until the conversation awaits its customer: two log entries a pause, not two a message.
+pub const IDLE_AFTER_MS: i64 = 60_000;
+
+/// Stores an answer of the conversation's owner once, and returns its number.
+pub async fn answer(tx: &mut Tx, id: &str, agent: &str, draft: Draft) -> Result<i64> {
+    let draft = draft.by(Author::Agent, &resources::name(tx, agent).await?);
+    let (thread, conversation) = conversations::lock(tx, id).await?;
+    if let Some(number) = message::repeated(tx, &thread, &draft).await? {
+        return Ok(number);
+    }
+    if !thread.is_open_for(id) {
+        return Err(Error::Ended);
+    }
+    if agent.is_empty() || conversation.owner != agent {
+        return Err(Error::NotOwner(resources::name(tx, &conversation.owner).await?));
+    }
+    if conversation.origin == Origin::External {
+        return Err(Error::conflict(
+            "another service carries this conversation: answer there, or write a note",
+        ));
+    }
+    let number = message::append(tx, &thread, &conversation, draft).await?;
+    let idle_due = (!conversation.idle).then(|| now() + IDLE_AFTER_MS);
+    tx.run(
+        "UPDATE conversation SET last_text = $2, idle_due = $3 WHERE id = $1",
+        args![id, number, idle_due],
+    )
+    .await?;
+    conversation.wake(tx);
+    Ok(number)
+}
+
+/// Stores a note once, and returns its number. The caller has checked the author's right.
+pub async fn note(tx: &mut Tx, id: &str, name: &str, draft: Draft) -> Result<i64> {
+    let draft = Draft { kind: Kind::Note, ..draft.by(Author::Agent, name) };
+    let (thread, conversation) = conversations::lock(tx, id).await?;
+    match message::repeated(tx, &thread, &draft).await? {
+        Some(number) => Ok(number),
+        None => message::append(tx, &thread, &conversation, draft).await,
+    }
+}
+
+/// Notes that the owner has seen the messages up to a number.
+pub async fn see(tx: &mut Tx, id: &str, agent: &str, number: i64) -> Result {
+    tx.wake(Topic::Work(agent));
+    let sql = "INSERT INTO seen SELECT id, owner, $3 FROM conversation WHERE id = $1 AND owner = $2
+        ON CONFLICT (conversation, agent) DO UPDATE SET number = $3 WHERE seen.number < $3";
+    tx.run(sql, args![id, agent, number]).await
+}
+
+/// Begins an outbound conversation in an app: one at a time for a customer and touchpoint.
+pub async fn reach_out(
+    tx: &mut Tx,
+    entrance: &Entrance,
+    root: &str,
+    subject: &str,
+    desk: (String, u64),
+) -> Result<Conversation> {
+    let address: Option<Address> =
+        contacts::addresses(tx, root).await?.into_iter().find(|address| address.kind == address::Kind::Id);
+    let address = address
+        .ok_or_else(|| Error::conflict("this contact has no customer id for the app: add one first"))?;
+    let handle = threads::handle(&entrance.touchpoint, "outbound", &address.normal);
+    let details = Details {
+        subject: subject.trim().to_owned(),
+        customer_id: address.normal.clone(),
+        ..Details::default()
+    };
+    let identity = Identity { addresses: vec![address], ..Identity::default() };
+    let mut thread = match threads::lock_handle(tx, &handle).await? {
+        Some(thread) if thread.open => {
+            return Err(Error::conflict(
+                "an outbound conversation with this customer is still open here: continue that one",
+            ));
+        }
+        Some(thread) => thread,
+        None => customer::arrive(tx, entrance, &handle, &identity, &details).await?,
+    };
+    thread.set_details(tx, &details).await?;
+    conversations::begin(tx, entrance, &mut thread, Some(desk)).await
+}
+
+/// Lets a page of conversations await their customers, whose silence has lasted until `at`. True if there may be more.
+pub async fn mark_idle(store: &Store, at: i64) -> Result<bool> {
+    let due: Vec<String> = store
+        .all(&format!("SELECT id FROM conversation WHERE idle_due <= $1 LIMIT {PAGE}"), args![at])
+        .await?;
+    for id in &due {
+        let mut tx = store.begin().await?;
+        let (_, conversation) = conversations::lock(&tx, id).await?;
+        let assigned = conversation.stage == Stage::Assigned;
+        let sql = "UPDATE conversation SET idle_due = NULL, idle = $3 WHERE id = $1 AND idle_due <= $2 RETURNING id";
+        if tx.any(sql, args![id, at, assigned]).await? && assigned {
+            outbox::push(&mut tx, &conversation, Task::Idle).await?;
+        }
+        tx.commit().await?;
+    }
+    Ok(due.len() == PAGE)
+}

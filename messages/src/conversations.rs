@@ -1,0 +1,197 @@
+//! Conversations: the stretches of a thread that the cluster routes.
+
+use crate::entrances::{APP, Entrance};
+use crate::message::{self, Draft, Kind};
+use crate::outbox::{self, Start, Task};
+use crate::signals::Topic;
+use crate::sql::Json;
+use crate::threads::{self, Thread};
+use crate::{Db, Error, Result, Tx, new_id, now};
+
+words! {
+    /// The stage of a conversation, as far as the cluster's events have been followed.
+    pub enum Stage {
+        /// Stored, and not yet known to the cluster.
+        Starting = "starting",
+        Queued = "queued",
+        Inbox = "inbox",
+        Offered = "offered",
+        Assigned = "assigned",
+        Transferring = "transferring",
+        Wrapping = "wrapping",
+        Ended = "ended",
+    }
+}
+
+words! {
+    /// The side that began a conversation.
+    pub enum Origin {
+        Inbound = "inbound",
+        Outbound = "outbound",
+        /// Another service, such as telephony. It has notes, but no messages.
+        External = "external",
+    }
+}
+
+record! {
+    /// A conversation.
+    pub struct Conversation {
+        pub id: String,
+        pub thread: String,
+        pub contact: String,
+        pub domain: String,
+        pub touchpoint: String,
+        pub channel: String,
+        pub origin: Origin,
+        pub routing: String,
+        pub continues: String,
+        pub stage: Stage,
+        pub owner: String,
+        pub agent: String,
+        pub queue: String,
+        pub queues: Json<Vec<String>>,
+        pub priority: i64,
+        pub started_at: i64,
+        pub wrap_up_until: Option<i64>,
+        pub ended_at: Option<i64>,
+        pub ending: String,
+        pub disposition: String,
+        pub last_text: i64,
+        pub idle: bool,
+    }
+}
+
+impl Conversation {
+    pub(crate) fn is_of_app(&self) -> bool {
+        self.channel == APP && self.origin != Origin::External
+    }
+
+    /// Wakes the lists that show it.
+    pub(crate) fn wake(&self, tx: &mut Tx) {
+        if !self.owner.is_empty() {
+            tx.wake(Topic::Work(&self.owner));
+        }
+        if self.stage == Stage::Inbox {
+            tx.wake(Topic::Inbox(&self.domain));
+        }
+    }
+
+    /// Stores the columns that follow the cluster.
+    pub(crate) async fn save(&self, tx: &mut Tx) -> Result {
+        self.wake(tx);
+        let sql = "UPDATE conversation SET domain = $2, routing = $3, stage = $4, owner = $5, agent = $6, queue = $7, queues = $8,
+            priority = $9, wrap_up_until = $10, ended_at = $11, ending = $12, disposition = $13 WHERE id = $1";
+        let Self {
+            id,
+            domain,
+            routing,
+            stage,
+            owner,
+            agent,
+            queue,
+            queues,
+            priority,
+            wrap_up_until,
+            ended_at,
+            ending,
+            disposition,
+            ..
+        } = self;
+        tx.run(
+            sql,
+            args![
+                id,
+                domain,
+                routing,
+                stage,
+                owner,
+                agent,
+                queue,
+                queues,
+                priority,
+                wrap_up_until,
+                ended_at,
+                ending,
+                disposition
+            ],
+        )
+        .await
+    }
+}
+
+/// A conversation by its id, if it exists.
+pub async fn find(db: &Db, id: &str) -> Result<Option<Conversation>> {
+    db.one(&format!("SELECT {} FROM conversation c WHERE id = $1", Conversation::columns("c")), args![id])
+        .await
+}
+
+/// A conversation by its id.
+pub async fn get(db: &Db, id: &str) -> Result<Conversation> {
+    find(db, id).await?.ok_or(Error::Unknown("conversation"))
+}
+
+/// Locks a conversation's thread, then reads the conversation.
+pub(crate) async fn lock(tx: &Tx, id: &str) -> Result<(Thread, Conversation)> {
+    let thread: Option<String> = tx.one("SELECT thread FROM conversation WHERE id = $1", args![id]).await?;
+    Ok((threads::lock(tx, &thread.ok_or(Error::Unknown("conversation"))?).await?, get(tx, id).await?))
+}
+
+/// Adds the next conversation to a locked thread.
+pub(crate) async fn insert(
+    tx: &Tx,
+    thread: &mut Thread,
+    domain: &str,
+    channel: &str,
+    origin: Origin,
+    at: i64,
+) -> Result<Conversation> {
+    let id = new_id();
+    let sql = "INSERT INTO conversation (id, thread, contact, domain, touchpoint, channel, origin, continues, started_at)
+        VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9)";
+    tx.run(
+        sql,
+        args![
+            id,
+            thread.id,
+            thread.contact,
+            domain,
+            thread.touchpoint,
+            channel,
+            origin,
+            thread.conversation,
+            at
+        ],
+    )
+    .await?;
+    tx.run("UPDATE thread SET conversation = $2, open = 1 WHERE id = $1", args![thread.id, id]).await?;
+    (thread.conversation, thread.open) = (id, true);
+    get(tx, &thread.conversation).await
+}
+
+/// Begins a conversation, and queues its start at the cluster. With an agent and its epoch it is outbound.
+pub(crate) async fn begin(
+    tx: &mut Tx,
+    entrance: &Entrance,
+    thread: &mut Thread,
+    desk: Option<(String, u64)>,
+) -> Result<Conversation> {
+    let former = find(tx, &thread.conversation).await?.filter(|former| former.domain == entrance.domain);
+    let origin = if desk.is_some() { Origin::Outbound } else { Origin::Inbound };
+    let conversation = insert(tx, thread, &entrance.domain, &entrance.channel, origin, now()).await?;
+    let route = entrance.settings.route(&thread.details(tx)?).cloned().unwrap_or_default();
+    let start = Start { continues: former.map(|former| former.routing).unwrap_or_default(), route, desk };
+    outbox::push(tx, &conversation, Task::Start(start)).await?;
+    Ok(conversation)
+}
+
+/// Ends the contact with the customer: the next message begins a new conversation.
+pub(crate) async fn end_contact(
+    tx: &mut Tx,
+    thread: &mut Thread,
+    conversation: &Conversation,
+    notice: &str,
+) -> Result {
+    thread.open = false;
+    tx.run("UPDATE thread SET open = 0 WHERE id = $1", args![thread.id]).await?;
+    message::append(tx, thread, conversation, Draft::event(Kind::Notice, notice, "", "")).await.map(drop)
+}

@@ -1,0 +1,104 @@
+//! A customer's acts: begin, write, sign in, leave. All threads here are locked.
+
+use crate::contacts::{self, Identity};
+use crate::conversations::{self, Conversation};
+use crate::entrances::Entrance;
+use crate::limits::{self, EARLIER_MAX};
+use crate::message::{self, Author, Draft, Kind};
+use crate::outbox::{self, Task};
+use crate::threads::{self, Details, Thread};
+use crate::{Result, Tx};
+
+/// Creates the thread of a handle that [`threads::lock_handle`] did not find.
+pub async fn arrive(
+    tx: &mut Tx,
+    entrance: &Entrance,
+    handle: &str,
+    identity: &Identity,
+    details: &Details,
+) -> Result<Thread> {
+    let contact = contacts::resolve(tx, &entrance.account, identity).await?;
+    threads::create(tx, handle, &entrance.touchpoint, &contact, details).await
+}
+
+/// Begins a conversation, with the messages that came before it.
+pub async fn begin(
+    tx: &mut Tx,
+    entrance: &Entrance,
+    thread: &mut Thread,
+    earlier: Vec<Draft>,
+) -> Result<Conversation> {
+    limits::count("earlier messages", earlier.len(), EARLIER_MAX)?;
+    let conversation = conversations::begin(tx, entrance, thread, None).await?;
+    for draft in earlier {
+        message::append(
+            tx,
+            thread,
+            &conversation,
+            Draft { kind: Kind::Earlier, sender_id: String::new(), ..draft },
+        )
+        .await?;
+    }
+    Ok(conversation)
+}
+
+/// Stores a message once, and returns its number. After an end it begins a new conversation.
+pub async fn write(tx: &mut Tx, entrance: &Entrance, thread: &mut Thread, draft: Draft) -> Result<i64> {
+    let draft = draft.by(Author::Customer, "");
+    if let Some(number) = message::repeated(tx, thread, &draft).await? {
+        return Ok(number);
+    }
+    let conversation = if thread.open {
+        conversations::get(tx, &thread.conversation).await?
+    } else {
+        begin(tx, entrance, thread, Vec::new()).await?
+    };
+    let number = message::append(tx, thread, &conversation, draft).await?;
+    tx.run(
+        "UPDATE conversation SET last_text = $2, idle_due = NULL, idle = 0 WHERE id = $1",
+        args![conversation.id, number],
+    )
+    .await?;
+    if conversation.idle {
+        outbox::push(tx, &conversation, Task::Wake).await?;
+    }
+    conversation.wake(tx);
+    Ok(number)
+}
+
+/// Ends the open conversation, if there is one.
+pub async fn leave(tx: &mut Tx, thread: &mut Thread) -> Result {
+    if !thread.open {
+        return Ok(());
+    }
+    let conversation = conversations::get(tx, &thread.conversation).await?;
+    conversations::end_contact(tx, thread, &conversation, "left").await?;
+    outbox::push(tx, &conversation, Task::Leave).await
+}
+
+/// Gives an anonymous visitor's open chat to the customer who has just signed in, unless that customer has an open one.
+/// The anonymous handle loses the thread, so the browser shows nothing of it after a sign-out.
+pub async fn sign_in(
+    tx: &mut Tx,
+    account: &str,
+    anonymous: &str,
+    known: &str,
+    identity: &Identity,
+) -> Result {
+    let Some(thread) = threads::lock_handle(tx, anonymous).await?.filter(|thread| thread.open) else {
+        return Ok(());
+    };
+    if let Some(former) = threads::lock_handle(tx, known).await? {
+        if former.open {
+            return Ok(());
+        }
+        former.wake(tx);
+        tx.run("UPDATE thread SET handle = id WHERE id = $1", args![former.id]).await?;
+    }
+    tx.run("UPDATE thread SET handle = $2 WHERE id = $1", args![thread.id, known]).await?;
+    thread.wake(tx);
+    // The proof overrules an agent's earlier merge.
+    contacts::split(tx, &thread.contact).await?;
+    let contact = contacts::resolve(tx, account, identity).await?;
+    contacts::merge(tx, &thread.contact, &contact).await
+}

@@ -1,0 +1,224 @@
+//! Entrances: the chat widget or the app that leads to a touchpoint, with its settings and secrets.
+
+use crate::domains::Domain;
+use crate::limits::{self, FIELDS_MAX, Fields};
+use crate::signals::Topic;
+use crate::sql::Json;
+use crate::threads::Details;
+use crate::{Db, Error, Result, Tx, address, seal};
+use base64::prelude::{BASE64_STANDARD, Engine};
+use serde::{Deserialize, Serialize};
+
+/// The channel of the chat widget.
+pub const CHAT: &str = "chat";
+/// The channel of a company's own app.
+pub const APP: &str = "digital_connect";
+
+record! {
+    /// A touchpoint's way in.
+    pub struct Entrance {
+        pub touchpoint: String,
+        pub account: String,
+        pub domain: String,
+        pub channel: String,
+        pub public_key: String,
+        pub settings: Json<Settings>,
+        pub last_position: i64,
+        #[serde(skip)]
+        secret: Vec<u8>,
+    }
+}
+
+impl Entrance {
+    /// The secret that signs webhooks and visitors' identities.
+    pub fn secret(&self, db: &Db) -> Result<String> {
+        db.key.open_json(&self.touchpoint, self.secret.clone())
+    }
+}
+
+/// The settings of an entrance.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct Settings {
+    /// Hosts whose pages may show the widget.
+    pub sites: Vec<String>,
+    /// Defaults of the widget's options, such as `color` and `greeting`.
+    pub widget: Fields,
+    /// The form before a chat.
+    pub form: Vec<Question>,
+    /// Whether anonymous visitors are refused.
+    pub identity_required: bool,
+    /// New chats a minute, at each instance.
+    pub chats_per_minute: Option<u32>,
+    /// Routes; the first that matches counts.
+    pub routes: Vec<Route>,
+    /// The country of national phone numbers.
+    pub country: String,
+    /// The app's address for webhooks.
+    pub webhook: String,
+}
+
+/// A field of the form before a chat.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct Question {
+    /// The field's name. `name`, `email` and `phone` become suggestions for the contact.
+    pub name: String,
+    /// Its label.
+    pub label: String,
+    /// Its choices; without any it takes free text.
+    pub options: Vec<String>,
+    /// Whether the widget insists on it.
+    pub required: bool,
+}
+
+/// Other routing than the touchpoint's, for a value in the form or the data.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct Route {
+    /// The field's name.
+    pub field: String,
+    /// Its value, in any case.
+    pub value: String,
+    /// An optional queue.
+    pub queue: String,
+    /// An optional priority.
+    pub priority: Option<u8>,
+    /// An optional skill that is required for the first minute.
+    pub skill: String,
+}
+
+impl Settings {
+    pub(crate) fn route(&self, details: &Details) -> Option<&Route> {
+        let same = |one: &str, other: &str| one.trim().to_lowercase() == other.trim().to_lowercase();
+        let fields = || details.form.iter().chain(&details.data);
+        self.routes
+            .iter()
+            .find(|route| fields().any(|(name, value)| same(name, &route.field) && same(value, &route.value)))
+    }
+
+    fn checked(mut self) -> Result<Self> {
+        limits::count("sites", self.sites.len(), FIELDS_MAX)?;
+        limits::count("routes", self.routes.len(), FIELDS_MAX)?;
+        limits::count("form fields", self.form.len(), FIELDS_MAX)?;
+        limits::fields(&self.widget)?;
+        for question in &mut self.form {
+            question.name = limits::required("name of a form field", &question.name)?.to_lowercase();
+        }
+        if self.chats_per_minute == Some(0) {
+            return Err(Error::invalid("new chats a minute must be 1 or more"));
+        }
+        self.sites = self.sites.iter().map(|typed| site(typed)).collect::<Result<_>>()?;
+        self.country = address::country(&self.country)?;
+        self.webhook = limits::link("webhook", &self.webhook)?;
+        Ok(self)
+    }
+}
+
+/// The host and port of a site, without `www.`. The result is safe in a header.
+fn site(typed: &str) -> Result<String> {
+    let lower = limits::required("site", typed)?.to_lowercase();
+    let bare = lower.trim_start_matches("https://").trim_start_matches("http://");
+    let site = bare.split(['/', '?', '#']).next().unwrap_or_default().trim_start_matches("www.");
+    let (host, port) = site.split_once(':').unwrap_or((site, "80"));
+    let is_label = |label: &str| {
+        !label.is_empty() && label.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-')
+    };
+    if host.strip_prefix("*.").unwrap_or(host).split('.').all(is_label) && port.parse::<u16>().is_ok() {
+        return Ok(site.to_owned());
+    }
+    Err(Error::Invalid(format!(
+        "'{lower}' is no site: it looks like example.com or *.example.com, with other alphabets in their xn-- form"
+    )))
+}
+
+async fn by(db: &Db, column: &str, value: &str) -> Result<Vec<Entrance>> {
+    db.all(&format!("SELECT {} FROM entrance e WHERE {column} = $1", Entrance::columns("e")), args![value])
+        .await
+}
+
+/// A touchpoint's entrance.
+pub async fn get(db: &Db, touchpoint: &str) -> Result<Option<Entrance>> {
+    Ok(by(db, "touchpoint", touchpoint).await?.pop())
+}
+
+/// A domain's entrances.
+pub async fn list(db: &Db, domain: &str) -> Result<Vec<Entrance>> {
+    by(db, "domain", domain).await
+}
+
+/// The chat with a public key.
+pub async fn chat(db: &Db, key: &str) -> Result<Entrance> {
+    by(db, "public_key", key)
+        .await?
+        .pop()
+        .filter(|entrance| entrance.channel == CHAT)
+        .ok_or(Error::Unknown("chat"))
+}
+
+/// The app with an API key.
+pub async fn app(db: &Db, key: &str) -> Result<Option<Entrance>> {
+    Ok(by(db, "api_key_hash", &seal::hash(key)).await?.pop().filter(|entrance| entrance.channel == APP))
+}
+
+/// Creates an entrance, or replaces its settings.
+pub async fn save(
+    tx: &mut Tx,
+    domain: &Domain,
+    touchpoint: &str,
+    channel: &str,
+    settings: Settings,
+) -> Result<Entrance> {
+    if channel != CHAT && channel != APP {
+        return Err(Error::invalid("only chat and digital_connect touchpoints have a way in here"));
+    }
+    let (settings, secret) = (Json(settings.checked()?), tx.key.seal_json(touchpoint, &new_secret()));
+    let sql = "INSERT INTO entrance (touchpoint, account, domain, channel, public_key, api_key_hash, secret, settings)
+        VALUES ($1, $2, $3, $4, $5, $6, $7, $8) ON CONFLICT (touchpoint) DO UPDATE SET settings = $8";
+    tx.run(
+        sql,
+        args![
+            touchpoint,
+            domain.account,
+            domain.id,
+            channel,
+            seal::token()[..16],
+            seal::token(),
+            secret,
+            settings
+        ],
+    )
+    .await?;
+    tx.wake(Topic::Directory(&domain.id));
+    get(tx, touchpoint).await?.ok_or(Error::Unknown("touchpoint"))
+}
+
+fn new_secret() -> String {
+    format!("whsec_{}", BASE64_STANDARD.encode(seal::random::<24>()))
+}
+
+/// Replaces the API key and the signing secret, and returns both.
+pub async fn renew_secrets(tx: &mut Tx, touchpoint: &str) -> Result<(String, String)> {
+    let (api_key, secret) = (format!("app_{}", seal::token()), new_secret());
+    let sql = "UPDATE entrance SET api_key_hash = $2, secret = $3 WHERE touchpoint = $1 RETURNING touchpoint";
+    let found =
+        tx.any(sql, args![touchpoint, seal::hash(&api_key), tx.key.seal_json(touchpoint, &secret)]).await?;
+    tx.wake(Topic::Feed(touchpoint));
+    found.then_some((api_key, secret)).ok_or(Error::Unknown("touchpoint"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::site;
+
+    #[test]
+    fn sites_are_read_as_pasted() {
+        for typed in ["example.com", " HTTPS://www.Example.com/shop?a=1 ", "http://example.com/"] {
+            assert_eq!(site(typed).as_deref(), Ok("example.com"));
+        }
+        assert_eq!(site("*.example.com:8080").as_deref(), Ok("*.example.com:8080"));
+        for typed in ["*", "a.com; script-src *", "a.com\r\nX: y", "a.com:x", "ñ.es"] {
+            assert!(site(typed).is_err(), "{typed}");
+        }
+    }
+}

@@ -1,0 +1,81 @@
+//! Erasure of a contact, and retention by age.
+
+use crate::limits::PAGE;
+use crate::{Error, Result, Store, Tx, contacts, conversations, threads};
+
+/// Erases a contact and all that are merged with it: rows, files and keys.
+pub async fn erase(tx: &mut Tx, contact: &str) -> Result {
+    let root = contacts::lock_root(tx, contact).await?.id;
+    let family = "SELECT id FROM contact WHERE root = $1";
+    let threads = format!("SELECT id FROM thread WHERE contact IN ({family})");
+    let conversations = format!("SELECT id FROM conversation WHERE contact IN ({family})");
+    for id in tx.all::<String>(&threads, args![root]).await? {
+        threads::lock(tx, &id).await?.wake(tx);
+    }
+    if !contacts::owners(tx, &root).await?.is_empty() {
+        return Err(Error::conflict(
+            "this contact has a live conversation: close it, then erase the contact",
+        ));
+    }
+    for (tables, column, ids) in [
+        (&["message", "file", "feed", "outbox"][..], "thread", threads.as_str()),
+        (&["leg", "seen"], "conversation", &conversations),
+        (&["conversation", "thread", "address", "term"], "contact", family),
+        (&["contact"], "id", family),
+    ] {
+        for table in tables {
+            tx.run(&format!("DELETE FROM {table} WHERE {column} IN ({ids})"), args![root]).await?;
+        }
+    }
+    Ok(())
+}
+
+/// Deletes a page of a domain's conversations that ended before a time. True if there may be more.
+pub async fn expire(store: &Store, domain: &str, before: i64) -> Result<bool> {
+    let sql = format!(
+        "SELECT id FROM conversation WHERE domain = $1 AND ended_at < $2 ORDER BY ended_at LIMIT {PAGE}"
+    );
+    let expired: Vec<String> = store.all(&sql, args![domain, before]).await?;
+    for id in &expired {
+        let mut tx = store.begin().await?;
+        match delete(&mut tx, id).await {
+            Ok(()) => tx.commit().await?,
+            // Another instance is at the same work.
+            Err(Error::Unknown(_)) => return Ok(false),
+            Err(error) => return Err(error),
+        }
+    }
+    Ok(expired.len() == PAGE)
+}
+
+/// A thread goes with its last conversation, and an anonymous contact with its last thread.
+async fn delete(tx: &mut Tx, id: &str) -> Result {
+    let (thread, _) = conversations::lock(tx, id).await?;
+    for table in ["file", "feed", "message"] {
+        let sql = format!(
+            "DELETE FROM {table} WHERE thread = $1 AND number IN (SELECT number FROM message WHERE thread = $1 AND conversation = $2)"
+        );
+        tx.run(&sql, args![thread.id, id]).await?;
+    }
+    tx.run("DELETE FROM outbox WHERE thread = $1 AND conversation = $2", args![thread.id, id]).await?;
+    for sql in [
+        "DELETE FROM leg WHERE conversation = $1",
+        "DELETE FROM seen WHERE conversation = $1",
+        "DELETE FROM conversation WHERE id = $1",
+    ] {
+        tx.run(sql, args![id]).await?;
+    }
+    let sql = "DELETE FROM thread WHERE id = $1 AND NOT EXISTS (SELECT 1 FROM conversation WHERE contact = $2 AND thread = $1)";
+    tx.run(sql, args![thread.id, thread.contact]).await?;
+    let root = contacts::lock_root(tx, &thread.contact).await?;
+    let used = tx
+        .any(
+            "SELECT id FROM thread WHERE contact IN (SELECT id FROM contact WHERE root = $1) LIMIT 1",
+            args![root.id],
+        )
+        .await?;
+    if !used && root.name.is_empty() && contacts::addresses(tx, &root.id).await?.is_empty() {
+        erase(tx, &root.id).await?;
+    }
+    Ok(())
+}

@@ -1,0 +1,53 @@
+//! Refusals and failures of the store.
+
+/// The result of any function of the store.
+pub type Result<T = ()> = std::result::Result<T, Error>;
+
+/// A refusal or a failure.
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+pub enum Error {
+    /// The input is wrong.
+    #[error("{0}")]
+    Invalid(String),
+    /// A record of this kind is missing.
+    #[error("this {0} does not exist, or was erased")]
+    Unknown(&'static str),
+    /// The present state forbids the change.
+    #[error("{0}")]
+    Conflict(String),
+    /// The agent does not own the conversation. Holds the owner's name, if it has an owner.
+    #[error("this conversation is no longer yours")]
+    NotOwner(String),
+    /// The contact with the customer is over.
+    #[error("this conversation has ended: write a note, or start a new one")]
+    Ended,
+    /// The address belongs to the contact with this id.
+    #[error("another contact has this address: merge the two if they are one person")]
+    AddressTaken(String),
+    /// The database failed; a retry may succeed.
+    #[error("the message store failed: {0}")]
+    Database(String),
+    /// The store needs an operator.
+    #[error("{0}")]
+    Unusable(String),
+}
+
+impl Error {
+    pub(crate) fn invalid(text: &str) -> Self {
+        Self::Invalid(text.to_owned())
+    }
+
+    pub(crate) fn conflict(text: &str) -> Self {
+        Self::Conflict(text.to_owned())
+    }
+
+    pub(crate) fn database(error: impl std::error::Error) -> Self {
+        let first: &dyn std::error::Error = &error;
+        let cause = std::iter::successors(first.source(), |cause| cause.source()).last();
+        Self::Database(cause.map_or_else(|| error.to_string(), |cause| format!("{error}: {cause}")))
+    }
+
+    pub(crate) fn damaged(cause: impl std::fmt::Display) -> Self {
+        Self::Unusable(format!("a stored value cannot be read ({cause}): restore the store from a backup"))
+    }
+}

@@ -1,0 +1,76 @@
+//! An app's feed: the agents' messages and the notices of all its threads, by one cursor.
+
+use crate::conversations::{self, Conversation};
+use crate::entrances::Settings;
+use crate::message::{self, Draft, Kind, Message, View};
+use crate::outbox::{self, Task};
+use crate::signals::Topic;
+use crate::sql::Json;
+use crate::threads::{self, Details};
+use crate::{Db, Result, Tx};
+
+/// A message that joins its feed at the commit.
+pub(crate) struct Pending {
+    pub(crate) conversation: Conversation,
+    pub(crate) number: i64,
+}
+
+/// An entry of a feed.
+#[derive(Debug, Clone)]
+pub struct Entry {
+    /// Its position, from 1.
+    pub position: i64,
+    /// The thread's id.
+    pub thread: String,
+    /// The thread's context.
+    pub details: Details,
+    /// The message.
+    pub message: Message,
+}
+
+/// Numbers the pending messages. The entrance's row stays locked until the commit, so positions appear in order; it is
+/// locked last, after all threads, so transactions cannot deadlock on it.
+pub(crate) async fn flush(tx: &mut Tx) -> Result {
+    let mut pending = std::mem::take(&mut tx.feed);
+    pending.sort_by(|one, other| one.conversation.touchpoint.cmp(&other.conversation.touchpoint));
+    for Pending { conversation, number } in pending {
+        let touchpoint = &conversation.touchpoint;
+        let sql = "UPDATE entrance SET last_position = last_position + 1 WHERE touchpoint = $1 RETURNING last_position, settings";
+        let Some((position, settings)) = tx.one::<(i64, Json<Settings>)>(sql, args![touchpoint]).await?
+        else {
+            continue;
+        };
+        tx.run(
+            "INSERT INTO feed VALUES ($1, $2, $3, $4)",
+            args![touchpoint, position, conversation.thread, number],
+        )
+        .await?;
+        tx.wake(Topic::Feed(touchpoint));
+        if !settings.webhook.is_empty() {
+            outbox::push(tx, &conversation, Task::Deliver(position)).await?;
+        }
+    }
+    Ok(())
+}
+
+/// Up to `count` entries after a position.
+pub async fn after(db: &Db, touchpoint: &str, position: i64, count: usize) -> Result<Vec<Entry>> {
+    let sql = "SELECT position, thread, number FROM feed WHERE touchpoint = $1 AND position > $2 ORDER BY position LIMIT $3";
+    let mut entries = Vec::new();
+    for (position, (thread, number)) in
+        db.all::<(i64, (String, i64))>(sql, args![touchpoint, position, count as i64]).await?
+    {
+        let thread = threads::get(db, &thread).await?;
+        let message = message::get(db, &thread, View::Customer, number).await?;
+        entries.push(Entry { position, details: thread.details(db)?, thread: thread.id, message });
+    }
+    Ok(entries)
+}
+
+/// Tells the staff that a message did not reach the app, and why.
+pub async fn fail(tx: &mut Tx, message: &Message, reason: &str) -> Result {
+    let (thread, conversation) = conversations::lock(tx, &message.head.conversation).await?;
+    let mut draft = Draft::event(Kind::Event, "undelivered", "", reason);
+    draft.body.about = Some(message.head.number);
+    message::append(tx, &thread, &conversation, draft).await.map(drop)
+}

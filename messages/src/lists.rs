@@ -1,0 +1,224 @@
+//! Lists of conversations: an agent's work, the inbox, the live view, the history.
+
+use crate::conversations::Conversation;
+use crate::limits::PAGE;
+use crate::message::{self, Body};
+use crate::search::Reading;
+use crate::sql::Statement;
+use crate::threads::Details;
+use crate::{Db, Error, Result};
+use serde::{Deserialize, Serialize};
+
+const PREVIEW_CHARS: usize = 120;
+/// An agent's work is one page.
+const WORK_MAX: usize = 1_000;
+
+record! {
+    /// The names and counts that a list shows with a conversation.
+    pub struct Labels {
+        pub root: String,
+        pub name: String,
+        pub visitor: i64,
+        pub agent_name: String,
+        pub queue_name: String,
+        pub touchpoint_name: String,
+        pub unread: i64,
+        #[serde(skip)]
+        wrapped_key: Vec<u8>,
+        #[serde(skip)]
+        details: Vec<u8>,
+        #[serde(skip)]
+        last_body: Vec<u8>,
+    }
+}
+
+const LABELS: &str = "root.id, root.name, root.visitor,
+    (SELECT name FROM resource WHERE id = c.agent), (SELECT name FROM resource WHERE id = c.queue),
+    (SELECT name FROM resource WHERE id = c.touchpoint),
+    CASE WHEN c.owner = '' THEN 0 ELSE (SELECT COUNT(*) FROM message m
+      WHERE m.thread = c.thread AND m.conversation = c.id AND m.author = 'customer' AND m.kind = 'text'
+      AND m.number > COALESCE((SELECT number FROM seen WHERE conversation = c.id AND agent = c.owner), 0)) END,
+    own.wrapped_key, (SELECT details FROM thread WHERE id = c.thread),
+    (SELECT body FROM message WHERE thread = c.thread AND number = c.last_text)";
+const FROM: &str =
+    "FROM conversation c JOIN contact own ON own.id = c.contact JOIN contact root ON root.id = own.root";
+
+/// A conversation as a list shows it.
+#[derive(Debug, Clone, PartialEq, Serialize)]
+pub struct Summary {
+    /// The conversation.
+    #[serde(flatten)]
+    pub conversation: Conversation,
+    /// Names and counts.
+    #[serde(flatten)]
+    pub labels: Labels,
+    /// The thread's subject.
+    pub subject: String,
+    /// The beginning of the last text.
+    pub preview: String,
+}
+
+/// The conversations that a list is taken from.
+#[derive(Debug, Clone, Copy)]
+pub enum Scope<'a> {
+    /// The conversation with this id.
+    One(&'a str),
+    /// The live one with this id of the cluster.
+    Routed(&'a str),
+    /// Those that this agent owns.
+    Work(&'a str),
+    /// The inboxes of these queues of a domain.
+    Inbox(&'a str, &'a [String]),
+    /// A domain's live ones.
+    Live(&'a str),
+    /// A domain's ended ones, ordered by their end.
+    Ended(&'a str),
+}
+
+/// Optional conditions, order and page.
+#[derive(Debug, Clone, Default, Deserialize)]
+#[serde(default)]
+pub struct Filter {
+    /// A search for the contact; for live conversations.
+    pub search: String,
+    /// A root contact.
+    pub contact: String,
+    /// A channel's short name.
+    pub channel: String,
+    /// A touchpoint.
+    pub touchpoint: String,
+    /// The present queue; of ended conversations, that of any leg.
+    pub queue: String,
+    /// The owner; of ended conversations, that of any leg.
+    pub agent: String,
+    /// A disposition.
+    pub disposition: String,
+    /// The earliest time: of the end for ended conversations, else of the start.
+    pub from: Option<i64>,
+    /// The first time that is too late.
+    pub until: Option<i64>,
+    /// Reverses the order.
+    pub newest_first: bool,
+    /// `next` of the former page.
+    pub after: Option<(i64, String)>,
+}
+
+/// A page of a list.
+#[derive(Debug, Clone, Serialize)]
+pub struct Page {
+    /// Its conversations.
+    pub rows: Vec<Summary>,
+    /// The position of the next page, if there is one.
+    pub next: Option<(i64, String)>,
+}
+
+fn time_of(scope: Scope<'_>) -> &'static str {
+    if matches!(scope, Scope::Ended(_)) { "c.ended_at" } else { "c.started_at" }
+}
+
+fn select(columns: &str, scope: Scope<'_>, filter: &Filter) -> Result<Statement> {
+    let mut select = Statement::default();
+    select.push(&format!("SELECT {columns} {FROM} WHERE"), args![]);
+    match scope {
+        Scope::One(id) => select.push("c.id = ?", args![id]),
+        Scope::Routed(id) => select.push("c.routing = ? AND c.ended_at IS NULL", args![id]),
+        Scope::Work(agent) => {
+            select.push("c.owner = ? AND c.owner <> '' AND c.ended_at IS NULL", args![agent])
+        }
+        Scope::Live(domain) => select.push("c.domain = ? AND c.ended_at IS NULL", args![domain]),
+        // By the stage, so that the contact's index is used rather than that of all ended conversations.
+        Scope::Ended(domain) if !filter.contact.is_empty() => {
+            select.push("c.domain = ? AND c.stage = 'ended'", args![domain])
+        }
+        Scope::Ended(domain) => select.push("c.domain = ? AND c.ended_at IS NOT NULL", args![domain]),
+        Scope::Inbox(domain, queues) => {
+            select
+                .push("c.domain = ? AND c.ended_at IS NULL AND c.stage = 'inbox' AND (FALSE", args![domain]);
+            queues
+                .iter()
+                .for_each(|queue| select.push("OR c.queues LIKE ?", args![format!("%\"{queue}\"%")]));
+            select.push(")", args![]);
+        }
+    }
+    if matches!(scope, Scope::Ended(_)) {
+        select.filter(
+            "(c.queue = ? OR EXISTS (SELECT 1 FROM leg WHERE conversation = c.id AND queue = ?))",
+            &filter.queue,
+        );
+        select.filter("EXISTS (SELECT 1 FROM leg WHERE conversation = c.id AND agent = ?)", &filter.agent);
+    } else {
+        select.filter("c.queues LIKE '%\"' || ? || '\"%'", &filter.queue);
+        select.filter("c.owner = ?", &filter.agent);
+        push_search(&mut select, &filter.search)?;
+    }
+    select.filter("own.root = ?", &filter.contact);
+    select.filter("c.channel = ?", &filter.channel);
+    select.filter("c.touchpoint = ?", &filter.touchpoint);
+    select.filter("c.disposition = ?", filter.disposition.trim());
+    for (comparison, time) in [(">=", filter.from), ("<", filter.until)] {
+        if time.is_some() {
+            select.push(&format!("AND {} {comparison} ?", time_of(scope)), args![time]);
+        }
+    }
+    Ok(select)
+}
+
+fn push_search(select: &mut Statement, query: &str) -> Result {
+    let readings = Reading::all(query)?;
+    if !readings.is_empty() {
+        select.push("AND EXISTS (SELECT 1 FROM term WHERE term.contact = root.id AND (FALSE", args![]);
+        for reading in readings {
+            select.push("OR", args![]);
+            reading.push_to(select);
+        }
+        select.push("))", args![]);
+    }
+    Ok(())
+}
+
+/// The length of a list.
+pub async fn count(db: &Db, scope: Scope<'_>, filter: &Filter) -> Result<i64> {
+    let select = select("COUNT(*)", scope, filter)?;
+    Ok(db.one(&select.sql, select.parameters).await?.unwrap_or(0))
+}
+
+/// A page of a list.
+pub async fn page(db: &Db, scope: Scope<'_>, filter: &Filter) -> Result<Page> {
+    let mut select = select(&format!("{}, {LABELS}", Conversation::columns("c")), scope, filter)?;
+    let (time, limit) = (time_of(scope), if matches!(scope, Scope::Work(_)) { WORK_MAX } else { PAGE });
+    let (comparison, order) = if filter.newest_first { ("<", "DESC") } else { (">", "ASC") };
+    if let Some((at, id)) = &filter.after {
+        select.push(&format!("AND ({time}, c.id) {comparison} (?, ?)"), args![at, id]);
+    }
+    let sql = format!("{} ORDER BY {time} {order}, c.id {order} LIMIT {}", select.sql, limit + 1);
+    let rows: Vec<(Conversation, Labels)> = db.all(&sql, select.parameters).await?;
+    let next = (rows.len() > limit)
+        .then(|| &rows[limit - 1].0)
+        .map(|last| (last.ended_at.unwrap_or(last.started_at), last.id.clone()));
+    Ok(Page {
+        rows: rows.into_iter().take(limit).map(|row| summarise(db, row)).collect::<Result<_>>()?,
+        next,
+    })
+}
+
+/// One conversation as a list shows it.
+pub async fn summary(db: &Db, id: &str) -> Result<Summary> {
+    page(db, Scope::One(id), &Filter::default()).await?.rows.pop().ok_or(Error::Unknown("conversation"))
+}
+
+fn summarise(db: &Db, (conversation, mut labels): (Conversation, Labels)) -> Result<Summary> {
+    use std::mem::take;
+    let key = db.key.unwrap_key(&conversation.contact, take(&mut labels.wrapped_key))?;
+    let details: Details = key.open_json(&conversation.thread, take(&mut labels.details))?;
+    let last: Body = match take(&mut labels.last_body) {
+        none if none.is_empty() => Body::default(),
+        sealed => key.open_json(&message::place(&conversation.thread, conversation.last_text), sealed)?,
+    };
+    let text = last.file.filter(|_| last.text.is_empty()).map_or(last.text, |file| file.name);
+    Ok(Summary {
+        conversation,
+        labels,
+        subject: details.subject,
+        preview: text.chars().take(PREVIEW_CHARS).collect(),
+    })
+}

@@ -1,0 +1,98 @@
+//! The store's copy of queues, agents and touchpoints: pages read it without a call to the cluster.
+
+use crate::signals::Topic;
+use crate::sql::Json;
+use crate::{Db, Result, Tx};
+
+words! {
+    /// The kind of a resource.
+    pub enum Kind { Queue = "queue", Agent = "agent", Touchpoint = "touchpoint" }
+}
+
+record! {
+    /// A queue, agent or touchpoint.
+    pub struct Resource {
+        pub id: String,
+        #[serde(skip)]
+        pub domain: String,
+        #[serde(skip)]
+        pub kind: Kind,
+        pub name: String,
+        pub queues: Json<Vec<String>>,
+        pub dispositions: Json<Vec<String>>,
+        pub disposition_required: bool,
+        /// `available`, `draining`, or `unavailable:` and the reason.
+        pub presence: String,
+        pub online: bool,
+        pub deleted: bool,
+    }
+}
+
+/// A resource; an empty one if it is not known.
+pub async fn get(db: &Db, id: &str) -> Result<Resource> {
+    Ok(db
+        .one(&format!("SELECT {} FROM resource r WHERE id = $1", Resource::columns("r")), args![id])
+        .await?
+        .unwrap_or_default())
+}
+
+/// A resource's name; empty if it is not known.
+pub async fn name(db: &Db, id: &str) -> Result<String> {
+    Ok(db.one("SELECT name FROM resource WHERE id = $1", args![id]).await?.unwrap_or_default())
+}
+
+/// A domain's resources of one kind, deleted ones too, by name.
+pub async fn list(db: &Db, domain: &str, kind: Kind) -> Result<Vec<Resource>> {
+    let sql = format!(
+        "SELECT {} FROM resource r WHERE domain = $1 AND kind = $2 ORDER BY LOWER(name), id",
+        Resource::columns("r")
+    );
+    db.all(&sql, args![domain, kind]).await
+}
+
+/// Creates or replaces a resource.
+pub async fn save(tx: &mut Tx, resource: &Resource) -> Result {
+    let Resource {
+        id, domain, kind, name, queues, dispositions, disposition_required, presence, online, ..
+    } = resource;
+    tx.wake(if *kind == Kind::Agent { Topic::Inbox(domain) } else { Topic::Directory(domain) });
+    let sql = "INSERT INTO resource VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, 0) ON CONFLICT (id) DO UPDATE
+        SET name = $4, queues = $5, dispositions = $6, disposition_required = $7, presence = $8, online = $9, deleted = 0";
+    tx.run(sql, args![id, domain, kind, name, queues, dispositions, disposition_required, presence, online])
+        .await
+}
+
+/// Marks a resource as deleted. Its entrance goes, and its user has no desk any more.
+pub async fn delete(tx: &mut Tx, domain: &str, id: &str) -> Result {
+    tx.wake(Topic::Directory(domain));
+    tx.run("DELETE FROM entrance WHERE touchpoint = $1", args![id]).await?;
+    tx.run("DELETE FROM feed WHERE touchpoint = $1", args![id]).await?;
+    if let Some(user) =
+        tx.one::<String>("UPDATE staff SET agent = '' WHERE agent = $1 RETURNING id", args![id]).await?
+    {
+        tx.wake(Topic::User(&user));
+    }
+    tx.run("UPDATE resource SET deleted = 1, online = 0 WHERE id = $1", args![id]).await
+}
+
+/// Notes whether an agent has a session, or a queue is within its hours.
+pub async fn set_online(tx: &Tx, id: &str, online: bool) -> Result {
+    tx.run("UPDATE resource SET online = $2 WHERE id = $1", args![id, online]).await
+}
+
+/// Notes an agent's presence.
+pub async fn set_presence(tx: &Tx, id: &str, presence: &str) -> Result {
+    tx.run("UPDATE resource SET presence = $2 WHERE id = $1", args![id, presence]).await
+}
+
+/// Whether one of these queues is open and has an available agent. Work for a dedicated agent, in no queue, counts as served.
+pub(crate) async fn are_served(db: &Db, domain: &str, queues: &[String]) -> Result<bool> {
+    let sql = "SELECT id FROM resource WHERE domain = $1 AND kind = 'agent' AND online = 1 AND presence = 'available'
+        AND queues LIKE '%\"' || $2 || '\"%' AND (SELECT online FROM resource WHERE id = $2) = 1 LIMIT 1";
+    for queue in queues {
+        if db.any(sql, args![domain, queue]).await? {
+            return Ok(true);
+        }
+    }
+    Ok(queues.is_empty())
+}

@@ -1,0 +1,311 @@
+//! The cluster's decisions, applied to conversations, legs and threads.
+
+use crate::address::Address;
+use crate::contacts::{self, Identity};
+use crate::conversations::{self, Conversation, Origin, Stage};
+use crate::domains::Domain;
+use crate::message::{self, Author, Draft, Kind};
+use crate::signals::Topic;
+use crate::threads::{self, Details, Thread};
+use crate::{Db, Result, Tx, entrances, legs, new_id, resources};
+
+/// A conversation that the cluster has taken in.
+#[derive(Debug, Clone, Default)]
+pub struct Arrival {
+    /// The cluster's id.
+    pub routing: String,
+    /// The store's id, if the conversation began here.
+    pub reference: String,
+    /// The customer, as the cluster was told.
+    pub customer: String,
+    /// The touchpoint.
+    pub touchpoint: String,
+    /// The channel's short name.
+    pub channel: String,
+    /// The priority.
+    pub priority: i64,
+}
+
+/// The end of a conversation.
+#[derive(Debug, Clone, Default)]
+pub struct End {
+    /// As the cluster names it; or `refused` at its start, or `unknown` after a gap.
+    pub ending: String,
+    /// The agent's disposition.
+    pub disposition: String,
+    /// The reason for closing or refusing it.
+    pub reason: String,
+    /// Notes from a desk of another make.
+    pub notes: String,
+}
+
+/// A decision about a conversation.
+#[derive(Debug, Clone)]
+pub enum Change {
+    /// It waits in these queues: [`Stage::Queued`] or [`Stage::Inbox`].
+    Waiting(Stage, Vec<String>),
+    /// It rings at this agent, from this queue.
+    Offered(String, Option<String>),
+    /// This agent owns it.
+    Assigned(String),
+    /// It left its owner.
+    Released,
+    /// It continues in another domain, whose events take over.
+    Moved,
+    /// An event for staff, with the id of the queue, agent or touchpoint that it names.
+    Event(&'static str, String),
+    /// It has this priority.
+    Priority(i64),
+    /// The contact with the customer is over.
+    ContactEnded,
+    /// It is in wrap-up until this time.
+    Wrapping(i64),
+    /// It has ended.
+    Ended(End),
+}
+
+/// Applies a decision to the live conversation with an id of the cluster, if there is one.
+pub async fn follow(tx: &mut Tx, routing: &str, change: Change, at: i64) -> Result {
+    let Some(id) = tx
+        .one::<String>("SELECT id FROM conversation WHERE routing = $1 AND ended_at IS NULL", args![routing])
+        .await?
+    else {
+        return Ok(());
+    };
+    let (thread, conversation) = conversations::lock(tx, &id).await?;
+    // Another domain's follower may have taken it over meanwhile.
+    if conversation.routing != routing {
+        return Ok(());
+    }
+    carry_out(Case { tx, thread, conversation, at }, change).await
+}
+
+/// The conversations that the cluster should have in a domain.
+pub async fn all_live(db: &Db, domain: &str) -> Result<Vec<Conversation>> {
+    let columns = Conversation::columns("c");
+    db.all(
+        &format!(
+            "SELECT {columns} FROM conversation c WHERE domain = $1 AND ended_at IS NULL AND routing <> ''"
+        ),
+        args![domain],
+    )
+    .await
+}
+
+/// Binds an arrival to its conversation, or records it as external. Returns the store's id.
+pub async fn arrive(tx: &mut Tx, domain: &Domain, arrival: &Arrival, at: i64) -> Result<String> {
+    // An enquiry about a conversation has the same reference and domain.
+    let own = conversations::find(tx, &arrival.reference).await?.filter(|own| {
+        let expected = own.stage == Stage::Starting || own.domain != domain.id;
+        expected && own.contact == arrival.customer && own.ended_at.is_none()
+    });
+    let (thread, mut conversation) = match own {
+        Some(own) => conversations::lock(tx, &own.id).await?,
+        None => external(tx, domain, arrival, at).await?,
+    };
+    conversation.wake(tx);
+    thread.wake(tx);
+    legs::end(tx, &conversation.id, "transferred", "", at).await?;
+    (conversation.domain, conversation.routing) = (domain.id.clone(), arrival.routing.clone());
+    (conversation.stage, conversation.priority) = (Stage::Queued, arrival.priority);
+    conversation.owner.clear();
+    conversation.save(tx).await?;
+    Ok(conversation.id)
+}
+
+async fn external(
+    tx: &mut Tx,
+    domain: &Domain,
+    arrival: &Arrival,
+    at: i64,
+) -> Result<(Thread, Conversation)> {
+    let known = tx
+        .one("SELECT id FROM contact WHERE id = $1 AND account = $2", args![arrival.customer, domain.account])
+        .await?;
+    let identity =
+        Identity { name: String::new(), addresses: Address::guess(&arrival.customer).into_iter().collect() };
+    let contact = match known {
+        Some(contact) => contact,
+        None => {
+            let name = identity.addresses.first().map(|address| address.typed.clone()).unwrap_or_default();
+            contacts::resolve(tx, &domain.account, &Identity { name, ..identity }).await?
+        }
+    };
+    let mut thread =
+        threads::create(tx, &new_id(), &arrival.touchpoint, &contact, &Details::default()).await?;
+    let conversation =
+        conversations::insert(tx, &mut thread, &domain.id, &arrival.channel, Origin::External, at).await?;
+    Ok((thread, conversation))
+}
+
+/// Applies a decision of the time `at` to the conversation with the store's `id`.
+pub async fn apply(tx: &mut Tx, id: &str, change: Change, at: i64) -> Result {
+    let (thread, conversation) = conversations::lock(tx, id).await?;
+    carry_out(Case { tx, thread, conversation, at }, change).await
+}
+
+async fn carry_out(mut case: Case<'_>, change: Change) -> Result {
+    case.conversation.wake(case.tx);
+    case.thread.wake(case.tx);
+    match change {
+        Change::Waiting(stage, queues) => case.wait(stage, queues).await?,
+        Change::Offered(agent, queue) => case.offer(&agent, queue).await?,
+        Change::Assigned(agent) => case.assign(agent).await?,
+        Change::Moved if case.conversation.origin == Origin::External => {
+            case.end(End { ending: "moved".to_owned(), ..End::default() }).await?
+        }
+        Change::Released | Change::Moved => case.release().await?,
+        Change::Event(event, about) => case.tell(Kind::Event, event, &about, "").await?,
+        Change::Priority(priority) => case.conversation.priority = priority,
+        Change::ContactEnded => case.end_contact("ended", case.at).await?,
+        Change::Wrapping(until) => {
+            (case.conversation.stage, case.conversation.wrap_up_until) = (Stage::Wrapping, Some(until))
+        }
+        Change::Ended(end) => case.end(end).await?,
+    }
+    case.conversation.save(case.tx).await
+}
+
+struct Case<'a> {
+    tx: &'a mut Tx,
+    thread: Thread,
+    conversation: Conversation,
+    at: i64,
+}
+
+impl Case<'_> {
+    async fn tell(&mut self, kind: Kind, event: &str, about: &str, text: &str) -> Result {
+        let draft = Draft::event(kind, event, &resources::name(self.tx, about).await?, text);
+        message::append(self.tx, &self.thread, &self.conversation, draft).await.map(drop)
+    }
+
+    async fn wait(&mut self, stage: Stage, queues: Vec<String>) -> Result {
+        let moved = !self.conversation.queue.is_empty() && !queues.contains(&self.conversation.queue);
+        if moved || !self.conversation.owner.is_empty() {
+            self.release().await?;
+        }
+        let conversation = &mut self.conversation;
+        conversation.queue = queues.first().cloned().unwrap_or_default();
+        (conversation.stage, conversation.queues.0) = (stage, queues);
+        let begins = legs::begin(self.tx, conversation, &conversation.queue, self.at).await?;
+        let expects_answer = begins && stage == Stage::Queued && conversation.origin != Origin::External;
+        if expects_answer
+            && !resources::are_served(self.tx, &conversation.domain, &conversation.queues).await?
+        {
+            self.tell(Kind::Notice, "away", "", "").await?;
+        }
+        Ok(())
+    }
+
+    async fn offer(&mut self, agent: &str, queue: Option<String>) -> Result {
+        self.tx.wake(Topic::Work(agent));
+        if !self.conversation.owner.is_empty() {
+            return Ok(());
+        }
+        self.conversation.stage = Stage::Offered;
+        if let Some(queue) = queue {
+            self.conversation.queue = queue;
+        }
+        legs::offer(self.tx, &self.conversation, self.at).await
+    }
+
+    async fn assign(&mut self, agent: String) -> Result {
+        if self.conversation.queue.is_empty() && self.conversation.origin == Origin::Outbound {
+            let touchpoint = resources::get(self.tx, &self.conversation.touchpoint).await?;
+            self.conversation.queue = touchpoint.queues.first().cloned().unwrap_or_default();
+        }
+        // A direct transfer and an outbound conversation wait in no queue, and count in none.
+        legs::begin(self.tx, &self.conversation, "", self.at).await?;
+        legs::answer(self.tx, &self.conversation.id, &agent, self.at).await?;
+        self.tell(Kind::Notice, "joined", &agent, "").await?;
+        (self.conversation.stage, self.conversation.owner, self.conversation.agent) =
+            (Stage::Assigned, agent.clone(), agent);
+        Ok(())
+    }
+
+    async fn release(&mut self) -> Result {
+        self.conversation.owner.clear();
+        self.conversation.stage = Stage::Transferring;
+        // The cluster takes a transferred conversation's wrap-up from its first queue.
+        if let Some(first) = self.conversation.queues.first() {
+            self.conversation.queue = first.clone();
+        }
+        self.tx
+            .run(
+                "UPDATE conversation SET idle = 0, idle_due = NULL WHERE id = $1",
+                args![self.conversation.id],
+            )
+            .await?;
+        legs::end(self.tx, &self.conversation.id, "transferred", "", self.at).await
+    }
+
+    /// The customer's messages from `late` on, but for the conversation's first, were stored after the cluster had ended
+    /// it. They move to a new conversation.
+    async fn end_contact(&mut self, notice: &str, late: i64) -> Result {
+        let Self { tx, thread, conversation, .. } = self;
+        if !thread.is_open_for(&conversation.id) {
+            return Ok(());
+        }
+        conversations::end_contact(tx, thread, conversation, notice).await?;
+        let missed =
+            "thread = $1 AND conversation = $2 AND author = 'customer' AND kind = 'text' AND sent_at >= $3
+            AND number > (SELECT MIN(number) FROM message WHERE thread = $1 AND conversation = $2)";
+        let last = tx
+            .one::<Option<i64>>(
+                &format!("SELECT MAX(number) FROM message WHERE {missed}"),
+                args![thread.id, conversation.id, late],
+            )
+            .await?;
+        if let Some(last) = last.flatten()
+            && let Some(entrance) = entrances::get(tx, &thread.touchpoint).await?
+        {
+            let next = conversations::begin(tx, &entrance, thread, None).await?;
+            tx.run(
+                &format!("UPDATE message SET conversation = $4 WHERE {missed}"),
+                args![thread.id, conversation.id, late, next.id],
+            )
+            .await?;
+            tx.run("UPDATE conversation SET last_text = $2 WHERE id = $1", args![next.id, last]).await?;
+        }
+        Ok(())
+    }
+
+    async fn end(&mut self, end: End) -> Result {
+        match end.ending.as_str() {
+            "refused" => self.end_contact("refused", i64::MAX).await?,
+            _ => self.end_contact("ended", self.at).await?,
+        }
+        if !end.notes.is_empty() {
+            let name = resources::name(self.tx, &self.conversation.agent).await?;
+            let note = Draft::event(Kind::Note, "", "", &end.notes).by(Author::Agent, &name);
+            message::append(self.tx, &self.thread, &self.conversation, note).await?;
+        }
+        if !end.reason.is_empty() {
+            self.tell(Kind::Event, "closed", "", &end.reason).await?;
+        }
+        legs::end(self.tx, &self.conversation.id, &end.ending, &end.disposition, self.at).await?;
+        let conversation = &mut self.conversation;
+        conversation.owner.clear();
+        (conversation.stage, conversation.ended_at) = (Stage::Ended, Some(self.at));
+        (conversation.ending, conversation.disposition) = (end.ending, end.disposition);
+        Ok(())
+    }
+}
+
+/// Ends a conversation that the cluster no longer knows. If its customer awaits an answer, a new one continues it.
+pub async fn lose(tx: &mut Tx, id: &str, at: i64) -> Result {
+    let (thread, conversation) = conversations::lock(tx, id).await?;
+    let sql = "SELECT number FROM message WHERE thread = $1 AND number = $2 AND author = 'agent'";
+    let awaits = thread.is_open_for(id)
+        && conversation.origin != Origin::External
+        && !tx.any(sql, args![thread.id, conversation.last_text]).await?;
+    apply(tx, id, Change::Ended(End { ending: "unknown".to_owned(), ..End::default() }), at).await?;
+    let mut thread = threads::lock(tx, &thread.id).await?;
+    if awaits
+        && !thread.open
+        && let Some(entrance) = entrances::get(tx, &thread.touchpoint).await?
+    {
+        conversations::begin(tx, &entrance, &mut thread, None).await?;
+    }
+    Ok(())
+}

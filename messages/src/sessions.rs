@@ -1,0 +1,91 @@
+//! Sessions of users, and the links that begin them. The store has only hashes of their secrets.
+
+use crate::limits::NAME_MAX;
+use crate::signals::Topic;
+use crate::users::User;
+use crate::{DAY_MS, Db, Error, Result, Store, Tx, now, seal};
+
+/// The life of a session.
+pub const SESSION_MS: i64 = 7 * DAY_MS;
+/// A user's further sessions end the oldest.
+const SESSIONS_MAX: i64 = 20;
+
+record! {
+    /// A signed-in browser.
+    pub struct Session { pub id: String, pub browser: String, pub created_at: i64 }
+}
+
+/// Begins a session, and returns its secret.
+pub async fn begin(tx: &Tx, user: &str, browser: &str) -> Result<String> {
+    let (secret, browser) = (seal::token(), browser.chars().take(NAME_MAX).collect::<String>());
+    let sql = "DELETE FROM session WHERE staff = $1 AND id NOT IN (SELECT id FROM session WHERE staff = $1 ORDER BY created_at DESC LIMIT $2)";
+    tx.run(sql, args![user, SESSIONS_MAX - 1]).await?;
+    tx.run(
+        "INSERT INTO session VALUES ($1, $2, $3, $4, $4 + $5)",
+        args![seal::hash(&secret), user, browser, now(), SESSION_MS],
+    )
+    .await?;
+    Ok(secret)
+}
+
+/// The user of a live session. Its id is the hash of its secret.
+pub async fn user(db: &Db, id: &str) -> Result<Option<User>> {
+    let columns = User::columns("u");
+    let sql = format!(
+        "SELECT {columns} FROM session s JOIN staff u ON u.id = s.staff WHERE s.id = $1 AND s.expires_at > $2 AND u.disabled = 0"
+    );
+    db.one(&sql, args![id, now()]).await
+}
+
+/// A user's sessions, newest first.
+pub async fn list(db: &Db, user: &str) -> Result<Vec<Session>> {
+    db.all("SELECT id, browser, created_at FROM session WHERE staff = $1 AND expires_at > $2 ORDER BY created_at DESC", args![user, now()]).await
+}
+
+/// Ends one session of a user.
+pub async fn end(tx: &mut Tx, user: &str, id: &str) -> Result {
+    tx.wake(Topic::User(user));
+    tx.run("DELETE FROM session WHERE staff = $1 AND id = $2", args![user, id]).await
+}
+
+/// Ends a user's sessions but one.
+pub async fn end_others(tx: &mut Tx, user: &str, kept: &str) -> Result {
+    tx.wake(Topic::User(user));
+    tx.run("DELETE FROM session WHERE staff = $1 AND id <> $2", args![user, kept]).await
+}
+
+/// The secret of a link that is valid for a day. It signs a user in; without one it sets up an account.
+pub async fn link(store: &Store, user: &str, uses: i64) -> Result<String> {
+    let (secret, tx) = (seal::token(), store.begin().await?);
+    tx.run("DELETE FROM link WHERE expires_at < $1", args![now()]).await?;
+    tx.run(
+        "INSERT INTO link VALUES ($1, $2, $3, $4)",
+        args![seal::hash(&secret), user, uses, now() + DAY_MS],
+    )
+    .await?;
+    tx.commit().await?;
+    Ok(secret)
+}
+
+const VALID: &str = "id = $1 AND uses > 0 AND expires_at > $2";
+
+fn spent() -> Error {
+    Error::invalid("this link was used or has expired: `centralita store link` prints a new one")
+}
+
+/// The user of a valid link; empty for a setup link.
+pub async fn check_link(db: &Db, secret: &str) -> Result<String> {
+    db.one(&format!("SELECT staff FROM link WHERE {VALID}"), args![seal::hash(secret), now()])
+        .await?
+        .ok_or_else(spent)
+}
+
+/// Uses a link once. Its user's other links end, such as the setup links that other instances printed.
+pub async fn use_link(tx: &Tx, secret: &str) -> Result {
+    let id = seal::hash(secret);
+    let user: String = tx
+        .one(&format!("UPDATE link SET uses = uses - 1 WHERE {VALID} RETURNING staff"), args![id, now()])
+        .await?
+        .ok_or_else(spent)?;
+    tx.run("DELETE FROM link WHERE staff = $1 AND id <> $2", args![user, id]).await
+}

@@ -1,0 +1,180 @@
+//! Values on their way to and from a database.
+
+use crate::{Error, Result};
+use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
+
+/// The parameters of a statement.
+#[macro_export]
+macro_rules! args {
+    ($($value:expr),* $(,)?) => { vec![$($crate::sql::Parameter::value(&$value)),*] };
+}
+
+/// A structure whose fields are columns of the same names.
+macro_rules! record {
+    ($(#[$meta:meta])* pub struct $name:ident { $($(#[$about:meta])* $vis:vis $field:ident: $type:ty),* $(,)? }) => {
+        #[derive(Debug, Clone, Default, PartialEq, serde::Serialize)]
+        #[allow(missing_docs, reason = "the migrations describe the columns")]
+        $(#[$meta])*
+        pub struct $name { $($(#[$about])* $vis $field: $type),* }
+
+        impl $name {
+            #[allow(dead_code, reason = "records of computed columns have no table")]
+            pub(crate) fn columns(table: &str) -> String {
+                [$(stringify!($field)),*].map(|column| format!("{table}.{column}")).join(", ")
+            }
+        }
+
+        impl $crate::sql::FromRow for $name {
+            fn from_row(row: &mut $crate::sql::Row) -> $crate::Result<Self> {
+                Ok(Self { $($field: $crate::sql::FromRow::from_row(row)?),* })
+            }
+        }
+    };
+}
+
+/// An enumeration that is stored and sent as a word. The first variant is the default.
+macro_rules! words {
+    ($(#[$meta:meta])* pub enum $name:ident { $($(#[$about:meta])* $variant:ident = $word:literal),* $(,)? }) => {
+        #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, serde::Serialize, serde::Deserialize)]
+        $(#[$meta])*
+        pub enum $name { #[default] $($(#[$about])* #[doc = concat!("`", $word, "`")] #[serde(rename = $word)] $variant),* }
+
+        impl $name {
+            /// The stored word.
+            #[must_use]
+            pub fn word(self) -> &'static str {
+                match self { $(Self::$variant => $word),* }
+            }
+        }
+
+        impl $crate::sql::Parameter for $name {
+            fn value(&self) -> $crate::sql::Value {
+                $crate::sql::Value::Text(self.word().to_owned())
+            }
+        }
+
+        impl $crate::sql::Column for $name {
+            fn read(value: $crate::sql::Value) -> Option<Self> {
+                match String::read(value)?.as_str() { $($word => Some(Self::$variant),)* _ => None }
+            }
+        }
+    };
+}
+
+/// A value of a column or parameter.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Value {
+    /// An absent number.
+    Null,
+    /// A number or a flag.
+    Int(i64),
+    /// A text.
+    Text(String),
+    /// Bytes.
+    Blob(Vec<u8>),
+}
+
+/// A value that is stored as JSON text.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Json<T>(pub T);
+
+impl<T> std::ops::Deref for Json<T> {
+    type Target = T;
+    fn deref(&self) -> &T {
+        &self.0
+    }
+}
+
+/// A type that a statement takes.
+pub trait Parameter {
+    /// The value to bind.
+    fn value(&self) -> Value;
+}
+
+macro_rules! parameters {
+    ($($type:ty => |$it:ident| $value:expr),* $(,)?) => {$(
+        impl Parameter for $type {
+            fn value(&self) -> Value {
+                let $it = self;
+                $value
+            }
+        }
+    )*};
+}
+
+parameters! {
+    // PostgreSQL refuses NUL in a text.
+    str => |text| Value::Text(text.replace('\0', "\u{fffd}")),
+    String => |text| text.as_str().value(),
+    i64 => |number| Value::Int(*number),
+    bool => |flag| Value::Int(i64::from(*flag)),
+    Option<i64> => |number| number.map_or(Value::Null, Value::Int),
+    Vec<u8> => |bytes| Value::Blob(bytes.clone()),
+}
+
+impl<T: Parameter + ?Sized> Parameter for &T {
+    fn value(&self) -> Value {
+        T::value(self)
+    }
+}
+
+impl<T: Serialize> Parameter for Json<T> {
+    fn value(&self) -> Value {
+        Value::Text(serde_json::to_string(&self.0).expect("stored types have text keys"))
+    }
+}
+
+/// A type that a column gives. NULL, as from an outer join, reads as the default.
+pub trait Column: Default {
+    /// `None` if the value has another type.
+    fn read(value: Value) -> Option<Self>;
+}
+
+macro_rules! columns {
+    ($($type:ty: $variant:ident($it:ident) => $value:expr),* $(,)?) => {$(
+        impl Column for $type {
+            fn read(value: Value) -> Option<Self> {
+                if let Value::$variant($it) = value { Some($value) } else { None }
+            }
+        }
+    )*};
+}
+
+columns! {
+    String: Text(text) => text,
+    i64: Int(number) => number,
+    bool: Int(number) => number != 0,
+    Option<i64>: Int(number) => Some(number),
+    Vec<u8>: Blob(bytes) => bytes,
+}
+
+impl<T: DeserializeOwned + Default> Column for Json<T> {
+    fn read(value: Value) -> Option<Self> {
+        serde_json::from_str(&String::read(value)?).ok()
+    }
+}
+
+/// The columns of a row that are still to be read.
+pub type Row = std::vec::IntoIter<Value>;
+
+/// A type that is made of the next columns of a row.
+pub trait FromRow: Sized {
+    /// Takes its columns.
+    fn from_row(row: &mut Row) -> Result<Self>;
+}
+
+impl<T: Column> FromRow for T {
+    fn from_row(row: &mut Row) -> Result<Self> {
+        let read = row
+            .next()
+            .and_then(|value| if value == Value::Null { Some(T::default()) } else { T::read(value) });
+        read.ok_or_else(|| Error::damaged(format_args!("it is no {}", std::any::type_name::<T>())))
+    }
+}
+
+impl<A: FromRow, B: FromRow> FromRow for (A, B) {
+    fn from_row(row: &mut Row) -> Result<Self> {
+        Ok((A::from_row(row)?, B::from_row(row)?))
+    }
+}

@@ -1,0 +1,63 @@
+//! Prepared answers. The desk fills their `{{blanks}}`.
+
+use crate::limits::{self, FIELDS_MAX, TEXT_MAX};
+use crate::signals::Topic;
+use crate::sql::Json;
+use crate::{Db, Error, Result, Tx, new_id};
+use serde::{Deserialize, Serialize};
+
+const TEMPLATES_MAX: usize = 1_000;
+
+record! {
+    /// A template. A new one has no id.
+    #[derive(Deserialize)]
+    #[serde(default)]
+    pub struct Template { pub id: String, pub collection: String, pub name: String, pub texts: Json<Vec<Text>> }
+}
+
+/// A template's text for a channel and a language.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct Text {
+    /// The channel's short name; empty for all.
+    pub channel: String,
+    /// An optional language.
+    pub language: String,
+    /// The text.
+    pub text: String,
+}
+
+/// A domain's templates, by collection and name.
+pub async fn list(db: &Db, domain: &str) -> Result<Vec<Template>> {
+    db.all(
+        "SELECT id, collection, name, texts FROM template WHERE domain = $1 ORDER BY collection, name",
+        args![domain],
+    )
+    .await
+}
+
+/// Creates or replaces a template.
+pub async fn save(tx: &mut Tx, domain: &str, template: &Template) -> Result {
+    let (collection, name) =
+        (limits::name("collection", &template.collection)?, limits::required("name", &template.name)?);
+    if template.texts.is_empty() || template.texts.iter().any(|text| text.text.trim().is_empty()) {
+        return Err(Error::invalid("the template's text is missing"));
+    }
+    limits::count("texts", template.texts.len(), FIELDS_MAX)?;
+    template.texts.iter().try_for_each(|text| limits::length("template", &text.text, TEXT_MAX))?;
+    delete(tx, domain, &template.id).await?;
+    let others: i64 =
+        tx.one("SELECT COUNT(*) FROM template WHERE domain = $1", args![domain]).await?.unwrap_or(0);
+    limits::count("templates", others as usize + 1, TEMPLATES_MAX)?;
+    let sql = "INSERT INTO template VALUES ($1, $2, $3, $4, $5) ON CONFLICT DO NOTHING RETURNING id";
+    let stored = tx.any(sql, args![new_id(), domain, collection, name, template.texts]).await?;
+    stored
+        .then_some(())
+        .ok_or_else(|| Error::conflict("this collection has a template of this name: choose another"))
+}
+
+/// Deletes a template.
+pub async fn delete(tx: &mut Tx, domain: &str, id: &str) -> Result {
+    tx.wake(Topic::Directory(domain));
+    tx.run("DELETE FROM template WHERE domain = $1 AND id = $2", args![domain, id]).await
+}

@@ -1,0 +1,153 @@
+//! Threads: all messages of one customer at one touchpoint, across conversations.
+
+use crate::limits::{self, Fields, NAME_MAX, VALUE_MAX};
+use crate::seal::{self, Key};
+use crate::signals::Topic;
+use crate::{Db, Error, Result, Tx, contacts, new_id};
+use serde::{Deserialize, Serialize};
+
+record! {
+    /// A thread, with its contact's key.
+    pub struct Thread {
+        pub id: String,
+        pub handle: String,
+        pub touchpoint: String,
+        pub contact: String,
+        pub last_number: i64,
+        pub delivered_number: i64,
+        pub read_number: i64,
+        pub conversation: String,
+        pub open: bool,
+        details: Vec<u8>,
+        wrapped_key: Vec<u8>,
+    }
+}
+
+const SELECT: &str =
+    "SELECT id, handle, touchpoint, contact, last_number, delivered_number, read_number, conversation, open,
+    details, (SELECT wrapped_key FROM contact WHERE contact.id = thread.contact) FROM thread";
+
+/// The context that an agent sees. A visitor's is unproven.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct Details {
+    /// The subject.
+    pub subject: String,
+    /// The name of the app.
+    pub source_app: String,
+    /// The app's id of the thread.
+    pub interaction_id: String,
+    /// The app's id of the customer.
+    pub customer_id: String,
+    /// The address of the visitor's page.
+    pub page: String,
+    /// The answers in the form before a chat.
+    pub form: Fields,
+    /// Data of the site or app.
+    pub data: Fields,
+}
+
+impl Details {
+    fn sealed(&self, key: &Key, thread: &str) -> Result<Vec<u8>> {
+        for (what, text) in [
+            ("subject", &self.subject),
+            ("source app", &self.source_app),
+            ("interaction id", &self.interaction_id),
+            ("customer id", &self.customer_id),
+        ] {
+            limits::length(what, text, NAME_MAX)?;
+        }
+        limits::length("page", &self.page, VALUE_MAX)?;
+        limits::fields(&self.form)?;
+        limits::fields(&self.data)?;
+        Ok(key.seal_json(thread, self))
+    }
+}
+
+impl Thread {
+    pub(crate) fn key(&self, db: &Db) -> Result<Key> {
+        db.key.unwrap_key(&self.contact, self.wrapped_key.clone())
+    }
+
+    /// Its context.
+    pub fn details(&self, db: &Db) -> Result<Details> {
+        self.key(db)?.open_json(&self.id, self.details.clone())
+    }
+
+    /// Replaces its context.
+    pub async fn set_details(&mut self, tx: &mut Tx, details: &Details) -> Result {
+        if self.details(tx)? == *details {
+            return Ok(());
+        }
+        self.details = details.sealed(&self.key(tx)?, &self.id)?;
+        self.wake(tx);
+        tx.run("UPDATE thread SET details = $2 WHERE id = $1", args![self.id, self.details]).await
+    }
+
+    /// Whether a conversation is the one that takes the customer's messages.
+    #[must_use]
+    pub fn is_open_for(&self, conversation: &str) -> bool {
+        self.open && self.conversation == conversation
+    }
+
+    pub(crate) fn wake(&self, tx: &mut Tx) {
+        tx.wake(Topic::Thread(&self.id));
+        tx.wake(Topic::Thread(&self.handle));
+    }
+}
+
+/// The handle of a thread, from the kind and value of the customer's name for it.
+#[must_use]
+pub fn handle(touchpoint: &str, kind: &str, name: &str) -> String {
+    seal::hash(format!("{touchpoint} {kind} {name}"))
+}
+
+/// A thread by its id.
+pub async fn get(db: &Db, id: &str) -> Result<Thread> {
+    db.one(&format!("{SELECT} WHERE id = $1"), args![id]).await?.ok_or(Error::Unknown("thread"))
+}
+
+/// A thread by its handle.
+pub async fn find(db: &Db, handle: &str) -> Result<Option<Thread>> {
+    db.one(&format!("{SELECT} WHERE handle = $1"), args![handle]).await
+}
+
+/// Locks a thread by its id.
+pub async fn lock(tx: &Tx, id: &str) -> Result<Thread> {
+    let sql = format!("{SELECT} WHERE id = $1 {}", tx.dialect.locking("FOR UPDATE"));
+    tx.one(&sql, args![id]).await?.ok_or(Error::Unknown("thread"))
+}
+
+/// Locks a thread by its handle, or the right to create it.
+pub async fn lock_handle(tx: &Tx, handle: &str) -> Result<Option<Thread>> {
+    let sql = format!("{SELECT} WHERE handle = $1 {}", tx.dialect.locking("FOR UPDATE"));
+    if let Some(thread) = tx.one(&sql, args![handle]).await? {
+        return Ok(Some(thread));
+    }
+    tx.exclusively(handle).await?;
+    tx.one(&sql, args![handle]).await
+}
+
+/// Creates a thread, which is locked.
+pub async fn create(
+    tx: &Tx,
+    handle: &str,
+    touchpoint: &str,
+    contact: &str,
+    details: &Details,
+) -> Result<Thread> {
+    let id = new_id();
+    let sealed = details.sealed(&contacts::get(tx, contact).await?.key(tx)?, &id)?;
+    let sql = "INSERT INTO thread (id, handle, touchpoint, contact, details) VALUES ($1, $2, $3, $4, $5)";
+    tx.run(sql, args![id, handle, touchpoint, contact, sealed]).await?;
+    get(tx, &id).await
+}
+
+/// Notes that the customer's side has received, or also read, the messages up to a number.
+pub async fn acknowledge(tx: &mut Tx, thread: &Thread, number: i64, read: bool) -> Result {
+    let number = number.min(thread.last_number);
+    let read = if read { thread.read_number.max(number) } else { thread.read_number };
+    thread.wake(tx);
+    let sql = "UPDATE thread SET delivered_number = $2, read_number = $3 WHERE id = $1";
+    tx.run(sql, args![thread.id, thread.delivered_number.max(number), read]).await
+}

@@ -1,0 +1,136 @@
+//! Users of the pages, and their passwords.
+
+use crate::address::{Address, Kind};
+use crate::signals::Topic;
+use crate::sql::Json;
+use crate::{Db, Error, Result, Tx, limits, new_id};
+use argon2::Argon2;
+use argon2::password_hash::{PasswordHasher, PasswordVerifier, phc::PasswordHash};
+use tokio::sync::Semaphore;
+use unicode_normalization::UnicodeNormalization;
+
+const PASSWORD_MIN: usize = 10;
+/// Hashes at once: each takes a core and 19 MiB.
+static HASHING: Semaphore = Semaphore::const_new(2);
+
+words! {
+    /// A user's role. Each includes those before it.
+    pub enum Role { Agent = "agent", Supervisor = "supervisor", Administrator = "administrator" }
+}
+
+record! {
+    /// A user. A new one has no id.
+    #[derive(serde::Deserialize)]
+    #[serde(default)]
+    pub struct User {
+        pub id: String,
+        #[serde(skip)]
+        pub account: String,
+        pub email: String,
+        pub name: String,
+        pub role: Role,
+        /// The cluster's agent whose desk this user has; optional.
+        pub agent: String,
+        /// An administrator has all domains of the account.
+        pub domains: Json<Vec<String>>,
+        pub disabled: bool,
+    }
+}
+
+async fn by(db: &Db, column: &str, value: &str) -> Result<Vec<User>> {
+    db.all(
+        &format!("SELECT {} FROM staff WHERE {column} = $1 ORDER BY LOWER(name), id", User::columns("staff")),
+        args![value],
+    )
+    .await
+}
+
+/// A user of an account.
+pub async fn get(db: &Db, account: &str, id: &str) -> Result<User> {
+    by(db, "id", id).await?.pop().filter(|user| user.account == account).ok_or(Error::Unknown("user"))
+}
+
+/// The user with an e-mail address.
+pub async fn find(db: &Db, email: &str) -> Result<Option<User>> {
+    Ok(by(db, "email", &Address::read(Kind::Email, email, "")?.normal).await?.pop())
+}
+
+/// An account's users.
+pub async fn list(db: &Db, account: &str) -> Result<Vec<User>> {
+    by(db, "account", account).await
+}
+
+/// Creates or replaces a user, and returns the id. An account keeps at least one administrator.
+pub async fn save(tx: &mut Tx, user: &User) -> Result<String> {
+    let (email, name) =
+        (Address::read(Kind::Email, &user.email, "")?.normal, limits::required("name", &user.name)?);
+    tx.exclusively("users").await?;
+    let id = if user.id.is_empty() { new_id() } else { get(tx, &user.account, &user.id).await?.id };
+    if tx.any("SELECT id FROM staff WHERE email = $2 AND id <> $1", args![id, email]).await? {
+        return Err(Error::conflict("another user has this e-mail address"));
+    }
+    if tx
+        .any("SELECT id FROM staff WHERE agent = $2 AND agent <> '' AND id <> $1", args![id, user.agent])
+        .await?
+    {
+        return Err(Error::conflict("another user works as this agent: choose another agent"));
+    }
+    let sql = "INSERT INTO staff (id, account, email, name, role, agent, domains, disabled) VALUES ($1, $2, $3, $4, $5, $6, $7, $8)
+        ON CONFLICT (id) DO UPDATE SET email = $3, name = $4, role = $5, agent = $6, domains = $7, disabled = $8";
+    tx.run(sql, args![id, user.account, email, name, user.role, user.agent, user.domains, user.disabled])
+        .await?;
+    if !tx
+        .any(
+            "SELECT id FROM staff WHERE account = $1 AND role = 'administrator' AND disabled = 0 LIMIT 1",
+            args![user.account],
+        )
+        .await?
+    {
+        return Err(Error::conflict("the account needs an administrator: appoint another one first"));
+    }
+    tx.wake(Topic::User(&id));
+    Ok(id)
+}
+
+async fn hashing<T: Send + 'static>(
+    password: &str,
+    work: impl FnOnce(&[u8]) -> T + Send + 'static,
+) -> Result<T> {
+    limits::length("password", password, limits::NAME_MAX)?;
+    // Keyboards compose accents in different ways.
+    let password: String = password.nfkc().collect();
+    let permit = HASHING.acquire().await;
+    let work = move || {
+        let _permit = permit;
+        work(password.as_bytes())
+    };
+    tokio::task::spawn_blocking(work).await.map_err(Error::database)
+}
+
+/// The argon2id hash of a new password. It takes time: call it before the transaction.
+pub async fn hash_password(password: &str) -> Result<String> {
+    if password.chars().count() < PASSWORD_MIN {
+        return Err(Error::Invalid(format!("the password needs at least {PASSWORD_MIN} characters")));
+    }
+    hashing(password, |password| Argon2::default().hash_password(password).map(|hash| hash.to_string()))
+        .await?
+        .map_err(Error::database)
+}
+
+/// Replaces a password's hash.
+pub async fn set_password(tx: &Tx, id: &str, hash: &str) -> Result {
+    tx.run("UPDATE staff SET password_hash = $2 WHERE id = $1", args![id, hash]).await
+}
+
+/// The id of the user with these credentials. An unknown address takes as long as a wrong password.
+pub async fn verify(db: &Db, email: &str, password: &str) -> Result<Option<String>> {
+    let email = Address::read(Kind::Email, email, "")?.normal;
+    let row =
+        db.one("SELECT id, password_hash FROM staff WHERE email = $1 AND disabled = 0", args![email]).await?;
+    let (id, hash): (String, String) = row.unwrap_or_default();
+    hashing(password, move |password| match PasswordHash::new(&hash) {
+        Ok(hash) => Argon2::default().verify_password(password, &hash).ok().map(|()| id),
+        Err(_) => std::hint::black_box(Argon2::default().hash_password(password)).ok().and(None),
+    })
+    .await
+}

@@ -1,0 +1,117 @@
+import { h } from "../lib/dom.js";
+import { field } from "../lib/form.js";
+import { choices, t, word } from "../lib/text.js";
+import { channel, named, queueTags } from "../shell/labels.js";
+import { call } from "../shell/session.js";
+import { channelChoices, collection, listAll, optional, shortChannel, unchanged } from "./collection.js";
+import { editEntrance, hasEntrance, install } from "./entrance.js";
+
+const MODES = ["to_queue", "simplified", "dedicated"];
+const CONFIRM_MS = 5000;
+
+/** @param {Json} settings */
+const modeOf = (settings) => MODES.find((mode) => mode in settings) ?? MODES[0];
+
+/** @param {Json} values @returns {string} */
+const chosenMode = ({ channel, mode }) => (channel === "CHANNEL_CHAT" && mode === "simplified" ? "to_queue" : mode);
+
+/** @param {Json} settings */
+function toValues(settings) {
+  const mode = modeOf(settings);
+  const { accept, ...routing } = settings[mode] ?? {};
+  return {
+    priority: 0,
+    ...settings,
+    ...routing,
+    mode,
+    accept,
+    automatic: Boolean(accept?.automatic),
+    ring_ms: accept?.manual?.ring_ms ?? 30_000,
+  };
+}
+
+/** @param {Json} values */
+function toSettings(values) {
+  const { address, channel, queues, priority, agent, ring_ms, fallback_queue, fallback_after_ms } = values;
+  const accept = values.automatic
+    ? { automatic: values.accept?.automatic ?? { confirm_ms: CONFIRM_MS } }
+    : { manual: { ring_ms } };
+  const fallback = fallback_queue ? { fallback_queue, fallback_after_ms } : {};
+  const mode = chosenMode(values);
+  if (mode !== "dedicated" && !queues.length) throw new Error(t("choose_queue"));
+  return {
+    address,
+    channel,
+    [mode]: {
+      to_queue: { queues, priority, accept },
+      simplified: { queues },
+      dedicated: { agent, accept, ...fallback },
+    }[mode],
+  };
+}
+
+/** @param {Json} row @param {Choice[]} queues @param {Choice[]} agents @returns {import("../lib/dialog.js").Question} */
+function edit(row, queues, agents) {
+  const inModes =
+    (/** @type {string[]} */ ...modes) =>
+    (/** @type {Json} */ values) =>
+      modes.includes(chosenMode(values));
+  const offers = inModes("to_queue", "dedicated");
+  return {
+    fields: [
+      field("name", { name: "address", required: true }),
+      field("channel", { type: "select", choices: channelChoices, when: () => !row }),
+      field("mode", {
+        type: "select",
+        choices: choices("mode", MODES),
+        when: ({ channel, mode }) => channel !== "CHANNEL_CHAT" || mode === "dedicated",
+      }),
+      field("queues", { type: "several", choices: queues, when: inModes("to_queue", "simplified") }),
+      field("priority", { type: "number", min: 0, max: 255, required: true, when: inModes("to_queue") }),
+      field("agent", { type: "select", choices: agents, required: true, when: inModes("dedicated") }),
+      field("fallback_queue", { ...optional(queues), when: inModes("dedicated") }),
+      field("after", {
+        name: "fallback_after_ms",
+        type: "duration",
+        when: (values) => values.mode === "dedicated" && Boolean(values.fallback_queue),
+      }),
+      field("automatic", { type: "checkbox", when: offers }),
+      field("ring_time", {
+        name: "ring_ms",
+        type: "duration",
+        required: true,
+        when: (values) => offers(values) && !values.automatic,
+      }),
+    ],
+    values: toValues(row?.settings ?? {}),
+    action: (values) =>
+      call(row ? "Admin/UpdateTouchpoint" : "Admin/CreateTouchpoint", {
+        mutation: row && unchanged(row),
+        touchpoint: row?.id,
+        settings: toSettings(values),
+      }),
+  };
+}
+
+/** @param {HTMLElement} element */
+export async function touchpoints(element) {
+  const [queues, agents] = (await Promise.all([listAll("Queues"), listAll("Agents")])).map(named);
+  await collection(element, {
+    add: "new_touchpoint",
+    load: () => listAll("Touchpoints"),
+    columns: [
+      [t("channel"), (row) => channel(shortChannel(row.settings.channel))],
+      [t("mode"), (row) => word("mode", modeOf(row.settings))],
+      [t("queues"), (row) => h("span", "tags", queueTags(toValues(row.settings).queues ?? []))],
+    ],
+    edit: (row) => edit(row, queues, agents),
+    remove: ({ id }) => call("Admin/DeleteTouchpoint", { id }),
+    actions: (row) =>
+      hasEntrance(row)
+        ? [
+            ["way_in", () => editEntrance(row, queues)],
+            ["install", () => install(row)],
+          ]
+        : [],
+  });
+}

@@ -1,0 +1,28 @@
+// The administration: one section for each kind of setting.
+
+import { h } from "../lib/dom.js";
+import { t, word } from "../lib/text.js";
+import { url } from "../shell/session.js";
+import { agents } from "./agents.js";
+import { settings, weights } from "./domain.js";
+import { hours } from "./hours.js";
+import { queues } from "./queues.js";
+import { templates } from "./templates.js";
+import { touchpoints } from "./touchpoints.js";
+import { users } from "./users.js";
+
+/** In the order in which a new account needs them. */
+const SECTIONS = { queues, agents, users, touchpoints, templates, hours, weights, settings };
+
+/** @type {View} */
+export function view(element, [wanted]) {
+  const names = /** @type {(keyof typeof SECTIONS)[]} */ (Object.keys(SECTIONS));
+  const current = names.find((name) => name === wanted) ?? names[0];
+  const links = names.map((name) =>
+    h("a", { href: url(`/admin/${name}`), "aria-current": name === current ? "page" : null }, t(name)),
+  );
+  const content = h("div", "stack", h("div", {}, h("h1", {}, t(current)), h("p", "muted", word("about", current))));
+  element.classList.add("admin");
+  element.append(h("nav", { "aria-label": t("admin") }, links), content);
+  return SECTIONS[current](content);
+}

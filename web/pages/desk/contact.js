@@ -1,0 +1,184 @@
+// The contact card, with the facts and notes of a conversation.
+
+import { h, patch, webLink } from "../lib/dom.js";
+import { coalesce } from "../lib/net.js";
+import { dateTime, moment, t, word } from "../lib/text.js";
+import { attempt, button, facts, iconButton } from "../lib/ui.js";
+import { avatar, nameOf } from "../shell/labels.js";
+import { call, directory, unlessPassing } from "../shell/session.js";
+import { addAddress, attach, detach, edit, merge } from "./contact-changes.js";
+
+/** @typedef {{summary: Summary, details: Details}} Context */
+
+/** The contact's own link, or the domain's pattern if the contact has the addresses for it. @param {Card} card */
+function ownSystem({ contact, addresses }) {
+  const filled = directory.domain.settings.contact_link.replace(/\{(\w+)\}/g, (blank, wanted) => {
+    const address = addresses.find(({ kind }) => kind === wanted);
+    return address ? encodeURIComponent(address.normal) : blank;
+  });
+  const link = contact.link || (filled.includes("{") ? "" : filled);
+  return link && webLink(link, t("open_in_system"));
+}
+
+/** @param {TextKey} title @param {Child[]} content */
+const section = (title, content) => content.length > 0 && h("section", { key: title }, h("h3", {}, t(title)), content);
+
+/** @param {string} label @param {Child} value @param {Child} [action] */
+const entry = (label, value, action) =>
+  h("div", "bar entry", h("div", "grow", h("small", {}, label), h("div", {}, value)), action);
+
+/** @param {Context} context */
+const conversationFacts = ({ summary, details }) =>
+  facts([
+    [t("subject"), details.subject],
+    [t("touchpoint"), summary.touchpoint_name],
+    [t("started"), moment(summary.started_at)],
+    [t("ended"), summary.ended_at && `${moment(summary.ended_at)} · ${word("ending", summary.ending)}`],
+    [t("agent"), summary.agent_name],
+    [t("disposition"), summary.disposition],
+    [t("source_app"), details.source_app],
+    [t("interaction"), details.interaction_id],
+    [t("page"), webLink(details.page)],
+  ]);
+
+/** @param {(conversation: string) => void} read */
+export function contactCard(read) {
+  const element = h("section", { class: "contact", "aria-label": t("contact"), tabindex: 0 });
+  let id = "";
+  let loadedFor = "";
+  /** @type {Card | undefined} */
+  let card;
+  /** @type {Context | undefined} */
+  let context;
+  /** @type {Message[]} */
+  const notes = [];
+
+  const load = coalesce(async () => {
+    card = await call("contacts/get", { id });
+    render();
+  });
+
+  /** @param {() => Promise<unknown>} change */
+  const changing = (change) => () => change().then(load);
+
+  /** A visitor's own word names no contact until an agent confirms it. @param {Card} card @param {string} name @param {string} value */
+  function suggestion({ contact, addresses, held }, name, value) {
+    const isAddress = name === "email" || name === "phone";
+    const isNew = isAddress
+      ? !addresses.some(({ typed, normal }) => typed === value || normal === value.toLowerCase())
+      : name === "name" && !contact.name;
+    const confirm = () =>
+      isAddress
+        ? attach(contact, { kind: name, address: value, touchpoint: context?.summary.touchpoint ?? "" })
+        : call("contacts/update", { ...contact, name: value, properties: held?.properties });
+    return entry(
+      name === "name" ? t("name") : word("address", name),
+      value,
+      held && isNew && button(t("confirm"), changing(confirm)),
+    );
+  }
+
+  function render() {
+    const known = card;
+    if (!known) return;
+    const { contact, addresses, held } = known;
+    const data = Object.entries(context?.details.data ?? {});
+    const former = held?.former.filter((one) => one.id !== context?.summary.id) ?? [];
+    patch(
+      element,
+      h(
+        "section",
+        {},
+        h(
+          "div",
+          "bar",
+          avatar(contact),
+          h("div", "grow", h("h2", {}, nameOf(contact)), ownSystem(known)),
+          held &&
+            iconButton(
+              "edit",
+              t("edit_contact"),
+              changing(() => edit(known)),
+            ),
+        ),
+        addresses.map((address) =>
+          entry(
+            word("address", address.kind),
+            address.typed,
+            held &&
+              iconButton(
+                "close",
+                `${t("remove")} ${address.typed}`,
+                changing(() => detach(contact, address)),
+              ),
+          ),
+        ),
+        held && [
+          Object.entries(held.properties).map(([name, value]) => entry(name, value)),
+          h(
+            "div",
+            "tags",
+            button(
+              t("add_address"),
+              changing(() => addAddress(contact)),
+            ),
+            button(
+              t("merge"),
+              changing(() => merge(contact)),
+            ),
+          ),
+        ],
+      ),
+      section(
+        "typed_by_visitor",
+        Object.entries(context?.details.form ?? {})
+          .filter(([, value]) => value)
+          .map(([name, value]) => suggestion(known, name, value)),
+      ),
+      context && section("conversation", [conversationFacts(context)]),
+      data.length > 0 && section("site_data", [facts(data)]),
+      section(
+        "notes",
+        notes.map((note) => entry(`${note.name} · ${moment(note.sent_at)}`, note.text || note.file?.name)),
+      ),
+      section(
+        "former_conversations",
+        former.map((one) =>
+          h(
+            "button",
+            { class: "former", key: one.id, onclick: () => read(one.id) },
+            h("span", "clip", one.subject || one.preview || one.touchpoint_name),
+            h("small", {}, [dateTime(one.started_at), one.disposition].filter(Boolean).join(" · ")),
+          ),
+        ),
+      ),
+      section(
+        "merged_contacts",
+        (held?.merged ?? []).map((one) =>
+          entry(
+            "",
+            nameOf(one),
+            button(
+              t("split"),
+              changing(() => call("contacts/split", { id: one.id })),
+            ),
+          ),
+        ),
+      ),
+    );
+  }
+
+  return {
+    element,
+    /** @param {Message[]} more */
+    addNotes: (more) => notes.push(...more),
+    /** @param {string} contact @param {Context} [within] */
+    show(contact, within) {
+      [id, context] = [contact, within];
+      const state = `${contact} ${within?.summary.owner} ${within?.summary.name}`;
+      if (state !== loadedFor || !card) attempt(() => load().catch(unlessPassing));
+      loadedFor = state;
+      render();
+    },
+  };
+}

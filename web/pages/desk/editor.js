@@ -1,0 +1,97 @@
+// Replies and notes. A refused text returns to its draft.
+
+import { composer, restoreDraft } from "../lib/composer.js";
+import { h } from "../lib/dom.js";
+import { Problem, sleep } from "../lib/net.js";
+import { outbox } from "../lib/outbox.js";
+import { inTab } from "../lib/storage.js";
+import { t } from "../lib/text.js";
+import { attempt, button, explain, iconButton, toast } from "../lib/ui.js";
+import { call, desk, directory, emit, on, url } from "../shell/session.js";
+import { chooseTemplate } from "./templates.js";
+
+const FLUSH_MS = 10_000;
+
+/** @param {{conversation?: string, note?: boolean}} message */
+export const draftKey = ({ conversation, note }) => `${note ? "note" : "draft"}.${directory.user.id}.${conversation}`;
+
+export const sending = outbox(`outbox.${directory.user.id}.${directory.domain.id}`, {
+  send: (message) => call("conversations/send", message),
+  refused(message, problem) {
+    restoreDraft(draftKey(message), message.text);
+    emit("refused", { message, problem });
+    const path = `/desk/${message.conversation}`;
+    if (location.pathname !== path)
+      toast(`${t("not_sent")} ${explain(problem)} `, h("a", { href: url(path) }, t("open")));
+  },
+});
+
+/** @param {string} conversation @param {import("./reader.js").Reader} reader @param {AbortSignal} signal */
+export function editor(conversation, reader, signal) {
+  let note = false;
+  const waiting = () => sending.waiting.filter((message) => message.conversation === conversation);
+  const modes = [false, true].map((isNote) =>
+    button(
+      t(isNote ? "note" : "reply"),
+      () => {
+        switchTo(isNote);
+        box.field.focus();
+      },
+      { keys: isNote ? "Alt+O" : "Alt+M" },
+    ),
+  );
+
+  async function insertTemplate() {
+    const one = desk.work.find(({ id }) => id === conversation);
+    if (one && reader.news) box.insert(await chooseTemplate(one, reader.news.details));
+  }
+
+  const box = composer({
+    text: t,
+    tools: [h("div", "segments", modes), iconButton("template", t("templates"), insertTemplate, "Alt+P")],
+    send: (content) => void reader.thread.expect(sending.add({ ...content, conversation, note })),
+  });
+
+  /** @param {boolean} isNote */
+  function switchTo(isNote, problem = "") {
+    note = isNote;
+    for (const [at, mode] of modes.entries()) mode.ariaPressed = String(Boolean(at) === note);
+    box.element.classList.toggle("note", note);
+    box.load(draftKey({ conversation, note }), t(note ? "write_note" : "write_reply"), problem);
+  }
+
+  box.field.addEventListener("keydown", (event) => {
+    if (event.key !== "/" || box.field.value) return;
+    event.preventDefault();
+    attempt(insertTemplate);
+  });
+  on(
+    ["refused"],
+    ({ message, problem }) => {
+      if (message.conversation !== conversation) return;
+      reader.thread.forget(message.id);
+      switchTo(Boolean(message.note), `${t("not_sent")} ${explain(problem)}`);
+    },
+    signal,
+  );
+  for (const message of waiting()) reader.thread.expect(message);
+  switchTo(false);
+  box.element.hidden = true;
+
+  return {
+    element: box.element,
+    isUnsent: () => Boolean(inTab.get(draftKey({ conversation, note }))?.trim()) || waiting().length > 0,
+    /** A draft stays visible after the right to send it has gone. @param {boolean} mayWrite */
+    show(mayWrite) {
+      modes[0].hidden = reader.news?.summary.origin === "external";
+      if (modes[0].hidden && !note) switchTo(true);
+      box.element.hidden = !mayWrite && !box.field.value.trim();
+    },
+    /** A last message must arrive before the conversation ends or moves. */
+    async flushed() {
+      for (const until = Date.now() + FLUSH_MS; waiting().length; await sleep(20)) {
+        if (Date.now() > until) throw new Problem({});
+      }
+    },
+  };
+}

@@ -1,0 +1,62 @@
+// The desk: lists, the open conversation, its contact.
+
+import { h, patch } from "../lib/dom.js";
+import { t } from "../lib/text.js";
+import { button, empty } from "../lib/ui.js";
+import { command, desk, on, url } from "../shell/session.js";
+import { lists } from "./lists.js";
+import { workspace } from "./workspace.js";
+
+/** @type {View} */
+export function view(element, [first = ""], signal) {
+  let selected = "";
+  let closing = new AbortController();
+  /** @type {Set<string>} */
+  let known = new Set();
+  const stage = h("div", { class: "stage", tabindex: -1 });
+  const idle = h("div", "idle");
+  const side = lists(() => selected, open, signal);
+
+  /** @param {string} id */
+  function open(id, takesFocus = true) {
+    closing.abort();
+    closing = new AbortController();
+    selected = id;
+    history.replaceState(null, "", url(id ? `/desk/${id}` : "/desk"));
+    element.classList.toggle("reading", Boolean(id));
+    stage.replaceChildren(id ? workspace(id, { back: () => open(""), next }, closing.signal) : idle);
+    side.show();
+    if (takesFocus) (id ? stage : side.element).focus();
+  }
+
+  function next() {
+    const others = desk.work.filter(({ id }) => id !== selected);
+    open((others.find(({ unread }) => unread) ?? others[0])?.id ?? "");
+  }
+
+  function follow() {
+    const fresh = desk.work.find(({ id }) => !known.has(id));
+    known = new Set(desk.work.map(({ id }) => id));
+    // Not on a phone, where the conversation would replace the lists.
+    if (fresh && !selected && stage.checkVisibility()) open(fresh.id, false);
+    const away = desk.status === "here" && desk.presence !== "available";
+    patch(
+      idle,
+      away
+        ? empty(
+            "history",
+            t("not_available"),
+            button(t("become_available"), () => command("SetPresence", { intent: { available: {} } }), {
+              look: "primary",
+            }),
+          )
+        : empty("chat", t("ready"), h("p", {}, t("ready_text"))),
+    );
+  }
+
+  signal.addEventListener("abort", () => closing.abort());
+  on(["desk"], follow, signal);
+  element.append(h("h1", "unseen", t("desk")), side.element, stage);
+  open(first, Boolean(first));
+  follow();
+}

@@ -1,0 +1,123 @@
+// The open conversation at a desk, with the actions of its stage.
+
+import { focus, h, patch } from "../lib/dom.js";
+import { Problem } from "../lib/net.js";
+import { t } from "../lib/text.js";
+import { button, explain } from "../lib/ui.js";
+import { command, desk, directory, on, socket } from "../shell/session.js";
+import { play } from "../shell/sounds.js";
+import { editor } from "./editor.js";
+import { inbox } from "./lists.js";
+import { Reader } from "./reader.js";
+import { transfer } from "./transfer.js";
+import { wrapUp } from "./wrap-up.js";
+
+/** @param {string} id @param {{back(): void, next(): void}} go @param {AbortSignal} signal */
+export function workspace(id, go, signal) {
+  const reader = new Reader(id, signal);
+  const writing = editor(id, reader, signal);
+  /** @type {HTMLElement | undefined} */
+  let wrapping;
+  /** The agent has given the conversation up, so the next one opens when it is gone. */
+  let leaving = false;
+  let seen = 0;
+  let shown = "";
+
+  /** @param {string} method @param {object} input */
+  async function leave(method, input = {}) {
+    await writing.flushed();
+    const receipt = await command(method, { conversation: reader.news?.summary.routing, ...input });
+    leaving = true;
+    if (!signal.aborted) show();
+    return receipt;
+  }
+
+  /** @param {Summary} one */
+  const actions = (one) => [
+    one.queue &&
+      one.channel === "digital_connect" &&
+      button(t("send_back"), () => leave("Transfer", { target: { inbox: one.queue } }), {
+        icon: "inbox",
+        look: "shrinks",
+      }),
+    button(t("transfer"), () => transfer(one, (target) => leave("Transfer", { target })), {
+      icon: "transfer",
+      look: "shrinks",
+      keys: "Alt+T",
+    }),
+    button(t("end"), () => leave("EndContact"), { icon: "check", keys: "Alt+W" }),
+  ];
+
+  /** The stage of a conversation that is not the agent's. @param {Summary | undefined} one */
+  function standing(one) {
+    if (one?.stage === "inbox") {
+      const assign = button(t("assign"), () => command("Assign", { conversation: one.routing }), { look: "primary" });
+      return h("p", "notice calm", t(reader.problem ? "assign_to_read" : "previewing"), assign);
+    }
+    const problem =
+      reader.problem ??
+      new Problem({ reason: one?.stage === "ended" ? "ENDED" : "NOT_OWNER", about: one?.owner && one.agent_name });
+    return h("p", "notice", explain(problem), writing.isUnsent() && ` ${t("draft_kept")}`, button(t("next"), go.next));
+  }
+
+  function show() {
+    if (!reader.news && !reader.problem) return;
+    const listed = reader.problem?.about ? undefined : inbox.rows.find((row) => row.id === id);
+    const one = reader.problem ? listed : reader.news?.summary;
+    const mine = one?.owner === directory.agent ? one : undefined;
+    if (!mine && leaving && !writing.isUnsent()) return go.next();
+    const hadFocus = reader.element.parentElement?.contains(document.activeElement);
+    const here = desk.status === "here" || desk.status === "connecting";
+    if (one && reader.problem) reader.showTitle(one);
+    patch(reader.actions, here && mine?.stage === "assigned" && actions(mine));
+    patch(reader.notice, !mine && standing(one));
+    writing.show(here && mine?.stage === "assigned");
+    if (mine?.stage === "wrapping")
+      wrapping ??= reader.foot.appendChild(
+        wrapUp(
+          mine,
+          () => reader.news?.summary.wrap_up_until,
+          (input) => leave("Complete", input),
+          signal,
+        ),
+      );
+    if (wrapping) wrapping.hidden = !mine || !here;
+    const stage = `${one?.stage} ${Boolean(mine)}`;
+    const typing = document.activeElement instanceof HTMLTextAreaElement && document.activeElement.checkVisibility();
+    if (hadFocus && stage !== shown && !typing) {
+      // Never a button but Assign: a space that is being typed would press it.
+      const controls = reader.middle.querySelectorAll(".notice .primary, .foot select, .foot textarea");
+      focus([...controls].find((control) => control.checkVisibility()) ?? reader.element.parentElement);
+    }
+    shown = stage;
+    if (mine && here && !document.hidden && reader.thread.last > seen) {
+      seen = reader.thread.last;
+      socket.send({ type: "seen", conversation: id, number: seen });
+    }
+  }
+
+  reader.onchange = (fresh) => {
+    if (fresh.some(({ event }) => event === "transfer_failed")) leaving = false;
+    if (desk.status === "here" && fresh.some(({ author }) => author === "customer")) play("answer");
+    show();
+  };
+  on(
+    ["desk"],
+    () => {
+      const one = desk.work.find((other) => other.id === id);
+      if (one) reader.showSummary(one);
+    },
+    signal,
+  );
+  on(["desk", "refused", "second"], show, signal);
+  on(
+    ["directory"],
+    () => {
+      seen = 0;
+    },
+    signal,
+  );
+  reader.before.append(button(t("back"), go.back, { icon: "back", look: "icon" }));
+  reader.foot.append(writing.element);
+  return reader.element;
+}

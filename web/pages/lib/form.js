@@ -1,0 +1,142 @@
+// Forms from a list of fields.
+
+import { focus, h } from "./dom.js";
+import { parseDuration, writeDuration } from "./duration.js";
+import { t } from "./text.js";
+import { button, iconButton } from "./ui.js";
+
+/** @typedef {{element: HTMLElement, read(): Json}} Control */
+
+let lastId = 0;
+
+/** A field whose label is the text of its name. @param {TextKey} name @param {Partial<Field>} [more] @returns {Field} */
+export const field = (name, more) => ({ name, label: t(name), ...more });
+
+/** @param {Field} field @param {HTMLElement} input @param {() => Json} read @returns {Control} */
+function labelled({ label, hint, required, type }, input, read) {
+  input.id = `field-${++lastId}`;
+  input.toggleAttribute("required", Boolean(required));
+  if (hint) input.setAttribute("aria-describedby", `${input.id}-hint`);
+  const parts = [h("label", { for: input.id }, label), input, hint && h("small", { id: `${input.id}-hint` }, hint)];
+  return { element: h("fieldset", { class: `field is-${type ?? "text"}`, role: "none" }, parts), read };
+}
+
+/** @param {Field} field @param {Child[]} children */
+const group = ({ label, hint, type }, ...children) =>
+  h("fieldset", `field is-${type}`, h("legend", {}, label), hint && h("small", {}, hint), children);
+
+/** @type {Record<string, (field: Field, value: Json) => Control>} */
+const CONTROLS = {
+  text(field, value) {
+    const { type = "text", min, max, autocomplete = "off" } = field;
+    const input = h("input", { type, min, max, autocomplete, value });
+    const number = () => (input.value === "" ? null : input.valueAsNumber);
+    return labelled(
+      field,
+      input,
+      type === "number" ? number : () => (type === "password" ? input.value : input.value.trim()),
+    );
+  },
+  duration(field, value) {
+    const input = h("input", { value: writeDuration(value) });
+    input.oninput = () => input.setCustomValidity(Number.isNaN(parseDuration(input.value)) ? t("bad_duration") : "");
+    return labelled(field, input, () => parseDuration(input.value));
+  },
+  checkbox(field, value) {
+    const input = h("input", { type: "checkbox", checked: Boolean(value) });
+    return labelled(field, input, () => input.checked);
+  },
+  textarea(field, value) {
+    const input = h("textarea", { rows: 3, value });
+    return labelled(field, input, () => input.value.trim());
+  },
+  lines(field, value) {
+    const { element, read } = CONTROLS.textarea({ hint: t("one_per_line"), ...field }, value?.join("\n"));
+    return {
+      element,
+      read: () => [
+        ...new Set(
+          String(read())
+            .split(/\s*\n\s*/)
+            .filter(Boolean),
+        ),
+      ],
+    };
+  },
+  select(field, value) {
+    const known = field.choices ?? [];
+    // A value that was set through the API stays.
+    const all = value && !known.some(([one]) => one === value) ? [...known, [value, value]] : known;
+    const input = h(
+      "select",
+      {},
+      all.map(([one, label]) => h("option", { value: one, selected: one === value }, label)),
+    );
+    return labelled(field, input, () => input.value);
+  },
+  several(field, value) {
+    // In the order of choosing, which is that of preference.
+    const chosen = new Set(value);
+    const box = (/** @type {Choice} */ [one, label]) =>
+      h(
+        "label",
+        {},
+        h("input", {
+          type: "checkbox",
+          checked: chosen.has(one),
+          onchange: () => chosen.delete(one) || chosen.add(one),
+        }),
+        label,
+      );
+    return { element: group(field, h("div", "boxes", field.choices?.map(box))), read: () => [...chosen] };
+  },
+  rows(field, value) {
+    /** @type {Set<Control>} */
+    const rows = new Set();
+    const more = button(t("add"), () => focus(add({}).querySelector("input, select, textarea")), { icon: "plus" });
+    const element = group(field, more);
+    /** @param {Json} values */
+    function add(values) {
+      const row = fields(field.fields ?? [], values);
+      const line = h(
+        "div",
+        "row",
+        row.element,
+        iconButton("close", t("remove"), () => {
+          rows.delete(row);
+          line.remove();
+          more.focus();
+        }),
+      );
+      rows.add(row);
+      more.before(line);
+      return line;
+    }
+    for (const values of value ?? []) add(values);
+    return { element, read: () => [...rows].map((row) => row.read()) };
+  },
+};
+
+/**
+ * Values without a field pass through.
+ * @param {Field[]} list @param {Json} values @returns {Control}
+ */
+export function fields(list, values = {}) {
+  const controls = list.map((field) => (CONTROLS[field.type ?? ""] ?? CONTROLS.text)(field, values[field.name]));
+  const read = () => ({ ...values, ...Object.fromEntries(list.map(({ name }, at) => [name, controls[at].read()])) });
+  function reveal() {
+    const now = read();
+    for (const [at, { when }] of list.entries()) {
+      for (const name of ["hidden", "disabled"]) controls[at].element.toggleAttribute(name, when?.(now) === false);
+    }
+  }
+  reveal();
+  return {
+    element: h(
+      "div",
+      { class: "fields", onchange: reveal },
+      controls.map(({ element }) => element),
+    ),
+    read,
+  };
+}

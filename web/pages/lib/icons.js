@@ -1,0 +1,39 @@
+const PATHS = {
+  chat: "M6 4h12a3 3 0 0 1 3 3v7a3 3 0 0 1-3 3h-7l-5 4v-4a3 3 0 0 1-3-3V7a3 3 0 0 1 3-3z",
+  app: "M8 3h8a2 2 0 0 1 2 2v14a2 2 0 0 1-2 2H8a2 2 0 0 1-2-2V5a2 2 0 0 1 2-2zM11 17.5h2",
+  voice: "M4 14v-2a8 8 0 0 1 16 0v2M4 14h3v6H4zM17 14h3v6h-3z",
+  email: "M3 5h18v14H3zM3 6l9 7 9-7",
+  live: "M5 20v-7M12 20V4M19 20V9",
+  history: "M12 3a9 9 0 1 0 .01 0zM12 7v5l4 2",
+  person: "M12 4a4 4 0 1 0 .01 0zM4.5 21c.5-4 3.5-6 7.5-6s7 2 7.5 6",
+  admin: "M3 7h10M19 7h2M3 17h2M11 17h10M16 4a3 3 0 1 0 .01 0zM8 14a3 3 0 1 0 .01 0z",
+  send: "M12 19V5M6 11l6-6 6 6",
+  file: "M17 8v8a5 5 0 0 1-10 0V6.5a3.3 3.3 0 0 1 6.6 0V16a1.6 1.6 0 0 1-3.2 0V8",
+  template: "M5 4h14v16H5zM9 9h6M9 13h6M9 16.5h2",
+  transfer: "M4 8h15l-4-4M20 16H5l4 4",
+  inbox: "M3 13l3-8h12l3 8v6H3zM3 13h5l1 3h6l1-3h5",
+  check: "M5 13l4 4L19 7",
+  close: "M6 6l12 12M18 6L6 18",
+  bin: "M4 7h16M9 7V4h6v3M6 7l1 13h10l1-13",
+  plus: "M12 5v14M5 12h14",
+  back: "M15 5l-7 7 7 7",
+  down: "M5 9l7 7 7-7",
+  filter: "M4 6h16M7 12h10M10 18h4",
+  flag: "M6 21V4h12l-3 4.5 3 4.5H6",
+  download: "M12 4v11M7 11l5 5 5-5M5 20h14",
+  copy: "M9 9h11v11H9zM5 15H4V4h11v1",
+  edit: "M4 20l1-5L16 4l4 4L9 19z",
+  muted: "M4 9h3l5-4v14l-5-4H4zM16 9l5 6M21 9l-5 6",
+};
+
+/** @typedef {keyof typeof PATHS} Icon */
+
+/** @param {Icon} name */
+export function icon(name) {
+  const [svg, path] = ["svg", "path"].map((tag) => document.createElementNS("http://www.w3.org/2000/svg", tag));
+  svg.setAttribute("viewBox", "0 0 24 24");
+  svg.setAttribute("aria-hidden", "true");
+  path.setAttribute("d", PATHS[name]);
+  svg.append(path);
+  return svg;
+}

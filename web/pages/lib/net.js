@@ -1,0 +1,118 @@
+// Calls and the socket.
+
+/** The server sends something every 3 s. */
+const SILENCE_MS = 10_000;
+const CALL_MS = 15_000;
+/** The slowest line that an upload waits for. */
+const BYTES_PER_MS = 100;
+
+export class Problem extends Error {
+  /** @param {Partial<Refusal>} refusal */
+  constructor({ reason = "OFFLINE", message = "", about = "" }, status = 503, waitMs = 0) {
+    super(message);
+    this.reason = reason;
+    this.about = about;
+    /** The same request may succeed later. */
+    this.passing = status > 500 || status === 429;
+    this.waitMs = waitMs;
+  }
+
+  /** @param {unknown} error */
+  static of(error) {
+    return error instanceof Problem
+      ? error
+      : new Problem({ reason: "", message: error instanceof Error ? error.message : String(error) }, 400);
+  }
+}
+
+/** 128 random bits. `randomUUID` is missing on pages that are framed by http. */
+export const randomId = () =>
+  Array.from(crypto.getRandomValues(new Uint8Array(16)), (byte) => byte.toString(16).padStart(2, "0")).join("");
+
+/** A growing pause, spread so that browsers do not come back together. @param {number} attempt */
+export const backOff = (attempt) => Math.min(200 * 2 ** attempt, 3000) * (0.5 + Math.random());
+
+/** @param {number} ms */
+export const sleep = (ms) => new Promise((wake) => setTimeout(wake, ms));
+
+/** @param {string} path @param {unknown} input @param {Fields} headers @returns {Promise<Json>} JSON, or a file's blob */
+export async function post(path, input, headers = {}, patienceMs = CALL_MS) {
+  const body = JSON.stringify(input, (_, value) =>
+    typeof value === "string" ? value.replace(/\p{Surrogate}/gu, "\ufffd") : value,
+  );
+  try {
+    const signal = AbortSignal.timeout(Math.ceil(patienceMs + body.length / BYTES_PER_MS));
+    const response = await fetch(path, { method: "POST", body, headers, signal });
+    if (response.ok) return await (response.headers.has("content-disposition") ? response.blob() : response.json());
+    const refusal = await response.json().catch(() => ({ reason: "", message: `HTTP ${response.status}` }));
+    throw new Problem(refusal, response.status, 1000 * Number(response.headers.get("retry-after")));
+  } catch (error) {
+    throw error instanceof Problem ? error : new Problem({});
+  }
+}
+
+/**
+ * A socket that reconnects until it is closed.
+ * @param {string} path
+ * @param {{open(): void, message(message: Json): void, lost(): void}} on
+ */
+export function connect(path, on) {
+  /** @type {WebSocket} */
+  let socket;
+  let timer = 0;
+  let attempt = 0;
+  const after = (/** @type {number} */ ms, /** @type {() => void} */ then) => {
+    clearTimeout(timer);
+    timer = setTimeout(then, ms);
+  };
+  function close() {
+    clearTimeout(timer);
+    socket.onopen = socket.onmessage = socket.onclose = null;
+    socket.close();
+  }
+  function lose() {
+    close();
+    after(backOff(attempt++), dial);
+    on.lost();
+  }
+  function dial() {
+    socket = new WebSocket(location.origin.replace("http", "ws") + path);
+    after(SILENCE_MS, lose);
+    socket.onopen = on.open;
+    socket.onclose = lose;
+    socket.onmessage = ({ data }) => {
+      after(SILENCE_MS, lose);
+      const message = JSON.parse(data);
+      if (message.type) on.message(message);
+      else attempt = 0;
+    };
+  }
+  dial();
+  return {
+    close,
+    send: (/** @type {unknown} */ message) =>
+      socket.readyState === WebSocket.OPEN && socket.send(JSON.stringify(message)),
+  };
+}
+
+/**
+ * Runs one `work` at a time; calls meanwhile lead to one more run, so the last result is never stale.
+ * @param {() => Promise<unknown>} work
+ */
+export function coalesce(work) {
+  let running = false;
+  let wanted = false;
+  return async () => {
+    wanted = true;
+    if (running) return;
+    running = true;
+    try {
+      while (wanted) {
+        wanted = false;
+        await work();
+      }
+    } finally {
+      running = false;
+    }
+  };
+}

@@ -1,0 +1,48 @@
+// Texts in the page's language, and formats of times and sizes.
+
+export const language = document.documentElement.lang;
+
+/** @type {typeof import("../texts/en.js")} */
+export const texts = await import(`../texts/${language}.js`);
+
+/** @param {string} text @param {Record<string, unknown>} values */
+export const fill = (text, values = {}) => text.replace(/\{(\w+)\}/g, (blank, name) => String(values[name] ?? blank));
+
+/** @param {TextKey} key @param {Record<string, unknown>} [values] */
+export const t = (key, values) => fill(texts.staff[key], values);
+
+/**
+ * The text for a value from the server, such as a stage.
+ * @param {string} group @param {string} value @param {string} otherwise
+ */
+export const word = (group, value, otherwise = value) =>
+  /** @type {Fields} */ (texts.staff)[`${group}.${value}`] ?? otherwise;
+
+/** @param {string} group @param {string[]} values @returns {Choice[]} */
+export const choices = (group, values) => values.map((value) => [value, word(group, value)]);
+
+/** Lower case without accents, for searches. @param {string} text */
+export const fold = (text) => text.normalize("NFD").replace(/\p{M}/gu, "").toLowerCase().trim();
+
+const locale = navigator.languages.find((wish) => wish.startsWith(language) && /^[a-z-]+$/i.test(wish)) ?? language;
+const clock = new Intl.DateTimeFormat(locale, { timeStyle: "short" });
+export const dateTime = new Intl.DateTimeFormat(locale, { dateStyle: "medium", timeStyle: "short" }).format;
+
+/** The time, with the date unless it is today's. @param {number} at */
+export const moment = (at) =>
+  new Date(at).toDateString() === new Date().toDateString() ? clock.format(at) : dateTime(at);
+
+/** A duration in its largest unit, or its two largest. @param {number | null | undefined} ms */
+export function span(ms, precise = false) {
+  if (ms == null) return "–";
+  const s = Math.max(0, Math.round(ms / 1000));
+  const counts = [s / 86400, (s / 3600) % 24, (s / 60) % 60, s % 60].map(Math.floor);
+  const first = counts.findIndex((count, at) => count > 0 || at === 3);
+  return counts
+    .map((count, at) => `${count} ${["d", "h", "min", "s"][at]}`)
+    .slice(first, first + (precise && counts[first + 1] ? 2 : 1))
+    .join(" ");
+}
+
+/** @param {number} bytes */
+export const size = (bytes) => (bytes < 1e6 ? `${Math.ceil(bytes / 1e3)} kB` : `${(bytes / 1e6).toFixed(1)} MB`);

@@ -1,0 +1,147 @@
+// The messages of a thread, for the desk and the widget. It only appends, so screen readers announce each once.
+
+import { h, webLink } from "./dom.js";
+import { icon } from "./icons.js";
+import { moment, size } from "./text.js";
+
+/** Messages of one author this close together share a heading. */
+const GROUP_MS = 120_000;
+
+/** @param {string} text */
+const linked = (text) =>
+  text.split(/(https?:\/\/[^\s<>"]*[^\s<>".,;:!?)])/i).map((part, at) => (at % 2 ? webLink(part) : part));
+
+/**
+ * @typedef {object} Side
+ * @property {boolean} isCustomer
+ * @property {string} label
+ * @property {(message: Message) => string} author
+ * @property {(message: Message) => string} event
+ * @property {(message: Message) => Promise<string>} fileUrl
+ * @property {(state: "sending" | "sent" | "delivered" | "read" | "failed") => string} state
+ */
+
+export class Thread {
+  last = 0;
+  /** @type {Message | undefined} */
+  #previous;
+  /** @type {Map<string, HTMLElement>} */
+  #pending = new Map();
+  /** The receipts of the reader's own side. @type {Map<number, HTMLElement>} */
+  #receipts = new Map();
+  #atEnd = true;
+
+  /** @param {Side} side */
+  constructor(side) {
+    this.side = side;
+    this.intro = h("div", "intro");
+    this.log = h("div", { role: "log", "aria-label": side.label });
+    this.tail = h("div");
+    const content = h("div", "content", this.intro, this.log, this.tail);
+    const element = h("div", { class: "thread", tabindex: 0, role: "group", "aria-label": side.label }, content);
+    let top = 0;
+    element.onscroll = () => {
+      const near = element.scrollHeight - element.scrollTop - element.clientHeight < 40;
+      this.#atEnd = near || (this.#atEnd && element.scrollTop >= top);
+      top = element.scrollTop;
+    };
+    const follow = new ResizeObserver(() => this.#atEnd && element.scrollTo(0, element.scrollHeight));
+    follow.observe(content);
+    follow.observe(element);
+    this.element = element;
+  }
+
+  clear() {
+    this.log.replaceChildren();
+    this.#receipts.clear();
+    this.last = 0;
+    this.#previous = undefined;
+  }
+
+  /** Shows a message until the server's copy comes. @param {Outgoing} message */
+  expect({ id, text, file, note }) {
+    const element = h(
+      "div",
+      `message own pending ${note ? "note" : ""}`,
+      h("div", { class: "bubble", dir: "auto" }, file?.name ?? text),
+      h("div", "receipt", this.side.state("sending")),
+    );
+    this.#pending.set(id, element);
+    this.#atEnd = true;
+    this.tail.append(element);
+  }
+
+  /** @param {string} id */
+  forget(id) {
+    this.#pending.get(id)?.remove();
+    this.#pending.delete(id);
+  }
+
+  /** @param {Message[]} messages */
+  add(messages) {
+    for (const message of messages.filter(({ number }) => number > this.last)) {
+      this.forget(message.sender_id);
+      this.log.append(message.event ? this.#event(message) : this.#message(message));
+      this.last = message.number;
+      this.#previous = message;
+    }
+  }
+
+  /** Each state shows under the last message that has it. @param {number} delivered @param {number} read */
+  showReceipts(delivered, read) {
+    let later = "";
+    for (const [number, element] of [...this.#receipts].reverse()) {
+      const state = number <= read ? "read" : number <= delivered ? "delivered" : "sent";
+      element.textContent = state === later ? "" : this.side.state(state);
+      later = state;
+    }
+  }
+
+  /** @param {Message} message */
+  #event(message) {
+    if (message.about) {
+      this.#receipts.get(message.about)?.replaceChildren(h("span", "bad", this.side.state("failed")));
+      this.#receipts.delete(message.about);
+    }
+    return h("p", "event", this.side.event(message));
+  }
+
+  /** @param {Message} message */
+  #message(message) {
+    const own = (message.author === "customer") === this.side.isCustomer;
+    const author = this.side.author(message);
+    const before = this.#previous;
+    const grouped =
+      before?.author === message.author &&
+      this.side.author(before) === author &&
+      message.sent_at - before.sent_at < GROUP_MS;
+    const receipt = h("div", { class: "receipt", "aria-live": "off" });
+    if (own && message.kind === "text") this.#receipts.set(message.number, receipt);
+    return h(
+      "div",
+      `message ${message.kind} ${own ? "own" : ""}`,
+      !grouped &&
+        h("div", "by", h("bdi", {}, author), " ", message.kind !== "earlier" && h("time", {}, moment(message.sent_at))),
+      h("div", { class: "bubble", dir: "auto" }, this.#file(message), linked(message.text)),
+      receipt,
+    );
+  }
+
+  /** @param {Message} message */
+  #file(message) {
+    const { file } = message;
+    if (!file) return null;
+    const note = h("small", {}, size(file.size));
+    /** @param {(url: string) => void} use */
+    const load = (use) => this.side.fileUrl(message).then(use, () => note.replaceChildren(this.side.state("failed")));
+    const onclick = () => load((href) => h("a", { href, download: file.name }).click());
+    const button = h(
+      "button",
+      { type: "button", class: "attachment", onclick },
+      h("span", {}, icon("download"), file.name, note),
+    );
+    if (file.media_type.startsWith("image/"))
+      load((src) => button.prepend(h("img", { src, alt: "", loading: "lazy" })));
+    return button;
+  }
+}

@@ -1,0 +1,94 @@
+// Finding, making and erasing contacts.
+
+import { contactCard } from "../desk/contact.js";
+import { reachOut } from "../desk/outbound.js";
+import { readInDialog } from "../desk/reader.js";
+import { ask } from "../lib/dialog.js";
+import { h, patch } from "../lib/dom.js";
+import { field } from "../lib/form.js";
+import { coalesce } from "../lib/net.js";
+import { t, word } from "../lib/text.js";
+import { attempt, button, iconButton, table } from "../lib/ui.js";
+import { nameOf } from "../shell/labels.js";
+import { call, directory, navigate, url } from "../shell/session.js";
+
+const KINDS = ["email", "phone", "id"];
+let query = "";
+
+const toList = () => navigate(url("/contacts"));
+
+const create = () =>
+  ask(t("new_contact"), {
+    fields: [field("name", { required: true }), ...KINDS.map((name) => ({ name, label: word("address", name) }))],
+    action: async (values) => navigate(url(`/contacts/${(await call("contacts/create", values)).id}`)),
+  });
+
+/** @param {HTMLElement} element @param {string} id */
+function showOne(element, id) {
+  const card = contactCard(readInDialog);
+  const erase = () =>
+    ask(t("erase"), {
+      text: t("erase_text"),
+      verb: t("erase"),
+      danger: true,
+      action: () => call("contacts/erase", { id }).then(toList),
+    });
+  element.append(
+    h(
+      "div",
+      "bar heading",
+      iconButton("back", t("back"), toList),
+      h("h1", "grow", t("contact")),
+      directory.user.role === "administrator" && button(t("erase"), erase),
+      directory.agent &&
+        directory.apps.length > 0 &&
+        button(t("new_conversation"), () => reachOut(id), { look: "primary" }),
+    ),
+    h("div", "card narrow", card.element),
+  );
+  card.show(id);
+}
+
+/** @type {View} */
+export function view(element, [id]) {
+  if (id) return showOne(element, id);
+  const input = h("input", {
+    type: "search",
+    class: "narrow",
+    value: query,
+    placeholder: t("search_contacts"),
+    "aria-label": t("search_contacts"),
+    oninput: () => attempt(search),
+  });
+  const results = h("div");
+  const search = coalesce(async () => {
+    query = input.value;
+    /** @type {Card[]} */
+    const found = await call("contacts/search", { query });
+    const rows = found.map(({ contact, addresses }) => ({ ...contact, addresses }));
+    patch(
+      results,
+      table(
+        t("contacts"),
+        rows,
+        [
+          [t("name"), (row) => h("a", { href: url(`/contacts/${row.id}`) }, nameOf(row))],
+          [t("address"), (row) => row.addresses.map(({ typed }) => typed).join(" · ")],
+        ],
+        t(query ? "no_match" : "type_to_search"),
+      ),
+    );
+  });
+  element.append(
+    h(
+      "div",
+      "bar heading",
+      h("h1", "grow", t("contacts")),
+      button(t("new_contact"), create, { icon: "plus", look: "primary" }),
+    ),
+    input,
+    results,
+  );
+  input.focus();
+  return search();
+}

@@ -1,0 +1,122 @@
+// The user's own settings, password and sessions.
+
+import { ask, dialog, form } from "../lib/dialog.js";
+import { h, patch } from "../lib/dom.js";
+import { field } from "../lib/form.js";
+import { inBrowser } from "../lib/storage.js";
+import { choices, dateTime, language, t } from "../lib/text.js";
+import { button, facts } from "../lib/ui.js";
+import { call, command, desk, directory, socket, url } from "./session.js";
+import { enabledSounds, TUNES } from "./sounds.js";
+
+/** @type {[TextKey, string][]} */
+const SHORTCUTS = [
+  ["accept", "A"],
+  ["reject", "R"],
+  ["search", "K"],
+  ["assigned_to_you", "J"],
+  ["inbox", "B"],
+  ["reply", "M"],
+  ["note", "O"],
+  ["templates", "P"],
+  ["transfer", "T"],
+  ["end", "W"],
+];
+
+async function signOut() {
+  // A forced presence must not prevent it.
+  if (desk.status === "here")
+    await command("SetPresence", { intent: { unavailable: { reason: "away" } } }).catch(() => {});
+  socket.close();
+  await call("me/end-session").finally(() => location.assign("/"));
+  sessionStorage.clear();
+}
+
+const changePassword = () =>
+  ask(t("change_password"), {
+    fields: [
+      field("current_password", {
+        name: "current",
+        type: "password",
+        required: true,
+        autocomplete: "current-password",
+      }),
+      field("new_password", {
+        name: "password",
+        type: "password",
+        required: true,
+        autocomplete: "new-password",
+        hint: t("password_hint"),
+      }),
+    ],
+    action: (values) => call("me/password", values),
+  });
+
+/** @param {HTMLElement} element */
+async function showSessions(element) {
+  /** @type {{current: string, sessions: {id: string, browser: string, created_at: number}[]}} */
+  const { current, sessions } = await call("me/sessions");
+  patch(
+    element,
+    sessions.map(({ id, browser, created_at }) =>
+      h(
+        "div",
+        { class: "bar", key: id },
+        h(
+          "span",
+          { class: "grow", title: browser },
+          [browser.match(/Firefox|Chrome|Safari/)?.[0], dateTime(created_at)].filter(Boolean).join(" · "),
+        ),
+        id === current
+          ? h("span", "tag", t("this_browser"))
+          : button(t("end"), () => call("me/end-session", { id }).then(() => showSessions(element))),
+      ),
+    ),
+  );
+}
+
+export async function openAccount() {
+  const sessions = h("div", "stack");
+  const preferences = form(
+    {
+      fields: [
+        field("domain", {
+          type: "select",
+          choices: directory.domains.map(({ id, name }) => [id, name]),
+          when: () => directory.domains.length > 1,
+        }),
+        field("language", {
+          type: "select",
+          choices: [
+            ["en", "English"],
+            ["es", "Español"],
+          ],
+        }),
+        field("theme", { type: "select", choices: choices("theme", ["", "light", "dark"]) }),
+        field("sounds", { type: "several", choices: choices("sound", Object.keys(TUNES)) }),
+      ],
+      values: { domain: directory.domain.id, language, theme: inBrowser.get("theme"), sounds: enabledSounds() },
+      action(values) {
+        inBrowser.set("theme", values.theme);
+        inBrowser.set("sounds", values.sounds);
+        // biome-ignore lint/suspicious/noDocumentCookie: not all browsers have the Cookie Store API
+        document.cookie = `centralita_language=${values.language}; path=/; max-age=31536000; samesite=lax`;
+        location.assign(url(`/${location.pathname.split("/")[1]}`, { domain: values.domain }));
+      },
+    },
+    [button(t("sign_out"), signOut), button(t("change_password"), changePassword)],
+  );
+  const keys = facts(SHORTCUTS.map(([name, key]) => [t(name), h("kbd", {}, `Alt+${key}`)]));
+  dialog(
+    directory.user.name,
+    h(
+      "div",
+      "stack",
+      preferences,
+      h("h3", {}, t("sessions")),
+      sessions,
+      h("details", {}, h("summary", {}, t("shortcuts")), keys),
+    ),
+  );
+  await showSessions(sessions);
+}

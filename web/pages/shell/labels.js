@@ -1,0 +1,84 @@
+// The small parts by which all screens name contacts, channels, priorities and presences.
+
+import { h } from "../lib/dom.js";
+import { icon } from "../lib/icons.js";
+import { t, word } from "../lib/text.js";
+import { attempt } from "../lib/ui.js";
+import { directory } from "./session.js";
+
+export const CHANNELS = ["chat", "digital_connect", "voice", "sms", "email", "whatsapp", "messenger"];
+const PRESENCES = [
+  "available",
+  "draining",
+  "unavailable:break",
+  "unavailable:lunch",
+  "unavailable:meeting",
+  "unavailable:away",
+];
+
+/** @param {{name: string, visitor: number}} contact */
+export const nameOf = ({ name, visitor }) => name || t("visitor", { number: visitor });
+
+/** @param {{name: string}} person */
+export function avatar({ name }) {
+  const initials = name
+    .match(/(?<!\S)\p{L}/gu)
+    ?.slice(0, 2)
+    .join("")
+    .toUpperCase();
+  const hue = (name.codePointAt(0) ?? 0) % 5;
+  return h("span", { class: `avatar hue-${hue}`, "aria-hidden": true }, initials ?? icon("person"));
+}
+
+/** @param {string} name */
+export function channel(name) {
+  const sign = name === "voice" || name === "email" ? name : name === "digital_connect" ? "app" : "chat";
+  return h("span", "tag plain", icon(sign), word("channel", name));
+}
+
+/** @param {number} level */
+export function priority(level) {
+  const label = `${t("priority")} ${level}`;
+  return (
+    level > 0 &&
+    h(
+      "span",
+      { class: "tag warm", role: "img", "aria-label": label, title: label },
+      directory.domain.settings.priority_numbers ? level : icon("flag"),
+    )
+  );
+}
+
+/** @param {string[]} ids */
+export const queueTags = (ids) =>
+  ids.map((id) => h("span", "tag", directory.queues.find((queue) => queue.id === id)?.name ?? id));
+
+/** @param {Resource[]} resources @returns {Choice[]} */
+export const named = (resources) => resources.filter(({ deleted }) => !deleted).map(({ id, name }) => [id, name]);
+
+/** A filter's choices. @param {Choice[]} choices @returns {Partial<Field>} */
+export const anyOf = (choices) => ({ type: "select", choices: [["", t("all")], ...choices] });
+
+/** Two dates of the reader's time zone, both included. @param {{from?: string, until?: string}} dates */
+export const period = ({ from, until }) => ({
+  from: from ? Date.parse(`${from}T00:00`) : null,
+  until: until ? Date.parse(`${until}T24:00`) : null,
+});
+
+/** @param {string} presence */
+export const presenceName = (presence) => word("presence", presence.replace("unavailable:", "") || "away");
+
+/** @param {string} label @param {string} presence @param {(intent: object) => unknown} set */
+export function presenceSelect(label, presence, set) {
+  /** @param {Event} event */
+  function onchange(event) {
+    const [kind, reason] = /** @type {HTMLSelectElement} */ (event.target).value.split(":");
+    attempt(() => set({ [kind]: kind === "draining" ? { next: "away" } : { reason } }));
+  }
+  const options = [...new Set([...PRESENCES, presence])].map((value) => h("option", { value }, presenceName(value)));
+  return h(
+    "span",
+    `presence ${presence.split(":")[0]}`,
+    h("select", { "aria-label": label, value: presence, onchange }, options),
+  );
+}

@@ -1,0 +1,127 @@
+// The frame of the staff's screens: navigation, presence, notices and shortcuts.
+
+import { view as deskView } from "../desk/view.js";
+import { h, patch } from "../lib/dom.js";
+import { icon } from "../lib/icons.js";
+import { inBrowser } from "../lib/storage.js";
+import { t, word } from "../lib/text.js";
+import { button, empty, explain, iconButton, once } from "../lib/ui.js";
+import { avatar, presenceSelect } from "./labels.js";
+import { offers } from "./offers.js";
+import { claimDesk, command, desk, directory, line, navigate, on, QUIET, url } from "./session.js";
+import { maySound, play } from "./sounds.js";
+
+const { role } = directory.user;
+
+/** @type {{name: TextKey, sign: import("../lib/icons.js").Icon, allowed: boolean, load(): Promise<{view: View}>}[]} */
+const SCREENS = [
+  { name: "desk", sign: "chat", allowed: Boolean(directory.agent), load: async () => ({ view: deskView }) },
+  { name: "live", sign: "live", allowed: role !== "agent", load: () => import("../screens/live.js") },
+  { name: "history", sign: "history", allowed: role !== "agent", load: () => import("../screens/history.js") },
+  { name: "contacts", sign: "person", allowed: true, load: () => import("../screens/contacts.js") },
+  { name: "admin", sign: "admin", allowed: role === "administrator", load: () => import("../admin/view.js") },
+];
+const screens = SCREENS.filter(({ allowed }) => allowed);
+
+const top = h("header", { class: "top", tabindex: -1 });
+const notice = h("div", { role: "alert" });
+const main = h("main", { tabindex: -1 });
+let current = screens[0];
+let leaving = new AbortController();
+/** @type {Map<string, number>} */
+let unread = new Map();
+
+function showFrame() {
+  const count = desk.work.filter((one) => one.unread).length + desk.offers.length;
+  document.title = `${count ? `(${count}) ` : ""}${t(current.name)} · Centralita`;
+  const link = (/** @type {typeof current} */ { name, sign }) =>
+    h(
+      "a",
+      { href: url(`/${name}`), title: t(name), "aria-current": name === current.name ? "page" : null },
+      icon(sign),
+      h("span", "name", t(name)),
+      name === "desk" && count > 0 && h("b", "count", count),
+    );
+  const openAccount = async () => (await import("./account.js")).openAccount();
+  patch(
+    top,
+    h("div", "brand", h("span", "clip", directory.domain.name)),
+    h("nav", { "aria-label": t("screens") }, screens.map(link)),
+    desk.presence && !maySound() && iconButton("muted", t("enable_sounds"), () => play("answer")),
+    desk.status === "here" &&
+      presenceSelect(t("presence"), desk.presence, (intent) => command("SetPresence", { intent })),
+    h(
+      "button",
+      { class: "icon", "aria-label": t("account"), title: directory.user.name, onclick: once(openAccount) },
+      avatar(directory.user),
+    ),
+  );
+  patch(notice, trouble());
+}
+
+function trouble() {
+  if (line.lost) return h("p", "notice", t("reconnecting"));
+  if (desk.status === "connecting" && desk.at && desk.epoch) return h("p", "notice", t("no_routing"));
+  if (desk.status !== "elsewhere" && !QUIET.includes(desk.status)) return null;
+  const goOn = () => {
+    main.focus();
+    claimDesk(true);
+  };
+  return h("p", "notice", word("desk", desk.status), button(t("go_on_here"), goOn, { look: "primary" }));
+}
+
+async function route() {
+  const [name, ...path] = location.pathname.slice(1).split("/");
+  const home = role === "administrator" && !directory.queues.length ? screens[screens.length - 1] : screens[0];
+  current = screens.find((screen) => screen.name === name) ?? home;
+  leaving.abort();
+  leaving = new AbortController();
+  const { signal } = leaving;
+  const element = h("div", current.name === "desk" ? "desk" : "screen");
+  const hadFocus = main.contains(document.activeElement);
+  main.replaceChildren(element);
+  if (hadFocus) main.focus();
+  showFrame();
+  try {
+    const { view } = await current.load();
+    if (!signal.aborted) await view(element, path, signal);
+  } catch (error) {
+    element.replaceChildren(
+      empty(
+        "close",
+        explain(error),
+        button(t("retry"), () => location.reload()),
+      ),
+    );
+  }
+}
+
+on(["desk", "directory", "second"], showFrame);
+on(["desk"], () => {
+  if (desk.work.some((one) => one.unread > (unread.get(one.id) ?? one.unread))) play("answer");
+  unread = new Map(desk.work.map((one) => [one.id, one.unread]));
+});
+addEventListener("popstate", route);
+addEventListener("click", (event) => {
+  const link = event.target instanceof Element && event.target.closest("a[href^='/']:not([download], [target])");
+  if (!link || event.ctrlKey || event.metaKey || event.shiftKey) return;
+  event.preventDefault();
+  navigate(link.getAttribute("href") ?? "/");
+});
+// A shortcut presses the first visible control that declares it.
+addEventListener("keydown", (event) => {
+  if (!event.altKey || event.ctrlKey || event.metaKey || event.key === "Dead" || document.querySelector("dialog[open]"))
+    return;
+  const key = /^[a-z]$/i.test(event.key) ? event.key.toUpperCase() : event.code.replace("Key", "");
+  const control = [...document.querySelectorAll(`[aria-keyshortcuts="Alt+${key}"]`)].find((one) =>
+    one.checkVisibility(),
+  );
+  if (!(control instanceof HTMLElement)) return;
+  event.preventDefault();
+  if (control instanceof HTMLButtonElement) control.click();
+  else control.focus();
+});
+
+document.documentElement.style.colorScheme = inBrowser.get("theme") ?? "";
+document.body.prepend(top, notice, offers, main);
+route();

@@ -1,0 +1,97 @@
+// Offers ring on every screen.
+
+import { pick } from "../lib/dialog.js";
+import { h, patch } from "../lib/dom.js";
+import { choices, fold, span, t } from "../lib/text.js";
+import { attempt, button } from "../lib/ui.js";
+import { avatar, channel, nameOf, priority, queueTags } from "./labels.js";
+import { command, desk, directory, navigate, now, on, url } from "./session.js";
+import { play } from "./sounds.js";
+
+const RING_EVERY_MS = 5000;
+
+export const offers = h("section", { class: "offers", "aria-label": t("offers"), "aria-live": "assertive" });
+
+/** @type {Set<string>} */
+let rung = new Set();
+/** The cluster's id of a conversation that opens as soon as it is assigned. */
+let accepted = "";
+
+/** @param {Offer} offer */
+async function accept({ id, routing, automatic }) {
+  if (!automatic) accepted = routing;
+  const { connect_by_us } = await command("Accept", { offer: id });
+  if (connect_by_us) await command("Connected", { offer: id });
+}
+
+/** @param {Offer} offer */
+async function reject({ id }) {
+  const own = directory.domain.settings.reject_reasons;
+  const reasons = own.length
+    ? own.map((reason) => [reason, reason])
+    : choices("reason", ["busy", "wrong-skill", "leaving"]);
+  const reason = await pick(t("reject_why"), async (query) =>
+    reasons
+      .filter(([, label]) => fold(label).includes(fold(query)))
+      .map(([value, label]) => ({ value, label, detail: "" })),
+  );
+  if (reason) await command("Reject", { offer: id, reason });
+}
+
+/** @param {Offer} offer */
+function card(offer) {
+  const { summary } = offer;
+  const left = Math.max(0, offer.left_ms - (now() - desk.at));
+  return h(
+    "div",
+    { class: "offer", key: offer.id },
+    avatar(summary ?? { name: "" }),
+    h(
+      "div",
+      "about",
+      h(
+        "div",
+        "tags",
+        h("strong", {}, summary ? nameOf(summary) : t("conversation")),
+        summary && [channel(summary.channel), queueTags(summary.queues), priority(summary.priority)],
+        offer.transfer &&
+          h(
+            "span",
+            "tag warm",
+            offer.consult
+              ? t("consultation")
+              : t("transferred_by", { name: summary?.agent_name || t("role.supervisor") }),
+          ),
+      ),
+      h("p", "clip muted", summary?.preview || summary?.subject),
+    ),
+    h("span", { class: "muted", role: "timer", "aria-live": "off" }, span(left, true)),
+    button(t("reject"), () => reject(offer), { keys: "Alt+R" }),
+    button(t("accept"), () => accept(offer), { look: "primary", keys: "Alt+A" }),
+    h("progress", { max: offer.total_ms, value: left, "aria-hidden": true }),
+  );
+}
+
+const ringing = () => desk.offers.filter(({ automatic }) => !automatic);
+
+/** @param {Offer} offer */
+const sound = (offer) => play(offer.transfer ? "transferred" : offer.automatic ? "assigned" : "offered");
+
+on(["desk", "second"], () => {
+  const hadFocus = offers.contains(document.activeElement);
+  patch(offers, ringing().map(card));
+  if (hadFocus && !ringing().length) document.querySelector("main")?.focus();
+});
+on(["desk"], () => {
+  for (const offer of desk.offers.filter(({ id }) => !rung.has(id))) {
+    sound(offer);
+    if (offer.automatic) attempt(() => accept(offer));
+  }
+  rung = new Set(desk.offers.map(({ id }) => id));
+  const assigned = desk.work.find(({ routing }) => routing === accepted);
+  if (assigned) {
+    accepted = "";
+    navigate(url(`/desk/${assigned.id}`));
+  }
+});
+setInterval(() => ringing().slice(0, 1).forEach(sound), RING_EVERY_MS);

@@ -1,0 +1,122 @@
+// The window's state, its socket and its calls.
+
+import { pageData } from "../lib/dom.js";
+import { connect, Problem, post, randomId } from "../lib/net.js";
+import { inTab } from "../lib/storage.js";
+
+/** @type {Directory} */
+export const directory = pageData;
+
+/** @type {DeskState} */
+export const desk = { status: "connecting", epoch: 0, presence: "", offers: [], work: [], at: 0 };
+
+export const line = { lost: false };
+
+/** A desk that was lost in these ways waits for its user. */
+export const QUIET = ["replaced", "logged_out", "agent_deleted"];
+
+let skew = directory.now - Date.now();
+
+/** The server's time. */
+export const now = () => Date.now() + skew;
+
+/** @typedef {"desk" | "inbox" | "directory" | "second" | "refused"} Topic */
+const events = new EventTarget();
+
+/** @param {Topic} topic @param {unknown} [detail] */
+export const emit = (topic, detail) => events.dispatchEvent(new CustomEvent(topic, { detail }));
+
+/** @param {Topic[]} topics @param {(detail: Json) => unknown} listener @param {AbortSignal} [signal] */
+export function on(topics, listener, signal) {
+  for (const topic of topics)
+    events.addEventListener(topic, (event) => listener(/** @type {CustomEvent} */ (event).detail), { signal });
+}
+
+/** An address within the present domain. @param {string} path @param {Fields} query */
+export const url = (path, query = {}) => `${path}?${new URLSearchParams({ domain: directory.domain.id, ...query })}`;
+
+/** @param {string} address */
+export function navigate(address) {
+  history.pushState(null, "", address);
+  dispatchEvent(new PopStateEvent("popstate"));
+}
+
+/** @param {string} name @param {unknown} input */
+export const call = (name, input = {}) => post(url(`/api/${name}`), input);
+
+/** A command of this desk. @param {string} method @param {object} input */
+export const command = (method, input) => call(`AgentDesk/${method}`, { ...input, epoch: desk.epoch });
+
+/** For lists that the next signal reads again. @param {unknown} error */
+export function unlessPassing(error) {
+  if (!Problem.of(error).passing) throw error;
+}
+
+/** @type {Map<number, {conversation: string, after(): number, show(news: ThreadNews): void}>} */
+const watches = new Map();
+let lastTag = 0;
+
+// The id passes to a reload of this window, but not to a duplicate of it.
+const windowId = inTab.get("window") ?? randomId();
+inTab.set("window", null);
+addEventListener("pagehide", () => inTab.set("window", windowId));
+
+/** @param {boolean} force takes the desk from another window */
+export const claimDesk = (force) => socket.send({ type: "desk", window: windowId, force });
+
+/** @type {Record<string, (message: Json) => void>} */
+const HANDLERS = {
+  inbox: () => emit("inbox"),
+  thread: (news) => watches.get(news.tag)?.show(news),
+  refused: () => location.reload(),
+  desk(state) {
+    if (state.status === "connecting" && !state.work) return;
+    Object.assign(desk, { offers: [], work: [], at: now() }, state);
+    emit("desk");
+  },
+  directory({ directory: fresh }) {
+    if (fresh.agent !== directory.agent || fresh.user.role !== directory.user.role) location.reload();
+    Object.assign(directory, fresh);
+    skew = directory.now - Date.now();
+    line.lost = false;
+    emit("directory");
+  },
+};
+
+export const socket = connect(url("/api/socket"), {
+  open() {
+    if (directory.agent && !QUIET.includes(desk.status)) claimDesk(false);
+    for (const [tag, { conversation, after }] of watches)
+      socket.send({ type: "watch", tag, conversation, after: after() });
+  },
+  message: (message) => HANDLERS[message.type]?.(message),
+  lost() {
+    line.lost = true;
+    desk.offers = [];
+    emit("desk");
+  },
+});
+
+/**
+ * Follows a conversation, across lost connections.
+ * @param {string} conversation @param {() => number} after @param {(news: ThreadNews) => void} show @param {AbortSignal} signal
+ */
+export function watch(conversation, after, show, signal) {
+  const tag = ++lastTag;
+  watches.set(tag, { conversation, after, show });
+  socket.send({ type: "watch", tag, conversation, after: after() });
+  signal.addEventListener("abort", () => {
+    watches.delete(tag);
+    socket.send({ type: "unwatch", tag });
+  });
+}
+
+let activeAt = 0;
+for (const sign of ["keydown", "pointermove"]) {
+  addEventListener(sign, () => {
+    if (Date.now() - activeAt < 2000) return;
+    activeAt = Date.now();
+    socket.send({ type: "active" });
+  });
+}
+setInterval(() => document.hidden || emit("second"), 1000);

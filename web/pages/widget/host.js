@@ -1,0 +1,69 @@
+// The page around the widget's frame. The browser has checked that it is an allowed site.
+
+import { pageData } from "../lib/dom.js";
+import { fill, texts } from "../lib/text.js";
+
+/** @typedef {{options: Json, identity: string, visitor: string, page: string, data: Json, open: boolean, takesFocus?: boolean}} Host */
+
+const VALUE_MAX = 2000;
+const FIELDS_MAX = 32;
+
+// A bare link takes no options: a stranger could put words into the company's mouth.
+const isFramed = parent !== window;
+const {
+  hosted,
+  options: json = "{}",
+  ...query
+} = Object.fromEntries(new URLSearchParams(isFramed ? location.search : ""));
+const given = { ...JSON.parse(json), ...query };
+const identity = new URLSearchParams(isFramed ? location.hash.slice(1) : "").get("identity") ?? "";
+let origin = "";
+
+export const hasLoader = Boolean(hosted);
+
+/** @type {Host & {onchange(): void}} */
+export const host = {
+  options: given,
+  identity,
+  visitor: "",
+  page: document.referrer.split(/[?#]/)[0],
+  data: given.data ?? {},
+  open: true,
+  onchange() {},
+};
+
+if (hasLoader) {
+  await new Promise((resolve) => {
+    addEventListener("message", (event) => {
+      if (event.source !== parent || !event.data?.options || (origin && event.origin !== origin)) return;
+      origin = event.origin;
+      Object.assign(host, { takesFocus: false }, event.data).onchange();
+      resolve(undefined);
+    });
+    parent.postMessage({ type: "ready" }, "*");
+  });
+}
+
+/** @param {object} message */
+export const tellHost = (message) => origin && parent.postMessage(message, origin);
+
+/** The page's value, or else the administrator's. @param {string} name @returns {string} */
+export const option = (name) => host.options[name] || pageData.options[name] || "";
+
+/** @param {string} name @param {Record<string, unknown>} [values] */
+export const text = (name, values) =>
+  fill(String(option(name) || /** @type {Fields} */ (texts.widget)[name] || ""), values);
+
+/** Page and data within the server's limits: a site's mistake must not keep its visitors from writing. */
+export function context() {
+  const cut = (/** @type {unknown} */ value) =>
+    (typeof value === "string" ? value : String(JSON.stringify(value))).slice(0, VALUE_MAX);
+  return {
+    page: cut(host.page),
+    data: Object.fromEntries(
+      Object.entries(host.data ?? {})
+        .slice(0, FIELDS_MAX)
+        .map(([name, value]) => [name.slice(0, 256), cut(value)]),
+    ),
+  };
+}

@@ -1,0 +1,154 @@
+// The chat, within its frame.
+
+import { composer, restoreDraft } from "../lib/composer.js";
+import { h } from "../lib/dom.js";
+import { icon } from "../lib/icons.js";
+import { coalesce, connect, Problem } from "../lib/net.js";
+import { outbox } from "../lib/outbox.js";
+import { Thread } from "../lib/thread.js";
+import { context, hasLoader, host, tellHost, text } from "./host.js";
+import { showButton } from "./look.js";
+import { questionnaire } from "./questions.js";
+import { base, call, renew, session } from "./session.js";
+
+const state = { thread: "", open: false, read: 0, delivered: 0, identity: host.identity, context: "" };
+/** The numbers of the agents' messages. @type {number[]} */
+let answers = [];
+/** @type {ReturnType<typeof connect> | undefined} */
+let socket;
+/** @type {ReturnType<typeof outbox>} */
+let sending;
+
+const thread = new Thread({
+  isCustomer: true,
+  label: text("messages"),
+  author: ({ author, name }) => (author === "customer" ? text("you") : name || text("title")),
+  event: ({ event = "", name }) => text(event, { name }),
+  state: text,
+  fileUrl: async ({ number }) => URL.createObjectURL(await call("file", { number })),
+});
+const questions = questionnaire();
+const status = h("p", { class: "notice", role: "status" });
+const minimise = () => tellHost({ type: "close" });
+const end = h(
+  "button",
+  {
+    hidden: true,
+    onclick: () =>
+      call("end").then(
+        () => box.field.focus(),
+        () => status.replaceChildren(text("failed")),
+      ),
+  },
+  text("end"),
+);
+const draft = () => `draft.${session.handle}`;
+
+const box = composer({
+  text,
+  send(content) {
+    const asks = !questions.element.hidden;
+    if (asks && !questions.isValid()) return text("incomplete");
+    thread.expect(sending.add({ ...content, form: asks ? questions.read() : undefined }));
+    questions.element.hidden = true;
+  },
+});
+
+/** @param {unknown} error */
+function fail(error) {
+  const { reason, message } = Problem.of(error);
+  console.error(`Centralita: ${message}`);
+  socket?.close();
+  status.textContent = text(reason === "IDENTITY_REQUIRED" ? "sign_in" : "unavailable");
+  box.element.hidden = questions.element.hidden = true;
+}
+
+/** Tells the server of read messages and of the page. A failure is made up for at the next news. */
+const report = coalesce(async () => {
+  const [number, read] = [answers.at(-1) ?? 0, host.open && !document.hidden];
+  showButton(read ? 0 : answers.filter((one) => one > state.read).length);
+  if (number > Math.max(state.read, read ? 0 : state.delivered)) {
+    await call("received", { number, read });
+    state[read ? "read" : "delivered"] = number;
+  }
+  const now = JSON.stringify(context());
+  if (state.open && !document.hidden && now !== state.context) {
+    await call("context", context());
+    state.context = now;
+  }
+});
+
+/** @param {{thread: string, anew: boolean, messages: Message[], open: boolean, read: number}} news */
+function show({ anew, messages, ...rest }) {
+  if (anew) {
+    thread.clear();
+    answers = [];
+    state.delivered = 0;
+  }
+  Object.assign(state, rest);
+  thread.add(messages);
+  answers.push(...messages.filter(({ author }) => author === "agent").map(({ number }) => number));
+  status.textContent = "";
+  end.hidden = !state.open;
+  if (state.thread || anew) questions.element.hidden = Boolean(state.thread);
+  follow();
+}
+
+/** A visitor without a thread costs no socket until the chat is opened. */
+function follow() {
+  if (!session.ticket || !(host.open || session.has_thread || socket)) return;
+  socket ??= connect(`${base}/socket`, {
+    open: () => socket?.send({ ticket: session.ticket, thread: state.thread, after: thread.last }),
+    message: (message) => (message.type === "refused" ? renew().catch(fail) : show(message)),
+    lost: () => status.replaceChildren(text("reconnecting")),
+  });
+  report().catch(() => {});
+}
+
+function begin() {
+  sending = outbox(`outbox.${session.handle}`, {
+    send: (message) => call(message.file ? "upload" : "send", { ...message, ...context() }),
+    delayed: ({ reason }) => status.replaceChildren(text(reason === "TOO_MANY" ? "slow_down" : "reconnecting")),
+    refused(message, problem) {
+      thread.forget(message.id);
+      restoreDraft(draft(), message.text);
+      questions.element.hidden = Boolean(state.thread);
+      box.load(draft(), text("placeholder"), `${text("failed")}: ${problem.message}`);
+    },
+  });
+  for (const message of sending.waiting) thread.expect(message);
+  box.load(draft(), text("placeholder"));
+  box.element.hidden = false;
+  questions.element.hidden = session.has_thread || sending.waiting.length > 0;
+  host.onchange();
+}
+
+host.onchange = () => {
+  if (host.identity !== state.identity) {
+    state.identity = host.identity;
+    if (box.element.hidden || !host.identity) return location.reload();
+    renew().catch(() => location.reload());
+  }
+  if (host.open && host.takesFocus) requestAnimationFrame(() => box.field.focus());
+  follow();
+};
+document.addEventListener("visibilitychange", follow);
+addEventListener("keydown", (event) => event.key === "Escape" && !event.isComposing && minimise());
+
+box.element.hidden = questions.element.hidden = true;
+thread.intro.append(
+  h("div", "message", h("div", { class: "bubble", dir: "auto" }, text("greeting"))),
+  questions.element,
+);
+document.body.append(
+  h(
+    "header",
+    {},
+    h("h1", "clip grow", text("title")),
+    end,
+    hasLoader && h("button", { class: "icon", "aria-label": text("minimise"), onclick: minimise }, icon("down")),
+  ),
+  h("main", {}, thread.element, status, box.element),
+);
+showButton(0);
+renew().then(begin, fail);

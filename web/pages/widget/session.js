@@ -1,0 +1,47 @@
+// The visitor's session: a ticket for the browser's secret, or for a signed identity.
+
+import { backOff, Problem, post, randomId, sleep } from "../lib/net.js";
+import { inBrowser } from "../lib/storage.js";
+import { host, tellHost } from "./host.js";
+
+const DOWNLOAD_MS = 120_000;
+
+export const base = location.pathname.replace(/\/$/, "");
+
+// Kept on both sides: some browsers forget a frame's storage, and a site's own differs between its hosts.
+const visitor = inBrowser.get(`visitor.${base}`) || host.visitor || randomId();
+inBrowser.set(`visitor.${base}`, visitor);
+tellHost({ type: "visitor", visitor });
+
+export const session = { ticket: "", handle: "", has_thread: false };
+
+/** Another customer begins with a fresh frame, so nothing of the former one stays or is sent. */
+export async function renew() {
+  for (let attempt = 0; ; attempt++) {
+    try {
+      const { identity } = host;
+      const fresh = await post(`${base}/session`, { visitor, identity });
+      if (identity !== host.identity) continue;
+      if (session.handle && fresh.handle !== session.handle) return location.reload();
+      return void Object.assign(session, fresh);
+    } catch (error) {
+      const problem = Problem.of(error);
+      if (!problem.passing) throw problem;
+      await sleep(problem.waitMs || backOff(attempt));
+    }
+  }
+}
+
+/** @param {string} name @param {object} input */
+export async function call(name, input = {}) {
+  const send = () =>
+    post(
+      `${base}/${name}`,
+      input,
+      { authorization: `Bearer ${session.ticket}` },
+      name === "file" ? DOWNLOAD_MS : undefined,
+    );
+  return send().catch((error) =>
+    Problem.of(error).reason === "UNAUTHENTICATED" ? renew().then(send) : Promise.reject(error),
+  );
+}

@@ -1,0 +1,193 @@
+//! The methods of the API for apps; `apps.proto` describes them.
+
+use super::v1;
+use crate::{Problem, Result, Tier};
+use messages::address::{Address, Kind};
+use messages::contacts::Identity;
+use messages::entrances::{self, Entrance};
+use messages::limits::{self, PAGE};
+use messages::message::{self, Author, Draft, File, Message, View};
+use messages::signals::Topic;
+use messages::threads::{self, Details, Thread};
+use messages::{Error, Tx, customer, feed};
+use std::sync::Arc;
+use std::time::Duration;
+use tokio::time::{Instant, sleep_until};
+
+const POLL_MAX: Duration = Duration::from_secs(25);
+
+/// An app that has shown its key.
+pub(super) struct App {
+    tier: Arc<Tier>,
+    key: String,
+    entrance: Entrance,
+}
+
+impl App {
+    pub(super) async fn of(tier: &Arc<Tier>, key: &str) -> Result<Self> {
+        let entrance = entrances::app(&tier.store, key).await?;
+        let entrance = entrance.ok_or_else(|| {
+            Problem::unauthenticated("the API key is missing or wrong: send `authorization: Bearer KEY`")
+        })?;
+        Ok(Self { tier: Arc::clone(tier), key: key.to_owned(), entrance })
+    }
+
+    fn own(&self, thread: Thread) -> Result<Thread> {
+        if thread.touchpoint == self.entrance.touchpoint {
+            Ok(thread)
+        } else {
+            Err(Problem::unknown("thread"))
+        }
+    }
+
+    async fn lock(&self, id: &str) -> Result<(Tx, Thread)> {
+        let tx = self.tier.store.begin().await?;
+        let thread = self.own(threads::lock(&tx, id).await?)?;
+        Ok((tx, thread))
+    }
+
+    fn identity(&self, customer: v1::Customer) -> Result<Identity> {
+        limits::required("customer's id", &customer.id)?;
+        let given = [(Kind::Id, customer.id), (Kind::Email, customer.email), (Kind::Phone, customer.phone)];
+        let given = given.iter().filter(|(_, text)| !text.trim().is_empty());
+        let addresses = given.map(|(kind, text)| Address::read(*kind, text, &self.entrance.settings.country));
+        Ok(Identity { name: customer.name, addresses: addresses.collect::<messages::Result<_>>()? })
+    }
+
+    pub(super) async fn start(&self, request: v1::StartRequest) -> Result<v1::Thread> {
+        let v1::StartRequest { customer, interaction_id, subject, source_app, data, earlier: before } =
+            request;
+        let identity = self.identity(customer.unwrap_or_default())?;
+        let before = before.iter().map(earlier).collect::<Result<_>>()?;
+        let customer_id = identity.addresses[0].normal.clone();
+        let handle = match interaction_id.as_str() {
+            "" => threads::handle(&self.entrance.touchpoint, "customer", &customer_id),
+            id => threads::handle(&self.entrance.touchpoint, "interaction", id),
+        };
+        let details = Details {
+            subject,
+            source_app,
+            interaction_id,
+            customer_id,
+            data: data.into_iter().collect(),
+            ..Details::default()
+        };
+        let mut tx = self.tier.store.begin().await?;
+        let mut thread = match threads::lock_handle(&tx, &handle).await? {
+            Some(known) if known.details(&tx)?.customer_id != details.customer_id => {
+                return Err(Error::Conflict(
+                    "this interaction id is another customer's: use a new one".to_owned(),
+                )
+                .into());
+            }
+            Some(known) if known.open || !details.interaction_id.is_empty() => {
+                return commit(tx, known, 0).await;
+            }
+            Some(ended) => ended,
+            None => customer::arrive(&mut tx, &self.entrance, &handle, &identity, &details).await?,
+        };
+        thread.set_details(&mut tx, &details).await?;
+        customer::begin(&mut tx, &self.entrance, &mut thread, before).await?;
+        commit(tx, thread, 0).await
+    }
+
+    pub(super) async fn send(&self, mut request: v1::SendRequest) -> Result<v1::Thread> {
+        let file = request.file.as_mut().map(|file| (file.name.as_str(), std::mem::take(&mut file.data)));
+        let draft = Draft::new(&request.id, &request.text, file)?;
+        let (mut tx, mut thread) = self.lock(&request.thread).await?;
+        let number = customer::write(&mut tx, &self.entrance, &mut thread, draft).await?;
+        commit(tx, thread, number).await
+    }
+
+    pub(super) async fn close(&self, request: v1::CloseRequest) -> Result<v1::Thread> {
+        let (mut tx, mut thread) = self.lock(&request.thread).await?;
+        customer::leave(&mut tx, &mut thread).await?;
+        commit(tx, thread, 0).await
+    }
+
+    pub(super) async fn acknowledge(&self, request: v1::AcknowledgeRequest) -> Result<v1::Thread> {
+        let (mut tx, thread) = self.lock(&request.thread).await?;
+        threads::acknowledge(&mut tx, &thread, request.number.into(), request.read).await?;
+        commit(tx, thread, 0).await
+    }
+
+    pub(super) async fn list_messages(&self, request: v1::ListMessagesRequest) -> Result<v1::Messages> {
+        let thread = self.own(threads::get(&self.tier.store, &request.thread).await?)?;
+        let page = message::after(&self.tier.store, &thread, View::Customer, request.after.into()).await?;
+        Ok(v1::Messages { messages: page.into_iter().map(write_message).collect() })
+    }
+
+    pub(super) async fn get_file(&self, request: v1::GetFileRequest) -> Result<v1::File> {
+        let thread = self.own(threads::get(&self.tier.store, &request.thread).await?)?;
+        let (file, data) =
+            message::file(&self.tier.store, &thread, View::Customer, request.number.into()).await?;
+        Ok(v1::File { data, ..write_file(file) })
+    }
+
+    pub(super) async fn poll(&self, request: v1::UpdatesRequest) -> Result<v1::Updates> {
+        let (touchpoint, deadline) = (&self.entrance.touchpoint, Instant::now() + POLL_MAX);
+        let mut changes = self.tier.store.subscribe(Topic::Feed(touchpoint));
+        loop {
+            tokio::select! {
+                _ = changes.changed() => {}
+                () = sleep_until(deadline) => return Ok(v1::Updates::default()),
+                () = self.tier.stop.cancelled() => return Err(Problem::unavailable("this instance is stopping: continue from your cursor")),
+            }
+            // The key may have been replaced meanwhile.
+            let last = Self::of(&self.tier, &self.key).await?.entrance.last_position;
+            if request.after > last {
+                let message = format!(
+                    "the cursor is beyond the last update, {last}, as after a restore: continue from an earlier one"
+                );
+                return Err(Problem::new(tonic::Code::OutOfRange, "CURSOR_AHEAD", message));
+            }
+            let entries = feed::after(&self.tier.store, touchpoint, request.after, PAGE).await?;
+            if !entries.is_empty() {
+                return Ok(v1::Updates { updates: entries.into_iter().map(update).collect() });
+            }
+        }
+    }
+}
+
+async fn commit(tx: Tx, thread: Thread, number: i64) -> Result<v1::Thread> {
+    tx.commit().await?;
+    Ok(v1::Thread { id: thread.id, open: thread.open, number: number as u32 })
+}
+
+fn earlier(message: &v1::Earlier) -> Result<Draft> {
+    let author = [Author::Customer, Author::Bot, Author::Agent]
+        .into_iter()
+        .find(|author| message.author.eq_ignore_ascii_case(author.word()));
+    let author = author
+        .ok_or_else(|| Problem::invalid("the author of an earlier message is customer, bot or agent"))?;
+    Ok(Draft::new("earlier", &message.text, None)?.by(author, &limits::name("author's name", &message.name)?))
+}
+
+fn write_file(File { name, media_type, size }: File) -> v1::File {
+    v1::File { name, media_type, size: size as u32, data: Vec::new() }
+}
+
+fn write_message(Message { head, body }: Message) -> v1::Message {
+    v1::Message {
+        number: head.number as u32,
+        sent_at_ms: head.sent_at,
+        author: head.author.word().to_owned(),
+        id: head.sender_id,
+        name: body.name,
+        text: body.text,
+        file: body.file.map(write_file),
+        event: body.event,
+    }
+}
+
+pub(super) fn update(feed::Entry { position, thread, details, message }: feed::Entry) -> v1::Update {
+    let Details { interaction_id, customer_id, subject, .. } = details;
+    v1::Update {
+        cursor: position,
+        thread,
+        interaction_id,
+        customer_id,
+        subject,
+        message: Some(write_message(message)),
+    }
+}

@@ -1,0 +1,110 @@
+//! The outbox's calls to the cluster. It is told ids alone: no text, name or address.
+
+use crate::{Problem, Result, Tier};
+use messages::Tx;
+use messages::conversations::{Conversation, Stage};
+use messages::entrances::Route;
+use messages::outbox::{Job, Start, Task};
+use messages::routing::{self, Change, End};
+use serde_json::{Value, json};
+
+/// Time for which a route's skill is required.
+const SKILL_MS: u64 = 60_000;
+
+/// Makes a job's call, and returns the transaction in which the job ends.
+pub(super) async fn make(tier: &Tier, job: &mut Job, conversation: &Conversation) -> Result<Tx> {
+    let refusal = match request(&job.task, conversation)? {
+        Some((method, mut request)) => {
+            request["mutation"] = json!({ "request_id": job.request_id });
+            match tier.cluster.call(&conversation.domain, method, request).await {
+                Ok(_) => None,
+                Err(problem) => judge(tier, job, conversation, problem).await?,
+            }
+        }
+        None => None,
+    };
+    let mut tx = tier.store.begin().await?;
+    if let Some(reason) = refusal {
+        let end = End { ending: "refused".to_owned(), reason, ..End::default() };
+        routing::apply(&mut tx, &conversation.id, Change::Ended(end), messages::now()).await?;
+    }
+    Ok(tx)
+}
+
+/// `None` if the task is out of date.
+fn request(task: &Task, conversation: &Conversation) -> Result<Option<(&'static str, Value)>> {
+    let about = json!({ "conversation": conversation.routing });
+    Ok(match (task, conversation.stage) {
+        (Task::Start(start), Stage::Starting) => Some(start_request(start, conversation)),
+        (Task::Start(_) | Task::Deliver(_), _) | (_, Stage::Wrapping | Stage::Ended) => None,
+        (_, Stage::Starting | Stage::Transferring) => {
+            return Err(Problem::unavailable("its id in the cluster is not known yet"));
+        }
+        (Task::Idle, _) => Some((
+            "Supervisor/SetIdle",
+            json!({ "conversation": conversation.routing, "supervisor": "web", "idle": true }),
+        )),
+        (Task::Wake, _) => Some(("Routing/Wake", about)),
+        (Task::Leave, _) => Some(("Routing/Abandon", about)),
+    })
+}
+
+fn start_request(
+    Start { continues, route, desk }: &Start,
+    conversation: &Conversation,
+) -> (&'static str, Value) {
+    let Conversation { id, touchpoint, contact, .. } = conversation;
+    let mut request =
+        json!({ "touchpoint": touchpoint, "customer": contact, "reference": id, "continues": continues });
+    if let Some((agent, epoch)) = desk {
+        (request["agent"], request["epoch"]) = (json!(agent), json!(epoch));
+        return ("AgentDesk/Start", request);
+    }
+    request["priority"] = json!(route.priority);
+    if !route.queue.is_empty() {
+        request["queues"] = json!([route.queue]);
+    }
+    if !route.skill.is_empty() {
+        request["criteria"] =
+            json!({ "steps": [{ "required": [{ "name": route.skill, "level": 1 }], "lasts_ms": SKILL_MS }] });
+    }
+    ("Routing/Start", request)
+}
+
+/// An error asks for another attempt; a text ends the conversation as refused.
+async fn judge(
+    tier: &Tier,
+    job: &mut Job,
+    conversation: &Conversation,
+    problem: Problem,
+) -> Result<Option<String>> {
+    match (problem.reason.as_str(), &mut job.task.0) {
+        ("REQUEST_TOO_OLD", Task::Start(_)) if has_started(tier, conversation).await? => return Ok(None),
+        // The cluster would repeat these refusals for the same id.
+        ("REQUEST_TOO_OLD" | "REQUEST_ID_REUSED" | "FULL" | "LEVEL_TOO_LOW" | "QUARANTINED", _) => {}
+        _ if problem.is_passing() => return Err(problem),
+        // The conversation has ended or moved, and the store will say which.
+        ("WRONG_STATE" | "UNKNOWN_CONVERSATION", Task::Leave) => {}
+        (_, Task::Start(start)) if start.route != Route::default() => {
+            tracing::warn!(touchpoint = conversation.touchpoint, %problem, "a route is refused, and the touchpoint's own is used");
+            start.route = Route::default();
+        }
+        (_, Task::Start(_)) => return Ok(Some(problem.to_string())),
+        _ => return Ok(None),
+    }
+    job.request_id = client::request_id();
+    Err(problem)
+}
+
+async fn has_started(tier: &Tier, Conversation { id, domain, .. }: &Conversation) -> Result<bool> {
+    let mut after = json!("");
+    loop {
+        let request = json!({ "domain": domain, "reference": id, "after": after });
+        let mut page = tier.cluster.call(domain, "Supervisor/ListConversations", request).await?;
+        let found = page["conversations"].get(0).is_some();
+        after = page["next"].take();
+        if found || after == "" {
+            return Ok(found);
+        }
+    }
+}

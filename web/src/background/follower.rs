@@ -1,0 +1,94 @@
+//! One instance at a time follows a domain's events. Their effects and the position are one transaction.
+
+use super::{events, picture};
+use crate::cluster::directory;
+use crate::{Result, Tier};
+use client::{Follow, Followed};
+use futures::FutureExt;
+use messages::{domains, new_id, now, resources};
+use std::sync::Arc;
+use std::time::Duration;
+use tokio::time::timeout;
+
+/// Events of one transaction; their threads are locked meanwhile.
+const BATCH_MAX: usize = 64;
+const RENEW: Duration = Duration::from_millis(domains::LEASE_MS as u64 / 3);
+
+/// Begins to follow each domain whose lease has expired.
+pub(super) async fn take_over(tier: Arc<Tier>) -> Result {
+    for domain in domains::unfollowed(&tier.store).await? {
+        let (tx, lease) = (tier.store.begin().await?, new_id());
+        let Some(place) = domains::lease(&tx, &domain, &lease).await? else { continue };
+        tx.commit().await?;
+        let follower = Follower { tier: Arc::clone(&tier), domain, lease, place };
+        tier.tasks.spawn(follower.run());
+    }
+    Ok(())
+}
+
+struct Follower {
+    tier: Arc<Tier>,
+    domain: String,
+    lease: String,
+    place: (u64, u64),
+}
+
+impl Follower {
+    async fn run(mut self) {
+        if let Some(Err(problem)) = self.tier.stop.clone().run_until_cancelled(self.follow()).await {
+            tracing::warn!(domain = self.domain, %problem, "stopped following events, and will resume");
+        }
+        let _ = domains::release(&self.tier.store, &self.domain, &self.lease).await;
+    }
+
+    async fn follow(&mut self) -> Result {
+        let domain = domains::get(&self.tier.store, &self.domain).await?;
+        let mut source = self.tier.cluster.client.follow(&domain.id, self.place);
+        loop {
+            let batch = self.next_batch(&mut source).await?;
+            let (mut changed, mut lag) = (Vec::new(), 0);
+            for followed in &batch {
+                let Followed::Event(event) = followed else { continue };
+                lag = lag.max(now() - event.wall_ms.cast_signed());
+                if events::changes_resource(event) {
+                    changed.extend(directory::fetch(&self.tier.cluster, &event.subject).await?);
+                }
+            }
+            let mut tx = self.tier.store.begin().await?;
+            domains::advance(&tx, &domain.id, &self.lease, source.place(), lag).await?;
+            for resource in &changed {
+                resources::save(&mut tx, resource).await?;
+            }
+            for followed in batch {
+                match followed {
+                    Followed::Event(event) => events::apply(&mut tx, &domain, *event).await?,
+                    Followed::Picture(whole) => picture::apply(&mut tx, &domain, *whole).await?,
+                }
+            }
+            tx.commit().await?;
+            self.place = source.place();
+        }
+    }
+
+    /// Waits for events, and keeps the lease meanwhile.
+    async fn next_batch(&self, source: &mut Follow) -> Result<Vec<Followed>> {
+        let mut batch = {
+            let mut first = std::pin::pin!(source.next());
+            loop {
+                if let Ok(first) = timeout(RENEW, &mut first).await {
+                    break vec![first?];
+                }
+                let tx = self.tier.store.begin().await?;
+                domains::advance(&tx, &self.domain, &self.lease, self.place, 0).await?;
+                tx.commit().await?;
+            }
+        };
+        while batch.len() < BATCH_MAX
+            && matches!(batch.last(), Some(Followed::Event(_)))
+            && let Some(next) = source.next().now_or_never()
+        {
+            batch.push(next?);
+        }
+        Ok(batch)
+    }
+}

@@ -1,0 +1,65 @@
+//! The work that instances share: following the cluster's events, emptying the outbox, upkeep.
+
+mod calls;
+mod events;
+mod follower;
+mod outbox;
+mod outgoing;
+mod picture;
+mod webhooks;
+
+use crate::cluster::directory;
+use crate::{Result, Tier};
+use messages::outbox::Lane;
+use messages::{DAY_MS, agent, domains, erasure, now};
+use std::sync::Arc;
+use std::time::Duration;
+
+pub(crate) fn start(tier: &Arc<Tier>) {
+    tier.spawn(outbox::work(Arc::clone(tier), Lane::Cluster));
+    tier.spawn(outbox::work(Arc::clone(tier), Lane::Webhook));
+    repeat(tier, "leases", Duration::from_millis(500), follower::take_over);
+    repeat(tier, "silences", Duration::from_secs(5), mark_idle);
+    repeat(tier, "domains", Duration::from_secs(30), find_domains);
+    repeat(tier, "retention", Duration::from_secs(600), expire);
+}
+
+fn repeat<F: Future<Output = Result> + Send + 'static>(
+    tier: &Arc<Tier>,
+    task: &'static str,
+    pause: Duration,
+    work: fn(Arc<Tier>) -> F,
+) {
+    let own = Arc::clone(tier);
+    tier.spawn(async move {
+        loop {
+            if let Err(problem) = work(Arc::clone(&own)).await {
+                tracing::warn!(task, %problem, "upkeep failed, and will be retried");
+            }
+            tokio::time::sleep(pause).await;
+        }
+    });
+}
+
+async fn mark_idle(tier: Arc<Tier>) -> Result {
+    let at = now();
+    while agent::mark_idle(&tier.store, at).await? {}
+    Ok(())
+}
+
+async fn find_domains(tier: Arc<Tier>) -> Result {
+    for (account, _) in domains::accounts(&tier.store).await? {
+        directory::sync_domains(&tier, &account).await?;
+    }
+    Ok(())
+}
+
+async fn expire(tier: Arc<Tier>) -> Result {
+    for (account, _) in domains::accounts(&tier.store).await? {
+        for domain in domains::list(&tier.store, &account).await? {
+            let days = i64::from(domain.settings.retention_days);
+            while days > 0 && erasure::expire(&tier.store, &domain.id, now() - days * DAY_MS).await? {}
+        }
+    }
+    Ok(())
+}

@@ -1,0 +1,84 @@
+//! The store brought to a snapshot of a domain: at first, after lost events, and after a restore of the cluster.
+
+use super::events::{arrival, wall_time};
+use crate::cluster::directory;
+use client::Picture;
+use messages::conversations::{Conversation, Origin, Stage};
+use messages::domains::Domain;
+use messages::resources::{self, Kind};
+use messages::routing::{self, Arrival, Change};
+use messages::{Result, Tx, now};
+use proto::v1;
+use std::collections::{HashMap, HashSet};
+
+pub(super) async fn apply(tx: &mut Tx, domain: &Domain, picture: Picture) -> Result {
+    let mut present: Vec<_> = picture.queues.into_iter().map(directory::queue).collect();
+    present.extend(picture.agents.into_iter().map(directory::agent));
+    present.extend(picture.touchpoints.into_iter().map(directory::touchpoint));
+    replace_resources(tx, &domain.id, &present).await?;
+
+    let at = now();
+    let wall = |log_us| wall_time(log_us, picture.header.now_us, at);
+    let live: HashMap<&str, &v1::Conversation> =
+        picture.conversations.iter().map(|live| (live.id.as_str(), live)).collect();
+    let mut kept = HashMap::new();
+    for stored in routing::all_live(tx, &domain.id).await? {
+        routing::apply(tx, &stored.id, Change::Event("gap", String::new()), at).await?;
+        // A restored cluster gives ids anew.
+        if live
+            .get(stored.routing.as_str())
+            .is_some_and(|live| live.reference == stored.id || stored.origin == Origin::External)
+        {
+            kept.insert(stored.routing.clone(), stored);
+        } else {
+            routing::lose(tx, &stored.id, at).await?;
+        }
+    }
+    for live in &picture.conversations {
+        let stored = match kept.remove(&live.id) {
+            Some(stored) => stored,
+            None => {
+                let id = routing::arrive(tx, domain, &arrival!(live, id), wall(live.arrived_at_us)).await?;
+                Conversation { id, ..Conversation::default() }
+            }
+        };
+        for change in changes(&stored, live, live.deadline_us.map_or(at, wall)) {
+            routing::apply(tx, &stored.id, change, at).await?;
+        }
+    }
+    Ok(())
+}
+
+async fn replace_resources(tx: &mut Tx, domain: &str, present: &[resources::Resource]) -> Result {
+    let ids: HashSet<&String> = present.iter().map(|resource| &resource.id).collect();
+    for kind in [Kind::Queue, Kind::Agent, Kind::Touchpoint] {
+        for stored in resources::list(tx, domain, kind).await? {
+            if !stored.deleted && !ids.contains(&stored.id) {
+                resources::delete(tx, domain, &stored.id).await?;
+            }
+        }
+    }
+    for resource in present {
+        resources::save(tx, resource).await?;
+    }
+    Ok(())
+}
+
+fn changes(stored: &Conversation, live: &v1::Conversation, deadline: i64) -> Vec<Change> {
+    let waiting = |stage| Change::Waiting(stage, live.queues.clone());
+    let mut changes = match live.stage() {
+        v1::Stage::Assigned | v1::Stage::Wrapping if stored.owner == live.agent => Vec::new(),
+        // Through the inbox, which sets the queues without a notice to the customer.
+        v1::Stage::Assigned | v1::Stage::Wrapping => {
+            vec![waiting(Stage::Inbox), Change::Assigned(live.agent.clone())]
+        }
+        v1::Stage::InInbox => vec![waiting(Stage::Inbox)],
+        v1::Stage::Transferring => vec![Change::Released],
+        _ => vec![waiting(Stage::Queued)],
+    };
+    if live.stage() == v1::Stage::Wrapping {
+        changes.extend([Change::ContactEnded, Change::Wrapping(deadline)]);
+    }
+    changes.push(Change::Priority(live.priority.into()));
+    changes
+}

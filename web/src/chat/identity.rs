@@ -1,0 +1,71 @@
+//! A customer's identity, signed by the company's server: a short-lived JWT with HS256 and no other algorithm.
+
+use crate::http::Input;
+use crate::{Problem, Result};
+use base64::prelude::{BASE64_URL_SAFE_NO_PAD, Engine};
+use messages::address::{Address, Kind};
+use messages::contacts::Identity;
+use messages::limits;
+use ring::hmac;
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
+
+const LIFE_MAX_S: f64 = 3_600.0;
+/// For the difference between the two servers' clocks.
+const LEEWAY_S: f64 = 60.0;
+
+#[derive(Serialize, Deserialize)]
+pub(super) struct Claims {
+    pub(super) id: String,
+    name: String,
+    email: String,
+    phone: String,
+}
+
+impl Claims {
+    /// A malformed e-mail address or number is left out: the visitor could not mend it.
+    pub(super) fn identity(&self, country: &str) -> Identity {
+        let given = [(Kind::Id, &self.id), (Kind::Email, &self.email), (Kind::Phone, &self.phone)];
+        let addresses =
+            given.into_iter().filter_map(|(kind, text)| Address::read(kind, text, country).ok()).collect();
+        Identity { name: self.name.clone(), addresses }
+    }
+}
+
+pub(super) fn verify(token: &str, secret: &str, audience: &str, now_s: i64) -> Result<Claims> {
+    let refuse = |problem: &str| {
+        Problem::new(tonic::Code::Unauthenticated, "BAD_IDENTITY", format!("the identity token {problem}"))
+    };
+    let decode = |part: &str| BASE64_URL_SAFE_NO_PAD.decode(part).map_err(|_| refuse("is no JWT"));
+    let (signed, signature) = token.trim().rsplit_once('.').unwrap_or_default();
+    let (header, payload) = signed.split_once('.').ok_or_else(|| refuse("is no JWT"))?;
+    let key = hmac::Key::new(hmac::HMAC_SHA256, secret.as_bytes());
+    if hmac::verify(&key, signed.as_bytes(), &decode(signature)?).is_err()
+        || Input::parse(&decode(header)?)?.text("alg") != "HS256"
+    {
+        return Err(refuse("must be signed by HS256 with the touchpoint's secret"));
+    }
+    let claims = Input::parse(&decode(payload)?)?;
+    let from_now = |claim: &str| claims.0[claim].as_f64().map(|time| time - now_s as f64);
+    match from_now("exp") {
+        Some(left) if left < -LEEWAY_S => return Err(refuse("has expired")),
+        Some(left) if left <= LIFE_MAX_S + LEEWAY_S => {}
+        _ => return Err(refuse("needs `exp`, in seconds and at most an hour ahead")),
+    }
+    if from_now("nbf").is_some_and(|wait| wait > LEEWAY_S) {
+        return Err(refuse("is not valid yet"));
+    }
+    if claims.0["aud"] != audience
+        && !claims.0["aud"].as_array().is_some_and(|all| all.iter().any(|one| one == audience))
+    {
+        return Err(refuse("needs the chat's key as `aud`"));
+    }
+    let subject = match &claims.0["sub"] {
+        Value::Number(number) if !number.is_f64() => number.to_string(),
+        _ => claims.text("sub").to_owned(),
+    };
+    let id =
+        Address::read(Kind::Id, &subject, "").map_err(|_| refuse("needs the customer's id as `sub`"))?.normal;
+    let optional = |claim| limits::name(claim, claims.text(claim));
+    Ok(Claims { id, name: optional("name")?, email: optional("email")?, phone: optional("phone")? })
+}

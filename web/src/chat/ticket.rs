@@ -1,0 +1,87 @@
+//! A visitor's ticket: the proof of access to one thread, sealed so that any instance can check it.
+
+use super::identity::{self, Claims};
+use crate::http::Input;
+use crate::{Problem, Result};
+use base64::prelude::{BASE64_URL_SAFE_NO_PAD, Engine};
+use messages::contacts::Identity;
+use messages::entrances::Entrance;
+use messages::seal::Key;
+use messages::{DAY_MS, Store, customer, now, threads};
+use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
+
+const TICKET_MS: i64 = DAY_MS / 2;
+/// The browser's own secret: 128 bits in hexadecimal.
+const VISITOR_CHARS_MIN: usize = 32;
+
+#[derive(Serialize, Deserialize)]
+pub(super) struct Ticket {
+    pub(super) handle: String,
+    claims: Option<Claims>,
+    expires_at: i64,
+}
+
+/// New secrets of an entrance end its tickets.
+fn key(store: &Store, entrance: &Entrance) -> Result<Key> {
+    Ok(store.key.derive(&entrance.secret(store)?))
+}
+
+pub(super) async fn issue(store: &Store, entrance: &Entrance, input: &Input) -> Result<Value> {
+    if input.text("visitor").len() < VISITOR_CHARS_MIN {
+        return Err(Problem::invalid(format!(
+            "the visitor's secret needs at least {VISITOR_CHARS_MIN} random characters"
+        )));
+    }
+    let anonymous = threads::handle(&entrance.touchpoint, "visitor", input.text("visitor"));
+    let mut ticket = Ticket { handle: anonymous.clone(), claims: None, expires_at: now() + TICKET_MS };
+    if !input.text("identity").is_empty() {
+        let claims = identity::verify(
+            input.text("identity"),
+            &entrance.secret(store)?,
+            &entrance.public_key,
+            now() / 1_000,
+        )?;
+        (ticket.handle, ticket.claims) =
+            (threads::handle(&entrance.touchpoint, "customer", &claims.id), Some(claims));
+        if threads::find(store, &anonymous).await?.is_some_and(|thread| thread.open) {
+            let identity = ticket.identity(entrance);
+            let mut tx = store.begin().await?;
+            customer::sign_in(&mut tx, &entrance.account, &anonymous, &ticket.handle, &identity).await?;
+            tx.commit().await?;
+        }
+    }
+    ticket.check(entrance)?;
+    Ok(json!({
+        "ticket": BASE64_URL_SAFE_NO_PAD.encode(key(store, entrance)?.seal_json("ticket", &ticket)),
+        "handle": ticket.handle,
+        "has_thread": threads::find(store, &ticket.handle).await?.is_some(),
+    }))
+}
+
+fn expired() -> Problem {
+    Problem::unauthenticated("the chat's session has ended: reload the page")
+}
+
+impl Ticket {
+    pub(super) fn read(store: &Store, entrance: &Entrance, text: &str) -> Result<Self> {
+        let sealed = BASE64_URL_SAFE_NO_PAD.decode(text).unwrap_or_default();
+        let ticket: Self = key(store, entrance)?.open_json("ticket", sealed).map_err(|_| expired())?;
+        ticket.check(entrance).map(|()| ticket)
+    }
+
+    pub(super) fn check(&self, entrance: &Entrance) -> Result {
+        if entrance.settings.identity_required && self.claims.is_none() {
+            return Err(Problem::new(
+                tonic::Code::PermissionDenied,
+                "IDENTITY_REQUIRED",
+                "this chat is for signed-in customers",
+            ));
+        }
+        if self.expires_at > now() { Ok(()) } else { Err(expired()) }
+    }
+
+    pub(super) fn identity(&self, entrance: &Entrance) -> Identity {
+        self.claims.as_ref().map(|claims| claims.identity(&entrance.settings.country)).unwrap_or_default()
+    }
+}

@@ -1,0 +1,151 @@
+//! An agent's session at the cluster. It resumes at another node by itself, and lives on its holder's heartbeats alone.
+
+use super::directory;
+use crate::{Problem, Result};
+use client::Client;
+use proto::v1::agent_desk_client::AgentDeskClient;
+use proto::v1::{self, desk_request, desk_response, notice::Notice};
+use std::time::Duration;
+use tokio::sync::{mpsc, watch};
+use tokio::time::{Instant, sleep, timeout, timeout_at};
+use tokio_stream::wrappers::ReceiverStream;
+use tokio_util::task::AbortOnDropHandle;
+
+/// A node answers each heartbeat. This leaves time to resume within the lease of 10 s.
+const ANSWER_MAX: Duration = Duration::from_secs(5);
+const PAUSE_MIN: Duration = Duration::from_millis(100);
+const PAUSE_MAX: Duration = Duration::from_secs(2);
+
+#[derive(Debug, Clone, Default)]
+pub(crate) struct State {
+    pub(crate) connected: bool,
+    pub(crate) epoch: u64,
+    pub(crate) presence: String,
+    /// Offers that ring, with their deadlines by this machine's clock.
+    pub(crate) offers: Vec<(v1::Offer, Instant)>,
+    /// The reason for which the session ended for good.
+    pub(crate) ended: Option<String>,
+}
+
+impl State {
+    fn ring(&mut self, offer: v1::Offer, now_us: u64) {
+        let deadline = Instant::now() + Duration::from_micros(offer.deadline_us.saturating_sub(now_us));
+        if !offer.connecting {
+            self.offers.push((offer, deadline));
+        }
+    }
+
+    fn welcome(&mut self, welcome: v1::Welcome) {
+        let agent = welcome.agent.unwrap_or_default();
+        *self = Self {
+            connected: true,
+            epoch: welcome.epoch,
+            presence: directory::presence(agent.intent),
+            ..Self::default()
+        };
+        agent.offers.into_iter().for_each(|offer| self.ring(offer, welcome.now_us));
+    }
+
+    /// True if the notice changed anything. Assigned work comes from the store instead.
+    fn notice(&mut self, notice: v1::Notice) -> bool {
+        match notice.notice {
+            Some(Notice::Offered(offer)) => self.ring(offer, notice.at_us),
+            Some(Notice::OfferEnded(ended)) => self.offers.retain(|(offer, _)| offer.id != ended.offer),
+            Some(Notice::Assigned(assigned)) => self.offers.retain(|(offer, _)| offer.id != assigned.offer),
+            Some(Notice::Presence(intent)) => self.presence = directory::presence(Some(intent)),
+            Some(Notice::SessionEnded(end))
+                if matches!(end.reason.as_str(), "replaced" | "logged_out" | "agent_deleted") =>
+            {
+                self.ended = Some(end.reason);
+            }
+            _ => return false,
+        }
+        true
+    }
+}
+
+pub(crate) struct Session {
+    pub(crate) state: watch::Receiver<State>,
+    beats: mpsc::Sender<bool>,
+    _task: AbortOnDropHandle<()>,
+}
+
+impl Session {
+    pub(crate) fn open(client: Client, agent: String) -> Self {
+        let ((changes, state), (beats, beaten)) = (watch::channel(State::default()), mpsc::channel(1));
+        let link = Link { client, agent, state: changes, beats: beaten, cursor: None };
+        Self { state, beats, _task: AbortOnDropHandle::new(tokio::spawn(link.keep())) }
+    }
+
+    /// `active`: the person has used keyboard or mouse.
+    pub(crate) fn beat(&self, active: bool) {
+        let _ = self.beats.try_send(active);
+    }
+}
+
+struct Link {
+    client: Client,
+    agent: String,
+    state: watch::Sender<State>,
+    beats: mpsc::Receiver<bool>,
+    cursor: Option<u64>,
+}
+
+impl Link {
+    async fn keep(mut self) {
+        let (first, mut pause) = (usize::from(messages::seal::random::<1>()[0]), PAUSE_MIN);
+        for node in first.. {
+            let outcome = self.stream(node).await;
+            pause = if self.state.borrow().connected { PAUSE_MIN } else { (pause * 2).min(PAUSE_MAX) };
+            self.state.send_modify(|state| {
+                state.connected = false;
+                match outcome.as_ref().map_err(|problem| problem.reason.as_str()) {
+                    Err("UNKNOWN_AGENT") => state.ended = Some("agent_deleted".to_owned()),
+                    Err("STALE_EPOCH") => state.ended = Some("replaced".to_owned()),
+                    _ => {}
+                }
+            });
+            if self.state.borrow().ended.is_some() {
+                return;
+            }
+            sleep(pause).await;
+        }
+    }
+
+    async fn stream(&mut self, node: usize) -> Result {
+        let (requests, outgoing) = mpsc::channel(2);
+        let send =
+            |message| drop(requests.try_send(Box::new(v1::DeskRequest { tag: 0, message: Some(message) })));
+        let epoch = self.cursor.map(|_| self.state.borrow().epoch);
+        send(desk_request::Message::Hello(v1::Hello {
+            agent: self.agent.clone(),
+            request_id: client::request_id(),
+            cursor: self.cursor,
+            epoch,
+        }));
+        // Boxed, since a channel reserves room for 32 messages.
+        let outgoing = futures::StreamExt::map(ReceiverStream::new(outgoing), |request| *request);
+        let mut desk = AgentDeskClient::new(self.client.at(node));
+        let mut responses =
+            timeout(ANSWER_MAX, desk.session(outgoing)).await.map_err(Problem::unavailable)??.into_inner();
+        let mut asked = Some(Instant::now());
+        loop {
+            let patience = asked.unwrap_or_else(|| Instant::now() + ANSWER_MAX * 2) + ANSWER_MAX;
+            tokio::select! {
+                Some(active) = self.beats.recv() => {
+                    send(desk_request::Message::Heartbeat(v1::Heartbeat { active }));
+                    asked.get_or_insert_with(Instant::now);
+                }
+                response = timeout_at(patience, responses.message()) => {
+                    let Some(response) = response.map_err(Problem::unavailable)?? else { return Ok(()) };
+                    (asked, self.cursor) = (None, Some(response.cursor));
+                    match response.message {
+                        Some(desk_response::Message::Welcome(welcome)) => self.state.send_modify(|state| state.welcome(welcome)),
+                        Some(desk_response::Message::Notice(notice)) => _ = self.state.send_if_modified(|state| state.notice(notice)),
+                        _ => {}
+                    }
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,96 @@
+//! Domains, queues, agents and touchpoints, from the cluster's messages to the store's rows.
+
+use super::{Cluster, domain_of};
+use crate::{Result, Tier};
+use messages::domains;
+use messages::resources::{Kind, Resource};
+use messages::sql::Json;
+use proto::v1::admin_client::AdminClient;
+use proto::v1::{self, intent::Intent, queue_hours::State, touchpoint_settings::Mode};
+
+pub(crate) fn presence(intent: Option<v1::Intent>) -> String {
+    match intent.and_then(|intent| intent.intent) {
+        Some(Intent::Available(_)) => "available".to_owned(),
+        Some(Intent::Draining(_)) => "draining".to_owned(),
+        Some(Intent::Unavailable(why)) => format!("unavailable:{}", why.reason),
+        None => "unavailable:".to_owned(),
+    }
+}
+
+pub(crate) fn channel(channel: v1::Channel) -> String {
+    channel.as_str_name().trim_start_matches("CHANNEL_").to_ascii_lowercase()
+}
+
+fn named(kind: Kind, id: String, name: String, queues: Vec<String>) -> Resource {
+    Resource { domain: domain_of(&id), id, kind, name, queues: Json(queues), ..Resource::default() }
+}
+
+pub(crate) fn queue(queue: v1::Queue) -> Resource {
+    let settings = queue.settings.unwrap_or_default();
+    Resource {
+        dispositions: Json(settings.dispositions),
+        disposition_required: settings.disposition_required,
+        online: queue.hours.is_none_or(|hours| hours.state() != State::Closed),
+        ..named(Kind::Queue, queue.id, settings.name, Vec::new())
+    }
+}
+
+pub(crate) fn agent(agent: v1::Agent) -> Resource {
+    let settings = agent.settings.unwrap_or_default();
+    Resource {
+        presence: presence(agent.intent),
+        online: agent.lease == "live",
+        ..named(Kind::Agent, agent.id, settings.name, settings.queues)
+    }
+}
+
+pub(crate) fn touchpoint(touchpoint: v1::Touchpoint) -> Resource {
+    let settings = touchpoint.settings.unwrap_or_default();
+    let queues = match settings.mode {
+        Some(Mode::Simplified(mode)) => mode.queues,
+        Some(Mode::ToQueue(mode)) => mode.queues,
+        Some(Mode::Dedicated(_)) | None => Vec::new(),
+    };
+    named(Kind::Touchpoint, touchpoint.id, settings.address, queues)
+}
+
+/// One resource, as the page that follows the id before it. `None` if it was deleted.
+pub(crate) async fn fetch(cluster: &Cluster, id: &str) -> Result<Option<Resource>> {
+    let (stem, number) = id.rsplit_once('_').unwrap_or_default();
+    let after = number
+        .parse::<u64>()
+        .ok()
+        .filter(|number| *number > 1)
+        .map(|number| format!("{stem}_{}", number - 1));
+    let page = &v1::ListRequest {
+        domain: domain_of(id),
+        after: after.unwrap_or_default(),
+        limit: 1,
+        follows_next: false,
+    };
+    let list = |node| async move {
+        let (mut admin, page) = (AdminClient::new(node), page.clone());
+        Ok(match id.split('_').next() {
+            Some("queue") => admin.list_queues(page).await?.map(|mut list| list.queues.pop().map(queue)),
+            Some("agent") => admin.list_agents(page).await?.map(|mut list| list.agents.pop().map(agent)),
+            _ => admin.list_touchpoints(page).await?.map(|mut list| list.touchpoints.pop().map(touchpoint)),
+        })
+    };
+    Ok(cluster.client.call(id, list).await?.filter(|resource| resource.id == id))
+}
+
+/// Copies an account's new and renamed domains to the store.
+pub(crate) async fn sync_domains(tier: &Tier, account: &str) -> Result {
+    let request = &v1::ListDomainsRequest { account: account.to_owned(), ..Default::default() };
+    let list = |node| async move { AdminClient::new(node).list_domains(request.clone()).await };
+    let known = domains::list(&tier.store, account).await?;
+    for domain in tier.cluster.client.call(account, list).await?.domains {
+        let name = domain.settings.unwrap_or_default().name;
+        if !known.iter().any(|known| known.id == domain.id && known.name == name) {
+            let tx = tier.store.begin().await?;
+            domains::add(&tx, &domain.id, account, &name).await?;
+            tx.commit().await?;
+        }
+    }
+    Ok(())
+}

@@ -1,0 +1,84 @@
+//! The cluster, through its public API.
+
+pub(crate) mod desk;
+pub(crate) mod directory;
+pub(crate) mod json;
+
+use crate::{Problem, Result};
+use client::{Client, Times};
+use prost_reflect::{DescriptorPool, DynamicMessage, MethodDescriptor};
+use serde_json::Value;
+use std::sync::LazyLock;
+use std::time::Duration;
+
+/// All attempts of one call.
+pub(crate) const CALL_MAX: Duration = Duration::from_secs(5);
+
+static API: LazyLock<DescriptorPool> =
+    LazyLock::new(|| DescriptorPool::decode(proto::DESCRIPTORS).expect("compiled descriptors"));
+
+pub(crate) struct Cluster {
+    pub(crate) client: Client,
+}
+
+/// A unary call of any method.
+pub(crate) struct Call {
+    method: MethodDescriptor,
+    pub(crate) request: DynamicMessage,
+}
+
+impl Call {
+    /// `name` is as `Admin/CreateQueue`.
+    pub(crate) fn new(name: &str, request: &Value) -> Result<Self> {
+        let (service, method) = name.split_once('/').unwrap_or_default();
+        let method = json::method(&API, &format!("centralita.v1.{service}"), method)?;
+        Ok(Self { request: json::read(method.input(), request)?, method })
+    }
+
+    /// Sets a text field, if the request has one of this name.
+    pub(crate) fn set(&mut self, field: &str, text: &str) {
+        let _ = self.request.try_set_field_by_name(field, prost_reflect::Value::String(text.to_owned()));
+    }
+
+    /// The request with a request id, unless it has one or needs none.
+    fn with_id(&self, id: String) -> DynamicMessage {
+        let mut request = self.request.clone();
+        let mutation =
+            request.get_field_by_name_mut("mutation").and_then(prost_reflect::Value::as_message_mut);
+        if let Some(mutation) = mutation.filter(|mutation| !mutation.has_field_by_name("request_id")) {
+            mutation.set_field_by_name("request_id", prost_reflect::Value::String(id));
+        }
+
+        request
+    }
+}
+
+impl Cluster {
+    pub(crate) fn new(addresses: &[String]) -> Result<Self> {
+        let times = Times { call: CALL_MAX, pause: Duration::from_millis(100), ..Times::default() };
+        Ok(Self { client: Client::with(addresses, times).map_err(Problem::invalid)? })
+    }
+
+    /// Makes a call at the leader of the domain that `about` names.
+    pub(crate) async fn send(&self, about: &str, call: &Call) -> Result<Value> {
+        let attempt = |channel, mutation: Option<proto::v1::Mutation>| {
+            json::unary(channel, call.method.clone(), call.with_id(mutation.unwrap_or_default().request_id))
+        };
+        Ok(json::write(&self.client.change(about, attempt).await?))
+    }
+
+    /// As [`Self::send`], from a method's name and JSON.
+    pub(crate) async fn call(&self, about: &str, method: &str, request: Value) -> Result<Value> {
+        self.send(about, &Call::new(method, &request)?).await
+    }
+
+    /// As [`Self::call`], for a method that answers with a new id.
+    pub(crate) async fn create(&self, method: &str, request: Value) -> Result<String> {
+        Ok(self.call("", method, request).await?["id"].as_str().unwrap_or_default().to_owned())
+    }
+}
+
+/// The domain of an id such as `agent_3_7`.
+pub(crate) fn domain_of(id: &str) -> String {
+    format!("dom_{}", id.split('_').nth(1).unwrap_or_default())
+}

@@ -1,0 +1,73 @@
+//! The simulated colleague: accepts every offer, answers, and wraps up.
+
+use super::company::{COLLEAGUE, DOMAIN};
+use crate::cluster::desk::{Session, State};
+use crate::{Result, Tier};
+use messages::conversations::{Conversation, Stage};
+use messages::lists::{self, Filter, Scope};
+use messages::message::{self, Author, Draft, Kind, View};
+use messages::{agent, new_id, now, resources, threads};
+use serde_json::json;
+use std::sync::Arc;
+use std::time::Duration;
+
+const ANSWERS: [&str; 3] = [
+    "Hello, this is Ben from the workshop. Let me have a look.",
+    "We can do that. Would Thursday at ten suit you?",
+    "Booked. See you on Thursday!",
+];
+const TYPING_MS: i64 = 4_000;
+/// Silence after which the colleague ends a conversation.
+const PATIENCE_MS: i64 = 90_000;
+
+pub(super) async fn work(tier: Arc<Tier>) {
+    let session = Session::open(tier.cluster.client.clone(), COLLEAGUE.to_owned());
+    loop {
+        tokio::time::sleep(Duration::from_secs(2)).await;
+        session.beat(true);
+        let state = session.state.borrow().clone();
+        if let Err(problem) = look(&tier, &state).await {
+            tracing::debug!(%problem, "the simulated colleague was refused");
+        }
+    }
+}
+
+async fn look(tier: &Tier, state: &State) -> Result {
+    let mut calls: Vec<_> =
+        state.offers.iter().map(|(offer, _)| ("AgentDesk/Accept", json!({ "offer": offer.id }))).collect();
+    for row in lists::page(&tier.store, Scope::Work(COLLEAGUE), &Filter::default()).await?.rows {
+        let conversation = row.conversation;
+        if conversation.stage == Stage::Wrapping {
+            let queue = resources::get(&tier.store, &conversation.queue).await?;
+            calls.push((
+                "AgentDesk/Complete",
+                json!({ "conversation": conversation.routing, "disposition": queue.dispositions.first() }),
+            ));
+        } else if !answer(tier, &conversation).await? {
+            calls.push(("AgentDesk/EndContact", json!({ "conversation": conversation.routing })));
+        }
+    }
+    for (method, mut request) in calls {
+        (request["agent"], request["epoch"]) = (json!(COLLEAGUE), json!(state.epoch));
+        tier.cluster.call(DOMAIN, method, request).await?;
+    }
+    Ok(())
+}
+
+/// False when there is nothing more to say.
+async fn answer(tier: &Tier, conversation: &Conversation) -> Result<bool> {
+    let thread = threads::get(&tier.store, &conversation.thread).await?;
+    let messages = message::after(&tier.store, &thread, View::Staff(&conversation.id), 0).await?;
+    let Some(last) = messages.iter().rfind(|message| message.head.kind != Kind::Note) else {
+        return Ok(true);
+    };
+    let said = messages.iter().filter(|message| ANSWERS.contains(&message.body.text.as_str())).count();
+    let silence = now() - last.head.sent_at;
+    if let Some(text) = ANSWERS.get(said).filter(|_| last.head.author != Author::Agent && silence > TYPING_MS)
+    {
+        let mut tx = tier.store.begin().await?;
+        agent::answer(&mut tx, &conversation.id, COLLEAGUE, Draft::new(&new_id(), text, None)?).await?;
+        tx.commit().await?;
+    }
+    Ok(said < ANSWERS.len() && silence < PATIENCE_MS)
+}

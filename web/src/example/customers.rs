@@ -1,0 +1,93 @@
+//! Simulated customers. Each has one conversation at a time, writes its next line after an answer, and comes back later.
+
+use crate::{Problem, Result, Tier};
+use messages::address::Address;
+use messages::contacts::Identity;
+use messages::message::{self, Author, Draft, View};
+use messages::threads::{self, Details, Thread};
+use messages::{customer, entrances, new_id, now};
+use serde::Deserialize;
+use std::sync::{Arc, LazyLock};
+use std::time::Duration;
+
+const TYPING_MS: i64 = 5_000;
+/// From the end of a conversation to the next.
+const AWAY_MS: i64 = 90_000;
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct Script {
+    touchpoint: String,
+    name: String,
+    addresses: Vec<String>,
+    details: Details,
+    /// Lines of the customer and of a bot, in turn.
+    earlier: Vec<String>,
+    lines: Vec<String>,
+}
+
+static SCRIPTS: LazyLock<Vec<Script>> =
+    LazyLock::new(|| serde_json::from_str(include_str!("customers.json")).expect("valid scripts"));
+
+pub(super) async fn visit(tier: Arc<Tier>, number: usize) {
+    let script = &SCRIPTS[number % SCRIPTS.len()];
+    let handle = threads::handle(&script.touchpoint, "simulated", &number.to_string());
+    tokio::time::sleep(Duration::from_secs(number as u64)).await;
+    loop {
+        if let Err(problem) = act(&tier, script, &handle).await {
+            tracing::debug!(%problem, "a simulated customer was refused");
+        }
+        tokio::time::sleep(Duration::from_secs(2)).await;
+    }
+}
+
+/// The line that is due, if any.
+async fn next_line<'a>(tier: &Tier, script: &'a Script, thread: &Thread) -> Result<Option<&'a String>> {
+    let recent = message::after(
+        &tier.store,
+        thread,
+        View::Customer,
+        thread.last_number - messages::limits::PAGE as i64,
+    )
+    .await?;
+    let Some(last) = recent.last() else { return Ok(None) };
+    let silence = now() - last.head.sent_at;
+    if !thread.open {
+        return Ok(script.lines.first().filter(|_| silence > AWAY_MS));
+    }
+    let said = recent
+        .iter()
+        .filter(|one| one.head.conversation == thread.conversation && script.lines.contains(&one.body.text))
+        .count();
+    Ok(script.lines.get(said).filter(|_| last.head.author == Author::Agent && silence > TYPING_MS))
+}
+
+async fn act(tier: &Tier, script: &Script, handle: &str) -> Result {
+    let line = match threads::find(&tier.store, handle).await? {
+        Some(thread) => next_line(tier, script, &thread).await?,
+        None => script.lines.first(),
+    };
+    let Some(line) = line else { return Ok(()) };
+    let entrance = entrances::get(&tier.store, &script.touchpoint)
+        .await?
+        .ok_or_else(|| Problem::unknown("touchpoint"))?;
+    let identity = Identity {
+        name: script.name.clone(),
+        addresses: script.addresses.iter().filter_map(|text| Address::guess(text)).collect(),
+    };
+    let mut tx = tier.store.begin().await?;
+    let mut thread = match threads::lock_handle(&tx, handle).await? {
+        Some(thread) => thread,
+        None => customer::arrive(&mut tx, &entrance, handle, &identity, &script.details).await?,
+    };
+    if !thread.open {
+        let turns = script.earlier.iter().zip([Author::Customer, Author::Bot].into_iter().cycle());
+        let earlier = turns
+            .map(|(text, author)| Ok(Draft::new("earlier", text, None)?.by(author, "")))
+            .collect::<Result<_>>()?;
+        customer::begin(&mut tx, &entrance, &mut thread, earlier).await?;
+    }
+    threads::acknowledge(&mut tx, &thread, thread.last_number, true).await?;
+    customer::write(&mut tx, &entrance, &mut thread, Draft::new(&new_id(), line, None)?).await?;
+    Ok(tx.commit().await?)
+}

@@ -1,0 +1,39 @@
+//! The example company of `centralita try`: a bicycle shop with a simulated colleague and simulated customers.
+
+mod colleague;
+mod company;
+mod customers;
+
+use crate::http::page::Page;
+use crate::http::{Request, no_such_call};
+use crate::{Result, Tier};
+use axum::response::Response;
+use messages::{entrances, sessions, users};
+use serde_json::json;
+use std::sync::Arc;
+
+/// The link may be opened in several browsers.
+const LINK_USES: i64 = 100;
+
+/// Returns the secret of the link that signs in.
+pub(crate) async fn start(tier: &Arc<Tier>, customers: u32) -> Result<String> {
+    if messages::domains::accounts(&tier.store).await?.is_empty() {
+        company::found(tier).await?;
+    }
+    let staff = users::list(&tier.store, company::ACCOUNT).await?;
+    let administrator = staff.iter().find(|user| user.role == users::Role::Administrator && !user.disabled);
+    let chat = entrances::get(&tier.store, company::CHAT).await?.unwrap_or_default();
+    let _ = tier.example.set(chat.public_key);
+    tier.spawn(colleague::work(Arc::clone(tier)));
+    for number in 0..customers as usize {
+        tier.spawn(customers::visit(Arc::clone(tier), number));
+    }
+    Ok(sessions::link(&tier.store, administrator.map_or("", |user| &user.id), LINK_USES).await?)
+}
+
+/// The split screen, or the shop's site within it.
+pub(crate) fn page(request: &Request, is_split: bool) -> Result<Response> {
+    let data = json!({ "chat": request.tier.example.get().ok_or_else(no_such_call)? });
+    let module = if is_split { "example/split.js" } else { "example/site.js" };
+    Ok(Page { module, styles: &["example"], data, ancestors: "" }.render(request))
+}

@@ -1,0 +1,86 @@
+//! The pages' scripts and styles, embedded in the program.
+
+use super::{Request, no_such_call};
+use crate::Result;
+use axum::body::Bytes;
+use axum::http::header;
+use axum::response::{IntoResponse, Response};
+use std::borrow::Cow;
+use std::collections::HashMap;
+use std::io::Read;
+use std::sync::LazyLock;
+
+const FILES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/pages.rs"));
+
+/// In every address, so that browsers may keep the files for ever.
+static VERSION: LazyLock<String> = LazyLock::new(|| {
+    messages::seal::hash(FILES.iter().map(|(_, text)| *text).collect::<String>())[..10].to_owned()
+});
+
+static COMPRESSED: LazyLock<HashMap<&str, Bytes>> =
+    LazyLock::new(|| FILES.iter().map(|(name, text)| (*name, gzip(text))).collect());
+
+/// A folder that a development build reads instead, so that a reload shows an edit.
+static FOLDER: LazyLock<Option<String>> =
+    LazyLock::new(|| std::env::var("CENTRALITA_PAGES").ok().filter(|_| cfg!(debug_assertions)));
+
+fn gzip(text: &str) -> Bytes {
+    let mut bytes = Vec::new();
+    flate2::read::GzEncoder::new(text.as_bytes(), flate2::Compression::best())
+        .read_to_end(&mut bytes)
+        .expect("memory does not fail");
+    bytes.into()
+}
+
+fn text(name: &str) -> Option<Cow<'static, str>> {
+    let (name, embedded) = FILES.iter().find(|(known, _)| *known == name)?;
+    match &*FOLDER {
+        Some(folder) => std::fs::read_to_string(format!("{folder}/{name}")).ok().map(Cow::Owned),
+        None => Some(Cow::Borrowed(embedded)),
+    }
+}
+
+pub(super) fn url(name: &str) -> String {
+    format!("/assets/{}/{name}", *VERSION)
+}
+
+/// A module and all that it imports, directly or not. Modules lie one folder deep.
+pub(super) fn with_imports(module: &str) -> Vec<String> {
+    let (mut found, mut next) = (vec![module.to_owned()], 0);
+    while let Some(importer) = found.get(next).cloned() {
+        let folder = importer.split('/').next().unwrap_or_default();
+        for line in text(&importer).unwrap_or_default().lines() {
+            let Some((_, path)) = line.strip_suffix("\";").and_then(|line| line.rsplit_once(" from \"."))
+            else {
+                continue;
+            };
+            let name = path.strip_prefix("./").map_or_else(|| format!("{folder}{path}"), str::to_owned);
+            if !found.contains(&name) {
+                found.push(name);
+            }
+        }
+        next += 1;
+    }
+    found
+}
+
+/// Another version is served too, for a short time: instances differ during a rollout.
+pub(super) fn serve(request: &Request, version: &str, name: &str) -> Result<Response> {
+    let text = text(name).ok_or_else(no_such_call)?;
+    let kind = match name.rsplit('.').next() {
+        Some("js") => "text/javascript; charset=utf-8",
+        Some("css") => "text/css; charset=utf-8",
+        _ => "image/svg+xml",
+    };
+    let cache = match *FOLDER {
+        Some(_) => "no-store",
+        None if version == *VERSION => "public, max-age=31536000, immutable",
+        None => "public, max-age=300",
+    };
+    let headers =
+        [(header::CONTENT_TYPE, kind), (header::CACHE_CONTROL, cache), (header::VARY, "accept-encoding")];
+    if FOLDER.is_none() && request.header("accept-encoding").contains("gzip") {
+        return Ok((headers, [(header::CONTENT_ENCODING, "gzip")], COMPRESSED[name].clone()).into_response());
+    }
+    Ok((headers, text).into_response())
+}

@@ -1,0 +1,56 @@
+//! The HTML of every page: its files, all named at once so that they load in one round trip, and its first data.
+
+use super::{Request, assets};
+use axum::http::header;
+use axum::response::{Html, IntoResponse, Response};
+use serde_json::Value;
+
+const LANGUAGES: [&str; 2] = ["en", "es"];
+const POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' blob:; connect-src 'self'; \
+    frame-src 'self'; base-uri 'none'; form-action 'self'; frame-ancestors 'self'";
+
+pub(crate) struct Page<'a> {
+    pub(crate) module: &'a str,
+    pub(crate) styles: &'a [&'a str],
+    pub(crate) data: Value,
+    /// Other sites that may frame it, as sources of a Content-Security-Policy.
+    pub(crate) ancestors: &'a str,
+}
+
+impl Page<'_> {
+    pub(crate) fn render(&self, request: &Request) -> Response {
+        let language = language(request);
+        let link =
+            |relation: &str, name: &str| format!("<link rel=\"{relation}\" href=\"{}\">", assets::url(name));
+        let mut links =
+            vec![link("icon", "styles/icon.svg"), link("modulepreload", &format!("texts/{language}.js"))];
+        links.extend(
+            ["base"].iter().chain(self.styles).map(|name| link("stylesheet", &format!("styles/{name}.css"))),
+        );
+        links.extend(assets::with_imports(self.module).iter().map(|name| link("modulepreload", name)));
+        // No text in the data can end its element.
+        let data = self.data.to_string().replace('<', "\\u003c");
+        let html = format!(
+            "<!doctype html><html lang=\"{language}\"><meta charset=\"utf-8\"><title>Centralita</title>\
+             <meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">{}\
+             <script type=\"application/json\" id=\"data\">{data}</script><script type=\"module\" src=\"{}\"></script>",
+            links.concat(),
+            assets::url(self.module)
+        );
+        ([(header::CONTENT_SECURITY_POLICY, format!("{POLICY} {}", self.ancestors))], Html(html))
+            .into_response()
+    }
+}
+
+fn language(request: &Request) -> &'static str {
+    let wishes = format!(
+        "{},{},{}",
+        request.query("language"),
+        request.cookie("centralita_language"),
+        request.header("accept-language")
+    );
+    let known = |wish: &str| {
+        LANGUAGES.into_iter().find(|language| wish.trim().to_ascii_lowercase().starts_with(language))
+    };
+    wishes.split(',').find_map(known).unwrap_or(LANGUAGES[0])
+}

@@ -1,0 +1,100 @@
+//! A browser's WebSocket. Pings tell whether it is there, since browsers put the timers of hidden tabs to sleep.
+
+use super::{Input, Request};
+use crate::{Problem, Result};
+use axum::extract::FromRequestParts;
+use axum::extract::ws::{Message, WebSocket, WebSocketUpgrade};
+use axum::response::Response;
+use futures::SinkExt;
+use futures::future::BoxFuture;
+use serde_json::Value;
+use std::time::Duration;
+use tokio::sync::Semaphore;
+use tokio::time::{Instant, sleep_until, timeout};
+
+const PING: Duration = Duration::from_secs(3);
+/// Pings in a row without an answer.
+const UNANSWERED_MAX: u32 = 3;
+const SEND_MAX: Duration = Duration::from_secs(10);
+const MESSAGE_BYTES_MAX: usize = 16 << 10;
+/// A browser's messages between two pings.
+const MESSAGES_MAX: u32 = 500;
+
+pub(crate) struct Socket {
+    inner: WebSocket,
+    ping_at: Instant,
+    unanswered: u32,
+    received: u32,
+}
+
+pub(crate) enum Heard {
+    Message(Input),
+    Pong,
+    /// It is time to call [`Socket::ping`].
+    Silence,
+}
+
+fn gone<E>(_: E) -> Problem {
+    Problem::unavailable("the browser is gone")
+}
+
+/// Accepts a socket from the tier's own pages, while `places` has room.
+pub(crate) async fn upgrade(
+    mut request: Request,
+    places: &'static Semaphore,
+    serve: impl FnOnce(Socket) -> BoxFuture<'static, ()> + Send + 'static,
+) -> Result<Response> {
+    request.check_origin()?;
+    let place = places.try_acquire().map_err(|_| Problem::too_many("connections", PING))?;
+    let upgrade =
+        WebSocketUpgrade::from_request_parts(&mut request.head, &()).await.map_err(Problem::invalid)?;
+    let upgrade = upgrade
+        .read_buffer_size(1 << 10)
+        .max_frame_size(MESSAGE_BYTES_MAX)
+        .max_message_size(MESSAGE_BYTES_MAX);
+    let tier = request.tier;
+    Ok(upgrade.on_upgrade(async move |inner| {
+        let served = serve(Socket { inner, ping_at: Instant::now() + PING, unanswered: 0, received: 0 });
+        tier.spawn(async move {
+            served.await;
+            drop(place);
+        });
+    }))
+}
+
+impl Socket {
+    /// Safe to cancel.
+    pub(crate) async fn hear(&mut self) -> Result<Heard> {
+        let message = tokio::select! {
+            message = self.inner.recv() => message,
+            () = sleep_until(self.ping_at) => return Ok(Heard::Silence),
+        };
+        (self.unanswered, self.received) = (0, self.received + 1);
+        match message.filter(|_| self.received <= MESSAGES_MAX) {
+            Some(Ok(Message::Text(text))) => Input::parse(text.as_bytes()).map(Heard::Message),
+            Some(Ok(Message::Pong(_) | Message::Ping(_))) => Ok(Heard::Pong),
+            other => Err(gone(other)),
+        }
+    }
+
+    /// Scripts cannot see pings, so an empty message goes along: it tells the page that the line is alive.
+    pub(crate) async fn ping(&mut self) -> Result {
+        (self.ping_at, self.unanswered, self.received) = (Instant::now() + PING, self.unanswered + 1, 0);
+        if self.unanswered > UNANSWERED_MAX {
+            return Err(gone(()));
+        }
+        self.inner.feed(Message::Ping(Default::default())).await.map_err(gone)?;
+        self.send(serde_json::json!({})).await
+    }
+
+    pub(crate) async fn send(&mut self, json: Value) -> Result {
+        timeout(SEND_MAX, self.inner.send(Message::text(json.to_string()))).await.map_err(gone)?.map_err(gone)
+    }
+
+    /// Tells the page of an end that reconnecting cannot mend.
+    pub(crate) async fn close(&mut self, outcome: Result) {
+        if let Some(problem) = outcome.err().filter(|problem| !problem.is_passing()) {
+            let _ = self.send(serde_json::json!({ "type": "refused", "problem": problem.json() })).await;
+        }
+    }
+}

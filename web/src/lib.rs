@@ -1,0 +1,114 @@
+//! The web tier: pages and sockets for staff, the chat widget, and the API for a company's own app.
+//!
+//! An instance keeps no state of its own. Messages are in the store (`messages`); routing is the cluster's, through its
+//! public API.
+
+mod apps;
+mod background;
+mod chat;
+mod cluster;
+mod config;
+mod example;
+mod http;
+mod problem;
+mod staff;
+
+pub use config::{Config, Network, Origin};
+pub use problem::Problem;
+
+use cluster::Cluster;
+use futures::future::BoxFuture;
+use messages::{Store, domains, sessions};
+use std::sync::Arc;
+use std::time::Duration;
+use tokio::net::TcpListener;
+use tokio_util::sync::CancellationToken;
+use tokio_util::task::TaskTracker;
+
+/// Time for requests under way at a stop.
+const STOP_MAX: Duration = Duration::from_secs(3);
+
+type Result<T = ()> = std::result::Result<T, Problem>;
+
+/// The parts that all requests and tasks share.
+struct Tier {
+    config: Config,
+    store: Store,
+    cluster: Cluster,
+    limiter: http::Limiter,
+    /// Set when the example company runs: the key of its chat.
+    example: std::sync::OnceLock<String>,
+    stop: CancellationToken,
+    tasks: TaskTracker,
+}
+
+impl Tier {
+    /// Runs a task until it ends or the tier stops.
+    fn spawn(&self, task: impl Future<Output = ()> + Send + 'static) {
+        let task: BoxFuture<'static, ()> = Box::pin(task);
+        self.tasks.spawn(self.stop.clone().run_until_cancelled_owned(task));
+    }
+}
+
+/// A running instance. Its futures are boxed, so that callers do not compile them again.
+pub struct Web {
+    tier: Arc<Tier>,
+    url: String,
+}
+
+impl Web {
+    /// Serves at a listener. The cluster need not be reachable yet.
+    pub fn start(config: Config, store: Store, listener: TcpListener) -> Result<Self> {
+        let address = listener.local_addr().map_err(Problem::invalid)?;
+        config.check(address)?;
+        let url = config.url.as_ref().map_or_else(|| format!("http://{address}"), ToString::to_string);
+        let tier = Arc::new(Tier {
+            cluster: Cluster::new(&config.cluster)?,
+            config,
+            store,
+            limiter: http::Limiter::default(),
+            example: std::sync::OnceLock::new(),
+            stop: CancellationToken::new(),
+            tasks: TaskTracker::new(),
+        });
+        background::start(&tier);
+        tier.tasks.spawn(http::serve(Arc::clone(&tier), listener));
+        Ok(Self { tier, url })
+    }
+
+    /// The address of the pages.
+    #[must_use]
+    pub fn url(&self) -> &str {
+        &self.url
+    }
+
+    /// The link that makes the first administrator, while there is none.
+    #[must_use]
+    pub fn setup_link(&self) -> BoxFuture<'_, Result<Option<String>>> {
+        Box::pin(async {
+            if !domains::accounts(&self.tier.store).await?.is_empty() {
+                return Ok(None);
+            }
+            Ok(Some(link(&self.url, &sessions::link(&self.tier.store, "", 1).await?)))
+        })
+    }
+
+    /// Sets up or resumes the example company, and returns the link that signs its administrator in.
+    #[must_use]
+    pub fn example(&self, customers: u32) -> BoxFuture<'_, Result<String>> {
+        Box::pin(async move { Ok(link(&self.url, &example::start(&self.tier, customers).await?)) })
+    }
+
+    /// Closes sockets, gives leases up, and waits briefly for requests under way.
+    pub async fn stop(self) {
+        self.tier.stop.cancel();
+        self.tier.tasks.close();
+        let _ = tokio::time::timeout(STOP_MAX, self.tier.tasks.wait()).await;
+    }
+}
+
+/// A sign-in link. The secret is in the fragment, which browsers keep out of requests and so out of logs.
+#[must_use]
+pub fn link(url: &str, secret: &str) -> String {
+    format!("{url}/sign-in#{secret}")
+}

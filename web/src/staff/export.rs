@@ -1,0 +1,171 @@
+//! Downloads: a message's file, a conversation's transcript, the history as CSV.
+
+use super::Caller;
+use crate::http::{Request, download, no_such_call};
+use crate::{Problem, Result};
+use axum::body::Body;
+use axum::response::Response;
+use futures::{StreamExt, stream};
+use messages::Store;
+use messages::lists::{self, Filter, Scope, Summary};
+use messages::message::{self, Kind, Message, View};
+use messages::threads::{self, Thread};
+use messages::users::Role;
+
+pub(crate) async fn download(request: Request, what: &str) -> Result<Response> {
+    let caller = Caller::of(&request).await?;
+    let store = caller.store().clone();
+    if what == "history" {
+        caller.require(Role::Supervisor)?;
+        let filter = serde_json::from_str(&request.query("filter"))
+            .map_err(|error| Problem::invalid(format!("filter: {error}")))?;
+        return Ok(download::attachment(
+            "history.csv",
+            "text/csv; charset=utf-8",
+            history(store, caller.domain.id, filter),
+        ));
+    }
+    let id = request.query("conversation");
+    let summary = caller.readable(&id).await?;
+    let thread = threads::get(&store, &summary.conversation.thread).await?;
+    match what {
+        "file" => Ok(download::file(
+            message::file(&store, &thread, View::Staff(&id), request.query("number").parse().unwrap_or(0))
+                .await?,
+        )),
+        "transcript" => Ok(download::attachment(
+            &format!("conversation-{id}.txt"),
+            "text/plain; charset=utf-8",
+            transcript(store, thread, summary),
+        )),
+        _ => Err(no_such_call()),
+    }
+}
+
+fn time(unix_ms: i64) -> String {
+    jiff::Timestamp::from_millisecond(unix_ms).unwrap_or_default().strftime("%Y-%m-%d %H:%M:%S").to_string()
+}
+
+const COLUMNS: [&str; 11] = [
+    "conversation",
+    "started_utc",
+    "ended_utc",
+    "contact",
+    "subject",
+    "channel",
+    "touchpoint",
+    "queue",
+    "agent",
+    "ending",
+    "disposition",
+];
+
+fn cells(Summary { conversation, labels, subject, .. }: Summary) -> [String; COLUMNS.len()] {
+    let contact = if labels.name.is_empty() { format!("Visitor #{}", labels.visitor) } else { labels.name };
+    let (started, ended) =
+        (time(conversation.started_at), conversation.ended_at.map(time).unwrap_or_default());
+    [
+        conversation.id,
+        started,
+        ended,
+        contact,
+        subject,
+        conversation.channel,
+        labels.touchpoint_name,
+        labels.queue_name,
+        labels.agent_name,
+        conversation.ending,
+        conversation.disposition,
+    ]
+}
+
+/// Puts an apostrophe before all that a spreadsheet could take for a formula: at the start, and after each character at
+/// which a spreadsheet of another locale begins a cell.
+fn inert(cell: &str) -> String {
+    let guard = |part: &str| {
+        let is_formula = part
+            .trim_start_matches(|c: char| c.is_whitespace() || c == '"')
+            .starts_with(['=', '+', '-', '@', '＝', '＋', '－', '＠']);
+        if is_formula { format!("'{part}") } else { part.to_owned() }
+    };
+    cell.split_inclusive([';', '\t', '\r', '\n']).map(guard).collect()
+}
+
+fn csv(rows: Vec<Summary>) -> Vec<u8> {
+    let mut writer = csv::WriterBuilder::new().terminator(csv::Terminator::CRLF).from_writer(Vec::new());
+    for row in rows {
+        writer.write_record(cells(row).map(|cell| inert(&cell))).expect("memory does not fail");
+    }
+    writer.into_inner().expect("memory does not fail")
+}
+
+/// The byte order mark makes Windows programs read UTF-8.
+fn with_head(head: &str, pages: stream::BoxStream<'static, Result<Vec<u8>>>) -> Body {
+    Body::from_stream(stream::iter([Ok(format!("\u{feff}{head}").into_bytes())]).chain(pages))
+}
+
+fn history(store: Store, domain: String, filter: Filter) -> Body {
+    let first = (store, domain, Some(Filter { newest_first: true, ..filter }));
+    let pages = stream::try_unfold(first, |(store, domain, filter)| async move {
+        let Some(filter) = filter else { return Ok(None) };
+        let page = lists::page(&store, Scope::Ended(&domain), &filter).await?;
+        Ok(Some((
+            csv(page.rows),
+            (store, domain, page.next.map(|next| Filter { after: Some(next), ..filter })),
+        )))
+    });
+    with_head(&format!("{}\r\n", COLUMNS.join(",")), pages.boxed())
+}
+
+fn transcript(store: Store, thread: Thread, summary: Summary) -> Body {
+    let pages = stream::try_unfold(
+        (store, thread, summary.conversation.id.clone(), 0),
+        |(store, thread, id, after)| async move {
+            let page = message::after(&store, &thread, View::Staff(&id), after).await?;
+            Ok(page.last().map(|last| {
+                (
+                    page.iter().map(entry).collect::<String>().into_bytes(),
+                    (store, thread, id, last.head.number),
+                )
+            }))
+        },
+    );
+    let head: String = COLUMNS
+        .iter()
+        .zip(cells(summary))
+        .map(|(name, cell)| format!("{name}: {}\n", indented(&cell)))
+        .collect();
+    with_head(&head, pages.boxed())
+}
+
+/// No text can pass for the head of another entry, or steer a terminal.
+fn indented(text: &str) -> String {
+    text.replace(|c: char| c.is_control() && c != '\n' && c != '\t', " ")
+        .replace(['\n', '\u{2028}', '\u{2029}'], "\n    ")
+}
+
+fn entry(Message { head, body }: &Message) -> String {
+    let role = match head.kind {
+        Kind::Notice | Kind::Event => &body.event,
+        Kind::Note => "note",
+        Kind::Text | Kind::Earlier => head.author.word(),
+    };
+    let file =
+        body.file.as_ref().map(|file| format!("[{}, {} bytes] ", file.name, file.size)).unwrap_or_default();
+    format!(
+        "\n{}\n",
+        indented(format!("{} {role} {}\n{file}{}", time(head.sent_at), body.name, body.text).trim_end())
+    )
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn no_cell_is_a_formula() {
+        for (cell, written) in
+            [("=1+1", "'=1+1"), (" @a", "' @a"), ("a;-2", "a;'-2"), ("\t+1", "\t'+1"), ("a-b = c", "a-b = c")]
+        {
+            assert_eq!(super::inert(cell), written);
+        }
+    }
+}

@@ -1,0 +1,33 @@
+//! Calls of the live view.
+
+use super::Caller;
+use crate::Result;
+use crate::http::Input;
+use messages::lists::{self, Scope};
+use messages::resources::{self, Kind};
+use messages::{DAY_MS, domains, legs, now, outbox};
+use serde_json::{Value, json};
+
+/// Age from which a call in the outbox counts as delayed.
+const DELAYED_MS: i64 = 10_000;
+
+pub(super) async fn agents(caller: &Caller, _: &Input) -> Result<Value> {
+    Ok(json!(resources::list(caller.store(), &caller.domain.id, Kind::Agent).await?))
+}
+
+pub(super) async fn overview(caller: &Caller, input: &Input) -> Result<Value> {
+    let (store, domain) = (caller.store(), &caller.domain.id);
+    Ok(json!({
+        "conversations": lists::page(store, Scope::Live(domain), &input.get("filter")?).await?,
+        "load": legs::load(store, domain).await?,
+        "held": legs::held(store, domain).await?,
+        "lag_ms": domains::lag(store, domain).await?,
+        "delayed": outbox::delayed(store, domain, now() - DELAYED_MS).await?,
+    }))
+}
+
+/// The browser names the period's start, so "today" is that of the reader's time zone.
+pub(super) async fn figures(caller: &Caller, input: &Input) -> Result<Value> {
+    let since = input.get::<i64>("since")?.max(now() - 2 * DAY_MS);
+    Ok(json!(legs::figures(caller.store(), &caller.domain.id, since).await?))
+}

@@ -1,0 +1,71 @@
+//! The cluster's methods as JSON, at `POST /api/SERVICE/METHOD`. A method that is not listed is refused.
+
+use super::Caller;
+use crate::Result;
+use crate::cluster::{Call, directory};
+use crate::http::{Input, no_such_call};
+use messages::users::Role;
+use serde_json::Value;
+
+const METHODS: &[(Role, &str, &str)] = &[
+    (
+        Role::Agent,
+        "AgentDesk",
+        "Accept Connected Reject Assign EndContact Complete ExtendWrapUp Transfer Close SetPresence",
+    ),
+    (
+        Role::Supervisor,
+        "Supervisor",
+        "Transfer ForceClose SetPresence LogOut Reprioritise PauseQueue ExplainWait",
+    ),
+    (Role::Administrator, "Supervisor", "SetSkills"),
+    (Role::Administrator, "Admin", "GetDomain CreateDomain ChangeDomain ListSchedules SetSchedule"),
+    (Role::Administrator, "Admin", "ListQueues CreateQueue ChangeQueue DeleteQueue"),
+    (Role::Administrator, "Admin", "ListAgents CreateAgent UpdateAgent DeleteAgent"),
+    (Role::Administrator, "Admin", "ListTouchpoints CreateTouchpoint UpdateTouchpoint DeleteTouchpoint"),
+];
+
+/// The fields by which the cluster finds a call's domain. It refuses ids of other domains deeper in a request.
+const SUBJECTS: [&str; 6] = ["id", "queue", "agent", "touchpoint", "conversation", "offer"];
+
+pub(super) async fn call(caller: &Caller, name: &str, input: &Input) -> Result<Value> {
+    let (service, method) = name.split_once('/').unwrap_or_default();
+    let listed = METHODS
+        .iter()
+        .find(|(_, of, methods)| *of == service && methods.split(' ').any(|listed| listed == method));
+    caller.require(listed.ok_or_else(no_such_call)?.0)?;
+
+    let mut call = Call::new(name, &input.0)?;
+    call.set("account", &caller.user.account);
+    call.set("domain", &caller.domain.id);
+    call.set("supervisor", &caller.user.email);
+    // Notes belong in the store, where they can be erased.
+    call.set("notes", "");
+    if service == "AgentDesk" {
+        call.set("agent", caller.require_agent()?);
+    }
+    for id in SUBJECTS.iter().filter_map(|field| call.request.get_field_by_name(field)) {
+        caller.check_id(id.as_str().unwrap_or_default())?;
+    }
+    let answer = caller.tier.cluster.send(&caller.domain.id, &call).await?;
+    if matches!(method, "CreateDomain" | "ChangeDomain") {
+        directory::sync_domains(&caller.tier, &caller.user.account).await?;
+    }
+    Ok(answer)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_listed_method_has_a_field_that_confines_it() {
+        for (_, service, methods) in METHODS {
+            for method in methods.split(' ') {
+                let call = Call::new(&format!("{service}/{method}"), &serde_json::json!({})).expect(method);
+                let has = |field: &&str| call.request.get_field_by_name(field).is_some();
+                assert!(SUBJECTS.iter().chain(&["account", "domain"]).any(has), "{method}");
+            }
+        }
+    }
+}

@@ -1,0 +1,199 @@
+//! A window's one socket: its desk, the conversations that it shows, and hints to read lists again.
+//!
+//! The page sends `desk`, `watch`, `unwatch`, `seen` and `active`; it gets `desk`, `thread`, `inbox`, `directory` and
+//! `refused`. Any failure closes the socket, and the page resumes from the numbers that it has.
+
+use super::Caller;
+use super::desk::Desk;
+use crate::http::socket::{self, Heard, Socket};
+use crate::http::{Input, Request};
+use crate::{Problem, Result};
+use axum::response::Response;
+use futures::FutureExt;
+use messages::limits::{self, PAGE};
+use messages::message::{self, View};
+use messages::signals::{Subscription, Topic};
+use messages::{agent, threads};
+use serde_json::{Value, json};
+use std::time::Duration;
+use tokio::sync::Semaphore;
+
+static WINDOWS: Semaphore = Semaphore::const_new(20_000);
+const WATCHES_MAX: usize = 32;
+const WORK_PAUSE: Duration = Duration::from_millis(100);
+const LIST_PAUSE: Duration = Duration::from_millis(500);
+
+pub(crate) async fn open(request: Request) -> Result<Response> {
+    // Refused within the socket: a page cannot read the status of a failed upgrade.
+    let caller = Caller::of(&request).await;
+    socket::upgrade(request, &WINDOWS, |socket| serve(socket, caller).boxed()).await
+}
+
+async fn serve(mut socket: Socket, caller: Result<Caller>) {
+    let mut window = match caller {
+        Ok(caller) => Window {
+            socket,
+            caller,
+            desk: Desk::Off("connecting".to_owned()),
+            watches: Vec::new(),
+            active: false,
+        },
+        Err(problem) => return socket.close(Err(problem)).await,
+    };
+    let outcome = window.run().await;
+    let _ = window.desk.release(&window.caller, String::new()).await;
+    window.socket.close(outcome).await;
+}
+
+struct Watch {
+    /// The page's own number for it.
+    tag: i64,
+    conversation: String,
+    after: i64,
+    changes: Subscription,
+}
+
+struct Window {
+    socket: Socket,
+    caller: Caller,
+    desk: Desk,
+    watches: Vec<Watch>,
+    active: bool,
+}
+
+impl Window {
+    async fn run(&mut self) -> Result {
+        let (store, domain) = (self.caller.store(), &self.caller.domain.id);
+        let mut user = store.subscribe(Topic::User(&self.caller.user.id));
+        let mut work = store.subscribe(Topic::Work(self.caller.agent())).at_most_every(WORK_PAUSE);
+        let mut inbox = store.subscribe(Topic::Inbox(domain)).at_most_every(LIST_PAUSE);
+        let mut directory = store.subscribe(Topic::Directory(domain)).at_most_every(WORK_PAUSE);
+        self.show_directory().boxed().await?;
+        loop {
+            // Boxed, so that a window at rest holds none of their memory.
+            let step = tokio::select! {
+                heard = self.socket.hear() => self.hear(heard?).boxed(),
+                index = next_change(&mut self.watches) => self.show_thread(index).boxed(),
+                ended = self.desk.changed() => self.show_desk(ended).boxed(),
+                _ = work.changed() => self.show_desk(None).boxed(),
+                _ = user.changed() => self.review().boxed(),
+                _ = inbox.changed() => self.socket.send(json!({ "type": "inbox" })).boxed(),
+                signalled = directory.changed() => if signalled { self.show_directory().boxed() } else { continue },
+            };
+            step.await?;
+        }
+    }
+
+    async fn hear(&mut self, heard: Heard) -> Result {
+        let input = match heard {
+            Heard::Message(input) => input,
+            Heard::Silence => return self.socket.ping().await,
+            Heard::Pong => {
+                self.desk.beat(std::mem::take(&mut self.active));
+                return Ok(());
+            }
+        };
+        match input.text("type") {
+            "active" => self.active = true,
+            "desk" => {
+                self.desk = Desk::claim(&self.caller, input.text("window"), input.get("force")?).await?;
+                self.show_desk(None).await?;
+            }
+            "watch" => self.watch(&input).await?,
+            "unwatch" => self.watches.retain(|watch| input.0["tag"] != watch.tag),
+            "seen" => {
+                let mut tx = self.caller.store().begin().await?;
+                agent::see(
+                    &mut tx,
+                    input.text("conversation"),
+                    self.caller.require_agent()?,
+                    input.get("number")?,
+                )
+                .await?;
+                tx.commit().await?;
+            }
+            // A newer page, during a rollout.
+            _ => {}
+        }
+        Ok(())
+    }
+
+    async fn renew_rights(&mut self) -> Result {
+        let renewed = self.caller.anew().await?;
+        if renewed.agent() != self.caller.agent() || renewed.user.role != self.caller.user.role {
+            return Err(Problem::unavailable("the user's rights have changed"));
+        }
+        self.caller = renewed;
+        Ok(())
+    }
+
+    async fn review(&mut self) -> Result {
+        self.renew_rights().await?;
+        if self.desk.review(&self.caller).await? { self.show_desk(None).await } else { Ok(()) }
+    }
+
+    async fn show_directory(&mut self) -> Result {
+        self.renew_rights().await?;
+        let directory = super::directory(&self.caller).await?;
+        self.socket.send(json!({ "type": "directory", "directory": directory })).await
+    }
+
+    async fn show_desk(&mut self, ended: Option<String>) -> Result {
+        if let Some(reason) = ended {
+            self.desk.release(&self.caller, reason).await?;
+        }
+        self.socket.send(self.desk.show(&self.caller).await?).await
+    }
+
+    async fn watch(&mut self, input: &Input) -> Result {
+        let (tag, conversation) = (input.get("tag")?, input.text("conversation").to_owned());
+        self.watches.retain(|watch| watch.tag != tag);
+        limits::count("conversations in one window", self.watches.len() + 1, WATCHES_MAX)?;
+        let thread = messages::conversations::find(self.caller.store(), &conversation)
+            .await?
+            .unwrap_or_default()
+            .thread;
+        let changes = self.caller.store().subscribe(Topic::Thread(&thread));
+        self.watches.push(Watch { tag, conversation, after: input.get("after")?, changes });
+        Ok(())
+    }
+
+    /// A watch outlives a refusal: the conversation may come back.
+    async fn show_thread(&mut self, index: usize) -> Result {
+        let watch = &mut self.watches[index];
+        let mut news = match watch.read(&self.caller).await {
+            Err(problem) if problem.code != tonic::Code::Unavailable => json!({ "problem": problem.json() }),
+            news => news?,
+        };
+        (news["type"], news["tag"]) = (json!("thread"), json!(watch.tag));
+        self.socket.send(news).await
+    }
+}
+
+impl Watch {
+    async fn read(&mut self, caller: &Caller) -> Result<Value> {
+        let (store, summary) = (caller.store(), caller.readable(&self.conversation).await?);
+        let thread = threads::get(store, &summary.conversation.thread).await?;
+        let messages = message::after(store, &thread, View::Staff(&self.conversation), self.after).await?;
+        self.after = messages.last().map_or(self.after, |last| last.head.number);
+        if messages.len() == PAGE {
+            self.changes.again();
+        }
+        Ok(json!({
+            "summary": summary,
+            "details": thread.details(store)?,
+            "messages": messages,
+            "open": thread.is_open_for(&self.conversation),
+            "delivered": thread.delivered_number,
+            "read": thread.read_number,
+        }))
+    }
+}
+
+/// The index of a watch that has news. Safe to cancel.
+async fn next_change(watches: &mut [Watch]) -> usize {
+    if watches.is_empty() {
+        return std::future::pending().await;
+    }
+    futures::future::select_all(watches.iter_mut().map(|watch| watch.changes.changed().boxed())).await.1
+}

@@ -1,0 +1,74 @@
+//! Calls about users, passwords and sessions.
+
+use super::{Caller, sign_in};
+use crate::cluster::domain_of;
+use crate::http::Input;
+use crate::{Problem, Result};
+use messages::users::{self, User};
+use messages::{domains, sessions};
+use serde_json::{Value, json};
+
+pub(super) async fn list(caller: &Caller, _: &Input) -> Result<Value> {
+    Ok(json!(users::list(caller.store(), &caller.user.account).await?))
+}
+
+pub(super) async fn save(caller: &Caller, input: &Input) -> Result<Value> {
+    let mut user = User { account: caller.user.account.clone(), ..input.get("user")? };
+    if !user.agent.is_empty() && !user.domains.contains(&domain_of(&user.agent)) {
+        user.domains.0.push(domain_of(&user.agent));
+    }
+    if user.domains.is_empty() {
+        user.domains.0.push(caller.domain.id.clone());
+    }
+    let own = domains::list(caller.store(), &user.account).await?;
+    if !user.domains.iter().all(|id| own.iter().any(|domain| domain.id == *id)) {
+        return Err(Problem::unknown("domain"));
+    }
+    let hash = match input.text("password") {
+        "" if !user.id.is_empty() => None,
+        password => Some(users::hash_password(password).await?),
+    };
+    let mut tx = caller.store().begin().await?;
+    let id = users::save(&mut tx, &user).await?;
+    if let Some(hash) = &hash {
+        users::set_password(&tx, &id, hash).await?;
+    }
+    if hash.is_some() || user.disabled {
+        sessions::end_others(&mut tx, &id, &caller.session).await?;
+    }
+    tx.commit().await?;
+    Ok(json!({ "id": id }))
+}
+
+pub(super) async fn sign_out(caller: &Caller, input: &Input) -> Result<Value> {
+    let user = users::get(caller.store(), &caller.user.account, input.text("id")).await?;
+    let mut tx = caller.store().begin().await?;
+    sessions::end_others(&mut tx, &user.id, "").await?;
+    super::done(tx).await
+}
+
+pub(super) async fn change_password(caller: &Caller, input: &Input) -> Result<Value> {
+    caller.tier.limiter.take(sign_in::PER_USER, &caller.user.email)?;
+    if users::verify(caller.store(), &caller.user.email, input.text("current")).await?.is_none() {
+        return Err(Problem::invalid("the current password is wrong"));
+    }
+    let hash = users::hash_password(input.text("password")).await?;
+    let mut tx = caller.store().begin().await?;
+    users::set_password(&tx, &caller.user.id, &hash).await?;
+    sessions::end_others(&mut tx, &caller.user.id, &caller.session).await?;
+    super::done(tx).await
+}
+
+pub(super) async fn sessions(caller: &Caller, _: &Input) -> Result<Value> {
+    Ok(
+        json!({ "current": caller.session, "sessions": sessions::list(caller.store(), &caller.user.id).await? }),
+    )
+}
+
+/// Without an id, the caller's own.
+pub(super) async fn end_session(caller: &Caller, input: &Input) -> Result<Value> {
+    let id = Some(input.text("id")).filter(|id| !id.is_empty()).unwrap_or(&caller.session);
+    let mut tx = caller.store().begin().await?;
+    sessions::end(&mut tx, &caller.user.id, id).await?;
+    super::done(tx).await
+}
