@@ -13,6 +13,8 @@ use std::path::PathBuf;
 
 /// Share of offers that desks treat badly when a fault is planted that shows only then.
 const BAD_MANNERS: f64 = 0.05;
+/// The shipped day has few calls before seven.
+const WAKING_HOURS: Hours = Hours { from: 7.0, to: 24.0 };
 /// Broken promises shown in full.
 const SHOWN_MAX: usize = 10;
 
@@ -25,7 +27,7 @@ pub struct Args {
     /// The day of the trace, as 1999-02-10.
     #[arg(long, requires = "trace")]
     date: Option<Date>,
-    /// Run only these hours of the day, as 9-11 or 9:30-11:00.
+    /// Run only these hours of the day, as 9-11 or 9:30-11:00 [default: from 7, or all of a trace's day].
     #[arg(long, value_name = "FROM-TO", value_parser = hours)]
     hours: Option<Hours>,
     /// Speed of log time relative to real time; a whole day at 600 takes 144 s.
@@ -69,7 +71,8 @@ fn hours(text: &str) -> Result<Hours, String> {
 /// # Errors
 /// Unreadable input, a node that fails, a signal, or broken promises.
 pub async fn run(args: Args) -> Result<(), Failure> {
-    let input = Input { trace: args.trace.clone().zip(args.date), hours: args.hours, seed: args.seed };
+    let hours = args.hours.or(args.trace.is_none().then_some(WAKING_HOURS));
+    let input = Input { trace: args.trace.clone().zip(args.date), hours, seed: args.seed };
     // Before anything is started: what is wrong with the input is wrong with the command line.
     let (workloads, quiet) =
         input.workloads().map_err(|error| Failure::new(Kind::Config, format!("{error:#}")))?;
