@@ -1,6 +1,6 @@
 //! The command line of `centralita`.
 
-use crate::commands::{config, ctl, demo, restore, serve};
+use crate::commands::{config, ctl, demo, restore, serve, store, trial, web};
 use crate::failure::{EXIT_CODES, Failure, Kind};
 use clap::{Parser, Subcommand};
 
@@ -16,8 +16,14 @@ pub struct Cli {
 /// The commands, one file each.
 #[derive(Debug, Subcommand)]
 pub enum Command {
+    /// Try the contact centre in a browser, with an example company.
+    Try(trial::Args),
     /// Run a node.
     Serve(Box<serve::Args>),
+    /// Run the web tier without a node.
+    Web(Box<web::Args>),
+    /// Back up, restore or move the message store, or print a sign-in link.
+    Store(Box<store::Args>),
     /// Start a cluster in a temporary folder and run a day of calls through it.
     Demo(Box<demo::Args>),
     /// Check configuration files.
@@ -46,6 +52,9 @@ impl Cli {
     async fn carry_out(self) -> Result<(), Failure> {
         match self.command {
             Command::Serve(args) => serve::run(*args).await,
+            Command::Try(args) => trial::run(args).await,
+            Command::Web(args) => web::run(*args).await,
+            Command::Store(args) => store::run(*args).await,
             Command::Demo(args) => demo::run(*args).await,
             Command::Config(args) => config::run(&args),
             Command::Ctl(args) => ctl::run(*args).await,

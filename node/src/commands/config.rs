@@ -50,6 +50,9 @@ pub fn run(args: &Args) -> Result<(), Failure> {
             println!("  events      {retained_bytes_max} bytes per shard, {age}");
             println!("  log         {} ({:?})", settings.log, settings.log_format);
             println!("  otlp        {}", settings.otlp.as_deref().unwrap_or("none"));
+            if let Some(web) = &settings.tier.web {
+                println!("  web         {web}, with {}", settings.tier.store(&settings.data));
+            }
         }
         Command::Keys => {
             for key in KEYS {

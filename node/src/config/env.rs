@@ -38,8 +38,9 @@ pub fn from_environment(variables: impl IntoIterator<Item = (String, String)>) -
     Ok(layer)
 }
 
+/// Short keys that came after the first release are exempt: it left names such as `CENTRALITA_DB` alone.
 fn is_slip(given: &str, meant: &str) -> bool {
-    strsim::damerau_levenshtein(given, meant) <= 2
+    !matches!(meant, "WEB" | "WEB_URL" | "STORE") && strsim::damerau_levenshtein(given, meant) <= 2
 }
 
 #[cfg(test)]
@@ -59,6 +60,9 @@ mod tests {
             read("CENTRALITA_SHARDS", "many").unwrap_err().to_string().starts_with("CENTRALITA_SHARDS: ")
         );
         assert_eq!(read("CENTRALITA_BANK_TRACES", "x"), Ok(Layer::default()));
+        for name in ["CENTRALITA_DB", "CENTRALITA_DB_URL", "CENTRALITA_STORAGE"] {
+            assert_eq!(read(name, "x"), Ok(Layer::default()));
+        }
         assert_eq!(read("CENTRALITA_TARGET", "x"), Ok(Layer::default()));
     }
 }

@@ -1,5 +1,6 @@
 //! One source of settings: each may be absent.
 
+use super::WebLayer;
 use crate::telemetry::Format;
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -50,6 +51,21 @@ pub const KEYS: &[Key] = &[
     Key { name: "log", about: "filter of log lines, for example info or warn,actors=debug; default info" },
     Key { name: "log_format", about: "human or json; default human" },
     Key { name: "otlp", about: "OTLP collector for traces, for example http://127.0.0.1:4317; default none" },
+    Key { name: "web", about: "HOST:PORT of the pages and the API for apps; default disabled" },
+    Key { name: "web_url", about: "address at which browsers reach the pages; required beyond loopback" },
+    Key {
+        name: "web_proxies",
+        about: "networks of the proxies in front of the pages; required beyond loopback",
+    },
+    Key { name: "webhook_networks", about: "private networks that webhooks may reach; default none" },
+    Key {
+        name: "store",
+        about: "SQLite file or postgres://… of the messages; default messages.sqlite in the data folder",
+    },
+    Key {
+        name: "store_key_file",
+        about: "file with the store's master key; default messages.key in the data folder",
+    },
 ];
 
 /// The smallest limit of a shard's state.
@@ -96,6 +112,8 @@ pub struct Layer {
     pub log_format: Option<Format>,
     /// OTLP collector.
     pub otlp: Option<String>,
+    /// The web tier.
+    pub tier: WebLayer,
 }
 
 impl Layer {
@@ -131,7 +149,7 @@ impl Layer {
             "log" => text_of(text).map(|log| self.log = Some(log)),
             "log_format" => format(text).map(|format| self.log_format = Some(format)),
             "otlp" => text_of(text).map(|otlp| self.otlp = Some(otlp)),
-            _ => return None,
+            _ => return self.tier.set(key, text),
         };
         Some(outcome)
     }
@@ -165,6 +183,7 @@ impl Layer {
             log: self.log.or(below.log),
             log_format: self.log_format.or(below.log_format),
             otlp: self.otlp.or(below.otlp),
+            tier: self.tier.over(below.tier),
         }
     }
 }
@@ -177,7 +196,7 @@ fn format(text: &str) -> Result<Format, String> {
     }
 }
 
-fn text_of(text: &str) -> Result<String, String> {
+pub(super) fn text_of(text: &str) -> Result<String, String> {
     if text.is_empty() { Err("is empty".to_owned()) } else { Ok(text.to_owned()) }
 }
 
@@ -242,7 +261,9 @@ mod tests {
         for key in KEYS {
             let mut layer = Layer::default();
             let good = match key.name {
-                "listen" | "advertise" => "127.0.0.1:0",
+                "listen" | "advertise" | "web" => "127.0.0.1:0",
+                "web_url" => "https://example.com",
+                "web_proxies" | "webhook_networks" => "10.0.0.0/8, ::1",
                 "join" => "a:1,b:2",
                 "members" => "1=a:1, 2=b:2",
                 "node" | "shards" | "speed" | "bootstrap_expect" | "events_age_max_s" => "3",

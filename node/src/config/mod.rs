@@ -6,7 +6,9 @@ mod file;
 mod layer;
 mod nearest;
 mod settings;
+mod web;
 
+pub use self::web::WebLayer;
 pub use env::from_environment;
 pub use file::{from_file, from_text};
 pub(crate) use layer::{EVENTS_BYTES_LEAST, STATE_BYTES_LEAST, address, age_s, member, zone};

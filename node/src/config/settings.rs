@@ -1,6 +1,6 @@
 //! What a node runs with, once all layers are put together.
 
-use super::{ConfigError, Layer};
+use super::{ConfigError, Layer, WebLayer};
 use crate::telemetry::Format;
 use actors::EventLimits;
 use routing::Span;
@@ -45,6 +45,8 @@ pub struct Settings {
     pub log_format: Format,
     /// OTLP collector.
     pub otlp: Option<String>,
+    /// The web tier.
+    pub tier: WebLayer,
 }
 
 /// What an operator has said of what a cluster knows better.
@@ -103,6 +105,7 @@ pub fn resolve(layer: Layer) -> Result<Settings, ConfigError> {
         log: layer.log.unwrap_or_else(|| "info".to_owned()),
         log_format: layer.log_format.unwrap_or_default(),
         otlp: layer.otlp,
+        tier: layer.tier,
     })
 }
 

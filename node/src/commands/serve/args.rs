@@ -12,6 +12,8 @@ const EXAMPLES: &str = "\
 Examples:
   One durable node, data in ./centralita-data:
     centralita serve
+  The same with the desk, the chat widget and the API for apps:
+    centralita serve --web 127.0.0.1:7480
   Another node for a running cluster:
     centralita serve --data d2 --listen 10.0.0.2:7400 --join 10.0.0.1:7400
   Three nodes that form a new cluster, started in any order (the same on each, with its own --listen):
@@ -84,6 +86,9 @@ pub struct Args {
     /// An OTLP collector for traces, for example http://127.0.0.1:4317 [default: none].
     #[arg(long, value_name = "ENDPOINT")]
     pub otlp: Option<String>,
+    /// The web tier.
+    #[command(flatten)]
+    pub tier: crate::config::WebLayer,
     /// Stop when standard input ends, so that nodes do not outlive their parent.
     #[arg(long, hide = true)]
     pub stop_on_stdin_eof: bool,
@@ -115,6 +120,11 @@ impl Args {
         Ok((resolve(flags.over(environment).over(file))?, faults))
     }
 
+    /// The settings alone, with this process's environment.
+    pub(in crate::commands) fn settings(self) -> Result<Settings, Failure> {
+        Ok(self.settle(std::env::vars())?.0)
+    }
+
     fn layer(self) -> Result<Layer, Failure> {
         let mut layer = Layer {
             data: self.data,
@@ -134,6 +144,7 @@ impl Args {
             log: self.log,
             log_format: self.log_format,
             otlp: self.otlp,
+            tier: self.tier,
         };
         for (id, address) in self.members {
             layer

@@ -11,6 +11,7 @@ mod signals;
 
 pub use args::Args;
 pub(in crate::commands) use birth::{Restored, UNFINISHED};
+pub(in crate::commands) use signals::Signals;
 
 use crate::config::Settings;
 use crate::failure::{Failure, Kind};
@@ -22,7 +23,7 @@ use actors::{Engine, EngineConfig, StartError};
 use birth::Belongs;
 use consensus::{Config, NodeId, TcpDial, World};
 use faults::Faults;
-use signals::Signals;
+
 use std::collections::BTreeMap;
 use std::io::Write;
 use std::net::SocketAddr;
@@ -37,21 +38,29 @@ use tokio_util::sync::CancellationToken;
 pub async fn run(args: Args) -> Result<(), Failure> {
     let parent = args.stop_on_stdin_eof.then(parent::watch);
     let (settings, faults) = args.settle(std::env::vars())?;
-    let mut telemetry = telemetry::start(&telemetry::Settings {
-        filter: settings.log.clone(),
-        format: settings.log_format,
-        otlp: settings.otlp.clone(),
-    })
-    .map_err(|error| Failure::new(Kind::Config, error))?;
-    let done = serve(&settings, &faults, parent, &mut telemetry).await;
+    let mut telemetry = start_telemetry(&settings)?;
+    let done = serve(&settings, &faults, parent, None, &mut telemetry).await;
     telemetry.stop();
     done
+}
+
+/// Runs the node of `try`, with so many simulated customers. Variables meant for real nodes do not count.
+pub(super) async fn run_example(args: Args, customers: u32) -> Result<(), Failure> {
+    let (settings, faults) = args.settle([])?;
+    serve(&settings, &faults, None, Some(customers), &mut start_telemetry(&settings)?).await
+}
+
+pub(super) fn start_telemetry(settings: &Settings) -> Result<Telemetry, Failure> {
+    let (filter, otlp) = (settings.log.clone(), settings.otlp.clone());
+    telemetry::start(&telemetry::Settings { filter, format: settings.log_format, otlp })
+        .map_err(|error| Failure::new(Kind::Config, error))
 }
 
 async fn serve(
     settings: &Settings,
     faults: &Faults,
     parent: Option<parent::Parent>,
+    example: Option<u32>,
     telemetry: &mut Telemetry,
 ) -> Result<(), Failure> {
     let mut signals = Signals::listen(parent)?;
@@ -74,7 +83,13 @@ async fn serve(
     let shared = Shared::new(engine.clone(), stopping.clone(), faults.allow_injection);
     let mut serving = Serving::start(listener, &shared).await?;
     serving.ready(caught_up::caught_up(engine.clone()), quorum::watch(engine.clone()));
-    say_ready(settings, node, address);
+    let web = match announce(settings, node, address, example).await {
+        Ok(web) => web,
+        Err(failure) => {
+            engine.stop().await;
+            return Err(failure);
+        }
+    };
 
     let mut failure = engine.failure();
     let reason = tokio::select! {
@@ -89,6 +104,9 @@ async fn serve(
         ended = serving.ended() => Some(ended),
     };
     let stop = async {
+        if let Some(web) = web {
+            web.stop().await;
+        }
         serving.announce_stop().await;
         // Streams end when others lead: whoever goes on elsewhere is served there at once.
         engine.hand_over().await;
@@ -117,6 +135,27 @@ async fn serve(
             Err(Failure::new(Kind::Other, format!("the node had to stop: {why}")).remedy(remedy))
         }
     }
+}
+
+/// Starts the web tier if it is enabled, and announces the node.
+async fn announce(
+    settings: &Settings,
+    node: NodeId,
+    address: SocketAddr,
+    example: Option<u32>,
+) -> Result<Option<web::Web>, Failure> {
+    if settings.tier.web.is_none() {
+        say_ready(settings, node, address, None);
+        return Ok(None);
+    }
+    let web = super::web::start(settings, vec![address.to_string()]).await?;
+    if let Some(customers) = example {
+        super::trial::welcome(&web, address, customers).await?;
+    } else {
+        super::web::say_setup_link(&web).await?;
+        say_ready(settings, node, address, Some(web.url()));
+    }
+    Ok(Some(web))
 }
 
 /// What to do about a node that had to stop. Failures of the disk come as text, with the system's number.
@@ -231,14 +270,17 @@ fn refused(error: &StartError) -> Failure {
 }
 
 /// Tells a parent process, on stdout, that this node serves: one line of JSON.
-fn say_ready(settings: &Settings, node: NodeId, address: SocketAddr) {
-    let line = serde_json::json!({
+fn say_ready(settings: &Settings, node: NodeId, address: SocketAddr, web: Option<&str>) {
+    let mut line = serde_json::json!({
         "ready": true,
         "node": node.0,
         "cluster": settings.cluster,
         "address": address.to_string(),
         "version": env!("CARGO_PKG_VERSION"),
     });
+    if let Some(url) = web {
+        line["web"] = url.into();
+    }
     let mut out = std::io::stdout().lock();
     // Nobody has to read it.
     let _ = writeln!(out, "{line}").and_then(|()| out.flush());

@@ -9,7 +9,7 @@ use tokio::sync::oneshot;
 const GRACE: Duration = Duration::from_secs(8);
 
 /// Resolves when the parent is gone.
-pub(super) type Parent = oneshot::Receiver<()>;
+pub(in crate::commands) type Parent = oneshot::Receiver<()>;
 
 /// Watches standard input from a thread, since reading it cannot be given up.
 pub(super) fn watch() -> Parent {

@@ -8,7 +8,7 @@ use tokio::signal::unix::{Signal, SignalKind, signal};
 const HANGUP: &str = "SIGHUP";
 
 /// The signals, and the end of a parent.
-pub(super) struct Signals {
+pub(in crate::commands) struct Signals {
     interrupt: Signal,
     terminate: Signal,
     /// None where it is ignored, as `nohup` has it.
@@ -19,7 +19,7 @@ pub(super) struct Signals {
 }
 
 impl Signals {
-    pub(super) fn listen(parent: Option<parent::Parent>) -> Result<Self, Failure> {
+    pub(in crate::commands) fn listen(parent: Option<parent::Parent>) -> Result<Self, Failure> {
         let listen =
             |kind| signal(kind).map_err(|error| Failure::new(Kind::Other, format!("signals: {error}")));
         // To listen is no longer to ignore, so this comes first.
@@ -35,7 +35,7 @@ impl Signals {
     }
 
     /// The next one.
-    pub(super) async fn next(&mut self) -> &'static str {
+    pub(in crate::commands) async fn next(&mut self) -> &'static str {
         let Self { interrupt, terminate, hangup, parent, asked } = self;
         let hangup = async {
             match hangup {

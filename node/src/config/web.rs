@@ -1,0 +1,74 @@
+//! The keys of the web tier, which `serve` and `web` share.
+
+use super::layer::{address, text_of};
+use messages::Location;
+use std::path::{Path, PathBuf};
+use web::{Network, Origin};
+
+/// The web tier's settings of one source; each may be absent.
+#[derive(Debug, Clone, Default, PartialEq, Eq, clap::Args)]
+pub struct WebLayer {
+    /// Serve the pages and the API for apps at this address [default: disabled for serve, 127.0.0.1:7480 for web].
+    #[arg(long, value_name = "HOST:PORT", value_parser = address)]
+    pub web: Option<String>,
+    /// Address at which browsers reach the pages, as https://desk.example.com. Required beyond loopback.
+    #[arg(long, value_name = "URL")]
+    pub web_url: Option<Origin>,
+    /// Addresses or networks of the proxies in front of the pages. Required beyond loopback.
+    #[arg(long, value_name = "NETWORK", value_delimiter = ',')]
+    pub web_proxies: Option<Vec<Network>>,
+    /// Private addresses or networks that webhooks may reach [default: none].
+    #[arg(long, value_name = "NETWORK", value_delimiter = ',')]
+    pub webhook_networks: Option<Vec<Network>>,
+    /// Message store: a SQLite file, or postgres://… [default: messages.sqlite in the data folder].
+    #[arg(long, value_name = "STORE")]
+    pub store: Option<Location>,
+    /// File with the message store's master key [default: messages.key in the data folder].
+    #[arg(long, value_name = "FILE")]
+    pub store_key_file: Option<PathBuf>,
+}
+
+impl WebLayer {
+    /// Sets a key from text. `None` when there is no such key.
+    pub(super) fn set(&mut self, key: &str, text: &str) -> Option<Result<(), String>> {
+        let networks = || text.split(',').map(str::parse).collect::<Result<Vec<Network>, _>>();
+        Some(match key {
+            "web" => address(text).map(|address| self.web = Some(address)),
+            "web_url" => text.parse().map(|url| self.web_url = Some(url)),
+            "web_proxies" => networks().map(|networks| self.web_proxies = Some(networks)),
+            "webhook_networks" => networks().map(|networks| self.webhook_networks = Some(networks)),
+            "store" => text.parse().map(|store| self.store = Some(store)),
+            "store_key_file" => text_of(text).map(|file| self.store_key_file = Some(file.into())),
+            _ => return None,
+        })
+    }
+
+    pub(super) fn over(self, below: Self) -> Self {
+        Self {
+            web: self.web.or(below.web),
+            web_url: self.web_url.or(below.web_url),
+            web_proxies: self.web_proxies.or(below.web_proxies),
+            webhook_networks: self.webhook_networks.or(below.webhook_networks),
+            store: self.store.or(below.store),
+            store_key_file: self.store_key_file.or(below.store_key_file),
+        }
+    }
+
+    /// The listen address, or its default.
+    #[must_use]
+    pub fn listen(&self) -> &str {
+        self.web.as_deref().unwrap_or("127.0.0.1:7480")
+    }
+
+    /// The store, by default in this data folder.
+    #[must_use]
+    pub fn store(&self, data: &Path) -> Location {
+        self.store.clone().unwrap_or_else(|| Location::File(data.join("messages.sqlite")))
+    }
+
+    /// The key file, by default in this data folder.
+    #[must_use]
+    pub fn key_file(&self, data: &Path) -> PathBuf {
+        self.store_key_file.clone().unwrap_or_else(|| data.join("messages.key"))
+    }
+}
