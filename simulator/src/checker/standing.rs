@@ -39,7 +39,7 @@ impl Replay<'_> {
         let begun = self.policies.begin(first, at_us);
         let mut standing: Vec<Option<Stand>> = Vec::new();
         let mut may = |stand: Option<Stand>| {
-            let same = |stand: &Stand| (stand.queue, stand.number);
+            let same = |stand: &Stand| (stand.queue, stand.number, stand.since_us);
             if !standing.iter().any(|known| known.as_ref().map(same) == stand.as_ref().map(same)) {
                 standing.push(stand);
             }
