@@ -4,6 +4,8 @@
 function storage(area) {
   const unsaved = new Map();
   return {
+    unsaved,
+    onunsaved() {},
     /** @param {string} key @returns {Json} */
     get(key) {
       try {
@@ -19,7 +21,8 @@ function storage(area) {
         else window[area].removeItem(`centralita.${key}`);
         unsaved.delete(key);
       } catch {
-        unsaved.set(key, value);
+        unsaved.set(key, value || null);
+        this.onunsaved();
       }
     },
   };

@@ -1,9 +1,10 @@
 // The page around the widget's frame. The browser has checked that it is an allowed site.
 
 import { pageData } from "../lib/dom.js";
+import { inTab } from "../lib/storage.js";
 import { fill, texts } from "../lib/text.js";
 
-/** @typedef {{options: Json, identity: string, visitor: string, page: string, data: Json, open: boolean, takesFocus?: boolean}} Host */
+/** @typedef {{options: Json, identity: string, visitor: string, saved?: string, page: string, data: Json, open: boolean, takesFocus?: boolean}} Host */
 
 const VALUE_MAX = 2000;
 const FIELDS_MAX = 32;
@@ -46,6 +47,10 @@ if (hasLoader) {
 
 /** @param {object} message */
 export const tellHost = (message) => origin && parent.postMessage(message, origin);
+
+// Private windows deny a frame its storage; the site then keeps draft and outbox.
+for (const [key, value] of JSON.parse(host.saved || "[]")) inTab.unsaved.set(key, value);
+inTab.onunsaved = () => tellHost({ type: "save", saved: JSON.stringify([...inTab.unsaved]) });
 
 /** The page's value, or else the administrator's. @param {string} name @returns {string} */
 export const option = (name) => host.options[name] || pageData.options[name] || "";

@@ -22,11 +22,12 @@
     [hidden] { display: none }
     @media (max-width: 420px), (max-height: 420px) { iframe { inset: 0; width: 100%; height: 100%; border-radius: 0 } }`;
 
-  /** Reads a value, or stores one. @param {"localStorage" | "sessionStorage"} area @param {string} name @param {string} [value] */
-  function remember(area, name, value) {
+  /** Reads a value, or stores one. @param {string} name @param {string} [value] */
+  function remember(name, value) {
     try {
-      if (value !== undefined) window[area].setItem(`centralita.site.${name}.${chat}`, value);
-      return window[area].getItem(`centralita.site.${name}.${chat}`) ?? "";
+      if (value === "") sessionStorage.removeItem(`centralita.site.${name}.${chat}`);
+      if (value) sessionStorage.setItem(`centralita.site.${name}.${chat}`, value);
+      return sessionStorage.getItem(`centralita.site.${name}.${chat}`) ?? "";
     } catch {
       return "";
     }
@@ -36,7 +37,7 @@
     options,
     identity,
     data: typeof data === "string" ? JSON.parse(data) : data,
-    open: Boolean(remember("sessionStorage", "open")),
+    open: Boolean(remember("open")),
   };
   const [host, button, badge] = ["div", "button", "b"].map((tag) => document.createElement(tag));
   const frame = document.createElement("iframe");
@@ -45,18 +46,15 @@
   /** The query and the fragment of the page stay here: they may hold secrets. @param {object} [more] */
   function tell(more) {
     const page = location.origin + location.pathname;
-    if (ready)
-      frame.contentWindow?.postMessage(
-        { ...state, page, visitor: remember("localStorage", "visitor"), ...more },
-        origin,
-      );
+    const visitor = document.cookie.match(`centralita_${chat}=(\\w+)`)?.[1];
+    if (ready) frame.contentWindow?.postMessage({ ...state, page, visitor, saved: remember("saved"), ...more }, origin);
   }
 
   /** @param {boolean} open */
   function show(open, takesFocus = true) {
     if (open) for (const other of Object.keys(all)) if (other !== chat) all[other].close();
     state.open = open;
-    remember("sessionStorage", "open", open ? "1" : "");
+    remember("open", open ? "1" : "");
     frame.hidden = !open || !ready;
     button.ariaExpanded = String(open);
     if (takesFocus) (open ? frame : button).focus();
@@ -75,7 +73,11 @@
     } else if (message.type === "close") {
       show(false);
     } else if (message.type === "visitor") {
-      remember("localStorage", "visitor", message.visitor);
+      const scope = `domain=${location.hostname.replace(/^www\./, "")}; path=/; max-age=${message.seconds}`;
+      // biome-ignore lint/suspicious/noDocumentCookie: the Cookie Store API is missing on http
+      document.cookie = `centralita_${chat}=${message.visitor}; ${scope}; samesite=lax`;
+    } else if (message.type === "save") {
+      remember("saved", message.saved);
     } else if (message.type === "button") {
       Object.assign(button.style, { backgroundColor: message.color, color: message.textColor });
       Object.assign(badge, { textContent: message.unread, hidden: !message.unread });

@@ -9,7 +9,7 @@ import { Thread } from "../lib/thread.js";
 import { context, hasLoader, host, tellHost, text } from "./host.js";
 import { showButton } from "./look.js";
 import { questionnaire } from "./questions.js";
-import { base, call, renew, session } from "./session.js";
+import { base, call, rememberVisitor, renew, session } from "./session.js";
 
 const state = { thread: "", open: false, read: 0, delivered: 0, identity: host.identity, context: "" };
 /** The numbers of the agents' messages. @type {number[]} */
@@ -129,6 +129,7 @@ host.onchange = () => {
     if (box.element.hidden || !host.identity) return location.reload();
     renew().catch(() => location.reload());
   }
+  if (host.open) rememberVisitor();
   if (host.open && host.takesFocus) requestAnimationFrame(() => box.field.focus());
   follow();
 };
