@@ -5,6 +5,7 @@ use axum::response::{IntoResponse, Response};
 use messages::Error;
 use serde_json::{Value, json};
 use std::fmt::{self, Display};
+use std::sync::atomic::{AtomicI64, Ordering};
 use std::time::Duration;
 use tonic::{Code, Status};
 use tonic_types::{ErrorDetails, StatusExt};
@@ -103,7 +104,12 @@ impl From<Error> for Problem {
             Error::AddressTaken(contact) => conflict("ADDRESS_TAKEN", contact),
             // The database's own words are for the log, not for customers.
             Error::Database(_) => {
-                tracing::warn!("{error}");
+                // Once a second: in an outage every request comes here.
+                static LOGGED_S: AtomicI64 = AtomicI64::new(0);
+                let second = messages::now() / 1_000;
+                if LOGGED_S.swap(second, Ordering::Relaxed) != second {
+                    tracing::warn!("{error}");
+                }
                 Self::unavailable("the message store is not available: try again")
             }
             Error::Unusable(_) => {

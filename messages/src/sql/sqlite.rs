@@ -28,6 +28,7 @@ pub(crate) struct Sqlite {
 
 impl Sqlite {
     pub(crate) fn open(path: &Path) -> Result<Self> {
+        let _ = path.parent().map(std::fs::create_dir_all);
         // Private from the start. An existing file is left alone: closing it would drop this process's locks on it.
         let _ = std::fs::File::options().write(true).create_new(true).mode(0o600).open(path);
         let connection =

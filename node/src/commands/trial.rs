@@ -37,6 +37,10 @@ pub async fn run(args: Args) -> Result<(), Failure> {
     let web = args
         .web
         .unwrap_or_else(|| if TcpListener::bind(&usual).is_ok() { usual } else { ANY_PORT.to_owned() });
+    if web.parse::<SocketAddr>().is_ok_and(|address| !address.ip().is_loopback()) {
+        let failure = Failure::new(Kind::Config, "the example has no TLS, and listens on loopback alone");
+        return Err(failure.remedy("from another machine use a tunnel: ssh -L 7480:127.0.0.1:7480 HOST"));
+    }
     let node = serve::Args {
         data: Some(args.keep.as_deref().unwrap_or(temporary.path()).join(FOLDER)),
         listen: Some(ANY_PORT.to_owned()),

@@ -18,10 +18,15 @@ use serde_json::{Value, json};
 use std::time::Duration;
 use tokio::sync::Semaphore;
 
-static WINDOWS: Semaphore = Semaphore::const_new(20_000);
+const WINDOWS_MAX: usize = 20_000;
+static WINDOWS: Semaphore = Semaphore::const_new(WINDOWS_MAX);
 const WATCHES_MAX: usize = 32;
 const WORK_PAUSE: Duration = Duration::from_millis(100);
-const LIST_PAUSE: Duration = Duration::from_millis(500);
+
+/// Each hint makes a page read the inbox, so the pause grows with the windows: an instance sends 500 hints a second at most.
+fn inbox_pause() -> Duration {
+    Duration::from_millis(2 * (WINDOWS_MAX - WINDOWS.available_permits()).max(250) as u64)
+}
 
 pub(crate) async fn open(request: Request) -> Result<Response> {
     // Refused within the socket: a page cannot read the status of a failed upgrade.
@@ -66,10 +71,11 @@ impl Window {
         let (store, domain) = (self.caller.store(), &self.caller.domain.id);
         let mut user = store.subscribe(Topic::User(&self.caller.user.id));
         let mut work = store.subscribe(Topic::Work(self.caller.agent())).at_most_every(WORK_PAUSE);
-        let mut inbox = store.subscribe(Topic::Inbox(domain)).at_most_every(LIST_PAUSE);
+        let mut inbox = store.subscribe(Topic::Inbox(domain));
         let mut directory = store.subscribe(Topic::Directory(domain)).at_most_every(WORK_PAUSE);
         self.show_directory().boxed().await?;
         loop {
+            inbox = inbox.at_most_every(inbox_pause());
             // Boxed, so that a window at rest holds none of their memory.
             let step = tokio::select! {
                 heard = self.socket.hear() => self.hear(heard?).boxed(),
