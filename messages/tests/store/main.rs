@@ -1,1 +1,8 @@
-//! x
+//! The store on real databases. Each test runs on SQLite, and on a PostgreSQL of its own where that is installed.
+
+#[macro_use]
+mod harness;
+
+mod contacts;
+mod conversations;
+mod data;

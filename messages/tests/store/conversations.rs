@@ -1,0 +1,149 @@
+use crate::harness::{DOMAIN, draft, shops};
+use futures::future::join_all;
+use messages::conversations::Stage;
+use messages::lists::{self, Filter, Scope};
+use messages::message::View;
+use messages::outbox::{self, Lane, Task};
+use messages::routing::{self, Arrival, Change, End};
+use messages::{Error, agent, domains, legs, now, threads};
+
+#[tokio::test]
+async fn racing_and_repeated_messages_make_one_thread_without_gaps() {
+    for shop in shops().await {
+        let written =
+            join_all((0..40).map(|number| shop.write("one", draft(&(number / 2).to_string())))).await;
+        assert_eq!(threads::get(&shop.store, &written[0].id).await.unwrap().last_number, 20);
+        assert_eq!(
+            join_all(
+                ["message", "thread", "contact", "conversation", "outbox"].map(|table| shop.rows(table))
+            )
+            .await,
+            [20, 1, 1, 1, 1]
+        );
+    }
+}
+
+#[tokio::test]
+async fn a_dropped_transaction_leaves_nothing_and_spares_its_neighbours() {
+    for shop in shops().await {
+        join_all((0..30).map(async |number| {
+            let tx = shop.store.begin().await.unwrap();
+            domains::add_account(&tx, &number.to_string(), "").await.unwrap();
+            match number % 3 {
+                0 => tx.commit().await.unwrap(),
+                1 => assert!(tx.run("INSERT INTO account (id) VALUES (NULL)", Vec::new()).await.is_err()),
+                _ => {}
+            }
+        }))
+        .await;
+        assert_eq!(shop.rows("account").await, 11);
+    }
+}
+
+#[tokio::test]
+async fn a_former_owner_is_refused_but_its_retry_is_recognised() {
+    for shop in shops().await {
+        let thread = shop.assigned("one", "hello").await;
+        let answer = async |text| change!(shop, agent::answer(&thread.conversation, "ana", draft(text)));
+        let number = answer("in time").await.unwrap();
+        shop.decide(&thread, Change::Released, now()).await;
+        assert!(matches!(answer("late").await, Err(Error::NotOwner(_))));
+        assert_eq!(answer("in time").await, Ok(number));
+    }
+}
+
+#[tokio::test]
+async fn a_message_that_crosses_the_end_begins_the_next_conversation() {
+    for shop in shops().await {
+        let first = shop.assigned("one", "hello").await;
+        let ended_at = now();
+        shop.write("one", draft("wait!")).await;
+        shop.decide(&first, Change::ContactEnded, ended_at).await;
+        let next = threads::get(&shop.store, &first.id).await.unwrap();
+        assert_eq!(shop.texts(&next, View::Staff(&next.conversation)).await, ["wait!"]);
+        // Even by a clock that is far behind, it moves once.
+        shop.decide(&next, Change::ContactEnded, 0).await;
+        assert_eq!(shop.rows("conversation").await, 2);
+    }
+}
+
+#[tokio::test]
+async fn a_pause_costs_two_calls_which_leave_in_order_and_to_one_taker() {
+    for shop in shops().await {
+        let thread = shop.assigned("one", "hello").await;
+        for (text, silence) in [("brief", agent::IDLE_AFTER_MS / 2), ("long", agent::IDLE_AFTER_MS)] {
+            change!(shop, agent::answer(&thread.conversation, "ana", draft(text))).unwrap();
+            agent::mark_idle(&shop.store, now() + silence).await.unwrap();
+            shop.write("one", draft(text)).await;
+        }
+        for task in [Task::Start(Default::default()), Task::Idle, Task::Wake] {
+            assert_eq!(
+                outbox::take(&shop.store, Lane::Cluster, 9, 0).await.unwrap().len(),
+                1,
+                "by a taker that dies"
+            );
+            let takers =
+                (0..4).map(async |_| outbox::take(&shop.store, Lane::Cluster, 9, 600_000).await.unwrap());
+            let taken = join_all(takers).await.concat();
+            assert_eq!(taken.iter().map(|job| &*job.task).collect::<Vec<_>>(), [&task]);
+            change!(shop, outbox::finish(&taken[0])).unwrap();
+        }
+        assert_eq!(shop.rows("outbox").await, 0);
+    }
+}
+
+#[tokio::test]
+async fn a_former_follower_is_fenced_off() {
+    for shop in shops().await {
+        assert_eq!(change!(shop, domains::lease(DOMAIN, "one")), Ok(Some((0, 0))));
+        change!(shop, domains::advance(DOMAIN, "one", (u64::MAX, 7), 0)).unwrap();
+        assert_eq!(change!(shop, domains::lease(DOMAIN, "two")), Ok(None));
+        domains::release(&shop.store, DOMAIN, "one").await.unwrap();
+        assert_eq!(change!(shop, domains::lease(DOMAIN, "two")), Ok(Some((u64::MAX, 7))));
+        assert!(change!(shop, domains::advance(DOMAIN, "one", (u64::MAX, 8), 0)).is_err());
+    }
+}
+
+#[tokio::test]
+async fn each_leg_counts_in_its_queue() {
+    for shop in shops().await {
+        let thread = shop.write("one", draft("hello")).await;
+        let wait = |queue: &str| Change::Waiting(Stage::Queued, vec![queue.into()]);
+        let left = Change::Ended(End { ending: "abandoned".into(), ..End::default() });
+        for (at, change) in [
+            (0, wait("a")),
+            (5, wait("a")),
+            (20, Change::Assigned("ana".into())),
+            (50, Change::Released),
+            (50, wait("b")),
+            (90, left),
+        ] {
+            shop.decide(&thread, change, at).await;
+        }
+        let figures = legs::figures(&shop.store, DOMAIN, 0).await.unwrap();
+        let figures: Vec<_> = figures
+            .iter()
+            .map(|of| (of.arrived, of.answered, of.abandoned, of.mean_wait, of.mean_handling))
+            .collect();
+        assert_eq!(figures, [(1, 1, 0, Some(20), Some(30)), (1, 0, 1, None, None)]);
+    }
+}
+
+#[tokio::test]
+async fn calls_of_another_service_are_listed_page_by_page_under_one_contact() {
+    for shop in shops().await {
+        for number in 0..130 {
+            let customer = ["+34600111222", "0034 600 111 222"][number % 2].into();
+            let call = Arrival { routing: format!("conv_1_{number}"), customer, ..Arrival::default() };
+            change!(shop, routing::arrive(&shop.domain, &call, 5)).unwrap();
+        }
+        assert_eq!(shop.rows("contact").await, 1);
+        let filter = Filter { search: "111 222".into(), newest_first: true, ..Filter::default() };
+        let first = lists::page(&shop.store, Scope::Live(DOMAIN), &filter).await.unwrap();
+        let second = lists::page(&shop.store, Scope::Live(DOMAIN), &Filter { after: first.next, ..filter })
+            .await
+            .unwrap();
+        let listed = first.rows.into_iter().chain(second.rows).map(|row| row.conversation.routing);
+        assert!(listed.eq((0..130).rev().map(|number| format!("conv_1_{number}"))) && second.next.is_none());
+    }
+}

@@ -1,0 +1,153 @@
+use messages::address::Address;
+use messages::contacts::Identity;
+use messages::domains::{self, Domain};
+use messages::entrances::{self, Entrance};
+use messages::message::{self, Draft, View};
+use messages::routing::{self, Arrival, Change};
+use messages::threads::{self, Details, Thread};
+use messages::{Location, Store, customer, now};
+use std::os::unix::fs::MetadataExt;
+use std::os::unix::process::CommandExt;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+use tempfile::TempDir;
+
+/// Runs a function of the store in a transaction of its own.
+macro_rules! change {
+    ($shop:expr, $($function:ident)::+($($argument:expr),*)) => {{
+        let mut tx = $shop.store.begin().await.unwrap();
+        let tx_ref = &mut tx;
+        match $($function)::+(tx_ref, $($argument),*).await {
+            Ok(done) => tx.commit().await.map(|()| done),
+            Err(error) => Err(error),
+        }
+    }};
+}
+
+pub const ACCOUNT: &str = "acct_1";
+pub const DOMAIN: &str = "dom_1";
+
+struct Postgres(TempDir);
+
+impl Postgres {
+    fn control(&self, arguments: &[&str]) -> Option<()> {
+        const NOBODY: u32 = 65_534;
+        let debian = Path::new("/usr/lib/postgresql").read_dir().into_iter().flatten().flatten();
+        let program = debian.map(|version| version.path().join("bin/pg_ctl")).find(|path| path.exists());
+        let (mut command, folder) = (Command::new(program.unwrap_or(PathBuf::from("pg_ctl"))), self.0.path());
+        // PostgreSQL refuses to run as root.
+        if matches!(folder.metadata().unwrap().uid(), 0 | NOBODY) {
+            std::os::unix::fs::chown(folder, Some(NOBODY), None).unwrap();
+            command.uid(NOBODY);
+        }
+        let output =
+            command.current_dir(folder).args(["-D", "data", "-l", "log"]).args(arguments).output().ok()?;
+        assert!(output.status.success(), "{output:?}");
+        Some(())
+    }
+
+    fn start() -> Option<(Self, Location)> {
+        let server = Self(TempDir::new().unwrap());
+        let folder = server.0.path().display().to_string();
+        server.control(&["init", "-o", "-U test -A trust -E UTF8 --no-locale --no-sync"])?;
+        server.control(&["start", "-o", &format!("-F -h '' -k {folder}")])?;
+        Some((server, Location::Postgres(format!("postgres://test@{}/postgres", folder.replace('/', "%2F")))))
+    }
+}
+
+impl Drop for Postgres {
+    fn drop(&mut self) {
+        self.control(&["stop", "-m", "immediate"]);
+    }
+}
+
+/// A store with one account, domain and app.
+pub struct Shop {
+    pub store: Store,
+    pub location: Location,
+    pub domain: Domain,
+    pub app: Entrance,
+    pub folder: TempDir,
+    _server: Option<Postgres>,
+}
+
+pub async fn shops() -> Vec<Shop> {
+    let mut shops = vec![Shop::open(None).await];
+    match Postgres::start() {
+        None => eprintln!("PostgreSQL is not installed: SQLite alone is tested"),
+        server => shops.push(Shop::open(server).await),
+    }
+    shops
+}
+
+pub fn identity(name: &str, addresses: &[&str]) -> Identity {
+    Identity {
+        name: name.into(),
+        addresses: addresses.iter().filter_map(|text| Address::guess(text)).collect(),
+    }
+}
+
+/// Its text is its id, and its file too.
+pub fn draft(text: &str) -> Draft {
+    Draft::new(text, text, Some((text, text.into()))).unwrap()
+}
+
+impl Shop {
+    async fn open(server: Option<(Postgres, Location)>) -> Self {
+        let (folder, (_server, location)) = (TempDir::new().unwrap(), server.unzip());
+        let location = location.unwrap_or(Location::File(folder.path().join("store")));
+        let store = Store::open(&location, &folder.path().join("key")).await.unwrap();
+        let mut tx = store.begin().await.unwrap();
+        domains::add_account(&tx, ACCOUNT, "Shop").await.unwrap();
+        domains::add(&tx, DOMAIN, ACCOUNT, "Shop").await.unwrap();
+        let domain = domains::get(&tx, DOMAIN).await.unwrap();
+        let app =
+            entrances::save(&mut tx, &domain, "touch_1_1", entrances::APP, Default::default()).await.unwrap();
+        tx.commit().await.unwrap();
+        Self { store, location, domain, app, folder, _server }
+    }
+
+    /// A message of an anonymous customer.
+    pub async fn write(&self, handle: &str, draft: Draft) -> Thread {
+        let mut tx = self.store.begin().await.unwrap();
+        let mut thread = match threads::lock_handle(&tx, handle).await.unwrap() {
+            Some(thread) => thread,
+            None => customer::arrive(&mut tx, &self.app, handle, &Identity::default(), &Details::default())
+                .await
+                .unwrap(),
+        };
+        customer::write(&mut tx, &self.app, &mut thread, draft).await.unwrap();
+        tx.commit().await.unwrap();
+        thread
+    }
+
+    /// A conversation that Ana owns.
+    pub async fn assigned(&self, handle: &str, text: &str) -> Thread {
+        let thread = self.write(handle, draft(text)).await;
+        let arrival = Arrival {
+            routing: messages::new_id(),
+            reference: thread.conversation.clone(),
+            customer: thread.contact.clone(),
+            ..Arrival::default()
+        };
+        assert_eq!(
+            change!(self, routing::arrive(&self.domain, &arrival, now())).as_ref(),
+            Ok(&thread.conversation)
+        );
+        self.decide(&thread, Change::Assigned("ana".into()), now()).await;
+        thread
+    }
+
+    pub async fn decide(&self, thread: &Thread, change: Change, at: i64) {
+        change!(self, routing::apply(&thread.conversation, change, at)).unwrap();
+    }
+
+    pub async fn texts(&self, thread: &Thread, view: View<'_>) -> Vec<String> {
+        let messages = message::after(&self.store, thread, view, 0).await.unwrap();
+        messages.into_iter().map(|message| message.body.text).filter(|text| !text.is_empty()).collect()
+    }
+
+    pub async fn rows(&self, table: &str) -> i64 {
+        self.store.one(&format!("SELECT COUNT(*) FROM {table}"), Vec::new()).await.unwrap().unwrap()
+    }
+}

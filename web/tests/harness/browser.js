@@ -1,0 +1,89 @@
+// Chromium. A script error or a breach of a page's policy fails the test.
+
+import assert from "node:assert/strict";
+import axe from "axe-core";
+import { chromium } from "playwright-core";
+import { defer, onPath } from "./processes.js";
+
+const executablePath = process.env.CHROMIUM ?? onPath("chromium") ?? onPath("google-chrome");
+/** Names under .test lead to loopback, and no other name leads anywhere. */
+const args = ["--host-resolver-rules=MAP *.test 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1", "--no-proxy-server"];
+const errors = [];
+let browser;
+
+export const needsBrowser = { skip: !executablePath && "Chromium is not installed" };
+
+/** A page in a browser profile of its own. */
+export async function newPage(options = {}) {
+  if (!browser) {
+    browser = await chromium.launch({ executablePath, args });
+    defer(() => browser.close());
+  }
+  const context = await browser.newContext({ viewport: { width: 1440, height: 860 }, locale: "en-GB", ...options });
+  context.setDefaultTimeout(Number(process.env.PATIENCE_MS ?? 45_000));
+  context.on("weberror", (error) => errors.push(error.error().stack));
+  context.on(
+    "console",
+    (line) => /Content Security Policy(?!.*frame-ancestors)/.test(line.text()) && errors.push(line.text()),
+  );
+  return context.newPage();
+}
+
+export async function closePages() {
+  for (const context of browser?.contexts() ?? []) await context.close();
+  assert.deepEqual(errors.splice(0), []);
+}
+
+export const button = (scope, name) => scope.getByRole("button", { name, exact: typeof name === "string" });
+export const press = (scope, name) => button(scope, name).click();
+export const see = (scope, text) => scope.getByText(text).filter({ visible: true }).first().waitFor();
+export const editor = (scope) => scope.locator(".composer textarea");
+export const log = (scope) => scope.getByRole("log");
+export const bubbles = (scope) => log(scope).locator(".bubble").allTextContents();
+
+export async function write(scope, text) {
+  await editor(scope).fill(text);
+  await editor(scope).press("Enter");
+}
+
+/** Fills fields by their labels; of several with one label, the last. */
+export async function fill(scope, values) {
+  for (const [label, value] of Object.entries(values)) {
+    const field = scope.getByLabel(label, { exact: true }).filter({ visible: true }).last();
+    if (typeof value === "boolean") await field.setChecked(value);
+    else if (await field.evaluate((element) => element.tagName === "SELECT"))
+      await field.selectOption({ label: value });
+    else await field.fill(value).then(() => field.blur());
+  }
+}
+
+/** Fills the open dialog, confirms it, and waits until it has closed. */
+export async function submit(page, values = {}, verb = "Save") {
+  const dialog = page.getByRole("dialog");
+  await fill(dialog, values);
+  await press(dialog, verb);
+  await dialog
+    .waitFor({ state: "detached" })
+    .catch(async () => assert.fail(await dialog.getByRole("alert").textContent()));
+}
+
+/** No serious or critical finding of axe, in light and in dark; and nothing wider than the window. */
+export async function assertAccessible(scope) {
+  const page = scope.page?.() ?? scope;
+  await scope.evaluate(axe.source);
+  for (const colorScheme of ["dark", "light"]) {
+    await page.emulateMedia({ colorScheme });
+    const { violations } = await scope.evaluate(() => window.axe.run({ iframes: false }));
+    const serious = violations.filter(({ impact }) => impact === "serious" || impact === "critical");
+    assert.deepEqual(
+      serious.flatMap(({ id, nodes }) =>
+        nodes.map((node) => `${colorScheme} ${id} ${node.html} ${node.failureSummary}`),
+      ),
+      [],
+    );
+  }
+  const overflowing = await scope
+    .locator("html, .screen, .thread, dialog .body")
+    .evaluateAll((all) => all.filter((one) => one.scrollWidth > one.clientWidth + 1).map((one) => one.className));
+  assert.deepEqual(overflowing, []);
+}

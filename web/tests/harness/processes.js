@@ -1,0 +1,160 @@
+// Real processes on loopback: nodes, instances of the tier, PostgreSQL.
+
+import { execFileSync, spawn, spawnSync } from "node:child_process";
+import { once } from "node:events";
+import { chownSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { createServer } from "node:net";
+import { tmpdir } from "node:os";
+import { delimiter, join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import { fileURLToPath } from "node:url";
+
+export const ROOT = fileURLToPath(new URL("../../../", import.meta.url));
+const BINARY = process.env.CENTRALITA ?? join(process.env.CARGO_TARGET_DIR ?? join(ROOT, "target"), "debug/centralita");
+const ENV = Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^CENTRALITA_(?!PAGES)/.test(name)));
+const cleanups = [];
+
+export const defer = (cleanup) => cleanups.push(cleanup);
+
+export async function cleanUp() {
+  while (cleanups.length) await cleanups.pop()();
+}
+
+export function folder() {
+  const path = mkdtempSync(join(tmpdir(), "centralita-test-"));
+  defer(() => rmSync(path, { recursive: true, force: true, maxRetries: 5 }));
+  return path;
+}
+
+/** The first truthy result. The limit only ends a test that would hang. */
+export async function until(look, seconds = 60) {
+  for (const end = Date.now() + seconds * 1000; Date.now() < end; await sleep(50)) {
+    const seen = await look();
+    if (seen) return seen;
+  }
+  throw new Error(`never seen: ${look}`);
+}
+
+export async function listen(server) {
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  defer(() => server.close().closeAllConnections?.());
+  return server.address().port;
+}
+
+let lastPort = 10_000 + (process.pid % 400) * 50;
+
+/** Below the ports of outgoing connections, so that it stays free while its server restarts. */
+export const freeAddress = () =>
+  until(async () => {
+    const port = ++lastPort;
+    const server = createServer().listen(port, "127.0.0.1");
+    return once(server, "listening").then(
+      () => once(server.close(), "close").then(() => `127.0.0.1:${port}`),
+      () => "",
+    );
+  });
+
+export function launch(program, args, options = {}) {
+  const child = spawn(program, args, { ...options, env: { ...ENV, ...options.env } });
+  const ended = once(child, "exit");
+  const running = {
+    child,
+    ended,
+    output: "",
+    async stop(signal = "SIGKILL") {
+      child.kill(signal);
+      return (await ended)[0];
+    },
+    printed: (pattern) =>
+      until(() => {
+        const match = running.output.match(pattern);
+        if (!match && child.stdout.closed && child.stderr.closed)
+          throw new Error(`${program} ended:\n${running.output}`);
+        return match;
+      }),
+  };
+  for (const stream of [child.stdout, child.stderr])
+    stream.on("data", (text) => {
+      running.output += text;
+    });
+  defer(() => running.stop(options.killSignal));
+  return running;
+}
+
+export const run = (...args) => spawnSync(BINARY, args, { env: ENV, encoding: "utf8", timeout: 60_000 });
+
+export async function start(args, env) {
+  const server = launch(BINARY, args, { env });
+  const [line] = await server.printed(args[0] === "try" ? /gRPC API/ : /\{.*"ready".*\}/);
+  const link = async () => (await server.printed(/http\S+#\S+/))[0];
+  defer(() => {
+    const errors = server.output.match(/.*(ERROR (web|messages)|panicked).*/g);
+    if (errors) {
+      console.error(errors.join("\n"));
+      process.exitCode = 1;
+    }
+  });
+  return Object.assign(server, args[0] === "try" ? {} : JSON.parse(line), { link, again: () => start(args, env) });
+}
+
+/** One node with the tier. */
+export async function serve({ address, data = folder(), args = [], env } = {}) {
+  const addresses = ["--listen", address ?? (await freeAddress()), "--web", await freeAddress()];
+  return Object.assign(await start(["serve", "--data", data, "--shards", "1", ...addresses, ...args], env), { data });
+}
+
+export const onPath = (name, more = []) =>
+  [...more, ...process.env.PATH.split(delimiter)].map((path) => join(path, name)).find(existsSync);
+
+const DEBIAN = "/usr/lib/postgresql";
+const postgresProgram = (name) =>
+  onPath(name, existsSync(DEBIAN) ? readdirSync(DEBIAN).map((version) => join(DEBIAN, version, "bin")) : []);
+
+export const needsPostgres = { skip: !postgresProgram("initdb") && "PostgreSQL is not installed" };
+
+/** A server of its own. PostgreSQL refuses to run as root. */
+export async function postgres({ tls = false } = {}) {
+  const data = folder();
+  const user = { cwd: data, ...(process.getuid() === 0 && { uid: 65534, gid: 65534 }) };
+  if (user.uid) chownSync(data, user.uid, user.gid);
+  execFileSync(
+    postgresProgram("initdb"),
+    ["-D", data, "-U", "centralita", "-A", "trust", "-E", "UTF8", "--no-locale", "--no-sync"],
+    user,
+  );
+  const address = await freeAddress();
+  const args = ["-D", data, "-h", "127.0.0.1", "-p", address.split(":")[1], "-k", "", ...(tls ? ["-l"] : [])];
+  let server;
+  const database = {
+    url: `postgres://centralita@${address}/postgres`,
+    ...(tls && certificate(data, user)),
+    async start() {
+      // Refused while processes of a killed server are still on their way out.
+      await until(() => {
+        server = launch(postgresProgram("postgres"), args, { ...user, killSignal: "SIGQUIT" });
+        return server.printed(/ready to accept/).catch(() => false);
+      });
+    },
+    async kill() {
+      const { pid } = server.child;
+      server.child.kill("SIGSTOP");
+      for (const child of execFileSync("pgrep", ["-P", String(pid)], { encoding: "utf8" }).match(/\d+/g))
+        process.kill(Number(child), "SIGKILL");
+      await server.stop();
+    },
+  };
+  await database.start();
+  return database;
+}
+
+/** A self-signed certificate for 127.0.0.1. */
+export function certificate(cwd = folder(), user = {}) {
+  const request =
+    "req -x509 -newkey rsa:2048 -nodes -keyout server.key -out server.crt -subj /CN=test -addext subjectAltName=IP:127.0.0.1 -addext basicConstraints=CA:FALSE";
+  execFileSync("openssl", request.split(" "), { ...user, cwd, stdio: "ignore" });
+  return {
+    key: readFileSync(join(cwd, "server.key")),
+    cert: readFileSync(join(cwd, "server.crt")),
+    trust: { SSL_CERT_FILE: join(cwd, "server.crt") },
+  };
+}

@@ -1,0 +1,92 @@
+// Takes the manual's pictures from `centralita try`: npm run pictures [FOLDER]
+
+import { join } from "node:path";
+import { button, closePages, editor, fill, log, newPage, press, see, write } from "./harness/browser.js";
+import { cleanUp, freeAddress, ROOT, start } from "./harness/processes.js";
+
+const folder = process.argv[2] ?? join(ROOT, "docs/pictures");
+const WIDE = { width: 1440, height: 860 };
+
+async function take(page, name, size = WIDE) {
+  await page.mouse.move(0, 0);
+  for (const [look, colorScheme, viewport] of [
+    ["phone", "light", { width: 390, height: 780 }],
+    ["dark", "dark", size],
+    ["light", "light", size],
+  ]) {
+    await page.setViewportSize(viewport);
+    await page.emulateMedia({ colorScheme });
+    await page.waitForTimeout(300);
+    await page.screenshot({ path: join(folder, `${name}-${look}.png`) });
+  }
+}
+
+async function assign(page, name, answer) {
+  await page.getByRole("option", { name }).click();
+  await press(page, "Assign to me");
+  await write(page, answer);
+}
+
+try {
+  const server = await start(["try", "--web", await freeAddress()]);
+  const page = await newPage({ baseURL: new URL(await server.link()).origin });
+  await page.goto(await server.link());
+  const [chat, desk] = [
+    page.frameLocator("[title=Customer]").frameLocator("iframe"),
+    page.frameLocator("[title=Agent]"),
+  ];
+  await see(desk, "Diego");
+  await chat.getByLabel("Your name").fill("Greta");
+  await write(chat, "Hi! I am 1.72 m tall. Which size of the Gravel 2 fits me?");
+  await press(desk, "Accept");
+  await write(desk, "Hello Greta! Size M is right for you. Would you like a test ride?");
+  await see(log(chat), "Size M");
+  await write(chat, "Yes, please. Is Saturday possible?");
+  await see(log(desk), "Saturday");
+  await page.screenshot({ path: join(folder, "try.png") });
+
+  await page.goto("/desk");
+  const site = await page.context().newPage();
+  await site.goto("/try/site");
+  await see(site.frameLocator("iframe"), "Saturday");
+  await take(site, "widget", { width: 1000, height: 720 });
+
+  await assign(page, "Emma", "Of course. The new invoice is on its way.");
+  await press(page, "End");
+  await fill(page, { Disposition: "Solved" });
+  await press(page, "Complete");
+  await see(log(page), "Size M");
+  await assign(
+    page,
+    "Carla",
+    "I am sorry, Carla. Your bike is at the local depot, and I can have it delivered tomorrow morning.",
+  );
+  await see(log(page), "driver");
+  await press(page, "Note");
+  await write(page, "The depot has confirmed 9 to 11.");
+  await press(page, "Reply");
+  await editor(page).fill("Yes, half an hour before.");
+  await write(site.frameLocator("iframe"), "Around eleven would be ideal.");
+  const other = await newPage();
+  await other.goto(site.url());
+  await write(other.frameLocator("iframe"), "Do you ship to the Canary Islands?");
+  await button(page, "Accept").waitFor();
+  await take(page, "desk");
+
+  await page.getByRole("link", { name: "Live" }).click();
+  await press(page, "Accept");
+  await see(log(page), "Canary");
+  await page.getByRole("link", { name: "Live" }).click();
+  await see(page, "Mean wait");
+  await take(page, "live");
+  await page.getByRole("link", { name: "Farid" }).waitFor({ state: "detached", timeout: 90_000 });
+  await page.getByRole("link", { name: "History" }).click();
+  await see(page, "Farid");
+  await take(page, "history");
+  await page.getByRole("link", { name: "Administration" }).click();
+  await see(page, "Longest idle");
+  await take(page, "admin");
+  await closePages();
+} finally {
+  await cleanUp();
+}
