@@ -107,7 +107,9 @@ CREATE TABLE conversation (
   channel TEXT NOT NULL,
   origin TEXT NOT NULL, -- inbound, outbound, or external: started at the cluster by another service
   routing TEXT NOT NULL DEFAULT '', -- the cluster's id
+  hop BIGINT NOT NULL DEFAULT 0, -- its transfers when it got that id
   continues TEXT NOT NULL,
+  details BLOB NOT NULL, -- the thread's, as they were during this conversation
   stage TEXT NOT NULL DEFAULT 'starting',
   owner TEXT NOT NULL DEFAULT '',
   agent TEXT NOT NULL DEFAULT '', -- the present or last owner

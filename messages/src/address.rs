@@ -38,8 +38,8 @@ impl Address {
 
     /// Reads an address of unknown kind.
     #[must_use]
-    pub fn guess(text: &str) -> Option<Self> {
-        [Kind::Email, Kind::Phone, Kind::Id].into_iter().find_map(|kind| Self::read(kind, text, "").ok())
+    pub fn guess(text: &str, country: &str) -> Option<Self> {
+        [Kind::Email, Kind::Phone, Kind::Id].into_iter().find_map(|kind| Self::read(kind, text, country).ok())
     }
 }
 

@@ -1,7 +1,7 @@
 //! An agent's acts: answer, note, read, begin.
 
-use crate::address::{self, Address};
-use crate::contacts::{self, Identity};
+use crate::address::Address;
+use crate::contacts::Identity;
 use crate::conversations::{self, Conversation, Origin, Stage};
 use crate::entrances::Entrance;
 use crate::limits::PAGE;
@@ -61,6 +61,22 @@ pub async fn see(tx: &mut Tx, id: &str, agent: &str, number: i64) -> Result {
     tx.run(sql, args![id, agent, number]).await
 }
 
+/// A contact's only id, or the only one that has used this app. A guess could reach another customer.
+async fn customer_id(tx: &Tx, root: &str, touchpoint: &str) -> Result<Address> {
+    let sql = "SELECT kind, normal, typed, (SELECT COUNT(*) FROM thread WHERE contact = a.contact AND touchpoint = $2)
+        FROM address a WHERE kind = 'id' AND contact IN (SELECT id FROM contact WHERE root = $1)";
+    let ids: Vec<(Address, bool)> = tx.all(sql, args![root, touchpoint]).await?;
+    match ids.iter().filter(|(_, used)| *used || ids.len() == 1).collect::<Vec<_>>()[..] {
+        [(only, _)] => Ok(only.clone()),
+        _ if ids.is_empty() => {
+            Err(Error::conflict("this contact has no customer id for the app: add one first"))
+        }
+        _ => Err(Error::conflict(
+            "this contact has several customer ids: remove those that the app does not use",
+        )),
+    }
+}
+
 /// Begins an outbound conversation in an app: one at a time for a customer and touchpoint.
 pub async fn reach_out(
     tx: &mut Tx,
@@ -69,10 +85,7 @@ pub async fn reach_out(
     subject: &str,
     desk: (String, u64),
 ) -> Result<Conversation> {
-    let address: Option<Address> =
-        contacts::addresses(tx, root).await?.into_iter().find(|address| address.kind == address::Kind::Id);
-    let address = address
-        .ok_or_else(|| Error::conflict("this contact has no customer id for the app: add one first"))?;
+    let address = customer_id(tx, root, &entrance.touchpoint).await?;
     let handle = threads::handle(&entrance.touchpoint, "outbound", &address.normal);
     let details = Details {
         subject: subject.trim().to_owned(),
@@ -102,7 +115,8 @@ pub async fn mark_idle(store: &Store, at: i64) -> Result<bool> {
         let mut tx = store.begin().await?;
         let (_, conversation) = conversations::lock(&tx, id).await?;
         let assigned = conversation.stage == Stage::Assigned;
-        let sql = "UPDATE conversation SET idle_due = NULL, idle = $3 WHERE id = $1 AND idle_due <= $2 RETURNING id";
+        let sql = "UPDATE conversation SET idle_due = NULL, idle = $3
+            WHERE id = $1 AND idle_due <= $2 RETURNING id";
         if tx.any(sql, args![id, at, assigned]).await? && assigned {
             outbox::push(&mut tx, &conversation, Task::Idle).await?;
         }

@@ -61,7 +61,8 @@ pub async fn family(db: &Db, root: &str) -> Result<Vec<Contact>> {
 
 /// The addresses of a root contact and of all that were merged into it.
 pub async fn addresses(db: &Db, root: &str) -> Result<Vec<Address>> {
-    let sql = "SELECT kind, normal, typed FROM address WHERE contact IN (SELECT id FROM contact WHERE root = $1) ORDER BY kind, normal";
+    let sql = "SELECT kind, normal, typed FROM address
+        WHERE contact IN (SELECT id FROM contact WHERE root = $1) ORDER BY kind, normal";
     db.all(sql, args![root]).await
 }
 
@@ -104,7 +105,8 @@ async fn create(tx: &Tx, account: &str, name: &str) -> Result<String> {
     let id = new_id();
     let wrapped = tx.key.wrap_new(&id);
     let properties = tx.key.unwrap_key(&id, wrapped.clone())?.seal_json("properties", &Fields::new());
-    let sql = "INSERT INTO contact (id, root, account, visitor, name, properties, wrapped_key) VALUES ($1, $1, $2, $3, $4, $5, $6)";
+    let sql = "INSERT INTO contact (id, root, account, visitor, name, properties, wrapped_key)
+        VALUES ($1, $1, $2, $3, $4, $5, $6)";
     tx.run(sql, args![id, account, visitor, name, properties, wrapped]).await?;
     Ok(id)
 }
@@ -143,7 +145,8 @@ pub async fn attach(tx: &mut Tx, id: &str, address: &Address) -> Result {
 /// Takes an address from a contact.
 pub async fn detach(tx: &mut Tx, id: &str, address: &Address) -> Result {
     let root = lock_root(tx, id).await?;
-    let sql = "DELETE FROM address WHERE kind = $2 AND normal = $3 AND contact IN (SELECT id FROM contact WHERE root = $1)";
+    let sql = "DELETE FROM address
+        WHERE kind = $2 AND normal = $3 AND contact IN (SELECT id FROM contact WHERE root = $1)";
     tx.run(sql, args![root.id, address.kind, address.normal]).await?;
     changed(tx, &root.id).await
 }
@@ -183,7 +186,8 @@ pub async fn split(tx: &mut Tx, id: &str) -> Result {
 
 /// The owners of a root contact's live conversations; an empty one for each that waits.
 pub async fn owners(db: &Db, root: &str) -> Result<Vec<String>> {
-    let sql = "SELECT owner FROM conversation WHERE contact IN (SELECT id FROM contact WHERE root = $1) AND stage <> 'ended'";
+    let sql = "SELECT owner FROM conversation
+        WHERE contact IN (SELECT id FROM contact WHERE root = $1) AND stage <> 'ended'";
     db.all(sql, args![root]).await
 }
 

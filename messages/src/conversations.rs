@@ -44,6 +44,7 @@ record! {
         pub channel: String,
         pub origin: Origin,
         pub routing: String,
+        pub hop: i64,
         pub continues: String,
         pub stage: Stage,
         pub owner: String,
@@ -58,6 +59,8 @@ record! {
         pub disposition: String,
         pub last_text: i64,
         pub idle: bool,
+        #[serde(skip)]
+        pub(crate) details: Vec<u8>,
     }
 }
 
@@ -79,43 +82,13 @@ impl Conversation {
     /// Stores the columns that follow the cluster.
     pub(crate) async fn save(&self, tx: &mut Tx) -> Result {
         self.wake(tx);
-        let sql = "UPDATE conversation SET domain = $2, routing = $3, stage = $4, owner = $5, agent = $6, queue = $7, queues = $8,
-            priority = $9, wrap_up_until = $10, ended_at = $11, ending = $12, disposition = $13 WHERE id = $1";
-        let Self {
-            id,
-            domain,
-            routing,
-            stage,
-            owner,
-            agent,
-            queue,
-            queues,
-            priority,
-            wrap_up_until,
-            ended_at,
-            ending,
-            disposition,
-            ..
-        } = self;
-        tx.run(
-            sql,
-            args![
-                id,
-                domain,
-                routing,
-                stage,
-                owner,
-                agent,
-                queue,
-                queues,
-                priority,
-                wrap_up_until,
-                ended_at,
-                ending,
-                disposition
-            ],
-        )
-        .await
+        let sql = "UPDATE conversation SET domain = $2, routing = $3, hop = $4, stage = $5, owner = $6,
+            agent = $7, queue = $8, queues = $9, priority = $10,
+            wrap_up_until = $11, ended_at = $12, ending = $13, disposition = $14 WHERE id = $1";
+        let place = args![self.id, self.domain, self.routing, self.hop, self.stage, self.owner];
+        let rank = args![self.agent, self.queue, self.queues, self.priority];
+        let end = args![self.wrap_up_until, self.ended_at, self.ending, self.disposition];
+        tx.run(sql, [place, rank, end].concat()).await
     }
 }
 
@@ -146,23 +119,10 @@ pub(crate) async fn insert(
     at: i64,
 ) -> Result<Conversation> {
     let id = new_id();
-    let sql = "INSERT INTO conversation (id, thread, contact, domain, touchpoint, channel, origin, continues, started_at)
-        VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9)";
-    tx.run(
-        sql,
-        args![
-            id,
-            thread.id,
-            thread.contact,
-            domain,
-            thread.touchpoint,
-            channel,
-            origin,
-            thread.conversation,
-            at
-        ],
-    )
-    .await?;
+    let sql = "INSERT INTO conversation
+        (id, thread, contact, domain, touchpoint, channel, origin, continues, started_at, details)
+        SELECT $1, id, contact, $3, touchpoint, $4, $5, conversation, $6, details FROM thread WHERE id = $2";
+    tx.run(sql, args![id, thread.id, domain, channel, origin, at]).await?;
     tx.run("UPDATE thread SET conversation = $2, open = 1 WHERE id = $1", args![thread.id, id]).await?;
     (thread.conversation, thread.open) = (id, true);
     get(tx, &thread.conversation).await

@@ -76,7 +76,8 @@ pub async fn leave(tx: &mut Tx, thread: &mut Thread) -> Result {
     outbox::push(tx, &conversation, Task::Leave).await
 }
 
-/// Gives an anonymous visitor's open chat to the customer who has just signed in, unless that customer has an open one.
+/// Gives an anonymous visitor's open chat to the customer who has just signed in. If that customer has an open one,
+/// the chat's agent is told instead.
 /// The anonymous handle loses the thread, so the browser shows nothing of it after a sign-out.
 pub async fn sign_in(
     tx: &mut Tx,
@@ -88,14 +89,17 @@ pub async fn sign_in(
     let Some(thread) = threads::lock_handle(tx, anonymous).await?.filter(|thread| thread.open) else {
         return Ok(());
     };
-    if let Some(former) = threads::lock_handle(tx, known).await? {
-        if former.open {
-            return Ok(());
-        }
+    let former = threads::lock_handle(tx, known).await?;
+    let is_superseded = former.as_ref().is_some_and(|former| former.open);
+    if is_superseded {
+        let conversation = conversations::get(tx, &thread.conversation).await?;
+        message::append(tx, &thread, &conversation, Draft::event(Kind::Event, "superseded", "", "")).await?;
+    } else if let Some(former) = former {
         former.wake(tx);
         tx.run("UPDATE thread SET handle = id WHERE id = $1", args![former.id]).await?;
     }
-    tx.run("UPDATE thread SET handle = $2 WHERE id = $1", args![thread.id, known]).await?;
+    let handle = if is_superseded { &thread.id } else { known };
+    tx.run("UPDATE thread SET handle = $2 WHERE id = $1", args![thread.id, handle]).await?;
     thread.wake(tx);
     // The proof overrules an agent's earlier merge.
     contacts::split(tx, &thread.contact).await?;

@@ -102,7 +102,8 @@ pub async fn unfollowed(db: &Db) -> Result<Vec<String>> {
 
 /// Takes an expired lease. Returns the incarnation and the next event.
 pub async fn lease(tx: &Tx, domain: &str, instance: &str) -> Result<Option<(u64, u64)>> {
-    let sql = "UPDATE follower SET instance = $2, leased_until = $3 + $4 WHERE domain = $1 AND leased_until < $3 RETURNING incarnation, next_event";
+    let sql = "UPDATE follower SET instance = $2, leased_until = $3 + $4
+        WHERE domain = $1 AND leased_until < $3 RETURNING incarnation, next_event";
     let place: Option<(i64, i64)> = tx.one(sql, args![domain, instance, now(), LEASE_MS]).await?;
     Ok(place.map(|(incarnation, next)| (incarnation.cast_unsigned(), next.cast_unsigned())))
 }
@@ -115,7 +116,8 @@ pub async fn advance(
     (incarnation, next): (u64, u64),
     lag_ms: i64,
 ) -> Result {
-    let sql = "UPDATE follower SET leased_until = $3, incarnation = $4, next_event = $5, lag_ms = $6 WHERE domain = $1 AND instance = $2 RETURNING domain";
+    let sql = "UPDATE follower SET leased_until = $3, incarnation = $4, next_event = $5, lag_ms = $6
+        WHERE domain = $1 AND instance = $2 RETURNING domain";
     let held = tx
         .any(
             sql,

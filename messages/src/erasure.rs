@@ -53,7 +53,8 @@ async fn delete(tx: &mut Tx, id: &str) -> Result {
     let (thread, _) = conversations::lock(tx, id).await?;
     for table in ["file", "feed", "message"] {
         let sql = format!(
-            "DELETE FROM {table} WHERE thread = $1 AND number IN (SELECT number FROM message WHERE thread = $1 AND conversation = $2)"
+            "DELETE FROM {table} WHERE thread = $1 AND number IN (SELECT number FROM message WHERE thread = $1
+                AND conversation = $2)"
         );
         tx.run(&sql, args![thread.id, id]).await?;
     }
@@ -65,7 +66,8 @@ async fn delete(tx: &mut Tx, id: &str) -> Result {
     ] {
         tx.run(sql, args![id]).await?;
     }
-    let sql = "DELETE FROM thread WHERE id = $1 AND NOT EXISTS (SELECT 1 FROM conversation WHERE contact = $2 AND thread = $1)";
+    let sql = "DELETE FROM thread
+        WHERE id = $1 AND NOT EXISTS (SELECT 1 FROM conversation WHERE contact = $2 AND thread = $1)";
     tx.run(sql, args![thread.id, thread.contact]).await?;
     let root = contacts::lock_root(tx, &thread.contact).await?;
     let used = tx

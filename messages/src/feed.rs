@@ -22,7 +22,7 @@ pub struct Entry {
     pub position: i64,
     /// The thread's id.
     pub thread: String,
-    /// The thread's context.
+    /// The conversation's context.
     pub details: Details,
     /// The message.
     pub message: Message,
@@ -35,7 +35,8 @@ pub(crate) async fn flush(tx: &mut Tx) -> Result {
     pending.sort_by(|one, other| one.conversation.touchpoint.cmp(&other.conversation.touchpoint));
     for Pending { conversation, number } in pending {
         let touchpoint = &conversation.touchpoint;
-        let sql = "UPDATE entrance SET last_position = last_position + 1 WHERE touchpoint = $1 RETURNING last_position, settings";
+        let sql = "UPDATE entrance SET last_position = last_position + 1
+            WHERE touchpoint = $1 RETURNING last_position, settings";
         let Some((position, settings)) = tx.one::<(i64, Json<Settings>)>(sql, args![touchpoint]).await?
         else {
             continue;
@@ -55,14 +56,17 @@ pub(crate) async fn flush(tx: &mut Tx) -> Result {
 
 /// Up to `count` entries after a position.
 pub async fn after(db: &Db, touchpoint: &str, position: i64, count: usize) -> Result<Vec<Entry>> {
-    let sql = "SELECT position, thread, number FROM feed WHERE touchpoint = $1 AND position > $2 ORDER BY position LIMIT $3";
+    let sql = "SELECT position, thread, number FROM feed
+        WHERE touchpoint = $1 AND position > $2 ORDER BY position LIMIT $3";
     let mut entries = Vec::new();
     for (position, (thread, number)) in
         db.all::<(i64, (String, i64))>(sql, args![touchpoint, position, count as i64]).await?
     {
         let thread = threads::get(db, &thread).await?;
         let message = message::get(db, &thread, View::Customer, number).await?;
-        entries.push(Entry { position, details: thread.details(db)?, thread: thread.id, message });
+        let sealed = conversations::get(db, &message.head.conversation).await?.details;
+        let details = thread.key(db)?.open_json(&thread.id, sealed)?;
+        entries.push(Entry { position, details, thread: thread.id, message });
     }
     Ok(entries)
 }

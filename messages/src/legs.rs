@@ -12,7 +12,8 @@ pub(crate) async fn begin(tx: &Tx, conversation: &Conversation, queue: &str, at:
 }
 
 pub(crate) async fn offer(tx: &Tx, conversation: &Conversation, at: i64) -> Result {
-    let sql = "UPDATE leg SET queue = $2, offered_at = COALESCE(offered_at, $3) WHERE conversation = $1 AND ended_at IS NULL";
+    let sql = "UPDATE leg SET queue = $2, offered_at = COALESCE(offered_at, $3)
+        WHERE conversation = $1 AND ended_at IS NULL";
     tx.run(sql, args![conversation.id, conversation.queue, at]).await
 }
 
@@ -25,7 +26,8 @@ pub(crate) async fn answer(tx: &Tx, conversation: &str, agent: &str, at: i64) ->
 }
 
 pub(crate) async fn end(tx: &Tx, conversation: &str, outcome: &str, disposition: &str, at: i64) -> Result {
-    let sql = "UPDATE leg SET outcome = $2, disposition = $3, ended_at = $4 WHERE conversation = $1 AND ended_at IS NULL";
+    let sql = "UPDATE leg SET outcome = $2, disposition = $3, ended_at = $4
+        WHERE conversation = $1 AND ended_at IS NULL";
     tx.run(sql, args![conversation, outcome, disposition, at]).await
 }
 
@@ -57,11 +59,17 @@ record! {
 /// The present load of each queue.
 pub async fn load(db: &Db, domain: &str) -> Result<Vec<Load>> {
     let sql = "SELECT queue, COUNT(*) FILTER (WHERE owner = ''), COUNT(*) FILTER (WHERE owner <> ''),
-        MIN(started_at) FILTER (WHERE owner = '') FROM conversation WHERE domain = $1 AND ended_at IS NULL GROUP BY queue";
+        MIN(started_at) FILTER (WHERE owner = '') FROM conversation
+        WHERE domain = $1 AND ended_at IS NULL GROUP BY queue";
     db.all(sql, args![domain]).await
 }
 
 /// The number of conversations of each agent that has any.
 pub async fn held(db: &Db, domain: &str) -> Result<Vec<(String, i64)>> {
-    db.all("SELECT owner, COUNT(*) FROM conversation WHERE domain = $1 AND ended_at IS NULL AND owner <> '' GROUP BY owner", args![domain]).await
+    db.all(
+        "SELECT owner, COUNT(*) FROM conversation
+        WHERE domain = $1 AND ended_at IS NULL AND owner <> '' GROUP BY owner",
+        args![domain],
+    )
+    .await
 }

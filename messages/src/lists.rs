@@ -26,8 +26,6 @@ record! {
         #[serde(skip)]
         wrapped_key: Vec<u8>,
         #[serde(skip)]
-        details: Vec<u8>,
-        #[serde(skip)]
         last_body: Vec<u8>,
     }
 }
@@ -38,7 +36,7 @@ const LABELS: &str = "root.id, root.name, root.visitor,
     CASE WHEN c.owner = '' THEN 0 ELSE (SELECT COUNT(*) FROM message m
       WHERE m.thread = c.thread AND m.conversation = c.id AND m.author = 'customer' AND m.kind = 'text'
       AND m.number > COALESCE((SELECT number FROM seen WHERE conversation = c.id AND agent = c.owner), 0)) END,
-    own.wrapped_key, (SELECT details FROM thread WHERE id = c.thread),
+    own.wrapped_key,
     (SELECT body FROM message WHERE thread = c.thread AND number = c.last_text)";
 const FROM: &str =
     "FROM conversation c JOIN contact own ON own.id = c.contact JOIN contact root ON root.id = own.root";
@@ -52,7 +50,10 @@ pub struct Summary {
     /// Names and counts.
     #[serde(flatten)]
     pub labels: Labels,
-    /// The thread's subject.
+    /// Its context, which lists do not send.
+    #[serde(skip)]
+    pub details: Details,
+    /// Its subject.
     pub subject: String,
     /// The beginning of the last text.
     pub preview: String,
@@ -209,7 +210,7 @@ pub async fn summary(db: &Db, id: &str) -> Result<Summary> {
 fn summarise(db: &Db, (conversation, mut labels): (Conversation, Labels)) -> Result<Summary> {
     use std::mem::take;
     let key = db.key.unwrap_key(&conversation.contact, take(&mut labels.wrapped_key))?;
-    let details: Details = key.open_json(&conversation.thread, take(&mut labels.details))?;
+    let details: Details = key.open_json(&conversation.thread, conversation.details.clone())?;
     let last: Body = match take(&mut labels.last_body) {
         none if none.is_empty() => Body::default(),
         sealed => key.open_json(&message::place(&conversation.thread, conversation.last_text), sealed)?,
@@ -218,7 +219,8 @@ fn summarise(db: &Db, (conversation, mut labels): (Conversation, Labels)) -> Res
     Ok(Summary {
         conversation,
         labels,
-        subject: details.subject,
+        subject: details.subject.clone(),
+        details,
         preview: text.chars().take(PREVIEW_CHARS).collect(),
     })
 }

@@ -57,8 +57,10 @@ record! {
 pub(crate) async fn push(tx: &mut Tx, conversation: &Conversation, task: Task) -> Result {
     let lane = if matches!(task, Task::Deliver(_)) { Lane::Webhook } else { Lane::Cluster };
     tx.wake(Topic::Outbox(lane));
-    let sql = "INSERT INTO outbox (id, request_id, lane, thread, position, conversation, task, created_at, due_at)
-        SELECT $1, $1, $2, $3, COALESCE(MAX(position), 0) + 1, $4, $5, $6, $6 FROM outbox WHERE thread = $3 AND lane = $2";
+    let sql =
+        "INSERT INTO outbox (id, request_id, lane, thread, position, conversation, task, created_at, due_at)
+        SELECT $1, $1, $2, $3, COALESCE(MAX(position), 0) + 1, $4, $5, $6, $6 FROM outbox
+        WHERE thread = $3 AND lane = $2";
     tx.run(sql, args![new_id(), lane, conversation.thread, conversation.id, Json(task), now()]).await
 }
 
@@ -72,11 +74,21 @@ pub async fn take(store: &Store, lane: Lane, count: usize, lease_ms: i64) -> Res
     }
     let tx = store.begin().await?;
     let (locking, columns) = (tx.dialect.locking("FOR UPDATE SKIP LOCKED"), Job::columns("outbox"));
-    let sql = format!("WITH due AS MATERIALIZED ({due} {locking})
-        UPDATE outbox SET due_at = $2 + $4, attempts = attempts + 1 WHERE id IN (SELECT id FROM due) RETURNING {columns}");
+    let sql = format!(
+        "WITH due AS MATERIALIZED ({due} {locking})
+        UPDATE outbox SET due_at = $2 + $4, attempts = attempts + 1
+        WHERE id IN (SELECT id FROM due) RETURNING {columns}"
+    );
     let jobs = tx.all(&sql, args![lane, now(), count as i64, lease_ms]).await?;
     tx.commit().await?;
     Ok(jobs)
+}
+
+/// A start stays in the outbox until its arrival is followed: the cluster could be restored to a time before it.
+pub(crate) async fn started(tx: &mut Tx, conversation: &Conversation) -> Result {
+    tx.wake(Topic::Outbox(Lane::Cluster));
+    let sql = r#"DELETE FROM outbox WHERE thread = $1 AND conversation = $2 AND task LIKE '{"Start"%'"#;
+    tx.run(sql, args![conversation.thread, conversation.id]).await
 }
 
 /// Removes a job that is done or given up.
@@ -92,6 +104,7 @@ pub async fn retry(store: &Store, job: &Job, after_ms: i64) -> Result {
 
 /// The number of a domain's jobs that were queued before a time.
 pub async fn delayed(db: &Db, domain: &str, before: i64) -> Result<i64> {
-    let sql = "SELECT COUNT(*) FROM outbox WHERE created_at < $2 AND (SELECT domain FROM conversation c WHERE c.id = outbox.conversation) = $1";
+    let sql = "SELECT COUNT(*) FROM outbox WHERE created_at < $2 AND (SELECT domain FROM conversation c
+        WHERE c.id = outbox.conversation) = $1";
     Ok(db.one(sql, args![domain, before]).await?.unwrap_or(0))
 }

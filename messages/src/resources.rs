@@ -87,7 +87,8 @@ pub async fn set_presence(tx: &Tx, id: &str, presence: &str) -> Result {
 
 /// Whether one of these queues is open and has an available agent. Work for a dedicated agent, in no queue, counts as served.
 pub(crate) async fn are_served(db: &Db, domain: &str, queues: &[String]) -> Result<bool> {
-    let sql = "SELECT id FROM resource WHERE domain = $1 AND kind = 'agent' AND online = 1 AND presence = 'available'
+    let sql = "SELECT id FROM resource
+        WHERE domain = $1 AND kind = 'agent' AND online = 1 AND presence = 'available'
         AND queues LIKE '%\"' || $2 || '\"%' AND (SELECT online FROM resource WHERE id = $2) = 1 LIMIT 1";
     for queue in queues {
         if db.any(sql, args![domain, queue]).await? {

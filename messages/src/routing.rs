@@ -7,7 +7,7 @@ use crate::domains::Domain;
 use crate::message::{self, Author, Draft, Kind};
 use crate::signals::Topic;
 use crate::threads::{self, Details, Thread};
-use crate::{Db, Result, Tx, entrances, legs, new_id, resources};
+use crate::{Db, Result, Tx, entrances, legs, new_id, outbox, resources};
 
 /// A conversation that the cluster has taken in.
 #[derive(Debug, Clone, Default)]
@@ -24,6 +24,8 @@ pub struct Arrival {
     pub channel: String,
     /// The priority.
     pub priority: i64,
+    /// Its transfers so far.
+    pub hop: i64,
 }
 
 /// The end of a conversation.
@@ -92,17 +94,24 @@ pub async fn all_live(db: &Db, domain: &str) -> Result<Vec<Conversation>> {
     .await
 }
 
-/// Binds an arrival to its conversation, or records it as external. Returns the store's id.
-pub async fn arrive(tx: &mut Tx, domain: &Domain, arrival: &Arrival, at: i64) -> Result<String> {
-    // An enquiry about a conversation has the same reference and domain.
-    let own = conversations::find(tx, &arrival.reference).await?.filter(|own| {
-        let expected = own.stage == Stage::Starting || own.domain != domain.id;
-        expected && own.contact == arrival.customer && own.ended_at.is_none()
-    });
-    let (thread, mut conversation) = match own {
-        Some(own) => conversations::lock(tx, &own.id).await?,
-        None => external(tx, domain, arrival, at).await?,
+/// Binds an arrival to its conversation, or records it as external. Returns the store's id; `None` if the conversation
+/// has moved on already, since each domain's events are followed at their own pace.
+pub async fn arrive(tx: &mut Tx, domain: &Domain, arrival: &Arrival, at: i64) -> Result<Option<String>> {
+    let own = match conversations::find(tx, &arrival.reference).await? {
+        Some(own) if own.contact == arrival.customer => Some(conversations::lock(tx, &own.id).await?),
+        _ => None,
     };
+    let is_next = |own: &Conversation| {
+        own.stage == Stage::Starting || own.stage != Stage::Ended && own.hop < arrival.hop
+    };
+    let (thread, mut conversation) = match own {
+        Some(own) if is_next(&own.1) => own,
+        Some((_, own)) if own.domain != domain.id && own.hop > arrival.hop => return Ok(None),
+        // Also an enquiry, which has the reference of the conversation that it is about.
+        _ => external(tx, domain, arrival, at).await?,
+    };
+    outbox::started(tx, &conversation).await?;
+    conversation.hop = arrival.hop;
     conversation.wake(tx);
     thread.wake(tx);
     legs::end(tx, &conversation.id, "transferred", "", at).await?;
@@ -110,7 +119,7 @@ pub async fn arrive(tx: &mut Tx, domain: &Domain, arrival: &Arrival, at: i64) ->
     (conversation.stage, conversation.priority) = (Stage::Queued, arrival.priority);
     conversation.owner.clear();
     conversation.save(tx).await?;
-    Ok(conversation.id)
+    Ok(Some(conversation.id))
 }
 
 async fn external(
@@ -122,8 +131,10 @@ async fn external(
     let known = tx
         .one("SELECT id FROM contact WHERE id = $1 AND account = $2", args![arrival.customer, domain.account])
         .await?;
-    let identity =
-        Identity { name: String::new(), addresses: Address::guess(&arrival.customer).into_iter().collect() };
+    let identity = Identity {
+        name: String::new(),
+        addresses: Address::guess(&arrival.customer, &domain.settings.country).into_iter().collect(),
+    };
     let contact = match known {
         Some(contact) => contact,
         None => {

@@ -59,7 +59,8 @@ pub(crate) fn tables(version: usize) -> Result<Vec<(String, Vec<String>)>> {
         let model = rusqlite::Connection::open_in_memory()?;
         MIGRATIONS[..version].iter().try_for_each(|script| model.execute_batch(script))?;
         let mut tables = model.prepare(
-            "SELECT t.name, group_concat(c.name, ' ' ORDER BY c.pk) FROM sqlite_schema t, pragma_table_info(t.name) c
+            "SELECT t.name, group_concat(c.name, ' ' ORDER BY c.pk)
+                FROM sqlite_schema t, pragma_table_info(t.name) c
              WHERE t.type = 'table' AND c.pk > 0 GROUP BY t.name",
         )?;
         tables

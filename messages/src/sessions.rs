@@ -18,7 +18,8 @@ record! {
 /// Begins a session, and returns its secret.
 pub async fn begin(tx: &Tx, user: &str, browser: &str) -> Result<String> {
     let (secret, browser) = (seal::token(), browser.chars().take(NAME_MAX).collect::<String>());
-    let sql = "DELETE FROM session WHERE staff = $1 AND id NOT IN (SELECT id FROM session WHERE staff = $1 ORDER BY created_at DESC LIMIT $2)";
+    let sql = "DELETE FROM session WHERE staff = $1 AND id NOT IN (SELECT id FROM session WHERE staff = $1
+        ORDER BY created_at DESC LIMIT $2)";
     tx.run(sql, args![user, SESSIONS_MAX - 1]).await?;
     tx.run(
         "INSERT INTO session VALUES ($1, $2, $3, $4, $4 + $5)",
@@ -32,14 +33,20 @@ pub async fn begin(tx: &Tx, user: &str, browser: &str) -> Result<String> {
 pub async fn user(db: &Db, id: &str) -> Result<Option<User>> {
     let columns = User::columns("u");
     let sql = format!(
-        "SELECT {columns} FROM session s JOIN staff u ON u.id = s.staff WHERE s.id = $1 AND s.expires_at > $2 AND u.disabled = 0"
+        "SELECT {columns} FROM session s JOIN staff u ON u.id = s.staff
+            WHERE s.id = $1 AND s.expires_at > $2 AND u.disabled = 0"
     );
     db.one(&sql, args![id, now()]).await
 }
 
 /// A user's sessions, newest first.
 pub async fn list(db: &Db, user: &str) -> Result<Vec<Session>> {
-    db.all("SELECT id, browser, created_at FROM session WHERE staff = $1 AND expires_at > $2 ORDER BY created_at DESC", args![user, now()]).await
+    db.all(
+        "SELECT id, browser, created_at FROM session
+        WHERE staff = $1 AND expires_at > $2 ORDER BY created_at DESC",
+        args![user, now()],
+    )
+    .await
 }
 
 /// Ends one session of a user.

@@ -74,13 +74,21 @@ impl Thread {
         self.key(db)?.open_json(&self.id, self.details.clone())
     }
 
-    /// Replaces its context.
+    /// Replaces its context, and that of its open conversation.
     pub async fn set_details(&mut self, tx: &mut Tx, details: &Details) -> Result {
         if self.details(tx)? == *details {
             return Ok(());
         }
         self.details = details.sealed(&self.key(tx)?, &self.id)?;
         self.wake(tx);
+        if self.open {
+            tx.run(
+                "UPDATE conversation SET details = $2
+            WHERE id = $1",
+                args![self.conversation, self.details],
+            )
+            .await?;
+        }
         tx.run("UPDATE thread SET details = $2 WHERE id = $1", args![self.id, self.details]).await
     }
 

@@ -75,7 +75,8 @@ pub async fn save(tx: &mut Tx, user: &User) -> Result<String> {
     {
         return Err(Error::conflict("another user works as this agent: choose another agent"));
     }
-    let sql = "INSERT INTO staff (id, account, email, name, role, agent, domains, disabled) VALUES ($1, $2, $3, $4, $5, $6, $7, $8)
+    let sql = "INSERT INTO staff (id, account, email, name, role, agent, domains, disabled)
+        VALUES ($1, $2, $3, $4, $5, $6, $7, $8)
         ON CONFLICT (id) DO UPDATE SET email = $3, name = $4, role = $5, agent = $6, domains = $7, disabled = $8";
     tx.run(sql, args![id, user.account, email, name, user.role, user.agent, user.domains, user.disabled])
         .await?;

@@ -103,6 +103,18 @@ print(joined.message.event, answer.text, apps.GetFile(pb.GetFileRequest(thread=t
     await start();
   });
 
+  it("a full queue is told to the app", async () => {
+    const firm = await company(account);
+    await firm.admin.call("Admin/ChangeQueue", {
+      queue: firm.support,
+      settings: { waiting_max: 1 },
+      mask: ["waiting_max"],
+    });
+    const app = await firm.app({}, firm.offered);
+    for (const id of ["one", "two"]) await app.call("Start", { customer: { id } });
+    await until(async () => (await app.call("Poll")).updates.some(({ message }) => message.event === "refused"));
+  });
+
   it("webhooks are signed, retried in order, and a final failure reaches the agent", async () => {
     const received = [];
     const answers = { One: [500, 429, 200], Two: [204], Three: [302] };

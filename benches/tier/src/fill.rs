@@ -89,8 +89,10 @@ pub async fn fill(store: &Store, location: &Location, contacts: u64) -> Result<(
         eprintln!("filling: {first} of {contacts} contacts");
         let (tx, after) = (store.begin().await?, new_id());
         add_contacts(&tx, first..contacts.min(first + PER_TRANSACTION)).await?;
-        let sql = "INSERT INTO conversation (id, thread, contact, domain, touchpoint, channel, origin, continues, stage, started_at, ended_at)
-            SELECT id, id, id, $2, 'touch_1_1', 'chat', 'inbound', '', 'ended', visitor, visitor FROM contact WHERE id > $1";
+        let sql = "INSERT INTO conversation
+            (id, thread, contact, domain, touchpoint, channel, origin, continues, stage, started_at, ended_at, details)
+            SELECT id, id, id, $2, 'touch_1_1', 'chat', 'inbound', '', 'ended', visitor, visitor, details
+            FROM contact JOIN thread USING (id) WHERE id > $1";
         tx.run(sql, args![after, DOMAIN]).await?;
         let sql = format!(
             "INSERT INTO message SELECT id, column1, id, 0, 'customer', 'text', id || column1, $2

@@ -37,7 +37,7 @@ async fn a_contact_is_found_as_people_type() {
             assert!(found(&shop, query).await.is_empty(), "{query}");
         }
         assert_eq!(
-            change!(shop, contacts::attach(&other, &Address::guess("mj@example.com").unwrap())),
+            change!(shop, contacts::attach(&other, &Address::guess("mj@example.com", "").unwrap())),
             Err(Error::AddressTaken(id))
         );
     }

@@ -1,11 +1,11 @@
-use crate::harness::{DOMAIN, draft, shops};
+use crate::harness::{ACCOUNT, DOMAIN, draft, identity, shops};
 use futures::future::join_all;
 use messages::conversations::Stage;
 use messages::lists::{self, Filter, Scope};
 use messages::message::View;
 use messages::outbox::{self, Lane, Task};
 use messages::routing::{self, Arrival, Change, End};
-use messages::{Error, agent, domains, legs, now, threads};
+use messages::{Error, agent, contacts, domains, legs, now, threads};
 
 #[tokio::test]
 async fn racing_and_repeated_messages_make_one_thread_without_gaps() {
@@ -76,7 +76,7 @@ async fn a_pause_costs_two_calls_which_leave_in_order_and_to_one_taker() {
             agent::mark_idle(&shop.store, now() + silence).await.unwrap();
             shop.write("one", draft(text)).await;
         }
-        for task in [Task::Start(Default::default()), Task::Idle, Task::Wake] {
+        for task in [Task::Idle, Task::Wake] {
             assert_eq!(
                 outbox::take(&shop.store, Lane::Cluster, 9, 0).await.unwrap().len(),
                 1,
@@ -145,5 +145,46 @@ async fn calls_of_another_service_are_listed_page_by_page_under_one_contact() {
             .unwrap();
         let listed = first.rows.into_iter().chain(second.rows).map(|row| row.conversation.routing);
         assert!(listed.eq((0..130).rev().map(|number| format!("conv_1_{number}"))) && second.next.is_none());
+    }
+}
+
+#[tokio::test]
+async fn the_last_domain_counts_in_whatever_order_arrivals_are_followed() {
+    for shop in shops().await {
+        for order in [[0, 1, 2], [0, 2, 1], [1, 0, 2], [2, 1, 0]] {
+            let thread = shop.write(&format!("{order:?}"), draft("hello")).await;
+            for hop in order {
+                let domain = domains::Domain { id: format!("dom_{}", hop + 1), ..shop.domain.clone() };
+                let (reference, customer) = (thread.conversation.clone(), thread.contact.clone());
+                let arrival =
+                    Arrival { routing: messages::new_id(), reference, customer, hop, ..Arrival::default() };
+                change!(shop, routing::arrive(&domain, &arrival, 0)).unwrap();
+            }
+        }
+        assert_eq!(
+            (shop.rows("conversation").await, shop.rows("conversation WHERE domain = 'dom_3'").await),
+            (4, 4)
+        );
+    }
+}
+
+#[tokio::test]
+async fn outbound_conversations_keep_their_subjects_and_guess_no_customer() {
+    for shop in shops().await {
+        let contact =
+            async |ids: &[&str]| change!(shop, contacts::resolve(ACCOUNT, &identity("Name", ids))).unwrap();
+        let begin = async |root: &str, subject| {
+            change!(shop, agent::reach_out(&shop.app, root, subject, ("ana".into(), 1)))
+        };
+        assert!(matches!(begin(&contact(&["x", "y"]).await, "").await, Err(Error::Conflict(_))));
+        let (known, caller) = (contact(&["C-1"]).await, contact(&["600111222"]).await);
+        let first = begin(&known, "first").await.unwrap();
+        change!(shop, routing::apply(&first.id, Change::Ended(End::default()), now())).unwrap();
+        change!(shop, contacts::merge(&caller, &known)).unwrap();
+        for (conversation, subject) in [(begin(&known, "second").await.unwrap(), "second"), (first, "first")]
+        {
+            let details = lists::summary(&shop.store, &conversation.id).await.unwrap().details;
+            assert_eq!((details.subject.as_str(), details.customer_id.as_str()), (subject, "C-1"));
+        }
     }
 }

@@ -81,7 +81,7 @@ async fn erasure_takes_merged_contacts_along_and_no_others() {
         change!(shop, agent::see(&one.conversation, "ana", 1)).unwrap();
         change!(
             shop,
-            contacts::attach(&one.contact, &messages::address::Address::guess("a@example.com").unwrap())
+            contacts::attach(&one.contact, &messages::address::Address::guess("a@example.com", "").unwrap())
         )
         .unwrap();
         change!(shop, contacts::merge(&one.contact, &two.contact)).unwrap();

@@ -83,7 +83,7 @@ pub async fn shops() -> Vec<Shop> {
 pub fn identity(name: &str, addresses: &[&str]) -> Identity {
     Identity {
         name: name.into(),
-        addresses: addresses.iter().filter_map(|text| Address::guess(text)).collect(),
+        addresses: addresses.iter().filter_map(|text| Address::guess(text, "")).collect(),
     }
 }
 
@@ -131,8 +131,8 @@ impl Shop {
             ..Arrival::default()
         };
         assert_eq!(
-            change!(self, routing::arrive(&self.domain, &arrival, now())).as_ref(),
-            Ok(&thread.conversation)
+            change!(self, routing::arrive(&self.domain, &arrival, now())),
+            Ok(Some(thread.conversation.clone()))
         );
         self.decide(&thread, Change::Assigned("ana".into()), now()).await;
         thread

@@ -17,6 +17,7 @@ pub(super) async fn make(tier: &Tier, job: &mut Job, conversation: &Conversation
         Some((method, mut request)) => {
             request["mutation"] = json!({ "request_id": job.request_id });
             match tier.cluster.call(&conversation.domain, method, request).await {
+                Ok(_) if matches!(*job.task, Task::Start(_)) => return Err(not_arrived()),
                 Ok(_) => None,
                 Err(problem) => judge(tier, job, conversation, problem).await?,
             }
@@ -31,6 +32,10 @@ pub(super) async fn make(tier: &Tier, job: &mut Job, conversation: &Conversation
     Ok(tx)
 }
 
+fn not_arrived() -> Problem {
+    Problem::unavailable("its arrival is not among the followed events yet")
+}
+
 /// `None` if the task is out of date.
 fn request(task: &Task, conversation: &Conversation) -> Result<Option<(&'static str, Value)>> {
     let about = json!({ "conversation": conversation.routing });
@@ -38,7 +43,7 @@ fn request(task: &Task, conversation: &Conversation) -> Result<Option<(&'static 
         (Task::Start(start), Stage::Starting) => Some(start_request(start, conversation)),
         (Task::Start(_) | Task::Deliver(_), _) | (_, Stage::Wrapping | Stage::Ended) => None,
         (_, Stage::Starting | Stage::Transferring) => {
-            return Err(Problem::unavailable("its id in the cluster is not known yet"));
+            return Err(not_arrived());
         }
         (Task::Idle, _) => Some((
             "Supervisor/SetIdle",
@@ -79,7 +84,10 @@ async fn judge(
     problem: Problem,
 ) -> Result<Option<String>> {
     match (problem.reason.as_str(), &mut job.task.0) {
-        ("REQUEST_TOO_OLD", Task::Start(_)) if has_started(tier, conversation).await? => return Ok(None),
+        ("REQUEST_TOO_OLD", Task::Start(_)) if has_started(tier, conversation).await? => {
+            return Err(not_arrived());
+        }
+        ("FULL", Task::Start(_)) => return Ok(Some(problem.to_string())),
         // The cluster would repeat these refusals for the same id.
         ("REQUEST_TOO_OLD" | "REQUEST_ID_REUSED" | "FULL" | "LEVEL_TOO_LOW" | "QUARANTINED", _) => {}
         _ if problem.is_passing() => return Err(problem),

@@ -28,7 +28,7 @@ pub(super) fn changes_resource(event: &Event) -> bool {
 }
 
 macro_rules! arrival {
-    ($from:ident, $id:ident) => {
+    ($from:ident, $id:ident, $hop:expr) => {
         Arrival {
             channel: directory::channel($from.channel()),
             routing: $from.$id.clone(),
@@ -36,6 +36,7 @@ macro_rules! arrival {
             customer: $from.customer.clone(),
             touchpoint: $from.touchpoint.clone(),
             priority: $from.priority.into(),
+            hop: $hop.into(),
         }
     };
 }
@@ -55,10 +56,10 @@ pub(super) async fn apply(tx: &mut Tx, domain: &Domain, event: Event) -> Result 
             resources::set_presence(tx, subject, &directory::presence(changed.intent)).await
         }
         Kind::Arrived(arrived) => {
-            routing::arrive(tx, domain, &arrival!(arrived, conversation), at).await.map(drop)
+            routing::arrive(tx, domain, &arrival!(arrived, conversation, 0), at).await.map(drop)
         }
         Kind::ArrivedFrom(arrived) => {
-            routing::arrive(tx, domain, &arrival!(arrived, conversation), at).await.map(drop)
+            routing::arrive(tx, domain, &arrival!(arrived, conversation, arrived.hop), at).await.map(drop)
         }
         other => match change(other, |log_us| wall_time(log_us, event.at_us, at)) {
             Some(change) => routing::follow(tx, &event.conversation, change, at).await,

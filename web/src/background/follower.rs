@@ -46,8 +46,7 @@ impl Follower {
     }
 
     async fn follow(&mut self) -> Result {
-        let domain = domains::get(&self.tier.store, &self.domain).await?;
-        let mut source = self.tier.cluster.client.follow(&domain.id, self.place);
+        let mut source = self.tier.cluster.client.follow(&self.domain, self.place);
         loop {
             let batch = self.next_batch(&mut source).await?;
             let (mut changed, mut lag) = (Vec::new(), 0);
@@ -55,12 +54,14 @@ impl Follower {
                 let Followed::Event(event) = followed else { continue };
                 lag = lag.max(now() - event.wall_ms.cast_signed());
                 if events::changes_resource(event) {
-                    changed.extend(directory::fetch(&self.tier.cluster, &event.subject).await?);
+                    changed.push(directory::fetch(&self.tier.cluster, &event.subject));
                 }
             }
+            let changed = futures::future::try_join_all(changed).await?;
+            let domain = domains::get(&self.tier.store, &self.domain).await?;
             let mut tx = self.tier.store.begin().await?;
             domains::advance(&tx, &domain.id, &self.lease, source.place(), lag).await?;
-            for resource in &changed {
+            for resource in changed.iter().flatten() {
                 resources::save(&mut tx, resource).await?;
             }
             for followed in batch {

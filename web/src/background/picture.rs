@@ -38,8 +38,11 @@ pub(super) async fn apply(tx: &mut Tx, domain: &Domain, picture: Picture) -> Res
         let stored = match kept.remove(&live.id) {
             Some(stored) => stored,
             None => {
-                let id = routing::arrive(tx, domain, &arrival!(live, id), wall(live.arrived_at_us)).await?;
-                Conversation { id, ..Conversation::default() }
+                let id =
+                    routing::arrive(tx, domain, &arrival!(live, id, live.hops), wall(live.arrived_at_us))
+                        .await?;
+                let Some(id) = id else { continue };
+                messages::conversations::get(tx, &id).await?
             }
         };
         for change in changes(&stored, live, live.deadline_us.map_or(at, wall)) {

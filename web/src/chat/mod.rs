@@ -114,10 +114,11 @@ async fn change(store: &Store, ticket: &Ticket, name: &str, input: &Input) -> Re
 }
 
 /// The details with those parts replaced that the widget has sent.
-fn context(former: Details, input: &Input) -> Result<Details> {
+fn context(mut former: Details, input: &Input) -> Result<Details> {
+    // A returning visitor is not asked for name and address again.
+    former.form.append(&mut input.get("form")?);
     Ok(Details {
         page: input.get::<Option<_>>("page")?.unwrap_or(former.page),
-        form: input.get::<Option<_>>("form")?.unwrap_or(former.form),
         data: input.get::<Option<_>>("data")?.unwrap_or(former.data),
         ..former
     })

@@ -55,6 +55,7 @@ pub(super) async fn issue(store: &Store, entrance: &Entrance, input: &Input) -> 
     Ok(json!({
         "ticket": BASE64_URL_SAFE_NO_PAD.encode(key(store, entrance)?.seal_json("ticket", &ticket)),
         "handle": ticket.handle,
+        "anonymous": anonymous,
         "has_thread": threads::find(store, &ticket.handle).await?.is_some(),
     }))
 }

@@ -73,7 +73,7 @@ async fn act(tier: &Tier, script: &Script, handle: &str) -> Result {
         .ok_or_else(|| Problem::unknown("touchpoint"))?;
     let identity = Identity {
         name: script.name.clone(),
-        addresses: script.addresses.iter().filter_map(|text| Address::guess(text)).collect(),
+        addresses: script.addresses.iter().filter_map(|text| Address::guess(text, "")).collect(),
     };
     let mut tx = tier.store.begin().await?;
     let mut thread = match threads::lock_handle(&tx, handle).await? {

@@ -26,7 +26,7 @@ pub(super) async fn inbox(caller: &Caller, input: &Input) -> Result<Value> {
     let mine =
         lists::page(caller.store(), Scope::Work(caller.agent()), &Filter { after: None, ..filter }).await?;
     let mine: Vec<&String> = mine.rows.iter().map(|row| &row.conversation.id).collect();
-    Ok(json!({ "rows": page.rows, "next": page.next, "count": count, "mine": mine }))
+    Ok(json!({ "rows": page.rows, "next": page.next, "count": count, "mine": mine, "queues": queues }))
 }
 
 pub(super) async fn history(caller: &Caller, input: &Input) -> Result<Value> {

@@ -9,10 +9,8 @@ use serde_json::{Value, json};
 use tokio::time::Instant;
 
 pub(super) enum Desk {
-    /// Not asked for; or, with a reason, lost: then the window stays quiet until its user asks again.
+    /// Not asked for; or, with a reason, lost or elsewhere: then the window stays quiet until its user asks again.
     Off(String),
-    /// Another window has it. This one, with its id, follows when that one leaves.
-    Elsewhere(String),
     Here {
         session: Session,
         socket: String,
@@ -29,13 +27,12 @@ impl Desk {
                 socket,
             });
         }
-        Ok(Self::Elsewhere(window))
+        Ok(Self::Off("elsewhere".to_owned()))
     }
 
-    /// Follows the other windows' moves. True if the hold has changed.
+    /// True if another window has taken the desk.
     pub(super) async fn review(&mut self, caller: &Caller) -> Result<bool> {
         *self = match self {
-            Self::Elsewhere(window) => Self::claim(caller, window, false).await?,
             Self::Here { socket, .. } if !desks::holds(caller.store(), caller.agent(), socket).await? => {
                 Self::Off("replaced".to_owned())
             }
@@ -68,7 +65,6 @@ impl Desk {
     pub(super) async fn show(&self, caller: &Caller) -> Result<Value> {
         let state = match self {
             Self::Off(reason) => return Ok(json!({ "type": "desk", "status": reason })),
-            Self::Elsewhere(_) => return Ok(json!({ "type": "desk", "status": "elsewhere" })),
             Self::Here { session, .. } => session.state.borrow().clone(),
         };
         let (all, mut offers) = (Filter::default(), Vec::new());

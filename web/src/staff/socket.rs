@@ -187,7 +187,7 @@ impl Watch {
         }
         Ok(json!({
             "summary": summary,
-            "details": thread.details(store)?,
+            "details": summary.details,
             "messages": messages,
             "open": thread.is_open_for(&self.conversation),
             "delivered": thread.delivered_number,
