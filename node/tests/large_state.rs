@@ -161,8 +161,8 @@ async fn a_shard_above_the_former_limit_stops_and_starts_again() {
     let client = Client::of(&second);
     harness::until("a node that is ready", || async { client.serves("").await.then_some(()) }).await;
     // A new node is ready before it is given a replica of the shard.
-let has_it = || async { (snapshot_bytes(&place.path().join("second")) > FORMER_BYTES_MAX).then_some(()) };
-harness::until("the snapshot", has_it).await;
+    let has_it = || async { (snapshot_bytes(&place.path().join("second")) > FORMER_BYTES_MAX).then_some(()) };
+    harness::until("the snapshot", has_it).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

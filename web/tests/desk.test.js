@@ -33,9 +33,16 @@ describe("the desk", needsBrowser, () => {
     assert.match(await ana.getByRole("timer").textContent(), /min/);
     await assertAccessible(ana);
     await press(ana, "Accept");
+    await editor(ana).waitFor();
+    await press(ana, "Note");
+    await ana
+      .locator("[type=file]")
+      .setInputFiles({ name: "internal.txt", mimeType: "text/plain", buffer: Buffer.from("x") });
+    await press(ana, "Reply");
     await write(ana, "Ben knows more");
     await see(log(ana), "Read");
     await press(ana, "Note");
+    await press(ana, "internal.txt");
     await write(ana, "Charged twice");
     await assertAccessible(ana);
     await press(ana, "Transfer");
@@ -44,7 +51,8 @@ describe("the desk", needsBrowser, () => {
     await press(ana, /^Ben/);
     await see(ben, "From Ana");
     await press(ben, "Accept");
-    await see(ana, "Ready for the next one");
+    await see(ana, "Ben has this conversation now");
+    await press(ana, "Next");
     await write(ben, "Refunded");
     await press(ben, "End");
     await fill(ben, { Disposition: "Solved", Notes: "Refund of 20" });
@@ -160,6 +168,26 @@ describe("the desk", needsBrowser, () => {
     assert.deepEqual(await bubbles(visitor), ["Hello", "Ben here"]);
   });
 
+  it("a wrap-up that is ended from outside keeps its note, and opens no other customer", async () => {
+    const firm = await company(account);
+    const app = await firm.app(
+      {},
+      { to_queue: { queues: [firm.support], accept: { automatic: { confirm_ms: 30_000 } } } },
+    );
+    const ana = await (await firm.agent("Ana")).page();
+    for (const name of ["Carla", "Diego"]) await app.begin(name, name);
+    await item(ana, "Assigned to you", "Carla").waitFor();
+    await item(ana, "Assigned to you", "Diego").click();
+    await press(ana, "End");
+    await ana.getByLabel("Notes").fill("Half a note");
+    const { id, routing } = (await firm.live())[1];
+    await firm.admin.call("Supervisor/ForceClose", { conversation: routing });
+    await until(async () =>
+      (await (await firm.admin.download("transcript", { conversation: id })).text()).includes("Half a note"),
+    );
+    assert.equal(await editor(ana).isVisible(), false);
+  });
+
   it("a second window asks, and the first one stays quiet", async () => {
     const firm = await company(account);
     const ana = await firm.agent("Ana");
@@ -167,6 +195,7 @@ describe("the desk", needsBrowser, () => {
     await first.getByLabel("Presence").waitFor();
     const second = await ana.page();
     await see(second, "Your desk is open in another window");
+    await first.reload();
     await (await (await firm.chat()).visitor()).call("send", { id: "1", text: "Hello" });
     await button(first, "Accept").waitFor();
     assert.equal(await button(second, "Accept").count(), 0);

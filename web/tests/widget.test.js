@@ -64,6 +64,9 @@ describe("the chat widget", needsBrowser, () => {
     await assertAccessible(host);
     await press(visitor, "End chat");
     await until(async () => (await firm.live()).length === 0);
+    await visitor.getByLabel("topic").selectOption("Other");
+    await write(visitor, "Another matter");
+    await until(async () => (await firm.live())[0]?.queue === firm.support);
   });
 
   it("several run on one site with their own looks, and none on a site that is not allowed", async () => {
@@ -101,6 +104,7 @@ describe("the chat widget", needsBrowser, () => {
     const visitor = await chat.visit();
     await write(visitor, "Before signing in");
     await see(log(visitor), "Before");
+    await editor(visitor).fill("Unsent");
     const identity = token(chat, { name: "Iris", email: "iris@example.com" });
     await visitor.host.evaluate(
       ([key, signed]) => window.Centralita[key].identify(signed),
@@ -111,6 +115,7 @@ describe("the chat widget", needsBrowser, () => {
     await see(elsewhere, "Before signing in");
     await write(elsewhere, "From the phone");
     await see(visitor, "From the phone");
+    assert.equal(await editor(visitor).inputValue(), "Unsent");
     await Promise.all([
       visitor.host.waitForEvent("framenavigated"),
       visitor.host.evaluate((key) => window.Centralita[key].signOut(), chat.public_key),

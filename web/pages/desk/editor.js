@@ -70,7 +70,7 @@ export function editor(conversation, reader, signal) {
     ({ message, problem }) => {
       if (message.conversation !== conversation) return;
       reader.thread.forget(message.id);
-      switchTo(Boolean(message.note), `${t("not_sent")} ${explain(problem)}`);
+      switchTo(note, `${t("not_sent")} ${explain(problem)}`);
     },
     signal,
   );

@@ -9,8 +9,8 @@ import { anyOf, avatar, CHANNELS, channel, named, nameOf, period, priority, queu
 import { call, desk, directory, now, on, unlessPassing } from "../shell/session.js";
 import { reachOut } from "./outbound.js";
 
-/** The inbox as last read. @type {Page & {count: number, mine: string[]}} */
-export let inbox = { rows: [], next: null, count: 0, mine: [] };
+/** The inbox as last read. @type {Page & {count: number, mine: string[], queues: string[]}} */
+export let inbox = { rows: [], next: null, count: 0, mine: [], queues: [] };
 /** The filters stay while the agent visits other screens. @type {Json} */
 let chosen = {};
 

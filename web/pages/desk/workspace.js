@@ -18,25 +18,31 @@ export function workspace(id, go, signal) {
   const writing = editor(id, reader, signal);
   /** @type {HTMLElement | undefined} */
   let wrapping;
-  /** The agent has given the conversation up, so the next one opens when it is gone. */
-  let leaving = false;
+  /** The command by which the agent has just given the conversation up. */
+  let leftBy = "";
   let seen = 0;
   let shown = "";
 
-  /** @param {string} method @param {object} input */
+  /** @param {string} method @param {Json} input */
   async function leave(method, input = {}) {
     await writing.flushed();
     const receipt = await command(method, { conversation: reader.news?.summary.routing, ...input });
-    leaving = true;
+    leftBy = input.target?.agent ? "" : method;
     if (!signal.aborted) show();
     return receipt;
+  }
+
+  /** Of several inboxes, to one of the agent's own. @param {Summary} one */
+  async function sendBack(one) {
+    const own = one.queues.find((queue) => inbox.queues.includes(queue)) ?? one.queue;
+    await leave("Transfer", { target: { inbox: own } });
   }
 
   /** @param {Summary} one */
   const actions = (one) => [
     one.queue &&
       one.channel === "digital_connect" &&
-      button(t("send_back"), () => leave("Transfer", { target: { inbox: one.queue } }), {
+      button(t("send_back"), () => sendBack(one), {
         icon: "inbox",
         look: "shrinks",
       }),
@@ -65,6 +71,9 @@ export function workspace(id, go, signal) {
     const listed = reader.problem?.about ? undefined : inbox.rows.find((row) => row.id === id);
     const one = reader.problem ? listed : reader.news?.summary;
     const mine = one?.owner === directory.agent ? one : undefined;
+    // The next one opens only at the agent's own act. Later, when a colleague accepts or the wrap-up's time runs out,
+    // keys meant for this customer would reach another.
+    const leaving = wrapping ? leftBy === "Complete" : leftBy;
     if (!mine && leaving && !writing.isUnsent()) return go.next();
     const hadFocus = reader.element.parentElement?.contains(document.activeElement);
     const here = desk.status === "here" || desk.status === "connecting";
@@ -97,7 +106,6 @@ export function workspace(id, go, signal) {
   }
 
   reader.onchange = (fresh) => {
-    if (fresh.some(({ event }) => event === "transfer_failed")) leaving = false;
     if (desk.status === "here" && fresh.some(({ author }) => author === "customer")) play("answer");
     show();
   };

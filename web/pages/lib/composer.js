@@ -20,6 +20,8 @@ export function composer({ text, send, tools }) {
   let key = "";
   /** @type {File[]} */
   let files = [];
+  /** The files of each draft: a note's must not leave with a reply. @type {Map<string, File[]>} */
+  const filesOf = new Map();
   const field = h("textarea", { rows: 1, dir: "auto", oninput: changed });
   const chosen = h("div", "chosen");
   const error = h("p", { class: "bad", role: "alert" });
@@ -49,7 +51,7 @@ export function composer({ text, send, tools }) {
   }
 
   /** @param {File[]} all */
-  function choose(all) {
+  function choose(all, takesFocus = true) {
     files = all.filter((file) => file.size <= FILE_BYTES_MAX);
     error.textContent = files.length < all.length ? text("too_large") : "";
     chosen.replaceChildren(
@@ -62,7 +64,8 @@ export function composer({ text, send, tools }) {
         ),
       ),
     );
-    field.focus();
+    filesOf.set(key, files);
+    if (takesFocus) field.focus();
   }
 
   /** @param {Event} event @param {FileList | null | undefined} more */
@@ -103,6 +106,7 @@ export function composer({ text, send, tools }) {
     /** Shows the draft of a key. @param {string} draft @param {string} label */
     load(draft, label, problem = "") {
       key = draft;
+      choose(filesOf.get(key) ?? [], false);
       field.value = inTab.get(key) ?? "";
       field.placeholder = field.ariaLabel = label;
       changed();

@@ -62,7 +62,7 @@ function showFrame() {
 function trouble() {
   if (line.lost) return h("p", "notice", t("reconnecting"));
   if (desk.status === "connecting" && desk.at && desk.epoch) return h("p", "notice", t("no_routing"));
-  if (desk.status !== "elsewhere" && !QUIET.includes(desk.status)) return null;
+  if (!QUIET.includes(desk.status)) return null;
   const goOn = () => {
     main.focus();
     claimDesk(true);

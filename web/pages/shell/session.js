@@ -12,8 +12,8 @@ export const desk = { status: "connecting", epoch: 0, presence: "", offers: [], 
 
 export const line = { lost: false };
 
-/** A desk that was lost in these ways waits for its user. */
-export const QUIET = ["replaced", "logged_out", "agent_deleted"];
+/** A desk in these states waits for its user. */
+export const QUIET = ["elsewhere", "replaced", "logged_out", "agent_deleted"];
 
 let skew = directory.now - Date.now();
 

@@ -188,6 +188,7 @@ export const staff = {
   "event.to_inbox": "Sent to the inbox of {name}",
   "event.transfer_failed": "The transfer was not accepted",
   "event.undelivered": "Not delivered: {text}",
+  "event.superseded": "The customer signed in, and now sees their other open chat instead of this one",
   "event.gap": "Routing events may be missing here",
   "problem.OFFLINE": "The server cannot be reached. Try again.",
   "problem.OWNED": "{name} has this conversation now.",

@@ -188,6 +188,7 @@ export const staff = {
   "event.to_inbox": "Enviada a la bandeja de {name}",
   "event.transfer_failed": "No se aceptó la transferencia",
   "event.undelivered": "No entregado: {text}",
+  "event.superseded": "El cliente ha iniciado sesión y ahora ve su otro chat abierto en lugar de este",
   "event.gap": "Aquí pueden faltar eventos de enrutamiento",
   "problem.OFFLINE": "No se puede conectar con el servidor. Inténtalo de nuevo.",
   "problem.OWNED": "Ahora {name} tiene esta conversación.",

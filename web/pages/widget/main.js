@@ -5,6 +5,7 @@ import { h } from "../lib/dom.js";
 import { icon } from "../lib/icons.js";
 import { coalesce, connect, Problem } from "../lib/net.js";
 import { outbox } from "../lib/outbox.js";
+import { inTab } from "../lib/storage.js";
 import { Thread } from "../lib/thread.js";
 import { context, hasLoader, host, tellHost, text } from "./host.js";
 import { showButton } from "./look.js";
@@ -90,7 +91,7 @@ function show({ anew, messages, ...rest }) {
   answers.push(...messages.filter(({ author }) => author === "agent").map(({ number }) => number));
   status.textContent = "";
   end.hidden = !state.open;
-  if (state.thread || anew) questions.element.hidden = Boolean(state.thread);
+  questions.show(!state.open && !thread.tail.firstChild, Boolean(state.thread));
   follow();
 }
 
@@ -105,14 +106,25 @@ function follow() {
   report().catch(() => {});
 }
 
+/** Unsent texts follow a visitor who signs in. */
+function adoptUnsent() {
+  const [former, own] = [session.anonymous, session.handle];
+  if (former === own) return;
+  restoreDraft(draft(), inTab.get(`draft.${former}`));
+  const waiting = [own, former].flatMap((handle) => inTab.get(`outbox.${handle}`) ?? []);
+  inTab.set(`outbox.${own}`, waiting.length && waiting);
+  for (const kind of ["draft", "outbox"]) inTab.set(`${kind}.${former}`, null);
+}
+
 function begin() {
+  adoptUnsent();
   sending = outbox(`outbox.${session.handle}`, {
     send: (message) => call(message.file ? "upload" : "send", { ...message, ...context() }),
     delayed: ({ reason }) => status.replaceChildren(text(reason === "TOO_MANY" ? "slow_down" : "reconnecting")),
     refused(message, problem) {
       thread.forget(message.id);
       restoreDraft(draft(), message.text);
-      questions.element.hidden = Boolean(state.thread);
+      questions.show(!state.open, Boolean(state.thread));
       box.load(draft(), text("placeholder"), `${text("failed")}: ${problem.message}`);
     },
   });
@@ -137,10 +149,8 @@ document.addEventListener("visibilitychange", follow);
 addEventListener("keydown", (event) => event.key === "Escape" && !event.isComposing && minimise());
 
 box.element.hidden = questions.element.hidden = true;
-thread.intro.append(
-  h("div", "message", h("div", { class: "bubble", dir: "auto" }, text("greeting"))),
-  questions.element,
-);
+thread.intro.append(h("div", "message", h("div", { class: "bubble", dir: "auto" }, text("greeting"))));
+thread.tail.after(questions.element);
 document.body.append(
   h(
     "header",

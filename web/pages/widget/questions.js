@@ -35,9 +35,19 @@ export function questionnaire() {
       inputs[at],
     ),
   );
+  const element = h("div", "questions", labels);
   return {
-    element: h("div", "questions", labels),
+    element,
+    /** @param {boolean} shown @param {boolean} returning the visitor has given the personal fields before */
+    show(shown, returning) {
+      element.hidden = !shown;
+      for (const [at, { name }] of questions.entries())
+        labels[at].hidden = inputs[at].disabled = returning && PERSONAL.has(name);
+    },
     isValid: () => inputs.every((input) => input.reportValidity()),
-    read: () => Object.fromEntries(questions.map(({ name }, at) => [name, inputs[at].value.trim()])),
+    read: () =>
+      Object.fromEntries(
+        questions.map(({ name }, at) => [name, inputs[at].value.trim()]).filter((_, at) => !inputs[at].disabled),
+      ),
   };
 }

@@ -23,7 +23,7 @@ export function rememberVisitor() {
   tellHost({ type: "visitor", visitor, seconds: VISITOR_S });
 }
 
-export const session = { ticket: "", handle: "", has_thread: false };
+export const session = { ticket: "", handle: "", anonymous: "", has_thread: false };
 
 /** Another customer begins with a fresh frame, so nothing of the former one stays or is sent. */
 export async function renew() {
