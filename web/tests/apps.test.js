@@ -6,10 +6,9 @@ import { text } from "node:stream/consumers";
 import { describe, it } from "node:test";
 import { Webhook } from "standardwebhooks";
 import { company } from "./harness/company.js";
-import { certificate, launch, listen, ROOT, run, until } from "./harness/processes.js";
+import { certificate, listen, python, ROOT, run, until } from "./harness/processes.js";
 import { sharedAccount } from "./harness/suite.js";
 
-const PYTHON = process.env.CENTRALITA_PYTHON ?? join(ROOT, ".venv/bin/python");
 const said = (thread, wanted) =>
   until(() => thread.messages.find((one) => one.text === wanted || one.event === wanted));
 
@@ -27,7 +26,7 @@ describe("the API for apps", () => {
     const { ana, app } = await staffed();
     const [, source] = readFileSync(join(ROOT, "docs/guide/apps.md"), "utf8").match(/```python\n(.*?)```/s);
     assert.ok(source.split("\n").length < 60);
-    const client = launch(PYTHON, ["-u", "-c", source, account.web], { env: { API_KEY: app.api_key, no_proxy: "*" } });
+    const client = python(source, [account.web], { API_KEY: app.api_key });
     const thread = await until(() => ana.threads[0]);
     await said(thread, "Where is my order?");
     await ana.say(thread.id, "On its way");
@@ -47,9 +46,7 @@ thread = apps.Start(pb.StartRequest(customer=pb.Customer(id="g")), metadata=key)
 joined = next(apps.Watch(pb.UpdatesRequest(), metadata=key))
 answer = next(apps.Watch(pb.UpdatesRequest(after=joined.cursor), metadata=key)).message
 print(joined.message.event, answer.text, apps.GetFile(pb.GetFileRequest(thread=thread.id, number=answer.number), metadata=key).data)`;
-    const client = launch(PYTHON, ["-u", "-c", source, new URL(account.web).host, app.api_key], {
-      env: { PYTHONPATH: join(ROOT, "web/proto"), no_proxy: "127.0.0.1" },
-    });
+    const client = python(source, [new URL(account.web).host, app.api_key]);
     await client.printed(/UNAUTHENTICATED/);
     await ana.say((await until(() => ana.work[0])).id, "Here", { file: { name: "a.txt", data: btoa("abc") } });
     await client.printed(/joined Here b'abc'/);

@@ -15,7 +15,7 @@ import {
   write,
 } from "./harness/browser.js";
 import { company, meet, relay } from "./harness/company.js";
-import { until } from "./harness/processes.js";
+import { python, until } from "./harness/processes.js";
 import { sharedAccount } from "./harness/suite.js";
 
 const item = (page, list, name) => page.getByRole("listbox", { name: list }).getByRole("option", { name });
@@ -186,6 +186,26 @@ describe("the desk", needsBrowser, () => {
       (await (await firm.admin.download("transcript", { conversation: id })).text()).includes("Half a note"),
     );
     assert.equal(await editor(ana).isVisible(), false);
+  });
+
+  it("a call that another service starts takes notes, but no replies", async () => {
+    const firm = await company(account);
+    const { id } = await firm.admin.call("Admin/CreateTouchpoint", {
+      settings: { address: "Line", channel: "CHANNEL_VOICE", ...firm.offered },
+    });
+    const source = `
+import grpc, sys, time, uuid
+pb, services = grpc.protos_and_services("centralita/v1/routing.proto")
+mutation = {"request_id": str(uuid.UUID(int=time.time_ns() // 10**6 << 80 | 7 << 76 | 2 << 62))}
+call = pb.StartRequest(mutation=mutation, touchpoint=sys.argv[2], customer="+442079460001")
+print(services.RoutingStub(grpc.insecure_channel(sys.argv[1])).Start(call))`;
+    await python(source, [account.server.address, id]).printed(/conv_/);
+    const ana = await (await firm.agent("Ana")).page();
+    await press(ana, "Accept");
+    await write(ana, "Asks for a quote");
+    await see(ana.getByRole("region", { name: "Contact" }), "Asks for a quote");
+    await item(ana, "Assigned to you", "+442079460001").waitFor();
+    assert.equal(await button(ana, "Reply").count(), 0);
   });
 
   it("a second window asks, and the first one stays quiet", async () => {

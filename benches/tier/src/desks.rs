@@ -53,7 +53,8 @@ impl Desk {
             for message in messages {
                 screens.send((message.clone(), Instant::now())).await?;
             }
-            self.send(json!({ "type": "seen", "conversation": conversation, "number": messages[messages.len() - 1]["number"] })).await?;
+            let last = &messages[messages.len() - 1]["number"];
+            self.send(json!({ "type": "seen", "conversation": conversation, "number": last })).await?;
         }
     }
 }

@@ -35,9 +35,10 @@ pub(crate) struct Postgres {
 
 impl Postgres {
     pub(crate) fn open(url: &str, signals: Signals) -> Result<Self> {
-        let mut config: Config = url.replace("sslmode=verify-full", "sslmode=require").parse().map_err(|_| {
-            Error::invalid("the store's address is malformed: it looks like postgres://user:password@host/database?sslmode=require")
-        })?;
+        let mut config: Config =
+            url.replace("sslmode=verify-full", "sslmode=require").parse().map_err(|_| {
+                Error::invalid("the store's address must look like postgres://user:password@host/database")
+            })?;
         // TLS always verifies the server, so it is used only on request: `prefer` would fail at self-signed servers.
         if config.get_ssl_mode() != SslMode::Require {
             config.ssl_mode(SslMode::Disable);

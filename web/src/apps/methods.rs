@@ -15,6 +15,7 @@ use std::time::Duration;
 use tokio::time::{Instant, sleep_until};
 
 const POLL_MAX: Duration = Duration::from_secs(25);
+const STOPPING: &str = "this instance is stopping: continue from your cursor";
 
 /// An app that has shown its key.
 pub(super) struct App {
@@ -131,7 +132,7 @@ impl App {
             tokio::select! {
                 _ = changes.changed() => {}
                 () = sleep_until(deadline) => return Ok(v1::Updates::default()),
-                () = self.tier.stop.cancelled() => return Err(Problem::unavailable("this instance is stopping: continue from your cursor")),
+                () = self.tier.stop.cancelled() => return Err(Problem::unavailable(STOPPING)),
             }
             // The key may have been replaced meanwhile.
             let last = Self::of(&self.tier, &self.key).await?.entrance.last_position;

@@ -94,7 +94,7 @@ async fn judge(
         // The conversation has ended or moved, and the store will say which.
         ("WRONG_STATE" | "UNKNOWN_CONVERSATION", Task::Leave) => {}
         (_, Task::Start(start)) if start.route != Route::default() => {
-            tracing::warn!(touchpoint = conversation.touchpoint, %problem, "a route is refused, and the touchpoint's own is used");
+            tracing::warn!(touchpoint = conversation.touchpoint, %problem, "a refused route is skipped");
             start.route = Route::default();
         }
         (_, Task::Start(_)) => return Ok(Some(problem.to_string())),

@@ -9,9 +9,9 @@ use futures::FutureExt;
 use messages::entrances::{self, Entrance};
 use messages::limits::PAGE;
 use messages::message::{self, View};
-use messages::signals::Topic;
+use messages::signals::{Subscription, Topic};
 use messages::{Store, threads};
-use serde_json::json;
+use serde_json::{Value, json};
 use tokio::sync::Semaphore;
 
 /// Apart from the staff's, so that visitors cannot lock agents out.
@@ -33,27 +33,49 @@ async fn serve(socket: &mut Socket, store: &Store, entrance: &Entrance) -> Resul
         return Err(Problem::unavailable("no ticket came"));
     };
     let ticket = Ticket::read(store, entrance, hello.text("ticket"))?;
-    let (mut shown, mut after): (String, i64) = (hello.get("thread")?, hello.get("after")?);
+    let mut shown = Shown { thread: hello.get("thread")?, after: hello.get("after")? };
     let mut changes = store.subscribe(Topic::Thread(&ticket.handle));
     loop {
         tokio::select! {
             heard = socket.hear() => if matches!(heard?, Heard::Silence) { socket.ping().await? },
             _ = changes.changed() => {
                 ticket.check(entrance)?;
-                let thread = threads::find(store, &ticket.handle).await?.unwrap_or_default();
-                // The thread was erased, handed to a signed-in customer, or restored from a backup.
-                let anew = thread.id != shown || thread.last_number < after;
-                if anew {
-                    (shown, after) = (thread.id.clone(), 0);
-                }
-                let messages = if thread.last_number > after { message::after(store, &thread, View::Customer, after).await? } else { Vec::new() };
-                after = messages.last().map_or(after, |last| last.head.number);
-                if messages.len() == PAGE {
-                    changes.again();
-                }
-                let (open, read) = (thread.open, thread.read_number);
-                socket.send(json!({ "type": "thread", "thread": shown, "anew": anew, "messages": messages, "open": open, "read": read })).await?;
+                socket.send(shown.advance(store, &ticket, &mut changes).await?).await?;
             }
         }
+    }
+}
+
+/// The messages that the widget has.
+struct Shown {
+    thread: String,
+    after: i64,
+}
+
+impl Shown {
+    async fn advance(&mut self, store: &Store, ticket: &Ticket, changes: &mut Subscription) -> Result<Value> {
+        let thread = threads::find(store, &ticket.handle).await?.unwrap_or_default();
+        // The thread was erased, handed to a signed-in customer, or restored from a backup.
+        let anew = thread.id != self.thread || thread.last_number < self.after;
+        if anew {
+            *self = Self { thread: thread.id.clone(), after: 0 };
+        }
+        let messages = if thread.last_number > self.after {
+            message::after(store, &thread, View::Customer, self.after).await?
+        } else {
+            Vec::new()
+        };
+        self.after = messages.last().map_or(self.after, |last| last.head.number);
+        if messages.len() == PAGE {
+            changes.again();
+        }
+        Ok(json!({
+            "type": "thread",
+            "thread": thread.id,
+            "anew": anew,
+            "messages": messages,
+            "open": thread.open,
+            "read": thread.read_number,
+        }))
     }
 }

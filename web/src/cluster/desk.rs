@@ -138,14 +138,23 @@ impl Link {
                 }
                 response = timeout_at(patience, responses.message()) => {
                     let Some(response) = response.map_err(Problem::unavailable)?? else { return Ok(()) };
-                    (asked, self.cursor) = (None, Some(response.cursor));
-                    match response.message {
-                        Some(desk_response::Message::Welcome(welcome)) => self.state.send_modify(|state| state.welcome(welcome)),
-                        Some(desk_response::Message::Notice(notice)) => _ = self.state.send_if_modified(|state| state.notice(notice)),
-                        _ => {}
-                    }
+                    asked = None;
+                    self.take(response);
                 }
             }
+        }
+    }
+
+    fn take(&mut self, response: v1::DeskResponse) {
+        self.cursor = Some(response.cursor);
+        match response.message {
+            Some(desk_response::Message::Welcome(welcome)) => {
+                self.state.send_modify(|state| state.welcome(welcome))
+            }
+            Some(desk_response::Message::Notice(notice)) => {
+                self.state.send_if_modified(|state| state.notice(notice));
+            }
+            _ => {}
         }
     }
 }

@@ -32,13 +32,12 @@ impl Desk {
 
     /// True if another window has taken the desk.
     pub(super) async fn review(&mut self, caller: &Caller) -> Result<bool> {
-        *self = match self {
-            Self::Here { socket, .. } if !desks::holds(caller.store(), caller.agent(), socket).await? => {
-                Self::Off("replaced".to_owned())
-            }
-            _ => return Ok(false),
-        };
-        Ok(true)
+        let Self::Here { socket, .. } = self else { return Ok(false) };
+        let taken = !desks::holds(caller.store(), caller.agent(), socket).await?;
+        if taken {
+            *self = Self::Off("replaced".to_owned());
+        }
+        Ok(taken)
     }
 
     pub(super) async fn release(&mut self, caller: &Caller, reason: String) -> Result {
@@ -85,8 +84,13 @@ impl Desk {
         }
         let work = lists::page(caller.store(), Scope::Work(caller.agent()), &all).await?.rows;
         let status = if state.connected { "here" } else { "connecting" };
-        Ok(
-            json!({ "type": "desk", "status": status, "epoch": state.epoch, "presence": state.presence, "offers": offers, "work": work }),
-        )
+        Ok(json!({
+            "type": "desk",
+            "status": status,
+            "epoch": state.epoch,
+            "presence": state.presence,
+            "offers": offers,
+            "work": work,
+        }))
     }
 }

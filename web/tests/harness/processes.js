@@ -81,6 +81,13 @@ export function launch(program, args, options = {}) {
   return running;
 }
 
+/** A Python program that can import the .proto files. */
+export function python(source, args, env) {
+  const PYTHONPATH = ["web/proto", "proto/proto"].map((path) => join(ROOT, path)).join(delimiter);
+  const program = process.env.CENTRALITA_PYTHON ?? join(ROOT, ".venv/bin/python");
+  return launch(program, ["-u", "-c", source, ...args], { env: { PYTHONPATH, no_proxy: "127.0.0.1", ...env } });
+}
+
 export const run = (...args) => spawnSync(BINARY, args, { env: ENV, encoding: "utf8", timeout: 60_000 });
 
 export async function start(args, env) {
