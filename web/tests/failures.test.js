@@ -131,6 +131,8 @@ describe("failures", () => {
           say(round, (n) => desk.say(view.id, `a${n}`, { id: `a${n}` })),
         ]);
         await until(() => stored > round * 800 + 100);
+        // A kill alone seldom falls between a commit and its answer.
+        await balancer.loseAnswers(40);
         assert.ok(stored < (round + 1) * 800, "the kill comes in the middle");
         const arriving = range(5).map((n) =>
           persist(() => app.call("Start", { customer: { id: `new ${round} ${n}` } })),

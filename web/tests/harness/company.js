@@ -238,7 +238,18 @@ export async function meet(visitor, desk, text = "Hello") {
 /** A load balancer. While `drops` says so, it swallows the bytes of a direction, and that connection stays deaf. */
 export async function relay(...targets) {
   const open = new Set();
-  const line = { drops: () => false };
+  const deaf = new Set();
+  const line = {
+    drops: () => false,
+    /** Swallows the answers on so many connections, then breaks those. */
+    async loseAnswers(count) {
+      line.drops = (direction) => direction === "down";
+      await until(() => deaf.size >= count);
+      line.drops = () => false;
+      for (const one of deaf) one.destroy();
+      deaf.clear();
+    },
+  };
   let turn = 0;
   const port = await listen(
     createRelay({ noDelay: true }, (client) => {
@@ -251,13 +262,12 @@ export async function relay(...targets) {
         [client, server, "up"],
         [server, client, "down"],
       ]) {
-        let deaf = false;
         open.add(from);
         from.on("data", (bytes) => {
-          deaf ||= line.drops(direction);
-          if (!deaf) to.write(bytes);
+          if (line.drops(direction)) deaf.add(to);
+          if (!deaf.has(to)) to.write(bytes);
         });
-        from.on("error", () => {}).on("close", () => open.delete(from) && !deaf && to.end());
+        from.on("error", () => {}).on("close", () => open.delete(from) && !deaf.has(to) && to.end());
       }
     }),
   );
