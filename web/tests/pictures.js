@@ -2,9 +2,9 @@
 
 import { join } from "node:path";
 import { button, closePages, editor, fill, log, newPage, press, see, write } from "./harness/browser.js";
-import { cleanUp, freeAddress, ROOT, start } from "./harness/processes.js";
+import { cleanUp, folder, freeAddress, ROOT, start } from "./harness/processes.js";
 
-const folder = process.argv[2] ?? join(ROOT, "docs/pictures");
+const target = process.argv[2] ?? join(ROOT, "docs/pictures");
 const WIDE = { width: 1440, height: 860 };
 
 async function take(page, name, size = WIDE) {
@@ -17,7 +17,7 @@ async function take(page, name, size = WIDE) {
     await page.setViewportSize(viewport);
     await page.emulateMedia({ colorScheme });
     await page.waitForTimeout(300);
-    await page.screenshot({ path: join(folder, `${name}-${look}.png`) });
+    await page.screenshot({ path: join(target, `${name}-${look}.png`) });
   }
 }
 
@@ -28,7 +28,7 @@ async function assign(page, name, answer) {
 }
 
 try {
-  const server = await start(["try", "--web", await freeAddress()]);
+  const server = await start(["try", "--web", await freeAddress()], { TMPDIR: folder() });
   const page = await newPage({ baseURL: new URL(await server.link()).origin });
   await page.goto(await server.link());
   const [chat, desk] = [
@@ -43,7 +43,7 @@ try {
   await see(log(chat), "Size M");
   await write(chat, "Yes, please. Is Saturday possible?");
   await see(log(desk), "Saturday");
-  await page.screenshot({ path: join(folder, "try.png") });
+  await page.screenshot({ path: join(target, "try.png") });
 
   await page.goto("/desk");
   const site = await page.context().newPage();
