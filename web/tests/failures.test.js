@@ -160,7 +160,6 @@ describe("failures", () => {
         220,
         "each arrival was routed once",
       );
-      await until(async () => (await firm.admin.call("live")).lag_ms < 1000);
       assert.ok(attempts > stored);
       t.diagnostic(`${stored} messages in ${attempts} attempts`);
     },

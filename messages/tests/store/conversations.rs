@@ -188,3 +188,15 @@ async fn outbound_conversations_keep_their_subjects_and_guess_no_customer() {
         }
     }
 }
+
+#[tokio::test]
+async fn the_lag_is_that_of_the_last_events_or_the_time_without_a_follower() {
+    for shop in shops().await {
+        change!(shop, domains::lease(DOMAIN, "one")).unwrap();
+        change!(shop, domains::advance(DOMAIN, "one", (1, 2), 600_000)).unwrap();
+        assert_eq!(domains::lag(&shop.store, DOMAIN).await, Ok(600_000));
+        let expired = messages::args![now() - messages::DAY_MS];
+        shop.store.write("UPDATE follower SET leased_until = $1", expired).await.unwrap();
+        assert!(domains::lag(&shop.store, DOMAIN).await.unwrap() >= messages::DAY_MS);
+    }
+}
