@@ -77,7 +77,7 @@ pub async fn leave(tx: &mut Tx, thread: &mut Thread) -> Result {
 }
 
 /// Gives an anonymous visitor's open chat to the customer who has just signed in. If that customer has an open one,
-/// the chat's agent is told instead.
+/// the chat's agent gets a notice instead.
 /// The anonymous handle loses the thread, so the browser shows nothing of it after a sign-out.
 pub async fn sign_in(
     tx: &mut Tx,

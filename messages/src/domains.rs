@@ -108,7 +108,7 @@ pub async fn lease(tx: &Tx, domain: &str, instance: &str) -> Result<Option<(u64,
     Ok(place.map(|(incarnation, next)| (incarnation.cast_unsigned(), next.cast_unsigned())))
 }
 
-/// Moves the position and renews the lease. A former holder is refused, so each event is applied once whatever the clocks say.
+/// Moves the position and renews the lease. A former holder is refused, so each event is applied once even with wrong clocks.
 pub async fn advance(
     tx: &Tx,
     domain: &str,

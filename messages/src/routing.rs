@@ -16,7 +16,7 @@ pub struct Arrival {
     pub routing: String,
     /// The store's id, if the conversation began here.
     pub reference: String,
-    /// The customer, as the cluster was told.
+    /// The `customer` of its `Start`.
     pub customer: String,
     /// The touchpoint.
     pub touchpoint: String,

@@ -1,4 +1,4 @@
-//! The web tier beside its floor: a node and one instance as processes on loopback, over a full store.
+//! The benchmark of the web tier: a node and one instance as processes on loopback, over a full store.
 
 mod desks;
 mod fill;

@@ -27,7 +27,7 @@ pub struct Site {
     _folder: TempDir,
 }
 
-/// Starts `centralita`, and returns one field of the line that says it is ready.
+/// Starts `centralita`, and returns one field of its readiness line.
 async fn launch(folder: &TempDir, arguments: &str, store: &OsStr, field: &str) -> Result<(Child, String)> {
     let mut command = Command::new(std::env::current_exe()?.with_file_name("centralita"));
     command

@@ -1,4 +1,4 @@
-//! The outbox's calls to the cluster. It is told ids alone: no text, name or address.
+//! The outbox's calls to the cluster. They carry ids alone: no text, name or address.
 
 use crate::{Problem, Result, Tier};
 use messages::Tx;
