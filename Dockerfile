@@ -1,16 +1,18 @@
-# The image of a node, with `ctl`, `restore` and `demo` in it: docker build -t centralita:0.1.0 .
+# The image of nodes, web tier and backups: docker build -t centralita:0.1.0 .
 FROM rust:1.95.0-bookworm AS build
-# The compiler that is there, without the tools for developers that `rust-toolchain.toml` asks for.
+# The installed compiler, without the developer tools of `rust-toolchain.toml`.
 ENV RUSTUP_TOOLCHAIN=1.95.0
+RUN apt-get update && apt-get install -y --no-install-recommends busybox
 WORKDIR /src
 COPY . .
 RUN --mount=type=cache,target=/usr/local/cargo/registry ./release
+RUN k8s/rootfs target/profiled/centralita /rootfs
 
-FROM debian:bookworm-slim
-COPY --from=build /src/target/profiled/centralita /usr/local/bin/centralita
+FROM scratch
+COPY --from=build /rootfs /
+ENV PATH=/usr/local/bin:/bin
 # A number, so that Kubernetes can tell that it is not root.
-RUN install -d -o 10001 -g 10001 /var/lib/centralita
 USER 10001:10001
-EXPOSE 7400
+EXPOSE 7400 7401 7480 7481
 ENTRYPOINT ["centralita"]
 CMD ["serve", "--data", "/var/lib/centralita", "--listen", "0.0.0.0:7400"]
