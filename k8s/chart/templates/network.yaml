@@ -1,0 +1,41 @@
+{{- /* A rule with an empty `from` would admit all, so it is left out. */ -}}
+{{- if .Values.networkPolicy.enabled -}}
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: centralita
+spec:
+  podSelector:
+    matchLabels: {app.kubernetes.io/name: centralita}
+  policyTypes: [Ingress]
+  ingress:
+    - ports: [{port: 7400}]
+      from:
+        {{- range list "centralita" "centralita-web" "centralita-backup" }}
+        - podSelector:
+            matchLabels: {app.kubernetes.io/name: {{ . }}}
+        {{- end }}
+        {{- with .Values.networkPolicy.callers }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
+    {{- with .Values.networkPolicy.monitors }}
+    - ports: [{port: 7401}]
+      from: {{- toYaml . | nindent 8 }}
+    {{- end }}
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: centralita-web
+spec:
+  podSelector:
+    matchLabels: {app.kubernetes.io/name: centralita-web}
+  policyTypes: [Ingress]
+  ingress:
+    {{- range $peers, $port := dict "customers" 7481 "staff" 7480 "monitors" 7401 }}
+    {{- with get $.Values.networkPolicy $peers }}
+    - ports: [{port: {{ $port }}}] # {{ $peers }}
+      from: {{- toYaml . | nindent 8 }}
+    {{- end }}
+    {{- end }}
+{{- end }}
