@@ -1,0 +1,1 @@
+"""The rehearsal's Kubernetes: a real control plane, and imitated machines."""

@@ -1,0 +1,161 @@
+"""The chart against Kubernetes' schemas and its own, and the plain manifests against the chart."""
+
+import shutil
+from pathlib import Path
+
+import kubernetes_validate
+import pytest
+import yaml
+
+from stage.policies import NAME, Host, admits
+from stage.shell import K8S, Failed, Json, run
+
+pytestmark = pytest.mark.skipif(not shutil.which("helm"), reason="helm is not installed")
+
+VERSIONS = ("1.34", "1.35", "1.36")
+APP = "app.kubernetes.io/name"
+WEB = "web.enabled=true,web.url=https://desk.example.com,web.publicUrl=https://chat.example.com"
+VARIANTS = {
+    "default": (),
+    "open": ("--set", f"{WEB},tls=off,tokens=off,web.proxies={{10.0.0.0/8}},monitoring.enabled=true"),
+    "closing": ("--set", f"{WEB},tls=both,tokens=both,certManager.enabled=true"),
+    "everything": ("--set", WEB, "--values", str(K8S / "tests/everything.yaml")),
+}
+# Their schemas come with their operators.
+CUSTOM_APIS = ("cert-manager.io/v1", "monitoring.coreos.com/v1")
+
+
+def render(*options: str, version: str = VERSIONS[0]) -> dict[str, Json]:
+    text = run("helm", "template", K8S / "chart", "--kube-version", f"{version}.0", *options)
+    return {f"{one['kind']}/{one['metadata']['name']}": one for one in yaml.safe_load_all(text) if one}
+
+
+def pods(objects: dict[str, Json]) -> dict[str, Json]:
+    specs = [one["spec"].get("jobTemplate", one)["spec"] for one in objects.values()]
+    templates = [spec["template"] for spec in specs if "template" in spec]
+    return {template["metadata"]["labels"][APP]: template["spec"] for template in templates}
+
+
+def variables(pod: Json) -> dict[str, str]:
+    return {variable["name"]: variable.get("value", "") for variable in pod["containers"][0]["env"]}
+
+
+def secret_files(pod: Json) -> set[str]:
+    sources = [source for volume in pod["volumes"] for source in volume.get("projected", {}).get("sources") or []]
+    return {f"/run/centralita/{item['path']}" for source in sources for item in source["secret"]["items"]}
+
+
+def open_ports(source: Host, *options: str) -> set[int]:
+    policies = [one for one in render(*options).values() if one["kind"] == "NetworkPolicy"]
+    return {
+        port
+        for app, ports in {"centralita": (7400, 7401), "centralita-web": (7401, 7480, 7481)}.items()
+        for port in ports
+        if admits(policies, source, Host("10.0.0.1", {NAME: "own"}, {APP: app}), port)
+    }
+
+
+def test_the_chart_passes_lint() -> None:
+    run("helm", "lint", "--strict", "--kube-version", f"{VERSIONS[0]}.0", K8S / "chart", *VARIANTS["everything"])
+
+
+@pytest.mark.parametrize("version", VERSIONS)
+@pytest.mark.parametrize("variant", VARIANTS)
+def test_objects_match_the_schemas_of_kubernetes(variant: str, version: str) -> None:
+    objects = render(*VARIANTS[variant], version=version)
+    assert "StatefulSet/centralita" in objects
+    for one in objects.values():
+        if one["apiVersion"] not in CUSTOM_APIS:
+            assert kubernetes_validate.validate(one, version, strict=True) == version
+
+
+def test_the_validator_notices_a_misspelt_field() -> None:
+    objects = render()
+    pods(objects)["centralita"]["containers"][0]["readynessProbe"] = {}
+    with pytest.raises(kubernetes_validate.utils.ValidationError, match="readynessProbe"):
+        kubernetes_validate.validate(objects["StatefulSet/centralita"], VERSIONS[0], strict=True)
+
+
+@pytest.mark.parametrize(
+    ("values", "named"),
+    [
+        ("tokens=yes", "tokens"),
+        ("tls=both", "tls"),
+        ("tls=off,tokens=both", "tokens"),
+        ("nodes.replicas=2", "replicas"),
+        ("nodes.replica=5", "replica"),
+        ("nodes.storage.size=20GB", "size"),
+        ("nodes.pod.hostNetwork=true", "hostNetwork"),
+        ("web.enabled=true", "url"),
+        (f"{WEB},web.url=desk.example.com", "url"),
+        (f"{WEB},tls=off,tokens=off", "proxies"),
+        ("web.oidc.issuer=https://id.example.com", "clientId"),
+        ("tokenKeyUrls={http://id.example.com}", "tokenKeyUrls"),
+        ("backup.keep=0", "keep"),
+        ("backup.schedule=hourly", "schedule"),
+        ("restore.from=../other", "from"),
+    ],
+)
+def test_bad_values_are_refused(values: str, named: str) -> None:
+    with pytest.raises(Failed, match=f"(?s)specifications of the schema.*{named}"):
+        render("--set", values)
+
+
+def test_the_plain_manifests_are_current(tmp_path: Path) -> None:
+    def objects(file: Path) -> list[Json]:
+        return sorted(filter(None, yaml.safe_load_all(file.read_text())), key=str)
+
+    run(K8S / "render", tmp_path)
+    files = [file.relative_to(tmp_path) for file in tmp_path.rglob("*.yaml")]
+    assert files
+    for file in files:
+        assert objects(K8S / file) == objects(tmp_path / file), "run k8s/render"
+        assert file.name in objects(K8S / file.with_name("kustomization.yaml"))[0]["resources"]
+
+
+@pytest.mark.parametrize("app", ["centralita", "centralita-web"])
+def test_the_default_is_closed(app: str) -> None:
+    env = variables(pods(render("--set", WEB))[app])
+    assert env["CENTRALITA_TLS"] == env["CENTRALITA_TOKENS"] == "required"
+
+
+@pytest.mark.parametrize("variant", VARIANTS)
+def test_pods_mount_exactly_the_secrets_that_they_use(variant: str) -> None:
+    for pod in pods(render(*VARIANTS[variant])).values():
+        assert secret_files(pod) == {path.split(",")[0] for path in variables(pod).values() if path.startswith("/run/")}
+
+
+def test_immutable_fields_are_those_of_the_first_release() -> None:
+    spec = render()["StatefulSet/centralita"]["spec"]
+    claim = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "20Gi"}}}
+    assert spec["selector"] == {"matchLabels": {APP: "centralita"}}
+    assert (spec["serviceName"], spec["podManagementPolicy"]) == ("centralita-nodes", "Parallel")
+    assert spec["volumeClaimTemplates"] == [{"metadata": {"name": "data"}, "spec": claim}]
+
+
+@pytest.mark.parametrize(
+    ("namespace", "labels", "inner_ports"),
+    [
+        (None, {}, set()),
+        ({NAME: "own"}, {}, set()),
+        ({NAME: "own"}, {"centralita-client": "true"}, {7400}),
+        ({NAME: "own"}, {APP: "centralita-web"}, {7400}),
+        ({NAME: "own"}, {APP: "centralita-backup"}, {7400}),
+        ({NAME: "other"}, {APP: "centralita", "centralita-client": "true"}, set()),
+        ({NAME: "other", "centralita-staff": "true"}, {}, {7480}),
+        ({NAME: "monitoring"}, {}, {7401}),
+    ],
+)
+def test_policies_separate_the_ports(namespace: Json | None, labels: Json, inner_ports: set[int]) -> None:
+    assert open_ports(Host("192.0.2.1", namespace, labels)) == {7481} | inner_ports
+
+
+def test_an_empty_list_of_peers_admits_none() -> None:
+    nobody = '{"callers": [], "staff": [], "customers": [], "monitors": []}'
+    assert open_ports(Host("192.0.2.1", {NAME: "monitoring"}), "--set-json", f"networkPolicy={nobody}") == set()
+
+
+def test_alert_rules_arrive_unchanged() -> None:
+    file = K8S.parent / "monitoring/alerts.yaml"
+    objects = render("--set", "monitoring.enabled=true", "--set-file", f"monitoring.rules={file}")
+    assert objects["PrometheusRule/centralita"]["spec"] == yaml.safe_load(file.read_text())
