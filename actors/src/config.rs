@@ -31,6 +31,8 @@ pub struct EngineConfig {
     pub calls_max: usize,
     /// Whether commands that panic on purpose are let through, for tests of the fault path.
     pub allow_panic: bool,
+    /// Whether shards report to [`Feed`](crate::Feed)s, for metrics and traces.
+    pub figures: bool,
     /// Looks on at what every replica of this node applies; none in production.
     pub probe: Option<Arc<dyn Probe>>,
     /// A fault planted in the core, for tests of the checkers.
@@ -53,6 +55,7 @@ impl Default for EngineConfig {
             session_messages_max: 1_024,
             calls_max: 20_480,
             allow_panic: false,
+            figures: false,
             probe: None,
             planted: None,
             #[cfg(feature = "seeded-bugs")]

@@ -5,6 +5,7 @@ mod members;
 mod offers;
 
 use crate::alarms::Alarms;
+use crate::figures::spans::CommandSpan;
 use crate::front::{Front, FrontSession, Opened};
 use crate::leader::check_watched;
 use crate::meta::{MetaCommand, MetaDone, MetaRequest, MetaState};
@@ -100,7 +101,9 @@ impl Engine {
                 }
             }
             let (id, domain) = (request.id, request.domain);
-            let done = self.inner.router.execute_in(shard, request, deadline).await;
+            let span = CommandSpan::begin("node.execute", shard, &request);
+            let done =
+                self.inner.router.execute_in(shard, request, deadline).await.inspect(|done| span.done(done));
             done.map_err(|error| self.inner.with_clocks(error, id, Some(domain)))
         })
     }

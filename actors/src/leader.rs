@@ -2,6 +2,7 @@
 
 use crate::alarms::Alarms;
 use crate::far::NEWS_MAX;
+use crate::figures::spans::CommandSpan;
 use crate::meta::{MetaDone, MetaRequest, SharedMeta};
 use crate::router::is_of_cluster;
 use crate::seeded::{Seeded, SeededBug};
@@ -199,6 +200,7 @@ impl Leader {
         if let Err(full) = size.await {
             return rejected(full);
         }
+        let span = CommandSpan::begin("log.commit", shard.id, &request);
         let answer = match shard.group.propose_holding(command, Box::new(place)).await {
             Ok(answer) => answer,
             Err(error) => {
@@ -209,7 +211,10 @@ impl Leader {
             }
         };
         match codec::decode::<ShardAnswer>(&answer) {
-            Ok(Ok(Ok(done))) => PeerAnswer::Done(done),
+            Ok(Ok(Ok(done))) => {
+                span.done(&done);
+                PeerAnswer::Done(done)
+            }
             Ok(Ok(Err(refused))) => rejected(refused),
             Ok(Err(text)) => bug(text),
             Err(error) => bug(error),

@@ -13,6 +13,7 @@ mod engine;
 mod events;
 mod export;
 mod far;
+mod figures;
 mod front;
 mod handler;
 mod leader;
@@ -36,6 +37,7 @@ pub use config::EngineConfig;
 pub use engine::Engine;
 pub use events::EventLimits;
 pub use export::{ExportError, ExportFrom, LogExport, META};
+pub use figures::{Feed, Report, Step, StepKind};
 pub use probe::{Applied, Probe, Spot};
 pub use restore::{MetaReplay, MetaReplayError};
 #[cfg(feature = "seeded-bugs")]

@@ -11,6 +11,7 @@ mod one_node;
 mod policies;
 mod probe;
 mod replicas;
+mod ring;
 mod shares;
 mod skills;
 mod state_size;

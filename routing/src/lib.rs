@@ -74,6 +74,7 @@ pub use ids::*;
 pub use outcome::{Done, Outcome, Rejected};
 pub use pictures::{Look, Pictures};
 pub use shard::{
-    Frozen, Gathered, Leaving, Picture, PlantedBug, Reading, Reconciled, Shard, UnknownBug, Whereabouts,
+    ConversationFigures, Frozen, Gathered, Leaving, Picture, PlantedBug, QueueFigures, Reading, Reconciled,
+    Shard, UnknownBug, Whereabouts,
 };
 pub use units::*;

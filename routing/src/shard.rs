@@ -3,6 +3,7 @@
 mod apply;
 #[cfg(test)]
 mod apply_test;
+mod figures;
 mod gather;
 #[cfg(test)]
 mod ids_test;
@@ -19,6 +20,7 @@ mod reborn;
 mod reconcile;
 mod snapshot;
 
+pub use figures::{ConversationFigures, QueueFigures};
 pub use gather::Gathered;
 pub use moves::{Leaving, Whereabouts};
 pub use picture::Picture;

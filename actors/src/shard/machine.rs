@@ -8,6 +8,7 @@ use super::state_size::{Moment, StateSize};
 use super::subscribers::Subscribers;
 use crate::alarms::Alarms;
 use crate::events::EventStore;
+use crate::figures::{Outlet, Recorder};
 use crate::seeded::{Seeded, SeededBug};
 use crate::wire::ShardAnswer;
 use crate::{Applied, EngineConfig, Probe, Spot};
@@ -90,6 +91,7 @@ pub(crate) struct Parts {
     pub(crate) desks: Arc<Desks>,
     pub(crate) leases: Arc<Leases>,
     pub(crate) subscribers: Arc<Subscribers>,
+    pub(crate) outlet: Option<Arc<Outlet>>,
 }
 
 pub(crate) struct ShardMachine {
@@ -102,6 +104,7 @@ pub(crate) struct ShardMachine {
     alarms: Alarms,
     hashes: Arc<StateHashes>,
     probe: Option<Arc<dyn Probe>>,
+    recorder: Option<Recorder>,
     seeded: Seeded,
     /// The highest level that this node knows.
     knows: u32,
@@ -120,7 +123,7 @@ impl ShardMachine {
         hashes: Arc<StateHashes>,
         config: &EngineConfig,
     ) -> Self {
-        let Parts { replica, events, desks, leases, subscribers } = part.clone();
+        let Parts { replica, events, desks, leases, subscribers, .. } = part.clone();
         let (probe, seeded) = (config.probe.clone(), Seeded::of(config));
         let at = Spot { node, shard: replica.read().shard.id(), index: 0, term: 0 };
         if let Some(probe) = &probe {
@@ -138,6 +141,7 @@ impl ShardMachine {
             alarms,
             hashes,
             probe,
+            recorder: None,
             seeded,
             knows,
             effects,
@@ -145,11 +149,13 @@ impl ShardMachine {
         }
     }
 
+    /// The same machine, reporting its figures.
+    pub(crate) fn recording(self, recorder: Option<Recorder>) -> Self {
+        Self { recorder, ..self }
+    }
+
     /// What only the leader does: leases and desks. Both are empty elsewhere.
     fn lead(&self, events: &[Event]) {
-        if !self.desks.leading() {
-            return;
-        }
         let now_us = self.clock.monotonic_us();
         let mut look = false;
         let mut owes = false;
@@ -269,6 +275,12 @@ impl StateMachine for ShardMachine {
                 // Events of before: they are stored, and nothing follows from them any more.
                 records.extend(effects.events.drain(before..));
             }
+            // A tick without events changes nothing, and must not ask for another census.
+            if let Some(recorder) = &mut self.recorder
+                && (effects.events.len() > before || !matches!(entry.request.command, Command::Tick))
+            {
+                recorder.note(&effects.events[before..], &replica.shard);
+            }
             Ok(codec::encode(&ShardAnswer::Ok(outcome)))
         };
         let commands = batch.commands.iter().enumerate();
@@ -284,13 +296,22 @@ impl StateMachine for ShardMachine {
         if self.hashes.is_due(before, replica.shard.now()) {
             self.hashes.take(replica.shard.id(), at.index, replica.shard.freeze());
         }
+        if let Some(recorder) = &mut self.recorder {
+            recorder.count(&replica.shard);
+        }
         drop(replica);
 
         self.events.append(&records);
         self.events.append(&effects.events);
         moved.into_iter().for_each(|domain| self.moved(domain));
         self.subscribers.deliver(&effects.events);
-        self.lead(&effects.events);
+        let leading = self.desks.leading();
+        if leading {
+            self.lead(&effects.events);
+        }
+        if let Some(recorder) = &mut self.recorder {
+            recorder.report(leading, self.clock.wall_ms());
+        }
         self.desks.pace(next, pending);
         for alarm in &effects.alarms {
             let Alarm::Quarantined { domain, reason } = alarm;

@@ -6,6 +6,7 @@ use super::{
 };
 use crate::alarms::Alarms;
 use crate::events::EventStore;
+use crate::figures::Recorder;
 use crate::seeded::Seeded;
 use crate::{EngineConfig, Shares, StartError};
 use consensus::disk::SharedDisk;
@@ -51,6 +52,7 @@ impl Replicas {
     pub(crate) fn make(&self, id: ShardId) -> (Parts, ShardMachine) {
         let lease_us = u64::try_from(self.config.lease.as_micros()).unwrap_or(u64::MAX);
         let (disk, limits) = (self.disk.clone(), self.config.events.clone());
+        let (recorder, outlet) = self.config.figures.then(Recorder::new).unzip();
         let part = Parts {
             replica: SharedReplica::new(
                 Shard::new(id),
@@ -61,11 +63,12 @@ impl Replicas {
             desks: Arc::new(Desks::new(self.seeded, self.first_session)),
             leases: Arc::new(Leases::new(lease_us)),
             subscribers: Arc::default(),
+            outlet,
         };
         let (clock, alarms) = (self.clock.clone(), self.alarms.clone());
         let hashes = Arc::clone(&self.hashes);
         let machine = ShardMachine::new(self.node, &part, clock, alarms, hashes, &self.config);
-        (part, machine)
+        (part, machine.recording(recorder))
     }
 
     /// Takes a replica into the table once its events can be read.
@@ -92,7 +95,7 @@ impl Replicas {
         let stop = self.stop.child_token();
         let watched = stop_without_events(parts.events.clone(), consensus.clone());
         tokio::spawn(stop.clone().run_until_cancelled_owned(watched));
-        let Parts { replica, events, desks, leases, subscribers } = parts;
+        let Parts { replica, events, desks, leases, subscribers, outlet } = parts;
         let shard = ShardRuntime {
             id,
             group,
@@ -101,6 +104,7 @@ impl Replicas {
             desks,
             leases,
             subscribers,
+            outlet,
             commands: Shares::new(self.commands_max),
             counting: Counting::new(self.clock.clone(), self.alarms.clone()),
             counters: self.counters.clone(),

@@ -3,6 +3,7 @@
 use super::reads::read_at;
 use super::{Counting, Desks, Leases, SharedReplica, Subscribers};
 use crate::events::EventStore;
+use crate::figures::Outlet;
 use crate::seeded::Seeded;
 use crate::{Answer, Query, Shares};
 use consensus::Group;
@@ -20,6 +21,7 @@ pub(crate) struct ShardRuntime {
     pub(crate) desks: Arc<Desks>,
     pub(crate) leases: Arc<Leases>,
     pub(crate) subscribers: Arc<Subscribers>,
+    pub(crate) outlet: Option<Arc<Outlet>>,
     /// Clients' commands that are proposed here and not yet answered.
     pub(crate) commands: Arc<Shares>,
     /// Counts the state where it may be too large for what a command adds.

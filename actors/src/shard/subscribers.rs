@@ -172,6 +172,7 @@ mod tests {
         let alarms = Alarms::new(clock.clone());
         let disk = MemDisk::new().mount();
         let parts = Parts {
+            outlet: None,
             replica: SharedReplica::new(Shard::new(ShardId(1)), StateSize::new(u64::MAX), config.planted),
             events: EventStore::begin(
                 disk,

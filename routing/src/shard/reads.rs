@@ -280,6 +280,6 @@ impl Shard {
 }
 
 /// The number after an id's.
-fn first_after(after: Option<u64>) -> usize {
+pub(super) fn first_after(after: Option<u64>) -> usize {
     after.map_or(0, |after| usize::try_from(after).unwrap_or(usize::MAX).saturating_add(1))
 }
