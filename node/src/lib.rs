@@ -13,6 +13,8 @@ pub mod convert;
 pub mod demo;
 #[cfg(feature = "binary")]
 pub mod failure;
+#[cfg(feature = "binary")]
+mod health;
 pub mod normal_form;
 pub mod pipe;
 pub mod problem;

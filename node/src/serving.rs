@@ -73,6 +73,7 @@ impl Serving {
         &mut self,
         caught_up: impl Future<Output = ()> + Send + 'static,
         mut serves: watch::Receiver<bool>,
+        probe: crate::health::Readiness,
     ) {
         let health = self.health.clone();
         self.readiness = Some(tokio::spawn(async move {
@@ -80,6 +81,7 @@ impl Serving {
             tracing::info!("ready: it has what the others have");
             loop {
                 let ready = *serves.borrow_and_update();
+                probe.set(ready);
                 let status = if ready { ServingStatus::Serving } else { ServingStatus::NotServing };
                 health.set_service_status("", status).await;
                 if serves.changed().await.is_err() {

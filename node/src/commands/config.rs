@@ -49,6 +49,7 @@ pub fn run(args: &Args) -> Result<(), Failure> {
                 retained_age_max.map_or_else(|| "any age".into(), |age| format!("{} s", age.0 / 1_000_000));
             println!("  events      {retained_bytes_max} bytes per shard, {age}");
             println!("  log         {} ({:?})", settings.log, settings.log_format);
+            println!("  health      {}", settings.health.as_deref().unwrap_or("disabled"));
             println!("  otlp        {}", settings.otlp.as_deref().unwrap_or("none"));
             if let Some(web) = &settings.tier.web {
                 println!("  web         {web}, with {}", settings.tier.store(&settings.data));

@@ -30,6 +30,9 @@ pub struct Args {
     data: Option<PathBuf>,
     #[command(flatten)]
     tier: WebLayer,
+    /// Serve /livez, /readyz and /metrics at this address [default: disabled].
+    #[arg(long, value_name = "HOST:PORT", value_parser = crate::config::address)]
+    health: Option<String>,
     /// Log filter, for example info or warn,web=debug [default: info].
     #[arg(long, value_name = "FILTER")]
     log: Option<String>,
@@ -39,17 +42,20 @@ pub struct Args {
 ///
 /// # Errors
 /// See [`Failure`].
-pub async fn run(Args { cluster, config, data, tier, log }: Args) -> Result<(), Failure> {
-    let settings = serve::Args { config, data, tier, log, ..Default::default() }.settings()?;
+pub async fn run(Args { cluster, config, data, tier, health, log }: Args) -> Result<(), Failure> {
+    let settings = serve::Args { config, data, tier, health, log, ..Default::default() }.settings()?;
     let telemetry = serve::start_telemetry(&settings)?;
     let mut signals = Signals::listen(None)?;
+    let readiness = crate::health::start(&settings).await?;
     let web = start(&settings, cluster).await?;
     say_setup_link(&web).await?;
     println!(
         "{}",
         serde_json::json!({ "ready": true, "web": web.url(), "version": env!("CARGO_PKG_VERSION") })
     );
+    readiness.set(true);
     let signal = signals.next().await;
+    readiness.set(false);
     tracing::info!(signal, "stopping");
     web.stop().await;
     telemetry.stop();

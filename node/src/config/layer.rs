@@ -48,9 +48,13 @@ pub const KEYS: &[Key] = &[
         name: "events_age_max_s",
         about: "retention of events in log time before the shard's newest, in seconds or as 30d; 0: no limit; default 604800 (7 days)",
     },
+    Key { name: "health", about: "HOST:PORT of /livez, /readyz and /metrics; default disabled" },
     Key { name: "log", about: "filter of log lines, for example info or warn,actors=debug; default info" },
     Key { name: "log_format", about: "human or json; default human" },
-    Key { name: "otlp", about: "OTLP collector for traces, for example http://127.0.0.1:4317; default none" },
+    Key {
+        name: "otlp",
+        about: "OTLP collector for traces and metrics, for example http://127.0.0.1:4317; default none",
+    },
     Key { name: "web", about: "HOST:PORT of the pages and the API for apps; default disabled" },
     Key { name: "web_url", about: "address at which browsers reach the pages; required beyond loopback" },
     Key {
@@ -106,6 +110,8 @@ pub struct Layer {
     pub events_bytes_max: Option<u64>,
     /// Seconds of log time that events are kept; 0 is no limit.
     pub events_age_max_s: Option<u64>,
+    /// `HOST:PORT` of probes and metrics.
+    pub health: Option<String>,
     /// Filter of log lines.
     pub log: Option<String>,
     /// How log lines look.
@@ -146,6 +152,7 @@ impl Layer {
                 number(text, EVENTS_BYTES_LEAST, u64::MAX).map(|bytes| self.events_bytes_max = Some(bytes))
             }
             "events_age_max_s" => age_s(text).map(|age| self.events_age_max_s = Some(age)),
+            "health" => address(text).map(|address| self.health = Some(address)),
             "log" => text_of(text).map(|log| self.log = Some(log)),
             "log_format" => format(text).map(|format| self.log_format = Some(format)),
             "otlp" => text_of(text).map(|otlp| self.otlp = Some(otlp)),
@@ -180,6 +187,7 @@ impl Layer {
             state_bytes_max: self.state_bytes_max.or(below.state_bytes_max),
             events_bytes_max: self.events_bytes_max.or(below.events_bytes_max),
             events_age_max_s: self.events_age_max_s.or(below.events_age_max_s),
+            health: self.health.or(below.health),
             log: self.log.or(below.log),
             log_format: self.log_format.or(below.log_format),
             otlp: self.otlp.or(below.otlp),
@@ -261,7 +269,7 @@ mod tests {
         for key in KEYS {
             let mut layer = Layer::default();
             let good = match key.name {
-                "listen" | "advertise" | "web" => "127.0.0.1:0",
+                "health" | "listen" | "advertise" | "web" => "127.0.0.1:0",
                 "web_url" => "https://example.com",
                 "web_proxies" | "webhook_networks" => "10.0.0.0/8, ::1",
                 "join" => "a:1,b:2",

@@ -39,6 +39,8 @@ pub struct Settings {
     /// What of number, shards and speed was said, and not filled in: a cluster that exists must
     /// agree with it.
     pub said: Said,
+    /// `HOST:PORT` of probes and metrics.
+    pub health: Option<String>,
     /// Filter of log lines.
     pub log: String,
     /// How log lines look.
@@ -102,6 +104,7 @@ pub fn resolve(layer: Layer) -> Result<Settings, ConfigError> {
         state_bytes_max: layer.state_bytes_max,
         events: events(layer.events_bytes_max, layer.events_age_max_s),
         said,
+        health: layer.health,
         log: layer.log.unwrap_or_else(|| "info".to_owned()),
         log_format: layer.log_format.unwrap_or_default(),
         otlp: layer.otlp,

@@ -77,13 +77,16 @@ pub struct Args {
     /// Retention of events in log time: seconds, or a time as 30d; 0 for no limit [default: 7d].
     #[arg(long, value_name = "TIME", value_parser = crate::config::age_s)]
     pub events_age_max_s: Option<u64>,
+    /// Serve /livez, /readyz and /metrics at this address [default: disabled].
+    #[arg(long, value_name = "HOST:PORT", value_parser = crate::config::address)]
+    pub health: Option<String>,
     /// Log filter, for example info or warn,actors=debug [default: info].
     #[arg(long, value_name = "FILTER")]
     pub log: Option<String>,
     /// Log format [default: human].
     #[arg(long, value_enum)]
     pub log_format: Option<Format>,
-    /// An OTLP collector for traces, for example http://127.0.0.1:4317 [default: none].
+    /// An OTLP collector for traces and metrics, for example http://127.0.0.1:4317 [default: none].
     #[arg(long, value_name = "ENDPOINT")]
     pub otlp: Option<String>,
     /// The web tier.
@@ -141,6 +144,7 @@ impl Args {
             state_bytes_max: self.state_bytes_max,
             events_bytes_max: self.events_bytes_max,
             events_age_max_s: self.events_age_max_s,
+            health: self.health,
             log: self.log,
             log_format: self.log_format,
             otlp: self.otlp,

@@ -68,6 +68,7 @@ async fn serve(
     let address =
         listener.local_addr().map_err(|error| Failure::new(Kind::Listen, format!("no address: {error}")))?;
     let reached = reached_at(settings, address)?;
+    let readiness = crate::health::start(settings).await?;
     let belongs = tokio::select! {
         belongs = birth::settle(settings, &listener, &reached, faults.level()) => belongs?,
         signal = signals.next() => {
@@ -82,7 +83,7 @@ async fn serve(
     let stopping = CancellationToken::new();
     let shared = Shared::new(engine.clone(), stopping.clone(), faults.allow_injection);
     let mut serving = Serving::start(listener, &shared).await?;
-    serving.ready(caught_up::caught_up(engine.clone()), quorum::watch(engine.clone()));
+    serving.ready(caught_up::caught_up(engine.clone()), quorum::watch(engine.clone()), readiness.clone());
     let web = match announce(settings, node, address, example).await {
         Ok(web) => web,
         Err(failure) => {
@@ -108,6 +109,7 @@ async fn serve(
             web.stop().await;
         }
         serving.announce_stop().await;
+        readiness.set(false);
         // Streams end when others lead: whoever goes on elsewhere is served there at once.
         engine.hand_over().await;
         stopping.cancel();
