@@ -24,7 +24,8 @@ class Company:
         # Thread and text of each acknowledged message.
         self.sent: list[tuple[str, str]] = []
         self.retries = 0
-        link = site.exec("centralita-web", "centralita", "store", "link").strip().split("#")[1]
+        account = site.ctl("create", "account", "Example").strip()
+        link = site.exec("centralita-web", "centralita", "store", "link", "--account", account).strip().split("#")[1]
         user = {"name": "Admin", "email": "admin@example.com", "password": secrets.token_hex()}
         self._post(f"{STAFF}/sign-in/setup", {"link": link, "company": "Example", **user}, Origin=STAFF)
         self.domain = ""
