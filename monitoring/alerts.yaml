@@ -1,0 +1,118 @@
+# Prometheus rules. The names of the scrape jobs begin with "centralita".
+groups:
+  - name: centralita
+    rules:
+      - alert: CentralitaInstanceDown
+        expr: up{job=~"centralita.*"} == 0
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} cannot be scraped"
+          runbook: docs/operate/alerts/CentralitaInstanceDown.md
+      - alert: CentralitaPeerUnreachable
+        expr: min by (namespace, job, peer) (centralita_peer_reachable) == 0
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Node {{ $labels.peer }} is unreachable for a peer"
+          runbook: docs/operate/alerts/CentralitaPeerUnreachable.md
+      - alert: CentralitaNoQuorum
+        expr: max by (namespace, job, shard) (centralita_shard_quorum) == 0
+        for: 30s
+        labels:
+          severity: critical
+        annotations:
+          summary: "Shard {{ $labels.shard }} has no quorum"
+          runbook: docs/operate/alerts/CentralitaNoQuorum.md
+      - alert: CentralitaReplicaLag
+        expr: max by (namespace, job, peer) (centralita_replica_lag_entries) > 1000
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Node {{ $labels.peer }} is behind"
+          runbook: docs/operate/alerts/CentralitaReplicaLag.md
+      - alert: CentralitaFrequentElections
+        expr: max by (namespace, job, shard) (increase(centralita_elections_total[15m])) > 10
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Shard {{ $labels.shard }} keeps changing its leader"
+          runbook: docs/operate/alerts/CentralitaFrequentElections.md
+      - alert: CentralitaSlowFlushes
+        expr: histogram_quantile(0.99, rate(centralita_log_flush_seconds_bucket[5m])) > 0.1
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The disk of {{ $labels.instance }} is slow"
+          runbook: docs/operate/alerts/CentralitaSlowFlushes.md
+      - alert: CentralitaDiskNearlyFull
+        expr: centralita_disk_available_bytes / centralita_disk_size_bytes < 0.1
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: "The disk of {{ $labels.instance }} is nearly full"
+          runbook: docs/operate/alerts/CentralitaDiskNearlyFull.md
+      - alert: CentralitaClockOffset
+        expr: abs(centralita_peer_clock_offset_seconds) > 5
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The clocks of {{ $labels.instance }} and node {{ $labels.peer }} differ"
+          runbook: docs/operate/alerts/CentralitaClockOffset.md
+      - alert: CentralitaCertificateExpiring
+        expr: centralita_certificate_expiry_timestamp_seconds - time() < 14 * 86400
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.certificate }} of {{ $labels.instance }} expires soon"
+          runbook: docs/operate/alerts/CentralitaCertificateExpiring.md
+      - alert: CentralitaAlarm
+        expr: centralita_alarms > 0
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} has an alarm"
+          runbook: docs/operate/alerts/CentralitaAlarm.md
+      - alert: CentralitaCallsRefused
+        expr: sum by (namespace, job) (rate(rpc_server_call_duration_seconds_count{job=~"centralita.*", rpc_response_status_code=~"RESOURCE_EXHAUSTED|UNAVAILABLE|INTERNAL"}[5m])) > 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Calls are refused"
+          runbook: docs/operate/alerts/CentralitaCallsRefused.md
+      - alert: CentralitaLongWait
+        expr: max by (namespace, job, domain, queue) (centralita_queue_longest_wait_seconds{channel=~"voice|chat"}) > 120
+        for: 3m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Customers wait long in {{ $labels.queue }}"
+          runbook: docs/operate/alerts/CentralitaLongWait.md
+      - alert: CentralitaServiceLevelLow
+        expr: centralita_queue_service_level_ratio < centralita_queue_service_target_ratio
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.queue }} misses its service target"
+          runbook: docs/operate/alerts/CentralitaServiceLevelLow.md
+  - name: centralita-web
+    rules:
+      - alert: CentralitaOutboxStuck
+        expr: max by (namespace, job) (centralita_outbox_oldest_seconds) > 300
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The outbox is not delivered"
+          runbook: docs/operate/alerts/CentralitaOutboxStuck.md
