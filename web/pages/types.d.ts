@@ -185,6 +185,8 @@ interface Template {
 interface Field {
   name: string;
   label: string;
+  /** A select's choices, if they may change: `refresh` reads them again. */
+  current?: () => Choice[];
   type?:
     | "text"
     | "email"

@@ -75,6 +75,20 @@ describe("the desk", needsBrowser, () => {
     ]);
   });
 
+  it("filters list a queue that arrives after the screen, and keep their choice", async () => {
+    const firm = await company(account);
+    const sam = await firm.agent("Sam", [firm.support], "supervisor");
+    for (const path of ["/desk", "/live", "/history"]) {
+      const page = await sam.page(path);
+      if (path === "/desk") await press(page, "Filters and order");
+      await fill(page, { Queue: "Billing" });
+      await firm.admin.call("Admin/CreateQueue", { settings: { name: `After ${path}` } });
+      const select = page.getByLabel("Queue", { exact: true });
+      await select.locator("option", { hasText: `After ${path}` }).waitFor({ state: "attached" });
+      assert.equal(await select.inputValue(), firm.billing);
+    }
+  });
+
   it("an inbox conversation is found, previewed, assigned and sent back", async () => {
     const firm = await company(account);
     const app = await firm.app({ routes: [{ field: "plan", value: "plus", priority: 7 }] });

@@ -5,7 +5,18 @@ import { field, fields } from "../lib/form.js";
 import { coalesce } from "../lib/net.js";
 import { choices, span, t } from "../lib/text.js";
 import { attempt, button, iconButton } from "../lib/ui.js";
-import { anyOf, avatar, CHANNELS, channel, named, nameOf, period, priority, queueTags } from "../shell/labels.js";
+import {
+  anyCurrent,
+  anyOf,
+  avatar,
+  CHANNELS,
+  channel,
+  named,
+  nameOf,
+  period,
+  priority,
+  queueTags,
+} from "../shell/labels.js";
 import { call, desk, directory, now, on, unlessPassing } from "../shell/session.js";
 import { reachOut } from "./outbound.js";
 
@@ -57,8 +68,14 @@ export function lists(selected, open, signal) {
   const filters = fields(
     [
       field("channel", anyOf(choices("channel", CHANNELS))),
-      field("touchpoint", anyOf(named(directory.touchpoints))),
-      field("queue", anyOf(named(directory.queues))),
+      field(
+        "touchpoint",
+        anyCurrent(() => named(directory.touchpoints)),
+      ),
+      field(
+        "queue",
+        anyCurrent(() => named(directory.queues)),
+      ),
       field("order", { type: "select", choices: choices("order", ["", "newest"]) }),
       field("from", { type: "date" }),
       field("until", { type: "date" }),
@@ -67,6 +84,7 @@ export function lists(selected, open, signal) {
   );
   const isFiltered = () => Object.values(chosen).some(Boolean);
   const toggle = iconButton("filter", t("filters"), () => unfold(Boolean(filters.element.hidden)));
+  const begin = iconButton("edit", t("new_conversation"), () => reachOut());
   const both = h("div", "scroll");
 
   /** @param {boolean} shown */
@@ -141,6 +159,13 @@ export function lists(selected, open, signal) {
     return refresh();
   }
 
+  function showDirectory() {
+    filters.refresh();
+    begin.hidden = directory.apps.length === 0;
+  }
+
+  showDirectory();
+  on(["directory"], showDirectory, signal);
   on(["inbox", "directory"], refresh, signal);
   on(["desk"], () => isFiltered() && refresh(), signal);
   on(["desk", "second"], show, signal);
@@ -149,13 +174,7 @@ export function lists(selected, open, signal) {
   const tools = h(
     "div",
     { class: "finder", oninput: () => turn(null) },
-    h(
-      "div",
-      "bar",
-      search,
-      toggle,
-      directory.apps.length > 0 && iconButton("edit", t("new_conversation"), () => reachOut()),
-    ),
+    h("div", "bar", search, toggle, begin),
     filters.element,
   );
   return {

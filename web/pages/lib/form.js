@@ -1,11 +1,11 @@
 // Forms from a list of fields.
 
-import { focus, h } from "./dom.js";
+import { focus, h, patch } from "./dom.js";
 import { parseDuration, writeDuration } from "./duration.js";
 import { t } from "./text.js";
 import { button, iconButton } from "./ui.js";
 
-/** @typedef {{element: HTMLElement, read(): Json}} Control */
+/** @typedef {{element: HTMLElement, read(): Json, refresh?(): void}} Control */
 
 let lastId = 0;
 
@@ -64,15 +64,23 @@ const CONTROLS = {
     };
   },
   select(field, value) {
-    const known = field.choices ?? [];
-    // A value that was set through the API stays.
-    const all = value && !known.some(([one]) => one === value) ? [...known, [value, value]] : known;
-    const input = h(
-      "select",
-      {},
-      all.map(([one, label]) => h("option", { value: one, selected: one === value }, label)),
-    );
-    return labelled(field, input, () => input.value);
+    const input = h("select");
+    /** @param {string | undefined} chosen */
+    function list(chosen) {
+      const known = field.current?.() ?? field.choices ?? [];
+      // A value that was set through the API stays.
+      const all = chosen && !known.some(([one]) => one === chosen) ? [...known, [chosen, chosen]] : known;
+      patch(
+        input,
+        all.map(([one, label]) => h("option", { key: one, value: one }, label)),
+      );
+      input.selectedIndex = Math.max(
+        0,
+        all.findIndex(([one]) => one === chosen),
+      );
+    }
+    list(value);
+    return { ...labelled(field, input, () => input.value), refresh: () => list(input.value) };
   },
   several(field, value) {
     // In the order of choosing, which is that of preference.
@@ -119,7 +127,7 @@ const CONTROLS = {
 
 /**
  * Values without a field pass through.
- * @param {Field[]} list @param {Json} values @returns {Control}
+ * @param {Field[]} list @param {Json} values @returns {Required<Control>}
  */
 export function fields(list, values = {}) {
   const controls = list.map((field) => (CONTROLS[field.type ?? ""] ?? CONTROLS.text)(field, values[field.name]));
@@ -138,5 +146,8 @@ export function fields(list, values = {}) {
       controls.map(({ element }) => element),
     ),
     read,
+    refresh() {
+      for (const control of controls) control.refresh?.();
+    },
   };
 }

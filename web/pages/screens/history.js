@@ -6,8 +6,8 @@ import { field, fields } from "../lib/form.js";
 import { coalesce } from "../lib/net.js";
 import { choices, dateTime, span, t, word } from "../lib/text.js";
 import { attempt, button, table } from "../lib/ui.js";
-import { anyOf, CHANNELS, channel, nameOf, period } from "../shell/labels.js";
-import { call, directory, url } from "../shell/session.js";
+import { anyCurrent, anyOf, CHANNELS, channel, nameOf, period } from "../shell/labels.js";
+import { call, directory, on, unlessPassing, url } from "../shell/session.js";
 import { showConversation } from "./conversation.js";
 
 // The search stays while a conversation is read.
@@ -20,8 +20,8 @@ let pages = [];
 
 const filter = () => ({ ...chosen, ...period(chosen), contact: contact?.id });
 
-/** Deleted ones too. @param {Resource[]} resources */
-const anyEver = (resources) => anyOf(resources.map(({ id, name }) => [id, name]));
+/** Deleted ones too. @param {() => Resource[]} resources */
+const anyEver = (resources) => anyCurrent(() => resources().map(({ id, name }) => [id, name]));
 
 /** @param {Summary[]} rows */
 const list = (rows) =>
@@ -57,18 +57,32 @@ const list = (rows) =>
 /** @type {View} */
 export async function view(element, [id], signal) {
   if (id) return showConversation(element, id, "/history", signal);
-  const dispositions = [...new Set(directory.queues.flatMap((queue) => queue.dispositions))];
+  /** @type {Resource[]} */
+  let agents = [];
+  const dispositions = () => [...new Set(directory.queues.flatMap((queue) => queue.dispositions))];
   const filters = fields(
     [
-      field("queue", anyEver(directory.queues)),
-      field("agent", anyEver(await call("agents"))),
+      field(
+        "queue",
+        anyEver(() => directory.queues),
+      ),
+      field(
+        "agent",
+        anyEver(() => agents),
+      ),
       field("channel", anyOf(choices("channel", CHANNELS))),
-      field("disposition", dispositions.length ? anyOf(dispositions.map((name) => [name, name])) : {}),
+      field("disposition", dispositions().length ? anyCurrent(() => dispositions().map((name) => [name, name])) : {}),
       field("from", { type: "date" }),
       field("until", { type: "date" }),
     ],
     chosen,
   );
+  const loadChoices = coalesce(async () => {
+    agents = await call("agents");
+    filters.refresh();
+  });
+  on(["directory"], () => attempt(() => loadChoices().catch(unlessPassing)), signal);
+  await loadChoices();
   const [heading, results] = [h("div", "bar heading"), h("div", "stack")];
   const download = () =>
     h("a", { href: url("/api/download/history", { filter: JSON.stringify(filter()) }), download: true }).click();

@@ -5,7 +5,7 @@ import { field, fields } from "../lib/form.js";
 import { coalesce } from "../lib/net.js";
 import { fold, span, t, word } from "../lib/text.js";
 import { attempt, button, table } from "../lib/ui.js";
-import { anyOf, channel, named, nameOf, presenceSelect, priority, queueTags } from "../shell/labels.js";
+import { anyCurrent, channel, named, nameOf, presenceSelect, priority, queueTags } from "../shell/labels.js";
 import { call, directory, now, on, unlessPassing, url } from "../shell/session.js";
 import { interventions, showConversation } from "./conversation.js";
 
@@ -112,7 +112,13 @@ export function view(element, [id], signal) {
   /** @type {Page["next"]} */
   let after = null;
   let seconds = 0;
-  const filters = fields([field("search", { type: "search" }), field("queue", anyOf(named(directory.queues)))]);
+  const filters = fields([
+    field("search", { type: "search" }),
+    field(
+      "queue",
+      anyCurrent(() => named(directory.queues)),
+    ),
+  ]);
   const [above, below] = [h("div", "stack"), h("div", "stack")];
 
   /** @param {Page["next"]} position */
@@ -175,6 +181,7 @@ export function view(element, [id], signal) {
     );
   });
 
+  on(["directory"], filters.refresh, signal);
   on(["second"], () => ++seconds % REFRESH_S || turn(after), signal);
   element.append(
     above,

@@ -59,6 +59,9 @@ export const named = (resources) => resources.filter(({ deleted }) => !deleted).
 /** A filter's choices. @param {Choice[]} choices @returns {Partial<Field>} */
 export const anyOf = (choices) => ({ type: "select", choices: [["", t("all")], ...choices] });
 
+/** The same, of choices that may change. @param {() => Choice[]} choices @returns {Partial<Field>} */
+export const anyCurrent = (choices) => ({ type: "select", current: () => [["", t("all")], ...choices()] });
+
 /** Two dates of the reader's time zone, both included. @param {{from?: string, until?: string}} dates */
 export const period = ({ from, until }) => ({
   from: from ? Date.parse(`${from}T00:00`) : null,

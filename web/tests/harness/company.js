@@ -137,6 +137,11 @@ export async function company(account, settings = {}) {
   await persist(() =>
     admin.call("Admin/ChangeQueue", { queue: billing, settings: { name: "Billing" }, mask: ["name"] }),
   );
+  // Dialogs and tests read the store's copy, which follows the cluster.
+  await until(async () => {
+    const page = await fetch(`${web}/?domain=${domain}`, { headers: { cookie: account.cookie } });
+    return (await page.text()).includes(`"${billing}"`);
+  });
   const offered = { to_queue: { queues: [support], accept: { manual: { ring_ms: 120_000 } } } };
 
   async function entrance(channel, mode, settings) {
@@ -163,6 +168,7 @@ export async function company(account, settings = {}) {
       const email = `${agent}@example.com`;
       const { id } = await admin.call("users/save", { user: { name, email, role, agent }, password: PASSWORD });
       await admin.call("Supervisor/SetPresence", { agent, intent: { available: {} } });
+      await until(async () => (await admin.call("agents")).some((one) => one.id === agent));
       return {
         id,
         agent,
