@@ -8,7 +8,8 @@ use std::error::Error;
 use std::path::{Path, PathBuf};
 
 fn main() -> Result<(), Box<dyn Error>> {
-    let names = ["types", "routing", "agent", "admin", "supervisor", "event_types", "events", "cluster"];
+    let names =
+        ["types", "routing", "agent", "admin", "supervisor", "event_types", "events", "cluster", "access"];
     let files: Vec<String> = names.iter().map(|name| format!("centralita/v1/{name}.proto")).collect();
     println!("cargo:rerun-if-changed=proto");
     let descriptors = protox::compile(&files, ["proto"])?;

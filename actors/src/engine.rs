@@ -1,5 +1,6 @@
 //! The engine: what the node's services call.
 
+mod access;
 mod destinations;
 mod members;
 mod offers;

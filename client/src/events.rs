@@ -1,6 +1,6 @@
 //! A domain's events, over as many streams as it takes.
 
-use crate::{Client, again};
+use crate::{Client, Link, again};
 use proto::v1;
 use proto::v1::events_client::EventsClient;
 use std::time::Duration;
@@ -12,7 +12,7 @@ const PAUSE_MAX: Duration = Duration::from_secs(1);
 
 /// A domain's events in order. A lost stream is resumed after the last event seen.
 pub struct Events {
-    client: Client,
+    client: Client<Link>,
     domain: String,
     /// First sequence wanted; 0: only what is new.
     next: u64,
@@ -24,7 +24,7 @@ pub struct Events {
 
 impl Events {
     /// From a place on: incarnation (0: any) and sequence.
-    pub(crate) fn from(client: Client, domain: &str, (incarnation, next): (u64, u64)) -> Self {
+    pub(crate) fn from(client: Client<Link>, domain: &str, (incarnation, next): (u64, u64)) -> Self {
         let pause = client.times.pause;
         Self { client, domain: domain.to_owned(), next, incarnation, stream: None, attempt: 0, pause }
     }
@@ -49,6 +49,8 @@ impl Events {
                     self.stream = None;
                     self.wait_after(Status::unavailable("the stream ended")).await?;
                 }
+                // The token may have been renewed since the stream began. If not, the next one is refused at its start.
+                Err(status) if status.code() == Code::Unauthenticated => self.stream = None,
                 Err(status) => {
                     self.stream = None;
                     self.wait_after(status).await?;

@@ -1,6 +1,6 @@
 //! A domain for as long as it takes: a picture where the record does not reach back, events after it.
 
-use crate::{Client, Events, Picture, again};
+use crate::{Client, Events, Link, Picture, again};
 use proto::v1;
 use std::time::Duration;
 use tonic::Status;
@@ -21,7 +21,7 @@ pub enum Followed {
 /// Follows a domain, whatever comes between: nodes that die, a record that no longer reaches back as far
 /// as is wanted, a cluster that was restored from a backup.
 pub struct Follow {
-    client: Client,
+    client: Client<Link>,
     domain: String,
     events: Events,
     /// A picture is wanted, not before this event of this incarnation.
@@ -30,15 +30,15 @@ pub struct Follow {
     pause: Duration,
 }
 
-impl Client {
+impl<C> Client<C> {
     /// Follows a domain from a place in its record on: incarnation and sequence of the next event, as
     /// [`Follow::place`] says. Zeros begin with a picture.
     #[must_use]
     pub fn follow(&self, domain: &str, (incarnation, next): (u64, u64)) -> Follow {
         Follow {
-            client: self.clone(),
+            client: self.linked(),
             domain: domain.to_owned(),
-            events: Events::from(self.clone(), domain, (incarnation, next)),
+            events: Events::from(self.linked(), domain, (incarnation, next)),
             wanted: (next == 0).then_some((0, 0)),
             attempt: 0,
             pause: self.times.pause,

@@ -29,12 +29,15 @@
 
 mod again;
 mod clock;
+mod credentials;
 mod events;
 mod follow;
 mod nodes;
 mod picture;
 
+pub use access::tls::Trust;
 pub use clock::{learn_wall_ms, mutation, request_id};
+pub use credentials::{CredentialArgs, Credentials, Link, Token};
 pub use events::Events;
 pub use follow::{Follow, Followed};
 pub use picture::Picture;
@@ -86,11 +89,14 @@ pub enum AddressError {
     None,
 }
 
-/// The nodes of a cluster and who of them leads what, as far as it was told. Cheap to clone.
+/// The nodes of a cluster and their known leaders. Cheap to clone. `C` is the connection that calls get: a [`Channel`],
+/// or a [`Link`] if the client has credentials.
 #[derive(Clone)]
-pub struct Client {
+pub struct Client<C = Channel> {
     nodes: Arc<Nodes>,
     times: Times,
+    token: Token,
+    wrap: fn(&Token, Channel) -> C,
 }
 
 impl Client {
@@ -108,7 +114,41 @@ impl Client {
     /// See [`AddressError`].
     pub fn with<A: AsRef<str>>(addresses: &[A], times: Times) -> Result<Self, AddressError> {
         let addresses: Vec<&str> = addresses.iter().map(AsRef::as_ref).collect();
-        Ok(Self { nodes: Arc::new(Nodes::new(&addresses, times.connect)?), times })
+        let nodes = Arc::new(Nodes::new(&addresses, times.connect, Credentials::default())?);
+        Ok(Self { nodes, times, token: Token::default(), wrap: |_, channel| channel })
+    }
+}
+
+impl Client<Link> {
+    /// A client of a closed cluster.
+    ///
+    /// # Errors
+    /// See [`AddressError`].
+    pub fn secured<A: AsRef<str>>(
+        addresses: &[A],
+        times: Times,
+        credentials: Credentials,
+    ) -> Result<Self, AddressError> {
+        let addresses: Vec<&str> = addresses.iter().map(AsRef::as_ref).collect();
+        let token = credentials.token.clone();
+        Ok(Self {
+            nodes: Arc::new(Nodes::new(&addresses, times.connect, credentials)?),
+            times,
+            token,
+            wrap: Token::on,
+        })
+    }
+}
+
+impl<C> Client<C> {
+    /// A client with another token, on the same connections.
+    #[must_use]
+    pub fn acting(&self, token: Token) -> Client<Link> {
+        Client { nodes: Arc::clone(&self.nodes), times: self.times, token, wrap: Token::on }
+    }
+
+    fn linked(&self) -> Client<Link> {
+        self.acting(self.token.clone())
     }
 
     /// Calls until there is a definite answer. `about` is the id of what it is about (`dom_1`,
@@ -117,7 +157,7 @@ impl Client {
     ///
     /// # Errors
     /// A refusal at once; the last failure when time is over.
-    pub async fn call<T, W>(&self, about: &str, call: impl Fn(Channel) -> W) -> Result<T, Status>
+    pub async fn call<T, W>(&self, about: &str, call: impl Fn(C) -> W) -> Result<T, Status>
     where
         W: Future<Output = Result<Response<T>, Status>>,
     {
@@ -127,14 +167,15 @@ impl Client {
         loop {
             let (address, channel) = self.nodes.next(domain, failed.as_deref());
             let left = until.saturating_duration_since(Instant::now());
-            let status = match timeout(self.times.attempt.min(left), call(channel)).await {
-                Ok(Ok(answer)) => {
-                    self.nodes.heard(domain, leader_in(answer.metadata()));
-                    return Ok(answer.into_inner());
-                }
-                Ok(Err(status)) => status,
-                Err(_) => Status::deadline_exceeded(format!("no answer from {address} in time")),
-            };
+            let status =
+                match timeout(self.times.attempt.min(left), call((self.wrap)(&self.token, channel))).await {
+                    Ok(Ok(answer)) => {
+                        self.nodes.heard(domain, leader_in(answer.metadata()));
+                        return Ok(answer.into_inner());
+                    }
+                    Ok(Err(status)) => status,
+                    Err(_) => Status::deadline_exceeded(format!("no answer from {address} in time")),
+                };
             let Some(pause) = again::after(&status, self.times.pause) else {
                 clock::learn(&status);
                 return Err(status);
@@ -156,7 +197,7 @@ impl Client {
     pub async fn change<T, W>(
         &self,
         about: &str,
-        change: impl Fn(Channel, Option<Mutation>) -> W,
+        change: impl Fn(C, Option<Mutation>) -> W,
     ) -> Result<T, Status>
     where
         W: Future<Output = Result<Response<T>, Status>>,
@@ -176,20 +217,20 @@ impl Client {
     /// without a gap, for as long as it takes: lost streams are resumed at another node.
     #[must_use]
     pub fn watch(&self, domain: &str, from: u64) -> Events {
-        Events::from(self.clone(), domain, (0, from))
+        Events::from(self.linked(), domain, (0, from))
     }
 
     /// A connection to the node that is asked next about this.
     #[must_use]
-    pub fn channel(&self, about: &str) -> Channel {
-        self.nodes.next(domain_of(about), None).1
+    pub fn channel(&self, about: &str) -> C {
+        (self.wrap)(&self.token, self.nodes.next(domain_of(about), None).1)
     }
 
     /// The connection to one of the nodes this client was made with, by its place in that list
     /// (counted round).
     #[must_use]
-    pub fn at(&self, place: usize) -> Channel {
-        self.nodes.at(place)
+    pub fn at(&self, place: usize) -> C {
+        (self.wrap)(&self.token, self.nodes.at(place))
     }
 
     /// How many nodes it was made with.

@@ -1,6 +1,6 @@
 //! Connections to nodes, and who leads what.
 
-use crate::AddressError;
+use crate::{AddressError, Credentials};
 use std::collections::HashMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
@@ -15,6 +15,7 @@ pub(crate) struct Nodes {
     /// As given.
     first: Vec<(String, Channel)>,
     connect: Duration,
+    credentials: Credentials,
     state: Mutex<State>,
 }
 
@@ -28,17 +29,22 @@ struct State {
 }
 
 impl Nodes {
-    pub(crate) fn new(addresses: &[&str], connect: Duration) -> Result<Self, AddressError> {
+    pub(crate) fn new(
+        addresses: &[&str],
+        connect: Duration,
+        credentials: Credentials,
+    ) -> Result<Self, AddressError> {
         if addresses.is_empty() {
             return Err(AddressError::None);
         }
+        let credentials = credentials.for_addresses(addresses);
         let mut first = Vec::new();
         for address in addresses {
-            let channel =
-                channel(address, connect).ok_or_else(|| AddressError::Bad((*address).to_owned()))?;
+            let channel = channel(address, connect, &credentials)
+                .ok_or_else(|| AddressError::Bad((*address).to_owned()))?;
             first.push(((*address).to_owned(), channel));
         }
-        Ok(Self { first, connect, state: Mutex::default() })
+        Ok(Self { first, connect, credentials, state: Mutex::default() })
     }
 
     fn state(&self) -> MutexGuard<'_, State> {
@@ -91,7 +97,7 @@ impl Nodes {
             if state.learned.len() >= LEARNED_MAX {
                 state.learned.clear();
             }
-            let Some(channel) = channel(leader, self.connect) else { return };
+            let Some(channel) = channel(leader, self.connect, &self.credentials) else { return };
             state.learned.insert(leader.to_owned(), channel);
         }
         if state.leaders.len() >= LEADERS_MAX {
@@ -111,7 +117,7 @@ impl Nodes {
     }
 }
 
-fn channel(address: &str, connect: Duration) -> Option<Channel> {
+fn channel(address: &str, connect: Duration, credentials: &Credentials) -> Option<Channel> {
     let uri = if address.contains("://") { address.to_owned() } else { format!("http://{address}") };
     let (_, port) = address.rsplit_once(':')?;
     port.trim_end_matches('/').parse::<u16>().ok()?;
@@ -121,7 +127,7 @@ fn channel(address: &str, connect: Duration) -> Option<Channel> {
         .http2_keep_alive_interval(Duration::from_secs(2))
         .keep_alive_timeout(Duration::from_secs(3))
         .keep_alive_while_idle(true);
-    Some(endpoint.connect_lazy())
+    Some(credentials.lazy(&endpoint))
 }
 
 #[cfg(test)]
@@ -129,7 +135,8 @@ mod tests {
     use super::*;
 
     fn nodes() -> Nodes {
-        Nodes::new(&["a:1", "b:2", "c:3"], Duration::from_millis(10)).expect("addresses")
+        Nodes::new(&["a:1", "b:2", "c:3"], Duration::from_millis(10), Credentials::default())
+            .expect("addresses")
     }
 
     fn next(nodes: &Nodes, domain: u32, failed: Option<&str>) -> String {
@@ -167,10 +174,10 @@ mod tests {
     #[tokio::test]
     async fn bad_addresses_are_named() {
         for bad in ["", "a", "a:b", "a:99999", "a b:1"] {
-            let error = Nodes::new(&[bad], Duration::ZERO).err();
+            let error = Nodes::new(&[bad], Duration::ZERO, Credentials::default()).err();
             assert_eq!(error, Some(AddressError::Bad(bad.to_owned())));
         }
-        assert_eq!(Nodes::new(&[], Duration::ZERO).err(), Some(AddressError::None));
-        assert!(Nodes::new(&["http://a:1", "[::1]:7400"], Duration::ZERO).is_ok());
+        assert_eq!(Nodes::new(&[], Duration::ZERO, Credentials::default()).err(), Some(AddressError::None));
+        assert!(Nodes::new(&["http://a:1", "[::1]:7400"], Duration::ZERO, Credentials::default()).is_ok());
     }
 }

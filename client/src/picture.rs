@@ -41,7 +41,7 @@ impl Picture {
     }
 }
 
-impl Client {
+impl<C> Client<C> {
     /// A domain as of one event, from any node; a picture that breaks off begins again at another one.
     /// `seen` is the incarnation and the sequence of the last event seen, which it must not be before;
     /// zeros for any.
@@ -76,7 +76,7 @@ impl Client {
         request: v1::PictureRequest,
     ) -> Result<Picture, Status> {
         let silent = |_| Status::deadline_exceeded("no more of the picture in time");
-        let mut node = EventsClient::new(self.at(attempt));
+        let mut node = EventsClient::new(self.linked().at(attempt));
         let patience = self.times.attempt;
         let mut items = timeout(patience, node.picture(request)).await.map_err(silent)??.into_inner();
         let mut picture = Picture::default();

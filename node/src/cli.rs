@@ -1,6 +1,6 @@
 //! The command line of `centralita`.
 
-use crate::commands::{config, ctl, demo, restore, serve, store, trial, web};
+use crate::commands::{certs, config, ctl, demo, restore, serve, store, token, trial, web};
 use crate::failure::{EXIT_CODES, Failure, Kind};
 use clap::{Parser, Subcommand};
 
@@ -28,6 +28,10 @@ pub enum Command {
     Demo(Box<demo::Args>),
     /// Check configuration files.
     Config(config::Args),
+    /// Make a private authority and certificates.
+    Certs(certs::Args),
+    /// Make signing keys and tokens.
+    Token(token::Args),
     /// Operate a running cluster.
     Ctl(Box<ctl::Args>),
     /// Restore a cluster from a backup.
@@ -57,6 +61,8 @@ impl Cli {
             Command::Store(args) => store::run(*args).await,
             Command::Demo(args) => demo::run(*args).await,
             Command::Config(args) => config::run(&args),
+            Command::Certs(args) => certs::run(&args),
+            Command::Token(args) => token::run(args),
             Command::Ctl(args) => ctl::run(*args).await,
             Command::Restore(args) => restore::run(args).await,
         }

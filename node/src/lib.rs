@@ -18,6 +18,8 @@ mod health;
 pub mod normal_form;
 pub mod pipe;
 pub mod problem;
+#[cfg(feature = "binary")]
+pub mod security;
 pub mod server;
 pub mod services;
 #[cfg(feature = "binary")]

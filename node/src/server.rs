@@ -2,9 +2,11 @@
 
 use crate::services::limits::MESSAGE_BYTES_MAX;
 use crate::services::{
-    AdminService, ClusterService, DeskService, EventsService, RoutingService, Shared, SupervisorService,
+    AccessService, AdminService, ClusterService, DeskService, EventsService, RoutingService, Shared,
+    SupervisorService,
 };
 use futures::Stream;
+use proto::v1::access_server::AccessServer;
 use proto::v1::admin_server::AdminServer;
 use proto::v1::agent_desk_server::AgentDeskServer;
 use proto::v1::cluster_server::ClusterServer;
@@ -69,6 +71,7 @@ fn add_services(routes: Routes, shared: &Shared) -> Routes {
         SupervisorServer(SupervisorService),
         EventsServer(EventsService),
         ClusterServer(ClusterService),
+        AccessServer(AccessService),
     )
 }
 

@@ -1,10 +1,13 @@
 //! A node's server at an address: its services, health and reflection, until it is stopped.
 
 use crate::failure::{Failure, Kind};
+use crate::security::Security;
 use crate::server::{routes, serve_over};
 use crate::services::{
-    AdminService, ClusterService, DeskService, EventsService, RoutingService, Shared, SupervisorService,
+    AccessService, AdminService, ClusterService, DeskService, EventsService, RoutingService, Shared,
+    SupervisorService,
 };
+use proto::v1::access_server::AccessServer;
 use proto::v1::admin_server::AdminServer;
 use proto::v1::agent_desk_server::AgentDeskServer;
 use proto::v1::cluster_server::ClusterServer;
@@ -19,7 +22,6 @@ use tokio::sync::watch;
 use tokio::task::JoinHandle;
 use tokio_util::sync::CancellationToken;
 use tonic::service::Routes;
-use tonic::transport::server::TcpIncoming;
 use tonic_health::ServingStatus;
 use tonic_health::server::HealthReporter;
 
@@ -56,13 +58,18 @@ pub(crate) struct Serving {
 impl Serving {
     /// Starts all services, health, reflection and the peers' transport at one address. Each service says at once that
     /// it serves; the node as a whole, which is the service without a name, when [`Self::ready`] lets it.
-    pub(crate) async fn start(listener: TcpListener, shared: &Shared) -> Result<Self, Failure> {
+    pub(crate) async fn start(
+        listener: TcpListener,
+        shared: &Shared,
+        security: &Security,
+    ) -> Result<Self, Failure> {
         let (health, health_service) = tonic_health::server::health_reporter();
         let routes = add_reflection(routes(shared).add_service(health_service))?;
+        let routes = security.guard(routes, shared.engine.clone());
         health.set_service_status("", ServingStatus::NotServing).await;
         set_serving(&health).await;
         let stop = CancellationToken::new();
-        let incoming = TcpIncoming::from(listener).with_nodelay(Some(true));
+        let incoming = security.incoming(listener);
         let stopped = stop.clone().cancelled_owned();
         let server = serve_over(routes, incoming, stopped);
         Ok(Self { task: tokio::spawn(server), stop, health, readiness: None })
@@ -127,6 +134,7 @@ macro_rules! for_all_services {
         $health.$method::<SupervisorServer<SupervisorService>>().await;
         $health.$method::<EventsServer<EventsService>>().await;
         $health.$method::<ClusterServer<ClusterService>>().await;
+        $health.$method::<AccessServer<AccessService>>().await;
     };
 }
 

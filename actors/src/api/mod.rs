@@ -1,5 +1,6 @@
 //! What the node's services use.
 
+mod access;
 mod cluster;
 mod error;
 mod query;
@@ -7,6 +8,7 @@ mod session;
 mod too_old;
 mod watch;
 
+pub use access::{Act, Tokens};
 pub use cluster::{
     Account, AlarmNote, ClusterState, Figures, Joined, MoveProgress, MoveState, NodeStage, NodeState,
     PlacedDomain, Replica, ShardState,

@@ -141,7 +141,12 @@ impl Engine {
     }
 
     /// Has the meta group carry out what needs no answer but that it is done.
-    async fn decide(&self, id: RequestId, command: MetaCommand, deadline: Duration) -> Result<(), CallError> {
+    pub(super) async fn decide(
+        &self,
+        id: RequestId,
+        command: MetaCommand,
+        deadline: Duration,
+    ) -> Result<(), CallError> {
         let _permit = self.inner.admit(None)?;
         let asked = format!("{command:?}");
         match self.inner.meta(id, command, deadline).await? {

@@ -1,5 +1,6 @@
 //! The meta group: nodes, accounts, domains and where they are.
 
+mod access;
 mod machine;
 mod moves;
 pub(crate) mod released;

@@ -1,8 +1,9 @@
 //! The meta group's state: a small pure machine of its own.
 
+use super::access::Access;
 use super::moves::Moves;
 use crate::seeded::{Seeded, SeededBug};
-use crate::{Account, PlacedDomain};
+use crate::{Account, Act, PlacedDomain, Tokens};
 use consensus::{NODES_MAX, NodeId};
 use routing::requests::{Requests, Seen};
 use routing::{AccountId, DomainId, LogTime, Rejected, RequestId, ShardId, Span, level};
@@ -107,6 +108,16 @@ pub(crate) enum MetaCommand {
         node: NodeId,
         drained: bool,
     },
+    /// Tokens of an account, or of any, are no longer accepted.
+    Revoke {
+        account: Option<AccountId>,
+        tokens: Tokens,
+    },
+    /// An entry for the audit trail of an account, or of the cluster.
+    Record {
+        account: Option<AccountId>,
+        act: Act,
+    },
 }
 
 impl MetaCommand {
@@ -129,6 +140,7 @@ impl MetaCommand {
             | MetaCommand::PlaceMoved { .. }
             | MetaCommand::CancelMove { .. }
             | MetaCommand::EndMove { .. } | MetaCommand::Drain { .. } => level::RELEASED,
+            MetaCommand::Revoke { .. } | MetaCommand::Record { .. } => level::UNRELEASED,
         }
     }
 }
@@ -221,6 +233,8 @@ pub(crate) struct MetaState {
     pub(super) moves: Moves,
     /// Nodes that are to lead nothing.
     pub(super) drained: BTreeSet<NodeId>,
+    /// Revocations and audit trails.
+    pub(crate) access: Access,
     /// Index of the last entry it includes; none before the first. Part of where a snapshot stands.
     #[serde(skip)]
     pub(super) index: Option<u64>,
@@ -247,12 +261,12 @@ impl MetaState {
             Seen::Reused => return Err(Rejected::RequestIdReused),
             Seen::TooOld => return Err(Rejected::RequestTooOld { window_s: WINDOW.0 / 1_000_000 }),
         }
-        let outcome = self.carry_out(&command);
+        let outcome = self.carry_out(&command, wall_ms);
         self.requests.remember(id, command, now, outcome.clone());
         outcome
     }
 
-    fn carry_out(&mut self, command: &MetaCommand) -> MetaOutcome {
+    fn carry_out(&mut self, command: &MetaCommand, wall_ms: u64) -> MetaOutcome {
         if command.level() > self.levels.now {
             return Err(Rejected::Level { level: self.levels.now });
         }
@@ -301,7 +315,23 @@ impl MetaState {
             MetaCommand::CancelMove { domain } => self.cancel_move(*domain),
             MetaCommand::EndMove { domain, number } => self.end_move(*domain, *number),
             MetaCommand::Drain { node, drained } => self.drain(*node, *drained),
+            MetaCommand::Revoke { account, tokens } => {
+                account.map_or(Ok(()), |account| self.require(account))?;
+                self.access.revoke(*account, tokens, wall_ms).map(|()| MetaDone::Ok)
+            }
+            MetaCommand::Record { account, act } => {
+                account.map_or(Ok(()), |account| self.require(account))?;
+                self.access.record(*account, act, wall_ms);
+                Ok(MetaDone::Ok)
+            }
         }
+    }
+
+    fn require(&self, account: AccountId) -> Result<(), Rejected> {
+        if self.accounts.contains_key(&account) {
+            return Ok(());
+        }
+        Err(Rejected::Unknown { kind: "account".to_owned(), id: account.to_string() })
     }
 
     fn found(&mut self, members: &BTreeMap<NodeId, String>) -> MetaDone {
@@ -498,9 +528,7 @@ impl MetaState {
     }
 
     fn place_domain(&mut self, account: AccountId) -> MetaOutcome {
-        if !self.accounts.contains_key(&account) {
-            return Err(Rejected::Unknown { kind: "account".to_owned(), id: account.to_string() });
-        }
+        self.require(account)?;
         full("domains", self.domains.len(), DOMAINS_MAX)?;
         let Some((shard, count)) = self.per_shard.iter_mut().min_by_key(|(shard, count)| (**count, **shard))
         else {

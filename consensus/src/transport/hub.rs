@@ -125,6 +125,10 @@ impl Hub {
         self.members.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
+    pub(super) fn address_of(&self, member: NodeId) -> Option<String> {
+        self.members().dialled.get(&member).map(|dialled| dialled.address.clone())
+    }
+
     /// Keeps links with these members from now on, and with no others that were members before.
     pub fn set_members(self: &Arc<Self>, wanted: &BTreeMap<NodeId, String>) {
         let mut members = self.members();

@@ -2,6 +2,7 @@
 
 use super::codec::{FrameCodec, METHOD, SERVICE};
 use super::frame::Frame;
+use super::hello::Hello;
 use super::hub::Hub;
 use super::pipe::Pipe;
 use crate::api::NodeId;
@@ -12,6 +13,7 @@ use std::convert::Infallible;
 use std::sync::Arc;
 use std::task::{Context, Poll};
 use tonic::codegen::{Body, Service, StdError, http};
+use tonic::metadata::MetadataMap;
 use tonic::server::{Grpc, NamedService, StreamingService};
 use tonic::{Request, Response, Status, Streaming};
 
@@ -35,6 +37,14 @@ impl PeerService {
     /// Strangers are refused with what is wrong, which they are told too.
     pub async fn accept_pipe(&self, pipe: Pipe) -> Result<NodeId, String> {
         self.hub.accept_pipe(pipe).await
+    }
+
+    /// The address of the member that a peer's call claims to come from, for a check against its certificate. `None` for
+    /// a node that this one's log does not name yet, and for a call without an introduction, which is refused anyway.
+    #[must_use]
+    pub fn claimed_address(&self, headers: &http::HeaderMap) -> Option<String> {
+        let hello = Hello::read(&MetadataMap::from_headers(headers.clone())).ok()?;
+        self.hub.address_of(hello.node)
     }
 }
 

@@ -51,6 +51,8 @@ pub fn run(args: &Args) -> Result<(), Failure> {
             println!("  log         {} ({:?})", settings.log, settings.log_format);
             println!("  health      {}", settings.health.as_deref().unwrap_or("disabled"));
             println!("  otlp        {}", settings.otlp.as_deref().unwrap_or("none"));
+            println!("  tls         {}", settings.security.tls());
+            println!("  tokens      {}", settings.security.tokens());
             if let Some(web) = &settings.tier.web {
                 println!("  web         {web}, with {}", settings.tier.store(&settings.data));
             }

@@ -1,11 +1,14 @@
 //! One file per command.
 
+pub mod certs;
 pub mod config;
 pub mod ctl;
 pub mod demo;
+mod key_file;
 pub mod restore;
 pub mod serve;
 pub mod store;
 mod time_of_day;
+pub mod token;
 pub mod trial;
 pub mod web;

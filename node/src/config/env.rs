@@ -6,7 +6,13 @@ use super::{ConfigError, nearest};
 const PREFIX: &str = "CENTRALITA_";
 
 /// Names with the prefix that are not keys of a node but known all the same.
-const OTHERS: &[&str] = &["CENTRALITA_CONFIG", "CENTRALITA_TARGET", "CENTRALITA_ALLOW_TEST_FAULTS"];
+const OTHERS: &[&str] = &[
+    "CENTRALITA_CONFIG",
+    "CENTRALITA_TARGET",
+    "CENTRALITA_TOKEN",
+    "CENTRALITA_TOKEN_FILE",
+    "CENTRALITA_ALLOW_TEST_FAULTS",
+];
 
 /// Reads variables. Names that look like a misspelt key are refused; others with the prefix are
 /// somebody else's.
@@ -40,7 +46,8 @@ pub fn from_environment(variables: impl IntoIterator<Item = (String, String)>) -
 
 /// Short keys that came after the first release are exempt: it left names such as `CENTRALITA_DB` alone.
 fn is_slip(given: &str, meant: &str) -> bool {
-    !matches!(meant, "WEB" | "WEB_URL" | "STORE") && strsim::damerau_levenshtein(given, meant) <= 2
+    !matches!(meant, "TLS" | "TOKENS" | "LIMITS" | "WEB" | "WEB_URL" | "STORE")
+        && strsim::damerau_levenshtein(given, meant) <= 2
 }
 
 #[cfg(test)]

@@ -1,6 +1,6 @@
 //! One source of settings: each may be absent.
 
-use super::WebLayer;
+use super::{SecurityLayer, WebLayer};
 use crate::telemetry::Format;
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -54,6 +54,23 @@ pub const KEYS: &[Key] = &[
     Key {
         name: "otlp",
         about: "OTLP collector for traces and metrics, for example http://127.0.0.1:4317; default none",
+    },
+    Key {
+        name: "tls",
+        about: "TLS on every port: off, both or required; default required with tls_cert, else off",
+    },
+    Key { name: "tls_cert", about: "PEM file with the certificate and its chain; default none" },
+    Key { name: "tls_key", about: "PEM file with the certificate's private key; default none" },
+    Key { name: "tls_ca", about: "PEM file with the authorities of the nodes' certificates; default none" },
+    Key {
+        name: "tokens",
+        about: "tokens of callers: off, both or required; default required with token_keys, else off",
+    },
+    Key { name: "token_keys", about: "JWKS files or https addresses, separated by commas; default none" },
+    Key { name: "proxies", about: "networks of the proxies in front of the gRPC port; default none" },
+    Key {
+        name: "limits",
+        about: "limits of the gRPC port, as client_calls=500,account_streams=2000; default none while tokens are off",
     },
     Key { name: "web", about: "HOST:PORT of the pages and the API for apps; default disabled" },
     Key { name: "web_url", about: "address at which browsers reach the pages; required beyond loopback" },
@@ -118,6 +135,8 @@ pub struct Layer {
     pub log_format: Option<Format>,
     /// OTLP collector.
     pub otlp: Option<String>,
+    /// TLS, tokens and limits.
+    pub security: SecurityLayer,
     /// The web tier.
     pub tier: WebLayer,
 }
@@ -156,7 +175,7 @@ impl Layer {
             "log" => text_of(text).map(|log| self.log = Some(log)),
             "log_format" => format(text).map(|format| self.log_format = Some(format)),
             "otlp" => text_of(text).map(|otlp| self.otlp = Some(otlp)),
-            _ => return self.tier.set(key, text),
+            _ => return self.security.set(key, text).or_else(|| self.tier.set(key, text)),
         };
         Some(outcome)
     }
@@ -191,6 +210,7 @@ impl Layer {
             log: self.log.or(below.log),
             log_format: self.log_format.or(below.log_format),
             otlp: self.otlp.or(below.otlp),
+            security: self.security.over(below.security),
             tier: self.tier.over(below.tier),
         }
     }
@@ -271,7 +291,9 @@ mod tests {
             let good = match key.name {
                 "health" | "listen" | "advertise" | "web" => "127.0.0.1:0",
                 "web_url" => "https://example.com",
-                "web_proxies" | "webhook_networks" => "10.0.0.0/8, ::1",
+                "tls" | "tokens" => "both",
+                "limits" => "client_calls = 5, request_bytes=100,",
+                "proxies" | "web_proxies" | "webhook_networks" => "10.0.0.0/8, ::1",
                 "join" => "a:1,b:2",
                 "members" => "1=a:1, 2=b:2",
                 "node" | "shards" | "speed" | "bootstrap_expect" | "events_age_max_s" => "3",
@@ -306,6 +328,10 @@ mod tests {
             ("members", "a:1"),
             ("log_format", "xml"),
             ("data", ""),
+            ("tls", "true"),
+            ("limits", "calls=5"),
+            ("limits", "client_calls=0"),
+            ("limits", "request_bytes=5000000"),
         ] {
             assert!(matches!(layer.set(key, bad), Some(Err(_))), "{key} = {bad}");
         }

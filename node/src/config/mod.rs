@@ -5,6 +5,7 @@ mod env;
 mod file;
 mod layer;
 mod nearest;
+mod security;
 mod settings;
 mod web;
 
@@ -14,6 +15,7 @@ pub use file::{from_file, from_text};
 pub(crate) use layer::{EVENTS_BYTES_LEAST, STATE_BYTES_LEAST, address, age_s, member, zone};
 pub use layer::{KEYS, Key, Layer};
 pub use nearest::{is_meant, nearest};
+pub use security::SecurityLayer;
 pub use settings::{Said, Settings, resolve};
 
 /// A setting that cannot be used, with its place and what to do.

@@ -1,6 +1,6 @@
 //! What a node runs with, once all layers are put together.
 
-use super::{ConfigError, Layer, WebLayer};
+use super::{ConfigError, Layer, SecurityLayer, WebLayer};
 use crate::telemetry::Format;
 use actors::EventLimits;
 use routing::Span;
@@ -47,6 +47,8 @@ pub struct Settings {
     pub log_format: Format,
     /// OTLP collector.
     pub otlp: Option<String>,
+    /// TLS, tokens and limits.
+    pub security: SecurityLayer,
     /// The web tier.
     pub tier: WebLayer,
 }
@@ -67,6 +69,7 @@ pub struct Said {
 /// # Errors
 /// When the members do not name this node.
 pub fn resolve(layer: Layer) -> Result<Settings, ConfigError> {
+    layer.security.check()?;
     let said = Said { node: layer.node, shards: layer.shards, speed: layer.speed };
     let members = layer.members.unwrap_or_default();
     let node = layer.node.unwrap_or(1);
@@ -108,6 +111,7 @@ pub fn resolve(layer: Layer) -> Result<Settings, ConfigError> {
         log: layer.log.unwrap_or_else(|| "info".to_owned()),
         log_format: layer.log_format.unwrap_or_default(),
         otlp: layer.otlp,
+        security: layer.security,
         tier: layer.tier,
     })
 }

@@ -31,6 +31,12 @@ pub const REASONS: &[Reason] = &[
         remedy: "Make one UUIDv7 for each intent, and repeat it on retries.",
     },
     Reason {
+        name: "BAD_TOKEN",
+        codes: &[Code::Unauthenticated],
+        cause: "The token is malformed, altered, signed by an unknown key, for another cluster, or has unusable claims.",
+        remedy: "Get a token for this cluster, from a key in `token_keys`.",
+    },
+    Reason {
         name: "BEHIND",
         codes: &[Code::Unavailable],
         cause: "The node's replica has not reached the requested event. Metadata: `sequence`.",
@@ -77,6 +83,12 @@ pub const REASONS: &[Reason] = &[
         codes: &[Code::PermissionDenied],
         cause: "Fault injection is disabled at this node.",
         remedy: "Start a test node with `--allow-fault-injection`.",
+    },
+    Reason {
+        name: "FORBIDDEN",
+        codes: &[Code::PermissionDenied],
+        cause: "The token's role, or the certificate, does not allow this call.",
+        remedy: "Use a role from the access table.",
     },
     Reason {
         name: "FULL",
@@ -153,6 +165,12 @@ pub const REASONS: &[Reason] = &[
         remedy: "Wait, choose another agent, or enable the domain's `overdraft`.",
     },
     Reason {
+        name: "NO_CERTIFICATE",
+        codes: &[Code::Unauthenticated],
+        cause: "A call between nodes came without a certificate.",
+        remedy: "Start the node with `tls_cert`, `tls_key` and `tls_ca`.",
+    },
+    Reason {
         name: "NO_CLUSTER_YET",
         codes: &[Code::Unavailable],
         cause: "The node has not formed or joined a cluster yet.",
@@ -166,10 +184,22 @@ pub const REASONS: &[Reason] = &[
         remedy: "Open a new stream and send `Hello` at once.",
     },
     Reason {
+        name: "NO_KEYS_YET",
+        codes: &[Code::Unavailable],
+        cause: "A JWKS address has not answered since the node started.",
+        remedy: "Retry; check the address in `token_keys`.",
+    },
+    Reason {
         name: "NO_LEASE",
         codes: &[Code::FailedPrecondition],
         cause: "The agent has no live session.",
         remedy: "Open a session first.",
+    },
+    Reason {
+        name: "NO_TOKEN",
+        codes: &[Code::Unauthenticated],
+        cause: "The call has no token.",
+        remedy: "Send `authorization: Bearer TOKEN`.",
     },
     Reason {
         name: "OFFER_OVER",
@@ -190,6 +220,12 @@ pub const REASONS: &[Reason] = &[
         remedy: "Retry with the same request id: a command takes effect at most once.",
     },
     Reason {
+        name: "OUT_OF_SCOPE",
+        codes: &[Code::PermissionDenied],
+        cause: "An id is outside the token's account, domains, queues or agent, or does not exist.",
+        remedy: "Check the id, or use a wider token.",
+    },
+    Reason {
         name: "OVERLOADED",
         codes: &[Code::ResourceExhausted],
         cause: "The node, or the domain's share of it, has too many calls or streams. Nothing was changed.",
@@ -202,10 +238,22 @@ pub const REASONS: &[Reason] = &[
         remedy: "Read its alarm, then restore or replay the domain.",
     },
     Reason {
+        name: "RATE_LIMITED",
+        codes: &[Code::ResourceExhausted],
+        cause: "The client, account or address has reached a limit. Metadata: `limit`.",
+        remedy: "Retry after the given time, or raise the key `limits`.",
+    },
+    Reason {
         name: "REQUEST_ID_REUSED",
         codes: &[Code::AlreadyExists],
         cause: "The request id was already used for a different command.",
         remedy: "Make a new id for each intent.",
+    },
+    Reason {
+        name: "REQUEST_TOO_LARGE",
+        codes: &[Code::OutOfRange],
+        cause: "The request exceeds the limit `request_bytes`.",
+        remedy: "Send less.",
     },
     Reason {
         name: "REQUEST_TOO_OLD",
@@ -238,6 +286,18 @@ pub const REASONS: &[Reason] = &[
         codes: &[Code::FailedPrecondition],
         cause: "Another agent took the conversation first. Metadata: `agent`.",
         remedy: "Choose another conversation.",
+    },
+    Reason {
+        name: "TOKEN_EXPIRED",
+        codes: &[Code::Unauthenticated],
+        cause: "The token has expired.",
+        remedy: "Get a new token; resume streams with it.",
+    },
+    Reason {
+        name: "TOKEN_REVOKED",
+        codes: &[Code::Unauthenticated],
+        cause: "The token was revoked.",
+        remedy: "Get a new token.",
     },
     Reason {
         name: "TOO_SLOW",

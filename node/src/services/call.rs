@@ -46,7 +46,7 @@ struct About {
 /// What every service shares. Cheap to clone.
 #[derive(Clone)]
 pub struct Shared {
-    pub(super) engine: Engine,
+    pub(crate) engine: Engine,
     pub(super) sessions: Arc<Shares>,
     pub(super) submits: Arc<Shares>,
     pub(super) watches: Arc<Shares>,

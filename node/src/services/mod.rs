@@ -1,5 +1,6 @@
 //! The gRPC services of `centralita.v1`, one file each, over the engine.
 
+mod access;
 mod admin;
 mod admin_domains;
 mod call;
@@ -23,6 +24,7 @@ mod session_told;
 mod submit;
 mod supervisor;
 
+pub use self::access::AccessService;
 pub use admin::AdminService;
 pub use call::Shared;
 pub use cluster::{ClusterService, name_of};

@@ -17,6 +17,8 @@ pub struct Args {
     /// Nodes of the cluster as host:port, separated by commas.
     #[arg(long, value_name = "ADDR[,ADDR…]", value_delimiter = ',', required = true)]
     target: Vec<String>,
+    #[command(flatten)]
+    credentials: client::CredentialArgs,
 
     /// A trace of calls (docs/reference/trace-format.md).
     #[arg(long, value_name = "FILE", requires = "date", conflicts_with_all = ["profile", "agents"])]
@@ -137,6 +139,7 @@ fn workloads(args: &Args) -> anyhow::Result<Vec<Workload>> {
 async fn drive(args: &Args) -> anyhow::Result<()> {
     let options = Options {
         addresses: args.target.clone(),
+        credentials: args.credentials.load()?,
         speed: args.speed,
         seed: args.seed,
         threshold: span_of(args.threshold_s),

@@ -5,7 +5,6 @@ use super::target::Target;
 use crate::checker::model::{Answer, Asked, Outcome};
 use std::future::Future;
 use std::time::{Duration, Instant};
-use tonic::transport::Channel;
 use tonic::{Code, Status};
 use uuid::Uuid;
 
@@ -86,7 +85,7 @@ pub async fn settle<T, F>(
     asked: &Asked,
     request: Uuid,
     deadline: Instant,
-    attempt: impl Fn(Channel) -> F,
+    attempt: impl Fn(client::Link) -> F,
 ) -> Result<Settled<T>, Option<String>>
 where
     T: Answered,

@@ -6,7 +6,6 @@ use std::time::Duration;
 use tokio::sync::mpsc;
 use tokio_stream::wrappers::ReceiverStream;
 use tonic::Streaming;
-use tonic::transport::Channel;
 
 /// Messages on their way out; a desk that has more waits.
 const OUT_MAX: usize = 64;
@@ -19,7 +18,7 @@ pub(super) struct Link {
 }
 
 /// Opens a stream and says hello; `None` when there is no way.
-pub(super) async fn connect(channel: Channel, hello: v1::Hello) -> Option<Link> {
+pub(super) async fn connect(channel: client::Link, hello: v1::Hello) -> Option<Link> {
     let (out, requests) = mpsc::channel(OUT_MAX);
     let first = v1::DeskRequest { tag: 0, message: Some(v1::desk_request::Message::Hello(hello)) };
     out.send(first).await.ok()?;

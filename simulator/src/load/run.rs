@@ -31,6 +31,8 @@ pub struct Options {
     pub source: String,
     /// Nodes as `host:port`.
     pub addresses: Vec<String>,
+    /// For a closed cluster: an operator's, since the load makes its own account.
+    pub credentials: client::Credentials,
     /// Speed the caller expects; refused when the cluster runs at another.
     pub speed: Option<f64>,
     /// Decides which requests are repeated.
@@ -52,6 +54,7 @@ impl Default for Options {
         Self {
             source: "load".to_owned(),
             addresses: Vec::new(),
+            credentials: client::Credentials::default(),
             speed: None,
             seed: 1,
             threshold: Span::seconds(20),
@@ -117,7 +120,7 @@ impl Load {
             bail!("the workload has no calls: choose another date or profile");
         }
         let agents = workloads.iter().map(|workload| workload.agents.len()).sum();
-        let target = Arc::new(Target::new(&options.addresses, agents)?);
+        let target = Arc::new(Target::new(&options.addresses, agents, &options.credentials)?);
         let state = cluster(&target).await?;
         let speed = if state.speed > 0.0 { state.speed } else { 1.0 };
         if let Some(wanted) = options.speed.filter(|wanted| (wanted - speed).abs() > 1e-9) {

@@ -20,7 +20,6 @@ use std::fmt::Display;
 use std::future::Future;
 use std::str::FromStr;
 use std::time::{Duration, Instant};
-use tonic::transport;
 use uuid::Uuid;
 
 /// Time for one step of the set-up; a cluster that has just been started elects first.
@@ -45,7 +44,7 @@ fn parse<T: FromStr<Err: Display>>(text: &str) -> anyhow::Result<T> {
 }
 
 /// Repeats one step until it is answered. The closure must use the same request id each time.
-async fn step<T, F>(target: &Target, what: &str, call: impl Fn(transport::Channel) -> F) -> anyhow::Result<T>
+async fn step<T, F>(target: &Target, what: &str, call: impl Fn(client::Link) -> F) -> anyhow::Result<T>
 where
     F: Future<Output = Result<tonic::Response<T>, tonic::Status>>,
 {
@@ -302,7 +301,7 @@ async fn created<F>(
     target: &Target,
     what: &str,
     clock: &LogClock,
-    call: impl Fn(transport::Channel) -> F,
+    call: impl Fn(client::Link) -> F,
 ) -> anyhow::Result<String>
 where
     F: Future<Output = Result<tonic::Response<v1::Created>, tonic::Status>>,

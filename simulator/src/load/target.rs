@@ -1,9 +1,10 @@
 //! The cluster's addresses, and connections to them.
 
 use anyhow::{Context, bail};
+use client::{Credentials, Link};
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
-use tonic::transport::{Channel, Endpoint};
+use tonic::transport::Endpoint;
 
 /// Streams per connection: servers bound them, and one TCP connection bounds what flows.
 const STREAMS_PER_CONNECTION: usize = 64;
@@ -13,7 +14,7 @@ const STREAMS_PER_CONNECTION: usize = 64;
 pub struct Target {
     endpoints: Vec<Endpoint>,
     /// Per node.
-    connections: Vec<Vec<Channel>>,
+    connections: Vec<Vec<Link>>,
     next: AtomicUsize,
 }
 
@@ -23,7 +24,7 @@ impl Target {
     ///
     /// # Errors
     /// An address that is none, or no address at all.
-    pub fn new(addresses: &[String], streams: usize) -> anyhow::Result<Self> {
+    pub fn new(addresses: &[String], streams: usize, credentials: &Credentials) -> anyhow::Result<Self> {
         if addresses.is_empty() {
             bail!("no address: give at least one node as host:port");
         }
@@ -40,8 +41,10 @@ impl Target {
             endpoints.push(endpoint);
         }
         let each = streams.div_ceil(addresses.len()).div_ceil(STREAMS_PER_CONNECTION).max(1);
-        let connections =
-            endpoints.iter().map(|endpoint| (0..=each).map(|_| endpoint.connect_lazy()).collect()).collect();
+        let connections = endpoints
+            .iter()
+            .map(|endpoint| (0..=each).map(|_| credentials.token.on(credentials.lazy(endpoint))).collect())
+            .collect();
         Ok(Self { endpoints, connections, next: AtomicUsize::new(0) })
     }
 
@@ -53,14 +56,14 @@ impl Target {
 
     /// The next node in turn, for a single call: the first connection of each is theirs.
     #[must_use]
-    pub fn call(&self) -> Channel {
+    pub fn call(&self) -> Link {
         let node = self.next.fetch_add(1, Ordering::Relaxed) % self.endpoints.len();
         self.connections[node][0].clone()
     }
 
     /// A connection for the stream with this number, `attempt` nodes further on.
     #[must_use]
-    pub fn stream(&self, number: usize, attempt: usize) -> Channel {
+    pub fn stream(&self, number: usize, attempt: usize) -> Link {
         let node = (number + attempt) % self.endpoints.len();
         let of_node = &self.connections[node][1..];
         let index = number / self.endpoints.len() % of_node.len().max(1);

@@ -2,6 +2,7 @@
 
 use crate::failure::{Failure, Kind};
 use crate::terminal;
+use client::{Credentials, Link};
 use futures::future::LocalBoxFuture;
 use proto::v1;
 use std::cell::{Cell, RefCell};
@@ -9,7 +10,7 @@ use std::error::Error;
 use std::future::Future;
 use std::time::Duration;
 use tokio::time::{Instant, timeout};
-use tonic::transport::{Channel, Endpoint};
+use tonic::transport::Endpoint;
 use tonic::{Code, Response, Status};
 use tonic_types::StatusExt;
 
@@ -27,6 +28,7 @@ const TRY_FOR: Duration = Duration::from_secs(10);
 /// A connected client.
 pub(super) struct Client {
     targets: Vec<String>,
+    credentials: Credentials,
     asked: RefCell<Asked>,
 }
 
@@ -34,7 +36,7 @@ pub(super) struct Client {
 struct Asked {
     /// Its place among the targets.
     place: usize,
-    channel: Channel,
+    channel: Link,
 }
 
 /// What happens to a call when its node falls silent.
@@ -50,14 +52,15 @@ type Attempt<'a> = LocalBoxFuture<'a, Result<(), Status>>;
 
 impl Client {
     /// Connects to the first target that answers.
-    pub(super) async fn connect(targets: &str) -> Result<Self, Failure> {
+    pub(super) async fn connect(targets: &str, credentials: Credentials) -> Result<Self, Failure> {
         let targets: Vec<String> = targets.split(',').map(|target| target.trim().to_owned()).collect();
+        let credentials = credentials.for_addresses(&targets);
         let mut tried = Vec::new();
         for (place, target) in targets.iter().enumerate() {
-            match connect(target).await {
+            match connect(target, &credentials).await {
                 Ok(channel) => {
                     let asked = RefCell::new(Asked { place, channel });
-                    return Ok(Self { targets, asked });
+                    return Ok(Self { targets, credentials, asked });
                 }
                 Err(error) => tried.push(format!("{target}: {error}")),
             }
@@ -65,8 +68,13 @@ impl Client {
         Err(nobody(&tried))
     }
 
+    /// Connects to another node with the same credentials.
+    pub(super) async fn at(&self, address: &str) -> Result<Self, Failure> {
+        Self::connect(address, self.credentials.clone()).await
+    }
+
     /// To make services' clients of, for each try anew: the node may be another one by then.
-    pub(super) fn channel(&self) -> Channel {
+    pub(super) fn channel(&self) -> Link {
         self.asked.borrow().channel.clone()
     }
 
@@ -159,7 +167,7 @@ impl Client {
     async fn go_on(&self, tried: &mut Vec<String>) -> Result<(), Failure> {
         while tried.len() < self.targets.len() {
             let place = (self.asked.borrow().place + 1) % self.targets.len();
-            let connected = connect(&self.targets[place]).await;
+            let connected = connect(&self.targets[place], &self.credentials).await;
             let mut asked = self.asked.borrow_mut();
             asked.place = place;
             match connected {
@@ -176,10 +184,10 @@ impl Client {
 
 fn nobody(tried: &[String]) -> Failure {
     Failure::new(Kind::Unreachable, format!("no node answers ({})", tried.join("; ")))
-        .remedy("start one with `centralita serve`, or name a running one with --target HOST:PORT")
+        .remedy("start one with `centralita serve`, or name a running one with --target HOST:PORT; a node with TLS needs --tls-ca FILE")
 }
 
-async fn connect(target: &str) -> Result<Channel, String> {
+async fn connect(target: &str, credentials: &Credentials) -> Result<Link, String> {
     let url = if target.contains("://") { target.to_owned() } else { format!("http://{target}") };
     let endpoint = Endpoint::from_shared(url).map_err(|_| "is not HOST:PORT".to_owned())?;
     let endpoint = endpoint
@@ -187,7 +195,7 @@ async fn connect(target: &str) -> Result<Channel, String> {
         .http2_keep_alive_interval(PING_EVERY)
         .keep_alive_timeout(PONG_MAX)
         .keep_alive_while_idle(true);
-    endpoint.connect().await.map_err(|error| cause(&error))
+    credentials.connect(&endpoint).await.map_err(|error| cause(&error))
 }
 
 /// The last error of the chain: what the operating system or the connection said.

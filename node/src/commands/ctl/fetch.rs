@@ -64,7 +64,7 @@ pub(super) async fn leader_of(client: &Client, shard: u32) -> Result<Client, Fai
         let message = format!("shard {shard} has no leader now");
         return Err(Failure::new(Kind::Unreachable, message).remedy("try again in a second"));
     };
-    Client::connect(&node.address).await
+    client.at(&node.address).await
 }
 
 async fn write(client: &Client, request: v1::ExportLogRequest, part: &Path) -> Result<(), Failure> {

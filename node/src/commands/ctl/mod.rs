@@ -1,6 +1,7 @@
 //! `ctl`: operates a running cluster from the shell.
 
 mod abandon;
+mod access;
 mod act;
 mod backup;
 mod callback;
@@ -103,10 +104,12 @@ pub struct Args {
     /// Node addresses, separated by commas; the first that answers is used.
     #[arg(long, env = "CENTRALITA_TARGET", default_value = "127.0.0.1:7400", global = true)]
     target: String,
+    #[command(flatten)]
+    credentials: ::client::CredentialArgs,
     /// Print JSON instead of tables.
     #[arg(long, global = true)]
     json: bool,
-    /// Supervisor name to record in events.
+    /// Supervisor name to record in events; a token's name replaces it.
     #[arg(long = "as", value_name = "NAME", env = "USER", default_value = "ctl", global = true)]
     supervisor: String,
     /// What to do.
@@ -284,6 +287,15 @@ enum Command {
     /// Show or set a queue's opening hours.
     #[command(after_help = hours::EXAMPLES)]
     Hours(hours::Hours),
+    /// Revoke a token, or all tokens of a name.
+    #[command(after_help = "Example: centralita ctl revoke --account acct_1 --name ivr")]
+    Revoke(access::Revoke),
+    /// List revoked tokens.
+    #[command(after_help = "Example: centralita ctl revocations --account acct_1")]
+    Revocations(access::Account),
+    /// Show the audit trail of the cluster or of an account.
+    #[command(after_help = "Example: centralita ctl audit")]
+    Audit(access::Account),
 }
 
 /// Carries the command out.
@@ -291,7 +303,7 @@ enum Command {
 /// # Errors
 /// When no node answers or the cluster refuses.
 pub async fn run(args: Args) -> Result<(), Failure> {
-    let client = Client::connect(&args.target).await?;
+    let client = Client::connect(&args.target, args.credentials.load()?).await?;
     let out = Output { json: args.json };
     let by = args.supervisor;
     let client = &client;
@@ -349,6 +361,9 @@ pub async fn run(args: Args) -> Result<(), Failure> {
         Command::Schedule(schedule) => Box::pin(schedule.run(client, out, by)),
         Command::Schedules(schedules) => Box::pin(schedules.run(client, out)),
         Command::Hours(hours) => Box::pin(hours.run(client, out, by)),
+        Command::Revoke(revoke) => Box::pin(revoke.run(client, out)),
+        Command::Revocations(of) => Box::pin(of.revocations(client, out)),
+        Command::Audit(of) => Box::pin(of.audit(client, out)),
     };
     done.await
 }

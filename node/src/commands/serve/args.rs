@@ -24,6 +24,9 @@ Examples:
   From a file, with one setting changed:
     centralita serve --config centralita.toml --log debug
 
+On more than one machine, add --tls-cert, --tls-key, --tls-ca and --token-keys to each: see
+`centralita certs --help`.
+
 Flags override the environment (CENTRALITA_ and the key in capitals), which overrides the
 file. `centralita config keys` lists every key. When the node serves, it prints one line of JSON on
 stdout: {\"ready\":true,\"address\":…}. SIGINT, SIGTERM and SIGHUP stop it gracefully.";
@@ -89,6 +92,9 @@ pub struct Args {
     /// An OTLP collector for traces and metrics, for example http://127.0.0.1:4317 [default: none].
     #[arg(long, value_name = "ENDPOINT")]
     pub otlp: Option<String>,
+    /// TLS, tokens and limits.
+    #[command(flatten)]
+    pub security: crate::config::SecurityLayer,
     /// The web tier.
     #[command(flatten)]
     pub tier: crate::config::WebLayer,
@@ -148,6 +154,7 @@ impl Args {
             log: self.log,
             log_format: self.log_format,
             otlp: self.otlp,
+            security: self.security,
             tier: self.tier,
         };
         for (id, address) in self.members {

@@ -15,13 +15,14 @@ pub(in crate::commands) use signals::Signals;
 
 use crate::config::Settings;
 use crate::failure::{Failure, Kind};
+use crate::security::Security;
 use crate::services::Shared;
 use crate::serving::{self, Serving};
 use crate::telemetry::{self, Telemetry};
 use crate::world::{SystemClock, SystemEntropy};
 use actors::{Engine, EngineConfig, StartError};
 use birth::Belongs;
-use consensus::{Config, NodeId, TcpDial, World};
+use consensus::{Config, NodeId, World};
 use faults::Faults;
 
 use std::collections::BTreeMap;
@@ -63,14 +64,17 @@ async fn serve(
     example: Option<u32>,
     telemetry: &mut Telemetry,
 ) -> Result<(), Failure> {
+    let security = Security::load(settings)?;
     let mut signals = Signals::listen(parent)?;
     let listener = serving::listen(&settings.listen).await?;
     let address =
         listener.local_addr().map_err(|error| Failure::new(Kind::Listen, format!("no address: {error}")))?;
     let reached = reached_at(settings, address)?;
     let readiness = crate::health::start(settings).await?;
+    security.check_node(settings.members.get(&settings.node).unwrap_or(&reached))?;
+    security.warn_if_open(address);
     let belongs = tokio::select! {
-        belongs = birth::settle(settings, &listener, &reached, faults.level()) => belongs?,
+        belongs = birth::settle(settings, &security, &listener, &reached, faults.level()) => belongs?,
         signal = signals.next() => {
             tracing::info!(signal, "stopped while it waited for a cluster");
             return Ok(());
@@ -79,10 +83,10 @@ async fn serve(
     let config = configure(settings, belongs, reached);
     let node = config.node;
     telemetry.export_as(&instance(&config.cluster_id, node));
-    let engine = start(settings, faults, config, address).await?;
+    let engine = start(settings, &security, faults, config, address).await?;
     let stopping = CancellationToken::new();
     let shared = Shared::new(engine.clone(), stopping.clone(), faults.allow_injection);
-    let mut serving = Serving::start(listener, &shared).await?;
+    let mut serving = Serving::start(listener, &shared, &security).await?;
     serving.ready(caught_up::caught_up(engine.clone()), quorum::watch(engine.clone()), readiness.clone());
     let web = match announce(settings, node, address, example).await {
         Ok(web) => web,
@@ -223,6 +227,7 @@ fn configure(settings: &Settings, belongs: Option<Belongs>, reached: String) -> 
 
 async fn start(
     settings: &Settings,
+    security: &Security,
     faults: &Faults,
     mut config: Config,
     address: SocketAddr,
@@ -236,7 +241,7 @@ async fn start(
         disk: disk::open(faults).map_err(|error| {
             Failure::new(Kind::Data, format!("the disk's thread does not start: {error}"))
         })?,
-        dial: Arc::new(TcpDial),
+        dial: Arc::new(security.clone()),
     };
     let engine = EngineConfig {
         allow_panic: faults.allow_injection,

@@ -48,7 +48,7 @@ impl<'a> Progress<'a> {
 
     async fn connect_other(&self, node: u64) -> Option<Client> {
         for other in self.last.nodes.iter().filter(|other| other.id != node && other.reachable) {
-            if let Ok(client) = Client::connect(&other.address).await {
+            if let Ok(client) = self.asked.at(&other.address).await {
                 return Some(client);
             }
         }
@@ -91,7 +91,7 @@ impl<'a> Progress<'a> {
     /// # Errors
     /// When time is over.
     pub(super) async fn until_silent(&self, node: u64, address: &str) -> Result<(), Failure> {
-        while Client::connect(address).await.is_ok() {
+        while self.asked.at(address).await.is_ok() {
             if Instant::now() >= self.until {
                 let message = format!("node {node} has left the cluster, but something answers at {address}");
                 return Err(Failure::new(Kind::Other, message).remedy("look at its process there"));

@@ -2,7 +2,10 @@
 
 use super::record::{Belongs, Record};
 use crate::failure::{Failure, Kind};
-use consensus::NodeId;
+use crate::security::Security;
+use consensus::{Dial, NodeId};
+use futures::TryFutureExt;
+use hyper_util::rt::TokioIo;
 use proto::v1;
 use proto::v1::cluster_client::ClusterClient;
 use std::time::Duration;
@@ -32,6 +35,7 @@ pub(super) enum Error {
 /// Asks `target`. `founding`: a node that has no cluster may found one together with this.
 pub(super) async fn once(
     target: &str,
+    security: &Security,
     cluster: &str,
     record: &Record,
     founding: bool,
@@ -39,8 +43,11 @@ pub(super) async fn once(
 ) -> Result<Asked, Error> {
     let endpoint = Endpoint::from_shared(format!("http://{target}"))
         .map_err(|error| never(Kind::Config, format!("--join {target}: {error}")))?;
-    let channel = endpoint.connect_timeout(CONNECT_MAX).connect().await;
-    let channel = channel.map_err(|error| Error::Again(error.to_string()))?;
+    let (security, address) = (security.clone(), target.to_owned());
+    let connector = tower::service_fn(move |_| security.dial(address.clone()).map_ok(TokioIo::new));
+    let channel = endpoint.connect_timeout(CONNECT_MAX).connect_with_connector(connector).await;
+    let channel =
+        channel.map_err(|error| Error::Again(anyhow::Error::new(error).root_cause().to_string()))?;
     let nonce = record.nonce.to_be_bytes().to_vec();
     if founding {
         let from = v1::Candidate { nonce: nonce.clone(), address: record.address.clone() };

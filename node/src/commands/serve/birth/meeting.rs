@@ -7,6 +7,7 @@
 
 use crate::failure::{Failure, Kind};
 use crate::problem::Problem;
+use crate::security::Security;
 use crate::services::Answers;
 use consensus::NODES_MAX;
 use proto::v1;
@@ -18,8 +19,8 @@ use tokio::net::TcpListener;
 use tokio::task::JoinHandle;
 use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
+use tonic::service::Routes;
 use tonic::transport::Server;
-use tonic::transport::server::TcpIncoming;
 use tonic::{Code, Request, Response, Status};
 
 /// Who was not heard of for this long is not there.
@@ -109,7 +110,7 @@ impl Meeting {
     }
 
     /// Answers at the node's address until it is stopped; the listener can be used after.
-    pub(super) fn serve(&self, listener: &TcpListener) -> Result<Serving, Failure> {
+    pub(super) fn serve(&self, listener: &TcpListener, security: &Security) -> Result<Serving, Failure> {
         let clone = || -> std::io::Result<TcpListener> {
             let socket = std::os::fd::AsFd::as_fd(listener).try_clone_to_owned()?;
             TcpListener::from_std(std::net::TcpListener::from(socket))
@@ -118,8 +119,8 @@ impl Meeting {
             clone().map_err(|error| Failure::new(Kind::Listen, format!("the listener: {error}")))?;
         let stop = CancellationToken::new();
         let server = Server::builder()
-            .add_service(ClusterServer::new(self.clone()))
-            .serve_with_incoming_shutdown(TcpIncoming::from(listener), stop.clone().cancelled_owned());
+            .add_routes(security.guard_meeting(Routes::new(ClusterServer::new(self.clone()))))
+            .serve_with_incoming_shutdown(security.incoming(listener), stop.clone().cancelled_owned());
         Ok(Serving { task: tokio::spawn(server), stop })
     }
 

@@ -11,6 +11,7 @@ pub(in crate::commands) use restored::{Restored, UNFINISHED};
 
 use crate::config::{Said, Settings};
 use crate::failure::{Failure, Kind};
+use crate::security::Security;
 use crate::world::SystemEntropy;
 use ask::Asked;
 use consensus::{Entropy, NODES_MAX, NodeId};
@@ -38,6 +39,7 @@ fn draw() -> u128 {
 /// When the folder is another's, or the cluster refuses for good.
 pub(super) async fn settle(
     settings: &Settings,
+    security: &Security,
     listener: &TcpListener,
     address: &str,
     level: u32,
@@ -64,8 +66,11 @@ pub(super) async fn settle(
     let mut record = known.unwrap_or_else(|| Record { nonce: draw(), address: String::new(), belongs: None });
     record.address = address.to_owned();
     record.save(folder)?;
-    let belongs =
-        if alone { found(settings, address) } else { wait(settings, &record, listener, level).await? };
+    let belongs = if alone {
+        found(settings, address)
+    } else {
+        wait(settings, security, &record, listener, level).await?
+    };
     agree(settings, &belongs)?;
     tracing::info!(cluster = %belongs.cluster, node = %belongs.node, founder = belongs.founder, "belongs");
     record.belongs = Some(belongs.clone());
@@ -129,23 +134,27 @@ fn found(settings: &Settings, address: &str) -> Belongs {
 /// Asks around until there is a cluster to belong to.
 async fn wait(
     settings: &Settings,
+    security: &Security,
     record: &Record,
     listener: &TcpListener,
     level: u32,
 ) -> Result<Belongs, Failure> {
     let meeting = Meeting::new(&settings.cluster, record.nonce, &record.address);
-    let server = meeting.serve(listener)?;
+    let server = meeting.serve(listener, security)?;
     let mut round = 0;
     let belongs = loop {
         let mut joined = None;
         for target in targets(settings, &meeting, &record.address) {
             let founding = settings.bootstrap_expect.is_some();
-            match ask::once(&target, &settings.cluster, record, founding, level).await {
+            match ask::once(&target, security, &settings.cluster, record, founding, level).await {
                 Ok(Asked::Joined(belongs)) => {
                     joined = Some(belongs);
                     break;
                 }
                 Ok(Asked::Met(seen)) => meeting.met(&seen),
+                Err(ask::Error::Again(why)) if round % SAY_EVERY == 0 => {
+                    tracing::info!(target, why, "not yet")
+                }
                 Err(ask::Error::Again(why)) => tracing::debug!(target, why, "not yet"),
                 Err(ask::Error::Never(failure)) => {
                     server.stop().await;
