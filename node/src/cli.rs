@@ -1,6 +1,6 @@
 //! The command line of `centralita`.
 
-use crate::commands::{certs, config, ctl, demo, restore, serve, store, token, trial, web};
+use crate::commands::{certs, config, ctl, demo, doctor, restore, serve, store, token, trial, web};
 use crate::failure::{EXIT_CODES, Failure, Kind};
 use clap::{Parser, Subcommand};
 
@@ -32,6 +32,8 @@ pub enum Command {
     Certs(certs::Args),
     /// Make signing keys and tokens.
     Token(token::Args),
+    /// Check disk, clock, limits, certificates, peers and versions.
+    Doctor(doctor::Args),
     /// Operate a running cluster.
     Ctl(Box<ctl::Args>),
     /// Restore a cluster from a backup.
@@ -63,6 +65,7 @@ impl Cli {
             Command::Config(args) => config::run(&args),
             Command::Certs(args) => certs::run(&args),
             Command::Token(args) => token::run(args),
+            Command::Doctor(args) => doctor::run(args).await,
             Command::Ctl(args) => ctl::run(*args).await,
             Command::Restore(args) => restore::run(args).await,
         }

@@ -15,6 +15,8 @@ pub mod demo;
 pub mod failure;
 #[cfg(feature = "binary")]
 mod health;
+#[cfg(feature = "binary")]
+mod metrics;
 pub mod normal_form;
 pub mod pipe;
 pub mod problem;

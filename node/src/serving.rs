@@ -71,7 +71,7 @@ impl Serving {
         let stop = CancellationToken::new();
         let incoming = security.incoming(listener);
         let stopped = stop.clone().cancelled_owned();
-        let server = serve_over(routes, incoming, stopped);
+        let server = serve_over(crate::metrics::calls::measured(routes), incoming, stopped);
         Ok(Self { task: tokio::spawn(server), stop, health, readiness: None })
     }
 

@@ -12,6 +12,7 @@ mod crash;
 mod ctl;
 mod demo;
 mod devices;
+mod doctor;
 mod drain;
 mod event_types;
 mod expected_wait;
@@ -23,6 +24,7 @@ mod handling;
 mod harness;
 mod hours;
 mod large_state;
+mod monitoring;
 mod moves;
 #[cfg(feature = "object-store")]
 mod object_store;

@@ -4,6 +4,7 @@ pub mod certs;
 pub mod config;
 pub mod ctl;
 pub mod demo;
+pub mod doctor;
 mod key_file;
 pub mod restore;
 pub mod serve;

@@ -44,9 +44,12 @@ pub struct Args {
 /// See [`Failure`].
 pub async fn run(Args { cluster, config, data, tier, health, log }: Args) -> Result<(), Failure> {
     let settings = serve::Args { config, data, tier, health, log, ..Default::default() }.settings()?;
-    let telemetry = serve::start_telemetry(&settings)?;
+    let mut telemetry = serve::start_telemetry(&settings)?;
     let mut signals = Signals::listen(None)?;
-    let readiness = crate::health::start(&settings).await?;
+    let security = crate::security::Security::load(&settings)?;
+    let readiness = crate::health::start(&settings, &security).await?.readiness.clone();
+    telemetry.export_as(&format!("{}-web-{}", settings.cluster, uuid::Uuid::now_v7()));
+    crate::metrics::process::observe(settings.data.clone(), security.clone());
     let web = start(&settings, cluster).await?;
     say_setup_link(&web).await?;
     println!(

@@ -1,13 +1,29 @@
 //! The health port: `/livez`, `/readyz` and `/metrics` over HTTP.
 
+mod scrape;
+
 use crate::config::Settings;
 use crate::failure::{Failure, Kind};
-use axum::Router;
-use axum::http::StatusCode;
-use axum::routing::get;
-use std::sync::Arc;
+use crate::security::Security;
+use access::Mode;
+use access::tls::{self, Acceptor, Connection};
+use actors::Engine;
+use axum::http::{HeaderMap, StatusCode};
+use axum::response::{IntoResponse, Response};
+use futures::StreamExt;
+use hyper::server::conn::http1;
+use hyper_util::rt::TokioIo;
+use std::convert::Infallible;
 use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, OnceLock};
+use std::time::Duration;
 use tokio::net::TcpListener;
+
+const CONNECTIONS_MAX: usize = 1_024;
+const CONNECTIONS_PER_ADDRESS_MAX: u32 = 64;
+/// A connection carries one request, within this time.
+const REQUEST_MAX: Duration = Duration::from_secs(10);
+const HEADER_BYTES_MAX: usize = 32 << 10;
 
 /// Whether the process should be given work. Clones share the answer.
 #[derive(Debug, Clone, Default)]
@@ -17,25 +33,61 @@ impl Readiness {
     pub(crate) fn set(&self, ready: bool) {
         self.0.store(ready, Ordering::Relaxed);
     }
+}
 
-    pub(crate) fn get(&self) -> bool {
-        self.0.load(Ordering::Relaxed)
-    }
+/// The state behind the port.
+pub(crate) struct Health {
+    pub(crate) readiness: Readiness,
+    /// Knows the revoked tokens. A tier without a node has none.
+    pub(crate) engine: OnceLock<Engine>,
+    security: Security,
 }
 
 /// Serves the port until the process ends, if it is enabled.
-pub(crate) async fn start(settings: &Settings) -> Result<Readiness, Failure> {
-    let readiness = Readiness::default();
-    let Some(address) = &settings.health else { return Ok(readiness) };
+pub(crate) async fn start(settings: &Settings, security: &Security) -> Result<Arc<Health>, Failure> {
+    let health = Arc::new(Health {
+        readiness: Readiness::default(),
+        engine: OnceLock::new(),
+        security: security.clone(),
+    });
+    let Some(address) = &settings.health else { return Ok(health) };
     let listener = TcpListener::bind(address).await.map_err(|error| {
         Failure::new(Kind::Listen, format!("cannot listen at {address}: {error}"))
             .remedy("choose another address with --health HOST:PORT")
     })?;
-    let ready = readiness.clone();
-    let ready = move || {
-        std::future::ready(if ready.get() { StatusCode::OK } else { StatusCode::SERVICE_UNAVAILABLE })
-    };
-    let routes = Router::new().route("/livez", get(async || "ok\n")).route("/readyz", get(ready));
-    tokio::spawn(axum::serve(listener, routes).into_future());
-    Ok(readiness)
+    // Probes work without TLS in every mode.
+    let mode = if security.tls == Mode::Off { Mode::Off } else { Mode::Both };
+    let port =
+        Acceptor { mode, per_address: Some(CONNECTIONS_PER_ADDRESS_MAX), ..security.acceptor(tls::HTTP_1) };
+    let served = health.clone();
+    tokio::spawn(
+        port.incoming(listener).for_each_concurrent(CONNECTIONS_MAX, move |one| served.clone().serve(one)),
+    );
+    Ok(health)
+}
+
+impl Health {
+    async fn serve(self: Arc<Self>, connection: Connection) {
+        let encrypted = connection.peer.encrypted;
+        let service = hyper::service::service_fn(move |request: hyper::Request<hyper::body::Incoming>| {
+            let (health, (head, _)) = (self.clone(), request.into_parts());
+            async move { Ok::<_, Infallible>(health.answer(head.uri.path(), &head.headers, encrypted).await) }
+        });
+        let serving = http1::Builder::new()
+            .keep_alive(false)
+            .max_buf_size(HEADER_BYTES_MAX)
+            .serve_connection(TokioIo::new(connection), service);
+        // A failed connection concerns its caller alone.
+        let _ = tokio::time::timeout(REQUEST_MAX, serving).await;
+    }
+
+    async fn answer(&self, path: &str, headers: &HeaderMap, encrypted: bool) -> Response {
+        match path {
+            "/livez" => "ok\n".into_response(),
+            "/readyz" if self.readiness.0.load(Ordering::Relaxed) => "ready\n".into_response(),
+            "/readyz" => (StatusCode::SERVICE_UNAVAILABLE, "not ready\n").into_response(),
+            "/metrics" => self.scrape(headers, encrypted).await,
+            _ => (StatusCode::NOT_FOUND, "use /livez, /readyz or /metrics\n").into_response(),
+        }
+    }
 }

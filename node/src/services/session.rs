@@ -152,7 +152,7 @@ impl Desk {
             .instrument(span.clone())
             .await
             .map_err(Problem::from)
-            .inspect_err(|problem| telemetry::note_problem(&span, problem))?;
+            .inspect_err(|problem| telemetry::note_stream_problem(&span, problem))?;
         let out = Out { out: out.out.clone(), cursor: 0, at_us: 0 };
         let (in_flight, told) = (InFlight::new(), Told::default());
         let mut desk = Desk { engine, inbound, messages, handle, in_flight, out, told };
@@ -197,6 +197,7 @@ impl Desk {
         match message {
             SessionMessage::Welcome(view) => self.welcome(&view).await?,
             SessionMessage::Event(event) => {
+                let _span = telemetry::desk_span(&event, self.handle.agent());
                 self.out.cursor = event.sequence.0;
                 self.out.at_us = event.at.0;
                 self.told.note(&event.kind);
@@ -254,7 +255,7 @@ impl Desk {
                             }),
                             Err(error) => {
                                 let problem = Problem::from(error);
-                                telemetry::note_problem(&span, &problem);
+                                telemetry::note_stream_problem(&span, &problem);
                                 Err(problem)
                             }
                         },

@@ -125,7 +125,7 @@ async fn answer(engine: Engine, forgotten: Forgotten, request: v1::SubmitRequest
         Ok(outcome) => outcome,
         Err(problem) => {
             let problem = forgotten.explain(problem, until).await;
-            telemetry::note_problem(&span, &problem);
+            telemetry::note_stream_problem(&span, &problem);
             Outcome::Failure(problem.failure())
         }
     };

@@ -4,12 +4,20 @@
 //! INFO is the life of the node; a call that was refused is DEBUG, since it is the caller's news.
 
 #[cfg(feature = "binary")]
+pub(crate) mod conversation;
+#[cfg(feature = "binary")]
 mod metadata;
+#[cfg(feature = "binary")]
+mod meters;
+#[cfg(feature = "binary")]
+mod patient;
 #[cfg(feature = "binary")]
 mod setup;
 #[cfg(feature = "binary")]
 mod traces;
 
+#[cfg(feature = "binary")]
+pub(crate) use meters::{is_measured, scrape};
 #[cfg(feature = "binary")]
 pub use setup::{Format, Settings, SetupError, Telemetry, start};
 
@@ -57,6 +65,21 @@ pub(crate) fn stream_span(method: &'static str) -> Span {
         rpc.system = "grpc",
         reason = field::Empty,
     )
+}
+
+/// The span of an event's way into a desk's stream, in its conversation's trace.
+pub(crate) fn desk_span(event: &routing::Event, agent: routing::AgentId) -> Span {
+    let routing::event::Subject::Conversation(conversation) = event.kind.subject(event.domain) else {
+        return Span::none();
+    };
+    tracing::debug_span!(target: "conversation", "desk.notify", %conversation, %agent, sequence = event.sequence.0)
+}
+
+/// As [`note_problem`], inside a stream, where the layer that counts refusals does not see it.
+pub(crate) fn note_stream_problem(span: &Span, problem: &Problem) {
+    #[cfg(feature = "binary")]
+    crate::metrics::calls::refused(problem.reason);
+    note_problem(span, problem);
 }
 
 /// Notes in a call's span why it has no result.

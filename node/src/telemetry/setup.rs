@@ -1,8 +1,10 @@
 //! Where logs and traces go: stderr always, an OTLP collector if one is named.
 
 use super::traces::Traces;
+use opentelemetry_sdk::metrics::SdkMeterProvider;
 use std::io::{IsTerminal, stderr};
 use tracing::level_filters::LevelFilter;
+use tracing_subscriber::filter::Targets;
 use tracing_subscriber::layer::SubscriberExt;
 use tracing_subscriber::util::{SubscriberInitExt, TryInitError};
 use tracing_subscriber::{EnvFilter, Layer, fmt};
@@ -26,6 +28,10 @@ pub struct Settings {
     pub format: Format,
     /// An OTLP collector's gRPC endpoint, for example `http://127.0.0.1:4317`. None: as OpenTelemetry's variables say.
     pub otlp: Option<String>,
+    /// The cluster's name, a part of its conversations' trace ids.
+    pub cluster: String,
+    /// Whether the health port serves metrics.
+    pub scraped: bool,
 }
 
 /// Why telemetry does not start.
@@ -56,19 +62,25 @@ pub enum SetupError {
 #[derive(Debug)]
 pub struct Telemetry {
     traces: Option<Traces>,
+    meters: Option<SdkMeterProvider>,
+    settings: Settings,
 }
 
 impl Telemetry {
-    /// Begins to export traces, if they go anywhere. `instance`: what this node is called in them; of two nodes that run at the
+    /// Begins to export traces and metrics, if they go anywhere. `instance`: what this node is called in them; of two nodes that run at the
     /// same time no two may have the same.
     pub fn export_as(&mut self, instance: &str) {
         if let Some(traces) = &mut self.traces {
-            traces.begin(instance);
+            traces.begin(&self.settings.cluster, instance);
         }
+        self.meters = super::meters::begin(&self.settings, instance);
     }
 
     /// Writes what is due. Blocks for a few seconds at most when the collector does not answer.
     pub fn stop(self) {
+        if let Some(Err(error)) = self.meters.map(|meters| meters.shutdown()) {
+            tracing::warn!(%error, "the last metrics could not be exported");
+        }
         if let Some(traces) = self.traces {
             traces.stop();
         }
@@ -91,11 +103,13 @@ pub fn start(settings: &Settings) -> Result<Telemetry, SetupError> {
     let (traces, warning) = Traces::prepare(settings.otlp.as_deref())?;
     let spans = traces.as_ref().map(|traces| {
         // The filter is for readers of lines: a quiet log must not cut traces short.
-        tracing_opentelemetry::layer().with_tracer(traces.tracer()).with_filter(LevelFilter::INFO)
+        let targets = [("conversation", LevelFilter::DEBUG), ("openraft", LevelFilter::OFF)];
+        let spans = Targets::new().with_default(LevelFilter::INFO).with_targets(targets);
+        tracing_opentelemetry::layer().with_tracer(traces.tracer()).with_filter(spans)
     });
     tracing_subscriber::registry().with(spans).with(lines).try_init()?;
     if let Some(warning) = warning {
         tracing::warn!("{warning}");
     }
-    Ok(Telemetry { traces })
+    Ok(Telemetry { traces, meters: None, settings: settings.clone() })
 }

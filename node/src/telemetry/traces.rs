@@ -1,6 +1,7 @@
 //! Spans to an OTLP collector, named by this node's settings and OpenTelemetry's own variables (`OTEL_…`).
 
-use super::SetupError;
+use super::patient::Patient;
+use super::{SetupError, conversation};
 use opentelemetry::trace::{SpanBuilder, Tracer, TracerProvider};
 use opentelemetry::{Context, Key, KeyValue};
 use opentelemetry_otlp::{SpanExporter, WithExportConfig};
@@ -15,15 +16,23 @@ const NAMELESS: &str = "unknown_service";
 
 /// Where spans go.
 #[derive(Debug, PartialEq, Eq)]
-enum Destination {
+pub(super) enum Destination {
     /// As this node's settings say.
     Setting(String),
     /// As OpenTelemetry's variables say, which its library reads.
     Variables,
 }
 
-/// `None`: nowhere. An empty variable counts as none.
 fn destination(setting: Option<&str>, variable: impl Fn(&str) -> Option<String>) -> Option<Destination> {
+    destination_of("TRACES", setting, variable)
+}
+
+/// `None`: nowhere. An empty variable counts as none.
+pub(super) fn destination_of(
+    signal: &str,
+    setting: Option<&str>,
+    variable: impl Fn(&str) -> Option<String>,
+) -> Option<Destination> {
     let variable = |name: &str| variable(name).filter(|value| !value.is_empty());
     let is = |name: &str, value: &str| variable(name).is_some_and(|given| given.eq_ignore_ascii_case(value));
     if is("OTEL_SDK_DISABLED", "true") {
@@ -32,9 +41,9 @@ fn destination(setting: Option<&str>, variable: impl Fn(&str) -> Option<String>)
     if let Some(endpoint) = setting {
         return Some(Destination::Setting(endpoint.to_owned()));
     }
-    let named = ["OTEL_EXPORTER_OTLP_TRACES_ENDPOINT", "OTEL_EXPORTER_OTLP_ENDPOINT"];
+    let named = [&format!("OTEL_EXPORTER_OTLP_{signal}_ENDPOINT"), "OTEL_EXPORTER_OTLP_ENDPOINT"];
     let named = named.into_iter().any(|name| variable(name).is_some());
-    let exports = named && !is("OTEL_TRACES_EXPORTER", "none");
+    let exports = named && !is(&format!("OTEL_{signal}_EXPORTER"), "none");
     exports.then_some(Destination::Variables)
 }
 
@@ -48,7 +57,9 @@ pub(super) struct LateTracer {
 impl Tracer for LateTracer {
     type Span = Span;
 
-    fn build_with_context(&self, builder: SpanBuilder, parent: &Context) -> Span {
+    fn build_with_context(&self, mut builder: SpanBuilder, parent: &Context) -> Span {
+        let adopted = conversation::adopt(&mut builder, parent);
+        let parent = adopted.as_ref().unwrap_or(parent);
         self.named.get().unwrap_or(&self.none).build_with_context(builder, parent)
     }
 }
@@ -93,12 +104,14 @@ impl Traces {
     }
 
     /// From now on spans are exported, by this name.
-    pub(super) fn begin(&mut self, instance: &str) {
+    pub(super) fn begin(&mut self, cluster: &str, instance: &str) {
         let Some(exporter) = self.exporter.take() else { return };
-        let resource =
-            resource(Resource::builder().build(), instance, std::env::var("OTEL_SERVICE_NAME").ok());
-        let provider =
-            SdkTracerProvider::builder().with_batch_exporter(exporter).with_resource(resource).build();
+        let provider = SdkTracerProvider::builder()
+            .with_batch_exporter(Patient::new(exporter))
+            .with_id_generator(conversation::Ids::default())
+            .with_resource(own_resource(instance))
+            .build();
+        conversation::begin(cluster, provider.tracer(SCOPE));
         // The only one who sets it.
         let _ = self.tracer.named.set(provider.tracer(SCOPE));
         self.provider = Some(provider);
@@ -120,6 +133,10 @@ fn other_protocol(variable: impl Fn(&str) -> Option<String>) -> Option<String> {
     (given != "grpc").then(|| {
         format!("{name}={given}: traces are exported by grpc alone, to port 4317 of most collectors")
     })
+}
+
+pub(super) fn own_resource(instance: &str) -> Resource {
+    resource(Resource::builder().build(), instance, std::env::var("OTEL_SERVICE_NAME").ok())
 }
 
 /// What this node says of itself, where the variables say nothing else.

@@ -15,6 +15,7 @@ pub(in crate::commands) use signals::Signals;
 
 use crate::config::Settings;
 use crate::failure::{Failure, Kind};
+use crate::metrics;
 use crate::security::Security;
 use crate::services::Shared;
 use crate::serving::{self, Serving};
@@ -53,7 +54,8 @@ pub(super) async fn run_example(args: Args, customers: u32) -> Result<(), Failur
 
 pub(super) fn start_telemetry(settings: &Settings) -> Result<Telemetry, Failure> {
     let (filter, otlp) = (settings.log.clone(), settings.otlp.clone());
-    telemetry::start(&telemetry::Settings { filter, format: settings.log_format, otlp })
+    let (cluster, scraped) = (settings.cluster.clone(), settings.health.is_some());
+    telemetry::start(&telemetry::Settings { filter, format: settings.log_format, otlp, cluster, scraped })
         .map_err(|error| Failure::new(Kind::Config, error))
 }
 
@@ -70,9 +72,9 @@ async fn serve(
     let address =
         listener.local_addr().map_err(|error| Failure::new(Kind::Listen, format!("no address: {error}")))?;
     let reached = reached_at(settings, address)?;
-    let readiness = crate::health::start(settings).await?;
     security.check_node(settings.members.get(&settings.node).unwrap_or(&reached))?;
     security.warn_if_open(address);
+    let health = crate::health::start(settings, &security).await?;
     let belongs = tokio::select! {
         belongs = birth::settle(settings, &security, &listener, &reached, faults.level()) => belongs?,
         signal = signals.next() => {
@@ -85,9 +87,18 @@ async fn serve(
     telemetry.export_as(&instance(&config.cluster_id, node));
     let engine = start(settings, &security, faults, config, address).await?;
     let stopping = CancellationToken::new();
+    health.engine.get_or_init(|| engine.clone());
+    if wants_figures() {
+        metrics::observe(&engine, &stopping);
+        metrics::process::observe(settings.data.clone(), security.clone());
+    }
     let shared = Shared::new(engine.clone(), stopping.clone(), faults.allow_injection);
     let mut serving = Serving::start(listener, &shared, &security).await?;
-    serving.ready(caught_up::caught_up(engine.clone()), quorum::watch(engine.clone()), readiness.clone());
+    serving.ready(
+        caught_up::caught_up(engine.clone()),
+        quorum::watch(engine.clone()),
+        health.readiness.clone(),
+    );
     let web = match announce(settings, node, address, example).await {
         Ok(web) => web,
         Err(failure) => {
@@ -113,7 +124,7 @@ async fn serve(
             web.stop().await;
         }
         serving.announce_stop().await;
-        readiness.set(false);
+        health.readiness.set(false);
         // Streams end when others lead: whoever goes on elsewhere is served there at once.
         engine.hand_over().await;
         stopping.cancel();
@@ -141,6 +152,10 @@ async fn serve(
             Err(Failure::new(Kind::Other, format!("the node had to stop: {why}")).remedy(remedy))
         }
     }
+}
+
+fn wants_figures() -> bool {
+    telemetry::is_measured() || telemetry::conversation::is_traced()
 }
 
 /// Starts the web tier if it is enabled, and announces the node.
@@ -238,7 +253,7 @@ async fn start(
     let world = World {
         clock: Arc::new(SystemClock::start()),
         entropy: Arc::new(SystemEntropy),
-        disk: disk::open(faults).map_err(|error| {
+        disk: disk::open(faults).map(metrics::timed).map_err(|error| {
             Failure::new(Kind::Data, format!("the disk's thread does not start: {error}"))
         })?,
         dial: Arc::new(security.clone()),
@@ -247,6 +262,7 @@ async fn start(
         allow_panic: faults.allow_injection,
         planted: faults.planted,
         level: faults.level(),
+        figures: wants_figures(),
         zone: settings.zone.clone(),
         events: settings.events.clone(),
         ..EngineConfig::default()
