@@ -1,7 +1,7 @@
 -- Times are Unix milliseconds, flags are 0 or 1, lists are JSON. An absent text is empty; only times are NULL.
 -- BLOB columns are sealed. src/schema.rs adapts the types for PostgreSQL.
 
--- A known text under the master key: a store opens with its own key alone.
+-- The key of visitors' tickets, wrapped. The master key that opens it is the one in use.
 CREATE TABLE key_check (id BIGINT NOT NULL PRIMARY KEY, sealed BLOB NOT NULL);
 
 CREATE TABLE account (id TEXT NOT NULL PRIMARY KEY, name TEXT NOT NULL, last_visitor BIGINT NOT NULL DEFAULT 0);
@@ -213,6 +213,7 @@ CREATE TABLE staff (
   role TEXT NOT NULL,
   agent TEXT NOT NULL,
   domains TEXT NOT NULL,
+  queues TEXT NOT NULL,
   disabled BIGINT NOT NULL,
   password_hash TEXT NOT NULL DEFAULT ''
 );
@@ -227,8 +228,23 @@ CREATE TABLE session (
 );
 CREATE INDEX session_by_staff ON session (staff);
 
--- A link that signs a user in, or, without one, sets up an account.
+-- A link that signs a user in, or sets up an account: then `staff` is the account's id, or empty for any.
 CREATE TABLE link (id TEXT NOT NULL PRIMARY KEY, staff TEXT NOT NULL, uses BIGINT NOT NULL, expires_at BIGINT NOT NULL);
 
 -- The browser window that is an agent's desk. `socket` is empty once it has left.
 CREATE TABLE desk (agent TEXT NOT NULL PRIMARY KEY, window_id TEXT NOT NULL, socket TEXT NOT NULL, claimed_at BIGINT NOT NULL);
+
+-- Administrative acts. `outcome` is empty until it is known.
+CREATE TABLE audit (
+  id TEXT NOT NULL PRIMARY KEY,
+  account TEXT NOT NULL,
+  made_at BIGINT NOT NULL,
+  actor TEXT NOT NULL,
+  action TEXT NOT NULL,
+  subject TEXT NOT NULL,
+  outcome TEXT NOT NULL DEFAULT ''
+);
+CREATE INDEX audit_by_account ON audit (account, id);
+
+-- Wrong passwords in a row, by a hash of the e-mail address and the client's address.
+CREATE TABLE guess (id TEXT NOT NULL PRIMARY KEY, failures BIGINT NOT NULL, failed_at BIGINT NOT NULL);

@@ -26,7 +26,7 @@ record! {
 
 impl Contact {
     pub(crate) fn key(&self, db: &Db) -> Result<Key> {
-        db.key.unwrap_key(&self.id, self.wrapped_key.clone())
+        db.keys.unwrap_key(&self.id, &self.wrapped_key)
     }
 
     /// The company's own fields.
@@ -103,8 +103,8 @@ async fn create(tx: &Tx, account: &str, name: &str) -> Result<String> {
     let sql = "UPDATE account SET last_visitor = last_visitor + 1 WHERE id = $1 RETURNING last_visitor";
     let visitor: i64 = tx.one(sql, args![account]).await?.ok_or(Error::Unknown("account"))?;
     let id = new_id();
-    let wrapped = tx.key.wrap_new(&id);
-    let properties = tx.key.unwrap_key(&id, wrapped.clone())?.seal_json("properties", &Fields::new());
+    let wrapped = crate::master::sealing(tx).await?.wrap_new(&id);
+    let properties = tx.keys.unwrap_key(&id, &wrapped)?.seal_json("properties", &Fields::new());
     let sql = "INSERT INTO contact (id, root, account, visitor, name, properties, wrapped_key)
         VALUES ($1, $1, $2, $3, $4, $5, $6)";
     tx.run(sql, args![id, account, visitor, name, properties, wrapped]).await?;

@@ -147,3 +147,10 @@ pub async fn lag(db: &Db, domain: &str) -> Result<i64> {
         .await?;
     Ok(row.map_or(0, |(lag, until)| lag.max(now() - until)))
 }
+
+/// The greatest [`lag`] of all domains.
+pub async fn lag_max(db: &Db) -> Result<i64> {
+    let sql = "SELECT MAX(lag_ms), MIN(leased_until) FROM follower WHERE leased_until > 0";
+    let (lag, until): (Option<i64>, Option<i64>) = db.one(sql, args![]).await?.unwrap_or_default();
+    Ok(lag.zip(until).map_or(0, |(lag, until)| lag.max(now() - until)))
+}

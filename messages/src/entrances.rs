@@ -32,7 +32,7 @@ record! {
 impl Entrance {
     /// The secret that signs webhooks and visitors' identities.
     pub fn secret(&self, db: &Db) -> Result<String> {
-        db.key.open_json(&self.touchpoint, self.secret.clone())
+        db.keys.with_any(|key| key.open_json(&self.touchpoint, self.secret.clone()))
     }
 }
 
@@ -172,7 +172,8 @@ pub async fn save(
     if channel != CHAT && channel != APP {
         return Err(Error::invalid("only chat and digital_connect touchpoints have a way in here"));
     }
-    let (settings, secret) = (Json(settings.checked()?), tx.key.seal_json(touchpoint, &new_secret()));
+    let (settings, secret) =
+        (Json(settings.checked()?), crate::master::sealing(tx).await?.seal_json(touchpoint, &new_secret()));
     let sql = "INSERT INTO entrance (touchpoint, account, domain, channel, public_key, api_key_hash, secret, settings)
         VALUES ($1, $2, $3, $4, $5, $6, $7, $8) ON CONFLICT (touchpoint) DO UPDATE SET settings = $8";
     tx.run(
@@ -201,8 +202,16 @@ fn new_secret() -> String {
 pub async fn renew_secrets(tx: &mut Tx, touchpoint: &str) -> Result<(String, String)> {
     let (api_key, secret) = (format!("app_{}", seal::token()), new_secret());
     let sql = "UPDATE entrance SET api_key_hash = $2, secret = $3 WHERE touchpoint = $1 RETURNING touchpoint";
-    let found =
-        tx.any(sql, args![touchpoint, seal::hash(&api_key), tx.key.seal_json(touchpoint, &secret)]).await?;
+    let found = tx
+        .any(
+            sql,
+            args![
+                touchpoint,
+                seal::hash(&api_key),
+                crate::master::sealing(tx).await?.seal_json(touchpoint, &secret)
+            ],
+        )
+        .await?;
     tx.wake(Topic::Feed(touchpoint));
     found.then_some((api_key, secret)).ok_or(Error::Unknown("touchpoint"))
 }

@@ -90,6 +90,9 @@ pub struct Filter {
     pub touchpoint: String,
     /// The present queue; of ended conversations, that of any leg.
     pub queue: String,
+    /// The queues that the reader is bound to, of which one must be the present or last; empty: all.
+    #[serde(skip)]
+    pub within: Vec<String>,
     /// The owner; of ended conversations, that of any leg.
     pub agent: String,
     /// A disposition.
@@ -152,6 +155,10 @@ fn select(columns: &str, scope: Scope<'_>, filter: &Filter) -> Result<Statement>
         select.filter("c.owner = ?", &filter.agent);
         push_search(&mut select, &filter.search)?;
     }
+    if !filter.within.is_empty() {
+        let queues = filter.within.iter().flat_map(|queue| args![queue]).collect();
+        select.push(&format!("AND c.queue IN ({})", crate::sql::marks(filter.within.len())), queues);
+    }
     select.filter("own.root = ?", &filter.contact);
     select.filter("c.channel = ?", &filter.channel);
     select.filter("c.touchpoint = ?", &filter.touchpoint);
@@ -209,7 +216,7 @@ pub async fn summary(db: &Db, id: &str) -> Result<Summary> {
 
 fn summarise(db: &Db, (conversation, mut labels): (Conversation, Labels)) -> Result<Summary> {
     use std::mem::take;
-    let key = db.key.unwrap_key(&conversation.contact, take(&mut labels.wrapped_key))?;
+    let key = db.keys.unwrap_key(&conversation.contact, &take(&mut labels.wrapped_key))?;
     let details: Details = key.open_json(&conversation.thread, conversation.details.clone())?;
     let last: Body = match take(&mut labels.last_body) {
         none if none.is_empty() => Body::default(),

@@ -172,6 +172,13 @@ pub(crate) async fn append(
 ) -> Result<i64> {
     let sql = "UPDATE thread SET last_number = last_number + 1 WHERE id = $1 RETURNING last_number";
     let number: i64 = tx.one(sql, args![thread.id]).await?.ok_or(Error::Unknown("thread"))?;
+    let span = match conversation.routing.as_str() {
+        "" => tracing::Span::none(),
+        id => tracing::debug_span!(
+            target: "conversation", "message.store", conversation = %id, message_id = number, author = draft.author.word()
+        ),
+    };
+    tx.appended.push((draft.author, span));
     let key = thread.key(tx)?;
     let body = key.seal_json(&place(&thread.id, number), &draft.body);
     let row =

@@ -108,3 +108,11 @@ pub async fn delayed(db: &Db, domain: &str, before: i64) -> Result<i64> {
         WHERE c.id = outbox.conversation) = $1";
     Ok(db.one(sql, args![domain, before]).await?.unwrap_or(0))
 }
+
+/// The number of a lane's jobs, and the time at which the oldest was queued.
+pub async fn backlog(db: &Db, lane: Lane) -> Result<(i64, Option<i64>)> {
+    Ok(db
+        .one("SELECT COUNT(*), MIN(created_at) FROM outbox WHERE lane = $1", args![lane])
+        .await?
+        .unwrap_or_default())
+}

@@ -3,26 +3,24 @@
 //! A sealed value is a random nonce, the ciphertext and the tag. It is bound to its place, so it cannot be moved to another row.
 
 use crate::{Error, Result};
-use base64::prelude::{BASE64_STANDARD, BASE64_URL_SAFE_NO_PAD, Engine};
+use base64::prelude::{BASE64_URL_SAFE_NO_PAD, Engine};
 use ring::aead::{AES_256_GCM, Aad, LessSafeKey, NONCE_LEN, Nonce, UnboundKey};
 use ring::hmac;
 use ring::rand::{SecureRandom, SystemRandom};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
-use std::io::{self, Write};
-use std::os::unix::fs::OpenOptionsExt;
-use std::path::Path;
 
-const KEY_BYTES: usize = 32;
+pub(crate) const KEY_BYTES: usize = 32;
 
 /// The master key, or a contact's.
+#[derive(Clone)]
 pub struct Key {
     cipher: Box<LessSafeKey>,
-    bytes: [u8; KEY_BYTES],
+    pub(crate) bytes: [u8; KEY_BYTES],
 }
 
 impl Key {
-    fn of(bytes: &[u8]) -> Option<Self> {
+    pub(crate) fn of(bytes: &[u8]) -> Option<Self> {
         let cipher = Box::new(LessSafeKey::new(UnboundKey::new(&AES_256_GCM, bytes).ok()?));
         Some(Self { cipher, bytes: bytes.try_into().ok()? })
     }
@@ -101,31 +99,4 @@ pub fn token() -> String {
 #[must_use]
 pub fn hash(secret: impl AsRef<[u8]>) -> String {
     BASE64_URL_SAFE_NO_PAD.encode(ring::digest::digest(&ring::digest::SHA256, secret.as_ref()))
-}
-
-pub(crate) fn master_key(path: &Path, may_create: bool) -> Result<Key> {
-    let unusable = |problem: String| Error::Unusable(format!("the key file {} {problem}", path.display()));
-    if may_create && !path.exists() {
-        create(path).map_err(|error| unusable(format!("cannot be written: {error}")))?;
-        tracing::info!(file = %path.display(), "made the master key: keep a copy apart from the backups");
-    }
-    let text = std::fs::read_to_string(path).map_err(|error| {
-        unusable(format!("cannot be read ({error}): give the file that the store was made with"))
-    })?;
-    let bytes = BASE64_STANDARD.decode(text.trim_start_matches('\u{feff}').trim()).unwrap_or_default();
-    Key::of(&bytes).ok_or_else(|| {
-        unusable("must hold 32 bytes in base64, as `openssl rand -base64 32` prints".to_owned())
-    })
-}
-
-/// The file appears whole or not at all, and never replaces that of another instance.
-fn create(path: &Path) -> io::Result<()> {
-    let draft = path.with_extension(crate::new_id());
-    let mut file = std::fs::File::options().write(true).create_new(true).mode(0o600).open(&draft)?;
-    writeln!(file, "{}", BASE64_STANDARD.encode(random::<KEY_BYTES>()))?;
-    file.sync_all()?;
-    let linked = std::fs::hard_link(&draft, path);
-    std::fs::remove_file(&draft)?;
-    linked.or_else(|error| if path.exists() { Ok(()) } else { Err(error) })?;
-    std::fs::File::open(path.with_file_name("."))?.sync_all()
 }

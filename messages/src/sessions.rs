@@ -61,13 +61,13 @@ pub async fn end_others(tx: &mut Tx, user: &str, kept: &str) -> Result {
     tx.run("DELETE FROM session WHERE staff = $1 AND id <> $2", args![user, kept]).await
 }
 
-/// The secret of a link that is valid for a day. It signs a user in; without one it sets up an account.
-pub async fn link(store: &Store, user: &str, uses: i64) -> Result<String> {
+/// The secret of a link that is valid for a day. `subject` is the id of its [`Purpose`].
+pub async fn link(store: &Store, subject: &str, uses: i64) -> Result<String> {
     let (secret, tx) = (seal::token(), store.begin().await?);
     tx.run("DELETE FROM link WHERE expires_at < $1", args![now()]).await?;
     tx.run(
         "INSERT INTO link VALUES ($1, $2, $3, $4)",
-        args![seal::hash(&secret), user, uses, now() + DAY_MS],
+        args![seal::hash(&secret), subject, uses, now() + DAY_MS],
     )
     .await?;
     tx.commit().await?;
@@ -80,11 +80,20 @@ fn spent() -> Error {
     Error::invalid("this link was used or has expired: `centralita store link` prints a new one")
 }
 
-/// The user of a valid link; empty for a setup link.
-pub async fn check_link(db: &Db, secret: &str) -> Result<String> {
-    db.one(&format!("SELECT staff FROM link WHERE {VALID}"), args![seal::hash(secret), now()])
-        .await?
-        .ok_or_else(spent)
+/// The effect of a link.
+#[derive(Debug, PartialEq, Eq)]
+pub enum Purpose {
+    /// It signs this user in.
+    SignIn(String),
+    /// It makes an administrator of this account; if that is empty, of any or a new one.
+    Setup(String),
+}
+
+/// The purpose of a valid link.
+pub async fn check_link(db: &Db, secret: &str) -> Result<Purpose> {
+    let sql = format!("SELECT staff FROM link WHERE {VALID}");
+    let id: String = db.one(&sql, args![seal::hash(secret), now()]).await?.ok_or_else(spent)?;
+    Ok(if id.is_empty() || id.starts_with("acct_") { Purpose::Setup(id) } else { Purpose::SignIn(id) })
 }
 
 /// Uses a link once. Its user's other links end, such as the setup links that other instances printed.

@@ -1,11 +1,15 @@
 //! The open store, and its transactions.
 
-use crate::seal::{self, Key};
+use crate::master::{self, CHECK, Keys};
+use crate::message::Author;
+use crate::seal::Key;
 use crate::signals::{Signals, Subscription, Topic};
 use crate::sql::postgres::Postgres;
 use crate::sql::sqlite::Sqlite;
 use crate::sql::{Connection, Database, Dialect, FromRow, Transaction, Value};
 use crate::{Error, Result, feed, schema};
+use opentelemetry::KeyValue;
+use opentelemetry::metrics::Counter;
 use std::collections::BTreeSet;
 use std::fmt;
 use std::ops::Deref;
@@ -79,8 +83,8 @@ impl fmt::Debug for Location {
 pub struct Db {
     connection: Arc<dyn Connection>,
     pub(crate) dialect: Dialect,
-    /// The master key.
-    pub key: Arc<Key>,
+    /// The master keys.
+    pub keys: Keys,
 }
 
 impl Db {
@@ -108,6 +112,9 @@ pub struct Store {
     db: Db,
     database: Arc<dyn Database>,
     signals: Signals,
+    /// The key of visitors' tickets. It outlasts a change of the master key.
+    pub tickets: Arc<Key>,
+    messages: Counter<u64>,
 }
 
 impl Store {
@@ -117,26 +124,41 @@ impl Store {
         let database = location.connect(signals.clone())?;
         schema::migrate(database.as_ref(), schema::LATEST).await?;
         let is_new = database.query("SELECT id FROM key_check", args![]).await?.is_empty();
-        let key = Arc::new(seal::master_key(key_file, is_new)?);
-        let db = Db { connection: database.clone(), dialect: database.dialect(), key };
-        let store = Self { db, database, signals };
-        let sealed = store.key.seal("key check", b"");
-        store.write("INSERT INTO key_check VALUES (1, $1) ON CONFLICT DO NOTHING", args![sealed]).await?;
-        let sealed = store.one("SELECT sealed FROM key_check", args![]).await?.unwrap_or_default();
-        if store.key.open("key check", sealed).is_err() {
+        let keys = Keys::load(key_file, is_new)?;
+        let db = Db { connection: database.clone(), dialect: database.dialect(), keys };
+        if is_new {
+            let (wrapped, tx) = (db.keys.newest().wrap_new(CHECK), database.begin().await?);
+            tx.query("INSERT INTO key_check VALUES (1, $1) ON CONFLICT DO NOTHING", args![wrapped]).await?;
+            tx.commit().await?;
+        }
+        let Ok(tickets) = db.keys.unwrap_key(CHECK, &master::check(&db).await?) else {
             let file = key_file.display();
             return Err(Error::Unusable(format!(
                 "{location} is sealed with another key than {file}: give its own key file"
             )));
+        };
+        let messages = opentelemetry::global::meter("centralita")
+            .u64_counter("centralita.messages")
+            .with_description("Messages stored, by author.")
+            .build();
+        for author in [Author::System, Author::Customer, Author::Agent, Author::Bot] {
+            messages.add(0, &[KeyValue::new("author", author.word())]);
         }
-        Ok(store)
+        Ok(Self { db, database, signals, tickets: Arc::new(tickets), messages })
     }
 
     /// Begins a transaction. It must wait for nothing but the database: with SQLite all writers wait for it.
     pub async fn begin(&self) -> Result<Tx> {
         let transaction = self.database.begin().await?;
         let db = Db { connection: transaction.clone(), ..self.db.clone() };
-        Ok(Tx { db, transaction, topics: BTreeSet::new(), feed: Vec::new(), store: self.clone() })
+        Ok(Tx {
+            db,
+            transaction,
+            topics: BTreeSet::new(),
+            feed: Vec::new(),
+            appended: Vec::new(),
+            store: self.clone(),
+        })
     }
 
     /// Runs one statement in a transaction of its own.
@@ -166,6 +188,8 @@ pub struct Tx {
     transaction: Arc<dyn Transaction>,
     topics: BTreeSet<String>,
     pub(crate) feed: Vec<feed::Pending>,
+    /// New messages, whose spans end with the commit.
+    pub(crate) appended: Vec<(Author, tracing::Span)>,
     /// Dropped last: closing a store waits for its transactions.
     store: Store,
 }
@@ -195,6 +219,9 @@ impl Tx {
     pub async fn commit(mut self) -> Result {
         feed::flush(&mut self).await?;
         self.transaction.commit().await?;
+        for (author, _span) in self.appended.drain(..) {
+            self.store.messages.add(1, &[KeyValue::new("author", author.word())]);
+        }
         self.topics.iter().for_each(|topic| self.store.signals.wake(topic));
         self.store.database.announce(self.topics.into_iter().collect());
         Ok(())

@@ -66,7 +66,7 @@ impl Details {
 
 impl Thread {
     pub(crate) fn key(&self, db: &Db) -> Result<Key> {
-        db.key.unwrap_key(&self.contact, self.wrapped_key.clone())
+        db.keys.unwrap_key(&self.contact, &self.wrapped_key)
     }
 
     /// Its context.

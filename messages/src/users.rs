@@ -33,6 +33,8 @@ record! {
         pub agent: String,
         /// An administrator has all domains of the account.
         pub domains: Json<Vec<String>>,
+        /// The queues that a supervisor is bound to; empty: all.
+        pub queues: Json<Vec<String>>,
         pub disabled: bool,
     }
 }
@@ -75,11 +77,15 @@ pub async fn save(tx: &mut Tx, user: &User) -> Result<String> {
     {
         return Err(Error::conflict("another user works as this agent: choose another agent"));
     }
-    let sql = "INSERT INTO staff (id, account, email, name, role, agent, domains, disabled)
-        VALUES ($1, $2, $3, $4, $5, $6, $7, $8)
-        ON CONFLICT (id) DO UPDATE SET email = $3, name = $4, role = $5, agent = $6, domains = $7, disabled = $8";
-    tx.run(sql, args![id, user.account, email, name, user.role, user.agent, user.domains, user.disabled])
-        .await?;
+    let sql = "INSERT INTO staff (id, account, email, name, role, agent, domains, disabled, queues)
+        VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9)
+        ON CONFLICT (id) DO UPDATE
+        SET email = $3, name = $4, role = $5, agent = $6, domains = $7, disabled = $8, queues = $9";
+    tx.run(
+        sql,
+        args![id, user.account, email, name, user.role, user.agent, user.domains, user.disabled, user.queues],
+    )
+    .await?;
     if !tx
         .any(
             "SELECT id FROM staff WHERE account = $1 AND role = 'administrator' AND disabled = 0 LIMIT 1",

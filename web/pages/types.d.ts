@@ -15,6 +15,7 @@ interface Refusal {
 }
 
 interface User {
+  queues: string[];
   id: string;
   name: string;
   email: string;
@@ -56,6 +57,7 @@ interface Directory {
   queues: Resource[];
   touchpoints: Resource[];
   apps: string[];
+  public_url: string | null;
   now: number;
 }
 

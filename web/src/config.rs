@@ -1,9 +1,11 @@
 //! The configuration of an instance.
 
-use crate::{Problem, Result};
+use crate::{Limits, Oidc, Problem, Result};
+use access::tls::{Identity, Trust};
+use access::token::Signer;
+use access::{Mode, Network};
 use axum::http::Uri;
-use ipnet::IpNet;
-use std::net::{IpAddr, SocketAddr};
+use std::net::SocketAddr;
 use std::str::FromStr;
 
 /// The configuration of an instance.
@@ -17,28 +19,58 @@ pub struct Config {
     pub proxies: Vec<Network>,
     /// Private networks that webhooks may reach.
     pub webhook_networks: Vec<Network>,
+    /// The cluster's name: the audience of tokens.
+    pub cluster_name: String,
+    /// Authorities of the nodes' certificates; `None`: no TLS to the cluster.
+    pub trust: Option<Trust>,
+    /// The key that signs tokens for the cluster; `None`: calls have no token.
+    pub signer: Option<Signer>,
+    /// The mode of TLS on the tier's ports.
+    pub tls: Mode,
+    /// The certificate of those ports.
+    pub identity: Option<Identity>,
+    /// The address at which customers reach the chat and the API for apps, if it differs from `url`.
+    pub public_url: Option<Origin>,
+    /// The provider of single sign-on; optional.
+    pub oidc: Option<Oidc>,
+    /// Limits of accounts, clients and addresses.
+    pub limits: Limits,
 }
 
 impl Config {
-    pub(crate) fn is_secure(&self) -> bool {
-        self.url.as_ref().is_some_and(|url| url.0.starts_with("https://"))
-    }
-
-    /// Passwords must not cross a network in clear.
-    pub(crate) fn check(&self, listen: SocketAddr) -> Result {
-        if listen.ip().is_loopback() || self.is_secure() && !self.proxies.is_empty() {
+    /// Passwords and messages must not cross a network in clear. `flag` is the one that gives `url`.
+    pub(crate) fn check(&self, listen: SocketAddr, url: Option<&Origin>, flag: &str) -> Result {
+        let secure = url.map(Origin::is_secure);
+        if self.tls == Mode::Required && secure == Some(false) {
+            return Err(Problem::invalid(format!("TLS is required: {flag} must begin with https://")));
+        }
+        if listen.ip().is_loopback()
+            || secure == Some(true) && (self.tls != Mode::Off || !self.proxies.is_empty())
+        {
             return Ok(());
         }
         Err(Problem::invalid(format!(
-            "the pages have no TLS of their own, and {listen} is beyond loopback: put a proxy with TLS in front, \
-             and give --web-url https://HOST and --web-proxies ADDRESS"
+            "{listen} is beyond loopback and needs TLS: give {flag} https://HOST, and either --tls-cert and \
+             --tls-key, or --web-proxies ADDRESS for a proxy with TLS"
         )))
+    }
+
+    /// The given address of a port, or its default.
+    pub(crate) fn address(&self, listen: SocketAddr, url: Option<&Origin>) -> String {
+        let scheme = if self.tls == Mode::Required { "https" } else { "http" };
+        url.map_or_else(|| format!("{scheme}://{listen}"), ToString::to_string)
     }
 }
 
 /// Scheme, host and port, as a browser writes them in `Origin`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Origin(String);
+
+impl Origin {
+    pub(crate) fn is_secure(&self) -> bool {
+        self.0.starts_with("https://")
+    }
+}
 
 impl FromStr for Origin {
     type Err = String;
@@ -61,27 +93,6 @@ impl FromStr for Origin {
 impl std::fmt::Display for Origin {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         f.write_str(&self.0)
-    }
-}
-
-/// An IP address, or a range of them.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Network(IpNet);
-
-impl Network {
-    pub(crate) fn any_has(networks: &[Self], address: IpAddr) -> bool {
-        networks.iter().any(|network| network.0.contains(&address.to_canonical()))
-    }
-}
-
-impl FromStr for Network {
-    type Err = String;
-
-    fn from_str(text: &str) -> std::result::Result<Self, String> {
-        let network = text.trim().parse().or_else(|_| text.trim().parse::<IpAddr>().map(IpNet::from));
-        network.map(Self).map_err(|_| {
-            format!("'{text}' is no IP address or network: it looks like 10.0.0.7 or 10.0.0.0/8")
-        })
     }
 }
 
@@ -113,7 +124,11 @@ mod tests {
                 proxies: proxy.parse().into_iter().collect(),
                 ..Config::default()
             };
-            assert_eq!(config.check(listen.parse().unwrap()).is_ok(), allowed, "{listen} {url} {proxy}");
+            assert_eq!(
+                config.check(listen.parse().unwrap(), config.url.as_ref(), "--web-url").is_ok(),
+                allowed,
+                "{listen} {url} {proxy}"
+            );
         }
     }
 }

@@ -10,16 +10,22 @@ mod cluster;
 mod config;
 mod example;
 mod http;
+mod limits;
+mod metrics;
 mod problem;
 mod staff;
 
-pub use config::{Config, Network, Origin};
+pub use access::Network;
+pub use config::{Config, Origin};
+pub use limits::Limits;
 pub use problem::Problem;
+pub use staff::oidc::Oidc;
 
 use cluster::Cluster;
 use futures::future::BoxFuture;
 use messages::{Store, domains, sessions};
 use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 use tokio::net::TcpListener;
 use tokio_util::sync::CancellationToken;
@@ -36,6 +42,10 @@ struct Tier {
     store: Store,
     cluster: Cluster,
     limiter: http::Limiter,
+    metrics: metrics::Metrics,
+    store_answers: AtomicBool,
+    /// The customers' address, if they have their own.
+    public_url: Option<String>,
     /// Set when the example company runs: the key of its chat.
     example: std::sync::OnceLock<String>,
     stop: CancellationToken,
@@ -43,6 +53,12 @@ struct Tier {
 }
 
 impl Tier {
+    /// Counts a call of a user or an app.
+    fn admit(&self, account: &str, client: &str, calls: u32) -> Result {
+        self.limiter.take(http::Rate(calls, "calls of this client"), client)?;
+        self.limiter.take(http::Rate(self.config.limits.account_calls, "calls of this account"), account)
+    }
+
     /// Runs a task until it ends or the tier stops.
     fn spawn(&self, task: impl Future<Output = ()> + Send + 'static) {
         let task: BoxFuture<'static, ()> = Box::pin(task);
@@ -57,13 +73,30 @@ pub struct Web {
 }
 
 impl Web {
-    /// Serves at a listener. The cluster need not be reachable yet.
-    pub fn start(config: Config, store: Store, listener: TcpListener) -> Result<Self> {
-        let address = listener.local_addr().map_err(Problem::invalid)?;
-        config.check(address)?;
-        let url = config.url.as_ref().map_or_else(|| format!("http://{address}"), ToString::to_string);
+    /// Serves everything at `listener`, and customers alone at `public`. The cluster need not be reachable yet.
+    pub fn start(
+        config: Config,
+        store: Store,
+        listener: TcpListener,
+        public: Option<TcpListener>,
+    ) -> Result<Self> {
+        let address_of = |listener: &TcpListener, url, flag| {
+            let address = listener.local_addr().map_err(Problem::invalid)?;
+            config.check(address, url, flag).map(|()| config.address(address, url))
+        };
+        let url = address_of(&listener, config.url.as_ref(), "--web-url")?;
+        let public_url = match &public {
+            Some(public) => Some(address_of(public, config.public_url.as_ref(), "--web-public-url")?),
+            None if config.public_url.is_some() => {
+                return Err(Problem::invalid("web_public_url needs web_public"));
+            }
+            None => None,
+        };
         let tier = Arc::new(Tier {
-            cluster: Cluster::new(&config.cluster)?,
+            cluster: Cluster::new(&config)?,
+            metrics: metrics::Metrics::new(),
+            store_answers: AtomicBool::new(true),
+            public_url,
             config,
             store,
             limiter: http::Limiter::default(),
@@ -72,7 +105,10 @@ impl Web {
             tasks: TaskTracker::new(),
         });
         background::start(&tier);
-        tier.tasks.spawn(http::serve(Arc::clone(&tier), listener));
+        tier.tasks.spawn(http::serve(Arc::clone(&tier), listener, http::Port::All));
+        if let Some(public) = public {
+            tier.tasks.spawn(http::serve(Arc::clone(&tier), public, http::Port::Public));
+        }
         Ok(Self { tier, url })
     }
 
@@ -82,11 +118,21 @@ impl Web {
         &self.url
     }
 
+    /// Whether the store answers. The cluster is left out: customers can write while it is away.
+    #[must_use]
+    pub fn is_ready(&self) -> bool {
+        self.tier.store_answers.load(Ordering::Relaxed)
+    }
+
     /// The link that makes the first administrator, while there is none.
     #[must_use]
     pub fn setup_link(&self) -> BoxFuture<'_, Result<Option<String>>> {
         Box::pin(async {
             if !domains::accounts(&self.tier.store).await?.is_empty() {
+                return Ok(None);
+            }
+            if self.tier.config.signer.is_some() {
+                tracing::info!("no administrator yet: run `centralita store link --account ID`");
                 return Ok(None);
             }
             Ok(Some(link(&self.url, &sessions::link(&self.tier.store, "", 1).await?)))

@@ -123,7 +123,18 @@ impl From<Error> for Problem {
 impl From<Status> for Problem {
     fn from(status: Status) -> Self {
         match status.get_details_error_info() {
-            Some(info) => Self::new(status.code(), &info.reason, status.message()),
+            // The tier's token, not the user's session: work must wait for the remedy, and not end.
+            _ if status.code() == Code::Unauthenticated => {
+                let message = format!("the cluster refuses the tier's token ({})", status.message());
+                Self::new(Code::Unavailable, "TOKEN_REFUSED", message + ": check token_signing_key")
+            }
+            Some(info) => {
+                let wait = status.get_details_retry_info().and_then(|info| info.retry_delay);
+                Self {
+                    retry_after_s: wait.map(|wait| wait.as_secs() as u32 + 1),
+                    ..Self::new(status.code(), &info.reason, status.message())
+                }
+            }
             None => Self::unavailable(format!(
                 "the routing cluster does not answer ({}): try again",
                 status.message()
@@ -134,11 +145,11 @@ impl From<Status> for Problem {
 
 impl From<Problem> for Status {
     fn from(problem: Problem) -> Self {
-        Self::with_error_details(
-            problem.code,
-            problem.message,
-            ErrorDetails::with_error_info(problem.reason, "centralita", []),
-        )
+        let mut details = ErrorDetails::with_error_info(problem.reason, "centralita", []);
+        if let Some(seconds) = problem.retry_after_s {
+            details.set_retry_info(Some(Duration::from_secs(seconds.into())));
+        }
+        Self::with_error_details(problem.code, problem.message, details)
     }
 }
 

@@ -72,7 +72,7 @@ describe("access", () => {
     const [ana, app] = [await firm.agent("Ana"), await firm.app()];
     await app.begin("Xenia", "Hello");
     const one = await until(async () => (await firm.live()).find(({ routing }) => routing));
-    const other = await setUp(account.web, link(), "other@example.com");
+    const other = await setUp(account.web, await account.cluster.link(), "other@example.com");
     const stranger = user(other, "");
     await refused(user(other, firm.domain).call("live"));
     for (const [name, input] of [
@@ -131,6 +131,57 @@ describe("access", () => {
     await assert.rejects(firm.admin.call("users/save", { user: { ...admin, disabled: true } }), {
       message: /needs an administrator/,
     });
+  });
+
+  it("a setup link makes an administrator of its own account alone", async () => {
+    const input = {
+      account: "acct_1",
+      company: "Third",
+      name: "Admin",
+      email: "third@example.com",
+      password: PASSWORD,
+    };
+    await assert.rejects(post(`${account.web}/sign-in/setup`, { ...input, link: link().split("#")[1] }), {
+      message: /--account/,
+    });
+    const cookie = await signIn(account.web, "setup", { ...input, link: (await account.cluster.link()).split("#")[1] });
+    assert.equal((await user({ ...account, cookie }, "").call("users")).length, 1);
+  });
+
+  it("a supervisor with queues sees and changes those alone", async () => {
+    const firm = await company(account);
+    const [sam, ben] = [await firm.agent("Sam", [], "supervisor"), await firm.agent("Ben", [firm.billing])];
+    await firm.admin.call("users/save", { user: { ...sam, name: "Sam", role: "supervisor", queues: [firm.support] } });
+    await (await firm.app()).begin("Carla", "Mine");
+    await (await firm.app({}, { simplified: { queues: [firm.billing] } })).begin("Xenia", "Not mine");
+    const [own, other] = await Promise.all(
+      [firm.support, firm.billing].map((queue) =>
+        until(async () => (await firm.live()).find((one) => one.queue === queue)),
+      ),
+    );
+    const live = await sam.call("live", { filter: { within: [] } });
+    for (const rows of [live.conversations.rows, live.load, await sam.call("live/figures")])
+      assert.deepEqual(
+        rows.map(({ queue }) => queue),
+        [firm.support],
+      );
+    await refused(sam.call("Supervisor/ForceClose", { conversation: other.routing }));
+    await refused(sam.call("Supervisor/PauseQueue", { queue: firm.billing }));
+    await refused(sam.call("Supervisor/LogOut", { agent: ben.agent }));
+    await assert.rejects(sam.call("conversations/send", { conversation: other.id, id: "1", text: "x", note: true }), {
+      reason: "NOT_OWNER",
+    });
+    await sam.call("Supervisor/ForceClose", { conversation: own.routing, reason: "done" });
+    await firm.admin.call("Supervisor/ForceClose", { conversation: other.routing, reason: "done" });
+    await until(async () => (await firm.live()).length === 0);
+    assert.deepEqual(
+      (await sam.call("conversations/history")).rows.map(({ id }) => id),
+      [own.id],
+    );
+    assert.deepEqual((await (await sam.download("history", { filter: "{}" })).text()).match(/Carla|Xenia/g), ["Carla"]);
+    for (const one of [own, other])
+      assert.equal((await sam.download("transcript", { conversation: one.id })).ok, one === own);
+    assert.equal((await sam.call("contacts/get", { id: other.root })).held, undefined);
   });
 
   it("a webhook reaches no private address that is not listed", async () => {

@@ -6,7 +6,7 @@ import { text } from "node:stream/consumers";
 import { describe, it } from "node:test";
 import { Webhook } from "standardwebhooks";
 import { company } from "./harness/company.js";
-import { certificate, listen, python, ROOT, run, until } from "./harness/processes.js";
+import { certificate, listen, python, ROOT, until } from "./harness/processes.js";
 import { sharedAccount } from "./harness/suite.js";
 
 const said = (thread, wanted) =>
@@ -142,10 +142,7 @@ print(joined.message.event, answer.text, apps.GetFile(pb.GetFileRequest(thread=t
     ];
     await here.app.begin("Carla", "Private words", { data: { a: "b" } });
     const { id, routing } = await until(() => here.ana.work[0]);
-    assert.doesNotMatch(
-      run("ctl", "--target", account.server.address, "--json", "get", routing).stdout || "Carla",
-      /Carla|Private/,
-    );
+    assert.doesNotMatch((await account.cluster.ctl("--json", "get", routing)) || "Carla", /Carla|Private/);
     await here.ana.command("Transfer", { conversation: routing, target: { touchpoint: there.app.touchpoint } });
     await said(await until(() => there.ana.threads[0]), "Private words");
     await there.ana.say(id, "From afar");

@@ -212,8 +212,10 @@ import grpc, sys, time, uuid
 pb, services = grpc.protos_and_services("centralita/v1/routing.proto")
 mutation = {"request_id": str(uuid.UUID(int=time.time_ns() // 10**6 << 80 | 7 << 76 | 2 << 62))}
 call = pb.StartRequest(mutation=mutation, touchpoint=sys.argv[2], customer="+442079460001")
-print(services.RoutingStub(grpc.insecure_channel(sys.argv[1])).Start(call))`;
-    await python(source, [account.server.address, id]).printed(/conv_/);
+channel = grpc.secure_channel(sys.argv[1], grpc.ssl_channel_credentials(open(sys.argv[3], "rb").read()))
+print(services.RoutingStub(channel).Start(call, metadata=[("authorization", "Bearer " + open(sys.argv[4]).read())]))`;
+    const { node, file } = account.cluster;
+    await python(source, [node.address, id, file("ca.crt"), file("token")]).printed(/conv_/);
     const ana = await (await firm.agent("Ana")).page();
     await press(ana, "Accept");
     await write(ana, "Asks for a quote");

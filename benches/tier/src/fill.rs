@@ -49,6 +49,7 @@ async fn insert(tx: &Tx, into: &str, rows: &[Vec<Value>]) -> Result<()> {
 
 async fn add_contacts(tx: &Tx, numbers: std::ops::Range<u64>) -> Result<()> {
     let [mut contacts, mut addresses, mut terms, mut threads] = [const { Vec::new() }; 4];
+    let master = messages::master::sealing(tx).await?;
     for number in numbers {
         let (id, Person { name, email, phone }) = (new_id(), person(number));
         let own = [(Kind::Email, email), (Kind::Phone, phone)].map(|(kind, text)| Address {
@@ -56,8 +57,8 @@ async fn add_contacts(tx: &Tx, numbers: std::ops::Range<u64>) -> Result<()> {
             normal: text.clone(),
             typed: text,
         });
-        let wrapped = tx.key.wrap_new(&id);
-        let (key, (found_by, words)) = (tx.key.unwrap_key(&id, wrapped.clone())?, search::terms(&name, &own));
+        let wrapped = master.wrap_new(&id);
+        let (key, (found_by, words)) = (tx.keys.unwrap_key(&id, &wrapped)?, search::terms(&name, &own));
         contacts.push(args![
             id,
             id,

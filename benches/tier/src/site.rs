@@ -64,9 +64,12 @@ impl Site {
         };
         let (_node, cluster) =
             launch(&folder, "serve --shards 1 --listen 127.0.0.1:0", address, "address").await?;
+        // All load comes from one address and one app.
+        let limits = "account_calls user_calls app_calls address_calls address_streams address_connections";
+        let limits: String = limits.split(' ').map(|name| format!("{name}=100000000,")).collect();
         let (tier, host) = launch(
             &folder,
-            &format!("web --cluster {cluster} --web 127.0.0.1:0 --store-key-file key"),
+            &format!("web --cluster {cluster} --web 127.0.0.1:0 --store-key-file key --web-limits {limits}"),
             address,
             "web",
         )

@@ -1,9 +1,9 @@
-//! `store`: backups of the message store, and links that let an administrator in.
+//! `store`: backups of the message store, its master key, and links that let an administrator in.
 
 use super::serve;
 use crate::config::{Settings, WebLayer};
 use crate::failure::{Failure, Kind};
-use messages::{Location, Store, sessions, users};
+use messages::{Location, Store, master, sessions, users};
 use std::path::PathBuf;
 
 /// Operate the message store.
@@ -18,6 +18,9 @@ pub struct Args {
     /// Message store: a SQLite file, or postgres://… [default: messages.sqlite in the data folder].
     #[arg(long, global = true, value_name = "STORE")]
     store: Option<Location>,
+    /// File with the message store's master key [default: messages.key in the data folder].
+    #[arg(long, global = true, value_name = "FILE")]
+    store_key_file: Option<PathBuf>,
     #[command(subcommand)]
     command: Command,
 }
@@ -39,28 +42,49 @@ enum Command {
         /// The database: postgres://…, or a SQLite file.
         to: Location,
     },
+    /// Change the master key while the store is in use: add, rewrap, retire.
+    #[command(subcommand)]
+    Key(KeyCommand),
     /// Print a link that signs a user in once; without a user, one that sets up an account.
     Link {
         /// The user's e-mail address.
         #[arg(long, value_name = "ADDRESS")]
         user: Option<String>,
-        /// File with the message store's master key [default: messages.key in the data folder].
-        #[arg(long, value_name = "FILE")]
-        store_key_file: Option<PathBuf>,
+        /// Set up an administrator of this account, as acct_1. Required on a closed cluster.
+        #[arg(long, value_name = "ID", conflicts_with = "user", value_parser = account)]
+        account: Option<String>,
         /// Address at which browsers reach the pages [default: http://127.0.0.1:7480].
         #[arg(long, value_name = "URL")]
         web_url: Option<web::Origin>,
     },
 }
 
+#[derive(Debug, clap::Subcommand)]
+enum KeyCommand {
+    /// Add a new key to the key file.
+    Add,
+    /// Switch the store to the newest key. Give every instance the new key file first.
+    Rewrap,
+    /// Remove the older keys from the key file.
+    Retire {
+        /// A new file for all present keys, which earlier backups need.
+        archive: PathBuf,
+    },
+}
+
+fn account(text: &str) -> Result<String, &'static str> {
+    let number = text.trim().strip_prefix("acct_").and_then(|number| number.parse::<u64>().ok());
+    number.map(|number| format!("acct_{number}")).ok_or("an account's id looks like acct_1")
+}
+
 /// Carries the command out.
 ///
 /// # Errors
 /// See [`Failure`].
-pub async fn run(Args { config, data, store, command }: Args) -> Result<(), Failure> {
-    let mut tier = WebLayer { store, ..WebLayer::default() };
-    if let Command::Link { store_key_file, web_url, .. } = &command {
-        (tier.store_key_file, tier.web_url) = (store_key_file.clone(), web_url.clone());
+pub async fn run(Args { config, data, store, store_key_file, command }: Args) -> Result<(), Failure> {
+    let mut tier = WebLayer { store, store_key_file, ..WebLayer::default() };
+    if let Command::Link { web_url, .. } = &command {
+        tier.web_url.clone_from(web_url);
     }
     let settings = serve::Args { config, data, tier, ..Default::default() }.settings()?;
     let own = settings.tier.store(&settings.data);
@@ -68,26 +92,54 @@ pub async fn run(Args { config, data, store, command }: Args) -> Result<(), Fail
         Command::Backup { file } => (own, Location::File(file)),
         Command::Restore { file } => (Location::File(file), own),
         Command::Move { to } => (own, to),
-        Command::Link { user, .. } => return link(&settings, user).await,
+        Command::Link { user, account, .. } => return link(&settings, user, account).await,
+        Command::Key(command) => return key(&settings, command).await,
     };
     let rows = messages::copy::copy(&from, &to).await?;
     println!("Copied {rows} rows from {from} to {to}. The copy opens with the same key file alone.");
     Ok(())
 }
 
-async fn link(Settings { tier, data, .. }: &Settings, email: Option<String>) -> Result<(), Failure> {
+async fn open(Settings { tier, data, .. }: &Settings) -> Result<Store, Failure> {
     tier.store(data).must_exist()?;
-    let store = Store::open(&tier.store(data), &tier.key_file(data)).await?;
-    let user = match email {
+    Ok(Store::open(&tier.store(data), &tier.key_file(data)).await?)
+}
+
+async fn key(settings: &Settings, command: KeyCommand) -> Result<(), Failure> {
+    let file = settings.tier.key_file(&settings.data);
+    match command {
+        KeyCommand::Add => {
+            master::add(&file)?;
+            println!("Added a key to {}. Keep a copy, and give it to every instance.", file.display());
+            println!("Then run `centralita store key rewrap`.");
+        }
+        KeyCommand::Rewrap => {
+            let count = master::rewrap(&open(settings).await?).await?;
+            println!("Rewrapped {count} values. `centralita store key retire FILE` removes the older keys.");
+        }
+        KeyCommand::Retire { archive } => {
+            master::retire(&open(settings).await?, &file, &archive).await?;
+            println!("{} has one key now. Earlier backups open with {}.", file.display(), archive.display());
+        }
+    }
+    Ok(())
+}
+
+async fn link(settings: &Settings, email: Option<String>, account: Option<String>) -> Result<(), Failure> {
+    let (tier, store) = (&settings.tier, open(settings).await?);
+    let subject = match email {
         Some(email) => {
             users::find(&store, &email)
                 .await?
                 .ok_or_else(|| Failure::new(Kind::Config, format!("no user has the address {email}")))?
                 .id
         }
-        None => String::new(),
+        None => account.unwrap_or_default(),
     };
-    let url = tier.web_url.as_ref().map_or_else(|| format!("http://{}", tier.listen()), ToString::to_string);
-    println!("{}", web::link(&url, &sessions::link(&store, &user, 1).await?));
+    let secure = settings.security.tls() == access::Mode::Required || tier.web_tls_cert.is_some();
+    let scheme = if secure { "https" } else { "http" };
+    let url =
+        tier.web_url.as_ref().map_or_else(|| format!("{scheme}://{}", tier.listen()), ToString::to_string);
+    println!("{}", web::link(&url, &sessions::link(&store, &subject, 1).await?));
     Ok(())
 }

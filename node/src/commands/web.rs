@@ -1,13 +1,19 @@
 //! `web`: the web tier without a node; and its start, which `serve` and `try` share.
 
 use super::serve::{self, Signals};
-use crate::config::{Settings, WebLayer};
+use crate::config::{SecurityLayer, Settings, WebLayer};
 use crate::failure::{Failure, Kind};
+use access::Mode;
+use access::tls::{Identity, Trust};
+use access::token::Signer;
 use messages::Store;
+use std::net::SocketAddr;
 use std::path::PathBuf;
+use std::time::Duration;
 use tokio::net::TcpListener;
-use web::{Config, Web};
+use web::{Config, Oidc, Web};
 
+const READY_EVERY: Duration = Duration::from_secs(1);
 const EXAMPLES: &str = "\
 Example:
   centralita web --cluster 10.0.0.1:7400,10.0.0.2:7400 --store postgres://db/centralita --store-key-file messages.key
@@ -29,6 +35,8 @@ pub struct Args {
     #[arg(long, value_name = "DIR")]
     data: Option<PathBuf>,
     #[command(flatten)]
+    security: SecurityLayer,
+    #[command(flatten)]
     tier: WebLayer,
     /// Serve /livez, /readyz and /metrics at this address [default: disabled].
     #[arg(long, value_name = "HOST:PORT", value_parser = crate::config::address)]
@@ -42,8 +50,9 @@ pub struct Args {
 ///
 /// # Errors
 /// See [`Failure`].
-pub async fn run(Args { cluster, config, data, tier, health, log }: Args) -> Result<(), Failure> {
-    let settings = serve::Args { config, data, tier, health, log, ..Default::default() }.settings()?;
+pub async fn run(Args { cluster, config, data, security, tier, health, log }: Args) -> Result<(), Failure> {
+    let settings =
+        serve::Args { config, data, security, tier, health, log, ..Default::default() }.settings()?;
     let mut telemetry = serve::start_telemetry(&settings)?;
     let mut signals = Signals::listen(None)?;
     let security = crate::security::Security::load(&settings)?;
@@ -57,7 +66,12 @@ pub async fn run(Args { cluster, config, data, tier, health, log }: Args) -> Res
         serde_json::json!({ "ready": true, "web": web.url(), "version": env!("CARGO_PKG_VERSION") })
     );
     readiness.set(true);
-    let signal = signals.next().await;
+    let signal = loop {
+        tokio::select! {
+            signal = signals.next() => break signal,
+            () = tokio::time::sleep(READY_EVERY) => readiness.set(web.is_ready()),
+        }
+    };
     readiness.set(false);
     tracing::info!(signal, "stopping");
     web.stop().await;
@@ -65,26 +79,87 @@ pub async fn run(Args { cluster, config, data, tier, health, log }: Args) -> Res
     Ok(())
 }
 
-pub(super) async fn start(
-    Settings { tier, data, .. }: &Settings,
-    cluster: Vec<String>,
+async fn start(settings: &Settings, cluster: Vec<String>) -> Result<Web, Failure> {
+    launch(settings, configure(settings, cluster)?).await
+}
+
+/// Starts the tier of a node that listens at `address`, and that peers reach at `reached`.
+pub(super) async fn start_in_node(
+    settings: &Settings,
+    address: SocketAddr,
+    reached: String,
 ) -> Result<Web, Failure> {
-    let listener = TcpListener::bind(tier.listen()).await.map_err(|error| {
-        Failure::new(Kind::Listen, format!("cannot listen at {}: {error}", tier.listen()))
-            .remedy("choose another address with --web HOST:PORT")
-    })?;
+    if settings.security.tls() == Mode::Off {
+        return launch(settings, Config { trust: None, ..configure(settings, vec![address.to_string()])? })
+            .await;
+    }
+    // The node's certificate names this host.
+    let named = settings.members.get(&settings.node).cloned().unwrap_or(reached);
+    let unnamed = named.parse().is_ok_and(|named: SocketAddr| named.ip().is_unspecified());
+    if unnamed {
+        return Err(Failure::new(Kind::Config, "the web tier needs a name by which to verify its node")
+            .remedy("give --advertise HOST:PORT, with a host of the node's certificate"));
+    }
+    start(settings, vec![named]).await
+}
+
+fn configure(
+    Settings { tier, security, cluster: name, .. }: &Settings,
+    cluster: Vec<String>,
+) -> Result<Config, Failure> {
+    let refuse = |problem: &str| Err(Failure::new(Kind::Config, problem));
+    if security.tokens() == Mode::Required && tier.token_signing_key.is_none() {
+        return refuse("the web tier needs token_signing_key: make one with `centralita token key`");
+    }
+    let (tls, pair) = match (&tier.web_tls_cert, &tier.web_tls_key) {
+        (Some(certificate), Some(key)) => (security.tls.unwrap_or(Mode::Required), Some((certificate, key))),
+        (None, None) => (security.tls(), security.tls_cert.as_ref().zip(security.tls_key.as_ref())),
+        _ => return refuse("give both web_tls_cert and web_tls_key"),
+    };
+    let oidc = match (&tier.oidc_issuer, &tier.oidc_client_id, tier.oidc_client_secret_file.as_deref()) {
+        (Some(issuer), Some(client), secret) => Some(Oidc::new(issuer, client, secret)?),
+        (None, None, None) => None,
+        _ => return refuse("give both oidc_issuer and oidc_client_id"),
+    };
+    Ok(Config {
+        cluster,
+        cluster_name: name.clone(),
+        trust: security.tls_ca.as_deref().map(Trust::open).transpose()?,
+        signer: tier.token_signing_key.as_deref().map(Signer::from_file).transpose()?,
+        tls,
+        identity: pair
+            .filter(|_| tls != Mode::Off)
+            .map(|(certificate, key)| Identity::open(certificate, key))
+            .transpose()?,
+        url: tier.web_url.clone(),
+        public_url: tier.web_public_url.clone(),
+        proxies: tier.web_proxies.clone().unwrap_or_default(),
+        webhook_networks: tier.webhook_networks.clone().unwrap_or_default(),
+        oidc,
+        limits: tier.web_limits.unwrap_or_default(),
+    })
+}
+
+async fn listen(address: &str, flag: &str) -> Result<TcpListener, Failure> {
+    TcpListener::bind(address).await.map_err(|error| {
+        Failure::new(Kind::Listen, format!("cannot listen at {address}: {error}"))
+            .remedy(format!("choose another address with {flag} HOST:PORT"))
+    })
+}
+
+async fn launch(Settings { tier, data, .. }: &Settings, config: Config) -> Result<Web, Failure> {
+    let listener = listen(tier.listen(), "--web").await?;
+    let public = match &tier.web_public {
+        Some(address) => Some(listen(address, "--web-public").await?),
+        None => None,
+    };
     if tier.store.is_none() || tier.store_key_file.is_none() {
         std::fs::create_dir_all(data)
             .map_err(|error| Failure::new(Kind::Data, format!("{}: {error}", data.display())))?;
     }
     let store = Store::open(&tier.store(data), &tier.key_file(data)).await?;
-    let config = Config {
-        cluster,
-        url: tier.web_url.clone(),
-        proxies: tier.web_proxies.clone().unwrap_or_default(),
-        webhook_networks: tier.webhook_networks.clone().unwrap_or_default(),
-    };
-    let web = Web::start(config, store, listener).map_err(|problem| Failure::new(Kind::Config, problem))?;
+    let web =
+        Web::start(config, store, listener, public).map_err(|problem| Failure::new(Kind::Config, problem))?;
     tracing::info!(url = web.url(), store = %tier.store(data), "serving the pages");
     Ok(web)
 }

@@ -14,7 +14,7 @@ pub struct WebLayer {
     /// Address at which browsers reach the pages, as https://desk.example.com. Required beyond loopback.
     #[arg(long, value_name = "URL")]
     pub web_url: Option<Origin>,
-    /// Addresses or networks of the proxies in front of the pages. Required beyond loopback.
+    /// Addresses or networks of the proxies in front of the pages. Required beyond loopback without TLS.
     #[arg(long, value_name = "NETWORK", value_delimiter = ',')]
     pub web_proxies: Option<Vec<Network>>,
     /// Private addresses or networks that webhooks may reach [default: none].
@@ -26,6 +26,33 @@ pub struct WebLayer {
     /// File with the message store's master key [default: messages.key in the data folder].
     #[arg(long, value_name = "FILE")]
     pub store_key_file: Option<PathBuf>,
+    /// Second address, which serves customers alone [default: disabled].
+    #[arg(long, value_name = "HOST:PORT", value_parser = address)]
+    pub web_public: Option<String>,
+    /// Address at which customers reach that port; required beyond loopback [default: none].
+    #[arg(long, value_name = "URL")]
+    pub web_public_url: Option<Origin>,
+    /// PEM file with a certificate for browsers [default: tls_cert].
+    #[arg(long, value_name = "FILE")]
+    pub web_tls_cert: Option<PathBuf>,
+    /// PEM file with that certificate's private key [default: tls_key].
+    #[arg(long, value_name = "FILE")]
+    pub web_tls_key: Option<PathBuf>,
+    /// Changed limits of the web tier, as user_calls=600 [default: none].
+    #[arg(long, value_name = "NAME=NUMBER,…")]
+    pub web_limits: Option<web::Limits>,
+    /// File with the private key that signs the web tier's tokens [default: none].
+    #[arg(long, value_name = "FILE")]
+    pub token_signing_key: Option<PathBuf>,
+    /// OpenID Connect provider for single sign-on [default: disabled].
+    #[arg(long, value_name = "URL")]
+    pub oidc_issuer: Option<String>,
+    /// Client id at that provider [default: none].
+    #[arg(long, value_name = "ID")]
+    pub oidc_client_id: Option<String>,
+    /// File with that client's secret [default: none].
+    #[arg(long, value_name = "FILE")]
+    pub oidc_client_secret_file: Option<PathBuf>,
 }
 
 impl WebLayer {
@@ -39,6 +66,17 @@ impl WebLayer {
             "webhook_networks" => networks().map(|networks| self.webhook_networks = Some(networks)),
             "store" => text.parse().map(|store| self.store = Some(store)),
             "store_key_file" => text_of(text).map(|file| self.store_key_file = Some(file.into())),
+            "web_public" => address(text).map(|address| self.web_public = Some(address)),
+            "web_public_url" => text.parse().map(|value| self.web_public_url = Some(value)),
+            "web_tls_cert" => text_of(text).map(|file| self.web_tls_cert = Some(file.into())),
+            "web_tls_key" => text_of(text).map(|file| self.web_tls_key = Some(file.into())),
+            "web_limits" => text.parse().map(|value| self.web_limits = Some(value)),
+            "token_signing_key" => text_of(text).map(|file| self.token_signing_key = Some(file.into())),
+            "oidc_issuer" => text_of(text).map(|text| self.oidc_issuer = Some(text)),
+            "oidc_client_id" => text_of(text).map(|text| self.oidc_client_id = Some(text)),
+            "oidc_client_secret_file" => {
+                text_of(text).map(|file| self.oidc_client_secret_file = Some(file.into()))
+            }
             _ => return None,
         })
     }
@@ -51,6 +89,15 @@ impl WebLayer {
             webhook_networks: self.webhook_networks.or(below.webhook_networks),
             store: self.store.or(below.store),
             store_key_file: self.store_key_file.or(below.store_key_file),
+            web_public: self.web_public.or(below.web_public),
+            web_public_url: self.web_public_url.or(below.web_public_url),
+            web_tls_cert: self.web_tls_cert.or(below.web_tls_cert),
+            web_tls_key: self.web_tls_key.or(below.web_tls_key),
+            web_limits: self.web_limits.or(below.web_limits),
+            token_signing_key: self.token_signing_key.or(below.token_signing_key),
+            oidc_issuer: self.oidc_issuer.or(below.oidc_issuer),
+            oidc_client_id: self.oidc_client_id.or(below.oidc_client_id),
+            oidc_client_secret_file: self.oidc_client_secret_file.or(below.oidc_client_secret_file),
         }
     }
 

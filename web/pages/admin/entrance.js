@@ -5,7 +5,7 @@ import { h, patch } from "../lib/dom.js";
 import { field } from "../lib/form.js";
 import { t } from "../lib/text.js";
 import { button, copy, iconButton } from "../lib/ui.js";
-import { call } from "../shell/session.js";
+import { call, directory } from "../shell/session.js";
 import { optional, shortChannel } from "./collection.js";
 
 /** @param {Json} touchpoint */
@@ -84,7 +84,8 @@ const snippet = (label, text) =>
 /** @param {Json} touchpoint */
 export async function install(touchpoint) {
   const { channel, public_key, settings } = await entranceOf(touchpoint);
-  const frame = `${location.origin}/chat/${public_key}`;
+  const origin = directory.public_url ?? location.origin;
+  const frame = `${origin}/chat/${public_key}`;
   const secrets = h("div", "stack");
   const renew = () =>
     ask(t("new_secrets"), {
@@ -104,11 +105,11 @@ export async function install(touchpoint) {
     channel === "chat"
       ? [
           settings.sites.length === 0 && h("p", "notice", t("no_sites")),
-          snippet("as_script", `<script src="${location.origin}/widget.js" data-chat="${public_key}" async></script>`),
+          snippet("as_script", `<script src="${origin}/widget.js" data-chat="${public_key}" async></script>`),
           snippet("as_frame", `<iframe src="${frame}" title="Chat" width="380" height="600"></iframe>`),
           h("a", { href: frame, target: "_blank" }, t("try_chat")),
         ]
-      : snippet("api_address", `${location.origin}/apps/v1/`);
+      : snippet("api_address", `${origin}/apps/v1/`);
   dialog(
     `${t("install")}: ${touchpoint.name}`,
     h("div", "stack", ways, secrets, h("div", "buttons", button(t("new_secrets"), renew))),

@@ -36,6 +36,12 @@ export async function users(element) {
           choices: directory.domains.map(({ id, name }) => [id, name]),
           when: ({ role }) => role === "supervisor" && directory.domains.length > 1,
         }),
+        field("queues", {
+          type: "several",
+          choices: named(directory.queues),
+          hint: t("bound_queues"),
+          when: ({ role }) => role === "supervisor",
+        }),
         field("disabled", { type: "checkbox", when: () => Boolean(known) }),
       ],
       values: known ?? { domains: [directory.domain.id] },

@@ -4,6 +4,7 @@ import { h } from "../lib/dom.js";
 import { t, word } from "../lib/text.js";
 import { url } from "../shell/session.js";
 import { agents } from "./agents.js";
+import { audit } from "./audit.js";
 import { settings, weights } from "./domain.js";
 import { hours } from "./hours.js";
 import { queues } from "./queues.js";
@@ -12,7 +13,7 @@ import { touchpoints } from "./touchpoints.js";
 import { users } from "./users.js";
 
 /** In the order in which a new account needs them. */
-const SECTIONS = { queues, agents, users, touchpoints, templates, hours, weights, settings };
+const SECTIONS = { queues, agents, users, touchpoints, templates, hours, weights, settings, audit };
 
 /** @type {View} */
 export function view(element, [wanted]) {

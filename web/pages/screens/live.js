@@ -38,7 +38,9 @@ function tiles(load, agents) {
 
 /** @param {Load[]} load @param {Figures[]} figures @param {Resource[]} agents */
 function queueTable(load, figures, agents) {
+  const bound = directory.user.queues;
   const rows = directory.queues
+    .filter(({ id }) => !bound.length || bound.includes(id))
     .filter(({ deleted }) => !deleted)
     .map((one) => ({
       ...one,

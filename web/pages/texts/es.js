@@ -55,6 +55,9 @@ export const staff = {
   "channel.messenger": "Messenger",
 
   // Signing in, and the user's own settings
+  sso: "Usar el inicio de sesión único",
+  "sso.failed": "El inicio de sesión único ha fallado. Inténtalo de nuevo o consulta a un administrador.",
+  "sso.unknown": "Ningún usuario activo tiene tu correo electrónico. Consulta a un administrador.",
   sign_in: "Iniciar sesión",
   sign_out: "Cerrar sesión",
   email: "Correo electrónico",
@@ -334,6 +337,13 @@ export const staff = {
   skills: "Habilidades",
   skill: "Habilidad",
   level: "Nivel, de 1 a 100",
+  audit: "Auditoría",
+  made_at: "Fecha",
+  actor: "Usuario",
+  target: "Objeto",
+  succeeded: "Correcto",
+  not_known: "Desconocido",
+  bound_queues: "Opcional. Limita al supervisor a estas colas.",
   users: "Usuarios",
   "about.users": "Los usuarios acceden a estas páginas. Un usuario que trabaja como agente tiene un puesto.",
   new_user: "Nuevo usuario",
@@ -416,6 +426,7 @@ export const staff = {
   "about.weights":
     "Un agente tiene hasta 100 puntos. Con 25 por chat caben cuatro a la vez. Una llamada siempre ocupa 51.",
   settings: "Ajustes",
+  "about.audit": "Acciones administrativas y exportaciones de esta cuenta, de la más reciente a la más antigua.",
   "about.settings": "Los puestos y los datos de este dominio.",
   preview: "Los agentes pueden leer una conversación antes de tomarla",
   priority_numbers: "Mostrar las prioridades como números",

@@ -25,7 +25,14 @@ pub(super) struct App {
 }
 
 impl App {
-    pub(super) async fn of(tier: &Arc<Tier>, key: &str) -> Result<Self> {
+    /// Counts the call.
+    pub(super) async fn admit(tier: &Arc<Tier>, key: &str) -> Result<Self> {
+        let app = Self::of(tier, key).await?;
+        tier.admit(&app.entrance.account, &app.entrance.touchpoint, tier.config.limits.app_calls)?;
+        Ok(app)
+    }
+
+    async fn of(tier: &Arc<Tier>, key: &str) -> Result<Self> {
         let entrance = entrances::app(&tier.store, key).await?;
         let entrance = entrance.ok_or_else(|| {
             Problem::unauthenticated("the API key is missing or wrong: send `authorization: Bearer KEY`")
@@ -127,6 +134,11 @@ impl App {
 
     pub(super) async fn poll(&self, request: v1::UpdatesRequest) -> Result<v1::Updates> {
         let (touchpoint, deadline) = (&self.entrance.touchpoint, Instant::now() + POLL_MAX);
+        let _slot = self.tier.limiter.hold(
+            self.tier.config.limits.client_streams,
+            "polls and streams",
+            touchpoint,
+        )?;
         let mut changes = self.tier.store.subscribe(Topic::Feed(touchpoint));
         loop {
             tokio::select! {

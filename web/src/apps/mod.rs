@@ -20,7 +20,7 @@ use std::sync::{Arc, LazyLock};
 use tonic::Status;
 use v1::apps_server::{Apps, AppsServer};
 
-static API: LazyLock<DescriptorPool> = LazyLock::new(|| {
+pub(crate) static API: LazyLock<DescriptorPool> = LazyLock::new(|| {
     DescriptorPool::decode(&include_bytes!(concat!(env!("OUT_DIR"), "/apps.bin"))[..])
         .expect("compiled descriptors")
 });
@@ -31,6 +31,18 @@ pub(crate) struct Service(Arc<Tier>);
 
 pub(crate) fn grpc(tier: &Arc<Tier>) -> AppsServer<Service> {
     AppsServer::new(Service(Arc::clone(tier))).max_decoding_message_size(FILE_BODY_MAX)
+}
+
+impl Service {
+    async fn admit<T>(&self, request: &tonic::Request<T>) -> Result<App> {
+        let admitted = async {
+            if let Some((peer, _)) = request.extensions().get::<(access::tls::Peer, http::Port)>() {
+                http::admit(&self.0, peer, request.metadata().as_ref())?;
+            }
+            App::admit(&self.0, key_of(request)).await
+        };
+        admitted.await.inspect_err(|problem| self.0.metrics.refused(problem))
+    }
 }
 
 fn key_of<T>(request: &tonic::Request<T>) -> &str {
@@ -59,20 +71,20 @@ macro_rules! serve {
         #[tonic::async_trait]
         impl Apps for Service {
             $(async fn $method(&self, request: tonic::Request<v1::$input>) -> Rpc<tonic::Response<v1::$output>> {
-                let app = App::of(&self.0, key_of(&request)).await?;
+                let app = self.admit(&request).await?;
                 Ok(app.$method(request.into_inner()).await?.into())
             })*
 
             type WatchStream = BoxStream<'static, Rpc<v1::Update>>;
 
             async fn watch(&self, request: tonic::Request<v1::UpdatesRequest>) -> Rpc<tonic::Response<Self::WatchStream>> {
-                Ok(watch(App::of(&self.0, key_of(&request)).await?, request.get_ref().after).into())
+                Ok(watch(self.admit(&request).await?, request.get_ref().after).into())
             }
         }
 
         pub(crate) async fn call(mut request: Request, name: &str) -> Result<Response> {
             let method = json::method(&API, "centralita.apps.v1.Apps", name)?;
-            let app = App::of(&request.tier, http::bearer(request.header("authorization"))).await?;
+            let app = App::admit(&request.tier, http::bearer(request.header("authorization"))).await?;
             let input = json::read(method.input(), &request.input(FILE_BODY_MAX).await?.0)?;
             Ok(http::reply(&match name {
                 $($name => to_json(method.output(), &app.$method(input.transcode_to().map_err(Problem::invalid)?).await?),)*

@@ -1,12 +1,15 @@
 //! The outbox's calls to the cluster. They carry ids alone: no text, name or address.
 
+use crate::cluster::{Actor, Cluster};
 use crate::{Problem, Result, Tier};
+use access::token::Role;
 use messages::Tx;
 use messages::conversations::{Conversation, Stage};
 use messages::entrances::Route;
 use messages::outbox::{Job, Start, Task};
 use messages::routing::{self, Change, End};
 use serde_json::{Value, json};
+use tracing::{Instrument, Span};
 
 /// Time for which a route's skill is required.
 const SKILL_MS: u64 = 60_000;
@@ -16,7 +19,12 @@ pub(super) async fn make(tier: &Tier, job: &mut Job, conversation: &Conversation
     let refusal = match request(&job.task, conversation)? {
         Some((method, mut request)) => {
             request["mutation"] = json!({ "request_id": job.request_id });
-            match tier.cluster.call(&conversation.domain, method, request).await {
+            let cluster = acting(tier, &job.task, &conversation.domain).await?;
+            let span = match conversation.routing.as_str() {
+                "" => Span::none(),
+                id => tracing::debug_span!(target: "conversation", "outbox.call", conversation = %id, method),
+            };
+            match cluster.call(&conversation.domain, method, request).instrument(span).await {
                 Ok(_) if matches!(*job.task, Task::Start(_)) => return Err(not_arrived()),
                 Ok(_) => None,
                 Err(problem) => judge(tier, job, conversation, problem).await?,
@@ -30,6 +38,23 @@ pub(super) async fn make(tier: &Tier, job: &mut Job, conversation: &Conversation
         routing::apply(&mut tx, &conversation.id, Change::Ended(end), messages::now()).await?;
     }
     Ok(tx)
+}
+
+async fn service(tier: &Tier, domain: &str) -> Result<Actor> {
+    let domain = messages::domains::get(&tier.store, domain).await?;
+    Ok(Actor { domain: Some(domain.id), ..Actor::service(&domain.account) })
+}
+
+/// The cluster, with the least role that a task needs.
+async fn acting(tier: &Tier, task: &Task, domain: &str) -> Result<Cluster> {
+    let service = service(tier, domain).await?;
+    Ok(tier.cluster.acting(match task {
+        Task::Start(Start { desk: Some((agent, _)), .. }) => {
+            Actor { role: Role::Agent, agent: Some(agent.clone()), ..service }
+        }
+        Task::Idle => Actor { role: Role::Supervisor, ..service },
+        _ => service,
+    }))
 }
 
 fn not_arrived() -> Problem {
@@ -105,10 +130,11 @@ async fn judge(
 }
 
 async fn has_started(tier: &Tier, Conversation { id, domain, .. }: &Conversation) -> Result<bool> {
+    let cluster = tier.cluster.acting(service(tier, domain).await?);
     let mut after = json!("");
     loop {
         let request = json!({ "domain": domain, "reference": id, "after": after });
-        let mut page = tier.cluster.call(domain, "Supervisor/ListConversations", request).await?;
+        let mut page = cluster.call(domain, "Supervisor/ListConversations", request).await?;
         let found = page["conversations"].get(0).is_some();
         after = page["next"].take();
         if found || after == "" {

@@ -1,7 +1,7 @@
 //! One instance at a time follows a domain's events. Their effects and the position are one transaction.
 
 use super::{events, picture};
-use crate::cluster::directory;
+use crate::cluster::{Actor, directory};
 use crate::{Result, Tier};
 use client::{Follow, Followed};
 use futures::FutureExt;
@@ -46,7 +46,9 @@ impl Follower {
     }
 
     async fn follow(&mut self) -> Result {
-        let mut source = self.tier.cluster.client.follow(&self.domain, self.place);
+        let account = domains::get(&self.tier.store, &self.domain).await?.account;
+        let cluster = self.tier.cluster.acting(Actor::service(&account));
+        let mut source = cluster.client.follow(&self.domain, self.place);
         loop {
             let batch = self.next_batch(&mut source).await?;
             let (mut changed, mut lag) = (Vec::new(), 0);
@@ -54,7 +56,7 @@ impl Follower {
                 let Followed::Event(event) = followed else { continue };
                 lag = lag.max(now() - event.wall_ms.cast_signed());
                 if events::changes_resource(event) {
-                    changed.push(directory::fetch(&self.tier.cluster, &event.subject));
+                    changed.push(directory::fetch(&cluster, &event.subject));
                 }
             }
             let changed = futures::future::try_join_all(changed).await?;

@@ -11,14 +11,18 @@ mod webhooks;
 use crate::cluster::directory;
 use crate::{Result, Tier};
 use messages::outbox::Lane;
-use messages::{DAY_MS, agent, domains, erasure, now};
+use messages::{DAY_MS, agent, audit, domains, erasure, guesses, now};
 use std::sync::Arc;
 use std::time::Duration;
+
+/// A slower store makes the instance unready.
+const SAMPLE_MAX: Duration = Duration::from_secs(5);
 
 pub(crate) fn start(tier: &Arc<Tier>) {
     tier.spawn(outbox::work(Arc::clone(tier), Lane::Cluster));
     tier.spawn(outbox::work(Arc::clone(tier), Lane::Webhook));
     repeat(tier, "leases", Duration::from_millis(500), follower::take_over);
+    repeat(tier, "figures", Duration::from_secs(2), sample);
     repeat(tier, "silences", Duration::from_secs(5), mark_idle);
     repeat(tier, "domains", Duration::from_secs(30), find_domains);
     repeat(tier, "retention", Duration::from_secs(600), expire);
@@ -41,6 +45,12 @@ fn repeat<F: Future<Output = Result> + Send + 'static>(
     });
 }
 
+async fn sample(tier: Arc<Tier>) -> Result {
+    let sampled = tokio::time::timeout(SAMPLE_MAX, tier.metrics.sample(&tier.store)).await;
+    tier.store_answers.store(matches!(sampled, Ok(Ok(()))), std::sync::atomic::Ordering::Relaxed);
+    sampled.map_err(crate::Problem::unavailable)?
+}
+
 async fn mark_idle(tier: Arc<Tier>) -> Result {
     let at = now();
     while agent::mark_idle(&tier.store, at).await? {}
@@ -55,6 +65,8 @@ async fn find_domains(tier: Arc<Tier>) -> Result {
 }
 
 async fn expire(tier: Arc<Tier>) -> Result {
+    audit::expire(&tier.store).await?;
+    guesses::expire(&tier.store).await?;
     for (account, _) in domains::accounts(&tier.store).await? {
         for domain in domains::list(&tier.store, &account).await? {
             let days = i64::from(domain.settings.retention_days);

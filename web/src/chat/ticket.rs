@@ -24,7 +24,7 @@ pub(super) struct Ticket {
 
 /// New secrets of an entrance end its tickets.
 fn key(store: &Store, entrance: &Entrance) -> Result<Key> {
-    Ok(store.key.derive(&entrance.secret(store)?))
+    Ok(store.tickets.derive(&entrance.secret(store)?))
 }
 
 pub(super) async fn issue(store: &Store, entrance: &Entrance, input: &Input) -> Result<Value> {

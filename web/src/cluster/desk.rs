@@ -71,9 +71,9 @@ pub(crate) struct Session {
 }
 
 impl Session {
-    pub(crate) fn open(client: Client, agent: String) -> Self {
+    pub(crate) fn open(client: Client<client::Link>, agent: String) -> Self {
         let ((changes, state), (beats, beaten)) = (watch::channel(State::default()), mpsc::channel(1));
-        let link = Link { client, agent, state: changes, beats: beaten, cursor: None };
+        let link = Link { client, agent, state: changes, beats: beaten, cursor: None, answered: false };
         Self { state, beats, _task: AbortOnDropHandle::new(tokio::spawn(link.keep())) }
     }
 
@@ -84,11 +84,13 @@ impl Session {
 }
 
 struct Link {
-    client: Client,
+    client: Client<client::Link>,
     agent: String,
     state: watch::Sender<State>,
     beats: mpsc::Receiver<bool>,
     cursor: Option<u64>,
+    /// Whether the present stream has had an answer.
+    answered: bool,
 }
 
 impl Link {
@@ -96,6 +98,13 @@ impl Link {
         let (first, mut pause) = (usize::from(messages::seal::random::<1>()[0]), PAUSE_MIN);
         for node in first.. {
             let outcome = self.stream(node).await;
+            // A stream ends with its token. The next has a new one, and the page need not know.
+            if std::mem::take(&mut self.answered)
+                && self.state.borrow().ended.is_none()
+                && outcome.as_ref().is_err_and(|problem| problem.reason == "TOKEN_REFUSED")
+            {
+                continue;
+            }
             pause = if self.state.borrow().connected { PAUSE_MIN } else { (pause * 2).min(PAUSE_MAX) };
             self.state.send_modify(|state| {
                 state.connected = false;
@@ -147,6 +156,7 @@ impl Link {
 
     fn take(&mut self, response: v1::DeskResponse) {
         self.cursor = Some(response.cursor);
+        self.answered = true;
         match response.message {
             Some(desk_response::Message::Welcome(welcome)) => {
                 self.state.send_modify(|state| state.welcome(welcome))

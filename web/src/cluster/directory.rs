@@ -1,6 +1,6 @@
 //! Domains, queues, agents and touchpoints, from the cluster's messages to the store's rows.
 
-use super::{Cluster, domain_of};
+use super::{Actor, Cluster, domain_of};
 use crate::{Result, Tier};
 use messages::domains;
 use messages::resources::{Kind, Resource};
@@ -84,7 +84,8 @@ pub(crate) async fn sync_domains(tier: &Tier, account: &str) -> Result {
     let request = &v1::ListDomainsRequest { account: account.to_owned(), ..Default::default() };
     let list = |node| async move { AdminClient::new(node).list_domains(request.clone()).await };
     let known = domains::list(&tier.store, account).await?;
-    for domain in tier.cluster.client.call(account, list).await?.domains {
+    let cluster = tier.cluster.acting(Actor::service(account));
+    for domain in cluster.client.call(account, list).await?.domains {
         let name = domain.settings.unwrap_or_default().name;
         if !known.iter().any(|known| known.id == domain.id && known.name == name) {
             let tx = tier.store.begin().await?;

@@ -5,7 +5,6 @@ use prost::Message;
 use prost_reflect::{DescriptorPool, DynamicMessage, MessageDescriptor, MethodDescriptor, SerializeOptions};
 use serde_json::Value;
 use tonic::codec::{Codec, DecodeBuf, Decoder, EncodeBuf, Encoder};
-use tonic::transport::Channel;
 use tonic::{Request, Response, Status};
 
 pub(crate) fn method(pool: &DescriptorPool, service: &str, name: &str) -> Result<MethodDescriptor> {
@@ -33,7 +32,7 @@ pub(crate) fn write(message: &DynamicMessage) -> Value {
 type Rpc<T> = std::result::Result<T, Status>;
 
 pub(super) async fn unary(
-    channel: Channel,
+    channel: client::Link,
     method: MethodDescriptor,
     request: DynamicMessage,
 ) -> Rpc<Response<DynamicMessage>> {

@@ -3,13 +3,17 @@
 pub(crate) mod desk;
 pub(crate) mod directory;
 pub(crate) mod json;
+mod tokens;
 
-use crate::{Problem, Result};
-use client::{Client, Times};
+pub(crate) use tokens::Actor;
+
+use crate::{Config, Problem, Result};
+use client::{Client, Credentials, Link, Times, Token};
 use prost_reflect::{DescriptorPool, DynamicMessage, MethodDescriptor};
 use serde_json::Value;
-use std::sync::LazyLock;
+use std::sync::{Arc, LazyLock};
 use std::time::Duration;
+use tokens::Tokens;
 
 /// All attempts of one call.
 pub(crate) const CALL_MAX: Duration = Duration::from_secs(5);
@@ -17,8 +21,10 @@ pub(crate) const CALL_MAX: Duration = Duration::from_secs(5);
 static API: LazyLock<DescriptorPool> =
     LazyLock::new(|| DescriptorPool::decode(proto::DESCRIPTORS).expect("compiled descriptors"));
 
+/// Calls have no token, unless it comes from [`Self::acting`].
 pub(crate) struct Cluster {
-    pub(crate) client: Client,
+    pub(crate) client: Client<Link>,
+    tokens: Option<Arc<Tokens>>,
 }
 
 /// A unary call of any method.
@@ -54,9 +60,19 @@ impl Call {
 }
 
 impl Cluster {
-    pub(crate) fn new(addresses: &[String]) -> Result<Self> {
+    pub(crate) fn new(config: &Config) -> Result<Self> {
         let times = Times { call: CALL_MAX, pause: Duration::from_millis(100), ..Times::default() };
-        Ok(Self { client: Client::with(addresses, times).map_err(Problem::invalid)? })
+        let credentials = Credentials { trust: config.trust.clone(), ..Credentials::default() };
+        Ok(Self {
+            client: Client::secured(&config.cluster, times, credentials).map_err(Problem::invalid)?,
+            tokens: config.signer.clone().map(|signer| Arc::new(Tokens::new(signer, &config.cluster_name))),
+        })
+    }
+
+    /// The same connections with an actor's tokens.
+    pub(crate) fn acting(&self, actor: Actor) -> Self {
+        let token = self.tokens.clone().map(|tokens| Token::from_fn(move || tokens.of(&actor)));
+        Self { client: self.client.acting(token.unwrap_or_default()), tokens: self.tokens.clone() }
     }
 
     /// Makes a call at the leader of the domain that `about` names.

@@ -15,7 +15,7 @@ pub(super) const COLLEAGUE: &str = "agent_1_2";
 
 pub(super) async fn found(tier: &Tier) -> Result {
     let company = Input::parse(include_bytes!("company.json"))?;
-    if open_account(tier, "", company.text("name")).await? != ACCOUNT {
+    if open_account(tier, "", company.text("name"), "example").await? != ACCOUNT {
         return Err(Problem::invalid(
             "this folder has other data, or an example that was cut short: give an empty folder",
         ));

@@ -5,47 +5,55 @@ pub(crate) mod download;
 mod limiter;
 pub(crate) mod page;
 mod request;
+mod server;
 pub(crate) mod socket;
 
 pub(crate) use limiter::{Limiter, Rate};
 pub(crate) use request::{BODY_MAX, FILE_BODY_MAX, Input, Request, bearer};
+pub(crate) use server::{Port, serve};
 
 use crate::{Problem, Result, Tier, apps, chat, example, staff};
-use axum::extract::{ConnectInfo, State};
+use access::tls::Peer;
+use axum::extract::{Extension, State};
 use axum::http::{HeaderValue, Method, header};
 use axum::response::{IntoResponse, Response};
-use axum::serve::ListenerExt;
 use futures::FutureExt;
-use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
-use tokio::net::TcpListener;
 
 /// From a request's head to its answer's head.
 const REQUEST_MAX: Duration = Duration::from_secs(120);
 
-pub(crate) async fn serve(tier: Arc<Tier>, listener: TcpListener) {
-    let stop = tier.stop.clone().cancelled_owned();
-    let router = axum::Router::new()
-        .route_service("/centralita.apps.v1.Apps/{method}", apps::grpc(&tier))
+fn router(tier: &Arc<Tier>) -> axum::Router {
+    axum::Router::new()
+        .route_service("/centralita.apps.v1.Apps/{method}", apps::grpc(tier))
         .fallback(answer)
-        .with_state(tier);
-    let listener = listener.tap_io(|stream| drop(stream.set_nodelay(true)));
-    // It retries failed accepts, and never returns an error.
-    let _ = axum::serve(listener, router.into_make_service_with_connect_info::<SocketAddr>())
-        .with_graceful_shutdown(stop)
-        .await;
+        .with_state(Arc::clone(tier))
+}
+
+/// Counts a request of any kind for its address.
+pub(crate) fn admit(tier: &Tier, peer: &Peer, headers: &axum::http::HeaderMap) -> Result {
+    let address = access::Network::caller(&tier.config.proxies, peer.address.ip(), headers);
+    tier.limiter.take(Rate(tier.config.limits.address_calls, "calls from this address"), &address.to_string())
 }
 
 async fn answer(
     State(tier): State<Arc<Tier>>,
-    ConnectInfo(peer): ConnectInfo<SocketAddr>,
+    Extension((peer, port)): Extension<(Peer, Port)>,
     request: axum::extract::Request,
 ) -> Response {
-    let routed = tokio::time::timeout(REQUEST_MAX, route(Request::new(tier, peer.ip(), request))).await;
-    let mut response = routed
+    let request = Request::new(Arc::clone(&tier), peer, port, request);
+    let secure = request.is_secure();
+    let mut response = tokio::time::timeout(REQUEST_MAX, route(request))
+        .await
         .unwrap_or_else(|_| Err(Problem::unavailable("the request took too long: try again")))
+        .inspect_err(|problem| tier.metrics.refused(problem))
         .into_response();
+    if secure {
+        response
+            .headers_mut()
+            .insert(header::STRICT_TRANSPORT_SECURITY, HeaderValue::from_static("max-age=31536000"));
+    }
     for (name, default) in [
         (header::X_CONTENT_TYPE_OPTIONS, "nosniff"),
         (header::CONTENT_SECURITY_POLICY, "sandbox; default-src 'none'; frame-ancestors 'none'"),
@@ -58,24 +66,27 @@ async fn answer(
 }
 
 async fn route(request: Request) -> Result<Response> {
+    admit(&request.tier, &request.peer, &request.head.headers)?;
     let (method, path) = (request.head.method.clone(), request.head.uri.path().trim_matches('/').to_owned());
     let method = if method == Method::HEAD { Method::GET } else { method };
     let handler = match (method.as_str(), path.split('/').collect::<Vec<_>>().as_slice()) {
         ("GET", ["assets", version, file @ ..]) => return assets::serve(&request, version, &file.join("/")),
         ("GET", ["widget.js"]) => return assets::serve(&request, "", "widget/loader.js"),
         ("GET", ["health"]) => health(request).boxed(),
-        ("GET", ["" | "desk" | "live" | "history" | "contacts" | "admin", ..]) => {
-            staff::page(request).boxed()
-        }
-        ("GET", ["sign-in"]) => return Ok(staff::sign_in::page(&request)),
-        ("POST", &["sign-in", way]) => staff::sign_in::call(request, way).boxed(),
-        ("GET", ["api", "socket"]) => staff::socket::open(request).boxed(),
-        ("GET", &["api", "download", what]) => staff::export::download(request, what).boxed(),
-        ("POST", ["api", name @ ..]) => staff::call(request, name.join("/")).boxed(),
         ("GET", &["chat", key]) => chat::page(request, key).boxed(),
         ("GET", &["chat", key, "socket"]) => chat::socket::open(request, key).boxed(),
         ("POST", &["chat", key, name]) => chat::call(request, key, name).boxed(),
         ("POST", &["apps", "v1", name]) => apps::call(request, name).boxed(),
+        _ if request.port == Port::Public => return Err(no_such_call()),
+        ("GET", ["" | "desk" | "live" | "history" | "contacts" | "admin", ..]) => {
+            staff::page(request).boxed()
+        }
+        ("GET", ["sign-in"]) => return Ok(staff::sign_in::page(&request)),
+        ("GET", &["sign-in", step]) => staff::oidc::step(request, step).boxed(),
+        ("POST", &["sign-in", way]) => staff::sign_in::call(request, way).boxed(),
+        ("GET", ["api", "socket"]) => staff::socket::open(request).boxed(),
+        ("GET", &["api", "download", what]) => staff::export::download(request, what).boxed(),
+        ("POST", ["api", name @ ..]) => staff::call(request, name.join("/")).boxed(),
         ("GET", ["try", rest @ ..]) => return example::page(&request, rest.is_empty()),
         _ => return Err(no_such_call()),
     };

@@ -1,6 +1,8 @@
 //! A request: its sender, its origin and its input.
 
-use crate::{Network, Problem, Result, Tier};
+use super::Port;
+use crate::{Network, Origin, Problem, Result, Tier};
+use access::tls::Peer;
 use axum::body::Body;
 use axum::extract::Query;
 use axum::http::request::Parts;
@@ -11,7 +13,7 @@ use messages::message::Draft;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
-use std::net::{IpAddr, SocketAddr};
+use std::net::IpAddr;
 use std::sync::Arc;
 
 pub(crate) const BODY_MAX: usize = 256 << 10;
@@ -21,15 +23,16 @@ pub(crate) const FILE_BODY_MAX: usize = FILE_BYTES_MAX / 3 * 4 + BODY_MAX;
 pub(crate) struct Request {
     pub(crate) tier: Arc<Tier>,
     pub(crate) head: Parts,
-    peer: IpAddr,
+    pub(super) peer: Peer,
+    pub(super) port: Port,
     /// In a mutex only so that a request can be shared across an await.
     body: tokio::sync::Mutex<Body>,
 }
 
 impl Request {
-    pub(super) fn new(tier: Arc<Tier>, peer: IpAddr, request: axum::extract::Request) -> Self {
+    pub(super) fn new(tier: Arc<Tier>, peer: Peer, port: Port, request: axum::extract::Request) -> Self {
         let (head, body) = request.into_parts();
-        Self { tier, head, peer, body: body.into() }
+        Self { tier, head, peer, port, body: body.into() }
     }
 
     fn headers(&self, name: &str) -> impl Iterator<Item = &str> {
@@ -54,23 +57,50 @@ impl Request {
 
     /// The client's address, for limits.
     pub(crate) fn client(&self) -> String {
-        client(
-            self.peer,
-            &self.headers("x-forwarded-for").collect::<Vec<_>>().join(","),
-            &self.tier.config.proxies,
-        )
+        Network::caller(&self.tier.config.proxies, self.peer.address.ip(), &self.head.headers).to_string()
+    }
+
+    fn url(&self) -> Option<&Origin> {
+        match self.port {
+            Port::All => self.tier.config.url.as_ref(),
+            Port::Public => self.tier.config.public_url.as_ref(),
+        }
+    }
+
+    /// Whether the browser uses TLS, to the tier or to its proxy.
+    pub(crate) fn is_secure(&self) -> bool {
+        self.url().map_or(self.peer.encrypted, Origin::is_secure)
+    }
+
+    /// The address of this port, as the browser knows it.
+    pub(crate) fn own_origin(&self) -> Option<String> {
+        let host = self.head.uri.authority().map_or(self.header("host"), Authority::as_str);
+        let scheme = if self.peer.encrypted { "https" } else { "http" };
+        // Any other name may be a stranger's that resolves to this machine.
+        self.url()
+            .map(ToString::to_string)
+            .or_else(|| is_loopback(host).then(|| format!("{scheme}://{host}")))
+    }
+
+    /// The prefix keeps sibling hosts from setting the cookie.
+    fn secret_name(&self, name: &str) -> String {
+        format!("{}{name}", if self.is_secure() { "__Host-" } else { "" })
+    }
+
+    /// The value of a cookie from [`Self::set_secret`].
+    pub(crate) fn secret(&self, name: &str) -> &str {
+        self.cookie(&self.secret_name(name))
+    }
+
+    /// The header that sets a cookie which scripts cannot read.
+    pub(crate) fn set_secret(&self, name: &str, value: &str, life_s: i64) -> (&'static str, String) {
+        let (name, secure) = (self.secret_name(name), if self.is_secure() { "; Secure" } else { "" });
+        ("set-cookie", format!("{name}={value}; Path=/; HttpOnly; SameSite=Lax; Max-Age={life_s}{secure}"))
     }
 
     /// Refuses a request that another site's page has made.
     pub(crate) fn check_origin(&self) -> Result {
-        let own = match &self.tier.config.url {
-            Some(url) => Some(url.to_string()),
-            // Any other name may be a stranger's that resolves to this machine.
-            None => Some(self.header("host"))
-                .filter(|host| is_loopback(host))
-                .map(|host| format!("http://{host}")),
-        };
-        if own.as_deref() == Some(self.header("origin")) {
+        if self.own_origin().as_deref() == Some(self.header("origin")) {
             return Ok(());
         }
         Err(Problem::forbidden(
@@ -105,17 +135,6 @@ fn is_loopback(host: &str) -> bool {
         || authority.host().trim_matches(['[', ']']).parse::<IpAddr>().is_ok_and(|ip| ip.is_loopback())
 }
 
-/// The nearest address that is no trusted proxy; of IPv6 its network, since a subscriber has all of it.
-fn client(peer: IpAddr, forwarded: &str, proxies: &[Network]) -> String {
-    let read =
-        |hop: &str| hop.parse().or_else(|_| hop.parse::<SocketAddr>().map(|address| address.ip())).ok();
-    let mut hops = std::iter::once(peer).chain(forwarded.rsplit(',').map(str::trim).map_while(read));
-    match hops.find(|hop| !Network::any_has(proxies, *hop)).unwrap_or(peer).to_canonical() {
-        IpAddr::V4(address) => address.to_string(),
-        IpAddr::V6(address) => format!("{:x}", address.to_bits() >> 64),
-    }
-}
-
 /// The JSON of a call or of a socket's message. A missing field reads as its default.
 pub(crate) struct Input(pub(crate) Value);
 
@@ -144,23 +163,5 @@ impl Input {
             self.text("text"),
             bytes.map(|bytes| (file["name"].as_str().unwrap_or_default(), bytes)),
         )?)
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn only_named_proxies_are_believed() {
-        for (peer, forwarded, seen) in [
-            ("203.0.113.9", "198.51.100.1", "203.0.113.9"),
-            ("10.0.0.1", "192.0.2.66, 198.51.100.1, 10.0.0.2", "198.51.100.1"),
-            ("::ffff:10.0.0.1", "198.51.100.1:4711", "198.51.100.1"),
-            ("10.0.0.1", "192.0.2.66, unknown", "10.0.0.1"),
-            ("10.0.0.1", "2001:db8:0:1::7", "20010db800000001"),
-        ] {
-            assert_eq!(client(peer.parse().unwrap(), forwarded, &["10.0.0.0/8".parse().unwrap()]), seen);
-        }
     }
 }

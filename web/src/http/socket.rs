@@ -8,6 +8,7 @@ use axum::response::Response;
 use futures::SinkExt;
 use futures::future::BoxFuture;
 use serde_json::Value;
+use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::Semaphore;
 use tokio::time::{Instant, sleep_until, timeout};
@@ -41,10 +42,14 @@ fn gone<E>(_: E) -> Problem {
 /// Accepts a socket from the tier's own pages, while `places` has room.
 pub(crate) async fn upgrade(
     mut request: Request,
+    kind: &'static str,
+    mut slots: Vec<access::limit::Slot>,
     places: &'static Semaphore,
     serve: impl FnOnce(Socket) -> BoxFuture<'static, ()> + Send + 'static,
 ) -> Result<Response> {
     request.check_origin()?;
+    let most = request.tier.config.limits.address_streams;
+    slots.push(request.tier.limiter.hold(most, "sockets from this address", &request.client())?);
     let place = places.try_acquire().map_err(|_| Problem::too_many("connections", PING))?;
     let upgrade =
         WebSocketUpgrade::from_request_parts(&mut request.head, &()).await.map_err(Problem::invalid)?;
@@ -55,9 +60,11 @@ pub(crate) async fn upgrade(
     let tier = request.tier;
     Ok(upgrade.on_upgrade(async move |inner| {
         let served = serve(Socket { inner, ping_at: Instant::now() + PING, unanswered: 0, received: 0 });
-        tier.spawn(async move {
+        Arc::clone(&tier).spawn(async move {
+            tier.metrics.socket(kind, 1);
             served.await;
-            drop(place);
+            tier.metrics.socket(kind, -1);
+            drop((place, slots));
         });
     }))
 }

@@ -1,13 +1,14 @@
 //! The signed-in user, and the rules of access.
 
-use super::sign_in::cookie_name;
-use crate::cluster::domain_of;
+use super::sign_in::COOKIE;
+use crate::cluster::{Actor, Cluster, domain_of};
 use crate::http::Request;
 use crate::{Problem, Result, Tier};
+use access::token;
 use messages::contacts::{self, Contact};
 use messages::conversations::Stage;
 use messages::domains::{self, Domain};
-use messages::lists::{self, Summary};
+use messages::lists::{self, Filter, Scope, Summary};
 use messages::users::{Role, User};
 use messages::{Store, resources, seal, sessions};
 use std::sync::Arc;
@@ -29,8 +30,10 @@ pub(super) fn has_domain(user: &User, domain: &Domain) -> bool {
 
 impl Caller {
     pub(super) async fn of(request: &Request) -> Result<Self> {
-        let session = seal::hash(request.cookie(cookie_name(&request.tier.config)));
-        Self::load(Arc::clone(&request.tier), session, &request.query("domain")).await
+        let session = seal::hash(request.secret(COOKIE));
+        let caller = Self::load(Arc::clone(&request.tier), session, &request.query("domain")).await?;
+        caller.tier.admit(&caller.user.account, &caller.user.id, caller.tier.config.limits.user_calls)?;
+        Ok(caller)
     }
 
     /// Without a wanted domain: that of the user's agent, or the first.
@@ -51,6 +54,20 @@ impl Caller {
         Self::load(Arc::clone(&self.tier), self.session.clone(), &self.domain.id).await
     }
 
+    /// The cluster, with a token of this user in a role that the user has.
+    pub(super) fn cluster(&self, role: Role) -> Result<Cluster> {
+        self.require(role)?;
+        let domain = Some(self.domain.id.clone());
+        let (role, domain, agent) = match role {
+            Role::Agent => (token::Role::Agent, domain, Some(self.require_agent()?.to_owned())),
+            Role::Supervisor => (token::Role::Supervisor, domain, None),
+            Role::Administrator => (token::Role::Administrator, None, None),
+        };
+        let queues = if role == token::Role::Supervisor { self.user.queues.0.clone() } else { Vec::new() };
+        let (name, account) = (self.user.email.clone(), self.user.account.clone());
+        Ok(self.tier.cluster.acting(Actor { role, name, account, domain, queues, agent }))
+    }
+
     pub(super) fn store(&self) -> &Store {
         &self.tier.store
     }
@@ -66,8 +83,27 @@ impl Caller {
             .ok_or_else(|| Problem::forbidden("you have no desk in this domain: ask an administrator"))
     }
 
-    pub(super) fn supervises(&self) -> bool {
-        self.user.role >= Role::Supervisor
+    /// Whether the user supervises all queues.
+    fn supervises_all(&self) -> bool {
+        self.user.role >= Role::Supervisor && self.user.queues.is_empty()
+    }
+
+    pub(super) fn supervises(&self, queue: &str) -> bool {
+        self.supervises_all() || self.user.queues.iter().any(|own| own == queue)
+    }
+
+    /// A filter within the queues that the user is bound to.
+    pub(super) fn confine(&self, filter: Filter) -> Filter {
+        Filter { within: self.user.queues.0.clone(), ..filter }
+    }
+
+    /// Refuses a queue, an agent or a live conversation outside the supervised queues.
+    pub(super) async fn check_supervised(&self, id: &str) -> Result {
+        let allowed = id.is_empty()
+            || self.supervises(id)
+            || resources::get(self.store(), id).await?.queues.iter().any(|queue| self.supervises(queue))
+            || lists::count(self.store(), Scope::Routed(id), &self.confine(Filter::default())).await? > 0;
+        allowed.then_some(()).ok_or_else(|| Problem::forbidden("this is outside your queues"))
     }
 
     pub(super) fn require(&self, role: Role) -> Result {
@@ -97,7 +133,7 @@ impl Caller {
 
     /// Whether a contact is open to the user: to an agent while it owns one of its conversations.
     pub(super) async fn holds(&self, root: &str) -> Result<bool> {
-        Ok(self.supervises()
+        Ok(self.supervises_all()
             || contacts::owners(self.store(), root).await?.iter().any(|owner| self.is(owner)))
     }
 
@@ -107,7 +143,7 @@ impl Caller {
         if root.account == self.user.account { Ok(root) } else { Err(Problem::unknown("contact")) }
     }
 
-    /// A conversation that the user may read. Supervisors read their domain's; agents their own, their inboxes' where the
+    /// A conversation that the user may read. Supervisors read their queues'; agents their own, their inboxes' where the
     /// preview is enabled, and the ended ones of a contact that they hold.
     pub(super) async fn readable(&self, id: &str) -> Result<Summary> {
         let summary = lists::summary(self.store(), id).await?;
@@ -116,7 +152,7 @@ impl Caller {
             return Err(Problem::unknown("conversation"));
         }
         let allowed = match conversation.stage {
-            _ if self.supervises() || self.is(&conversation.owner) => true,
+            _ if self.supervises(&conversation.queue) || self.is(&conversation.owner) => true,
             Stage::Inbox => {
                 self.domain.settings.preview
                     && self.queues().await?.iter().any(|queue| conversation.queues.contains(queue))

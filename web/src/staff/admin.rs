@@ -31,7 +31,7 @@ pub(super) async fn entrances(caller: &Caller, _: &Input) -> Result<Value> {
 pub(super) async fn save_entrance(caller: &Caller, input: &Input) -> Result<Value> {
     let touchpoint = input.text("touchpoint");
     caller.check_id(touchpoint)?;
-    if directory::fetch(&caller.tier.cluster, touchpoint)
+    if directory::fetch(&caller.cluster(caller.user.role)?, touchpoint)
         .await?
         .is_none_or(|found| found.kind != Kind::Touchpoint)
     {

@@ -30,7 +30,7 @@ pub(super) async fn inbox(caller: &Caller, input: &Input) -> Result<Value> {
 }
 
 pub(super) async fn history(caller: &Caller, input: &Input) -> Result<Value> {
-    let filter = Filter { newest_first: true, ..input.get("filter")? };
+    let filter = Filter { newest_first: true, ..caller.confine(input.get("filter")?) };
     Ok(json!(lists::page(caller.store(), Scope::Ended(&caller.domain.id), &filter).await?))
 }
 
@@ -41,7 +41,7 @@ pub(super) async fn send(caller: &Caller, input: &Input) -> Result<Value> {
         return Err(Problem::unknown("conversation"));
     }
     // The last owner may finish a note after the wrap-up's time has run out.
-    if is_note && !caller.supervises() && !caller.is(&conversation.agent) {
+    if is_note && !caller.supervises(&conversation.queue) && !caller.is(&conversation.agent) {
         return Err(
             Error::NotOwner(messages::resources::name(caller.store(), &conversation.owner).await?).into()
         );

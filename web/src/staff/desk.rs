@@ -4,6 +4,7 @@ use super::{Caller, conversations};
 use crate::Result;
 use crate::cluster::desk::Session;
 use messages::lists::{self, Filter, Scope};
+use messages::users::Role;
 use messages::{desks, limits, new_id};
 use serde_json::{Value, json};
 use tokio::time::Instant;
@@ -23,7 +24,7 @@ impl Desk {
             (caller.require_agent()?.to_owned(), new_id(), limits::required("window's id", window)?);
         if desks::claim(caller.store(), &caller.user, &window, &socket, force).await? {
             return Ok(Self::Here {
-                session: Session::open(caller.tier.cluster.client.clone(), agent),
+                session: Session::open(caller.cluster(Role::Agent)?.client, agent),
                 socket,
             });
         }

@@ -14,6 +14,22 @@ use messages::users::Role;
 
 pub(crate) async fn download(request: Request, what: &str) -> Result<Response> {
     let caller = Caller::of(&request).await?;
+    let answer = answer(&request, &caller, what);
+    if !matches!(what, "history" | "transcript") {
+        return answer.await;
+    }
+    let subject = format!("{}, {:.64}", caller.domain.id, request.query("conversation"));
+    super::audit::record(
+        caller.store(),
+        &caller.user,
+        &format!("download/{what}"),
+        subject.trim_end_matches(", "),
+        answer,
+    )
+    .await
+}
+
+async fn answer(request: &Request, caller: &Caller, what: &str) -> Result<Response> {
     let store = caller.store().clone();
     if what == "history" {
         caller.require(Role::Supervisor)?;
@@ -22,7 +38,7 @@ pub(crate) async fn download(request: Request, what: &str) -> Result<Response> {
         return Ok(download::attachment(
             "history.csv",
             "text/csv; charset=utf-8",
-            history(store, caller.domain.id, filter),
+            history(store, caller.domain.id.clone(), caller.confine(filter)),
         ));
     }
     let id = request.query("conversation");

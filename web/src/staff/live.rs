@@ -17,9 +17,11 @@ pub(super) async fn agents(caller: &Caller, _: &Input) -> Result<Value> {
 
 pub(super) async fn overview(caller: &Caller, input: &Input) -> Result<Value> {
     let (store, domain) = (caller.store(), &caller.domain.id);
+    let mut load = legs::load(store, domain).await?;
+    load.retain(|row| caller.supervises(&row.queue));
     Ok(json!({
-        "conversations": lists::page(store, Scope::Live(domain), &input.get("filter")?).await?,
-        "load": legs::load(store, domain).await?,
+        "conversations": lists::page(store, Scope::Live(domain), &caller.confine(input.get("filter")?)).await?,
+        "load": load,
         "held": legs::held(store, domain).await?,
         "lag_ms": domains::lag(store, domain).await?,
         "delayed": outbox::delayed(store, domain, now() - DELAYED_MS).await?,
@@ -29,5 +31,7 @@ pub(super) async fn overview(caller: &Caller, input: &Input) -> Result<Value> {
 /// The browser names the period's start, so "today" is that of the reader's time zone.
 pub(super) async fn figures(caller: &Caller, input: &Input) -> Result<Value> {
     let since = input.get::<i64>("since")?.max(now() - 2 * DAY_MS);
-    Ok(json!(legs::figures(caller.store(), &caller.domain.id, since).await?))
+    let mut figures = legs::figures(caller.store(), &caller.domain.id, since).await?;
+    figures.retain(|row| caller.supervises(&row.queue));
+    Ok(json!(figures))
 }

@@ -2,20 +2,24 @@
 
 mod access;
 mod admin;
+mod audit;
 mod contacts;
 mod conversations;
 mod desk;
 pub(crate) mod export;
 mod live;
+pub(crate) mod oidc;
 mod proxy;
 pub(crate) mod sign_in;
 pub(crate) mod socket;
+#[cfg(test)]
+mod table;
 mod users;
 
+use self::access::Caller;
 use crate::Result;
 use crate::http::page::Page;
 use crate::http::{self, BODY_MAX, FILE_BODY_MAX, Input, Request};
-use access::Caller;
 use axum::response::{IntoResponse, Redirect, Response};
 use futures::future::BoxFuture;
 use messages::resources::{self, Kind};
@@ -56,6 +60,7 @@ const CALLS: &[(&str, Role, Handler)] = calls! {
         "conversations/history" => conversations::history;
     Administrator:
         "contacts/erase" => contacts::erase,
+        "audit" => audit::list,
         "users" => users::list,
         "users/save" => users::save,
         "users/sign-out" => users::sign_out,
@@ -70,13 +75,17 @@ const CALLS: &[(&str, Role, Handler)] = calls! {
 pub(crate) async fn call(mut request: Request, name: String) -> Result<Response> {
     request.check_origin()?;
     let caller = Caller::of(&request).await?;
+    let own = CALLS.iter().find(|(known, ..)| *known == name);
+    caller.require(own.map_or_else(|| proxy::role(&name), |(_, role, _)| Ok(*role))?)?;
     let input = request.input(if name == "conversations/send" { FILE_BODY_MAX } else { BODY_MAX }).await?;
-    let answer = match CALLS.iter().find(|(known, ..)| *known == name) {
-        Some((_, role, handler)) => {
-            caller.require(*role)?;
-            handler(&caller, &input).await?
-        }
-        None => proxy::call(&caller, &name, &input).await?,
+    let act = match own {
+        Some((.., handler)) => handler(&caller, &input),
+        None => Box::pin(proxy::call(&caller, &name, &input)),
+    };
+    let answer = if audit::covers(&name) {
+        audit::record(caller.store(), &caller.user, &name, &audit::subject(&caller, &input), act).await?
+    } else {
+        act.await?
     };
     Ok(http::reply(&answer))
 }
@@ -108,6 +117,7 @@ async fn directory(caller: &Caller) -> Result<Value> {
         "queues": resources::list(store, domain, Kind::Queue).await?,
         "touchpoints": resources::list(store, domain, Kind::Touchpoint).await?,
         "apps": entrances.iter().filter(|one| one.channel == entrances::APP).map(|one| &one.touchpoint).collect::<Vec<_>>(),
+        "public_url": caller.tier.public_url,
         "now": messages::now(),
     }))
 }

@@ -7,7 +7,7 @@ use crate::http::{Input, no_such_call};
 use messages::users::Role;
 use serde_json::Value;
 
-const METHODS: &[(Role, &str, &str)] = &[
+pub(super) const METHODS: &[(Role, &str, &str)] = &[
     (
         Role::Agent,
         "AgentDesk",
@@ -28,13 +28,18 @@ const METHODS: &[(Role, &str, &str)] = &[
 /// The fields by which the cluster finds a call's domain. It refuses ids of other domains deeper in a request.
 const SUBJECTS: [&str; 6] = ["id", "queue", "agent", "touchpoint", "conversation", "offer"];
 
-pub(super) async fn call(caller: &Caller, name: &str, input: &Input) -> Result<Value> {
+/// The least role that may call a method.
+pub(super) fn role(name: &str) -> Result<Role> {
     let (service, method) = name.split_once('/').unwrap_or_default();
     let listed = METHODS
         .iter()
         .find(|(_, of, methods)| *of == service && methods.split(' ').any(|listed| listed == method));
-    caller.require(listed.ok_or_else(no_such_call)?.0)?;
+    Ok(listed.ok_or_else(no_such_call)?.0)
+}
 
+pub(super) async fn call(caller: &Caller, name: &str, input: &Input) -> Result<Value> {
+    let (service, method) = name.split_once('/').unwrap_or_default();
+    let cluster = caller.cluster(role(name)?)?;
     let mut call = Call::new(name, &input.0)?;
     call.set("account", &caller.user.account);
     call.set("domain", &caller.domain.id);
@@ -45,9 +50,13 @@ pub(super) async fn call(caller: &Caller, name: &str, input: &Input) -> Result<V
         call.set("agent", caller.require_agent()?);
     }
     for id in SUBJECTS.iter().filter_map(|field| call.request.get_field_by_name(field)) {
-        caller.check_id(id.as_str().unwrap_or_default())?;
+        let id = id.as_str().unwrap_or_default();
+        caller.check_id(id)?;
+        if service == "Supervisor" {
+            caller.check_supervised(id).await?;
+        }
     }
-    let answer = caller.tier.cluster.send(&caller.domain.id, &call).await?;
+    let answer = cluster.send(&caller.domain.id, &call).await?;
     if matches!(method, "CreateDomain" | "ChangeDomain") {
         directory::sync_domains(&caller.tier, &caller.user.account).await?;
     }

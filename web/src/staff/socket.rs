@@ -17,6 +17,7 @@ use messages::{agent, threads};
 use serde_json::{Value, json};
 use std::time::Duration;
 use tokio::sync::Semaphore;
+use tracing::{Instrument, Span};
 
 const WINDOWS_MAX: usize = 20_000;
 static WINDOWS: Semaphore = Semaphore::const_new(WINDOWS_MAX);
@@ -31,7 +32,13 @@ fn inbox_pause() -> Duration {
 pub(crate) async fn open(request: Request) -> Result<Response> {
     // Refused within the socket: a page cannot read the status of a failed upgrade.
     let caller = Caller::of(&request).await;
-    socket::upgrade(request, &WINDOWS, |socket| serve(socket, caller).boxed()).await
+    let mut slots = Vec::new();
+    if let Ok(Caller { tier, user, .. }) = &caller {
+        let limits = tier.config.limits;
+        slots.push(tier.limiter.hold(limits.client_streams, "windows of this user", &user.id)?);
+        slots.push(tier.limiter.hold(limits.account_streams, "windows of this account", &user.account)?);
+    }
+    socket::upgrade(request, "staff", slots, &WINDOWS, |socket| serve(socket, caller).boxed()).await
 }
 
 async fn serve(mut socket: Socket, caller: Result<Caller>) {
@@ -55,6 +62,7 @@ struct Watch {
     tag: i64,
     conversation: String,
     after: i64,
+    since: i64,
     changes: Subscription,
 }
 
@@ -160,24 +168,32 @@ impl Window {
             .unwrap_or_default()
             .thread;
         let changes = self.caller.store().subscribe(Topic::Thread(&thread));
-        self.watches.push(Watch { tag, conversation, after: input.get("after")?, changes });
+        self.watches.push(Watch {
+            tag,
+            conversation,
+            after: input.get("after")?,
+            since: messages::now(),
+            changes,
+        });
         Ok(())
     }
 
     /// A watch outlives a refusal: the conversation may come back.
     async fn show_thread(&mut self, index: usize) -> Result {
         let watch = &mut self.watches[index];
-        let mut news = match watch.read(&self.caller).await {
-            Err(problem) if problem.code != tonic::Code::Unavailable => json!({ "problem": problem.json() }),
+        let (mut news, span) = match watch.read(&self.caller).await {
+            Err(problem) if problem.code != tonic::Code::Unavailable => {
+                (json!({ "problem": problem.json() }), Span::none())
+            }
             news => news?,
         };
         (news["type"], news["tag"]) = (json!("thread"), json!(watch.tag));
-        self.socket.send(news).await
+        self.socket.send(news).instrument(span).await
     }
 }
 
 impl Watch {
-    async fn read(&mut self, caller: &Caller) -> Result<Value> {
+    async fn read(&mut self, caller: &Caller) -> Result<(Value, Span)> {
         let (store, summary) = (caller.store(), caller.readable(&self.conversation).await?);
         let thread = threads::get(store, &summary.conversation.thread).await?;
         let messages = message::after(store, &thread, View::Staff(&self.conversation), self.after).await?;
@@ -185,14 +201,16 @@ impl Watch {
         if messages.len() == PAGE {
             self.changes.again();
         }
-        Ok(json!({
+        caller.tier.metrics.delivered(&messages, self.since);
+        let news = json!({
             "summary": summary,
             "details": summary.details,
             "messages": messages,
             "open": thread.is_open_for(&self.conversation),
             "delivered": thread.delivered_number,
             "read": thread.read_number,
-        }))
+        });
+        Ok((news, crate::metrics::delivery_span(&summary.conversation.routing, &messages)))
     }
 }
 

@@ -4,9 +4,12 @@ use super::{Caller, sign_in};
 use crate::cluster::domain_of;
 use crate::http::Input;
 use crate::{Problem, Result};
-use messages::users::{self, User};
-use messages::{domains, sessions};
+use messages::users::{self, Role, User};
+use messages::{domains, limits, sessions};
 use serde_json::{Value, json};
+
+/// A supervisor's queues must fit in a token.
+const QUEUES_MAX: usize = 200;
 
 pub(super) async fn list(caller: &Caller, _: &Input) -> Result<Value> {
     Ok(json!(users::list(caller.store(), &caller.user.account).await?))
@@ -23,6 +26,17 @@ pub(super) async fn save(caller: &Caller, input: &Input) -> Result<Value> {
     let own = domains::list(caller.store(), &user.account).await?;
     if !user.domains.iter().all(|id| own.iter().any(|domain| domain.id == *id)) {
         return Err(Problem::unknown("domain"));
+    }
+    if user.role != Role::Supervisor {
+        user.queues.0.clear();
+    }
+    limits::count("queues", user.queues.len(), QUEUES_MAX)?;
+    if !user
+        .queues
+        .iter()
+        .all(|id| id.starts_with("queue_") && own.iter().any(|domain| domain.id == domain_of(id)))
+    {
+        return Err(Problem::unknown("queue"));
     }
     let hash = match input.text("password") {
         "" if !user.id.is_empty() => None,

@@ -247,6 +247,8 @@ export async function relay(...targets) {
   const deaf = new Set();
   const line = {
     drops: () => false,
+    /** Gets all bytes that pass. */
+    tap: () => {},
     /** Swallows the answers on so many connections, then breaks those. */
     async loseAnswers(count) {
       line.drops = (direction) => direction === "down";
@@ -270,6 +272,7 @@ export async function relay(...targets) {
       ]) {
         open.add(from);
         from.on("data", (bytes) => {
+          line.tap(bytes);
           if (line.drops(direction)) deaf.add(to);
           if (!deaf.has(to)) to.write(bytes);
         });

@@ -1,6 +1,6 @@
 // Real processes on loopback: nodes, instances of the tier, PostgreSQL.
 
-import { execFileSync, spawn, spawnSync } from "node:child_process";
+import { execFile, execFileSync, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { chownSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { createServer } from "node:net";
@@ -8,6 +8,7 @@ import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
+import { promisify } from "node:util";
 
 export const ROOT = fileURLToPath(new URL("../../../", import.meta.url));
 const BINARY = process.env.CENTRALITA ?? join(process.env.CARGO_TARGET_DIR ?? join(ROOT, "target"), "debug/centralita");
@@ -89,6 +90,10 @@ export function python(source, args, env) {
 }
 
 export const run = (...args) => spawnSync(BINARY, args, { env: ENV, encoding: "utf8", timeout: 60_000 });
+
+/** The output of a command that must succeed. Unlike `run`, it lets the test's load go on. */
+export const succeed = async (...args) =>
+  (await promisify(execFile)(BINARY, args, { env: ENV, timeout: 120_000 })).stdout.trim();
 
 export async function start(args, env) {
   const server = launch(BINARY, args, { env });

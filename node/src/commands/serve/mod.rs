@@ -169,7 +169,7 @@ async fn announce(
         say_ready(settings, node, address, None);
         return Ok(None);
     }
-    let web = super::web::start(settings, vec![address.to_string()]).await?;
+    let web = super::web::start_in_node(settings, address, reached_at(settings, address)?).await?;
     if let Some(customers) = example {
         super::trial::welcome(&web, address, customers).await?;
     } else {

@@ -1,0 +1,48 @@
+//! The audit log. An act is stored before it is made, so a crash leaves an entry without an outcome, never an act
+//! without an entry.
+
+use crate::limits::PAGE;
+use crate::sql::Statement;
+use crate::users::User;
+use crate::{DAY_MS, Db, Result, Store, new_id, now};
+
+const KEPT_MS: i64 = 400 * DAY_MS;
+
+record! {
+    /// An administrative act.
+    pub struct Entry {
+        pub id: String,
+        pub made_at: i64,
+        pub actor: String,
+        pub action: String,
+        pub subject: String,
+        pub outcome: String,
+    }
+}
+
+/// Stores an act that is about to be made, and returns the entry's id.
+pub async fn begin(store: &Store, user: &User, action: &str, subject: &str) -> Result<String> {
+    let id = new_id();
+    let sql =
+        "INSERT INTO audit (id, account, made_at, actor, action, subject) VALUES ($1, $2, $3, $4, $5, $6)";
+    store.write(sql, args![id, user.account, now(), user.email, action, subject]).await?;
+    Ok(id)
+}
+
+/// Adds the outcome: `OK`, or the reason of a refusal.
+pub async fn finish(store: &Store, id: &str, outcome: &str) -> Result {
+    store.write("UPDATE audit SET outcome = $2 WHERE id = $1", args![id, outcome]).await
+}
+
+/// A page of an account's entries, newest first; optionally those before an id.
+pub async fn page(db: &Db, account: &str, before: &str) -> Result<Vec<Entry>> {
+    let mut select = Statement::default();
+    select.push(&format!("SELECT {} FROM audit WHERE account = ?", Entry::columns("audit")), args![account]);
+    select.filter("id < ?", before);
+    db.all(&format!("{} ORDER BY id DESC LIMIT {PAGE}", select.sql), select.parameters).await
+}
+
+/// Deletes old entries.
+pub async fn expire(store: &Store) -> Result {
+    store.write("DELETE FROM audit WHERE made_at < $1", args![now() - KEPT_MS]).await
+}

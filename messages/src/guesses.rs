@@ -1,0 +1,32 @@
+//! The pause after wrong passwords, shared by all instances.
+
+use crate::{DAY_MS, Db, Result, Store, now};
+use std::time::Duration;
+
+const FAILURES_FREE: i64 = 5;
+const FIRST_PAUSE_MS: i64 = 15_000;
+const DOUBLINGS_MAX: i64 = 6;
+
+/// The time until the next attempt is allowed, if it is not yet.
+pub async fn wait(db: &Db, id: &str) -> Result<Option<Duration>> {
+    let sql = "SELECT failures, failed_at FROM guess WHERE id = $1 AND failures >= $2";
+    let row: Option<(i64, i64)> = db.one(sql, args![id, FAILURES_FREE]).await?;
+    let until = row
+        .map_or(0, |(failures, at)| at + (FIRST_PAUSE_MS << (failures - FAILURES_FREE).min(DOUBLINGS_MAX)));
+    Ok(u64::try_from(until - now()).ok().map(Duration::from_millis))
+}
+
+/// Counts a wrong password; the right one resets the count.
+pub async fn count(store: &Store, id: &str, is_right: bool) -> Result {
+    if is_right {
+        return store.write("DELETE FROM guess WHERE id = $1", args![id]).await;
+    }
+    let sql = "INSERT INTO guess VALUES ($1, 1, $2)
+        ON CONFLICT (id) DO UPDATE SET failures = guess.failures + 1, failed_at = $2";
+    store.write(sql, args![id, now()]).await
+}
+
+/// Forgets failures after a day.
+pub async fn expire(store: &Store) -> Result {
+    store.write("DELETE FROM guess WHERE failed_at < $1", args![now() - DAY_MS]).await
+}

@@ -1,0 +1,72 @@
+//! The master keys. Any key of the file opens values. The store, not the file, names the one that seals, so instances
+//! agree on it even while their files differ.
+
+mod file;
+mod rotation;
+
+pub use rotation::{add, retire, rewrap};
+
+use crate::seal::Key;
+use crate::sql::Dialect;
+use crate::{Db, Error, Result, Tx};
+use access::Watched;
+use std::path::Path;
+
+/// The place of the row in `key_check`, and the name of its lock.
+pub(crate) const CHECK: &str = "key check";
+
+/// The keys of the key file, which is read again when it changes.
+#[derive(Clone)]
+pub struct Keys(Watched<Vec<Key>>);
+
+impl Keys {
+    pub(crate) fn load(path: &Path, may_create: bool) -> Result<Self> {
+        if may_create && !path.exists() {
+            // Another instance may be faster.
+            file::create(path, &[file::new_key()])
+                .or_else(|error| path.exists().then_some(()).ok_or(error))?;
+            tracing::info!(file = %path.display(), "made the master key: keep a copy apart from the backups");
+        }
+        Watched::open(&[path], file::parse).map(Self).map_err(|error| {
+            Error::Unusable(format!(
+                "the key file cannot be read ({error}): give the file that the store was made with"
+            ))
+        })
+    }
+
+    pub(crate) fn newest(&self) -> Key {
+        self.0.get().last().expect("a key file has a key").clone()
+    }
+
+    /// The first success with any key. A key that was added a moment ago is found too.
+    pub(crate) fn with_any<T>(&self, open: impl Fn(&Key) -> Result<T>) -> Result<T> {
+        let find = || self.0.get().iter().rev().find_map(|key| open(key).ok());
+        let found = find().or_else(|| {
+            self.0.reload();
+            find()
+        });
+        found.ok_or_else(|| {
+            Error::Unusable(
+                "no master key opens a stored value: give this instance the present key file, or restore the store".to_owned(),
+            )
+        })
+    }
+
+    /// A contact's key.
+    pub fn unwrap_key(&self, contact: &str, wrapped: &[u8]) -> Result<Key> {
+        self.with_any(|key| key.unwrap_key(contact, wrapped.to_vec()))
+    }
+}
+
+pub(crate) async fn check(db: &Db) -> Result<Vec<u8>> {
+    Ok(db.one("SELECT sealed FROM key_check", args![]).await?.unwrap_or_default())
+}
+
+/// The key that seals. It stays so until the transaction ends.
+pub async fn sealing(tx: &Tx) -> Result<Key> {
+    if tx.dialect == Dialect::Postgres {
+        tx.run("SELECT pg_advisory_xact_lock_shared(hashtextextended($1, 0))", args![CHECK]).await?;
+    }
+    let sealed = check(tx).await?;
+    tx.keys.with_any(|key| key.open(CHECK, sealed.clone()).map(|_| key.clone()))
+}

@@ -1,0 +1,82 @@
+//! The change of the master key while instances run: add, rewrap, retire.
+
+use super::{CHECK, Keys, check, file, sealing};
+use crate::seal::Key;
+use crate::{Error, Result, Store, limits};
+use std::path::Path;
+use std::time::Instant;
+
+/// All values under a master key: the table, its id (the seal's place), and the column.
+const WRAPPED: [[&str; 3]; 2] = [["contact", "id", "wrapped_key"], ["entrance", "touchpoint", "secret"]];
+const ROWS_PER_PAGE: usize = 200;
+
+/// Appends a new key to a key file.
+pub fn add(path: &Path) -> Result {
+    let mut keys = Keys::load(path, false)?.0.get().to_vec();
+    keys.push(file::new_key());
+    limits::count("keys in the key file", keys.len(), file::KEYS_MAX)?;
+    file::replace(path, &keys)
+}
+
+/// Makes the newest key the one that seals, and wraps all values with it. Returns their number. Safe to repeat.
+pub async fn rewrap(store: &Store) -> Result<usize> {
+    let (newest, tx) = (store.keys.newest(), store.begin().await?);
+    let anew = |place: &str, sealed: &[u8]| {
+        store.keys.with_any(|key| key.open(place, sealed.to_vec())).map(|plain| newest.seal(place, &plain))
+    };
+    tx.exclusively(CHECK).await?;
+    let sealed = anew(CHECK, &check(&tx).await?)?;
+    tx.run("UPDATE key_check SET sealed = $1", args![sealed]).await?;
+    tx.commit().await?;
+
+    let mut count = 0;
+    for wrapped @ [table, id, column] in WRAPPED {
+        let sql = format!("UPDATE {table} SET {column} = $3 WHERE {id} = $1 AND {column} = $2");
+        let mut after = String::new();
+        while let Some(rows) = stale(store, wrapped, &newest, &mut after).await? {
+            for (place, sealed) in rows {
+                // One row at a time cannot deadlock with a merge; the pause lets SQLite's other writers in.
+                let began = Instant::now();
+                store.write(&sql, args![place, sealed, anew(&place, &sealed)?]).await?;
+                tokio::time::sleep(began.elapsed()).await;
+                count += 1;
+            }
+        }
+    }
+    Ok(count)
+}
+
+/// Leaves the newest key alone in the key file, after saving all keys to a new file for earlier backups.
+pub async fn retire(store: &Store, path: &Path, archive: &Path) -> Result {
+    let in_use = || Error::conflict("an older key is still in use: run `centralita store key rewrap` first");
+    let newest = store.keys.newest();
+    if sealing(&store.begin().await?).await?.bytes != newest.bytes {
+        return Err(in_use());
+    }
+    for wrapped in WRAPPED {
+        let mut after = String::new();
+        while let Some(rows) = stale(store, wrapped, &newest, &mut after).await? {
+            if !rows.is_empty() {
+                return Err(in_use());
+            }
+        }
+    }
+    file::create(archive, &store.keys.0.get())?;
+    file::replace(path, &[newest])
+}
+
+/// The values of the next page that a key does not open. `None` after the last page.
+async fn stale(
+    store: &Store,
+    [table, id, column]: [&str; 3],
+    key: &Key,
+    after: &mut String,
+) -> Result<Option<Vec<(String, Vec<u8>)>>> {
+    let sql =
+        format!("SELECT {id}, {column} FROM {table} WHERE {id} > $1 ORDER BY {id} LIMIT {ROWS_PER_PAGE}");
+    let mut rows: Vec<(String, Vec<u8>)> = store.all(&sql, args![after.as_str()]).await?;
+    let Some((last, _)) = rows.last() else { return Ok(None) };
+    after.clone_from(last);
+    rows.retain(|(place, sealed)| key.open(place, sealed.clone()).is_err());
+    Ok(Some(rows))
+}

@@ -1,0 +1,85 @@
+//! The short-lived tokens with which the tier acts. Each is bound to an account, so none can be an operator's.
+
+use access::token::{Claims, Role, Signer};
+use std::collections::HashMap;
+use std::sync::{Mutex, PoisonError};
+use std::time::Duration;
+
+const LIFE: Duration = Duration::from_secs(600);
+const CACHED_MAX: usize = 65_536;
+/// The name in events of the tier's own work.
+const TIER: &str = "web";
+
+/// The holder of a token.
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
+pub(crate) struct Actor {
+    pub(crate) role: Role,
+    pub(crate) name: String,
+    pub(crate) account: String,
+    pub(crate) domain: Option<String>,
+    pub(crate) queues: Vec<String>,
+    pub(crate) agent: Option<String>,
+}
+
+impl Actor {
+    /// The tier itself, at work for an account.
+    pub(crate) fn service(account: &str) -> Self {
+        Self {
+            role: Role::Service,
+            name: TIER.to_owned(),
+            account: account.to_owned(),
+            domain: None,
+            queues: Vec::new(),
+            agent: None,
+        }
+    }
+}
+
+struct Signed {
+    token: String,
+    key: String,
+    renew_at_s: u64,
+}
+
+/// Tokens are reused for half their life, since a node verifies each new one.
+pub(super) struct Tokens {
+    signer: Signer,
+    cluster: String,
+    cached: Mutex<HashMap<Actor, Signed>>,
+}
+
+impl Tokens {
+    pub(super) fn new(signer: Signer, cluster: &str) -> Self {
+        Self { signer, cluster: cluster.to_owned(), cached: Mutex::default() }
+    }
+
+    pub(super) fn of(&self, actor: &Actor) -> String {
+        let (key, now_s) = (self.signer.get(), access::now_s());
+        let id = key.id();
+        let mut cached = self.cached.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some(signed) = cached.get(actor).filter(|signed| signed.key == id && now_s < signed.renew_at_s)
+        {
+            return signed.token.clone();
+        }
+        let claims = Claims {
+            account: Some(actor.account.clone()),
+            domains: actor.domain.iter().cloned().collect(),
+            queues: actor.queues.clone(),
+            agent: actor.agent.clone(),
+            ..Claims::new(actor.role, &actor.name, LIFE)
+        };
+        // The cluster refuses an empty token.
+        let token = key
+            .sign(&claims, &self.cluster)
+            .inspect_err(|error| tracing::warn!(%error, "no token was signed"))
+            .unwrap_or_default();
+        if cached.len() >= CACHED_MAX {
+            cached.clear();
+        }
+        cached.insert(
+            actor.clone(),
+            Signed { token: token.clone(), key: id, renew_at_s: now_s + LIFE.as_secs() / 2 },
+        );
+        token
+    }
+}

@@ -1,0 +1,55 @@
+//! The limits that an operator can change.
+
+/// Limits at each instance.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct Limits {
+    /// Calls a minute of an account's users and apps.
+    pub account_calls: u32,
+    /// Calls a minute of a user.
+    pub user_calls: u32,
+    /// Calls a minute of an app.
+    pub app_calls: u32,
+    /// Requests a minute from an address.
+    pub address_calls: u32,
+    /// An account's open windows; and, counted apart, its visitors' sockets.
+    pub account_streams: u32,
+    /// A user's open windows, or an app's polls and streams.
+    pub client_streams: u32,
+    /// Open sockets from an address.
+    pub address_streams: u32,
+    /// Connections from an address that is no proxy.
+    pub address_connections: u32,
+}
+
+impl Default for Limits {
+    fn default() -> Self {
+        Self {
+            account_calls: 600_000,
+            user_calls: 6_000,
+            app_calls: 120_000,
+            address_calls: 120_000,
+            account_streams: 20_000,
+            client_streams: 64,
+            address_streams: 4_096,
+            address_connections: 8_192,
+        }
+    }
+}
+
+impl std::str::FromStr for Limits {
+    type Err = String;
+
+    fn from_str(text: &str) -> Result<Self, String> {
+        let mut given = serde_json::Map::new();
+        for pair in text.split(',').filter(|pair| !pair.trim().is_empty()) {
+            let (name, number) = pair.split_once('=').unwrap_or_default();
+            let number: std::num::NonZeroU32 = number
+                .trim()
+                .parse()
+                .map_err(|_| format!("'{pair}' is no limit: it looks like user_calls=600"))?;
+            given.insert(name.trim().to_owned(), number.get().into());
+        }
+        serde_json::from_value(given.into()).map_err(|error| error.to_string())
+    }
+}

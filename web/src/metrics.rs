@@ -1,0 +1,92 @@
+//! The tier's metrics, and the span of a message's delivery.
+
+use crate::{Problem, Result};
+use messages::message::Message;
+use messages::outbox::{self, Lane};
+use messages::{Store, domains, now};
+use opentelemetry::KeyValue;
+use opentelemetry::metrics::{Counter, Gauge, Histogram, UpDownCounter};
+use tracing::Span;
+
+const DELIVERY_BOUNDS_S: [f64; 10] = [0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 2.5, 10.0];
+
+pub(crate) struct Metrics {
+    pending: Gauge<i64>,
+    oldest: Gauge<f64>,
+    lag: Gauge<f64>,
+    delivery: Histogram<f64>,
+    sockets: UpDownCounter<i64>,
+    refusals: Counter<u64>,
+}
+
+fn seconds(ms: i64) -> f64 {
+    ms.max(0) as f64 / 1e3
+}
+
+impl Metrics {
+    pub(crate) fn new() -> Self {
+        let meter = opentelemetry::global::meter("centralita");
+        let age = |name: &'static str, about: &'static str| {
+            meter.f64_gauge(name).with_unit("s").with_description(about).build()
+        };
+        let metrics = Self {
+            pending: meter
+                .i64_gauge("centralita.outbox.pending")
+                .with_description("Calls in the outbox.")
+                .build(),
+            oldest: age("centralita.outbox.oldest", "Age of the oldest call in the outbox."),
+            lag: age("centralita.follower.lag", "Delay of the store behind the cluster's events."),
+            delivery: meter
+                .f64_histogram("centralita.message.delivery")
+                .with_unit("s")
+                .with_description("Time from storing a message to writing it to an open socket.")
+                .with_boundaries(DELIVERY_BOUNDS_S.into())
+                .build(),
+            sockets: meter
+                .i64_up_down_counter("centralita.web.sockets")
+                .with_description("Open sockets of browsers.")
+                .build(),
+            refusals: meter
+                .u64_counter("centralita.web.refusals")
+                .with_description("Refused requests, by reason.")
+                .build(),
+        };
+        metrics.socket("staff", 0);
+        metrics.socket("visitor", 0);
+        metrics.refusals.add(0, &[KeyValue::new("reason", "TOO_MANY")]);
+        metrics
+    }
+
+    /// Reads the figures of the store, which are the same at all instances.
+    pub(crate) async fn sample(&self, store: &Store) -> Result {
+        for lane in [Lane::Cluster, Lane::Webhook] {
+            let (count, oldest) = outbox::backlog(store, lane).await?;
+            let labels = [KeyValue::new("lane", lane.word())];
+            self.pending.record(count, &labels);
+            self.oldest.record(oldest.map_or(0.0, |at| seconds(now() - at)), &labels);
+        }
+        self.lag.record(seconds(domains::lag_max(store).await?), &[]);
+        Ok(())
+    }
+
+    pub(crate) fn socket(&self, kind: &'static str, change: i64) {
+        self.sockets.add(change, &[KeyValue::new("kind", kind)]);
+    }
+
+    pub(crate) fn refused(&self, problem: &Problem) {
+        self.refusals.add(1, &[KeyValue::new("reason", problem.reason.clone())]);
+    }
+
+    /// Messages from before the reader came, at `since`, are history and are left out.
+    pub(crate) fn delivered(&self, messages: &[Message], since: i64) {
+        for message in messages.iter().filter(|message| message.head.sent_at >= since) {
+            self.delivery.record(seconds(now() - message.head.sent_at), &[]);
+        }
+    }
+}
+
+/// The span of a delivery to a desk, named by its last message. `routing` is the cluster's id of the conversation.
+pub(crate) fn delivery_span(routing: &str, messages: &[Message]) -> Span {
+    let Some(last) = messages.last().filter(|_| !routing.is_empty()) else { return Span::none() };
+    tracing::debug_span!(target: "conversation", "message.deliver", conversation = %routing, message_id = last.head.number)
+}

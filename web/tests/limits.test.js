@@ -1,0 +1,65 @@
+import assert from "node:assert/strict";
+import { once } from "node:events";
+import { connect } from "node:net";
+import { describe, it } from "node:test";
+import WebSocket from "ws";
+import { company, PASSWORD, request } from "./harness/company.js";
+import { defer, until } from "./harness/processes.js";
+import { sharedAccount } from "./harness/suite.js";
+
+function assertLimited(response) {
+  assert.equal(response.status, 429);
+  assert.ok(Number(response.headers.get("retry-after")) > 0);
+}
+
+describe("limits", () => {
+  const account = sharedAccount({ args: ["--web-proxies", "127.0.0.1"] });
+  const limited = async (name, ...more) => (await account.cluster.tier(["--web-limits", `${name}=1`, ...more])).web;
+
+  it("calls are limited for each user, app, account and forwarded address", async () => {
+    const firm = await company(account);
+    const [ana, app] = [await firm.agent("Ana"), await firm.app()];
+    const first = { cookie: ana.cookie, authorization: `Bearer ${app.api_key}`, "x-forwarded-for": "192.0.2.1" };
+    for (const [name, path, other] of [
+      ["user_calls", "api/agents", 200],
+      ["app_calls", "apps/v1/Close", 200],
+      ["address_calls", "api/agents", 200],
+      ["account_calls", "api/agents", 429],
+    ]) {
+      const web = await limited(name, "--web-proxies", "127.0.0.1");
+      assert.notEqual((await request(`${web}/${path}`, {}, first)).status, 429, name);
+      assertLimited(await request(`${web}/${path}`, {}, first));
+      assert.equal((await request(`${web}/api/agents`, {}, { cookie: account.cookie })).status, other, name);
+    }
+  });
+
+  it("a socket or a connection holds its place until it closes", async () => {
+    for (const name of ["client_streams", "account_streams", "address_streams", "address_connections"]) {
+      const web = await limited(name);
+      async function open() {
+        const socket = new WebSocket(`${web}/api/socket`, { headers: { origin: web, cookie: account.cookie } });
+        return once(socket, "open").then(() => socket);
+      }
+      const first = await open();
+      await assert.rejects(open(), name.endsWith("streams") ? /429/ : /hang up|ECONNRESET|EPIPE/);
+      first.close();
+      (await until(() => open().catch(() => null))).close();
+    }
+  });
+
+  it("wrong passwords make their address wait, and no other", async () => {
+    const { email } = await (await company(account)).agent("Ana");
+    const attempt = (password, from) =>
+      request(`${account.web}/sign-in/password`, { email, password }, { "x-forwarded-for": from });
+    for (let count = 0; count < 5; count++) assert.equal((await attempt("wrong", "192.0.2.1")).status, 401);
+    assertLimited(await attempt(PASSWORD, "192.0.2.1"));
+    assert.equal((await attempt(PASSWORD, "192.0.2.2")).status, 200);
+  });
+
+  it("a connection without a whole request is closed", async () => {
+    const socket = connect(new URL(account.web).port, "127.0.0.1").resume();
+    defer(() => socket.destroy());
+    socket.write("GET / HTTP/1.1\r\n");
+    await until(() => socket.closed);
+  });
+});
