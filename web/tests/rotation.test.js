@@ -79,11 +79,12 @@ describe("keys change under load", () => {
     const [{ file }, tier] = [cluster, await cluster.tier()];
     const firm = await company(await setUp(tier.web, await cluster.link()));
     const [ana, app, states] = [await firm.agent("Ana"), await firm.app({}, firm.offered), []];
+    let pings = 0;
     socket(
       `${tier.web}/api/socket`,
       { cookie: ana.cookie },
       () => [{ type: "desk", window: "one" }],
-      (news) => news.epoch && states.push(news),
+      (news) => (news.type ? news.epoch && states.push(news) : pings++),
     );
     const { epoch } = await until(() => states[0]);
     const calls = load(async () => {
@@ -98,6 +99,9 @@ describe("keys change under load", () => {
     const logged = cluster.node.output.length;
     await succeed("token", "retire", "--keys", file("keys.json"), kid);
     await until(() => cluster.node.output.includes("reloaded", logged));
+    // The node ends the streams of the old key at its next check, which comes more often than a ping.
+    pings = 0;
+    await until(() => pings >= 2);
     await calls.more();
     await calls.stop();
     await app.begin("Carla", "Hello");
