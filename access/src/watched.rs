@@ -7,6 +7,8 @@ use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
 
 const READ_EVERY: Duration = Duration::from_secs(1);
+/// A certificate and its key are written one after the other, so a short failure is no error.
+const FAILURE_MAX: Duration = Duration::from_secs(30);
 const FILE_BYTES_MAX: u64 = 1 << 20;
 
 type Parse<T> = fn(&[String]) -> Result<T, Error>;
@@ -19,8 +21,15 @@ struct Source<T> {
     paths: Vec<PathBuf>,
     parse: Parse<T>,
     /// Held while the files are read, so that a slow disk delays one caller alone.
-    last_read: Mutex<(Instant, Result<Vec<String>, Error>)>,
+    last_read: Mutex<Reading>,
     value: Mutex<Arc<T>>,
+}
+
+struct Reading {
+    at: Instant,
+    texts: Result<Vec<String>, Error>,
+    /// With its start, until it is logged as an error.
+    failure: Option<(Instant, Error)>,
 }
 
 impl<T> Watched<T> {
@@ -32,7 +41,7 @@ impl<T> Watched<T> {
         let paths: Vec<PathBuf> = paths.iter().map(PathBuf::from).collect();
         let texts = read_all(&paths)?;
         let value = parse(&texts).map_err(|error| Error(format!("{}: {error}", names(&paths))))?;
-        let last_read = Mutex::new((Instant::now(), Ok(texts)));
+        let last_read = Mutex::new(Reading { at: Instant::now(), texts: Ok(texts), failure: None });
         Ok(Self(Arc::new(Source { paths, parse, last_read, value: Mutex::new(Arc::new(value)) })))
     }
 
@@ -40,7 +49,7 @@ impl<T> Watched<T> {
     #[must_use]
     pub fn get(&self) -> Arc<T> {
         if let Ok(mut last_read) = self.0.last_read.try_lock()
-            && last_read.0.elapsed() >= READ_EVERY
+            && last_read.at.elapsed() >= READ_EVERY
         {
             self.0.read(&mut last_read);
         }
@@ -54,19 +63,26 @@ impl<T> Watched<T> {
 }
 
 impl<T> Source<T> {
-    fn read(&self, last_read: &mut (Instant, Result<Vec<String>, Error>)) {
-        let texts = read_all(&self.paths);
-        if texts != last_read.1 {
-            let files = names(&self.paths);
-            match texts.clone().and_then(|texts| (self.parse)(&texts)) {
+    fn read(&self, last: &mut Reading) {
+        let (texts, files) = (read_all(&self.paths), names(&self.paths));
+        last.at = Instant::now();
+        if texts != last.texts {
+            last.failure = match texts.clone().and_then(|texts| (self.parse)(&texts)) {
                 Ok(value) => {
                     *lock(&self.value) = Arc::new(value);
                     tracing::info!(files, "reloaded");
+                    None
                 }
-                Err(error) => tracing::warn!(files, %error, "not reloaded: the former contents stay in use"),
-            }
+                Err(error) => {
+                    tracing::warn!(files, %error, "not reloaded: the former contents stay in use");
+                    Some((last.at, error))
+                }
+            };
+            last.texts = texts;
         }
-        *last_read = (Instant::now(), texts);
+        if let Some((_, error)) = last.failure.take_if(|(since, _)| since.elapsed() > FAILURE_MAX) {
+            tracing::error!(files, %error, "still not reloaded: repair the files before the next start");
+        }
     }
 }
 

@@ -22,6 +22,27 @@ pub struct Scope {
 }
 
 impl Scope {
+    /// Reads `roles=service+supervisor&account=acct_1`, the fragment of a JWKS address: providers write no scopes. Without
+    /// `roles` their keys sign for all but operators.
+    pub(super) fn of_address(fragment: &str) -> Result<Self, Error> {
+        let mut roles: Vec<Role> = Role::ALL.iter().copied().filter(|role| *role != Role::Operator).collect();
+        let mut account = None;
+        for part in fragment.split_terminator('&') {
+            match part.split_once('=') {
+                Some(("roles", names)) => {
+                    roles = names.split('+').map(str::parse).collect::<Result<_, _>>().map_err(Error)?
+                }
+                Some(("account", id)) => account = Some(id.to_owned()),
+                _ => {
+                    return Err(Error(format!(
+                        "'#{part}' is no scope: it looks like #roles=service+agent&account=acct_1"
+                    )));
+                }
+            }
+        }
+        Ok(Self { roles: Some(roles), account })
+    }
+
     pub(super) fn covers(&self, claims: &Claims) -> bool {
         self.roles.as_ref().is_none_or(|roles| roles.contains(&claims.role))
             && (self.account.is_none() || self.account == claims.account)
@@ -33,7 +54,8 @@ pub(super) struct Key {
     pub(super) id: Option<String>,
     /// Of the whole JWK: a key with another scope is another key.
     pub(super) fingerprint: String,
-    pub(super) scope: Scope,
+    /// Its own, and that of its source.
+    pub(super) scopes: [Scope; 2],
     public: DecodingKey,
 }
 
@@ -41,7 +63,7 @@ pub(super) type KeySet = Vec<Arc<Key>>;
 
 impl Key {
     /// The public signature keys of a JWKS. Providers list other keys too, which are skipped.
-    pub(super) fn read_all(jwks: &[u8]) -> Result<KeySet, Error> {
+    pub(super) fn read_all(jwks: &[u8], source: &Scope) -> Result<KeySet, Error> {
         let bad = |why: &dyn std::fmt::Display| {
             Error(format!("not a JWKS ({why}): make one with `centralita token key`"))
         };
@@ -55,7 +77,7 @@ impl Key {
             keys.push(Arc::new(Self {
                 id: jwk["kid"].as_str().map(str::to_owned),
                 fingerprint: super::fingerprint(jwk.to_string().as_bytes()),
-                scope: Scope::deserialize(jwk).map_err(|error| bad(&error))?,
+                scopes: [Scope::deserialize(jwk).map_err(|error| bad(&error))?, source.clone()],
                 public,
             }));
         }

@@ -1,7 +1,7 @@
 //! The public keys of several files and addresses, kept up to date.
 
 use super::Refusal;
-use super::key::{Key, KeySet};
+use super::key::{Key, KeySet, Scope};
 use crate::{Error, Watched, http, lock};
 use serde::de::DeserializeOwned;
 use std::sync::{Arc, Mutex};
@@ -35,13 +35,16 @@ impl Keys {
         let mut keys = Self::default();
         for source in sources {
             if source.contains("://") {
-                http::check(source)?;
+                let (url, fragment) = source.split_once('#').unwrap_or((source, ""));
+                http::check(url)?;
                 let remote = Arc::new(Remote::default());
-                let task = tokio::spawn(Arc::clone(&remote).follow(source.clone()));
+                let task =
+                    tokio::spawn(Arc::clone(&remote).follow(url.to_owned(), Scope::of_address(fragment)?));
                 keys.addresses.push((remote, task.abort_handle()));
             } else {
-                keys.files
-                    .push(Watched::open(&[source.as_ref()], |texts| Key::read_all(texts[0].as_bytes()))?);
+                keys.files.push(Watched::open(&[source.as_ref()], |texts| {
+                    Key::read_all(texts[0].as_bytes(), &Scope::default())
+                })?);
             }
         }
         Ok(keys)
@@ -124,10 +127,10 @@ struct Remote {
 }
 
 impl Remote {
-    async fn follow(self: Arc<Self>, url: String) {
+    async fn follow(self: Arc<Self>, url: String, scope: Scope) {
         loop {
             let began = Instant::now();
-            match http::get(&url).await.and_then(|jwks| Key::read_all(&jwks)) {
+            match http::get(&url).await.and_then(|jwks| Key::read_all(&jwks, &scope)) {
                 Ok(keys) => *lock(&self.keys) = Some(Arc::new(keys)),
                 Err(error) => tracing::warn!(url, %error, "keys not fetched: the former ones stay in use"),
             }

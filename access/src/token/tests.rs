@@ -114,3 +114,20 @@ async fn keys_at_an_address_are_followed_and_outlast_its_failure() {
         assert_eq!(verifier.verify(token).await.err(), refusal);
     }
 }
+
+#[test]
+fn a_provider_signs_for_operators_only_where_its_address_allows() {
+    let operator = Claims::new(Role::Operator, "ops", std::time::Duration::ZERO);
+    for (fragment, covers) in [
+        ("", Some(false)),
+        ("roles=agent+operator", Some(true)),
+        ("roles=operator&account=acct_1", Some(false)),
+        ("role=operator", None),
+    ] {
+        assert_eq!(
+            Scope::of_address(fragment).ok().map(|scope| scope.covers(&operator)),
+            covers,
+            "{fragment}"
+        );
+    }
+}

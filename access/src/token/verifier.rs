@@ -47,7 +47,7 @@ impl Verifier {
         }
         let (claims, key): (Claims, _) = self.keys.verify_with_key(token, &self.cluster).await?;
         claims.check().map_err(|error| Refusal::Claims(error.0))?;
-        if !key.scope.covers(&claims) {
+        if !key.scopes.iter().all(|scope| scope.covers(&claims)) {
             return Err(Refusal::Claims("its key may not sign for this role or account".to_owned()));
         }
         let verified = Arc::new(Verified { claims, key });
