@@ -7,6 +7,7 @@ mod bad_input;
 mod callback;
 mod channel_rules;
 mod client;
+mod closed;
 mod consult;
 mod crash;
 mod ctl;

@@ -15,9 +15,9 @@ mod visible;
 use super::Security;
 use crate::problem::Problem;
 use access::tls::Peer;
-use access::token::{Refusal, bearer};
+use access::token::{Refusal, Role, bearer};
 use access::{Mode, Network};
-use actors::Engine;
+use actors::{Engine, Tokens};
 use axum::extract::{Extension, Request, State};
 use axum::middleware::{Next, from_fn_with_state};
 use axum::response::Response;
@@ -32,6 +32,9 @@ use table::{Callers, Rule};
 use tonic::Status;
 use tonic::server::NamedService;
 use tonic::service::Routes;
+
+const _: () =
+    assert!(Role::Service.life_max_s() * 1_000 < Tokens::REVOKED_FOR_MS, "a revocation outlasts its token");
 
 struct Gate {
     security: Security,
