@@ -57,6 +57,7 @@ async fn tokens_stay_within_their_domains_queues_and_settings() {
             FORBIDDEN,
         ),
         (&admin, "Admin/ChangeQueue", json!({ "queue": "queue_1_2", "mask": ["wrap_up_max_ms"] }), "ok"),
+        (&lead, "Admin/ChangeQueue", json!({ "queue": "queue_1_2", "mask": [] }), "InvalidArgument INVALID"),
         (&service, "Routing/Start", json!({ "touchpoint": "touch_1_1", "customer": "c" }), OUTSIDE),
         (&service, "Routing/Start", json!({ "touchpoint": "touch_1_2", "customer": "dom_2" }), "ok"),
     ] {

@@ -149,9 +149,7 @@ mod tests {
                 assert!(!field.is_map(), "{}: `confine` does not look into maps", field.full_name());
                 match field.kind() {
                     Kind::Message(inner) => messages.push(inner),
-                    Kind::String if !TEXTS.contains(&field.name()) => {
-                        drop(ids.insert(field.name().to_owned()))
-                    }
+                    Kind::String if !TEXTS.contains(&field.name()) => ids.extend([field.name().to_owned()]),
                     _ => {}
                 }
             }

@@ -89,8 +89,9 @@ impl Gate {
 
         let address = Network::caller(&self.security.proxies, peer.address.ip(), headers);
         let is_health = service_name == "grpc.health.v1.Health";
-        let caller = if is_health { None } else { self.authenticate(address, headers).await? };
-        self.meter.call(address, caller.as_ref())?;
+        let caller = if is_health { Ok(None) } else { self.authenticate(address, headers).await };
+        self.meter.call(address, caller.as_ref().ok().and_then(Option::as_ref))?;
+        let caller = caller?;
         match (rule, &caller) {
             (Some(rule), Some(caller)) => caller.may_call(rule)?,
             (None, Some(_)) if !service_name.starts_with("grpc.reflection.") => {
