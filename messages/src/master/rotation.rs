@@ -37,7 +37,10 @@ pub async fn rewrap(store: &Store) -> Result<usize> {
             for (place, sealed) in rows {
                 // One row at a time cannot deadlock with a merge; the pause lets SQLite's other writers in.
                 let began = Instant::now();
-                store.write(&sql, args![place, sealed, anew(&place, &sealed)?]).await?;
+                let damaged =
+                    |error| Error::Unusable(format!("{table} {place}: {error}: restore or erase this row"));
+                let rewrapped = anew(&place, &sealed).map_err(damaged)?;
+                store.write(&sql, args![place, sealed, rewrapped]).await?;
                 tokio::time::sleep(began.elapsed()).await;
                 count += 1;
             }

@@ -109,6 +109,8 @@ async fn key(settings: &Settings, command: KeyCommand) -> Result<(), Failure> {
     let file = settings.tier.key_file(&settings.data);
     match command {
         KeyCommand::Add => {
+            // A stale copy of the file must not become every instance's.
+            open(settings).await?;
             master::add(&file)?;
             println!("Added a key to {}. Keep a copy, and give it to every instance.", file.display());
             println!("Then run `centralita store key rewrap`.");

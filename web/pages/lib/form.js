@@ -96,7 +96,10 @@ const CONTROLS = {
         }),
         label,
       );
-    return { element: group(field, h("div", "boxes", field.choices?.map(box))), read: () => [...chosen] };
+    // A value that is no longer offered must stay removable.
+    const gone = [...chosen].filter((one) => !field.choices?.some(([offered]) => offered === one));
+    const boxes = [...(field.choices ?? []).map(box), ...gone.map((one) => box([one, one]))];
+    return { element: group(field, h("div", "boxes", boxes)), read: () => [...chosen] };
   },
   rows(field, value) {
     /** @type {Set<Control>} */

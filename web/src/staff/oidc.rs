@@ -102,7 +102,9 @@ impl Oidc {
         let claims = self.redeem(request, secret).await?;
         require(claims["nonce"] == derive(secret, "nonce"), "the id token has another nonce")?;
         require(claims["email_verified"] == true, "the id token lacks email_verified")?;
-        let user = users::find(store, claims["email"].as_str().unwrap_or_default()).await?;
+        let email = claims["email"].as_str().unwrap_or_default();
+        // The search forgives typing, and would take a look-alike for the user's address.
+        let user = users::find(store, email).await?.filter(|user| user.email.eq_ignore_ascii_case(email));
         let Some(user) = user.filter(|user| !user.disabled) else {
             return Ok(back("unknown").into_response());
         };

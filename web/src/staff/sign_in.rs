@@ -12,6 +12,7 @@ use messages::{Tx, domains, guesses, limits, seal, sessions};
 use serde_json::{Value, json};
 
 pub(super) const PER_USER: Rate = Rate(10, "attempts for this user");
+const PER_USER_ANYWHERE: Rate = Rate(100, "attempts for this user from all addresses");
 /// A whole shift signs in from one address.
 pub(super) const PER_CLIENT: Rate = Rate(600, "attempts from this address");
 
@@ -60,7 +61,8 @@ async fn by_password(tier: &Tier, input: &Input, client: &str) -> Result<String>
     if let Some(wait) = guesses::wait(&tier.store, &guesser).await? {
         return Err(Problem::too_many("wrong passwords", wait));
     }
-    tier.limiter.take(PER_USER, &email)?;
+    tier.limiter.take(PER_USER, &guesser)?;
+    tier.limiter.take(PER_USER_ANYWHERE, &email)?;
     let user = users::verify(&tier.store, &email, input.text("password")).await?;
     guesses::count(&tier.store, &guesser, user.is_some()).await?;
     user.ok_or_else(|| {
