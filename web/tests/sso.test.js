@@ -108,6 +108,7 @@ describe("single sign-on", () => {
       { email_verified: false },
       { email_verified: undefined },
       { email: ana.email },
+      { email: "ad\u200bmin@example.com" },
       { cookie: "" },
       { cookie: cookieOf(await begin()) },
     ])
