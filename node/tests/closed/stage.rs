@@ -103,6 +103,13 @@ pub async fn populate(operator: &Caller) {
         operator
             .must("Admin/CreateDomain", json!({ "account": account, "settings": { "name": "Support" } }))
             .await;
+        // Answered once the shard is at the present feature level.
+        operator
+            .must(
+                "Admin/ChangeDomain",
+                json!({ "domain": format!("dom_{d}"), "mask": ["transfer_wrap_up_ms"] }),
+            )
+            .await;
         for n in 1..=2 {
             let (name, queues) = (format!("name{n}"), [format!("queue_{d}_{n}")]);
             for (call, settings) in [
