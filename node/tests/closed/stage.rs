@@ -104,12 +104,9 @@ pub async fn populate(operator: &Caller) {
             .must("Admin/CreateDomain", json!({ "account": account, "settings": { "name": "Support" } }))
             .await;
         // Answered once the shard is at the present feature level.
-        operator
-            .must(
-                "Admin/ChangeDomain",
-                json!({ "domain": format!("dom_{d}"), "mask": ["transfer_wrap_up_ms"] }),
-            )
-            .await;
+        let change =
+            json!({ "domain": format!("dom_{d}"), "mask": ["transfer_wrap_up_ms"], "supervisor": "ops" });
+        operator.must("Admin/ChangeDomain", change).await;
         for n in 1..=2 {
             let (name, queues) = (format!("name{n}"), [format!("queue_{d}_{n}")]);
             for (call, settings) in [
