@@ -99,7 +99,9 @@ async fn a_member_whose_log_was_cut_is_brought_up_to_date_before_it_counts() {
     let log = Path::new("/data/log");
     let newest = disk.list(log).await.unwrap().pop().unwrap();
     let file = disk.open(&log.join(newest), OpenMode::Existing).await.unwrap();
-    file.truncate(file.size().await.unwrap() - 1_000).await.unwrap();
+    let bytes = file.read_at(0, file.size().await.unwrap() as usize).await.unwrap();
+    let before_zeros = bytes.iter().rposition(|byte| *byte != 0).unwrap() as u64;
+    file.truncate(before_zeros - 1_000).await.unwrap();
     file.sync_data().await.unwrap();
     drop((file, disk));
     cluster.run(member).await.unwrap();

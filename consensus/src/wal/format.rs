@@ -3,7 +3,8 @@
 //! A segment is a header, then frames. A frame is what one write and one sync put there: a header
 //! with a number that counts up without gaps, then records. Frame N + 1 is written only after the
 //! sync of frame N, so a frame followed by another one was acknowledged and must be whole, while
-//! the last one may be torn in any way. All numbers are little endian.
+//! the last one may be torn in any way. Zeros may follow the last frame of the last segment.
+//! All numbers are little endian.
 //!
 //! The checksum of a frame's header covers the folder's random salt too, so that bytes inside a
 //! command cannot pass for a frame when a damaged file is searched for one.

@@ -8,6 +8,7 @@ use super::format::{
     segment_number,
 };
 use super::state::{Group, Segment, Slot, State};
+use super::writer::GROWTH_BYTES;
 use crate::api::GroupId;
 use crate::disk::{OpenMode, SharedDisk};
 use crate::seeded::Seeded;
@@ -223,6 +224,10 @@ impl Scan<'_> {
     fn check_torn(&self, number: u32, bytes: &[u8], at: usize, last: bool) -> Result<(), WalError> {
         if !last {
             return Err(self.damaged(number, at as u64, "no valid record, and another segment follows"));
+        }
+        if ((bytes.len() - at) as u64) < GROWTH_BYTES && bytes[at..].iter().all(|byte| *byte == 0) {
+            // The room that the writer had prepared.
+            return Ok(());
         }
         // The torn frame itself may have a whole header; one with a higher number proves that the
         // torn one was synced.

@@ -14,6 +14,9 @@ use std::sync::Arc;
 /// Entries copied out of an old segment at a time, in bytes; a bound on what a commit waits for.
 const COPY_BYTES: u64 = 1 << 20;
 
+/// A segment grows in steps of this size.
+pub(super) const GROWTH_BYTES: u64 = 64 << 10;
+
 /// An entry that was copied, and from where.
 struct Moved {
     group: GroupId,
@@ -25,6 +28,7 @@ struct Moved {
 /// Writes until the log is closed, or something goes wrong.
 pub(super) async fn run(inner: Arc<Inner>) {
     let mut moved = Vec::new();
+    let mut file_bytes = 0;
     loop {
         let batch = {
             let mut state = inner.state();
@@ -45,7 +49,8 @@ pub(super) async fn run(inner: Arc<Inner>) {
         if inner.seeded.has(SeededBug::FlushAnsweredEarly) {
             std::mem::take(&mut batch.callbacks).into_iter().for_each(|done| done(Ok(())));
         }
-        if let Err(error) = write(&inner, batch.segment, batch.offset, batch.data).await {
+        let data = with_zeros(batch.data, batch.offset, &mut file_bytes, inner.options.segment_bytes);
+        if let Err(error) = write(&inner, batch.segment, batch.offset, data).await {
             let message = inner.fail(&error);
             for done in batch.callbacks {
                 done(Err(io::Error::other(message.to_string())));
@@ -76,6 +81,19 @@ pub(super) async fn run(inner: Arc<Inner>) {
         }
     }
     inner.stopped.send_replace(true);
+}
+
+/// Appends zeros to a frame that lengthens its file. The next frames overwrite them, so their syncs need not write the
+/// file's size. Zeros end where the segment is full: only the last segment has any.
+fn with_zeros(frame: Bytes, offset: u64, file_bytes: &mut u64, segment_bytes: u64) -> Bytes {
+    let end = offset + frame.len() as u64;
+    if offset > 0 && end <= *file_bytes {
+        return frame;
+    }
+    *file_bytes = end.next_multiple_of(GROWTH_BYTES).min(segment_bytes).max(end);
+    let mut data = Vec::from(frame);
+    data.resize((*file_bytes - offset) as usize, 0);
+    data.into()
 }
 
 async fn write(inner: &Inner, segment: u32, offset: u64, data: Bytes) -> io::Result<()> {

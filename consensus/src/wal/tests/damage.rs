@@ -16,6 +16,8 @@ fn closed_log() -> MemDisk {
         }
         wal.save_vote(crate::api::GroupId(1), vec![1, 2, 3]).await.expect("votes are saved");
         wal.close().await.expect("the log closes");
+        // Opening cuts the zeros after that frame.
+        open(&disk, small()).await;
     });
     disk
 }
@@ -61,7 +63,7 @@ fn every_flipped_bit_is_refused_with_file_and_remedy() {
 }
 
 #[test]
-fn zeros_or_garbage_at_the_end_are_cut_and_said() {
+fn zeros_or_garbage_at_the_end_are_cut() {
     for tail in [vec![0; 150], vec![0xf7; 33], b"\xf7Frm".to_vec()] {
         let disk = closed_log();
         let expected = run(async { content(&open(&disk.fork(), small()).await, 1).await });
@@ -79,14 +81,14 @@ fn zeros_or_garbage_at_the_end_are_cut_and_said() {
 #[test]
 fn a_zeroed_end_costs_only_what_it_covers() {
     let disk = MemDisk::new();
-    run(async {
+    let bytes = run(async {
         let wal = open(&disk, Default::default()).await;
         for index in 0..12 {
             append_one(&wal, 1, index, &[1; 60]).await.expect("appends work");
         }
+        wal.figures().bytes
     });
     let path = segment_paths(&disk).pop().expect("there is a segment");
-    let bytes = disk.durable(&path).expect("the file exists").len() as u64;
     run(overwrite(&disk, &path, bytes - 150, vec![0; 150]));
     let left = run(async { content(&open(&disk, Default::default()).await, 1).await });
     assert_eq!(left.len(), 10, "150 bytes are one frame and a part of another");

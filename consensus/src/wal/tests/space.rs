@@ -1,9 +1,11 @@
 //! Space on disk and in memory stays bounded.
 
-use super::{append_one, content, open, run, small};
+use super::{append_one, content, folder, open, run, small};
 use crate::api::GroupId;
 use crate::disk::MemDisk;
 use crate::wal::WalOptions;
+use crate::wal::format::segment_name;
+use crate::wal::writer::GROWTH_BYTES;
 
 #[test]
 fn a_quiet_group_does_not_keep_old_segments() {
@@ -89,5 +91,29 @@ fn an_idle_log_rests_though_every_segment_begins_with_much() {
             }
         }
         assert_eq!(wal.figures().frames, frames, "copying ends: {:?}", wal.figures());
+    });
+}
+
+#[test]
+fn a_segment_grows_in_steps_and_opens_after_a_crash_at_any_size() {
+    run(async {
+        let disk = MemDisk::new();
+        let options = WalOptions { segment_bytes: 150_000, ..WalOptions::default() };
+        let wal = open(&disk, options.clone()).await;
+        let mut sizes = Vec::new();
+        for index in 0..40 {
+            append_one(&wal, 1, index, &[7; 5_000]).await.expect("the disk works");
+            let last = folder().join(segment_name(wal.figures().segments as u32));
+            sizes.push(disk.durable(&last).expect("the file exists").len() as u64);
+
+            let crashed = disk.fork();
+            let reopened = open(&crashed, small()).await;
+            append_one(&reopened, 1, index + 1, b"next").await.expect("the disk works");
+            assert_eq!(content(&open(&crashed.fork(), small()).await, 1).await.len() as u64, index + 2);
+        }
+        sizes.dedup();
+        let [GROWTH_BYTES, 131_072, 150_000, 150_001..156_000, GROWTH_BYTES] = sizes[..] else {
+            panic!("{sizes:?}")
+        };
     });
 }
