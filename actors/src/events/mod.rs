@@ -102,11 +102,15 @@ impl EventStore {
         if table.failed.is_some() {
             return;
         }
+        let first = table.backlog() == 0;
         for event in events {
             table.append(event);
         }
+        let wake = first || !self.shared.may_linger(&table);
         drop(table);
-        self.shared.work.notify_one();
+        if wake {
+            self.shared.work.notify_one();
+        }
     }
 
     /// Waits until the files were looked at.

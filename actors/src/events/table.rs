@@ -137,8 +137,10 @@ impl Table {
     pub(super) fn wrote(&mut self, events: &[Arc<Event>], segment: u64, offset: u64, memory_max: usize) {
         let mut seen = BTreeSet::new();
         for event in events {
-            if seen.insert(event.domain)
-                && let Some(log) = self.domains.get_mut(&event.domain)
+            // A frame may begin with events that a gap has since dropped.
+            if let Some(log) = self.domains.get_mut(&event.domain)
+                && event.sequence.0 >= log.oldest
+                && seen.insert(event.domain)
             {
                 log.mark(Mark { sequence: event.sequence.0, segment, offset });
             }

@@ -364,3 +364,31 @@ fn summary(id: DomainId, sequence: u64) -> DomainSummary {
         schedules: std::sync::Arc::default(),
     }
 }
+
+#[tokio::test(start_paused = true)]
+async fn events_share_a_write_that_neither_readers_nor_a_flush_nor_a_full_backlog_wait_for() {
+    let store = open(&MemDisk::new(), tight()).await;
+    for sequence in 1..=5 {
+        store.append(&[event(A, sequence)]);
+        tokio::time::sleep(Duration::from_millis(2)).await;
+    }
+    assert_dense(&read(&store, A, 1).await.unwrap(), A, 1, 5);
+    assert_eq!(store.table().written, 0);
+    tokio::time::sleep(Duration::from_millis(12)).await;
+    assert_eq!(store.table().written, 5);
+
+    store.append(&[event(A, 6)]);
+    tokio::time::sleep(Duration::from_millis(2)).await;
+    let start = tokio::time::Instant::now();
+    append(&store, &mixed(100)).await;
+    store.flush().await.unwrap();
+    assert_eq!(start.elapsed(), Duration::ZERO);
+}
+
+#[tokio::test]
+async fn events_after_a_gap_within_a_frame_are_read_from_the_file() {
+    let store = open(&MemDisk::new(), tight()).await;
+    store.append(&[1].into_iter().chain(10..=40).map(|sequence| event(A, sequence)).collect::<Vec<_>>());
+    store.flush().await.unwrap();
+    assert_dense(&read(&store, A, 10).await.unwrap(), A, 10, 40);
+}

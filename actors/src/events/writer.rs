@@ -4,16 +4,28 @@ use super::Shared;
 use super::frame;
 use super::open::{IndexedDomain, Lasts, SegmentIndex};
 use super::segment::{Segment, events_path, index_path};
+use super::table::Table;
 use consensus::disk::OpenMode;
 use routing::{DomainId, Event};
 use std::io;
 use std::sync::{Arc, MutexGuard, PoisonError};
+use std::time::Duration;
+use tokio::time::{Instant, timeout_at};
 
 /// Events in one frame at most.
 const FRAME_EVENTS_MAX: usize = 1_024;
+/// The longest wait for a frame to fill.
+const LINGER: Duration = Duration::from_millis(20);
 
 impl Shared {
-    pub(super) fn lock(&self) -> MutexGuard<'_, super::table::Table> {
+    /// Whether events are pending, and neither a full frame, a flush nor the applying task waits for their write.
+    pub(super) fn may_linger(&self, table: &Table) -> bool {
+        (1..FRAME_EVENTS_MAX.min(self.limits.backlog_events_max)).contains(&table.backlog())
+            && table.flush_to <= table.durable
+            && !table.closed
+    }
+
+    pub(super) fn lock(&self) -> MutexGuard<'_, Table> {
         self.table.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
@@ -23,6 +35,12 @@ enum Work {
     Sync { upto: u64 },
     Nothing,
     End,
+}
+
+/// Waits for more events to share a write with the few that are pending. Readers have them from memory meanwhile.
+async fn linger(shared: &Shared) {
+    let until = Instant::now() + LINGER;
+    while shared.may_linger(&shared.lock()) && timeout_at(until, shared.work.notified()).await.is_ok() {}
 }
 
 fn next_work(shared: &Shared) -> Work {
@@ -53,6 +71,7 @@ pub(super) async fn run(shared: Arc<Shared>, mut lasts: Lasts) {
         }
         let written = shared.lock().written;
         shared.written.send_replace(written);
+        linger(&shared).await;
         result = match next_work(&shared) {
             Work::Write(events) => write(&shared, &events, &mut lasts).await,
             Work::Sync { upto } => sync(&shared, upto).await,
