@@ -1,6 +1,7 @@
 //! The engine: what the node's services call.
 
 mod access;
+mod catch_up;
 mod destinations;
 mod members;
 mod offers;

@@ -46,7 +46,13 @@ impl Events for EventsService {
         let permit = permit(&self.0.watches, "watches", Some(domain))?;
         let incarnation = self.incarnation(request.incarnation)?;
         let watch = async {
-            match self.0.engine.watch(domain, Sequence(request.from)).await {
+            let mut from = request.from;
+            if from == 0 {
+                from = self.0.engine.catch_up(domain).await.map_or(0, |last| last.0 + 1);
+            } else if request.until_now {
+                self.0.engine.catch_up(domain).await;
+            }
+            match self.0.engine.watch(domain, Sequence(from)).await {
                 Ok(watch) => Ok(watch),
                 Err(error) => Err(call::not_watched(&self.0.engine, domain, error).await),
             }
@@ -84,6 +90,7 @@ impl Events for EventsService {
         let domain = id("domain", &request.domain)?;
         let permit = permit(&self.0.pictures, "pictures under way", Some(domain))?;
         let incarnation = self.incarnation(request.incarnation)?;
+        self.0.engine.catch_up(domain).await;
         match self.0.engine.picture(domain, Sequence(request.not_before)) {
             Ok(taken) => {
                 let stopping = self.0.stopping.clone();

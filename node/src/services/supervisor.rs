@@ -156,6 +156,7 @@ impl Supervisor for SupervisorService {
         let permit = permit(&self.0.watches, "watches", Some(domain))?;
         let interval = queue_watch::interval(request.min_interval_ms)?;
         let changes = async {
+            self.0.engine.catch_up(domain).await;
             match self.0.engine.changes(domain).await {
                 Ok(changes) => Ok(changes),
                 Err(error) => Err(call::not_watched(&self.0.engine, domain, error).await),
