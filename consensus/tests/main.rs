@@ -1,6 +1,7 @@
 //! Groups of replicas. One binary: several would each be linked with all of the crate.
 #![allow(missing_docs, reason = "tests are read where they are")]
 
+mod appends;
 mod cluster;
 mod disk_faults;
 mod harness;

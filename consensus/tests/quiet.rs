@@ -13,10 +13,10 @@ use tokio::time::{Instant, sleep};
 /// Kinds of frames.
 const PING: u8 = 0;
 const RAFT: u8 = 5;
-const APPEND: u8 = 7;
+pub const APPEND: u8 = 7;
 
 /// Three nodes, one command written, and then nothing for so long that the groups rest. Who leads.
-async fn resting() -> (Cluster, NodeId) {
+pub async fn resting() -> (Cluster, NodeId) {
     logged();
     seed_thread(1);
     let cluster = Cluster::start(|_| {}).await;
@@ -27,7 +27,7 @@ async fn resting() -> (Cluster, NodeId) {
     (cluster, leader)
 }
 
-fn others(cluster: &Cluster, leader: NodeId) -> [NodeId; 2] {
+pub fn others(cluster: &Cluster, leader: NodeId) -> [NodeId; 2] {
     let others: Vec<_> = cluster.nodes.keys().copied().filter(|id| *id != leader).collect();
     others.try_into().unwrap()
 }

@@ -25,6 +25,10 @@ use tokio::time::Instant;
 /// Pause before a batch is offered again to a leader that has not confirmed its lease yet.
 const LEASE_RETRY: Duration = Duration::from_millis(5);
 
+/// A batch waits for the one in flight, so that it fills, but only until that one is this old: over slow links and disks
+/// batches overlap.
+const OVERLAP_AFTER: Duration = Duration::from_millis(3);
+
 /// A leader that has had nothing to write for this long writes an empty batch, so that no more
 /// log time than this is lost when it fails.
 const TIME_MARK: Duration = Duration::from_secs(10);
@@ -60,6 +64,7 @@ impl Batcher {
         let mut again: VecDeque<(Vec<Proposal>, Instant)> = VecDeque::new();
         let mut fresh = Vec::new();
         let mut carried: Option<Proposal> = None;
+        let mut last_written = Instant::now();
         loop {
             while flying.len() < self.limits.batches_in_flight
                 && let Some((proposals, since)) = again.pop_front()
@@ -69,6 +74,7 @@ impl Batcher {
                 }
             }
             let room = flying.len() < self.limits.batches_in_flight && again.is_empty();
+            let not_before = (!flying.is_empty()).then(|| last_written + OVERLAP_AFTER);
             tokio::select! {
                 biased;
                 Some(done) = flying.next() => {
@@ -77,12 +83,13 @@ impl Batcher {
                         again.push_back(retry);
                     }
                 }
-                proposals = collect(&mut self.proposals, &mut carried, &mut fresh, &self.limits), if room => {
+                proposals = collect(&mut self.proposals, &mut carried, &mut fresh, &self.limits, not_before), if room => {
                     if !proposals {
                         return;
                     }
                     let proposals = std::mem::take(&mut fresh);
-                    if let Some(written) = self.write(proposals, Instant::now()).await {
+                    last_written = Instant::now();
+                    if let Some(written) = self.write(proposals, last_written).await {
                         flying.push_back(written);
                     }
                 }
@@ -206,14 +213,17 @@ async fn collect(
     carried: &mut Option<Proposal>,
     batch: &mut Vec<Proposal>,
     limits: &Limits,
+    not_before: Option<Instant>,
 ) -> bool {
-    let first = match carried.take() {
-        Some(proposal) => proposal,
-        None => match queue.recv().await {
-            Some(proposal) => proposal,
-            None => return false,
-        },
-    };
+    if carried.is_none() {
+        *carried = queue.recv().await;
+    }
+    if let Some(at) = not_before
+        && queue.len() < limits.batch_commands
+    {
+        tokio::time::sleep_until(at).await;
+    }
+    let Some(first) = carried.take() else { return false };
     let mut bytes = first.command.len();
     batch.push(first);
     while batch.len() < limits.batch_commands

@@ -5,6 +5,7 @@
 
 mod clocks;
 mod codec;
+mod deferral;
 mod dial;
 mod frame;
 mod hello;
@@ -15,6 +16,7 @@ mod link;
 mod liveness;
 mod peers;
 mod pipe;
+mod pipeline;
 mod raft_inbound;
 mod raft_network;
 mod rejoin;

@@ -1,35 +1,29 @@
 //! A leader's and a candidate's side of Raft's messages.
 
 use super::frame::Kind;
-use super::link::{Lane, Link, Lost, Reply};
+use super::link::{Lane, Link, Reply};
 use super::peers::Peers;
-use super::raft_inbound::{APPEND_WINDOW, RaftAnswer, RaftRequest};
+use super::pipeline::Pipeline;
+use super::raft_inbound::{RaftAnswer, RaftRequest};
 use super::rejoin::Rejoins;
 use super::snapshot_send::Sender;
 use crate::api::{GroupId, NodeId};
-use crate::seeded::{Seeded, SeededBug};
+use crate::seeded::Seeded;
 use crate::type_config::types::{AppendRequest, AppendResult, RpcError, Snapshot, Vote};
 use crate::type_config::{Member, TypeConfig};
 use bytes::Bytes;
 use futures::future::BoxFuture;
 use futures::stream::BoxStream;
 use futures::{Stream, StreamExt};
-use openraft::EntryPayload;
 use openraft::OptionalSend;
 use openraft::errors::{NetworkError, ReplicationClosed, StreamingError, Unreachable};
 use openraft::network::{Backoff, RPCOption, RaftNetworkFactory, RaftNetworkV2, stream_append_sequential};
 use openraft::raft::{AppendEntriesResponse, SnapshotResponse, TransferLeaderRequest};
 use openraft::raft::{TransferLeaderResponse, VoteRequest, VoteResponse};
-use std::collections::VecDeque;
 use std::future::Future;
 use std::sync::Arc;
 use std::time::Duration;
-use tokio::sync::mpsc;
 
-/// A follower that leaves appends unanswered for this long is treated as lost.
-const APPEND_STALL: Duration = Duration::from_secs(5);
-/// Commands in one message of appends, about; larger requests are split.
-const APPEND_BYTES: usize = 4 << 20;
 /// Time a follower has to install a snapshot that it has received: this, and a second for every
 /// [`INSTALL_BYTES_PER_S`].
 const INSTALL_MIN: Duration = Duration::from_secs(30);
@@ -84,11 +78,11 @@ pub struct Client {
     seeded: Seeded,
 }
 
-fn unreachable(error: &impl ToString) -> RpcError {
+pub(super) fn unreachable(error: &impl ToString) -> RpcError {
     RpcError::Unreachable(Unreachable::from_string(error.to_string()))
 }
 
-fn network(error: &impl ToString) -> RpcError {
+pub(super) fn network(error: &impl ToString) -> RpcError {
     RpcError::Network(NetworkError::from_string(error.to_string()))
 }
 
@@ -174,19 +168,9 @@ impl RaftNetworkV2<TypeConfig> for Client {
                 return Ok(futures::stream::empty().boxed());
             };
             let link = self.link_of_member(first.vote).await?;
-            let (id, answers) = link.open_appends().map_err(|lost| unreachable(&lost))?;
-            let pipeline = Pipeline {
-                stream: AppendStream { link, id },
-                group: self.group,
-                input: Some(input),
-                queued: split(first),
-                answers,
-                in_flight: 0,
-                seeded: self.seeded,
-                accepted: false,
-                presumed: 0,
-            };
-            Ok(futures::stream::unfold(Some(pipeline), |pipeline| async move {
+            let pipeline = Pipeline::open(link, self.group, first, input, self.seeded)
+                .map_err(|lost| unreachable(&lost))?;
+            Ok(futures::stream::unfold(Some(Box::new(pipeline)), |pipeline| async move {
                 let mut pipeline = pipeline?;
                 let item = pipeline.next().await?;
                 let goes_on = matches!(item, Ok(Ok(_)));
@@ -257,116 +241,4 @@ impl RaftNetworkV2<TypeConfig> for Client {
         let pauses = BACKOFF_MS.into_iter().chain(std::iter::repeat(last));
         Some(Backoff::new(pauses.map(Duration::from_millis)))
     }
-}
-
-/// Splits a request that would make too large a message. Every part is answered, and an answer to
-/// a part is as good to openraft as one to the whole: it says how far the follower's log matches.
-fn split(request: AppendRequest) -> VecDeque<AppendRequest> {
-    let AppendRequest { vote, mut prev_log_id, entries, leader_commit } = request;
-    let mut parts = VecDeque::new();
-    let mut part = Vec::new();
-    let mut bytes = 0;
-    for entry in entries {
-        let size = match &entry.payload {
-            EntryPayload::Normal(batch) => batch.commands.iter().map(|command| command.len() + 8).sum(),
-            _ => 0usize,
-        };
-        if bytes + size > APPEND_BYTES && !part.is_empty() {
-            let last = part.last().map(|entry: &crate::type_config::types::Entry| entry.log_id);
-            let entries = std::mem::take(&mut part);
-            parts.push_back(AppendRequest { vote, prev_log_id, entries, leader_commit });
-            prev_log_id = last;
-            bytes = 0;
-        }
-        bytes += size;
-        part.push(entry);
-    }
-    parts.push_back(AppendRequest { vote, prev_log_id, entries: part, leader_commit });
-    parts
-}
-
-/// An open stream of appends; ends on both sides when dropped.
-struct AppendStream {
-    link: Arc<Link>,
-    id: u64,
-}
-
-impl Drop for AppendStream {
-    fn drop(&mut self) {
-        self.link.close_appends(self.id);
-        // If there is no room for this, the follower ends the stream with the link or the next
-        // leader: the few bytes of its task are all that is held.
-        let _ = self.link.try_send(Lane::Normal, Kind::AppendEnd, self.id, Bytes::new());
-    }
-}
-
-/// Appends on their way to one follower: several at once, answered in order.
-struct Pipeline<S> {
-    stream: AppendStream,
-    group: GroupId,
-    input: Option<S>,
-    queued: VecDeque<AppendRequest>,
-    answers: mpsc::Receiver<Bytes>,
-    in_flight: usize,
-    seeded: Seeded,
-    /// The follower has accepted an append of this stream.
-    accepted: bool,
-    /// Appends in flight, the last ones, that openraft was told to be accepted already.
-    presumed: usize,
-}
-
-impl<S: Stream<Item = AppendRequest> + Unpin> Pipeline<S> {
-    /// Sends what there is until the next answer comes; `None` when everything is answered and
-    /// openraft has no more, or the follower has ended the stream.
-    async fn next(&mut self) -> Option<Result<AppendResult, RpcError>> {
-        loop {
-            while self.in_flight < APPEND_WINDOW
-                && let Some(request) = self.queued.pop_front()
-            {
-                let body = Bytes::from(codec::encode(&request));
-                let AppendStream { link, id } = &self.stream;
-                if let Err(lost) = link.send(Lane::Normal, Kind::Append, self.group, *id, body).await {
-                    return Some(Err(unreachable(&lost)));
-                }
-                self.in_flight += 1;
-                if self.accepted && self.seeded.has(SeededBug::AnswerBeforeCommit) {
-                    let last = request.entries.last().map(|entry| entry.log_id);
-                    self.presumed += 1;
-                    return Some(Ok(Ok(last.or(request.prev_log_id))));
-                }
-            }
-            let may_take = self.queued.is_empty() && self.in_flight < APPEND_WINDOW;
-            if self.input.is_none() && self.queued.is_empty() && self.in_flight == 0 {
-                return None;
-            }
-            let stall = tokio::time::sleep(APPEND_STALL);
-            tokio::select! {
-                biased;
-                answer = self.answers.recv() => {
-                    let Some(body) = answer else {
-                        return (self.in_flight > 0).then(|| Err(unreachable(&Lost)));
-                    };
-                    self.in_flight = self.in_flight.saturating_sub(1);
-                    let answer: Result<AppendResult, _> = codec::decode(&body);
-                    self.accepted = matches!(answer, Ok(Ok(_)));
-                    if self.accepted && self.in_flight < self.presumed {
-                        self.presumed -= 1;
-                        continue;
-                    }
-                    return Some(answer.map_err(|error| network(&error)));
-                }
-                request = next_of(&mut self.input), if may_take && self.input.is_some() => match request {
-                    Some(request) => self.queued = split(request),
-                    None => self.input = None,
-                },
-                () = stall, if self.in_flight > 0 => {
-                    return Some(Err(unreachable(&format!("appends unanswered for {APPEND_STALL:?}"))));
-                }
-            }
-        }
-    }
-}
-
-async fn next_of<S: Stream + Unpin>(input: &mut Option<S>) -> Option<S::Item> {
-    input.as_mut()?.next().await
 }

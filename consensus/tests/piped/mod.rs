@@ -28,6 +28,8 @@ pub enum Weather {
     Closed,
     /// Nothing arrives, and nobody is told.
     Silent,
+    /// Messages take twice as long.
+    Slow,
 }
 
 #[derive(Default)]
@@ -113,12 +115,13 @@ impl Net {
                 return;
             }
             self.count(&message);
-            tokio::time::sleep(LATENCY).await;
+            let slow = self.weather(a, b) == Some(Weather::Slow);
+            tokio::time::sleep(if slow { 2 * LATENCY } else { LATENCY }).await;
             match self.weather(a, b) {
                 Some(Weather::Closed) => return,
                 Some(Weather::Silent) => {}
-                None if to.send(message).await.is_err() => return,
-                None => {}
+                _ if to.send(message).await.is_err() => return,
+                _ => {}
             }
         }
     }
