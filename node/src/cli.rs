@@ -1,7 +1,8 @@
 //! The command line of `centralita`.
 
 use crate::commands::{certs, config, ctl, demo, doctor, restore, serve, store, token, trial, web};
-use crate::failure::{EXIT_CODES, Failure, Kind};
+use crate::failure::{EXIT_CODES, Failure};
+use crate::runtime;
 use clap::{Parser, Subcommand};
 
 /// Route conversations of every channel to agents, on a replicated log.
@@ -48,26 +49,18 @@ impl Cli {
     /// # Errors
     /// See [`Failure`].
     pub fn run(self) -> Result<(), Failure> {
-        let runtime = tokio::runtime::Builder::new_multi_thread()
-            .enable_all()
-            .build()
-            .map_err(|error| Failure::new(Kind::Other, format!("the runtime does not start: {error}")))?;
-        runtime.block_on(self.carry_out())
-    }
-
-    async fn carry_out(self) -> Result<(), Failure> {
         match self.command {
-            Command::Serve(args) => serve::run(*args).await,
-            Command::Try(args) => trial::run(args).await,
-            Command::Web(args) => web::run(*args).await,
-            Command::Store(args) => store::run(*args).await,
-            Command::Demo(args) => demo::run(*args).await,
+            Command::Serve(args) => serve::run(*args),
+            Command::Try(args) => runtime::run(None, trial::run(args)),
+            Command::Web(args) => runtime::run(None, web::run(*args)),
+            Command::Store(args) => runtime::run(None, store::run(*args)),
+            Command::Demo(args) => runtime::run(None, demo::run(*args)),
             Command::Config(args) => config::run(&args),
             Command::Certs(args) => certs::run(&args),
             Command::Token(args) => token::run(args),
-            Command::Doctor(args) => doctor::run(args).await,
-            Command::Ctl(args) => ctl::run(*args).await,
-            Command::Restore(args) => restore::run(args).await,
+            Command::Doctor(args) => runtime::run(None, doctor::run(args)),
+            Command::Ctl(args) => runtime::run(None, ctl::run(*args)),
+            Command::Restore(args) => runtime::run(None, restore::run(args)),
         }
     }
 }

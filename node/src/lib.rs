@@ -21,6 +21,8 @@ pub mod normal_form;
 pub mod pipe;
 pub mod problem;
 #[cfg(feature = "binary")]
+mod runtime;
+#[cfg(feature = "binary")]
 pub mod security;
 pub mod server;
 pub mod services;

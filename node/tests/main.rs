@@ -30,6 +30,7 @@ mod moves;
 #[cfg(feature = "object-store")]
 mod object_store;
 mod outbound;
+mod own_writes;
 mod pace;
 mod picture;
 mod pipe;

@@ -44,6 +44,9 @@ pub fn run(args: &Args) -> Result<(), Failure> {
             }
             println!("  shards      {}", settings.shards);
             println!("  speed       {}", settings.speed);
+            if let Some(threads) = settings.threads {
+                println!("  threads     {threads}");
+            }
             let EventLimits { retained_bytes_max, retained_age_max, .. } = &settings.events;
             let age =
                 retained_age_max.map_or_else(|| "any age".into(), |age| format!("{} s", age.0 / 1_000_000));

@@ -48,6 +48,10 @@ pub const KEYS: &[Key] = &[
         name: "events_age_max_s",
         about: "retention of events in log time before the shard's newest, in seconds or as 30d; 0: no limit; default 604800 (7 days)",
     },
+    Key {
+        name: "threads",
+        about: "worker threads; 1 is cheapest for a node with one core or less; default one per core",
+    },
     Key { name: "health", about: "HOST:PORT of /livez, /readyz and /metrics; default disabled" },
     Key { name: "log", about: "filter of log lines, for example info or warn,actors=debug; default info" },
     Key { name: "log_format", about: "human or json; default human" },
@@ -142,6 +146,8 @@ pub struct Layer {
     pub events_bytes_max: Option<u64>,
     /// Seconds of log time that events are kept; 0 is no limit.
     pub events_age_max_s: Option<u64>,
+    /// Worker threads.
+    pub threads: Option<usize>,
     /// `HOST:PORT` of probes and metrics.
     pub health: Option<String>,
     /// Filter of log lines.
@@ -186,6 +192,7 @@ impl Layer {
                 number(text, EVENTS_BYTES_LEAST, u64::MAX).map(|bytes| self.events_bytes_max = Some(bytes))
             }
             "events_age_max_s" => age_s(text).map(|age| self.events_age_max_s = Some(age)),
+            "threads" => threads(text).map(|threads| self.threads = Some(threads)),
             "health" => address(text).map(|address| self.health = Some(address)),
             "log" => text_of(text).map(|log| self.log = Some(log)),
             "log_format" => format(text).map(|format| self.log_format = Some(format)),
@@ -221,6 +228,7 @@ impl Layer {
             state_bytes_max: self.state_bytes_max.or(below.state_bytes_max),
             events_bytes_max: self.events_bytes_max.or(below.events_bytes_max),
             events_age_max_s: self.events_age_max_s.or(below.events_age_max_s),
+            threads: self.threads.or(below.threads),
             health: self.health.or(below.health),
             log: self.log.or(below.log),
             log_format: self.log_format.or(below.log_format),
@@ -249,6 +257,14 @@ fn number(text: &str, least: u64, most: u64) -> Result<u64, String> {
         _ if most == u64::MAX => Err(format!("'{text}' is not a whole number from {least}")),
         _ => Err(format!("'{text}' is not a whole number from {least} to {most}")),
     }
+}
+
+/// Reads a number of worker threads.
+///
+/// # Errors
+/// A sentence with the range.
+pub(crate) fn threads(text: &str) -> Result<usize, String> {
+    number(text, 1, 1_024).map(|threads| threads as usize)
 }
 
 /// Reads the age limit of events, in seconds or with units.
@@ -314,7 +330,7 @@ mod tests {
                 "web_limits" => "user_calls = 5,",
                 "join" => "a:1,b:2",
                 "members" => "1=a:1, 2=b:2",
-                "node" | "shards" | "speed" | "bootstrap_expect" | "events_age_max_s" => "3",
+                "node" | "threads" | "shards" | "speed" | "bootstrap_expect" | "events_age_max_s" => "3",
                 "state_bytes_max" => "1048576",
                 "events_bytes_max" => "65536",
                 "log_format" => "json",
@@ -325,6 +341,7 @@ mod tests {
         }
         let mut layer = Layer::default();
         for (key, bad) in [
+            ("threads", "0"),
             ("listen", "7400"),
             ("listen", ":7400"),
             ("listen", "host:70000"),

@@ -12,7 +12,7 @@ mod web;
 pub use self::web::WebLayer;
 pub use env::from_environment;
 pub use file::{from_file, from_text};
-pub(crate) use layer::{EVENTS_BYTES_LEAST, STATE_BYTES_LEAST, address, age_s, member, zone};
+pub(crate) use layer::{EVENTS_BYTES_LEAST, STATE_BYTES_LEAST, address, age_s, member, threads, zone};
 pub use layer::{KEYS, Key, Layer};
 pub use nearest::{is_meant, nearest};
 pub use security::SecurityLayer;

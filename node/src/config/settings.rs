@@ -34,6 +34,8 @@ pub struct Settings {
     pub speed: u32,
     /// Bytes that the state of a shard may take; `None`: as many as consensus takes by default.
     pub state_bytes_max: Option<u64>,
+    /// Worker threads; by default one per core.
+    pub threads: Option<usize>,
     /// How a shard's events are kept.
     pub events: EventLimits,
     /// What of number, shards and speed was said, and not filled in: a cluster that exists must
@@ -104,6 +106,7 @@ pub fn resolve(layer: Layer) -> Result<Settings, ConfigError> {
         members,
         shards: layer.shards.unwrap_or(8),
         speed: layer.speed.unwrap_or(1),
+        threads: layer.threads,
         state_bytes_max: layer.state_bytes_max,
         events: events(layer.events_bytes_max, layer.events_age_max_s),
         said,

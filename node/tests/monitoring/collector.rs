@@ -1,6 +1,6 @@
 //! A conversation's trace, and metrics, at an OTLP collector.
 
-use crate::harness::{Cluster, Desk, Tenant, free_addresses, mutation, until};
+use crate::harness::{Client, Cluster, Desk, Start, Tenant, free_addresses, mutation, until};
 use opentelemetry_proto::tonic::collector::metrics::v1::metrics_service_server::{
     MetricsService, MetricsServiceServer,
 };
@@ -51,13 +51,32 @@ impl MetricsService for Collector {
     }
 }
 
-#[tokio::test]
-async fn one_trace_follows_a_conversation_across_nodes() {
+fn collector() -> (String, Arc<Collector>) {
     let (address, seen) = (free_addresses(1).remove(0), Arc::new(Collector::default()));
     let server = Server::builder()
         .add_service(TraceServiceServer::from_arc(seen.clone()))
         .add_service(MetricsServiceServer::from_arc(seen.clone()));
     tokio::spawn(server.serve(address.parse().expect("an address")));
+    (address, seen)
+}
+
+#[tokio::test]
+async fn a_node_with_one_thread_exports_when_it_stops() {
+    let ((address, seen), data) = (collector(), tempfile::tempdir().expect("a folder"));
+    let node = Start::new(data.path())
+        .arg(format!("--otlp=http://{address}"))
+        .env("CENTRALITA_THREADS", "1")
+        .env("OTEL_BSP_SCHEDULE_DELAY", "600000")
+        .serve();
+    Client::of(&node).state().await;
+    let (status, _) = tokio::task::spawn_blocking(|| node.stop()).await.expect("it stops");
+    assert!(status.success());
+    assert!(!seen.spans.lock().await.is_empty());
+}
+
+#[tokio::test]
+async fn one_trace_follows_a_conversation_across_nodes() {
+    let (address, seen) = collector();
     let cluster = Cluster::with(|start| {
         start
             .arg(format!("--otlp=http://{address}"))

@@ -80,6 +80,9 @@ pub struct Args {
     /// Retention of events in log time: seconds, or a time as 30d; 0 for no limit [default: 7d].
     #[arg(long, value_name = "TIME", value_parser = crate::config::age_s)]
     pub events_age_max_s: Option<u64>,
+    /// Worker threads; 1 is cheapest for a node with one core or less [default: one per core].
+    #[arg(long, value_name = "COUNT", value_parser = crate::config::threads)]
+    pub threads: Option<usize>,
     /// Serve /livez, /readyz and /metrics at this address [default: disabled].
     #[arg(long, value_name = "HOST:PORT", value_parser = crate::config::address)]
     pub health: Option<String>,
@@ -147,6 +150,7 @@ impl Args {
             members: None,
             shards: self.shards,
             speed: self.speed,
+            threads: self.threads,
             state_bytes_max: self.state_bytes_max,
             events_bytes_max: self.events_bytes_max,
             events_age_max_s: self.events_age_max_s,

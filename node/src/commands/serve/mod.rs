@@ -37,13 +37,16 @@ use tokio_util::sync::CancellationToken;
 ///
 /// # Errors
 /// See [`Failure`].
-pub async fn run(args: Args) -> Result<(), Failure> {
+pub fn run(args: Args) -> Result<(), Failure> {
     let parent = args.stop_on_stdin_eof.then(parent::watch);
     let (settings, faults) = args.settle(std::env::vars())?;
-    let mut telemetry = start_telemetry(&settings)?;
-    let done = serve(&settings, &faults, parent, None, &mut telemetry).await;
-    telemetry.stop();
-    done
+    crate::runtime::run(settings.threads, async {
+        let mut telemetry = start_telemetry(&settings)?;
+        let done = serve(&settings, &faults, parent, None, &mut telemetry).await;
+        // It blocks until tasks of this runtime have sent the last export.
+        let _ = tokio::task::spawn_blocking(|| telemetry.stop()).await;
+        done
+    })
 }
 
 /// Runs the node of `try`, with so many simulated customers. Variables meant for real nodes do not count.

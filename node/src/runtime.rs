@@ -1,0 +1,22 @@
+//! The threads that a command runs on.
+
+use crate::failure::{Failure, Kind};
+use tokio::runtime::Builder;
+
+/// Runs a command on so many worker threads; by default one per core.
+///
+/// One thread gets the scheduler made for it. It wakes no other thread and runs tasks in order, so more messages share
+/// each write.
+pub(crate) fn run(
+    threads: Option<usize>,
+    command: impl Future<Output = Result<(), Failure>>,
+) -> Result<(), Failure> {
+    let runtime = match threads {
+        None => Builder::new_multi_thread().enable_all().build(),
+        Some(1) => Builder::new_current_thread().enable_all().build(),
+        Some(threads) => Builder::new_multi_thread().worker_threads(threads).enable_all().build(),
+    };
+    runtime
+        .map_err(|error| Failure::new(Kind::Other, format!("the runtime does not start: {error}")))?
+        .block_on(command)
+}
