@@ -74,8 +74,6 @@ spec:
             # Empty before Kubernetes 1.35.
             - name: CENTRALITA_ZONE
               valueFrom: {fieldRef: {fieldPath: "metadata.labels['topology.kubernetes.io/zone']"}}
-            # Huge pages, if the machine has them: decisions wait less for memory.
-            - {name: GLIBC_TUNABLES, value: glibc.malloc.hugetlb=1}
             # For `ctl` in this pod: a name that the certificate has.
             - {name: CENTRALITA_TARGET, value: "$(POD_NAME).centralita-nodes.$(POD_NAMESPACE).svc:7400"}
             - {name: CENTRALITA_HEALTH, value: "0.0.0.0:7401"}

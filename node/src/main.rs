@@ -5,6 +5,10 @@ use node::cli::Cli;
 use node::terminal;
 use std::process::ExitCode;
 
+/// Faster than the system's under load, and it asks for huge pages by itself.
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
+
 fn main() -> ExitCode {
     node::pipe::end_quietly_without_a_reader();
     match Cli::try_parse().unwrap_or_else(|error| refuse(&error)).run() {

@@ -4,7 +4,8 @@ use benches::report::{Figures, Size, ratios, table};
 use benches::traffic::Traffic;
 use benches::world::{Plan, World};
 use clap::Parser;
-use std::alloc::{GlobalAlloc, Layout, System};
+use mimalloc::MiMalloc;
+use std::alloc::{GlobalAlloc, Layout};
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 
 /// Prints the cost of one applied command of a lifecycle: time, entries visited, memory.
@@ -138,24 +139,24 @@ fn count(growth: u64) {
 }
 
 #[expect(unsafe_code, reason = "an allocator cannot be written without; it only counts and passes on")]
-// SAFETY: every call is passed on to the system's allocator unchanged.
+// SAFETY: every call is passed on to the node's allocator unchanged.
 unsafe impl GlobalAlloc for Counting {
     unsafe fn alloc(&self, layout: Layout) -> *mut u8 {
         count(layout.size() as u64);
         // SAFETY: as the caller promised.
-        unsafe { System.alloc(layout) }
+        unsafe { MiMalloc.alloc(layout) }
     }
 
     unsafe fn dealloc(&self, pointer: *mut u8, layout: Layout) {
         count((layout.size() as u64).wrapping_neg());
         // SAFETY: as the caller promised.
-        unsafe { System.dealloc(pointer, layout) }
+        unsafe { MiMalloc.dealloc(pointer, layout) }
     }
 
     unsafe fn realloc(&self, pointer: *mut u8, layout: Layout, size: usize) -> *mut u8 {
         count((size as u64).wrapping_sub(layout.size() as u64));
         // SAFETY: as the caller promised.
-        unsafe { System.realloc(pointer, layout, size) }
+        unsafe { MiMalloc.realloc(pointer, layout, size) }
     }
 }
 

@@ -33,8 +33,6 @@ spec:
             # Empty before Kubernetes 1.35.
             - name: CENTRALITA_ZONE
               valueFrom: {fieldRef: {fieldPath: "metadata.labels['topology.kubernetes.io/zone']"}}
-            # Huge pages, if the machine has them: decisions wait less for memory.
-            - {name: GLIBC_TUNABLES, value: glibc.malloc.hugetlb=1}
             # For `ctl` in this pod: a name that the certificate has.
             - {name: CENTRALITA_TARGET, value: "{{ include "centralita.address" "$(POD_NAME)" }}"}
             {{- include "centralita.serverEnv" . | nindent 12 }}
