@@ -518,6 +518,25 @@ impl Supervisor {
         }
     }
 
+    /// The domain's agents, up to a page that cannot be read.
+    async fn all_agents(&mut self) -> Vec<v1::Agent> {
+        let mut list =
+            v1::ListRequest { domain: self.realm.domain.to_string(), limit: 1_000, ..Default::default() };
+        let mut agents = Vec::new();
+        loop {
+            let page = self.caller.read(Manner::ORDINARY, |line, deadline| {
+                let list = list.clone();
+                async move { AdminClient::new(line).list_agents(timed(list, deadline)).await }
+            });
+            let page = page.await.unwrap_or_default();
+            agents.extend(page.agents);
+            if page.next.is_empty() {
+                return agents;
+            }
+            list.after = page.next;
+        }
+    }
+
     /// Work that stays, as settings want it, with agents who never come back, and work that waits for them alone.
     async fn left_behind(&mut self) -> Vec<ConversationId> {
         let domain = self.realm.domain;
@@ -525,15 +544,7 @@ impl Supervisor {
         if !gone.iter().any(|agent| agent.domain == domain) {
             return Vec::new();
         }
-        let page = self
-            .caller
-            .read(Manner::ORDINARY, |line, deadline| {
-                let list = v1::ListRequest { domain: domain.to_string(), limit: 1_000, ..Default::default() };
-                async move { AdminClient::new(line).list_agents(timed(list, deadline)).await }
-            })
-            .await;
-        let agents = page.map(|page| page.agents).unwrap_or_default().into_iter();
-        let over = agents.filter(|agent| agent.lease != "live");
+        let over = self.all_agents().await.into_iter().filter(|agent| agent.lease != "live");
         let of_gone = over.filter(|agent| agent.id.parse().is_ok_and(|id| gone.contains(&id)));
         let held: Vec<ConversationId> = of_gone
             .flat_map(|agent| agent.holdings)
