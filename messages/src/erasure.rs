@@ -20,7 +20,7 @@ pub async fn erase(tx: &mut Tx, contact: &str) -> Result {
     for (tables, column, ids) in [
         (&["message", "file", "feed", "outbox"][..], "thread", threads.as_str()),
         (&["leg", "seen"], "conversation", &conversations),
-        (&["conversation", "thread", "address", "term"], "contact", family),
+        (&["conversation", "thread", "address", "unattached_address", "term"], "contact", family),
         (&["contact"], "id", family),
     ] {
         for table in tables {

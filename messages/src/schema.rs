@@ -3,7 +3,10 @@
 use crate::sql::{Column, Connection, Database, Dialect};
 use crate::{Error, Result};
 
-const MIGRATIONS: &[&str] = &[include_str!("../migrations/0001-first.sql")];
+const MIGRATIONS: &[&str] = &[
+    include_str!("../migrations/0001-first.sql"),
+    include_str!("../migrations/0002-addresses-and-marks.sql"),
+];
 
 /// The version that this release writes.
 pub(crate) const LATEST: usize = MIGRATIONS.len();
