@@ -9,6 +9,8 @@ GET /-/take        takes all again
 import os
 import sys
 import threading
+from collections.abc import Iterable
+from wsgiref.types import StartResponse, WSGIApplication, WSGIEnvironment
 
 import boto3
 from moto.server import DomainDispatcherApplication, create_backend_app
@@ -18,11 +20,11 @@ REFUSAL = b"<Error><Code>AccessDenied</Code><Message>no more writes</Message></E
 
 
 class Refusing:
-    def __init__(self, app):
+    def __init__(self, app: WSGIApplication) -> None:
         self.app = app
-        self.refused = None
+        self.refused: str | None = None
 
-    def __call__(self, environ, start_response):
+    def __call__(self, environ: WSGIEnvironment, start_response: StartResponse) -> Iterable[bytes]:
         path = environ["PATH_INFO"]
         if path.startswith("/-/"):
             self.refused = path.removeprefix("/-/refuse/") if path != "/-/take" else None
@@ -36,7 +38,7 @@ class Refusing:
         return self.app(environ, start_response)
 
 
-def main():
+def main() -> None:
     app = Refusing(DomainDispatcherApplication(create_backend_app))
     server = make_server("127.0.0.1", 0, app, threaded=True)
     threading.Thread(target=server.serve_forever, daemon=True).start()

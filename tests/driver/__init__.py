@@ -1,0 +1,1 @@
+"""The program behind `./test`: see docs/contribute/testing.md."""

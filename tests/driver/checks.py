@@ -1,0 +1,58 @@
+"""The phases that judge every change."""
+
+import sys
+
+from . import runners, tools
+from .builds import BUILD, BUILT, NODE_MODULES, PYTHON_TOOLS, VENV_TOOLS, nextest, pytest
+from .checkout import ROOT
+from .phase import Command, Lane, Phase, command
+from .suites import LONG_TESTS
+
+FORMAT = Phase("format", [command("cargo fmt --all --check")])
+FEATURES = Phase("shared features", [Command([sys.executable, "-m", "driver.features"], ROOT / "tests")])
+LICENCES = Phase(
+    "licences and banned crates",
+    [command("cargo deny --log-level error check bans licenses sources")],
+    after=[VENV_TOOLS],
+)
+# After the build, whose macros and build scripts it shares.
+CLIPPY = Phase(
+    "lints", [command("cargo clippy --workspace --all-targets --locked -- -D warnings")], Lane.LINTS, [BUILD]
+)
+
+RUST_TESTS = nextest(
+    "Rust tests",
+    f"not ({' + '.join(tests.filter for tests in LONG_TESTS)})",
+    BUILT,
+    after=[BUILD],
+    uses=[tools.POSTGRESQL, tools.REDIS, tools.PROMETHEUS, tools.CURL, tools.OPENSSL, *tools.CLIENT_GENERATORS],
+    counts_ignored=True,
+)
+
+WEB_LINTS = Phase("web: lints and types", [command("npm --prefix web run --silent check")], after=[NODE_MODULES])
+WEB_TESTS = Phase(
+    "web: tests",
+    [command("npm --prefix web test --silent")],
+    after=[NODE_MODULES, BUILD],
+    tools=[tools.CHROMIUM, tools.POSTGRESQL, tools.PGBOUNCER, tools.OPENSSL, tools.CURL, tools.PROCPS, tools.FAKETIME],
+    count=runners.node,
+)
+
+
+def _python_lints(name: str, folder: str, *outside: str) -> Phase:
+    """`outside` names further files, which are held to the folder's rules."""
+    place = ROOT / folder
+    commands = [
+        command("ruff format --check .", *outside, folder=place),
+        command("ruff check .", *outside, folder=place),
+        command("mypy --cache-dir", ROOT / "target/mypy" / folder, folder=place),
+        *(command("mypy --cache-dir", ROOT / "target/mypy" / folder, file, folder=place) for file in outside),
+    ]
+    return Phase(name, commands, Lane.LINTS, [PYTHON_TOOLS])
+
+
+K8S_LINTS = _python_lints("Kubernetes: lints and types", "k8s", "../benches/security.py")
+K8S_TESTS = pytest("Kubernetes: tests", "k8s/tests", after=[BUILD], uses=[tools.HELM, tools.BUBBLEWRAP, tools.BUSYBOX])
+
+DRIVER_LINTS = _python_lints("driver: lints and types", "tests")
+DRIVER_TESTS = pytest("driver: tests", "tests", after=[], uses=[])

@@ -1,0 +1,90 @@
+"""The key of a long suite: a hash of all that can change its result."""
+
+import hashlib
+import json
+import os
+import shlex
+import subprocess
+from collections.abc import Iterator
+from dataclasses import dataclass, field
+from pathlib import Path
+
+from .checkout import ROOT, Refusal
+from .units import Unit, closure, plan
+
+EVERY_SUITES_FILES = [".cargo/config.toml", ".config/nextest.toml"]
+GENERATED_FOLDERS = {"target", "node_modules", "__pycache__"}
+# A crate's library is built without these.
+SIDE_FOLDERS = {"tests", "examples", "benches"}
+VERSION_LIMIT_S = 60
+
+
+@dataclass(frozen=True)
+class Target:
+    package: str
+    name: str
+
+
+@dataclass(frozen=True)
+class Coverage:
+    # The arguments of cargo that build the suite.
+    build: list[str]
+    # The part of that build which the suite runs, if not all of it.
+    target: Target | None = None
+    # Files and folders outside the crates.
+    files: list[str] = field(default_factory=list)
+    # Files in $CENTRALITA_DATA.
+    data: list[str] = field(default_factory=list)
+    # Commands that print the versions of outside programs.
+    versions: list[str] = field(default_factory=list)
+
+    def key(self, commands: list[list[str]], root: Path = ROOT) -> str:
+        roots = [unit for unit in plan(self.build, root) if self.target in (None, Target(unit.package, unit.target))]
+        if not roots:
+            raise Refusal(f"the build has no {self.target}: correct it in tests/driver/suites.py")
+        files = _sources(closure(roots))
+        for name in EVERY_SUITES_FILES + self.files:
+            files.update(_files(root / name))
+        data = os.environ.get("CENTRALITA_DATA")
+        facts = {
+            "commands": commands,
+            "compilations": sorted(unit.identity for unit in roots),
+            "files": {str(path): _digest(path) for path in files},
+            "data": {name: data and _digest(Path(data, name)) for name in self.data},
+            "versions": [_output(line, root) for line in ["rustc -vV", *self.versions]],
+        }
+        return hashlib.sha256(json.dumps(facts, sort_keys=True).encode()).hexdigest()
+
+
+def _sources(units: set[Unit]) -> set[Path]:
+    """All files of the checkout's crates among `units`, less the side folders that none of them is built from."""
+    files: set[Path] = set()
+    for crate in {unit.folder for unit in units if unit.folder}:
+        for entry in crate.iterdir():
+            is_unused = entry.name in SIDE_FOLDERS and not any(unit.source.is_relative_to(entry) for unit in units)
+            if not is_unused:
+                files.update(_files(entry))
+    return files
+
+
+def _files(path: Path) -> Iterator[Path]:
+    """A crate within a crate is left out: it counts only as a dependency."""
+    if path.name in GENERATED_FOLDERS or (path / "Cargo.toml").exists():
+        return
+    if path.is_dir():
+        for entry in path.iterdir():
+            yield from _files(entry)
+    else:
+        yield path
+
+
+def _digest(path: Path) -> str | None:
+    return hashlib.sha256(path.read_bytes()).hexdigest() if path.is_file() else None
+
+
+def _output(line: str, folder: Path) -> str | None:
+    try:
+        done = subprocess.run(shlex.split(line), cwd=folder, capture_output=True, text=True, timeout=VERSION_LIMIT_S)
+    except FileNotFoundError:
+        return None
+    return done.stdout + done.stderr

@@ -1,0 +1,50 @@
+"""The check that `cargo run` and the tests share their dependencies, and that the program has no test features."""
+
+import json
+import sys
+
+from .builds import TESTED_PACKAGES
+from .units import Unit, closure, plan
+
+ALIGNER = "centralita-test-features"
+TEST_ONLY = frozenset({"test-util", "seeded-bugs"})
+
+
+def drift(plain: set[Unit], tests: set[Unit]) -> list[str]:
+    """The lowest crates that the two builds compile differently. All above them follow."""
+    shared = {unit.identity for unit in tests}
+    faults = set()
+    for unit in plain:
+        is_lowest = all(below.identity in shared for below in unit.dependencies)
+        if unit.identity in shared or unit.package == ALIGNER or not is_lowest:
+            continue
+        twins = [twin for twin in tests if twin.package_id == unit.package_id and twin.settings == unit.settings]
+        missing = sorted({feature for twin in twins for feature in twin.features} - unit.features)
+        if missing:
+            remedy = f"give it the features {json.dumps(missing)} in tests/features/Cargo.toml"
+        else:
+            remedy = "compare its features and its profile in both builds"
+        faults.add(f"{unit.package} is compiled once for `cargo run` and again for the tests: {remedy}")
+    return sorted(faults)
+
+
+def leaks(program: set[Unit]) -> list[str]:
+    return sorted(
+        f"the program has {unit.package}'s feature {feature}: ask for it under [dev-dependencies] only"
+        for unit in program
+        for feature in unit.features & TEST_ONLY
+    )
+
+
+def main() -> int:
+    plain = closure(plan(["build", "--locked"]))
+    tests = closure(plan(["test", *TESTED_PACKAGES]))
+    program = closure(plan(["build", "--locked", "--release", "-p", "centralita-node"]))
+    faults = drift(plain, tests) + leaks(program)
+    for fault in faults:
+        print(fault)
+    return 1 if faults else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -1,0 +1,39 @@
+"""The parts that `./test` takes as arguments."""
+
+from dataclasses import dataclass, field
+
+from . import builds, checks, extras, simulator, suites
+from .phase import Phase
+from .records import Suite
+
+
+@dataclass(frozen=True)
+class Part:
+    about: str
+    phases: list[Phase]
+    suites: list[Suite] = field(default_factory=list)
+    # Its suites run in spite of their records.
+    again: bool = False
+
+
+_PACKAGES = [builds.VENV_TOOLS, builds.PYTHON_TOOLS, builds.NODE_MODULES]
+# A matter of seconds, so they come first.
+_BRIEF = [checks.FORMAT, checks.FEATURES, checks.LICENCES, checks.WEB_LINTS, checks.K8S_LINTS, checks.DRIVER_LINTS]
+_TESTS = [checks.RUST_TESTS, checks.WEB_TESTS, checks.K8S_TESTS, checks.DRIVER_TESTS]
+_CHANGE = [*_PACKAGES, *_BRIEF, checks.CLIPPY, *_TESTS]
+
+PARTS = {
+    "change": Part("the checks of a change: format, lints, licences, tests (the default)", _CHANGE),
+    "deep": Part("the long suites that have changed since they passed", [simulator.MANIFEST_CHECKS], suites.SUITES),
+    "all": Part("change and deep at once, as in CI", [simulator.MANIFEST_CHECKS, *_CHANGE], suites.SUITES),
+    "quick": Part("the Rust tests", [checks.RUST_TESTS]),
+    "web": Part(
+        "the web tier: lints and types of the pages, browsers, apps, kills", [checks.WEB_LINTS, checks.WEB_TESTS]
+    ),
+    "k8s": Part("the chart, the manifests and the image", [checks.K8S_LINTS, checks.K8S_TESTS]),
+    "sim": Part("the cluster simulator, changed or not", [simulator.MANIFEST_CHECKS], [suites.SIMULATOR], again=True),
+    "brief": Part("the checks that compile nothing", [simulator.MANIFEST_CHECKS, *_BRIEF, checks.DRIVER_TESTS]),
+    "features": Part("whether `cargo run` and the tests share their dependencies", [checks.FEATURES]),
+    "stores": Part("backups in object stores: another build, and an S3 server", extras.STORES),
+    "upgrade": Part("upgrades from the releases, which are built from the history", [extras.UPGRADE]),
+}

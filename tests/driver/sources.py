@@ -1,0 +1,81 @@
+"""The ways to fetch a program into a folder, without root."""
+
+import functools
+import os
+import shutil
+import subprocess
+import sys
+from dataclasses import dataclass
+from pathlib import Path
+
+from . import console
+
+INSTALL_LIMIT_S = 20 * 60
+
+
+def succeeds(*line: str | Path, folder: Path | None = None) -> bool:
+    try:
+        return subprocess.run(line, cwd=folder, timeout=INSTALL_LIMIT_S).returncode == 0
+    except (OSError, subprocess.TimeoutExpired) as error:
+        console.show(str(error))
+        return False
+
+
+@dataclass(frozen=True)
+class Conda:
+    """A package of conda-forge, where one of its clients is installed."""
+
+    package: str
+
+    def fetch(self, folder: Path) -> Path | None:
+        client = next(filter(shutil.which, ("micromamba", "mamba", "conda")), None)
+        channel = ("--override-channels", "--channel", "conda-forge")
+        if client and succeeds(client, "create", "--quiet", "--yes", "--prefix", folder, *channel, self.package):
+            return folder / "bin"
+        return None
+
+
+@dataclass(frozen=True)
+class Unpacked:
+    """A Debian package that needs no other. Unpacking starts no service."""
+
+    package: str
+
+    def fetch(self, folder: Path) -> Path | None:
+        if not shutil.which("apt-get"):
+            return None
+        if os.geteuid() == 0:
+            _update_package_lists()
+        folder.mkdir()
+        if not succeeds("apt-get", "download", "-qq", self.package, folder=folder):
+            return None
+        for archive in folder.glob("*.deb"):
+            if not succeeds("dpkg", "--extract", archive, folder):
+                return None
+            archive.unlink()
+        return folder / "usr/bin"
+
+
+@functools.cache
+def _update_package_lists() -> None:
+    succeeds("apt-get", "update", "-qq")
+
+
+@dataclass(frozen=True)
+class Npm:
+    package: str
+
+    def fetch(self, folder: Path) -> Path | None:
+        if shutil.which("npm") and succeeds("npm", "install", "--silent", "--prefix", folder, self.package):
+            return folder / "node_modules/.bin"
+        return None
+
+
+@dataclass(frozen=True)
+class Wheel:
+    package: str
+
+    def fetch(self, folder: Path) -> Path | None:
+        if not succeeds(sys.executable, "-m", "venv", folder):
+            return None
+        return folder / "bin" if succeeds(folder / "bin/pip", "install", "--quiet", self.package) else None

@@ -1,0 +1,71 @@
+import os
+from pathlib import Path
+
+import pytest
+
+from driver.checkout import Refusal
+from driver.coverage import Coverage, Target
+from driver.tests import workspace
+from driver.tests.workspace import append
+
+BUILD = ["test", "--workspace", "--offline"]
+COVERAGE = Coverage(BUILD, Target("app", "long"), files=["rules"], data=["calls.csv"], versions=["cat version"])
+COMMANDS = [["run"]]
+
+
+@pytest.fixture
+def root(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+    monkeypatch.setenv("CENTRALITA_DATA", str(tmp_path / "data"))
+    return workspace.make(tmp_path)
+
+
+@pytest.mark.parametrize(
+    ("file", "text"),
+    [
+        ("app/tests/long.rs", "//"),
+        ("app/tests/samples/day.txt", "x"),
+        ("base/src/lib.rs", "//"),
+        ("base/migrations/first.sql", "--"),
+        ("rules/alerts.yaml", "#"),
+        ("data/calls.csv", "1"),
+        ("version", "2"),
+        (".config/nextest.toml", "#"),
+        ("Cargo.toml", "[profile.dev]\noverflow-checks = false\n"),
+        ("tier/Cargo.toml", '[dependencies]\nbase = { path = "../base", features = ["test-util"] }\n'),
+    ],
+)
+def test_a_covered_change_makes_another_key(root: Path, file: str, text: str) -> None:
+    before = COVERAGE.key(COMMANDS, root)
+    append(root / file, text)
+    assert COVERAGE.key(COMMANDS, root) != before
+
+
+@pytest.mark.parametrize(
+    ("file", "text"),
+    [
+        ("tier/src/lib.rs", "//"),
+        ("tier/Cargo.toml", '[dependencies]\nbase = { path = "../base" }\n'),
+        ("Cargo.toml", '[workspace.dependencies]\nunused = "1"\n'),
+        ("base/tests/own.rs", "//"),
+        ("base/node_modules/package.js", "//"),
+        ("base/inner/Cargo.toml", "[workspace]"),
+        ("data/phones.json", "[]"),
+        ("README.md", "#"),
+    ],
+)
+def test_another_change_keeps_the_key(root: Path, file: str, text: str) -> None:
+    before = COVERAGE.key(COMMANDS, root)
+    append(root / file, text)
+    assert COVERAGE.key(COMMANDS, root) == before
+
+
+def test_commands_count_and_times_do_not(root: Path) -> None:
+    before = COVERAGE.key(COMMANDS, root)
+    os.utime(root / "base/src/lib.rs", (0, 0))
+    assert COVERAGE.key(COMMANDS, root) == before
+    assert COVERAGE.key([["run", "--seeds", "0..2"]], root) != before
+
+
+def test_an_unknown_target_is_refused(root: Path) -> None:
+    with pytest.raises(Refusal, match="correct it"):
+        Coverage(BUILD, Target("app", "renamed")).key(COMMANDS, root)
