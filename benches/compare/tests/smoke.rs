@@ -13,8 +13,8 @@ fn each_kind_of_system_completes_lifecycles() {
     for systems in ["redis-replicas,redis-pipelined,redis,redis-bare", "postgres", "one-node"] {
         let output = compare(systems).output().unwrap();
         let [tables, errors] = [output.stdout, output.stderr].map(|text| String::from_utf8(text).unwrap());
-        if errors.contains("is not installed") {
-            eprintln!("skipped: {errors}");
+        if let Some(reason) = errors.lines().find(|line| line.contains("is not installed")) {
+            eprintln!("skipped: {reason}");
             continue;
         }
         assert!(output.status.success(), "{errors}");

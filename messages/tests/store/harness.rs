@@ -74,7 +74,7 @@ pub struct Shop {
 pub async fn shops() -> Vec<Shop> {
     let mut shops = vec![Shop::open(None).await];
     match Postgres::start() {
-        None => eprintln!("PostgreSQL is not installed: SQLite alone is tested"),
+        None => eprintln!("skipped: PostgreSQL is not installed, so SQLite alone is tested"),
         server => shops.push(Shop::open(server).await),
     }
     shops

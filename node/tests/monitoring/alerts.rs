@@ -14,7 +14,7 @@ const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/..");
 fn available(line: &[&str]) -> bool {
     let works = Command::new(line[0]).args(&line[1..]).output().is_ok_and(|output| output.status.success());
     if !works {
-        eprintln!("skipped: the checks that need `{}`", line.join(" "));
+        eprintln!("skipped: the checks that need `{}`, which does not run here", line[0]);
     }
     works
 }
