@@ -41,9 +41,13 @@ impl Cluster {
 
     /// Stops a node and starts this release or the next on its data.
     fn restart(&mut self, id: usize, next: bool) {
+        self.replace(id, self.how(id, next));
+    }
+
+    fn replace(&mut self, id: usize, start: Start) {
         let (status, _) = self.nodes[id].take().expect("a running node").stop();
         assert!(status.success());
-        self.nodes[id] = Some(self.how(id, next).serve());
+        self.nodes[id] = Some(start.serve());
     }
 
     fn client(&self, id: usize) -> Client {
@@ -214,4 +218,47 @@ async fn a_cluster_of_the_first_release_is_stopped_and_started_with_this_one() {
     assert!(cluster.nodes[2].take().expect("a running node").stop().0.success());
     let refused = cluster.how(2, false).by(&released).refuse();
     assert!(refused.errors.contains("run the build that wrote it"), "{}", refused.errors);
+}
+
+/// The rolling upgrade of docs/operate/upgrade.md, with a call that waits throughout.
+#[tokio::test]
+#[ignore = "needs the binary of release 126654f in RELEASED_126654F: ./test upgrade builds it"]
+async fn a_cluster_of_the_second_release_is_upgraded_node_by_node() {
+    let released = PathBuf::from(std::env::var("RELEASED_126654F").expect("RELEASED_126654F"));
+    let mut cluster = Cluster::start(&released).await;
+    let busy = Tenant::make(&cluster.client(0), 1).await;
+    let unstaffed = Tenant::make(&cluster.client(0), 1).await;
+    cluster.works(&busy).await;
+    let request = unstaffed.call();
+    let waiting = cluster.client(0).start(&request).await;
+    let backup = cluster.folder.path().join("backup");
+    let backup = backup.to_str().expect("a path of text");
+    let first_backup = run_by(&released, &["ctl", "--target", &cluster.addresses[1], "backup", backup]);
+    assert!(first_backup.status.success(), "{}", String::from_utf8_lossy(&first_backup.stderr));
+
+    // While the level is held, a node can go back.
+    cluster.ctl(&["level", "--hold"]);
+    cluster.restart(2, false);
+    cluster.works(&busy).await;
+    cluster.replace(2, cluster.how(2, false).by(&released));
+    cluster.works(&busy).await;
+
+    for id in [0, 1, 2] {
+        cluster.restart(id, false);
+        cluster.works(&busy).await;
+    }
+    cluster.ctl(&["level", "--release"]);
+    cluster.runs_at(level::LATEST).await;
+    cluster.works(&busy).await;
+    cluster.replays_at(&busy, level::LATEST).await;
+
+    let client = cluster.client(2);
+    assert_eq!(client.start(&request).await, waiting, "a repetition gets the first answer");
+    let mut desk = Desk::open(&client, &unstaffed.agents[0]).await;
+    desk.available().await;
+    assert_eq!(desk.offer().await.conversation, waiting.conversation);
+
+    cluster.ctl(&["backup", backup]);
+    let restored = run(&["restore", backup, "--dry-run"]);
+    assert!(restored.status.success(), "{}", String::from_utf8_lossy(&restored.stderr));
 }
