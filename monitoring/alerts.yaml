@@ -10,6 +10,31 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} cannot be scraped"
           runbook: docs/operate/alerts/CentralitaInstanceDown.md
+      # A deleted or unscheduled pod is no target: its series end, and `up` never becomes 0.
+      - alert: CentralitaTargetsGone
+        expr: |
+          (
+            group by (namespace, job) (last_over_time(up{job=~"centralita.*"}[1d]))
+            unless group by (namespace, job) (up{job=~"centralita.*"})
+          )
+          or on () absent(up{job=~"centralita.*"})
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: "No target is left of {{ or $labels.job `any job` }}"
+          runbook: docs/operate/alerts/CentralitaTargetsGone.md
+      # The quantile ignores the extra pods of a rollout.
+      - alert: CentralitaFewerTargets
+        expr: |
+          count by (namespace, job) (up{job=~"centralita.*"})
+          < floor(quantile_over_time(0.9, count by (namespace, job) (up{job=~"centralita.*"})[1h:1m]))
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.job }} has fewer targets than before"
+          runbook: docs/operate/alerts/CentralitaFewerTargets.md
       - alert: CentralitaPeerUnreachable
         expr: min by (namespace, job, peer) (centralita_peer_reachable) == 0
         for: 2m
@@ -98,6 +123,14 @@ groups:
         annotations:
           summary: "Customers wait long in {{ $labels.queue }}"
           runbook: docs/operate/alerts/CentralitaLongWait.md
+      - alert: CentralitaLongMessageWait
+        expr: max by (namespace, job, domain, queue) (centralita_queue_longest_wait_seconds{channel=~"digital_connect|sms|whatsapp|messenger"}) > 900
+        for: 3m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Customers' messages wait long in {{ $labels.queue }}"
+          runbook: docs/operate/alerts/CentralitaLongMessageWait.md
       - alert: CentralitaServiceLevelLow
         expr: centralita_queue_service_level_ratio < centralita_queue_service_target_ratio
         for: 15m
@@ -116,3 +149,19 @@ groups:
         annotations:
           summary: "The outbox is not delivered"
           runbook: docs/operate/alerts/CentralitaOutboxStuck.md
+      - alert: CentralitaTierUnavailable
+        expr: sum by (namespace, job) (rate(centralita_web_refusals_total{reason="UNAVAILABLE"}[2m])) > 0
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: "The tier's requests fail for its store or the cluster"
+          runbook: docs/operate/alerts/CentralitaTierUnavailable.md
+      - alert: CentralitaFollowerLag
+        expr: max by (namespace, job) (centralita_follower_lag_seconds) > 30
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: "The store is behind the cluster's events"
+          runbook: docs/operate/alerts/CentralitaFollowerLag.md

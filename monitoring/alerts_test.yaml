@@ -3,6 +3,7 @@ rule_files: [alerts.yaml]
 tests:
   - interval: 1m
     input_series:
+      - &scraped { series: 'up{job="centralita"}', values: 1x51 }
       - series: centralita_elections_total
         values: 1x20 2+1x30
     promql_expr_test:
@@ -12,6 +13,7 @@ tests:
         exp_samples: [{ labels: "{}", value: 1 }]
   - interval: 1m
     input_series:
+      - *scraped
       - series: centralita_log_flush_seconds_bucket{le="0.1"}
         values: 0+10x20 200x30
       - series: centralita_log_flush_seconds_bucket{le="1"}
@@ -25,6 +27,7 @@ tests:
         exp_samples: [{ labels: "{}", value: 1 }]
   - interval: 1m
     input_series:
+      - *scraped
       - series: rpc_server_call_duration_seconds_count{job="centralita", rpc_response_status_code="UNAVAILABLE"}
         values: 0+1x20 100+100x30
     promql_expr_test:
@@ -34,6 +37,7 @@ tests:
         exp_samples: [{ labels: "{}", value: 1 }]
   - interval: 1m
     input_series:
+      - *scraped
       - series: centralita_queue_service_level_ratio
         values: 0.9x20 0.5x30
       - series: centralita_queue_service_target_ratio
@@ -45,6 +49,7 @@ tests:
         exp_samples: [{ labels: "{}", value: 1 }]
   - interval: 1m
     input_series:
+      - *scraped
       - series: centralita_outbox_oldest_seconds
         values: 1x20 60+60x30
     promql_expr_test:
@@ -52,3 +57,105 @@ tests:
       - expr: count(ALERTS{alertname="CentralitaOutboxStuck", alertstate="firing"})
         eval_time: 50m
         exp_samples: [{ labels: "{}", value: 1 }]
+  - name: all pods of one tier vanish
+    interval: 1m
+    input_series:
+      - series: up{namespace="a", job="centralita-web", instance="1"}
+        values: 1x20 stale
+      - series: up{namespace="a", job="centralita-web", instance="2"}
+        values: 1x20 stale
+      - series: up{namespace="b", job="centralita-web", instance="1"}
+        values: 1x200
+    promql_expr_test:
+      - { expr: 'ALERTS{alertstate="firing"}', eval_time: 20m, exp_samples: [] }
+      - expr: count by (alertname, namespace, job, queue) (ALERTS{alertstate="firing"})
+        eval_time: 24m
+        exp_samples: [{ labels: '{alertname="CentralitaTargetsGone", namespace="a", job="centralita-web"}', value: 1 }]
+      - expr: count by (alertname, namespace, job, queue) (ALERTS{alertstate="firing"})
+        eval_time: 3h
+        exp_samples: [{ labels: '{alertname="CentralitaTargetsGone", namespace="a", job="centralita-web"}', value: 1 }]
+  - name: all series end
+    interval: 1m
+    input_series:
+      - series: up{namespace="a", job="centralita-web", instance="1"}
+        values: 1x20 stale
+    promql_expr_test:
+      - { expr: 'ALERTS{alertstate="firing"}', eval_time: 20m, exp_samples: [] }
+      - expr: count by (alertname, namespace, job, queue) (ALERTS{alertstate="firing"})
+        eval_time: 50m
+        exp_samples: [{ labels: '{alertname="CentralitaTargetsGone", namespace="a", job="centralita-web"}', value: 1 }]
+  - name: no target was ever found
+    interval: 1m
+    input_series: []
+    promql_expr_test:
+      - expr: count by (alertname, namespace, job, queue) (ALERTS{alertstate="firing"})
+        eval_time: 5m
+        exp_samples: [{ labels: '{alertname="CentralitaTargetsGone"}', value: 1 }]
+  - name: one pod of two vanishes
+    interval: 1m
+    input_series:
+      - series: up{namespace="a", job="centralita-web", instance="1"}
+        values: 1x100
+      - series: up{namespace="a", job="centralita-web", instance="2"}
+        values: 1x20 stale
+    promql_expr_test:
+      - { expr: 'ALERTS{alertstate="firing"}', eval_time: 20m, exp_samples: [] }
+      - expr: count by (alertname, namespace, job, queue) (ALERTS{alertstate="firing"})
+        eval_time: 35m
+        exp_samples: [{ labels: '{alertname="CentralitaFewerTargets", namespace="a", job="centralita-web"}', value: 1 }]
+      - { expr: 'ALERTS{alertstate="firing"}', eval_time: 90m, exp_samples: [] }
+  - name: a rollout replaces the pods
+    interval: 1m
+    input_series:
+      - series: up{namespace="a", job="centralita-web", instance="1"}
+        values: 1x30 stale
+      - series: up{namespace="a", job="centralita-web", instance="2"}
+        values: 1x32 stale
+      - series: up{namespace="a", job="centralita-web", instance="3"}
+        values: _x29 1x40
+      - series: up{namespace="a", job="centralita-web", instance="4"}
+        values: _x31 1x40
+    promql_expr_test:
+      - { expr: 'ALERTS{alertstate="firing"}', eval_time: 35m, exp_samples: [] }
+      - { expr: 'ALERTS{alertstate="firing"}', eval_time: 45m, exp_samples: [] }
+      - { expr: 'ALERTS{alertstate="firing"}', eval_time: 60m, exp_samples: [] }
+  - name: the store fails for a moment, then for good
+    interval: 1m
+    input_series:
+      - *scraped
+      - series: centralita_web_refusals_total{reason="UNAVAILABLE"}
+        values: 0x5 40x14 41+1x30
+      - series: centralita_web_refusals_total{reason="TOO_MANY"}
+        values: 0+100x51
+    promql_expr_test:
+      - { expr: 'ALERTS{alertstate="firing"}', eval_time: 8m, exp_samples: [] }
+      - { expr: 'ALERTS{alertstate="firing"}', eval_time: 12m, exp_samples: [] }
+      - { expr: 'ALERTS{alertstate="firing"}', eval_time: 20m, exp_samples: [] }
+      - expr: count by (alertname, namespace, job, queue) (ALERTS{alertstate="firing"})
+        eval_time: 28m
+        exp_samples: [{ labels: '{alertname="CentralitaTierUnavailable"}', value: 1 }]
+  - name: a follower is taken over, then stays behind
+    interval: 1m
+    input_series:
+      - *scraped
+      - series: centralita_follower_lag_seconds
+        values: 0x5 40 0x13 60+60x30
+    promql_expr_test:
+      - { expr: 'ALERTS{alertstate="firing"}', eval_time: 7m, exp_samples: [] }
+      - { expr: 'ALERTS{alertstate="firing"}', eval_time: 20m, exp_samples: [] }
+      - expr: count by (alertname, namespace, job, queue) (ALERTS{alertstate="firing"})
+        eval_time: 25m
+        exp_samples: [{ labels: '{alertname="CentralitaFollowerLag"}', value: 1 }]
+  - name: an app's message waits, and an e-mail may
+    interval: 1m
+    input_series:
+      - *scraped
+      - series: centralita_queue_longest_wait_seconds{queue="apps", channel="digital_connect"}
+        values: 600x20 960+60x30
+      - series: centralita_queue_longest_wait_seconds{queue="mail", channel="email"}
+        values: 7200x51
+    promql_expr_test:
+      - { expr: 'ALERTS{alertstate="firing"}', eval_time: 20m, exp_samples: [] }
+      - expr: count by (alertname, namespace, job, queue) (ALERTS{alertstate="firing"})
+        eval_time: 25m
+        exp_samples: [{ labels: '{alertname="CentralitaLongMessageWait", queue="apps"}', value: 1 }]
