@@ -2,6 +2,7 @@
 
 use super::Settings;
 use super::patient::Patient;
+use super::secure::secured;
 use super::traces::{Destination, destination_of, own_resource};
 use opentelemetry_otlp::{MetricExporter, WithExportConfig};
 use opentelemetry_sdk::metrics::SdkMeterProvider;
@@ -47,10 +48,13 @@ fn collector(settings: &Settings) -> Option<MetricExporter> {
     if variable("OTEL_METRICS_EXPORTER").is_some_and(|value| value.eq_ignore_ascii_case("none")) {
         return None;
     }
-    let builder = MetricExporter::builder().with_tonic();
-    let built = match destination_of("METRICS", settings.otlp.as_deref(), variable)? {
-        Destination::Setting(endpoint) => builder.with_endpoint(endpoint).build(),
-        Destination::Variables => builder.build(),
-    };
+    let setting = settings.otlp.as_deref();
+    let destination = destination_of("METRICS", setting, variable)?;
+    let built = secured(MetricExporter::builder().with_tonic(), "METRICS", setting).and_then(|builder| {
+        Ok(match destination {
+            Destination::Setting(endpoint) => builder.with_endpoint(endpoint).build()?,
+            Destination::Variables => builder.build()?,
+        })
+    });
     built.inspect_err(|error| tracing::warn!(%error, "no metrics are exported")).ok()
 }

@@ -12,6 +12,7 @@ mod meters;
 #[cfg(feature = "binary")]
 mod patient;
 #[cfg(feature = "binary")]
+mod secure;
 mod setup;
 #[cfg(feature = "binary")]
 mod traces;

@@ -1,6 +1,7 @@
 //! Spans to an OTLP collector, named by this node's settings and OpenTelemetry's own variables (`OTEL_…`).
 
 use super::patient::Patient;
+use super::secure::secured;
 use super::{SetupError, conversation};
 use opentelemetry::trace::{SpanBuilder, Tracer, TracerProvider};
 use opentelemetry::{Context, Key, KeyValue};
@@ -77,14 +78,14 @@ impl Traces {
     /// `None` where spans go nowhere. What is wrong with OpenTelemetry's variables, which other programs may have too, is
     /// given back as a warning: a node does not end for it.
     pub(super) fn prepare(setting: Option<&str>) -> Result<(Option<Self>, Option<String>), SetupError> {
-        let builder = SpanExporter::builder().with_tonic();
+        let builder = || secured(SpanExporter::builder().with_tonic(), "TRACES", setting);
         let (built, place) = match destination(setting, |name| std::env::var(name).ok()) {
             None => return Ok((None, None)),
             Some(Destination::Setting(endpoint)) => {
-                let built = builder.with_endpoint(&endpoint).build();
+                let built = builder().and_then(|builder| Ok(builder.with_endpoint(&endpoint).build()?));
                 (built.map_err(|error| SetupError::Otlp { endpoint, error: error.to_string() })?, None)
             }
-            Some(Destination::Variables) => match builder.build() {
+            Some(Destination::Variables) => match builder().and_then(|builder| Ok(builder.build()?)) {
                 Ok(built) => (built, other_protocol(|name| std::env::var(name).ok())),
                 Err(error) => {
                     return Ok((
