@@ -15,6 +15,8 @@ const BODY_BYTES_MAX: usize = 1 << 20;
 
 type Failure = Box<dyn std::error::Error + Send + Sync>;
 
+pub mod bearer;
+
 /// The body of a successful GET.
 ///
 /// # Errors

@@ -4,12 +4,15 @@
 use crate::limits::PAGE;
 use crate::sql::Statement;
 use crate::users::User;
-use crate::{DAY_MS, Db, Result, Store, new_id, now};
+use crate::{DAY_MS, Db, Result, Store, Tx, guesses, new_id, now};
 
 const KEPT_MS: i64 = 400 * DAY_MS;
+/// A user's failed sign-ins that are stored in one period: strangers can cause any number.
+const FAILED_SIGN_INS_MAX: i64 = 10;
+const FAILED_SIGN_INS_PERIOD_MS: i64 = DAY_MS / 24;
 
 record! {
-    /// An administrative act.
+    /// An administrative act or a sign-in.
     pub struct Entry {
         pub id: String,
         pub made_at: i64,
@@ -32,6 +35,24 @@ pub async fn begin(store: &Store, user: &User, action: &str, subject: &str) -> R
 /// Adds the outcome: `OK`, or the reason of a refusal.
 pub async fn finish(store: &Store, id: &str, outcome: &str) -> Result {
     store.write("UPDATE audit SET outcome = $2 WHERE id = $1", args![id, outcome]).await
+}
+
+/// Stores an act in the transaction that makes it.
+pub async fn add(tx: &Tx, user: &User, action: &str, subject: &str, outcome: &str) -> Result {
+    let sql = "INSERT INTO audit (id, account, made_at, actor, action, subject, outcome)
+        VALUES ($1, $2, $3, $4, $5, $6, $7)";
+    tx.run(sql, args![new_id(), user.account, now(), user.email, action, subject, outcome]).await
+}
+
+/// Stores a failed sign-in from a client's address, unless the user has had too many.
+pub async fn add_failed_sign_in(tx: &Tx, user: &User, action: &str, client: &str, reason: &str) -> Result {
+    let subject =
+        match guesses::count_within(tx, &format!("audit {}", user.id), FAILED_SIGN_INS_PERIOD_MS).await? {
+            ..FAILED_SIGN_INS_MAX => client.to_owned(),
+            FAILED_SIGN_INS_MAX => format!("{client}, further failures are left out for up to an hour"),
+            _ => return Ok(()),
+        };
+    add(tx, user, action, &subject, reason).await
 }
 
 /// A page of an account's entries, newest first; optionally those before an id.

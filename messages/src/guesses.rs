@@ -1,6 +1,6 @@
-//! The pause after wrong passwords, shared by all instances.
+//! Counts of failed sign-ins, shared by all instances, and the pause after wrong passwords.
 
-use crate::{DAY_MS, Db, Result, Store, now};
+use crate::{DAY_MS, Db, Result, Store, Tx, now};
 use std::time::Duration;
 
 const FAILURES_FREE: i64 = 5;
@@ -17,13 +17,21 @@ pub async fn wait(db: &Db, id: &str) -> Result<Option<Duration>> {
 }
 
 /// Counts a wrong password; the right one resets the count.
-pub async fn count(store: &Store, id: &str, is_right: bool) -> Result {
+pub async fn count(tx: &Tx, id: &str, is_right: bool) -> Result {
     if is_right {
-        return store.write("DELETE FROM guess WHERE id = $1", args![id]).await;
+        return tx.run("DELETE FROM guess WHERE id = $1", args![id]).await;
     }
     let sql = "INSERT INTO guess VALUES ($1, 1, $2)
         ON CONFLICT (id) DO UPDATE SET failures = guess.failures + 1, failed_at = $2";
-    store.write(sql, args![id, now()]).await
+    tx.run(sql, args![id, now()]).await
+}
+
+/// Counts a failure, and returns its number within a period that begins with the first.
+pub(crate) async fn count_within(tx: &Tx, id: &str, period_ms: i64) -> Result<i64> {
+    tx.run("DELETE FROM guess WHERE id = $1 AND failed_at < $2", args![id, now() - period_ms]).await?;
+    let sql = "INSERT INTO guess VALUES ($1, 1, $2)
+        ON CONFLICT (id) DO UPDATE SET failures = guess.failures + 1 RETURNING failures";
+    Ok(tx.one(sql, args![id, now()]).await?.unwrap_or(1))
 }
 
 /// Forgets failures after a day.

@@ -35,6 +35,7 @@ pub mod search;
 pub mod sessions;
 pub mod signals;
 mod store;
+pub mod subjects;
 pub mod templates;
 pub mod threads;
 pub mod tls;

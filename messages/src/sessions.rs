@@ -96,6 +96,13 @@ pub async fn check_link(db: &Db, secret: &str) -> Result<Purpose> {
     Ok(if id.is_empty() || id.starts_with("acct_") { Purpose::Setup(id) } else { Purpose::SignIn(id) })
 }
 
+/// The user whom a link signs in, or did until it was spent.
+pub async fn user_of_link(db: &Db, secret: &str) -> Result<Option<User>> {
+    let sql =
+        format!("SELECT {} FROM link l JOIN staff u ON u.id = l.staff WHERE l.id = $1", User::columns("u"));
+    db.one(&sql, args![seal::hash(secret)]).await
+}
+
 /// Uses a link once. Its user's other links end, such as the setup links that other instances printed.
 pub async fn use_link(tx: &Tx, secret: &str) -> Result {
     let id = seal::hash(secret);

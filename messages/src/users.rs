@@ -3,7 +3,7 @@
 use crate::address::{Address, Kind};
 use crate::signals::Topic;
 use crate::sql::Json;
-use crate::{Db, Error, Result, Tx, limits, new_id};
+use crate::{Db, Error, Result, Tx, limits, new_id, seal, subjects};
 use argon2::Argon2;
 use argon2::password_hash::{PasswordHasher, PasswordVerifier, phc::PasswordHash};
 use tokio::sync::Semaphore;
@@ -77,6 +77,10 @@ pub async fn save(tx: &mut Tx, user: &User) -> Result<String> {
     {
         return Err(Error::conflict("another user works as this agent: choose another agent"));
     }
+    // With another address the user may be another person.
+    if tx.any("SELECT id FROM staff WHERE id = $1 AND email <> $2", args![id, email]).await? {
+        subjects::forget(tx, &id).await?;
+    }
     let sql = "INSERT INTO staff (id, account, email, name, role, agent, domains, disabled, queues)
         VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9)
         ON CONFLICT (id) DO UPDATE
@@ -127,6 +131,13 @@ pub async fn hash_password(password: &str) -> Result<String> {
 /// Replaces a password's hash.
 pub async fn set_password(tx: &Tx, id: &str, hash: &str) -> Result {
     tx.run("UPDATE staff SET password_hash = $2 WHERE id = $1", args![id, hash]).await
+}
+
+/// A name for the password that a normal address signs in with. It changes with each new one, and on enabling the user.
+pub async fn password_stamp(db: &Db, email: &str) -> Result<String> {
+    let sql = "SELECT password_hash FROM staff WHERE email = $1 AND disabled = 0";
+    let hash: String = db.one(sql, args![email]).await?.unwrap_or_default();
+    Ok(seal::hash(format!("{email} {hash}")))
 }
 
 /// The id of the user with these credentials. An unknown address takes as long as a wrong password.

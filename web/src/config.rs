@@ -62,6 +62,27 @@ impl Config {
     }
 }
 
+/// The way in which the tier sends its secret to the identity provider.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum ClientAuth {
+    /// `client_secret_basic`: in the header `Authorization`.
+    Basic,
+    /// `client_secret_post`: in the request's body.
+    Post,
+}
+
+impl FromStr for ClientAuth {
+    type Err = String;
+
+    fn from_str(text: &str) -> std::result::Result<Self, String> {
+        match text.trim().to_ascii_lowercase().as_str() {
+            "client_secret_basic" => Ok(Self::Basic),
+            "client_secret_post" => Ok(Self::Post),
+            _ => Err(format!("'{text}' is not a method: use client_secret_basic or client_secret_post")),
+        }
+    }
+}
+
 /// Scheme, host and port, as a browser writes them in `Origin`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Origin(String);

@@ -16,7 +16,7 @@ mod problem;
 mod staff;
 
 pub use access::Network;
-pub use config::{Config, Origin};
+pub use config::{ClientAuth, Config, Origin};
 pub use limits::Limits;
 pub use problem::Problem;
 pub use staff::oidc::Oidc;

@@ -1,117 +1,164 @@
 import assert from "node:assert/strict";
-import { generateKeyPairSync, sign } from "node:crypto";
-import { writeFileSync } from "node:fs";
-import { createServer } from "node:http";
-import { describe, it } from "node:test";
+import { randomUUID } from "node:crypto";
+import { before, describe, it } from "node:test";
 import Provider from "oidc-provider";
 import { assertAccessible, button, needsBrowser, newPage, press, see } from "./harness/browser.js";
-import { company } from "./harness/company.js";
-import { listen } from "./harness/processes.js";
+import { company, PASSWORD } from "./harness/company.js";
+import { mockProvider, newKey, register, SECRET } from "./harness/provider.js";
 import { sharedAccount } from "./harness/suite.js";
-
-const SECRET = "a secret: with+signs";
-const newKey = () => generateKeyPairSync("rsa", { modulusLength: 2048 });
 
 describe("single sign-on", () => {
   const account = sharedAccount();
+  let admin, provider;
+  before(async () => {
+    admin = (await company(account)).admin;
+    provider = await mockProvider(account);
+  });
 
-  async function register() {
-    const server = createServer();
-    const [issuer, file] = [`http://127.0.0.1:${await listen(server)}`, account.cluster.file("secret")];
-    writeFileSync(file, `${SECRET}\n`);
-    const { web } = await account.cluster.tier([
-      "--oidc-issuer",
-      issuer,
-      "--oidc-client-id",
-      "desk",
-      "--oidc-client-secret-file",
-      file,
-    ]);
-    return { server, issuer, web };
+  const save = (user, more) => admin.call("users/save", { user, ...more });
+  async function newUser(more) {
+    const user = { name: "Ana", email: `${randomUUID()}@example.com`, role: "agent", ...more };
+    return { ...user, ...(await save(user, { password: PASSWORD })) };
   }
+  const verified = (email, more) => ({ email, email_verified: true, ...more });
+  const isBound = async ({ id }) => (await admin.call("users")).find((user) => user.id === id).sso;
 
-  it("a provider signs a user in to the wanted screen, and no stranger", needsBrowser, async () => {
-    const { server, issuer, web } = await register();
-    const provider = new Provider(issuer, {
-      clients: [{ client_id: "desk", client_secret: SECRET, redirect_uris: [`${web}/sign-in/callback`] }],
-      pkce: { required: () => true },
-      claims: { email: ["email", "email_verified"] },
-      conformIdTokenClaims: false,
-      findAccount: (_, id) => ({ accountId: id, claims: () => ({ sub: id, email: id, email_verified: true }) }),
+  it(
+    "oidc-provider with its defaults signs a user in to the wanted screen, and no stranger",
+    needsBrowser,
+    async () => {
+      const { server, issuer, web } = await register(account);
+      const library = new Provider(issuer, {
+        clients: [{ client_id: "desk", client_secret: SECRET, redirect_uris: [`${web}/sign-in/callback`] }],
+        claims: { email: ["email", "email_verified"] },
+        findAccount: (_, id) => ({ accountId: id, claims: () => ({ sub: id, email: id, email_verified: true }) }),
+      });
+      server.on("request", library.callback());
+      for (const [email, text] of [
+        ["Admin@example.com", "New user"],
+        ["stranger@example.com", "No active user"],
+      ]) {
+        const page = await newPage();
+        await page.goto(`${web}/admin/users`);
+        await button(page, "Use single sign-on").waitFor();
+        await assertAccessible(page);
+        await press(page, "Use single sign-on");
+        await page.locator("[name=login]").fill(email);
+        await page.locator("[name=password]").fill("any");
+        await press(page, "Sign-in");
+        await press(page, "Continue");
+        await see(page, text);
+      }
+    },
+  );
+
+  it("tokens in the shape of Entra ID sign a user in, with hundreds of groups too", async () => {
+    const tid = randomUUID();
+    const offers = ["client_secret_post", "private_key_jwt", "client_secret_basic"];
+    const [entra, { email }] = [await mockProvider(account, { path: `/${tid}/v2.0`, offers }), await newUser()];
+    const token = (groups, more) => ({
+      sub: "Zk3v-AAAAAAAAAAAAAAAAAq9x_7hTnB2c1LwYp0eRsU",
+      ver: "2.0",
+      tid,
+      oid: randomUUID(),
+      email: email.toUpperCase(),
+      preferred_username: "ana@corp.example",
+      groups: Array.from({ length: groups }, () => randomUUID()),
+      userInfo: { email, name: "Ana" },
+      ...more,
     });
-    server.on("request", provider.callback());
-    for (const [email, text] of [
-      ["Admin@example.com", "New user"],
-      ["stranger@example.com", "No active user"],
+    assert.equal(await entra.signIn(token(1)), null);
+    assert.equal(await entra.signIn(token(1, { xms_edov: false })), null);
+    assert.equal(await entra.signIn(token(600, { xms_edov: true })), email);
+    assert.equal(await entra.signIn(token(650, { xms_edov: true })), null);
+    await entra.tier.printed(/leave out groups/);
+  });
+
+  it("tokens in the shapes of Cognito and Okta sign a user in", async () => {
+    const cognito = { token_use: "id", "cognito:username": "ana", "cognito:groups": ["desk"], auth_time: 1 };
+    for (const shape of [
+      (email) => ({ ...cognito, email, email_verified: "true", identities: [{ primary: "true" }], userInfo: null }),
+      (email) => ({ ...cognito, userInfo: { email, email_verified: "true", username: "ana" } }),
+      (email) => ({ ver: 1, amr: ["pwd"], idp: "00o1", email, userInfo: verified(email) }),
     ]) {
-      const page = await newPage();
-      await page.goto(`${web}/admin/users`);
-      await button(page, "Use single sign-on").waitFor();
-      await assertAccessible(page);
-      await press(page, "Use single sign-on");
-      await page.locator("[name=login]").fill(email);
-      await page.locator("[name=password]").fill("any");
-      await press(page, "Sign-in");
-      await press(page, "Continue");
-      await see(page, text);
+      const { email } = await newUser();
+      assert.equal(await provider.signIn(shape(email)), email, String(shape));
     }
   });
 
-  it("a bad id token, another browser or a disabled user gets no session", async () => {
-    const [{ server, issuer, web }, own, firm] = [await register(), newKey(), await company(account)];
-    const ana = await firm.agent("Ana");
-    await firm.admin.call("users/save", { user: { ...ana, name: "Ana", disabled: true } });
-    // One document serves as discovery, key set and token response.
-    const answer = {
-      issuer,
-      authorization_endpoint: issuer,
-      token_endpoint: issuer,
-      jwks_uri: issuer,
-      keys: [own.publicKey.export({ format: "jwk" })],
-    };
-    server.on("request", (_, response) => response.end(JSON.stringify(answer)));
-    const begin = () => fetch(`${web}/sign-in/sso`, { redirect: "manual" });
-    const cookieOf = (response) => response.headers.get("set-cookie").split(";")[0];
-    async function signsIn({ key = own, alg = "RS256", cookie, ...changed }) {
-      const begun = await begin();
-      const { state, nonce } = Object.fromEntries(new URL(begun.headers.get("location")).searchParams);
-      const claims = {
-        iss: issuer,
-        aud: "desk",
-        sub: "1",
-        exp: Math.floor(Date.now() / 1000) + 600,
-        nonce,
-        email: "admin@example.com",
-        email_verified: true,
-      };
-      const text = [{ alg }, { ...claims, ...changed }]
-        .map((part) => Buffer.from(JSON.stringify(part)).toString("base64url"))
-        .join(".");
-      answer.id_token = `${text}.${alg === "none" ? "" : sign("sha256", Buffer.from(text), key.privateKey).toString("base64url")}`;
-      const response = await fetch(`${web}/sign-in/callback?code=1&state=${state}`, {
-        redirect: "manual",
-        headers: { cookie: cookie ?? cookieOf(begun) },
-      });
-      return response.headers.has("set-cookie");
-    }
-    assert.ok(await signsIn({}));
+  it("a bad id token, bad UserInfo, another browser or a disabled user gets no session", async () => {
+    const [{ email }, disabled] = [await newUser(), await newUser({ disabled: true })];
+    const thin = (userInfo) => ({ email_verified: undefined, userInfo });
     for (const fault of [
       { key: newKey() },
       { alg: "none" },
-      { iss: `${issuer}/other` },
+      { iss: `${provider.issuer}/other` },
       { aud: "other" },
       { aud: undefined },
       { azp: "other" },
       { exp: 1 },
       { exp: undefined },
       { nonce: "other" },
-      { email_verified: false },
-      { email_verified: undefined },
-      { email: ana.email },
-      { email: "ad\u200bmin@example.com" },
+      { nonce: undefined },
+      { sub: undefined },
+      { sub: "" },
+      { sub: "x".repeat(256) },
+      { email_verified: false, userInfo: verified(email) },
+      { email_verified: false, xms_edov: true },
+      { email_verified: "false" },
+      { email_verified: {} },
+      thin({}),
+      thin(null),
+      thin({ email, email_verified: "false" }),
+      thin(verified(email, { sub: "other" })),
+      thin(verified(email, { sub: undefined })),
+      thin(verified("stranger@example.com")),
+      { email: disabled.email },
+      { email: `\u200b${email}` },
       { cookie: "" },
-      { cookie: cookieOf(await begin()) },
+      { cookie: await provider.anotherBrowser() },
     ])
-      assert.equal(await signsIn(fault), false, Object.keys(fault)[0]);
+      assert.equal(await provider.signIn(verified(email, fault)), null, JSON.stringify(fault));
+    assert.equal(await isBound(disabled), false);
+    assert.equal(await provider.signIn(verified(email)), email);
+  });
+
+  it("a user stays with the first person, until an administrator resets that", async () => {
+    const [ana, ben] = [await newUser(), await newUser()];
+    const [first, second] = [{ sub: randomUUID() }, { sub: randomUUID() }];
+    assert.equal(await provider.signIn(verified(ana.email, first)), ana.email);
+    assert.equal(await provider.signIn(verified(ana.email, second)), null);
+    assert.equal(await provider.signIn(verified(ben.email, first)), ana.email);
+    await save({ ...ana, name: "Ana María" });
+    assert.deepEqual([await isBound(ana), await isBound(ben)], [true, false]);
+
+    await save(ana, { reset_sso: true });
+    assert.equal(await provider.signIn(verified(ana.email, second)), ana.email);
+    assert.equal(await provider.signIn(verified(ana.email, first)), null);
+    await save({ ...ana, disabled: true });
+    assert.equal(await provider.signIn(verified(ana.email, second)), null);
+
+    const { rows } = await admin.call("audit");
+    const entries = rows.filter(({ actor, subject }) => actor === ana.email || subject === ana.email).reverse();
+    assert.deepEqual(
+      entries.map(({ action, outcome }) => `${action} ${outcome}`),
+      [
+        "sign-in/sso OK",
+        "sign-in/sso OTHER_PERSON",
+        "sign-in/sso OK",
+        "users/reset-sso OK",
+        "sign-in/sso OK",
+        "sign-in/sso OTHER_PERSON",
+        "sign-in/sso DISABLED",
+      ],
+    );
+  });
+
+  it("a user who gets another address is closed to the former person", async () => {
+    const [ana, person, email] = [await newUser(), { sub: randomUUID() }, "successor@example.com"];
+    assert.equal(await provider.signIn(verified(ana.email, person)), ana.email);
+    await save({ ...ana, email });
+    assert.equal(await provider.signIn(verified(ana.email, person)), null);
+    assert.equal(await provider.signIn(verified(email)), email);
   });
 });

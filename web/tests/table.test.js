@@ -121,7 +121,7 @@ describe("the table of access", () => {
     const { email } = await firm.agent("Ben");
     const page = await firm.admin.page("/admin/audit");
     assert.match(
-      await page.getByRole("row").filter({ hasText: email }).innerText(),
+      await page.getByRole("row").filter({ hasText: email }).last().innerText(),
       /admin@example.com\s+users\/save.*Succeeded/s,
     );
     assert.ok(!(await page.content()).includes(PASSWORD));

@@ -11,6 +11,8 @@ use tokio::task::AbortHandle;
 use tokio::time::{Instant, sleep, timeout};
 
 const TOKEN_BYTES_MAX: usize = 8_192;
+/// Providers list a person's groups in an id token.
+const ID_TOKEN_BYTES_MAX: usize = 32 << 10;
 /// Keys that are tried for one token; more than one only if it has no `kid`.
 const CANDIDATES_MAX: usize = 4;
 const FETCH_EVERY: Duration = Duration::from_secs(60);
@@ -50,12 +52,21 @@ impl Keys {
         Ok(keys)
     }
 
-    /// The claims of any JWT whose signature, `aud`, `exp` and `nbf` hold, with a minute's leeway.
+    /// The claims of a provider's id token whose signature, `aud`, `exp` and `nbf` hold, with a minute's leeway.
     ///
     /// # Errors
     /// See [`Refusal`].
-    pub async fn verify<T: DeserializeOwned>(&self, token: &str, audience: &str) -> Result<T, Refusal> {
-        Ok(self.verify_with_key(token, audience).await?.0)
+    pub async fn verify_id_token<T: DeserializeOwned>(
+        &self,
+        token: &str,
+        client: &str,
+    ) -> Result<T, Refusal> {
+        if token.len() > ID_TOKEN_BYTES_MAX {
+            let cause =
+                format!("they take over {ID_TOKEN_BYTES_MAX} bytes; have the provider leave out groups");
+            return Err(Refusal::Claims(cause));
+        }
+        Ok(self.open_token(token, client).await?.0)
     }
 
     pub(super) async fn verify_with_key<T: DeserializeOwned>(
@@ -66,6 +77,14 @@ impl Keys {
         if token.len() > TOKEN_BYTES_MAX {
             return Err(Refusal::Invalid);
         }
+        self.open_token(token, audience).await
+    }
+
+    async fn open_token<T: DeserializeOwned>(
+        &self,
+        token: &str,
+        audience: &str,
+    ) -> Result<(T, Arc<Key>), Refusal> {
         let header = jsonwebtoken::decode_header(token).map_err(|_| Refusal::Invalid)?;
         for key in self.find(header.kid.as_deref()).await? {
             match key.open(token, &header, audience) {

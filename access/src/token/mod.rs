@@ -24,7 +24,7 @@ pub enum Refusal {
     /// Past its time.
     #[error("the token has expired: get a new one")]
     Expired,
-    /// Well signed, with unusable claims.
+    /// Well signed, with unusable claims; or a provider's id token with too many.
     #[error("the token's claims are not accepted: {0}")]
     Claims(String),
     /// A JWKS address has never answered.

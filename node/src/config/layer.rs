@@ -94,6 +94,14 @@ pub const KEYS: &[Key] = &[
     Key { name: "oidc_client_id", about: "client id at that provider; default none" },
     Key { name: "oidc_client_secret_file", about: "file with that client's secret; default none" },
     Key {
+        name: "oidc_client_auth",
+        about: "way to send that secret: client_secret_basic or client_secret_post; default as the provider offers",
+    },
+    Key {
+        name: "oidc_trust_email",
+        about: "accept e-mail addresses that the provider sends without email_verified; default false",
+    },
+    Key {
         name: "web_proxies",
         about: "networks of the proxies in front of the pages; required beyond loopback",
     },
@@ -328,6 +336,8 @@ mod tests {
                 "web_public" => "127.0.0.1:0",
                 "web_public_url" => "https://example.com",
                 "web_limits" => "user_calls = 5,",
+                "oidc_client_auth" => "client_secret_post",
+                "oidc_trust_email" => "True",
                 "join" => "a:1,b:2",
                 "members" => "1=a:1, 2=b:2",
                 "node" | "threads" | "shards" | "speed" | "bootstrap_expect" | "events_age_max_s" => "3",

@@ -3,7 +3,7 @@
 use super::layer::{address, text_of};
 use messages::Location;
 use std::path::{Path, PathBuf};
-use web::{Network, Origin};
+use web::{ClientAuth, Network, Origin};
 
 /// The web tier's settings of one source; each may be absent.
 #[derive(Debug, Clone, Default, PartialEq, Eq, clap::Args)]
@@ -53,6 +53,16 @@ pub struct WebLayer {
     /// File with that client's secret [default: none].
     #[arg(long, value_name = "FILE")]
     pub oidc_client_secret_file: Option<PathBuf>,
+    /// Way to send that secret: client_secret_basic or client_secret_post [default: as the provider offers].
+    #[arg(long, value_name = "METHOD")]
+    pub oidc_client_auth: Option<ClientAuth>,
+    /// Accept e-mail addresses that the provider sends without email_verified [default: false].
+    #[arg(long, value_name = "BOOLEAN", num_args = 0..=1, default_missing_value = "true", value_parser = boolean)]
+    pub oidc_trust_email: Option<bool>,
+}
+
+fn boolean(text: &str) -> Result<bool, String> {
+    text.trim().to_ascii_lowercase().parse().map_err(|_| format!("'{text}' is neither true nor false"))
 }
 
 impl WebLayer {
@@ -77,6 +87,8 @@ impl WebLayer {
             "oidc_client_secret_file" => {
                 text_of(text).map(|file| self.oidc_client_secret_file = Some(file.into()))
             }
+            "oidc_client_auth" => text.parse().map(|method| self.oidc_client_auth = Some(method)),
+            "oidc_trust_email" => boolean(text).map(|trust| self.oidc_trust_email = Some(trust)),
             _ => return None,
         })
     }
@@ -98,6 +110,8 @@ impl WebLayer {
             oidc_issuer: self.oidc_issuer.or(below.oidc_issuer),
             oidc_client_id: self.oidc_client_id.or(below.oidc_client_id),
             oidc_client_secret_file: self.oidc_client_secret_file.or(below.oidc_client_secret_file),
+            oidc_client_auth: self.oidc_client_auth.or(below.oidc_client_auth),
+            oidc_trust_email: self.oidc_trust_email.or(below.oidc_trust_email),
         }
     }
 

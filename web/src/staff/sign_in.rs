@@ -8,8 +8,9 @@ use axum::response::{IntoResponse, Response};
 use messages::address::{Address, Kind};
 use messages::sessions::Purpose;
 use messages::users::{self, Role, User};
-use messages::{Tx, domains, guesses, limits, seal, sessions};
+use messages::{Tx, audit, domains, guesses, limits, seal, sessions};
 use serde_json::{Value, json};
+use tonic::Code;
 
 pub(super) const PER_USER: Rate = Rate(10, "attempts for this user");
 const PER_USER_ANYWHERE: Rate = Rate(100, "attempts for this user from all addresses");
@@ -17,6 +18,27 @@ const PER_USER_ANYWHERE: Rate = Rate(100, "attempts for this user from all addre
 pub(super) const PER_CLIENT: Rate = Rate(600, "attempts from this address");
 
 pub(super) const COOKIE: &str = "centralita";
+/// The reason that a disabled user is refused with.
+pub(super) const DISABLED: &str = "DISABLED";
+
+/// A way to sign in.
+#[derive(Clone, Copy)]
+pub(super) enum Way {
+    Password,
+    Link,
+    Sso,
+}
+
+impl Way {
+    /// Its name in the audit log.
+    fn action(self) -> &'static str {
+        match self {
+            Self::Password => "sign-in/password",
+            Self::Link => "sign-in/link",
+            Self::Sso => "sign-in/sso",
+        }
+    }
+}
 
 pub(crate) fn page(request: &Request) -> Response {
     let home = if request.tier.example.get().is_some() { "/try" } else { "/" };
@@ -29,49 +51,98 @@ pub(crate) async fn call(mut request: Request, way: &str) -> Result<Response> {
     request.tier.limiter.take(PER_CLIENT, &request.client())?;
     let input = request.input(BODY_MAX).await?;
     let (tier, secret) = (&request.tier, input.text("link"));
-    let (user, tx) = match way {
-        "password" => (by_password(tier, &input, &request.client()).await?, tier.store.begin().await?),
-        "setup" => (set_up(tier, &input).await?, tier.store.begin().await?),
-        "link" => match sessions::check_link(&tier.store, secret).await? {
-            Purpose::Setup(account) => {
-                return Ok(http::reply(&json!({ "accounts": choices(tier, &account).await? })));
-            }
-            Purpose::SignIn(user) => {
-                let tx = tier.store.begin().await?;
-                sessions::use_link(&tx, secret).await?;
-                (user, tx)
+    let cookie = match way {
+        "password" => by_password(&request, &input).await?,
+        "setup" => {
+            let user = set_up(tier, &input).await?;
+            begin_session(&request, tier.store.begin().await?, &user, Way::Link).await?
+        }
+        "link" => match sessions::user_of_link(&tier.store, secret).await? {
+            Some(user) => by_link(&request, &user, secret).await?,
+            None => {
+                let accounts = choices(tier, &account_to_set_up(tier, secret).await?).await?;
+                return Ok(http::reply(&json!({ "accounts": accounts })));
             }
         },
         _ => return Err(http::no_such_call()),
     };
-    Ok(([begin_session(&request, tx, &user).await?], http::reply(&json!({}))).into_response())
+    Ok(([cookie], http::reply(&json!({}))).into_response())
 }
 
-/// Commits a new session, and returns the header that sets its cookie.
-pub(super) async fn begin_session(request: &Request, tx: Tx, user: &str) -> Result<(&'static str, String)> {
-    let session = sessions::begin(&tx, user, request.header("user-agent")).await?;
+/// The header that sets a session's cookie.
+type SetCookie = (&'static str, String);
+
+/// Commits a new session together with its entry in the audit log.
+pub(super) async fn begin_session(request: &Request, tx: Tx, user: &User, way: Way) -> Result<SetCookie> {
+    if user.disabled {
+        let problem =
+            Problem::new(Code::Unauthenticated, DISABLED, "this user is disabled: ask an administrator");
+        return Err(refuse(request, tx, user, way, problem).await);
+    }
+    let session = sessions::begin(&tx, &user.id, request.header("user-agent")).await?;
+    audit::add(&tx, user, way.action(), &request.client(), "OK").await?;
     tx.commit().await?;
     Ok(request.set_secret(COOKIE, &session, sessions::SESSION_MS / 1_000))
 }
 
-async fn by_password(tier: &Tier, input: &Input, client: &str) -> Result<String> {
+/// Commits a failed sign-in's entry in the audit log. Returns the refusal, or the store's failure.
+pub(super) async fn refuse(request: &Request, tx: Tx, user: &User, way: Way, refusal: Problem) -> Problem {
+    let record = async {
+        audit::add_failed_sign_in(&tx, user, way.action(), &request.client(), &refusal.reason).await?;
+        tx.commit().await
+    };
+    record.await.map_or_else(Problem::from, |()| refusal)
+}
+
+async fn by_password(request: &Request, input: &Input) -> Result<SetCookie> {
+    let Tier { store, limiter, .. } = &*request.tier;
     let email = Address::read(Kind::Email, input.text("email"), "")?.normal;
+    // Guesses count against one password, so a new one ends the wait at every instance.
+    let target = users::password_stamp(store, &email).await?;
     // By address too, so that a stranger's guesses do not lock the user out.
-    let guesser = seal::hash(format!("{client} {email}"));
-    if let Some(wait) = guesses::wait(&tier.store, &guesser).await? {
+    let guesser = seal::hash(format!("{} {target}", request.client()));
+    if let Some(wait) = guesses::wait(store, &guesser).await? {
         return Err(Problem::too_many("wrong passwords", wait));
     }
-    tier.limiter.take(PER_USER, &guesser)?;
-    tier.limiter.take(PER_USER_ANYWHERE, &email)?;
-    let user = users::verify(&tier.store, &email, input.text("password")).await?;
-    guesses::count(&tier.store, &guesser, user.is_some()).await?;
-    user.ok_or_else(|| {
-        Problem::new(
-            tonic::Code::Unauthenticated,
-            "WRONG_PASSWORD",
-            "the e-mail address or the password is wrong",
-        )
-    })
+    limiter.take(PER_USER, &guesser)?;
+    limiter.take(PER_USER_ANYWHERE, &target)?;
+    let verified = users::verify(store, &email, input.text("password")).await?;
+    let user = users::find(store, &email).await?;
+
+    // One commit in every case, so that its time does not show which addresses have a user.
+    let tx = store.begin().await?;
+    guesses::count(&tx, &guesser, verified.is_some()).await?;
+    let wrong =
+        Problem::new(Code::Unauthenticated, "WRONG_PASSWORD", "the e-mail address or the password is wrong");
+    match user {
+        Some(user) if verified.as_ref() == Some(&user.id) => {
+            begin_session(request, tx, &user, Way::Password).await
+        }
+        Some(user) => Err(refuse(request, tx, &user, Way::Password, wrong).await),
+        None => {
+            tx.commit().await?;
+            Err(wrong)
+        }
+    }
+}
+
+async fn by_link(request: &Request, user: &User, secret: &str) -> Result<SetCookie> {
+    let tx = request.tier.store.begin().await?;
+    match sessions::use_link(&tx, secret).await {
+        Ok(()) => begin_session(request, tx, user, Way::Link).await,
+        Err(spent @ messages::Error::Invalid(_)) => {
+            Err(refuse(request, tx, user, Way::Link, spent.into()).await)
+        }
+        Err(failure) => Err(failure.into()),
+    }
+}
+
+/// The account that a setup link names; empty if it names none.
+async fn account_to_set_up(tier: &Tier, secret: &str) -> Result<String> {
+    match sessions::check_link(&tier.store, secret).await? {
+        Purpose::Setup(account) => Ok(account),
+        Purpose::SignIn(_) => Err(Problem::forbidden("this is no setup link")),
+    }
 }
 
 /// Listing and creating accounts are an operator's calls, which a tier with tokens never makes.
@@ -92,10 +163,8 @@ async fn choices(tier: &Tier, account: &str) -> Result<Value> {
 }
 
 /// Makes an administrator for a new account, or for one that the cluster has.
-async fn set_up(tier: &Tier, input: &Input) -> Result<String> {
-    let Purpose::Setup(bound) = sessions::check_link(&tier.store, input.text("link")).await? else {
-        return Err(Problem::forbidden("this is no setup link"));
-    };
+async fn set_up(tier: &Tier, input: &Input) -> Result<User> {
+    let bound = account_to_set_up(tier, input.text("link")).await?;
     check_bound(tier, &bound)?;
     // Input is checked first: the cluster cannot delete an account.
     let (company, name) = (
@@ -118,7 +187,7 @@ async fn set_up(tier: &Tier, input: &Input) -> Result<String> {
         let id = users::save(&mut tx, &user).await?;
         users::set_password(&tx, &id, &hash).await?;
         tx.commit().await?;
-        Ok(id)
+        Ok(User { id, ..user.clone() })
     };
     super::audit::record(&tier.store, &user, "setup", &user.account, save).await
 }

@@ -5,14 +5,27 @@ use crate::cluster::domain_of;
 use crate::http::Input;
 use crate::{Problem, Result};
 use messages::users::{self, Role, User};
-use messages::{domains, limits, sessions};
+use messages::{audit, domains, limits, sessions, subjects};
+use serde::Serialize;
 use serde_json::{Value, json};
+use std::collections::HashSet;
 
 /// A supervisor's queues must fit in a token.
 const QUEUES_MAX: usize = 200;
 
+#[derive(Serialize)]
+struct Listed {
+    #[serde(flatten)]
+    user: User,
+    /// Whether the user is bound to a person at the identity provider.
+    sso: bool,
+}
+
 pub(super) async fn list(caller: &Caller, _: &Input) -> Result<Value> {
-    Ok(json!(users::list(caller.store(), &caller.user.account).await?))
+    let (store, account) = (caller.store(), &caller.user.account);
+    let bound: HashSet<String> = subjects::bound_users(store, account).await?.into_iter().collect();
+    let users = users::list(store, account).await?.into_iter();
+    Ok(json!(users.map(|user| Listed { sso: bound.contains(&user.id), user }).collect::<Vec<_>>()))
 }
 
 pub(super) async fn save(caller: &Caller, input: &Input) -> Result<Value> {
@@ -42,12 +55,18 @@ pub(super) async fn save(caller: &Caller, input: &Input) -> Result<Value> {
         "" if !user.id.is_empty() => None,
         password => Some(users::hash_password(password).await?),
     };
+    let resets_sso: bool = input.get("reset_sso")?;
     let mut tx = caller.store().begin().await?;
     let id = users::save(&mut tx, &user).await?;
     if let Some(hash) = &hash {
         users::set_password(&tx, &id, hash).await?;
     }
-    if hash.is_some() || user.disabled {
+    if resets_sso {
+        subjects::forget(&tx, &id).await?;
+        let saved = users::get(&tx, &user.account, &id).await?;
+        audit::add(&tx, &caller.user, "users/reset-sso", &saved.email, "OK").await?;
+    }
+    if hash.is_some() || user.disabled || resets_sso {
         sessions::end_others(&mut tx, &id, &caller.session).await?;
     }
     tx.commit().await?;

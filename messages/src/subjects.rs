@@ -1,0 +1,33 @@
+//! Users' ids at identity providers. An address can pass to another person there; this id cannot.
+
+use crate::users::User;
+use crate::{Db, Result, Store, Tx};
+
+/// The user who is bound to a provider's id.
+pub async fn user(db: &Db, issuer: &str, subject: &str) -> Result<Option<User>> {
+    let sql = format!(
+        "SELECT {} FROM provider_subject p JOIN staff u ON u.id = p.staff WHERE p.issuer = $1 AND p.subject = $2",
+        User::columns("u")
+    );
+    db.one(&sql, args![issuer, subject]).await
+}
+
+/// Binds a user to a provider's id. Returns false if either is bound to another.
+pub async fn bind(store: &Store, user: &str, issuer: &str, subject: &str) -> Result<bool> {
+    let sql = "INSERT INTO provider_subject VALUES ($1, $2, $3) ON CONFLICT DO NOTHING";
+    store.write(sql, args![user, issuer, subject]).await?;
+    let sql = "SELECT staff FROM provider_subject WHERE staff = $1 AND issuer = $2 AND subject = $3";
+    store.any(sql, args![user, issuer, subject]).await
+}
+
+/// The ids of an account's users who are bound.
+pub async fn bound_users(db: &Db, account: &str) -> Result<Vec<String>> {
+    let sql =
+        "SELECT DISTINCT u.id FROM provider_subject p JOIN staff u ON u.id = p.staff WHERE u.account = $1";
+    db.all(sql, args![account]).await
+}
+
+/// Unbinds a user, whose next single sign-on goes by the e-mail address again.
+pub async fn forget(tx: &Tx, user: &str) -> Result {
+    tx.run("DELETE FROM provider_subject WHERE staff = $1", args![user]).await
+}
