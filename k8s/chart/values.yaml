@@ -60,12 +60,13 @@ web:
   publicUrl: ""
   # Networks of the proxies whose X-Forwarded-For is trusted.
   proxies: []
-  # Optional single sign-on: issuer and clientId.
+  # Optional single sign-on: issuer and clientId; optionally clientAuth and trustEmail.
   oidc: {}
   # Optional: a Secret whose ca.crt verifies PostgreSQL, in addition to the public authorities.
   authoritySecret: ""
   replicas: 2
   spread: ScheduleAnyway
+  # Optional in both: h2c: true has a gateway speak HTTP/2 to port 80, as gRPC needs.
   staffService: {type: ClusterIP, annotations: {}}
   publicService: {type: ClusterIP, annotations: {}}
   resources:
@@ -102,7 +103,7 @@ networkPolicy:
   callers:
     - podSelector:
         matchLabels: {centralita-client: "true"}
-  # 7480
+  # 7480. With this default, a staff Service of type LoadBalancer or NodePort also admits every address.
   staff:
     - namespaceSelector:
         matchLabels: {centralita-staff: "true"}

@@ -21,8 +21,9 @@ nodes:
     serviceAccountName: support
 web:
   proxies: [10.0.0.0/8]
-  oidc: {issuer: https://id.example.com, clientId: desk}
+  oidc: {issuer: https://id.example.com, clientId: desk, clientAuth: client_secret_post, trustEmail: true}
   authoritySecret: store-ca
+  staffService: {type: LoadBalancer}
   publicService: {type: LoadBalancer, annotations: {team: support}}
   pod: *pod
 backup: {existingClaim: vault, pod: *pod}

@@ -90,6 +90,7 @@ def test_the_validator_notices_a_misspelt_field() -> None:
         (f"{WEB},web.url=desk.example.com", "url"),
         (f"{WEB},tls=off,tokens=off", "proxies"),
         ("web.oidc.issuer=https://id.example.com", "clientId"),
+        ("web.oidc.trustEmail=true", "issuer"),
         ("tokenKeyUrls={http://id.example.com}", "tokenKeyUrls"),
         ("backup.keep=0", "keep"),
         ("backup.schedule=hourly", "schedule"),
@@ -153,6 +154,29 @@ def test_policies_separate_the_ports(namespace: Json | None, labels: Json, inner
 def test_an_empty_list_of_peers_admits_none() -> None:
     nobody = '{"callers": [], "staff": [], "customers": [], "monitors": []}'
     assert open_ports(Host("192.0.2.1", {NAME: "monitoring"}), "--set-json", f"networkPolicy={nobody}") == set()
+
+
+@pytest.mark.parametrize("kind", ["LoadBalancer", "NodePort"])
+def test_a_staff_service_that_leads_outside_admits_all_or_the_listed(kind: str) -> None:
+    exposed = ("--set", f"{WEB},web.staffService.type={kind}")
+    office = ("--set-json", 'networkPolicy.staff=[{"ipBlock": {"cidr": "198.51.100.0/24"}}]')
+    assert open_ports(Host("192.0.2.1"), *exposed) == open_ports(Host("2001:db8::1"), *exposed) == {7480, 7481}
+    assert open_ports(Host("198.51.100.7"), *exposed, *office) == {7480, 7481}
+    assert open_ports(Host("192.0.2.1"), *exposed, *office) == {7481}
+    assert open_ports(Host("192.0.2.1"), *exposed, "--set-json", "networkPolicy.staff=[]") == {7481}
+    assert open_ports(Host("192.0.2.1"), "--set", f"{WEB},web.publicService.type={kind}") == {7481}
+
+
+def test_a_gateway_can_be_asked_for_http_2_without_tls() -> None:
+    objects = render(*VARIANTS["closing"], "--set", "web.publicService.h2c=true")
+    for name, plain in {"centralita-public": "kubernetes.io/h2c", "centralita-web": "http"}.items():
+        assert [port["appProtocol"] for port in objects[f"Service/{name}"]["spec"]["ports"]] == ["https", plain]
+
+
+def test_the_options_of_single_sign_on_reach_the_tier() -> None:
+    env = variables(pods(render(*VARIANTS["everything"]))["centralita-web"])
+    assert env["CENTRALITA_OIDC_CLIENT_AUTH"] == "client_secret_post"
+    assert env["CENTRALITA_OIDC_TRUST_EMAIL"] == "true"
 
 
 def test_alert_rules_arrive_unchanged() -> None:

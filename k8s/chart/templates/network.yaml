@@ -36,6 +36,10 @@ spec:
     {{- with get $.Values.networkPolicy $peers }}
     - ports: [{port: {{ $port }}}] # {{ $peers }}
       from: {{- toYaml . | nindent 8 }}
+        {{- if and (eq $peers "staff") (include "centralita.staffIsOpen" $) }}
+        - ipBlock: {cidr: 0.0.0.0/0}
+        - ipBlock: {cidr: "::/0"}
+        {{- end }}
     {{- end }}
     {{- end }}
 {{- end }}

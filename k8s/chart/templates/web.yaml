@@ -40,6 +40,12 @@ spec:
             - {name: CENTRALITA_OIDC_ISSUER, value: {{ quote .issuer }}}
             - {name: CENTRALITA_OIDC_CLIENT_ID, value: {{ quote .clientId }}}
             - {name: CENTRALITA_OIDC_CLIENT_SECRET_FILE, value: /run/centralita/client-secret}
+            {{- with .clientAuth }}
+            - {name: CENTRALITA_OIDC_CLIENT_AUTH, value: {{ quote . }}}
+            {{- end }}
+            {{- if .trustEmail }}
+            - {name: CENTRALITA_OIDC_TRUST_EMAIL, value: "true"}
+            {{- end }}
             {{- end }}
           ports:
             - {name: staff, containerPort: 7480}
@@ -99,7 +105,7 @@ spec:
     - {name: https, port: 443, targetPort: {{ $port }}, appProtocol: https}
     {{- end }}
     {{- if ne $.Values.tls "required" }}
-    - {name: http, port: 80, targetPort: {{ $port }}, appProtocol: http}
+    - {name: http, port: 80, targetPort: {{ $port }}, appProtocol: {{ if $service.h2c }}kubernetes.io/h2c{{ else }}http{{ end }}}
     {{- end }}
 {{- end }}
 {{- end }}
