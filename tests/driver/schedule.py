@@ -76,6 +76,7 @@ class Schedule:
 
     def _run_phase(self, phase: Phase) -> Tally:
         if self._stopping.is_set():
+            console.show(f"{phase.name}: not begun, since the run was interrupted")
             return Tally(failed=1)
         console.step(phase.name)
         self._busy.add(phase.lane)
