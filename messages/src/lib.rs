@@ -27,6 +27,7 @@ pub mod lists;
 pub mod master;
 pub mod message;
 pub mod outbox;
+pub mod repair;
 pub mod resources;
 pub mod routing;
 mod schema;

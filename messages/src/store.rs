@@ -144,7 +144,8 @@ impl Store {
         for author in [Author::System, Author::Customer, Author::Agent, Author::Bot] {
             messages.add(0, &[KeyValue::new("author", author.word())]);
         }
-        Ok(Self { db, database, signals, tickets: Arc::new(tickets), messages })
+        let store = Self { db, database, signals, tickets: Arc::new(tickets), messages };
+        crate::repair::run(&store).await.map(|()| store)
     }
 
     /// Begins a transaction. It must wait for nothing but the database: with SQLite all writers wait for it.

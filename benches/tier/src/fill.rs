@@ -75,7 +75,7 @@ async fn add_contacts(tx: &Tx, numbers: std::ops::Range<u64>) -> Result<()> {
         threads.push(args![id, id, id, "touch_1_1", key.seal_json(&id, &Details::default())]);
     }
     insert(tx, "contact (id, root, account, visitor, name, properties, wrapped_key)", &contacts).await?;
-    insert(tx, "address", &addresses).await?;
+    insert(tx, "address (account, kind, normal, typed, contact)", &addresses).await?;
     insert(tx, "term", &terms).await?;
     insert(tx, "thread (id, handle, contact, touchpoint, details)", &threads).await
 }

@@ -8,8 +8,9 @@ async fn found(shop: &Shop, query: &str) -> Vec<String> {
     search::find(&shop.store, ACCOUNT, query)
         .await
         .unwrap()
+        .matches
         .into_iter()
-        .map(|(contact, _)| contact.id)
+        .map(|one| one.contact.id)
         .collect()
 }
 

@@ -3,6 +3,9 @@
 #[macro_use]
 mod harness;
 
+mod addresses;
 mod contacts;
 mod conversations;
 mod data;
+mod repair;
+mod search;

@@ -11,10 +11,7 @@ use serde_json::{Value, json};
 
 pub(super) async fn search(caller: &Caller, input: &Input) -> Result<Value> {
     let found = messages::search::find(caller.store(), &caller.user.account, input.text("query")).await?;
-    Ok(found
-        .iter()
-        .map(|(contact, addresses)| json!({ "contact": contact, "addresses": addresses }))
-        .collect())
+    Ok(json!(found.matches))
 }
 
 pub(super) async fn get(caller: &Caller, input: &Input) -> Result<Value> {

@@ -1,0 +1,64 @@
+//! Addresses of contacts, and their normal forms.
+
+pub mod email;
+pub(crate) mod phone;
+
+use crate::{Error, Result, limits};
+
+words! {
+    /// The kind of an address.
+    pub enum Kind {
+        /// The customer's id in the company's own systems.
+        Id = "id",
+        Phone = "phone",
+        Email = "email",
+    }
+}
+
+record! {
+    /// An address as it is compared, and as it was typed.
+    pub struct Address { pub kind: Kind, pub normal: String, pub typed: String }
+}
+
+impl Address {
+    /// Reads an address. `country` (`ES`) completes national phone numbers, and may be empty.
+    pub fn read(kind: Kind, text: &str, country: &str) -> Result<Self> {
+        let typed = limits::required("address", text)?;
+        let normal = match kind {
+            Kind::Id => Ok(text.trim().to_owned()),
+            Kind::Email => {
+                email::normal(&typed).ok_or("is no e-mail address: it looks like name@example.com")
+            }
+            Kind::Phone => phone::read(&typed, phone::region(country))
+                .map(|number| number.to_string())
+                .ok_or("is no complete phone number: it looks like +34 600 111 222"),
+        };
+        Ok(Self {
+            kind,
+            normal: normal.map_err(|problem| Error::Invalid(format!("'{typed}' {problem}")))?,
+            typed,
+        })
+    }
+
+    /// Reads an address of unknown kind. A number with letters around it, such as `C-612345678`, is an id.
+    #[must_use]
+    pub fn guess(text: &str, country: &str) -> Option<Self> {
+        let id = Self::read(Kind::Id, text, "").ok()?;
+        if let Some(normal) = email::normal(&id.typed) {
+            return Some(Self { kind: Kind::Email, normal, ..id });
+        }
+        Some(match phone::guess(&id.typed, phone::region(country)) {
+            Some(number) => Self { kind: Kind::Phone, normal: number.to_string(), ..id },
+            None => id,
+        })
+    }
+}
+
+/// An optional country code, in capitals.
+pub fn country(text: &str) -> Result<String> {
+    let code = limits::name("country", text)?.to_uppercase();
+    if code.is_empty() || phone::region(&code).is_some() {
+        return Ok(code);
+    }
+    Err(Error::Invalid(format!("'{code}' is no country code: it looks like ES, GB or US")))
+}

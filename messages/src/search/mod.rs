@@ -1,0 +1,107 @@
+//! Search for contacts by the beginning of any part of a name or of an address, or by either end of a phone number.
+
+mod fold;
+mod reading;
+mod terms;
+
+pub(crate) use reading::Reading;
+pub use terms::{NAME_TERMS_MAX, TERM_MAX, WORDS_BYTES_MAX, terms};
+
+use crate::address::Address;
+use crate::contacts::{self, Contact};
+use crate::limits::ADDRESSES_MAX;
+use crate::sql::Statement;
+use crate::{Db, Result, Tx};
+
+/// Contacts that a search returns.
+pub const FOUND_MAX: usize = 20;
+/// Rows of the index that are read at once: enough unless a contact matches twice.
+const ROWS_PER_READ: usize = FOUND_MAX + 1;
+
+/// The result of a search.
+#[derive(Debug)]
+pub struct Found {
+    /// The first contacts that match.
+    pub matches: Vec<Match>,
+    /// Whether further contacts match.
+    pub more: bool,
+}
+
+/// A contact that a search has found.
+#[derive(Debug, serde::Serialize)]
+pub struct Match {
+    /// A root contact.
+    pub contact: Contact,
+    /// Its addresses.
+    pub addresses: Vec<Address>,
+}
+
+/// The name under which a contact is found.
+pub(crate) fn indexed_name(contact: &Contact) -> String {
+    if contact.name.is_empty() {
+        format!("visitor visitante {}", contact.visitor)
+    } else {
+        contact.name.clone()
+    }
+}
+
+/// Writes a root contact's terms anew.
+pub(crate) async fn index(tx: &Tx, root: &str) -> Result {
+    let contact = contacts::get(tx, root).await?;
+    let mut addresses = contacts::addresses(tx, root).await?;
+    addresses.extend(unreadable(tx, root).await?);
+    let (terms, words) = terms(&indexed_name(&contact), &addresses);
+    tx.run("DELETE FROM term WHERE contact IN (SELECT id FROM contact WHERE root = $1)", args![root]).await?;
+    for term in terms {
+        tx.run("INSERT INTO term VALUES ($1, $2, $3, $4)", args![contact.account, term, root, words]).await?;
+    }
+    Ok(())
+}
+
+async fn unreadable(db: &Db, root: &str) -> Result<Vec<Address>> {
+    let sql = format!(
+        "SELECT kind, normal, typed FROM unattached_address
+         WHERE contact IN (SELECT id FROM contact WHERE root = $1) AND normal = ''
+         ORDER BY kind, typed LIMIT {ADDRESSES_MAX}"
+    );
+    db.all(&sql, args![root]).await
+}
+
+/// The first contacts of an account that match.
+pub async fn find(db: &Db, account: &str, query: &str) -> Result<Found> {
+    let mut ids = Vec::new();
+    for reading in Reading::all(query)? {
+        gather(db, account, &reading, &mut ids).await?;
+    }
+    let mut found = Found { matches: Vec::new(), more: ids.len() > FOUND_MAX };
+    for id in ids.iter().take(FOUND_MAX) {
+        let (contact, addresses) = (contacts::get(db, id).await?, contacts::addresses(db, id).await?);
+        found.matches.push(Match { contact, addresses });
+    }
+    Ok(found)
+}
+
+/// Adds contacts until there are more than [`FOUND_MAX`]. One contact may match with many terms.
+async fn gather(db: &Db, account: &str, reading: &Reading, ids: &mut Vec<String>) -> Result {
+    let mut after: Option<(String, String)> = None;
+    while ids.len() <= FOUND_MAX {
+        let mut select = Statement::default();
+        select.push("SELECT term, contact FROM term WHERE account = ? AND", args![account]);
+        reading.push_to(&mut select);
+        if let Some((term, contact)) = after {
+            select.push("AND (term, contact) > (?, ?)", args![term, contact]);
+        }
+        let sql = format!("{} ORDER BY term, contact LIMIT {ROWS_PER_READ}", select.sql);
+        let mut rows: Vec<(String, String)> = db.all(&sql, select.parameters).await?;
+        for (_, id) in &rows {
+            if !ids.contains(id) {
+                ids.push(id.clone());
+            }
+        }
+        if rows.len() < ROWS_PER_READ {
+            break;
+        }
+        after = rows.pop();
+    }
+    Ok(())
+}
