@@ -1,6 +1,6 @@
-//! The gRPC API: services, methods, messages, fields and enums by their numbers.
+//! The gRPC API: services, methods, messages, fields and enums by their numbers. The types of events are among the fields.
 
-use super::{assert_kept, folder};
+use super::Release;
 use prost_reflect::prost::Message;
 use prost_reflect::prost_types::field_descriptor_proto::{Label, Type};
 use prost_reflect::prost_types::{DescriptorProto, FileDescriptorProto, FileDescriptorSet};
@@ -27,9 +27,8 @@ fn pool(file: Vec<FileDescriptorProto>) -> DescriptorPool {
     DescriptorPool::from_file_descriptor_set(FileDescriptorSet { file }).expect("a sound API")
 }
 
-fn released() -> DescriptorPool {
-    let bytes = std::fs::read(folder().join(FILE)).expect("the released API");
-    DescriptorPool::decode(bytes.as_slice()).expect("the released API")
+fn released(release: &Release) -> DescriptorPool {
+    DescriptorPool::decode(release.read(FILE).as_slice()).expect("the released API")
 }
 
 fn kind(kind: Kind) -> String {
@@ -119,9 +118,11 @@ fn lost(was: &DescriptorPool, is: &DescriptorPool) -> Vec<String> {
 
 #[test]
 fn every_call_and_field_is_there_and_means_the_same() {
-    let was = released();
-    assert!(was.services().len() >= 6 && was.all_messages().len() > 100, "the released API is whole");
-    assert_kept("API", &lost(&was, &pool(files())));
+    for release in Release::all() {
+        let was = released(&release);
+        assert!(was.services().len() >= 6 && was.all_messages().len() > 100, "the released API is whole");
+        release.assert_kept("API", &lost(&was, &pool(files())));
+    }
 }
 
 #[test]
@@ -153,7 +154,7 @@ fn a_changed_api_is_noticed() {
         let mut changed = files();
         let file = changed.iter_mut().find(|file| file.name().ends_with(&format!("/{name}.proto")));
         change(file.expect("one of the files"));
-        let missing = lost(&released(), &pool(changed));
+        let missing = lost(&released(&Release::first()), &pool(changed));
         assert!(missing.len() == 1 && missing[0].contains(noticed), "{noticed}: {missing:#?}");
     }
 }

@@ -1,6 +1,6 @@
-//! The command lines of `centralita` and `centralita-sim`: each command with its arguments, a line of JSON each.
+//! The command lines of `centralita`, `centralita-sim` and `centralita-chaos`: each command with its arguments, a line of JSON each.
 
-use super::{assert_kept, folder};
+use super::Release;
 use clap::builder::PossibleValue;
 use clap::{Arg, Command, CommandFactory};
 use serde::{Deserialize, Serialize};
@@ -50,7 +50,7 @@ struct Argument {
     equals: bool,
 }
 
-/// What means something else since the release, because its meaning was a fault.
+/// What means something else since the first release, because its meaning was a fault.
 const CORRECTED: &[&str] = &[
     // They were set to these defaults whenever another setting was changed.
     "`centralita ctl callback --retry`: another default",
@@ -104,7 +104,7 @@ fn walk(command: &Command, above: &str, lines: &mut Vec<Line>) {
     }
 }
 
-fn lines(mut commands: [Command; 2]) -> Vec<Line> {
+fn lines<const N: usize>(mut commands: [Command; N]) -> Vec<Line> {
     let mut lines = Vec::new();
     for command in &mut commands {
         // With what commands have from those above them.
@@ -114,17 +114,12 @@ fn lines(mut commands: [Command; 2]) -> Vec<Line> {
     lines
 }
 
-fn commands() -> [Command; 2] {
-    [node::cli::Cli::command(), simulator::commands::Cli::command()]
+fn commands() -> [Command; 3] {
+    [node::cli::Cli::command(), simulator::commands::Cli::command(), chaos::cli::Cli::command()]
 }
 
 pub(super) fn today() -> String {
     lines(commands()).iter().map(|line| serde_json::to_string(line).expect("text") + "\n").collect()
-}
-
-fn released() -> Vec<Line> {
-    let text = std::fs::read_to_string(folder().join(FILE)).expect("the released command line");
-    text.lines().map(|line| serde_json::from_str(line).expect("a line")).collect()
 }
 
 /// Today's name of a command that may have another by now, under which the former one is an alias.
@@ -203,14 +198,16 @@ fn lost(was: &[Line], is: &[Line]) -> Vec<String> {
 
 #[test]
 fn every_command_and_flag_is_there_and_means_the_same() {
-    let was = released();
-    assert!(was.len() > 300, "the released command line is whole: {}", was.len());
-    let mut lost = lost(&was, &lines(commands()));
-    for corrected in CORRECTED {
-        let place = lost.iter().position(|one| one == corrected).expect("corrected");
-        lost.remove(place);
+    for release in Release::all() {
+        let was: Vec<Line> = release.lines(FILE);
+        assert!(was.len() > 300, "the released command line is whole: {}", was.len());
+        let mut lost = lost(&was, &lines(commands()));
+        for corrected in CORRECTED.iter().filter(|_| release.is_first()) {
+            let place = lost.iter().position(|one| one == corrected).expect("corrected");
+            lost.remove(place);
+        }
+        release.assert_kept("command line", &lost);
     }
-    assert_kept("command line", &lost);
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! The keys of a node's configuration: what a node runs with, by what is written.
 
-use super::{assert_kept, folder};
+use super::Release;
 use node::config::{KEYS, Layer, Settings, from_environment, from_text, resolve};
 use serde::{Deserialize, Serialize};
 
@@ -26,7 +26,47 @@ const WRITTEN: &[&[(&str, &str)]] = &[
     &[("log_format", "json")],
     &[("log_format", "human")],
     &[("otlp", "http://127.0.0.1:4317")],
+    &[("state_bytes_max", "2097152")],
+    &[("events_age_max_s", "30d")],
+    &[("threads", "2")],
+    &[("health", "10.0.0.1:7401")],
+    &[("tls", "off")],
+    &[("tls", "both"), CERTIFICATE, KEY],
+    &[("tls", "required"), CERTIFICATE, KEY],
+    &[CERTIFICATE, KEY],
+    &[KEY, CERTIFICATE],
+    &[("tls_ca", "ca.crt")],
+    &[("tokens", "off")],
+    &[("tokens", "both"), TOKEN_KEYS],
+    &[("tokens", "required"), TOKEN_KEYS, CERTIFICATE, KEY],
+    &[TOKEN_KEYS, CERTIFICATE, KEY],
+    &[("proxies", "10.0.0.0/8,192.0.2.1")],
+    &[("limits", "address_calls=1,address_streams=2,address_connections=3,address_new_tokens=4")],
+    &[("limits", "client_calls=5,client_streams=6,account_calls=7,account_streams=8,request_bytes=9")],
+    &[("web", "10.0.0.1:7480")],
+    &[("web_url", "https://desk.example.com")],
+    &[("web_public", "10.0.0.1:7481")],
+    &[("web_public_url", "https://chat.example.com:8443")],
+    &[("web_tls_cert", "web.crt"), ("web_tls_key", "web.key")],
+    &[("web_tls_key", "web.key"), ("web_tls_cert", "web.crt")],
+    &[("web_limits", "account_calls=1,user_calls=2,app_calls=3,address_calls=4")],
+    &[("web_limits", "account_streams=5,client_streams=6,address_streams=7,address_connections=8")],
+    &[("token_signing_key", "tier.key")],
+    &[ISSUER, CLIENT],
+    &[CLIENT, ISSUER],
+    &[("oidc_client_secret_file", "client.secret"), ISSUER, CLIENT],
+    &[("web_proxies", "10.0.0.0/8,2001:db8::/32")],
+    &[("webhook_networks", "10.1.0.0/16,192.0.2.1")],
+    &[("store", "/var/lib/centralita/other.sqlite")],
+    &[("store", "postgres://centralita:secret@db.example.com:5433/messages")],
+    &[("store", "postgresql://centralita@db.example.com/messages?sslmode=require")],
+    &[("store_key_file", "/run/centralita/messages.key")],
 ];
+const CERTIFICATE: (&str, &str) = ("tls_cert", "node.crt");
+const KEY: (&str, &str) = ("tls_key", "node.key");
+const TOKEN_KEYS: (&str, &str) = ("token_keys", "keys.json,https://id.example.com/keys");
+const ISSUER: (&str, &str) = ("oidc_issuer", "https://id.example.com");
+const CLIENT: (&str, &str) = ("oidc_client_id", "desk");
 
 /// A key, what is written, and what a node makes of it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -39,6 +79,7 @@ struct Line {
 
 /// What a node runs with, as far as this key says it.
 fn means(key: &str, settings: &Settings) -> String {
+    let Settings { security, tier, .. } = settings;
     match key {
         "data" => settings.data.display().to_string(),
         "listen" => settings.listen.clone(),
@@ -56,8 +97,53 @@ fn means(key: &str, settings: &Settings) -> String {
         "log" => settings.log.clone(),
         "log_format" => format!("{:?}", settings.log_format),
         "otlp" => format!("{:?}", settings.otlp),
+        "state_bytes_max" => format!("{:?}", settings.state_bytes_max),
+        "threads" => format!("{:?}", settings.threads),
+        "health" => format!("{:?}", settings.health),
+        "tls" => format!("{:?}", security.tls()),
+        "tls_cert" => format!("{:?}, TLS {:?}", security.tls_cert, security.tls()),
+        "tls_key" => format!("{:?}", security.tls_key),
+        "tls_ca" => format!("{:?}", security.tls_ca),
+        "tokens" => format!("{:?}", security.tokens()),
+        "token_keys" => format!("{:?}, tokens {:?}", security.token_keys, security.tokens()),
+        "proxies" => format!("{:?}", security.proxies),
+        // Its numbers are private; an unknown name is refused.
+        "limits" => security.limits.is_some().to_string(),
+        "web" => format!("{:?}, listens at {}", tier.web, tier.listen()),
+        "web_url" => format!("{:?}", tier.web_url.as_ref().map(ToString::to_string)),
+        "web_public" => format!("{:?}", tier.web_public),
+        "web_public_url" => format!("{:?}", tier.web_public_url.as_ref().map(ToString::to_string)),
+        "web_tls_cert" => format!("{:?}", tier.web_tls_cert),
+        "web_tls_key" => format!("{:?}", tier.web_tls_key),
+        "web_limits" => web_limits(tier.web_limits.unwrap_or_default()),
+        "token_signing_key" => format!("{:?}", tier.token_signing_key),
+        "oidc_issuer" => format!("{:?}", tier.oidc_issuer),
+        "oidc_client_id" => format!("{:?}", tier.oidc_client_id),
+        "oidc_client_secret_file" => format!("{:?}", tier.oidc_client_secret_file),
+        "web_proxies" => format!("{:?}", tier.web_proxies),
+        "webhook_networks" => format!("{:?}", tier.webhook_networks),
+        "store" => match tier.store(&settings.data) {
+            messages::Location::File(path) => path.display().to_string(),
+            _ => "PostgreSQL".to_owned(),
+        },
+        "store_key_file" => tier.key_file(&settings.data).display().to_string(),
         later => panic!("{later}: say here what it means, and above what can be written"),
     }
+}
+
+/// The released limits alone, so that a new one changes no line.
+fn web_limits(limits: web::Limits) -> String {
+    let named = [
+        ("account_calls", limits.account_calls),
+        ("user_calls", limits.user_calls),
+        ("app_calls", limits.app_calls),
+        ("address_calls", limits.address_calls),
+        ("account_streams", limits.account_streams),
+        ("client_streams", limits.client_streams),
+        ("address_streams", limits.address_streams),
+        ("address_connections", limits.address_connections),
+    ];
+    named.map(|(name, number)| format!("{name}={number}")).join(",")
 }
 
 fn resolved(layer: Result<Layer, node::config::ConfigError>) -> Result<Settings, String> {
@@ -107,22 +193,19 @@ fn lost(was: &[Line], settle: impl Fn(&[(String, String)]) -> Result<Settings, S
     was.iter().filter_map(differs).collect()
 }
 
-fn released() -> Vec<Line> {
-    let text = std::fs::read_to_string(folder().join(FILE)).expect("the released keys");
-    text.lines().map(|line| serde_json::from_str(line).expect("a line")).collect()
-}
-
 #[test]
 fn every_key_is_there_and_means_the_same() {
-    let was = released();
-    assert!(was.len() > 30, "the released keys are whole: {}", was.len());
-    assert_kept("variables", &lost(&was, by_environment));
-    assert_kept("keys in files", &lost(&was, by_file));
+    for release in Release::all() {
+        let was: Vec<Line> = release.lines(FILE);
+        assert!(was.len() > 30, "the released keys are whole: {}", was.len());
+        release.assert_kept("variables", &lost(&was, by_environment));
+        release.assert_kept("keys in files", &lost(&was, by_file));
+    }
 }
 
 #[test]
 fn a_changed_configuration_is_noticed() {
-    let was = released();
+    let was: Vec<Line> = Release::first().lines(FILE);
     let other_default = |written: &[(String, String)]| {
         let mut settings = by_environment(written)?;
         if written.is_empty() {

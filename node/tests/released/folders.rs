@@ -2,12 +2,9 @@
 //!
 //! `RELEASE/` has a folder for each kind: `young` was never snapshotted, `grown` has snapshots and the log after
 //! them. Each holds a node's `data`, a `backup`, and what the release itself said of them (`expected.json`), every file
-//! compressed. What was written once stays as it is. They are made by
-//!
-//! ```sh
-//! RELEASED=path/of/centralita RELEASE=2d9a98c cargo test -p centralita-node --test all released::folders::make -- --ignored
-//! ```
+//! compressed. What was written once stays as it is. The script `record` makes them, by the test `make`.
 
+use super::{Release, folders_in};
 use crate::harness;
 
 use flate2::Compression;
@@ -117,13 +114,15 @@ fn sequence(event: &Value) -> u64 {
 }
 
 /// The hash of a shard after an index, by an exported log: every hash in the file is compared on the way.
-fn hash_at(file: &Path, index: u64) -> String {
+fn hash_at(release: &Release, file: &Path, index: u64) -> String {
     let bytes: &'static [u8] = fs::read(file).expect("the file").leak();
     let mut player = Player::open(bytes).expect("a log");
     while player.index() != Some(index) {
         assert!(player.step(&mut |_| {}).expect("a state like the node's"), "it ends before {index}");
     }
-    format!("{:016x}", routing::released::state_hash(player.shard()))
+    let hash =
+        if release.is_first() { routing::released::state_hash(player.shard()) } else { player.state_hash() };
+    format!("{hash:016x}")
 }
 
 /// An agent at work: customers call, and are answered, declined, or leave, again and again.
@@ -329,8 +328,8 @@ async fn waiting(client: &Client, tenants: &[Tenant]) {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "writes the folders of a release, by its binary"]
 async fn make() {
-    let [binary, release] = ["RELEASED", "RELEASE"].map(|name| std::env::var(name).expect(name));
-    let (binary, folder) = (PathBuf::from(binary), super::folder().join(release));
+    let binary = PathBuf::from(std::env::var("RELEASED").expect("RELEASED names the binary"));
+    let folder = Release::being_recorded().folder();
     // What was written once stays as it is.
     if !folder.join("young").exists() {
         young(&binary, &folder.join("young")).await;
@@ -390,7 +389,7 @@ fn has_all(node: &Node, expected: &Value) {
 }
 
 /// All that a folder holds is there: states to the bit, lists, and events as they were told.
-fn is_whole(node: &Node, expected: &Value, place: &Path) {
+fn is_whole(release: &Release, node: &Node, expected: &Value, place: &Path) {
     let binary = Path::new(BINARY);
     has_all(node, expected);
     for shard in expected["shards"].as_array().expect("shards") {
@@ -398,7 +397,7 @@ fn is_whole(node: &Node, expected: &Value, place: &Path) {
         let file = place.join(format!("shard-{number}.log"));
         export(binary, node, number, &file);
         let index = shard["index"].as_u64().expect("an index");
-        assert_eq!(hash_at(&file, index), shard["state_hash"], "shard {number}");
+        assert_eq!(hash_at(release, &file, index), shard["state_hash"], "shard {number}");
     }
     for of in expected["events"].as_array().expect("domains") {
         let (first, last) = (of["first"].as_u64().expect("a number"), of["last"].as_u64().expect("a number"));
@@ -415,15 +414,14 @@ fn is_whole(node: &Node, expected: &Value, place: &Path) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn folders_and_backups_of_each_release_are_whole_and_work_on() {
-    let within = |folder: &Path| {
-        fs::read_dir(folder)
-            .expect("a folder")
-            .map(|entry| entry.expect("an entry").path())
-            .filter(|path| path.is_dir())
-            .collect::<Vec<_>>()
-    };
-    let folders: Vec<PathBuf> = within(&super::folder()).iter().flat_map(|release| within(release)).collect();
-    assert!(!folders.is_empty());
+    for release in Release::all() {
+        are_whole_and_work_on(&release).await;
+    }
+}
+
+async fn are_whole_and_work_on(release: &Release) {
+    let folders = folders_in(&release.folder());
+    assert!(!folders.is_empty(), "release {} has no folders", release.name);
     for folder in folders {
         println!("{}", folder.display());
         let place = TempDir::new().expect("a folder");
@@ -433,7 +431,7 @@ async fn folders_and_backups_of_each_release_are_whole_and_work_on() {
         let expected: Value = serde_json::from_slice(&expected).expect("JSON");
 
         let node = Start::new(&data).arg("--advertise").arg(ADVERTISED).serve();
-        is_whole(&node, &expected, place.path());
+        is_whole(release, &node, &expected, place.path());
         let ended = works_on(&Client::of(&node), &expected).await;
         node.assert_no_errors();
         let (status, start) = node.stop();
