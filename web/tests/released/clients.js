@@ -1,0 +1,54 @@
+// The other ends of the tier, as they were written against a release.
+
+import { createHmac } from "node:crypto";
+import { once } from "node:events";
+import { createServer } from "node:http";
+import { text } from "node:stream/consumers";
+import WebSocket from "ws";
+import { defer, listen, until } from "../harness/processes.js";
+
+/** The identity that a company's server signs for a chat. */
+export function identity({ public_key, secret }, claims) {
+  const encode = (json) => Buffer.from(JSON.stringify(json)).toString("base64url");
+  const payload = { aud: public_key, exp: Math.floor(Date.now() / 1000) + 1800, ...claims };
+  const signed = `${encode({ alg: "HS256", typ: "JWT" })}.${encode(payload)}`;
+  return `${signed}.${createHmac("sha256", secret).update(signed).digest("base64url")}`;
+}
+
+/** An app's server. It answers with `status`, and keeps the webhooks that it has accepted. */
+export async function receiver(status = 200) {
+  const hook = { status, attempts: 0, accepted: [] };
+  const server = createServer(async (request, response) => {
+    const body = await text(request);
+    hook.attempts++;
+    if (hook.status === 200) hook.accepted.push({ method: request.method, headers: request.headers, body });
+    response.writeHead(hook.status).end();
+  });
+  return Object.assign(hook, { url: `http://127.0.0.1:${await listen(server)}/hook` });
+}
+
+/** A socket that does not reconnect. `next` takes the first message of a type that fits, and drops the older ones of that type. */
+export async function line(url, headers = {}) {
+  const socket = new WebSocket(url.replace("http", "ws"), { headers: { origin: new URL(url).origin, ...headers } });
+  const heard = [];
+  socket.on("message", (data) => heard.push(JSON.parse(data))).on("error", () => {});
+  defer(() => socket.terminate());
+  await once(socket, "open");
+  return {
+    send: (message) => socket.send(JSON.stringify(message)),
+    close: () => socket.terminate(),
+    async next(type, fits = () => true) {
+      const isWanted = (message) => message.type === type && fits(message);
+      await until(() => heard.some(isWanted)).catch(() => {
+        throw new Error(`no ${type} with ${fits} among ${JSON.stringify(heard)}`);
+      });
+      const wanted = heard.find(isWanted);
+      const stale = heard.slice(0, heard.indexOf(wanted) + 1).filter((message) => message.type === type);
+      for (const message of stale) heard.splice(heard.indexOf(message), 1);
+      return wanted;
+    },
+  };
+}
+
+/** The first data of a page. */
+export const pageData = (html) => JSON.parse(html.match(/id="data">(.*?)<\/script>/s)[1]);

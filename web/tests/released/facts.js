@@ -1,0 +1,47 @@
+// An interface as a list of facts, one a line. A later build may add facts and must keep every one.
+
+/** Fields whose values are names that programs compare. */
+const NAMES = /\.(type|status|reason|stage|author|kind|event|ending|origin|role|channel|outcome|action|media_type)$/;
+/** The values of settings, which show that the fields of the request were understood. */
+const SETTINGS = /\.settings\./;
+/** A list's preview is the last text at that moment. */
+const PASSING = /\.preview$/;
+/** The cluster's ids, which it may number otherwise. */
+const ID = /^[a-z]+(_\d+)+$/;
+
+export class Facts {
+  lines = new Set();
+  #sent = new Set();
+
+  add(fact) {
+    this.lines.add(fact);
+  }
+
+  /** The texts of a request. One that comes back in an answer is a fact with its value. */
+  sent(value) {
+    if (typeof value === "string" && value) this.#sent.add(value);
+    else if (value && typeof value === "object") for (const one of Object.values(value)) this.sent(one);
+  }
+
+  /** Every field of a JSON value, with its type unless it is null. */
+  shape(label, value, path = "") {
+    const place = `${label} ${path || "."}`;
+    if (value === null) return this.add(place);
+    this.add(`${place}: ${Array.isArray(value) ? "array" : typeof value}`);
+    if (Array.isArray(value)) for (const one of value) this.shape(label, one, `${path}[]`);
+    else if (typeof value === "object")
+      for (const [name, one] of Object.entries(value)) this.shape(label, one, `${path}.${ID.test(name) ? "ID" : name}`);
+    else if (this.#isSteady(path, value)) this.add(`${place} = ${JSON.stringify(value)}`);
+  }
+
+  #isSteady(path, value) {
+    if (ID.test(value)) return false;
+    return NAMES.test(path) || SETTINGS.test(path) || (this.#sent.has(value) && !PASSING.test(path));
+  }
+
+  /** The released facts that are not among these. A field that was null may have any type. */
+  lack(released) {
+    const places = new Set([...this.lines].map((fact) => fact.replace(/: [a-z]+$/, "")));
+    return released.filter((fact) => !this.lines.has(fact) && !places.has(fact));
+  }
+}

@@ -1,0 +1,90 @@
+// The lists of a release's facts. Each function runs the product and notes today's; `isWhole` ends a wait for late ones.
+
+import assert from "node:assert/strict";
+import { join } from "node:path";
+import { needsBrowser } from "../harness/browser.js";
+import { company, post, setUp } from "../harness/company.js";
+import { folder, freeAddress, python, serve, start, succeed, until } from "../harness/processes.js";
+import { tour } from "./tour.js";
+import { widget } from "./widget.js";
+
+const DESCRIBE_APPS = `
+import grpc
+from google.protobuf.descriptor_pb2 import FieldDescriptorProto as Field, FileDescriptorProto
+file = FileDescriptorProto.FromString(grpc.protos("centralita/apps/v1/apps.proto").DESCRIPTOR.serialized_pb)
+for service in file.service:
+    for one in service.method:
+        takes, gives = "stream " * one.client_streaming, "stream " * one.server_streaming
+        print(f"rpc {file.package}.{service.name}/{one.name}({takes}{one.input_type}) returns ({gives}{one.output_type})")
+def describe(scope, messages):
+    for message in messages:
+        for one in message.field:
+            kind = one.type_name or Field.Type.Name(one.type)
+            oneof = message.oneof_decl[one.oneof_index].name if one.HasField("oneof_index") else "none"
+            print(f"field {scope}.{message.name}.{one.name} = {one.number} ({Field.Label.Name(one.label)} {kind}, oneof {oneof})")
+        describe(f"{scope}.{message.name}", message.nested_type)
+describe(file.package, file.message_type)
+print("end")`;
+
+/** Labels whose values dashboards and alerts name. */
+const NAMED_VALUES = ["lane", "kind", "author", "outcome", "channel"];
+
+/** The gRPC API for apps, from this checkout's .proto file. */
+async function apps(facts) {
+  const script = python(DESCRIBE_APPS, []);
+  await script.printed(/^end$/m);
+  for (const line of script.output.match(/^(rpc|field) .*/gm)) facts.add(line);
+}
+
+function noteMetrics(text, facts) {
+  for (const [, name, type] of text.matchAll(/^# TYPE (\S+) (\S+)/gm)) facts.add(`${name} is a ${type}`);
+  for (const [, name, labels] of text.matchAll(/^(\w+)\{(.*)\} /gm))
+    for (const [, label, value] of labels.matchAll(/(\w+)="(.*?)"/g)) {
+      facts.add(`${name} has the label ${label}`);
+      if (NAMED_VALUES.includes(label)) facts.add(`${name} has ${label}="${value}"`);
+    }
+}
+
+/** Two nodes with certificates, one with the tier; a conversation has ended, and another waits. */
+async function metrics(facts, isWhole) {
+  const [dir, address, health] = [folder(), await freeAddress(), await freeAddress()];
+  await succeed("certs", "ca", "--dir", dir);
+  await succeed("certs", "node", "--dir", dir, "--host", "127.0.0.1");
+  const files = { "--tls-ca": "ca.crt", "--tls-cert": "node.crt", "--tls-key": "node.key" };
+  const tls = ["--tls", "both", ...Object.entries(files).flatMap(([flag, name]) => [flag, join(dir, name)])];
+  const server = await serve({ address, args: ["--health", health, ...tls] });
+  const firm = await company(await setUp(server.web, await server.link()));
+  const policy = { target: { within_ms: 20_000, percent: 80 } };
+  await firm.admin.call("Admin/ChangeQueue", { queue: firm.support, settings: {}, policy, mask: ["policy"] });
+  const desk = await (await firm.agent("Ana")).desk();
+  const app = await firm.app({}, firm.offered);
+  const thread = await app.begin("Carla", "Hello");
+  const { id, routing } = await until(() => desk.threads[0]?.messages.length && desk.work[0]);
+  await desk.say(id, "Good morning");
+  await until(() => desk.threads[0].messages.some(({ author }) => author === "agent"));
+  await app.call("Close", { thread });
+  await until(() => desk.work[0].stage === "wrapping");
+  await desk.command("Complete", { conversation: routing, disposition: "Solved" });
+  await assert.rejects(desk.command("Accept", { offer: "" }));
+  await assert.rejects(post(`${server.web}/apps/v1/Start`));
+  await (await firm.app({}, { to_queue: { ...firm.offered.to_queue, queues: [firm.billing] } })).begin("Otto", "Hello");
+  await start(["serve", "--data", folder(), "--listen", await freeAddress(), "--join", address, ...tls]);
+
+  for (const path of ["/livez", "/readyz"]) {
+    await until(async () => (await fetch(`http://${health}${path}`)).ok);
+    facts.add(`GET ${path} 200`);
+  }
+  const scraped = async () => {
+    noteMetrics(await (await fetch(`http://${health}/metrics`)).text(), facts);
+    return isWhole();
+  };
+  // The comparison names the facts that never came.
+  await until(scraped).catch(() => {});
+}
+
+export const LISTS = {
+  routes: { note: async (facts) => tour(await serve({ args: ["--webhook-networks", "127.0.0.1"] }), facts) },
+  apps: { note: apps },
+  metrics: { note: metrics },
+  widget: { note: async (facts) => widget(await serve(), facts), needs: needsBrowser },
+};

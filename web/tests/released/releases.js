@@ -1,0 +1,16 @@
+// The recorded releases: a folder here for each, named after its commit.
+
+import assert from "node:assert/strict";
+import { readdirSync } from "node:fs";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+
+const HERE = fileURLToPath(new URL(".", import.meta.url));
+
+export const fileOf = (release, ...name) => join(HERE, release, ...name);
+
+export function releases() {
+  const folders = readdirSync(HERE, { withFileTypes: true }).filter((entry) => entry.isDirectory());
+  assert.ok(folders.length > 0, "no release is recorded");
+  return folders.map(({ name }) => name);
+}

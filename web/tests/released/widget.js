@@ -1,0 +1,112 @@
+// The widget on a company's site: the effect of each attribute, option and call.
+
+import { editor, newPage, see, write } from "../harness/browser.js";
+import { company, setUp } from "../harness/company.js";
+import { until } from "../harness/processes.js";
+import { identity } from "./clients.js";
+
+const FORM = [{ name: "topic", label: "Topic", options: ["Sales"], required: true }];
+const attributes = (values) =>
+  Object.entries(values)
+    .map(([name, value]) => `data-${name}='${typeof value === "string" ? value : JSON.stringify(value)}'`)
+    .join(" ");
+const style = (element, property) => element.evaluate((one, name) => getComputedStyle(one)[name], property);
+
+/** The names of the texts, each of which is an option. */
+const textNames = (frame) =>
+  frame.locator("html").evaluate(async () => {
+    const { widget } = await import(document.querySelector("link[href$='/texts/en.js']").href);
+    return Object.keys(widget);
+  });
+
+async function looks(chat, facts) {
+  const given = {
+    color: "#112233",
+    "text-color": "#ffeedd",
+    font: "monospace",
+    icon: "?",
+    theme: "dark",
+    position: "left",
+    direction: "rtl",
+    language: "es",
+    title: "Hilfe",
+    form: FORM,
+    "label-topic": "Thema",
+    options: { greeting: "Guten Tag", choice_Sales: "Verkauf" },
+  };
+  const frame = await chat.visit(attributes(given));
+  await editor(frame).waitFor();
+  const [button, root] = [frame.host.getByRole("button").first(), frame.locator("html")];
+  const effects = {
+    color: await style(button, "backgroundColor"),
+    "text-color": await style(button, "color"),
+    font: await style(root, "fontFamily"),
+    icon: await button.innerText(),
+    theme: await style(root, "colorScheme"),
+    position: (await button.boundingBox()).x < 100 ? "at the left" : "elsewhere",
+    direction: await style(root, "direction"),
+    language: await root.getAttribute("lang"),
+    title: await frame.getByRole("heading").first().innerText(),
+    form: `${await frame.locator("select[required]").count()} required choice`,
+    "label-topic": `${await frame.getByText("Thema").count()} label`,
+    options: `${await frame.getByText("Guten Tag").count()} greeting, ${await frame.getByText("Verkauf").count()} choice`,
+  };
+  for (const [name, effect] of Object.entries(effects)) facts.add(`${attributes({ [name]: given[name] })}: ${effect}`);
+}
+
+/** A step that is not seen in time fails the test by itself. */
+async function calls(firm, chat, facts) {
+  const named = (name) => until(async () => (await firm.live()).find((row) => row.name === name));
+  const token = (name) => identity(chat, { sub: name, name });
+  const desk = await (await firm.agent("Ana")).desk();
+  const hasData = (plan) => until(() => desk.threads.some(({ details }) => details?.data?.plan === plan));
+
+  const frame = await chat.visit(attributes({ identity: token("Carla"), data: { plan: "gold" } }));
+  const { host } = frame;
+  const call = (name, argument) =>
+    host.evaluate(([key, name, argument]) => window.Centralita[key][name](argument), [chat.public_key, name, argument]);
+  for (const name of await textNames(frame)) facts.add(`the text ${name} is an option`);
+  await write(frame, "From Carla");
+  await named("Carla");
+  facts.add("data-identity names the customer");
+  await hasData("gold");
+  facts.add("data-data reaches the agent");
+  await call("setData", { plan: "silver" });
+  await hasData("silver");
+  facts.add("setData(object) reaches the agent");
+  await call("close");
+  await host.locator("iframe").waitFor({ state: "hidden" });
+  facts.add("close() hides the chat");
+  await call("open");
+  await see(frame, "From Carla");
+  facts.add("open() shows the chat");
+  await call("signOut");
+  await frame.getByText("From Carla").waitFor({ state: "detached" });
+  await editor(frame).waitFor();
+  facts.add("signOut() hides the customer's thread");
+  await call("identify", token("Carla"));
+  await see(frame, "From Carla");
+  facts.add("identify(token) shows the customer's thread");
+  for (const { name } of await host.context().cookies(chat.shop.url))
+    facts.add(`the site has the cookie ${name.replace(chat.public_key, "KEY")}`);
+
+  const query = new URLSearchParams({ title: "Hilfe", options: JSON.stringify({ greeting: "Guten Tag" }) });
+  chat.shop.html = `<iframe title="Chat" width="380" height="600" src="${chat.url}?${query}#identity=${token("Carla")}"></iframe>`;
+  const page = await newPage();
+  await page.goto(chat.shop.url);
+  for (const [part, text] of Object.entries({
+    "?title": "Hilfe",
+    "?options": "Guten Tag",
+    "#identity": "From Carla",
+  })) {
+    await see(page.frameLocator("iframe"), text);
+    facts.add(`an iframe takes ${part}`);
+  }
+}
+
+export async function widget(server, facts) {
+  const firm = await company(await setUp(server.web, await server.link()));
+  const chat = await firm.chat();
+  await looks(chat, facts);
+  await calls(firm, chat, facts);
+}
