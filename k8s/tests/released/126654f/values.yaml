@@ -1,0 +1,126 @@
+image:
+  repository: centralita
+  # Default: the chart's appVersion. May end in @sha256:DIGEST.
+  tag: ""
+  pullPolicy: IfNotPresent
+  pullSecrets: []
+
+# The cluster's name, as in certificates and tokens. Fixed at founding.
+cluster: centralita
+# "off", both or required. An open cluster is closed in two rollouts: both, then required.
+tls: required
+tokens: required
+
+# Names of existing Secrets, with their keys. `k8s/secrets` makes the first six.
+secrets:
+  nodeTls: centralita-node-tls # tls.crt, tls.key, ca.crt
+  webTls: centralita-web-tls # tls.crt, tls.key, ca.crt
+  tokenKeys: centralita-token-keys # keys.json
+  webKeys: centralita-web-keys # tier.key, messages.key
+  backupToken: centralita-backup-token # token
+  monitorToken: centralita-monitor-token # token
+  store: centralita-store # url: postgres://...
+  # Optional: a public certificate for browsers.
+  publicTls: "" # tls.crt, tls.key
+  # Needed with web.oidc.
+  oidc: centralita-oidc # client-secret
+
+# Optional: https addresses of further token keys (JWKS).
+tokenKeyUrls: []
+
+certManager:
+  # Issue secrets.nodeTls and secrets.webTls by cert-manager.
+  enabled: false
+  # An issuer that fills ca.crt and allows URI names. Default: a private authority in the namespace.
+  issuerRef: {}
+
+nodes:
+  # Drain a node before you lower this.
+  replicas: 3
+  # Disable after founding: empty volumes can then never found a second cluster.
+  bootstrap: true
+  # DoNotSchedule in production: two nodes on one machine are lost together.
+  spread: ScheduleAnyway
+  # Fixed at installation. 8 GiB of events, the log, and snapshots.
+  storage: {size: 20Gi, className: ""}
+  resources:
+    requests: {cpu: "1", memory: 2Gi}
+    limits: {memory: 8Gi}
+  # Further variables, such as {name: CENTRALITA_SHARDS, value: "16"}.
+  env: []
+  # Optional: annotations, labels, nodeSelector, tolerations, affinity, priorityClassName, serviceAccountName.
+  pod: {}
+
+web:
+  # Needs both addresses, and PostgreSQL in secrets.store.
+  enabled: false
+  # The staff's address, such as https://desk.example.com.
+  url: ""
+  # The customers' address, such as https://chat.example.com.
+  publicUrl: ""
+  # Networks of the proxies whose X-Forwarded-For is trusted.
+  proxies: []
+  # Optional single sign-on: issuer and clientId.
+  oidc: {}
+  # Optional: a Secret whose ca.crt verifies PostgreSQL, in addition to the public authorities.
+  authoritySecret: ""
+  replicas: 2
+  spread: ScheduleAnyway
+  staffService: {type: ClusterIP, annotations: {}}
+  publicService: {type: ClusterIP, annotations: {}}
+  resources:
+    requests: {cpu: 500m, memory: 256Mi}
+    limits: {memory: 2Gi}
+  env: []
+  pod: {}
+
+backup:
+  enabled: true
+  # In UTC. Each run is a full copy.
+  schedule: "17 * * * *"
+  # The volume must hold one more than this.
+  keep: 24
+  deadlineSeconds: 3000
+  storage: {size: 50Gi, className: ""}
+  # Optional: a claim of your own instead.
+  existingClaim: ""
+  # The check of a backup holds the cluster's whole state in memory.
+  resources:
+    requests: {cpu: 200m, memory: 512Mi}
+    limits: {memory: 8Gi}
+  env: []
+  pod: {}
+
+restore:
+  # For `helm template --show-only templates/restore.yaml`: a backup's folder, or latest.
+  from: ""
+
+# The peers that may reach each port, as in a NetworkPolicy. An empty list admits none.
+networkPolicy:
+  enabled: true
+  # 7400, in addition to nodes, web tier and backups.
+  callers:
+    - podSelector:
+        matchLabels: {centralita-client: "true"}
+  # 7480
+  staff:
+    - namespaceSelector:
+        matchLabels: {centralita-staff: "true"}
+  # 7481
+  customers:
+    - namespaceSelector: {}
+    - ipBlock: {cidr: 0.0.0.0/0}
+    - ipBlock: {cidr: "::/0"}
+  # 7401
+  monitors:
+    - namespaceSelector:
+        matchLabels: {kubernetes.io/metadata.name: monitoring}
+
+# Needs the Prometheus Operator.
+monitoring:
+  enabled: false
+  interval: 15s
+  # Labels by which your Prometheus selects monitors and rules.
+  labels: {}
+  # Optional: --set-file monitoring.rules=monitoring/alerts.yaml
+  rules: ""
