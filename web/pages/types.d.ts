@@ -206,6 +206,8 @@ interface Field {
     | "textarea"
     | "rows";
   hint?: string;
+  /** A line below the field, for values that are valid but may be a slip. */
+  remark?: (values: Json) => string;
   required?: boolean;
   min?: number;
   max?: number;

@@ -2,7 +2,7 @@
 
 import { h } from "../lib/dom.js";
 import { field } from "../lib/form.js";
-import { dateTime, language, t } from "../lib/text.js";
+import { dateTime, language, span, t } from "../lib/text.js";
 import { call } from "../shell/session.js";
 import { collection, listAll } from "./collection.js";
 
@@ -57,7 +57,18 @@ const toSchedule = ({ zone, week, dates }) => ({
   })),
 });
 
-const TIMES = [field("from", { type: "time" }), field("until", { type: "time" })];
+/** An opening past midnight may be a slip: 05:00 for 17:00. @param {Json} row */
+function remarkOnNextDay(row) {
+  if (!row.from || !row.until) return "";
+  const { from_s, to_s } = toOpening(row);
+  if (to_s <= DAY_S) return "";
+  const overnight = t("next_day", { length: span((to_s - from_s) * 1000, true) });
+  const afternoon = { from_s, to_s: to_s - DAY_S / 2 };
+  const mayBeSlip = afternoon.to_s > from_s && afternoon.to_s < DAY_S;
+  return mayBeSlip ? `${overnight} ${t("did_you_mean", { time: toTimes(afternoon).until })}` : overnight;
+}
+
+const TIMES = [field("from", { type: "time" }), field("until", { type: "time", remark: remarkOnNextDay })];
 const USUAL = {
   zone: Intl.DateTimeFormat().resolvedOptions().timeZone,
   week: [{ days: DAYS.slice(0, 5).map(([day]) => day), from: "09:00", until: "17:00" }],

@@ -2,6 +2,7 @@
 
 import { focus, h, patch } from "./dom.js";
 import { parseDuration, writeDuration } from "./duration.js";
+import { emailInput } from "./email.js";
 import { t } from "./text.js";
 import { button, iconButton } from "./ui.js";
 
@@ -21,6 +22,13 @@ function labelled({ label, hint, required, type }, input, read) {
   return { element: h("fieldset", { class: `field is-${type ?? "text"}`, role: "none" }, parts), read };
 }
 
+/** Blanks alone do not fill a required field. @param {HTMLInputElement | HTMLTextAreaElement} input */
+function clearBlanks(input) {
+  input.addEventListener("change", () => {
+    if (!input.value.trim()) input.value = "";
+  });
+}
+
 /** @param {Field} field @param {Child[]} children */
 const group = ({ label, hint, type }, ...children) =>
   h("fieldset", `field is-${type}`, h("legend", {}, label), hint && h("small", {}, hint), children);
@@ -29,7 +37,9 @@ const group = ({ label, hint, type }, ...children) =>
 const CONTROLS = {
   text(field, value) {
     const { type = "text", min, max, autocomplete = "off" } = field;
-    const input = h("input", { type, min, max, autocomplete, value });
+    const attributes = { type, min, max, autocomplete, value };
+    const input = type === "email" ? emailInput(attributes, t("bad_email")) : h("input", attributes);
+    if (input.type === "text") clearBlanks(input);
     const number = () => (input.value === "" ? null : input.valueAsNumber);
     return labelled(
       field,
@@ -48,6 +58,7 @@ const CONTROLS = {
   },
   textarea(field, value) {
     const input = h("textarea", { rows: 3, value });
+    clearBlanks(input);
     return labelled(field, input, () => input.value.trim());
   },
   lines(field, value) {
@@ -135,10 +146,12 @@ const CONTROLS = {
 export function fields(list, values = {}) {
   const controls = list.map((field) => (CONTROLS[field.type ?? ""] ?? CONTROLS.text)(field, values[field.name]));
   const read = () => ({ ...values, ...Object.fromEntries(list.map(({ name }, at) => [name, controls[at].read()])) });
+  const remarks = list.map(({ remark }) => remark && h("p", { class: "remark", role: "status" }));
   function reveal() {
     const now = read();
-    for (const [at, { when }] of list.entries()) {
+    for (const [at, { when, remark }] of list.entries()) {
       for (const name of ["hidden", "disabled"]) controls[at].element.toggleAttribute(name, when?.(now) === false);
+      remarks[at]?.replaceChildren(remark?.(now) ?? "");
     }
   }
   reveal();
@@ -146,7 +159,7 @@ export function fields(list, values = {}) {
     element: h(
       "div",
       { class: "fields", onchange: reveal },
-      controls.map(({ element }) => element),
+      controls.map(({ element }, at) => [element, remarks[at]]),
     ),
     read,
     refresh() {
