@@ -9,7 +9,7 @@ import { button, empty, explain, iconButton, once } from "../lib/ui.js";
 import { avatar, presenceSelect } from "./labels.js";
 import { offers } from "./offers.js";
 import { claimDesk, command, desk, directory, line, navigate, on, QUIET, url } from "./session.js";
-import { maySound, play } from "./sounds.js";
+import { maySound, play, startAudioAtGestures } from "./sounds.js";
 
 const { role } = directory.user;
 
@@ -101,6 +101,7 @@ on(["desk"], () => {
   if (desk.work.some((one) => one.unread > (unread.get(one.id) ?? one.unread))) play("answer");
   unread = new Map(desk.work.map((one) => [one.id, one.unread]));
 });
+if (directory.agent) startAudioAtGestures();
 addEventListener("popstate", route);
 addEventListener("click", (event) => {
   const link = event.target instanceof Element && event.target.closest("a[href^='/']:not([download], [target])");

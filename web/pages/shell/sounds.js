@@ -1,4 +1,4 @@
-// A short tune for each event. Browsers allow sound after the first click or key.
+// A short tune for each event. Browsers allow sound after a click or key; Safari only if it starts within one.
 
 import { inBrowser } from "../lib/storage.js";
 
@@ -10,24 +10,39 @@ export const TUNES = {
   answer: [988],
 };
 const NOTE_S = 0.14;
+/** A tune that had to wait longer for the browser is dropped. */
+const LATE_MS = 2000;
 
 /** @type {AudioContext | undefined} */
 let audio;
 let last = { name: "", at: 0 };
 
-export const maySound = () => navigator.userActivation?.hasBeenActive ?? true;
+export const maySound = () => audio?.state === "running";
+
+function startAudio() {
+  audio ??= new AudioContext();
+  // Without an output device it stays suspended, and the button for sounds stays.
+  return audio.resume().catch(() => {});
+}
+
+/** Also after the first time: Safari suspends sound again, as for a phone call. */
+export function startAudioAtGestures() {
+  for (const gesture of ["click", "keydown"])
+    addEventListener(gesture, () => maySound() || startAudio(), { capture: true });
+}
 
 /** @returns {string[]} */
 export const enabledSounds = () => inBrowser.get("sounds") ?? Object.keys(TUNES);
 
 /** @param {keyof typeof TUNES} name */
-export function play(name) {
-  if (!maySound() || !enabledSounds().includes(name)) return;
+export async function play(name) {
+  if (!enabledSounds().includes(name)) return;
   // The list and the open conversation may both report one message.
   if (last.name === name && Date.now() - last.at < 500) return;
-  last = { name, at: Date.now() };
-  audio ??= new AudioContext();
-  audio.resume();
+  const asked = Date.now();
+  last = { name, at: asked };
+  if (!maySound()) await startAudio();
+  if (!audio || !maySound() || Date.now() - asked > LATE_MS) return;
   for (const [at, frequency] of TUNES[name].entries()) {
     const start = audio.currentTime + at * NOTE_S;
     const [tone, volume] = [new OscillatorNode(audio, { frequency }), new GainNode(audio, { gain: 0 })];
