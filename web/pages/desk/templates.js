@@ -1,8 +1,11 @@
 import { ask, pick } from "../lib/dialog.js";
 import { fold, t } from "../lib/text.js";
-import { call, directory } from "../shell/session.js";
+import { call } from "../shell/session.js";
 
 const BLANK = /\{\{([^{}]+)\}\}/g;
+
+/** Names of blanks and fields match without regard to case. @param {string} name */
+const keyOf = (name) => name.trim().normalize().toLowerCase();
 
 /**
  * Asks for a template and for its blanks. Empty if the agent cancels.
@@ -25,24 +28,25 @@ export async function chooseTemplate(one, details) {
   );
   if (!text) return "";
 
+  // The agent's name is the one that customers see; the user's own name is private.
   const certain = new Map([
-    ["agent", directory.user.name],
+    ["agent", one.agent_name],
     ["contact", one.name],
   ]);
-  const suggested = new Map(Object.entries({ ...details.data, ...details.form, contact: details.form.name }));
-  const blanks = [...new Set(Array.from(text.matchAll(BLANK), ([, name]) => name.trim()))].filter(
-    (name) => !certain.get(name),
-  );
+  const given = Object.entries({ ...details.data, ...details.form, contact: details.form.name });
+  const suggested = new Map(given.map(([name, value]) => [keyOf(name), value]));
+  const labels = new Map(Array.from(text.matchAll(BLANK), ([, name]) => [keyOf(name), name.trim()]));
+  const blanks = [...labels.keys()].filter((key) => !certain.get(key));
   const values =
     blanks.length === 0 ||
     (await ask(t("fill_blanks"), {
       text,
-      fields: blanks.map((label, at) => ({ name: String(at), label, required: true })),
-      values: blanks.map((name) => suggested.get(name)),
+      fields: blanks.map((key, at) => ({ name: String(at), label: labels.get(key) ?? key, required: true })),
+      values: blanks.map((key) => suggested.get(key)),
       verb: t("insert"),
       action() {},
     }));
   return values
-    ? text.replace(BLANK, (_, name) => certain.get(name.trim()) || values[blanks.indexOf(name.trim())])
+    ? text.replace(BLANK, (_, name) => certain.get(keyOf(name)) || values[blanks.indexOf(keyOf(name))])
     : "";
 }
