@@ -1,5 +1,4 @@
 import assert from "node:assert/strict";
-import { createHmac } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { describe, it } from "node:test";
 import {
@@ -15,15 +14,10 @@ import {
   submit,
   write,
 } from "./harness/browser.js";
+import { token } from "./harness/chat-token.js";
 import { company, meet } from "./harness/company.js";
 import { until } from "./harness/processes.js";
 import { sharedAccount } from "./harness/suite.js";
-
-function token({ secret, public_key }, claims, alg = "HS256") {
-  const parts = [{ alg }, { sub: "c-1", aud: public_key, exp: Date.now() / 1000 + 300, ...claims }];
-  const signed = parts.map((part) => Buffer.from(JSON.stringify(part)).toString("base64url")).join(".");
-  return `${signed}.${createHmac("sha256", secret).update(signed).digest("base64url")}`;
-}
 
 describe("the chat widget", needsBrowser, () => {
   const account = sharedAccount({ args: ["--web-proxies", "127.0.0.1"] });

@@ -1,6 +1,6 @@
-// Replies and notes. A refused text returns to its draft.
+// Replies and notes. Each conversation keeps its mode and a draft of each kind; only the agent switches to Reply.
 
-import { composer, restoreDraft } from "../lib/composer.js";
+import { composer, hasDraft, restoreDraft } from "../lib/composer.js";
 import { h } from "../lib/dom.js";
 import { Problem, sleep } from "../lib/net.js";
 import { outbox } from "../lib/outbox.js";
@@ -15,20 +15,35 @@ const FLUSH_MS = 10_000;
 /** @param {{conversation?: string, note?: boolean}} message */
 export const draftKey = ({ conversation, note }) => `${note ? "note" : "draft"}.${directory.user.id}.${conversation}`;
 
+/** @param {string | undefined} conversation */
+const modeKey = (conversation) => `mode.${directory.user.id}.${conversation}`;
+
+/** Without a stored mode, the draft of a note decides. @param {string} conversation */
+function isInNoteMode(conversation) {
+  const mode = inTab.get(modeKey(conversation));
+  return mode ? mode === "note" : hasDraft(draftKey({ conversation, note: true }));
+}
+
+/** @param {Outgoing} message @param {Problem} problem */
+const refusal = ({ note }, problem) => `${t(note ? "note_not_saved" : "not_sent")} ${explain(problem)}`;
+
 export const sending = outbox(`outbox.${directory.user.id}.${directory.domain.id}`, {
   send: (message) => call("conversations/send", message),
   refused(message, problem) {
-    restoreDraft(draftKey(message), message.text);
+    const { conversation, note } = message;
+    restoreDraft(draftKey(message), message);
+    if (note && !hasDraft(draftKey({ conversation }))) inTab.set(modeKey(conversation), "note");
     emit("refused", { message, problem });
-    const path = `/desk/${message.conversation}`;
-    if (location.pathname !== path)
-      toast(`${t("not_sent")} ${explain(problem)} `, h("a", { href: url(path) }, t("open")));
+    const path = `/desk/${conversation}`;
+    if (location.pathname !== path) toast(`${refusal(message, problem)} `, h("a", { href: url(path) }, t("open")));
   },
 });
 
 /** @param {string} conversation @param {import("./reader.js").Reader} reader @param {AbortSignal} signal */
 export function editor(conversation, reader, signal) {
   let note = false;
+  const holdsDraft = (/** @type {boolean} */ isNote) => hasDraft(draftKey({ conversation, note: isNote }));
+  const hasDrafts = () => holdsDraft(false) || holdsDraft(true);
   const waiting = () => sending.waiting.filter((message) => message.conversation === conversation);
   const modes = [false, true].map((isNote) =>
     button(
@@ -53,9 +68,21 @@ export function editor(conversation, reader, signal) {
   });
 
   /** @param {boolean} isNote */
-  function switchTo(isNote, problem = "") {
+  function switchTo(isNote) {
+    inTab.set(modeKey(conversation), isNote ? "note" : "reply");
+    showMode(isNote);
+  }
+
+  /** @param {boolean} isNote */
+  function showMode(isNote, problem = "") {
     note = isNote;
-    for (const [at, mode] of modes.entries()) mode.ariaPressed = String(Boolean(at) === note);
+    for (const [at, mode] of modes.entries()) {
+      const isShown = Boolean(at) === note;
+      const hidesDraft = !isShown && holdsDraft(!note);
+      mode.ariaPressed = String(isShown);
+      mode.ariaDescription = hidesDraft ? t("has_draft") : null;
+      mode.classList.toggle("drafted", hidesDraft);
+    }
     box.element.classList.toggle("note", note);
     box.load(draftKey({ conversation, note }), t(note ? "write_note" : "write_reply"), problem);
   }
@@ -70,22 +97,22 @@ export function editor(conversation, reader, signal) {
     ({ message, problem }) => {
       if (message.conversation !== conversation) return;
       reader.thread.forget(message.id);
-      switchTo(note, `${t("not_sent")} ${explain(problem)}`);
+      showMode(inTab.get(modeKey(conversation)) === "note" || note, refusal(message, problem));
     },
     signal,
   );
   for (const message of waiting()) reader.thread.expect(message);
-  switchTo(false);
+  showMode(isInNoteMode(conversation));
   box.element.hidden = true;
 
   return {
     element: box.element,
-    isUnsent: () => Boolean(inTab.get(draftKey({ conversation, note }))?.trim()) || waiting().length > 0,
+    isUnsent: () => hasDrafts() || waiting().length > 0,
     /** A draft stays visible after the right to send it has gone. @param {boolean} mayWrite */
     show(mayWrite) {
       modes[0].hidden = reader.news?.summary.origin === "external";
       if (modes[0].hidden && !note) switchTo(true);
-      box.element.hidden = !mayWrite && !box.field.value.trim();
+      box.element.hidden = !mayWrite && !hasDrafts();
     },
     /** A last message must arrive before the conversation ends or moves. */
     async flushed() {

@@ -41,6 +41,7 @@ export class Reader {
         [name || word("author", author), word("kind", kind, "")].filter(Boolean).join(" · "),
       event: ({ event = "", name = "", text }) => fill(word("event", event), { name, text }),
       state: (state) => word("state", state),
+      unseen: (count) => t(count === 1 ? "new_message" : "new_messages", { count }),
       fileUrl: async ({ number }) => url("/api/download/file", { conversation: id, number: String(number) }),
     });
     const toggle = button(

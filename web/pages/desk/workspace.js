@@ -99,12 +99,13 @@ export function workspace(id, go, signal) {
       focus([...controls].find((control) => control.checkVisibility()) ?? reader.element.parentElement);
     }
     shown = stage;
-    if (mine && here && !document.hidden && reader.thread.last > seen) {
-      seen = reader.thread.last;
+    if (mine && here && !document.hidden && reader.thread.seen > seen) {
+      seen = reader.thread.seen;
       socket.send({ type: "seen", conversation: id, number: seen });
     }
   }
 
+  reader.thread.onseen = show;
   reader.onchange = (fresh) => {
     if (desk.status === "here" && fresh.some(({ author }) => author === "customer")) play("answer");
     show();

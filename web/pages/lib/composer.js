@@ -7,8 +7,17 @@ import { inTab } from "./storage.js";
 const TEXT_MAX = 10_000;
 const FILE_BYTES_MAX = 10 << 20;
 
-/** Puts a refused text back into its draft. @param {string} key @param {string} text */
-export const restoreDraft = (key, text) => inTab.set(key, [inTab.get(key), text].filter(Boolean).join("\n"));
+/** The files of each draft, while the page lives: a note's must not leave with a reply. @type {Map<string, File[]>} */
+const filesOf = new Map();
+
+/** Puts a refused message back into its draft. @param {string} key @param {{text: string, file?: File}} message */
+export function restoreDraft(key, { text, file }) {
+  inTab.set(key, [inTab.get(key), text].filter(Boolean).join("\n"));
+  if (file) filesOf.set(key, [...(filesOf.get(key) ?? []), file]);
+}
+
+/** @param {string} key */
+export const hasDraft = (key) => Boolean(inTab.get(key)?.trim()) || filesOf.has(key);
 
 /**
  * @param {object} options
@@ -20,9 +29,9 @@ export function composer({ text, send, tools }) {
   let key = "";
   /** @type {File[]} */
   let files = [];
-  /** The files of each draft: a note's must not leave with a reply. @type {Map<string, File[]>} */
-  const filesOf = new Map();
   const field = h("textarea", { rows: 1, dir: "auto", oninput: changed });
+  /** Holds an unseen copy of the text, which gives the field its height. */
+  const sizer = h("div", "sizer", field);
   const chosen = h("div", "chosen");
   const error = h("p", { class: "bad", role: "alert" });
   const picker = h("input", { type: "file", multiple: true, hidden: true });
@@ -33,7 +42,7 @@ export function composer({ text, send, tools }) {
     { class: "composer", onsubmit: submit },
     chosen,
     error,
-    field,
+    sizer,
     h(
       "div",
       "tools",
@@ -47,7 +56,7 @@ export function composer({ text, send, tools }) {
   function changed() {
     inTab.set(key, field.value);
     error.textContent = "";
-    field.rows = Math.min(field.value.split("\n").length + Math.floor(field.value.length / 60), 8);
+    sizer.dataset.text = field.value;
   }
 
   /** @param {File[]} all */
@@ -64,7 +73,8 @@ export function composer({ text, send, tools }) {
         ),
       ),
     );
-    filesOf.set(key, files);
+    if (files.length) filesOf.set(key, files);
+    else filesOf.delete(key);
     if (takesFocus) field.focus();
   }
 
@@ -108,13 +118,14 @@ export function composer({ text, send, tools }) {
       key = draft;
       choose(filesOf.get(key) ?? [], false);
       field.value = inTab.get(key) ?? "";
-      field.placeholder = field.ariaLabel = label;
+      field.placeholder = label;
+      field.setAttribute("aria-label", label);
       changed();
       error.textContent = problem;
     },
     /** @param {string} more */
     insert(more) {
-      field.setRangeText(more, field.selectionStart, field.selectionEnd, "end");
+      if (more) field.setRangeText(more, field.selectionStart, field.selectionEnd, "end");
       changed();
       field.focus();
     },

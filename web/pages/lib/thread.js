@@ -2,14 +2,16 @@
 
 import { h, webLink } from "./dom.js";
 import { icon } from "./icons.js";
+import { splitLinks } from "./links.js";
 import { moment, size } from "./text.js";
 
 /** Messages of one author this close together share a heading. */
 const GROUP_MS = 120_000;
+/** A reader this near to the end is at the end. */
+const NEAR_PX = 40;
 
 /** @param {string} text */
-const linked = (text) =>
-  text.split(/(https?:\/\/[^\s<>"]*[^\s<>".,;:!?)])/i).map((part, at) => (at % 2 ? webLink(part) : part));
+const linked = (text) => splitLinks(text).map((part) => (part.isLink ? webLink(part.text) : part.text));
 
 /**
  * @typedef {object} Side
@@ -19,10 +21,15 @@ const linked = (text) =>
  * @property {(message: Message) => string} event
  * @property {(message: Message) => Promise<string>} fileUrl
  * @property {(state: "sending" | "sent" | "delivered" | "read" | "failed") => string} state
+ * @property {(count: number) => string} unseen
  */
 
 export class Thread {
   last = 0;
+  /** The last message that was not out of view below a reader who had scrolled up. */
+  seen = 0;
+  /** Runs when the reader comes back to the end. */
+  onseen = () => {};
   /** @type {Message | undefined} */
   #previous;
   /** @type {Map<string, HTMLElement>} */
@@ -30,6 +37,8 @@ export class Thread {
   /** The receipts of the reader's own side. @type {Map<number, HTMLElement>} */
   #receipts = new Map();
   #atEnd = true;
+  #unseen = 0;
+  #jump = h("button", { type: "button", class: "primary", hidden: true, onclick: () => this.#jumpToEnd() });
 
   /** @param {Side} side */
   constructor(side) {
@@ -38,14 +47,24 @@ export class Thread {
     this.log = h("div", { role: "log", "aria-label": side.label });
     this.tail = h("div");
     const content = h("div", "content", this.intro, this.log, this.tail);
-    const element = h("div", { class: "thread", tabindex: 0, role: "group", "aria-label": side.label }, content);
+    const element = h(
+      "div",
+      { class: "thread", tabindex: 0, role: "group", "aria-label": side.label },
+      content,
+      h("div", "jump", this.#jump),
+    );
+    const isNearEnd = () => element.scrollHeight - element.scrollTop - element.clientHeight < NEAR_PX;
     let top = 0;
     element.onscroll = () => {
-      const near = element.scrollHeight - element.scrollTop - element.clientHeight < 40;
-      this.#atEnd = near || (this.#atEnd && element.scrollTop >= top);
+      if (!element.clientHeight) return;
+      if (isNearEnd()) this.#reachEnd();
+      else if (element.scrollTop < top) this.#atEnd = false;
       top = element.scrollTop;
     };
-    const follow = new ResizeObserver(() => this.#atEnd && element.scrollTo(0, element.scrollHeight));
+    const follow = new ResizeObserver(() => {
+      if (this.#atEnd) element.scrollTo(0, element.scrollHeight);
+      else if (element.clientHeight && isNearEnd()) this.#reachEnd();
+    });
     follow.observe(content);
     follow.observe(element);
     this.element = element;
@@ -56,6 +75,7 @@ export class Thread {
     this.#receipts.clear();
     this.last = 0;
     this.#previous = undefined;
+    this.#reachEnd();
   }
 
   /** Shows a message until the server's copy comes. @param {Outgoing} message */
@@ -67,8 +87,8 @@ export class Thread {
       h("div", "receipt", this.side.state("sending")),
     );
     this.#pending.set(id, element);
-    this.#atEnd = true;
     this.tail.append(element);
+    this.#reachEnd();
   }
 
   /** @param {string} id */
@@ -80,11 +100,13 @@ export class Thread {
   /** @param {Message[]} messages */
   add(messages) {
     for (const message of messages.filter(({ number }) => number > this.last)) {
+      if (!this.#atEnd && this.#isNews(message)) this.#unseen++;
       this.forget(message.sender_id);
       this.log.append(message.event ? this.#event(message) : this.#message(message));
       this.last = message.number;
       this.#previous = message;
     }
+    this.#showUnseen();
   }
 
   /** Each state shows under the last message that has it. @param {number} delivered @param {number} read */
@@ -95,6 +117,31 @@ export class Thread {
       element.textContent = state === later ? "" : this.side.state(state);
       later = state;
     }
+  }
+
+  /** Neither an event nor the reader's own message. @param {Message} message */
+  #isNews({ event, author, sender_id }) {
+    return !event && !this.#pending.has(sender_id) && !(this.side.isCustomer && author === "customer");
+  }
+
+  #showUnseen() {
+    if (!this.#unseen) this.seen = this.last;
+    this.#jump.hidden = !this.#unseen;
+    this.#jump.replaceChildren(icon("down"), this.side.unseen(this.#unseen));
+  }
+
+  #reachEnd() {
+    this.#atEnd = true;
+    if (!this.#unseen) return;
+    this.#unseen = 0;
+    this.#showUnseen();
+    this.onseen();
+  }
+
+  #jumpToEnd() {
+    this.element.focus();
+    this.element.scrollTo(0, this.element.scrollHeight);
+    this.#reachEnd();
   }
 
   /** @param {Message} message */

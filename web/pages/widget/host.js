@@ -3,8 +3,9 @@
 import { pageData } from "../lib/dom.js";
 import { inTab } from "../lib/storage.js";
 import { fill, texts } from "../lib/text.js";
+import { checkOption, checkOptions } from "./options.js";
 
-/** @typedef {{options: Json, identity: string, visitor: string, saved?: string, page: string, data: Json, open: boolean, takesFocus?: boolean}} Host */
+/** @typedef {{options: Json, identity: string, visitor: string, saved?: string, page: string, data: Json, open: boolean, forget?: boolean, takesFocus?: boolean}} Host */
 
 const VALUE_MAX = 2000;
 const FIELDS_MAX = 32;
@@ -16,10 +17,11 @@ const {
   options: json = "{}",
   ...query
 } = Object.fromEntries(new URLSearchParams(isFramed ? location.search : ""));
-const given = { ...JSON.parse(json), ...query };
+const given = checkOptions({ ...checkOption("options", json), ...query });
 const identity = new URLSearchParams(isFramed ? location.hash.slice(1) : "").get("identity") ?? "";
 let origin = "";
 
+export const base = location.pathname.replace(/\/$/, "");
 export const hasLoader = Boolean(hosted);
 
 /** @type {Host & {onchange(): void}} */
@@ -37,8 +39,9 @@ if (hasLoader) {
   await new Promise((resolve) => {
     addEventListener("message", (event) => {
       if (event.source !== parent || !event.data?.options || (origin && event.origin !== origin)) return;
+      const options = origin ? host.options : checkOptions(event.data.options);
       origin = event.origin;
-      Object.assign(host, { takesFocus: false }, event.data).onchange();
+      Object.assign(host, { takesFocus: false }, event.data, { options }).onchange();
       resolve(undefined);
     });
     parent.postMessage({ type: "ready" }, "*");
@@ -50,7 +53,10 @@ export const tellHost = (message) => origin && parent.postMessage(message, origi
 
 // Private windows deny a frame its storage; the site then keeps draft and outbox.
 for (const [key, value] of JSON.parse(host.saved || "[]")) inTab.unsaved.set(key, value);
-inTab.onunsaved = () => tellHost({ type: "save", saved: JSON.stringify([...inTab.unsaved]) });
+inTab.onunsaved = () => {
+  const filled = [...inTab.unsaved].filter(([, value]) => value);
+  tellHost({ type: "save", saved: filled.length ? JSON.stringify(filled) : "" });
+};
 
 /** The page's value, or else the administrator's. @param {string} name @returns {string} */
 export const option = (name) => host.options[name] || pageData.options[name] || "";

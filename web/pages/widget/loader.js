@@ -1,28 +1,55 @@
 // The script that a company pastes into its pages. It adds a button and a frame; the chat itself runs in the frame.
+// Styles are set on the elements: a site's policy may forbid style sheets, and Safari builds them only from 16.4.
 (() => {
-  const script = /** @type {HTMLScriptElement} */ (document.currentScript);
+  /** A site that removes the chat again and again has its way. */
+  const RETURNS_MAX = 100;
+  const FORGET_S = 90 * 86_400;
+  const CALLS = ["open", "close", "identify", "signOut", "setData", "hideButton", "showButton"];
+
+  /** @param {string} message */
+  const warn = (message) => console.warn(`Centralita: ${message}`);
+
+  /** A plain copy of an object or its JSON. @param {string} name @param {unknown} value @returns {Json} */
+  function objectOf(name, value) {
+    try {
+      const copy = JSON.parse(typeof value === "string" ? value || "{}" : JSON.stringify(value ?? {}));
+      if (Object.getPrototypeOf(copy) === Object.prototype) return copy;
+    } catch {}
+    warn(`${name} is ignored: it must be a JSON object`);
+    return {};
+  }
+
+  /** @param {HTMLScriptElement} element @returns {Json} */
+  function optionsOf(element) {
+    const { chat: _, options: json, ...attributes } = element.dataset;
+    const named = Object.entries(attributes).map(([name, value]) => [
+      name.replace(/[A-Z]/g, "_$&").toLowerCase(),
+      value,
+    ]);
+    return { ...objectOf("data-options", json), ...Object.fromEntries(named) };
+  }
+
+  let script = /** @type {HTMLScriptElement} */ (document.currentScript);
   const { origin } = new URL(script.src);
-  const { chat = "", options: json = "{}", ...attributes } = script.dataset;
-  const named = Object.entries(attributes).map(([name, value]) => [name.replace(/[A-Z]/g, "_$&").toLowerCase(), value]);
-  const { identity = "", data = {}, ...options } = { ...JSON.parse(json), ...Object.fromEntries(named) };
+  const chat = script.dataset.chat?.trim() ?? "";
+  if (!chat) return warn("the script needs the chat's key as data-chat");
   const all = Reflect.get(window, "Centralita") ?? {};
-  if (Object.hasOwn(all, chat)) return;
+  if (Object.keys(all).includes(chat)) return all[chat].runAgain?.(script);
 
-  const STYLE = `
-    :host { all: initial }
-    button, iframe { position: fixed; z-index: 2147483000; border: 0; box-shadow: 0 8px 32px #0004; SIDE: 20px }
-    button { bottom: 20px; SIDE: OFFSETpx; width: 56px; height: 56px; padding: 0; border-radius: 50%; cursor: pointer;
-      display: grid; place-items: center; font: 26px system-ui }
-    button:focus-visible { outline: 3px solid Highlight; outline-offset: 2px }
-    img { width: 30px; height: 30px; object-fit: contain }
-    i { width: 26px; height: 22px; background: currentColor; border-radius: 11px 11px 11px 2px }
-    b { position: absolute; top: -4px; right: -4px; min-width: 22px; border-radius: 11px; background: #b91c1c; color: #fff;
-      font: 600 12px/22px system-ui }
-    iframe { bottom: 88px; width: min(380px, 100vw - 40px); height: min(600px, 100dvh - 108px); border-radius: 16px }
-    [hidden] { display: none }
-    @media (max-width: 420px), (max-height: 420px) { iframe { inset: 0; width: 100%; height: 100%; border-radius: 0 } }`;
+  let given = optionsOf(script);
+  const { identity, data, ...options } = given;
 
-  /** Reads a value, or stores one. @param {string} name @param {string} [value] */
+  /** The first word is the default. @param {string} name @param {string[]} words */
+  function chosen(name, words) {
+    const value = String(options[name] ?? "");
+    const word = words.find((one) => one === value.trim().toLowerCase());
+    const attribute = `data-${name.replace("_", "-")}`;
+    if (value && !word) warn(`${attribute} is ignored: it must be ${words.join(" or ")}`);
+    else if (value && word !== value) warn(`${attribute} is read as "${word}": write it so`);
+    return word ?? words[0];
+  }
+
+  /** Reads a value of this tab, or stores one. @param {string} name @param {string} [value] */
   function remember(name, value) {
     try {
       if (value === "") sessionStorage.removeItem(`centralita.site.${name}.${chat}`);
@@ -33,39 +60,137 @@
     }
   }
 
+  /** Reads a cookie of the site, or stores one. @param {string} prefix @param {string} [value] */
+  function cookie(prefix, value, seconds = 0) {
+    const scope = `domain=${location.hostname.replace(/^www\./, "")}; path=/; max-age=${seconds}`;
+    try {
+      // biome-ignore lint/suspicious/noDocumentCookie: the Cookie Store API is missing on http
+      if (value !== undefined) document.cookie = `${prefix}_${chat}=${value}; ${scope}; samesite=lax`;
+      return document.cookie.match(`${prefix}_${chat}=(\\w+)`)?.[1];
+    } catch {
+      return undefined;
+    }
+  }
+
+  /** @param {string} name @param {object} [detail] */
+  const announce = (name, detail) =>
+    document.dispatchEvent(new CustomEvent(`centralita:${name}`, { bubbles: true, detail: { chat, ...detail } }));
+
+  /** @template {keyof HTMLElementTagNameMap} Tag @param {Tag} tag @param {Partial<CSSStyleDeclaration>} style */
+  function styled(tag, style) {
+    const element = document.createElement(tag);
+    Object.assign(element.style, style);
+    return element;
+  }
+
   const state = {
     options,
-    identity,
-    data: typeof data === "string" ? JSON.parse(data) : data,
+    identity: String(identity ?? ""),
+    data: objectOf("data-data", data),
     open: Boolean(remember("open")),
+    forget: false,
   };
-  const [host, button, badge] = ["div", "button", "b"].map((tag) => document.createElement(tag));
-  const frame = document.createElement("iframe");
+  const side = chosen("position", ["right", "left"]);
+  const neighbours = Object.values(all).filter((other) => other.side === side).length;
+  const small = matchMedia("(max-width: 420px), (max-height: 420px)");
+  let wantsButton = options.hide_button !== "" && chosen("hide_button", ["false", "true"]) === "false";
   let ready = false;
+  /** The frame has sent the button's look. It never does where the browser refuses the frame. */
+  let hasLook = false;
+  let unread = 0;
+  let returns = 0;
+  /** The site's element that had the focus before the chat. @type {Element | null} */
+  let opener = null;
+
+  const FLOATING = { position: "fixed", border: "0", boxShadow: "0 8px 32px #0004" };
+  const host = document.createElement("div");
+  const layer = styled("div", { all: "initial", position: "fixed", zIndex: "2147483000" });
+  const frame = styled("iframe", FLOATING);
+  const button = styled("button", {
+    ...FLOATING,
+    [side]: `${20 + 68 * neighbours}px`,
+    bottom: "20px",
+    width: "56px",
+    height: "56px",
+    padding: "0",
+    borderRadius: "50%",
+    outlineOffset: "2px",
+    placeItems: "center",
+    font: "26px system-ui",
+    cursor: "pointer",
+  });
+  const badge = styled("b", {
+    position: "absolute",
+    inset: "-4px -4px auto auto",
+    minWidth: "22px",
+    borderRadius: "11px",
+    background: "#b91c1c",
+    color: "#fff",
+    font: "600 12px/22px system-ui",
+  });
+
+  /** An image's address, or a character. @param {string} [icon] */
+  function sign(icon) {
+    if (icon?.includes("/"))
+      return Object.assign(styled("img", { width: "30px", height: "30px", objectFit: "contain" }), {
+        src: icon,
+        alt: "",
+      });
+    const bubble = { width: "26px", height: "22px", background: "currentColor", borderRadius: "11px 11px 11px 2px" };
+    return icon || styled("i", bubble);
+  }
+
+  function layOut() {
+    const bottom = wantsButton ? 88 : 20;
+    const corner = {
+      inset: side === "left" ? `auto auto ${bottom}px 20px` : `auto 20px ${bottom}px auto`,
+      width: "min(380px, 100vw - 40px)",
+      height: `min(600px, 100dvh - ${bottom + 20}px)`,
+      borderRadius: "16px",
+    };
+    const whole = { inset: "0", width: "100%", height: "100%", borderRadius: "0" };
+    Object.assign(frame.style, small.matches ? whole : corner);
+    frame.hidden = !state.open || !ready;
+    button.style.display = wantsButton && hasLook ? "grid" : "none";
+    button.setAttribute("aria-expanded", String(state.open));
+  }
 
   /** The query and the fragment of the page stay here: they may hold secrets. @param {object} [more] */
   function tell(more) {
+    if (!ready) return;
     const page = location.origin + location.pathname;
-    const visitor = document.cookie.match(`centralita_${chat}=(\\w+)`)?.[1];
-    if (ready) frame.contentWindow?.postMessage({ ...state, page, visitor, saved: remember("saved"), ...more }, origin);
+    const forget = state.forget || Boolean(cookie("centralita_forget"));
+    const stored = { visitor: cookie("centralita"), saved: remember("saved") };
+    frame.contentWindow?.postMessage({ ...state, ...stored, page, forget, ...more }, origin);
   }
 
   /** @param {boolean} open */
   function show(open, takesFocus = true) {
     if (open) for (const other of Object.keys(all)) if (other !== chat) all[other].close();
+    if (open && !state.open) opener = document.activeElement;
     state.open = open;
     remember("open", open ? "1" : "");
-    frame.hidden = !open || !ready;
-    button.ariaExpanded = String(open);
-    if (takesFocus) (open ? frame : button).focus();
+    layOut();
+    const target = open ? frame : wantsButton ? button : opener;
+    if (takesFocus && target instanceof HTMLElement) target.focus();
     tell({ takesFocus });
   }
 
-  /** An image's address, or a character. @param {string} [icon] */
-  const sign = (icon) =>
-    icon?.includes("/") ? Object.assign(new Image(), { src: icon, alt: "" }) : icon || document.createElement("i");
+  /** An empty secret means that the frame has forgotten its chat. @param {string} secret @param {number} seconds */
+  function keepVisitor(secret, seconds) {
+    const former = cookie("centralita");
+    const now = cookie("centralita", secret, seconds);
+    if (!secret) {
+      state.forget = false;
+      cookie("centralita_forget", "");
+      remember("saved", "");
+    } else if (now !== former) {
+      tell();
+    }
+  }
 
-  addEventListener("message", ({ source, origin: sender, data: message }) => {
+  /** @param {MessageEvent} event */
+  function hear({ source, origin: sender, data: message }) {
     if (source !== frame.contentWindow || sender !== origin) return;
     if (message.type === "ready") {
       ready = true;
@@ -73,39 +198,116 @@
     } else if (message.type === "close") {
       show(false);
     } else if (message.type === "visitor") {
-      const scope = `domain=${location.hostname.replace(/^www\./, "")}; path=/; max-age=${message.seconds}`;
-      // biome-ignore lint/suspicious/noDocumentCookie: the Cookie Store API is missing on http
-      document.cookie = `centralita_${chat}=${message.visitor}; ${scope}; samesite=lax`;
+      keepVisitor(message.visitor, message.seconds);
     } else if (message.type === "save") {
       remember("saved", message.saved);
     } else if (message.type === "button") {
       Object.assign(button.style, { backgroundColor: message.color, color: message.textColor });
       Object.assign(badge, { textContent: message.unread, hidden: !message.unread });
-      Object.assign(button, { ariaLabel: message.label, hidden: false }).replaceChildren(sign(message.icon), badge);
+      button.setAttribute("aria-label", message.label);
+      button.replaceChildren(sign(message.icon), badge);
       frame.title = message.title;
+      hasLook = true;
+      layOut();
+      if (message.unread !== unread) announce("unread", { count: message.unread });
+      unread = message.unread;
     }
-  });
-  Reflect.get(window, "navigation")?.addEventListener("navigatesuccess", () => tell());
+  }
 
-  const side = options.position === "left" ? "left" : "right";
-  const neighbours = Object.values(all).filter((other) => other.side === side).length;
-  const sheet = new CSSStyleSheet();
-  sheet.replaceSync(STYLE.replaceAll("SIDE", side).replace("OFFSET", String(20 + 68 * neighbours)));
-  Object.assign(host.attachShadow({ mode: "open" }), { adoptedStyleSheets: [sheet] }).append(button, frame);
-  // The button stays hidden where the browser refuses the frame.
-  button.hidden = frame.hidden = true;
-  button.onclick = () => show(!state.open);
-  frame.src = `${origin}/chat/${encodeURIComponent(chat)}?${new URLSearchParams({ hosted: "1", language: options.language ?? document.documentElement.lang })}`;
-  if (document.body) document.body.append(host);
-  else addEventListener("DOMContentLoaded", () => document.body.append(host));
+  const removals = new MutationObserver(() => {
+    if (!host.isConnected && returns++ < RETURNS_MAX) setTimeout(mount);
+  });
+  const tellAgain = () => tell();
+
+  /** The chat lies outside `<body>`, which sites replace and transform. */
+  function mount() {
+    // `document.open()` drops all listeners.
+    addEventListener("message", hear);
+    document.addEventListener("visibilitychange", tellAgain);
+    if (host.isConnected) return;
+    if (!document.body) return addEventListener("DOMContentLoaded", mount);
+    const root = document.documentElement;
+    ready = false;
+    layOut();
+    root.append(host);
+    for (const parent of [document, root]) removals.observe(parent, { childList: true });
+    // Only the top layer escapes a transformed root. Elsewhere the site's own dialogs shall cover the chat.
+    const { transform, perspective, willChange } = getComputedStyle(root);
+    if (layer.showPopover && (transform !== "none" || perspective !== "none" || willChange.includes("transform"))) {
+      layer.popover = "manual";
+      layer.showPopover();
+    }
+  }
+
+  /** Runs the queued calls of all chats that have loaded, now and at each later `push`. */
+  function serveQueue() {
+    const queue = Reflect.get(window, "CentralitaQueue") ?? [];
+    if (!Array.isArray(queue)) return warn("CentralitaQueue must be an array");
+    queue.push = (...entries) => {
+      for (const entry of entries) {
+        const [key, name, value] = Array.isArray(entry) ? entry : [];
+        if (!CALLS.includes(name)) warn(`CentralitaQueue takes [key, call, value], with a call of ${CALLS.join(", ")}`);
+        else if (Object.keys(all).includes(key)) all[key][name](value);
+        else queue[queue.length] = entry;
+      }
+      return queue.length;
+    };
+    Reflect.set(window, "CentralitaQueue", queue);
+    queue.push(...queue.splice(0));
+  }
+
+  /** @param {Partial<typeof state>} changes */
+  function change(changes) {
+    Object.assign(state, changes);
+    tell();
+  }
+
+  /** @param {boolean} wanted */
+  function setButton(wanted) {
+    wantsButton = wanted;
+    layOut();
+  }
 
   all[chat] = {
     side,
-    open: () => show(true),
+    open() {
+      mount();
+      show(true);
+    },
     close: () => show(false, false),
-    identify: (/** @type {string} */ identity) => tell(Object.assign(state, { identity })),
-    signOut: () => tell(Object.assign(state, { identity: "" })),
-    setData: (/** @type {object} */ data) => tell(Object.assign(state, { data })),
+    identify: (/** @type {unknown} */ token) => change({ identity: String(token ?? "") }),
+    signOut() {
+      // The cookie stays until the frame has forgotten: the site may leave this page first.
+      cookie("centralita_forget", "1", FORGET_S);
+      change({ identity: "", forget: true });
+    },
+    setData: (/** @type {unknown} */ value) => change({ data: objectOf("the value of setData()", value) }),
+    hideButton: () => setButton(false),
+    showButton: () => setButton(true),
+    /** The script of a page that has replaced the former one brings its identity and data. @param {HTMLScriptElement} next */
+    runAgain(next) {
+      if (!script.isConnected) {
+        const former = given;
+        [script, given] = [next, optionsOf(next)];
+        if (former.identity || given.identity) state.identity = String(given.identity ?? "");
+        if (former.data || given.data) state.data = objectOf("data-data", given.data);
+      }
+      mount();
+      tell();
+    },
   };
   Reflect.set(window, "Centralita", all);
+
+  // Inline and important, so that no rule of the site, such as `div:empty`, wins.
+  host.style.setProperty("all", "initial", "important");
+  host.style.setProperty("display", "contents", "important");
+  host.attachShadow({ mode: "open" }).append(layer);
+  layer.append(button, frame);
+  button.onclick = () => show(!state.open);
+  small.onchange = layOut;
+  Reflect.get(window, "navigation")?.addEventListener("navigatesuccess", tellAgain);
+  frame.src = `${origin}/chat/${encodeURIComponent(chat)}?${new URLSearchParams({ hosted: "1", language: options.language ?? document.documentElement.lang })}`;
+  mount();
+  serveQueue();
+  announce("ready");
 })();

@@ -19,7 +19,9 @@ function legibleOn(background) {
 const textColor = option("text_color") || legibleOn(color);
 root.style.setProperty("--accent", color);
 root.style.setProperty("--on-accent", textColor);
-Object.assign(root.style, { fontFamily: option("font"), colorScheme: option("theme") });
+root.style.fontFamily = option("font");
+// Older browsers have the light colours alone.
+if (CSS.supports("color", "light-dark(#fff, #000)")) root.style.colorScheme = option("theme");
 Object.assign(root, { lang: option("language") || root.lang, dir: option("direction") || "ltr" });
 document.title = text("title");
 

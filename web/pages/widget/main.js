@@ -7,10 +7,12 @@ import { coalesce, connect, Problem } from "../lib/net.js";
 import { outbox } from "../lib/outbox.js";
 import { inTab } from "../lib/storage.js";
 import { Thread } from "../lib/thread.js";
-import { context, hasLoader, host, tellHost, text } from "./host.js";
+import { dropUnsent, forget, forgetControls, isForgetting } from "./forget.js";
+import { base, context, hasLoader, host, tellHost, text } from "./host.js";
 import { showButton } from "./look.js";
 import { questionnaire } from "./questions.js";
-import { base, call, rememberVisitor, renew, session } from "./session.js";
+import { call, renew, session } from "./session.js";
+import { isOutdated, onForgotten, rememberVisitor } from "./visitor.js";
 
 const state = { thread: "", open: false, read: 0, delivered: 0, identity: host.identity, context: "" };
 /** The numbers of the agents' messages. @type {number[]} */
@@ -19,6 +21,8 @@ let answers = [];
 let socket;
 /** @type {ReturnType<typeof outbox>} */
 let sending;
+/** The visitor has opened the chat before its editor was there. */
+let awaitsFocus = false;
 
 const thread = new Thread({
   isCustomer: true,
@@ -26,9 +30,11 @@ const thread = new Thread({
   author: ({ author, name }) => (author === "customer" ? text("you") : name || text("title")),
   event: ({ event = "", name }) => text(event, { name }),
   state: text,
+  unseen: (count) => text(count === 1 ? "new_message" : "new_messages", { count }),
   fileUrl: async ({ number }) => URL.createObjectURL(await call("file", { number })),
 });
 const questions = questionnaire();
+const forgetting = forgetControls();
 const status = h("p", { class: "notice", role: "status" });
 const minimise = () => tellHost({ type: "close" });
 const end = h(
@@ -66,11 +72,17 @@ function fail(error) {
 
 /** Tells the server of read messages and of the page. A failure is made up for at the next news. */
 const report = coalesce(async () => {
-  const [number, read] = [answers.at(-1) ?? 0, host.open && !document.hidden];
-  showButton(read ? 0 : answers.filter((one) => one > state.read).length);
-  if (number > Math.max(state.read, read ? 0 : state.delivered)) {
-    await call("received", { number, read });
-    state[read ? "read" : "delivered"] = number;
+  const inView = host.open && !document.hidden ? thread.seen : 0;
+  const seen = answers.filter((number) => number <= inView).at(-1) ?? 0;
+  const last = answers.at(-1) ?? 0;
+  showButton(answers.filter((number) => number > Math.max(state.read, seen)).length);
+  if (seen > state.read) {
+    await call("received", { number: seen, read: true });
+    state.read = seen;
+  }
+  if (last > Math.max(state.read, state.delivered)) {
+    await call("received", { number: last, read: false });
+    state.delivered = last;
   }
   const now = JSON.stringify(context());
   if (state.open && !document.hidden && now !== state.context) {
@@ -91,13 +103,14 @@ function show({ anew, messages, ...rest }) {
   answers.push(...messages.filter(({ author }) => author === "agent").map(({ number }) => number));
   status.textContent = "";
   end.hidden = !state.open;
+  forgetting.show(Boolean(state.thread) && !state.open && !host.identity);
   questions.show(!state.open && !thread.tail.firstChild, Boolean(state.thread));
   follow();
 }
 
 /** A visitor without a thread costs no socket until the chat is opened. */
 function follow() {
-  if (!session.ticket || !(host.open || session.has_thread || socket)) return;
+  if (isForgetting || !session.ticket || !(host.open || session.has_thread || socket)) return;
   socket ??= connect(`${base}/socket`, {
     open: () => socket?.send({ ticket: session.ticket, thread: state.thread, after: thread.last }),
     message: (message) => (message.type === "refused" ? renew().catch(fail) : show(message)),
@@ -110,20 +123,21 @@ function follow() {
 function adoptUnsent() {
   const [former, own] = [session.anonymous, session.handle];
   if (former === own) return;
-  restoreDraft(draft(), inTab.get(`draft.${former}`));
+  restoreDraft(draft(), { text: inTab.get(`draft.${former}`) });
   const waiting = [own, former].flatMap((handle) => inTab.get(`outbox.${handle}`) ?? []);
   inTab.set(`outbox.${own}`, waiting.length && waiting);
-  for (const kind of ["draft", "outbox"]) inTab.set(`${kind}.${former}`, null);
+  dropUnsent(former);
 }
 
 function begin() {
+  if (isForgetting) return;
   adoptUnsent();
   sending = outbox(`outbox.${session.handle}`, {
     send: (message) => call(message.file ? "upload" : "send", { ...message, ...context() }),
     delayed: ({ reason }) => status.replaceChildren(text(reason === "TOO_MANY" ? "slow_down" : "reconnecting")),
     refused(message, problem) {
       thread.forget(message.id);
-      restoreDraft(draft(), message.text);
+      restoreDraft(draft(), message);
       questions.show(!state.open, Boolean(state.thread));
       box.load(draft(), text("placeholder"), `${text("failed")}: ${problem.message}`);
     },
@@ -136,15 +150,23 @@ function begin() {
 }
 
 host.onchange = () => {
+  if (host.forget || isForgetting) return forget();
+  if (isOutdated()) return location.reload();
   if (host.identity !== state.identity) {
     state.identity = host.identity;
     if (box.element.hidden || !host.identity) return location.reload();
     renew().catch(() => location.reload());
   }
   if (host.open) rememberVisitor();
-  if (host.open && host.takesFocus) requestAnimationFrame(() => box.field.focus());
+  awaitsFocus = host.open && Boolean(awaitsFocus || host.takesFocus);
+  if (awaitsFocus && !box.element.hidden) {
+    awaitsFocus = false;
+    requestAnimationFrame(() => box.field.focus());
+  }
   follow();
 };
+thread.onseen = follow;
+onForgotten(forget);
 document.addEventListener("visibilitychange", follow);
 addEventListener("keydown", (event) => event.key === "Escape" && !event.isComposing && minimise());
 
@@ -157,9 +179,11 @@ document.body.append(
     {},
     h("h1", "clip grow", text("title")),
     end,
+    forgetting.button,
     hasLoader && h("button", { class: "icon", "aria-label": text("minimise"), onclick: minimise }, icon("down")),
   ),
-  h("main", {}, thread.element, status, box.element),
+  h("main", {}, forgetting.question, thread.element, status, box.element),
 );
 showButton(0);
-renew().then(begin, fail);
+if (host.forget) forget();
+else renew().then(begin, fail);

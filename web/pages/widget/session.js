@@ -1,27 +1,17 @@
 // The visitor's session: a ticket for the browser's secret, or for a signed identity.
 
-import { backOff, Problem, post, randomId, sleep } from "../lib/net.js";
-import { inBrowser } from "../lib/storage.js";
-import { host, tellHost } from "./host.js";
+import { backOff, Problem, post, sleep } from "../lib/net.js";
+import { base, host } from "./host.js";
+import { visitor } from "./visitor.js";
 
-const VISITOR_S = 90 * 86_400;
 const DOWNLOAD_MS = 120_000;
 
-export const base = location.pathname.replace(/\/$/, "");
-
-// The site's cookie spans its hosts and schemes. The frame's own stores serve without the loader; browsers block either.
-const storedVisitor = () =>
-  host.visitor || document.cookie.match(/centralita_visitor=(\w+)/)?.[1] || inBrowser.get(`visitor.${base}`);
-const visitor = storedVisitor() || randomId();
-
-/** Nothing is stored before the chat is opened. If another tab was first, its secret counts. */
-export function rememberVisitor() {
-  if ((storedVisitor() || visitor) !== visitor) return location.reload();
-  // biome-ignore lint/suspicious/noDocumentCookie: not all browsers have the Cookie Store API
-  document.cookie = `centralita_visitor=${visitor}; path=${base}; max-age=${VISITOR_S}; samesite=none; secure; partitioned`;
-  inBrowser.set(`visitor.${base}`, visitor);
-  tellHost({ type: "visitor", visitor, seconds: VISITOR_S });
-}
+// Safari has it only from 16.
+AbortSignal.timeout ??= (ms) => {
+  const controller = new AbortController();
+  setTimeout(() => controller.abort(), ms);
+  return controller.signal;
+};
 
 export const session = { ticket: "", handle: "", anonymous: "", has_thread: false };
 

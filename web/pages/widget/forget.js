@@ -1,0 +1,65 @@
+// Forgetting a chat, so that the next person at this browser cannot read it.
+
+import { h } from "../lib/dom.js";
+import { post, sleep } from "../lib/net.js";
+import { inTab } from "../lib/storage.js";
+import { base, text } from "./host.js";
+import { session } from "./session.js";
+import { forgetVisitor, visitor } from "./visitor.js";
+
+/** The fresh frame waits no longer for the server. */
+const END_MS = 3000;
+
+export let isForgetting = false;
+
+/** @param {string} handle */
+export function dropUnsent(handle) {
+  for (const kind of ["draft", "outbox"]) inTab.set(`${kind}.${handle}`, null);
+}
+
+/** No answer could reach the visitor any more. A signed-in customer's conversation goes on. */
+async function endAnonymousChat() {
+  const { ticket, handle, has_thread } = await post(`${base}/session`, { visitor });
+  dropUnsent(handle);
+  if (has_thread) await post(`${base}/end`, {}, { authorization: `Bearer ${ticket}` });
+}
+
+/** Empties the frame and the stores at once, and then begins anew. */
+export async function forget() {
+  if (isForgetting) return;
+  isForgetting = true;
+  document.querySelector("main")?.replaceChildren();
+  forgetVisitor();
+  dropUnsent(session.handle);
+  await Promise.race([endAnonymousChat().catch(() => {}), sleep(END_MS)]);
+  location.reload();
+}
+
+/** The visitor's button, and the question that it opens. */
+export function forgetControls() {
+  const cancel = h("button", { onclick: () => ask(false) }, text("cancel"));
+  const question = h(
+    "div",
+    { class: "notice question", role: "group", "aria-labelledby": "forget-text", hidden: true },
+    h("p", { id: "forget-text" }, text("forget_text")),
+    cancel,
+    h("button", { class: "primary", onclick: forget }, text("forget_confirm")),
+  );
+  const button = h("button", { hidden: true, onclick: () => ask(true) }, text("forget"));
+
+  /** @param {boolean} asks */
+  function ask(asks) {
+    question.hidden = !asks;
+    (asks ? cancel : button).focus();
+  }
+
+  return {
+    button,
+    question,
+    /** @param {boolean} offered */
+    show(offered) {
+      button.hidden = !offered;
+      if (!offered) question.hidden = true;
+    },
+  };
+}
