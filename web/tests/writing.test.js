@@ -90,9 +90,7 @@ describe("writing and reading", needsBrowser, () => {
     await open("Diego");
     await refuse();
     await refuse();
-    await ana.locator(".pending").waitFor({ state: "detached" });
-    await ana.getByRole("link", { name: "Open", exact: true }).click();
-    await see(log(ana), "I am Carla");
+    await open("Carla");
     assert.deepEqual([await mode(ana), await editor(ana).inputValue()], ["Note", "Low score"]);
     await button(ana, "score.txt").waitFor();
 

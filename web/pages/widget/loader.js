@@ -199,6 +199,8 @@
       show(false);
     } else if (message.type === "visitor") {
       keepVisitor(message.visitor, message.seconds);
+    } else if (message.type === "forgotten") {
+      if (cookie("centralita") === message.visitor) cookie("centralita", "");
     } else if (message.type === "save") {
       remember("saved", message.saved);
     } else if (message.type === "button") {

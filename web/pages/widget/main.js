@@ -166,7 +166,10 @@ host.onchange = () => {
   follow();
 };
 thread.onseen = follow;
-onForgotten(forget);
+onForgotten(() => {
+  dropUnsent(session.handle);
+  location.reload();
+});
 document.addEventListener("visibilitychange", follow);
 addEventListener("keydown", (event) => event.key === "Escape" && !event.isComposing && minimise());
 

@@ -54,5 +54,10 @@ export function isOutdated() {
 
 /** @param {() => void} listener runs when another frame of this browser forgets the secret */
 export function onForgotten(listener) {
-  otherFrames?.addEventListener("message", ({ data }) => data === visitor && listener());
+  otherFrames?.addEventListener("message", ({ data }) => {
+    if (data !== visitor) return;
+    // A sleeping tab hears it late: the stores may hold the next person's secret by then.
+    tellHost({ type: "forgotten", visitor });
+    listener();
+  });
 }
