@@ -301,7 +301,12 @@ async fn grown(binary: &Path, folder: &Path) {
     let node = joins.serve();
     let client = Client::of(&node);
     until("a node that has all", || async { client.serves("").await.then_some(()) }).await;
-    assert!((1..=2).any(|shard| snapshotted(&data, shard)), "it has the founder's snapshot");
+    let has_snapshot = || (1..=2).any(|shard| snapshotted(&data, shard));
+    until("the founder's snapshot", || async { has_snapshot().then_some(()) }).await;
+    until("two members of every shard", || async {
+        client.state().await.shards.iter().all(|shard| shard.members.len() == 2).then_some(())
+    })
+    .await;
     tokio::join!(load(&client, &tenants[0], 20), load(&client, &tenants[1], 20));
     let removed = run_by(binary, &["ctl", "--target", &node.address, "node", "remove", "1"]);
     assert!(removed.status.success(), "{}", String::from_utf8_lossy(&removed.stderr));
