@@ -1,8 +1,12 @@
 //! Encryption, tokens and limits, as nodes, the web tier and clients share them.
 
+pub mod budget;
+pub mod header;
 pub mod http;
+pub mod json;
 pub mod limit;
 mod network;
+pub mod protobuf;
 pub mod tls;
 pub mod token;
 mod watched;
