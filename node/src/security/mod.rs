@@ -2,6 +2,7 @@
 
 mod gate;
 mod limits;
+mod scale;
 
 pub use gate::table::{Callers, RULES, Rule, SUPERVISOR_SETTINGS};
 pub use limits::Limits;

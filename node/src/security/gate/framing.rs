@@ -3,13 +3,12 @@
 use super::refusal::{malformed, too_large};
 use crate::problem::Problem;
 use crate::services::limits::DEADLINE_MAX;
+use access::protobuf::{PREFIX_BYTES, Prefix};
 use axum::body::Body;
 use bytes::{Buf, Bytes, BytesMut};
 use http_body_util::BodyExt;
 use hyper::body::Frame;
 use tokio::time::timeout;
-
-const PREFIX_BYTES: usize = 5;
 
 /// A body, read by whole messages.
 pub(super) struct Messages {
@@ -36,9 +35,8 @@ impl Messages {
     /// The next message without its prefix, or the trailers. Safe to drop while it waits.
     pub(super) async fn next(&mut self) -> Result<Option<Frame<Bytes>>, Problem> {
         loop {
-            if let Some([compressed, length @ ..]) = self.buffer.first_chunk::<PREFIX_BYTES>().copied() {
-                let length = u32::from_be_bytes(length) as usize;
-                if compressed != 0 {
+            if let Some(Prefix { is_compressed, length }) = Prefix::read(&self.buffer) {
+                if is_compressed {
                     return Err(malformed("is compressed: disable compression"));
                 } else if length > self.bytes_max {
                     return Err(too_large(self.bytes_max));
@@ -47,13 +45,20 @@ impl Messages {
                     return Ok(Some(Frame::data(self.buffer.split_to(length).freeze())));
                 }
             }
-            match self.body.frame().await.transpose().map_err(malformed)?.map(Frame::into_data) {
+            match self.body.frame().await.transpose().map_err(unread)?.map(Frame::into_data) {
                 Some(Ok(data)) => self.buffer.extend_from_slice(&data),
                 _ if !self.buffer.is_empty() => return Err(malformed("ends within a message")),
                 end => return Ok(end.and_then(Result::err)),
             }
         }
     }
+}
+
+/// The refusal among the causes of a body's error, or the error itself.
+fn unread(error: axum::Error) -> Problem {
+    let first: &dyn std::error::Error = &error;
+    let mut causes = std::iter::successors(first.source(), |cause| cause.source());
+    causes.find_map(|cause| cause.downcast_ref().cloned()).unwrap_or_else(|| malformed(&error))
 }
 
 /// A message with its prefix.

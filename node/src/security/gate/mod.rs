@@ -8,7 +8,7 @@ mod fields;
 mod framing;
 mod meter;
 mod nodes;
-mod refusal;
+pub(super) mod refusal;
 pub(super) mod table;
 mod visible;
 
@@ -43,8 +43,12 @@ struct Gate {
 }
 
 impl Security {
-    /// Puts the gate in front of a node's routes, unless the node is open.
+    /// Puts the scale in front of a node's routes, and the gate unless the node is open.
     pub(crate) fn guard(&self, routes: Routes, engine: Engine) -> Routes {
+        super::scale::weigh(self.gated(routes, engine), &self.proxies)
+    }
+
+    fn gated(&self, routes: Routes, engine: Engine) -> Routes {
         if self.tls == Mode::Off && self.limits.is_none() {
             return routes;
         }

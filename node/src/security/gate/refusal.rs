@@ -23,17 +23,17 @@ pub(super) fn out_of_scope(field: &str) -> Problem {
     Problem::new(Code::PermissionDenied, "OUT_OF_SCOPE", format!("{field}: the token does not cover this id"))
 }
 
-pub(super) fn limited(limit: &str, after: Duration) -> Problem {
+pub(in crate::security) fn limited(limit: &str, after: Duration) -> Problem {
     let after = after.max(Duration::from_millis(10));
     let message = format!("the limit {limit} is reached: try again in {} ms", after.as_millis());
     Problem::new(Code::ResourceExhausted, "RATE_LIMITED", message).with("limit", limit).retry_after(after)
 }
 
-pub(super) fn too_large(most: usize) -> Problem {
+pub(in crate::security) fn too_large(most: usize) -> Problem {
     Problem::new(Code::OutOfRange, "REQUEST_TOO_LARGE", format!("a request has {most} bytes at most"))
 }
 
-pub(super) fn malformed(problem: impl ToString) -> Problem {
+pub(in crate::security) fn malformed(problem: impl ToString) -> Problem {
     Problem::field("request", problem.to_string())
 }
 

@@ -88,7 +88,7 @@ pub static RULES: LazyLock<Vec<Rule>> = LazyLock::new(|| {
 });
 
 impl Rule {
-    pub(super) fn at(path: &str) -> Option<&'static Self> {
+    pub(in crate::security) fn at(path: &str) -> Option<&'static Self> {
         static BY_NAME: LazyLock<HashMap<&str, &Rule>> =
             LazyLock::new(|| RULES.iter().map(|rule| (rule.name.as_str(), rule)).collect());
         BY_NAME.get(path.strip_prefix("/centralita.v1.")?).copied()
