@@ -9,6 +9,9 @@ use serde::{Deserialize, Serialize};
 /// Time after which another instance takes over the events of a silent one.
 pub const LEASE_MS: i64 = 5_000;
 
+/// The parts of a contact link that a contact's addresses replace.
+const PLACEHOLDERS: [&str; 3] = ["{id}", "{email}", "{phone}"];
+
 record! {
     /// A domain of the cluster.
     pub struct Domain { pub id: String, pub account: String, pub name: String, pub settings: Json<Settings> }
@@ -83,7 +86,7 @@ pub async fn list(db: &Db, account: &str) -> Result<Vec<Domain>> {
 
 /// Replaces a domain's settings.
 pub async fn configure(tx: &mut Tx, id: &str, mut settings: Settings) -> Result {
-    settings.contact_link = limits::link("contact link", &settings.contact_link)?;
+    settings.contact_link = contact_link(&settings.contact_link)?;
     settings.country = address::country(&settings.country)?;
     limits::count("reasons", settings.reject_reasons.len(), FIELDS_MAX)?;
     settings.reject_reasons = settings
@@ -93,6 +96,18 @@ pub async fn configure(tx: &mut Tx, id: &str, mut settings: Settings) -> Result 
         .collect::<Result<_>>()?;
     tx.wake(Topic::Directory(id));
     tx.run("UPDATE domain SET settings = $2 WHERE id = $1", args![id, Json(settings)]).await
+}
+
+/// A link whose placeholders can all be filled.
+fn contact_link(typed: &str) -> Result<String> {
+    let link = limits::link("contact link", typed)?;
+    let filled = PLACEHOLDERS.iter().fold(link.clone(), |link, placeholder| link.replace(placeholder, "x"));
+    let Some(start) = filled.find(['{', '}']) else { return Ok(link) };
+    let unknown = filled[start..].split_inclusive('}').next().unwrap_or_default();
+    Err(Error::Invalid(format!(
+        "the contact link has '{unknown:.40}', which cannot be filled: use {}",
+        PLACEHOLDERS.join(", ")
+    )))
 }
 
 /// Domains whose events no instance follows.

@@ -8,6 +8,7 @@ use crate::threads::Details;
 use crate::{Db, Error, Result, Tx, address, seal};
 use base64::prelude::{BASE64_STANDARD, Engine};
 use serde::{Deserialize, Serialize};
+use unicode_normalization::UnicodeNormalization;
 
 /// The channel of the chat widget.
 pub const CHAT: &str = "chat";
@@ -90,7 +91,8 @@ pub struct Route {
 
 impl Settings {
     pub(crate) fn route(&self, details: &Details) -> Option<&Route> {
-        let same = |one: &str, other: &str| one.trim().to_lowercase() == other.trim().to_lowercase();
+        let plain = |text: &str| text.trim().to_lowercase().nfc().collect::<String>();
+        let same = |one: &str, other: &str| plain(one) == plain(other);
         let fields = || details.form.iter().chain(&details.data);
         self.routes
             .iter()
@@ -110,21 +112,36 @@ impl Settings {
         }
         self.sites = self.sites.iter().map(|typed| site(typed)).collect::<Result<_>>()?;
         self.country = address::country(&self.country)?;
-        self.webhook = limits::link("webhook", &self.webhook)?;
+        self.webhook = webhook(&self.webhook)?;
         Ok(self)
     }
 }
 
+/// An optional address that webhooks can be sent to.
+fn webhook(typed: &str) -> Result<String> {
+    let link = limits::link("webhook", typed)?;
+    if !link.is_empty() {
+        access::http::target(&link).map_err(|fault| Error::Invalid(format!("the webhook {fault}")))?;
+    }
+    Ok(link)
+}
+
 /// The host and port of a site, without `www.`. The result is safe in a header.
-fn site(typed: &str) -> Result<String> {
+pub fn site(typed: &str) -> Result<String> {
     let lower = limits::required("site", typed)?.to_lowercase();
-    let bare = lower.trim_start_matches("https://").trim_start_matches("http://");
-    let site = bare.split(['/', '?', '#']).next().unwrap_or_default().trim_start_matches("www.");
+    let bare = lower.strip_prefix("https://").or_else(|| lower.strip_prefix("http://")).unwrap_or(&lower);
+    let before_query = bare.split(['?', '#']).next().unwrap_or_default();
+    if bare.contains(' ') || before_query.contains([',', ';']) {
+        return Err(Error::Invalid(format!("'{lower}' is not one site: write each on a line of its own")));
+    }
+    let site = before_query.split('/').next().unwrap_or_default().trim_start_matches("www.");
     let (host, port) = site.split_once(':').unwrap_or((site, "80"));
+    let has_broken_scheme = matches!(host, "http" | "https") || before_query.contains("//");
+    let is_port = !port.starts_with('+') && port.parse::<std::num::NonZeroU16>().is_ok();
     let is_label = |label: &str| {
         !label.is_empty() && label.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-')
     };
-    if host.strip_prefix("*.").unwrap_or(host).split('.').all(is_label) && port.parse::<u16>().is_ok() {
+    if host.strip_prefix("*.").unwrap_or(host).split('.').all(is_label) && is_port && !has_broken_scheme {
         return Ok(site.to_owned());
     }
     Err(Error::Invalid(format!(
@@ -201,9 +218,9 @@ fn new_secret() -> String {
 /// Replaces the API key and the signing secret, and returns both.
 pub async fn renew_secrets(tx: &mut Tx, touchpoint: &str) -> Result<(String, String)> {
     let (api_key, secret) = (format!("app_{}", seal::token()), new_secret());
-    let sql = "UPDATE entrance SET api_key_hash = $2, secret = $3 WHERE touchpoint = $1 RETURNING touchpoint";
-    let found = tx
-        .any(
+    let sql = "UPDATE entrance SET api_key_hash = $2, secret = $3 WHERE touchpoint = $1 RETURNING domain";
+    let domain: Option<String> = tx
+        .one(
             sql,
             args![
                 touchpoint,
@@ -213,7 +230,8 @@ pub async fn renew_secrets(tx: &mut Tx, touchpoint: &str) -> Result<(String, Str
         )
         .await?;
     tx.wake(Topic::Feed(touchpoint));
-    found.then_some((api_key, secret)).ok_or(Error::Unknown("touchpoint"))
+    tx.wake(Topic::Directory(&domain.ok_or(Error::Unknown("touchpoint"))?));
+    Ok((api_key, secret))
 }
 
 #[cfg(test)]

@@ -66,10 +66,19 @@ pub fn fields(fields: &Fields) -> Result {
 pub fn link(what: &str, text: &str) -> Result<String> {
     length(what, text, VALUE_MAX)?;
     let lower = text.trim().to_ascii_lowercase();
-    if lower.is_empty() || lower.starts_with("https://") || lower.starts_with("http://") {
-        return Ok(text.trim().to_owned());
+    if lower.is_empty() {
+        return Ok(lower);
     }
-    Err(Error::Invalid(format!("the {what} must begin with https:// or http://")))
+    let rest = lower.strip_prefix("https://").or_else(|| lower.strip_prefix("http://"));
+    let rest =
+        rest.ok_or_else(|| Error::Invalid(format!("the {what} must begin with https:// or http://")))?;
+    let host = rest.split(['/', '?', '#']).next().unwrap_or_default();
+    if host.is_empty() || host.contains(char::is_whitespace) {
+        return Err(Error::Invalid(format!(
+            "the {what} needs a host without blanks, as in https://example.com/"
+        )));
+    }
+    Ok(text.trim().to_owned())
 }
 
 /// Marks that come along with pasted text, or disguise a file's extension.

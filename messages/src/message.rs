@@ -7,6 +7,10 @@ use crate::threads::Thread;
 use crate::{Db, Error, Result, Tx, feed, now};
 use serde::{Deserialize, Serialize};
 
+const UNKNOWN_TYPE: &str = "application/octet-stream";
+/// Characters of each half of a media type.
+const TYPE_NAME_MAX: usize = 127;
+
 words! {
     /// The side that wrote a message.
     pub enum Author { System = "system", Customer = "customer", Agent = "agent", Bot = "bot" }
@@ -55,6 +59,9 @@ pub struct File {
     pub name: String,
     /// Its type by its first bytes: a raster image, or `application/octet-stream`.
     pub media_type: String,
+    /// The type that an app gave, where the bytes show none. It is for that app alone: nothing is served as it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub declared_type: Option<String>,
     /// Its bytes.
     pub size: usize,
 }
@@ -62,7 +69,10 @@ pub struct File {
 impl File {
     fn of(name: &str, bytes: &[u8]) -> Result<Self> {
         limits::count("bytes in the file", bytes.len(), FILE_BYTES_MAX)?;
-        let name = limits::name("file's name", name.rsplit(['/', '\\']).next().unwrap_or_default())?;
+        if bytes.is_empty() {
+            return Err(Error::invalid("the file is empty: give its data"));
+        }
+        let name = limits::name("file's name", &without_path(name))?;
         let name =
             Some(name.trim_start_matches('.')).filter(|name| !name.is_empty()).unwrap_or("file").to_owned();
         let media_type = match bytes {
@@ -70,10 +80,31 @@ impl File {
             [0xff, 0xd8, 0xff, ..] => "image/jpeg",
             [b'G', b'I', b'F', b'8', ..] => "image/gif",
             _ if bytes.starts_with(b"RIFF") && bytes.get(8..12) == Some(b"WEBP") => "image/webp",
-            _ => "application/octet-stream",
+            _ => UNKNOWN_TYPE,
         };
-        Ok(Self { name, media_type: media_type.to_owned(), size: bytes.len() })
+        Ok(Self { name, media_type: media_type.to_owned(), declared_type: None, size: bytes.len() })
     }
+}
+
+/// The last part of a path. In any other name, such as `Invoice 12/2026.pdf`, a slash becomes a dash.
+fn without_path(name: &str) -> String {
+    let is_path = name.contains('\\') || name.contains(":/") || name.starts_with(['/', '.', '~']);
+    if is_path {
+        name.rsplit(['/', '\\']).next().unwrap_or_default().to_owned()
+    } else {
+        name.replace('/', "-")
+    }
+}
+
+/// `type/subtype` in lower case and without parameters, if the text has that form.
+fn plain_type(text: &str) -> Option<String> {
+    let is_name = |name: &str| {
+        (1..=TYPE_NAME_MAX).contains(&name.len())
+            && name.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"!#$&-^_.+".contains(&byte))
+    };
+    let plain = text.split(';').next()?.trim();
+    let (kind, subtype) = plain.split_once('/')?;
+    (is_name(kind) && is_name(subtype)).then(|| plain.to_ascii_lowercase())
 }
 
 record! {
@@ -128,6 +159,15 @@ impl Draft {
             bytes,
             ..Self::default()
         })
+    }
+
+    /// The same with the media type that its sender gives the file. A malformed one is left out.
+    #[must_use]
+    pub fn declaring(mut self, media_type: &str) -> Self {
+        if let Some(file) = self.body.file.as_mut().filter(|file| file.media_type == UNKNOWN_TYPE) {
+            file.declared_type = plain_type(media_type);
+        }
+        self
     }
 
     /// The same with an author.
@@ -186,6 +226,8 @@ pub(crate) async fn append(
     tx.run("INSERT INTO message VALUES ($1, $2, $3, $4, $5, $6, $7, $8)", row).await?;
     if draft.body.file.is_some() {
         let bytes = Value::Blob(key.seal(&file_place(&thread.id, number), &draft.bytes));
+        // The database makes copies of its own.
+        drop(draft.bytes);
         tx.run(
             "INSERT INTO file VALUES ($1, $2, $3)",
             vec![Value::Text(thread.id.clone()), Value::Int(number), bytes],

@@ -42,6 +42,7 @@ struct Tier {
     store: Store,
     cluster: Cluster,
     limiter: http::Limiter,
+    bodies: http::Bodies,
     metrics: metrics::Metrics,
     store_answers: AtomicBool,
     /// The customers' address, if they have their own.
@@ -96,6 +97,7 @@ impl Web {
             cluster: Cluster::new(&config)?,
             metrics: metrics::Metrics::new(),
             store_answers: AtomicBool::new(true),
+            bodies: http::Bodies::new(config.limits.bodies_mib),
             public_url,
             config,
             store,

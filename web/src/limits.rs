@@ -1,5 +1,7 @@
 //! The limits that an operator can change.
 
+use crate::http::CAP_MIB_MIN;
+
 /// Limits at each instance.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Deserialize)]
 #[serde(default, deny_unknown_fields)]
@@ -20,6 +22,8 @@ pub struct Limits {
     pub address_streams: u32,
     /// Connections from an address that is no proxy.
     pub address_connections: u32,
+    /// MiB of all requests' bodies and downloads in flight.
+    pub bodies_mib: u32,
 }
 
 impl Default for Limits {
@@ -33,6 +37,7 @@ impl Default for Limits {
             client_streams: 64,
             address_streams: 4_096,
             address_connections: 8_192,
+            bodies_mib: 160,
         }
     }
 }
@@ -50,6 +55,10 @@ impl std::str::FromStr for Limits {
                 .map_err(|_| format!("'{pair}' is no limit: it looks like user_calls=600"))?;
             given.insert(name.trim().to_owned(), number.get().into());
         }
-        serde_json::from_value(given.into()).map_err(|error| error.to_string())
+        let limits: Self = serde_json::from_value(given.into()).map_err(|error| error.to_string())?;
+        if limits.bodies_mib < CAP_MIB_MIN {
+            return Err(format!("bodies_mib is {CAP_MIB_MIN} at least, so that the largest file fits"));
+        }
+        Ok(limits)
     }
 }

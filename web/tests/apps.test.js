@@ -87,6 +87,58 @@ print(joined.message.event, answer.text, apps.GetFile(pb.GetFileRequest(thread=t
     await assert.rejects(app.call("Poll"), { status: 401 });
   });
 
+  it("JSON as other languages write it is taken, and any other wrong type is named", async () => {
+    const { ana, app } = await staffed();
+    const data = { parcel: 70412, gift: false, weight: 2.5, coupon: null };
+    const { id: thread } = await app.call("Start", { customer: { id: 77 }, interaction_id: 9, data });
+    assert.equal((await app.call("Start", { customer: { id: "77" }, interactionId: "9", data: [] })).id, thread);
+    assert.deepEqual((await until(() => ana.threads[0]?.details)).data, {
+      parcel: "70412",
+      gift: "false",
+      weight: "2.5",
+    });
+    const base64 = Buffer.alloc(200, "lines").toString("base64");
+    for (const [id, end] of ["\n", "\r\n"].entries()) {
+      const { number } = await app.call("Send", { thread, id, file: { data: base64.replace(/.{1,60}/g, `$&${end}`) } });
+      assert.equal((await app.call("GetFile", { thread, number })).data, base64);
+    }
+    for (const [method, input, message] of [
+      ["Start", { customer: { id: ["77"] } }, /^customer\.id: /],
+      ["Start", { customer: { id: 1e21 } }, /^customer\.id: /],
+      ["Start", { data: { cart: { items: 2 } } }, /^data\.cart: /],
+      ["Start", { earlier: [{}, { text: {} }] }, /^earlier\[1\]\.text: /],
+      ["Send", { file: { data: "no base64!" } }, /^file\.data: /],
+      ["Acknowledge", { number: -1 }, /^number: /],
+    ]) {
+      await assert.rejects(app.call(method, input), { status: 400, message });
+    }
+  });
+
+  it("a file needs data, keeps its name, and keeps its given type for the app alone", async () => {
+    const { agent, ana, app } = await staffed();
+    const { id: thread } = await app.call("Start", { customer: { id: "c" } });
+    async function send(file) {
+      const { number } = await app.call("Send", { thread, id: crypto.randomUUID(), text: "Here", file });
+      return (await app.call("ListMessages", { thread, after: number - 1 })).messages[0];
+    }
+    await assert.rejects(send({ name: "offer.pdf", size: 900 }), { status: 400, message: /file is empty/ });
+    assert.equal((await send({})).file, undefined);
+    const conversation = (await until(() => ana.work[0])).id;
+    const UNKNOWN = "application/octet-stream";
+    for (const [name, media_type, content, expected] of [
+      ["Offer 3/2027.pdf", "Application/PDF", "%PDF-1.7", ["Offer 3-2027.pdf", "application/pdf", UNKNOWN]],
+      ["C:\\Mine\\a.svg", "image/svg+xml; charset=utf-8", "<svg/>", ["a.svg", "image/svg+xml", UNKNOWN]],
+      ["/tmp/b.html", "text/html", "GIF89a", ["b.html", "image/gif", "image/gif"]],
+      ["c", "no\r\ntype", "text", ["c", UNKNOWN, UNKNOWN]],
+    ]) {
+      const { number, file } = await send({ name, media_type, data: btoa(content) });
+      const served = (await agent.download("file", { conversation, number })).headers.get("content-type");
+      assert.deepEqual([file.name, file.media_type, served], expected);
+      const atDesk = await until(() => ana.threads[0]?.messages.find((one) => one.number === number));
+      assert.equal(atDesk.file.media_type, served);
+    }
+  });
+
   it("an agent has one outbound conversation at a time with a customer", async () => {
     const { agent, ana, app } = await staffed();
     const { id: contact } = await agent.call("contacts/create", { name: "Otto", id: "o-1" });

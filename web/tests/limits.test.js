@@ -56,6 +56,16 @@ describe("limits", () => {
     assert.equal((await attempt(PASSWORD, "192.0.2.2")).status, 200);
   });
 
+  it("a proxy that is not listed gets one warning", async () => {
+    const tier = await account.cluster.tier();
+    for (const { web } of [tier, tier, account])
+      await fetch(`${web}/health`, { headers: { "x-forwarded-for": "192.0.2.5" } });
+    await tier.printed(/WARN.*X-Forwarded-For from 127\.0\.0\.1.*--web-proxies/);
+    await tier.stop("SIGTERM");
+    assert.equal(tier.output.match(/X-Forwarded-For/g).length, 1);
+    assert.doesNotMatch(account.server.output, /X-Forwarded-For/);
+  });
+
   it("a connection without a whole request is closed", async () => {
     const socket = connect(new URL(account.web).port, "127.0.0.1").resume();
     defer(() => socket.destroy());

@@ -1,6 +1,7 @@
 //! The methods of the API for apps; `apps.proto` describes them.
 
 use super::v1;
+use crate::http::Client;
 use crate::{Problem, Result, Tier};
 use messages::address::{Address, Kind};
 use messages::contacts::Identity;
@@ -18,6 +19,7 @@ const POLL_MAX: Duration = Duration::from_secs(25);
 const STOPPING: &str = "this instance is stopping: continue from your cursor";
 
 /// An app that has shown its key.
+#[derive(Clone)]
 pub(super) struct App {
     tier: Arc<Tier>,
     key: String,
@@ -38,6 +40,10 @@ impl App {
             Problem::unauthenticated("the API key is missing or wrong: send `authorization: Bearer KEY`")
         })?;
         Ok(Self { tier: Arc::clone(tier), key: key.to_owned(), entrance })
+    }
+
+    pub(super) fn client(&self) -> Client {
+        Client::App(self.entrance.touchpoint.clone())
     }
 
     fn own(&self, thread: Thread) -> Result<Thread> {
@@ -99,9 +105,14 @@ impl App {
         commit(tx, thread, 0).await
     }
 
-    pub(super) async fn send(&self, mut request: v1::SendRequest) -> Result<v1::Thread> {
-        let file = request.file.as_mut().map(|file| (file.name.as_str(), std::mem::take(&mut file.data)));
-        let draft = Draft::new(&request.id, &request.text, file)?;
+    pub(super) async fn send(&self, request: v1::SendRequest) -> Result<v1::Thread> {
+        // Some clients write `"file": {}` for none.
+        let file = request.file.filter(|file| *file != v1::File::default());
+        let draft = match file {
+            Some(file) => Draft::new(&request.id, &request.text, Some((&file.name, file.data)))?
+                .declaring(&file.media_type),
+            None => Draft::new(&request.id, &request.text, None)?,
+        };
         let (mut tx, mut thread) = self.lock(&request.thread).await?;
         let number = customer::write(&mut tx, &self.entrance, &mut thread, draft).await?;
         commit(tx, thread, number).await
@@ -176,8 +187,8 @@ fn earlier(message: &v1::Earlier) -> Result<Draft> {
     Ok(Draft::new("earlier", &message.text, None)?.by(author, &limits::name("author's name", &message.name)?))
 }
 
-fn write_file(File { name, media_type, size }: File) -> v1::File {
-    v1::File { name, media_type, size: size as u32, data: Vec::new() }
+fn write_file(File { name, media_type, declared_type, size }: File) -> v1::File {
+    v1::File { name, media_type: declared_type.unwrap_or(media_type), size: size as u32, data: Vec::new() }
 }
 
 fn write_message(Message { head, body }: Message) -> v1::Message {

@@ -1,5 +1,7 @@
 //! The API for a company's own app, by gRPC and as JSON.
 
+pub(crate) mod grpc;
+mod lenient;
 mod methods;
 
 #[allow(missing_docs, clippy::all, reason = "generated code; the documentation is in the .proto file")]
@@ -8,17 +10,18 @@ mod v1 {
 }
 
 use crate::cluster::json;
-use crate::http::{self, FILE_BODY_MAX, Request};
+use crate::http::{self, BODY_MAX, Client, FILE_BODY_MAX, Input, Request};
 use crate::{Problem, Result, Tier};
+use access::budget::Room;
 use axum::response::Response;
 use futures::stream::{self, BoxStream};
 use futures::{StreamExt, TryStreamExt};
 use methods::App;
-use prost_reflect::{DescriptorPool, DynamicMessage, MessageDescriptor};
+use prost_reflect::{DescriptorPool, DynamicMessage, MessageDescriptor, MethodDescriptor};
 use serde_json::Value;
-use std::sync::{Arc, LazyLock};
+use std::sync::LazyLock;
 use tonic::Status;
-use v1::apps_server::{Apps, AppsServer};
+use v1::apps_server::Apps;
 
 pub(crate) static API: LazyLock<DescriptorPool> = LazyLock::new(|| {
     DescriptorPool::decode(&include_bytes!(concat!(env!("OUT_DIR"), "/apps.bin"))[..])
@@ -27,28 +30,31 @@ pub(crate) static API: LazyLock<DescriptorPool> = LazyLock::new(|| {
 
 type Rpc<T> = std::result::Result<T, Status>;
 
-pub(crate) struct Service(Arc<Tier>);
+/// The gRPC service for one call of an app.
+struct Service(App);
 
-pub(crate) fn grpc(tier: &Arc<Tier>) -> AppsServer<Service> {
-    AppsServer::new(Service(Arc::clone(tier))).max_decoding_message_size(FILE_BODY_MAX)
+fn method(name: &str) -> Result<MethodDescriptor> {
+    json::method(&API, "centralita.apps.v1.Apps", name)
 }
 
-impl Service {
-    async fn admit<T>(&self, request: &tonic::Request<T>) -> Result<App> {
-        let admitted = async {
-            if let Some((peer, _)) = request.extensions().get::<(access::tls::Peer, http::Port)>() {
-                http::admit(&self.0, peer, request.metadata().as_ref())?;
-            }
-            App::admit(&self.0, key_of(request)).await
-        };
-        admitted.await.inspect_err(|problem| self.0.metrics.refused(problem))
+fn body_max(method: &MethodDescriptor) -> usize {
+    if matches!(method.name(), "Start" | "Send") { FILE_BODY_MAX } else { BODY_MAX }
+}
+
+/// Room for the largest file, before one is read. Other answers take theirs when they are known.
+async fn room_for_answer(tier: &Tier, client: &Client, method: &MethodDescriptor) -> Result<Option<Room>> {
+    if method.name() == "GetFile" {
+        tier.bodies.wait(client, FILE_BODY_MAX).await.map(Some)
+    } else {
+        Ok(None)
     }
 }
 
-fn key_of<T>(request: &tonic::Request<T>) -> &str {
-    http::bearer(
-        request.metadata().get("authorization").and_then(|value| value.to_str().ok()).unwrap_or_default(),
-    )
+fn from_json<T: prost::Message + Default>(kind: MessageDescriptor, Input(mut input): Input) -> Result<T> {
+    lenient::mend(&kind, &mut input);
+    let message = json::read(kind, &input)?;
+    drop(input);
+    message.transcode_to().map_err(Problem::invalid)
 }
 
 fn to_json(kind: MessageDescriptor, message: &impl prost::Message) -> Value {
@@ -71,25 +77,31 @@ macro_rules! serve {
         #[tonic::async_trait]
         impl Apps for Service {
             $(async fn $method(&self, request: tonic::Request<v1::$input>) -> Rpc<tonic::Response<v1::$output>> {
-                let app = self.admit(&request).await?;
-                Ok(app.$method(request.into_inner()).await?.into())
+                Ok(self.0.$method(request.into_inner()).await?.into())
             })*
 
             type WatchStream = BoxStream<'static, Rpc<v1::Update>>;
 
             async fn watch(&self, request: tonic::Request<v1::UpdatesRequest>) -> Rpc<tonic::Response<Self::WatchStream>> {
-                Ok(watch(self.admit(&request).await?, request.get_ref().after).into())
+                Ok(watch(self.0.clone(), request.get_ref().after).into())
             }
         }
 
         pub(crate) async fn call(mut request: Request, name: &str) -> Result<Response> {
-            let method = json::method(&API, "centralita.apps.v1.Apps", name)?;
+            let method = method(name)?;
             let app = App::admit(&request.tier, http::bearer(request.header("authorization"))).await?;
-            let input = json::read(method.input(), &request.input(FILE_BODY_MAX).await?.0)?;
-            Ok(http::reply(&match name {
-                $($name => to_json(method.output(), &app.$method(input.transcode_to().map_err(Problem::invalid)?).await?),)*
+            request.sender = app.client();
+            let kind = method.input();
+            let (answer, room) = match name {
+                $($name => {
+                    let input = request.input_as(body_max(&method), |input| from_json(kind, input)).await?;
+                    let room = room_for_answer(&request.tier, &request.sender, &method).await?;
+                    let output = app.$method(input).await?;
+                    (http::reply(&to_json(method.output(), &output)), room)
+                })*
                 _ => return Err(Problem::invalid("a stream needs gRPC: use Poll")),
-            }))
+            };
+            http::paced(answer, &request.tier.bodies, &request.sender, room).await
         }
     };
 }

@@ -44,13 +44,10 @@ pub(super) async fn post(
     body: String,
     allowed: &[Network],
 ) -> Result<StatusCode> {
-    let uri: Uri = url.parse().unwrap_or_default();
-    let authority = uri.authority().filter(|authority| !authority.as_str().contains('@'));
-    let authority =
-        authority.ok_or_else(|| Problem::invalid("the webhook's address is malformed, or has a password"))?;
+    let uri = access::http::target(url).map_err(|fault| Problem::invalid(format!("the webhook {fault}")))?;
     let target = uri.query().map_or_else(|| uri.path().to_owned(), |query| format!("{}?{query}", uri.path()));
     let request = Request::post(target)
-        .header(header::HOST, authority.as_str())
+        .header(header::HOST, uri.authority().map_or("", |authority| authority.as_str()))
         .header(header::USER_AGENT, "centralita");
     let request = headers.iter().fold(request, |request, (name, value)| request.header(*name, value));
     let request =

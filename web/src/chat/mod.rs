@@ -9,7 +9,7 @@ use crate::http::{self, BODY_MAX, FILE_BODY_MAX, Input, Rate, Request, download}
 use crate::{Problem, Result};
 use axum::response::Response;
 use messages::entrances::{self, Entrance};
-use messages::message::{self, View};
+use messages::message::View;
 use messages::threads::{self, Details};
 use messages::{Store, customer};
 use serde_json::json;
@@ -54,6 +54,8 @@ pub(crate) async fn call(mut request: Request, key: &str, name: &str) -> Result<
     }
     let ticket = Ticket::read(&store, &entrance, http::bearer(request.header("authorization")))?;
     if name == "upload" {
+        // First, so that an upload that must come again does not use up the rates.
+        request.reserve(FILE_BODY_MAX)?;
         request.tier.limiter.take(FILES, &ticket.handle)?;
         request.tier.limiter.take(FILES_PER_CLIENT, &request.client())?;
     }
@@ -65,7 +67,8 @@ pub(crate) async fn call(mut request: Request, key: &str, name: &str) -> Result<
         "file" => {
             let thread =
                 threads::find(&store, &ticket.handle).await?.ok_or_else(|| Problem::unknown("file"))?;
-            Ok(download::file(message::file(&store, &thread, View::Customer, input.get("number")?).await?))
+            download::file(&request.tier, &request.sender, &thread, View::Customer, input.get("number")?)
+                .await
         }
         _ => change(&store, &ticket, name, &input).await.map(|()| http::reply(&json!({}))),
     }

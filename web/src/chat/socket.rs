@@ -6,9 +6,9 @@ use crate::http::socket::{self, Heard, Socket};
 use crate::{Problem, Result, Tier};
 use axum::response::Response;
 use futures::FutureExt;
-use messages::entrances::{self, Entrance};
+use messages::entrances;
 use messages::limits::PAGE;
-use messages::message::{self, View};
+use messages::message::{self, Message, View};
 use messages::signals::{Subscription, Topic};
 use messages::threads;
 use serde_json::{Value, json};
@@ -17,13 +17,16 @@ use tokio::sync::Semaphore;
 /// Apart from the staff's, so that visitors cannot lock agents out.
 static VISITORS: Semaphore = Semaphore::const_new(50_000);
 
+/// Text in one frame, unless a single message has more. A socket keeps a buffer of its largest frame.
+const FRAME_TEXT_BYTES_MAX: usize = 32 << 10;
+
 pub(crate) async fn open(request: Request, key: &str) -> Result<Response> {
     request.tier.limiter.take(CALLS_PER_CLIENT, &request.client())?;
     let tier = std::sync::Arc::clone(&request.tier);
     let entrance = entrances::chat(&tier.store, key).await?;
     let slot = tier.limiter.hold(tier.config.limits.account_streams, "visitors", &entrance.account)?;
     let run = async move |mut socket: Socket| {
-        let outcome = serve(&mut socket, &tier, &entrance).await;
+        let outcome = serve(&mut socket, &tier, &entrance.domain, &entrance.public_key).await;
         socket.close(outcome).await;
     };
     socket::upgrade(request, "visitor", vec![slot], &VISITORS, |socket| {
@@ -32,24 +35,44 @@ pub(crate) async fn open(request: Request, key: &str) -> Result<Response> {
     .await
 }
 
-async fn serve(socket: &mut Socket, tier: &Tier, entrance: &Entrance) -> Result {
+async fn serve(socket: &mut Socket, tier: &Tier, domain: &str, key: &str) -> Result {
     let store = &tier.store;
     let Heard::Message(hello) = socket.hear().await? else {
         return Err(Problem::unavailable("no ticket came"));
     };
-    let ticket = Ticket::read(store, entrance, hello.text("ticket"))?;
+    let valid_ticket = || read_ticket(tier, key, hello.text("ticket"));
+    let mut settings = store.subscribe(Topic::Directory(domain));
+    let ticket = valid_ticket().await?;
     let mut shown =
         Shown { thread: hello.get("thread")?, after: hello.get("after")?, since: messages::now() };
     let mut changes = store.subscribe(Topic::Thread(&ticket.handle));
     loop {
         tokio::select! {
             heard = socket.hear() => if matches!(heard?, Heard::Silence) { socket.ping().await? },
+            signalled = settings.changed() => if signalled { valid_ticket().await?; },
             _ = changes.changed() => {
-                ticket.check(entrance)?;
-                socket.send(shown.advance(tier, &ticket, &mut changes).await?).await?;
+                let news = shown.advance(tier, &ticket, &mut changes).await?;
+                // After the reading, so that no message from after a ticket's end goes out.
+                valid_ticket().await?;
+                socket.send(news).await?;
             }
         }
     }
+}
+
+/// Reads the entrance anew: new secrets, other settings and the touchpoint's deletion each end a ticket.
+async fn read_ticket(tier: &Tier, key: &str, text: &str) -> Result<Ticket> {
+    Ticket::read(&tier.store, &entrances::chat(&tier.store, key).await?, text)
+}
+
+/// The number of messages from the start that go into one frame.
+fn fitting(messages: &[Message]) -> usize {
+    let mut bytes = 0;
+    let too_much = messages.iter().position(|message| {
+        bytes += message.body.text.len();
+        bytes > FRAME_TEXT_BYTES_MAX
+    });
+    too_much.map_or(messages.len(), |count| count.max(1))
 }
 
 /// The messages that the widget has.
@@ -68,16 +91,18 @@ impl Shown {
         if anew {
             *self = Self { thread: thread.id.clone(), after: 0, since: self.since };
         }
-        let messages = if thread.last_number > self.after {
+        let mut messages = if thread.last_number > self.after {
             message::after(store, &thread, View::Customer, self.after).await?
         } else {
             Vec::new()
         };
-        tier.metrics.delivered(&messages, self.since);
-        self.after = messages.last().map_or(self.after, |last| last.head.number);
-        if messages.len() == PAGE {
+        let count = fitting(&messages);
+        if count < messages.len() || count == PAGE {
             changes.again();
         }
+        messages.truncate(count);
+        tier.metrics.delivered(&messages, self.since);
+        self.after = messages.last().map_or(self.after, |last| last.head.number);
         Ok(json!({
             "type": "thread",
             "thread": thread.id,

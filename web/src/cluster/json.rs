@@ -1,6 +1,7 @@
 //! Protobuf messages as JSON: with the fields' own names, defaults written out, and numbers as numbers.
 
-use crate::{Problem, Result};
+use crate::Result;
+use crate::http::mistyped;
 use prost::Message;
 use prost_reflect::{DescriptorPool, DynamicMessage, MessageDescriptor, MethodDescriptor, SerializeOptions};
 use serde_json::Value;
@@ -15,8 +16,12 @@ pub(crate) fn method(pool: &DescriptorPool, service: &str, name: &str) -> Result
 }
 
 pub(crate) fn read(kind: MessageDescriptor, json: &Value) -> Result<DynamicMessage> {
-    DynamicMessage::deserialize(kind, json)
-        .map_err(|error| Problem::invalid(format!("the request is malformed: {error}")))
+    let mut track = serde_path_to_error::Track::new();
+    let message = DynamicMessage::deserialize(kind, serde_path_to_error::Deserializer::new(json, &mut track));
+    message.map_err(|error| match track.path() {
+        path if path.iter().next().is_some() => mistyped(path, error),
+        _ => mistyped("the request is malformed", error),
+    })
 }
 
 pub(crate) fn write(message: &DynamicMessage) -> Value {

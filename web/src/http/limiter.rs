@@ -22,6 +22,11 @@ impl Limiter {
         self.rates.take((what, key), count, MINUTE).map_err(|wait| Problem::too_many(what, wait))
     }
 
+    /// True once in a period, for a warning that any request can cause.
+    pub(crate) fn is_due(&self, what: &str, period: Duration) -> bool {
+        self.rates.take(what, 1, period).is_ok()
+    }
+
     /// Takes one of `most` places for a socket or a stream.
     pub(crate) fn hold(&self, most: u32, what: &str, key: &str) -> Result<Slot> {
         self.slots.take((what, key), most).ok_or_else(|| Problem::too_many(what, SLOT_RETRY))

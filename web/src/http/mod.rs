@@ -1,15 +1,24 @@
 //! The server: its routes, and the parts that all requests share.
 
 pub(crate) mod assets;
+mod bodies;
 pub(crate) mod download;
+mod incoming;
+mod input;
 mod limiter;
+mod paced;
 pub(crate) mod page;
 mod request;
 mod server;
 pub(crate) mod socket;
 
+pub(crate) use access::header::bearer;
+pub(crate) use bodies::{BODY_MAX, Bodies, CAP_MIB_MIN, Client, FILE_BODY_MAX, VALUES_MAX};
+pub(crate) use incoming::{Framing, Incoming, Whole, too_slow};
+pub(crate) use input::{Input, mistyped};
 pub(crate) use limiter::{Limiter, Rate};
-pub(crate) use request::{BODY_MAX, FILE_BODY_MAX, Input, Request, bearer};
+pub(crate) use paced::paced;
+pub(crate) use request::Request;
 pub(crate) use server::{Port, serve};
 
 use crate::{Problem, Result, Tier, apps, chat, example, staff};
@@ -22,19 +31,34 @@ use std::sync::Arc;
 use std::time::Duration;
 
 /// From a request's head to its answer's head.
-const REQUEST_MAX: Duration = Duration::from_secs(120);
+pub(crate) const REQUEST_MAX: Duration = Duration::from_secs(120);
+const PROXY_WARNING_EVERY: Duration = Duration::from_secs(3_600);
 
 fn router(tier: &Arc<Tier>) -> axum::Router {
     axum::Router::new()
-        .route_service("/centralita.apps.v1.Apps/{method}", apps::grpc(tier))
+        .route("/centralita.apps.v1.Apps/{method}", axum::routing::any(apps::grpc::answer))
         .fallback(answer)
         .with_state(Arc::clone(tier))
 }
 
 /// Counts a request of any kind for its address.
 pub(crate) fn admit(tier: &Tier, peer: &Peer, headers: &axum::http::HeaderMap) -> Result {
+    warn_of_unlisted_proxy(tier, peer, headers);
     let address = access::Network::caller(&tier.config.proxies, peer.address.ip(), headers);
     tier.limiter.take(Rate(tier.config.limits.address_calls, "calls from this address"), &address.to_string())
+}
+
+fn warn_of_unlisted_proxy(tier: &Tier, peer: &Peer, headers: &axum::http::HeaderMap) {
+    let address = peer.address.ip().to_canonical();
+    if headers.contains_key("x-forwarded-for")
+        && !access::Network::any_has(&tier.config.proxies, address)
+        && tier.limiter.is_due("unlisted proxy", PROXY_WARNING_EVERY)
+    {
+        tracing::warn!(
+            "X-Forwarded-For from {address} is ignored, so all its visitors share the limits of one address: \
+             if it is your proxy, add it to --web-proxies"
+        );
+    }
 }
 
 async fn answer(
@@ -68,7 +92,9 @@ async fn answer(
 async fn route(request: Request) -> Result<Response> {
     admit(&request.tier, &request.peer, &request.head.headers)?;
     let (method, path) = (request.head.method.clone(), request.head.uri.path().trim_matches('/').to_owned());
-    let method = if method == Method::HEAD { Method::GET } else { method };
+    // Over HTTP/2 a socket begins with CONNECT.
+    let opens_socket = method == Method::CONNECT && path.ends_with("/socket");
+    let method = if method == Method::HEAD || opens_socket { Method::GET } else { method };
     let handler = match (method.as_str(), path.split('/').collect::<Vec<_>>().as_slice()) {
         ("GET", ["assets", version, file @ ..]) => return assets::serve(&request, version, &file.join("/")),
         ("GET", ["widget.js"]) => return assets::serve(&request, "", "widget/loader.js"),

@@ -1,38 +1,37 @@
 //! A request: its sender, its origin and its input.
 
-use super::Port;
+use super::{Client, Framing, Incoming, Input, Port, Whole};
 use crate::{Network, Origin, Problem, Result, Tier};
+use access::budget::{Room, SMALL_BYTES_MAX};
 use access::tls::Peer;
-use axum::body::Body;
-use axum::extract::Query;
 use axum::http::request::Parts;
 use axum::http::uri::Authority;
-use base64::prelude::{BASE64_STANDARD, Engine};
-use messages::limits::{FILE_BYTES_MAX, Fields};
-use messages::message::Draft;
-use serde::Deserialize;
-use serde::de::DeserializeOwned;
-use serde_json::Value;
 use std::net::IpAddr;
 use std::sync::Arc;
+use tokio::sync::Semaphore;
 
-pub(crate) const BODY_MAX: usize = 256 << 10;
-/// A body with a file in base64.
-pub(crate) const FILE_BODY_MAX: usize = FILE_BYTES_MAX / 3 * 4 + BODY_MAX;
+/// Large bodies that are parsed at once. Each is in memory up to four times meanwhile.
+static PARSERS: Semaphore = Semaphore::const_new(2);
 
 pub(crate) struct Request {
     pub(crate) tier: Arc<Tier>,
     pub(crate) head: Parts,
     pub(super) peer: Peer,
     pub(super) port: Port,
+    /// The holder of the share of the cap that the body counts for: the address, until a key or session names another.
+    pub(crate) sender: Client,
+    /// The input's part of the cap, held until the request is answered.
+    rooms: Vec<Room>,
     /// In a mutex only so that a request can be shared across an await.
-    body: tokio::sync::Mutex<Body>,
+    body: tokio::sync::Mutex<Incoming>,
 }
 
 impl Request {
     pub(super) fn new(tier: Arc<Tier>, peer: Peer, port: Port, request: axum::extract::Request) -> Self {
         let (head, body) = request.into_parts();
-        Self { tier, head, peer, port, body: body.into() }
+        let body = Incoming::new(&head, body).into();
+        let sender = Client::Address(address(&tier, &peer, &head));
+        Self { tier, head, peer, port, sender, rooms: Vec::new(), body }
     }
 
     fn headers(&self, name: &str) -> impl Iterator<Item = &str> {
@@ -44,20 +43,17 @@ impl Request {
     }
 
     pub(crate) fn cookie(&self, name: &str) -> &str {
-        let mut cookies = self.headers("cookie").flat_map(|line| line.split(';'));
-        cookies.find_map(|cookie| cookie.trim().strip_prefix(name)?.strip_prefix('=')).unwrap_or_default()
+        access::header::cookie(self.headers("cookie"), name)
     }
 
     pub(crate) fn query(&self, name: &str) -> String {
-        Query::<Fields>::try_from_uri(&self.head.uri)
-            .ok()
-            .and_then(|mut query| query.remove(name))
-            .unwrap_or_default()
+        let pairs = form_urlencoded::parse(self.head.uri.query().unwrap_or_default().as_bytes());
+        pairs.filter(|(key, _)| key == name).last().map(|(_, value)| value.into_owned()).unwrap_or_default()
     }
 
     /// The client's address, for limits.
     pub(crate) fn client(&self) -> String {
-        Network::caller(&self.tier.config.proxies, self.peer.address.ip(), &self.head.headers).to_string()
+        address(&self.tier, &self.peer, &self.head)
     }
 
     fn url(&self) -> Option<&Origin> {
@@ -108,60 +104,53 @@ impl Request {
         ))
     }
 
+    /// Takes the body's room under the cap ahead of [`Self::input`].
+    pub(crate) fn reserve(&mut self, bytes_max: usize) -> Result {
+        self.body.get_mut().reserve(&self.tier.bodies, &self.sender, bytes_max)
+    }
+
     /// Reads the body as JSON.
     pub(crate) async fn input(&mut self, bytes_max: usize) -> Result<Input> {
-        let bytes =
-            axum::body::to_bytes(std::mem::take(self.body.get_mut()), bytes_max).await.map_err(|_| {
-                Problem::invalid(format!(
-                    "the request is incomplete or above {bytes_max} bytes; a file may have {} MiB",
-                    FILE_BYTES_MAX >> 20
-                ))
-            })?;
-        Input::parse(bytes.strip_prefix("\u{feff}".as_bytes()).unwrap_or(&bytes))
+        self.input_as(bytes_max, Ok).await
+    }
+
+    /// Reads the body as JSON and converts it. A large one is parsed on another thread than those that serve requests.
+    pub(crate) async fn input_as<T: Send + 'static>(
+        &mut self,
+        bytes_max: usize,
+        convert: impl FnOnce(Input) -> Result<T> + Send + 'static,
+    ) -> Result<T> {
+        let (tier, sender) = (Arc::clone(&self.tier), self.sender.clone());
+        let Whole { bytes, room } =
+            self.body.get_mut().read(&tier.bodies, &sender, Framing::Http, bytes_max).await?;
+        let is_small = bytes.len() <= SMALL_BYTES_MAX;
+        let parse = move || {
+            let (input, tree_bytes) = Input::weighed(&bytes, sender.values_max())?;
+            drop(bytes);
+            let tree_room = tier.bodies.take(&sender, tree_bytes)?;
+            Result::Ok((convert(input)?, room.into_iter().chain([tree_room]).collect()))
+        };
+        let (input, rooms) = if is_small { parse() } else { apart(parse).await? }?;
+        self.rooms = rooms;
+        Ok(input)
     }
 }
 
-/// The token in an `Authorization` header.
-pub(crate) fn bearer(header: &str) -> &str {
-    header
-        .split_once(' ')
-        .filter(|(scheme, _)| scheme.eq_ignore_ascii_case("bearer"))
-        .map_or("", |(_, token)| token.trim())
+async fn apart<T: Send + 'static>(parse: impl FnOnce() -> T + Send + 'static) -> Result<T> {
+    let permit = PARSERS.acquire().await.map_err(Problem::unavailable)?;
+    let parsed = tokio::task::spawn_blocking(move || {
+        let _permit = permit;
+        parse()
+    });
+    parsed.await.map_err(Problem::unavailable)
+}
+
+fn address(tier: &Tier, peer: &Peer, head: &Parts) -> String {
+    Network::caller(&tier.config.proxies, peer.address.ip(), &head.headers).to_string()
 }
 
 fn is_loopback(host: &str) -> bool {
     let Ok(authority) = host.parse::<Authority>() else { return false };
     authority.host() == "localhost"
         || authority.host().trim_matches(['[', ']']).parse::<IpAddr>().is_ok_and(|ip| ip.is_loopback())
-}
-
-/// The JSON of a call or of a socket's message. A missing field reads as its default.
-pub(crate) struct Input(pub(crate) Value);
-
-impl Input {
-    pub(crate) fn parse(bytes: &[u8]) -> Result<Self> {
-        let json = serde_json::from_slice(if bytes.is_empty() { b"{}" } else { bytes });
-        json.map(Self).map_err(|error| Problem::invalid(format!("the request is not JSON in UTF-8: {error}")))
-    }
-
-    pub(crate) fn text(&self, name: &str) -> &str {
-        self.0[name].as_str().unwrap_or_default()
-    }
-
-    pub(crate) fn get<T: DeserializeOwned + Default>(&self, name: &str) -> Result<T> {
-        let value = Option::<T>::deserialize(&self.0[name]);
-        value.map(Option::unwrap_or_default).map_err(|error| Problem::invalid(format!("{name}: {error}")))
-    }
-
-    /// The message in `id`, `text` and `file`.
-    pub(crate) fn draft(&self) -> Result<Draft> {
-        let file = &self.0["file"];
-        let bytes = file["data"].as_str().map(|data| BASE64_STANDARD.decode(data)).transpose();
-        let bytes = bytes.map_err(|_| Problem::invalid("the file's data is not base64"))?;
-        Ok(Draft::new(
-            self.text("id"),
-            self.text("text"),
-            bytes.map(|bytes| (file["name"].as_str().unwrap_or_default(), bytes)),
-        )?)
-    }
 }

@@ -18,6 +18,8 @@ const FIRST_HEAD_MAX: Duration = Duration::from_secs(15);
 /// Includes the idle time before a request, so it is above the 60 s for which proxies keep connections.
 const HEAD_MAX: Duration = Duration::from_secs(75);
 const HEAD_BYTES_MAX: u32 = 64 << 10;
+/// The part of an answer that a stream keeps for a stalled reader.
+const SEND_BUFFER_BYTES_MAX: usize = 64 << 10;
 const STREAMS_MAX: u32 = 256;
 
 /// The audience of a port.
@@ -55,6 +57,8 @@ async fn converse(connection: Connection, router: Router, port: Port, stop: Canc
     http.http1().timer(TokioTimer::new()).header_read_timeout(HEAD_MAX).max_buf_size(HEAD_BYTES_MAX as usize);
     http.http2()
         .timer(TokioTimer::new())
+        .enable_connect_protocol()
+        .max_send_buf_size(SEND_BUFFER_BYTES_MAX)
         .keep_alive_interval(HEAD_MAX)
         .max_header_list_size(HEAD_BYTES_MAX)
         .max_concurrent_streams(STREAMS_MAX);

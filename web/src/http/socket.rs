@@ -18,6 +18,7 @@ const PING: Duration = Duration::from_secs(3);
 const UNANSWERED_MAX: u32 = 3;
 const SEND_MAX: Duration = Duration::from_secs(10);
 const MESSAGE_BYTES_MAX: usize = 16 << 10;
+const MESSAGE_VALUES_MAX: usize = 64;
 /// A browser's messages between two pings.
 const MESSAGES_MAX: u32 = 500;
 
@@ -78,7 +79,9 @@ impl Socket {
         };
         (self.unanswered, self.received) = (0, self.received + 1);
         match message.filter(|_| self.received <= MESSAGES_MAX) {
-            Some(Ok(Message::Text(text))) => Input::parse(text.as_bytes()).map(Heard::Message),
+            Some(Ok(Message::Text(text))) => {
+                Ok(Heard::Message(Input::weighed(text.as_bytes(), MESSAGE_VALUES_MAX)?.0))
+            }
             Some(Ok(Message::Pong(_) | Message::Ping(_))) => Ok(Heard::Pong),
             other => Err(gone(other)),
         }

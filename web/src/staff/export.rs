@@ -45,10 +45,11 @@ async fn answer(request: &Request, caller: &Caller, what: &str) -> Result<Respon
     let summary = caller.readable(&id).await?;
     let thread = threads::get(&store, &summary.conversation.thread).await?;
     match what {
-        "file" => Ok(download::file(
-            message::file(&store, &thread, View::Staff(&id), request.query("number").parse().unwrap_or(0))
-                .await?,
-        )),
+        "file" => {
+            let number = request.query("number").parse().unwrap_or(0);
+            let reader = crate::http::Client::User(caller.user.id.clone());
+            download::file(&request.tier, &reader, &thread, View::Staff(&id), number).await
+        }
         "transcript" => Ok(download::attachment(
             &format!("conversation-{id}.txt"),
             "text/plain; charset=utf-8",

@@ -77,6 +77,7 @@ pub(crate) async fn call(mut request: Request, name: String) -> Result<Response>
     let caller = Caller::of(&request).await?;
     let own = CALLS.iter().find(|(known, ..)| *known == name);
     caller.require(own.map_or_else(|| proxy::role(&name), |(_, role, _)| Ok(*role))?)?;
+    request.sender = http::Client::User(caller.user.id.clone());
     let input = request.input(if name == "conversations/send" { FILE_BODY_MAX } else { BODY_MAX }).await?;
     let act = match own {
         Some((.., handler)) => handler(&caller, &input),

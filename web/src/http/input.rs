@@ -1,0 +1,74 @@
+//! The JSON of a call or of a socket's message.
+
+use super::{BODY_MAX, VALUES_MAX};
+use crate::{Problem, Result};
+use base64::prelude::{BASE64_STANDARD, Engine};
+use messages::message::Draft;
+use serde::de::DeserializeOwned;
+use serde_json::Value;
+use std::fmt::Display;
+
+/// A missing field reads as its default.
+pub(crate) struct Input(pub(crate) Value);
+
+impl Input {
+    pub(crate) fn parse(bytes: &[u8]) -> Result<Self> {
+        Ok(Self::weighed(bytes, VALUES_MAX)?.0)
+    }
+
+    /// The input, and the memory of its tree.
+    pub(super) fn weighed(bytes: &[u8], values_max: usize) -> Result<(Self, usize)> {
+        let bytes = bytes.strip_prefix("\u{feff}".as_bytes()).unwrap_or(bytes);
+        let parsed = access::json::parse(if bytes.is_empty() { b"{}" } else { bytes }, values_max)
+            .map_err(|refusal| Problem::invalid(format!("the request {refusal}")))?;
+        if bytes.len() > BODY_MAX {
+            check_texts(&parsed.value, &parsed.value["file"]["data"], "request")?;
+        }
+        Ok((Self(parsed.value), parsed.tree_bytes))
+    }
+
+    pub(crate) fn text(&self, name: &str) -> &str {
+        self.0[name].as_str().unwrap_or_default()
+    }
+
+    pub(crate) fn get<T: DeserializeOwned + Default>(&self, name: &str) -> Result<T> {
+        let value = serde_path_to_error::deserialize::<_, Option<T>>(&self.0[name]);
+        value.map(Option::unwrap_or_default).map_err(|error| match error.path().iter().next() {
+            Some(_) => mistyped(format_args!("{name}.{}", error.path()), error.inner()),
+            None => mistyped(name, error.inner()),
+        })
+    }
+
+    /// The message in `id`, `text` and `file`.
+    pub(crate) fn draft(&self) -> Result<Draft> {
+        let file = &self.0["file"];
+        let bytes = file["data"].as_str().map(|data| BASE64_STANDARD.decode(data)).transpose();
+        let bytes = bytes.map_err(|_| Problem::invalid("the file's data is not base64"))?;
+        Ok(Draft::new(
+            self.text("id"),
+            self.text("text"),
+            bytes.map(|bytes| (file["name"].as_str().unwrap_or_default(), bytes)),
+        )?)
+    }
+}
+
+/// A field of the wrong type or name. Both parts may quote the input, so they are cut.
+pub(crate) fn mistyped(field: impl Display, error: impl Display) -> Problem {
+    Problem::invalid(format!("{:.200}: {:.300}", field.to_string(), error.to_string()))
+}
+
+/// Only a file may be long: type errors quote a text, at up to six times its size.
+fn check_texts(value: &Value, file: &Value, name: &str) -> Result {
+    let check = |text: &str| match text.len() {
+        ..=BODY_MAX => Ok(()),
+        length => Err(mistyped(name, format_args!("a text of {length} bytes is too long"))),
+    };
+    match value {
+        Value::String(text) if !std::ptr::eq(value, file) => check(text),
+        Value::Array(items) => items.iter().try_for_each(|item| check_texts(item, file, name)),
+        Value::Object(fields) => {
+            fields.iter().try_for_each(|(key, field)| check(key).and_then(|()| check_texts(field, file, key)))
+        }
+        _ => Ok(()),
+    }
+}
