@@ -1,31 +1,110 @@
 //! A copy of a whole store: a backup, a restore, or the move to another database. It needs no key.
 
 use crate::signals::Signals;
-use crate::sql::{Connection, Statement, marks};
-use crate::{Error, Location, Result, schema};
+use crate::sql::{
+    Column, Connection, Database, Dialect, Purpose, Statement, Transaction, marks, postgres, sqlite,
+};
+use crate::{Error, Location, Result, now, schema};
+use std::sync::Arc;
+use std::time::Duration;
 
 const ROWS_PER_STATEMENT: usize = 500;
 const FILES_PER_STATEMENT: usize = 4;
+/// The mark of a store that was left behind. Its detail names the new one.
+const MOVED: &str = "moved";
+/// The first schema with the table `mark`.
+const MARKS_SINCE: usize = 2;
+/// The connections of an instance that has just stopped take a moment to end.
+const LOOKS_FOR_INSTANCES: u32 = 10;
+const LOOK_PAUSE: Duration = Duration::from_millis(100);
 
 /// Copies a store, as of one moment, into an empty one: all or nothing. Returns the number of rows.
 pub async fn copy(from: &Location, to: &Location) -> Result<usize> {
     from.must_exist()?;
-    let source = from.connect(Signals::default())?;
+    let source = from.connect(Purpose::Read, Signals::default()).await?;
     let snapshot = source.snapshot().await?;
     let version = schema::version(snapshot.as_ref()).await?;
-    let target = to.connect(Signals::default())?;
-    schema::migrate(target.as_ref(), version).await?;
+    let target = to.connect(Purpose::Maintain, Signals::default()).await?;
+    let tx = begin_empty(target.as_ref(), to, version).await?;
+    let rows = copy_tables(snapshot.as_ref(), tx.as_ref(), version).await?;
+    tx.commit().await?;
+    Ok(rows)
+}
+
+/// Copies a store that no instance uses, and marks it so that none opens it again. Returns the number of rows.
+pub async fn relocate(from: &Location, to: &Location) -> Result<usize> {
+    from.must_exist()?;
+    refuse_if_in_use(from).await?;
+    let source = from.connect(Purpose::Maintain, Signals::default()).await?;
+    let version = schema::version(source.as_ref()).await?;
+    if version >= MARKS_SINCE {
+        refuse_if_moved(source.as_ref(), from).await?;
+    }
+    let target = to.connect(Purpose::Maintain, Signals::default()).await?;
+    // The source is migrated only for a target that can take it.
+    drop(begin_empty(target.as_ref(), to, schema::LATEST).await?);
+    schema::migrate(source.as_ref(), schema::LATEST).await?;
+
+    // An instance that starts meanwhile needs the same lock for its migration, and then finds the mark.
+    let leaving = source.begin().await?;
+    if source.dialect() == Dialect::Postgres {
+        leaving.query("SELECT pg_advisory_xact_lock(hashtext('centralita'))", args![]).await?;
+    }
+    let tx = begin_empty(target.as_ref(), to, schema::LATEST).await?;
+    let rows = copy_tables(leaving.as_ref(), tx.as_ref(), schema::LATEST).await?;
+    leaving.query("INSERT INTO mark VALUES ($1, $2, $3)", args![MOVED, now(), to.to_string()]).await?;
+    tx.commit().await?;
+    leaving.commit().await?;
+    Ok(rows)
+}
+
+async fn refuse_if_in_use(store: &Location) -> Result {
+    for _ in 0..LOOKS_FOR_INSTANCES {
+        let is_in_use = match store {
+            Location::File(path) => sqlite::is_in_use(path)?,
+            Location::Postgres(_) => {
+                let database = store.connect(Purpose::Maintain, Signals::default()).await?;
+                postgres::is_in_use(database.as_ref()).await?
+            }
+        };
+        if !is_in_use {
+            return Ok(());
+        }
+        tokio::time::sleep(LOOK_PAUSE).await;
+    }
+    Err(Error::Conflict(format!(
+        "{store} is in use, and a move would lose later messages: stop every instance of the web tier first"
+    )))
+}
+
+pub(crate) async fn refuse_if_moved(connection: &dyn Connection, store: &Location) -> Result {
+    let marks = connection.query("SELECT detail FROM mark WHERE name = $1", args![MOVED]).await?;
+    let Some(successor) = marks.into_iter().flatten().next().and_then(String::read) else { return Ok(()) };
+    Err(Error::Unusable(format!(
+        "{store} was moved to {successor}: give that with --store. To go back to the state before the move, \
+         make a backup of this store and restore it"
+    )))
+}
+
+async fn begin_empty(target: &dyn Database, name: &Location, version: usize) -> Result<Arc<dyn Transaction>> {
+    schema::migrate(target, version).await?;
     let tx = target.begin().await?;
     if !tx.query("SELECT id FROM key_check", args![]).await?.is_empty() {
         return Err(Error::Conflict(format!(
-            "{to} is in use as a store: give a new file or an empty database"
+            "{name} is in use as a store: give a new file or an empty database"
         )));
     }
+    Ok(tx)
+}
+
+async fn copy_tables(from: &dyn Connection, to: &dyn Connection, version: usize) -> Result<usize> {
     let mut rows = 0;
     for (table, key) in schema::tables(version)? {
-        rows += copy_table(snapshot.as_ref(), tx.as_ref(), &table, &key).await?;
+        rows += copy_table(from, to, &table, &key).await?;
     }
-    tx.commit().await?;
+    if version >= MARKS_SINCE {
+        to.query("DELETE FROM mark WHERE name = $1", args![MOVED]).await?;
+    }
     Ok(rows)
 }
 

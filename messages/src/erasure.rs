@@ -5,6 +5,11 @@ use crate::{Error, Result, Store, Tx, contacts, conversations, threads};
 
 /// Erases a contact and all that are merged with it: rows, files and keys.
 pub async fn erase(tx: &mut Tx, contact: &str) -> Result {
+    tx.purges = true;
+    delete_contact(tx, contact).await
+}
+
+async fn delete_contact(tx: &mut Tx, contact: &str) -> Result {
     let root = contacts::lock_root(tx, contact).await?.id;
     let family = "SELECT id FROM contact WHERE root = $1";
     let threads = format!("SELECT id FROM thread WHERE contact IN ({family})");
@@ -38,6 +43,8 @@ pub async fn expire(store: &Store, domain: &str, before: i64) -> Result<bool> {
     let expired: Vec<String> = store.all(&sql, args![domain, before]).await?;
     for id in &expired {
         let mut tx = store.begin().await?;
+        // One purge serves the whole page.
+        tx.purges = expired.last() == Some(id);
         match delete(&mut tx, id).await {
             Ok(()) => tx.commit().await?,
             // Another instance is at the same work.
@@ -77,7 +84,7 @@ async fn delete(tx: &mut Tx, id: &str) -> Result {
         )
         .await?;
     if !used && root.name.is_empty() && contacts::addresses(tx, &root.id).await?.is_empty() {
-        erase(tx, &root.id).await?;
+        delete_contact(tx, &root.id).await?;
     }
     Ok(())
 }

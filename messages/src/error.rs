@@ -32,6 +32,12 @@ pub enum Error {
     Unusable(String),
 }
 
+/// An error's text, and that of its deepest cause.
+pub(crate) fn with_cause(error: &dyn std::error::Error) -> String {
+    let cause = std::iter::successors(error.source(), |cause| cause.source()).last();
+    cause.map_or_else(|| error.to_string(), |cause| format!("{error}: {cause}"))
+}
+
 impl Error {
     pub(crate) fn invalid(text: &str) -> Self {
         Self::Invalid(text.to_owned())
@@ -42,9 +48,7 @@ impl Error {
     }
 
     pub(crate) fn database(error: impl std::error::Error) -> Self {
-        let first: &dyn std::error::Error = &error;
-        let cause = std::iter::successors(first.source(), |cause| cause.source()).last();
-        Self::Database(cause.map_or_else(|| error.to_string(), |cause| format!("{error}: {cause}")))
+        Self::Database(with_cause(&error))
     }
 
     pub(crate) fn damaged(cause: impl std::fmt::Display) -> Self {

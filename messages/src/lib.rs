@@ -10,6 +10,7 @@ pub mod sql;
 pub mod address;
 pub mod agent;
 pub mod audit;
+pub mod backup;
 pub mod contacts;
 pub mod conversations;
 pub mod copy;

@@ -4,10 +4,10 @@ use crate::master::{self, CHECK, Keys};
 use crate::message::Author;
 use crate::seal::Key;
 use crate::signals::{Signals, Subscription, Topic};
-use crate::sql::postgres::Postgres;
+use crate::sql::postgres::{Address, Postgres};
 use crate::sql::sqlite::Sqlite;
-use crate::sql::{Connection, Database, Dialect, FromRow, Transaction, Value};
-use crate::{Error, Result, feed, schema};
+use crate::sql::{Connection, Database, Dialect, FromRow, Purpose, Transaction, Value};
+use crate::{Error, Result, copy, feed, schema, seal};
 use opentelemetry::KeyValue;
 use opentelemetry::metrics::Counter;
 use std::collections::BTreeSet;
@@ -15,6 +15,10 @@ use std::fmt;
 use std::ops::Deref;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
+
+/// The size of the write that proves room after a failure. A full disk can still take small ones.
+const ROOM_BYTES: usize = 256 << 10;
 
 /// The place of a store. It is shown without its password.
 #[derive(Clone, PartialEq, Eq)]
@@ -26,10 +30,10 @@ pub enum Location {
 }
 
 impl Location {
-    pub(crate) fn connect(&self, signals: Signals) -> Result<Arc<dyn Database>> {
+    pub(crate) async fn connect(&self, purpose: Purpose, signals: Signals) -> Result<Arc<dyn Database>> {
         Ok(match self {
             Self::File(path) => Arc::new(Sqlite::open(path)?),
-            Self::Postgres(url) => Arc::new(Postgres::open(url, signals)?),
+            Self::Postgres(url) => Arc::new(Postgres::open(url, purpose, signals).await?),
         })
     }
 
@@ -64,10 +68,10 @@ impl fmt::Display for Location {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::File(path) => path.display().fmt(f),
-            Self::Postgres(url) => {
-                let config = url.parse::<tokio_postgres::Config>().unwrap_or_default();
-                write!(f, "the PostgreSQL database '{}'", config.get_dbname().unwrap_or_default())
-            }
+            Self::Postgres(url) => match Address::parse(url) {
+                Ok(address) => write!(f, "the PostgreSQL database '{}'", address.database()),
+                Err(_) => f.write_str("a PostgreSQL database"),
+            },
         }
     }
 }
@@ -85,24 +89,38 @@ pub struct Db {
     pub(crate) dialect: Dialect,
     /// The master keys.
     pub keys: Keys,
+    /// Whether a statement or commit has failed since writing was last proven.
+    has_failed: Arc<AtomicBool>,
 }
 
 impl Db {
+    pub(crate) fn new(connection: Arc<dyn Connection>, dialect: Dialect, keys: Keys) -> Self {
+        Self { connection, dialect, keys, has_failed: Arc::default() }
+    }
+
+    async fn query(&self, sql: &str, parameters: Vec<Value>) -> Result<Vec<Vec<Value>>> {
+        self.connection.query(sql, parameters).await.inspect_err(|_| self.note_failure())
+    }
+
+    fn note_failure(&self) {
+        self.has_failed.store(true, Ordering::Relaxed);
+    }
+
     /// All rows of a statement.
     pub async fn all<T: FromRow>(&self, sql: &str, parameters: Vec<Value>) -> Result<Vec<T>> {
-        let rows = self.connection.query(sql, parameters).await?;
+        let rows = self.query(sql, parameters).await?;
         rows.into_iter().map(|row| T::from_row(&mut row.into_iter())).collect()
     }
 
     /// The row of a statement that has one at most.
     pub async fn one<T: FromRow>(&self, sql: &str, parameters: Vec<Value>) -> Result<Option<T>> {
-        let row = self.connection.query(sql, parameters).await?.pop();
+        let row = self.query(sql, parameters).await?.pop();
         row.map(|row| T::from_row(&mut row.into_iter())).transpose()
     }
 
     /// Whether a statement has a row.
     pub async fn any(&self, sql: &str, parameters: Vec<Value>) -> Result<bool> {
-        Ok(!self.connection.query(sql, parameters).await?.is_empty())
+        Ok(!self.query(sql, parameters).await?.is_empty())
     }
 }
 
@@ -121,11 +139,14 @@ impl Store {
     /// Opens and migrates a store. A new store gets a new key file, unless there is one.
     pub async fn open(location: &Location, key_file: &Path) -> Result<Self> {
         let signals = Signals::default();
-        let database = location.connect(signals.clone())?;
-        schema::migrate(database.as_ref(), schema::LATEST).await?;
+        let database = location.connect(Purpose::Serve, signals.clone()).await?;
+        let maintained = location.connect(Purpose::Maintain, Signals::default()).await?;
+        schema::migrate(maintained.as_ref(), schema::LATEST).await?;
+        drop(maintained);
+        copy::refuse_if_moved(database.as_ref(), location).await?;
         let is_new = database.query("SELECT id FROM key_check", args![]).await?.is_empty();
         let keys = Keys::load(key_file, is_new)?;
-        let db = Db { connection: database.clone(), dialect: database.dialect(), keys };
+        let db = Db::new(database.clone(), database.dialect(), keys);
         if is_new {
             let (wrapped, tx) = (db.keys.newest().wrap_new(CHECK), database.begin().await?);
             tx.query("INSERT INTO key_check VALUES (1, $1) ON CONFLICT DO NOTHING", args![wrapped]).await?;
@@ -158,6 +179,7 @@ impl Store {
             topics: BTreeSet::new(),
             feed: Vec::new(),
             appended: Vec::new(),
+            purges: false,
             store: self.clone(),
         })
     }
@@ -169,11 +191,39 @@ impl Store {
         tx.commit().await
     }
 
+    /// Commits a write that leaves nothing behind. Its row is its own, so no other instance can hold it up.
+    pub async fn prove_writing(&self) -> Result {
+        let filler =
+            if self.has_failed.swap(false, Ordering::Relaxed) { incompressible() } else { String::new() };
+        let name = format!("probe {}", crate::new_id());
+        let tx = self.begin().await?;
+        tx.run("INSERT INTO mark VALUES ($1, $2, $3)", args![name, crate::now(), filler]).await?;
+        tx.run("DELETE FROM mark WHERE name = $1", args![name]).await?;
+        tx.commit().await
+    }
+
+    /// The size of the database, without its log.
+    pub async fn size_bytes(&self) -> Result<i64> {
+        let sql = match self.dialect {
+            Dialect::Sqlite => "SELECT page_count * page_size FROM pragma_page_count(), pragma_page_size()",
+            Dialect::Postgres => "SELECT pg_database_size(current_database())",
+        };
+        Ok(self.one(sql, args![]).await?.unwrap_or(0))
+    }
+
     /// Subscribes to a topic.
     #[must_use]
     pub fn subscribe(&self, topic: Topic<'_>) -> Subscription {
         self.signals.subscribe(topic.name())
     }
+}
+
+fn incompressible() -> String {
+    let mut text = String::new();
+    while text.len() < ROOM_BYTES {
+        text.push_str(&seal::token());
+    }
+    text
 }
 
 impl Deref for Store {
@@ -191,6 +241,8 @@ pub struct Tx {
     pub(crate) feed: Vec<feed::Pending>,
     /// New messages, whose spans end with the commit.
     pub(crate) appended: Vec<(Author, tracing::Span)>,
+    /// Whether the rows that it deletes must leave the database's files too.
+    pub(crate) purges: bool,
     /// Dropped last: closing a store waits for its transactions.
     store: Store,
 }
@@ -198,7 +250,7 @@ pub struct Tx {
 impl Tx {
     /// Runs a statement.
     pub async fn run(&self, sql: &str, parameters: Vec<Value>) -> Result {
-        self.transaction.query(sql, parameters).await.map(drop)
+        self.db.query(sql, parameters).await.map(drop)
     }
 
     /// Takes turns with other transactions that name the same, where no row exists to lock.
@@ -219,7 +271,9 @@ impl Tx {
     /// Makes the changes durable.
     pub async fn commit(mut self) -> Result {
         feed::flush(&mut self).await?;
-        self.transaction.commit().await?;
+        let commit =
+            if self.purges { self.transaction.commit_and_purge() } else { self.transaction.commit() };
+        commit.await.inspect_err(|_| self.note_failure())?;
         for (author, _span) in self.appended.drain(..) {
             self.store.messages.add(1, &[KeyValue::new("author", author.word())]);
         }

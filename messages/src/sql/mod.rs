@@ -21,6 +21,22 @@ pub(crate) trait Connection: Send + Sync {
 pub(crate) trait Transaction: Connection {
     /// Returns when the changes are durable.
     async fn commit(&self) -> Result;
+
+    /// Commits, and removes the deleted rows from the database's files where a client can.
+    async fn commit_and_purge(&self) -> Result {
+        self.commit().await
+    }
+}
+
+/// The work for which a database is opened.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Purpose {
+    /// Requests, which must fail soon when the database does.
+    Serve,
+    /// A migration, or the writing side of a copy. It may take long.
+    Maintain,
+    /// The reading side of a copy. It may take long, and a standby will do.
+    Read,
 }
 
 #[async_trait]

@@ -7,17 +7,29 @@ use rusqlite::types::ValueRef;
 use std::os::unix::fs::OpenOptionsExt;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, PoisonError};
+use std::time::{Duration, Instant};
 use tokio::sync::{Semaphore, mpsc, oneshot};
 
 const READERS: usize = 4;
 /// Transactions that share a flush.
 const GROUP_MAX: usize = 64;
+/// For the write lock, which another process may hold.
+const LOCK_WAIT_MAX: Duration = Duration::from_secs(5);
+/// For readers to leave the write-ahead log. Writers wait meanwhile.
+const PURGE_WAIT_MAX: Duration = Duration::from_millis(100);
+/// Between attempts to empty that log while a long reader, such as a backup, holds it.
+const PURGE_PAUSE: Duration = Duration::from_secs(2);
 
 type Rows = Result<Vec<Vec<Value>>>;
 
 enum Step {
     Query(String, Vec<Value>, oneshot::Sender<Rows>),
-    Commit(oneshot::Sender<Result>),
+    Commit(Commit),
+}
+
+struct Commit {
+    purges: bool,
+    answer: oneshot::Sender<Result>,
 }
 
 pub(crate) struct Sqlite {
@@ -51,9 +63,19 @@ impl Drop for Sqlite {
     }
 }
 
+/// Whether another connection has the file open: each one holds a shared lock on it.
+pub(crate) fn is_in_use(path: &Path) -> Result<bool> {
+    let connection = connect(path, "PRAGMA busy_timeout = 0; PRAGMA locking_mode = EXCLUSIVE")?;
+    match connection.execute_batch("BEGIN EXCLUSIVE; ROLLBACK") {
+        Err(error) if error.sqlite_error_code() == Some(rusqlite::ErrorCode::DatabaseBusy) => Ok(true),
+        locked => locked.map(|()| false).map_err(Error::database),
+    }
+}
+
 fn connect(path: &Path, setup: &str) -> Result<rusqlite::Connection> {
     let open = || {
         let connection = rusqlite::Connection::open(path)?;
+        connection.busy_timeout(LOCK_WAIT_MAX)?;
         connection.set_prepared_statement_cache_capacity(128);
         connection.execute_batch(setup).map(|()| connection)
     };
@@ -72,6 +94,8 @@ fn query(connection: &rusqlite::Connection, sql: &str, parameters: &[Value]) -> 
 
 fn write(connection: &rusqlite::Connection, mut waiting: mpsc::Receiver<mpsc::Receiver<Step>>) {
     let run = |sql| query(connection, sql, &[]).map(drop);
+    // A process may have died between an erasure and its purge.
+    let mut purge_due = Some(Instant::now() + PURGE_PAUSE);
     while let Some(first) = waiting.blocking_recv() {
         let group = std::iter::once(first).chain(std::iter::from_fn(|| waiting.try_recv().ok()));
         let mut committing = Vec::new();
@@ -79,7 +103,7 @@ fn write(connection: &rusqlite::Connection, mut waiting: mpsc::Receiver<mpsc::Re
             for steps in group.take(GROUP_MAX) {
                 run("SAVEPOINT one")?;
                 match serve(connection, steps) {
-                    Some(answer) => committing.push(answer),
+                    Some(commit) => committing.push(commit),
                     None => run("ROLLBACK TO one")?,
                 }
                 run("RELEASE one")?;
@@ -90,20 +114,31 @@ fn write(connection: &rusqlite::Connection, mut waiting: mpsc::Receiver<mpsc::Re
             tracing::warn!(%error, "a group of transactions was rolled back");
             let _ = run("ROLLBACK");
         }
-        for answer in committing {
+        let is_due = purge_due.is_some_and(|due| due <= Instant::now());
+        if is_due || committing.iter().any(|commit| commit.purges) {
+            let is_purged = purge(connection).unwrap_or(false);
+            purge_due = (!is_purged).then(|| Instant::now() + PURGE_PAUSE);
+        }
+        for Commit { answer, .. } in committing {
             let _ = answer.send(outcome.clone());
         }
     }
 }
 
+/// Overwrites the file's pages with their newest contents, and empties the write-ahead log, which has the older ones.
+/// False if a reader still needs those.
+fn purge(connection: &rusqlite::Connection) -> rusqlite::Result<bool> {
+    connection.busy_timeout(PURGE_WAIT_MAX)?;
+    let is_busy = connection.query_row("PRAGMA wal_checkpoint(TRUNCATE)", [], |row| row.get::<_, bool>(0));
+    connection.busy_timeout(LOCK_WAIT_MAX)?;
+    Ok(!is_busy?)
+}
+
 /// Runs one transaction. `None`: it failed or was dropped.
-fn serve(
-    connection: &rusqlite::Connection,
-    mut steps: mpsc::Receiver<Step>,
-) -> Option<oneshot::Sender<Result>> {
+fn serve(connection: &rusqlite::Connection, mut steps: mpsc::Receiver<Step>) -> Option<Commit> {
     loop {
         match steps.blocking_recv()? {
-            Step::Commit(answer) => return Some(answer),
+            Step::Commit(commit) => return Some(commit),
             Step::Query(sql, parameters, answer) => {
                 let rows = query(connection, &sql, &parameters);
                 let failed = rows.is_err();
@@ -186,12 +221,22 @@ impl Connection for Writing {
     }
 }
 
+impl Writing {
+    async fn finish(&self, purges: bool) -> Result {
+        let (answer, answered) = oneshot::channel();
+        self.0.send(Step::Commit(Commit { purges, answer })).await.map_err(rolled_back)?;
+        answered.await.map_err(rolled_back)?
+    }
+}
+
 #[async_trait]
 impl Transaction for Writing {
     async fn commit(&self) -> Result {
-        let (answer, answered) = oneshot::channel();
-        self.0.send(Step::Commit(answer)).await.map_err(rolled_back)?;
-        answered.await.map_err(rolled_back)?
+        self.finish(false).await
+    }
+
+    async fn commit_and_purge(&self) -> Result {
+        self.finish(true).await
     }
 }
 

@@ -1,8 +1,10 @@
-use crate::harness::{DOMAIN, draft, shops};
+use crate::harness::{DOMAIN, Shop, draft, shops};
 use messages::limits::Fields;
 use messages::message::{self, Draft, View};
 use messages::routing::{Change, End};
 use messages::{DAY_MS, Error, Location, Store, agent, contacts, copy, erasure, now};
+use std::process::Command;
+use std::time::Duration;
 
 const PERSONAL: [&str; 11] = [
     "contact",
@@ -110,4 +112,68 @@ async fn retention_takes_ended_conversations_and_at_last_the_anonymous_contact()
             assert_eq!(shop.rows(table).await, 0, "{table}");
         }
     }
+}
+
+/// The names, of those given, that the SQLite file or its log has.
+fn names_on_disk(shop: &Shop, names: &[String]) -> Vec<String> {
+    let read = |file| std::fs::read(shop.folder.path().join(file)).unwrap_or_default();
+    // Another process reads: closing the file here would drop this one's locks on it.
+    let copied = Command::new("cp").args(["store", "store-copy"]).current_dir(shop.folder.path()).status();
+    assert!(copied.unwrap().success());
+    let bytes = String::from_utf8_lossy(&[read("store-copy"), read("store-wal")].concat()).to_lowercase();
+    names.iter().filter(|name| bytes.contains(*name)).cloned().collect()
+}
+
+#[tokio::test]
+async fn an_erased_name_leaves_the_sqlite_files_at_once() {
+    let shop = Shop::on_sqlite().await;
+    // Enough for pages to split and to merge.
+    let names: Vec<String> = (0..90).map(|number| format!("quiroga{:03}x", number * 7 % 90)).collect();
+    let mut ids = Vec::new();
+    for name in &names {
+        let thread = shop.write(name, draft("hello")).await;
+        let address = messages::address::Address::guess(&format!("{name}@example.com"), "").unwrap();
+        change!(shop, contacts::update(&thread.contact, name, "", &Fields::new())).unwrap();
+        change!(shop, contacts::attach(&thread.contact, &address)).unwrap();
+        shop.decide(&thread, Change::Ended(End::default()), now()).await;
+        ids.push(thread.contact);
+    }
+    assert_eq!(names_on_disk(&shop, &names), names);
+    for id in &ids[..60] {
+        change!(shop, erasure::erase(id)).unwrap();
+    }
+    assert_eq!(names_on_disk(&shop, &names), names[60..]);
+}
+
+#[tokio::test]
+async fn a_purge_that_a_reader_holds_up_follows_later() {
+    let shop = Shop::on_sqlite().await;
+    let names = ["zubizarreta".to_owned()];
+    let thread = shop.write("one", draft("hello")).await;
+    change!(shop, contacts::update(&thread.contact, &names[0], "", &Fields::new())).unwrap();
+    shop.decide(&thread, Change::Ended(End::default()), now()).await;
+    let reader = rusqlite::Connection::open(shop.folder.path().join("store")).unwrap();
+    reader.execute_batch("BEGIN").unwrap();
+    reader.query_row("SELECT COUNT(*) FROM contact", [], |_| Ok(())).unwrap();
+    change!(shop, erasure::erase(&thread.contact)).unwrap();
+    assert_eq!(names_on_disk(&shop, &names), names);
+    drop(reader);
+    tokio::time::sleep(Duration::from_secs(2)).await;
+    shop.store.prove_writing().await.unwrap();
+    assert!(names_on_disk(&shop, &names).is_empty());
+}
+
+#[tokio::test]
+async fn a_slow_statement_lives_and_an_idle_transaction_loses_its_locks() {
+    let Some(shop) = Shop::on_postgres().await else { return };
+    let frozen = shop.store.begin().await.unwrap();
+    frozen.run("UPDATE account SET name = 'frozen'", Vec::new()).await.unwrap();
+    let (slow, waiting, probe) = tokio::join!(
+        shop.store.any("SELECT pg_sleep(8)", Vec::new()),
+        shop.store.write("UPDATE account SET name = 'next'", Vec::new()),
+        shop.store.prove_writing(),
+    );
+    assert_eq!((slow, waiting, probe), (Ok(true), Ok(()), Ok(())));
+    assert!(frozen.commit().await.is_err());
+    assert_eq!(shop.store.one("SELECT name FROM account", Vec::new()).await, Ok(Some("next".to_owned())));
 }

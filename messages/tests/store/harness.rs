@@ -72,11 +72,8 @@ pub struct Shop {
 }
 
 pub async fn shops() -> Vec<Shop> {
-    let mut shops = vec![Shop::open(None).await];
-    match Postgres::start() {
-        None => eprintln!("skipped: PostgreSQL is not installed, so SQLite alone is tested"),
-        server => shops.push(Shop::open(server).await),
-    }
+    let mut shops = vec![Shop::on_sqlite().await];
+    shops.extend(Shop::on_postgres().await);
     shops
 }
 
@@ -93,6 +90,18 @@ pub fn draft(text: &str) -> Draft {
 }
 
 impl Shop {
+    pub async fn on_sqlite() -> Self {
+        Self::open(None).await
+    }
+
+    pub async fn on_postgres() -> Option<Self> {
+        let Some(server) = Postgres::start() else {
+            eprintln!("skipped: PostgreSQL is not installed, so SQLite alone is tested");
+            return None;
+        };
+        Some(Self::open(Some(server)).await)
+    }
+
     async fn open(server: Option<(Postgres, Location)>) -> Self {
         let (folder, (_server, location)) = (TempDir::new().unwrap(), server.unzip());
         let location = location.unwrap_or(Location::File(folder.path().join("store")));

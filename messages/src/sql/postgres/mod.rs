@@ -1,0 +1,110 @@
+//! PostgreSQL: a pool that follows a failover, and one more connection for signals.
+
+mod address;
+mod dial;
+mod exchange;
+mod link;
+mod pool;
+mod tls;
+mod value;
+mod witness;
+
+pub(crate) use address::Address;
+
+use super::{Connection, Database, Dialect, Purpose, Transaction, Value};
+use crate::signals::Signals;
+use crate::{Error, Result};
+use async_trait::async_trait;
+use dial::{Backend, Dialer, ServerRun};
+use link::Link;
+use pool::Pool;
+use std::sync::Arc;
+use std::time::Duration;
+use tokio::sync::mpsc;
+
+/// The limits of a transaction. The server rolls back one that is idle: a frozen process must not keep its locks.
+struct Limits {
+    begin: &'static str,
+    commit_max: Duration,
+}
+
+/// The wait for a lock outlasts a frozen holder.
+const SERVING: Limits = Limits {
+    begin: "BEGIN; SET LOCAL idle_in_transaction_session_timeout = '8s'; SET LOCAL lock_timeout = '12s'",
+    commit_max: Duration::from_secs(10),
+};
+const MAINTAINING: Limits = Limits {
+    begin: "BEGIN; SET LOCAL idle_in_transaction_session_timeout = '60s'",
+    commit_max: Duration::MAX,
+};
+const SNAPSHOT: &str = "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY";
+
+pub(crate) struct Postgres {
+    pool: Pool,
+    limits: Limits,
+    /// `None` during maintenance, which exchanges no signals.
+    topics: Option<mpsc::Sender<String>>,
+}
+
+impl Postgres {
+    pub(crate) async fn open(url: &str, purpose: Purpose, signals: Signals) -> Result<Self> {
+        let dialer = Dialer::new(&Address::parse(url)?, purpose)?;
+        if purpose != Purpose::Serve {
+            let pool = Pool::new(Link::new(dialer, purpose, None), false)?;
+            return Ok(Self { pool, limits: MAINTAINING, topics: None });
+        }
+        let server = first_contact(&dialer).await?;
+        let pool = Pool::new(Link::new(dialer, purpose, Some(server)), true)?;
+        let topics = exchange::start(pool.clone(), signals);
+        Ok(Self { pool, limits: SERVING, topics: Some(topics) })
+    }
+}
+
+/// Refuses a pooler that shares the server's processes between connections: `LISTEN` would hear nothing.
+async fn first_contact(dialer: &Dialer) -> Result<ServerRun> {
+    let limit = dialer.first_connect_max;
+    let first = dialer.dial_within(limit, None).await?;
+    let second = dialer.dial_within(limit, None).await?;
+    let late = |_| Error::Database(format!("no answer within {} s", limit.as_secs()));
+    let first_again = tokio::time::timeout(limit, Backend::of(&first.client)).await.map_err(late)??;
+    if first.backend == second.backend || first.backend != first_again {
+        return Err(Error::invalid(link::SESSION_MODE));
+    }
+    Ok(first.backend.server)
+}
+
+/// Whether an instance of any release has the store open.
+pub(crate) async fn is_in_use(database: &dyn Database) -> Result<bool> {
+    let sql = "SELECT pid FROM pg_stat_activity WHERE datname = current_database() AND application_name = $1";
+    Ok(!database.query(sql, args![dial::SERVING]).await?.is_empty())
+}
+
+#[async_trait]
+impl Connection for Postgres {
+    async fn query(&self, sql: &str, parameters: Vec<Value>) -> Result<Vec<Vec<Value>>> {
+        self.pool.query(sql, parameters).await
+    }
+}
+
+#[async_trait]
+impl Database for Postgres {
+    fn dialect(&self) -> Dialect {
+        Dialect::Postgres
+    }
+
+    async fn begin(&self) -> Result<Arc<dyn Transaction>> {
+        Ok(Arc::new(self.pool.transaction(self.limits.begin, self.limits.commit_max).await?))
+    }
+
+    async fn snapshot(&self) -> Result<Arc<dyn Connection>> {
+        Ok(Arc::new(self.pool.transaction(SNAPSHOT, self.limits.commit_max).await?))
+    }
+
+    fn announce(&self, topics: Vec<String>) {
+        let Some(outgoing) = &self.topics else { return };
+        for topic in topics {
+            // Subscribers recover from a lost signal by themselves.
+            let _ = outgoing.try_send(topic);
+        }
+    }
+}

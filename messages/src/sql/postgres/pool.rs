@@ -1,0 +1,167 @@
+//! The pool, and a connection that is on loan from it.
+
+use super::dial::Session;
+use super::link::{Era, Link};
+use super::value::type_of;
+use crate::sql::{Connection, Transaction, Value};
+use crate::{Error, Result};
+use async_trait::async_trait;
+use deadpool::Runtime;
+use deadpool::managed::{self, Metrics, Object, PoolError, RecycleError, RecycleResult};
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::time::Duration;
+use tokio_postgres::types::{ToSql, Type};
+
+const CONNECTIONS: usize = 16;
+/// For a free connection.
+const WAIT_MAX: Duration = Duration::from_secs(10);
+/// Bounds the time in which an address that has moved goes unnoticed while its former server works on.
+const AGE_MAX: Duration = Duration::from_secs(300);
+/// Makes the server drop a frozen instance that does not read its answer, and so release its locks.
+const LIMIT_UNREAD_ANSWERS: &str = "SET tcp_user_timeout = '10s'";
+
+pub(super) struct Pooled {
+    session: Session,
+    era: Era,
+}
+
+pub(super) struct Sessions {
+    link: Arc<Link>,
+    limits_unread_answers: bool,
+}
+
+impl managed::Manager for Sessions {
+    type Type = Pooled;
+    type Error = Error;
+
+    async fn create(&self) -> Result<Pooled> {
+        let era = self.link.era().await?;
+        let session = self.link.dial(era).await?;
+        if self.limits_unread_answers {
+            self.link.run(era, &session, session.client.batch_execute(LIMIT_UNREAD_ANSWERS)).await?;
+        }
+        Ok(Pooled { session, era })
+    }
+
+    async fn recycle(&self, pooled: &mut Pooled, metrics: &Metrics) -> RecycleResult<Error> {
+        let is_good =
+            self.link.is_in(pooled.era) && !pooled.session.client.is_closed() && metrics.age() < AGE_MAX;
+        is_good.then_some(()).ok_or_else(|| RecycleError::message("the connection is closed or outdated"))
+    }
+}
+
+#[derive(Clone)]
+pub(super) struct Pool {
+    sessions: managed::Pool<Sessions>,
+    pub(super) link: Arc<Link>,
+}
+
+impl Pool {
+    pub(super) fn new(link: Link, limits_unread_answers: bool) -> Result<Self> {
+        let link = Arc::new(link);
+        let sessions = managed::Pool::builder(Sessions { link: Arc::clone(&link), limits_unread_answers })
+            .max_size(CONNECTIONS)
+            .runtime(Runtime::Tokio1)
+            .wait_timeout(Some(WAIT_MAX))
+            .build()
+            .map_err(Error::database)?;
+        Ok(Self { sessions, link })
+    }
+
+    /// Closes the idle connections of past eras, which take up the server's places.
+    pub(super) fn close_outdated(&self) {
+        let _ = self.sessions.retain(|pooled, _| self.link.is_in(pooled.era));
+    }
+
+    async fn lend(&self, ending: &'static str, commit_max: Duration) -> Result<Loan> {
+        let era = self.link.era().await?;
+        let pooled = tokio::select! {
+            biased;
+            pooled = self.sessions.get() => pooled.map_err(|error| match error {
+                PoolError::Backend(error) => error,
+                _ => Error::Database(format!("all {CONNECTIONS} connections stayed busy for {} s", WAIT_MAX.as_secs())),
+            })?,
+            error = self.link.ended(era) => return Err(error),
+        };
+        let link = Arc::clone(&self.link);
+        Ok(Loan { pooled: Some(pooled), link, ending, commit_max, is_finished: AtomicBool::new(false) })
+    }
+
+    pub(super) async fn query(&self, sql: &str, parameters: Vec<Value>) -> Result<Vec<Vec<Value>>> {
+        let loan = self.lend("", Duration::ZERO).await?;
+        let rows = loan.query(sql, parameters).await?;
+        loan.is_finished.store(true, Ordering::Relaxed);
+        Ok(rows)
+    }
+
+    pub(super) async fn transaction(&self, begin: &str, commit_max: Duration) -> Result<Loan> {
+        let loan = self.lend("ROLLBACK", commit_max).await?;
+        execute(&loan.link, loan.pooled(), begin).await?;
+        Ok(loan)
+    }
+}
+
+async fn execute(link: &Link, Pooled { session, era }: &Pooled, sql: &str) -> Result {
+    link.run(*era, session, session.client.batch_execute(sql)).await
+}
+
+pub(super) struct Loan {
+    pooled: Option<Object<Sessions>>,
+    link: Arc<Link>,
+    /// The statement that an unfinished connection must answer before it is lent again.
+    ending: &'static str,
+    commit_max: Duration,
+    is_finished: AtomicBool,
+}
+
+impl Loan {
+    fn pooled(&self) -> &Pooled {
+        self.pooled.as_ref().expect("the connection stays until the drop")
+    }
+}
+
+impl Drop for Loan {
+    /// An unfinished connection keeps its place in the pool while the server works at it. Replacing it would pile up
+    /// processes at a server whose commits wait.
+    fn drop(&mut self) {
+        let Some(pooled) = self.pooled.take().filter(|_| !*self.is_finished.get_mut()) else { return };
+        let Ok(runtime) = tokio::runtime::Handle::try_current() else { return drop(Object::take(pooled)) };
+        let (link, ending) = (Arc::clone(&self.link), self.ending);
+        runtime.spawn(async move {
+            if execute(&link, &pooled, ending).await.is_err() {
+                drop(Object::take(pooled));
+            }
+        });
+    }
+}
+
+#[async_trait]
+impl Connection for Loan {
+    async fn query(&self, sql: &str, parameters: Vec<Value>) -> Result<Vec<Vec<Value>>> {
+        let Pooled { session, era } = self.pooled();
+        let types: Vec<Type> = parameters.iter().map(type_of).collect();
+        let bound: Vec<&(dyn ToSql + Sync)> = parameters.iter().map(|value| value as _).collect();
+        let statement = async {
+            let prepared = session.client.prepare_typed_cached(sql, &types).await?;
+            session.client.query(&prepared, &bound).await
+        };
+        let rows = self.link.run(*era, session, statement).await?;
+        rows.iter()
+            .map(|row| (0..row.len()).map(|column| row.try_get(column).map_err(Error::database)).collect())
+            .collect()
+    }
+}
+
+#[async_trait]
+impl Transaction for Loan {
+    async fn commit(&self) -> Result {
+        let late =
+            |_| Error::Database("a commit is late: check the database's disk and its standby".to_owned());
+        tokio::time::timeout(self.commit_max, execute(&self.link, self.pooled(), "COMMIT"))
+            .await
+            .map_err(late)??;
+        self.is_finished.store(true, Ordering::Relaxed);
+        Ok(())
+    }
+}
