@@ -9,6 +9,7 @@ mod chat;
 mod cluster;
 mod config;
 mod example;
+mod health;
 mod http;
 mod limits;
 mod metrics;

@@ -14,6 +14,8 @@ pub(crate) struct Metrics {
     pending: Gauge<i64>,
     oldest: Gauge<f64>,
     lag: Gauge<f64>,
+    writable: Gauge<i64>,
+    size: Gauge<i64>,
     delivery: Histogram<f64>,
     sockets: UpDownCounter<i64>,
     refusals: Counter<u64>,
@@ -36,6 +38,15 @@ impl Metrics {
                 .build(),
             oldest: age("centralita.outbox.oldest", "Age of the oldest call in the outbox."),
             lag: age("centralita.follower.lag", "Delay of the store behind the cluster's events."),
+            writable: meter
+                .i64_gauge("centralita.store.writable")
+                .with_description("1 if this instance's last trial write to the store succeeded.")
+                .build(),
+            size: meter
+                .i64_gauge("centralita.store.size")
+                .with_unit("By")
+                .with_description("Size of the store's database, without its log.")
+                .build(),
             delivery: meter
                 .f64_histogram("centralita.message.delivery")
                 .with_unit("s")
@@ -53,7 +64,10 @@ impl Metrics {
         };
         metrics.socket("staff", 0);
         metrics.socket("visitor", 0);
-        metrics.refusals.add(0, &[KeyValue::new("reason", "TOO_MANY")]);
+        // A rate misses the first increase of a series that did not exist.
+        for reason in ["TOO_MANY", "UNAVAILABLE"] {
+            metrics.refusals.add(0, &[KeyValue::new("reason", reason)]);
+        }
         metrics
     }
 
@@ -67,6 +81,14 @@ impl Metrics {
         }
         self.lag.record(seconds(domains::lag_max(store).await?), &[]);
         Ok(())
+    }
+
+    pub(crate) fn store_writable(&self, is_writable: bool) {
+        self.writable.record(is_writable.into(), &[]);
+    }
+
+    pub(crate) fn store_size(&self, bytes: i64) {
+        self.size.record(bytes, &[]);
     }
 
     pub(crate) fn socket(&self, kind: &'static str, change: i64) {

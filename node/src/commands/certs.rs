@@ -86,10 +86,9 @@ impl Server {
         if !dir.join(format!("{name}.crt")).exists() {
             key_file::require_absent(&dir.join(format!("{name}.key")))?;
         }
-        let read = |file| {
-            key_file::read(&dir.join(file))
-                .map_err(|failure| failure.remedy("run `centralita certs ca` first"))
-        };
+        let remedy = "give --dir with the folder of the cluster's ca.crt and ca.key; only a new cluster begins with \
+                      `centralita certs ca`";
+        let read = |file| key_file::read(&dir.join(file)).map_err(|failure| failure.remedy(remedy));
         let ca = Pair { certificate: read("ca.crt")?, key: read("ca.key")? };
         let hosts: Vec<String> = self.host.iter().map(|host| host.trim().to_owned()).collect();
         save(dir, name, &authority::issue(&ca, &hosts, cluster, self.valid)?)

@@ -3,8 +3,8 @@
 use super::serve;
 use crate::config::{Settings, WebLayer};
 use crate::failure::{Failure, Kind};
-use messages::{Location, Store, master, sessions, users};
-use std::path::PathBuf;
+use messages::{Location, Store, backup, copy, master, sessions, users};
+use std::path::{Path, PathBuf};
 
 /// Operate the message store.
 #[derive(Debug, clap::Args)]
@@ -36,8 +36,11 @@ enum Command {
     Restore {
         /// The backup.
         file: PathBuf,
+        /// Check the backup and show its contents; leave the store alone. With the key file, open every message too.
+        #[arg(long)]
+        dry_run: bool,
     },
-    /// Copy the store to an empty database. Stop the web tier first.
+    /// Copy the store to an empty database, and retire the old one. Stop the web tier first.
     Move {
         /// The database: postgres://…, or a SQLite file.
         to: Location,
@@ -90,13 +93,46 @@ pub async fn run(Args { config, data, store, store_key_file, command }: Args) ->
     let own = settings.tier.store(&settings.data);
     let (from, to) = match command {
         Command::Backup { file } => (own, Location::File(file)),
-        Command::Restore { file } => (Location::File(file), own),
-        Command::Move { to } => (own, to),
+        Command::Restore { file, dry_run: true } => return check(&settings, &file).await,
+        Command::Restore { file, .. } => (Location::File(file), own),
+        Command::Move { to } => return relocate(&own, &to).await,
         Command::Link { user, account, .. } => return link(&settings, user, account).await,
         Command::Key(command) => return key(&settings, command).await,
     };
-    let rows = messages::copy::copy(&from, &to).await?;
+    let rows = copy::copy(&from, &to).await?;
     println!("Copied {rows} rows from {from} to {to}. The copy opens with the same key file alone.");
+    Ok(())
+}
+
+async fn relocate(from: &Location, to: &Location) -> Result<(), Failure> {
+    let rows = copy::relocate(from, to).await?;
+    println!("Copied {rows} rows from {from} to {to}. The copy opens with the same key file alone.");
+    println!("Start the web tier with --store: the old store no longer opens.");
+    Ok(())
+}
+
+async fn check(Settings { tier, data, .. }: &Settings, file: &Path) -> Result<(), Failure> {
+    let key_file = Some(tier.key_file(data)).filter(|file| tier.store_key_file.is_some() || file.exists());
+    let contents = backup::check(file, key_file.as_deref()).await?;
+    println!("{} is a sound backup, of schema {}.", file.display(), contents.schema);
+    for (table, name) in [
+        ("account", "accounts"),
+        ("staff", "users"),
+        ("contact", "contacts"),
+        ("conversation", "conversations"),
+        ("message", "messages"),
+        ("file", "files"),
+    ] {
+        println!("  {name}: {}", contents.rows.get(table).unwrap_or(&0));
+    }
+    if let Some(time) = contents.newest_message_at.and_then(|at| jiff::Timestamp::from_millisecond(at).ok()) {
+        println!("  newest message: {time:.0}");
+    }
+    match key_file {
+        Some(key_file) => println!("Every contact, message and file opens with {}.", key_file.display()),
+        None => println!("Messages and files were not opened: give --store-key-file to check them too."),
+    }
+    println!("Nothing was restored.");
     Ok(())
 }
 

@@ -6,14 +6,12 @@ use crate::failure::{Failure, Kind};
 use access::Mode;
 use access::tls::{Identity, Trust};
 use access::token::Signer;
-use messages::Store;
+use messages::{Location, Store};
 use std::net::SocketAddr;
 use std::path::PathBuf;
-use std::time::Duration;
 use tokio::net::TcpListener;
 use web::{Config, Oidc, Web};
 
-const READY_EVERY: Duration = Duration::from_secs(1);
 const EXAMPLES: &str = "\
 Example:
   centralita web --cluster 10.0.0.1:7400,10.0.0.2:7400 --store postgres://db/centralita --store-key-file messages.key
@@ -56,6 +54,12 @@ pub async fn run(Args { cluster, config, data, security, tier, health, log }: Ar
     let mut telemetry = serve::start_telemetry(&settings)?;
     let mut signals = Signals::listen(None)?;
     let security = crate::security::Security::load(&settings)?;
+    if settings.health.is_some() && settings.tier.token_signing_key.is_some() && security.tokens == Mode::Off
+    {
+        tracing::warn!(
+            "/metrics needs no token, although the cluster does: give --token-keys, as for a node"
+        );
+    }
     let readiness = crate::health::start(&settings, &security).await?.readiness.clone();
     telemetry.export_as(&format!("{}-web-{}", settings.cluster, uuid::Uuid::now_v7()));
     crate::metrics::process::observe(settings.data.clone(), security.clone());
@@ -66,12 +70,7 @@ pub async fn run(Args { cluster, config, data, security, tier, health, log }: Ar
         serde_json::json!({ "ready": true, "web": web.url(), "version": env!("CARGO_PKG_VERSION") })
     );
     readiness.set(true);
-    let signal = loop {
-        tokio::select! {
-            signal = signals.next() => break signal,
-            () = tokio::time::sleep(READY_EVERY) => readiness.set(web.is_ready()),
-        }
-    };
+    let signal = signals.next().await;
     readiness.set(false);
     tracing::info!(signal, "stopping");
     web.stop().await;
@@ -160,6 +159,12 @@ async fn launch(Settings { tier, data, .. }: &Settings, config: Config) -> Resul
     let store = Store::open(&tier.store(data), &tier.key_file(data)).await?;
     let web =
         Web::start(config, store, listener, public).map_err(|problem| Failure::new(Kind::Config, problem))?;
+    crate::health::include(&web);
+    if let Location::File(file) = tier.store(data)
+        && crate::telemetry::is_measured()
+    {
+        crate::metrics::process::observe_store(file, data.clone());
+    }
     tracing::info!(url = web.url(), store = %tier.store(data), "serving the pages");
     Ok(web)
 }

@@ -25,6 +25,14 @@ const CONNECTIONS_PER_ADDRESS_MAX: u32 = 64;
 const REQUEST_MAX: Duration = Duration::from_secs(10);
 const HEADER_BYTES_MAX: usize = 32 << 10;
 
+/// The verdict of the process's web tier, if it has one.
+static TIER_IS_READY: OnceLock<Box<dyn Fn() -> bool + Send + Sync>> = OnceLock::new();
+
+/// Makes `/readyz` depend on a tier too.
+pub(crate) fn include(web: &web::Web) {
+    TIER_IS_READY.get_or_init(|| Box::new(web.readiness()));
+}
+
 /// Whether the process should be given work. Clones share the answer.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Readiness(Arc<AtomicBool>);
@@ -32,6 +40,10 @@ pub(crate) struct Readiness(Arc<AtomicBool>);
 impl Readiness {
     pub(crate) fn set(&self, ready: bool) {
         self.0.store(ready, Ordering::Relaxed);
+    }
+
+    fn get(&self) -> bool {
+        self.0.load(Ordering::Relaxed) && TIER_IS_READY.get().is_none_or(|is_ready| is_ready())
     }
 }
 
@@ -84,7 +96,7 @@ impl Health {
     async fn answer(&self, path: &str, headers: &HeaderMap, encrypted: bool) -> Response {
         match path {
             "/livez" => "ok\n".into_response(),
-            "/readyz" if self.readiness.0.load(Ordering::Relaxed) => "ready\n".into_response(),
+            "/readyz" if self.readiness.get() => "ready\n".into_response(),
             "/readyz" => (StatusCode::SERVICE_UNAVAILABLE, "not ready\n").into_response(),
             "/metrics" => self.scrape(headers, encrypted).await,
             _ => (StatusCode::NOT_FOUND, "use /livez, /readyz or /metrics\n").into_response(),

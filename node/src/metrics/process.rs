@@ -3,11 +3,12 @@
 use super::gauges::{Gauge, Gauges};
 use crate::security::Security;
 use opentelemetry::KeyValue;
+use std::os::unix::fs::MetadataExt;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-const AVAILABLE: Gauge = ("centralita.disk.available", "By", "Space left for the data folder");
-const SIZE: Gauge = ("centralita.disk.size", "By", "Size of the data folder's file system");
+const AVAILABLE: Gauge = ("centralita.disk.available", "By", "Space left for the data folder or the store");
+const SIZE: Gauge = ("centralita.disk.size", "By", "Size of that file system");
 const EXPIRY: Gauge = ("centralita.certificate.expiry_timestamp", "s", "End of a certificate's validity");
 const LOOK_EVERY: Duration = Duration::from_secs(2);
 
@@ -35,6 +36,25 @@ pub(crate) fn observe(data: PathBuf, security: Security) {
             }
             for (key, expiry_s) in expiries(&security) {
                 gauges.set(EXPIRY, expiry_s as f64, &[KeyValue::new("certificate", key)]);
+            }
+            gauges.publish();
+            std::thread::sleep(LOOK_EVERY);
+        }
+    });
+}
+
+/// Measures the file system of a SQLite store, unless it is the data folder's.
+pub(crate) fn observe_store(file: PathBuf, data: PathBuf) {
+    let device = |path: &Path| path.metadata().map(|metadata| metadata.dev()).ok();
+    if device(&file) == device(&data) {
+        return;
+    }
+    let (mut gauges, labels) = (Gauges::default(), [KeyValue::new("disk", "store")]);
+    std::thread::spawn(move || {
+        loop {
+            if let Ok((available, size)) = space(&file) {
+                gauges.set(AVAILABLE, available as f64, &labels);
+                gauges.set(SIZE, size as f64, &labels);
             }
             gauges.publish();
             std::thread::sleep(LOOK_EVERY);

@@ -15,14 +15,13 @@ use messages::{DAY_MS, agent, audit, domains, erasure, guesses, now};
 use std::sync::Arc;
 use std::time::Duration;
 
-/// A slower store makes the instance unready.
-const SAMPLE_MAX: Duration = Duration::from_secs(5);
-
 pub(crate) fn start(tier: &Arc<Tier>) {
+    tier.spawn(crate::health::watch(Arc::clone(tier)));
     tier.spawn(outbox::work(Arc::clone(tier), Lane::Cluster));
     tier.spawn(outbox::work(Arc::clone(tier), Lane::Webhook));
     repeat(tier, "leases", Duration::from_millis(500), follower::take_over);
     repeat(tier, "figures", Duration::from_secs(2), sample);
+    repeat(tier, "size", Duration::from_secs(30), measure_store);
     repeat(tier, "silences", Duration::from_secs(5), mark_idle);
     repeat(tier, "domains", Duration::from_secs(30), find_domains);
     repeat(tier, "retention", Duration::from_secs(600), expire);
@@ -46,9 +45,12 @@ fn repeat<F: Future<Output = Result> + Send + 'static>(
 }
 
 async fn sample(tier: Arc<Tier>) -> Result {
-    let sampled = tokio::time::timeout(SAMPLE_MAX, tier.metrics.sample(&tier.store)).await;
-    tier.store_answers.store(matches!(sampled, Ok(Ok(()))), std::sync::atomic::Ordering::Relaxed);
-    sampled.map_err(crate::Problem::unavailable)?
+    tier.metrics.sample(&tier.store).await
+}
+
+async fn measure_store(tier: Arc<Tier>) -> Result {
+    tier.metrics.store_size(tier.store.size_bytes().await?);
+    Ok(())
 }
 
 async fn mark_idle(tier: Arc<Tier>) -> Result {

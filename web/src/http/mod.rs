@@ -98,7 +98,7 @@ async fn route(request: Request) -> Result<Response> {
     let handler = match (method.as_str(), path.split('/').collect::<Vec<_>>().as_slice()) {
         ("GET", ["assets", version, file @ ..]) => return assets::serve(&request, version, &file.join("/")),
         ("GET", ["widget.js"]) => return assets::serve(&request, "", "widget/loader.js"),
-        ("GET", ["health"]) => health(request).boxed(),
+        ("GET", ["health"]) => return crate::health::answer(&request.tier),
         ("GET", &["chat", key]) => chat::page(request, key).boxed(),
         ("GET", &["chat", key, "socket"]) => chat::socket::open(request, key).boxed(),
         ("POST", &["chat", key, name]) => chat::call(request, key, name).boxed(),
@@ -117,12 +117,6 @@ async fn route(request: Request) -> Result<Response> {
         _ => return Err(no_such_call()),
     };
     handler.await
-}
-
-/// The cluster is left out: customers can write while it is away.
-async fn health(request: Request) -> Result<Response> {
-    messages::domains::accounts(&request.tier.store).await?;
-    Ok("ok\n".into_response())
 }
 
 pub(crate) fn no_such_call() -> Problem {

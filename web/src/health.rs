@@ -1,0 +1,76 @@
+//! Whether this instance can store a message. The cluster is left out: customers can write while it is away.
+
+use crate::{Problem, Result, Tier, Web};
+use axum::response::{IntoResponse, Response};
+use std::sync::Arc;
+use std::sync::atomic::Ordering;
+use std::time::Duration;
+use tokio::time::{Instant, sleep, timeout};
+
+const PROBE_EVERY: Duration = Duration::from_secs(1);
+/// A slower write makes the instance unready.
+const PROBE_MAX: Duration = Duration::from_secs(4);
+/// A shorter outage, such as a failover, needs no person.
+const ERROR_AFTER: Duration = Duration::from_secs(10);
+const ERROR_EVERY: Duration = Duration::from_secs(60);
+
+struct Outage {
+    began: Instant,
+    next_error: Instant,
+}
+
+/// Writes to the store again and again, and keeps the verdict.
+pub(crate) async fn watch(tier: Arc<Tier>) {
+    let mut outage: Option<Outage> = None;
+    loop {
+        let began = Instant::now();
+        let written = probe(&tier).await;
+        tier.store_answers.store(written.is_ok(), Ordering::Relaxed);
+        tier.metrics.store_writable(written.is_ok());
+        if let Err(cause) = written {
+            let outage = outage.get_or_insert_with(|| {
+                tracing::warn!(cause, "not ready: the message store takes no writes");
+                Outage { began, next_error: began + ERROR_AFTER }
+            });
+            if Instant::now() >= outage.next_error {
+                outage.next_error = Instant::now() + ERROR_EVERY;
+                let seconds = outage.began.elapsed().as_secs();
+                tracing::error!(
+                    seconds,
+                    cause,
+                    "the message store takes no writes: see docs/operate/store.md"
+                );
+            }
+        } else if let Some(Outage { began, .. }) = outage.take() {
+            tracing::info!(seconds = began.elapsed().as_secs(), "the message store takes writes again");
+        }
+        sleep(PROBE_EVERY).await;
+    }
+}
+
+async fn probe(tier: &Tier) -> std::result::Result<(), String> {
+    match timeout(PROBE_MAX, tier.store.prove_writing()).await {
+        Ok(written) => written.map_err(|error| error.to_string()),
+        Err(_) => Err(format!("a write took over {} s", PROBE_MAX.as_secs())),
+    }
+}
+
+/// `GET /health`. It gives the last verdict, so it never waits for the store.
+pub(crate) fn answer(tier: &Tier) -> Result<Response> {
+    if tier.store_answers.load(Ordering::Relaxed) {
+        Ok("ok\n".into_response())
+    } else {
+        Err(Problem::unavailable("the message store takes no writes: see the server's log"))
+    }
+}
+
+impl Web {
+    /// Gives the verdict of `GET /health`, and false once the instance stops.
+    pub fn readiness(&self) -> impl Fn() -> bool + Send + Sync + use<> {
+        let tier = Arc::downgrade(&self.tier);
+        move || {
+            tier.upgrade()
+                .is_some_and(|tier| !tier.stop.is_cancelled() && tier.store_answers.load(Ordering::Relaxed))
+        }
+    }
+}
