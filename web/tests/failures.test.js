@@ -5,6 +5,7 @@ import { afterEach, describe, it } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
 import { company, persist, relay, setUp, socket, user } from "./harness/company.js";
 import {
+  allowError,
   cleanUp,
   defer,
   folder,
@@ -77,6 +78,7 @@ describe("failures", () => {
         ),
       );
       const database = await postgres();
+      allowError(/the message store takes no writes/);
       const shared = [
         "--cluster",
         String(addresses),

@@ -11,15 +11,21 @@ import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 
 export const ROOT = fileURLToPath(new URL("../../../", import.meta.url));
-const BINARY = process.env.CENTRALITA ?? join(process.env.CARGO_TARGET_DIR ?? join(ROOT, "target"), "debug/centralita");
+export const BINARY =
+  process.env.CENTRALITA ?? join(process.env.CARGO_TARGET_DIR ?? join(ROOT, "target"), "debug/centralita");
 const ENV = Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^CENTRALITA_(?!PAGES)/.test(name)));
 const cleanups = [];
+const allowedErrors = [];
 
 export const defer = (cleanup) => cleanups.push(cleanup);
 
 export async function cleanUp() {
   while (cleanups.length) await cleanups.pop()();
+  allowedErrors.length = 0;
 }
+
+/** An ERROR in a server's log fails the test, unless it matches one of these. */
+export const allowError = (pattern) => allowedErrors.push(pattern);
 
 export function folder() {
   const path = mkdtempSync(join(tmpdir(), "centralita-test-"));
@@ -95,18 +101,22 @@ export const run = (...args) => spawnSync(BINARY, args, { env: ENV, encoding: "u
 export const succeed = async (...args) =>
   (await promisify(execFile)(BINARY, args, { env: ENV, timeout: 120_000 })).stdout.trim();
 
-export async function start(args, env) {
-  const server = launch(BINARY, args, { env });
+/** `wrapper` is a command that runs the program, such as `unshare`. */
+export async function start(args, env, wrapper = []) {
+  const [program, ...words] = [...wrapper, BINARY, ...args];
+  const server = launch(program, words, { env });
   const [line] = await server.printed(args[0] === "try" ? /gRPC API/ : /\{.*"ready".*\}/);
   const link = async () => (await server.printed(/http\S+#\S+/))[0];
   defer(() => {
-    const errors = server.output.match(/.*(ERROR (web|messages)|panicked).*/g);
-    if (errors) {
+    const logged = server.output.match(/.*(ERROR (web|messages)|panicked).*/g) ?? [];
+    const errors = logged.filter((error) => !allowedErrors.some((pattern) => pattern.test(error)));
+    if (errors.length) {
       console.error(errors.join("\n"));
       process.exitCode = 1;
     }
   });
-  return Object.assign(server, args[0] === "try" ? {} : JSON.parse(line), { link, again: () => start(args, env) });
+  const again = () => start(args, env, wrapper);
+  return Object.assign(server, args[0] === "try" ? {} : JSON.parse(line), { link, again });
 }
 
 /** One node with the tier. */
@@ -119,27 +129,39 @@ export const onPath = (name, more = []) =>
   [...more, ...process.env.PATH.split(delimiter)].map((path) => join(path, name)).find(existsSync);
 
 const DEBIAN = "/usr/lib/postgresql";
-const postgresProgram = (name) =>
+export const postgresProgram = (name) =>
   onPath(name, existsSync(DEBIAN) ? readdirSync(DEBIAN).map((version) => join(DEBIAN, version, "bin")) : []);
 
 export const needsPostgres = { skip: !postgresProgram("initdb") && "PostgreSQL is not installed" };
 
-/** A server of its own. PostgreSQL refuses to run as root. */
-export async function postgres({ tls = false } = {}) {
+/** PostgreSQL and PgBouncer refuse to run as root. */
+export const unprivileged = process.getuid() === 0 ? { uid: 65534, gid: 65534 } : {};
+
+/** A server of its own; with `standbyOf`, a standby of that one. */
+export async function postgres({ tls = false, standbyOf } = {}) {
   const data = folder();
-  const user = { cwd: data, ...(process.getuid() === 0 && { uid: 65534, gid: 65534 }) };
+  const user = { cwd: data, env: { ...ENV, HOME: data }, ...unprivileged };
   if (user.uid) chownSync(data, user.uid, user.gid);
-  execFileSync(
-    postgresProgram("initdb"),
-    ["-D", data, "-U", "centralita", "-A", "trust", "-E", "UTF8", "--no-locale", "--no-sync"],
-    user,
-  );
+  const tool = async (name, ...args) => (await promisify(execFile)(postgresProgram(name), args, user)).stdout.trim();
+  if (standbyOf) await tool("pg_basebackup", "-D", data, "-d", standbyOf.url, "-R", "-c", "fast", "--no-sync");
+  else await tool("initdb", "-D", data, "-U", "centralita", "-A", "trust", "-E", "UTF8", "--no-locale", "--no-sync");
   const address = await freeAddress();
   const args = ["-D", data, "-h", "127.0.0.1", "-p", address.split(":")[1], "-k", "", ...(tls ? ["-l"] : [])];
   let server;
+  function signalAll(signal) {
+    server.child.kill("SIGSTOP");
+    for (const child of execFileSync("pgrep", ["-P", String(server.child.pid)], { encoding: "utf8" }).match(/\d+/g))
+      process.kill(Number(child), signal);
+    server.child.kill(signal);
+  }
   const database = {
+    address,
+    data,
     url: `postgres://centralita@${address}/postgres`,
     ...(tls && certificate(data, user)),
+    /** Runs each statement by itself, and gives their rows. */
+    sql: (...statements) =>
+      tool("psql", "-XAtq", "-vON_ERROR_STOP=1", database.url, ...statements.flatMap((one) => ["-c", one])),
     async start() {
       // Refused while processes of a killed server are still on their way out.
       await until(() => {
@@ -147,12 +169,19 @@ export async function postgres({ tls = false } = {}) {
         return server.printed(/ready to accept/).catch(() => false);
       });
     },
+    stop: () => server.stop("SIGINT"),
     async kill() {
-      const { pid } = server.child;
-      server.child.kill("SIGSTOP");
-      for (const child of execFileSync("pgrep", ["-P", String(pid)], { encoding: "utf8" }).match(/\d+/g))
-        process.kill(Number(child), "SIGKILL");
+      signalAll("SIGKILL");
       await server.stop();
+    },
+    /** Stops all its processes while `work` runs. */
+    async frozen(work) {
+      signalAll("SIGSTOP");
+      try {
+        await work();
+      } finally {
+        signalAll("SIGCONT");
+      }
     },
   };
   await database.start();
