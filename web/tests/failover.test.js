@@ -133,14 +133,15 @@ describe("a database that fails", needsPostgres, () => {
     const failed = performance.now();
     address.silence();
     address.leadTo(standby);
-    const unready = allAnswer(running.tiers, 503).then(() => seconds(failed));
-    unready.catch(() => {});
+    // Until the promotion no write is possible, and only the silence shows it.
+    await allAnswer(running.tiers, 503);
+    const unready = seconds(failed);
     await standby.sql("SELECT pg_promote()");
     await writers.worksAfter(failed);
     const recovery = seconds(failed);
 
     assert.ok(recovery < RECOVERY_MAX_S, `${recovery} s`);
-    t.diagnostic(`unready after ${(await unready).toFixed(1)} s, sends work after ${recovery.toFixed(1)} s`);
+    t.diagnostic(`unready after ${unready.toFixed(1)} s, sends work after ${recovery.toFixed(1)} s`);
     await allAnswer(running.tiers, 200);
     await assertSignalsCross();
     await writers.assertNothingIsLost();
@@ -194,6 +195,29 @@ describe("a database that fails", needsPostgres, () => {
       t.diagnostic(`sends work after ${seconds(failed).toFixed(1)} s`);
       await writers.assertNothingIsLost();
     });
+  });
+
+  it("a frozen instance loses its locks, also with calls that queue for them", async (t) => {
+    const database = await postgres();
+    const { tiers, app, send } = await site(database.url);
+    const thread = await app.begin("Carla", "Before");
+    const calls = [];
+    const waiting = "SELECT COUNT(*) FROM pg_stat_activity WHERE wait_event_type = 'Lock'";
+    let frozen;
+    await until(async () => {
+      tiers[0].child.kill("SIGCONT");
+      for (let more = 0; more < 30; more++) calls.push(send(tiers[0], thread, `m${calls.length}`).catch(() => {}));
+      await calls.at(-30);
+      tiers[0].child.kill("SIGSTOP");
+      frozen = performance.now();
+      return (await database.sql(waiting)) > 2;
+    });
+    await persist(() => send(tiers[1], thread, "Meanwhile"));
+    assert.ok(seconds(frozen) < RECOVERY_MAX_S, `${seconds(frozen)} s`);
+    t.diagnostic(`the thread is free after ${seconds(frozen).toFixed(1)} s`);
+    tiers[0].child.kill("SIGCONT");
+    await Promise.all(calls);
+    await persist(() => send(tiers[0], thread, "After"));
   });
 
   it("a frozen database gives 503 and an ERROR, not calls that hang", async (t) => {

@@ -168,12 +168,15 @@ async fn a_slow_statement_lives_and_an_idle_transaction_loses_its_locks() {
     let Some(shop) = Shop::on_postgres().await else { return };
     let frozen = shop.store.begin().await.unwrap();
     frozen.run("UPDATE account SET name = 'frozen'", Vec::new()).await.unwrap();
+    let queued = shop.store.begin().await.unwrap();
     let (slow, waiting, probe) = tokio::join!(
-        shop.store.any("SELECT pg_sleep(8)", Vec::new()),
-        shop.store.write("UPDATE account SET name = 'next'", Vec::new()),
+        shop.store.any("SELECT pg_sleep(11)", Vec::new()),
+        queued.run("UPDATE account SET name = 'queued'", Vec::new()),
         shop.store.prove_writing(),
     );
-    assert_eq!((slow, waiting, probe), (Ok(true), Ok(()), Ok(())));
+    assert_eq!((slow, probe), (Ok(true), Ok(())));
+    assert!(waiting.unwrap_err().to_string().contains("lock timeout"));
+    shop.store.write("UPDATE account SET name = 'next'", Vec::new()).await.unwrap();
     assert!(frozen.commit().await.is_err());
     assert_eq!(shop.store.one("SELECT name FROM account", Vec::new()).await, Ok(Some("next".to_owned())));
 }

@@ -28,9 +28,10 @@ struct Limits {
     commit_max: Duration,
 }
 
-/// The wait for a lock outlasts a frozen holder.
+/// A frozen instance's statements that queue for a row must fail before its idle holder does, or each would hold the
+/// row in turn. A wait for a row takes two locks.
 const SERVING: Limits = Limits {
-    begin: "BEGIN; SET LOCAL idle_in_transaction_session_timeout = '8s'; SET LOCAL lock_timeout = '12s'",
+    begin: "BEGIN; SET LOCAL idle_in_transaction_session_timeout = '10s'; SET LOCAL lock_timeout = '4s'",
     commit_max: Duration::from_secs(10),
 };
 const MAINTAINING: Limits = Limits {
