@@ -142,7 +142,6 @@ impl Store {
         let database = location.connect(Purpose::Serve, signals.clone()).await?;
         let maintained = location.connect(Purpose::Maintain, Signals::default()).await?;
         schema::migrate(maintained.as_ref(), schema::LATEST).await?;
-        drop(maintained);
         copy::refuse_if_moved(database.as_ref(), location).await?;
         let is_new = database.query("SELECT id FROM key_check", args![]).await?.is_empty();
         let keys = Keys::load(key_file, is_new)?;
@@ -166,7 +165,11 @@ impl Store {
             messages.add(0, &[KeyValue::new("author", author.word())]);
         }
         let store = Self { db, database, signals, tickets: Arc::new(tickets), messages };
-        crate::repair::run(&store).await.map(|()| store)
+        // The repair is part of the migration, and needs the same patience.
+        let db = Db::new(maintained.clone(), maintained.dialect(), store.keys.clone());
+        let repairing = Self { db, database: maintained, ..store.clone() };
+        crate::repair::run(&repairing).await?;
+        Ok(store)
     }
 
     /// Begins a transaction. It must wait for nothing but the database: with SQLite all writers wait for it.
