@@ -12,23 +12,23 @@ use std::time::Duration;
 use tokio::time::{sleep, timeout};
 
 /// Much longer than an election.
-const A_WHILE: Duration = Duration::from_secs(8);
+pub const A_WHILE: Duration = Duration::from_secs(8);
 
 /// The leader, a member that is to lose something, and the third one.
-async fn parts(cluster: &Cluster) -> [NodeId; 3] {
+pub async fn parts(cluster: &Cluster) -> [NodeId; 3] {
     let leader = cluster.leader_without(None).await;
     let mut others = cluster.nodes.keys().copied().filter(|id| *id != leader);
     [leader, others.next().unwrap(), others.next().unwrap()]
 }
 
-async fn propose(cluster: &Cluster, numbers: std::ops::Range<u8>) {
+pub async fn propose(cluster: &Cluster, numbers: std::ops::Range<u8>) {
     for number in numbers {
         cluster.propose(&[number], None).await;
     }
 }
 
 /// Waits until the others say of a member that it was brought up to date.
-async fn made_whole(cluster: &Cluster, member: NodeId) {
+pub async fn made_whole(cluster: &Cluster, member: NodeId) {
     eventually("the member to be whole, as all say", || {
         let all = cluster.nodes.values();
         all.map(|node| node.consensus.reduced()).all(|reduced| reduced.get(&member) == Some(&0)).then_some(())
@@ -112,6 +112,13 @@ async fn a_member_whose_log_was_cut_is_brought_up_to_date_before_it_counts() {
     cluster.stop_all().await;
 }
 
+/// A node that has won an election, even if it cannot commit and so never leads.
+async fn elected_in_a_while(cluster: &Cluster) -> Option<NodeId> {
+    let has_won = |node: &NodeId| cluster.group(*node).status().leader == Some(*node);
+    let winner = eventually("an election", || cluster.nodes.keys().copied().find(has_won));
+    timeout(A_WHILE, winner).await.ok()
+}
+
 /// What was acknowledged is on the leader and the member alone; the member comes back with an old copy of its folder or
 /// an empty one, and the third node, which never had it, is up first. Whom they elect; then all are there again.
 pub async fn elected_by_who_lacks(adjust: fn(&mut Config), emptied: bool) -> (Option<NodeId>, Cluster) {
@@ -132,14 +139,14 @@ pub async fn elected_by_who_lacks(adjust: fn(&mut Config), emptied: bool) -> (Op
     cluster.disks.insert(member, copy);
     cluster.run(member).await.unwrap();
     cluster.run(third).await.unwrap();
-    let mut elected = timeout(A_WHILE, cluster.leader_without(None)).await.ok();
+    let mut elected = elected_in_a_while(&cluster).await;
     if elected.is_none() {
         let said = cluster.nodes[&third].consensus.reduced();
         assert!(said[&member] > 0, "the third node names it: {said:?}");
         // It is so after a restart, too.
         cluster.crash(member, 4).await;
         cluster.run(member).await.unwrap();
-        elected = timeout(A_WHILE, cluster.leader_without(None)).await.ok();
+        elected = elected_in_a_while(&cluster).await;
     }
     cluster.run(leader).await.unwrap();
     (elected, cluster)
