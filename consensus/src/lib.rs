@@ -13,6 +13,8 @@ mod consensus;
 pub mod disk;
 pub mod env;
 mod figures;
+#[cfg(test)]
+mod golden;
 mod group;
 mod logs;
 mod members;

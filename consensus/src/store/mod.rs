@@ -1,5 +1,7 @@
 //! What openraft sees of the shared log, and the folder a node keeps its data in.
 
+#[cfg(test)]
+mod bytes_tests;
 mod folder;
 mod log_store;
 
