@@ -9,6 +9,7 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::sync::Arc;
+use std::time::Duration;
 
 /// Fastest log time, per real time.
 pub const SPEED_MAX: u32 = 10_000;
@@ -160,17 +161,32 @@ pub struct Timing {
     pub election_min_ms: u64,
     /// And at most this long; it is also how long a leader's lease lasts, so keep both close.
     pub election_max_ms: u64,
+    /// A running node counts a new start this often. A younger copy of its folder is not recognised.
+    pub count_start_ms: u64,
 }
 
 impl Default for Timing {
     fn default() -> Self {
-        Self { heartbeat_ms: 100, election_min_ms: 300, election_max_ms: 400 }
+        Self { heartbeat_ms: 100, election_min_ms: 300, election_max_ms: 400, count_start_ms: 60_000 }
     }
 }
 
 impl Timing {
+    /// The most by which openraft may take a follower's confirmation for younger than it is.
+    pub(crate) fn credit_error(self) -> Duration {
+        Duration::from_millis(self.election_max_ms) / 4
+    }
+
+    /// The time after a quorum's confirmation in which a leader serves reads without asking again.
+    pub(crate) fn read_lease(self) -> Duration {
+        Duration::from_millis(self.election_max_ms) - self.credit_error()
+    }
+
     fn check(self) -> Result<(), StartError> {
-        let Timing { heartbeat_ms, election_min_ms, election_max_ms } = self;
+        let Timing { heartbeat_ms, election_min_ms, election_max_ms, count_start_ms } = self;
+        if count_start_ms == 0 {
+            return Err(StartError::Config("timers: the time between counted starts must be above 0".into()));
+        }
         if heartbeat_ms == 0 || election_min_ms < 2 * heartbeat_ms || election_max_ms <= election_min_ms {
             return Err(StartError::Config(format!(
                 "timers: heartbeat {heartbeat_ms} ms, election {election_min_ms} to {election_max_ms} ms: \

@@ -4,6 +4,7 @@ use crate::api::{GroupId, Leadership, NodeId, PeerHandler, StateMachine};
 use crate::balance::{self, Leads};
 use crate::bootstrap;
 use crate::config::{Config, StartError, World};
+use crate::failure::{first, report};
 use crate::figures::Figures;
 use crate::group::{self, Group, LogClock, Machine, Standing, Started};
 use crate::members;
@@ -11,7 +12,7 @@ use crate::seeded::Seeded;
 use crate::snapshots::{Incoming, SnapshotStore};
 use crate::starts::Starts;
 use crate::store::{DataFolder, Identity, LogStore};
-use crate::transport::{Hub, Network, PeerService, Peers, Replica};
+use crate::transport::{CommitMark, Hub, Network, PeerService, Peers, Replica};
 use crate::type_config::types::{LogId, Raft, SnapshotMeta};
 use crate::wal::{Wal, WalOptions};
 use futures::future::BoxFuture;
@@ -254,7 +255,14 @@ impl Consensus {
 
     /// What answers for a group to other nodes.
     fn replica(&self, id: GroupId, opened: &Opened) -> Replica {
-        Replica { raft: opened.raft.clone(), log: LogStore::new(&self.wal, id), floor: opened.floor }
+        let starts = Arc::clone(&self.hub.starts);
+        let commit_mark = CommitMark::new(id, opened.raft.clone(), starts, self.failed.clone());
+        Replica {
+            raft: opened.raft.clone(),
+            log: LogStore::new(&self.wal, id),
+            floor: opened.floor,
+            commit_mark,
+        }
     }
 
     /// Where what comes of a group's snapshot is kept.
@@ -304,7 +312,7 @@ impl Consensus {
         let parts = (clock, self.hub.liveness.activity());
         let machine = Machine::open(id, machine, snapshots, parts.clone(), seeded).await;
         let machine = machine.map_err(|error| data_error(config, error))?;
-        let network = Network::new(self.hub.peers.clone(), id, config.limits.snapshot_part_bytes, seeded);
+        let network = Network::new(self.hub.peers.clone(), id, config);
         let (log, rejoins) = (LogStore::new(&self.wal, id), network.rejoins());
         let started = group::start(config, world, id, network, log, machine, parts).await;
         let started = started.map_err(|text| StartError::Group { group: id, text })?;
@@ -535,24 +543,4 @@ fn watch_dismissal(hub: Arc<Hub>, failed: watch::Sender<Option<String>>, stop: C
             }
         }
     }));
-}
-
-/// The first failure is the cause, which a person must look at; later ones are its consequences.
-fn report(failed: &watch::Sender<Option<String>>, why: String) {
-    if first(failed, why.clone()) {
-        tracing::error!("this node must stop: {why}");
-    } else {
-        tracing::debug!("it must stop already: {why}");
-    }
-}
-
-/// Whether it is the first.
-fn first(failed: &watch::Sender<Option<String>>, why: String) -> bool {
-    failed.send_if_modified(|present| {
-        let first = present.is_none();
-        if first {
-            *present = Some(why);
-        }
-        first
-    })
 }

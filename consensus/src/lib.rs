@@ -12,6 +12,7 @@ mod config;
 mod consensus;
 pub mod disk;
 pub mod env;
+mod failure;
 mod figures;
 #[cfg(test)]
 mod golden;

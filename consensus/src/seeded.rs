@@ -50,6 +50,10 @@ pub enum SeededBug {
     ReducedVotes,
     /// A voter votes as soon as it is started, although a leader's lease may rest on its word of before.
     VotesAtOnce,
+    /// A node counts no starts while it runs, so a copy of its folder from that time passes for the node.
+    RunningCopyNotNoticed,
+    /// A late answer to an append renews the leader's lease as if it answered the empty append behind it.
+    LateAnswerRenewsLease,
 }
 
 impl SeededBug {

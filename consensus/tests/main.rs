@@ -5,6 +5,7 @@ mod appends;
 mod cluster;
 mod disk_faults;
 mod harness;
+mod late_answers;
 mod members;
 mod peers;
 mod piped;
@@ -13,6 +14,7 @@ mod quiet;
 mod rejoin;
 mod replicas;
 mod restore;
+mod running_copy;
 #[cfg(feature = "seeded-bugs")]
 mod seeded;
 mod snapshots;

@@ -2,8 +2,10 @@
 //! nothing. The mistakes of the log are in its own tests.
 
 use crate::harness;
+use crate::late_answers::late_answers_let_a_read_through;
 use crate::piped;
-use crate::rejoin::{RESTARTS, elected_by_who_lacks, reads_are_stale};
+use crate::rejoin::{A_WHILE, RESTARTS, elected_by_who_lacks, reads_are_stale};
+use crate::running_copy::put_back_after_a_minute;
 
 use consensus::{NodeId, SeededBug, seed_thread};
 use harness::{eventually, logged};
@@ -124,4 +126,20 @@ async fn a_voter_that_does_not_wait_after_its_restart_lets_stale_reads_through()
         }
     }
     panic!("no read was stale");
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_node_that_counts_no_starts_while_it_runs_is_not_told_from_its_copy() {
+    logged();
+    let put_back =
+        put_back_after_a_minute(|config| config.seeded_bug = Some(SeededBug::RunningCopyNotNoticed));
+    let cluster = put_back.await.cluster;
+    timeout(A_WHILE, cluster.leader_without(None)).await.expect("the copy passes for the member");
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_late_answer_that_renews_the_lease_lets_stale_reads_through() {
+    logged();
+    let planted = |config: &mut consensus::Config| config.seeded_bug = Some(SeededBug::LateAnswerRenewsLease);
+    assert!(late_answers_let_a_read_through(planted, 0).await);
 }

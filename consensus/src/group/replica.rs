@@ -17,7 +17,7 @@ use crate::type_config::types::Raft;
 use futures::future::BoxFuture;
 use openraft::errors::{LinearizableReadError, RaftError};
 use openraft::rt::WatchReceiver;
-use openraft::{ReadPolicy, SnapshotPolicy};
+use openraft::{LinearizerOption, ReadPolicy, SnapshotPolicy};
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::{Semaphore, mpsc, watch};
@@ -117,6 +117,7 @@ pub async fn start(
         leadership: leadership.clone(),
         activity: Arc::clone(&activity),
         patience,
+        read_lease: config.timing.read_lease(),
         seeded: Seeded::of(config),
     };
     let shared = Shared {
@@ -140,6 +141,7 @@ struct RaftReplica {
     leadership: watch::Receiver<Leadership>,
     activity: Arc<Activity>,
     patience: Duration,
+    read_lease: Duration,
     seeded: Seeded,
 }
 
@@ -149,7 +151,8 @@ impl RaftReplica {
         if self.seeded.has(SeededBug::StaleReadBarrier) && self.leadership.borrow().leading {
             return Ok(());
         }
-        let lease = self.raft.ensure_linearizable(ReadPolicy::LeaseRead).await;
+        let by_lease = LinearizerOption::new(Some(self.read_lease), false).with_wait_timeout(Duration::ZERO);
+        let lease = self.raft.ensure_linearizable(by_lease).await;
         let result = match lease {
             Ok(_) => return Ok(()),
             Err(_) => self.raft.ensure_linearizable(ReadPolicy::ReadIndex).await,

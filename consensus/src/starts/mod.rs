@@ -3,7 +3,8 @@
 //! Raft rests on members that keep what they confirmed. One that comes back with less (an old copy of its folder, an
 //! emptied folder, a disk that lost what it had flushed) could vote for a leader that lacks acknowledged entries. So
 //! each start is numbered, peers remember the last one, and a member that is found out is *reduced*: it votes for
-//! nobody, and stands for no election, until a leader has brought it up to date. See docs/contribute/decisions/0045.
+//! nobody, and stands for no election, until a leader has brought it up to date. A running node counts on, so that a
+//! copy from that time is found out too. See docs/contribute/decisions/0045.
 
 mod record;
 
@@ -47,6 +48,8 @@ pub struct Introduction {
     pub present: Option<Start>,
     /// The receiver's last start that the sender has heard of.
     pub known: Option<Start>,
+    /// The sender takes news of later starts over this link. Release 126654f needs a new link for them.
+    pub hears_starts: bool,
 }
 
 /// The starts of a node and of its peers, and the groups in which it may not vote.
@@ -67,6 +70,8 @@ pub struct Starts {
 #[derive(Default)]
 struct State {
     record: Record,
+    /// The last own start that is on the disk. A peer that knew a later one would take this folder for a copy after a crash.
+    durable: Option<Start>,
     /// Counts the changes of the record.
     change: u64,
     /// Where a reduced group is whole again: at the end that the log of a confirmed leader had.
@@ -79,7 +84,7 @@ impl Starts {
     /// Counts a start, durably. `began`: when the process did. `fresh`: its log is empty.
     ///
     /// # Errors
-    /// A damaged file, or the disk's.
+    /// A damaged file, a barred folder, or the disk's.
     pub async fn open(
         config: &Config,
         disk: &SharedDisk,
@@ -87,6 +92,9 @@ impl Starts {
         (began, fresh): (Instant, bool),
     ) -> io::Result<Arc<Starts>> {
         let mut record = read(disk, &config.data).await?;
+        if let Some(why) = record.barred() {
+            return Err(io::Error::other(format!("this node has stopped for good: {why}")));
+        }
         record.begin(entropy.next_u64());
         let lease = Duration::from_millis(config.timing.election_max_ms);
         // Before its first start it gave nobody its word. If the folder was emptied, peers say so before they ask.
@@ -118,9 +126,9 @@ impl Starts {
         if *written >= change {
             return Ok(());
         }
-        let (change, bytes) = {
+        let (change, present, bytes) = {
             let state = self.state();
-            (state.change, codec::encode(&state.record))
+            (state.change, state.record.present(), codec::encode(&state.record))
         };
         let (temporary, path) = (self.folder.join(TEMPORARY), self.folder.join(FILE));
         if self.disk.list(&self.folder).await?.iter().any(|name| name == TEMPORARY) {
@@ -131,13 +139,43 @@ impl Starts {
         self.disk.rename(&temporary, &path).await?;
         self.disk.sync_dir(&self.folder).await?;
         *written = change;
+        self.state().durable = Some(present);
         Ok(())
+    }
+
+    /// Counts a start without a restart; it is durable when this returns.
+    ///
+    /// # Errors
+    /// The disk's.
+    pub async fn count_running(&self) -> io::Result<Start> {
+        let start = {
+            let mut state = self.state();
+            state.record.count_running();
+            state.change += 1;
+            state.record.present()
+        };
+        self.flush().await?;
+        Ok(start)
+    }
+
+    /// Bars further starts with this folder; durable when this returns.
+    ///
+    /// # Errors
+    /// The disk's.
+    pub async fn bar(&self, why: String) -> io::Result<()> {
+        {
+            let mut state = self.state();
+            if state.record.bar(why) {
+                state.change += 1;
+            }
+        }
+        self.flush().await
     }
 
     /// What a peer is told over a new link.
     pub fn introduce(&self, peer: NodeId) -> Introduction {
         let state = self.state();
-        Introduction { present: Some(state.record.present()), known: state.record.peer(peer) }
+        Introduction { present: state.durable, known: state.record.peer(peer), hears_starts: true }
     }
 
     /// Judges this node's own folder by what a peer knows of its starts.

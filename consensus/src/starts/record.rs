@@ -4,7 +4,7 @@ use crate::api::{GroupId, NodeId};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Own starts that are kept, the last ones. An older one that a peer names is taken for known.
+/// Own runs that are kept, the last ones. An older one that a peer names is taken for known.
 const OWN_MAX: usize = 1_000;
 /// Peers of which the last start is kept.
 pub const PEERS_MAX: usize = 256;
@@ -15,14 +15,14 @@ pub const PEERS_MAX: usize = 256;
 pub struct Start {
     /// Counts from 1.
     pub number: u64,
-    /// Drawn at that start.
+    /// Drawn when the process began. The starts that it counts while it runs keep the mark.
     pub mark: u64,
 }
 
 /// The content of the file.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Record {
-    /// Marks of the own starts, by number.
+    /// The mark of each own run, by the last number of that run.
     own: BTreeMap<u64, u64>,
     /// What was missing of the starts up to this number was found out; later losses lack later numbers.
     found_out: u64,
@@ -30,6 +30,8 @@ pub struct Record {
     peers: BTreeMap<NodeId, Start>,
     /// Groups in which this node may have less than it had confirmed.
     reduced: BTreeSet<GroupId>,
+    /// The reason for which this folder must not be started again.
+    barred: Option<String>,
 }
 
 impl Record {
@@ -42,6 +44,13 @@ impl Record {
     /// Counts a start.
     pub fn begin(&mut self, mark: u64) {
         self.count(self.present().number + 1, mark);
+    }
+
+    /// Counts a start of the run that goes on. It takes no room, so a long run pushes no earlier one out.
+    pub fn count_running(&mut self) {
+        if let Some((number, mark)) = self.own.pop_last() {
+            self.own.insert(number + 1, mark);
+        }
     }
 
     fn count(&mut self, number: u64, mark: u64) {
@@ -58,10 +67,12 @@ impl Record {
         if known.number <= self.found_out {
             return false;
         }
-        match self.own.get(&known.number) {
-            Some(mark) => *mark != known.mark,
-            None => known.number > self.present().number,
+        let is_before_all_kept = self.own.keys().next().is_some_and(|first| known.number < *first);
+        if is_before_all_kept && self.own.len() >= OWN_MAX {
+            return false;
         }
+        let run = self.own.range(known.number..).next();
+        run.is_none_or(|(_, mark)| *mark != known.mark)
     }
 
     /// Goes on after a start that is missing here: from now on every group may have less than it had confirmed.
@@ -69,6 +80,18 @@ impl Record {
         self.found_out = self.present().number.max(missing.number);
         self.count(self.found_out + 1, mark);
         self.reduced.extend(groups);
+    }
+
+    /// The reason for which this folder must not be started again.
+    pub fn barred(&self) -> Option<&str> {
+        self.barred.as_deref()
+    }
+
+    /// Bars further starts. False when they are barred already: the first reason stays.
+    pub fn bar(&mut self, why: String) -> bool {
+        let first = self.barred.is_none();
+        self.barred.get_or_insert(why);
+        first
     }
 
     /// The last start of a peer that was heard of.
@@ -137,6 +160,29 @@ mod tests {
         for (what, marks, known, lacks) in cases {
             assert_eq!(started(&marks).lacks(known), lacks, "{what}");
         }
+    }
+
+    #[test]
+    fn a_copy_of_a_running_node_lacks_the_later_starts_of_its_run() {
+        let mut record = started(&[5, 6]);
+        record.count_running();
+        let mut copy = record.clone();
+        record.count_running();
+        let known = record.present();
+        assert_eq!(known, Start { number: 4, mark: 6 });
+        record.begin(7);
+        copy.begin(8);
+        for _ in 0..2 * OWN_MAX {
+            assert!(copy.lacks(known) && !record.lacks(known));
+            record.count_running();
+            copy.count_running();
+        }
+        for earlier in
+            [Start { number: 1, mark: 5 }, Start { number: 2, mark: 6 }, Start { number: 3, mark: 6 }]
+        {
+            assert!(!copy.lacks(earlier) && !record.lacks(earlier), "{earlier:?}");
+        }
+        assert_eq!(record.own.len(), 3);
     }
 
     #[test]

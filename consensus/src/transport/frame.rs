@@ -45,13 +45,15 @@ pub enum Kind {
     SnapshotOffer = 13,
     /// A part of it.
     SnapshotPart = 14,
+    /// A start that the sender has counted while it runs. Only to peers that hear starts: others end the link.
+    Start = 15,
 }
 
 impl Kind {
     fn from_byte(byte: u8) -> Option<Kind> {
         use Kind::{
             Answer, Append, AppendAnswer, AppendEnd, AppendOver, Ask, Call, Cast, Ping, Raft, RaftAnswer,
-            RaftRefused, Refused, SnapshotOffer, SnapshotPart,
+            RaftRefused, Refused, SnapshotOffer, SnapshotPart, Start,
         };
         let all = [
             Ping,
@@ -69,6 +71,7 @@ impl Kind {
             Ask,
             SnapshotOffer,
             SnapshotPart,
+            Start,
         ];
         all.get(usize::from(byte)).copied()
     }

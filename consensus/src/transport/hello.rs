@@ -15,6 +15,7 @@ const LEVEL_KEY: &str = "centralita-level";
 const ZONE_KEY: &str = "centralita-zone";
 const START_KEY: &str = "centralita-start";
 const KNOWN_START_KEY: &str = "centralita-known-start";
+const HEARS_STARTS_KEY: &str = "centralita-hears-starts";
 
 /// A node's introduction.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -107,6 +108,9 @@ pub fn write_starts(says: &Introduction, metadata: &mut MetadataMap) {
             metadata.insert(key, value);
         }
     }
+    if says.hears_starts {
+        metadata.insert(HEARS_STARTS_KEY, MetadataValue::from_static("1"));
+    }
 }
 
 /// What the other end says of starts: nothing where its release does not count them.
@@ -115,7 +119,8 @@ pub fn read_starts(metadata: &MetadataMap) -> Introduction {
         let (number, mark) = metadata.get(key)?.to_str().ok()?.split_once(' ')?;
         Some(Start { number: number.parse().ok()?, mark: mark.parse().ok()? })
     };
-    Introduction { present: said(START_KEY), known: said(KNOWN_START_KEY) }
+    let hears_starts = metadata.contains_key(HEARS_STARTS_KEY);
+    Introduction { present: said(START_KEY), known: said(KNOWN_START_KEY), hears_starts }
 }
 
 /// Whether a node that knows levels up to `knows` may be in a cluster that runs at `level`.
@@ -173,10 +178,11 @@ mod tests {
     fn starts_survive_metadata_and_builds_that_count_none_say_nothing() {
         let mut metadata = MetadataMap::new();
         assert_eq!(read_starts(&metadata), Introduction::default());
-        let says = Introduction { present: Some(Start { number: 3, mark: u64::MAX }), known: None };
+        let says =
+            Introduction { present: Some(Start { number: 3, mark: u64::MAX }), ..Introduction::default() };
         write_starts(&says, &mut metadata);
         assert_eq!(read_starts(&metadata), says);
-        let says = Introduction { known: Some(Start { number: 1, mark: 0 }), ..says };
+        let says = Introduction { known: Some(Start { number: 1, mark: 0 }), hears_starts: true, ..says };
         write_starts(&says, &mut metadata);
         assert_eq!(read_starts(&metadata), says);
         metadata.insert(START_KEY, "x 1".parse().unwrap());

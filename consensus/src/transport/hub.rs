@@ -8,9 +8,11 @@ use super::inbox::{Inbox, Reader};
 use super::link::{Link, Outgoing};
 use super::liveness::Liveness;
 use super::peers::Peers;
+use super::recount;
 use crate::api::{NodeId, PeerHandler};
 use crate::config::{About, Config, NODES_MAX};
 use crate::env::{SharedClock, SharedEntropy};
+use crate::seeded::{Seeded, SeededBug};
 use crate::starts::{Introduction, Start, Starts};
 use bytes::Bytes;
 use futures::StreamExt;
@@ -116,9 +118,14 @@ impl Hub {
         })
     }
 
-    /// Starts telling peers that this node lives, and hearing it of them.
-    pub fn start(&self) {
+    /// Starts telling peers that this node lives, hearing it of them, and counting starts.
+    pub fn start(self: &Arc<Self>) {
         tokio::spawn(Arc::clone(&self.liveness).run(self.stop.clone()));
+        if !Seeded::of(&self.config).has(SeededBug::RunningCopyNotNoticed) {
+            let every = Duration::from_millis(self.config.timing.count_start_ms);
+            let counting = recount::run(Arc::clone(self), every);
+            tokio::spawn(self.stop.clone().run_until_cancelled_owned(counting));
+        }
     }
 
     fn members(&self) -> MutexGuard<'_, Members> {
@@ -222,9 +229,9 @@ impl Hub {
     ///
     /// # Errors
     /// The disk's.
-    pub(super) async fn remember(&self, link: &Link, present: Option<Start>) -> Result<(), String> {
-        link.set_counts_starts(present.is_some());
-        let remembered = self.starts.remember(link.peer(), present).await;
+    pub(super) async fn remember(&self, link: &Link, starts: Introduction) -> Result<(), String> {
+        link.introduced(starts);
+        let remembered = self.starts.remember(link.peer(), starts.present).await;
         remembered.map_err(|error| format!("its start cannot be noted: {error}"))
     }
 
@@ -338,9 +345,9 @@ impl Hub {
         let theirs = Hello::read(answer.metadata()).map_err(|status| status.message().to_owned())?;
         self.hello(peer).check(&theirs)?;
         self.hear(peer, read_about(answer.metadata()))?;
-        let Introduction { present, known } = read_starts(answer.metadata());
-        self.judge(peer, known).await?;
-        self.remember(&link, present).await?;
+        let starts = read_starts(answer.metadata());
+        self.judge(peer, starts.known).await?;
+        self.remember(&link, starts).await?;
         Ok((link, incoming(answer.into_inner())))
     }
 
@@ -388,13 +395,13 @@ impl Hub {
         request: Request<Streaming<Bytes>>,
     ) -> Result<Response<Frames>, Status> {
         let theirs = Hello::read(request.metadata())?;
-        let Introduction { present, known } = read_starts(request.metadata());
-        let mine = self.admit(&theirs, read_about(request.metadata()), known).await?;
+        let starts = read_starts(request.metadata());
+        let mine = self.admit(&theirs, read_about(request.metadata()), starts.known).await?;
         let (link, outgoing) = Link::new(theirs.node);
         let hub = Arc::clone(self);
         let incoming = incoming(request.into_inner());
         let served = Arc::clone(&link);
-        tokio::spawn(async move { hub.serve_dialler(served, incoming, present).await });
+        tokio::spawn(async move { hub.serve_dialler(served, incoming, starts).await });
         let stream = messages(link, outgoing).map(Ok).boxed();
         let mut response = Response::new(stream);
         mine.write(response.metadata_mut());
@@ -409,15 +416,15 @@ impl Hub {
         self: &Arc<Self>,
         link: Arc<Link>,
         incoming: Incoming,
-        present: Option<Start>,
+        starts: Introduction,
     ) {
-        link.set_counts_starts(present.is_some());
+        link.introduced(starts);
         let (hub, dialler) = (Arc::clone(self), Arc::clone(&link));
         let noted = futures::stream::once(async move {
             // A dialler that has to introduce itself anew ends the stream before its first message.
             let mut incoming = incoming.fuse();
             let first = incoming.next().await;
-            let noted = hub.remember(&dialler, present).await;
+            let noted = hub.remember(&dialler, starts).await;
             futures::stream::iter(first.map(|first| noted.and(first))).chain(incoming)
         });
         self.serve(link, noted.flatten().boxed()).await;

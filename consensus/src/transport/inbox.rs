@@ -52,7 +52,7 @@ impl Inbox {
     pub fn serve(&self, replica: Replica, incoming: Incoming<SnapshotMeta>) {
         let group = replica.log.group();
         let (snapshots, queue) = mpsc::channel(QUEUE);
-        let receiver = Receiver::new(group, replica.raft.clone(), incoming, Arc::clone(&self.figures));
+        let receiver = Receiver::new(&replica, incoming, Arc::clone(&self.figures));
         tokio::spawn(receiver.run(queue));
         let served = Served { replica, snapshots };
         self.groups.write().unwrap_or_else(PoisonError::into_inner).insert(group, served);
@@ -137,6 +137,7 @@ impl Reader {
         match kind {
             Kind::Ping => self.inbox.liveness.pinged(self.link.peer(), id, body),
             Kind::Ask => self.inbox.liveness.asked(GroupId(u32::try_from(id).unwrap_or(u32::MAX))),
+            Kind::Start => self.start(&body),
             Kind::Call => self.call(id, body),
             Kind::Answer => self.link.answered(Kind::Answer, id, Reply::Body(body)),
             Kind::Refused => self.link.answered(Kind::Answer, id, Reply::Refused),
@@ -162,6 +163,18 @@ impl Reader {
 
     fn refuse(&self, kind: Kind, id: u64) {
         let _ = self.link.try_send(Lane::Urgent, kind, id, Bytes::new());
+    }
+
+    /// Remembers a start that the peer has counted while it runs.
+    fn start(&self, body: &[u8]) {
+        let (starts, peer) = (Arc::clone(&self.inbox.starts), self.link.peer());
+        let start =
+            codec::decode(body).inspect_err(|error| tracing::error!("message between nodes: {error}"));
+        tokio::spawn(async move {
+            if let Err(error) = starts.remember(peer, start.ok()).await {
+                tracing::warn!(%peer, "a start of the peer cannot be noted: {error}");
+            }
+        });
     }
 
     fn call(&self, id: u64, mut body: Bytes) {
@@ -220,13 +233,13 @@ impl Reader {
             if self.appends.len() >= APPEND_STREAMS {
                 self.appends.retain(|_, queue| !queue.is_closed());
             }
-            let raft = self.inbox.served().get(&group).map(|served| served.replica.raft.clone());
-            let Some(raft) = raft else {
+            let replica = self.inbox.served().get(&group).map(|served| served.replica.clone());
+            let Some(replica) = replica else {
                 self.refuse(Kind::AppendOver, id);
                 return;
             };
             let (queue, requests) = mpsc::channel(raft_inbound::APPEND_WINDOW);
-            tokio::spawn(raft_inbound::appends(raft, Arc::clone(&self.link), id, requests));
+            tokio::spawn(raft_inbound::appends(replica, Arc::clone(&self.link), id, requests));
             self.appends.insert(id, queue);
         }
         let refused = self.appends.get(&id).is_some_and(|queue| queue.try_send(body).is_err());

@@ -2,6 +2,7 @@
 
 use super::frame::{Frame, Kind};
 use crate::api::{GroupId, NodeId};
+use crate::starts::Introduction;
 use bytes::Bytes;
 use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
@@ -90,6 +91,8 @@ pub struct Link {
     lost: CancellationToken,
     /// The peer counts its starts, and can say how it stands.
     counts_starts: AtomicBool,
+    /// The peer reads [`Kind::Start`].
+    hears_starts: AtomicBool,
 }
 
 #[derive(Default)]
@@ -114,14 +117,21 @@ impl Link {
             waiting: Mutex::default(),
             lost: CancellationToken::new(),
             counts_starts: AtomicBool::new(false),
+            hears_starts: AtomicBool::new(false),
         };
         let out = Outgoing { urgent: urgent_out, normal: normal_out, bulk: bulk_out, bulk_turn: false };
         (Arc::new(link), out)
     }
 
-    /// Says whether the peer counts its starts.
-    pub fn set_counts_starts(&self, counts: bool) {
-        self.counts_starts.store(counts, Ordering::Relaxed);
+    /// Notes how much the peer's release knows of starts.
+    pub fn introduced(&self, starts: Introduction) {
+        self.counts_starts.store(starts.present.is_some(), Ordering::Relaxed);
+        self.hears_starts.store(starts.hears_starts, Ordering::Relaxed);
+    }
+
+    /// Whether the peer reads [`Kind::Start`].
+    pub fn hears_starts(&self) -> bool {
+        self.hears_starts.load(Ordering::Relaxed)
     }
 
     /// Whether the peer counts its starts, and can say how it stands.

@@ -5,6 +5,8 @@
 
 mod clocks;
 mod codec;
+mod commit_mark;
+mod credit;
 mod deferral;
 mod dial;
 mod frame;
@@ -19,12 +21,17 @@ mod pipe;
 mod pipeline;
 mod raft_inbound;
 mod raft_network;
+mod recount;
 mod rejoin;
 mod service;
 mod snapshot_parts;
 mod snapshot_receive;
 mod snapshot_send;
+mod wire;
+#[cfg(test)]
+mod wire_tests;
 
+pub(crate) use commit_mark::CommitMark;
 pub use dial::{Dial, SharedDial, TcpDial, Wire};
 pub(crate) use hub::Hub;
 pub use peers::Peers;

@@ -69,7 +69,7 @@ impl Hub {
         self.hear(peer, about)?;
         self.judge(peer, starts.known).await?;
         let (link, incoming) = open(peer, pipe);
-        self.remember(&link, starts.present).await?;
+        self.remember(&link, starts).await?;
         Ok((link, incoming))
     }
 
@@ -84,13 +84,13 @@ impl Hub {
             let admitted = admitted.map(|mine| (mine, self.about().clone(), self.starts_for(theirs.node)));
             let answer: Answer = admitted.map_err(|status| status.message().to_owned());
             pipe.send(&answer).await?;
-            answer.map(|_| (theirs.node, starts.present))
+            answer.map(|_| (theirs.node, starts))
         });
-        let (peer, present) =
+        let (peer, starts) =
             introduced.await.map_err(|_| format!("no introduction within {CONNECT:?}"))??;
         let (link, incoming) = open(peer, pipe);
         let hub = Arc::clone(self);
-        tokio::spawn(async move { hub.serve_dialler(link, incoming, present).await });
+        tokio::spawn(async move { hub.serve_dialler(link, incoming, starts).await });
         Ok(peer)
     }
 }

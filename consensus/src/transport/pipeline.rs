@@ -1,10 +1,12 @@
 //! A leader's stream of appends to one follower.
 
+use super::credit::{Credit, Credited};
 use super::deferral::{Deferral, entry_bytes, last_log_id};
 use super::frame::Kind;
 use super::link::{Lane, Link, Lost};
 use super::raft_inbound::APPEND_WINDOW;
 use super::raft_network::{network, unreachable};
+use super::wire::{Append, AppendAnswer};
 use crate::api::GroupId;
 use crate::seeded::{Seeded, SeededBug};
 use crate::type_config::types::{AppendRequest, AppendResult, Entry, RpcError};
@@ -71,7 +73,9 @@ pub struct Pipeline<S> {
     stall: Pin<Box<Sleep>>,
     queued: VecDeque<AppendRequest>,
     answers: mpsc::Receiver<Bytes>,
-    in_flight: usize,
+    /// When each unanswered append was sent.
+    in_flight: VecDeque<Instant>,
+    credit: Credit,
     seeded: Seeded,
     /// The follower has accepted an append of this stream.
     accepted: bool,
@@ -86,9 +90,11 @@ impl<S: Stream<Item = AppendRequest> + Unpin> Pipeline<S> {
         group: GroupId,
         first: AppendRequest,
         input: S,
+        mut credit: Credit,
         seeded: Seeded,
     ) -> Result<Self, Lost> {
         let (id, answers) = link.open_appends()?;
+        credit.taken(last_log_id(&first), Instant::now());
         Ok(Pipeline {
             stream: AppendStream { link, id },
             group,
@@ -98,7 +104,8 @@ impl<S: Stream<Item = AppendRequest> + Unpin> Pipeline<S> {
             stall: Box::pin(sleep(APPEND_STALL)),
             queued: split(first),
             answers,
-            in_flight: 0,
+            in_flight: VecDeque::new(),
+            credit,
             seeded,
             accepted: false,
             presumed: 0,
@@ -110,23 +117,24 @@ impl<S: Stream<Item = AppendRequest> + Unpin> Pipeline<S> {
     pub async fn next(&mut self) -> Option<Result<AppendResult, RpcError>> {
         loop {
             self.queued.extend(self.deferral.take(Instant::now()).into_iter().flat_map(split));
-            while self.in_flight < APPEND_WINDOW
+            while self.in_flight.len() < APPEND_WINDOW
                 && let Some(request) = self.queued.pop_front()
             {
-                let body = Bytes::from(codec::encode(&request));
+                let end = last_log_id(&request);
+                let body = Bytes::from(codec::encode(&Append::from(request)));
+                self.in_flight.push_back(Instant::now());
                 let AppendStream { link, id } = &self.stream;
                 if let Err(lost) = link.send(Lane::Normal, Kind::Append, self.group, *id, body).await {
                     return Some(Err(unreachable(&lost)));
                 }
-                self.in_flight += 1;
                 if self.accepted && self.seeded.has(SeededBug::AnswerBeforeCommit) {
                     self.presumed += 1;
-                    return Some(Ok(Ok(last_log_id(&request))));
+                    return Some(Ok(Ok(end)));
                 }
             }
-            let may_take = self.queued.is_empty() && self.in_flight < APPEND_WINDOW;
+            let may_take = self.queued.is_empty() && self.in_flight.len() < APPEND_WINDOW;
             let due = self.deferral.due();
-            if self.input.is_none() && due.is_none() && self.queued.is_empty() && self.in_flight == 0 {
+            if self.input.is_none() && due.is_none() && self.queued.is_empty() && self.in_flight.is_empty() {
                 return None;
             }
             if let Some(due) = due {
@@ -137,32 +145,49 @@ impl<S: Stream<Item = AppendRequest> + Unpin> Pipeline<S> {
                 biased;
                 answer = self.answers.recv() => {
                     let Some(body) = answer else {
-                        return (self.in_flight > 0).then(|| Err(unreachable(&Lost)));
+                        return (!self.in_flight.is_empty()).then(|| Err(unreachable(&Lost)));
                     };
-                    self.in_flight = self.in_flight.saturating_sub(1);
-                    let answer: Result<AppendResult, _> = codec::decode(&body);
-                    self.accepted = matches!(answer, Ok(Ok(_)));
-                    if let Ok(Ok(matching)) = answer {
-                        self.deferral.confirmed(matching);
+                    if let Some(result) = self.answered(&body) {
+                        return Some(result);
                     }
-                    if self.accepted && self.in_flight < self.presumed {
-                        self.presumed -= 1;
-                        continue;
-                    }
-                    return Some(answer.map_err(|error| network(&error)));
                 }
                 request = next_of(&mut self.input), if may_take && self.input.is_some() => match request {
                     Some(request) => {
-                        let earlier = self.deferral.add(request, Instant::now());
+                        let now = Instant::now();
+                        self.credit.taken(last_log_id(&request), now);
+                        let earlier = self.deferral.add(request, now);
                         self.queued.extend(earlier.into_iter().flat_map(split));
                     }
                     None => self.input = None,
                 },
                 () = &mut self.due, if due.is_some() => {}
-                () = &mut self.stall, if self.in_flight > 0 => {
+                () = &mut self.stall, if !self.in_flight.is_empty() => {
                     return Some(Err(unreachable(&format!("appends unanswered for {APPEND_STALL:?}"))));
                 }
             }
+        }
+    }
+
+    /// The result for openraft of the follower's next answer; `None` when it is to hear nothing yet.
+    fn answered(&mut self, body: &[u8]) -> Option<Result<AppendResult, RpcError>> {
+        let Some(sent) = self.in_flight.pop_front() else {
+            return Some(Err(network(&"an answer to no append")));
+        };
+        let matching = match codec::decode::<AppendAnswer>(body) {
+            Ok(Ok(matching)) => matching,
+            Ok(Err(refusal)) => return Some(Ok(Err(refusal.into()))),
+            Err(error) => return Some(Err(network(&error))),
+        };
+        self.accepted = true;
+        self.deferral.confirmed(matching);
+        if self.in_flight.len() < self.presumed {
+            self.presumed -= 1;
+            return None;
+        }
+        match self.credit.answered(matching, sent) {
+            _ if self.seeded.has(SeededBug::LateAnswerRenewsLease) => Some(Ok(Ok(matching))),
+            Credited::Upto(end) => Some(Ok(Ok(end))),
+            Credited::Nothing => None,
         }
     }
 }

@@ -1,55 +1,23 @@
 //! A follower's side of Raft's messages.
 
+use super::commit_mark::CommitMark;
 use super::frame::Kind;
 use super::link::{Lane, Link};
-use super::rejoin::{self, Rejoin};
+use super::rejoin;
+use super::wire::{Append, AppendAnswer, Ballot, Candidacy, RaftAnswer, RaftRequest};
 use crate::api::GroupId;
 use crate::starts::Starts;
 use crate::store::LogStore;
-use crate::type_config::TypeConfig;
 use crate::type_config::types::{AppendRequest, LogId, Raft, Vote};
 use bytes::Bytes;
 use futures::StreamExt;
-use openraft::raft::{AppendEntriesResponse, TransferLeaderRequest, TransferLeaderResponse};
-use openraft::raft::{VoteRequest, VoteResponse};
 use openraft::rt::WatchReceiver;
-use serde::{Deserialize, Serialize};
 use std::pin::pin;
 use std::sync::Arc;
 use tokio::sync::mpsc;
 
 /// Appends of one stream that are on their way or being written, at most.
 pub const APPEND_WINDOW: usize = 64;
-
-/// One request to a group.
-#[derive(Debug, Serialize, Deserialize)]
-pub enum RaftRequest {
-    /// A heartbeat.
-    Heartbeat(AppendRequest),
-    /// A candidate asks for a vote.
-    Vote(VoteRequest<TypeConfig>),
-    /// A node asks whether it would get votes.
-    PreVote(VoteRequest<TypeConfig>),
-    /// The leader hands over.
-    Transfer(TransferLeaderRequest<TypeConfig>),
-    /// The leader asks a member that is back how it stands; not to nodes that do not count their starts.
-    Rejoin(Rejoin),
-}
-
-/// The answer.
-#[derive(Debug, Serialize, Deserialize)]
-pub enum RaftAnswer {
-    /// To a heartbeat.
-    Heartbeat(AppendEntriesResponse<TypeConfig>),
-    /// To both kinds of asking for votes.
-    Vote(VoteResponse<TypeConfig>),
-    /// To a transfer.
-    Transfer(TransferLeaderResponse<TypeConfig>),
-    /// To a snapshot: this node's vote.
-    Snapshot(Vote),
-    /// Whether entries may come.
-    Rejoin(bool),
-}
 
 /// What a node has of a group that is open there.
 #[derive(Clone)]
@@ -62,6 +30,8 @@ pub struct Replica {
     /// confirmed the very change that made it none, so it still votes for nobody whose log ends before: a candidate
     /// left behind among the former members must not find a majority there.
     pub floor: Option<LogId>,
+    /// Checks each message of a leader before openraft gets it.
+    pub commit_mark: CommitMark,
 }
 
 /// Answers one request; `None` when the group has stopped or the request is not readable.
@@ -72,52 +42,62 @@ pub async fn request(
     starts: &Starts,
     refuses: impl FnOnce() -> Option<Vote>,
 ) -> Option<Bytes> {
-    let Replica { raft, log, floor } = replica;
+    let Replica { raft, log, floor, commit_mark } = replica;
     let request = read::<RaftRequest>(body)?;
     if let RaftRequest::Vote(asked) | RaftRequest::PreVote(asked) = &request
-        && (asked.last_log_id < *floor || !starts.may_vote(log.group(), asked.leadership_transfer))
+        && (asked.last_log_id < *floor || !starts.may_vote(log.group(), asked.handed_over))
     {
         let vote = raft.metrics().borrow_watched().vote;
-        return Some(Bytes::from(codec::encode(&RaftAnswer::Vote(VoteResponse::new(vote, None, false)))));
+        return Some(Bytes::from(codec::encode(&RaftAnswer::Vote(Ballot::refused(vote)))));
     }
-    if let RaftRequest::Vote(VoteRequest { leadership_transfer: false, .. }) | RaftRequest::PreVote(_) =
-        request
+    if let RaftRequest::Vote(Candidacy { handed_over: false, .. }) | RaftRequest::PreVote(_) = request
         && let Some(vote) = refuses()
     {
-        let answer = RaftAnswer::Vote(VoteResponse::new(vote, None, false));
+        let answer = RaftAnswer::Vote(Ballot::refused(vote));
         return Some(Bytes::from(codec::encode(&answer)));
     }
     let answer = match request {
-        RaftRequest::Heartbeat(request) => RaftAnswer::Heartbeat(said(raft.append_entries(request).await)?),
-        RaftRequest::Vote(request) => RaftAnswer::Vote(said(raft.vote(request).await)?),
-        RaftRequest::PreVote(request) => RaftAnswer::Vote(said(raft.pre_vote(request).await)?),
+        RaftRequest::Heartbeat(heartbeat) => {
+            let request = admitted(heartbeat, commit_mark)?;
+            RaftAnswer::Heartbeat(said(raft.append_entries(request).await)?.into())
+        }
+        RaftRequest::Vote(request) => RaftAnswer::Vote(said(raft.vote(request.into()).await)?.into()),
+        RaftRequest::PreVote(request) => RaftAnswer::Vote(said(raft.pre_vote(request.into()).await)?.into()),
         // It would take no more commands, and this node does not stand for election.
         RaftRequest::Transfer(_) if starts.is_reduced(log.group()) => return None,
         RaftRequest::Rejoin(asked) => {
             RaftAnswer::Rejoin(said(rejoin::answer(asked, raft, log, starts).await)?)
         }
         RaftRequest::Transfer(request) => {
-            RaftAnswer::Transfer(said(raft.handle_transfer_leader(request).await)?)
+            let answer = said(raft.handle_transfer_leader(request.into()).await)?;
+            RaftAnswer::Transfer(answer.map_err(Into::into))
         }
     };
     Some(Bytes::from(codec::encode(&answer)))
 }
 
 /// Serves one stream of appends until either side ends it.
-pub async fn appends(raft: Raft, link: Arc<Link>, id: u64, requests: mpsc::Receiver<Bytes>) {
-    let requests = futures::stream::unfold(requests, |mut requests| async move {
-        let body = requests.recv().await?;
-        Some((read::<AppendRequest>(&body)?, requests))
+pub async fn appends(replica: Replica, link: Arc<Link>, id: u64, mut requests: mpsc::Receiver<Bytes>) {
+    let Replica { raft, commit_mark, .. } = replica;
+    let requests = futures::stream::poll_fn(move |context| {
+        requests.poll_recv(context).map(|body| admitted(read(&body?)?, &commit_mark))
     });
     let mut answers = pin!(raft.stream_append(requests));
     while let Some(answer) = answers.next().await {
         let Some(answer) = said(answer) else { break };
+        let answer: AppendAnswer = answer.map_err(Into::into);
         let body = Bytes::from(codec::encode(&answer));
         if link.send(Lane::Urgent, Kind::AppendAnswer, GroupId::META, id, body).await.is_err() {
             return;
         }
     }
     let _ = link.send(Lane::Urgent, Kind::AppendOver, GroupId::META, id, Bytes::new()).await;
+}
+
+/// The append for openraft; `None` when the node must stop instead.
+fn admitted(append: Append, commit_mark: &CommitMark) -> Option<AppendRequest> {
+    let request = AppendRequest::from(append);
+    commit_mark.admits_append(&request).then_some(request)
 }
 
 fn read<T: serde::de::DeserializeOwned>(body: &[u8]) -> Option<T> {

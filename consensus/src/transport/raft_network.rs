@@ -1,13 +1,15 @@
 //! A leader's and a candidate's side of Raft's messages.
 
+use super::credit::Credit;
 use super::frame::Kind;
 use super::link::{Lane, Link, Reply};
 use super::peers::Peers;
 use super::pipeline::Pipeline;
-use super::raft_inbound::{RaftAnswer, RaftRequest};
 use super::rejoin::Rejoins;
 use super::snapshot_send::Sender;
+use super::wire::{RaftAnswer, RaftRequest};
 use crate::api::{GroupId, NodeId};
+use crate::config::Config;
 use crate::seeded::Seeded;
 use crate::type_config::types::{AppendRequest, AppendResult, RpcError, Snapshot, Vote};
 use crate::type_config::{Member, TypeConfig};
@@ -37,13 +39,18 @@ pub struct Network {
     group: GroupId,
     rejoins: Arc<Rejoins>,
     part_bytes: usize,
+    credit_error: Duration,
     seeded: Seeded,
 }
 
 impl Network {
-    /// For one group; its snapshots are sent in parts of `part_bytes`.
-    pub fn new(peers: Peers, group: GroupId, part_bytes: usize, seeded: Seeded) -> Network {
-        Network { peers, group, rejoins: Rejoins::new(group), part_bytes, seeded }
+    /// For one group.
+    pub fn new(peers: Peers, group: GroupId, config: &Config) -> Network {
+        let seeded = Seeded::of(config);
+        let part_bytes = config.limits.snapshot_part_bytes;
+        let credit_error = config.timing.credit_error();
+        let rejoins = Rejoins::new(group, credit_error);
+        Network { peers, group, rejoins, part_bytes, credit_error, seeded }
     }
 
     /// The members that the group's leader has asked how they stand.
@@ -57,9 +64,9 @@ impl RaftNetworkFactory<TypeConfig> for Network {
 
     async fn new_client(&mut self, target: u64, _node: &Member) -> Client {
         let (peers, target) = (self.peers.clone(), NodeId(target));
-        let Network { group, part_bytes, seeded, .. } = *self;
+        let Network { group, part_bytes, credit_error, seeded, .. } = *self;
         let rejoins = Arc::clone(&self.rejoins);
-        Client { peers, group, rejoins, target, heartbeats: false, part_bytes, seeded }
+        Client { peers, group, rejoins, target, heartbeats: false, part_bytes, credit_error, seeded }
     }
 
     async fn new_heartbeat_client(&mut self, target: u64, node: &Member) -> Client {
@@ -75,6 +82,7 @@ pub struct Client {
     target: NodeId,
     heartbeats: bool,
     part_bytes: usize,
+    credit_error: Duration,
     seeded: Seeded,
 }
 
@@ -144,8 +152,8 @@ impl RaftNetworkV2<TypeConfig> for Client {
         option: RPCOption,
     ) -> Result<AppendEntriesResponse<TypeConfig>, RpcError> {
         let link = self.link_of_member(request.vote).await?;
-        match self.request_over(link, &RaftRequest::Heartbeat(request), &option).await? {
-            RaftAnswer::Heartbeat(answer) => Ok(answer),
+        match self.request_over(link, &RaftRequest::Heartbeat(request.into()), &option).await? {
+            RaftAnswer::Heartbeat(answer) => Ok(answer.into()),
             other => Err(unexpected(&other)),
         }
     }
@@ -168,7 +176,8 @@ impl RaftNetworkV2<TypeConfig> for Client {
                 return Ok(futures::stream::empty().boxed());
             };
             let link = self.link_of_member(first.vote).await?;
-            let pipeline = Pipeline::open(link, self.group, first, input, self.seeded)
+            let credit = Credit::new(self.credit_error);
+            let pipeline = Pipeline::open(link, self.group, first, input, credit, self.seeded)
                 .map_err(|lost| unreachable(&lost))?;
             Ok(futures::stream::unfold(Some(Box::new(pipeline)), |pipeline| async move {
                 let mut pipeline = pipeline?;
@@ -185,8 +194,8 @@ impl RaftNetworkV2<TypeConfig> for Client {
         request: VoteRequest<TypeConfig>,
         option: RPCOption,
     ) -> Result<VoteResponse<TypeConfig>, RpcError> {
-        match self.request(&RaftRequest::Vote(request), &option).await? {
-            RaftAnswer::Vote(answer) => Ok(answer),
+        match self.request(&RaftRequest::Vote(request.into()), &option).await? {
+            RaftAnswer::Vote(answer) => Ok(answer.into()),
             other => Err(unexpected(&other)),
         }
     }
@@ -196,8 +205,8 @@ impl RaftNetworkV2<TypeConfig> for Client {
         request: VoteRequest<TypeConfig>,
         option: RPCOption,
     ) -> Result<VoteResponse<TypeConfig>, RpcError> {
-        match self.request(&RaftRequest::PreVote(request), &option).await? {
-            RaftAnswer::Vote(answer) => Ok(answer),
+        match self.request(&RaftRequest::PreVote(request.into()), &option).await? {
+            RaftAnswer::Vote(answer) => Ok(answer.into()),
             other => Err(unexpected(&other)),
         }
     }
@@ -230,8 +239,8 @@ impl RaftNetworkV2<TypeConfig> for Client {
         request: TransferLeaderRequest<TypeConfig>,
         option: RPCOption,
     ) -> Result<TransferLeaderResponse<TypeConfig>, RpcError> {
-        match self.request(&RaftRequest::Transfer(request), &option).await? {
-            RaftAnswer::Transfer(answer) => Ok(answer),
+        match self.request(&RaftRequest::Transfer(request.into()), &option).await? {
+            RaftAnswer::Transfer(answer) => Ok(answer.map_err(Into::into)),
             other => Err(unexpected(&other)),
         }
     }

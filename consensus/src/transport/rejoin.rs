@@ -8,7 +8,7 @@
 
 use super::frame::Kind;
 use super::link::{Lane, Link, Reply};
-use super::raft_inbound::{RaftAnswer, RaftRequest};
+use super::wire::{RaftAnswer, RaftRequest};
 use crate::api::{GroupId, NodeId};
 use crate::starts::Starts;
 use crate::store::LogStore;
@@ -72,6 +72,8 @@ pub async fn answer(asked: Rejoin, raft: &Raft, log: &LogStore, starts: &Starts)
 /// The members of a group that its leader has asked.
 pub struct Rejoins {
     group: GroupId,
+    /// The most by which a confirmation is older than openraft takes it for.
+    credit_error: Duration,
     raft: OnceLock<Raft>,
     asked: Mutex<BTreeMap<NodeId, Asked>>,
 }
@@ -85,8 +87,8 @@ struct Asked {
 
 impl Rejoins {
     /// Of a group that is about to be opened.
-    pub fn new(group: GroupId) -> Arc<Rejoins> {
-        Arc::new(Rejoins { group, raft: OnceLock::new(), asked: Mutex::default() })
+    pub fn new(group: GroupId, credit_error: Duration) -> Arc<Rejoins> {
+        Arc::new(Rejoins { group, credit_error, raft: OnceLock::new(), asked: Mutex::default() })
     }
 
     /// The group is open.
@@ -158,7 +160,7 @@ impl Rejoins {
                 if metrics.state != ServerState::Leader || metrics.vote != vote {
                     return;
                 }
-                confirmed_since(&metrics, member, since)
+                confirmed_since(&metrics, member, since + self.credit_error)
             };
             // What is last now cannot be older than what was committed before.
             let last = raft.data_metrics().borrow_watched().last_log;

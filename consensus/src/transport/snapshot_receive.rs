@@ -1,7 +1,9 @@
 //! A follower's side of a snapshot in parts.
 
+use super::commit_mark::CommitMark;
 use super::frame::Kind;
 use super::link::{Lane, Link};
+use super::raft_inbound::Replica;
 use super::snapshot_parts::{Offer, PARTS_WINDOW, PartAnswer, read_part};
 use crate::api::GroupId;
 use crate::figures::Figures;
@@ -35,6 +37,7 @@ pub struct Arrived {
 pub struct Receiver {
     group: GroupId,
     raft: Raft,
+    commit_mark: CommitMark,
     incoming: Incoming<SnapshotMeta>,
     figures: Arc<Figures>,
     /// Of the last offer.
@@ -43,13 +46,9 @@ pub struct Receiver {
 
 impl Receiver {
     /// For one group.
-    pub fn new(
-        group: GroupId,
-        raft: Raft,
-        incoming: Incoming<SnapshotMeta>,
-        figures: Arc<Figures>,
-    ) -> Receiver {
-        Receiver { group, raft, incoming, figures, vote: None }
+    pub fn new(replica: &Replica, incoming: Incoming<SnapshotMeta>, figures: Arc<Figures>) -> Receiver {
+        let Replica { raft, log, commit_mark, .. } = replica.clone();
+        Receiver { group: log.group(), raft, commit_mark, incoming, figures, vote: None }
     }
 
     /// Answers until the group is served no more.
@@ -88,6 +87,9 @@ impl Receiver {
         let offer = codec::decode::<Offer>(body);
         let Offer { vote, whole } =
             offer.inspect_err(|error| tracing::error!("message between nodes: {error}")).ok()?;
+        if !self.commit_mark.admits(vote, whole.meta.last_log_id) {
+            return None;
+        }
         let (own, applied) = {
             let metrics = self.raft.metrics();
             let metrics = metrics.borrow_watched();

@@ -1,6 +1,8 @@
 //! Nodes in this process that are linked by pipes, in paused time.
 #![allow(dead_code, missing_docs)]
 
+mod released;
+
 use super::harness::{Counter, LONG, Ledger, eventually};
 use bytes::Bytes;
 use consensus::disk::MemDisk;
@@ -9,7 +11,7 @@ use consensus::{
     StartError, StateMachine, Wire, World,
 };
 use futures::future::BoxFuture;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
@@ -30,6 +32,8 @@ pub enum Weather {
     Silent,
     /// Messages take twice as long.
     Slow,
+    /// Messages wait, and arrive in order when the weather changes.
+    Held,
 }
 
 #[derive(Default)]
@@ -43,6 +47,8 @@ pub struct Net {
     pub dialled: Mutex<Vec<(NodeId, NodeId)>>,
     /// A node to which each connection carries so many bytes, and then breaks.
     pub breaks: Mutex<Option<(NodeId, usize)>>,
+    /// Nodes that pass for release 126654f on new connections.
+    pub released: Mutex<BTreeSet<NodeId>>,
 }
 
 impl Net {
@@ -99,6 +105,7 @@ impl Net {
         to: mpsc::Sender<Bytes>,
     ) {
         let mut carried = 0;
+        let sender_is_released = self.released.lock().unwrap().contains(&a);
         loop {
             let message = tokio::select! {
                 biased;
@@ -108,13 +115,19 @@ impl Net {
                     continue;
                 }
             };
-            let Some(message) = message else { return };
+            let Some(mut message) = message else { return };
+            if carried == 0 && sender_is_released {
+                message = released::introduction(&message);
+            }
             carried += message.len();
             let breaks = *self.breaks.lock().unwrap();
             if breaks.is_some_and(|(node, most)| node == b && carried > most) {
                 return;
             }
             self.count(&message);
+            while self.weather(a, b) == Some(Weather::Held) {
+                tokio::time::sleep(LATENCY).await;
+            }
             let slow = self.weather(a, b) == Some(Weather::Slow);
             tokio::time::sleep(if slow { 2 * LATENCY } else { LATENCY }).await;
             match self.weather(a, b) {
