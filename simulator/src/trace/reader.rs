@@ -3,7 +3,7 @@
 use super::{LoggedCall, LoggedEnd, Trace};
 use crate::workload::span_of;
 use csv::StringRecord;
-use std::io::Read;
+use std::io::{BufRead, BufReader, Read};
 use std::path::Path;
 
 /// Calls one trace may hold.
@@ -48,7 +48,7 @@ pub fn read(path: &Path) -> Result<Trace, TraceError> {
     let file = path.display().to_string();
     let input =
         std::fs::File::open(path).map_err(|source| TraceError::Open { file: file.clone(), source })?;
-    read_from(&file, std::io::BufReader::new(input))
+    read_from(&file, input)
 }
 
 /// Reads a trace from anywhere; `file` names it in errors.
@@ -57,7 +57,14 @@ pub fn read(path: &Path) -> Result<Trace, TraceError> {
 /// As [`read`].
 pub fn read_from(file: &str, input: impl Read) -> Result<Trace, TraceError> {
     let at = |line: u64, reason: String| TraceError::Line { file: file.to_owned(), line, reason };
-    let mut reader = csv::ReaderBuilder::new().flexible(true).trim(csv::Trim::All).from_reader(input);
+    let mut input = BufReader::new(input);
+    let beginning = input.fill_buf().map_err(|error| at(1, error.to_string()))?;
+    if beginning.starts_with(&[0xff, 0xfe]) || beginning.starts_with(&[0xfe, 0xff]) {
+        return Err(at(1, "the file is UTF-16: save it as UTF-8".to_owned()));
+    }
+    let delimiter = delimiter(beginning);
+    let mut reader =
+        csv::ReaderBuilder::new().delimiter(delimiter).flexible(true).trim(csv::Trim::All).from_reader(input);
     let header = reader.headers().map_err(|error| at(1, csv_reason(&error)))?.clone();
     let columns = Columns::find(&header).map_err(|reason| at(1, reason))?;
 
@@ -89,6 +96,14 @@ pub fn read_from(file: &str, input: impl Read) -> Result<Trace, TraceError> {
     Ok(Trace { calls })
 }
 
+/// The most frequent of the header's separators: spreadsheets of many countries write semicolons or tabs.
+fn delimiter(beginning: &[u8]) -> u8 {
+    let header =
+        beginning.split(|byte| b"\r\n".contains(byte)).find(|line| !line.is_empty()).unwrap_or_default();
+    let count = |separator: &u8| header.iter().filter(|byte| *byte == separator).count();
+    [b'\t', b';', b','].into_iter().max_by_key(count).unwrap_or(b',')
+}
+
 fn csv_reason(error: &csv::Error) -> String {
     match error.kind() {
         csv::ErrorKind::Utf8 { err, .. } => format!("not UTF-8: {err}"),
@@ -104,7 +119,7 @@ impl Columns {
     fn find(header: &StringRecord) -> Result<Self, String> {
         let mut places = [0; COLUMNS.len()];
         for (place, name) in places.iter_mut().zip(COLUMNS) {
-            let mut found = header.iter().enumerate().filter(|(_, title)| *title == name);
+            let mut found = header.iter().enumerate().filter(|(_, title)| title.eq_ignore_ascii_case(name));
             *place = match (found.next(), found.next()) {
                 (Some((index, _)), None) => index,
                 (Some(_), Some(_)) => return Err(format!("column '{name}' is there twice")),
@@ -196,6 +211,19 @@ mod tests {
         let text =
             "agent,type,date,arrival_s,priority,queue_s,outcome,service_s\nA1,PS,1999-02-01,1,0,2,AGENT,3\n";
         assert_eq!(read_from("t.csv", text.as_bytes()).unwrap().calls[0].kind, "PS");
+    }
+
+    #[test]
+    fn a_spreadsheets_separators_and_capitals_read_alike() {
+        let clean = format!("{HEADER}1999-02-01,60.5,NW,2,C1,7,AGENT,30,A1\n");
+        let expected = read_from("t.csv", clean.as_bytes()).unwrap().calls;
+        for saved in [
+            clean.replace(',', ";"),
+            clean.replace(',', "\t").replace('\n', "\r\n"),
+            format!("\u{feff}{}", clean.replace("date", "Date").replace("type", "TYPE")),
+        ] {
+            assert_eq!(read_from("t.csv", saved.as_bytes()).unwrap().calls, expected, "{saved}");
+        }
     }
 
     #[test]
