@@ -54,6 +54,9 @@ use tonic::{Response, Status};
 /// Where an answer says who leads the shard of the domain that was asked about: `HOST:PORT`.
 pub const LEADER: &str = "centralita-leader";
 
+/// The header of a desk's stream whose resume is refused, with `STALE_EPOCH`, if a newer session has replaced its own.
+pub const YIELD: &str = "centralita-yield";
+
 /// How long things take at most.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Times {

@@ -60,7 +60,8 @@ impl AgentDesk for DeskService {
         request: Request<Streaming<v1::DeskRequest>>,
     ) -> Result<Response<Self::SessionStream>, Status> {
         let permit = permit(&self.0.sessions, session::DESKS, None)?;
-        let answers = session::start(self.0.engine.clone(), request.into_inner(), permit);
+        let yields = request.metadata().get(client::YIELD).is_some_and(|value| value == "true");
+        let answers = session::start(self.0.engine.clone(), request.into_inner(), yields, permit);
         Ok(Response::new(Box::pin(answers)))
     }
 

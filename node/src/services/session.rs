@@ -8,7 +8,7 @@
 use super::call::give;
 use super::desk::list_inbox;
 use super::limits::{DEADLINE_DEFAULT, DESK_IN_FLIGHT_MAX, DESK_OUT_MAX, DESK_SLOW_MAX, HELLO_MAX};
-use super::session_hello::read_hello;
+use super::session_hello::{check_not_replaced, read_hello};
 use super::session_request::{Asked, read};
 use super::session_told::{Told, dispositions};
 use super::{pages, reads};
@@ -49,12 +49,13 @@ struct Gone;
 pub(super) fn start(
     engine: Engine,
     inbound: Streaming<v1::DeskRequest>,
+    yields: bool,
     mut permit: Place,
 ) -> impl Stream<Item = Written> + Send + 'static {
     let (out, written) = mpsc::channel(DESK_OUT_MAX);
     tokio::spawn(async move {
         let out = Out { out, cursor: 0, at_us: 0 };
-        if let Err(problem) = Desk::run(engine, inbound, &out, &mut permit).await {
+        if let Err(problem) = Desk::run(engine, inbound, yields, &out, &mut permit).await {
             // A channel that is full belongs to a desk that does not read.
             let _ = out.out.try_send(Err(problem.into()));
         }
@@ -134,6 +135,7 @@ impl Desk {
     async fn run(
         engine: Engine,
         mut inbound: Streaming<v1::DeskRequest>,
+        yields: bool,
         out: &Out,
         permit: &mut Place,
     ) -> Result<(), Problem> {
@@ -146,6 +148,9 @@ impl Desk {
             Ok(Ok(Some(request))) => read_hello(request)?,
         };
         give(permit, DESKS, hello.agent.domain)?;
+        if yields {
+            check_not_replaced(&engine, &hello).await?;
+        }
         let span = telemetry::stream_span("centralita.v1.AgentDesk/Session");
         let Session { welcome, messages, handle, .. } = engine
             .open_session(hello, DEADLINE_DEFAULT)

@@ -1,11 +1,14 @@
 //! The first message of a desk.
 
+use super::limits::DEADLINE_DEFAULT;
+use super::reads;
 use crate::convert::Read;
 use crate::convert::ids::id;
 use crate::convert::mutation::request_id;
 use crate::problem::Problem;
-use ::routing::{Epoch, Sequence};
-use actors::SessionHello;
+use ::routing::view::Lease;
+use ::routing::{Epoch, Rejected, Sequence};
+use actors::{Engine, SessionHello};
 use proto::v1;
 use proto::v1::desk_request::Message;
 use tonic::Code;
@@ -22,6 +25,16 @@ pub(super) fn read_hello(request: v1::DeskRequest) -> Read<SessionHello> {
         cursor: hello.cursor.map(Sequence),
         epoch: hello.epoch.map(Epoch),
     })
+}
+
+/// Refuses to resume a session while a newer one is live in its place.
+pub(super) async fn check_not_replaced(engine: &Engine, hello: &SessionHello) -> Read<()> {
+    let Some(epoch) = hello.epoch else { return Ok(()) };
+    let agent = reads::desk(engine, hello.agent, DEADLINE_DEFAULT).await?.agent;
+    if agent.lease == Lease::Live && agent.epoch > epoch && !agent.is_live(epoch) {
+        return Err(Rejected::StaleEpoch { current: agent.epoch }.into());
+    }
+    Ok(())
 }
 
 #[cfg(test)]
