@@ -4,7 +4,19 @@ use crate::address::Address;
 use crate::limits::{self, ADDRESSES_MAX, Fields, MERGED_MAX};
 use crate::seal::Key;
 use crate::signals::Topic;
-use crate::{Db, Error, Result, Tx, new_id, search};
+use crate::sql::Json;
+use crate::vouching::{self, Vouched};
+use crate::{Db, Error, Result, Tx, new_id, seal, search};
+
+words! {
+    /// The source of a merge or an address. [`crate::reach`] has the consequences.
+    pub enum Authority {
+        /// An agent, or a supervisor of some queues.
+        Agent = "agent",
+        /// A signed token, an app, a channel, or a user who may read every conversation.
+        Company = "company",
+    }
+}
 
 record! {
     /// A customer.
@@ -17,6 +29,13 @@ record! {
         pub link: String,
         pub merged_into: String,
         pub root: String,
+        pub unverified_name: String,
+        #[serde(skip)]
+        pub(crate) unverified_addresses: Json<Vec<String>>,
+        #[serde(skip)]
+        pub(crate) merged_by: Authority,
+        #[serde(skip)]
+        pub(crate) vouched: Json<Vouched>,
         #[serde(skip)]
         properties: Vec<u8>,
         #[serde(skip)]
@@ -29,18 +48,43 @@ impl Contact {
         db.keys.unwrap_key(&self.id, &self.wrapped_key)
     }
 
-    /// The company's own fields.
-    pub fn properties(&self, db: &Db) -> Result<Fields> {
+    fn properties(&self, db: &Db) -> Result<Fields> {
         self.key(db)?.open_json("properties", self.properties.clone())
     }
+
+    /// The same with its empty texts taken from the first of other contacts that has them.
+    #[must_use]
+    pub fn filled_from(mut self, others: &[Self]) -> Self {
+        for other in others {
+            for (own, theirs) in [
+                (&mut self.name, &other.name),
+                (&mut self.link, &other.link),
+                (&mut self.unverified_name, &other.unverified_name),
+            ] {
+                if own.is_empty() {
+                    own.clone_from(theirs);
+                }
+            }
+        }
+        self
+    }
+}
+
+/// The company's own fields of several contacts. The first value of a name counts.
+pub fn properties(db: &Db, contacts: &[Contact]) -> Result<Fields> {
+    let mut all = Fields::new();
+    for contact in contacts.iter().rev() {
+        all.extend(contact.properties(db)?);
+    }
+    Ok(all)
 }
 
 /// A customer as a channel or a signed token proves it. Without addresses: an anonymous visitor.
 #[derive(Debug, Clone, Default)]
 pub struct Identity {
-    /// The name, for a new contact.
+    /// An optional name.
     pub name: String,
-    /// The first address names the contact. The others are attached unless another contact has them.
+    /// The first address names the contact. The others are attached if they are readable and free.
     pub addresses: Vec<Address>,
 }
 
@@ -50,10 +94,20 @@ pub async fn get(db: &Db, id: &str) -> Result<Contact> {
     db.one(&sql, args![id]).await?.ok_or(Error::Unknown("contact"))
 }
 
-/// A root contact and all that were merged into it.
+/// The root of a contact as staff see it: merged contacts fill its empty fields.
+pub async fn whole(db: &Db, id: &str) -> Result<Contact> {
+    let family = family(db, &get(db, id).await?.root).await?;
+    let root = family.first().ok_or(Error::Unknown("contact"))?;
+    Ok(root.clone().filled_from(&family))
+}
+
+/// A root contact, then all that were merged into it.
 pub async fn family(db: &Db, root: &str) -> Result<Vec<Contact>> {
     db.all(
-        &format!("SELECT {} FROM contact WHERE root = $1 ORDER BY id", Contact::columns("contact")),
+        &format!(
+            "SELECT {} FROM contact WHERE root = $1 ORDER BY id <> root, id",
+            Contact::columns("contact")
+        ),
         args![root],
     )
     .await
@@ -66,7 +120,7 @@ pub async fn addresses(db: &Db, root: &str) -> Result<Vec<Address>> {
     db.all(sql, args![root]).await
 }
 
-async fn holder(db: &Db, account: &str, address: &Address) -> Result<Option<String>> {
+pub(crate) async fn holder(db: &Db, account: &str, address: &Address) -> Result<Option<String>> {
     let sql = "SELECT contact FROM address WHERE account = $1 AND kind = $2 AND normal = $3";
     db.one(sql, args![account, address.kind, address.normal]).await
 }
@@ -79,81 +133,139 @@ pub(crate) async fn lock_root(tx: &Tx, id: &str) -> Result<Contact> {
 
 /// The id of an identity's contact, which is made if it is new.
 pub async fn resolve(tx: &mut Tx, account: &str, identity: &Identity) -> Result<String> {
-    let name = limits::name("name", &identity.name)?;
     tx.exclusively(account).await?;
-    let known = match identity.addresses.first() {
-        Some(first) => holder(tx, account, first).await?,
-        None => None,
-    };
-    let id = match known {
+    let id = match find(tx, account, identity).await? {
         Some(id) => id,
-        None => create(tx, account, &name).await?,
+        None => create(tx, account).await?,
     };
-    tx.run("UPDATE contact SET name = $2 WHERE id = $1 AND name = ''", args![id, name]).await?;
-    let root = get(tx, &id).await?.root;
-    let room = ADDRESSES_MAX.saturating_sub(addresses(tx, &root).await?.len());
-    for address in identity.addresses.iter().take(room) {
-        insert_address(tx, account, &id, address).await?;
-    }
-    search::index(tx, &root).await?;
+    let contact = get(tx, &id).await?;
+    vouching::apply(tx, &contact, identity).await?;
+    changed(tx, &contact.root).await?;
     Ok(id)
 }
 
-async fn create(tx: &Tx, account: &str, name: &str) -> Result<String> {
+async fn find(db: &Db, account: &str, identity: &Identity) -> Result<Option<String>> {
+    match identity.addresses.first() {
+        Some(first) => holder(db, account, first).await,
+        None => Ok(None),
+    }
+}
+
+/// Applies a returning customer's identity, unless staff have since given its id to another contact.
+pub(crate) async fn refresh(tx: &mut Tx, id: &str, identity: &Identity) -> Result {
+    if identity.addresses.is_empty() {
+        return Ok(());
+    }
+    let root = lock_root(tx, id).await?;
+    let Some(named) = find(tx, &root.account, identity).await? else { return Ok(()) };
+    let named = get(tx, &named).await?;
+    if named.root != root.id {
+        return Ok(());
+    }
+    vouching::apply(tx, &named, identity).await?;
+    changed(tx, &root.id).await
+}
+
+/// Notes in a thread whether an agent's address led its customer to the contact.
+pub(crate) async fn note_address(tx: &Tx, thread: &str, account: &str, identity: &Identity) -> Result {
+    let Some(address) = identity.addresses.first() else { return Ok(()) };
+    let sql = "UPDATE thread SET agent_address = $2 WHERE id = $1 AND EXISTS
+        (SELECT 1 FROM address WHERE account = $3 AND kind = $4 AND normal = $5 AND attached_by = 'agent')";
+    tx.run(sql, args![thread, seal::hash(&address.normal), account, address.kind, address.normal]).await
+}
+
+/// Makes a visitor findable by the answers of its form. They name no contact.
+pub(crate) async fn note_unverified(tx: &mut Tx, id: &str, name: &str, addresses: Vec<String>) -> Result {
+    let root = lock_root(tx, id).await?;
+    let sql = "UPDATE contact SET unverified_name = $2, unverified_addresses = $3 WHERE id = $1";
+    tx.run(sql, args![id, name, Json(addresses)]).await?;
+    changed(tx, &root.id).await
+}
+
+async fn create(tx: &Tx, account: &str) -> Result<String> {
     let sql = "UPDATE account SET last_visitor = last_visitor + 1 WHERE id = $1 RETURNING last_visitor";
     let visitor: i64 = tx.one(sql, args![account]).await?.ok_or(Error::Unknown("account"))?;
     let id = new_id();
     let wrapped = crate::master::sealing(tx).await?.wrap_new(&id);
     let properties = tx.keys.unwrap_key(&id, &wrapped)?.seal_json("properties", &Fields::new());
     let sql = "INSERT INTO contact (id, root, account, visitor, name, properties, wrapped_key)
-        VALUES ($1, $1, $2, $3, $4, $5, $6)";
-    tx.run(sql, args![id, account, visitor, name, properties, wrapped]).await?;
+        VALUES ($1, $1, $2, $3, '', $4, $5)";
+    tx.run(sql, args![id, account, visitor, properties, wrapped]).await?;
     Ok(id)
 }
 
-async fn insert_address(tx: &Tx, account: &str, contact: &str, address: &Address) -> Result {
-    let sql = "INSERT INTO address VALUES ($1, $2, $3, $4, $5) ON CONFLICT DO NOTHING";
-    tx.run(sql, args![account, address.kind, address.normal, address.typed, contact]).await
+pub(crate) async fn insert_address(tx: &Tx, contact: &Contact, address: &Address, by: Authority) -> Result {
+    let sql = "INSERT INTO address (account, kind, normal, typed, contact, attached_by)
+        VALUES ($1, $2, $3, $4, $5, $6)";
+    tx.run(sql, args![contact.account, address.kind, address.normal, address.typed, contact.id, by]).await
 }
 
-/// Replaces name, link and properties.
+/// Replaces name, link and properties as [`whole`] shows them. An unchanged value of a merged contact stays there alone,
+/// so a split takes it along; a removed one is removed there too.
 pub async fn update(tx: &mut Tx, id: &str, name: &str, link: &str, properties: &Fields) -> Result {
     limits::fields(properties)?;
-    let (name, link) = (limits::name("name", name)?, limits::link("link", link)?);
+    let name = limits::name("name", name)?;
+    let link = limits::link("link", link)?;
     let root = lock_root(tx, id).await?;
-    let sealed = root.key(tx)?.seal_json("properties", properties);
-    tx.run(
-        "UPDATE contact SET name = $2, link = $3, properties = $4 WHERE id = $1",
-        args![root.id, name, link, sealed],
-    )
-    .await?;
+    let merged = family(tx, &root.id).await?.split_off(1);
+
+    let inherited = Contact::default().filled_from(&merged);
+    let own_text = |wanted: &str, own: &str, inherited: &str| {
+        if own.is_empty() && wanted == inherited { String::new() } else { wanted.to_owned() }
+    };
+    let (own_properties, inherited_properties) = (root.properties(tx)?, self::properties(tx, &merged)?);
+    let mut kept = properties.clone();
+    kept.retain(|field, value| {
+        own_properties.contains_key(field) || inherited_properties.get(field) != Some(value)
+    });
+    let own_name = own_text(&name, &root.name, &inherited.name);
+    let own_link = own_text(&link, &root.link, &inherited.link);
+    save(tx, &root, &own_name, &own_link, &kept).await?;
+
+    for contact in &merged {
+        let mut kept = contact.properties(tx)?;
+        kept.retain(|field, _| properties.contains_key(field));
+        let kept_name = if name.is_empty() { "" } else { &contact.name };
+        let kept_link = if link.is_empty() { "" } else { &contact.link };
+        save(tx, contact, kept_name, kept_link, &kept).await?;
+    }
     changed(tx, &root.id).await
 }
 
+async fn save(tx: &Tx, contact: &Contact, name: &str, link: &str, properties: &Fields) -> Result {
+    let sealed = contact.key(tx)?.seal_json("properties", properties);
+    let sql = "UPDATE contact SET name = $2, link = $3, properties = $4 WHERE id = $1";
+    tx.run(sql, args![contact.id, name, link, sealed]).await
+}
+
 /// Gives a contact an address.
-pub async fn attach(tx: &mut Tx, id: &str, address: &Address) -> Result {
+pub async fn attach(tx: &mut Tx, id: &str, address: &Address, by: Authority) -> Result {
     let root = lock_root(tx, id).await?;
     if let Some(other) = holder(tx, &root.account, address).await? {
         let other = get(tx, &other).await?.root;
         return if other == root.id { Ok(()) } else { Err(Error::AddressTaken(other)) };
     }
     limits::count("addresses", addresses(tx, &root.id).await?.len() + 1, ADDRESSES_MAX)?;
-    insert_address(tx, &root.account, &root.id, address).await?;
+    insert_address(tx, &root, address, by).await?;
     changed(tx, &root.id).await
 }
 
-/// Takes an address from a contact.
+/// Takes an address from a contact. An unattached one is named by its typed text.
 pub async fn detach(tx: &mut Tx, id: &str, address: &Address) -> Result {
     let root = lock_root(tx, id).await?;
     let sql = "DELETE FROM address
         WHERE kind = $2 AND normal = $3 AND contact IN (SELECT id FROM contact WHERE root = $1)";
     tx.run(sql, args![root.id, address.kind, address.normal]).await?;
+    let sql =
+        "DELETE FROM unattached_address WHERE kind = $2 AND (normal = $3 AND normal <> '' OR typed = $4)
+        AND contact IN (SELECT id FROM contact WHERE root = $1)";
+    tx.run(sql, args![root.id, address.kind, address.normal, address.typed]).await?;
     changed(tx, &root.id).await
 }
 
-/// Makes two contacts one. Name, link and properties are those of `into`.
-pub async fn merge(tx: &mut Tx, id: &str, into: &str) -> Result {
-    let (from, into) = (lock_root(tx, id).await?, lock_root(tx, into).await?);
+/// Makes two contacts one. Where both have a name, a link or a property, that of `into` shows.
+pub async fn merge(tx: &mut Tx, id: &str, target: &str, by: Authority) -> Result {
+    let (from, into) = (lock_root(tx, id).await?, lock_root(tx, target).await?);
     if from.account != into.account {
         return Err(Error::Unknown("contact"));
     }
@@ -165,7 +277,10 @@ pub async fn merge(tx: &mut Tx, id: &str, into: &str) -> Result {
         family(tx, &from.id).await?.len() + family(tx, &into.id).await?.len(),
         MERGED_MAX,
     )?;
-    tx.run("UPDATE contact SET merged_into = $2 WHERE id = $1", args![from.id, into.id]).await?;
+    // Into the contact that was named: the company vouches for that one, and an agent may have chosen its root.
+    let parent = if by == Authority::Company { target } else { &into.id };
+    let sql = "UPDATE contact SET merged_into = $2, merged_by = $3 WHERE id = $1";
+    tx.run(sql, args![from.id, parent, by]).await?;
     tx.run("UPDATE contact SET root = $2 WHERE root = $1", args![from.id, into.id]).await?;
     changed(tx, &into.id).await
 }

@@ -1,13 +1,14 @@
 //! A customer's acts: begin, write, sign in, leave. All threads here are locked.
 
-use crate::contacts::{self, Identity};
+use crate::address::{self, Address};
+use crate::contacts::{self, Authority, Identity};
 use crate::conversations::{self, Conversation};
 use crate::entrances::Entrance;
 use crate::limits::{self, EARLIER_MAX};
 use crate::message::{self, Author, Draft, Kind};
 use crate::outbox::{self, Task};
 use crate::threads::{self, Details, Thread};
-use crate::{Result, Tx};
+use crate::{Result, Tx, vouching};
 
 /// Creates the thread of a handle that [`threads::lock_handle`] did not find.
 pub async fn arrive(
@@ -18,7 +19,28 @@ pub async fn arrive(
     details: &Details,
 ) -> Result<Thread> {
     let contact = contacts::resolve(tx, &entrance.account, identity).await?;
-    threads::create(tx, handle, &entrance.touchpoint, &contact, details).await
+    let thread = threads::create(tx, handle, &entrance.touchpoint, &contact, details).await?;
+    contacts::note_address(tx, &thread.id, &entrance.account, identity).await?;
+    Ok(thread)
+}
+
+/// Brings the contact of a thread up to date, before its next conversation.
+pub async fn come_back(tx: &mut Tx, thread: &Thread, identity: &Identity) -> Result {
+    contacts::refresh(tx, &thread.contact, identity).await
+}
+
+/// Replaces the context of a visitor's thread. Name and addresses in its form make the contact findable.
+pub async fn describe(tx: &mut Tx, entrance: &Entrance, thread: &mut Thread, details: &Details) -> Result {
+    let has_new_form = thread.details(tx)?.form != details.form;
+    thread.set_details(tx, details).await?;
+    if !has_new_form {
+        return Ok(());
+    }
+    let country = vouching::country(tx, entrance).await?;
+    let read = |kind: address::Kind| Address::read(kind, details.form.get(kind.word())?, &country).ok();
+    let addresses = [address::Kind::Email, address::Kind::Phone].into_iter().filter_map(read);
+    let addresses = addresses.map(|address| address.normal).collect();
+    contacts::note_unverified(tx, &thread.contact, &details.unverified_name(), addresses).await
 }
 
 /// Begins a conversation, with the messages that came before it.
@@ -104,5 +126,6 @@ pub async fn sign_in(
     // The proof overrules an agent's earlier merge.
     contacts::split(tx, &thread.contact).await?;
     let contact = contacts::resolve(tx, account, identity).await?;
-    contacts::merge(tx, &thread.contact, &contact).await
+    contacts::note_address(tx, &thread.id, account, identity).await?;
+    contacts::merge(tx, &thread.contact, &contact, Authority::Company).await
 }

@@ -22,9 +22,25 @@ pub async fn claim(store: &Store, user: &User, window: &str, socket: &str, force
     Ok(claimed)
 }
 
-/// Whether a socket still holds an agent's desk.
-pub async fn holds(db: &Db, agent: &str, socket: &str) -> Result<bool> {
-    db.any("SELECT agent FROM desk WHERE agent = $1 AND socket = $2", args![agent, socket]).await
+/// The holder of a desk, as one socket of one window sees it.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Holder {
+    /// That socket.
+    Socket,
+    /// Another socket of its window. One of the two is a leftover of an instance that stood still.
+    Window,
+    /// Another window.
+    Other,
+}
+
+/// The present holder of an agent's desk.
+pub async fn holder(db: &Db, agent: &str, window: &str, socket: &str) -> Result<Holder> {
+    let sql = "SELECT window_id, socket FROM desk WHERE agent = $1";
+    Ok(match db.one::<(String, String)>(sql, args![agent]).await? {
+        Some((_, holding)) if holding == socket => Holder::Socket,
+        Some((holding, _)) if holding == window => Holder::Window,
+        _ => Holder::Other,
+    })
 }
 
 /// Frees the desk of a socket that has closed.

@@ -23,6 +23,8 @@ record! {
 pub struct Settings {
     /// Whether agents may read a conversation of the inbox before they assign it.
     pub preview: bool,
+    /// Whether a contact's past is open to agents only within their own queues.
+    pub past_within_queues: bool,
     /// Whether priorities show as numbers instead of icons.
     pub priority_numbers: bool,
     /// The address of a contact in the company's own system, with `{id}`, `{email}` or `{phone}`.
@@ -39,6 +41,7 @@ impl Default for Settings {
     fn default() -> Self {
         Self {
             preview: true,
+            past_within_queues: false,
             priority_numbers: false,
             contact_link: String::new(),
             country: String::new(),

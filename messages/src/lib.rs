@@ -28,8 +28,10 @@ pub mod lists;
 pub mod master;
 pub mod message;
 pub mod outbox;
+pub mod reach;
 pub mod repair;
 pub mod resources;
+pub mod restored;
 pub mod routing;
 mod schema;
 pub mod seal;
@@ -42,6 +44,7 @@ pub mod templates;
 pub mod threads;
 pub mod tls;
 pub mod users;
+pub mod vouching;
 
 pub use error::{Error, Result};
 pub use store::{Db, Location, Store, Tx};

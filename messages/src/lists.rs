@@ -30,7 +30,10 @@ record! {
     }
 }
 
-const LABELS: &str = "root.id, root.name, root.visitor,
+const LABELS: &str = "root.id,
+    CASE WHEN root.name <> '' THEN root.name
+      ELSE (SELECT name FROM contact WHERE contact.root = root.id AND name <> '' ORDER BY id LIMIT 1) END,
+    root.visitor,
     (SELECT name FROM resource WHERE id = c.agent), (SELECT name FROM resource WHERE id = c.queue),
     (SELECT name FROM resource WHERE id = c.touchpoint),
     CASE WHEN c.owner = '' THEN 0 ELSE (SELECT COUNT(*) FROM message m
@@ -53,6 +56,8 @@ pub struct Summary {
     /// Its context, which lists do not send.
     #[serde(skip)]
     pub details: Details,
+    /// The name in the visitor's form.
+    pub unverified_name: String,
     /// Its subject.
     pub subject: String,
     /// The beginning of the last text.
@@ -226,6 +231,7 @@ fn summarise(db: &Db, (conversation, mut labels): (Conversation, Labels)) -> Res
     Ok(Summary {
         conversation,
         labels,
+        unverified_name: details.unverified_name(),
         subject: details.subject.clone(),
         details,
         preview: text.chars().take(PREVIEW_CHARS).collect(),

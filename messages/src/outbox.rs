@@ -91,6 +91,12 @@ pub(crate) async fn started(tx: &mut Tx, conversation: &Conversation) -> Result 
     tx.run(sql, args![conversation.thread, conversation.id]).await
 }
 
+/// Takes back a customer's leaving that the cluster has not heard of.
+pub(crate) async fn withdraw_leave(tx: &Tx, conversation: &Conversation) -> Result {
+    let sql = "DELETE FROM outbox WHERE thread = $1 AND conversation = $2 AND task = $3";
+    tx.run(sql, args![conversation.thread, conversation.id, Json(Task::Leave)]).await
+}
+
 /// Removes a job that is done or given up.
 pub async fn finish(tx: &Tx, job: &Job) -> Result {
     tx.run("DELETE FROM outbox WHERE id = $1", args![job.id]).await

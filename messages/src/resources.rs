@@ -24,6 +24,9 @@ record! {
         /// `available`, `draining`, or `unavailable:` and the reason.
         pub presence: String,
         pub online: bool,
+        pub paused: bool,
+        #[serde(skip)]
+        pub dedicated_agent: String,
         pub deleted: bool,
     }
 }
@@ -56,10 +59,14 @@ pub async fn save(tx: &mut Tx, resource: &Resource) -> Result {
         id, domain, kind, name, queues, dispositions, disposition_required, presence, online, ..
     } = resource;
     tx.wake(if *kind == Kind::Agent { Topic::Inbox(domain) } else { Topic::Directory(domain) });
-    let sql = "INSERT INTO resource VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, 0) ON CONFLICT (id) DO UPDATE
-        SET name = $4, queues = $5, dispositions = $6, disposition_required = $7, presence = $8, online = $9, deleted = 0";
-    tx.run(sql, args![id, domain, kind, name, queues, dispositions, disposition_required, presence, online])
-        .await
+    let sql = "INSERT INTO resource (id, domain, kind, name, queues, dispositions, disposition_required,
+            presence, online, paused, dedicated_agent, deleted)
+        VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, 0) ON CONFLICT (id) DO UPDATE
+        SET name = $4, queues = $5, dispositions = $6, disposition_required = $7,
+            presence = $8, online = $9, paused = $10, dedicated_agent = $11, deleted = 0";
+    let settings = args![id, domain, kind, name, queues, dispositions, disposition_required];
+    let state = args![presence, online, resource.paused, resource.dedicated_agent];
+    tx.run(sql, [settings, state].concat()).await
 }
 
 /// Marks a resource as deleted. Its entrance goes, and its user has no desk any more.
@@ -85,13 +92,15 @@ pub async fn set_presence(tx: &Tx, id: &str, presence: &str) -> Result {
     tx.run("UPDATE resource SET presence = $2 WHERE id = $1", args![id, presence]).await
 }
 
-/// Whether one of these queues is open and has an available agent. Work for a dedicated agent, in no queue, counts as served.
-pub(crate) async fn are_served(db: &Db, domain: &str, queues: &[String]) -> Result<bool> {
-    let sql = "SELECT id FROM resource
+/// Whether one of these queues is open and not paused. For offers it also needs an available agent; an inbox does not.
+/// Work for a dedicated agent, in no queue, counts as served.
+pub(crate) async fn are_served(db: &Db, domain: &str, queues: &[String], by_offers: bool) -> Result<bool> {
+    let open = "SELECT id FROM resource WHERE id = $1 AND online = 1 AND paused = 0";
+    let staffed = "SELECT id FROM resource
         WHERE domain = $1 AND kind = 'agent' AND online = 1 AND presence = 'available'
-        AND queues LIKE '%\"' || $2 || '\"%' AND (SELECT online FROM resource WHERE id = $2) = 1 LIMIT 1";
+        AND queues LIKE '%\"' || $2 || '\"%' LIMIT 1";
     for queue in queues {
-        if db.any(sql, args![domain, queue]).await? {
+        if db.any(open, args![queue]).await? && (!by_offers || db.any(staffed, args![domain, queue]).await?) {
             return Ok(true);
         }
     }

@@ -7,7 +7,10 @@ use crate::domains::Domain;
 use crate::message::{self, Author, Draft, Kind};
 use crate::signals::Topic;
 use crate::threads::{self, Details, Thread};
-use crate::{Db, Result, Tx, entrances, legs, new_id, outbox, resources};
+use crate::{Db, Result, Tx, entrances, legs, new_id, now, outbox, resources, restored};
+
+/// A start that takes this long was held up by an outage.
+const OUTAGE_MS: i64 = 5_000;
 
 /// A conversation that the cluster has taken in.
 #[derive(Debug, Clone, Default)]
@@ -46,6 +49,8 @@ pub struct End {
 pub enum Change {
     /// It waits in these queues: [`Stage::Queued`] or [`Stage::Inbox`].
     Waiting(Stage, Vec<String>),
+    /// It came from these queues, and waits no longer.
+    CameFrom(Vec<String>),
     /// It rings at this agent, from this queue.
     Offered(String, Option<String>),
     /// This agent owns it.
@@ -111,6 +116,10 @@ pub async fn arrive(tx: &mut Tx, domain: &Domain, arrival: &Arrival, at: i64) ->
         _ => external(tx, domain, arrival, at).await?,
     };
     outbox::started(tx, &conversation).await?;
+    if has_left_in_outage(&thread, &conversation) {
+        outbox::withdraw_leave(tx, &conversation).await?;
+        message::append(tx, &thread, &conversation, Draft::event(Kind::Event, "delayed", "", "")).await?;
+    }
     conversation.hop = arrival.hop;
     conversation.wake(tx);
     thread.wake(tx);
@@ -122,6 +131,14 @@ pub async fn arrive(tx: &mut Tx, domain: &Domain, arrival: &Arrival, at: i64) ->
     Ok(Some(conversation.id))
 }
 
+/// Such a customer could not have been answered, so the messages still go to an agent.
+fn has_left_in_outage(thread: &Thread, conversation: &Conversation) -> bool {
+    conversation.stage == Stage::Starting
+        && !thread.is_open_for(&conversation.id)
+        && conversation.last_text > 0
+        && now() - conversation.started_at >= OUTAGE_MS
+}
+
 async fn external(
     tx: &mut Tx,
     domain: &Domain,
@@ -131,21 +148,30 @@ async fn external(
     let known = tx
         .one("SELECT id FROM contact WHERE id = $1 AND account = $2", args![arrival.customer, domain.account])
         .await?;
-    let identity = Identity {
-        name: String::new(),
-        addresses: Address::guess(&arrival.customer, &domain.settings.country).into_iter().collect(),
-    };
+    let is_lost = restored::has_lost(tx, &arrival.touchpoint, &arrival.reference, at).await?;
+    let address = Address::guess(&arrival.customer, &domain.settings.country);
+    let mut identity = Identity::default();
+    identity.addresses.extend(address.filter(|_| known.is_none() && !is_lost));
     let contact = match known {
         Some(contact) => contact,
         None => {
-            let name = identity.addresses.first().map(|address| address.typed.clone()).unwrap_or_default();
-            contacts::resolve(tx, &domain.account, &Identity { name, ..identity }).await?
+            // The address is the name of a new contact alone.
+            if let Some(address) = identity.addresses.first()
+                && contacts::holder(tx, &domain.account, address).await?.is_none()
+            {
+                identity.name.clone_from(&address.typed);
+            }
+            contacts::resolve(tx, &domain.account, &identity).await?
         }
     };
     let mut thread =
         threads::create(tx, &new_id(), &arrival.touchpoint, &contact, &Details::default()).await?;
     let conversation =
         conversations::insert(tx, &mut thread, &domain.id, &arrival.channel, Origin::External, at).await?;
+    contacts::note_address(tx, &thread.id, &domain.account, &identity).await?;
+    if is_lost {
+        restored::end_lost(tx, &conversation.id).await?;
+    }
     Ok((thread, conversation))
 }
 
@@ -160,6 +186,7 @@ async fn carry_out(mut case: Case<'_>, change: Change) -> Result {
     case.thread.wake(case.tx);
     match change {
         Change::Waiting(stage, queues) => case.wait(stage, queues).await?,
+        Change::CameFrom(queues) => case.enter(Stage::Queued, queues).await.map(drop)?,
         Change::Offered(agent, queue) => case.offer(&agent, queue).await?,
         Change::Assigned(agent) => case.assign(agent).await?,
         Change::Moved if case.conversation.origin == Origin::External => {
@@ -186,11 +213,24 @@ struct Case<'a> {
 
 impl Case<'_> {
     async fn tell(&mut self, kind: Kind, event: &str, about: &str, text: &str) -> Result {
+        // A customer who has left gets no more notices.
+        let kind = if self.thread.is_open_for(&self.conversation.id) { kind } else { Kind::Event };
         let draft = Draft::event(kind, event, &resources::name(self.tx, about).await?, text);
         message::append(self.tx, &self.thread, &self.conversation, draft).await.map(drop)
     }
 
     async fn wait(&mut self, stage: Stage, queues: Vec<String>) -> Result {
+        let begins = self.enter(stage, queues).await?;
+        let Conversation { id, domain, queues, origin, .. } = &self.conversation;
+        let expects_answer = begins && *origin != Origin::External && self.thread.is_open_for(id);
+        if expects_answer && !resources::are_served(self.tx, domain, queues, stage == Stage::Queued).await? {
+            self.tell(Kind::Notice, "away", "", "").await?;
+        }
+        Ok(())
+    }
+
+    /// True if a leg begins.
+    async fn enter(&mut self, stage: Stage, queues: Vec<String>) -> Result<bool> {
         let moved = !self.conversation.queue.is_empty() && !queues.contains(&self.conversation.queue);
         if moved || !self.conversation.owner.is_empty() {
             self.release().await?;
@@ -198,14 +238,7 @@ impl Case<'_> {
         let conversation = &mut self.conversation;
         conversation.queue = queues.first().cloned().unwrap_or_default();
         (conversation.stage, conversation.queues.0) = (stage, queues);
-        let begins = legs::begin(self.tx, conversation, &conversation.queue, self.at).await?;
-        let expects_answer = begins && stage == Stage::Queued && conversation.origin != Origin::External;
-        if expects_answer
-            && !resources::are_served(self.tx, &conversation.domain, &conversation.queues).await?
-        {
-            self.tell(Kind::Notice, "away", "", "").await?;
-        }
-        Ok(())
+        legs::begin(self.tx, conversation, &conversation.queue, self.at).await
     }
 
     async fn offer(&mut self, agent: &str, queue: Option<String>) -> Result {
@@ -319,4 +352,25 @@ pub async fn lose(tx: &mut Tx, id: &str, at: i64) -> Result {
         conversations::begin(tx, &entrance, &mut thread, None).await?;
     }
     Ok(())
+}
+
+/// The live conversations of a touchpoint whose messages the store carries.
+pub async fn carried_at(db: &Db, domain: &str, touchpoint: &str) -> Result<Vec<String>> {
+    let sql = "SELECT id FROM conversation
+        WHERE domain = $1 AND ended_at IS NULL AND touchpoint = $2 AND origin <> 'external'";
+    db.all(sql, args![domain, touchpoint]).await
+}
+
+/// Takes in the deletion of a queue, agent or touchpoint. A touchpoint's conversations end: no answer would arrive.
+pub async fn delete_resource(tx: &mut Tx, domain: &str, id: &str) -> Result {
+    for carried in carried_at(tx, domain, id).await? {
+        let (mut thread, conversation) = conversations::lock(tx, &carried).await?;
+        if thread.is_open_for(&conversation.id) {
+            let cause = Draft::event(Kind::Event, "touchpoint_deleted", "", "");
+            message::append(tx, &thread, &conversation, cause).await?;
+            conversations::end_contact(tx, &mut thread, &conversation, "ended").await?;
+            outbox::push(tx, &conversation, outbox::Task::Leave).await?;
+        }
+    }
+    resources::delete(tx, domain, id).await
 }

@@ -48,6 +48,13 @@ pub struct Details {
 }
 
 impl Details {
+    /// The name in the visitor's form, on one line.
+    #[must_use]
+    pub fn unverified_name(&self) -> String {
+        let typed = self.form.get("name").map_or("", String::as_str);
+        limits::name("name", &format!("{typed:.NAME_MAX$}")).unwrap_or_default()
+    }
+
     fn sealed(&self, key: &Key, thread: &str) -> Result<Vec<u8>> {
         for (what, text) in [
             ("subject", &self.subject),

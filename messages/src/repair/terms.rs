@@ -24,7 +24,7 @@ pub(super) async fn renew(tx: &Tx, batch: &Batch) -> Result {
     );
     for root in tx.all::<Contact>(&sql, args![batch.after, batch.last]).await? {
         let addresses = addresses.remove(&root.id).unwrap_or_default();
-        let (terms, words) = search::terms(&search::indexed_name(&root), &addresses);
+        let (terms, words) = search::terms(&search::indexed_name(std::slice::from_ref(&root)), &addresses);
         let right: BTreeSet<_> = terms.into_iter().map(|term| (term, words.clone())).collect();
         if merged.contains(&root.id)
             || right != BTreeSet::from_iter(stored.remove(&root.id).unwrap_or_default())

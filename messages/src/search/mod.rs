@@ -36,21 +36,26 @@ pub struct Match {
     pub addresses: Vec<Address>,
 }
 
-/// The name under which a contact is found.
-pub(crate) fn indexed_name(contact: &Contact) -> String {
-    if contact.name.is_empty() {
-        format!("visitor visitante {}", contact.visitor)
-    } else {
-        contact.name.clone()
+/// The names under which a root contact is found: also those of its merged contacts, and unverified ones.
+pub(crate) fn indexed_name(family: &[Contact]) -> String {
+    let mut names: Vec<String> = family.iter().map(|contact| contact.name.clone()).collect();
+    if let Some(root) = family.first().filter(|_| names.iter().all(String::is_empty)) {
+        names.push(format!("visitor visitante {}", root.visitor));
     }
+    names.extend(family.iter().map(|contact| contact.unverified_name.clone()));
+    names.retain(|name| !name.is_empty());
+    names.join(" ")
 }
 
 /// Writes a root contact's terms anew.
 pub(crate) async fn index(tx: &Tx, root: &str) -> Result {
-    let contact = contacts::get(tx, root).await?;
+    let family = contacts::family(tx, root).await?;
+    let Some(contact) = family.first() else { return Ok(()) };
     let mut addresses = contacts::addresses(tx, root).await?;
     addresses.extend(unreadable(tx, root).await?);
-    let (terms, words) = terms(&indexed_name(&contact), &addresses);
+    let unverified = family.iter().flat_map(|contact| contact.unverified_addresses.iter());
+    addresses.extend(unverified.filter_map(|normal| Address::guess(normal, "")));
+    let (terms, words) = terms(&indexed_name(&family), &addresses);
     tx.run("DELETE FROM term WHERE contact IN (SELECT id FROM contact WHERE root = $1)", args![root]).await?;
     for term in terms {
         tx.run("INSERT INTO term VALUES ($1, $2, $3, $4)", args![contact.account, term, root, words]).await?;
@@ -75,7 +80,7 @@ pub async fn find(db: &Db, account: &str, query: &str) -> Result<Found> {
     }
     let mut found = Found { matches: Vec::new(), more: ids.len() > FOUND_MAX };
     for id in ids.iter().take(FOUND_MAX) {
-        let (contact, addresses) = (contacts::get(db, id).await?, contacts::addresses(db, id).await?);
+        let (contact, addresses) = (contacts::whole(db, id).await?, contacts::addresses(db, id).await?);
         found.matches.push(Match { contact, addresses });
     }
     Ok(found)

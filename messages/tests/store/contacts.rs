@@ -1,5 +1,6 @@
 use crate::harness::{ACCOUNT, Shop, identity, shops};
 use messages::address::Address;
+use messages::contacts::Authority;
 use messages::{Error, contacts, search};
 use proptest::strategy::{Strategy, ValueTree};
 use proptest::test_runner::TestRunner;
@@ -38,7 +39,10 @@ async fn a_contact_is_found_as_people_type() {
             assert!(found(&shop, query).await.is_empty(), "{query}");
         }
         assert_eq!(
-            change!(shop, contacts::attach(&other, &Address::guess("mj@example.com", "").unwrap())),
+            change!(
+                shop,
+                contacts::attach(&other, &Address::guess("mj@example.com", "").unwrap(), Authority::Agent)
+            ),
             Err(Error::AddressTaken(id))
         );
     }
@@ -61,7 +65,7 @@ async fn merges_and_splits_agree_with_a_forest() {
         }
         for (step, &(one, into)) in steps.iter().enumerate() {
             if let Some(into) = into {
-                change!(shop, contacts::merge(&ids[one], &ids[into])).unwrap();
+                change!(shop, contacts::merge(&ids[one], &ids[into], Authority::Agent)).unwrap();
                 let (from, to) = (root(&parents, one), root(&parents, into));
                 parents[from] = (from != to).then_some(to);
             } else {

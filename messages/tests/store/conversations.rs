@@ -180,7 +180,7 @@ async fn outbound_conversations_keep_their_subjects_and_guess_no_customer() {
         let (known, caller) = (contact(&["C-1"]).await, contact(&["600111222"]).await);
         let first = begin(&known, "first").await.unwrap();
         change!(shop, routing::apply(&first.id, Change::Ended(End::default()), now())).unwrap();
-        change!(shop, contacts::merge(&caller, &known)).unwrap();
+        change!(shop, contacts::merge(&caller, &known, contacts::Authority::Agent)).unwrap();
         for (conversation, subject) in [(begin(&known, "second").await.unwrap(), "second"), (first, "first")]
         {
             let details = lists::summary(&shop.store, &conversation.id).await.unwrap().details;

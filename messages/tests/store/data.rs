@@ -83,10 +83,14 @@ async fn erasure_takes_merged_contacts_along_and_no_others() {
         change!(shop, agent::see(&one.conversation, "ana", 1)).unwrap();
         change!(
             shop,
-            contacts::attach(&one.contact, &messages::address::Address::guess("a@example.com", "").unwrap())
+            contacts::attach(
+                &one.contact,
+                &messages::address::Address::guess("a@example.com", "").unwrap(),
+                contacts::Authority::Agent
+            )
         )
         .unwrap();
-        change!(shop, contacts::merge(&one.contact, &two.contact)).unwrap();
+        change!(shop, contacts::merge(&one.contact, &two.contact, contacts::Authority::Agent)).unwrap();
         for thread in [&one, &two] {
             assert!(matches!(change!(shop, erasure::erase(&one.contact)), Err(Error::Conflict(_))));
             shop.decide(thread, Change::Ended(End::default()), now()).await;
@@ -134,7 +138,7 @@ async fn an_erased_name_leaves_the_sqlite_files_at_once() {
         let thread = shop.write(name, draft("hello")).await;
         let address = messages::address::Address::guess(&format!("{name}@example.com"), "").unwrap();
         change!(shop, contacts::update(&thread.contact, name, "", &Fields::new())).unwrap();
-        change!(shop, contacts::attach(&thread.contact, &address)).unwrap();
+        change!(shop, contacts::attach(&thread.contact, &address, contacts::Authority::Agent)).unwrap();
         shop.decide(&thread, Change::Ended(End::default()), now()).await;
         ids.push(thread.contact);
     }

@@ -162,7 +162,7 @@ async fn a_broken_repair_goes_on_at_two_instances() {
         }
         tx.commit().await.unwrap();
         let last = shop.former("Last", "+7 495 123-45-67", "+78121234567").await;
-        change!(shop, contacts::merge(&first, &last)).unwrap();
+        change!(shop, contacts::merge(&first, &last, contacts::Authority::Agent)).unwrap();
 
         // The second batch fails.
         shop.forget_repair().await;

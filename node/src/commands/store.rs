@@ -40,6 +40,8 @@ enum Command {
         #[arg(long)]
         dry_run: bool,
     },
+    /// Prepare a store that other tools have restored, such as PostgreSQL's. Run it before the web tier starts.
+    MarkRestored,
     /// Copy the store to an empty database, and retire the old one. Stop the web tier first.
     Move {
         /// The database: postgres://…, or a SQLite file.
@@ -91,7 +93,13 @@ pub async fn run(Args { config, data, store, store_key_file, command }: Args) ->
     }
     let settings = serve::Args { config, data, tier, ..Default::default() }.settings()?;
     let own = settings.tier.store(&settings.data);
+    let is_restore = matches!(command, Command::Restore { .. });
     let (from, to) = match command {
+        Command::MarkRestored => {
+            messages::restored::mark(&own).await?;
+            println!("Marked {own} as restored. Start the web tier now.");
+            return Ok(());
+        }
         Command::Backup { file } => (own, Location::File(file)),
         Command::Restore { file, dry_run: true } => return check(&settings, &file).await,
         Command::Restore { file, .. } => (Location::File(file), own),
@@ -100,6 +108,9 @@ pub async fn run(Args { config, data, store, store_key_file, command }: Args) ->
         Command::Key(command) => return key(&settings, command).await,
     };
     let rows = copy::copy(&from, &to).await?;
+    if is_restore {
+        messages::restored::mark(&to).await?;
+    }
     println!("Copied {rows} rows from {from} to {to}. The copy opens with the same key file alone.");
     Ok(())
 }
