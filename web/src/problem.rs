@@ -32,6 +32,11 @@ impl Problem {
         }
     }
 
+    /// The same with the value that a page puts into its own words.
+    pub(crate) fn about(self, about: impl Display) -> Self {
+        Self { about: about.to_string(), ..self }
+    }
+
     pub(crate) fn invalid(message: impl Display) -> Self {
         Self::new(Code::InvalidArgument, "INVALID", message)
     }

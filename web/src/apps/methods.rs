@@ -3,13 +3,13 @@
 use super::v1;
 use crate::http::Client;
 use crate::{Problem, Result, Tier};
-use messages::address::{Address, Kind};
 use messages::contacts::Identity;
 use messages::entrances::{self, Entrance};
 use messages::limits::{self, PAGE};
 use messages::message::{self, Author, Draft, File, Message, View};
 use messages::signals::Topic;
 use messages::threads::{self, Details, Thread};
+use messages::vouching::Customer;
 use messages::{Error, Tx, customer, feed};
 use std::sync::Arc;
 use std::time::Duration;
@@ -60,18 +60,15 @@ impl App {
         Ok((tx, thread))
     }
 
-    fn identity(&self, customer: v1::Customer) -> Result<Identity> {
-        limits::required("customer's id", &customer.id)?;
-        let given = [(Kind::Id, customer.id), (Kind::Email, customer.email), (Kind::Phone, customer.phone)];
-        let given = given.iter().filter(|(_, text)| !text.trim().is_empty());
-        let addresses = given.map(|(kind, text)| Address::read(*kind, text, &self.entrance.settings.country));
-        Ok(Identity { name: customer.name, addresses: addresses.collect::<messages::Result<_>>()? })
+    async fn identity(&self, customer: v1::Customer) -> Result<Identity> {
+        let v1::Customer { id, name, email, phone } = &customer;
+        Ok(Customer { id, name, email, phone }.identity(&self.tier.store, &self.entrance).await?)
     }
 
     pub(super) async fn start(&self, request: v1::StartRequest) -> Result<v1::Thread> {
         let v1::StartRequest { customer, interaction_id, subject, source_app, data, earlier: before } =
             request;
-        let identity = self.identity(customer.unwrap_or_default())?;
+        let identity = self.identity(customer.unwrap_or_default()).await?;
         let before = before.iter().map(earlier).collect::<Result<_>>()?;
         let customer_id = identity.addresses[0].normal.clone();
         let handle = match interaction_id.as_str() {
@@ -97,7 +94,10 @@ impl App {
             Some(known) if known.open || !details.interaction_id.is_empty() => {
                 return commit(tx, known, 0).await;
             }
-            Some(ended) => ended,
+            Some(ended) => {
+                customer::come_back(&mut tx, &ended, &identity).await?;
+                ended
+            }
             None => customer::arrive(&mut tx, &self.entrance, &handle, &identity, &details).await?,
         };
         thread.set_details(&mut tx, &details).await?;

@@ -10,7 +10,7 @@ use proto::v1::{Event, event::Kind, queue_hours::State, transfer_destination::Ta
 /// Whether the event's subject must be read again.
 pub(super) fn changes_resource(event: &Event) -> bool {
     use Kind::{
-        AgentChanged, AgentCreated, HoursChanged, QueueChanged, QueueCreated, TouchpointChanged,
+        AgentChanged, AgentCreated, HoursChanged, QueueChanged, QueueCreated, QueuePaused, TouchpointChanged,
         TouchpointCreated,
     };
     matches!(
@@ -18,6 +18,7 @@ pub(super) fn changes_resource(event: &Event) -> bool {
         Some(
             QueueCreated(_)
                 | QueueChanged(_)
+                | QueuePaused(_)
                 | HoursChanged(_)
                 | AgentCreated(_)
                 | AgentChanged(_)
@@ -47,7 +48,7 @@ pub(super) async fn apply(tx: &mut Tx, domain: &Domain, event: Event) -> Result 
     let Some(kind) = event.kind else { return Ok(()) };
     match kind {
         Kind::QueueDeleted(_) | Kind::AgentDeleted(_) | Kind::TouchpointDeleted(_) => {
-            resources::delete(tx, &domain.id, subject).await
+            routing::delete_resource(tx, &domain.id, subject).await
         }
         Kind::QueueHours(hours) => resources::set_online(tx, subject, hours.state() != State::Closed).await,
         Kind::SessionOpened(_) => resources::set_online(tx, subject, true).await,

@@ -5,7 +5,7 @@ use crate::cluster::{Actor, directory};
 use crate::{Result, Tier};
 use client::{Follow, Followed};
 use futures::FutureExt;
-use messages::{domains, new_id, now, resources};
+use messages::{domains, new_id, now, resources, restored};
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::timeout;
@@ -46,6 +46,7 @@ impl Follower {
     }
 
     async fn follow(&mut self) -> Result {
+        self.mark_gaps().await?;
         let account = domains::get(&self.tier.store, &self.domain).await?.account;
         let cluster = self.tier.cluster.acting(Actor::service(&account));
         let mut source = cluster.client.follow(&self.domain, self.place);
@@ -75,6 +76,23 @@ impl Follower {
             tx.commit().await?;
             self.place = source.place();
         }
+    }
+
+    /// After a restore of the store, before the events that came since its backup.
+    async fn mark_gaps(&self) -> Result {
+        let store = &self.tier.store;
+        let Some(conversations) = restored::unmarked(store, &self.domain).await? else { return Ok(()) };
+        for batch in conversations.chunks(BATCH_MAX) {
+            let mut tx = store.begin().await?;
+            domains::advance(&tx, &self.domain, &self.lease, self.place, 0).await?;
+            for id in batch {
+                restored::mark_gap(&mut tx, id).await?;
+            }
+            tx.commit().await?;
+        }
+        let tx = store.begin().await?;
+        restored::finish(&tx, &self.domain).await?;
+        Ok(tx.commit().await?)
     }
 
     /// Waits for events, and keeps the lease meanwhile.

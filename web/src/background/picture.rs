@@ -57,7 +57,7 @@ async fn replace_resources(tx: &mut Tx, domain: &str, present: &[resources::Reso
     for kind in [Kind::Queue, Kind::Agent, Kind::Touchpoint] {
         for stored in resources::list(tx, domain, kind).await? {
             if !stored.deleted && !ids.contains(&stored.id) {
-                resources::delete(tx, domain, &stored.id).await?;
+                routing::delete_resource(tx, domain, &stored.id).await?;
             }
         }
     }
@@ -71,9 +71,8 @@ fn changes(stored: &Conversation, live: &v1::Conversation, deadline: i64) -> Vec
     let waiting = |stage| Change::Waiting(stage, live.queues.clone());
     let mut changes = match live.stage() {
         v1::Stage::Assigned | v1::Stage::Wrapping if stored.owner == live.agent => Vec::new(),
-        // Through the inbox, which sets the queues without a notice to the customer.
         v1::Stage::Assigned | v1::Stage::Wrapping => {
-            vec![waiting(Stage::Inbox), Change::Assigned(live.agent.clone())]
+            vec![Change::CameFrom(live.queues.clone()), Change::Assigned(live.agent.clone())]
         }
         v1::Stage::InInbox => vec![waiting(Stage::Inbox)],
         v1::Stage::Transferring => vec![Change::Released],

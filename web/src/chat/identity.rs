@@ -4,8 +4,8 @@ use crate::http::Input;
 use crate::{Problem, Result};
 use base64::prelude::{BASE64_URL_SAFE_NO_PAD, Engine};
 use messages::address::{Address, Kind};
-use messages::contacts::Identity;
-use messages::limits;
+use messages::limits::{self, NAME_MAX};
+use messages::vouching::Customer;
 use ring::hmac;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -23,12 +23,9 @@ pub(super) struct Claims {
 }
 
 impl Claims {
-    /// A malformed e-mail address or number is left out: the visitor could not mend it.
-    pub(super) fn identity(&self, country: &str) -> Identity {
-        let given = [(Kind::Id, &self.id), (Kind::Email, &self.email), (Kind::Phone, &self.phone)];
-        let addresses =
-            given.into_iter().filter_map(|(kind, text)| Address::read(kind, text, country).ok()).collect();
-        Identity { name: self.name.clone(), addresses }
+    pub(super) fn customer(&self) -> Customer<'_> {
+        let Self { id, name, email, phone } = self;
+        Customer { id, name, email, phone }
     }
 }
 
@@ -60,12 +57,13 @@ pub(super) fn verify(token: &str, secret: &str, audience: &str, now_s: i64) -> R
     {
         return Err(refuse("needs the chat's key as `aud`"));
     }
-    let subject = match &claims.0["sub"] {
+    let text = |claim: &str| match &claims.0[claim] {
         Value::Number(number) if !number.is_f64() => number.to_string(),
-        _ => claims.text("sub").to_owned(),
+        _ => claims.text(claim).to_owned(),
     };
-    let id =
-        Address::read(Kind::Id, &subject, "").map_err(|_| refuse("needs the customer's id as `sub`"))?.normal;
-    let optional = |claim| limits::name(claim, claims.text(claim));
+    let id = Address::read(Kind::Id, &text("sub"), "")
+        .map_err(|_| refuse("needs the customer's id as `sub`"))?
+        .normal;
+    let optional = |claim| limits::name(claim, &format!("{:.NAME_MAX$}", text(claim)));
     Ok(Claims { id, name: optional("name")?, email: optional("email")?, phone: optional("phone")? })
 }

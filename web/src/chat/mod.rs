@@ -70,12 +70,12 @@ pub(crate) async fn call(mut request: Request, key: &str, name: &str) -> Result<
             download::file(&request.tier, &request.sender, &thread, View::Customer, input.get("number")?)
                 .await
         }
-        _ => change(&store, &ticket, name, &input).await.map(|()| http::reply(&json!({}))),
+        _ => change(&store, &entrance, &ticket, name, &input).await.map(|()| http::reply(&json!({}))),
     }
 }
 
 async fn send(request: &Request, entrance: &Entrance, ticket: &Ticket, input: &Input) -> Result<i64> {
-    let (tier, draft, identity) = (&request.tier, input.draft()?, ticket.identity(entrance));
+    let (tier, draft) = (&request.tier, input.draft()?);
     tier.limiter.take(MESSAGES, &ticket.handle)?;
     let mut tx = tier.store.begin().await?;
     let thread = threads::lock_handle(&tx, &ticket.handle).await?;
@@ -87,18 +87,26 @@ async fn send(request: &Request, entrance: &Entrance, ticket: &Ticket, input: &I
         )?;
     }
     let mut thread = match thread {
-        Some(thread) => thread,
-        None => customer::arrive(&mut tx, entrance, &ticket.handle, &identity, &Details::default()).await?,
+        Some(thread) if thread.open => thread,
+        Some(ended) => {
+            let identity = ticket.identity(&tx, entrance).await?;
+            customer::come_back(&mut tx, &ended, &identity).await?;
+            ended
+        }
+        None => {
+            let identity = ticket.identity(&tx, entrance).await?;
+            customer::arrive(&mut tx, entrance, &ticket.handle, &identity, &Details::default()).await?
+        }
     };
     let details = context(thread.details(&tx)?, input)?;
-    thread.set_details(&mut tx, &details).await?;
+    customer::describe(&mut tx, entrance, &mut thread, &details).await?;
     let number = customer::write(&mut tx, entrance, &mut thread, draft).await?;
     tx.commit().await?;
     Ok(number)
 }
 
 /// The calls that change an existing thread.
-async fn change(store: &Store, ticket: &Ticket, name: &str, input: &Input) -> Result {
+async fn change(store: &Store, entrance: &Entrance, ticket: &Ticket, name: &str, input: &Input) -> Result {
     let mut tx = store.begin().await?;
     let mut thread =
         threads::lock_handle(&tx, &ticket.handle).await?.ok_or_else(|| Problem::unknown("chat"))?;
@@ -109,7 +117,7 @@ async fn change(store: &Store, ticket: &Ticket, name: &str, input: &Input) -> Re
         }
         "context" => {
             let details = context(thread.details(&tx)?, input)?;
-            thread.set_details(&mut tx, &details).await?;
+            customer::describe(&mut tx, entrance, &mut thread, &details).await?;
         }
         _ => return Err(http::no_such_call()),
     }

@@ -7,7 +7,7 @@ use base64::prelude::{BASE64_URL_SAFE_NO_PAD, Engine};
 use messages::contacts::Identity;
 use messages::entrances::Entrance;
 use messages::seal::Key;
-use messages::{DAY_MS, Store, customer, now, threads};
+use messages::{DAY_MS, Db, Store, customer, now, threads};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
@@ -45,7 +45,7 @@ pub(super) async fn issue(store: &Store, entrance: &Entrance, input: &Input) -> 
         (ticket.handle, ticket.claims) =
             (threads::handle(&entrance.touchpoint, "customer", &claims.id), Some(claims));
         if threads::find(store, &anonymous).await?.is_some_and(|thread| thread.open) {
-            let identity = ticket.identity(entrance);
+            let identity = ticket.identity(store, entrance).await?;
             let mut tx = store.begin().await?;
             customer::sign_in(&mut tx, &entrance.account, &anonymous, &ticket.handle, &identity).await?;
             tx.commit().await?;
@@ -82,7 +82,10 @@ impl Ticket {
         if self.expires_at > now() { Ok(()) } else { Err(expired()) }
     }
 
-    pub(super) fn identity(&self, entrance: &Entrance) -> Identity {
-        self.claims.as_ref().map(|claims| claims.identity(&entrance.settings.country)).unwrap_or_default()
+    pub(super) async fn identity(&self, db: &Db, entrance: &Entrance) -> Result<Identity> {
+        match &self.claims {
+            Some(claims) => Ok(claims.customer().identity(db, entrance).await?),
+            None => Ok(Identity::default()),
+        }
     }
 }

@@ -3,6 +3,8 @@
 use super::directory;
 use crate::{Problem, Result};
 use client::Client;
+use messages::Store;
+use messages::desks::{self, Holder};
 use proto::v1::agent_desk_client::AgentDeskClient;
 use proto::v1::{self, desk_request, desk_response, notice::Notice};
 use std::time::Duration;
@@ -15,6 +17,23 @@ use tokio_util::task::AbortOnDropHandle;
 const ANSWER_MAX: Duration = Duration::from_secs(5);
 const PAUSE_MIN: Duration = Duration::from_millis(100);
 const PAUSE_MAX: Duration = Duration::from_secs(2);
+/// After this long without a heartbeat, a lost session waits for the next one: its window may be asleep or gone.
+const SILENCE_MAX: Duration = Duration::from_secs(7);
+
+/// A socket's claim to an agent's desk in the store.
+#[derive(Clone)]
+pub(crate) struct Claim {
+    pub(crate) store: Store,
+    pub(crate) agent: String,
+    pub(crate) window: String,
+    pub(crate) socket: String,
+}
+
+impl Claim {
+    pub(crate) async fn holder(&self) -> Result<Holder> {
+        Ok(desks::holder(&self.store, &self.agent, &self.window, &self.socket).await?)
+    }
+}
 
 #[derive(Debug, Clone, Default)]
 pub(crate) struct State {
@@ -71,9 +90,20 @@ pub(crate) struct Session {
 }
 
 impl Session {
-    pub(crate) fn open(client: Client<client::Link>, agent: String) -> Self {
+    /// Only a session without a window, that of the simulated colleague, needs no claim.
+    pub(crate) fn open(client: Client<client::Link>, agent: String, claim: Option<Claim>) -> Self {
         let ((changes, state), (beats, beaten)) = (watch::channel(State::default()), mpsc::channel(1));
-        let link = Link { client, agent, state: changes, beats: beaten, cursor: None, answered: false };
+        let link = Link {
+            client,
+            agent,
+            claim,
+            state: changes,
+            beats: beaten,
+            beaten_at: Instant::now(),
+            cursor: None,
+            answered: false,
+            hello_unanswered: false,
+        };
         Self { state, beats, _task: AbortOnDropHandle::new(tokio::spawn(link.keep())) }
     }
 
@@ -86,11 +116,15 @@ impl Session {
 struct Link {
     client: Client<client::Link>,
     agent: String,
+    claim: Option<Claim>,
     state: watch::Sender<State>,
     beats: mpsc::Receiver<bool>,
+    beaten_at: Instant,
     cursor: Option<u64>,
     /// Whether the present stream has had an answer.
     answered: bool,
+    /// Whether an earlier hello may have opened a session whose epoch never came back.
+    hello_unanswered: bool,
 }
 
 impl Link {
@@ -121,7 +155,22 @@ impl Link {
         }
     }
 
+    /// A hello may open a new session, which ends any other. So an instance that stood still must not send one for a window
+    /// that has moved on.
+    async fn may_say_hello(&mut self) -> Result<bool> {
+        if self.beaten_at.elapsed() > SILENCE_MAX {
+            self.beats.recv().await;
+            self.beaten_at = Instant::now();
+        }
+        let Some(claim) = &self.claim else { return Ok(true) };
+        Ok(claim.holder().await? == Holder::Socket)
+    }
+
     async fn stream(&mut self, node: usize) -> Result {
+        if !self.may_say_hello().await? {
+            self.state.send_modify(|state| state.ended = Some("replaced".to_owned()));
+            return Ok(());
+        }
         let (requests, outgoing) = mpsc::channel(2);
         let send =
             |message| drop(requests.try_send(Box::new(v1::DeskRequest { tag: 0, message: Some(message) })));
@@ -134,6 +183,13 @@ impl Link {
         }));
         // Boxed, since a channel reserves room for 32 messages.
         let outgoing = futures::StreamExt::map(ReceiverStream::new(outgoing), |request| *request);
+        let mut outgoing = tonic::Request::new(outgoing);
+        // The hello may be held up on its way. A newer session could only be this link's own after an unanswered one.
+        if !std::mem::replace(&mut self.hello_unanswered, true) {
+            outgoing
+                .metadata_mut()
+                .insert(client::YIELD, tonic::metadata::MetadataValue::from_static("true"));
+        }
         let mut desk = AgentDeskClient::new(self.client.at(node));
         let mut responses =
             timeout(ANSWER_MAX, desk.session(outgoing)).await.map_err(Problem::unavailable)??.into_inner();
@@ -143,6 +199,7 @@ impl Link {
             tokio::select! {
                 Some(active) = self.beats.recv() => {
                     send(desk_request::Message::Heartbeat(v1::Heartbeat { active }));
+                    self.beaten_at = Instant::now();
                     asked.get_or_insert_with(Instant::now);
                 }
                 response = timeout_at(patience, responses.message()) => {
@@ -157,6 +214,7 @@ impl Link {
     fn take(&mut self, response: v1::DeskResponse) {
         self.cursor = Some(response.cursor);
         self.answered = true;
+        self.hello_unanswered = false;
         match response.message {
             Some(desk_response::Message::Welcome(welcome)) => {
                 self.state.send_modify(|state| state.welcome(welcome))

@@ -31,6 +31,7 @@ pub(crate) fn queue(queue: v1::Queue) -> Resource {
         dispositions: Json(settings.dispositions),
         disposition_required: settings.disposition_required,
         online: queue.hours.is_none_or(|hours| hours.state() != State::Closed),
+        paused: queue.paused,
         ..named(Kind::Queue, queue.id, settings.name, Vec::new())
     }
 }
@@ -46,12 +47,13 @@ pub(crate) fn agent(agent: v1::Agent) -> Resource {
 
 pub(crate) fn touchpoint(touchpoint: v1::Touchpoint) -> Resource {
     let settings = touchpoint.settings.unwrap_or_default();
-    let queues = match settings.mode {
-        Some(Mode::Simplified(mode)) => mode.queues,
-        Some(Mode::ToQueue(mode)) => mode.queues,
-        Some(Mode::Dedicated(_)) | None => Vec::new(),
-    };
-    named(Kind::Touchpoint, touchpoint.id, settings.address, queues)
+    let with_queues = |queues| named(Kind::Touchpoint, touchpoint.id, settings.address, queues);
+    match settings.mode {
+        Some(Mode::Simplified(mode)) => with_queues(mode.queues),
+        Some(Mode::ToQueue(mode)) => with_queues(mode.queues),
+        Some(Mode::Dedicated(mode)) => Resource { dedicated_agent: mode.agent, ..with_queues(Vec::new()) },
+        None => with_queues(Vec::new()),
+    }
 }
 
 /// One resource, as the page that follows the id before it. `None` if it was deleted.

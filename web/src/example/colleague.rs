@@ -21,7 +21,7 @@ const TYPING_MS: i64 = 4_000;
 const PATIENCE_MS: i64 = 90_000;
 
 pub(super) async fn work(tier: Arc<Tier>) {
-    let session = Session::open(tier.cluster.client.clone(), COLLEAGUE.to_owned());
+    let session = Session::open(tier.cluster.client.clone(), COLLEAGUE.to_owned(), None);
     loop {
         tokio::time::sleep(Duration::from_secs(2)).await;
         session.beat(true);

@@ -12,6 +12,9 @@ use std::sync::LazyLock;
 
 const FILES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/pages.rs"));
 
+/// In place of a module that would not fit the page of another version. The page's address already names the screen.
+const RELOAD: &str = "location.reload(); await new Promise(() => {});";
+
 /// In every address, so that browsers may keep the files for ever.
 static VERSION: LazyLock<String> = LazyLock::new(|| {
     messages::seal::hash(FILES.iter().map(|(_, text)| *text).collect::<String>())[..10].to_owned()
@@ -38,6 +41,16 @@ fn text(name: &str) -> Option<Cow<'static, str>> {
         Some(folder) => std::fs::read_to_string(format!("{folder}/{name}")).ok().map(Cow::Owned),
         None => Some(Cow::Borrowed(embedded)),
     }
+}
+
+/// The version of the pages. It changes with any of their files.
+pub(crate) fn version() -> &'static str {
+    &VERSION
+}
+
+/// Whether the staff's page loads a module only when it is needed, which may be days after the rest.
+fn is_loaded_late(name: &str) -> bool {
+    name.starts_with("screens/") || name.starts_with("admin/") || name == "shell/account.js"
 }
 
 pub(super) fn url(name: &str) -> String {
@@ -72,6 +85,9 @@ pub(super) fn serve(request: &Request, version: &str, name: &str) -> Result<Resp
         Some("css") => "text/css; charset=utf-8",
         _ => "image/svg+xml",
     };
+    if version != *VERSION && is_loaded_late(name) {
+        return Ok(([(header::CONTENT_TYPE, kind)], RELOAD).into_response());
+    }
     let cache = match *FOLDER {
         Some(_) => "no-store",
         None if version == *VERSION => "public, max-age=31536000, immutable",

@@ -1,14 +1,15 @@
 //! The signed-in user, and the rules of access.
 
 use super::sign_in::COOKIE;
-use crate::cluster::{Actor, Cluster, domain_of};
+use crate::cluster::{Actor, Cluster, directory, domain_of};
 use crate::http::Request;
 use crate::{Problem, Result, Tier};
 use access::token;
-use messages::contacts::{self, Contact};
-use messages::conversations::Stage;
+use messages::contacts::{self, Authority, Contact};
+use messages::conversations::{Conversation, Stage};
 use messages::domains::{self, Domain};
 use messages::lists::{self, Filter, Scope, Summary};
+use messages::reach::Reach;
 use messages::users::{Role, User};
 use messages::{Store, resources, seal, sessions};
 use std::sync::Arc;
@@ -84,7 +85,7 @@ impl Caller {
     }
 
     /// Whether the user supervises all queues.
-    fn supervises_all(&self) -> bool {
+    pub(super) fn supervises_all(&self) -> bool {
         self.user.role >= Role::Supervisor && self.user.queues.is_empty()
     }
 
@@ -131,20 +132,45 @@ impl Caller {
         Ok(resources::get(self.store(), self.agent()).await?.queues.0)
     }
 
-    /// Whether a contact is open to the user: to an agent while it owns one of its conversations.
-    pub(super) async fn holds(&self, root: &str) -> Result<bool> {
-        Ok(self.supervises_all()
-            || contacts::owners(self.store(), root).await?.iter().any(|owner| self.is(owner)))
+    /// The weight of the user's merges and addresses.
+    pub(super) fn authority(&self) -> Authority {
+        if self.supervises_all() { Authority::Company } else { Authority::Agent }
+    }
+
+    /// The rights of the user's agent to a root contact.
+    pub(super) async fn reach(&self, root: &str) -> Result<Reach> {
+        Ok(Reach::of(self.store(), self.agent(), root).await?)
+    }
+
+    /// Whether an ended conversation of a contact is open to the user, whose agent has these queues.
+    pub(super) fn reads_past(&self, reach: &Reach, queues: &[String], former: &Conversation) -> bool {
+        let is_in_own_queue = queues.contains(&former.queue) || self.is(&former.agent);
+        let is_proved = reach.proves(former) && !self.domain.settings.past_within_queues;
+        self.supervises(&former.queue) || reach.holds() && (is_in_own_queue || is_proved)
+    }
+
+    /// Refuses a touchpoint that leads neither to the agent's queues nor to the agent itself.
+    pub(super) async fn check_own_touchpoint(&self, id: &str) -> Result {
+        // From the cluster: the store's copy may lag, or be of a release that kept no dedicated agent.
+        let cluster = self.tier.cluster.acting(Actor::service(&self.user.account));
+        let touchpoint = directory::fetch(&cluster, id).await?.ok_or_else(|| Problem::unknown("app"))?;
+        let queues = self.queues().await?;
+        if self.is(&touchpoint.dedicated_agent)
+            || touchpoint.queues.iter().any(|queue| queues.contains(queue))
+        {
+            return Ok(());
+        }
+        Err(Problem::forbidden("this touchpoint leads to none of your queues: choose another"))
     }
 
     /// The root of one of the account's contacts.
     pub(super) async fn contact(&self, id: &str) -> Result<Contact> {
-        let root = contacts::get(self.store(), &contacts::get(self.store(), id).await?.root).await?;
+        let root = contacts::whole(self.store(), id).await?;
         if root.account == self.user.account { Ok(root) } else { Err(Problem::unknown("contact")) }
     }
 
     /// A conversation that the user may read. Supervisors read their queues'; agents their own, their inboxes' where the
-    /// preview is enabled, and the ended ones of a contact that they hold.
+    /// preview is enabled, and ended ones by [`Self::reads_past`].
     pub(super) async fn readable(&self, id: &str) -> Result<Summary> {
         let summary = lists::summary(self.store(), id).await?;
         let conversation = &summary.conversation;
@@ -157,7 +183,10 @@ impl Caller {
                 self.domain.settings.preview
                     && self.queues().await?.iter().any(|queue| conversation.queues.contains(queue))
             }
-            Stage::Ended => self.holds(&summary.labels.root).await?,
+            Stage::Ended => {
+                let reach = self.reach(&summary.labels.root).await?;
+                self.reads_past(&reach, &self.queues().await?, conversation)
+            }
             _ => false,
         };
         match conversation.stage {

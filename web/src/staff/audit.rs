@@ -9,11 +9,11 @@ use serde_json::{Value, json};
 
 /// Reads and the daily work of a desk. Any other call is recorded, so a new one cannot be forgotten.
 const EXEMPT: &str = "agents templates users entrances audit live live/figures me/sessions me/end-session \
-    contacts/search contacts/get contacts/create contacts/update contacts/attach contacts/detach \
-    conversations/inbox conversations/send conversations/start conversations/history Supervisor/ExplainWait";
+    contacts/search contacts/get contacts/create me/hand-back \
+    conversations/inbox conversations/send conversations/history Supervisor/ExplainWait";
 const EXEMPT_PREFIXES: [&str; 3] = ["AgentDesk/", "Admin/List", "Admin/Get"];
 /// The fields that name an act's subject. None holds a secret or a customer's data.
-const SUBJECTS: &str = "/id /into /queue /agent /touchpoint /conversation /user/email /user/role /template/name \
+const SUBJECTS: &str = "/id /into /contact /queue /agent /touchpoint /conversation /user/email /user/role /template/name \
     /settings/name /settings/address";
 
 pub(super) fn covers(name: &str) -> bool {
@@ -48,6 +48,12 @@ pub(super) async fn record<T>(
         tracing::warn!(id, outcome, %error, "an entry of the audit log lacks its outcome");
     }
     answer
+}
+
+/// Records the reading of an ended conversation. Without its entry nothing is read.
+pub(super) async fn note_reading(caller: &Caller, action: &str, conversation: &str) -> Result {
+    let subject = format!("{}, {conversation}", caller.domain.id);
+    record(caller.store(), &caller.user, action, &subject, async { Ok(()) }).await
 }
 
 pub(super) async fn list(caller: &Caller, input: &Input) -> Result<Value> {

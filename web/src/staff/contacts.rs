@@ -1,13 +1,35 @@
-//! Calls about contacts. All staff find names and addresses; the rest needs [`Caller::holds`].
+//! Calls about contacts. All staff find names and addresses; the rest is for supervisors of all queues, and for
+//! agents within their [`Reach`].
 
 use super::{Caller, done};
 use crate::http::Input;
 use crate::{Problem, Result};
 use messages::address::{Address, Kind};
-use messages::contacts::{self, Identity};
-use messages::lists::{self, Filter, Scope};
-use messages::{Tx, erasure, limits};
+use messages::contacts::{self, Contact, Identity};
+use messages::lists::{self, Filter, Scope, Summary};
+use messages::reach::Reach;
+use messages::{Tx, erasure, limits, vouching};
+use serde::Serialize;
 use serde_json::{Value, json};
+
+/// Pages of a contact's past that are searched for the conversations that the caller may read.
+const PAST_PAGES_MAX: usize = 10;
+
+/// The part of a card for a user who serves or supervises the contact.
+#[derive(Serialize)]
+struct Held {
+    properties: limits::Fields,
+    merged: Vec<Merged>,
+    former: Vec<Summary>,
+    may_change: bool,
+}
+
+#[derive(Serialize)]
+struct Merged {
+    #[serde(flatten)]
+    contact: Contact,
+    may_split: bool,
+}
 
 pub(super) async fn search(caller: &Caller, input: &Input) -> Result<Value> {
     let found = messages::search::find(caller.store(), &caller.user.account, input.text("query")).await?;
@@ -16,16 +38,48 @@ pub(super) async fn search(caller: &Caller, input: &Input) -> Result<Value> {
 
 pub(super) async fn get(caller: &Caller, input: &Input) -> Result<Value> {
     let (store, contact) = (caller.store(), caller.contact(input.text("id")).await?);
-    let mut card = json!({ "contact": contact, "addresses": contacts::addresses(store, &contact.id).await? });
-    if caller.holds(&contact.id).await? {
-        let filter = Filter { contact: contact.id.clone(), newest_first: true, ..Filter::default() };
-        let mut merged = contacts::family(store, &contact.id).await?;
-        merged.retain(|merged| merged.id != contact.id);
-        let former = lists::page(store, Scope::Ended(&caller.domain.id), &filter).await?.rows;
-        card["held"] =
-            json!({ "properties": contact.properties(store)?, "merged": merged, "former": former });
+    let mut card = json!({
+        "contact": contact,
+        "addresses": contacts::addresses(store, &contact.id).await?,
+        "unattached": vouching::unattached(store, &contact).await?,
+    });
+    let reach = caller.reach(&contact.id).await?;
+    if caller.supervises_all() || reach.holds() {
+        card["held"] = json!(held(caller, &contact.id, &reach).await?);
     }
     Ok(card)
+}
+
+async fn held(caller: &Caller, root: &str, reach: &Reach) -> Result<Held> {
+    let sees_all = caller.supervises_all();
+    let family = contacts::family(caller.store(), root).await?;
+    let open = if sees_all { family.clone() } else { reach.open_contacts() };
+    let merged = family.into_iter().filter(|contact| contact.id != root);
+    Ok(Held {
+        properties: contacts::properties(caller.store(), &open)?,
+        merged: merged
+            .map(|contact| Merged { may_split: sees_all || reach.may_split(&contact.id), contact })
+            .collect(),
+        former: former(caller, root, reach).await?,
+        may_change: sees_all || reach.may_change(),
+    })
+}
+
+async fn former(caller: &Caller, root: &str, reach: &Reach) -> Result<Vec<Summary>> {
+    let queues = caller.queues().await?;
+    let mut filter = Filter { contact: root.to_owned(), newest_first: true, ..Filter::default() };
+    let mut former = Vec::new();
+    for _ in 0..PAST_PAGES_MAX {
+        let page = lists::page(caller.store(), Scope::Ended(&caller.domain.id), &filter).await?;
+        former
+            .extend(page.rows.into_iter().filter(|row| caller.reads_past(reach, &queues, &row.conversation)));
+        filter.after = page.next;
+        if filter.after.is_none() || former.len() >= limits::PAGE {
+            break;
+        }
+    }
+    former.truncate(limits::PAGE);
+    Ok(former)
 }
 
 pub(super) async fn create(caller: &Caller, input: &Input) -> Result<Value> {
@@ -40,7 +94,7 @@ pub(super) async fn create(caller: &Caller, input: &Input) -> Result<Value> {
     let mut tx = caller.store().begin().await?;
     let id = contacts::resolve(&mut tx, &caller.user.account, &identity).await?;
     for address in &addresses {
-        contacts::attach(&mut tx, &id, address).await?;
+        contacts::attach(&mut tx, &id, address, caller.authority()).await?;
     }
     tx.commit().await?;
     Ok(json!({ "id": id }))
@@ -48,8 +102,15 @@ pub(super) async fn create(caller: &Caller, input: &Input) -> Result<Value> {
 
 /// Begins a change of the contact `id`.
 async fn change(caller: &Caller, input: &Input) -> Result<Tx> {
-    if !caller.holds(&caller.contact(input.text("id")).await?.id).await? {
-        return Err(Problem::forbidden("you can change a contact while you own one of its conversations"));
+    begin(caller, input, Reach::may_change).await
+}
+
+async fn begin(caller: &Caller, input: &Input, allows: impl Fn(&Reach) -> bool) -> Result<Tx> {
+    let root = caller.contact(input.text("id")).await?;
+    if !caller.supervises_all() && !allows(&caller.reach(&root.id).await?) {
+        return Err(Problem::forbidden(
+            "you can change a contact while you own a conversation that it began",
+        ));
     }
     Ok(caller.store().begin().await?)
 }
@@ -79,12 +140,13 @@ pub(super) async fn attach(caller: &Caller, input: &Input) -> Result<Value> {
         country.unwrap_or(&caller.domain.settings.country),
     )?;
     let mut tx = change(caller, input).await?;
-    contacts::attach(&mut tx, input.text("id"), &address).await?;
+    contacts::attach(&mut tx, input.text("id"), &address, caller.authority()).await?;
     done(tx).await
 }
 
 pub(super) async fn detach(caller: &Caller, input: &Input) -> Result<Value> {
-    let address = Address { kind: input.get("kind")?, normal: input.get("normal")?, typed: String::new() };
+    let address =
+        Address { kind: input.get("kind")?, normal: input.get("normal")?, typed: input.get("typed")? };
     let mut tx = change(caller, input).await?;
     contacts::detach(&mut tx, input.text("id"), &address).await?;
     done(tx).await
@@ -93,12 +155,12 @@ pub(super) async fn detach(caller: &Caller, input: &Input) -> Result<Value> {
 pub(super) async fn merge(caller: &Caller, input: &Input) -> Result<Value> {
     let into = caller.contact(input.text("into")).await?;
     let mut tx = change(caller, input).await?;
-    contacts::merge(&mut tx, input.text("id"), &into.id).await?;
+    contacts::merge(&mut tx, input.text("id"), &into.id, caller.authority()).await?;
     done(tx).await
 }
 
 pub(super) async fn split(caller: &Caller, input: &Input) -> Result<Value> {
-    let mut tx = change(caller, input).await?;
+    let mut tx = begin(caller, input, |reach| reach.may_split(input.text("id"))).await?;
     contacts::split(&mut tx, input.text("id")).await?;
     done(tx).await
 }

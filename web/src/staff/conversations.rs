@@ -65,6 +65,7 @@ pub(super) async fn start(caller: &Caller, input: &Input) -> Result<Value> {
         .filter(|entrance| entrance.channel == entrances::APP);
     let entrance = entrance.ok_or_else(|| Problem::unknown("app"))?;
     let desk = (caller.require_agent()?.to_owned(), input.get("epoch")?);
+    caller.check_own_touchpoint(&entrance.touchpoint).await?;
     let mut tx = store.begin().await?;
     let mut conversation =
         agent::reach_out(&mut tx, &entrance, &contact.id, input.text("subject"), desk).await?;

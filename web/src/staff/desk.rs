@@ -1,11 +1,14 @@
 //! A window's hold on its agent's desk.
 
 use super::{Caller, conversations};
-use crate::Result;
-use crate::cluster::desk::Session;
+use crate::cluster::desk::{Claim, Session};
+use crate::cluster::{Actor, domain_of};
+use crate::http::Input;
+use crate::{Problem, Result};
+use messages::desks::{self, Holder};
 use messages::lists::{self, Filter, Scope};
 use messages::users::Role;
-use messages::{desks, limits, new_id};
+use messages::{limits, new_id};
 use serde_json::{Value, json};
 use tokio::time::Instant;
 
@@ -14,36 +17,43 @@ pub(super) enum Desk {
     Off(String),
     Here {
         session: Session,
-        socket: String,
+        claim: Claim,
     },
 }
 
 impl Desk {
     pub(super) async fn claim(caller: &Caller, window: &str, force: bool) -> Result<Self> {
-        let (agent, socket, window) =
-            (caller.require_agent()?.to_owned(), new_id(), limits::required("window's id", window)?);
-        if desks::claim(caller.store(), &caller.user, &window, &socket, force).await? {
-            return Ok(Self::Here {
-                session: Session::open(caller.cluster(Role::Agent)?.client, agent),
-                socket,
-            });
+        let claim = Claim {
+            store: caller.store().clone(),
+            agent: caller.require_agent()?.to_owned(),
+            window: limits::required("window's id", window)?,
+            socket: new_id(),
+        };
+        if desks::claim(caller.store(), &caller.user, &claim.window, &claim.socket, force).await? {
+            let client = caller.cluster(Role::Agent)?.client;
+            let session = Session::open(client, claim.agent.clone(), Some(claim.clone()));
+            return Ok(Self::Here { session, claim });
         }
         Ok(Self::Off("elsewhere".to_owned()))
     }
 
-    /// True if another window has taken the desk.
-    pub(super) async fn review(&mut self, caller: &Caller) -> Result<bool> {
-        let Self::Here { socket, .. } = self else { return Ok(false) };
-        let taken = !desks::holds(caller.store(), caller.agent(), socket).await?;
-        if taken {
-            *self = Self::Off("replaced".to_owned());
+    /// True if another window has taken the desk. Another socket of this window fails it: a page that is still here then
+    /// connects again, and takes its desk back.
+    pub(super) async fn review(&mut self) -> Result<bool> {
+        let Self::Here { claim, .. } = self else { return Ok(false) };
+        match claim.holder().await? {
+            Holder::Socket => Ok(false),
+            Holder::Window => Err(Problem::unavailable("the window has another socket")),
+            Holder::Other => {
+                *self = Self::Off("replaced".to_owned());
+                Ok(true)
+            }
         }
-        Ok(taken)
     }
 
     pub(super) async fn release(&mut self, caller: &Caller, reason: String) -> Result {
-        if let Self::Here { socket, .. } = std::mem::replace(self, Self::Off(reason)) {
-            desks::release(caller.store(), &caller.user, &socket).await?;
+        if let Self::Here { claim, .. } = std::mem::replace(self, Self::Off(reason)) {
+            desks::release(caller.store(), &caller.user, &claim.socket).await?;
         }
         Ok(())
     }
@@ -94,4 +104,22 @@ impl Desk {
             "work": work,
         }))
     }
+}
+
+/// Ends the caller's session at the cluster: its conversations wait again at once, instead of after the grace time.
+pub(super) async fn hand_back(caller: &Caller, _: &Input) -> Result<Value> {
+    log_out(caller, caller.require_agent()?).await?;
+    Ok(json!({}))
+}
+
+/// The caller has checked its right to this agent.
+pub(super) async fn log_out(caller: &Caller, agent: &str) -> Result {
+    let actor = Actor {
+        role: access::token::Role::Supervisor,
+        name: caller.user.email.clone(),
+        domain: Some(domain_of(agent)),
+        ..Actor::service(&caller.user.account)
+    };
+    let request = json!({ "agent": agent, "supervisor": caller.user.email });
+    caller.tier.cluster.acting(actor).call(agent, "Supervisor/LogOut", request).await.map(drop)
 }

@@ -44,6 +44,9 @@ async fn answer(request: &Request, caller: &Caller, what: &str) -> Result<Respon
     let id = request.query("conversation");
     let summary = caller.readable(&id).await?;
     let thread = threads::get(&store, &summary.conversation.thread).await?;
+    if what == "file" && summary.conversation.ended_at.is_some() {
+        super::audit::note_reading(caller, "download/file", &id).await?;
+    }
     match what {
         "file" => {
             let number = request.query("number").parse().unwrap_or(0);
@@ -77,8 +80,12 @@ const COLUMNS: [&str; 11] = [
     "disposition",
 ];
 
-fn cells(Summary { conversation, labels, subject, .. }: Summary) -> [String; COLUMNS.len()] {
-    let contact = if labels.name.is_empty() { format!("Visitor #{}", labels.visitor) } else { labels.name };
+fn cells(Summary { conversation, labels, subject, unverified_name, .. }: Summary) -> [String; COLUMNS.len()] {
+    let contact = match (labels.name.as_str(), unverified_name.as_str()) {
+        ("", "") => format!("Visitor #{}", labels.visitor),
+        ("", unverified) => format!("{unverified} (unverified)"),
+        (name, _) => name.to_owned(),
+    };
     let (started, ended) =
         (time(conversation.started_at), conversation.ended_at.map(time).unwrap_or_default());
     [

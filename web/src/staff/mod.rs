@@ -51,6 +51,7 @@ const CALLS: &[(&str, Role, Handler)] = calls! {
         "contacts/detach" => contacts::detach,
         "contacts/merge" => contacts::merge,
         "contacts/split" => contacts::split,
+        "me/hand-back" => desk::hand_back,
         "me/password" => users::change_password,
         "me/sessions" => users::sessions,
         "me/end-session" => users::end_session;
@@ -120,6 +121,7 @@ async fn directory(caller: &Caller) -> Result<Value> {
         "apps": entrances.iter().filter(|one| one.channel == entrances::APP).map(|one| &one.touchpoint).collect::<Vec<_>>(),
         "public_url": caller.tier.public_url,
         "now": messages::now(),
+        "version": http::assets::version(),
     }))
 }
 

@@ -1,9 +1,9 @@
 //! The cluster's methods as JSON, at `POST /api/SERVICE/METHOD`. A method that is not listed is refused.
 
 use super::Caller;
-use crate::Result;
 use crate::cluster::{Call, directory};
 use crate::http::{Input, no_such_call};
+use crate::{Problem, Result};
 use messages::users::Role;
 use serde_json::Value;
 
@@ -56,11 +56,25 @@ pub(super) async fn call(caller: &Caller, name: &str, input: &Input) -> Result<V
             caller.check_supervised(id).await?;
         }
     }
+    if method == "DeleteTouchpoint" {
+        check_unused(caller, input.text("id")).await?;
+    }
     let answer = cluster.send(&caller.domain.id, &call).await?;
     if matches!(method, "CreateDomain" | "ChangeDomain") {
         directory::sync_domains(&caller.tier, &caller.user.account).await?;
     }
     Ok(answer)
+}
+
+/// The cluster can go on with the conversations of a deleted touchpoint, but their messages cannot.
+async fn check_unused(caller: &Caller, touchpoint: &str) -> Result {
+    match messages::routing::carried_at(caller.store(), &caller.domain.id, touchpoint).await?.len() {
+        0 => Ok(()),
+        count => {
+            let message = format!("this touchpoint has live conversations ({count}): end them first");
+            Err(Problem::new(tonic::Code::FailedPrecondition, "TOUCHPOINT_IN_USE", message).about(count))
+        }
+    }
 }
 
 #[cfg(test)]

@@ -1,15 +1,16 @@
 //! A window's one socket: its desk, the conversations that it shows, and hints to read lists again.
 //!
-//! The page sends `desk`, `watch`, `unwatch`, `seen` and `active`; it gets `desk`, `thread`, `inbox`, `directory` and
+//! The page sends `desk`, `watch`, `unwatch`, `seen`, `active` and `awake`; it gets `desk`, `thread`, `inbox`, `directory` and
 //! `refused`. Any failure closes the socket, and the page resumes from the numbers that it has.
 
-use super::Caller;
 use super::desk::Desk;
+use super::{Caller, audit};
 use crate::http::socket::{self, Heard, Socket};
 use crate::http::{Input, Request};
 use crate::{Problem, Result};
 use axum::response::Response;
 use futures::FutureExt;
+use messages::conversations::{Conversation, Stage};
 use messages::limits::{self, PAGE};
 use messages::message::{self, View};
 use messages::signals::{Subscription, Topic};
@@ -22,6 +23,8 @@ use tracing::{Instrument, Span};
 const WINDOWS_MAX: usize = 20_000;
 static WINDOWS: Semaphore = Semaphore::const_new(WINDOWS_MAX);
 const WATCHES_MAX: usize = 32;
+/// Pings in a row that a page's script may leave unanswered.
+const UNANSWERED_MAX: u32 = 3;
 const WORK_PAUSE: Duration = Duration::from_millis(100);
 
 /// Each hint makes a page read the inbox, so the pause grows with the windows: an instance sends 500 hints a second at most.
@@ -49,6 +52,7 @@ async fn serve(mut socket: Socket, caller: Result<Caller>) {
             desk: Desk::Off("connecting".to_owned()),
             watches: Vec::new(),
             active: false,
+            unanswered: None,
         },
         Err(problem) => return socket.close(Err(problem)).await,
     };
@@ -64,6 +68,8 @@ struct Watch {
     after: i64,
     since: i64,
     changes: Subscription,
+    /// Whether the page has had news of it.
+    is_read: bool,
 }
 
 struct Window {
@@ -72,6 +78,9 @@ struct Window {
     desk: Desk,
     watches: Vec<Watch>,
     active: bool,
+    /// Pings since the script's last answer. A browser answers for a sleeping tab too, so its pongs count only for the
+    /// pages of release 126654f, whose script never answers.
+    unanswered: Option<u32>,
 }
 
 impl Window {
@@ -101,13 +110,19 @@ impl Window {
     async fn hear(&mut self, heard: Heard) -> Result {
         let input = match heard {
             Heard::Message(input) => input,
-            Heard::Silence => return self.socket.ping().await,
+            Heard::Silence => return self.ping().await,
             Heard::Pong => {
-                self.desk.beat(std::mem::take(&mut self.active));
+                if self.unanswered.is_none() {
+                    self.desk.beat(std::mem::take(&mut self.active));
+                }
                 return Ok(());
             }
         };
         match input.text("type") {
+            "awake" => {
+                self.unanswered = Some(0);
+                self.desk.beat(std::mem::take(&mut self.active));
+            }
             "active" => self.active = true,
             "desk" => {
                 self.desk = Desk::claim(&self.caller, input.text("window"), input.get("force")?).await?;
@@ -132,6 +147,14 @@ impl Window {
         Ok(())
     }
 
+    async fn ping(&mut self) -> Result {
+        self.unanswered = self.unanswered.map(|count| count + 1);
+        if self.unanswered.is_some_and(|count| count > UNANSWERED_MAX) {
+            return Err(Problem::unavailable("the page is asleep"));
+        }
+        self.socket.ping().await
+    }
+
     async fn renew_rights(&mut self) -> Result {
         let renewed = self.caller.anew().await?;
         if renewed.agent() != self.caller.agent() || renewed.user.role != self.caller.user.role {
@@ -143,7 +166,7 @@ impl Window {
 
     async fn review(&mut self) -> Result {
         self.renew_rights().await?;
-        if self.desk.review(&self.caller).await? { self.show_desk(None).await } else { Ok(()) }
+        if self.desk.review().await? { self.show_desk(None).await } else { Ok(()) }
     }
 
     async fn show_directory(&mut self) -> Result {
@@ -154,6 +177,7 @@ impl Window {
 
     async fn show_desk(&mut self, ended: Option<String>) -> Result {
         if let Some(reason) = ended {
+            self.desk.review().await?;
             self.desk.release(&self.caller, reason).await?;
         }
         self.socket.send(self.desk.show(&self.caller).await?).await
@@ -174,6 +198,7 @@ impl Window {
             after: input.get("after")?,
             since: messages::now(),
             changes,
+            is_read: false,
         });
         Ok(())
     }
@@ -193,8 +218,18 @@ impl Window {
 }
 
 impl Watch {
+    /// Not so for a desk that reconnects, and finds its own conversation ended.
+    fn opens_past(&self, caller: &Caller, conversation: &Conversation) -> bool {
+        let is_resumed = self.after > 0 && caller.is(&conversation.agent);
+        conversation.stage == Stage::Ended && !is_resumed
+    }
+
     async fn read(&mut self, caller: &Caller) -> Result<(Value, Span)> {
         let (store, summary) = (caller.store(), caller.readable(&self.conversation).await?);
+        if !self.is_read && self.opens_past(caller, &summary.conversation) {
+            audit::note_reading(caller, "conversations/read", &self.conversation).await?;
+        }
+        self.is_read = true;
         let thread = threads::get(store, &summary.conversation.thread).await?;
         let messages = message::after(store, &thread, View::Staff(&self.conversation), self.after).await?;
         self.after = messages.last().map_or(self.after, |last| last.head.number);
