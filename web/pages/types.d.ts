@@ -30,6 +30,7 @@ interface Domain {
   name: string;
   settings: {
     preview: boolean;
+    past_within_queues: boolean;
     priority_numbers: boolean;
     contact_link: string;
     country: string;
@@ -59,6 +60,7 @@ interface Directory {
   apps: string[];
   public_url: string | null;
   now: number;
+  version: string;
 }
 
 interface Summary {
@@ -66,6 +68,7 @@ interface Summary {
   routing: string;
   root: string;
   name: string;
+  unverified_name: string;
   visitor: number;
   subject: string;
   preview: string;
@@ -161,6 +164,7 @@ interface ThreadNews {
 interface Contact {
   id: string;
   name: string;
+  unverified_name: string;
   visitor: number;
   link: string;
 }
@@ -171,10 +175,16 @@ interface Address {
   typed: string;
 }
 
+/** An unreadable address has no normal form. */
+interface Unattached extends Address {
+  holder: Contact | null;
+}
+
 interface Card {
   contact: Contact;
   addresses: Address[];
-  held?: { properties: Fields; merged: Contact[]; former: Summary[] };
+  unattached?: Unattached[];
+  held?: { properties: Fields; merged: (Contact & { may_split: boolean })[]; former: Summary[]; may_change: boolean };
 }
 
 interface Template {

@@ -64,6 +64,7 @@ export function settings(element) {
           fields: [
             field("name", { required: true }),
             field("preview", { type: "checkbox" }),
+            field("past_within_queues", { type: "checkbox" }),
             field("priority_numbers", { type: "checkbox" }),
             field("contact_link", { hint: t("contact_link_hint") }),
             field("country", { hint: t("country_hint") }),

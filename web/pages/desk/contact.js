@@ -74,7 +74,33 @@ export function contactCard(read) {
     return entry(
       name === "name" ? t("name") : word("address", name),
       value,
-      held && isNew && button(t("confirm"), changing(confirm)),
+      held?.may_change && isNew && button(t("confirm"), changing(confirm)),
+    );
+  }
+
+  /** An address that the company gave, and that is unreadable or another contact's. @param {Card} card @param {Unattached} address */
+  function unattached({ contact, held }, address) {
+    const { kind, typed, normal, holder } = address;
+    const cause = holder ? t("address_clash", { name: nameOf(holder) }) : !normal && t("address_unreadable");
+    const remedy = holder
+      ? button(
+          t("merge"),
+          changing(() => merge(contact, holder)),
+        )
+      : normal &&
+        button(
+          t("add"),
+          changing(() => attach(contact, { kind, address: normal })),
+        );
+    const remove = iconButton(
+      "close",
+      `${t("remove")} ${typed}`,
+      changing(() => detach(contact, address)),
+    );
+    return entry(
+      word("address", kind),
+      [typed, cause && h("div", {}, h("small", "bad", cause))],
+      held?.may_change && [remedy, remove],
     );
   }
 
@@ -82,6 +108,7 @@ export function contactCard(read) {
     const known = card;
     if (!known) return;
     const { contact, addresses, held } = known;
+    const mayChange = held?.may_change;
     const data = Object.entries(context?.details.data ?? {});
     const former = held?.former.filter((one) => one.id !== context?.summary.id) ?? [];
     patch(
@@ -94,7 +121,7 @@ export function contactCard(read) {
           "bar",
           avatar(contact),
           h("div", "grow", h("h2", {}, nameOf(contact)), ownSystem(known)),
-          held &&
+          mayChange &&
             iconButton(
               "edit",
               t("edit_contact"),
@@ -105,7 +132,7 @@ export function contactCard(read) {
           entry(
             word("address", address.kind),
             address.typed,
-            held &&
+            mayChange &&
               iconButton(
                 "close",
                 `${t("remove")} ${address.typed}`,
@@ -113,8 +140,9 @@ export function contactCard(read) {
               ),
           ),
         ),
-        held && [
-          Object.entries(held.properties).map(([name, value]) => entry(name, value)),
+        known.unattached?.map((address) => unattached(known, address)),
+        Object.entries(held?.properties ?? {}).map(([name, value]) => entry(name, value)),
+        mayChange && [
           h(
             "div",
             "tags",
@@ -142,7 +170,7 @@ export function contactCard(read) {
         notes.map((note) => entry(`${note.name} · ${moment(note.sent_at)}`, note.text || note.file?.name)),
       ),
       section(
-        "former_conversations",
+        held?.may_change === false ? "former_in_queues" : "former_conversations",
         former.map((one) =>
           h(
             "button",
@@ -158,10 +186,11 @@ export function contactCard(read) {
           entry(
             "",
             nameOf(one),
-            button(
-              t("split"),
-              changing(() => call("contacts/split", { id: one.id })),
-            ),
+            one.may_split &&
+              button(
+                t("split"),
+                changing(() => call("contacts/split", { id: one.id })),
+              ),
           ),
         ),
       ),

@@ -9,13 +9,19 @@ import { pickContact } from "./contact-changes.js";
 export async function reachOut(known) {
   const contact = known ?? (await pickContact(t("new_conversation")))?.id;
   if (!contact) return;
+  /** @type {{queues: string[]}} */
+  const { queues } = await call("conversations/inbox");
+  // One without queues is some agent's own, and the server knows whose.
+  const isOwn = (/** @type {Resource} */ one) => !one.queues.length || one.queues.some((id) => queues.includes(id));
+  const apps = named(directory.touchpoints.filter((one) => directory.apps.includes(one.id) && isOwn(one)));
+  if (!apps.length) throw new Error(t("no_own_app"));
   let id = "";
   await ask(t("new_conversation"), {
     fields: [
       field("subject"),
       field("touchpoint", {
         type: "select",
-        choices: named(directory.touchpoints).filter(([one]) => directory.apps.includes(one)),
+        choices: apps,
       }),
     ],
     verb: t("start"),

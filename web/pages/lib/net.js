@@ -2,6 +2,7 @@
 
 /** The server sends something every 3 s. */
 const SILENCE_MS = 10_000;
+const PROBE_MS = 3000;
 const CALL_MS = 15_000;
 /** The slowest line that an upload waits for. */
 const BYTES_PER_MS = 100;
@@ -54,26 +55,37 @@ export async function post(path, input, headers = {}, patienceMs = CALL_MS) {
 /**
  * A socket that reconnects until it is closed.
  * @param {string} path
- * @param {{open(): void, message(message: Json): void, lost(): void}} on
+ * @param {{open(): void, message(message: Json): void, lost(): void, ping?(): void}} on
  */
 export function connect(path, on) {
   /** @type {WebSocket} */
   let socket;
   let timer = 0;
   let attempt = 0;
+  let isClosed = false;
   const after = (/** @type {number} */ ms, /** @type {() => void} */ then) => {
     clearTimeout(timer);
     timer = setTimeout(then, ms);
   };
-  function close() {
+  function hangUp() {
     clearTimeout(timer);
     socket.onopen = socket.onmessage = socket.onclose = null;
     socket.close();
   }
   function lose() {
-    close();
-    after(backOff(attempt++), dial);
+    hangUp();
+    after(backOff(attempt++), redial);
     on.lost();
+  }
+  /** Firefox delays a socket by up to a minute after failed ones, so a plain request finds out first whether the server is back. */
+  async function redial() {
+    const isBack = await fetch("/health", { signal: AbortSignal.timeout(PROBE_MS) }).then(
+      ({ status }) => status < 500,
+      () => false,
+    );
+    if (isClosed) return;
+    if (isBack) dial();
+    else after(backOff(attempt++), redial);
   }
   function dial() {
     socket = new WebSocket(location.origin.replace("http", "ws") + path);
@@ -83,13 +95,17 @@ export function connect(path, on) {
     socket.onmessage = ({ data }) => {
       after(SILENCE_MS, lose);
       const message = JSON.parse(data);
-      if (message.type) on.message(message);
-      else attempt = 0;
+      if (message.type) return on.message(message);
+      attempt = 0;
+      on.ping?.();
     };
   }
   dial();
   return {
-    close,
+    close() {
+      isClosed = true;
+      hangUp();
+    },
     send: (/** @type {unknown} */ message) =>
       socket.readyState === WebSocket.OPEN && socket.send(JSON.stringify(message)),
   };

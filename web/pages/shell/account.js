@@ -23,9 +23,28 @@ const SHORTCUTS = [
   ["end", "W"],
 ];
 
+/** Open conversations would wait for the grace time before others get them. */
 async function signOut() {
+  const count = directory.agent ? await countWork() : 0;
+  if (!count) return endSession(false);
+  await ask(t("sign_out"), {
+    text: t("sign_out_text", { count }),
+    fields: [field("hand_back", { type: "checkbox" })],
+    values: { hand_back: true },
+    verb: t("sign_out"),
+    action: (values) => endSession(values.hand_back),
+  });
+}
+
+/** Also of a desk in another window. @returns {Promise<number>} */
+const countWork = async () =>
+  desk.status === "here" ? desk.work.length : (await call("conversations/inbox")).mine.length;
+
+/** @param {boolean} handsBack */
+async function endSession(handsBack) {
+  if (handsBack) await call("me/hand-back");
   // A forced presence must not prevent it.
-  if (desk.status === "here")
+  else if (desk.status === "here")
     await command("SetPresence", { intent: { unavailable: { reason: "away" } } }).catch(() => {});
   socket.close();
   await call("me/end-session").finally(() => location.assign("/"));

@@ -16,8 +16,17 @@ const PRESENCES = [
   "unavailable:away",
 ];
 
-/** @param {{name: string, visitor: number}} contact */
-export const nameOf = ({ name, visitor }) => name || t("visitor", { number: visitor });
+/** A longer name could push its mark out of sight. */
+const UNVERIFIED_CHARS_MAX = 24;
+
+/** @param {{name: string, unverified_name?: string, visitor: number}} contact */
+export function nameOf({ name, unverified_name, visitor }) {
+  if (name) return name;
+  if (!unverified_name) return t("visitor", { number: visitor });
+  const letters = [...unverified_name];
+  const cut = letters.length > UNVERIFIED_CHARS_MAX ? "…" : "";
+  return t("unverified_name", { name: letters.slice(0, UNVERIFIED_CHARS_MAX).join("") + cut });
+}
 
 /** @param {{name: string}} person */
 export function avatar({ name }) {

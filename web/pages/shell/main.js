@@ -10,6 +10,7 @@ import { avatar, presenceSelect } from "./labels.js";
 import { offers } from "./offers.js";
 import { claimDesk, command, desk, directory, line, navigate, on, QUIET, url } from "./session.js";
 import { maySound, play, startAudioAtGestures } from "./sounds.js";
+import { reloadWhenOutdated } from "./upgrade.js";
 
 const { role } = directory.user;
 
@@ -125,4 +126,5 @@ addEventListener("keydown", (event) => {
 
 document.documentElement.style.colorScheme = inBrowser.get("theme") ?? "";
 document.body.prepend(top, notice, offers, main);
+reloadWhenOutdated();
 route();

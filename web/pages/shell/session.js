@@ -20,7 +20,7 @@ let skew = directory.now - Date.now();
 /** The server's time. */
 export const now = () => Date.now() + skew;
 
-/** @typedef {"desk" | "inbox" | "directory" | "second" | "refused"} Topic */
+/** @typedef {"desk" | "inbox" | "directory" | "second" | "refused" | "ping"} Topic */
 const events = new EventTarget();
 
 /** @param {Topic} topic @param {unknown} [detail] */
@@ -85,11 +85,17 @@ const HANDLERS = {
 
 export const socket = connect(url("/api/socket"), {
   open() {
+    socket.send({ type: "awake" });
     if (directory.agent && !QUIET.includes(desk.status)) claimDesk(false);
     for (const [tag, { conversation, after }] of watches)
       socket.send({ type: "watch", tag, conversation, after: after() });
   },
   message: (message) => HANDLERS[message.type]?.(message),
+  // The browser answers pings for a sleeping tab too. This answer shows that the page itself runs.
+  ping() {
+    socket.send({ type: "awake" });
+    emit("ping");
+  },
   lost() {
     line.lost = true;
     desk.offers = [];
@@ -110,6 +116,9 @@ export function watch(conversation, after, show, signal) {
     socket.send({ type: "unwatch", tag });
   });
 }
+
+// Browsers do not put a tab to sleep while it holds a lock.
+if (directory.agent) navigator.locks?.request("desk", { mode: "shared" }, () => new Promise(() => {}));
 
 let activeAt = 0;
 for (const sign of ["keydown", "pointermove"]) {

@@ -33,6 +33,7 @@ export const staff = {
   no_match: "Nothing matches.",
   nothing_yet: "Nothing here yet.",
   type_to_search: "Type to search.",
+  more_matches: "There are more matches. Type more of the name or address.",
   one_per_line: "One per line.",
   bad_duration: "Write a duration such as 30 s, 5 min or 1 h.",
   bad_email: "Write an address such as name@example.com.",
@@ -61,6 +62,8 @@ export const staff = {
   "sso.unknown": "No active user has your e-mail address. Ask an administrator.",
   sign_in: "Sign in",
   sign_out: "Sign out",
+  sign_out_text: "Conversations assigned to you: {count}. Their customers are waiting for an answer.",
+  hand_back: "Hand them back to their queues now",
   email: "E-mail",
   password: "Password",
   password_hint: "At least 10 characters.",
@@ -156,6 +159,7 @@ export const staff = {
   time_left: "{time} left",
   disposition: "Disposition",
   new_conversation: "New conversation",
+  no_own_app: "None of your queues has an app. Ask an administrator.",
   start: "Start",
 
   // Messages
@@ -198,6 +202,10 @@ export const staff = {
   "event.undelivered": "Not delivered: {text}",
   "event.superseded": "The customer signed in, and now sees their other open chat instead of this one",
   "event.gap": "Routing events may be missing here",
+  "event.restored": "The store was restored from a backup: messages may be missing here",
+  "event.lost": "This conversation began after the restored backup, so its messages are lost",
+  "event.delayed": "An outage held these messages up, and the customer left meanwhile",
+  "event.touchpoint_deleted": "The touchpoint was deleted, so answers cannot reach the customer",
   "problem.OFFLINE": "The server cannot be reached. Try again.",
   "problem.OWNED": "{name} has this conversation now.",
   "problem.NOT_OWNER": "This conversation is not assigned to you.",
@@ -208,10 +216,12 @@ export const staff = {
   "problem.STALE_EPOCH": "This window is not your desk at the moment.",
   "problem.VERSION_MISMATCH": "This was changed meanwhile. Cancel, and open it again.",
   "problem.WRONG_PASSWORD": "The e-mail address or the password is wrong.",
+  "problem.TOUCHPOINT_IN_USE": "This touchpoint has live conversations ({name}). End them first.",
 
   // Contacts
   contact: "Contact",
   visitor: "Visitor #{number}",
+  unverified_name: "{name} (unverified)",
   search_contacts: "Search by name, number or address",
   new_contact: "New contact",
   edit_contact: "Edit contact",
@@ -222,6 +232,8 @@ export const staff = {
   kind: "Kind",
   address: "Address",
   add_address: "Add address",
+  address_clash: "{name} has this address. Is it the same person?",
+  address_unreadable: "Not a valid address",
   "address.email": "E-mail",
   "address.phone": "Phone",
   "address.id": "Customer id",
@@ -242,6 +254,7 @@ export const staff = {
   page: "Page",
   former_conversation: "Former conversation",
   former_conversations: "Former conversations",
+  former_in_queues: "Former conversations in your queues",
 
   // Live view and history
   waiting: "Waiting",
@@ -433,6 +446,7 @@ export const staff = {
   "about.audit": "Administrative acts and exports in this account, newest first.",
   "about.settings": "The desks and the data of this domain.",
   preview: "Agents may read a conversation before they take it",
+  past_within_queues: "Agents read a contact's former conversations only in their own queues",
   priority_numbers: "Show priorities as numbers",
   contact_link: "Link to customer records",
   contact_link_hint: "Such as https://crm.example.com/{id}; also {email} or {phone}.",

@@ -33,6 +33,7 @@ export const staff = {
   no_match: "No hay resultados.",
   nothing_yet: "Todavía no hay nada.",
   type_to_search: "Escribe para buscar.",
+  more_matches: "Hay más resultados. Escribe más del nombre o de la dirección.",
   one_per_line: "Una entrada por línea.",
   bad_duration: "Escribe una duración como 30 s, 5 min o 1 h.",
   bad_email: "Escribe una dirección como nombre@example.com.",
@@ -61,6 +62,8 @@ export const staff = {
   "sso.unknown": "Ningún usuario activo tiene tu correo electrónico. Consulta a un administrador.",
   sign_in: "Iniciar sesión",
   sign_out: "Cerrar sesión",
+  sign_out_text: "Conversaciones asignadas a ti: {count}. Sus clientes esperan una respuesta.",
+  hand_back: "Devolverlas ahora a sus colas",
   email: "Correo electrónico",
   password: "Contraseña",
   password_hint: "Al menos 10 caracteres.",
@@ -156,6 +159,7 @@ export const staff = {
   time_left: "Quedan {time}",
   disposition: "Tipificación",
   new_conversation: "Nueva conversación",
+  no_own_app: "Ninguna de tus colas tiene una app. Consulta a un administrador.",
   start: "Iniciar",
 
   // Messages
@@ -198,6 +202,10 @@ export const staff = {
   "event.undelivered": "No entregado: {text}",
   "event.superseded": "El cliente ha iniciado sesión y ahora ve su otro chat abierto en lugar de este",
   "event.gap": "Aquí pueden faltar eventos de enrutamiento",
+  "event.restored": "El almacén se restauró de una copia de seguridad: aquí pueden faltar mensajes",
+  "event.lost": "Esta conversación empezó después de la copia restaurada, y sus mensajes se han perdido",
+  "event.delayed": "Una avería retuvo estos mensajes, y el cliente se fue mientras tanto",
+  "event.touchpoint_deleted": "El punto de contacto se eliminó, y las respuestas no pueden llegar al cliente",
   "problem.OFFLINE": "No se puede conectar con el servidor. Inténtalo de nuevo.",
   "problem.OWNED": "Ahora {name} tiene esta conversación.",
   "problem.NOT_OWNER": "Esta conversación no está asignada a ti.",
@@ -208,10 +216,12 @@ export const staff = {
   "problem.STALE_EPOCH": "Esta ventana no es tu puesto en este momento.",
   "problem.VERSION_MISMATCH": "Ha cambiado mientras tanto. Cancela y vuelve a abrirlo.",
   "problem.WRONG_PASSWORD": "El correo o la contraseña no son correctos.",
+  "problem.TOUCHPOINT_IN_USE": "Este punto de contacto tiene conversaciones en curso ({name}). Termínalas primero.",
 
   // Contacts
   contact: "Contacto",
   visitor: "Visitante #{number}",
+  unverified_name: "{name} (sin verificar)",
   search_contacts: "Buscar por nombre, número o dirección",
   new_contact: "Nuevo contacto",
   edit_contact: "Editar contacto",
@@ -222,6 +232,8 @@ export const staff = {
   kind: "Tipo",
   address: "Dirección",
   add_address: "Añadir dirección",
+  address_clash: "{name} tiene esta dirección. ¿Es la misma persona?",
+  address_unreadable: "No es una dirección válida",
   "address.email": "Correo",
   "address.phone": "Teléfono",
   "address.id": "Id de cliente",
@@ -242,6 +254,7 @@ export const staff = {
   page: "Página",
   former_conversation: "Conversación anterior",
   former_conversations: "Conversaciones anteriores",
+  former_in_queues: "Conversaciones anteriores en tus colas",
 
   // Live view and history
   waiting: "En espera",
@@ -436,6 +449,7 @@ export const staff = {
   "about.audit": "Acciones administrativas y exportaciones de esta cuenta, de la más reciente a la más antigua.",
   "about.settings": "Los puestos y los datos de este dominio.",
   preview: "Los agentes pueden leer una conversación antes de tomarla",
+  past_within_queues: "Los agentes leen las conversaciones anteriores de un contacto solo en sus colas",
   priority_numbers: "Mostrar las prioridades como números",
   contact_link: "Enlace a las fichas de clientes",
   contact_link_hint: "Por ejemplo, https://crm.example.com/{id}; también {email} o {phone}.",
