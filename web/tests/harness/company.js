@@ -198,8 +198,8 @@ export async function company(account, settings = {}) {
         url,
         visit: (attributes, via) => shop.visit(line(attributes, via)),
         /** A visitor without a browser. */
-        async visitor(identity, headers) {
-          const { ticket } = await post(`${url}/session`, { visitor: randomUUID(), identity }, headers);
+        async visitor(identity, headers, secret = randomUUID()) {
+          const { ticket } = await post(`${url}/session`, { visitor: secret, identity }, headers);
           return {
             ticket,
             call: (name, input) => post(`${url}/${name}`, input, { authorization: `Bearer ${ticket}`, ...headers }),
