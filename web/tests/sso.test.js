@@ -123,6 +123,24 @@ describe("single sign-on", () => {
     assert.equal(await provider.signIn(verified(email)), email);
   });
 
+  it("a trusted issuer's addresses need no mark, and may not have a false one", async () => {
+    for (const setting of [{ args: ["--oidc-trust-email"] }, { env: { CENTRALITA_OIDC_TRUST_EMAIL: "true" } }]) {
+      const [trusted, ana, ben] = [await mockProvider(account, setting), await newUser(), await newUser()];
+      assert.equal(await trusted.signIn({ email: ana.email, email_verified: false }), null);
+      assert.equal(await trusted.signIn({ email: ana.email, userInfo: null }), ana.email);
+      assert.equal(await trusted.signIn({ userInfo: { email: ben.email } }), ben.email);
+    }
+  });
+
+  it("the secret goes in the body if the provider offers nothing else, or by a setting", async () => {
+    const [{ email }, takes] = [await newUser(), "client_secret_post"];
+    for (const options of [
+      { offers: [takes] },
+      { offers: ["client_secret_basic", takes], args: ["--oidc-client-auth", takes] },
+    ])
+      assert.equal(await (await mockProvider(account, { takes, ...options })).signIn(verified(email)), email);
+  });
+
   it("a user stays with the first person, until an administrator resets that", async () => {
     const [ana, ben] = [await newUser(), await newUser()];
     const [first, second] = [{ sub: randomUUID() }, { sub: randomUUID() }];
@@ -152,6 +170,18 @@ describe("single sign-on", () => {
         "sign-in/sso DISABLED",
       ],
     );
+  });
+
+  it("an administrator resets a user's single sign-on under Users", needsBrowser, async () => {
+    const zoe = await newUser({ name: "Zoe" });
+    assert.equal(await provider.signIn(verified(zoe.email)), zoe.email);
+    const page = await admin.page("/admin/users");
+    await page.getByRole("row").filter({ hasText: zoe.email }).getByRole("button", { name: "Edit" }).click();
+    await page.getByLabel("Reset single sign-on").check();
+    await assertAccessible(page);
+    await press(page, "Save");
+    await page.getByRole("dialog").waitFor({ state: "hidden" });
+    assert.equal(await isBound(zoe), false);
   });
 
   it("a user who gets another address is closed to the former person", async () => {

@@ -116,7 +116,11 @@ fn configure(
         _ => return refuse("give both web_tls_cert and web_tls_key"),
     };
     let oidc = match (&tier.oidc_issuer, &tier.oidc_client_id, tier.oidc_client_secret_file.as_deref()) {
-        (Some(issuer), Some(client), secret) => Some(Oidc::new(issuer, client, secret)?),
+        (Some(issuer), Some(client), secret) => Some(
+            Oidc::new(issuer, client, secret)?
+                .with_client_auth(tier.oidc_client_auth)
+                .trusting_email(tier.oidc_trust_email.unwrap_or(false)),
+        ),
         (None, None, None) => None,
         _ => return refuse("give both oidc_issuer and oidc_client_id"),
     };

@@ -42,10 +42,11 @@ export async function users(element) {
           hint: t("bound_queues"),
           when: ({ role }) => role === "supervisor",
         }),
+        field("reset_sso", { type: "checkbox", hint: t("reset_sso_hint"), when: () => Boolean(known?.sso) }),
         field("disabled", { type: "checkbox", when: () => Boolean(known) }),
       ],
       values: known ?? { domains: [directory.domain.id] },
-      action: ({ password, ...user }) => call("users/save", { user, password }),
+      action: ({ password, reset_sso, ...user }) => call("users/save", { user, password, reset_sso }),
     }),
     actions: ({ id }) => [
       ["end_sessions", () => call("users/sign-out", { id }).then(() => toast(t("sessions_ended")))],

@@ -371,6 +371,8 @@ export const staff = {
   no_desk: "No desk",
   domains: "Domains",
   disabled: "Disabled",
+  reset_sso: "Reset single sign-on",
+  reset_sso_hint: "Sessions end, and the next person who signs in with this e-mail address becomes this user.",
   end_sessions: "End sessions",
   sessions_ended: "The user is signed out everywhere.",
 
@@ -443,7 +445,7 @@ export const staff = {
   weights: "Channel weights",
   "about.weights": "An agent has up to 100 points. At 25 points a chat, four fit at once. A call always takes 51.",
   settings: "Settings",
-  "about.audit": "Administrative acts and exports in this account, newest first.",
+  "about.audit": "Sign-ins, administrative acts and exports in this account, newest first.",
   "about.settings": "The desks and the data of this domain.",
   preview: "Agents may read a conversation before they take it",
   past_within_queues: "Agents read a contact's former conversations only in their own queues",

@@ -373,6 +373,8 @@ export const staff = {
   no_desk: "Sin puesto",
   domains: "Dominios",
   disabled: "Desactivado",
+  reset_sso: "Restablecer el inicio de sesión único",
+  reset_sso_hint: "Se cierran las sesiones, y la próxima persona que entre con este correo será este usuario.",
   end_sessions: "Cerrar sesiones",
   sessions_ended: "Se han cerrado todas las sesiones del usuario.",
 
@@ -446,7 +448,8 @@ export const staff = {
   "about.weights":
     "Un agente tiene hasta 100 puntos. Con 25 por chat caben cuatro a la vez. Una llamada siempre ocupa 51.",
   settings: "Ajustes",
-  "about.audit": "Acciones administrativas y exportaciones de esta cuenta, de la más reciente a la más antigua.",
+  "about.audit":
+    "Inicios de sesión, acciones administrativas y exportaciones de esta cuenta, de la más reciente a la más antigua.",
   "about.settings": "Los puestos y los datos de este dominio.",
   preview: "Los agentes pueden leer una conversación antes de tomarla",
   past_within_queues: "Los agentes leen las conversaciones anteriores de un contacto solo en sus colas",
