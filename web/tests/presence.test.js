@@ -70,6 +70,21 @@ describe("an agent's presence at its desk", () => {
     await until(async () => (await firm.live())[0].stage === "queued");
   });
 
+  it("a user whom an administrator signs out or disables hands the conversations back too", async () => {
+    const firm = await company(account);
+    await (await firm.app({}, firm.offered)).begin("Carla", "Hello");
+    for (const remove of [
+      (user) => firm.admin.call("users/sign-out", user),
+      (user) => firm.admin.call("users/save", { user: { ...user, name: "Ana", disabled: true } }),
+    ]) {
+      const ana = await firm.agent("Ana");
+      const desk = await ana.desk();
+      await until(() => desk.work[0]);
+      await remove(ana);
+      assert.deepEqual((await atCluster(firm, ana)).holdings, []);
+    }
+  });
+
   it("a page reloads once for a server with other pages, and not while its agent has work", needsBrowser, async () => {
     const firm = await company(account);
     const [ana, app] = [

@@ -70,14 +70,28 @@ pub(super) async fn save(caller: &Caller, input: &Input) -> Result<Value> {
         sessions::end_others(&mut tx, &id, &caller.session).await?;
     }
     tx.commit().await?;
+    if user.disabled {
+        hand_back(caller, &user).await;
+    }
     Ok(json!({ "id": id }))
+}
+
+/// The user is out in any case: if the cluster is away, the conversations return after the grace time.
+async fn hand_back(caller: &Caller, user: &User) {
+    if !user.agent.is_empty()
+        && let Err(problem) = super::desk::log_out(caller, &user.agent).await
+    {
+        tracing::warn!(agent = user.agent, %problem, "a signed-out user's conversations were not handed back");
+    }
 }
 
 pub(super) async fn sign_out(caller: &Caller, input: &Input) -> Result<Value> {
     let user = users::get(caller.store(), &caller.user.account, input.text("id")).await?;
     let mut tx = caller.store().begin().await?;
     sessions::end_others(&mut tx, &user.id, "").await?;
-    super::done(tx).await
+    tx.commit().await?;
+    hand_back(caller, &user).await;
+    Ok(json!({}))
 }
 
 pub(super) async fn change_password(caller: &Caller, input: &Input) -> Result<Value> {
