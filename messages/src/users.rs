@@ -1,9 +1,8 @@
 //! Users of the pages, and their passwords.
 
-use crate::address::{Address, Kind};
 use crate::signals::Topic;
 use crate::sql::Json;
-use crate::{Db, Error, Result, Tx, limits, new_id, seal, subjects};
+use crate::{Db, Error, Result, Tx, limits, new_id, repair, seal, subjects};
 use argon2::Argon2;
 use argon2::password_hash::{PasswordHasher, PasswordVerifier, phc::PasswordHash};
 use tokio::sync::Semaphore;
@@ -54,7 +53,7 @@ pub async fn get(db: &Db, account: &str, id: &str) -> Result<User> {
 
 /// The user with an e-mail address.
 pub async fn find(db: &Db, email: &str) -> Result<Option<User>> {
-    Ok(by(db, "email", &Address::read(Kind::Email, email, "")?.normal).await?.pop())
+    Ok(by(db, "email", &repair::stored_email(db, email).await?).await?.pop())
 }
 
 /// An account's users.
@@ -64,8 +63,7 @@ pub async fn list(db: &Db, account: &str) -> Result<Vec<User>> {
 
 /// Creates or replaces a user, and returns the id. An account keeps at least one administrator.
 pub async fn save(tx: &mut Tx, user: &User) -> Result<String> {
-    let (email, name) =
-        (Address::read(Kind::Email, &user.email, "")?.normal, limits::required("name", &user.name)?);
+    let (email, name) = (repair::stored_email(tx, &user.email).await?, limits::required("name", &user.name)?);
     tx.exclusively("users").await?;
     let id = if user.id.is_empty() { new_id() } else { get(tx, &user.account, &user.id).await?.id };
     if tx.any("SELECT id FROM staff WHERE email = $2 AND id <> $1", args![id, email]).await? {
@@ -142,7 +140,7 @@ pub async fn password_stamp(db: &Db, email: &str) -> Result<String> {
 
 /// The id of the user with these credentials. An unknown address takes as long as a wrong password.
 pub async fn verify(db: &Db, email: &str, password: &str) -> Result<Option<String>> {
-    let email = Address::read(Kind::Email, email, "")?.normal;
+    let email = repair::stored_email(db, email).await?;
     let row =
         db.one("SELECT id, password_hash FROM staff WHERE email = $1 AND disabled = 0", args![email]).await?;
     let (id, hash): (String, String) = row.unwrap_or_default();

@@ -96,7 +96,7 @@ pub(super) async fn refuse(request: &Request, tx: Tx, user: &User, way: Way, ref
 
 async fn by_password(request: &Request, input: &Input) -> Result<SetCookie> {
     let Tier { store, limiter, .. } = &*request.tier;
-    let email = Address::read(Kind::Email, input.text("email"), "")?.normal;
+    let email = messages::repair::stored_email(store, input.text("email")).await?;
     // Guesses count against one password, so a new one ends the wait at every instance.
     let target = users::password_stamp(store, &email).await?;
     // By address too, so that a stranger's guesses do not lock the user out.

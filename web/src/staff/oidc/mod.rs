@@ -83,7 +83,9 @@ async fn recognise(oidc: &Oidc, request: &Request, grant: &Grant) -> Result<User
 
 async fn user_with(store: &Store, address: &str) -> Result<User> {
     // The search forgives typing, and would take a look-alike for the user's address.
-    let user = users::find(store, address).await?.filter(|user| user.email.eq_ignore_ascii_case(address));
+    let user = users::find(store, address)
+        .await?
+        .filter(|user| messages::address::email::is_same(&user.email, address));
     user.ok_or_else(|| {
         Problem::new(Code::Unauthenticated, NO_USER, "no user has the provider's e-mail address")
     })
