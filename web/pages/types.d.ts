@@ -187,6 +187,13 @@ interface Card {
   held?: { properties: Fields; merged: (Contact & { may_split: boolean })[]; former: Summary[]; may_change: boolean };
 }
 
+/** A result of a search. The last has `more` if further contacts match. */
+interface Match {
+  contact: Contact;
+  addresses: Address[];
+  more?: boolean;
+}
+
 interface Template {
   id: string;
   collection: string;

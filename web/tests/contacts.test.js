@@ -229,6 +229,17 @@ describe("contacts", () => {
     assert.deepEqual(await shown(signedIn), { name: entered.name, link: "", properties: {} });
   });
 
+  it("a search shows that there are more matches than it lists", needsBrowser, async () => {
+    const firm = await company(account);
+    for (let number = 1; number <= 21; number++)
+      await firm.admin.call("contacts/create", { name: `Quiroga ${number}` });
+    const page = await firm.admin.page("/contacts");
+    await page.getByRole("searchbox").fill("quiroga");
+    await see(page, "There are more matches");
+    await page.getByRole("searchbox").fill("quiroga 21");
+    await page.getByText("There are more matches").waitFor({ state: "detached" });
+  });
+
   it("the name in a visitor's form shows as unverified, and finds the visitor", needsBrowser, async () => {
     const firm = await company(account);
     const page = await (await firm.agent("Ana")).page();

@@ -8,10 +8,12 @@ import { nameOf } from "../shell/labels.js";
 import { call } from "../shell/session.js";
 
 /** @param {string} title */
-export const pickContact = (title, except = "") =>
-  pick(title, async (query) => {
-    /** @type {Card[]} */
+export function pickContact(title, except = "") {
+  let hasMore = false;
+  async function search(/** @type {string} */ query) {
+    /** @type {Match[]} */
     const found = await call("contacts/search", { query });
+    hasMore = Boolean(found.at(-1)?.more);
     return found
       .filter(({ contact }) => contact.id !== except)
       .map(({ contact, addresses }) => ({
@@ -19,7 +21,9 @@ export const pickContact = (title, except = "") =>
         detail: addresses.map(({ typed }) => typed).join(" · "),
         value: contact,
       }));
-  });
+  }
+  return pick(title, search, () => (hasMore ? t("more_matches") : ""));
+}
 
 /** @param {Card} card */
 export const edit = ({ contact, held }) =>

@@ -92,9 +92,10 @@ export function ask(title, question) {
  * @template Value
  * @param {string} title
  * @param {(query: string) => Promise<{label: string, detail: string, value: Value}[]>} search
+ * @param {() => string} hint a text below the results
  * @returns {Promise<Value | undefined>}
  */
-export function pick(title, search) {
+export function pick(title, search, hint = () => "") {
   return new Promise((resolve) => {
     const input = h("input", {
       type: "search",
@@ -117,7 +118,8 @@ export function pick(title, search) {
           h("small", {}, detail),
         ),
       );
-      patch(list, items.length ? items : h("p", "none", t(input.value ? "no_match" : "type_to_search")));
+      const note = items.length ? hint() : t(input.value ? "no_match" : "type_to_search");
+      patch(list, items, note && h("p", "none", note));
     });
     const onsubmit = once(async () => {
       const [first] = await search(input.value);

@@ -60,10 +60,10 @@ export function view(element, [id]) {
     "aria-label": t("search_contacts"),
     oninput: () => attempt(search),
   });
-  const results = h("div");
+  const results = h("div", "stack");
   const search = coalesce(async () => {
     query = input.value;
-    /** @type {Card[]} */
+    /** @type {Match[]} */
     const found = await call("contacts/search", { query });
     const rows = found.map(({ contact, addresses }) => ({ ...contact, addresses }));
     patch(
@@ -77,6 +77,7 @@ export function view(element, [id]) {
         ],
         t(query ? "no_match" : "type_to_search"),
       ),
+      found.at(-1)?.more && h("p", "muted", t("more_matches")),
     );
   });
   element.append(

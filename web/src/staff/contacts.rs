@@ -33,7 +33,12 @@ struct Merged {
 
 pub(super) async fn search(caller: &Caller, input: &Input) -> Result<Value> {
     let found = messages::search::find(caller.store(), &caller.user.account, input.text("query")).await?;
-    Ok(json!(found.matches))
+    let mut matches = json!(found.matches);
+    // The released answer is an array, so its last entry carries the sign.
+    if found.more {
+        matches[found.matches.len() - 1]["more"] = json!(true);
+    }
+    Ok(matches)
 }
 
 pub(super) async fn get(caller: &Caller, input: &Input) -> Result<Value> {
