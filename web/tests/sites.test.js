@@ -151,7 +151,7 @@ describe("the widget on a site", needsBrowser, () => {
     assert.equal(await page.getByRole("button").count(), 0);
   });
 
-  it("signOut() forgets an anonymous chat in every tab, also if the page leaves at once", async () => {
+  it("forget() ends and forgets an anonymous chat in every tab, also if the page leaves at once", async () => {
     const firm = await company(account);
     const chat = await firm.chat();
     const { page, call, visitor } = await shopPage(chat);
@@ -162,21 +162,37 @@ describe("the widget on a site", needsBrowser, () => {
     await other.goto(chat.shop.url);
     await press(other, LAUNCHER);
     await see(other.frameLocator("iframe"), "My diagnosis");
-    await reloading(other, () => reloading(page, () => call("signOut")));
+    await reloading(other, () => reloading(page, () => call("forget")));
     await until(async () => (await firm.live()).length === 0);
     await other.close();
     assert.equal(await editor(visitor).inputValue(), "");
     await say(visitor, "The second person");
     assert.deepEqual(await bubbles(visitor), ["The second person"]);
 
-    // The frame never loads on the page that signs out.
+    // The frame never loads on the page that forgets.
     await page.route("**/chat/*", (route) => route.abort());
     await page.reload();
-    await call("signOut");
+    await call("forget");
     await page.unrouteAll();
     await page.reload();
     await say(visitor, "The third person");
     assert.deepEqual(await bubbles(visitor), ["The third person"]);
+  });
+
+  it("signOut() spares an open anonymous chat, and forgets an ended one", async () => {
+    const firm = await company(account);
+    const { page, call, visitor } = await shopPage(await firm.chat());
+    await press(page, LAUNCHER);
+    await say(visitor, "My diagnosis");
+    await call("signOut");
+    await until(() => page.evaluate(() => !document.cookie.includes("centralita_forget")));
+    await page.reload();
+    await see(visitor, "My diagnosis");
+    await press(visitor, "End chat");
+    await button(visitor, "Forget chat").waitFor();
+    await reloading(page, () => call("signOut"));
+    await say(visitor, "The second person");
+    assert.deepEqual(await bubbles(visitor), ["The second person"]);
   });
 
   it("the editor gets the focus also after a slow start, and the visitor can forget an ended chat", async () => {

@@ -1,9 +1,9 @@
 // Forgetting a chat, so that the next person at this browser cannot read it.
 
 import { h } from "../lib/dom.js";
-import { post, sleep } from "../lib/net.js";
+import { Problem, post, sleep } from "../lib/net.js";
 import { inTab } from "../lib/storage.js";
-import { base, text } from "./host.js";
+import { base, host, tellHost, text } from "./host.js";
 import { session } from "./session.js";
 import { forgetVisitor, visitor } from "./visitor.js";
 
@@ -33,6 +33,16 @@ export async function forget() {
   dropUnsent(session.handle);
   await Promise.race([endAnonymousChat().catch(() => {}), sleep(END_MS)]);
   location.reload();
+}
+
+/** The site's `signOut()` spares an open chat: sites may call it on every page of an anonymous visitor. */
+export async function forgetIfEnded() {
+  host.forget = "";
+  const chat = await post(`${base}/session`, { visitor }).catch(Problem.of);
+  // The site keeps its order for the next attempt.
+  if (chat instanceof Problem && chat.passing) return;
+  if (chat.has_thread && !chat.is_open) await forget();
+  else tellHost({ type: "kept" });
 }
 
 /** The visitor's button, and the question that it opens. */

@@ -5,7 +5,7 @@ import { inTab } from "../lib/storage.js";
 import { fill, texts } from "../lib/text.js";
 import { checkOption, checkOptions } from "./options.js";
 
-/** @typedef {{options: Json, identity: string, visitor: string, saved?: string, page: string, data: Json, open: boolean, forget?: boolean, takesFocus?: boolean}} Host */
+/** @typedef {{options: Json, identity: string, visitor: string, saved?: string, page: string, data: Json, open: boolean, forget?: "" | "ended" | "any", takesFocus?: boolean}} Host */
 
 const VALUE_MAX = 2000;
 const FIELDS_MAX = 32;

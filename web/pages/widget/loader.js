@@ -4,7 +4,7 @@
   /** A site that removes the chat again and again has its way. */
   const RETURNS_MAX = 100;
   const FORGET_S = 90 * 86_400;
-  const CALLS = ["open", "close", "identify", "signOut", "setData", "hideButton", "showButton"];
+  const CALLS = ["open", "close", "identify", "signOut", "forget", "setData", "hideButton", "showButton"];
 
   /** @param {string} message */
   const warn = (message) => console.warn(`Centralita: ${message}`);
@@ -88,7 +88,7 @@
     identity: String(identity ?? ""),
     data: objectOf("data-data", data),
     open: Boolean(remember("open")),
-    forget: false,
+    forget: "",
   };
   const side = chosen("position", ["right", "left"]);
   const neighbours = Object.values(all).filter((other) => other.side === side).length;
@@ -159,7 +159,7 @@
   function tell(more) {
     if (!ready) return;
     const page = location.origin + location.pathname;
-    const forget = state.forget || Boolean(cookie("centralita_forget"));
+    const forget = state.forget || cookie("centralita_forget");
     const stored = { visitor: cookie("centralita"), saved: remember("saved") };
     frame.contentWindow?.postMessage({ ...state, ...stored, page, forget, ...more }, origin);
   }
@@ -176,13 +176,24 @@
     tell({ takesFocus });
   }
 
+  /** The cookie stays until the frame has obeyed: the site may leave this page first. @param {"ended" | "any"} chats */
+  function orderToForget(chats) {
+    const forget = cookie("centralita_forget") === "any" ? "any" : chats;
+    cookie("centralita_forget", forget, FORGET_S);
+    change({ identity: "", forget });
+  }
+
+  function dropOrder() {
+    state.forget = "";
+    cookie("centralita_forget", "");
+  }
+
   /** An empty secret means that the frame has forgotten its chat. @param {string} secret @param {number} seconds */
   function keepVisitor(secret, seconds) {
     const former = cookie("centralita");
     const now = cookie("centralita", secret, seconds);
     if (!secret) {
-      state.forget = false;
-      cookie("centralita_forget", "");
+      dropOrder();
       remember("saved", "");
     } else if (now !== former) {
       tell();
@@ -199,6 +210,8 @@
       show(false);
     } else if (message.type === "visitor") {
       keepVisitor(message.visitor, message.seconds);
+    } else if (message.type === "kept") {
+      if (state.forget !== "any") dropOrder();
     } else if (message.type === "forgotten") {
       if (cookie("centralita") === message.visitor) cookie("centralita", "");
     } else if (message.type === "save") {
@@ -278,11 +291,8 @@
     },
     close: () => show(false, false),
     identify: (/** @type {unknown} */ token) => change({ identity: String(token ?? "") }),
-    signOut() {
-      // The cookie stays until the frame has forgotten: the site may leave this page first.
-      cookie("centralita_forget", "1", FORGET_S);
-      change({ identity: "", forget: true });
-    },
+    signOut: () => orderToForget("ended"),
+    forget: () => orderToForget("any"),
     setData: (/** @type {unknown} */ value) => change({ data: objectOf("the value of setData()", value) }),
     hideButton: () => setButton(false),
     showButton: () => setButton(true),

@@ -7,7 +7,7 @@ import { coalesce, connect, Problem } from "../lib/net.js";
 import { outbox } from "../lib/outbox.js";
 import { inTab } from "../lib/storage.js";
 import { Thread } from "../lib/thread.js";
-import { dropUnsent, forget, forgetControls, isForgetting } from "./forget.js";
+import { dropUnsent, forget, forgetControls, forgetIfEnded, isForgetting } from "./forget.js";
 import { base, context, hasLoader, host, tellHost, text } from "./host.js";
 import { showButton } from "./look.js";
 import { questionnaire } from "./questions.js";
@@ -150,13 +150,14 @@ function begin() {
 }
 
 host.onchange = () => {
-  if (host.forget || isForgetting) return forget();
+  if (host.forget === "any" || isForgetting) return forget();
   if (isOutdated()) return location.reload();
   if (host.identity !== state.identity) {
     state.identity = host.identity;
     if (box.element.hidden || !host.identity) return location.reload();
     renew().catch(() => location.reload());
   }
+  if (host.forget) forgetIfEnded();
   if (host.open) rememberVisitor();
   awaitsFocus = host.open && Boolean(awaitsFocus || host.takesFocus);
   if (awaitsFocus && !box.element.hidden) {
@@ -188,5 +189,6 @@ document.body.append(
   h("main", {}, forgetting.question, thread.element, status, box.element),
 );
 showButton(0);
-if (host.forget) forget();
-else renew().then(begin, fail);
+if (host.forget === "any") await forget();
+else if (host.forget) await forgetIfEnded();
+if (!isForgetting) renew().then(begin, fail);

@@ -52,11 +52,13 @@ pub(super) async fn issue(store: &Store, entrance: &Entrance, input: &Input) -> 
         }
     }
     ticket.check(entrance)?;
+    let thread = threads::find(store, &ticket.handle).await?;
     Ok(json!({
         "ticket": BASE64_URL_SAFE_NO_PAD.encode(key(store, entrance)?.seal_json("ticket", &ticket)),
         "handle": ticket.handle,
         "anonymous": anonymous,
-        "has_thread": threads::find(store, &ticket.handle).await?.is_some(),
+        "has_thread": thread.is_some(),
+        "is_open": thread.is_some_and(|thread| thread.open),
     }))
 }
 
