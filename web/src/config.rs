@@ -4,7 +4,6 @@ use crate::{Limits, Oidc, Problem, Result};
 use access::tls::{Identity, Trust};
 use access::token::Signer;
 use access::{Mode, Network};
-use axum::http::Uri;
 use std::net::SocketAddr;
 use std::str::FromStr;
 
@@ -97,7 +96,7 @@ impl FromStr for Origin {
     type Err = String;
 
     fn from_str(text: &str) -> std::result::Result<Self, String> {
-        let uri: Uri = text.trim().to_ascii_lowercase().parse().unwrap_or_default();
+        let uri = access::http::target(&text.trim().to_ascii_lowercase()).unwrap_or_default();
         match (uri.scheme_str(), uri.host(), uri.port_u16(), uri.path()) {
             (Some("https"), Some(host), None | Some(443), "/") => Ok(Self(format!("https://{host}"))),
             (Some("http"), Some(host), None | Some(80), "/") => Ok(Self(format!("http://{host}"))),

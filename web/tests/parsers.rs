@@ -219,6 +219,15 @@ proptest! {
     }
 
     #[test]
+    fn an_origin_can_be_read_again_and_has_a_real_port(rest in address_like(), port in 65_536_u32..) {
+        if let Ok(origin) = format!("https://{rest}").parse::<Origin>() {
+            prop_assert_eq!(origin.to_string().parse(), Ok(origin));
+        }
+        let beyond = format!("https://a.example:{port}");
+        prop_assert!(beyond.parse::<Origin>().is_err());
+    }
+
+    #[test]
     fn a_webhook_has_a_host_and_can_be_read_again(typed in address_like().prop_map(|rest| format!("https://{rest}"))) {
         if let Ok(target) = access::http::target(&typed) {
             let authority = target.authority().unwrap();
