@@ -51,7 +51,8 @@ def _python_lints(name: str, folder: str, *outside: str) -> Phase:
     return Phase(name, commands, Lane.LINTS, [PYTHON_TOOLS])
 
 
-K8S_LINTS = _python_lints("Kubernetes: lints and types", "k8s", "../benches/security.py")
+BENCHMARKS = ("../benches/security.py", "../benches/bodies.py")
+K8S_LINTS = _python_lints("Kubernetes: lints and types", "k8s", *BENCHMARKS)
 K8S_TESTS = pytest("Kubernetes: tests", "k8s/tests", after=[BUILD], uses=[tools.HELM, tools.BUBBLEWRAP, tools.BUSYBOX])
 
 DRIVER_LINTS = _python_lints("driver: lints and types", "tests")
