@@ -12,12 +12,11 @@ pub const FIRST: u32 = 1;
 /// The level of release 2d9a98c. Levels between [`FIRST`] and this one were never released, and are refused.
 pub const RELEASED: u32 = 17;
 
-/// The highest level of this build.
+/// The highest level of this build, and that of release 126654f: the next change of state or decisions raises it.
 pub const LATEST: u32 = 18;
 
-/// The level that a change joins until the next release, which gives it a lasting name. The constants below name parts of it.
-pub const UNRELEASED: u32 = LATEST;
-
+/// Tokens are revoked, and administrative acts are recorded.
+pub const ACCESS: u32 = 18;
 /// The former owner of a conversation that is transferred to a queue is excluded from it for a time.
 pub const HANDED_ON: u32 = 18;
 /// A reference clock is set back when leaders and clients agree that it is ahead.

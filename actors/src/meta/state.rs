@@ -140,7 +140,7 @@ impl MetaCommand {
             | MetaCommand::PlaceMoved { .. }
             | MetaCommand::CancelMove { .. }
             | MetaCommand::EndMove { .. } | MetaCommand::Drain { .. } => level::RELEASED,
-            MetaCommand::Revoke { .. } | MetaCommand::Record { .. } => level::UNRELEASED,
+            MetaCommand::Revoke { .. } | MetaCommand::Record { .. } => level::ACCESS,
         }
     }
 }
