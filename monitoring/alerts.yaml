@@ -157,6 +157,14 @@ groups:
         annotations:
           summary: "The tier's requests fail for its store or the cluster"
           runbook: docs/operate/alerts/CentralitaTierUnavailable.md
+      - alert: CentralitaStoreNotWritable
+        expr: centralita_store_writable == 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} cannot write to its store"
+          runbook: docs/operate/alerts/CentralitaStoreNotWritable.md
       - alert: CentralitaFollowerLag
         expr: max by (namespace, job) (centralita_follower_lag_seconds) > 30
         for: 2m

@@ -159,3 +159,15 @@ tests:
       - expr: count by (alertname, namespace, job, queue) (ALERTS{alertstate="firing"})
         eval_time: 25m
         exp_samples: [{ labels: '{alertname="CentralitaLongMessageWait", queue="apps"}', value: 1 }]
+  - name: a failover passes, then the store of a quiet tier stays shut
+    interval: 1m
+    input_series:
+      - *scraped
+      - series: centralita_store_writable
+        values: 1x5 0 1x13 0x30
+    promql_expr_test:
+      - { expr: 'ALERTS{alertstate="firing"}', eval_time: 6m, exp_samples: [] }
+      - { expr: 'ALERTS{alertstate="firing"}', eval_time: 20m, exp_samples: [] }
+      - expr: count(ALERTS{alertname="CentralitaStoreNotWritable", alertstate="firing"})
+        eval_time: 23m
+        exp_samples: [{ labels: "{}", value: 1 }]
