@@ -26,7 +26,7 @@ use cluster::Cluster;
 use futures::future::BoxFuture;
 use messages::{Store, domains, sessions};
 use std::sync::Arc;
-use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::atomic::AtomicBool;
 use std::time::Duration;
 use tokio::net::TcpListener;
 use tokio_util::sync::CancellationToken;
@@ -119,12 +119,6 @@ impl Web {
     #[must_use]
     pub fn url(&self) -> &str {
         &self.url
-    }
-
-    /// Whether the store answers. The cluster is left out: customers can write while it is away.
-    #[must_use]
-    pub fn is_ready(&self) -> bool {
-        self.tier.store_answers.load(Ordering::Relaxed)
     }
 
     /// The link that makes the first administrator, while there is none.
