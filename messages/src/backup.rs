@@ -11,6 +11,10 @@ use std::path::Path;
 const ROWS_PER_PAGE: usize = 500;
 const FILES_PER_PAGE: usize = 4;
 
+record! {
+    pub struct SealedContact { id: String, wrapped_key: Vec<u8>, properties: Vec<u8> }
+}
+
 /// The contents of a sound backup.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Contents {
@@ -74,12 +78,12 @@ async fn open_seals(db: &Db, backup: &Location) -> Result {
     );
     let mut after = String::new();
     loop {
-        let contacts: Vec<(String, (Vec<u8>, Vec<u8>))> = db.all(&sql, args![after]).await?;
+        let contacts: Vec<SealedContact> = db.all(&sql, args![after]).await?;
         if contacts.is_empty() {
             return Ok(());
         }
-        for (contact, (wrapped, properties)) in contacts {
-            let key = db.keys.unwrap_key(&contact, &wrapped).map_err(|_| broken(&contact))?;
+        for SealedContact { id: contact, wrapped_key, properties } in contacts {
+            let key = db.keys.unwrap_key(&contact, &wrapped_key).map_err(|_| broken(&contact))?;
             key.open("properties", properties).map_err(|_| broken(&contact))?;
             open_threads(db, &contact, &key).await?;
             after = contact;

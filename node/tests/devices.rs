@@ -83,3 +83,25 @@ async fn a_call_rings_on_both_devices() {
     assert_eq!(told, wanted);
     node.assert_no_errors();
 }
+
+#[tokio::test]
+async fn a_resume_that_yields_spares_a_newer_session() {
+    let folder = TempDir::new().expect("a folder");
+    let node = Start::new(&folder.path().join("data")).serve();
+    let client = Client::of(&node);
+    let tenant = Tenant::make(&client, 1).await;
+    let mut yields = tonic::metadata::MetadataMap::new();
+    yields.insert("centralita-yield", "true".parse().expect("a header"));
+    let resume = async |desk: &Desk| Desk::try_open_with(&client, desk.resume(), yields.clone()).await;
+
+    let old = Desk::open(&client, &tenant.agents[0]).await;
+    let new = Desk::open(&client, &tenant.agents[0]).await;
+    let refused = resume(&old).await.err().expect("a refusal");
+    assert_eq!(refused.code(), tonic::Code::Aborted, "{refused}");
+    let mut new = resume(&new).await.expect("its own session");
+    assert_eq!(new.welcome.epoch, 2);
+
+    new.send(0, Message::Bye(v1::Bye {})).await;
+    assert_eq!(ended(&mut new).await, "closed");
+    assert!(resume(&old).await.expect("no session is in its way").welcome.epoch > 2);
+}

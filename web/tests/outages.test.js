@@ -37,12 +37,17 @@ describe("outages", () => {
 
   it("an instance that wakes from a freeze leaves the desks where they have moved", needsPostgres, async () => {
     const node = await start(["serve", "--data", folder(), "--shards", "1", "--listen", await freeAddress()]);
-    const line = await relay(`http://${node.address}`);
-    const shared = ["--store", (await postgres()).url, "--data", folder()];
-    const instance = async (cluster) => start(["web", "--cluster", cluster, "--web", await freeAddress(), ...shared]);
-    const healthy = await instance(node.address);
+    const [database, data] = [await postgres(), folder()];
+    const toCluster = await relay(`http://${node.address}`);
+    const toStore = await relay(database.url);
+    const instance = async (cluster, store) =>
+      start(["web", "--cluster", cluster, "--store", store, "--data", data, "--web", await freeAddress()]);
+    const healthy = await instance(node.address, database.url);
     const firm = await open(healthy);
-    const frozen = await instance(line.url.replace("http://", ""));
+    const frozen = await instance(
+      new URL(toCluster.url).host,
+      database.url.replace(/127[\d.:]+/, new URL(toStore.url).host),
+    );
     const agents = await Promise.all([1, 2, 3, 4, 5, 6].map((number) => firm.agent(`Agent ${number}`)));
     const connect = ({ web }, { cookie }) => {
       const window = { statuses: new Set(), claims: [{ type: "desk", window: "one" }] };
@@ -60,17 +65,16 @@ describe("outages", () => {
     };
     await Promise.all(agents.map((agent) => connect(frozen, agent)));
 
-    // The cluster's word that the sessions were replaced does not get through, as when its streams have timed out.
-    line.drops = (direction) => direction === "down";
-    await sleep(3500);
+    // The news that the desks have moved is late from both sides, so the broken streams are noticed first.
     frozen.child.kill("SIGSTOP");
+    toCluster.drops = toStore.drops = (direction) => direction === "down";
     const windows = await Promise.all(agents.map((agent) => connect(healthy, agent)));
     const epochs = async () => (await firm.admin.call("Admin/ListAgents")).agents.map(({ epoch }) => epoch);
     const before = await epochs();
-    await line.loseAnswers(1);
+    await toCluster.loseAnswers(1);
+    toStore.drops = () => false;
     frozen.child.kill("SIGCONT");
-    await until(async () => (await fetch(`${frozen.web}/health`)).ok);
-    await sleep(4000);
+    await sleep(8000);
     assert.deepEqual(await epochs(), before);
     assert.deepEqual(
       windows.filter(({ statuses }) => statuses.has("replaced")),

@@ -10,6 +10,7 @@ use std::collections::{BTreeSet, VecDeque};
 use std::time::Duration;
 use tokio::sync::mpsc;
 use tokio_stream::wrappers::ReceiverStream;
+use tonic::metadata::MetadataMap;
 use tonic::{Status, Streaming};
 
 /// Well within any lease that is not set for a test.
@@ -53,11 +54,24 @@ impl Desk {
     /// # Errors
     /// The status of the stream.
     pub async fn try_open(client: &Client, hello: v1::Hello) -> Result<Self, Status> {
+        Self::try_open_with(client, hello, MetadataMap::new()).await
+    }
+
+    /// The same with headers.
+    ///
+    /// # Errors
+    /// The status of the stream.
+    pub async fn try_open_with(
+        client: &Client,
+        hello: v1::Hello,
+        headers: MetadataMap,
+    ) -> Result<Self, Status> {
         let agent = hello.agent.clone();
         let (to, requests) = mpsc::channel(64);
         let first = v1::DeskRequest { tag: 1, message: Some(Ask::Hello(hello)) };
         to.send(first).await.expect("room");
-        let mut from = client.desk().session(ReceiverStream::new(requests)).await?.into_inner();
+        let request = tonic::Request::from_parts(headers, Default::default(), ReceiverStream::new(requests));
+        let mut from = client.desk().session(request).await?.into_inner();
         let told = from.message().await?.ok_or_else(|| Status::unavailable("the stream ended"))?;
         let Some(Told::Welcome(welcome)) = told.message else { panic!("no welcome but {told:?}") };
         let cursor = welcome.cursor;
