@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 import { describe, it } from "node:test";
-import { assertAccessible, button, needsBrowser, press, see, submit } from "./harness/browser.js";
+import { assertAccessible, needsBrowser, press, see, submit } from "./harness/browser.js";
 import { company, socket } from "./harness/company.js";
 import { identityToken } from "./harness/identity.js";
 import { until } from "./harness/processes.js";
@@ -185,11 +185,11 @@ describe("contacts", () => {
     );
     const page = await firm.admin.page(`/contacts/${one.root}`);
     await see(page, "Inés Vidal has this address");
-    await see(page, "Not a valid address");
+    await see(page, "Not a valid phone number");
     await assertAccessible(page);
     await press(page, "Remove n/a");
     await submit(page, {}, "Remove");
-    await button(page, "Merge").first().click();
+    await press(page, "Merge the two");
     await submit(page, {}, "Merge");
     const merged = await card(firm.admin, one);
     assert.deepEqual([merged.contact.id, merged.unattached], [byHand, []]);

@@ -3,7 +3,8 @@ import { randomUUID } from "node:crypto";
 import { join } from "node:path";
 import { afterEach, describe, it } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
-import { company, persist, relay, setUp, socket } from "./harness/company.js";
+import { closePages, needsBrowser, see, write } from "./harness/browser.js";
+import { company, meet, persist, relay, setUp, socket } from "./harness/company.js";
 import {
   cleanUp,
   folder,
@@ -134,6 +135,23 @@ describe("outages", () => {
       answers,
     );
     assert.match(await transcript(firm, kept), /Before the backup.* restored.*New 1/s);
+  });
+
+  it("both sides of a chat that a restore has lost are told", needsBrowser, async () => {
+    const { tier, data, args, firm } = await apart();
+    const [ana, chat, backup] = [await firm.agent("Ana"), await firm.chat(), join(folder(), "store")];
+    await succeed("store", "backup", "--data", data, backup);
+    const [desk, visitor] = [await ana.page(), await chat.visit()];
+    await meet(visitor, desk);
+    await tier.stop();
+    const restored = folder();
+    await succeed("store", "restore", "--data", restored, backup);
+    await start([...args, "--data", restored, "--store-key-file", join(data, "messages.key")]);
+    await see(visitor, "This chat was interrupted");
+    await see(desk, "This conversation is no longer stored");
+    await write(visitor, "Again");
+    await see(desk.getByRole("region", { name: "Offers" }), "Again");
+    await closePages();
   });
 
   it("a touchpoint in use is not deleted by the pages, and ends its conversations if the cluster deletes it", async () => {

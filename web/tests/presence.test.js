@@ -124,5 +124,7 @@ describe("an agent's presence at its desk", () => {
     await page.evaluate(() => void import("/assets/0123456789/screens/live.js"));
     await reloaded;
     await see(page, "New contact");
+    await page.evaluate(() => void import("/assets/0123456789/shell/account.js"));
+    await see(page.getByRole("dialog"), "Sign out");
   });
 });

@@ -81,10 +81,10 @@ export function contactCard(read) {
   /** An address that the company gave, and that is unreadable or another contact's. @param {Card} card @param {Unattached} address */
   function unattached({ contact, held }, address) {
     const { kind, typed, normal, holder } = address;
-    const cause = holder ? t("address_clash", { name: nameOf(holder) }) : !normal && t("address_unreadable");
+    const cause = holder ? t("address_clash", { name: nameOf(holder) }) : !normal && word("unreadable", kind);
     const remedy = holder
       ? button(
-          t("merge"),
+          t("merge_the_two"),
           changing(() => merge(contact, holder)),
         )
       : normal &&
@@ -97,11 +97,11 @@ export function contactCard(read) {
       `${t("remove")} ${typed}`,
       changing(() => detach(contact, address)),
     );
-    return entry(
-      word("address", kind),
-      [typed, cause && h("div", {}, h("small", "bad", cause))],
-      held?.may_change && [remedy, remove],
-    );
+    return [
+      entry(word("address", kind), typed, held?.may_change && remove),
+      cause && h("small", "bad", cause),
+      held?.may_change && remedy && h("div", "tags", remedy),
+    ];
   }
 
   function render() {
@@ -142,6 +142,7 @@ export function contactCard(read) {
         ),
         known.unattached?.map((address) => unattached(known, address)),
         Object.entries(held?.properties ?? {}).map(([name, value]) => entry(name, value)),
+        mayChange === false && h("small", {}, t("contact_withheld")),
         mayChange && [
           h(
             "div",

@@ -11,8 +11,8 @@ import {
   avatar,
   CHANNELS,
   channel,
+  clippedName,
   named,
-  nameOf,
   period,
   priority,
   queueTags,
@@ -32,7 +32,7 @@ function describe(one) {
     h(
       "span",
       "about",
-      h("span", "bar", h("strong", "clip grow", nameOf(one)), h("small", {}, span(now() - one.started_at))),
+      h("span", "bar", h("strong", "clip grow", clippedName(one)), h("small", {}, span(now() - one.started_at))),
       h(
         "span",
         "bar",

@@ -1,13 +1,14 @@
 import { ask } from "../lib/dialog.js";
 import { field } from "../lib/form.js";
 import { t } from "../lib/text.js";
-import { named } from "../shell/labels.js";
+import { named, nameOf } from "../shell/labels.js";
 import { call, desk, directory, navigate, url } from "../shell/session.js";
 import { pickContact } from "./contact-changes.js";
 
 /** Begins a conversation in the company's app. @param {string} [known] a contact's id */
 export async function reachOut(known) {
-  const contact = known ?? (await pickContact(t("new_conversation")))?.id;
+  const picked = known ? undefined : await pickContact(t("new_conversation"));
+  const contact = known ?? picked?.id;
   if (!contact) return;
   /** @type {{queues: string[]}} */
   const { queues } = await call("conversations/inbox");
@@ -17,6 +18,7 @@ export async function reachOut(known) {
   if (!apps.length) throw new Error(t("no_own_app"));
   let id = "";
   await ask(t("new_conversation"), {
+    text: picked && t("conversation_with", { name: nameOf(picked) }),
     fields: [
       field("subject"),
       field("touchpoint", {

@@ -6,7 +6,7 @@ import { Problem } from "../lib/net.js";
 import { fill, t, word } from "../lib/text.js";
 import { Thread } from "../lib/thread.js";
 import { button, explain } from "../lib/ui.js";
-import { avatar, channel, nameOf, priority, queueTags } from "../shell/labels.js";
+import { avatar, channel, clippedName, priority, queueTags } from "../shell/labels.js";
 import { url, watch } from "../shell/session.js";
 import { contactCard } from "./contact.js";
 
@@ -77,7 +77,7 @@ export class Reader {
       h(
         "div",
         "about",
-        h("h2", "clip", nameOf(one)),
+        h("h2", "clip", clippedName(one)),
         h("div", "tags", channel(one.channel), queueTags(one.queues), priority(one.priority), subject),
       ),
     );

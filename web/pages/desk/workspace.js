@@ -63,7 +63,8 @@ export function workspace(id, go, signal) {
     const problem =
       reader.problem ??
       new Problem({ reason: one?.stage === "ended" ? "ENDED" : "NOT_OWNER", about: one?.owner && one.agent_name });
-    return h("p", "notice", explain(problem), writing.isUnsent() && ` ${t("draft_kept")}`, button(t("next"), go.next));
+    const cause = problem.reason === "UNKNOWN" ? t("conversation_gone") : explain(problem);
+    return h("p", "notice", cause, writing.isUnsent() && ` ${t("draft_kept")}`, button(t("next"), go.next));
   }
 
   function show() {

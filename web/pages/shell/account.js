@@ -27,9 +27,10 @@ const SHORTCUTS = [
 async function signOut() {
   const count = directory.agent ? await countWork() : 0;
   if (!count) return endSession(false);
+  document.querySelector("dialog")?.close();
   await ask(t("sign_out"), {
     text: t("sign_out_text", { count }),
-    fields: [field("hand_back", { type: "checkbox" })],
+    fields: [field("hand_back", { type: "checkbox", hint: t("hand_back_hint") })],
     values: { hand_back: true },
     verb: t("sign_out"),
     action: (values) => endSession(values.hand_back),

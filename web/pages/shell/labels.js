@@ -16,16 +16,18 @@ const PRESENCES = [
   "unavailable:away",
 ];
 
-/** A longer name could push its mark out of sight. */
-const UNVERIFIED_CHARS_MAX = 24;
+/** @typedef {{name: string, unverified_name?: string, visitor: number}} Named */
 
-/** @param {{name: string, unverified_name?: string, visitor: number}} contact */
+/** @param {Named} contact */
 export function nameOf({ name, unverified_name, visitor }) {
   if (name) return name;
-  if (!unverified_name) return t("visitor", { number: visitor });
-  const letters = [...unverified_name];
-  const cut = letters.length > UNVERIFIED_CHARS_MAX ? "…" : "";
-  return t("unverified_name", { name: letters.slice(0, UNVERIFIED_CHARS_MAX).join("") + cut });
+  return unverified_name ? `${unverified_name} ${t("unverified")}` : t("visitor", { number: visitor });
+}
+
+/** The same for one line: a long name is cut, and its mark is not. @param {Named} contact */
+export function clippedName(contact) {
+  if (contact.name || !contact.unverified_name) return nameOf(contact);
+  return h("span", "marked", h("span", "clip", contact.unverified_name), " ", h("small", {}, t("unverified")));
 }
 
 /** @param {{name: string}} person */

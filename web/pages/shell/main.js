@@ -5,7 +5,7 @@ import { h, patch } from "../lib/dom.js";
 import { icon } from "../lib/icons.js";
 import { inBrowser } from "../lib/storage.js";
 import { t, word } from "../lib/text.js";
-import { button, empty, explain, iconButton, once } from "../lib/ui.js";
+import { attempt, button, empty, explain, iconButton, once } from "../lib/ui.js";
 import { avatar, presenceSelect } from "./labels.js";
 import { offers } from "./offers.js";
 import { claimDesk, command, desk, directory, line, navigate, on, QUIET, url } from "./session.js";
@@ -32,6 +32,8 @@ let leaving = new AbortController();
 /** @type {Map<string, number>} */
 let unread = new Map();
 
+const openAccount = async () => (await import("./account.js")).openAccount();
+
 function showFrame() {
   const count = desk.work.filter((one) => one.unread).length + desk.offers.length;
   document.title = `${count ? `(${count}) ` : ""}${t(current.name)} · Centralita`;
@@ -43,7 +45,6 @@ function showFrame() {
       h("span", "name", t(name)),
       name === "desk" && count > 0 && h("b", "count", count),
     );
-  const openAccount = async () => (await import("./account.js")).openAccount();
   patch(
     top,
     h("div", "brand", h("span", "clip", directory.domain.name)),
@@ -127,4 +128,9 @@ addEventListener("keydown", (event) => {
 document.documentElement.style.colorScheme = inBrowser.get("theme") ?? "";
 document.body.prepend(top, notice, offers, main);
 reloadWhenOutdated();
+// An outdated page was reloaded on its way to this dialog.
+if (location.hash === "#account") {
+  history.replaceState(null, "", location.pathname + location.search);
+  attempt(openAccount);
+}
 route();

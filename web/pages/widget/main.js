@@ -14,7 +14,7 @@ import { questionnaire } from "./questions.js";
 import { call, renew, session } from "./session.js";
 import { isOutdated, onForgotten, rememberVisitor } from "./visitor.js";
 
-const state = { thread: "", open: false, read: 0, delivered: 0, identity: host.identity, context: "" };
+const state = { thread: "", open: false, isLost: false, read: 0, delivered: 0, identity: host.identity, context: "" };
 /** The numbers of the agents' messages. @type {number[]} */
 let answers = [];
 /** @type {ReturnType<typeof connect> | undefined} */
@@ -93,6 +93,8 @@ const report = coalesce(async () => {
 
 /** @param {{thread: string, anew: boolean, messages: Message[], open: boolean, read: number}} news */
 function show({ anew, messages, ...rest }) {
+  // The store was restored to a time before this chat.
+  state.isLost = !rest.thread && (state.isLost || state.open);
   if (anew) {
     thread.clear();
     answers = [];
@@ -101,7 +103,7 @@ function show({ anew, messages, ...rest }) {
   Object.assign(state, rest);
   thread.add(messages);
   answers.push(...messages.filter(({ author }) => author === "agent").map(({ number }) => number));
-  status.textContent = "";
+  status.textContent = state.isLost ? text("interrupted") : "";
   end.hidden = !state.open;
   forgetting.show(Boolean(state.thread) && !state.open && !host.identity);
   questions.show(!state.open && !thread.tail.firstChild, Boolean(state.thread));

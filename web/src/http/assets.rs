@@ -12,8 +12,12 @@ use std::sync::LazyLock;
 
 const FILES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/pages.rs"));
 
-/// In place of a module that would not fit the page of another version. The page's address already names the screen.
-const RELOAD: &str = "location.reload(); await new Promise(() => {});";
+/// In place of a module that would not fit the page of another version. The page's address already names a screen.
+const RELOAD: &str = r##"
+if (import.meta.url.endsWith("/account.js")) history.replaceState(null, "", "#account");
+location.reload();
+await new Promise(() => {});
+"##;
 
 /// In every address, so that browsers may keep the files for ever.
 static VERSION: LazyLock<String> = LazyLock::new(|| {
