@@ -84,6 +84,9 @@ pub trait World {
     fn mend(&mut self, from: Place, to: Place);
     /// What passes between two places takes this much longer than usual; zero undoes it.
     fn delay(&mut self, a: Place, b: Place, extra: Duration);
+    /// Messages that one place sends to the other from now on arrive this much later, each of them; zero undoes it. One
+    /// direction of a pair at a time.
+    fn lag(&mut self, from: Place, to: Place, lag: Duration);
     /// Connections between two places break now; new ones are possible.
     fn drop_connections(&mut self, a: Place, b: Place);
     /// The cluster as a running node sees it; `None` while it starts or is down.

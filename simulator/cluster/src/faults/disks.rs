@@ -42,6 +42,13 @@ impl Disks {
         self.show(world, node);
     }
 
+    /// Whether no disk is full, slow, or about to stand still.
+    pub(super) fn are_sound(&self) -> bool {
+        self.full.values().all(|wanted| *wanted == 0)
+            && self.delays.values().all(Vec::is_empty)
+            && self.armed.is_empty()
+    }
+
     /// Makes a node's disk what is wanted of it.
     pub(super) fn show(&self, world: &dyn World, node: NodeId) {
         let disk = world.disk(node);

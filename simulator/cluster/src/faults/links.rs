@@ -1,7 +1,7 @@
-//! Cuts and delays between places, which several faults may want at once.
+//! Cuts, delays and lags between places, which several faults may want at once.
 
 use crate::world::{Place, World};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 /// A direction is mended when the last fault that cut it is over; of several delays the longest
@@ -10,6 +10,8 @@ use std::time::Duration;
 pub(super) struct Links {
     cuts: BTreeMap<(Place, Place), u32>,
     delays: BTreeMap<(Place, Place), Vec<Duration>>,
+    /// Directions that lag, all by one fault.
+    lagging: BTreeSet<(Place, Place)>,
 }
 
 impl Links {
@@ -52,6 +54,27 @@ impl Links {
         }
     }
 
+    /// Zero undoes it.
+    pub(super) fn lag(&mut self, world: &mut dyn World, from: Place, to: Place, lag: Duration) {
+        if lag.is_zero() {
+            self.lagging.remove(&(from, to));
+        } else {
+            self.lagging.insert((from, to));
+        }
+        world.lag(from, to, lag);
+    }
+
+    /// Whether any direction lags.
+    pub(super) fn lags(&self) -> bool {
+        !self.lagging.is_empty()
+    }
+
+    /// Whether all messages between nodes pass in the usual time.
+    pub(super) fn are_sound_between_nodes(&self) -> bool {
+        let mut faulty = self.cuts.keys().chain(self.delays.keys()).chain(&self.lagging);
+        !faulty.any(|ends| matches!(ends, (Place::Node(_), Place::Node(_))))
+    }
+
     /// Mends everything.
     pub(super) fn heal(&mut self, world: &mut dyn World) {
         for (from, to) in std::mem::take(&mut self.cuts).into_keys() {
@@ -59,6 +82,9 @@ impl Links {
         }
         for (a, b) in std::mem::take(&mut self.delays).into_keys() {
             world.delay(a, b, Duration::ZERO);
+        }
+        for (from, to) in std::mem::take(&mut self.lagging) {
+            world.lag(from, to, Duration::ZERO);
         }
     }
 }

@@ -28,6 +28,7 @@ mod fault;
 mod front_cut;
 mod heal;
 mod join;
+mod late_answers;
 mod leader_ahead;
 mod lease_restart;
 mod leave;
@@ -45,6 +46,7 @@ mod partition_one;
 mod partition_one_way;
 mod replicas;
 mod restart;
+mod running_copy;
 mod site_cut;
 mod stage;
 mod upgrade;
@@ -93,6 +95,8 @@ fn begin_of(kind: FaultKind) -> Begin {
         FaultKind::Drain => drain::begin,
         FaultKind::OldCopy => old_copy::begin,
         FaultKind::LeaseRestart => lease_restart::begin,
+        FaultKind::RunningCopy => running_copy::begin,
+        FaultKind::LateAnswers => late_answers::begin,
     }
 }
 

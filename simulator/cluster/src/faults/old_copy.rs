@@ -5,7 +5,8 @@
 //! come and go it could be the only replica of a shard, so there it does not happen.
 
 use super::cuts::list;
-use super::{Begun, Fault, Stage};
+use super::{Begun, Fault, Shared, Stage};
+use crate::plan::COUNT_START;
 use crate::world::Place;
 use consensus::NodeId;
 use consensus::disk::MemDisk;
@@ -17,7 +18,10 @@ const EMPTIED: f64 = 0.25;
 const TEMPTED: f64 = 0.6;
 /// All nodes see each other for so long before the copy is put back, and after it until the fault is over.
 const SETTLED: Duration = Duration::from_secs(2);
-/// If they do not by then, no copy is put back.
+/// A running node has counted a start after so long without a fault, and all know it: the count under way at the copy,
+/// the next one, and their writes.
+const COUNTED: Duration = COUNT_START.saturating_mul(3);
+/// No copy is put back if the others do not know of a later start by then.
 const PATIENCE: Duration = Duration::from_secs(20);
 /// What nodes say of one that has less than it had confirmed.
 const REDUCED: &str = "votes for nobody";
@@ -40,6 +44,8 @@ enum Phase {
     Restarting(Duration),
     /// All are to hear of that start, up to this moment.
     Known(Duration),
+    /// The node runs on, and all are to hear of a start that it counts, up to this moment.
+    Counting(Duration),
     /// The node and just so many others that they are a majority work alone, until this moment.
     Alone(Duration),
     /// The node is back with the copy, and those who worked with it are down, until this moment.
@@ -49,6 +55,16 @@ enum Phase {
 }
 
 pub(super) fn begin(stage: &mut Stage<'_>, lasts: Duration) -> Begun {
+    let node = choose(stage)?;
+    let copy = if stage.draw.chance(EMPTIED) { MemDisk::new() } else { stage.world.disk(node).fork() };
+    stage.note(&format!("{node}'s disk is copied, and the node killed"));
+    stage.kill(node);
+    let phase = Phase::Restarting(stage.now() + stage.draw.millis(10, 1_000));
+    Some(Box::new(OldCopy::new(node, copy, lasts, phase)))
+}
+
+/// The node whose disk is copied now, if the cluster is in a state for that.
+pub(super) fn choose(stage: &mut Stage<'_>) -> Option<NodeId> {
     if stage.shared.members_change || stage.shared.copied {
         return None;
     }
@@ -56,12 +72,8 @@ pub(super) fn begin(stage: &mut Stage<'_>, lasts: Duration) -> Begun {
     if !all_see_each_other(stage) {
         return None;
     }
-    let copy = if stage.draw.chance(EMPTIED) { MemDisk::new() } else { stage.world.disk(node).fork() };
     stage.shared.copied = true;
-    stage.note(&format!("{node}'s disk is copied, and the node killed"));
-    stage.kill(node);
-    let phase = Phase::Restarting(stage.now() + stage.draw.millis(10, 1_000));
-    Some(Box::new(OldCopy { node, copy, lasts, phase, down: Vec::new(), settled: None, noticed: false }))
+    Some(node)
 }
 
 fn all_see_each_other(stage: &Stage<'_>) -> bool {
@@ -72,6 +84,34 @@ fn all_see_each_other(stage: &Stage<'_>) -> bool {
 }
 
 impl OldCopy {
+    fn new(node: NodeId, copy: MemDisk, lasts: Duration, phase: Phase) -> Self {
+        Self { node, copy, lasts, phase, down: Vec::new(), settled: None, noticed: false }
+    }
+
+    /// Of a node that runs on after the copy.
+    pub(super) fn of_running(node: NodeId, copy: MemDisk, lasts: Duration, now: Duration) -> Self {
+        Self::new(node, copy, lasts, Phase::Counting(now + PATIENCE))
+    }
+
+    fn later_start_is_known(&mut self, stage: &Stage<'_>) -> bool {
+        if matches!(self.phase, Phase::Counting(_)) {
+            self.has_counted(stage)
+        } else {
+            self.is_settled(stage)
+        }
+    }
+
+    /// Whether no fault has kept a counted start from a disk or from a peer for long enough.
+    fn has_counted(&mut self, stage: &Stage<'_>) -> bool {
+        let Shared { links, disks, outages, .. } = &*stage.shared;
+        let is_calm = links.are_sound_between_nodes() && disks.are_sound() && !outages.has_disk_faults();
+        if !is_calm || !all_see_each_other(stage) {
+            self.settled = None;
+            return false;
+        }
+        stage.now() >= *self.settled.get_or_insert(stage.now()) + COUNTED
+    }
+
     /// Whether all nodes have seen each other for a while.
     fn is_settled(&mut self, stage: &Stage<'_>) -> bool {
         let now = stage.now();
@@ -96,7 +136,20 @@ impl OldCopy {
         }
     }
 
-    /// All others know of the node's last start.
+    /// All others know of a start that the copy lacks: it is put back now, or after work that a minority misses.
+    fn use_copy(&mut self, stage: &mut Stage<'_>) {
+        if !stage.draw.chance(TEMPTED) {
+            self.put_back(stage);
+            self.phase = Phase::Back;
+            return;
+        }
+        let mut others = stage.world.nodes();
+        others.retain(|node| *node != self.node);
+        let away = stage.some(&others, others.len() / 2);
+        self.take_down(stage, away);
+        self.phase = Phase::Alone(stage.now() + stage.draw.millis(1_000, 4_000));
+    }
+
     fn put_back(&mut self, stage: &mut Stage<'_>) {
         stage.crash(self.node);
         let copy = std::mem::take(&mut self.copy);
@@ -134,19 +187,9 @@ impl Fault for OldCopy {
                 stage.release(self.node);
                 self.phase = Phase::Known(now + PATIENCE);
             }
-            Phase::Known(until) => {
-                if self.is_settled(stage) {
-                    let mut others = stage.world.nodes();
-                    others.retain(|node| *node != self.node);
-                    if stage.draw.chance(TEMPTED) {
-                        let minority = others.len() / 2;
-                        let away = stage.some(&others, minority);
-                        self.take_down(stage, away);
-                        self.phase = Phase::Alone(now + stage.draw.millis(1_000, 4_000));
-                    } else {
-                        self.put_back(stage);
-                        self.phase = Phase::Back;
-                    }
+            Phase::Known(until) | Phase::Counting(until) => {
+                if self.later_start_is_known(stage) {
+                    self.use_copy(stage);
                 } else if now >= until {
                     stage.count("given-up");
                     return Self::over(stage);

@@ -101,6 +101,11 @@ impl Outages {
         }
     }
 
+    /// Whether a fault of any disk is under way.
+    pub(super) fn has_disk_faults(&self) -> bool {
+        self.disk_faults.values().any(|faults| *faults > 0)
+    }
+
     /// Starts a node.
     pub(super) fn start(&mut self, world: &mut dyn World, node: NodeId) {
         let excused = self.disk_faults.get(&node).is_some_and(|faults| *faults > 0);

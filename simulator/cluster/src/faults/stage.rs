@@ -176,6 +176,10 @@ impl Stage<'_> {
         self.shared.links.undelay(self.world, a, b, extra);
     }
 
+    pub(super) fn lag(&mut self, from: Place, to: Place, lag: Duration) {
+        self.shared.links.lag(self.world, from, to, lag);
+    }
+
     /// A node's disk, with a fault that excuses its node from now on until its next start after
     /// [`Stage::disk_recovers`].
     pub(super) fn hurt_disk(&mut self, node: NodeId) -> MemDisk {

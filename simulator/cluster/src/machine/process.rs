@@ -2,6 +2,7 @@
 
 use super::{Birth, Life, Machine, SeededEntropy};
 use crate::checks::Inside;
+use crate::plan::{COUNT_START, FaultKind};
 use crate::run::Parts;
 use crate::world::Order;
 use actors::{Answer, Engine, EngineConfig, Found, Query};
@@ -71,6 +72,9 @@ pub async fn boot(parts: &Parts, machine: &Machine, life: &Life, dial: SharedDia
     config.limits.snapshot_entries = plan.snapshot_entries;
     config.limits.snapshot_part_bytes = plan.snapshot_part_bytes;
     config.limits.log_segment_bytes = plan.log_segment_bytes;
+    if plan.has(FaultKind::RunningCopy) {
+        config.timing.count_start_ms = u64::try_from(COUNT_START.as_millis()).unwrap_or(u64::MAX);
+    }
     let probe = parts.inside.probe(life.clone());
     let (level, zone) = (machine.knows(), plan.zone(machine.node));
     let mut engine =

@@ -8,7 +8,7 @@ use std::time::Duration;
 /// Probability that nodes join in a run; that nodes leave; that replicas come and go; that nodes are
 /// upgraded; that domains move; and that nodes are drained.
 const MEMBERS_CHANGE: f64 = 0.35;
-/// Probability that an older copy of a disk is put back, if no members come and go.
+/// Probability of each kind that puts a copy of a disk back, if no members come and go.
 const OLD_COPY: f64 = 0.6;
 /// Faults that a run draws at most.
 const FAULTS_MAX: u64 = 7;
@@ -112,14 +112,14 @@ fn draw_faults(draw: &mut Draw) -> Vec<FaultPlan> {
     let mut members = draw.child("members");
     let apart = FaultKind::value_variants().iter().copied().filter(|kind| kind.is_drawn_apart());
     for kind in apart {
-        let likely = if kind == FaultKind::OldCopy { OLD_COPY } else { MEMBERS_CHANGE };
+        let likely = if kind.puts_copy_back() { OLD_COPY } else { MEMBERS_CHANGE };
         if members.chance(likely) {
             faults.push(FaultPlan::draw(kind, &mut members.child(kind.name())));
         }
     }
     if faults.iter().any(|fault| fault.kind.changes_members()) {
         // Nobody could bring the only replica of a shard up to date.
-        faults.retain(|fault| fault.kind != FaultKind::OldCopy);
+        faults.retain(|fault| !fault.kind.puts_copy_back());
     }
     faults
 }

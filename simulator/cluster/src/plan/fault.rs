@@ -70,6 +70,10 @@ pub enum FaultKind {
     OldCopy,
     /// A voter is killed and starts again while a leader's lease rests on its word, and the leader is cut off.
     LeaseRestart,
+    /// A node comes back with a copy of its disk that was taken while it ran. Not where members come and go.
+    RunningCopy,
+    /// The answers of a leader's followers arrive after they have elected another.
+    LateAnswers,
 }
 
 impl FaultKind {
@@ -108,6 +112,8 @@ impl FaultKind {
             FaultKind::Drain => "drain",
             FaultKind::OldCopy => "old-copy",
             FaultKind::LeaseRestart => "lease-restart",
+            FaultKind::RunningCopy => "running-copy",
+            FaultKind::LateAnswers => "late-answers",
         }
     }
 
@@ -115,6 +121,12 @@ impl FaultKind {
     #[must_use]
     pub fn changes_members(self) -> bool {
         matches!(self, FaultKind::Join | FaultKind::Leave | FaultKind::Replicas)
+    }
+
+    /// Whether it puts a copy of a disk back.
+    #[must_use]
+    pub fn puts_copy_back(self) -> bool {
+        matches!(self, FaultKind::OldCopy | FaultKind::RunningCopy)
     }
 
     /// Whether a plan has it beside the kinds that it draws, whichever these are.
@@ -128,6 +140,8 @@ impl FaultKind {
                     | FaultKind::Drain
                     | FaultKind::OldCopy
                     | FaultKind::LeaseRestart
+                    | FaultKind::RunningCopy
+                    | FaultKind::LateAnswers
             )
     }
 
@@ -160,7 +174,8 @@ impl FaultKind {
             FaultKind::Upgrade => ((8_000, 25_000), (200, 2_000)),
             FaultKind::MoveDomain => ((300, 5_000), (100, 400)),
             FaultKind::Drain => ((6_000, 20_000), (2_000, 12_000)),
-            FaultKind::OldCopy => ((4_000, 15_000), (1_000, 6_000)),
+            FaultKind::LateAnswers => ((6_000, 20_000), (1, 1)),
+            FaultKind::OldCopy | FaultKind::RunningCopy => ((4_000, 15_000), (1_000, 6_000)),
             FaultKind::LeaseRestart => ((2_000, 12_000), (1_000, 4_000)),
             FaultKind::LeaderAhead => ((10_000, 30_000), (2_000, 15_000)),
         }

@@ -67,6 +67,9 @@ pub struct Plan {
     pub bug: Option<Bug>,
 }
 
+/// Nodes count a start this often in runs with [`FaultKind::RunningCopy`]: the product's minute is most of a run.
+pub const COUNT_START: Duration = Duration::from_secs(1);
+
 impl Plan {
     /// Nodes that may join, beside the founders.
     pub fn spares(&self) -> impl Iterator<Item = NodeId> + use<> {

@@ -19,7 +19,7 @@ const SEEDS_NEEDED_FOR_STEPS: u64 = 1_000;
 const STEPS: &str = "fault.disk-step.";
 
 /// What must happen besides every kind of fault, as runs count it.
-const EVENTS: [&str; 86] = [
+const EVENTS: [&str; 87] = [
     "abandoned",
     "accepts",
     "audits",
@@ -51,6 +51,7 @@ const EVENTS: [&str; 86] = [
     "fault.drain.rested",
     "fault.drain.stopped",
     "fault.old-copy.noticed",
+    "fault.running-copy.noticed",
     "files_made.events",
     "files_removed.log",
     "handling_changed",

@@ -24,6 +24,7 @@ pub(super) struct Double {
     pub(super) record: Vec<String>,
     pub(super) cuts: BTreeSet<(Place, Place)>,
     pub(super) delays: BTreeMap<(Place, Place), Duration>,
+    pub(super) lags: BTreeSet<(Place, Place)>,
     pub(super) up: BTreeSet<NodeId>,
     /// Nodes that do as they are told when they are told to stop.
     pub(super) obedient: bool,
@@ -44,6 +45,7 @@ impl Double {
             record: Vec::new(),
             cuts: BTreeSet::new(),
             delays: BTreeMap::new(),
+            lags: BTreeSet::new(),
             up: ids.iter().copied().collect(),
             obedient: true,
             failures: BTreeMap::new(),
@@ -214,6 +216,16 @@ impl World for Double {
             self.delays.remove(&(a, b));
         } else {
             self.delays.insert((a, b), extra);
+        }
+    }
+
+    fn lag(&mut self, from: Place, to: Place, lag: Duration) {
+        self.note(format!("lag {from} {to} {lag:?}"));
+        assert!(!self.lags.contains(&(to, from)), "the other direction lags");
+        if lag.is_zero() {
+            self.lags.remove(&(from, to));
+        } else {
+            self.lags.insert((from, to));
         }
     }
 

@@ -27,6 +27,7 @@ fn assert_sound(director: &Director, world: &Double, seed: u64) {
     let cut = world.cuts.iter().find(|(from, to)| inside(from) && inside(to));
     assert_eq!(cut, None, "seed {seed}");
     assert!(world.delays.is_empty(), "seed {seed}: {:?}", world.delays);
+    assert!(world.lags.is_empty(), "seed {seed}: {:?}", world.lags);
 }
 
 #[test]

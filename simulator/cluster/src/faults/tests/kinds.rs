@@ -17,7 +17,8 @@ fn actions(kind: FaultKind) -> &'static [&'static str] {
         FaultKind::DiskFull | FaultKind::DiskRead | FaultKind::DiskWrite | FaultKind::DiskFlush => {
             &["failed", "start"]
         }
-        FaultKind::OldCopy => &["crash", "disk", "start"],
+        FaultKind::OldCopy | FaultKind::RunningCopy => &["crash", "disk", "start"],
+        FaultKind::LateAnswers => &["lag node", "cut node", "order", "mend node"],
         FaultKind::LeaseRestart => &["cut node", "kill", "start", "mend node"],
         FaultKind::Restart => &["order", "stopped", "start"],
         FaultKind::Upgrade => &["order", "stopped", "install", "start"],
@@ -62,6 +63,7 @@ fn every_kind_is_done_and_undone() {
         assert!(director.running.is_empty(), "{kind:?} never ends");
         assert!(world.cuts.is_empty(), "{kind:?} leaves cuts: {:?}", world.cuts);
         assert!(world.delays.is_empty(), "{kind:?} leaves delays: {:?}", world.delays);
+        assert!(world.lags.is_empty(), "{kind:?} leaves lags: {:?}", world.lags);
         for node in world.nodes() {
             assert!(world.is_up(node), "{kind:?} leaves {node} down");
             let takes = world.disk_takes(node);

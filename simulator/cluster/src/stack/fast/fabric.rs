@@ -22,6 +22,8 @@ struct State {
     draw: Draw,
     cuts: BTreeSet<(Place, Place)>,
     extra: BTreeMap<(Place, Place), Duration>,
+    /// By direction.
+    lags: BTreeMap<(Place, Place), Duration>,
     /// How often the connections of a pair were broken.
     breaks: BTreeMap<(Place, Place), u64>,
     /// How often a node's door was opened or closed, and the door.
@@ -60,6 +62,7 @@ impl Fabric {
             draw: Draw::new(plan.seed, "fabric"),
             cuts: BTreeSet::new(),
             extra: BTreeMap::new(),
+            lags: BTreeMap::new(),
             breaks: BTreeMap::new(),
             doors: BTreeMap::new(),
         };
@@ -113,6 +116,10 @@ impl Fabric {
         }
     }
 
+    pub(super) fn lag(&self, from: Place, to: Place, lag: Duration) {
+        self.state().lags.insert((from, to), lag);
+    }
+
     pub(super) fn break_connections(&self, a: Place, b: Place) {
         self.change(|state| *state.breaks.entry(pair(a, b)).or_default() += 1);
     }
@@ -143,7 +150,8 @@ impl Fabric {
         let micros = |time: Duration| u64::try_from(time.as_micros()).unwrap_or(u64::MAX);
         let usual = state.draw.range(micros(low), micros(high.max(low)));
         let more = state.draw.range(0, 2 * micros(extra));
-        Duration::from_micros(usual + more)
+        let lag = state.lags.get(&(way.from, way.to)).copied().unwrap_or_default();
+        Duration::from_micros(usual + more) + lag
     }
 }
 

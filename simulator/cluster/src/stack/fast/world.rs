@@ -138,6 +138,10 @@ impl World for FastWorld {
         self.fabric.delay(a, b, extra);
     }
 
+    fn lag(&mut self, from: Place, to: Place, lag: Duration) {
+        self.fabric.lag(from, to, lag);
+    }
+
     fn drop_connections(&mut self, a: Place, b: Place) {
         self.fabric.break_connections(a, b);
     }

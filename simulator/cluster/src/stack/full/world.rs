@@ -20,16 +20,54 @@ pub(super) struct FullWorld<'a> {
     crashes: u64,
     /// Extra latency where there is some.
     delays: BTreeMap<(Place, Place), Duration>,
+    /// By direction.
+    lags: BTreeMap<(Place, Place), Duration>,
 }
 
 impl<'a> FullWorld<'a> {
     pub(super) fn new(sim: Sim<'a>, parts: &Parts, connections: Arc<Connections>) -> Self {
-        Self { sim, parts: parts.clone(), connections, crashes: 0, delays: BTreeMap::new() }
+        Self {
+            sim,
+            parts: parts.clone(),
+            connections,
+            crashes: 0,
+            delays: BTreeMap::new(),
+            lags: BTreeMap::new(),
+        }
     }
 
     /// Lets every host run for one tick.
     pub(super) fn tick(&mut self) {
         self.sim.step().expect("hosts end well or not at all");
+        for (from, to) in self.lags.keys() {
+            self.hasten(*to, *from);
+        }
+    }
+
+    /// Delivers the messages under way in one direction: turmoil's latency is that of both, and only the other one lags.
+    fn hasten(&self, from: Place, to: Place) {
+        let way = (self.sim.lookup(from.to_string()), self.sim.lookup(to.to_string()));
+        self.sim.links(|links| {
+            for message in links.flatten() {
+                let (source, destination) = message.pair();
+                if (source.ip(), destination.ip()) == way {
+                    message.deliver();
+                }
+            }
+        });
+    }
+
+    /// Gives a link the latency that its delay and its lag ask for.
+    fn set_latency(&self, a: Place, b: Place) {
+        let net = &self.parts.plan.net;
+        let extra = self.delays.get(&(a.min(b), a.max(b))).copied().unwrap_or_default();
+        let lag = self.lags.get(&(a, b)).or(self.lags.get(&(b, a))).copied().unwrap_or_default();
+        self.sim.set_link_latency(a.to_string(), b.to_string(), net.latency_min + lag);
+        self.sim.set_link_max_message_latency(
+            a.to_string(),
+            b.to_string(),
+            net.latency_max + lag + 4 * extra,
+        );
     }
 
     pub(super) fn elapsed(&self) -> Duration {
@@ -128,16 +166,22 @@ impl World for FullWorld<'_> {
     }
 
     fn delay(&mut self, a: Place, b: Place, extra: Duration) {
-        let net = &self.parts.plan.net;
         let pair = (a.min(b), a.max(b));
         if extra.is_zero() {
-            if self.delays.remove(&pair).is_some() {
-                self.sim.set_link_max_message_latency(a.to_string(), b.to_string(), net.latency_max);
-            }
+            self.delays.remove(&pair);
         } else {
             self.delays.insert(pair, extra);
-            self.sim.set_link_max_message_latency(a.to_string(), b.to_string(), net.latency_max + 4 * extra);
         }
+        self.set_latency(a, b);
+    }
+
+    fn lag(&mut self, from: Place, to: Place, lag: Duration) {
+        if lag.is_zero() {
+            self.lags.remove(&(from, to));
+        } else {
+            self.lags.insert((from, to), lag);
+        }
+        self.set_latency(from, to);
     }
 
     fn drop_connections(&mut self, a: Place, b: Place) {
