@@ -196,6 +196,9 @@ fn remedy(why: &str, data: &Path) -> String {
             "the disk of {data} fails: look at the system's log, and start the node again when the disk is well; \
              if it is lost, remove the node (`centralita ctl node remove N`) and let a new one join"
         ),
+        _ if why.contains("another history") => {
+            format!("keep {data}, remove the node and let it join anew with an empty folder")
+        }
         _ => "start the node again: data that was acknowledged is on disk; if it stops again, report this"
             .to_owned(),
     }
