@@ -47,7 +47,7 @@ pub async fn unmarked(db: &Db, domain: &str) -> Result<Option<Vec<String>>> {
     db.all(sql, args![domain, at]).await.map(Some)
 }
 
-/// Tells the staff that messages of a conversation may be missing.
+/// Adds the notice for staff that messages of a conversation may be missing.
 pub async fn mark_gap(tx: &mut Tx, id: &str) -> Result {
     let (thread, conversation) = conversations::lock(tx, id).await?;
     message::append(tx, &thread, &conversation, Draft::event(Kind::Event, "restored", "", "")).await.map(drop)

@@ -118,6 +118,21 @@ describe("an agent's presence at its desk", () => {
     assert.equal(loads, 2);
   });
 
+  it("a page dials again only once a plain request gets through", needsBrowser, async () => {
+    const firm = await company(account);
+    const page = await firm.admin.page("/contacts");
+    const sockets = [];
+    let probes = 0;
+    await page.routeWebSocket(/api\/socket/, (route) => sockets.push(route) && route.connectToServer());
+    await page.route("**/health", (route) => ++probes && route.abort());
+    await page.reload();
+    await (await until(() => sockets[0])).close();
+    await until(() => probes >= 3 || sockets.length > 1);
+    assert.equal(sockets.length, 1);
+    await page.unroute("**/health");
+    await until(() => sockets.length === 2);
+  });
+
   it("a page of another version reloads instead of loading a screen that would not fit it", needsBrowser, async () => {
     const page = await (await company(account)).admin.page("/contacts");
     const reloaded = page.waitForEvent("load");
