@@ -13,6 +13,9 @@ use proto::v1::agent_desk_server::AgentDesk;
 use std::time::Duration;
 use tonic::{Request, Response, Status, Streaming};
 
+/// The header of a stream whose resume must not replace a newer session.
+const YIELD: &str = "centralita-yield";
+
 /// The service.
 #[derive(Clone)]
 pub struct DeskService(pub Shared);
@@ -60,7 +63,7 @@ impl AgentDesk for DeskService {
         request: Request<Streaming<v1::DeskRequest>>,
     ) -> Result<Response<Self::SessionStream>, Status> {
         let permit = permit(&self.0.sessions, session::DESKS, None)?;
-        let yields = request.metadata().get(client::YIELD).is_some_and(|value| value == "true");
+        let yields = request.metadata().get(YIELD).is_some_and(|value| value == "true");
         let answers = session::start(self.0.engine.clone(), request.into_inner(), yields, permit);
         Ok(Response::new(Box::pin(answers)))
     }

@@ -13,6 +13,7 @@ mod meters;
 mod patient;
 #[cfg(feature = "binary")]
 mod secure;
+#[cfg(feature = "binary")]
 mod setup;
 #[cfg(feature = "binary")]
 mod traces;
