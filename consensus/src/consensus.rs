@@ -219,6 +219,7 @@ impl Consensus {
                 return Ok(false);
             }
             let opened = self.groups.write().unwrap_or_else(PoisonError::into_inner).remove(&id);
+            let was_running = opened.is_some();
             match opened {
                 Some(opened) => {
                     self.hub.inbox.forget(id);
@@ -227,12 +228,16 @@ impl Consensus {
                     opened.group.export().retire().await;
                     self.hub.liveness.forget(id);
                 }
-                // Otherwise it was begun before, and something went wrong.
-                None if !said.is_some_and(|said| said.open) => return Ok(true),
+                None if said.is_some_and(|said| !said.open) => return Ok(true),
+                // An earlier attempt may have failed halfway.
                 None => {}
             }
             let failed = |error: io::Error| data_error(&self.config, error);
             let end = LogStore::new(&self.wal, id).get_log_state().await.map_err(failed)?.last_log_id;
+            // A founder's replica has no standing, so only its log shows that there is one.
+            if !was_running && said.is_none() && end.is_none() {
+                return Ok(true);
+            }
             let standing = Standing { open: false, at, floor: former.floor.max(end) };
             self.wal.forget(id, standing.encode()).await.map_err(failed)?;
             let snapshots =
