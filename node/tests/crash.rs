@@ -7,6 +7,7 @@ use harness::{Cluster, Node, Start};
 use routing::Span;
 use simulator::load::{Load, Options, Outcome, Synthetic};
 use simulator::report::Report;
+use std::path::Path;
 use std::time::Duration;
 
 /// Long enough for three kills with work in between.
@@ -45,9 +46,13 @@ fn assert_nothing_lost(outcome: &Outcome) {
 }
 
 /// Kills and restarts a single durable node three times under load.
-async fn single_node(start: Start, seed: u64) -> (Outcome, Node) {
-    let mut node = start.serve();
-    let load = prepare(vec![node.address.clone()], seed).await;
+///
+/// `faults` begin after the set-up: a disk that loses the domain leaves no record to judge.
+async fn single_node(data: &Path, faults: &[&str], seed: u64) -> (Outcome, Node) {
+    let sound = Start::new(data).faults().serve();
+    let load = prepare(vec![sound.address.clone()], seed).await;
+    let faulty = faults.iter().fold(sound.kill(), |start, fault| start.arg(*fault));
+    let mut node = tokio::task::spawn_blocking(move || faulty.serve()).await.expect("it serves with faults");
     let run = tokio::spawn(load.run());
     for _ in 0..3 {
         pause(3).await;
@@ -65,15 +70,14 @@ fn assert_well(outcome: &Outcome, node: &Node) {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_killed_single_node_keeps_what_it_answered() {
     let data = tempfile::TempDir::new().expect("a folder");
-    let (outcome, node) = single_node(Start::new(data.path()), 1).await;
+    let (outcome, node) = single_node(data.path(), &[], 1).await;
     assert_well(&outcome, &node);
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_disk_that_drops_what_was_not_flushed_loses_no_answer() {
     let data = tempfile::TempDir::new().expect("a folder");
-    let start = Start::new(data.path()).faults().arg("--lossy-disk").arg("7");
-    let (outcome, node) = single_node(start, 2).await;
+    let (outcome, node) = single_node(data.path(), &["--lossy-disk", "7"], 2).await;
     assert_well(&outcome, &node);
 }
 
@@ -82,8 +86,7 @@ async fn a_disk_that_drops_what_was_not_flushed_loses_no_answer() {
 #[tokio::test(flavor = "multi_thread")]
 async fn without_a_flush_answers_are_lost_and_it_shows() {
     let data = tempfile::TempDir::new().expect("a folder");
-    let start = Start::new(data.path()).faults().arg("--lossy-disk").arg("7").arg("--skip-sync");
-    let (outcome, node) = single_node(start, 3).await;
+    let (outcome, node) = single_node(data.path(), &["--lossy-disk", "7", "--skip-sync"], 3).await;
     assert!(outcome.verdict.broken > 0, "nobody noticed: {:?}", outcome.report);
     assert!(node.errors().contains("says it saw event"), "the node raised no alarm");
 }
