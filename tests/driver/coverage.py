@@ -37,12 +37,14 @@ class Coverage:
     data: list[str] = field(default_factory=list)
     # Commands that print the versions of outside programs.
     versions: list[str] = field(default_factory=list)
+    # Packages that are linked into the program, but never run by the suite.
+    unused: list[str] = field(default_factory=list)
 
     def key(self, commands: list[list[str]], root: Path = ROOT) -> str:
         roots = [unit for unit in plan(self.build, root) if self.target in (None, Target(unit.package, unit.target))]
         if not roots:
             raise Refusal(f"the build has no {self.target}: correct it in tests/driver/suites.py")
-        files = _sources(closure(roots))
+        files = _sources({unit for unit in closure(roots) if unit.package not in self.unused})
         for name in EVERY_SUITES_FILES + self.files:
             files.update(_files(root / name))
         data = os.environ.get("CENTRALITA_DATA")

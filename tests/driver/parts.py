@@ -23,10 +23,10 @@ _TESTS = [checks.RUST_TESTS, checks.WEB_TESTS, checks.K8S_TESTS, checks.DRIVER_T
 _CHANGE = [*_PACKAGES, *_BRIEF, checks.CLIPPY, *_TESTS]
 
 PARTS = {
-    "change": Part("the checks of a change: format, lints, licences, tests (the default)", _CHANGE),
+    "change": Part("the checks of a change: format, lints, licences, tests (the default)", _CHANGE, [suites.CLUSTER]),
     "deep": Part("the long suites that have changed since they passed", [simulator.MANIFEST_CHECKS], suites.SUITES),
     "all": Part("change and deep at once, as in CI", [simulator.MANIFEST_CHECKS, *_CHANGE], suites.SUITES),
-    "quick": Part("the Rust tests", [checks.RUST_TESTS]),
+    "quick": Part("the Rust tests", [checks.RUST_TESTS], [suites.CLUSTER]),
     "web": Part(
         "the web tier: lints and types of the pages, browsers, apps, kills", [checks.WEB_LINTS, checks.WEB_TESTS]
     ),

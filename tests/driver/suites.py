@@ -17,11 +17,12 @@ class LongTests:
 
     name: str
     target: Target
-    # The beginning of the tests' names.
+    # The beginning of the tests' names, as a regular expression.
     prefix: str
     files: Sequence[str] = ()
     data: Sequence[str] = ()
     versions: Sequence[str] = ()
+    unused: Sequence[str] = ()
     uses: Sequence[Tool] = ()
     lane: Lane = Lane.MAIN
 
@@ -31,14 +32,31 @@ class LongTests:
 
     def suite(self) -> Suite:
         phase = nextest(self.name, self.filter, BUILT, after=[BUILD], uses=[*self.uses], lane=self.lane)
-        covers = Coverage(["test", *TESTED_PACKAGES], self.target, [*self.files], [*self.data], [*self.versions])
+        build = ["test", *TESTED_PACKAGES]
+        covers = Coverage(build, self.target, [*self.files], [*self.data], [*self.versions], [*self.unused])
         return Suite(self.name, [phase], covers)
 
 
 NODE_TESTS = Target("centralita-node", "all")
+TIER = ["centralita-messages", "centralita-web"]
+# The slow modules of `node/tests` that start nodes, and no tier.
+CLUSTER_MODULES = [
+    *("backup", "consult", "crash", "ctl", "drain", "grow", "hours", "moves", "pace", "picture"),
+    *("policies", "presence", "quorum", "replicas", "settings", "single_node", "skills"),
+    *("three_nodes", "upgrade", "waits", "zones"),
+]
 
-LONG_TESTS = [
-    LongTests("real day", NODE_TESTS, "demo::a_real_day_", data=["bank-1999-02-01_14.csv"], lane=Lane.WAITING),
+CLUSTER_TESTS = LongTests(
+    "cluster processes",
+    NODE_TESTS,
+    f"({'|'.join(CLUSTER_MODULES)})::",
+    unused=TIER,
+    uses=[tools.CURL, tools.OPENSSL],
+)
+_DEEP_TESTS = [
+    LongTests(
+        "real day", NODE_TESTS, "demo::a_real_day_", data=["bank-1999-02-01_14.csv"], unused=TIER, lane=Lane.WAITING
+    ),
     LongTests("simulated days", Target("centralita-simulator", "erlang"), "a_short_run_agrees_with_every_row"),
     LongTests(
         "alerts in Prometheus",
@@ -50,6 +68,9 @@ LONG_TESTS = [
     ),
 ]
 
+LONG_TESTS = [CLUSTER_TESTS, *_DEEP_TESTS]
+
+CLUSTER = CLUSTER_TESTS.suite()
 SIMULATOR = Suite("cluster simulator", simulator.PHASES, Coverage(["build", "--all-targets", *simulator.OPTIONS]))
 
-SUITES = [*(tests.suite() for tests in LONG_TESTS), SIMULATOR]
+SUITES = [CLUSTER, *(tests.suite() for tests in _DEEP_TESTS), SIMULATOR]

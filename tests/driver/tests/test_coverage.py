@@ -59,6 +59,15 @@ def test_another_change_keeps_the_key(root: Path, file: str, text: str) -> None:
     assert COVERAGE.key(COMMANDS, root) == before
 
 
+def test_an_unused_package_is_not_covered(root: Path) -> None:
+    coverage = Coverage(BUILD, Target("app", "long"), unused=["base"])
+    before = coverage.key(COMMANDS, root)
+    append(root / "base/src/lib.rs", "//")
+    assert coverage.key(COMMANDS, root) == before
+    append(root / "app/tests/long.rs", "//")
+    assert coverage.key(COMMANDS, root) != before
+
+
 def test_commands_count_and_times_do_not(root: Path) -> None:
     before = COVERAGE.key(COMMANDS, root)
     os.utime(root / "base/src/lib.rs", (0, 0))
