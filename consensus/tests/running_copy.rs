@@ -12,7 +12,7 @@ const OVER_A_MINUTE: Duration = Duration::from_secs(65);
 /// The last kind of frame that release 126654f reads.
 const RELEASED_KIND_MAX: u8 = 14;
 
-/// A cluster whose former leader runs on a copy of its folder, beside the node that lagged.
+/// The former leader, running on a copy of its folder, and the node that lagged.
 pub struct PutBack {
     pub cluster: Cluster,
     /// The former leader.

@@ -98,7 +98,7 @@ impl Reach {
         self.may_change
     }
 
-    /// Whether the agent may split a contact off: also its own customer, whom it merged into another.
+    /// Whether the agent may split a contact off. It may undo a merge of its own customer too.
     #[must_use]
     pub fn may_split(&self, id: &str) -> bool {
         self.may_change || id != self.root && self.proved.iter().any(|person| person.contact == id)

@@ -96,7 +96,7 @@ pub async fn check_link(db: &Db, secret: &str) -> Result<Purpose> {
     Ok(if id.is_empty() || id.starts_with("acct_") { Purpose::Setup(id) } else { Purpose::SignIn(id) })
 }
 
-/// The user whom a link signs in, or did until it was spent.
+/// The user of a sign-in link, spent or not.
 pub async fn user_of_link(db: &Db, secret: &str) -> Result<Option<User>> {
     let sql =
         format!("SELECT {} FROM link l JOIN staff u ON u.id = l.staff WHERE l.id = $1", User::columns("u"));

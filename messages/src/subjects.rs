@@ -3,7 +3,7 @@
 use crate::users::User;
 use crate::{Db, Result, Store, Tx};
 
-/// The user who is bound to a provider's id.
+/// The user bound to a provider's id.
 pub async fn user(db: &Db, issuer: &str, subject: &str) -> Result<Option<User>> {
     let sql = format!(
         "SELECT {} FROM provider_subject p JOIN staff u ON u.id = p.staff WHERE p.issuer = $1 AND p.subject = $2",

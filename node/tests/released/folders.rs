@@ -2,7 +2,7 @@
 //!
 //! `RELEASE/` has a folder for each kind: `young` was never snapshotted, `grown` has snapshots and the log after
 //! them. Each holds a node's `data`, a `backup`, and what the release itself said of them (`expected.json`), every file
-//! compressed. What was written once stays as it is. The script `record` makes them, by the test `make`.
+//! compressed. Recorded folders never change. The script `record` makes them, by the test `make`.
 
 use super::{Release, folders_in};
 use crate::harness;

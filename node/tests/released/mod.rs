@@ -1,4 +1,4 @@
-//! What was released stays usable. Each release has a folder here, named after its commit: its API, command lines and
+//! Releases stay usable. Each release has a folder here, named after its commit: its API, command lines and
 //! configuration are compared with today's, where additions are fine, and the folders and backups that it wrote are opened.
 //!
 //! The script `record` makes such a folder. Never change one to make a comparison pass: programs that were written against

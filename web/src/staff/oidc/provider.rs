@@ -75,7 +75,7 @@ struct Tokens {
     access_token: Option<String>,
 }
 
-/// A person whom the provider has signed in.
+/// A person signed in by the provider.
 pub(super) struct Grant {
     pub(super) person: Person,
     access_token: Option<String>,
