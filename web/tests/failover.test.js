@@ -136,7 +136,7 @@ describe("a database that fails", needsPostgres, () => {
     // Until the promotion no write is possible, and only the silence shows it.
     await allAnswer(running.tiers, 503);
     const unready = seconds(failed);
-    await standby.sql("SELECT pg_promote()");
+    await standby.promote();
     await writers.worksAfter(failed);
     const recovery = seconds(failed);
 
@@ -156,7 +156,7 @@ describe("a database that fails", needsPostgres, () => {
     const writers = await load(running);
 
     await primary.stop();
-    await standby.sql("SELECT pg_promote()");
+    await standby.promote();
     writeFileSync(join(primary.data, "standby.signal"), "");
     appendFileSync(join(primary.data, "postgresql.auto.conf"), `primary_conninfo = '${standby.url}'\n`);
     await primary.start();
@@ -189,7 +189,7 @@ describe("a database that fails", needsPostgres, () => {
     assert.match(await succeed("store", "backup", "--store", standby.url, join(folder(), "backup")), /Copied/);
     await primary.frozen(async () => {
       const failed = performance.now();
-      await standby.sql("SELECT pg_promote()");
+      await standby.promote();
       await writers.worksAfter(performance.now());
       assert.ok(seconds(failed) < RECOVERY_MAX_S, `${seconds(failed)} s`);
       t.diagnostic(`sends work after ${seconds(failed).toFixed(1)} s`);

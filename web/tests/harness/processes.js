@@ -169,6 +169,7 @@ export async function postgres({ tls = false, standbyOf } = {}) {
         return server.printed(/ready to accept/).catch(() => false);
       });
     },
+    promote: () => tool("pg_ctl", "promote", "-D", data),
     stop: () => server.stop("SIGINT"),
     async kill() {
       signalAll("SIGKILL");
