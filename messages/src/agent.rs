@@ -9,7 +9,7 @@ use crate::message::{self, Author, Draft, Kind};
 use crate::outbox::{self, Task};
 use crate::signals::Topic;
 use crate::threads::{self, Details};
-use crate::{Error, Result, Store, Tx, customer, now, resources};
+use crate::{Error, Result, Store, Tx, customer, refusals, resources};
 
 /// Silence after an answer until the conversation awaits its customer: two log entries a pause, not two a message.
 pub const IDLE_AFTER_MS: i64 = 60_000;
@@ -22,10 +22,10 @@ pub async fn answer(tx: &mut Tx, id: &str, agent: &str, draft: Draft) -> Result<
         return Ok(number);
     }
     if !thread.is_open_for(id) {
-        return Err(Error::Ended);
+        return Err(refusals::ended());
     }
     if agent.is_empty() || conversation.owner != agent {
-        return Err(Error::NotOwner(resources::name(tx, &conversation.owner).await?));
+        return Err(refusals::not_owner(resources::name(tx, &conversation.owner).await?));
     }
     if conversation.origin == Origin::External {
         return Err(Error::conflict(
@@ -33,7 +33,7 @@ pub async fn answer(tx: &mut Tx, id: &str, agent: &str, draft: Draft) -> Result<
         ));
     }
     let number = message::append(tx, &thread, &conversation, draft).await?;
-    let idle_due = (!conversation.idle).then(|| now() + IDLE_AFTER_MS);
+    let idle_due = (!conversation.idle).then(|| tx.now() + IDLE_AFTER_MS);
     tx.run(
         "UPDATE conversation SET last_text = $2, idle_due = $3 WHERE id = $1",
         args![id, number, idle_due],
@@ -56,7 +56,8 @@ pub async fn note(tx: &mut Tx, id: &str, name: &str, draft: Draft) -> Result<i64
 /// Notes that the owner has seen the messages up to a number.
 pub async fn see(tx: &mut Tx, id: &str, agent: &str, number: i64) -> Result {
     tx.wake(Topic::Work(agent));
-    let sql = "INSERT INTO seen SELECT id, owner, $3 FROM conversation WHERE id = $1 AND owner = $2
+    let sql = "INSERT INTO seen (conversation, agent, number)
+        SELECT id, owner, $3 FROM conversation WHERE id = $1 AND owner = $2
         ON CONFLICT (conversation, agent) DO UPDATE SET number = $3 WHERE seen.number < $3";
     tx.run(sql, args![id, agent, number]).await
 }

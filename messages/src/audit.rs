@@ -4,7 +4,7 @@
 use crate::limits::PAGE;
 use crate::sql::Statement;
 use crate::users::User;
-use crate::{DAY_MS, Db, Result, Store, Tx, guesses, new_id, now};
+use crate::{DAY_MS, Db, Result, Store, Tx, guesses, new_id};
 
 const KEPT_MS: i64 = 400 * DAY_MS;
 /// A user's failed sign-ins that are stored in one period: strangers can cause any number.
@@ -28,7 +28,7 @@ pub async fn begin(store: &Store, user: &User, action: &str, subject: &str) -> R
     let id = new_id();
     let sql =
         "INSERT INTO audit (id, account, made_at, actor, action, subject) VALUES ($1, $2, $3, $4, $5, $6)";
-    store.write(sql, args![id, user.account, now(), user.email, action, subject]).await?;
+    store.write(sql, args![id, user.account, store.now(), user.email, action, subject]).await?;
     Ok(id)
 }
 
@@ -41,7 +41,7 @@ pub async fn finish(store: &Store, id: &str, outcome: &str) -> Result {
 pub async fn add(tx: &Tx, user: &User, action: &str, subject: &str, outcome: &str) -> Result {
     let sql = "INSERT INTO audit (id, account, made_at, actor, action, subject, outcome)
         VALUES ($1, $2, $3, $4, $5, $6, $7)";
-    tx.run(sql, args![new_id(), user.account, now(), user.email, action, subject, outcome]).await
+    tx.run(sql, args![new_id(), user.account, tx.now(), user.email, action, subject, outcome]).await
 }
 
 /// Stores a failed sign-in from a client's address, unless the user has had too many.
@@ -65,5 +65,5 @@ pub async fn page(db: &Db, account: &str, before: &str) -> Result<Vec<Entry>> {
 
 /// Deletes old entries.
 pub async fn expire(store: &Store) -> Result {
-    store.write("DELETE FROM audit WHERE made_at < $1", args![now() - KEPT_MS]).await
+    store.write("DELETE FROM audit WHERE made_at < $1", args![store.now() - KEPT_MS]).await
 }

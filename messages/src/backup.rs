@@ -1,12 +1,12 @@
 //! The check of a backup, without restoring it.
 
-use crate::master::{self, CHECK, Keys};
 use crate::seal::Key;
-use crate::signals::Signals;
 use crate::sql::{Column, Connection, Dialect, Purpose};
-use crate::{Db, Error, Location, Result, message, schema};
+use crate::{Clock, Db, Error, Location, Result, SCHEMA, master, message};
 use std::collections::BTreeMap;
 use std::path::Path;
+use store::Keys;
+use store::schema::Table;
 
 const ROWS_PER_PAGE: usize = 500;
 const FILES_PER_PAGE: usize = 4;
@@ -38,15 +38,15 @@ pub async fn check(file: &Path, key_file: Option<&Path>) -> Result<Contents> {
 }
 
 async fn read(backup: &Location, keys: Option<Keys>) -> Result<Contents> {
-    let database = backup.connect(Purpose::Read, Signals::default()).await?;
+    let database = backup.connect(Purpose::Read).await?;
     let snapshot = database.snapshot().await?;
     let verdict: String = single(snapshot.as_ref(), "PRAGMA integrity_check(1)").await?;
     if verdict != "ok" {
         return Err(Error::Database(verdict));
     }
-    let schema = schema::version(snapshot.as_ref()).await?;
+    let schema = SCHEMA.version(snapshot.as_ref()).await?;
     let mut rows = BTreeMap::new();
-    for (table, _) in schema::tables(schema)? {
+    for Table { name: table, .. } in SCHEMA.tables(schema)? {
         let count: i64 = single(snapshot.as_ref(), &format!("SELECT COUNT(*) FROM {table}")).await?;
         rows.insert(table, count);
     }
@@ -55,7 +55,7 @@ async fn read(backup: &Location, keys: Option<Keys>) -> Result<Contents> {
     }
     let newest_message_at = single(snapshot.as_ref(), "SELECT MAX(sent_at) FROM message").await?;
     if let Some(keys) = keys {
-        open_seals(&Db::new(snapshot, Dialect::Sqlite, keys), backup).await?;
+        open_seals(&Db::new(snapshot, Dialect::Sqlite, keys, Clock::system()), backup).await?;
     }
     Ok(Contents { schema, rows, newest_message_at })
 }
@@ -70,7 +70,7 @@ fn broken(place: &str) -> Error {
 }
 
 async fn open_seals(db: &Db, backup: &Location) -> Result {
-    if db.keys.unwrap_key(CHECK, &master::check(db).await?).is_err() {
+    if master::checked_key(db).await?.is_none() {
         return Err(Error::Unusable(format!("{backup} is sealed with another key: give its own key file")));
     }
     let sql = format!(

@@ -6,7 +6,7 @@ use crate::seal::Key;
 use crate::signals::Topic;
 use crate::sql::Json;
 use crate::vouching::{self, Vouched};
-use crate::{Db, Error, Result, Tx, new_id, seal, search};
+use crate::{Db, Error, Result, Tx, new_id, refusals, seal, search};
 
 words! {
     /// The source of a merge or an address. [`crate::reach`] has the consequences.
@@ -243,7 +243,7 @@ pub async fn attach(tx: &mut Tx, id: &str, address: &Address, by: Authority) -> 
     let root = lock_root(tx, id).await?;
     if let Some(other) = holder(tx, &root.account, address).await? {
         let other = get(tx, &other).await?.root;
-        return if other == root.id { Ok(()) } else { Err(Error::AddressTaken(other)) };
+        return if other == root.id { Ok(()) } else { Err(refusals::address_taken(other)) };
     }
     limits::count("addresses", addresses(tx, &root.id).await?.len() + 1, ADDRESSES_MAX)?;
     insert_address(tx, &root, address, by).await?;

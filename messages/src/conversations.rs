@@ -6,7 +6,7 @@ use crate::outbox::{self, Start, Task};
 use crate::signals::Topic;
 use crate::sql::Json;
 use crate::threads::{self, Thread};
-use crate::{Db, Error, Result, Tx, new_id, now};
+use crate::{Db, Error, Result, Tx, new_id};
 
 words! {
     /// The stage of a conversation, as far as the cluster's events have been followed.
@@ -137,7 +137,7 @@ pub(crate) async fn begin(
 ) -> Result<Conversation> {
     let former = find(tx, &thread.conversation).await?.filter(|former| former.domain == entrance.domain);
     let origin = if desk.is_some() { Origin::Outbound } else { Origin::Inbound };
-    let conversation = insert(tx, thread, &entrance.domain, &entrance.channel, origin, now()).await?;
+    let conversation = insert(tx, thread, &entrance.domain, &entrance.channel, origin, tx.now()).await?;
     let route = entrance.settings.route(&thread.details(tx)?).cloned().unwrap_or_default();
     let start = Start { continues: former.map(|former| former.routing).unwrap_or_default(), route, desk };
     outbox::push(tx, &conversation, Task::Start(start)).await?;

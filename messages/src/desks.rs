@@ -2,7 +2,7 @@
 
 use crate::signals::Topic;
 use crate::users::User;
-use crate::{Db, Result, Store, now};
+use crate::{Db, Result, Store};
 
 /// Time for a new holder's session to show in the store.
 const OPENING_MS: i64 = 10_000;
@@ -10,11 +10,11 @@ const OPENING_MS: i64 = 10_000;
 /// Claims a user's desk for a window's socket. Without `force` it fails while another window is there.
 pub async fn claim(store: &Store, user: &User, window: &str, socket: &str, force: bool) -> Result<bool> {
     let mut tx = store.begin().await?;
-    let sql = "INSERT INTO desk VALUES ($1, $2, $3, $4)
+    let sql = "INSERT INTO desk (agent, window_id, socket, claimed_at) VALUES ($1, $2, $3, $4)
         ON CONFLICT (agent) DO UPDATE SET window_id = $2, socket = $3, claimed_at = $4
         WHERE $5 = 1 OR desk.window_id = $2 OR desk.socket = ''
           OR desk.claimed_at < $4 - $6 AND (SELECT online FROM resource WHERE id = $1) = 0 RETURNING agent";
-    let claimed = tx.any(sql, args![user.agent, window, socket, now(), force, OPENING_MS]).await?;
+    let claimed = tx.any(sql, args![user.agent, window, socket, store.now(), force, OPENING_MS]).await?;
     if claimed {
         tx.wake(Topic::User(&user.id));
     }

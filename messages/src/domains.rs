@@ -3,7 +3,7 @@
 use crate::limits::{self, FIELDS_MAX};
 use crate::signals::Topic;
 use crate::sql::Json;
-use crate::{Db, Error, Result, Tx, address, now};
+use crate::{Db, Error, Result, Tx, address};
 use serde::{Deserialize, Serialize};
 
 /// Time after which another instance takes over the events of a silent one.
@@ -115,14 +115,14 @@ fn contact_link(typed: &str) -> Result<String> {
 
 /// Domains whose events no instance follows.
 pub async fn unfollowed(db: &Db) -> Result<Vec<String>> {
-    db.all("SELECT domain FROM follower WHERE leased_until < $1", args![now()]).await
+    db.all("SELECT domain FROM follower WHERE leased_until < $1", args![db.now()]).await
 }
 
 /// Takes an expired lease. Returns the incarnation and the next event.
 pub async fn lease(tx: &Tx, domain: &str, instance: &str) -> Result<Option<(u64, u64)>> {
     let sql = "UPDATE follower SET instance = $2, leased_until = $3 + $4
         WHERE domain = $1 AND leased_until < $3 RETURNING incarnation, next_event";
-    let place: Option<(i64, i64)> = tx.one(sql, args![domain, instance, now(), LEASE_MS]).await?;
+    let place: Option<(i64, i64)> = tx.one(sql, args![domain, instance, tx.now(), LEASE_MS]).await?;
     Ok(place.map(|(incarnation, next)| (incarnation.cast_unsigned(), next.cast_unsigned())))
 }
 
@@ -139,7 +139,14 @@ pub async fn advance(
     let held = tx
         .any(
             sql,
-            args![domain, instance, now() + LEASE_MS, incarnation.cast_signed(), next.cast_signed(), lag_ms],
+            args![
+                domain,
+                instance,
+                tx.now() + LEASE_MS,
+                incarnation.cast_signed(),
+                next.cast_signed(),
+                lag_ms
+            ],
         )
         .await?;
     held.then_some(()).ok_or_else(|| Error::conflict("another instance follows this domain now"))
@@ -150,7 +157,7 @@ pub async fn release(store: &crate::Store, domain: &str, instance: &str) -> Resu
     store
         .write(
             "UPDATE follower SET leased_until = $3 WHERE domain = $1 AND instance = $2",
-            args![domain, instance, now() - 1],
+            args![domain, instance, store.now() - 1],
         )
         .await
 }
@@ -163,12 +170,12 @@ pub async fn lag(db: &Db, domain: &str) -> Result<i64> {
             args![domain],
         )
         .await?;
-    Ok(row.map_or(0, |(lag, until)| lag.max(now() - until)))
+    Ok(row.map_or(0, |(lag, until)| lag.max(db.now() - until)))
 }
 
 /// The greatest [`lag`] of all domains.
 pub async fn lag_max(db: &Db) -> Result<i64> {
     let sql = "SELECT MAX(lag_ms), MIN(leased_until) FROM follower WHERE leased_until > 0";
     let (lag, until): (Option<i64>, Option<i64>) = db.one(sql, args![]).await?.unwrap_or_default();
-    Ok(lag.zip(until).map_or(0, |(lag, until)| lag.max(now() - until)))
+    Ok(lag.zip(until).map_or(0, |(lag, until)| lag.max(db.now() - until)))
 }

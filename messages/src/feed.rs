@@ -9,12 +9,6 @@ use crate::sql::Json;
 use crate::threads::{self, Details};
 use crate::{Db, Result, Tx};
 
-/// A message that joins its feed at the commit.
-pub(crate) struct Pending {
-    pub(crate) conversation: Conversation,
-    pub(crate) number: i64,
-}
-
 /// An entry of a feed.
 #[derive(Debug, Clone)]
 pub struct Entry {
@@ -28,28 +22,25 @@ pub struct Entry {
     pub message: Message,
 }
 
-/// Numbers the pending messages. The entrance's row stays locked until the commit, so positions appear in order; it is
-/// locked last, after all threads, so transactions cannot deadlock on it.
-pub(crate) async fn flush(tx: &mut Tx) -> Result {
-    let mut pending = std::mem::take(&mut tx.feed);
-    pending.sort_by(|one, other| one.conversation.touchpoint.cmp(&other.conversation.touchpoint));
-    for Pending { conversation, number } in pending {
-        let touchpoint = &conversation.touchpoint;
-        let sql = "UPDATE entrance SET last_position = last_position + 1
-            WHERE touchpoint = $1 RETURNING last_position, settings";
-        let Some((position, settings)) = tx.one::<(i64, Json<Settings>)>(sql, args![touchpoint]).await?
-        else {
-            continue;
-        };
-        tx.run(
-            "INSERT INTO feed VALUES ($1, $2, $3, $4)",
-            args![touchpoint, position, conversation.thread, number],
-        )
-        .await?;
-        tx.wake(Topic::Feed(touchpoint));
-        if !settings.webhook.is_empty() {
-            outbox::push(tx, &conversation, Task::Deliver(position)).await?;
-        }
+/// Adds a message at the commit. The entrance's row stays locked until then, so positions appear in order.
+pub(crate) fn add(tx: &mut Tx, conversation: &Conversation, number: i64) {
+    let conversation = conversation.clone();
+    let row = format!("entrance {}", conversation.touchpoint);
+    tx.write_last(row, move |tx| Box::pin(insert(tx, conversation, number)));
+}
+
+async fn insert(tx: &mut Tx, conversation: Conversation, number: i64) -> Result {
+    let touchpoint = &conversation.touchpoint;
+    let sql = "UPDATE entrance SET last_position = last_position + 1
+        WHERE touchpoint = $1 RETURNING last_position, settings";
+    let Some((position, settings)) = tx.one::<(i64, Json<Settings>)>(sql, args![touchpoint]).await? else {
+        return Ok(());
+    };
+    let sql = "INSERT INTO feed (touchpoint, position, thread, number) VALUES ($1, $2, $3, $4)";
+    tx.run(sql, args![touchpoint, position, conversation.thread, number]).await?;
+    tx.wake(Topic::Feed(touchpoint));
+    if !settings.webhook.is_empty() {
+        outbox::push(tx, &conversation, Task::Deliver(position)).await?;
     }
     Ok(())
 }

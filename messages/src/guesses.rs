@@ -1,6 +1,6 @@
 //! Counts of failed sign-ins, shared by all instances, and the pause after wrong passwords.
 
-use crate::{DAY_MS, Db, Result, Store, Tx, now};
+use crate::{DAY_MS, Db, Result, Store, Tx};
 use std::time::Duration;
 
 const FAILURES_FREE: i64 = 5;
@@ -13,7 +13,7 @@ pub async fn wait(db: &Db, id: &str) -> Result<Option<Duration>> {
     let row: Option<(i64, i64)> = db.one(sql, args![id, FAILURES_FREE]).await?;
     let until = row
         .map_or(0, |(failures, at)| at + (FIRST_PAUSE_MS << (failures - FAILURES_FREE).min(DOUBLINGS_MAX)));
-    Ok(u64::try_from(until - now()).ok().map(Duration::from_millis))
+    Ok(u64::try_from(until - db.now()).ok().map(Duration::from_millis))
 }
 
 /// Counts a wrong password; the right one resets the count.
@@ -21,20 +21,20 @@ pub async fn count(tx: &Tx, id: &str, is_right: bool) -> Result {
     if is_right {
         return tx.run("DELETE FROM guess WHERE id = $1", args![id]).await;
     }
-    let sql = "INSERT INTO guess VALUES ($1, 1, $2)
+    let sql = "INSERT INTO guess (id, failures, failed_at) VALUES ($1, 1, $2)
         ON CONFLICT (id) DO UPDATE SET failures = guess.failures + 1, failed_at = $2";
-    tx.run(sql, args![id, now()]).await
+    tx.run(sql, args![id, tx.now()]).await
 }
 
 /// Counts a failure, and returns its number within a period that begins with the first.
 pub(crate) async fn count_within(tx: &Tx, id: &str, period_ms: i64) -> Result<i64> {
-    tx.run("DELETE FROM guess WHERE id = $1 AND failed_at < $2", args![id, now() - period_ms]).await?;
-    let sql = "INSERT INTO guess VALUES ($1, 1, $2)
+    tx.run("DELETE FROM guess WHERE id = $1 AND failed_at < $2", args![id, tx.now() - period_ms]).await?;
+    let sql = "INSERT INTO guess (id, failures, failed_at) VALUES ($1, 1, $2)
         ON CONFLICT (id) DO UPDATE SET failures = guess.failures + 1 RETURNING failures";
-    Ok(tx.one(sql, args![id, now()]).await?.unwrap_or(1))
+    Ok(tx.one(sql, args![id, tx.now()]).await?.unwrap_or(1))
 }
 
 /// Forgets failures after a day.
 pub async fn expire(store: &Store) -> Result {
-    store.write("DELETE FROM guess WHERE failed_at < $1", args![now() - DAY_MS]).await
+    store.write("DELETE FROM guess WHERE failed_at < $1", args![store.now() - DAY_MS]).await
 }

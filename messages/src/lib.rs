@@ -5,7 +5,7 @@
 //! to the cluster: [`outbox`] holds the calls to make, and [`routing`] takes the cluster's decisions.
 
 #[macro_use]
-pub mod sql;
+extern crate store;
 
 pub mod address;
 pub mod agent;
@@ -13,32 +13,28 @@ pub mod audit;
 pub mod backup;
 pub mod contacts;
 pub mod conversations;
-pub mod copy;
 pub mod customer;
 pub mod desks;
 pub mod domains;
 pub mod entrances;
 pub mod erasure;
-mod error;
 pub mod feed;
 pub mod guesses;
 pub mod legs;
 pub mod limits;
 pub mod lists;
-pub mod master;
 pub mod message;
 pub mod outbox;
 pub mod reach;
+pub mod refusals;
 pub mod repair;
 pub mod resources;
 pub mod restored;
 pub mod routing;
 mod schema;
-pub mod seal;
 pub mod search;
 pub mod sessions;
 pub mod signals;
-mod store;
 pub mod subjects;
 pub mod templates;
 pub mod threads;
@@ -46,20 +42,12 @@ pub mod tls;
 pub mod users;
 pub mod vouching;
 
-pub use error::{Error, Result};
-pub use store::{Db, Location, Store, Tx};
+pub use schema::SCHEMA;
+pub use store::{Clock, DAY_MS, Db, Error, Location, Result, Store, Tx, args, new_id};
+pub use store::{copy, master, rotation, seal, sql};
 
-/// A day, in milliseconds.
-pub const DAY_MS: i64 = 86_400_000;
-
-/// Unix time in milliseconds.
-#[must_use]
-pub fn now() -> i64 {
-    std::time::UNIX_EPOCH.elapsed().map_or(0, |since| since.as_millis() as i64)
-}
-
-/// A new id: a UUIDv7.
-#[must_use]
-pub fn new_id() -> String {
-    uuid::Uuid::now_v7().to_string()
+/// Opens and migrates a store. A new store gets a new key file, unless there is one.
+pub async fn open(location: &Location, key_file: &std::path::Path, clock: Clock) -> Result<Store> {
+    message::start_counting();
+    Store::open(&SCHEMA, location, key_file, clock).await
 }

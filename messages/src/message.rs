@@ -4,8 +4,11 @@ use crate::conversations::Conversation;
 use crate::limits::{self, FILE_BYTES_MAX, PAGE, TEXT_MAX};
 use crate::sql::{Statement, Value};
 use crate::threads::Thread;
-use crate::{Db, Error, Result, Tx, feed, now};
+use crate::{Db, Error, Result, Tx, feed};
+use opentelemetry::KeyValue;
+use opentelemetry::metrics::Counter;
 use serde::{Deserialize, Serialize};
+use std::sync::LazyLock;
 
 const UNKNOWN_TYPE: &str = "application/octet-stream";
 /// Characters of each half of a media type.
@@ -184,6 +187,22 @@ impl Draft {
     }
 }
 
+static STORED: LazyLock<Counter<u64>> = LazyLock::new(|| {
+    let meter = opentelemetry::global::meter("centralita");
+    meter.u64_counter("centralita.messages").with_description("Messages stored, by author.").build()
+});
+
+fn count(author: Author, messages: u64) {
+    STORED.add(messages, &[KeyValue::new("author", author.word())]);
+}
+
+/// A rate misses the first increase of a series that did not exist.
+pub(crate) fn start_counting() {
+    for author in [Author::System, Author::Customer, Author::Agent, Author::Bot] {
+        count(author, 0);
+    }
+}
+
 /// The place that a message's body is sealed for.
 #[must_use]
 pub fn place(thread: &str, number: i64) -> String {
@@ -218,18 +237,24 @@ pub(crate) async fn append(
             target: "conversation", "message.store", conversation = %id, message_id = number, author = draft.author.word()
         ),
     };
-    tx.appended.push((draft.author, span));
+    let author = draft.author;
+    tx.after_commit(move || {
+        count(author, 1);
+        drop(span);
+    });
     let key = thread.key(tx)?;
     let body = key.seal_json(&place(&thread.id, number), &draft.body);
     let row =
-        args![thread.id, number, conversation.id, now(), draft.author, draft.kind, draft.sender_id, body];
-    tx.run("INSERT INTO message VALUES ($1, $2, $3, $4, $5, $6, $7, $8)", row).await?;
+        args![thread.id, number, conversation.id, tx.now(), draft.author, draft.kind, draft.sender_id, body];
+    let sql = "INSERT INTO message (thread, number, conversation, sent_at, author, kind, sender_id, body)
+        VALUES ($1, $2, $3, $4, $5, $6, $7, $8)";
+    tx.run(sql, row).await?;
     if draft.body.file.is_some() {
         let bytes = Value::Blob(key.seal(&file_place(&thread.id, number), &draft.bytes));
         // The database makes copies of its own.
         drop(draft.bytes);
         tx.run(
-            "INSERT INTO file VALUES ($1, $2, $3)",
+            "INSERT INTO file (thread, number, bytes) VALUES ($1, $2, $3)",
             vec![Value::Text(thread.id.clone()), Value::Int(number), bytes],
         )
         .await?;
@@ -238,7 +263,7 @@ pub(crate) async fn append(
         && draft.author != Author::Customer
         && matches!(draft.kind, Kind::Text | Kind::Notice)
     {
-        tx.feed.push(feed::Pending { conversation: conversation.clone(), number });
+        feed::add(tx, conversation, number);
     }
     thread.wake(tx);
     Ok(number)

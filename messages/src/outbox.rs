@@ -5,7 +5,7 @@ use crate::conversations::Conversation;
 use crate::entrances::Route;
 use crate::signals::Topic;
 use crate::sql::Json;
-use crate::{Db, Result, Store, Tx, new_id, now};
+use crate::{Db, Result, Store, Tx, new_id};
 use serde::{Deserialize, Serialize};
 
 words! {
@@ -61,7 +61,7 @@ pub(crate) async fn push(tx: &mut Tx, conversation: &Conversation, task: Task) -
         "INSERT INTO outbox (id, request_id, lane, thread, position, conversation, task, created_at, due_at)
         SELECT $1, $1, $2, $3, COALESCE(MAX(position), 0) + 1, $4, $5, $6, $6 FROM outbox
         WHERE thread = $3 AND lane = $2";
-    tx.run(sql, args![new_id(), lane, conversation.thread, conversation.id, Json(task), now()]).await
+    tx.run(sql, args![new_id(), lane, conversation.thread, conversation.id, Json(task), tx.now()]).await
 }
 
 /// Takes due jobs. They fall due again after `lease_ms`, in case this instance dies.
@@ -69,7 +69,7 @@ pub async fn take(store: &Store, lane: Lane, count: usize, lease_ms: i64) -> Res
     let due = "SELECT id FROM outbox o WHERE lane = $1 AND due_at <= $2
         AND NOT EXISTS (SELECT 1 FROM outbox WHERE thread = o.thread AND lane = o.lane AND position < o.position)
         ORDER BY due_at LIMIT $3";
-    if count == 0 || !store.any(due, args![lane, now(), 1]).await? {
+    if count == 0 || !store.any(due, args![lane, store.now(), 1]).await? {
         return Ok(Vec::new());
     }
     let tx = store.begin().await?;
@@ -79,7 +79,7 @@ pub async fn take(store: &Store, lane: Lane, count: usize, lease_ms: i64) -> Res
         UPDATE outbox SET due_at = $2 + $4, attempts = attempts + 1
         WHERE id IN (SELECT id FROM due) RETURNING {columns}"
     );
-    let jobs = tx.all(&sql, args![lane, now(), count as i64, lease_ms]).await?;
+    let jobs = tx.all(&sql, args![lane, store.now(), count as i64, lease_ms]).await?;
     tx.commit().await?;
     Ok(jobs)
 }
@@ -105,7 +105,7 @@ pub async fn finish(tx: &Tx, job: &Job) -> Result {
 /// Stores a job's task and request id for a later attempt, unless another instance has taken it meanwhile.
 pub async fn retry(store: &Store, job: &Job, after_ms: i64) -> Result {
     let sql = "UPDATE outbox SET due_at = $3, task = $4, request_id = $5 WHERE id = $1 AND attempts = $2";
-    store.write(sql, args![job.id, job.attempts, now() + after_ms, job.task, job.request_id]).await
+    store.write(sql, args![job.id, job.attempts, store.now() + after_ms, job.task, job.request_id]).await
 }
 
 /// The number of a domain's jobs that were queued before a time.

@@ -3,9 +3,8 @@
 use crate::conversations;
 use crate::message::{self, Draft, Kind};
 use crate::outbox::{self, Task};
-use crate::signals::Signals;
 use crate::sql::Purpose;
-use crate::{Db, Location, Result, Tx, entrances, now, schema};
+use crate::{Clock, Db, Location, Result, SCHEMA, Tx, entrances};
 
 const MARK: &str = "restore";
 /// Cursors go on from the clock, so they pass all that any copy of the store has given. They stay exact in JavaScript.
@@ -19,10 +18,10 @@ const STEP_MIN: i64 = 1_000_000;
 /// gap marks. It needs no key, and may be repeated.
 pub async fn mark(location: &Location) -> Result {
     location.must_exist()?;
-    let database = location.connect(Purpose::Maintain, Signals::default()).await?;
-    schema::migrate(database.as_ref(), schema::LATEST).await?;
+    let database = location.connect(Purpose::Maintain).await?;
+    SCHEMA.migrate(database.as_ref(), SCHEMA.latest()).await?;
     let tx = database.begin().await?;
-    let at = now();
+    let at = Clock::system().now();
     for (table, column, floor) in [
         ("entrance", "last_position", at * CURSORS_PER_MS),
         ("thread", "last_number", at / 1_000 - NUMBERS_BEGIN_S),

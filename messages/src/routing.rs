@@ -7,7 +7,7 @@ use crate::domains::Domain;
 use crate::message::{self, Author, Draft, Kind};
 use crate::signals::Topic;
 use crate::threads::{self, Details, Thread};
-use crate::{Db, Result, Tx, entrances, legs, new_id, now, outbox, resources, restored};
+use crate::{Db, Result, Tx, entrances, legs, new_id, outbox, resources, restored};
 
 /// A start that takes this long was held up by an outage.
 const OUTAGE_MS: i64 = 5_000;
@@ -116,7 +116,7 @@ pub async fn arrive(tx: &mut Tx, domain: &Domain, arrival: &Arrival, at: i64) ->
         _ => external(tx, domain, arrival, at).await?,
     };
     outbox::started(tx, &conversation).await?;
-    if has_left_in_outage(&thread, &conversation) {
+    if has_left_in_outage(&thread, &conversation, tx.now()) {
         outbox::withdraw_leave(tx, &conversation).await?;
         message::append(tx, &thread, &conversation, Draft::event(Kind::Event, "delayed", "", "")).await?;
     }
@@ -132,11 +132,11 @@ pub async fn arrive(tx: &mut Tx, domain: &Domain, arrival: &Arrival, at: i64) ->
 }
 
 /// Such a customer could not have been answered, so the messages still go to an agent.
-fn has_left_in_outage(thread: &Thread, conversation: &Conversation) -> bool {
+fn has_left_in_outage(thread: &Thread, conversation: &Conversation, now: i64) -> bool {
     conversation.stage == Stage::Starting
         && !thread.is_open_for(&conversation.id)
         && conversation.last_text > 0
-        && now() - conversation.started_at >= OUTAGE_MS
+        && now - conversation.started_at >= OUTAGE_MS
 }
 
 async fn external(

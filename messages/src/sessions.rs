@@ -3,7 +3,7 @@
 use crate::limits::NAME_MAX;
 use crate::signals::Topic;
 use crate::users::User;
-use crate::{DAY_MS, Db, Error, Result, Store, Tx, now, seal};
+use crate::{DAY_MS, Db, Error, Result, Store, Tx, seal};
 
 /// The life of a session.
 pub const SESSION_MS: i64 = 7 * DAY_MS;
@@ -22,8 +22,8 @@ pub async fn begin(tx: &Tx, user: &str, browser: &str) -> Result<String> {
         ORDER BY created_at DESC LIMIT $2)";
     tx.run(sql, args![user, SESSIONS_MAX - 1]).await?;
     tx.run(
-        "INSERT INTO session VALUES ($1, $2, $3, $4, $4 + $5)",
-        args![seal::hash(&secret), user, browser, now(), SESSION_MS],
+        "INSERT INTO session (id, staff, browser, created_at, expires_at) VALUES ($1, $2, $3, $4, $4 + $5)",
+        args![seal::hash(&secret), user, browser, tx.now(), SESSION_MS],
     )
     .await?;
     Ok(secret)
@@ -36,7 +36,7 @@ pub async fn user(db: &Db, id: &str) -> Result<Option<User>> {
         "SELECT {columns} FROM session s JOIN staff u ON u.id = s.staff
             WHERE s.id = $1 AND s.expires_at > $2 AND u.disabled = 0"
     );
-    db.one(&sql, args![id, now()]).await
+    db.one(&sql, args![id, db.now()]).await
 }
 
 /// A user's sessions, newest first.
@@ -44,7 +44,7 @@ pub async fn list(db: &Db, user: &str) -> Result<Vec<Session>> {
     db.all(
         "SELECT id, browser, created_at FROM session
         WHERE staff = $1 AND expires_at > $2 ORDER BY created_at DESC",
-        args![user, now()],
+        args![user, db.now()],
     )
     .await
 }
@@ -64,10 +64,10 @@ pub async fn end_others(tx: &mut Tx, user: &str, kept: &str) -> Result {
 /// The secret of a link that is valid for a day. `subject` is the id of its [`Purpose`].
 pub async fn link(store: &Store, subject: &str, uses: i64) -> Result<String> {
     let (secret, tx) = (seal::token(), store.begin().await?);
-    tx.run("DELETE FROM link WHERE expires_at < $1", args![now()]).await?;
+    tx.run("DELETE FROM link WHERE expires_at < $1", args![store.now()]).await?;
     tx.run(
-        "INSERT INTO link VALUES ($1, $2, $3, $4)",
-        args![seal::hash(&secret), subject, uses, now() + DAY_MS],
+        "INSERT INTO link (id, staff, uses, expires_at) VALUES ($1, $2, $3, $4)",
+        args![seal::hash(&secret), subject, uses, store.now() + DAY_MS],
     )
     .await?;
     tx.commit().await?;
@@ -92,7 +92,7 @@ pub enum Purpose {
 /// The purpose of a valid link.
 pub async fn check_link(db: &Db, secret: &str) -> Result<Purpose> {
     let sql = format!("SELECT staff FROM link WHERE {VALID}");
-    let id: String = db.one(&sql, args![seal::hash(secret), now()]).await?.ok_or_else(spent)?;
+    let id: String = db.one(&sql, args![seal::hash(secret), db.now()]).await?.ok_or_else(spent)?;
     Ok(if id.is_empty() || id.starts_with("acct_") { Purpose::Setup(id) } else { Purpose::SignIn(id) })
 }
 
@@ -107,7 +107,7 @@ pub async fn user_of_link(db: &Db, secret: &str) -> Result<Option<User>> {
 pub async fn use_link(tx: &Tx, secret: &str) -> Result {
     let id = seal::hash(secret);
     let user: String = tx
-        .one(&format!("UPDATE link SET uses = uses - 1 WHERE {VALID} RETURNING staff"), args![id, now()])
+        .one(&format!("UPDATE link SET uses = uses - 1 WHERE {VALID} RETURNING staff"), args![id, tx.now()])
         .await?
         .ok_or_else(spent)?;
     tx.run("DELETE FROM link WHERE staff = $1 AND id <> $2", args![user, id]).await

@@ -1,14 +1,6 @@
-//! Signals carry no data: a subscriber reads the store from its last position, so a lost signal only delays it.
+//! The topics of signals.
 
-use std::collections::HashMap;
-use std::hash::BuildHasher;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
-use std::time::Duration;
-use tokio::sync::watch;
-use tokio::time::{Instant, sleep_until, timeout_at};
-
-/// Subscribers read again without a signal after one to two times this: an instance may die between commit and signal.
-const UNPROMPTED_MS: u64 = 30_000;
+pub use store::signals::Subscription;
 
 /// The part of the store that changed.
 #[derive(Debug, Clone, Copy)]
@@ -29,8 +21,8 @@ pub enum Topic<'a> {
     Outbox(crate::outbox::Lane),
 }
 
-impl Topic<'_> {
-    pub(crate) fn name(self) -> String {
+impl store::signals::Topic for Topic<'_> {
+    fn name(self) -> String {
         let (kind, id) = match self {
             Self::Thread(id) => ("thread", id),
             Self::Work(id) => ("work", id),
@@ -41,78 +33,5 @@ impl Topic<'_> {
             Self::Outbox(lane) => ("outbox", lane.word()),
         };
         format!("{kind}:{id}")
-    }
-}
-
-#[derive(Clone, Default)]
-pub(crate) struct Signals(Arc<Mutex<HashMap<String, watch::Sender<()>>>>);
-
-impl Signals {
-    fn topics(&self) -> MutexGuard<'_, HashMap<String, watch::Sender<()>>> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
-    pub(crate) fn wake(&self, topic: &str) {
-        if let Some(subscribers) = self.topics().get(topic) {
-            subscribers.send_replace(());
-        }
-    }
-
-    pub(crate) fn wake_all(&self) {
-        self.topics().values().for_each(|subscribers| subscribers.send_replace(()));
-    }
-
-    pub(crate) fn subscribe(&self, topic: String) -> Subscription {
-        let receiver = Some(self.topics().entry(topic.clone()).or_default().subscribe());
-        let spread = std::hash::RandomState::new().hash_one(&topic) % UNPROMPTED_MS;
-        let unprompted = Duration::from_millis(UNPROMPTED_MS + spread);
-        Subscription { signals: self.clone(), topic, receiver, pause: Duration::ZERO, unprompted, last: None }
-    }
-}
-
-/// The signals of one topic.
-pub struct Subscription {
-    signals: Signals,
-    topic: String,
-    receiver: Option<watch::Receiver<()>>,
-    pause: Duration,
-    unprompted: Duration,
-    last: Option<Instant>,
-}
-
-impl Subscription {
-    /// Merges signals that come closer together than this.
-    #[must_use]
-    pub fn at_most_every(mut self, pause: Duration) -> Self {
-        self.pause = pause;
-        self
-    }
-
-    /// Makes the next call of [`Self::changed`] return at once.
-    pub fn again(&mut self) {
-        self.last = None;
-    }
-
-    /// Returns when it is time to read: at once the first time. True after a signal. Safe to cancel.
-    pub async fn changed(&mut self) -> bool {
-        let mut signalled = false;
-        if let (Some(last), Some(receiver)) = (self.last, &mut self.receiver) {
-            if last.elapsed() < self.pause {
-                sleep_until(last + self.pause).await;
-            }
-            signalled = timeout_at(last + self.unprompted, receiver.changed()).await.is_ok();
-        }
-        self.last = Some(Instant::now());
-        signalled
-    }
-}
-
-impl Drop for Subscription {
-    fn drop(&mut self) {
-        self.receiver = None;
-        let mut topics = self.signals.topics();
-        if topics.get(&self.topic).is_some_and(watch::Sender::is_closed) {
-            topics.remove(&self.topic);
-        }
     }
 }

@@ -14,7 +14,8 @@ pub async fn user(db: &Db, issuer: &str, subject: &str) -> Result<Option<User>> 
 
 /// Binds a user to a provider's id. Returns false if either is bound to another.
 pub async fn bind(store: &Store, user: &str, issuer: &str, subject: &str) -> Result<bool> {
-    let sql = "INSERT INTO provider_subject VALUES ($1, $2, $3) ON CONFLICT DO NOTHING";
+    let sql =
+        "INSERT INTO provider_subject (staff, issuer, subject) VALUES ($1, $2, $3) ON CONFLICT DO NOTHING";
     store.write(sql, args![user, issuer, subject]).await?;
     let sql = "SELECT staff FROM provider_subject WHERE staff = $1 AND issuer = $2 AND subject = $3";
     store.any(sql, args![user, issuer, subject]).await

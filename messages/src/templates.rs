@@ -49,7 +49,8 @@ pub async fn save(tx: &mut Tx, domain: &str, template: &Template) -> Result {
     let others: i64 =
         tx.one("SELECT COUNT(*) FROM template WHERE domain = $1", args![domain]).await?.unwrap_or(0);
     limits::count("templates", others as usize + 1, TEMPLATES_MAX)?;
-    let sql = "INSERT INTO template VALUES ($1, $2, $3, $4, $5) ON CONFLICT DO NOTHING RETURNING id";
+    let sql = "INSERT INTO template (id, domain, collection, name, texts) VALUES ($1, $2, $3, $4, $5)
+        ON CONFLICT DO NOTHING RETURNING id";
     let stored = tx.any(sql, args![new_id(), domain, collection, name, template.texts]).await?;
     stored
         .then_some(())

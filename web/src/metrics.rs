@@ -3,7 +3,7 @@
 use crate::{Problem, Result};
 use messages::message::Message;
 use messages::outbox::{self, Lane};
-use messages::{Store, domains, now};
+use messages::{Store, domains};
 use opentelemetry::KeyValue;
 use opentelemetry::metrics::{Counter, Gauge, Histogram, UpDownCounter};
 use tracing::Span;
@@ -77,7 +77,7 @@ impl Metrics {
             let (count, oldest) = outbox::backlog(store, lane).await?;
             let labels = [KeyValue::new("lane", lane.word())];
             self.pending.record(count, &labels);
-            self.oldest.record(oldest.map_or(0.0, |at| seconds(now() - at)), &labels);
+            self.oldest.record(oldest.map_or(0.0, |at| seconds(store.now() - at)), &labels);
         }
         self.lag.record(seconds(domains::lag_max(store).await?), &[]);
         Ok(())
@@ -100,9 +100,9 @@ impl Metrics {
     }
 
     /// Messages from before the reader came, at `since`, are history and are left out.
-    pub(crate) fn delivered(&self, messages: &[Message], since: i64) {
+    pub(crate) fn delivered(&self, messages: &[Message], since: i64, now: i64) {
         for message in messages.iter().filter(|message| message.head.sent_at >= since) {
-            self.delivery.record(seconds(now() - message.head.sent_at), &[]);
+            self.delivery.record(seconds(now - message.head.sent_at), &[]);
         }
     }
 }

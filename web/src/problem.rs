@@ -104,14 +104,12 @@ impl From<Error> for Problem {
             Error::Invalid(_) => Self::invalid(&error),
             Error::Unknown(_) => Self::new(Code::NotFound, "UNKNOWN", &error),
             Error::Conflict(_) => conflict("CONFLICT", ""),
-            Error::Ended => conflict("ENDED", ""),
-            Error::NotOwner(owner) => conflict("NOT_OWNER", owner),
-            Error::AddressTaken(contact) => conflict("ADDRESS_TAKEN", contact),
+            Error::Refused { code, about, .. } => conflict(code, about),
             // The database's own words are for the log, not for customers.
             Error::Database(_) => {
                 // Once a second: in an outage every request comes here.
                 static LOGGED_S: AtomicI64 = AtomicI64::new(0);
-                let second = messages::now() / 1_000;
+                let second = messages::Clock::system().now() / 1_000;
                 if LOGGED_S.swap(second, Ordering::Relaxed) != second {
                     tracing::warn!("{error}");
                 }

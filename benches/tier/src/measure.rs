@@ -6,7 +6,7 @@ use crate::fill::{BODY_BYTES, person};
 use crate::site::Site;
 use anyhow::{Context, Result, ensure};
 use futures::future::try_join_all;
-use messages::{args, new_id, now};
+use messages::{Clock, args, new_id};
 use serde_json::{Value, json};
 use std::time::Duration;
 use tokio::sync::mpsc::Receiver;
@@ -74,8 +74,13 @@ pub async fn throughput(site: &Site, threads: &[String], round: Duration) -> Res
                 {
                     count += 1;
                     if is_floor {
-                        let row =
-                            args![others[at], i64::from(count), now(), new_id(), vec![0_u8; BODY_BYTES]];
+                        let row = args![
+                            others[at],
+                            i64::from(count),
+                            Clock::system().now(),
+                            new_id(),
+                            vec![0_u8; BODY_BYTES]
+                        ];
                         site.insert(
                             "INSERT INTO message VALUES ($1, $2, $1, $3, 'customer', 'text', $4, $5)",
                             row,

@@ -4,7 +4,7 @@ use crate::fill;
 use crate::http::Http;
 use anyhow::{Context, Result, ensure};
 use messages::users::{self, Role, User};
-use messages::{Location, Store, domains, sessions};
+use messages::{Clock, Location, Store, domains, sessions};
 use serde_json::{Value, json};
 use std::ffi::OsStr;
 use std::process::Stdio;
@@ -54,7 +54,7 @@ impl Site {
     pub async fn start(location: Option<Location>, contacts: u64, desks: usize) -> Result<Self> {
         let folder = TempDir::new()?;
         let location = location.unwrap_or_else(|| Location::File(folder.path().join("store")));
-        let store = Store::open(&location, &folder.path().join("key")).await?;
+        let store = messages::open(&location, &folder.path().join("key"), Clock::system()).await?;
         ensure!(domains::accounts(&store).await?.is_empty(), "the database is not empty");
         fill::fill(&store, &location, contacts).await?;
 

@@ -1,8 +1,4 @@
-//! The repair of addresses and search terms that were stored under schema 1. It runs when a store is opened.
-//!
-//! Each batch commits with the progress, which is a row of `mark`. So a killed instance loses one batch at most, and
-//! instances that start together take turns. Deleting the row makes the next start repair again, which changes nothing
-//! that is right.
+//! The repair of addresses and search terms that were stored under schema 1. A second run changes nothing that is right.
 
 mod addresses;
 mod phone;
@@ -11,44 +7,19 @@ mod users;
 
 pub use users::stored_email;
 
-use crate::sql::Json;
-use crate::{Db, Result, Store, Tx, now};
-use serde::{Deserialize, Serialize};
+use crate::{Result, Tx};
 use std::collections::BTreeSet;
+use store::schema::Backfill;
 
-/// The name of the row in `mark`.
-pub const MARK: &str = "address repair";
 /// Users or contacts of one transaction.
 pub const BATCH: usize = 200;
 
 /// All wrong addresses are taken off before any is attached anew: the right form of one may be the wrong form of another.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "lowercase")]
-enum Step {
-    #[default]
-    Users,
-    Detach,
-    /// Also renews the search terms.
-    Attach,
-    Done,
-}
-
-impl Step {
-    fn next(self) -> Self {
-        match self {
-            Self::Users => Self::Detach,
-            Self::Detach => Self::Attach,
-            Self::Attach | Self::Done => Self::Done,
-        }
-    }
-}
-
-#[derive(Debug, Default, Serialize, Deserialize)]
-struct Progress {
-    step: Step,
-    /// The last id that the step has dealt with.
-    after: String,
-}
+pub(crate) const BACKFILLS: &[Backfill] = &[
+    Backfill { name: "repair users", batch: |tx, after| Box::pin(users::repair(tx, after)) },
+    Backfill { name: "repair wrong addresses", batch: |tx, after| Box::pin(detach(tx, after)) },
+    Backfill { name: "repair free addresses and terms", batch: |tx, after| Box::pin(attach(tx, after)) },
+];
 
 /// The contacts with an id above `after`, up to `last`.
 struct Batch {
@@ -56,63 +27,17 @@ struct Batch {
     last: String,
 }
 
-/// Returns when the repair is complete.
-pub(crate) async fn run(store: &Store) -> Result {
-    if progress(store).await?.step == Step::Done {
-        return Ok(());
-    }
-    let has_contacts = store.any("SELECT id FROM contact LIMIT 1", args![]).await?;
-    if has_contacts {
-        tracing::info!("repairing stored addresses and search terms, once");
-    }
-    while advance(store).await? != Step::Done {}
-    if has_contacts {
-        let sql = "SELECT COUNT(*) FROM unattached_address";
-        let unattached: i64 = store.one(sql, args![]).await?.unwrap_or(0);
-        tracing::info!(unattached, "repaired stored addresses and search terms");
-    }
-    Ok(())
+async fn detach(tx: &Tx, after: String) -> Result<Option<String>> {
+    let Some(batch) = lock_batch(tx, after).await? else { return Ok(None) };
+    addresses::detach_wrong(tx, &batch).await?;
+    Ok(Some(batch.last))
 }
 
-async fn progress(db: &Db) -> Result<Progress> {
-    let stored: Option<Json<Progress>> =
-        db.one("SELECT detail FROM mark WHERE name = $1", args![MARK]).await?;
-    Ok(stored.unwrap_or_default().0)
-}
-
-/// Does one batch, and returns the step of the next.
-async fn advance(store: &Store) -> Result<Step> {
-    let tx = store.begin().await?;
-    tx.exclusively(MARK).await?;
-    let Progress { step, after } = progress(&tx).await?;
-    let progress = match repair_batch(&tx, step, after).await? {
-        Some(last) => Progress { step, after: last },
-        None => Progress { step: step.next(), after: String::new() },
-    };
-    let step = progress.step;
-    let sql = "INSERT INTO mark (name, made_at, detail) VALUES ($1, $2, $3)
-        ON CONFLICT (name) DO UPDATE SET made_at = $2, detail = $3";
-    tx.run(sql, args![MARK, now(), Json(progress)]).await?;
-    tx.commit().await?;
-    Ok(step)
-}
-
-/// Returns the batch's last id, or `None` at the end of the step.
-async fn repair_batch(tx: &Tx, step: Step, after: String) -> Result<Option<String>> {
-    match step {
-        Step::Users => users::repair(tx, &after).await,
-        Step::Detach | Step::Attach => {
-            let Some(batch) = lock_batch(tx, after).await? else { return Ok(None) };
-            if step == Step::Detach {
-                addresses::detach_wrong(tx, &batch).await?;
-            } else {
-                addresses::attach_free(tx, &batch).await?;
-                terms::renew(tx, &batch).await?;
-            }
-            Ok(Some(batch.last))
-        }
-        Step::Done => Ok(None),
-    }
+async fn attach(tx: &Tx, after: String) -> Result<Option<String>> {
+    let Some(batch) = lock_batch(tx, after).await? else { return Ok(None) };
+    addresses::attach_free(tx, &batch).await?;
+    terms::renew(tx, &batch).await?;
+    Ok(Some(batch.last))
 }
 
 /// The next contacts, if there are any. Their accounts are locked against the instances that are running.

@@ -6,7 +6,7 @@ use crate::{Db, Result, Tx, limits};
 use unicode_normalization::UnicodeNormalization;
 
 /// Gives a batch of users the normal form of their address. Returns the last id, or `None` after the last user.
-pub(super) async fn repair(tx: &Tx, after: &str) -> Result<Option<String>> {
+pub(super) async fn repair(tx: &Tx, after: String) -> Result<Option<String>> {
     tx.exclusively("users").await?;
     let sql = format!("SELECT id, email FROM staff WHERE id > $1 ORDER BY id LIMIT {BATCH}");
     let mut users: Vec<(String, String)> = tx.all(&sql, args![after]).await?;

@@ -58,7 +58,8 @@ pub(crate) async fn index(tx: &Tx, root: &str) -> Result {
     let (terms, words) = terms(&indexed_name(&family), &addresses);
     tx.run("DELETE FROM term WHERE contact IN (SELECT id FROM contact WHERE root = $1)", args![root]).await?;
     for term in terms {
-        tx.run("INSERT INTO term VALUES ($1, $2, $3, $4)", args![contact.account, term, root, words]).await?;
+        let sql = "INSERT INTO term (account, term, contact, words) VALUES ($1, $2, $3, $4)";
+        tx.run(sql, args![contact.account, term, root, words]).await?;
     }
     Ok(())
 }

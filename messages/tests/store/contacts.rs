@@ -1,7 +1,7 @@
 use crate::harness::{ACCOUNT, Shop, identity, shops};
 use messages::address::Address;
 use messages::contacts::Authority;
-use messages::{Error, contacts, search};
+use messages::{contacts, search};
 use proptest::strategy::{Strategy, ValueTree};
 use proptest::test_runner::TestRunner;
 
@@ -43,7 +43,7 @@ async fn a_contact_is_found_as_people_type() {
                 shop,
                 contacts::attach(&other, &Address::guess("mj@example.com", "").unwrap(), Authority::Agent)
             ),
-            Err(Error::AddressTaken(id))
+            Err(messages::refusals::address_taken(id))
         );
     }
 }

@@ -1,11 +1,11 @@
-use crate::harness::{ACCOUNT, DOMAIN, draft, identity, shops};
+use crate::harness::{ACCOUNT, DOMAIN, NOW, draft, identity, shops};
 use futures::future::join_all;
 use messages::conversations::Stage;
 use messages::lists::{self, Filter, Scope};
 use messages::message::View;
 use messages::outbox::{self, Lane, Task};
 use messages::routing::{self, Arrival, Change, End};
-use messages::{Error, agent, contacts, domains, legs, now, threads};
+use messages::{Error, agent, contacts, domains, legs, threads};
 
 #[tokio::test]
 async fn racing_and_repeated_messages_make_one_thread_without_gaps() {
@@ -46,8 +46,8 @@ async fn a_former_owner_is_refused_but_its_retry_is_recognised() {
         let thread = shop.assigned("one", "hello").await;
         let answer = async |text| change!(shop, agent::answer(&thread.conversation, "ana", draft(text)));
         let number = answer("in time").await.unwrap();
-        shop.decide(&thread, Change::Released, now()).await;
-        assert!(matches!(answer("late").await, Err(Error::NotOwner(_))));
+        shop.decide(&thread, Change::Released, NOW).await;
+        assert!(matches!(answer("late").await, Err(Error::Refused { code: "NOT_OWNER", .. })));
         assert_eq!(answer("in time").await, Ok(number));
     }
 }
@@ -56,7 +56,7 @@ async fn a_former_owner_is_refused_but_its_retry_is_recognised() {
 async fn a_message_that_crosses_the_end_begins_the_next_conversation() {
     for shop in shops().await {
         let first = shop.assigned("one", "hello").await;
-        let ended_at = now();
+        let ended_at = NOW;
         shop.write("one", draft("wait!")).await;
         shop.decide(&first, Change::ContactEnded, ended_at).await;
         let next = threads::get(&shop.store, &first.id).await.unwrap();
@@ -73,7 +73,7 @@ async fn a_pause_costs_two_calls_which_leave_in_order_and_to_one_taker() {
         let thread = shop.assigned("one", "hello").await;
         for (text, silence) in [("brief", agent::IDLE_AFTER_MS / 2), ("long", agent::IDLE_AFTER_MS)] {
             change!(shop, agent::answer(&thread.conversation, "ana", draft(text))).unwrap();
-            agent::mark_idle(&shop.store, now() + silence).await.unwrap();
+            agent::mark_idle(&shop.store, NOW + silence).await.unwrap();
             shop.write("one", draft(text)).await;
         }
         for task in [Task::Idle, Task::Wake] {
@@ -179,7 +179,7 @@ async fn outbound_conversations_keep_their_subjects_and_guess_no_customer() {
         assert!(matches!(begin(&contact(&["x", "y"]).await, "").await, Err(Error::Conflict(_))));
         let (known, caller) = (contact(&["C-1"]).await, contact(&["600111222"]).await);
         let first = begin(&known, "first").await.unwrap();
-        change!(shop, routing::apply(&first.id, Change::Ended(End::default()), now())).unwrap();
+        change!(shop, routing::apply(&first.id, Change::Ended(End::default()), NOW)).unwrap();
         change!(shop, contacts::merge(&caller, &known, contacts::Authority::Agent)).unwrap();
         for (conversation, subject) in [(begin(&known, "second").await.unwrap(), "second"), (first, "first")]
         {
@@ -195,7 +195,7 @@ async fn the_lag_is_that_of_the_last_events_or_the_time_without_a_follower() {
         change!(shop, domains::lease(DOMAIN, "one")).unwrap();
         change!(shop, domains::advance(DOMAIN, "one", (1, 2), 600_000)).unwrap();
         assert_eq!(domains::lag(&shop.store, DOMAIN).await, Ok(600_000));
-        let expired = messages::args![now() - messages::DAY_MS];
+        let expired = messages::args![NOW - messages::DAY_MS];
         shop.store.write("UPDATE follower SET leased_until = $1", expired).await.unwrap();
         assert!(domains::lag(&shop.store, DOMAIN).await.unwrap() >= messages::DAY_MS);
     }

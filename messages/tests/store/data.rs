@@ -1,8 +1,8 @@
-use crate::harness::{DOMAIN, Shop, draft, shops};
+use crate::harness::{DOMAIN, NOW, Shop, draft, shops};
 use messages::limits::Fields;
 use messages::message::{self, Draft, View};
 use messages::routing::{Change, End};
-use messages::{DAY_MS, Error, Location, Store, agent, contacts, copy, erasure, now};
+use messages::{DAY_MS, Error, Location, SCHEMA, agent, contacts, copy, erasure};
 use std::process::Command;
 use std::time::Duration;
 
@@ -40,14 +40,14 @@ async fn a_backup_is_one_whole_file_without_clear_text() {
         )
         .unwrap();
         let file = |name| shop.folder.path().join(name);
-        copy::copy(&shop.location, &Location::File(file("backup"))).await.unwrap();
+        copy::copy(&SCHEMA, &shop.location, &Location::File(file("backup"))).await.unwrap();
         std::fs::rename(file("backup"), file("elsewhere")).unwrap();
         let bytes = String::from_utf8_lossy(&std::fs::read(file("elsewhere")).unwrap()).into_owned();
         assert!(bytes.contains("CLEAR") && !bytes.contains("SECRET"));
 
         let backup = Location::File(file("elsewhere"));
-        assert!(matches!(copy::copy(&backup, &shop.location).await, Err(Error::Conflict(_))));
-        let restored = Store::open(&backup, &file("key")).await.unwrap();
+        assert!(matches!(copy::copy(&SCHEMA, &backup, &shop.location).await, Err(Error::Conflict(_))));
+        let restored = shop.open_at(&backup).await.unwrap();
         let read =
             async |number| message::file(&restored, &thread, View::Staff(&thread.conversation), number).await;
         for number in 1..=10 {
@@ -65,10 +65,21 @@ async fn a_backup_is_one_whole_file_without_clear_text() {
 }
 
 #[tokio::test]
-async fn a_newer_schema_is_refused() {
+async fn a_newer_schema_serves_its_oldest_reader_and_is_never_copied() {
     for shop in shops().await {
+        let latest = SCHEMA.latest() as i64;
+        shop.store.write("INSERT INTO migration VALUES (998)", Vec::new()).await.unwrap();
+        shop.store
+            .write("INSERT INTO migration_reader VALUES (998, $1)", messages::args![latest])
+            .await
+            .unwrap();
+        shop.open_at(&shop.location).await.unwrap();
+        let backup = Location::File(shop.folder.path().join("backup"));
+        let error = copy::copy(&SCHEMA, &shop.location, &backup).await.unwrap_err();
+        assert!(error.to_string().contains("run the newer release"));
+
         shop.store.write("INSERT INTO migration VALUES (999)", Vec::new()).await.unwrap();
-        let error = Store::open(&shop.location, &shop.folder.path().join("key")).await.err().unwrap();
+        let error = shop.open_at(&shop.location).await.err().unwrap();
         assert!(error.to_string().contains("run the newer release"));
     }
 }
@@ -93,7 +104,7 @@ async fn erasure_takes_merged_contacts_along_and_no_others() {
         change!(shop, contacts::merge(&one.contact, &two.contact, contacts::Authority::Agent)).unwrap();
         for thread in [&one, &two] {
             assert!(matches!(change!(shop, erasure::erase(&one.contact)), Err(Error::Conflict(_))));
-            shop.decide(thread, Change::Ended(End::default()), now()).await;
+            shop.decide(thread, Change::Ended(End::default()), NOW).await;
         }
         change!(shop, erasure::erase(&one.contact)).unwrap();
         assert_eq!(counts().await, before);
@@ -104,13 +115,13 @@ async fn erasure_takes_merged_contacts_along_and_no_others() {
 async fn retention_takes_ended_conversations_and_at_last_the_anonymous_contact() {
     for shop in shops().await {
         let old = shop.assigned("one", "old").await;
-        shop.decide(&old, Change::Ended(End::default()), now() - 2 * DAY_MS).await;
+        shop.decide(&old, Change::Ended(End::default()), NOW - 2 * DAY_MS).await;
         let new = shop.write("one", draft("new")).await;
-        for (before, left) in [(now() - 3 * DAY_MS, &["old", "new"][..]), (i64::MAX, &["new"])] {
+        for (before, left) in [(NOW - 3 * DAY_MS, &["old", "new"][..]), (i64::MAX, &["new"])] {
             erasure::expire(&shop.store, DOMAIN, before).await.unwrap();
             assert_eq!(shop.texts(&new, View::Customer).await, left);
         }
-        shop.decide(&new, Change::Ended(End::default()), now()).await;
+        shop.decide(&new, Change::Ended(End::default()), NOW).await;
         erasure::expire(&shop.store, DOMAIN, i64::MAX).await.unwrap();
         for table in PERSONAL {
             assert_eq!(shop.rows(table).await, 0, "{table}");
@@ -139,7 +150,7 @@ async fn an_erased_name_leaves_the_sqlite_files_at_once() {
         let address = messages::address::Address::guess(&format!("{name}@example.com"), "").unwrap();
         change!(shop, contacts::update(&thread.contact, name, "", &Fields::new())).unwrap();
         change!(shop, contacts::attach(&thread.contact, &address, contacts::Authority::Agent)).unwrap();
-        shop.decide(&thread, Change::Ended(End::default()), now()).await;
+        shop.decide(&thread, Change::Ended(End::default()), NOW).await;
         ids.push(thread.contact);
     }
     assert_eq!(names_on_disk(&shop, &names), names);
@@ -155,7 +166,7 @@ async fn a_purge_that_a_reader_holds_up_follows_later() {
     let names = ["zubizarreta".to_owned()];
     let thread = shop.write("one", draft("hello")).await;
     change!(shop, contacts::update(&thread.contact, &names[0], "", &Fields::new())).unwrap();
-    shop.decide(&thread, Change::Ended(End::default()), now()).await;
+    shop.decide(&thread, Change::Ended(End::default()), NOW).await;
     let reader = rusqlite::Connection::open(shop.folder.path().join("store")).unwrap();
     reader.execute_batch("BEGIN").unwrap();
     reader.query_row("SELECT COUNT(*) FROM contact", [], |_| Ok(())).unwrap();

@@ -5,7 +5,7 @@ use messages::entrances::{self, Entrance};
 use messages::message::{self, Draft, View};
 use messages::routing::{self, Arrival, Change};
 use messages::threads::{self, Details, Thread};
-use messages::{Location, Store, customer, now};
+use messages::{Clock, Location, Store, customer};
 use std::os::unix::fs::MetadataExt;
 use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
@@ -26,6 +26,8 @@ macro_rules! change {
 
 pub const ACCOUNT: &str = "acct_1";
 pub const DOMAIN: &str = "dom_1";
+/// The time of each shop, until its test moves the clock.
+pub const NOW: i64 = 1_800_000_000_000;
 
 struct Postgres(TempDir);
 
@@ -64,6 +66,7 @@ impl Drop for Postgres {
 /// A store with one account, domain and app.
 pub struct Shop {
     pub store: Store,
+    pub clock: Clock,
     pub location: Location,
     pub domain: Domain,
     pub app: Entrance,
@@ -105,7 +108,8 @@ impl Shop {
     async fn open(server: Option<(Postgres, Location)>) -> Self {
         let (folder, (_server, location)) = (TempDir::new().unwrap(), server.unzip());
         let location = location.unwrap_or(Location::File(folder.path().join("store")));
-        let store = Store::open(&location, &folder.path().join("key")).await.unwrap();
+        let clock = Clock::stopped_at(NOW);
+        let store = messages::open(&location, &folder.path().join("key"), clock.clone()).await.unwrap();
         let mut tx = store.begin().await.unwrap();
         domains::add_account(&tx, ACCOUNT, "Shop").await.unwrap();
         domains::add(&tx, DOMAIN, ACCOUNT, "Shop").await.unwrap();
@@ -113,7 +117,12 @@ impl Shop {
         let app =
             entrances::save(&mut tx, &domain, "touch_1_1", entrances::APP, Default::default()).await.unwrap();
         tx.commit().await.unwrap();
-        Self { store, location, domain, app, folder, _server }
+        Self { store, clock, location, domain, app, folder, _server }
+    }
+
+    /// Another store with the same key and clock.
+    pub async fn open_at(&self, location: &Location) -> messages::Result<Store> {
+        messages::open(location, &self.folder.path().join("key"), self.clock.clone()).await
     }
 
     /// A message of an anonymous customer.
@@ -140,10 +149,10 @@ impl Shop {
             ..Arrival::default()
         };
         assert_eq!(
-            change!(self, routing::arrive(&self.domain, &arrival, now())),
+            change!(self, routing::arrive(&self.domain, &arrival, self.store.now())),
             Ok(Some(thread.conversation.clone()))
         );
-        self.decide(&thread, Change::Assigned("ana".into()), now()).await;
+        self.decide(&thread, Change::Assigned("ana".into()), self.store.now()).await;
         thread
     }
 

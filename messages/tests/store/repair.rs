@@ -1,11 +1,11 @@
 //! The stored forms in these tests are those that the release of schema 1 gave to the typed texts.
 
-use crate::harness::{ACCOUNT, Shop, identity, shops};
+use crate::harness::{ACCOUNT, NOW, Shop, identity, shops};
 use crate::search::found;
 use messages::address::Kind;
-use messages::repair::{self, BATCH, MARK};
+use messages::repair::{self, BATCH};
 use messages::routing::{self, Arrival};
-use messages::{Location, Store, args, contacts, copy, now};
+use messages::{Location, SCHEMA, Store, args, contacts, copy};
 
 /// The state of an address, with its normal form.
 #[derive(Debug, PartialEq)]
@@ -58,12 +58,8 @@ impl Shop {
         path
     }
 
-    async fn open_at(&self, location: &Location) -> messages::Result<Store> {
-        Store::open(location, &self.folder.path().join("key")).await
-    }
-
     async fn forget_repair(&self) {
-        self.store.write("DELETE FROM mark WHERE name = $1", args![MARK]).await.unwrap();
+        self.store.write("DELETE FROM mark WHERE name LIKE 'repair %'", args![]).await.unwrap();
     }
 
     async fn repair(&self) {
@@ -143,10 +139,10 @@ async fn a_caller_whose_text_is_no_address_is_still_recognised() {
             customer: "sip:ana@example.com".into(),
             ..Arrival::default()
         };
-        change!(shop, routing::arrive(&shop.domain, &arrival(), now())).unwrap();
+        change!(shop, routing::arrive(&shop.domain, &arrival(), NOW)).unwrap();
         shop.store.write("UPDATE address SET kind = 'email'", args![]).await.unwrap();
         shop.repair().await;
-        change!(shop, routing::arrive(&shop.domain, &arrival(), now())).unwrap();
+        change!(shop, routing::arrive(&shop.domain, &arrival(), NOW)).unwrap();
         assert_eq!((shop.rows("contact").await, shop.rows("unattached_address").await), (1, 0));
     }
 }
@@ -194,7 +190,7 @@ async fn a_backup_of_the_first_schema_is_repaired_once() {
                 Location::Postgres(format!("{url}_restored"))
             }
         };
-        copy::copy(&backup, &location).await.unwrap();
+        copy::copy(&SCHEMA, &backup, &location).await.unwrap();
         let restored = source.open_at(&location).await.unwrap();
         assert_eq!(outcomes(&restored, &id).await, [Attached("+37080012345".into())]);
 

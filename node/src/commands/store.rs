@@ -3,7 +3,7 @@
 use super::serve;
 use crate::config::{Settings, WebLayer};
 use crate::failure::{Failure, Kind};
-use messages::{Location, Store, backup, copy, master, sessions, users};
+use messages::{Clock, Location, SCHEMA, Store, backup, copy, rotation, sessions, users};
 use std::path::{Path, PathBuf};
 
 /// Operate the message store.
@@ -107,7 +107,7 @@ pub async fn run(Args { config, data, store, store_key_file, command }: Args) ->
         Command::Link { user, account, .. } => return link(&settings, user, account).await,
         Command::Key(command) => return key(&settings, command).await,
     };
-    let rows = copy::copy(&from, &to).await?;
+    let rows = copy::copy(&SCHEMA, &from, &to).await?;
     if is_restore {
         messages::restored::mark(&to).await?;
     }
@@ -116,7 +116,7 @@ pub async fn run(Args { config, data, store, store_key_file, command }: Args) ->
 }
 
 async fn relocate(from: &Location, to: &Location) -> Result<(), Failure> {
-    let rows = copy::relocate(from, to).await?;
+    let rows = copy::relocate(&SCHEMA, from, to).await?;
     println!("Copied {rows} rows from {from} to {to}. The copy opens with the same key file alone.");
     println!("Start the web tier with --store: the old store no longer opens.");
     Ok(())
@@ -149,7 +149,7 @@ async fn check(Settings { tier, data, .. }: &Settings, file: &Path) -> Result<()
 
 async fn open(Settings { tier, data, .. }: &Settings) -> Result<Store, Failure> {
     tier.store(data).must_exist()?;
-    Ok(Store::open(&tier.store(data), &tier.key_file(data)).await?)
+    Ok(messages::open(&tier.store(data), &tier.key_file(data), Clock::system()).await?)
 }
 
 async fn key(settings: &Settings, command: KeyCommand) -> Result<(), Failure> {
@@ -158,16 +158,16 @@ async fn key(settings: &Settings, command: KeyCommand) -> Result<(), Failure> {
         KeyCommand::Add => {
             // A stale copy of the file must not become every instance's.
             open(settings).await?;
-            master::add(&file)?;
+            rotation::add(&file)?;
             println!("Added a key to {}. Keep a copy, and give it to every instance.", file.display());
             println!("Then run `centralita store key rewrap`.");
         }
         KeyCommand::Rewrap => {
-            let count = master::rewrap(&open(settings).await?).await?;
+            let count = rotation::rewrap(&open(settings).await?).await?;
             println!("Rewrapped {count} values. `centralita store key retire FILE` removes the older keys.");
         }
         KeyCommand::Retire { archive } => {
-            master::retire(&open(settings).await?, &file, &archive).await?;
+            rotation::retire(&open(settings).await?, &file, &archive).await?;
             println!("{} has one key now. Earlier backups open with {}.", file.display(), archive.display());
         }
     }

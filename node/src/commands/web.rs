@@ -6,7 +6,7 @@ use crate::failure::{Failure, Kind};
 use access::Mode;
 use access::tls::{Identity, Trust};
 use access::token::Signer;
-use messages::{Location, Store};
+use messages::{Clock, Location};
 use std::net::SocketAddr;
 use std::path::PathBuf;
 use tokio::net::TcpListener;
@@ -160,7 +160,7 @@ async fn launch(Settings { tier, data, .. }: &Settings, config: Config) -> Resul
         std::fs::create_dir_all(data)
             .map_err(|error| Failure::new(Kind::Data, format!("{}: {error}", data.display())))?;
     }
-    let store = Store::open(&tier.store(data), &tier.key_file(data)).await?;
+    let store = messages::open(&tier.store(data), &tier.key_file(data), Clock::system()).await?;
     let web =
         Web::start(config, store, listener, public).map_err(|problem| Failure::new(Kind::Config, problem))?;
     crate::health::include(&web);

@@ -35,7 +35,7 @@ pub(super) async fn make(tier: &Tier, job: &mut Job, conversation: &Conversation
     let mut tx = tier.store.begin().await?;
     if let Some(reason) = refusal {
         let end = End { ending: "refused".to_owned(), reason, ..End::default() };
-        routing::apply(&mut tx, &conversation.id, Change::Ended(end), messages::now()).await?;
+        routing::apply(&mut tx, &conversation.id, Change::Ended(end), tier.store.now()).await?;
     }
     Ok(tx)
 }

@@ -5,7 +5,7 @@ use crate::cluster::{Actor, directory};
 use crate::{Result, Tier};
 use client::{Follow, Followed};
 use futures::FutureExt;
-use messages::{domains, new_id, now, resources, restored};
+use messages::{domains, new_id, resources, restored};
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::timeout;
@@ -55,7 +55,7 @@ impl Follower {
             let (mut changed, mut lag) = (Vec::new(), 0);
             for followed in &batch {
                 let Followed::Event(event) = followed else { continue };
-                lag = lag.max(now() - event.wall_ms.cast_signed());
+                lag = lag.max(self.tier.store.now() - event.wall_ms.cast_signed());
                 if events::changes_resource(event) {
                     changed.push(directory::fetch(&cluster, &event.subject));
                 }

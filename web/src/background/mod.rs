@@ -11,7 +11,7 @@ mod webhooks;
 use crate::cluster::directory;
 use crate::{Result, Tier};
 use messages::outbox::Lane;
-use messages::{DAY_MS, agent, audit, domains, erasure, guesses, now};
+use messages::{DAY_MS, agent, audit, domains, erasure, guesses};
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -54,7 +54,7 @@ async fn measure_store(tier: Arc<Tier>) -> Result {
 }
 
 async fn mark_idle(tier: Arc<Tier>) -> Result {
-    let at = now();
+    let at = tier.store.now();
     while agent::mark_idle(&tier.store, at).await? {}
     Ok(())
 }
@@ -72,7 +72,10 @@ async fn expire(tier: Arc<Tier>) -> Result {
     for (account, _) in domains::accounts(&tier.store).await? {
         for domain in domains::list(&tier.store, &account).await? {
             let days = i64::from(domain.settings.retention_days);
-            while days > 0 && erasure::expire(&tier.store, &domain.id, now() - days * DAY_MS).await? {}
+            while days > 0
+                && erasure::expire(&tier.store, &domain.id, tier.store.now() - days * DAY_MS).await?
+            {
+            }
         }
     }
     Ok(())

@@ -2,9 +2,9 @@
 
 use super::{calls, outgoing, webhooks};
 use crate::{Problem, Result, Tier, cluster};
+use messages::conversations;
 use messages::outbox::{self, Job, Lane, Task};
 use messages::signals::Topic;
-use messages::{conversations, now};
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::task::JoinSet;
@@ -42,7 +42,7 @@ async fn attempt(tier: Arc<Tier>, mut job: Job) {
     if let Err(problem) = carry_out(&tier, &mut job).await {
         let pause_ms = (FIRST_PAUSE_MS << job.attempts.min(20)).min(times(job.lane).1);
         if job.attempts > 1 && job.attempts.cast_unsigned().is_power_of_two() {
-            let waited_ms = now() - job.created_at;
+            let waited_ms = tier.store.now() - job.created_at;
             tracing::warn!(lane = job.lane.word(), conversation = job.conversation, waited_ms, %problem, "a call keeps failing");
         }
         // If this fails too, the end of the lease brings the job back.

@@ -7,7 +7,7 @@ use messages::conversations::{Conversation, Origin, Stage};
 use messages::domains::Domain;
 use messages::resources::{self, Kind};
 use messages::routing::{self, Arrival, Change};
-use messages::{Result, Tx, now};
+use messages::{Result, Tx};
 use proto::v1;
 use std::collections::{HashMap, HashSet};
 
@@ -17,7 +17,7 @@ pub(super) async fn apply(tx: &mut Tx, domain: &Domain, picture: Picture) -> Res
     present.extend(picture.touchpoints.into_iter().map(directory::touchpoint));
     replace_resources(tx, &domain.id, &present).await?;
 
-    let at = now();
+    let at = tx.now();
     let wall = |log_us| wall_time(log_us, picture.header.now_us, at);
     let live: HashMap<&str, &v1::Conversation> =
         picture.conversations.iter().map(|live| (live.id.as_str(), live)).collect();

@@ -4,7 +4,7 @@ use super::outgoing;
 use crate::{Problem, Result, Tier, apps};
 use base64::prelude::{BASE64_STANDARD, Engine};
 use messages::outbox::Job;
-use messages::{Tx, entrances, feed, now, threads};
+use messages::{Tx, entrances, feed, threads};
 use ring::hmac;
 
 /// Age at which a delivery is given up.
@@ -21,7 +21,8 @@ pub(super) async fn deliver(tier: &Tier, job: &Job, touchpoint: &str, position: 
         .filter(|entry| entry.position == position);
     let Some((entrance, entry)) = entrance.zip(entry) else { return Ok(tier.store.begin().await?) };
 
-    let (body, timestamp) = (apps::update_json(entry.clone()).to_string(), (now() / 1_000).to_string());
+    let (body, timestamp) =
+        (apps::update_json(entry.clone()).to_string(), (tier.store.now() / 1_000).to_string());
     let signature = sign(&entrance.secret(&tier.store)?, &job.id, &timestamp, &body);
     let headers =
         [("webhook-id", job.id.clone()), ("webhook-timestamp", timestamp), ("webhook-signature", signature)];
@@ -37,8 +38,9 @@ pub(super) async fn deliver(tier: &Tier, job: &Job, touchpoint: &str, position: 
         ))),
         Err(problem) => Some(problem),
     };
-    if let Some(problem) =
-        failure.clone().filter(|problem| problem.is_passing() && now() - job.created_at < PATIENCE_MS)
+    if let Some(problem) = failure
+        .clone()
+        .filter(|problem| problem.is_passing() && tier.store.now() - job.created_at < PATIENCE_MS)
     {
         return Err(problem);
     }

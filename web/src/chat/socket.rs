@@ -44,7 +44,7 @@ async fn serve(socket: &mut Socket, tier: &Tier, domain: &str, key: &str) -> Res
     let mut settings = store.subscribe(Topic::Directory(domain));
     let ticket = valid_ticket().await?;
     let mut shown =
-        Shown { thread: hello.get("thread")?, after: hello.get("after")?, since: messages::now() };
+        Shown { thread: hello.get("thread")?, after: hello.get("after")?, since: tier.store.now() };
     let mut changes = store.subscribe(Topic::Thread(&ticket.handle));
     loop {
         tokio::select! {
@@ -101,7 +101,7 @@ impl Shown {
             changes.again();
         }
         messages.truncate(count);
-        tier.metrics.delivered(&messages, self.since);
+        tier.metrics.delivered(&messages, self.since, tier.store.now());
         self.after = messages.last().map_or(self.after, |last| last.head.number);
         Ok(json!({
             "type": "thread",

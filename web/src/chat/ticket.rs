@@ -7,7 +7,7 @@ use base64::prelude::{BASE64_URL_SAFE_NO_PAD, Engine};
 use messages::contacts::Identity;
 use messages::entrances::Entrance;
 use messages::seal::Key;
-use messages::{DAY_MS, Db, Store, customer, now, threads};
+use messages::{DAY_MS, Db, Store, customer, threads};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
@@ -34,13 +34,13 @@ pub(super) async fn issue(store: &Store, entrance: &Entrance, input: &Input) -> 
         )));
     }
     let anonymous = threads::handle(&entrance.touchpoint, "visitor", input.text("visitor"));
-    let mut ticket = Ticket { handle: anonymous.clone(), claims: None, expires_at: now() + TICKET_MS };
+    let mut ticket = Ticket { handle: anonymous.clone(), claims: None, expires_at: store.now() + TICKET_MS };
     if !input.text("identity").is_empty() {
         let claims = identity::verify(
             input.text("identity"),
             &entrance.secret(store)?,
             &entrance.public_key,
-            now() / 1_000,
+            store.now() / 1_000,
         )?;
         (ticket.handle, ticket.claims) =
             (threads::handle(&entrance.touchpoint, "customer", &claims.id), Some(claims));
@@ -51,7 +51,7 @@ pub(super) async fn issue(store: &Store, entrance: &Entrance, input: &Input) -> 
             tx.commit().await?;
         }
     }
-    ticket.check(entrance)?;
+    ticket.check(store, entrance)?;
     let thread = threads::find(store, &ticket.handle).await?;
     Ok(json!({
         "ticket": BASE64_URL_SAFE_NO_PAD.encode(key(store, entrance)?.seal_json("ticket", &ticket)),
@@ -70,10 +70,10 @@ impl Ticket {
     pub(super) fn read(store: &Store, entrance: &Entrance, text: &str) -> Result<Self> {
         let sealed = BASE64_URL_SAFE_NO_PAD.decode(text).unwrap_or_default();
         let ticket: Self = key(store, entrance)?.open_json("ticket", sealed).map_err(|_| expired())?;
-        ticket.check(entrance).map(|()| ticket)
+        ticket.check(store, entrance).map(|()| ticket)
     }
 
-    pub(super) fn check(&self, entrance: &Entrance) -> Result {
+    fn check(&self, store: &Store, entrance: &Entrance) -> Result {
         if entrance.settings.identity_required && self.claims.is_none() {
             return Err(Problem::new(
                 tonic::Code::PermissionDenied,
@@ -81,7 +81,7 @@ impl Ticket {
                 "this chat is for signed-in customers",
             ));
         }
-        if self.expires_at > now() { Ok(()) } else { Err(expired()) }
+        if self.expires_at > store.now() { Ok(()) } else { Err(expired()) }
     }
 
     pub(super) async fn identity(&self, db: &Db, entrance: &Entrance) -> Result<Identity> {

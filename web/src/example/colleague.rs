@@ -6,7 +6,7 @@ use crate::{Result, Tier};
 use messages::conversations::{Conversation, Stage};
 use messages::lists::{self, Filter, Scope};
 use messages::message::{self, Author, Draft, Kind, View};
-use messages::{agent, new_id, now, resources, threads};
+use messages::{agent, new_id, resources, threads};
 use serde_json::json;
 use std::sync::Arc;
 use std::time::Duration;
@@ -62,7 +62,7 @@ async fn answer(tier: &Tier, conversation: &Conversation) -> Result<bool> {
         return Ok(true);
     };
     let said = messages.iter().filter(|message| ANSWERS.contains(&message.body.text.as_str())).count();
-    let silence = now() - last.head.sent_at;
+    let silence = tier.store.now() - last.head.sent_at;
     if let Some(text) = ANSWERS.get(said).filter(|_| last.head.author != Author::Agent && silence > TYPING_MS)
     {
         let mut tx = tier.store.begin().await?;

@@ -5,7 +5,7 @@ use messages::address::Address;
 use messages::contacts::Identity;
 use messages::message::{self, Author, Draft, View};
 use messages::threads::{self, Details, Thread};
-use messages::{customer, entrances, new_id, now};
+use messages::{customer, entrances, new_id};
 use serde::Deserialize;
 use std::sync::{Arc, LazyLock};
 use std::time::Duration;
@@ -51,7 +51,7 @@ async fn next_line<'a>(tier: &Tier, script: &'a Script, thread: &Thread) -> Resu
     )
     .await?;
     let Some(last) = recent.last() else { return Ok(None) };
-    let silence = now() - last.head.sent_at;
+    let silence = tier.store.now() - last.head.sent_at;
     if !thread.open {
         return Ok(script.lines.first().filter(|_| silence > AWAY_MS));
     }

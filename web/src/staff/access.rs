@@ -191,9 +191,9 @@ impl Caller {
         };
         match conversation.stage {
             _ if allowed => Ok(summary),
-            Stage::Ended => Err(messages::Error::Ended.into()),
+            Stage::Ended => Err(messages::refusals::ended().into()),
             _ => {
-                Err(messages::Error::NotOwner(resources::name(self.store(), &conversation.owner).await?)
+                Err(messages::refusals::not_owner(resources::name(self.store(), &conversation.owner).await?)
                     .into())
             }
         }

@@ -7,7 +7,7 @@ use messages::conversations::{self, Stage};
 use messages::lists::{self, Filter, Scope, Summary};
 use messages::message::{self, View};
 use messages::signals::Topic;
-use messages::{Error, agent, entrances, threads};
+use messages::{Error, agent, entrances, refusals, threads};
 use serde_json::{Value, json};
 
 /// Hides the text of a conversation that the caller does not own, where the preview is disabled.
@@ -42,9 +42,10 @@ pub(super) async fn send(caller: &Caller, input: &Input) -> Result<Value> {
     }
     // The last owner may finish a note after the wrap-up's time has run out.
     if is_note && !caller.supervises(&conversation.queue) && !caller.is(&conversation.agent) {
-        return Err(
-            Error::NotOwner(messages::resources::name(caller.store(), &conversation.owner).await?).into()
-        );
+        return Err(refusals::not_owner(
+            messages::resources::name(caller.store(), &conversation.owner).await?,
+        )
+        .into());
     }
     let mut tx = caller.store().begin().await?;
     let number = if is_note {

@@ -5,7 +5,7 @@ use crate::Result;
 use crate::http::Input;
 use messages::lists::{self, Scope};
 use messages::resources::{self, Kind};
-use messages::{DAY_MS, domains, legs, now, outbox};
+use messages::{DAY_MS, domains, legs, outbox};
 use serde_json::{Value, json};
 
 /// Age from which a call in the outbox counts as delayed.
@@ -24,13 +24,13 @@ pub(super) async fn overview(caller: &Caller, input: &Input) -> Result<Value> {
         "load": load,
         "held": legs::held(store, domain).await?,
         "lag_ms": domains::lag(store, domain).await?,
-        "delayed": outbox::delayed(store, domain, now() - DELAYED_MS).await?,
+        "delayed": outbox::delayed(store, domain, caller.store().now() - DELAYED_MS).await?,
     }))
 }
 
 /// The browser names the period's start, so "today" is that of the reader's time zone.
 pub(super) async fn figures(caller: &Caller, input: &Input) -> Result<Value> {
-    let since = input.get::<i64>("since")?.max(now() - 2 * DAY_MS);
+    let since = input.get::<i64>("since")?.max(caller.store().now() - 2 * DAY_MS);
     let mut figures = legs::figures(caller.store(), &caller.domain.id, since).await?;
     figures.retain(|row| caller.supervises(&row.queue));
     Ok(json!(figures))

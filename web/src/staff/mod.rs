@@ -120,7 +120,7 @@ async fn directory(caller: &Caller) -> Result<Value> {
         "touchpoints": resources::list(store, domain, Kind::Touchpoint).await?,
         "apps": entrances.iter().filter(|one| one.channel == entrances::APP).map(|one| &one.touchpoint).collect::<Vec<_>>(),
         "public_url": caller.tier.public_url,
-        "now": messages::now(),
+        "now": store.now(),
         "version": http::assets::version(),
     }))
 }

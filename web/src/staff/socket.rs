@@ -196,7 +196,7 @@ impl Window {
             tag,
             conversation,
             after: input.get("after")?,
-            since: messages::now(),
+            since: self.caller.store().now(),
             changes,
             is_read: false,
         });
@@ -236,7 +236,7 @@ impl Watch {
         if messages.len() == PAGE {
             self.changes.again();
         }
-        caller.tier.metrics.delivered(&messages, self.since);
+        caller.tier.metrics.delivered(&messages, self.since, store.now());
         let news = json!({
             "summary": summary,
             "details": summary.details,

@@ -24,6 +24,7 @@ type Rows = Result<Vec<Vec<Value>>>;
 
 enum Step {
     Query(String, Vec<Value>, oneshot::Sender<Rows>),
+    Script(String, oneshot::Sender<Result>),
     Commit(Commit),
 }
 
@@ -146,6 +147,13 @@ fn serve(connection: &rusqlite::Connection, mut steps: mpsc::Receiver<Step>) -> 
                     return None;
                 }
             }
+            Step::Script(sql, answer) => {
+                let outcome = connection.execute_batch(&sql).map_err(Error::database);
+                let failed = outcome.is_err();
+                if answer.send(outcome).is_err() || failed {
+                    return None;
+                }
+            }
         }
     }
 }
@@ -231,6 +239,12 @@ impl Writing {
 
 #[async_trait]
 impl Transaction for Writing {
+    async fn script(&self, sql: &str) -> Result {
+        let (answer, answered) = oneshot::channel();
+        self.0.send(Step::Script(sql.to_owned(), answer)).await.map_err(rolled_back)?;
+        answered.await.map_err(rolled_back)?
+    }
+
     async fn commit(&self) -> Result {
         self.finish(false).await
     }

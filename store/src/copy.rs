@@ -1,15 +1,13 @@
 //! A copy of a whole store: a backup, a restore, or the move to another database. It needs no key.
 
-use crate::signals::Signals;
-use crate::sql::{
-    Column, Connection, Database, Dialect, Purpose, Statement, Transaction, marks, postgres, sqlite,
-};
-use crate::{Error, Location, Result, now, schema};
+use crate::schema::{self, Schema, Table};
+use crate::sql::{Column, Connection, Database, Purpose, Statement, Transaction, marks, postgres, sqlite};
+use crate::{Clock, Error, Location, Result};
 use std::sync::Arc;
 use std::time::Duration;
 
 const ROWS_PER_STATEMENT: usize = 500;
-const FILES_PER_STATEMENT: usize = 4;
+const BULKY_ROWS_PER_STATEMENT: usize = 4;
 /// The mark of a store that was left behind. Its detail names the new one.
 const MOVED: &str = "moved";
 /// The first schema with the table `mark`.
@@ -19,40 +17,39 @@ const LOOKS_FOR_INSTANCES: u32 = 10;
 const LOOK_PAUSE: Duration = Duration::from_millis(100);
 
 /// Copies a store, as of one moment, into an empty one: all or nothing. Returns the number of rows.
-pub async fn copy(from: &Location, to: &Location) -> Result<usize> {
+pub async fn copy(schema: &Schema, from: &Location, to: &Location) -> Result<usize> {
     from.must_exist()?;
-    let source = from.connect(Purpose::Read, Signals::default()).await?;
+    let source = from.connect(Purpose::Read).await?;
     let snapshot = source.snapshot().await?;
-    let version = schema::version(snapshot.as_ref()).await?;
-    let target = to.connect(Purpose::Maintain, Signals::default()).await?;
-    let tx = begin_empty(target.as_ref(), to, version).await?;
-    let rows = copy_tables(snapshot.as_ref(), tx.as_ref(), version).await?;
+    let version = schema.version(snapshot.as_ref()).await?;
+    let target = to.connect(Purpose::Maintain).await?;
+    let tx = begin_empty(schema, target.as_ref(), to, version).await?;
+    let rows = copy_tables(schema, snapshot.as_ref(), tx.as_ref(), version).await?;
     tx.commit().await?;
     Ok(rows)
 }
 
 /// Copies a store that no instance uses, and marks it so that none opens it again. Returns the number of rows.
-pub async fn relocate(from: &Location, to: &Location) -> Result<usize> {
+pub async fn relocate(schema: &Schema, from: &Location, to: &Location) -> Result<usize> {
     from.must_exist()?;
     refuse_if_in_use(from).await?;
-    let source = from.connect(Purpose::Maintain, Signals::default()).await?;
-    let version = schema::version(source.as_ref()).await?;
+    let source = from.connect(Purpose::Maintain).await?;
+    let version = schema.version(source.as_ref()).await?;
     if version >= MARKS_SINCE {
         refuse_if_moved(source.as_ref(), from).await?;
     }
-    let target = to.connect(Purpose::Maintain, Signals::default()).await?;
+    let target = to.connect(Purpose::Maintain).await?;
     // The source is migrated only for a target that can take it.
-    drop(begin_empty(target.as_ref(), to, schema::LATEST).await?);
-    schema::migrate(source.as_ref(), schema::LATEST).await?;
+    drop(begin_empty(schema, target.as_ref(), to, schema.latest()).await?);
+    schema.migrate(source.as_ref(), schema.latest()).await?;
 
     // An instance that starts meanwhile needs the same lock for its migration, and then finds the mark.
     let leaving = source.begin().await?;
-    if source.dialect() == Dialect::Postgres {
-        leaving.query("SELECT pg_advisory_xact_lock(hashtext('centralita'))", args![]).await?;
-    }
-    let tx = begin_empty(target.as_ref(), to, schema::LATEST).await?;
-    let rows = copy_tables(leaving.as_ref(), tx.as_ref(), schema::LATEST).await?;
-    leaving.query("INSERT INTO mark VALUES ($1, $2, $3)", args![MOVED, now(), to.to_string()]).await?;
+    schema::lock(leaving.as_ref(), source.dialect()).await?;
+    let tx = begin_empty(schema, target.as_ref(), to, schema.latest()).await?;
+    let rows = copy_tables(schema, leaving.as_ref(), tx.as_ref(), schema.latest()).await?;
+    let sql = "INSERT INTO mark (name, made_at, detail) VALUES ($1, $2, $3)";
+    leaving.query(sql, args![MOVED, Clock::system().now(), to.to_string()]).await?;
     tx.commit().await?;
     leaving.commit().await?;
     Ok(rows)
@@ -63,7 +60,7 @@ async fn refuse_if_in_use(store: &Location) -> Result {
         let is_in_use = match store {
             Location::File(path) => sqlite::is_in_use(path)?,
             Location::Postgres(_) => {
-                let database = store.connect(Purpose::Maintain, Signals::default()).await?;
+                let database = store.connect(Purpose::Maintain).await?;
                 postgres::is_in_use(database.as_ref()).await?
             }
         };
@@ -86,8 +83,13 @@ pub(crate) async fn refuse_if_moved(connection: &dyn Connection, store: &Locatio
     )))
 }
 
-async fn begin_empty(target: &dyn Database, name: &Location, version: usize) -> Result<Arc<dyn Transaction>> {
-    schema::migrate(target, version).await?;
+async fn begin_empty(
+    schema: &Schema,
+    target: &dyn Database,
+    name: &Location,
+    version: usize,
+) -> Result<Arc<dyn Transaction>> {
+    schema.migrate(target, version).await?;
     let tx = target.begin().await?;
     if !tx.query("SELECT id FROM key_check", args![]).await?.is_empty() {
         return Err(Error::Conflict(format!(
@@ -97,10 +99,17 @@ async fn begin_empty(target: &dyn Database, name: &Location, version: usize) -> 
     Ok(tx)
 }
 
-async fn copy_tables(from: &dyn Connection, to: &dyn Connection, version: usize) -> Result<usize> {
+async fn copy_tables(
+    schema: &Schema,
+    from: &dyn Connection,
+    to: &dyn Connection,
+    version: usize,
+) -> Result<usize> {
     let mut rows = 0;
-    for (table, key) in schema::tables(version)? {
-        rows += copy_table(from, to, &table, &key).await?;
+    for table in schema.tables(version)? {
+        let is_bulky = schema.bulky_tables.contains(&table.name.as_str());
+        let limit = if is_bulky { BULKY_ROWS_PER_STATEMENT } else { ROWS_PER_STATEMENT };
+        rows += copy_table(from, to, &table, limit).await?;
     }
     if version >= MARKS_SINCE {
         to.query("DELETE FROM mark WHERE name = $1", args![MOVED]).await?;
@@ -111,10 +120,9 @@ async fn copy_tables(from: &dyn Connection, to: &dyn Connection, version: usize)
 async fn copy_table(
     from: &dyn Connection,
     to: &dyn Connection,
-    table: &str,
-    key: &[String],
+    Table { name: table, key }: &Table,
+    limit: usize,
 ) -> Result<usize> {
-    let limit = if table == "file" { FILES_PER_STATEMENT } else { ROWS_PER_STATEMENT };
     let (order, mut after, mut copied) = (key.join(", "), Vec::new(), 0);
     loop {
         let mut select = Statement::default();

@@ -155,6 +155,10 @@ impl Connection for Loan {
 
 #[async_trait]
 impl Transaction for Loan {
+    async fn script(&self, sql: &str) -> Result {
+        execute(&self.link, self.pooled(), sql).await
+    }
+
     async fn commit(&self) -> Result {
         let late =
             |_| Error::Database("a commit is late: check the database's disk and its standby".to_owned());

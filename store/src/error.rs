@@ -15,15 +15,16 @@ pub enum Error {
     /// The present state forbids the change.
     #[error("{0}")]
     Conflict(String),
-    /// The agent does not own the conversation. Holds the owner's name, if it has an owner.
-    #[error("this conversation is no longer yours")]
-    NotOwner(String),
-    /// The contact with the customer is over.
-    #[error("this conversation has ended: write a note, or start a new one")]
-    Ended,
-    /// The address belongs to the contact with this id.
-    #[error("another contact has this address: merge the two if they are one person")]
-    AddressTaken(String),
+    /// A rule refuses the change, for a reason that callers tell apart.
+    #[error("{message}")]
+    Refused {
+        /// The reason's code, such as `NOT_OWNER`.
+        code: &'static str,
+        /// The name or id that the reason is about; optional.
+        about: String,
+        /// The reason in English.
+        message: &'static str,
+    },
     /// The database failed; a retry may succeed.
     #[error("the message store failed: {0}")]
     Database(String),
@@ -39,15 +40,20 @@ pub(crate) fn with_cause(error: &dyn std::error::Error) -> String {
 }
 
 impl Error {
-    pub(crate) fn invalid(text: &str) -> Self {
+    /// [`Self::Invalid`].
+    #[must_use]
+    pub fn invalid(text: &str) -> Self {
         Self::Invalid(text.to_owned())
     }
 
-    pub(crate) fn conflict(text: &str) -> Self {
+    /// [`Self::Conflict`].
+    #[must_use]
+    pub fn conflict(text: &str) -> Self {
         Self::Conflict(text.to_owned())
     }
 
-    pub(crate) fn database(error: impl std::error::Error) -> Self {
+    /// [`Self::Database`], with the deepest cause.
+    pub fn database(error: impl std::error::Error) -> Self {
         Self::Database(with_cause(&error))
     }
 

@@ -12,13 +12,17 @@ use async_trait::async_trait;
 
 /// Runs statements: in a transaction, or each on a connection of a pool.
 #[async_trait]
-pub(crate) trait Connection: Send + Sync {
+pub trait Connection: Send + Sync {
+    /// The rows of one statement.
     async fn query(&self, sql: &str, parameters: Vec<Value>) -> Result<Vec<Vec<Value>>>;
 }
 
 /// Rolls back when it is dropped.
 #[async_trait]
-pub(crate) trait Transaction: Connection {
+pub trait Transaction: Connection {
+    /// Runs several statements without parameters, as the database itself parses them.
+    async fn script(&self, sql: &str) -> Result;
+
     /// Returns when the changes are durable.
     async fn commit(&self) -> Result;
 
@@ -30,7 +34,7 @@ pub(crate) trait Transaction: Connection {
 
 /// The work for which a database is opened.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Purpose {
+pub enum Purpose {
     /// Requests, which must fail soon when the database does.
     Serve,
     /// A migration, or the writing side of a copy. It may take long.
@@ -39,9 +43,12 @@ pub(crate) enum Purpose {
     Read,
 }
 
+/// A driver.
 #[async_trait]
-pub(crate) trait Database: Connection {
+pub trait Database: Connection {
+    /// Its dialect.
     fn dialect(&self) -> Dialect;
+    /// Begins a transaction.
     async fn begin(&self) -> Result<std::sync::Arc<dyn Transaction>>;
     /// Reads as of one moment, and holds up no writer.
     async fn snapshot(&self) -> Result<std::sync::Arc<dyn Connection>>;
@@ -49,29 +56,35 @@ pub(crate) trait Database: Connection {
     fn announce(&self, topics: Vec<String>);
 }
 
+/// The kind of a database.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Dialect {
+pub enum Dialect {
+    /// SQLite.
     Sqlite,
+    /// PostgreSQL.
     Postgres,
 }
 
 impl Dialect {
     /// A locking clause. SQLite has one writer, and needs none.
-    pub(crate) fn locking(self, clause: &'static str) -> &'static str {
+    #[must_use]
+    pub fn locking(self, clause: &'static str) -> &'static str {
         if self == Self::Postgres { clause } else { "" }
     }
 }
 
 /// A statement whose conditions depend on the request. Values are always parameters.
 #[derive(Default)]
-pub(crate) struct Statement {
-    pub(crate) sql: String,
-    pub(crate) parameters: Vec<Value>,
+pub struct Statement {
+    /// Its text.
+    pub sql: String,
+    /// Its values.
+    pub parameters: Vec<Value>,
 }
 
 impl Statement {
     /// Appends SQL in which each `?` takes the next value.
-    pub(crate) fn push(&mut self, sql: &str, values: Vec<Value>) {
+    pub fn push(&mut self, sql: &str, values: Vec<Value>) {
         debug_assert_eq!(sql.matches('?').count(), values.len(), "{sql}");
         let mut values = values.into_iter();
         self.sql.push(' ');
@@ -85,7 +98,7 @@ impl Statement {
     }
 
     /// Appends a condition, unless its value is empty.
-    pub(crate) fn filter(&mut self, condition: &str, value: &str) {
+    pub fn filter(&mut self, condition: &str, value: &str) {
         if !value.is_empty() {
             self.push(&format!("AND {condition}"), vec![value.value(); condition.matches('?').count()]);
         }
@@ -93,6 +106,7 @@ impl Statement {
 }
 
 /// `?, ?, ?`, for a [`Statement`].
-pub(crate) fn marks(count: usize) -> String {
+#[must_use]
+pub fn marks(count: usize) -> String {
     vec!["?"; count].join(", ")
 }

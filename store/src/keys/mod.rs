@@ -1,26 +1,19 @@
-//! The master keys. Any key of the file opens values. The store, not the file, names the one that seals, so instances
-//! agree on it even while their files differ.
+//! The master keys. Any key of the file opens values.
 
-mod file;
-mod rotation;
-
-pub use rotation::{add, retire, rewrap};
+pub(crate) mod file;
 
 use crate::seal::Key;
-use crate::sql::Dialect;
-use crate::{Db, Error, Result, Tx};
+use crate::{Error, Result};
 use access::Watched;
 use std::path::Path;
-
-/// The place of the row in `key_check`, and the name of its lock.
-pub(crate) const CHECK: &str = "key check";
 
 /// The keys of the key file, which is read again when it changes.
 #[derive(Clone)]
 pub struct Keys(Watched<Vec<Key>>);
 
 impl Keys {
-    pub(crate) fn load(path: &Path, may_create: bool) -> Result<Self> {
+    /// Reads a key file, or makes a missing one.
+    pub fn load(path: &Path, may_create: bool) -> Result<Self> {
         if may_create && !path.exists() {
             // Another instance may be faster.
             file::create(path, &[file::new_key()])
@@ -34,12 +27,16 @@ impl Keys {
         })
     }
 
+    pub(crate) fn all(&self) -> Vec<Key> {
+        self.0.get().to_vec()
+    }
+
     pub(crate) fn newest(&self) -> Key {
         self.0.get().last().expect("a key file has a key").clone()
     }
 
     /// The first success with any key. A key that was added a moment ago is found too.
-    pub(crate) fn with_any<T>(&self, open: impl Fn(&Key) -> Result<T>) -> Result<T> {
+    pub fn with_any<T>(&self, open: impl Fn(&Key) -> Result<T>) -> Result<T> {
         let find = || self.0.get().iter().rev().find_map(|key| open(key).ok());
         let found = find().or_else(|| {
             self.0.reload();
@@ -56,17 +53,4 @@ impl Keys {
     pub fn unwrap_key(&self, contact: &str, wrapped: &[u8]) -> Result<Key> {
         self.with_any(|key| key.unwrap_key(contact, wrapped.to_vec()))
     }
-}
-
-pub(crate) async fn check(db: &Db) -> Result<Vec<u8>> {
-    Ok(db.one("SELECT sealed FROM key_check", args![]).await?.unwrap_or_default())
-}
-
-/// The key that seals. It stays so until the transaction ends.
-pub async fn sealing(tx: &Tx) -> Result<Key> {
-    if tx.dialect == Dialect::Postgres {
-        tx.run("SELECT pg_advisory_xact_lock_shared(hashtextextended($1, 0))", args![CHECK]).await?;
-    }
-    let sealed = check(tx).await?;
-    tx.keys.with_any(|key| key.open(CHECK, sealed.clone()).map(|_| key.clone()))
 }

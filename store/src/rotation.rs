@@ -1,20 +1,25 @@
 //! The change of the master key while instances run: add, rewrap, retire.
 
-use super::{CHECK, Keys, check, file, sealing};
+use crate::keys::{Keys, file};
+use crate::master::{CHECK, check, sealing};
+use crate::schema::Wrapped;
 use crate::seal::Key;
-use crate::{Error, Result, Store, limits};
+use crate::{Error, Result, Store};
 use std::path::Path;
 use std::time::Instant;
 
-/// All values under a master key: the table, its id (the seal's place), and the column.
-const WRAPPED: [[&str; 3]; 2] = [["contact", "id", "wrapped_key"], ["entrance", "touchpoint", "secret"]];
 const ROWS_PER_PAGE: usize = 200;
 
 /// Appends a new key to a key file.
 pub fn add(path: &Path) -> Result {
-    let mut keys = Keys::load(path, false)?.0.get().to_vec();
+    let mut keys = Keys::load(path, false)?.all();
     keys.push(file::new_key());
-    limits::count("keys in the key file", keys.len(), file::KEYS_MAX)?;
+    if keys.len() > file::KEYS_MAX {
+        let max = file::KEYS_MAX;
+        return Err(Error::Invalid(format!(
+            "a key file takes {max} keys: rewrap, and retire the older ones"
+        )));
+    }
     file::replace(path, &keys)
 }
 
@@ -30,7 +35,7 @@ pub async fn rewrap(store: &Store) -> Result<usize> {
     tx.commit().await?;
 
     let mut count = 0;
-    for wrapped @ [table, id, column] in WRAPPED {
+    for wrapped @ Wrapped { table, id, column } in store.schema.wrapped {
         let sql = format!("UPDATE {table} SET {column} = $3 WHERE {id} = $1 AND {column} = $2");
         let mut after = String::new();
         while let Some(rows) = stale(store, wrapped, &newest, &mut after).await? {
@@ -56,7 +61,7 @@ pub async fn retire(store: &Store, path: &Path, archive: &Path) -> Result {
     if sealing(&store.begin().await?).await?.bytes != newest.bytes {
         return Err(in_use());
     }
-    for wrapped in WRAPPED {
+    for wrapped in store.schema.wrapped {
         let mut after = String::new();
         while let Some(rows) = stale(store, wrapped, &newest, &mut after).await? {
             if !rows.is_empty() {
@@ -64,14 +69,14 @@ pub async fn retire(store: &Store, path: &Path, archive: &Path) -> Result {
             }
         }
     }
-    file::create(archive, &store.keys.0.get())?;
+    file::create(archive, &store.keys.all())?;
     file::replace(path, &[newest])
 }
 
 /// The values of the next page that a key does not open. `None` after the last page.
 async fn stale(
     store: &Store,
-    [table, id, column]: [&str; 3],
+    Wrapped { table, id, column }: &Wrapped,
     key: &Key,
     after: &mut String,
 ) -> Result<Option<Vec<(String, Vec<u8>)>>> {

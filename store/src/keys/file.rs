@@ -8,9 +8,9 @@ use std::io::{self, Write};
 use std::os::unix::fs::{MetadataExt, OpenOptionsExt};
 use std::path::{Path, PathBuf};
 
-pub(super) const KEYS_MAX: usize = 16;
+pub(crate) const KEYS_MAX: usize = 16;
 
-pub(super) fn new_key() -> Key {
+pub(crate) fn new_key() -> Key {
     Key::of(&random::<KEY_BYTES>()).expect("32 bytes")
 }
 
@@ -25,12 +25,12 @@ pub(super) fn parse(texts: &[String]) -> std::result::Result<Vec<Key>, access::E
 }
 
 /// The file appears whole or not at all, and never replaces another.
-pub(super) fn create(path: &Path, keys: &[Key]) -> Result {
+pub(crate) fn create(path: &Path, keys: &[Key]) -> Result {
     write(path, keys, |draft| fs::hard_link(draft, path))
 }
 
 /// Keeps the owner and the mode, so that a server of another user can still read it.
-pub(super) fn replace(path: &Path, keys: &[Key]) -> Result {
+pub(crate) fn replace(path: &Path, keys: &[Key]) -> Result {
     let path = &path.canonicalize().unwrap_or_else(|_| path.to_owned());
     write(path, keys, |draft| {
         let former = fs::metadata(path)?;

@@ -11,6 +11,7 @@ macro_rules! args {
 }
 
 /// A structure whose fields are columns of the same names.
+#[macro_export]
 macro_rules! record {
     ($(#[$meta:meta])* pub struct $name:ident { $($(#[$about:meta])* $vis:vis $field:ident: $type:ty),* $(,)? }) => {
         #[derive(Debug, Clone, Default, PartialEq, serde::Serialize)]
@@ -34,6 +35,7 @@ macro_rules! record {
 }
 
 /// An enumeration that is stored and sent as a word. The first variant is the default.
+#[macro_export]
 macro_rules! words {
     ($(#[$meta:meta])* pub enum $name:ident { $($(#[$about:meta])* $variant:ident = $word:literal),* $(,)? }) => {
         #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, serde::Serialize, serde::Deserialize)]
@@ -46,6 +48,12 @@ macro_rules! words {
             pub fn word(self) -> &'static str {
                 match self { $(Self::$variant => $word),* }
             }
+
+            /// The variant of a stored word.
+            #[must_use]
+            pub fn from_word(word: &str) -> Option<Self> {
+                match word { $($word => Some(Self::$variant),)* _ => None }
+            }
         }
 
         impl $crate::sql::Parameter for $name {
@@ -56,7 +64,7 @@ macro_rules! words {
 
         impl $crate::sql::Column for $name {
             fn read(value: $crate::sql::Value) -> Option<Self> {
-                match String::read(value)?.as_str() { $($word => Some(Self::$variant),)* _ => None }
+                Self::from_word(&<String as $crate::sql::Column>::read(value)?)
             }
         }
     };

@@ -1,0 +1,68 @@
+//! Reading from a store.
+
+use crate::keys::Keys;
+use crate::sql::{Connection, Dialect, FromRow, Value};
+use crate::{Clock, Result};
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
+
+/// Reads: of a store, or within a transaction.
+#[derive(Clone)]
+pub struct Db {
+    connection: Arc<dyn Connection>,
+    /// The kind of the database.
+    pub dialect: Dialect,
+    /// The master keys.
+    pub keys: Keys,
+    clock: Clock,
+    has_failed: Arc<AtomicBool>,
+}
+
+impl Db {
+    /// Reads through a connection.
+    #[must_use]
+    pub fn new(connection: Arc<dyn Connection>, dialect: Dialect, keys: Keys, clock: Clock) -> Self {
+        Self { connection, dialect, keys, clock, has_failed: Arc::default() }
+    }
+
+    /// The same through another connection.
+    pub(crate) fn through(&self, connection: Arc<dyn Connection>) -> Self {
+        Self { connection, ..self.clone() }
+    }
+
+    pub(crate) async fn query(&self, sql: &str, parameters: Vec<Value>) -> Result<Vec<Vec<Value>>> {
+        self.connection.query(sql, parameters).await.inspect_err(|_| self.note_failure())
+    }
+
+    pub(crate) fn note_failure(&self) {
+        self.has_failed.store(true, Ordering::Relaxed);
+    }
+
+    /// Whether a statement or commit has failed since the last call.
+    pub(crate) fn take_failure(&self) -> bool {
+        self.has_failed.swap(false, Ordering::Relaxed)
+    }
+
+    /// Unix time in milliseconds.
+    #[must_use]
+    pub fn now(&self) -> i64 {
+        self.clock.now()
+    }
+
+    /// All rows of a statement.
+    pub async fn all<T: FromRow>(&self, sql: &str, parameters: Vec<Value>) -> Result<Vec<T>> {
+        let rows = self.query(sql, parameters).await?;
+        rows.into_iter().map(|row| T::from_row(&mut row.into_iter())).collect()
+    }
+
+    /// The row of a statement that has one at most.
+    pub async fn one<T: FromRow>(&self, sql: &str, parameters: Vec<Value>) -> Result<Option<T>> {
+        let row = self.query(sql, parameters).await?.pop();
+        row.map(|row| T::from_row(&mut row.into_iter())).transpose()
+    }
+
+    /// Whether a statement has a row.
+    pub async fn any(&self, sql: &str, parameters: Vec<Value>) -> Result<bool> {
+        Ok(!self.query(sql, parameters).await?.is_empty())
+    }
+}

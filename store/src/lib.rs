@@ -1,0 +1,30 @@
+//! The tier's database, SQLite or PostgreSQL: transactions, migrations, keys and signals. It knows no message.
+//!
+//! Functions that read take a [`Db`]; functions that write take a [`Tx`]. The caller brings the [`schema::Schema`].
+
+#[macro_use]
+pub mod sql;
+
+mod clock;
+pub mod copy;
+mod db;
+mod error;
+mod id;
+mod keys;
+mod location;
+pub mod master;
+pub mod rotation;
+pub mod schema;
+pub mod seal;
+pub mod signals;
+mod store;
+mod tx;
+
+pub use clock::{Clock, DAY_MS};
+pub use db::Db;
+pub use error::{Error, Result};
+pub use id::new_id;
+pub use keys::Keys;
+pub use location::Location;
+pub use store::Store;
+pub use tx::Tx;

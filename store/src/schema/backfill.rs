@@ -1,0 +1,61 @@
+//! The part of a migration that needs Rust.
+//!
+//! Each batch commits with the progress, which is a row of `mark`. So a killed instance loses one batch at most, and
+//! instances that start together take turns.
+
+use crate::signals::Signals;
+use crate::sql::{Database, Json};
+use crate::{Db, Result, Tx};
+use futures::future::BoxFuture;
+use serde::{Deserialize, Serialize};
+use std::sync::Arc;
+
+/// Work on stored rows, in batches.
+pub struct Backfill {
+    /// The name of its row in `mark`. Deleting the row makes the next start do the work again.
+    pub name: &'static str,
+    /// Does the batch after a position, at first the empty one. Returns the next position, or `None` when no row was left.
+    pub batch: for<'a> fn(&'a Tx, String) -> BoxFuture<'a, Result<Option<String>>>,
+}
+
+#[derive(Debug, Default, Serialize, Deserialize)]
+struct Progress {
+    after: String,
+    is_done: bool,
+}
+
+impl Backfill {
+    /// Returns when the work is complete.
+    pub(crate) async fn run(&self, db: &Db, database: &Arc<dyn Database>) -> Result {
+        let mut progress = self.progress(db).await?;
+        let mut is_announced = false;
+        while !progress.is_done {
+            progress = self.advance(Tx::begin(db, Arc::clone(database), Signals::default()).await?).await?;
+            if !progress.is_done && !is_announced {
+                tracing::info!(step = self.name, "migrating stored rows, once");
+                is_announced = true;
+            }
+        }
+        Ok(())
+    }
+
+    async fn progress(&self, db: &Db) -> Result<Progress> {
+        let sql = "SELECT detail FROM mark WHERE name = $1";
+        Ok(db.one::<Json<Progress>>(sql, args![self.name]).await?.unwrap_or_default().0)
+    }
+
+    async fn advance(&self, tx: Tx) -> Result<Progress> {
+        tx.exclusively(self.name).await?;
+        let former = self.progress(&tx).await?;
+        if former.is_done {
+            return Ok(former);
+        }
+        let next = (self.batch)(&tx, former.after).await?;
+        let progress = Progress { is_done: next.is_none(), after: next.unwrap_or_default() };
+        let sql = "INSERT INTO mark (name, made_at, detail) VALUES ($1, $2, $3)
+            ON CONFLICT (name) DO UPDATE SET made_at = $2, detail = $3";
+        tx.run(sql, args![self.name, tx.now(), Json(&progress)]).await?;
+        tx.commit().await?;
+        Ok(progress)
+    }
+}

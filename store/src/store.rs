@@ -1,0 +1,113 @@
+//! The open store.
+
+use crate::keys::Keys;
+use crate::master::{self, CHECK};
+use crate::schema::Schema;
+use crate::seal::{self, Key};
+use crate::signals::{Signals, Subscription, Topic};
+use crate::sql::{Database, Dialect, Purpose, Value};
+use crate::{Clock, Db, Error, Location, Result, Tx, copy};
+use std::ops::Deref;
+use std::path::Path;
+use std::sync::Arc;
+
+/// The size of the write that proves room after a failure. A full disk can still take small ones.
+const ROOM_BYTES: usize = 256 << 10;
+
+/// An open store. Cheap to clone.
+#[derive(Clone)]
+pub struct Store {
+    db: Db,
+    database: Arc<dyn Database>,
+    signals: Signals,
+    pub(crate) schema: &'static Schema,
+    /// The key of visitors' tickets. It outlasts a change of the master key.
+    pub tickets: Arc<Key>,
+}
+
+impl Store {
+    /// Opens and migrates a store. A new store gets a new key file, unless there is one.
+    pub async fn open(
+        schema: &'static Schema,
+        location: &Location,
+        key_file: &Path,
+        clock: Clock,
+    ) -> Result<Self> {
+        let signals = Signals::default();
+        let database = location.connect_with(Purpose::Serve, signals.clone()).await?;
+        let maintained = location.connect(Purpose::Maintain).await?;
+        schema.migrate_for_serving(maintained.as_ref()).await?;
+        copy::refuse_if_moved(database.as_ref(), location).await?;
+        let is_new = database.query("SELECT id FROM key_check", args![]).await?.is_empty();
+        let db = Db::new(database.clone(), database.dialect(), Keys::load(key_file, is_new)?, clock);
+        if is_new {
+            let tx = database.begin().await?;
+            let sql = "INSERT INTO key_check (id, sealed) VALUES (1, $1) ON CONFLICT DO NOTHING";
+            tx.query(sql, args![db.keys.newest().wrap_new(CHECK)]).await?;
+            tx.commit().await?;
+        }
+        let Some(tickets) = master::checked_key(&db).await? else {
+            let file = key_file.display();
+            return Err(Error::Unusable(format!(
+                "{location} is sealed with another key than {file}: give its own key file"
+            )));
+        };
+        for backfill in schema.backfills() {
+            backfill.run(&db.through(maintained.clone()), &maintained).await?;
+        }
+        Ok(Self { db, database, signals, schema, tickets: Arc::new(tickets) })
+    }
+
+    /// Begins a transaction. It must wait for nothing but the database: with SQLite all writers wait for it.
+    pub async fn begin(&self) -> Result<Tx> {
+        Tx::begin(&self.db, Arc::clone(&self.database), self.signals.clone()).await
+    }
+
+    /// Runs one statement in a transaction of its own.
+    pub async fn write(&self, sql: &str, parameters: Vec<Value>) -> Result {
+        let tx = self.begin().await?;
+        tx.run(sql, parameters).await?;
+        tx.commit().await
+    }
+
+    /// Commits a write that leaves nothing behind. Its row is its own, so no other instance can hold it up.
+    pub async fn prove_writing(&self) -> Result {
+        let filler = if self.take_failure() { incompressible() } else { String::new() };
+        let name = format!("probe {}", crate::new_id());
+        let tx = self.begin().await?;
+        let sql = "INSERT INTO mark (name, made_at, detail) VALUES ($1, $2, $3)";
+        tx.run(sql, args![name, self.now(), filler]).await?;
+        tx.run("DELETE FROM mark WHERE name = $1", args![name]).await?;
+        tx.commit().await
+    }
+
+    /// The size of the database, without its log.
+    pub async fn size_bytes(&self) -> Result<i64> {
+        let sql = match self.dialect {
+            Dialect::Sqlite => "SELECT page_count * page_size FROM pragma_page_count(), pragma_page_size()",
+            Dialect::Postgres => "SELECT pg_database_size(current_database())",
+        };
+        Ok(self.one(sql, args![]).await?.unwrap_or(0))
+    }
+
+    /// Subscribes to a topic.
+    #[must_use]
+    pub fn subscribe(&self, topic: impl Topic) -> Subscription {
+        self.signals.subscribe(topic.name())
+    }
+}
+
+fn incompressible() -> String {
+    let mut text = String::new();
+    while text.len() < ROOM_BYTES {
+        text.push_str(&seal::token());
+    }
+    text
+}
+
+impl Deref for Store {
+    type Target = Db;
+    fn deref(&self) -> &Db {
+        &self.db
+    }
+}

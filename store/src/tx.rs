@@ -1,0 +1,106 @@
+//! Transactions.
+
+use crate::signals::{Signals, Topic};
+use crate::sql::{Database, Dialect, Transaction, Value};
+use crate::{Db, Result};
+use futures::future::BoxFuture;
+use std::collections::BTreeSet;
+use std::ops::Deref;
+use std::sync::Arc;
+
+type Write = Box<dyn for<'a> FnOnce(&'a mut Tx) -> BoxFuture<'a, Result> + Send + Sync>;
+
+/// A write that waits for the commit.
+struct LastWrite {
+    row: String,
+    write: Write,
+}
+
+/// A transaction. It rolls back when it is dropped.
+pub struct Tx {
+    db: Db,
+    transaction: Arc<dyn Transaction>,
+    topics: BTreeSet<String>,
+    last_writes: Vec<LastWrite>,
+    effects: Vec<Box<dyn FnOnce() + Send + Sync>>,
+    /// Whether the rows that it deletes must leave the database's files too.
+    pub purges: bool,
+    signals: Signals,
+    /// Dropped last: closing a database waits for its transactions.
+    database: Arc<dyn Database>,
+}
+
+impl Tx {
+    pub(crate) async fn begin(db: &Db, database: Arc<dyn Database>, signals: Signals) -> Result<Self> {
+        let transaction = database.begin().await?;
+        Ok(Self {
+            db: db.through(transaction.clone()),
+            transaction,
+            topics: BTreeSet::new(),
+            last_writes: Vec::new(),
+            effects: Vec::new(),
+            purges: false,
+            signals,
+            database,
+        })
+    }
+
+    /// Runs a statement.
+    pub async fn run(&self, sql: &str, parameters: Vec<Value>) -> Result {
+        self.db.query(sql, parameters).await.map(drop)
+    }
+
+    /// Takes turns with other transactions that name the same, where no row exists to lock.
+    pub async fn exclusively(&self, name: &str) -> Result {
+        match self.dialect {
+            Dialect::Sqlite => Ok(()),
+            Dialect::Postgres => {
+                self.run("SELECT pg_advisory_xact_lock(hashtextextended($1, 0))", args![name]).await
+            }
+        }
+    }
+
+    /// Wakes a topic's subscribers, at all instances, after the commit.
+    pub fn wake(&mut self, topic: impl Topic) {
+        self.topics.insert(topic.name());
+    }
+
+    /// Puts off the write of a row that many transactions share. Such writes come right before the commit, in the order of
+    /// the rows' names, so their locks are short and cannot deadlock. A write cannot put off another.
+    pub fn write_last(
+        &mut self,
+        row: String,
+        write: impl for<'a> FnOnce(&'a mut Self) -> BoxFuture<'a, Result> + Send + Sync + 'static,
+    ) {
+        self.last_writes.push(LastWrite { row, write: Box::new(write) });
+    }
+
+    /// Runs a function if the commit succeeds.
+    pub fn after_commit(&mut self, effect: impl FnOnce() + Send + Sync + 'static) {
+        self.effects.push(Box::new(effect));
+    }
+
+    /// Makes the changes durable.
+    pub async fn commit(mut self) -> Result {
+        let mut last_writes = std::mem::take(&mut self.last_writes);
+        last_writes.sort_by(|one, other| one.row.cmp(&other.row));
+        for LastWrite { write, .. } in last_writes {
+            write(&mut self).await?;
+        }
+        assert!(self.last_writes.is_empty(), "a last write has put off another");
+        let commit =
+            if self.purges { self.transaction.commit_and_purge() } else { self.transaction.commit() };
+        commit.await.inspect_err(|_| self.note_failure())?;
+        self.effects.drain(..).for_each(|effect| effect());
+        self.topics.iter().for_each(|topic| self.signals.wake(topic));
+        self.database.announce(self.topics.into_iter().collect());
+        Ok(())
+    }
+}
+
+impl Deref for Tx {
+    type Target = Db;
+    fn deref(&self) -> &Db {
+        &self.db
+    }
+}
