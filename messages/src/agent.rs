@@ -9,7 +9,7 @@ use crate::message::{self, Author, Draft, Kind};
 use crate::outbox::{self, Task};
 use crate::signals::Topic;
 use crate::threads::{self, Details};
-use crate::{Error, Result, Store, Tx, customer, refusals, resources};
+use crate::{Error, Result, Store, Tx, customer, lifecycle, refusals, resources};
 
 /// Silence after an answer until the conversation awaits its customer: two log entries a pause, not two a message.
 pub const IDLE_AFTER_MS: i64 = 60_000;
@@ -104,7 +104,7 @@ pub async fn reach_out(
         None => customer::arrive(tx, entrance, &handle, &identity, &details).await?,
     };
     thread.set_details(tx, &details).await?;
-    conversations::begin(tx, entrance, &mut thread, Some(desk)).await
+    lifecycle::begin(tx, entrance, &mut thread, Some(desk)).await
 }
 
 /// Lets a page of conversations await their customers, whose silence has lasted until `at`. True if there may be more.

@@ -1,8 +1,6 @@
 //! Conversations: the stretches of a thread that the cluster routes.
 
-use crate::entrances::{APP, Entrance};
-use crate::message::{self, Draft, Kind};
-use crate::outbox::{self, Start, Task};
+use crate::entrances::APP;
 use crate::signals::Topic;
 use crate::sql::Json;
 use crate::threads::{self, Thread};
@@ -31,6 +29,11 @@ words! {
         /// Another service, such as telephony. It has notes, but no messages.
         External = "external",
     }
+}
+
+words! {
+    /// The side that wrote a message.
+    pub enum Author { System = "system", Customer = "customer", Agent = "agent", Bot = "bot" }
 }
 
 record! {
@@ -126,32 +129,4 @@ pub(crate) async fn insert(
     tx.run("UPDATE thread SET conversation = $2, open = 1 WHERE id = $1", args![thread.id, id]).await?;
     (thread.conversation, thread.open) = (id, true);
     get(tx, &thread.conversation).await
-}
-
-/// Begins a conversation, and queues its start at the cluster. With an agent and its epoch it is outbound.
-pub(crate) async fn begin(
-    tx: &mut Tx,
-    entrance: &Entrance,
-    thread: &mut Thread,
-    desk: Option<(String, u64)>,
-) -> Result<Conversation> {
-    let former = find(tx, &thread.conversation).await?.filter(|former| former.domain == entrance.domain);
-    let origin = if desk.is_some() { Origin::Outbound } else { Origin::Inbound };
-    let conversation = insert(tx, thread, &entrance.domain, &entrance.channel, origin, tx.now()).await?;
-    let route = entrance.settings.route(&thread.details(tx)?).cloned().unwrap_or_default();
-    let start = Start { continues: former.map(|former| former.routing).unwrap_or_default(), route, desk };
-    outbox::push(tx, &conversation, Task::Start(start)).await?;
-    Ok(conversation)
-}
-
-/// Ends the contact with the customer: the next message begins a new conversation.
-pub(crate) async fn end_contact(
-    tx: &mut Tx,
-    thread: &mut Thread,
-    conversation: &Conversation,
-    notice: &str,
-) -> Result {
-    thread.open = false;
-    tx.run("UPDATE thread SET open = 0 WHERE id = $1", args![thread.id]).await?;
-    message::append(tx, thread, conversation, Draft::event(Kind::Notice, notice, "", "")).await.map(drop)
 }

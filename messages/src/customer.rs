@@ -1,14 +1,14 @@
 //! A customer's acts: begin, write, sign in, leave. All threads here are locked.
 
 use crate::address::{self, Address};
-use crate::contacts::{self, Authority, Identity};
+use crate::contacts::{self, Authority, Identity, vouching};
 use crate::conversations::{self, Conversation};
 use crate::entrances::Entrance;
 use crate::limits::{self, EARLIER_MAX};
 use crate::message::{self, Author, Draft, Kind};
 use crate::outbox::{self, Task};
 use crate::threads::{self, Details, Thread};
-use crate::{Result, Tx, vouching};
+use crate::{Result, Tx, lifecycle};
 
 /// Creates the thread of a handle that [`threads::lock_handle`] did not find.
 pub async fn arrive(
@@ -51,7 +51,7 @@ pub async fn begin(
     earlier: Vec<Draft>,
 ) -> Result<Conversation> {
     limits::count("earlier messages", earlier.len(), EARLIER_MAX)?;
-    let conversation = conversations::begin(tx, entrance, thread, None).await?;
+    let conversation = lifecycle::begin(tx, entrance, thread, None).await?;
     for draft in earlier {
         message::append(
             tx,
@@ -94,7 +94,7 @@ pub async fn leave(tx: &mut Tx, thread: &mut Thread) -> Result {
         return Ok(());
     }
     let conversation = conversations::get(tx, &thread.conversation).await?;
-    conversations::end_contact(tx, thread, &conversation, "left").await?;
+    lifecycle::end_contact(tx, thread, &conversation, "left").await?;
     outbox::push(tx, &conversation, Task::Leave).await
 }
 

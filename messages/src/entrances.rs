@@ -1,10 +1,10 @@
 //! Entrances: the chat widget or the app that leads to a touchpoint, with its settings and secrets.
 
+use crate::details::Details;
 use crate::domains::Domain;
 use crate::limits::{self, FIELDS_MAX, Fields};
 use crate::signals::Topic;
 use crate::sql::Json;
-use crate::threads::Details;
 use crate::{Db, Error, Result, Tx, address, seal};
 use base64::prelude::{BASE64_STANDARD, Engine};
 use serde::{Deserialize, Serialize};

@@ -1,11 +1,11 @@
 //! Lists of conversations: an agent's work, the inbox, the live view, the history.
 
+use crate::contacts::search::Reading;
 use crate::conversations::Conversation;
+use crate::details::Details;
 use crate::limits::PAGE;
 use crate::message::{self, Body};
-use crate::search::Reading;
 use crate::sql::Statement;
-use crate::threads::Details;
 use crate::{Db, Error, Result};
 use serde::{Deserialize, Serialize};
 

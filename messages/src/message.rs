@@ -1,5 +1,7 @@
 //! Messages and their files. A message's number is its place in its thread.
 
+pub use crate::conversations::Author;
+
 use crate::conversations::Conversation;
 use crate::limits::{self, FILE_BYTES_MAX, PAGE, TEXT_MAX};
 use crate::sql::{Statement, Value};
@@ -13,11 +15,6 @@ use std::sync::LazyLock;
 const UNKNOWN_TYPE: &str = "application/octet-stream";
 /// Characters of each half of a media type.
 const TYPE_NAME_MAX: usize = 127;
-
-words! {
-    /// The side that wrote a message.
-    pub enum Author { System = "system", Customer = "customer", Agent = "agent", Bot = "bot" }
-}
 
 words! {
     /// The kind of a message.

@@ -7,7 +7,7 @@ use crate::domains::Domain;
 use crate::message::{self, Author, Draft, Kind};
 use crate::signals::Topic;
 use crate::threads::{self, Details, Thread};
-use crate::{Db, Result, Tx, entrances, legs, new_id, outbox, resources, restored};
+use crate::{Db, Result, Tx, entrances, legs, lifecycle, new_id, outbox, resources, restored};
 
 /// A start that takes this long was held up by an outage.
 const OUTAGE_MS: i64 = 5_000;
@@ -290,7 +290,7 @@ impl Case<'_> {
         if !thread.is_open_for(&conversation.id) {
             return Ok(());
         }
-        conversations::end_contact(tx, thread, conversation, notice).await?;
+        lifecycle::end_contact(tx, thread, conversation, notice).await?;
         let missed =
             "thread = $1 AND conversation = $2 AND author = 'customer' AND kind = 'text' AND sent_at >= $3
             AND number > (SELECT MIN(number) FROM message WHERE thread = $1 AND conversation = $2)";
@@ -303,7 +303,7 @@ impl Case<'_> {
         if let Some(last) = last.flatten()
             && let Some(entrance) = entrances::get(tx, &thread.touchpoint).await?
         {
-            let next = conversations::begin(tx, &entrance, thread, None).await?;
+            let next = lifecycle::begin(tx, &entrance, thread, None).await?;
             tx.run(
                 &format!("UPDATE message SET conversation = $4 WHERE {missed}"),
                 args![thread.id, conversation.id, late, next.id],
@@ -349,7 +349,7 @@ pub async fn lose(tx: &mut Tx, id: &str, at: i64) -> Result {
         && !thread.open
         && let Some(entrance) = entrances::get(tx, &thread.touchpoint).await?
     {
-        conversations::begin(tx, &entrance, &mut thread, None).await?;
+        lifecycle::begin(tx, &entrance, &mut thread, None).await?;
     }
     Ok(())
 }
@@ -368,7 +368,7 @@ pub async fn delete_resource(tx: &mut Tx, domain: &str, id: &str) -> Result {
         if thread.is_open_for(&conversation.id) {
             let cause = Draft::event(Kind::Event, "touchpoint_deleted", "", "");
             message::append(tx, &thread, &conversation, cause).await?;
-            conversations::end_contact(tx, &mut thread, &conversation, "ended").await?;
+            lifecycle::end_contact(tx, &mut thread, &conversation, "ended").await?;
             outbox::push(tx, &conversation, outbox::Task::Leave).await?;
         }
     }

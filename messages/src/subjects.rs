@@ -1,16 +1,6 @@
 //! Users' ids at identity providers. An address can pass to another person there; this id cannot.
 
-use crate::users::User;
 use crate::{Db, Result, Store, Tx};
-
-/// The user bound to a provider's id.
-pub async fn user(db: &Db, issuer: &str, subject: &str) -> Result<Option<User>> {
-    let sql = format!(
-        "SELECT {} FROM provider_subject p JOIN staff u ON u.id = p.staff WHERE p.issuer = $1 AND p.subject = $2",
-        User::columns("u")
-    );
-    db.one(&sql, args![issuer, subject]).await
-}
 
 /// Binds a user to a provider's id. Returns false if either is bound to another.
 pub async fn bind(store: &Store, user: &str, issuer: &str, subject: &str) -> Result<bool> {

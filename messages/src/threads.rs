@@ -1,10 +1,10 @@
 //! Threads: all messages of one customer at one touchpoint, across conversations.
 
-use crate::limits::{self, Fields, NAME_MAX, VALUE_MAX};
+pub use crate::details::Details;
+
 use crate::seal::{self, Key};
 use crate::signals::Topic;
 use crate::{Db, Error, Result, Tx, contacts, new_id};
-use serde::{Deserialize, Serialize};
 
 record! {
     /// A thread, with its contact's key.
@@ -26,50 +26,6 @@ record! {
 const SELECT: &str =
     "SELECT id, handle, touchpoint, contact, last_number, delivered_number, read_number, conversation, open,
     details, (SELECT wrapped_key FROM contact WHERE contact.id = thread.contact) FROM thread";
-
-/// The context that an agent sees. A visitor's is unproven.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(default)]
-pub struct Details {
-    /// The subject.
-    pub subject: String,
-    /// The name of the app.
-    pub source_app: String,
-    /// The app's id of the thread.
-    pub interaction_id: String,
-    /// The app's id of the customer.
-    pub customer_id: String,
-    /// The address of the visitor's page.
-    pub page: String,
-    /// The answers in the form before a chat.
-    pub form: Fields,
-    /// Data of the site or app.
-    pub data: Fields,
-}
-
-impl Details {
-    /// The name in the visitor's form, on one line.
-    #[must_use]
-    pub fn unverified_name(&self) -> String {
-        let typed = self.form.get("name").map_or("", String::as_str);
-        limits::name("name", &format!("{typed:.NAME_MAX$}")).unwrap_or_default()
-    }
-
-    fn sealed(&self, key: &Key, thread: &str) -> Result<Vec<u8>> {
-        for (what, text) in [
-            ("subject", &self.subject),
-            ("source app", &self.source_app),
-            ("interaction id", &self.interaction_id),
-            ("customer id", &self.customer_id),
-        ] {
-            limits::length(what, text, NAME_MAX)?;
-        }
-        limits::length("page", &self.page, VALUE_MAX)?;
-        limits::fields(&self.form)?;
-        limits::fields(&self.data)?;
-        Ok(key.seal_json(thread, self))
-    }
-}
 
 impl Thread {
     pub(crate) fn key(&self, db: &Db) -> Result<Key> {

@@ -56,6 +56,15 @@ pub async fn find(db: &Db, email: &str) -> Result<Option<User>> {
     Ok(by(db, "email", &repair::stored_email(db, email).await?).await?.pop())
 }
 
+/// The user bound to a provider's id.
+pub async fn by_subject(db: &Db, issuer: &str, subject: &str) -> Result<Option<User>> {
+    let sql = format!(
+        "SELECT {} FROM provider_subject p JOIN staff u ON u.id = p.staff WHERE p.issuer = $1 AND p.subject = $2",
+        User::columns("u")
+    );
+    db.one(&sql, args![issuer, subject]).await
+}
+
 /// An account's users.
 pub async fn list(db: &Db, account: &str) -> Result<Vec<User>> {
     by(db, "account", account).await

@@ -3,10 +3,11 @@
 use crate::site::{ACCOUNT, DOMAIN};
 use anyhow::Result;
 use messages::address::{Address, Kind};
+use messages::contacts::search;
 use messages::limits::Fields;
 use messages::sql::Value;
 use messages::threads::Details;
-use messages::{Location, Store, Tx, args, new_id, search};
+use messages::{Location, Store, Tx, args, new_id};
 
 pub const MESSAGES_EACH: u64 = 10;
 /// A text of 80 characters, sealed.

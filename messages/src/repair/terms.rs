@@ -2,9 +2,9 @@
 
 use super::Batch;
 use crate::address::Address;
-use crate::contacts::Contact;
+use crate::contacts::{Contact, search};
 use crate::sql::FromRow;
-use crate::{Result, Tx, search};
+use crate::{Result, Tx};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Indexes the root contacts that have merged ones, or whose terms differ from today's. The many others cost no statement.

@@ -7,5 +7,6 @@ mod addresses;
 mod contacts;
 mod conversations;
 mod data;
+mod imports;
 mod repair;
 mod search;

@@ -1,8 +1,8 @@
 use crate::addresses::{COUNTRIES, MAILBOXES, NUMBERS, seeded};
 use crate::harness::{ACCOUNT, Shop, identity, shops};
 use messages::address::{Address, Kind};
+use messages::contacts::search::{self, FOUND_MAX, NAME_TERMS_MAX, TERM_MAX, WORDS_BYTES_MAX};
 use messages::contacts::{self, Identity};
-use messages::search::{self, FOUND_MAX, NAME_TERMS_MAX, TERM_MAX, WORDS_BYTES_MAX};
 use proptest::prelude::*;
 use proptest::strategy::ValueTree;
 use proptest::test_runner::TestRunner;

@@ -4,13 +4,13 @@ use super::v1;
 use crate::http::Client;
 use crate::{Problem, Result, Tier};
 use messages::contacts::Identity;
+use messages::contacts::vouching::Customer;
 use messages::entrances::{self, Entrance};
 use messages::limits::{self, PAGE};
 use messages::message::{self, Author, Draft, File, Message, View};
 use messages::signals::Topic;
 use messages::threads::{self, Details, Thread};
-use messages::vouching::Customer;
-use messages::{Error, Tx, customer, feed};
+use messages::{Error, Tx, customer, updates};
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::{Instant, sleep_until};
@@ -165,7 +165,7 @@ impl App {
                 );
                 return Err(Problem::new(tonic::Code::OutOfRange, "CURSOR_AHEAD", message));
             }
-            let entries = feed::after(&self.tier.store, touchpoint, request.after, PAGE).await?;
+            let entries = updates::after(&self.tier.store, touchpoint, request.after, PAGE).await?;
             if !entries.is_empty() {
                 return Ok(v1::Updates { updates: entries.into_iter().map(update).collect() });
             }
@@ -204,7 +204,7 @@ fn write_message(Message { head, body }: Message) -> v1::Message {
     }
 }
 
-pub(super) fn update(feed::Entry { position, thread, details, message }: feed::Entry) -> v1::Update {
+pub(super) fn update(updates::Entry { position, thread, details, message }: updates::Entry) -> v1::Update {
     let Details { interaction_id, customer_id, subject, .. } = details;
     v1::Update {
         cursor: position,

@@ -64,7 +64,7 @@ fn to_json(kind: MessageDescriptor, message: &impl prost::Message) -> Value {
 }
 
 /// The body of a webhook.
-pub(crate) fn update_json(entry: messages::feed::Entry) -> Value {
+pub(crate) fn update_json(entry: messages::updates::Entry) -> Value {
     to_json(
         API.get_message_by_name("centralita.apps.v1.Update").expect("a message of the API"),
         &methods::update(entry),

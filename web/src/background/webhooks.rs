@@ -4,7 +4,7 @@ use super::outgoing;
 use crate::{Problem, Result, Tier, apps};
 use base64::prelude::{BASE64_STANDARD, Engine};
 use messages::outbox::Job;
-use messages::{Tx, entrances, feed, threads};
+use messages::{Tx, entrances, threads, updates};
 use ring::hmac;
 
 /// Age at which a delivery is given up.
@@ -15,7 +15,7 @@ pub(super) async fn deliver(tier: &Tier, job: &Job, touchpoint: &str, position: 
     let entrance = entrances::get(&tier.store, touchpoint)
         .await?
         .filter(|entrance| !entrance.settings.webhook.is_empty());
-    let entry = feed::after(&tier.store, touchpoint, position - 1, 1)
+    let entry = updates::after(&tier.store, touchpoint, position - 1, 1)
         .await?
         .pop()
         .filter(|entry| entry.position == position);
@@ -48,7 +48,7 @@ pub(super) async fn deliver(tier: &Tier, job: &Job, touchpoint: &str, position: 
     let thread = threads::lock(&tx, &entry.thread).await?;
     match failure {
         None => threads::acknowledge(&mut tx, &thread, entry.message.head.number, false).await?,
-        Some(problem) => feed::fail(&mut tx, &entry.message, &problem.to_string()).await?,
+        Some(problem) => updates::fail(&mut tx, &entry.message, &problem.to_string()).await?,
     }
     Ok(tx)
 }

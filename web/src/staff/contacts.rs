@@ -5,10 +5,11 @@ use super::{Caller, done};
 use crate::http::Input;
 use crate::{Problem, Result};
 use messages::address::{Address, Kind};
+use messages::contacts::vouching;
 use messages::contacts::{self, Contact, Identity};
 use messages::lists::{self, Filter, Scope, Summary};
 use messages::reach::Reach;
-use messages::{Tx, erasure, limits, vouching};
+use messages::{Tx, erasure, limits};
 use serde::Serialize;
 use serde_json::{Value, json};
 
@@ -32,7 +33,8 @@ struct Merged {
 }
 
 pub(super) async fn search(caller: &Caller, input: &Input) -> Result<Value> {
-    let found = messages::search::find(caller.store(), &caller.user.account, input.text("query")).await?;
+    let found =
+        messages::contacts::search::find(caller.store(), &caller.user.account, input.text("query")).await?;
     let mut matches = json!(found.matches);
     // The released answer is an array, so its last entry carries the sign.
     if found.more {

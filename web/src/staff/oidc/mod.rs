@@ -54,7 +54,7 @@ async fn finish(oidc: &Oidc, request: &Request) -> Result<Response> {
     require(error.is_empty(), &format!("the provider answers {:.100}", error.escape_debug().to_string()))?;
 
     let grant = oidc.redeem(&flow, &request.query("code")).await?;
-    let user = match subjects::user(store, oidc.issuer(), &grant.person.sub).await? {
+    let user = match users::by_subject(store, oidc.issuer(), &grant.person.sub).await? {
         Some(user) => user,
         None => recognise(oidc, request, &grant).await?,
     };

@@ -7,8 +7,8 @@ mod terms;
 pub(crate) use reading::Reading;
 pub use terms::{NAME_TERMS_MAX, TERM_MAX, WORDS_BYTES_MAX, terms};
 
+use super::record::{self, Contact};
 use crate::address::Address;
-use crate::contacts::{self, Contact};
 use crate::limits::ADDRESSES_MAX;
 use crate::sql::Statement;
 use crate::{Db, Result, Tx};
@@ -49,9 +49,9 @@ pub(crate) fn indexed_name(family: &[Contact]) -> String {
 
 /// Writes a root contact's terms anew.
 pub(crate) async fn index(tx: &Tx, root: &str) -> Result {
-    let family = contacts::family(tx, root).await?;
+    let family = record::family(tx, root).await?;
     let Some(contact) = family.first() else { return Ok(()) };
-    let mut addresses = contacts::addresses(tx, root).await?;
+    let mut addresses = record::addresses(tx, root).await?;
     addresses.extend(unreadable(tx, root).await?);
     let unverified = family.iter().flat_map(|contact| contact.unverified_addresses.iter());
     addresses.extend(unverified.filter_map(|normal| Address::guess(normal, "")));
@@ -81,7 +81,7 @@ pub async fn find(db: &Db, account: &str, query: &str) -> Result<Found> {
     }
     let mut found = Found { matches: Vec::new(), more: ids.len() > FOUND_MAX };
     for id in ids.iter().take(FOUND_MAX) {
-        let (contact, addresses) = (contacts::whole(db, id).await?, contacts::addresses(db, id).await?);
+        let (contact, addresses) = (record::whole(db, id).await?, record::addresses(db, id).await?);
         found.matches.push(Match { contact, addresses });
     }
     Ok(found)

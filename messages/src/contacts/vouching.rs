@@ -2,21 +2,13 @@
 //!
 //! Only a changed value is applied, so an edit by staff lasts until the company's own data changes.
 
+use super::record::{self, Authority, Contact, Identity};
 use crate::address::{Address, Kind};
-use crate::contacts::{self, Authority, Contact, Identity};
 use crate::entrances::Entrance;
 use crate::limits::{self, ADDRESSES_MAX, NAME_MAX};
 use crate::sql::Json;
 use crate::{Db, Result, Tx, domains, seal};
-use serde::{Deserialize, Serialize};
-
-/// Hashes of the values that the company last gave for a contact.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(default)]
-pub(crate) struct Vouched {
-    name: String,
-    addresses: Vec<String>,
-}
+use serde::Serialize;
 
 /// A customer in the company's words.
 #[derive(Debug, Clone, Copy)]
@@ -94,13 +86,13 @@ async fn add_address(tx: &Tx, contact: &Contact, address: &Address) -> Result {
         let sql = "DELETE FROM unattached_address WHERE contact = $1 AND kind = $2 AND normal = ''";
         tx.run(sql, args![contact.id, address.kind]).await?;
     }
-    let holder = contacts::holder(tx, &contact.account, address).await?;
+    let holder = record::holder(tx, &contact.account, address).await?;
     if holder.as_ref() == Some(&contact.id) {
         return Ok(());
     }
     let is_free = holder.is_none() && !address.normal.is_empty();
-    if is_free && contacts::addresses(tx, &contact.root).await?.len() < ADDRESSES_MAX {
-        return contacts::insert_address(tx, contact, address, Authority::Company).await;
+    if is_free && record::addresses(tx, &contact.root).await?.len() < ADDRESSES_MAX {
+        return record::insert_address(tx, contact, address, Authority::Company).await;
     }
     let sql = "INSERT INTO unattached_address (contact, kind, typed, normal) SELECT $1, $2, $3, $4
         WHERE (SELECT COUNT(*) FROM unattached_address WHERE contact = $1) < $5 ON CONFLICT DO NOTHING";
@@ -125,8 +117,8 @@ pub async fn unattached(db: &Db, root: &Contact) -> Result<Vec<Unattached>> {
     );
     let mut unattached = Vec::new();
     for address in db.all::<Address>(&sql, args![root.id]).await? {
-        let holder = match contacts::holder(db, &root.account, &address).await? {
-            Some(id) => Some(contacts::whole(db, &id).await?),
+        let holder = match record::holder(db, &root.account, &address).await? {
+            Some(id) => Some(record::whole(db, &id).await?),
             None => None,
         };
         if holder.as_ref().is_none_or(|holder| holder.id != root.id) {

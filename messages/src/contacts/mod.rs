@@ -1,0 +1,9 @@
+//! Contacts. A merged contact keeps its threads, addresses and key, so a split restores it exactly.
+
+mod changes;
+mod record;
+pub mod search;
+pub mod vouching;
+
+pub use changes::*;
+pub use record::*;
