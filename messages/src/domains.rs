@@ -35,6 +35,8 @@ pub struct Settings {
     pub reject_reasons: Vec<String>,
     /// Days that ended conversations are kept; 0 keeps them for ever.
     pub retention_days: u16,
+    /// The same for the facts of reports, which stay at least as long as conversations.
+    pub facts_retention_days: u16,
 }
 
 impl Default for Settings {
@@ -47,6 +49,7 @@ impl Default for Settings {
             country: String::new(),
             reject_reasons: Vec::new(),
             retention_days: 0,
+            facts_retention_days: 0,
         }
     }
 }
@@ -91,6 +94,13 @@ pub async fn list(db: &Db, account: &str) -> Result<Vec<Domain>> {
 pub async fn configure(tx: &mut Tx, id: &str, mut settings: Settings) -> Result {
     settings.contact_link = contact_link(&settings.contact_link)?;
     settings.country = address::country(&settings.country)?;
+    if settings.facts_retention_days > 0
+        && !(1..=settings.facts_retention_days).contains(&settings.retention_days)
+    {
+        return Err(Error::invalid(
+            "facts stay at least as long as conversations: give more days, or 0 for ever",
+        ));
+    }
     limits::count("reasons", settings.reject_reasons.len(), FIELDS_MAX)?;
     settings.reject_reasons = settings
         .reject_reasons

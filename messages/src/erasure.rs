@@ -3,6 +3,33 @@
 use crate::limits::PAGE;
 use crate::{Error, Result, Store, Tx, contacts, conversations, threads};
 
+/// The way from a table's rows to a customer.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Link {
+    /// The column `thread`.
+    Thread,
+    /// The column `conversation`.
+    Conversation,
+    /// The column `contact`.
+    Contact,
+    /// The row is the contact.
+    Own,
+    /// It holds no data of a customer.
+    None,
+}
+
+/// Every table, in the order of erasure.
+const TABLES: [(Link, &[&str]); 7] = [
+    (Link::Thread, &["message", "file", "feed", "outbox"]),
+    (Link::Conversation, &["seen"]),
+    (Link::Contact, &["conversation", "thread", "address", "unattached_address", "term"]),
+    (Link::Own, &["contact"]),
+    // Facts name a conversation by an id that leads nowhere after its erasure.
+    (Link::None, &["leg", "offer", "traffic", "presence", "closure"]),
+    (Link::None, &["staff", "provider_subject", "session", "link", "guess", "desk", "audit"]),
+    (Link::None, &["key_check", "mark", "account", "domain", "follower", "resource", "entrance", "template"]),
+];
+
 /// Erases a contact and all that are merged with it: rows, files and keys.
 pub async fn erase(tx: &mut Tx, contact: &str) -> Result {
     tx.purges = true;
@@ -22,12 +49,14 @@ async fn delete_contact(tx: &mut Tx, contact: &str) -> Result {
             "this contact has a live conversation: close it, then erase the contact",
         ));
     }
-    for (tables, column, ids) in [
-        (&["message", "file", "feed", "outbox"][..], "thread", threads.as_str()),
-        (&["leg", "seen"], "conversation", &conversations),
-        (&["conversation", "thread", "address", "unattached_address", "term"], "contact", family),
-        (&["contact"], "id", family),
-    ] {
+    for (link, tables) in TABLES {
+        let (column, ids) = match link {
+            Link::Thread => ("thread", threads.as_str()),
+            Link::Conversation => ("conversation", conversations.as_str()),
+            Link::Contact => ("contact", family),
+            Link::Own => ("id", family),
+            Link::None => continue,
+        };
         for table in tables {
             tx.run(&format!("DELETE FROM {table} WHERE {column} IN ({ids})"), args![root]).await?;
         }
@@ -66,11 +95,7 @@ async fn delete(tx: &mut Tx, id: &str) -> Result {
         tx.run(&sql, args![thread.id, id]).await?;
     }
     tx.run("DELETE FROM outbox WHERE thread = $1 AND conversation = $2", args![thread.id, id]).await?;
-    for sql in [
-        "DELETE FROM leg WHERE conversation = $1",
-        "DELETE FROM seen WHERE conversation = $1",
-        "DELETE FROM conversation WHERE id = $1",
-    ] {
+    for sql in ["DELETE FROM seen WHERE conversation = $1", "DELETE FROM conversation WHERE id = $1"] {
         tx.run(sql, args![id]).await?;
     }
     let sql = "DELETE FROM thread
@@ -87,4 +112,18 @@ async fn delete(tx: &mut Tx, id: &str) -> Result {
         delete_contact(tx, &root.id).await?;
     }
     Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::TABLES;
+    use crate::SCHEMA;
+
+    #[test]
+    fn every_table_is_classified() {
+        let mut classified: Vec<&str> = TABLES.iter().flat_map(|(_, tables)| *tables).copied().collect();
+        classified.sort_unstable();
+        let tables = SCHEMA.tables(SCHEMA.latest()).unwrap();
+        assert_eq!(tables.iter().map(|table| &table.name).collect::<Vec<_>>(), classified);
+    }
 }

@@ -3,6 +3,7 @@
 pub use crate::conversations::Author;
 
 use crate::conversations::Conversation;
+use crate::facts::traffic;
 use crate::limits::{self, FILE_BYTES_MAX, PAGE, TEXT_MAX};
 use crate::sql::{Statement, Value};
 use crate::threads::Thread;
@@ -241,12 +242,19 @@ pub(crate) async fn append(
     });
     let key = thread.key(tx)?;
     let body = key.seal_json(&place(&thread.id, number), &draft.body);
+    let sent_at = tx.now();
     let row =
-        args![thread.id, number, conversation.id, tx.now(), draft.author, draft.kind, draft.sender_id, body];
+        args![thread.id, number, conversation.id, sent_at, draft.author, draft.kind, draft.sender_id, body];
     let sql = "INSERT INTO message (thread, number, conversation, sent_at, author, kind, sender_id, body)
         VALUES ($1, $2, $3, $4, $5, $6, $7, $8)";
     tx.run(sql, row).await?;
-    if draft.body.file.is_some() {
+    let has_file = draft.body.file.is_some();
+    if matches!(draft.kind, Kind::Text | Kind::Earlier) {
+        let is_earlier = draft.kind == Kind::Earlier;
+        traffic::add(tx, conversation, traffic::Message { number, sent_at, author, is_earlier, has_file })
+            .await?;
+    }
+    if has_file {
         let bytes = Value::Blob(key.seal(&file_place(&thread.id, number), &draft.bytes));
         // The database makes copies of its own.
         drop(draft.bytes);

@@ -1,6 +1,7 @@
 //! A store that was set back to a backup, while customers, apps and the cluster went on.
 
 use crate::conversations;
+use crate::facts::legs;
 use crate::message::{self, Draft, Kind};
 use crate::outbox::{self, Task};
 use crate::sql::Purpose;
@@ -49,6 +50,7 @@ pub async fn unmarked(db: &Db, domain: &str) -> Result<Option<Vec<String>>> {
 /// Adds the notice for staff that messages of a conversation may be missing.
 pub async fn mark_gap(tx: &mut Tx, id: &str) -> Result {
     let (thread, conversation) = conversations::lock(tx, id).await?;
+    legs::mark_gap(tx, id).await?;
     message::append(tx, &thread, &conversation, Draft::event(Kind::Event, "restored", "", "")).await.map(drop)
 }
 

@@ -4,10 +4,13 @@ use crate::address::Address;
 use crate::contacts::{self, Identity};
 use crate::conversations::{self, Conversation, Origin, Stage};
 use crate::domains::Domain;
+use crate::facts::legs::{self, Cause};
+use crate::facts::offers::{self, Offer};
+use crate::facts::{closures, presence, traffic};
 use crate::message::{self, Author, Draft, Kind};
 use crate::signals::Topic;
 use crate::threads::{self, Details, Thread};
-use crate::{Db, Result, Tx, entrances, legs, lifecycle, new_id, outbox, resources, restored};
+use crate::{Db, Result, Tx, entrances, lifecycle, new_id, outbox, resources, restored};
 
 /// A start that takes this long was held up by an outage.
 const OUTAGE_MS: i64 = 5_000;
@@ -44,15 +47,26 @@ pub struct End {
     pub notes: String,
 }
 
+/// The place where a conversation waits.
+#[derive(Debug, Clone, Default)]
+pub struct Wait {
+    /// [`Stage::Queued`] or [`Stage::Inbox`].
+    pub stage: Stage,
+    /// The queues; none for a dedicated agent.
+    pub queues: Vec<String>,
+    /// The cause, if it waits again.
+    pub cause: Cause,
+}
+
 /// A decision about a conversation.
 #[derive(Debug, Clone)]
 pub enum Change {
-    /// It waits in these queues: [`Stage::Queued`] or [`Stage::Inbox`].
-    Waiting(Stage, Vec<String>),
+    /// It waits.
+    Waiting(Wait),
     /// It came from these queues, and waits no longer.
     CameFrom(Vec<String>),
-    /// It rings at this agent, from this queue.
-    Offered(String, Option<String>),
+    /// It rings at an agent.
+    Offered(Offer),
     /// This agent owns it.
     Assigned(String),
     /// It left its owner.
@@ -123,7 +137,7 @@ pub async fn arrive(tx: &mut Tx, domain: &Domain, arrival: &Arrival, at: i64) ->
     conversation.hop = arrival.hop;
     conversation.wake(tx);
     thread.wake(tx);
-    legs::end(tx, &conversation.id, "transferred", "", at).await?;
+    legs::end(tx, &conversation.id, Cause::Transferred.word(), "", at).await?;
     (conversation.domain, conversation.routing) = (domain.id.clone(), arrival.routing.clone());
     (conversation.stage, conversation.priority) = (Stage::Queued, arrival.priority);
     conversation.owner.clear();
@@ -185,9 +199,9 @@ async fn carry_out(mut case: Case<'_>, change: Change) -> Result {
     case.conversation.wake(case.tx);
     case.thread.wake(case.tx);
     match change {
-        Change::Waiting(stage, queues) => case.wait(stage, queues).await?,
+        Change::Waiting(wait) => case.wait(wait).await?,
         Change::CameFrom(queues) => case.enter(Stage::Queued, queues).await.map(drop)?,
-        Change::Offered(agent, queue) => case.offer(&agent, queue).await?,
+        Change::Offered(offer) => case.offer(offer).await?,
         Change::Assigned(agent) => case.assign(agent).await?,
         Change::Moved if case.conversation.origin == Origin::External => {
             case.end(End { ending: "moved".to_owned(), ..End::default() }).await?
@@ -195,7 +209,10 @@ async fn carry_out(mut case: Case<'_>, change: Change) -> Result {
         Change::Released | Change::Moved => case.release().await?,
         Change::Event(event, about) => case.tell(Kind::Event, event, &about, "").await?,
         Change::Priority(priority) => case.conversation.priority = priority,
-        Change::ContactEnded => case.end_contact("ended", case.at).await?,
+        Change::ContactEnded => {
+            legs::end_contact(case.tx, &case.conversation.id, case.at).await?;
+            case.end_contact("ended", case.at).await?;
+        }
         Change::Wrapping(until) => {
             (case.conversation.stage, case.conversation.wrap_up_until) = (Stage::Wrapping, Some(until))
         }
@@ -219,8 +236,11 @@ impl Case<'_> {
         message::append(self.tx, &self.thread, &self.conversation, draft).await.map(drop)
     }
 
-    async fn wait(&mut self, stage: Stage, queues: Vec<String>) -> Result {
+    async fn wait(&mut self, Wait { stage, queues, cause }: Wait) -> Result {
         let begins = self.enter(stage, queues).await?;
+        if begins && cause != Cause::Transferred {
+            legs::explain(self.tx, &self.conversation.id, cause).await?;
+        }
         let Conversation { id, domain, queues, origin, .. } = &self.conversation;
         let expects_answer = begins && *origin != Origin::External && self.thread.is_open_for(id);
         if expects_answer && !resources::are_served(self.tx, domain, queues, stage == Stage::Queued).await? {
@@ -241,13 +261,14 @@ impl Case<'_> {
         legs::begin(self.tx, conversation, &conversation.queue, self.at).await
     }
 
-    async fn offer(&mut self, agent: &str, queue: Option<String>) -> Result {
-        self.tx.wake(Topic::Work(agent));
+    async fn offer(&mut self, offer: Offer) -> Result {
+        self.tx.wake(Topic::Work(&offer.agent));
+        offers::begin(self.tx, &self.conversation, &offer, self.at).await?;
         if !self.conversation.owner.is_empty() {
             return Ok(());
         }
         self.conversation.stage = Stage::Offered;
-        if let Some(queue) = queue {
+        if let Some(queue) = offer.queue {
             self.conversation.queue = queue;
         }
         legs::offer(self.tx, &self.conversation, self.at).await
@@ -280,7 +301,7 @@ impl Case<'_> {
                 args![self.conversation.id],
             )
             .await?;
-        legs::end(self.tx, &self.conversation.id, "transferred", "", self.at).await
+        legs::end(self.tx, &self.conversation.id, Cause::Transferred.word(), "", self.at).await
     }
 
     /// The customer's messages from `late` on, but for the conversation's first, were stored after the cluster had ended
@@ -309,6 +330,7 @@ impl Case<'_> {
                 args![thread.id, conversation.id, late, next.id],
             )
             .await?;
+            traffic::follow_move(tx, conversation, &next).await?;
             tx.run("UPDATE conversation SET last_text = $2 WHERE id = $1", args![next.id, last]).await?;
         }
         Ok(())
@@ -326,6 +348,10 @@ impl Case<'_> {
         }
         if !end.reason.is_empty() {
             self.tell(Kind::Event, "closed", "", &end.reason).await?;
+        }
+        // One that was refused, or ended during a transfer, has no open leg to hold its ending.
+        if end.ending != "moved" {
+            legs::begin(self.tx, &self.conversation, "", self.at).await?;
         }
         legs::end(self.tx, &self.conversation.id, &end.ending, &end.disposition, self.at).await?;
         let conversation = &mut self.conversation;
@@ -362,7 +388,9 @@ pub async fn carried_at(db: &Db, domain: &str, touchpoint: &str) -> Result<Vec<S
 }
 
 /// Takes in the deletion of a queue, agent or touchpoint. A touchpoint's conversations end: no answer would arrive.
-pub async fn delete_resource(tx: &mut Tx, domain: &str, id: &str) -> Result {
+pub async fn delete_resource(tx: &mut Tx, domain: &str, id: &str, at: i64) -> Result {
+    presence::end(tx, id, at).await?;
+    closures::set_open(tx, domain, id, true, at).await?;
     for carried in carried_at(tx, domain, id).await? {
         let (mut thread, conversation) = conversations::lock(tx, &carried).await?;
         if thread.is_open_for(&conversation.id) {

@@ -16,6 +16,11 @@ pub static SCHEMA: Schema = Schema {
             backfills: repair::BACKFILLS,
             oldest_reader: 2,
         },
+        Migration {
+            scripts: &[Script::Both(include_str!("../migrations/0003-facts.sql"))],
+            backfills: &[],
+            oldest_reader: 3,
+        },
     ],
     wrapped: &[
         Wrapped { table: "contact", id: "id", column: "wrapped_key" },

@@ -36,6 +36,7 @@ interface Domain {
     country: string;
     reject_reasons: string[];
     retention_days: number;
+    facts_retention_days: number;
   };
 }
 

@@ -4,8 +4,8 @@ use messages::conversations::Stage;
 use messages::lists::{self, Filter, Scope};
 use messages::message::View;
 use messages::outbox::{self, Lane, Task};
-use messages::routing::{self, Arrival, Change, End};
-use messages::{Error, agent, contacts, domains, legs, threads};
+use messages::routing::{self, Arrival, Change, End, Wait};
+use messages::{Error, agent, contacts, domains, figures, threads};
 
 #[tokio::test]
 async fn racing_and_repeated_messages_make_one_thread_without_gaps() {
@@ -108,7 +108,9 @@ async fn a_former_follower_is_fenced_off() {
 async fn each_leg_counts_in_its_queue() {
     for shop in shops().await {
         let thread = shop.write("one", draft("hello")).await;
-        let wait = |queue: &str| Change::Waiting(Stage::Queued, vec![queue.into()]);
+        let wait = |queue: &str| {
+            Change::Waiting(Wait { stage: Stage::Queued, queues: vec![queue.into()], ..Wait::default() })
+        };
         let left = Change::Ended(End { ending: "abandoned".into(), ..End::default() });
         for (at, change) in [
             (0, wait("a")),
@@ -120,7 +122,7 @@ async fn each_leg_counts_in_its_queue() {
         ] {
             shop.decide(&thread, change, at).await;
         }
-        let figures = legs::figures(&shop.store, DOMAIN, 0).await.unwrap();
+        let figures = figures::since(&shop.store, DOMAIN, 0).await.unwrap();
         let figures: Vec<_> = figures
             .iter()
             .map(|of| (of.arrived, of.answered, of.abandoned, of.mean_wait, of.mean_handling))

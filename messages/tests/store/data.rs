@@ -6,19 +6,8 @@ use messages::{DAY_MS, Error, Location, SCHEMA, agent, contacts, copy, erasure};
 use std::process::Command;
 use std::time::Duration;
 
-const PERSONAL: [&str; 11] = [
-    "contact",
-    "address",
-    "term",
-    "thread",
-    "conversation",
-    "leg",
-    "message",
-    "file",
-    "seen",
-    "feed",
-    "outbox",
-];
+const PERSONAL: [&str; 10] =
+    ["contact", "address", "term", "thread", "conversation", "message", "file", "seen", "feed", "outbox"];
 
 #[tokio::test]
 async fn a_backup_is_one_whole_file_without_clear_text() {

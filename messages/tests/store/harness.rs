@@ -4,6 +4,7 @@ use messages::domains::{self, Domain};
 use messages::entrances::{self, Entrance};
 use messages::message::{self, Draft, View};
 use messages::routing::{self, Arrival, Change};
+use messages::sql::{FromRow, Row, Value};
 use messages::threads::{self, Details, Thread};
 use messages::{Clock, Location, Store, customer};
 use std::os::unix::fs::MetadataExt;
@@ -60,6 +61,19 @@ impl Postgres {
 impl Drop for Postgres {
     fn drop(&mut self) {
         self.control(&["stop", "-m", "immediate"]);
+    }
+}
+
+struct Line(String);
+
+impl FromRow for Line {
+    fn from_row(row: &mut Row) -> messages::Result<Self> {
+        let words = row.map(|value| match value {
+            Value::Text(text) => text,
+            Value::Int(number) => number.to_string(),
+            Value::Null | Value::Blob(_) => "-".to_owned(),
+        });
+        Ok(Self(words.filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ")))
     }
 }
 
@@ -163,6 +177,11 @@ impl Shop {
     pub async fn texts(&self, thread: &Thread, view: View<'_>) -> Vec<String> {
         let messages = message::after(&self.store, thread, view, 0).await.unwrap();
         messages.into_iter().map(|message| message.body.text).filter(|text| !text.is_empty()).collect()
+    }
+
+    /// Each row as its values with blanks between them. NULL is a dash, and an empty text is left out.
+    pub async fn lines(&self, sql: &str) -> Vec<String> {
+        self.store.all::<Line>(sql, Vec::new()).await.unwrap().into_iter().map(|line| line.0).collect()
     }
 
     pub async fn rows(&self, table: &str) -> i64 {

@@ -7,6 +7,7 @@ mod addresses;
 mod contacts;
 mod conversations;
 mod data;
+mod facts;
 mod imports;
 mod repair;
 mod search;

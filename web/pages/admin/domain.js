@@ -40,14 +40,17 @@ const addDomain = () =>
       location.assign(url("/admin", { domain: (await call("Admin/CreateDomain", { settings })).id })),
   });
 
+/** Asks before a retention gets shorter. @param {"retention" | "facts_retention"} kind @param {Json} settings */
+async function mayDelete(kind, settings) {
+  const days = settings[`${kind}_days`];
+  const before = directory.domain.settings[`${kind}_days`] || Number.POSITIVE_INFINITY;
+  const warning = { text: t(`${kind}_text`, { days }), verb: t("delete"), danger: true, action() {} };
+  return days === 0 || days >= before || (await ask(t(`${kind}_days`), warning));
+}
+
 /** @param {Json} values */
 async function save({ name, ...settings }) {
-  const [days, before] = [
-    settings.retention_days,
-    directory.domain.settings.retention_days || Number.POSITIVE_INFINITY,
-  ];
-  const warning = { text: t("retention_text", { days }), verb: t("delete"), danger: true, action() {} };
-  if (days > 0 && days < before && !(await ask(t("retention_days"), warning))) return;
+  if (!(await mayDelete("retention", settings)) || !(await mayDelete("facts_retention", settings))) return;
   if (name !== directory.domain.name) await call("Admin/ChangeDomain", { settings: { name }, mask: ["name"] });
   await call("settings/save", { settings });
   toast(t("saved"));
@@ -70,6 +73,13 @@ export function settings(element) {
             field("country", { hint: t("country_hint") }),
             field("reject_reasons", { type: "lines" }),
             field("retention_days", { type: "number", min: 0, max: 36500, required: true, hint: t("retention_hint") }),
+            field("facts_retention_days", {
+              type: "number",
+              min: 0,
+              max: 36500,
+              required: true,
+              hint: t("facts_retention_hint"),
+            }),
           ],
           values: { name: directory.domain.name, ...directory.domain.settings },
           action: save,

@@ -3,29 +3,32 @@
 use crate::cluster::directory;
 use messages::conversations::Stage;
 use messages::domains::Domain;
-use messages::routing::{self, Arrival, Change, End};
+use messages::facts::legs::Cause;
+use messages::facts::offers::{self, Offer, Outcome};
+use messages::facts::{closures, presence};
+use messages::routing::{self, Arrival, Change, End, Wait};
 use messages::{Result, Tx, resources};
-use proto::v1::{Event, event::Kind, queue_hours::State, transfer_destination::Target, waiting_place::Place};
+use proto::v1::{
+    self, Event, event::Kind, queue_hours::State, transfer_destination::Target, waiting_place::Place,
+};
 
 /// Whether the event's subject must be read again.
 pub(super) fn changes_resource(event: &Event) -> bool {
-    use Kind::{
-        AgentChanged, AgentCreated, HoursChanged, QueueChanged, QueueCreated, QueuePaused, TouchpointChanged,
-        TouchpointCreated,
-    };
-    matches!(
-        event.kind,
+    match event.kind {
         Some(
-            QueueCreated(_)
-                | QueueChanged(_)
-                | QueuePaused(_)
-                | HoursChanged(_)
-                | AgentCreated(_)
-                | AgentChanged(_)
-                | TouchpointCreated(_)
-                | TouchpointChanged(_)
-        )
-    )
+            Kind::QueueCreated(_)
+            | Kind::QueueChanged(_)
+            | Kind::QueuePaused(_)
+            | Kind::PolicyChanged(_)
+            | Kind::HoursChanged(_)
+            | Kind::AgentCreated(_)
+            | Kind::AgentChanged(_)
+            | Kind::TouchpointCreated(_)
+            | Kind::TouchpointChanged(_),
+        ) => true,
+        Some(Kind::SettingsChanged(_)) => event.subject != event.domain,
+        _ => false,
+    }
 }
 
 macro_rules! arrival {
@@ -48,14 +51,32 @@ pub(super) async fn apply(tx: &mut Tx, domain: &Domain, event: Event) -> Result 
     let Some(kind) = event.kind else { return Ok(()) };
     match kind {
         Kind::QueueDeleted(_) | Kind::AgentDeleted(_) | Kind::TouchpointDeleted(_) => {
-            routing::delete_resource(tx, &domain.id, subject).await
+            routing::delete_resource(tx, &domain.id, subject, at).await
         }
-        Kind::QueueHours(hours) => resources::set_online(tx, subject, hours.state() != State::Closed).await,
-        Kind::SessionOpened(_) => resources::set_online(tx, subject, true).await,
-        Kind::LeaseLost(_) => resources::set_online(tx, subject, false).await,
+        Kind::QueueHours(hours) => {
+            closures::set_open(tx, &domain.id, subject, is_in_hours(hours.state()), at).await?;
+            resources::set_online(tx, subject, hours.state() != State::Closed).await
+        }
+        Kind::HoursChanged(hours) if hours.schedule.is_none() => {
+            closures::set_open(tx, &domain.id, subject, true, at).await
+        }
+        Kind::AgentCreated(_) => {
+            let change = presence::Change { online: Some(false), presence: None };
+            presence::record(tx, &domain.id, subject, change, at).await
+        }
+        Kind::SessionOpened(_) | Kind::LeaseLost(_) => {
+            let online = matches!(kind, Kind::SessionOpened(_));
+            let change = presence::Change { online: Some(online), presence: None };
+            presence::record(tx, &domain.id, subject, change, at).await?;
+            resources::set_online(tx, subject, online).await
+        }
         Kind::PresenceChanged(changed) => {
-            resources::set_presence(tx, subject, &directory::presence(changed.intent)).await
+            let intent = directory::presence(changed.intent);
+            let change = presence::Change { online: None, presence: Some(&intent) };
+            presence::record(tx, &domain.id, subject, change, at).await?;
+            resources::set_presence(tx, subject, &intent).await
         }
+        Kind::OfferEnded(ended) => end_offer(tx, &domain.id, ended, at).await,
         Kind::Arrived(arrived) => {
             routing::arrive(tx, domain, &arrival!(arrived, conversation, 0), at).await.map(drop)
         }
@@ -69,6 +90,38 @@ pub(super) async fn apply(tx: &mut Tx, domain: &Domain, event: Event) -> Result 
     }
 }
 
+/// A queue that serves out those who wait is past its hours.
+pub(super) fn is_in_hours(state: State) -> bool {
+    !matches!(state, State::Closing | State::Closed)
+}
+
+async fn end_offer(tx: &Tx, domain: &str, ended: v1::OfferEndedEvent, at: i64) -> Result {
+    let why = ended.why.as_deref().unwrap_or_default();
+    let (outcome, reason) = match ended.end.as_str() {
+        "accepted" => (Outcome::Accepted, ""),
+        "rejected" => (Outcome::Declined, why),
+        "timed_out" => (Outcome::Missed, ""),
+        "not_connected" => (Outcome::NotConnected, why),
+        "revoked" => (Outcome::Withdrawn, why),
+        other => (Outcome::Withdrawn, other),
+    };
+    offers::end(tx, domain, &ended.offer, outcome, reason, at).await
+}
+
+fn wait(waiting: v1::WaitingEvent) -> Option<Wait> {
+    let cause = match waiting.cause.as_deref() {
+        Some("overflow") => Cause::Overflow,
+        Some("lease_lost") => Cause::DeskLost,
+        Some("owner_gone") => Cause::AgentGone,
+        _ => Cause::Transferred,
+    };
+    Some(match waiting.place?.place? {
+        Place::Queues(queues) => Wait { stage: Stage::Queued, queues: queues.ids, cause },
+        Place::Inbox(queues) => Wait { stage: Stage::Inbox, queues: queues.ids, cause },
+        Place::Dedicated(_) => Wait { stage: Stage::Queued, queues: Vec::new(), cause },
+    })
+}
+
 /// A log time as Unix time, from one moment that is known in both.
 pub(super) fn wall_time(log_us: u64, known_us: u64, known_ms: i64) -> i64 {
     known_ms + (log_us.cast_signed() - known_us.cast_signed()) / 1_000
@@ -76,12 +129,10 @@ pub(super) fn wall_time(log_us: u64, known_us: u64, known_ms: i64) -> i64 {
 
 fn change(kind: Kind, wall_time: impl Fn(u64) -> i64) -> Option<Change> {
     Some(match kind {
-        Kind::Waiting(waiting) => match waiting.place?.place? {
-            Place::Queues(queues) => Change::Waiting(Stage::Queued, queues.ids),
-            Place::Inbox(queues) => Change::Waiting(Stage::Inbox, queues.ids),
-            Place::Dedicated(_) => Change::Waiting(Stage::Queued, Vec::new()),
-        },
-        Kind::Offered(offer) => Change::Offered(offer.agent, offer.queue),
+        Kind::Waiting(waiting) => Change::Waiting(wait(waiting)?),
+        Kind::Offered(offered) => {
+            Change::Offered(Offer { id: offered.offer, agent: offered.agent, queue: offered.queue })
+        }
         Kind::Assigned(assigned) => Change::Assigned(assigned.agent),
         Kind::Released(_) => Change::Released,
         Kind::Reprioritised(changed) => Change::Priority(changed.priority.into()),

@@ -1,7 +1,7 @@
 //! One instance at a time follows a domain's events. Their effects and the position are one transaction.
 
 use super::{events, picture};
-use crate::cluster::{Actor, directory};
+use crate::cluster::{Actor, Cluster, directory};
 use crate::{Result, Tier};
 use client::{Follow, Followed};
 use futures::FutureExt;
@@ -49,6 +49,7 @@ impl Follower {
         self.mark_gaps().await?;
         let account = domains::get(&self.tier.store, &self.domain).await?.account;
         let cluster = self.tier.cluster.acting(Actor::service(&account));
+        self.read_targets(&cluster).await?;
         let mut source = cluster.client.follow(&self.domain, self.place);
         loop {
             let batch = self.next_batch(&mut source).await?;
@@ -76,6 +77,19 @@ impl Follower {
             tx.commit().await?;
             self.place = source.place();
         }
+    }
+
+    /// Once after the upgrade from a release that did not store them.
+    async fn read_targets(&self, cluster: &Cluster) -> Result {
+        let store = &self.tier.store;
+        for id in resources::queues_without_targets(store, &self.domain).await? {
+            let Some(queue) = directory::fetch(cluster, &id).await? else { continue };
+            let mut tx = store.begin().await?;
+            domains::advance(&tx, &self.domain, &self.lease, self.place, 0).await?;
+            resources::save(&mut tx, &queue).await?;
+            tx.commit().await?;
+        }
+        Ok(())
     }
 
     /// After a restore of the store, before the events that came since its backup.

@@ -11,7 +11,7 @@ mod webhooks;
 use crate::cluster::directory;
 use crate::{Result, Tier};
 use messages::outbox::Lane;
-use messages::{DAY_MS, agent, audit, domains, erasure, guesses};
+use messages::{DAY_MS, agent, audit, domains, erasure, facts, guesses};
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -71,10 +71,13 @@ async fn expire(tier: Arc<Tier>) -> Result {
     guesses::expire(&tier.store).await?;
     for (account, _) in domains::accounts(&tier.store).await? {
         for domain in domains::list(&tier.store, &account).await? {
-            let days = i64::from(domain.settings.retention_days);
-            while days > 0
-                && erasure::expire(&tier.store, &domain.id, tier.store.now() - days * DAY_MS).await?
-            {
+            let (store, settings) = (&tier.store, &domain.settings);
+            let before = |days: u16| (days > 0).then(|| store.now() - i64::from(days) * DAY_MS);
+            if let Some(before) = before(settings.retention_days) {
+                while erasure::expire(store, &domain.id, before).await? {}
+            }
+            if let Some(before) = before(settings.facts_retention_days) {
+                while facts::expire(store, &domain.id, before).await? {}
             }
         }
     }

@@ -1,23 +1,29 @@
 //! The store brought to a snapshot of a domain: at first, after lost events, and after a restore of the cluster.
 
-use super::events::{arrival, wall_time};
+use super::events::{arrival, is_in_hours, wall_time};
 use crate::cluster::directory;
 use client::Picture;
 use messages::conversations::{Conversation, Origin, Stage};
 use messages::domains::Domain;
+use messages::facts::{self, closures, legs, presence};
 use messages::resources::{self, Kind};
-use messages::routing::{self, Arrival, Change};
+use messages::routing::{self, Arrival, Change, Wait};
 use messages::{Result, Tx};
 use proto::v1;
 use std::collections::{HashMap, HashSet};
 
 pub(super) async fn apply(tx: &mut Tx, domain: &Domain, picture: Picture) -> Result {
+    let at = tx.now();
+    facts::mark_gap(tx, &domain.id, at).await?;
+    for queue in &picture.queues {
+        let is_open = queue.hours.as_ref().is_none_or(|hours| is_in_hours(hours.state()));
+        closures::set_open(tx, &domain.id, &queue.id, is_open, at).await?;
+    }
     let mut present: Vec<_> = picture.queues.into_iter().map(directory::queue).collect();
     present.extend(picture.agents.into_iter().map(directory::agent));
     present.extend(picture.touchpoints.into_iter().map(directory::touchpoint));
-    replace_resources(tx, &domain.id, &present).await?;
+    replace_resources(tx, &domain.id, &present, at).await?;
 
-    let at = tx.now();
     let wall = |log_us| wall_time(log_us, picture.header.now_us, at);
     let live: HashMap<&str, &v1::Conversation> =
         picture.conversations.iter().map(|live| (live.id.as_str(), live)).collect();
@@ -49,26 +55,32 @@ pub(super) async fn apply(tx: &mut Tx, domain: &Domain, picture: Picture) -> Res
             routing::apply(tx, &stored.id, change, at).await?;
         }
     }
-    Ok(())
+    // Those that began here lack their true beginning.
+    legs::mark_all_gaps(tx, &domain.id).await
 }
 
-async fn replace_resources(tx: &mut Tx, domain: &str, present: &[resources::Resource]) -> Result {
+async fn replace_resources(tx: &mut Tx, domain: &str, present: &[resources::Resource], at: i64) -> Result {
     let ids: HashSet<&String> = present.iter().map(|resource| &resource.id).collect();
     for kind in [Kind::Queue, Kind::Agent, Kind::Touchpoint] {
         for stored in resources::list(tx, domain, kind).await? {
             if !stored.deleted && !ids.contains(&stored.id) {
-                routing::delete_resource(tx, domain, &stored.id).await?;
+                routing::delete_resource(tx, domain, &stored.id, at).await?;
             }
         }
     }
     for resource in present {
         resources::save(tx, resource).await?;
+        if resource.kind == Kind::Agent {
+            let change =
+                presence::Change { online: Some(resource.online), presence: Some(&resource.presence) };
+            presence::record(tx, domain, &resource.id, change, at).await?;
+        }
     }
     Ok(())
 }
 
 fn changes(stored: &Conversation, live: &v1::Conversation, deadline: i64) -> Vec<Change> {
-    let waiting = |stage| Change::Waiting(stage, live.queues.clone());
+    let waiting = |stage| Change::Waiting(Wait { stage, queues: live.queues.clone(), ..Wait::default() });
     let mut changes = match live.stage() {
         v1::Stage::Assigned | v1::Stage::Wrapping if stored.owner == live.agent => Vec::new(),
         v1::Stage::Assigned | v1::Stage::Wrapping => {

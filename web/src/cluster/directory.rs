@@ -27,7 +27,11 @@ fn named(kind: Kind, id: String, name: String, queues: Vec<String>) -> Resource 
 
 pub(crate) fn queue(queue: v1::Queue) -> Resource {
     let settings = queue.settings.unwrap_or_default();
+    let target = queue.policy.and_then(|state| state.policy?.target);
     Resource {
+        target_percent: target.map(|target| target.percent.into()),
+        target_ms: target.map(|target| target.within_ms.cast_signed()),
+        short_abandon_ms: Some(settings.short_abandon_ms.cast_signed()),
         dispositions: Json(settings.dispositions),
         disposition_required: settings.disposition_required,
         online: queue.hours.is_none_or(|hours| hours.state() != State::Closed),

@@ -1,0 +1,39 @@
+//! A row for each message, without its text.
+
+use super::legs::PRESENT_PART;
+use crate::conversations::{Author, Conversation};
+use crate::{Result, Tx};
+
+/// A message as reports count it.
+pub(crate) struct Message {
+    pub(crate) number: i64,
+    pub(crate) sent_at: i64,
+    pub(crate) author: Author,
+    pub(crate) is_earlier: bool,
+    pub(crate) has_file: bool,
+}
+
+/// The time of the oldest message of conversation `$1` that awaits an answer.
+const UNANSWERED_SINCE: &str = "(SELECT sent_at FROM traffic
+    WHERE conversation = $1 AND author = 'customer' AND is_earlier = 0 AND number >
+        COALESCE((SELECT number FROM traffic WHERE conversation = $1 AND author = 'agent' ORDER BY number DESC LIMIT 1), 0)
+    ORDER BY number LIMIT 1)";
+
+pub(crate) async fn add(tx: &Tx, conversation: &Conversation, message: Message) -> Result {
+    let Conversation { id, domain, touchpoint, channel, .. } = conversation;
+    let Message { number, sent_at, author, is_earlier, has_file } = message;
+    let sql = format!(
+        "INSERT INTO traffic
+            (conversation, number, part, domain, touchpoint, channel, sent_at, author, is_earlier, has_file, reply_ms)
+        VALUES ($1, $2, {PRESENT_PART}, $3, $4, $5, $6, $7, $8, $9,
+            CASE WHEN $7 = 'agent' THEN $6 - {UNANSWERED_SINCE} END)"
+    );
+    tx.run(&sql, args![id, number, domain, touchpoint, channel, sent_at, author, is_earlier, has_file]).await
+}
+
+/// Follows the messages that have moved from a conversation into the next one of its thread.
+pub(crate) async fn follow_move(tx: &Tx, from: &Conversation, to: &Conversation) -> Result {
+    let sql = "UPDATE traffic SET conversation = $2, part = 1, domain = $3 WHERE conversation = $1
+        AND number IN (SELECT number FROM message WHERE thread = $4 AND conversation = $2)";
+    tx.run(sql, args![from.id, to.id, to.domain, to.thread]).await
+}
