@@ -149,6 +149,14 @@ groups:
         annotations:
           summary: "The outbox is not delivered"
           runbook: docs/operate/alerts/CentralitaOutboxStuck.md
+      - alert: CentralitaJobsGivenUp
+        expr: max by (namespace, job, touchpoint) (centralita_jobs_given_up) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Webhooks of {{ $labels.touchpoint }} were given up"
+          runbook: docs/operate/alerts/CentralitaJobsGivenUp.md
       - alert: CentralitaTierUnavailable
         expr: sum by (namespace, job) (rate(centralita_web_refusals_total{reason="UNAVAILABLE"}[2m])) > 0
         for: 5m

@@ -3,11 +3,30 @@
 use crate::limits::{self, FIELDS_MAX};
 use crate::signals::Topic;
 use crate::sql::Json;
-use crate::{Db, Error, Result, Tx, address};
+use crate::{Db, Error, Result, Tx, address, leases};
 use serde::{Deserialize, Serialize};
 
-/// Time after which another instance takes over the events of a silent one.
-pub const LEASE_MS: i64 = 5_000;
+/// The kind of the lease on a domain's events.
+pub const EVENTS: &str = "events";
+
+/// The cursor of that lease. Its numbers are stored with a sign.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Position {
+    incarnation: i64,
+    next_event: i64,
+}
+
+impl From<(u64, u64)> for Position {
+    fn from((incarnation, next_event): (u64, u64)) -> Self {
+        Self { incarnation: incarnation.cast_signed(), next_event: next_event.cast_signed() }
+    }
+}
+
+impl From<Position> for (u64, u64) {
+    fn from(position: Position) -> Self {
+        (position.incarnation.cast_unsigned(), position.next_event.cast_unsigned())
+    }
+}
 
 /// The parts of a contact link that a contact's addresses replace.
 const PLACEHOLDERS: [&str; 3] = ["{id}", "{email}", "{phone}"];
@@ -71,7 +90,7 @@ pub async fn add(tx: &Tx, id: &str, account: &str, name: &str) -> Result {
         args![id, account, name],
     )
     .await?;
-    tx.run("INSERT INTO follower (domain) VALUES ($1) ON CONFLICT DO NOTHING", args![id]).await
+    leases::add(tx, EVENTS, id).await
 }
 
 /// A domain by its id.
@@ -121,71 +140,4 @@ fn contact_link(typed: &str) -> Result<String> {
         "the contact link has '{unknown:.40}', which cannot be filled: use {}",
         PLACEHOLDERS.join(", ")
     )))
-}
-
-/// Domains whose events no instance follows.
-pub async fn unfollowed(db: &Db) -> Result<Vec<String>> {
-    db.all("SELECT domain FROM follower WHERE leased_until < $1", args![db.now()]).await
-}
-
-/// Takes an expired lease. Returns the incarnation and the next event.
-pub async fn lease(tx: &Tx, domain: &str, instance: &str) -> Result<Option<(u64, u64)>> {
-    let sql = "UPDATE follower SET instance = $2, leased_until = $3 + $4
-        WHERE domain = $1 AND leased_until < $3 RETURNING incarnation, next_event";
-    let place: Option<(i64, i64)> = tx.one(sql, args![domain, instance, tx.now(), LEASE_MS]).await?;
-    Ok(place.map(|(incarnation, next)| (incarnation.cast_unsigned(), next.cast_unsigned())))
-}
-
-/// Moves the position and renews the lease. A former holder is refused, so each event is applied once even with wrong clocks.
-pub async fn advance(
-    tx: &Tx,
-    domain: &str,
-    instance: &str,
-    (incarnation, next): (u64, u64),
-    lag_ms: i64,
-) -> Result {
-    let sql = "UPDATE follower SET leased_until = $3, incarnation = $4, next_event = $5, lag_ms = $6
-        WHERE domain = $1 AND instance = $2 RETURNING domain";
-    let held = tx
-        .any(
-            sql,
-            args![
-                domain,
-                instance,
-                tx.now() + LEASE_MS,
-                incarnation.cast_signed(),
-                next.cast_signed(),
-                lag_ms
-            ],
-        )
-        .await?;
-    held.then_some(()).ok_or_else(|| Error::conflict("another instance follows this domain now"))
-}
-
-/// Gives a lease up.
-pub async fn release(store: &crate::Store, domain: &str, instance: &str) -> Result {
-    store
-        .write(
-            "UPDATE follower SET leased_until = $3 WHERE domain = $1 AND instance = $2",
-            args![domain, instance, store.now() - 1],
-        )
-        .await
-}
-
-/// The age of the last events when they were applied, or the time without a follower, in milliseconds.
-pub async fn lag(db: &Db, domain: &str) -> Result<i64> {
-    let row: Option<(i64, i64)> = db
-        .one(
-            "SELECT lag_ms, leased_until FROM follower WHERE domain = $1 AND leased_until > 0",
-            args![domain],
-        )
-        .await?;
-    Ok(row.map_or(0, |(lag, until)| lag.max(db.now() - until)))
-}
-
-/// The greatest [`lag`] of all domains.
-pub async fn lag_max(db: &Db) -> Result<i64> {
-    let sql = "SELECT MAX(lag_ms), MIN(leased_until) FROM follower WHERE leased_until > 0";
-    let (lag, until): (Option<i64>, Option<i64>) = db.one(sql, args![]).await?.unwrap_or_default();
-    Ok(lag.zip(until).map_or(0, |(lag, until)| lag.max(db.now() - until)))
 }

@@ -5,7 +5,7 @@ use crate::domains::Domain;
 use crate::limits::{self, FIELDS_MAX, Fields};
 use crate::signals::Topic;
 use crate::sql::Json;
-use crate::{Db, Error, Result, Tx, address, seal};
+use crate::{DAY_MS, Db, Error, Result, Tx, address, seal};
 use base64::prelude::{BASE64_STANDARD, Engine};
 use serde::{Deserialize, Serialize};
 use unicode_normalization::UnicodeNormalization;
@@ -34,6 +34,16 @@ impl Entrance {
     /// The secret that signs webhooks and visitors' identities.
     pub fn secret(&self, db: &Db) -> Result<String> {
         db.keys.with_any(|key| key.open_json(&self.touchpoint, self.secret.clone()))
+    }
+
+    /// The secret, and the former one while it still signs webhooks.
+    pub async fn webhook_secrets(&self, db: &Db) -> Result<Vec<String>> {
+        let mut secrets = vec![self.secret(db)?];
+        let sql = "SELECT secret FROM former_secret WHERE touchpoint = $1 AND expires_at > $2";
+        if let Some(sealed) = db.one::<Vec<u8>>(sql, args![self.touchpoint, db.now()]).await? {
+            secrets.push(db.keys.with_any(|key| key.open_json(&self.touchpoint, sealed.clone()))?);
+        }
+        Ok(secrets)
     }
 }
 
@@ -215,8 +225,17 @@ fn new_secret() -> String {
     format!("whsec_{}", BASE64_STANDARD.encode(seal::random::<24>()))
 }
 
-/// Replaces the API key and the signing secret, and returns both.
-pub async fn renew_secrets(tx: &mut Tx, touchpoint: &str) -> Result<(String, String)> {
+/// Replaces the API key and the signing secret, and returns both. With `overlap` the former secret signs webhooks too,
+/// for a day.
+pub async fn renew_secrets(tx: &mut Tx, touchpoint: &str, overlap: bool) -> Result<(String, String)> {
+    let former = get(tx, touchpoint).await?.ok_or(Error::Unknown("touchpoint"))?.secret(tx)?;
+    tx.run("DELETE FROM former_secret WHERE touchpoint = $1", args![touchpoint]).await?;
+    if overlap {
+        let sealed = crate::master::sealing(tx).await?.seal_json(touchpoint, &former);
+        let sql = "INSERT INTO former_secret (touchpoint, secret, expires_at) VALUES ($1, $2, $3)
+            ON CONFLICT DO NOTHING";
+        tx.run(sql, args![touchpoint, sealed, tx.now() + DAY_MS]).await?;
+    }
     let (api_key, secret) = (format!("app_{}", seal::token()), new_secret());
     let sql = "UPDATE entrance SET api_key_hash = $2, secret = $3 WHERE touchpoint = $1 RETURNING domain";
     let domain: Option<String> = tx

@@ -19,15 +19,16 @@ enum Link {
 }
 
 /// Every table, in the order of erasure.
-const TABLES: [(Link, &[&str]); 7] = [
-    (Link::Thread, &["message", "file", "feed", "outbox"]),
+const TABLES: [(Link, &[&str]); 8] = [
+    (Link::Thread, &["message", "file", "feed", "job", "failed_job"]),
     (Link::Conversation, &["seen"]),
     (Link::Contact, &["conversation", "thread", "address", "unattached_address", "term"]),
     (Link::Own, &["contact"]),
     // Facts name a conversation by an id that leads nowhere after its erasure.
     (Link::None, &["leg", "offer", "traffic", "presence", "closure"]),
     (Link::None, &["staff", "provider_subject", "session", "link", "guess", "desk", "audit"]),
-    (Link::None, &["key_check", "mark", "account", "domain", "follower", "resource", "entrance", "template"]),
+    (Link::None, &["key_check", "mark", "account", "domain", "lease"]),
+    (Link::None, &["resource", "entrance", "former_secret", "template"]),
 ];
 
 /// Erases a contact and all that are merged with it: rows, files and keys.
@@ -94,7 +95,10 @@ async fn delete(tx: &mut Tx, id: &str) -> Result {
         );
         tx.run(&sql, args![thread.id, id]).await?;
     }
-    tx.run("DELETE FROM outbox WHERE thread = $1 AND conversation = $2", args![thread.id, id]).await?;
+    for table in ["job", "failed_job"] {
+        tx.run(&format!("DELETE FROM {table} WHERE thread = $1 AND subject = $2"), args![thread.id, id])
+            .await?;
+    }
     for sql in ["DELETE FROM seen WHERE conversation = $1", "DELETE FROM conversation WHERE id = $1"] {
         tx.run(sql, args![id]).await?;
     }

@@ -40,13 +40,12 @@ pub mod signals;
 pub mod subjects;
 pub mod templates;
 pub mod threads;
-pub mod tls;
 pub mod updates;
 pub mod users;
 
 pub use schema::SCHEMA;
 pub use store::{Clock, DAY_MS, Db, Error, Location, Result, Store, Tx, args, new_id};
-pub use store::{copy, master, rotation, seal, sql};
+pub use store::{copy, jobs, leases, master, rotation, seal, sql};
 
 /// Opens and migrates a store. A new store gets a new key file, unless there is one.
 pub async fn open(location: &Location, key_file: &std::path::Path, clock: Clock) -> Result<Store> {

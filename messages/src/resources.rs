@@ -88,8 +88,9 @@ pub async fn queues_without_targets(db: &Db, domain: &str) -> Result<Vec<String>
 /// Marks a resource as deleted. Its entrance goes, and its user has no desk any more.
 pub async fn delete(tx: &mut Tx, domain: &str, id: &str) -> Result {
     tx.wake(Topic::Directory(domain));
-    tx.run("DELETE FROM entrance WHERE touchpoint = $1", args![id]).await?;
-    tx.run("DELETE FROM feed WHERE touchpoint = $1", args![id]).await?;
+    for table in ["entrance", "former_secret", "feed"] {
+        tx.run(&format!("DELETE FROM {table} WHERE touchpoint = $1"), args![id]).await?;
+    }
     if let Some(user) =
         tx.one::<String>("UPDATE staff SET agent = '' WHERE agent = $1 RETURNING id", args![id]).await?
     {

@@ -8,9 +8,10 @@ use crate::facts::legs::{self, Cause};
 use crate::facts::offers::{self, Offer};
 use crate::facts::{closures, presence, traffic};
 use crate::message::{self, Author, Draft, Kind};
+use crate::outbox::{self, Start, Task};
 use crate::signals::Topic;
 use crate::threads::{self, Details, Thread};
-use crate::{Db, Result, Tx, entrances, lifecycle, new_id, outbox, resources, restored};
+use crate::{Db, Result, Tx, entrances, lifecycle, new_id, resources, restored};
 
 /// A start that takes this long was held up by an outage.
 const OUTAGE_MS: i64 = 5_000;
@@ -129,9 +130,10 @@ pub async fn arrive(tx: &mut Tx, domain: &Domain, arrival: &Arrival, at: i64) ->
         // Also an enquiry, which has the reference of the conversation that it is about.
         _ => external(tx, domain, arrival, at).await?,
     };
-    outbox::started(tx, &conversation).await?;
+    // A start stays queued until now: the cluster could be restored to a time before it.
+    outbox::withdraw(tx, &conversation, &Task::Start(Start::default())).await?;
     if has_left_in_outage(&thread, &conversation, tx.now()) {
-        outbox::withdraw_leave(tx, &conversation).await?;
+        outbox::withdraw(tx, &conversation, &Task::Leave).await?;
         message::append(tx, &thread, &conversation, Draft::event(Kind::Event, "delayed", "", "")).await?;
     }
     conversation.hop = arrival.hop;
@@ -397,7 +399,7 @@ pub async fn delete_resource(tx: &mut Tx, domain: &str, id: &str, at: i64) -> Re
             let cause = Draft::event(Kind::Event, "touchpoint_deleted", "", "");
             message::append(tx, &thread, &conversation, cause).await?;
             lifecycle::end_contact(tx, &mut thread, &conversation, "ended").await?;
-            outbox::push(tx, &conversation, outbox::Task::Leave).await?;
+            outbox::push(tx, &conversation, Task::Leave).await?;
         }
     }
     resources::delete(tx, domain, id).await

@@ -21,10 +21,16 @@ pub static SCHEMA: Schema = Schema {
             backfills: &[],
             oldest_reader: 3,
         },
+        Migration {
+            scripts: &[Script::Both(include_str!("../migrations/0004-jobs-and-leases.sql"))],
+            backfills: &[],
+            oldest_reader: 4,
+        },
     ],
     wrapped: &[
         Wrapped { table: "contact", id: "id", column: "wrapped_key" },
         Wrapped { table: "entrance", id: "touchpoint", column: "secret" },
+        Wrapped { table: "former_secret", id: "touchpoint", column: "secret" },
     ],
     bulky_tables: &["file"],
 };

@@ -17,8 +17,6 @@ pub enum Topic<'a> {
     Feed(&'a str),
     /// A user's rights, sessions or desk window.
     User(&'a str),
-    /// A lane of the outbox.
-    Outbox(crate::outbox::Lane),
 }
 
 impl store::signals::Topic for Topic<'_> {
@@ -30,7 +28,6 @@ impl store::signals::Topic for Topic<'_> {
             Self::Directory(id) => ("directory", id),
             Self::Feed(id) => ("feed", id),
             Self::User(id) => ("user", id),
-            Self::Outbox(lane) => ("outbox", lane.word()),
         };
         format!("{kind}:{id}")
     }

@@ -34,10 +34,27 @@ pub async fn after(db: &Db, touchpoint: &str, position: i64, count: usize) -> Re
     Ok(entries)
 }
 
-/// Tells the staff that a message did not reach the app, and why.
-pub async fn fail(tx: &mut Tx, message: &Message, reason: &str) -> Result {
+/// News for staff about a message's way to the app.
+#[derive(Debug, Clone, Copy)]
+pub enum Report<'a> {
+    /// Attempts fail for this reason, and go on.
+    Late(&'a str),
+    /// It was given up for this reason.
+    Failed(&'a str),
+    /// It has arrived after all.
+    Arrived,
+}
+
+/// Adds a report to a message's conversation.
+pub async fn report(tx: &mut Tx, message: &Message, report: Report<'_>) -> Result {
     let (thread, conversation) = conversations::lock(tx, &message.head.conversation).await?;
-    let mut draft = Draft::event(Kind::Event, "undelivered", "", reason);
-    draft.body.about = Some(message.head.number);
+    let number = Some(message.head.number);
+    let (event, reason, about) = match report {
+        Report::Late(reason) => ("retrying", reason, None),
+        Report::Failed(reason) => ("undelivered", reason, number),
+        Report::Arrived => ("redelivered", "", number),
+    };
+    let mut draft = Draft::event(Kind::Event, event, "", reason);
+    draft.body.about = about;
     message::append(tx, &thread, &conversation, draft).await.map(drop)
 }

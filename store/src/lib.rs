@@ -1,4 +1,4 @@
-//! The tier's database, SQLite or PostgreSQL: transactions, migrations, keys and signals. It knows no message.
+//! The tier's database, SQLite or PostgreSQL: transactions, migrations, keys, jobs, leases and signals. It knows no message.
 //!
 //! Functions that read take a [`Db`]; functions that write take a [`Tx`]. The caller brings the [`schema::Schema`].
 
@@ -10,7 +10,9 @@ pub mod copy;
 mod db;
 mod error;
 mod id;
+pub mod jobs;
 mod keys;
+pub mod leases;
 mod location;
 pub mod master;
 pub mod rotation;

@@ -18,6 +18,8 @@ pub struct Config {
     pub proxies: Vec<Network>,
     /// Private networks that webhooks may reach.
     pub webhook_networks: Vec<Network>,
+    /// The proxy of webhooks to the internet; optional.
+    pub webhook_proxy: Option<access::http::Proxy>,
     /// The cluster's name: the audience of tokens.
     pub cluster_name: String,
     /// Authorities of the nodes' certificates; `None`: no TLS to the cluster.

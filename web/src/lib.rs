@@ -35,6 +35,9 @@ use tokio_util::task::TaskTracker;
 /// Time for requests under way at a stop.
 const STOP_MAX: Duration = Duration::from_secs(3);
 
+/// Time for a request to an address that an administrator gave.
+const OUTGOING_MAX: Duration = Duration::from_secs(10);
+
 type Result<T = ()> = std::result::Result<T, Problem>;
 
 /// The parts that all requests and tasks share.
@@ -42,6 +45,8 @@ struct Tier {
     config: Config,
     store: Store,
     cluster: Cluster,
+    /// For the addresses that administrators give.
+    outgoing: access::http::Client,
     limiter: http::Limiter,
     bodies: http::Bodies,
     metrics: metrics::Metrics,
@@ -96,6 +101,11 @@ impl Web {
         };
         let tier = Arc::new(Tier {
             cluster: Cluster::new(&config)?,
+            outgoing: access::http::Client::for_accounts(
+                config.webhook_networks.clone(),
+                config.webhook_proxy.as_ref(),
+                OUTGOING_MAX,
+            ),
             metrics: metrics::Metrics::new(),
             store_answers: AtomicBool::new(true),
             bodies: http::Bodies::new(config.limits.bodies_mib),

@@ -1,11 +1,15 @@
 //! The tier's metrics, and the span of a message's delivery.
 
 use crate::{Problem, Result};
+use messages::jobs::failures::{self, Selection};
+use messages::jobs::{self, Backlog};
 use messages::message::Message;
-use messages::outbox::{self, Lane};
-use messages::{Store, domains};
+use messages::outbox::Lane;
+use messages::{Store, domains, leases};
 use opentelemetry::KeyValue;
 use opentelemetry::metrics::{Counter, Gauge, Histogram, UpDownCounter};
+use std::collections::BTreeSet;
+use std::sync::{Mutex, PoisonError};
 use tracing::Span;
 
 const DELIVERY_BOUNDS_S: [f64; 10] = [0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 2.5, 10.0];
@@ -13,6 +17,10 @@ const DELIVERY_BOUNDS_S: [f64; 10] = [0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 
 pub(crate) struct Metrics {
     pending: Gauge<i64>,
     oldest: Gauge<f64>,
+    late: Gauge<i64>,
+    given_up: Gauge<i64>,
+    /// The lanes and touchpoints of those two. A gauge keeps its last value, so they are set to 0 when their trouble ends.
+    troubled: Mutex<BTreeSet<(String, String)>>,
     lag: Gauge<f64>,
     writable: Gauge<i64>,
     size: Gauge<i64>,
@@ -37,6 +45,17 @@ impl Metrics {
                 .with_description("Calls in the outbox.")
                 .build(),
             oldest: age("centralita.outbox.oldest", "Age of the oldest call in the outbox."),
+            late: meter
+                .i64_gauge("centralita.jobs.late")
+                .with_description("Jobs that have waited over 10 s, by lane and touchpoint.")
+                .build(),
+            given_up: meter
+                .i64_gauge("centralita.jobs.given_up")
+                .with_description(
+                    "Jobs that were given up and await an administrator, by lane and touchpoint.",
+                )
+                .build(),
+            troubled: Mutex::default(),
             lag: age("centralita.follower.lag", "Delay of the store behind the cluster's events."),
             writable: meter
                 .i64_gauge("centralita.store.writable")
@@ -68,18 +87,42 @@ impl Metrics {
         for reason in ["TOO_MANY", "UNAVAILABLE"] {
             metrics.refusals.add(0, &[KeyValue::new("reason", reason)]);
         }
+        // Dashboards show 0 instead of no data.
+        for gauge in [&metrics.late, &metrics.given_up] {
+            gauge.record(0, &[KeyValue::new("lane", Lane::Webhook.word()), KeyValue::new("touchpoint", "")]);
+        }
         metrics
     }
 
     /// Reads the figures of the store, which are the same at all instances.
     pub(crate) async fn sample(&self, store: &Store) -> Result {
         for lane in [Lane::Cluster, Lane::Webhook] {
-            let (count, oldest) = outbox::backlog(store, lane).await?;
+            let Backlog { count, oldest_at } = jobs::backlog(store, lane.word()).await?;
             let labels = [KeyValue::new("lane", lane.word())];
             self.pending.record(count, &labels);
-            self.oldest.record(oldest.map_or(0.0, |at| seconds(store.now() - at)), &labels);
+            self.oldest.record(oldest_at.map_or(0.0, |at| seconds(store.now() - at)), &labels);
         }
-        self.lag.record(seconds(domains::lag_max(store).await?), &[]);
+        self.lag.record(seconds(leases::lag(store, domains::EVENTS, None).await?), &[]);
+        Ok(())
+    }
+
+    pub(crate) async fn sample_failures(&self, store: &Store) -> Result {
+        let troubles = failures::troubles(store, Selection::default()).await?;
+        let record = |(lane, touchpoint): &(String, String), late, given_up| {
+            let labels =
+                [KeyValue::new("lane", lane.clone()), KeyValue::new("touchpoint", touchpoint.clone())];
+            self.late.record(late, &labels);
+            self.given_up.record(given_up, &labels);
+        };
+        let mut present = BTreeSet::new();
+        for trouble in troubles {
+            let series = (trouble.lane, trouble.destination);
+            record(&series, trouble.late, trouble.given_up);
+            present.insert(series);
+        }
+        let mut troubled = self.troubled.lock().unwrap_or_else(PoisonError::into_inner);
+        troubled.difference(&present).for_each(|series| record(series, 0, 0));
+        *troubled = present;
         Ok(())
     }
 

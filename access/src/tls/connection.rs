@@ -34,7 +34,7 @@ pub struct Connection {
 }
 
 impl Connection {
-    pub(super) fn plain(stream: TcpStream) -> Result<Self> {
+    pub(crate) fn plain(stream: TcpStream) -> Result<Self> {
         let peer = Peer { address: stream.peer_addr()?, encrypted: false, certificate: None };
         Ok(Self { stream: Box::pin(stream), peer, slot: None })
     }

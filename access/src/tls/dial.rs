@@ -61,6 +61,18 @@ async fn handshake(
     own: Option<&Identity>,
     protocols: Protocols,
 ) -> io::Result<Connection> {
+    host_of(address)?;
+    encrypt(tcp(address).await?, address, trust, own, protocols).await
+}
+
+/// Begins TLS with the server `HOST:PORT` on a stream that leads to it.
+pub(crate) async fn encrypt(
+    stream: TcpStream,
+    address: &str,
+    trust: &Trust,
+    own: Option<&Identity>,
+    protocols: Protocols,
+) -> io::Result<Connection> {
     let builder = ClientConfig::builder_with_provider(provider())
         .with_safe_default_protocol_versions()
         .map_err(io::Error::other)?
@@ -71,6 +83,6 @@ async fn handshake(
     };
     config.alpn_protocols = alpn(protocols);
     config.resumption = Resumption::disabled();
-    let stream = TlsConnector::from(Arc::new(config)).connect(host_of(address)?, tcp(address).await?).await?;
+    let stream = TlsConnector::from(Arc::new(config)).connect(host_of(address)?, stream).await?;
     Connection::encrypted(stream.into())
 }

@@ -10,6 +10,7 @@ mod files;
 pub use accept::Acceptor;
 pub use certificate::Certificate;
 pub use connection::{Connection, Peer};
+pub(crate) use dial::encrypt;
 pub use dial::{connect, connect_node, is_plain_peer};
 pub use files::{Identity, Trust};
 

@@ -1,9 +1,12 @@
 use crate::harness::{ACCOUNT, DOMAIN, NOW, draft, identity, shops};
 use futures::future::join_all;
 use messages::conversations::Stage;
+use messages::domains::{EVENTS, Position};
+use messages::jobs::{self, Limits};
+use messages::leases::{self, LEASE_MS};
 use messages::lists::{self, Filter, Scope};
 use messages::message::View;
-use messages::outbox::{self, Lane, Task};
+use messages::outbox::Task;
 use messages::routing::{self, Arrival, Change, End, Wait};
 use messages::{Error, agent, contacts, domains, figures, threads};
 
@@ -14,10 +17,8 @@ async fn racing_and_repeated_messages_make_one_thread_without_gaps() {
             join_all((0..40).map(|number| shop.write("one", draft(&(number / 2).to_string())))).await;
         assert_eq!(threads::get(&shop.store, &written[0].id).await.unwrap().last_number, 20);
         assert_eq!(
-            join_all(
-                ["message", "thread", "contact", "conversation", "outbox"].map(|table| shop.rows(table))
-            )
-            .await,
+            join_all(["message", "thread", "contact", "conversation", "job"].map(|table| shop.rows(table)))
+                .await,
             [20, 1, 1, 1, 1]
         );
     }
@@ -77,30 +78,40 @@ async fn a_pause_costs_two_calls_which_leave_in_order_and_to_one_taker() {
             shop.write("one", draft(text)).await;
         }
         for task in [Task::Idle, Task::Wake] {
-            assert_eq!(
-                outbox::take(&shop.store, Lane::Cluster, 9, 0).await.unwrap().len(),
-                1,
-                "by a taker that dies"
-            );
-            let takers =
-                (0..4).map(async |_| outbox::take(&shop.store, Lane::Cluster, 9, 600_000).await.unwrap());
-            let taken = join_all(takers).await.concat();
-            assert_eq!(taken.iter().map(|job| &*job.task).collect::<Vec<_>>(), [&task]);
-            change!(shop, outbox::finish(&taken[0])).unwrap();
+            let limits = Limits { places: 9, per_account: 9, per_destination: 9, lease_ms: 1_000 };
+            let take = async || jobs::take::<Task>(&shop.store, "cluster", &limits, &[]).await.unwrap();
+            assert_eq!(take().await.len(), 1, "by a taker that dies");
+            shop.clock.advance(limits.lease_ms);
+            let taken = join_all((0..4).map(|_| take())).await.concat();
+            assert_eq!(taken.iter().map(|job| &job.task).collect::<Vec<_>>(), [&task]);
+            change!(shop, jobs::finish(&taken[0])).unwrap();
         }
-        assert_eq!(shop.rows("outbox").await, 0);
+        assert_eq!(shop.rows("job").await, 0);
     }
 }
 
 #[tokio::test]
 async fn a_former_follower_is_fenced_off() {
     for shop in shops().await {
-        assert_eq!(change!(shop, domains::lease(DOMAIN, "one")), Ok(Some((0, 0))));
-        change!(shop, domains::advance(DOMAIN, "one", (u64::MAX, 7), 0)).unwrap();
-        assert_eq!(change!(shop, domains::lease(DOMAIN, "two")), Ok(None));
-        domains::release(&shop.store, DOMAIN, "one").await.unwrap();
-        assert_eq!(change!(shop, domains::lease(DOMAIN, "two")), Ok(Some((u64::MAX, 7))));
-        assert!(change!(shop, domains::advance(DOMAIN, "one", (u64::MAX, 8), 0)).is_err());
+        let take = async || leases::take::<Position>(&shop.store, EVENTS, DOMAIN).await.unwrap();
+        let advance = async |lease: &leases::Lease, next| {
+            let tx = shop.store.begin().await.unwrap();
+            lease.advance(&tx, &Position::from((u64::MAX, next)), 0).await?;
+            tx.commit().await
+        };
+        let (one, first) = take().await.unwrap();
+        assert_eq!(first, Position::default());
+        advance(&one, 7).await.unwrap();
+        assert!(take().await.is_none());
+        one.release(&shop.store).await.unwrap();
+        let (two, position) = take().await.unwrap();
+        assert_eq!(position, (u64::MAX, 7).into());
+        assert!(advance(&one, 8).await.is_err());
+
+        shop.clock.advance(LEASE_MS);
+        assert!(take().await.is_none());
+        shop.clock.advance(1);
+        assert!(take().await.is_some() && advance(&two, 8).await.is_err());
     }
 }
 
@@ -194,11 +205,13 @@ async fn outbound_conversations_keep_their_subjects_and_guess_no_customer() {
 #[tokio::test]
 async fn the_lag_is_that_of_the_last_events_or_the_time_without_a_follower() {
     for shop in shops().await {
-        change!(shop, domains::lease(DOMAIN, "one")).unwrap();
-        change!(shop, domains::advance(DOMAIN, "one", (1, 2), 600_000)).unwrap();
-        assert_eq!(domains::lag(&shop.store, DOMAIN).await, Ok(600_000));
-        let expired = messages::args![NOW - messages::DAY_MS];
-        shop.store.write("UPDATE follower SET leased_until = $1", expired).await.unwrap();
-        assert!(domains::lag(&shop.store, DOMAIN).await.unwrap() >= messages::DAY_MS);
+        let (lease, position) = leases::take::<Position>(&shop.store, EVENTS, DOMAIN).await.unwrap().unwrap();
+        let tx = shop.store.begin().await.unwrap();
+        lease.advance(&tx, &position, 600_000).await.unwrap();
+        tx.commit().await.unwrap();
+        assert_eq!(leases::lag(&shop.store, EVENTS, Some(DOMAIN)).await, Ok(600_000));
+        assert_eq!(leases::lag(&shop.store, EVENTS, Some("dom_2")).await, Ok(0));
+        shop.clock.advance(LEASE_MS + messages::DAY_MS);
+        assert_eq!(leases::lag(&shop.store, EVENTS, None).await, Ok(messages::DAY_MS));
     }
 }

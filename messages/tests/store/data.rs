@@ -7,7 +7,7 @@ use std::process::Command;
 use std::time::Duration;
 
 const PERSONAL: [&str; 10] =
-    ["contact", "address", "term", "thread", "conversation", "message", "file", "seen", "feed", "outbox"];
+    ["contact", "address", "term", "thread", "conversation", "message", "file", "seen", "feed", "job"];
 
 #[tokio::test]
 async fn a_backup_is_one_whole_file_without_clear_text() {

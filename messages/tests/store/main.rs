@@ -9,5 +9,6 @@ mod conversations;
 mod data;
 mod facts;
 mod imports;
+mod jobs;
 mod repair;
 mod search;

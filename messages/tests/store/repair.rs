@@ -40,7 +40,7 @@ impl Shop {
     }
 
     /// A file with the rows of this SQLite store, in the tables and columns of schema 1.
-    fn as_first_schema(&self) -> std::path::PathBuf {
+    pub fn as_first_schema(&self) -> std::path::PathBuf {
         let path = self.folder.path().join("backup");
         let backup = rusqlite::Connection::open(&path).unwrap();
         backup.execute_batch(include_str!("../../migrations/0001-first.sql")).unwrap();
@@ -50,7 +50,8 @@ impl Shop {
         let tables = select.query_map([], |row| <(String, String)>::try_from(row)).unwrap();
         let tables: Vec<_> = tables.map(Result::unwrap).collect();
         backup.execute("ATTACH ? AS later", [self.location.to_string()]).unwrap();
-        for (table, columns) in tables {
+        for (table, columns) in tables.into_iter().filter(|(name, _)| name != "outbox" && name != "follower")
+        {
             let sql = format!("INSERT INTO main.{table} ({columns}) SELECT {columns} FROM later.{table}");
             backup.execute(&sql, []).unwrap();
         }

@@ -138,6 +138,7 @@ fn configure(
         public_url: tier.web_public_url.clone(),
         proxies: tier.web_proxies.clone().unwrap_or_default(),
         webhook_networks: tier.webhook_networks.clone().unwrap_or_default(),
+        webhook_proxy: tier.webhook_proxy.clone(),
         oidc,
         limits: tier.web_limits.unwrap_or_default(),
     })

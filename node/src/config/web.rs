@@ -20,6 +20,9 @@ pub struct WebLayer {
     /// Private addresses or networks that webhooks may reach [default: none].
     #[arg(long, value_name = "NETWORK", value_delimiter = ',')]
     pub webhook_networks: Option<Vec<Network>>,
+    /// Proxy for webhooks to the internet, as http://proxy.example.com:3128 [default: none].
+    #[arg(long, value_name = "URL")]
+    pub webhook_proxy: Option<access::http::Proxy>,
     /// Message store: a SQLite file, or postgres://… [default: messages.sqlite in the data folder].
     #[arg(long, value_name = "STORE")]
     pub store: Option<Location>,
@@ -74,6 +77,7 @@ impl WebLayer {
             "web_url" => text.parse().map(|url| self.web_url = Some(url)),
             "web_proxies" => networks().map(|networks| self.web_proxies = Some(networks)),
             "webhook_networks" => networks().map(|networks| self.webhook_networks = Some(networks)),
+            "webhook_proxy" => text.parse().map(|proxy| self.webhook_proxy = Some(proxy)),
             "store" => text.parse().map(|store| self.store = Some(store)),
             "store_key_file" => text_of(text).map(|file| self.store_key_file = Some(file.into())),
             "web_public" => address(text).map(|address| self.web_public = Some(address)),
@@ -99,6 +103,7 @@ impl WebLayer {
             web_url: self.web_url.or(below.web_url),
             web_proxies: self.web_proxies.or(below.web_proxies),
             webhook_networks: self.webhook_networks.or(below.webhook_networks),
+            webhook_proxy: self.webhook_proxy.or(below.webhook_proxy),
             store: self.store.or(below.store),
             store_key_file: self.store_key_file.or(below.store_key_file),
             web_public: self.web_public.or(below.web_public),

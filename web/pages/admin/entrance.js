@@ -91,8 +91,9 @@ export async function install(touchpoint) {
     ask(t("new_secrets"), {
       text: t("new_secrets_text"),
       verb: t("create"),
-      async action() {
-        const { api_key, secret } = await call("entrances/renew", { touchpoint: touchpoint.id });
+      fields: settings.webhook ? [field("overlap", { type: "checkbox" })] : [],
+      async action({ overlap }) {
+        const { api_key, secret } = await call("entrances/renew", { touchpoint: touchpoint.id, overlap });
         patch(
           secrets,
           h("p", "notice", t("shown_once")),

@@ -6,6 +6,7 @@ import { url } from "../shell/session.js";
 import { agents } from "./agents.js";
 import { audit } from "./audit.js";
 import { settings, weights } from "./domain.js";
+import { failures } from "./failures.js";
 import { hours } from "./hours.js";
 import { queues } from "./queues.js";
 import { templates } from "./templates.js";
@@ -13,7 +14,7 @@ import { touchpoints } from "./touchpoints.js";
 import { users } from "./users.js";
 
 /** In the order in which a new account needs them. */
-const SECTIONS = { queues, agents, users, touchpoints, templates, hours, weights, settings, audit };
+const SECTIONS = { queues, agents, users, touchpoints, templates, hours, weights, settings, failures, audit };
 
 /** @type {View} */
 export function view(element, [wanted]) {

@@ -36,6 +36,8 @@ export class Thread {
   #pending = new Map();
   /** The receipts of the reader's own side. @type {Map<number, HTMLElement>} */
   #receipts = new Map();
+  /** Those that say that their message has failed. @type {WeakSet<HTMLElement>} */
+  #failed = new WeakSet();
   #atEnd = true;
   #unseen = 0;
   #jump = h("button", { type: "button", class: "primary", hidden: true, onclick: () => this.#jumpToEnd() });
@@ -113,6 +115,7 @@ export class Thread {
   showReceipts(delivered, read) {
     let later = "";
     for (const [number, element] of [...this.#receipts].reverse()) {
+      if (this.#failed.has(element)) continue;
       const state = number <= read ? "read" : number <= delivered ? "delivered" : "sent";
       element.textContent = state === later ? "" : this.side.state(state);
       later = state;
@@ -146,10 +149,11 @@ export class Thread {
 
   /** @param {Message} message */
   #event(message) {
-    if (message.about) {
-      this.#receipts.get(message.about)?.replaceChildren(h("span", "bad", this.side.state("failed")));
-      this.#receipts.delete(message.about);
-    }
+    const receipt = this.#receipts.get(message.about ?? 0);
+    if (receipt && message.event === "undelivered") {
+      this.#failed.add(receipt);
+      receipt.replaceChildren(h("span", "bad", this.side.state("failed")));
+    } else if (receipt) this.#failed.delete(receipt);
     return h("p", "event", this.side.event(message));
   }
 

@@ -3,9 +3,9 @@
 use crate::cluster::{Actor, Cluster};
 use crate::{Problem, Result, Tier};
 use access::token::Role;
-use messages::Tx;
-use messages::conversations::{Conversation, Stage};
+use messages::conversations::{self, Conversation, Stage};
 use messages::entrances::Route;
+use messages::jobs;
 use messages::outbox::{Job, Start, Task};
 use messages::routing::{self, Change, End};
 use serde_json::{Value, json};
@@ -14,8 +14,9 @@ use tracing::{Instrument, Span};
 /// Time for which a route's skill is required.
 const SKILL_MS: u64 = 60_000;
 
-/// Makes a job's call, and returns the transaction in which the job ends.
-pub(super) async fn make(tier: &Tier, job: &mut Job, conversation: &Conversation) -> Result<Tx> {
+/// Makes a job's call, and ends the job. An error asks for another attempt.
+pub(super) async fn make(tier: &Tier, job: &mut Job) -> Result {
+    let conversation = &conversations::get(&tier.store, &job.place.subject).await?;
     let refusal = match request(&job.task, conversation)? {
         Some((method, mut request)) => {
             request["mutation"] = json!({ "request_id": job.request_id });
@@ -25,7 +26,7 @@ pub(super) async fn make(tier: &Tier, job: &mut Job, conversation: &Conversation
                 id => tracing::debug_span!(target: "conversation", "outbox.call", conversation = %id, method),
             };
             match cluster.call(&conversation.domain, method, request).instrument(span).await {
-                Ok(_) if matches!(*job.task, Task::Start(_)) => return Err(not_arrived()),
+                Ok(_) if matches!(job.task, Task::Start(_)) => return Err(not_arrived()),
                 Ok(_) => None,
                 Err(problem) => judge(tier, job, conversation, problem).await?,
             }
@@ -37,7 +38,8 @@ pub(super) async fn make(tier: &Tier, job: &mut Job, conversation: &Conversation
         let end = End { ending: "refused".to_owned(), reason, ..End::default() };
         routing::apply(&mut tx, &conversation.id, Change::Ended(end), tier.store.now()).await?;
     }
-    Ok(tx)
+    jobs::finish(&tx, job).await?;
+    Ok(tx.commit().await?)
 }
 
 async fn service(tier: &Tier, domain: &str) -> Result<Actor> {
@@ -66,7 +68,9 @@ fn request(task: &Task, conversation: &Conversation) -> Result<Option<(&'static 
     let about = json!({ "conversation": conversation.routing });
     Ok(match (task, conversation.stage) {
         (Task::Start(start), Stage::Starting) => Some(start_request(start, conversation)),
-        (Task::Start(_) | Task::Deliver(_), _) | (_, Stage::Wrapping | Stage::Ended) => None,
+        (Task::Start(_) | Task::Deliver(_) | Task::Redeliver(_), _) | (_, Stage::Wrapping | Stage::Ended) => {
+            None
+        }
         (_, Stage::Starting | Stage::Transferring) => {
             return Err(not_arrived());
         }
@@ -108,7 +112,7 @@ async fn judge(
     conversation: &Conversation,
     problem: Problem,
 ) -> Result<Option<String>> {
-    match (problem.reason.as_str(), &mut job.task.0) {
+    match (problem.reason.as_str(), &mut job.task) {
         ("REQUEST_TOO_OLD", Task::Start(_)) if has_started(tier, conversation).await? => {
             return Err(not_arrived());
         }

@@ -5,21 +5,21 @@ use crate::cluster::{Actor, Cluster, directory};
 use crate::{Result, Tier};
 use client::{Follow, Followed};
 use futures::FutureExt;
-use messages::{domains, new_id, resources, restored};
+use messages::domains::{self, EVENTS, Position};
+use messages::leases::{self, LEASE_MS, Lease};
+use messages::{resources, restored};
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::timeout;
 
 /// Events of one transaction; their threads are locked meanwhile.
 const BATCH_MAX: usize = 64;
-const RENEW: Duration = Duration::from_millis(domains::LEASE_MS as u64 / 3);
+const RENEW: Duration = Duration::from_millis(LEASE_MS as u64 / 3);
 
 /// Begins to follow each domain whose lease has expired.
 pub(super) async fn take_over(tier: Arc<Tier>) -> Result {
-    for domain in domains::unfollowed(&tier.store).await? {
-        let (tx, lease) = (tier.store.begin().await?, new_id());
-        let Some(place) = domains::lease(&tx, &domain, &lease).await? else { continue };
-        tx.commit().await?;
+    for domain in leases::free(&tier.store, EVENTS).await? {
+        let Some((lease, place)) = leases::take(&tier.store, EVENTS, &domain).await? else { continue };
         let follower = Follower { tier: Arc::clone(&tier), domain, lease, place };
         tier.tasks.spawn(follower.run());
     }
@@ -29,8 +29,8 @@ pub(super) async fn take_over(tier: Arc<Tier>) -> Result {
 struct Follower {
     tier: Arc<Tier>,
     domain: String,
-    lease: String,
-    place: (u64, u64),
+    lease: Lease,
+    place: Position,
 }
 
 impl Follower {
@@ -42,7 +42,7 @@ impl Follower {
                 return;
             }
         }
-        let _ = domains::release(&self.tier.store, &self.domain, &self.lease).await;
+        let _ = self.lease.release(&self.tier.store).await;
     }
 
     async fn follow(&mut self) -> Result {
@@ -50,7 +50,7 @@ impl Follower {
         let account = domains::get(&self.tier.store, &self.domain).await?.account;
         let cluster = self.tier.cluster.acting(Actor::service(&account));
         self.read_targets(&cluster).await?;
-        let mut source = cluster.client.follow(&self.domain, self.place);
+        let mut source = cluster.client.follow(&self.domain, self.place.into());
         loop {
             let batch = self.next_batch(&mut source).await?;
             let (mut changed, mut lag) = (Vec::new(), 0);
@@ -63,8 +63,9 @@ impl Follower {
             }
             let changed = futures::future::try_join_all(changed).await?;
             let domain = domains::get(&self.tier.store, &self.domain).await?;
+            let place = Position::from(source.place());
             let mut tx = self.tier.store.begin().await?;
-            domains::advance(&tx, &domain.id, &self.lease, source.place(), lag).await?;
+            self.lease.advance(&tx, &place, lag).await?;
             for resource in changed.iter().flatten() {
                 resources::save(&mut tx, resource).await?;
             }
@@ -75,7 +76,7 @@ impl Follower {
                 }
             }
             tx.commit().await?;
-            self.place = source.place();
+            self.place = place;
         }
     }
 
@@ -85,7 +86,7 @@ impl Follower {
         for id in resources::queues_without_targets(store, &self.domain).await? {
             let Some(queue) = directory::fetch(cluster, &id).await? else { continue };
             let mut tx = store.begin().await?;
-            domains::advance(&tx, &self.domain, &self.lease, self.place, 0).await?;
+            self.lease.advance(&tx, &self.place, 0).await?;
             resources::save(&mut tx, &queue).await?;
             tx.commit().await?;
         }
@@ -98,7 +99,7 @@ impl Follower {
         let Some(conversations) = restored::unmarked(store, &self.domain).await? else { return Ok(()) };
         for batch in conversations.chunks(BATCH_MAX) {
             let mut tx = store.begin().await?;
-            domains::advance(&tx, &self.domain, &self.lease, self.place, 0).await?;
+            self.lease.advance(&tx, &self.place, 0).await?;
             for id in batch {
                 restored::mark_gap(&mut tx, id).await?;
             }
@@ -118,7 +119,7 @@ impl Follower {
                     break vec![first?];
                 }
                 let tx = self.tier.store.begin().await?;
-                domains::advance(&tx, &self.domain, &self.lease, self.place, 0).await?;
+                self.lease.advance(&tx, &self.place, 0).await?;
                 tx.commit().await?;
             }
         };

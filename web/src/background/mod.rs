@@ -1,15 +1,16 @@
-//! The work that instances share: following the cluster's events, emptying the outbox, upkeep.
+//! The work that instances share: following the cluster's events, jobs, upkeep.
 
 mod calls;
 mod events;
 mod follower;
-mod outbox;
-mod outgoing;
+mod jobs;
 mod picture;
+mod retry;
 mod webhooks;
 
 use crate::cluster::directory;
 use crate::{Result, Tier};
+use messages::jobs::failures;
 use messages::outbox::Lane;
 use messages::{DAY_MS, agent, audit, domains, erasure, facts, guesses};
 use std::sync::Arc;
@@ -17,10 +18,11 @@ use std::time::Duration;
 
 pub(crate) fn start(tier: &Arc<Tier>) {
     tier.spawn(crate::health::watch(Arc::clone(tier)));
-    tier.spawn(outbox::work(Arc::clone(tier), Lane::Cluster));
-    tier.spawn(outbox::work(Arc::clone(tier), Lane::Webhook));
+    tier.spawn(jobs::work(Arc::clone(tier), Lane::Cluster));
+    tier.spawn(jobs::work(Arc::clone(tier), Lane::Webhook));
     repeat(tier, "leases", Duration::from_millis(500), follower::take_over);
     repeat(tier, "figures", Duration::from_secs(2), sample);
+    repeat(tier, "failures", Duration::from_secs(10), sample_failures);
     repeat(tier, "size", Duration::from_secs(30), measure_store);
     repeat(tier, "silences", Duration::from_secs(5), mark_idle);
     repeat(tier, "domains", Duration::from_secs(30), find_domains);
@@ -48,6 +50,10 @@ async fn sample(tier: Arc<Tier>) -> Result {
     tier.metrics.sample(&tier.store).await
 }
 
+async fn sample_failures(tier: Arc<Tier>) -> Result {
+    tier.metrics.sample_failures(&tier.store).await
+}
+
 async fn measure_store(tier: Arc<Tier>) -> Result {
     tier.metrics.store_size(tier.store.size_bytes().await?);
     Ok(())
@@ -69,6 +75,7 @@ async fn find_domains(tier: Arc<Tier>) -> Result {
 async fn expire(tier: Arc<Tier>) -> Result {
     audit::expire(&tier.store).await?;
     guesses::expire(&tier.store).await?;
+    failures::expire(&tier.store).await?;
     for (account, _) in domains::accounts(&tier.store).await? {
         for domain in domains::list(&tier.store, &account).await? {
             let (store, settings) = (&tier.store, &domain.settings);

@@ -48,7 +48,8 @@ pub(super) async fn save_entrance(caller: &Caller, input: &Input) -> Result<Valu
 pub(super) async fn renew_secrets(caller: &Caller, input: &Input) -> Result<Value> {
     caller.check_id(input.text("touchpoint"))?;
     let mut tx = caller.store().begin().await?;
-    let (api_key, secret) = entrances::renew_secrets(&mut tx, input.text("touchpoint")).await?;
+    let (api_key, secret) =
+        entrances::renew_secrets(&mut tx, input.text("touchpoint"), input.get("overlap")?).await?;
     tx.commit().await?;
     Ok(json!({ "api_key": api_key, "secret": secret }))
 }

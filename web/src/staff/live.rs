@@ -3,13 +3,11 @@
 use super::Caller;
 use crate::Result;
 use crate::http::Input;
+use messages::jobs::failures;
 use messages::lists::{self, Scope};
 use messages::resources::{self, Kind};
-use messages::{DAY_MS, domains, figures, outbox};
+use messages::{DAY_MS, domains, figures, leases};
 use serde_json::{Value, json};
-
-/// Age from which a call in the outbox counts as delayed.
-const DELAYED_MS: i64 = 10_000;
 
 pub(super) async fn agents(caller: &Caller, _: &Input) -> Result<Value> {
     Ok(json!(resources::list(caller.store(), &caller.domain.id, Kind::Agent).await?))
@@ -23,8 +21,8 @@ pub(super) async fn overview(caller: &Caller, input: &Input) -> Result<Value> {
         "conversations": lists::page(store, Scope::Live(domain), &caller.confine(input.get("filter")?)).await?,
         "load": load,
         "held": figures::held(store, domain).await?,
-        "lag_ms": domains::lag(store, domain).await?,
-        "delayed": outbox::delayed(store, domain, caller.store().now() - DELAYED_MS).await?,
+        "lag_ms": leases::lag(store, domains::EVENTS, Some(domain)).await?,
+        "delayed": failures::late(store, domain).await?,
     }))
 }
 

@@ -7,6 +7,7 @@ mod contacts;
 mod conversations;
 mod desk;
 pub(crate) mod export;
+mod failures;
 mod live;
 pub(crate) mod oidc;
 mod proxy;
@@ -62,6 +63,9 @@ const CALLS: &[(&str, Role, Handler)] = calls! {
     Administrator:
         "contacts/erase" => contacts::erase,
         "audit" => audit::list,
+        "failures" => failures::list,
+        "failures/retry" => failures::retry,
+        "failures/dismiss" => failures::dismiss,
         "users" => users::list,
         "users/save" => users::save,
         "users/sign-out" => users::sign_out,

@@ -108,7 +108,7 @@ export async function start(args, env, wrapper = []) {
   const [line] = await server.printed(args[0] === "try" ? /gRPC API/ : /\{.*"ready".*\}/);
   const link = async () => (await server.printed(/http\S+#\S+/))[0];
   defer(() => {
-    const logged = server.output.match(/.*(ERROR (web|messages)|panicked).*/g) ?? [];
+    const logged = server.output.match(/.*(ERROR (web|messages|store)|panicked).*/g) ?? [];
     const errors = logged.filter((error) => !allowedErrors.some((pattern) => pattern.test(error)));
     if (errors.length) {
       console.error(errors.join("\n"));
@@ -192,7 +192,7 @@ export async function postgres({ tls = false, standbyOf } = {}) {
 /** A self-signed certificate for 127.0.0.1. */
 export function certificate(cwd = folder(), user = {}) {
   const request =
-    "req -x509 -newkey rsa:2048 -nodes -keyout server.key -out server.crt -subj /CN=test -addext subjectAltName=IP:127.0.0.1 -addext basicConstraints=CA:FALSE";
+    "req -x509 -newkey rsa:2048 -nodes -keyout server.key -out server.crt -subj /CN=test -addext subjectAltName=IP:127.0.0.1,DNS:app.test -addext basicConstraints=CA:FALSE";
   execFileSync("openssl", request.split(" "), { ...user, cwd, stdio: "ignore" });
   return {
     key: readFileSync(join(cwd, "server.key")),

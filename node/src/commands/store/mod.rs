@@ -1,4 +1,6 @@
-//! `store`: backups of the message store, its master key, and links that let an administrator in.
+//! `store`: backups of the message store, its master key, failed jobs, and links that let an administrator in.
+
+mod failures;
 
 use super::serve;
 use crate::config::{Settings, WebLayer};
@@ -50,6 +52,8 @@ enum Command {
     /// Change the master key while the store is in use: add, rewrap, retire.
     #[command(subcommand)]
     Key(KeyCommand),
+    /// Show the jobs that are late or were given up, with cause and remedy.
+    Failures(failures::Args),
     /// Print a link that signs a user in once; without a user, one that sets up an account.
     Link {
         /// The user's e-mail address.
@@ -105,6 +109,7 @@ pub async fn run(Args { config, data, store, store_key_file, command }: Args) ->
         Command::Restore { file, .. } => (Location::File(file), own),
         Command::Move { to } => return relocate(&own, &to).await,
         Command::Link { user, account, .. } => return link(&settings, user, account).await,
+        Command::Failures(args) => return failures::run(&open(&settings).await?, args).await,
         Command::Key(command) => return key(&settings, command).await,
     };
     let rows = copy::copy(&SCHEMA, &from, &to).await?;

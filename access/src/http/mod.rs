@@ -1,13 +1,19 @@
-//! Requests to an identity provider that the operator has configured: https, or http on loopback; no redirects.
+//! Outgoing HTTP. [`Client`] makes every request; the functions here ask an identity provider.
 
-use crate::tls::{self, Trust};
+pub mod bearer;
+mod client;
+mod route;
+
+pub use client::{Answer, Client};
+pub use route::{Failure, Proxy};
+
 use crate::{Error, json};
 use bytes::Bytes;
-use http_body_util::{BodyExt, Limited};
-use hyper::header::{ACCEPT, AUTHORIZATION, CONTENT_TYPE, HOST, USER_AGENT};
+use hyper::header::{ACCEPT, AUTHORIZATION, CONTENT_TYPE};
 use hyper::http::request::Builder;
 use hyper::{Request, Uri};
 use std::net::{IpAddr, Ipv6Addr};
+use std::sync::LazyLock;
 use std::time::Duration;
 
 const REQUEST_MAX: Duration = Duration::from_secs(5);
@@ -15,9 +21,7 @@ const BODY_BYTES_MAX: usize = 1 << 20;
 /// A key set has about ten for each key.
 const VALUES_MAX: usize = 8_192;
 
-type Failure = Box<dyn std::error::Error + Send + Sync>;
-
-pub mod bearer;
+static PROVIDERS: LazyLock<Client> = LazyLock::new(|| Client::for_operators(REQUEST_MAX));
 
 /// The body of a successful GET.
 ///
@@ -81,43 +85,17 @@ pub fn target(url: &str) -> Result<Uri, &'static str> {
 }
 
 async fn send(url: &str, request: Builder, body: String) -> Result<Bytes, Error> {
-    let answer = tokio::time::timeout(REQUEST_MAX, exchange(check(url)?, request, body)).await;
-    answer
-        .unwrap_or_else(|_| Err("no answer in time".into()))
-        .map_err(|error| Error(format!("{url}: {error}")))
-}
-
-async fn exchange(uri: Uri, request: Builder, body: String) -> Result<Bytes, Failure> {
-    let (host, secure) = (uri.host().unwrap_or_default(), uri.scheme_str() == Some("https"));
-    let address = format!("{host}:{}", uri.port_u16().unwrap_or(if secure { 443 } else { 80 }));
-    let stream = tls::connect(&address, secure.then_some(&Trust::System), tls::HTTP_1).await?;
-    let request = request
-        .uri(uri.path_and_query().map_or("/", |target| target.as_str()))
-        .header(HOST, uri.authority().map_or(host, |authority| authority.as_str()))
-        .header(ACCEPT, "application/json")
-        .header(USER_AGENT, "centralita")
-        .body(body)?;
-    let (mut sender, connection) =
-        hyper::client::conn::http1::handshake(hyper_util::rt::TokioIo::new(stream)).await?;
-    // It ends when the sender and the answer are dropped.
-    tokio::spawn(connection);
-    let (head, body) = sender.send_request(request).await?.into_parts();
-    let body = read(body).await?;
-    if !head.status.is_success() {
-        return Err(format!("{} {:.200}", head.status, String::from_utf8_lossy(&body)).into());
+    let failed = |cause: &dyn std::fmt::Display| Error(format!("{url}: {cause}"));
+    let request = request.uri(check(url)?).header(ACCEPT, "application/json").body(body);
+    let answer = PROVIDERS.send(request.map_err(|error| failed(&error))?).await;
+    let answer = answer.map_err(|failure| failed(&failure))?;
+    let status = answer.status;
+    let body = answer.body(BODY_BYTES_MAX).await.map_err(|failure| failed(&failure))?;
+    if !status.is_success() {
+        return Err(failed(&format_args!("{status} {:.200}", String::from_utf8_lossy(&body))));
     }
     if let Err(refusal @ json::Refusal::TooMany(_)) = json::parse(&body, VALUES_MAX) {
-        return Err(format!("the answer {refusal}").into());
+        return Err(failed(&format_args!("the answer {refusal}")));
     }
     Ok(body)
-}
-
-/// Copies chunks as they come: kept one by one, tiny ones would take many times their size.
-async fn read(body: hyper::body::Incoming) -> Result<Bytes, Failure> {
-    let mut body = Limited::new(body, BODY_BYTES_MAX);
-    let mut bytes = Vec::new();
-    while let Some(frame) = body.frame().await {
-        bytes.extend_from_slice(&frame?.into_data().unwrap_or_default());
-    }
-    Ok(bytes.into())
 }

@@ -1,0 +1,126 @@
+//! The one client of outgoing requests. It connects to the very addresses that it has checked, and follows no redirect.
+
+use super::route::{self, Failure, Proxy, Reach, Route};
+use crate::Network;
+use crate::tls::{self, Connection, Trust};
+use bytes::Bytes;
+use http_body_util::{BodyExt, Limited};
+use hyper::body::Incoming;
+use hyper::header::{HOST, HeaderValue, USER_AGENT};
+use hyper::{HeaderMap, Request, StatusCode, Uri};
+use hyper_util::client::legacy::connect::HttpConnector;
+use hyper_util::client::legacy::connect::proxy::Tunnel;
+use hyper_util::client::proxy::matcher::{Intercept, Matcher};
+use hyper_util::rt::TokioIo;
+use std::error::Error;
+use std::time::Duration;
+use tokio::net::TcpStream;
+use tokio::time::{Instant, timeout_at};
+use tokio_util::task::AbortOnDropHandle;
+use tower::ServiceExt;
+
+/// Makes requests, each on a connection of its own.
+pub struct Client {
+    reach: Reach,
+    proxies: Matcher,
+    request_max: Duration,
+}
+
+/// The head of an answer. Dropping it closes the connection.
+pub struct Answer {
+    /// Its status.
+    pub status: StatusCode,
+    /// Its headers.
+    pub headers: HeaderMap,
+    body: Incoming,
+    deadline: Instant,
+    _connection: AbortOnDropHandle<hyper::Result<()>>,
+}
+
+fn late<E>(_: E) -> Failure {
+    Failure::unreachable("no answer in time")
+}
+
+impl Client {
+    /// A client for addresses from an operator. It heeds `HTTPS_PROXY` and `NO_PROXY`.
+    #[must_use]
+    pub fn for_operators(request_max: Duration) -> Self {
+        Self { reach: Reach::Any, proxies: Matcher::from_env(), request_max }
+    }
+
+    /// A client for addresses from an account's users: public ones by https, and those in the listed networks.
+    #[must_use]
+    pub fn for_accounts(listed: Vec<Network>, proxy: Option<&Proxy>, request_max: Duration) -> Self {
+        let proxies = proxy.map_or_else(|| Matcher::builder().build(), Proxy::matcher);
+        Self { reach: Reach::PublicAnd(listed), proxies, request_max }
+    }
+
+    /// Sends a request with an absolute address.
+    ///
+    /// # Errors
+    /// When the server may not or cannot be reached. Any status is an answer.
+    pub async fn send(&self, request: Request<String>) -> Result<Answer, Failure> {
+        let deadline = Instant::now() + self.request_max;
+        timeout_at(deadline, self.exchange(request, deadline)).await.map_err(late)?
+    }
+
+    async fn exchange(&self, mut request: Request<String>, deadline: Instant) -> Result<Answer, Failure> {
+        let uri = request.uri().clone();
+        let stream = self.connect(&uri).await?;
+        let target =
+            uri.query().map_or_else(|| uri.path().to_owned(), |query| format!("{}?{query}", uri.path()));
+        *request.uri_mut() = target.parse().map_err(Failure::unreachable)?;
+        let host = uri.authority().map_or("", |authority| authority.as_str());
+        request.headers_mut().insert(HOST, host.parse().map_err(Failure::unreachable)?);
+        request.headers_mut().insert(USER_AGENT, HeaderValue::from_static("centralita"));
+
+        let handshake = hyper::client::conn::http1::handshake(TokioIo::new(stream)).await;
+        let (mut sender, connection) = handshake.map_err(Failure::unreachable)?;
+        let _connection = AbortOnDropHandle::new(tokio::spawn(connection));
+        let (head, body) = sender.send_request(request).await.map_err(Failure::unreachable)?.into_parts();
+        Ok(Answer { status: head.status, headers: head.headers, body, deadline, _connection })
+    }
+
+    async fn connect(&self, uri: &Uri) -> Result<Connection, Failure> {
+        let stream = match self.reach.route(uri, &self.proxies).await? {
+            Route::Direct(addresses) => {
+                TcpStream::connect(&*addresses).await.map_err(Failure::unreachable)?
+            }
+            Route::Tunnel(proxy) => tunnel(&proxy, uri).await?,
+        };
+        stream.set_nodelay(true).map_err(Failure::unreachable)?;
+        if !route::is_secure(uri) {
+            return Connection::plain(stream).map_err(Failure::unreachable);
+        }
+        let address = format!("{}:{}", uri.host().unwrap_or_default(), route::port(uri));
+        tls::encrypt(stream, &address, &Trust::System, None, tls::HTTP_1).await.map_err(Failure::unreachable)
+    }
+}
+
+async fn tunnel(proxy: &Intercept, uri: &Uri) -> Result<TcpStream, Failure> {
+    let mut tunnel = Tunnel::new(proxy.uri().clone(), HttpConnector::new());
+    if let Some(credentials) = proxy.basic_auth() {
+        tunnel = tunnel.with_auth(credentials.clone());
+    }
+    let stream = tunnel.oneshot(uri.clone()).await.map_err(|error| {
+        let cause = std::iter::successors(Some(&error as &dyn Error), |error| (*error).source()).last();
+        Failure::unreachable(format_args!("the proxy {}: {}", proxy.uri(), cause.unwrap_or(&error)))
+    })?;
+    Ok(stream.into_inner())
+}
+
+impl Answer {
+    /// Reads the body, within the request's time.
+    ///
+    /// # Errors
+    /// When it is late, broken, or longer than the limit.
+    pub async fn body(self, bytes_max: usize) -> Result<Bytes, Failure> {
+        let mut body = Limited::new(self.body, bytes_max);
+        // Chunks are copied as they come: kept one by one, tiny ones would take many times their size.
+        let mut bytes = Vec::new();
+        while let Some(frame) = timeout_at(self.deadline, body.frame()).await.map_err(late)? {
+            bytes.extend_from_slice(&frame.map_err(Failure::unreachable)?.into_data().unwrap_or_default());
+        }
+        Ok(bytes.into())
+    }
+}

@@ -1,0 +1,90 @@
+//! `store failures`: the jobs of all accounts that are late or were given up.
+
+use crate::failure::{Failure, Kind};
+use crate::terminal;
+use messages::jobs::failures::{self, PAGE, Selection};
+use messages::outbox::Cause;
+use messages::{Store, resources};
+
+#[derive(Debug, clap::Args)]
+pub(super) struct Args {
+    /// Only those of this touchpoint, as touch_1_2. Its jobs that were given up are then listed one by one.
+    #[arg(long, value_name = "ID")]
+    touchpoint: Option<String>,
+    /// Only this job.
+    #[arg(long, value_name = "ID")]
+    job: Option<String>,
+    /// Try them again now.
+    #[arg(long)]
+    retry: bool,
+    /// Delete those that were given up.
+    #[arg(long, conflicts_with = "retry")]
+    dismiss: bool,
+}
+
+pub(super) async fn run(store: &Store, args: Args) -> Result<(), Failure> {
+    let selection = Selection {
+        domain: "",
+        destination: given(args.touchpoint.as_deref(), "--touchpoint")?,
+        id: given(args.job.as_deref(), "--job")?,
+    };
+    if args.retry {
+        println!("Jobs to be tried again: {}.", failures::retry(store, selection).await?);
+    } else if args.dismiss {
+        println!("Jobs dismissed: {}.", failures::dismiss(store, selection).await?);
+    } else {
+        if args.job.is_none() {
+            show_troubles(store, selection).await?;
+        }
+        if args.touchpoint.is_some() || args.job.is_some() {
+            show_jobs(store, selection).await?;
+        }
+    }
+    Ok(())
+}
+
+/// An empty id, as from an unset variable, must not stand for all.
+fn given<'a>(id: Option<&'a str>, flag: &str) -> Result<&'a str, Failure> {
+    match id.map(str::trim) {
+        Some("") => Err(Failure::new(Kind::Config, format!("{flag} is empty: give an id, or leave it out"))),
+        id => Ok(id.unwrap_or_default()),
+    }
+}
+
+fn time(unix_ms: i64) -> String {
+    format!("{:.0}", jiff::Timestamp::from_millisecond(unix_ms).unwrap_or_default())
+}
+
+async fn show_troubles(store: &Store, selection: Selection<'_>) -> Result<(), Failure> {
+    let troubles = failures::troubles(store, selection).await?;
+    if troubles.is_empty() {
+        println!("No job is late or given up.");
+    }
+    for trouble in troubles {
+        let name = resources::name(store, &trouble.destination).await?;
+        println!("{} ({}), lane {}", trouble.destination, terminal::line(&name), trouble.lane);
+        println!("  {} late, {} given up, since {}", trouble.late, trouble.given_up, time(trouble.since));
+        if let Some(cause) = Cause::from_word(&trouble.setback.cause) {
+            println!("  cause: {}", terminal::line(&trouble.setback.detail));
+            println!("  remedy: {}, then add --retry", cause.remedy());
+        }
+    }
+    Ok(())
+}
+
+async fn show_jobs(store: &Store, selection: Selection<'_>) -> Result<(), Failure> {
+    let jobs = failures::page(store, selection, "").await?;
+    if jobs.is_empty() && !selection.id.is_empty() {
+        return Err(Failure::new(
+            Kind::Config,
+            "no job with this id was given up: list them with --touchpoint",
+        ));
+    }
+    for job in &jobs {
+        println!("{}  {}  {}", job.id, time(job.failed_at), terminal::line(&job.detail));
+    }
+    if jobs.len() == PAGE {
+        println!("These are the newest {PAGE}.");
+    }
+    Ok(())
+}

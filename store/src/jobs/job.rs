@@ -1,0 +1,77 @@
+//! A job and its parts.
+
+use crate::Result;
+use crate::sql::{FromRow, Json, Row};
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+
+/// The work of a job. It holds ids, and no customer's data.
+pub trait Task: Serialize + DeserializeOwned + Default + Send + Sync {
+    /// The word by which [`super::withdraw`] finds it.
+    fn kind(&self) -> &'static str;
+}
+
+record! {
+    /// The place of a job among the others.
+    pub struct Place {
+        /// A part of the queue with its own workers.
+        pub lane: String,
+        pub account: String,
+        pub domain: String,
+        /// The outside party. One that hangs holds up only its own jobs.
+        pub destination: String,
+        /// Optional: a thread's jobs in a lane are done one by one, in order.
+        pub thread: String,
+        /// Optional: the id of the record that it is about.
+        pub subject: String,
+    }
+}
+
+/// A job that an instance has taken.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Job<T> {
+    /// Its id.
+    pub id: String,
+    /// Its place.
+    pub place: Place,
+    /// Its work.
+    pub task: T,
+    /// The id by which the outside party recognises a repetition; at first the job's.
+    pub request_id: String,
+    /// The time at which it first fell due.
+    pub created_at: i64,
+    /// Its attempts, with this one.
+    pub attempts: i64,
+    /// Whether an earlier attempt ended between [`super::mark_sending`] and its result.
+    pub may_be_sent: bool,
+}
+
+impl<T> Job<T> {
+    pub(super) fn columns() -> String {
+        format!("job.id, {}, task, request_id, created_at, attempts, may_be_sent", Place::columns("job"))
+    }
+}
+
+impl<T: Task> FromRow for Job<T> {
+    fn from_row(row: &mut Row) -> Result<Self> {
+        Ok(Self {
+            id: FromRow::from_row(row)?,
+            place: FromRow::from_row(row)?,
+            task: Json::from_row(row)?.0,
+            request_id: FromRow::from_row(row)?,
+            created_at: FromRow::from_row(row)?,
+            attempts: FromRow::from_row(row)?,
+            may_be_sent: FromRow::from_row(row)?,
+        })
+    }
+}
+
+record! {
+    /// The reason why an attempt failed.
+    pub struct Setback {
+        /// A code, which pages translate.
+        pub cause: String,
+        /// The outside party's status, or the system's words.
+        pub detail: String,
+    }
+}

@@ -1,0 +1,10 @@
+//! Jobs: work that needs the outside. A job is stored with its cause, and done at least once, by one instance at a time.
+
+pub mod failures;
+mod job;
+mod queue;
+mod take;
+
+pub use job::{Job, Place, Setback, Task};
+pub use queue::{Backlog, Queued, backlog, finish, mark_sending, push, retry, withdraw};
+pub use take::{Limits, take};

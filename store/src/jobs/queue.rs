@@ -1,0 +1,87 @@
+//! The queue: jobs enter it, come back for another attempt, and leave it.
+
+use super::job::{Job, Place, Setback, Task};
+use crate::signals::Topic;
+use crate::sql::Json;
+use crate::{Db, Error, Result, Store, Tx, new_id};
+
+/// The topic of new jobs in a lane.
+pub struct Queued<'a>(pub &'a str);
+
+impl Topic for Queued<'_> {
+    fn name(self) -> String {
+        format!("jobs:{}", self.0)
+    }
+}
+
+/// Queues a job that falls due at once, or at a time. The caller has locked its thread.
+pub async fn push(tx: &mut Tx, place: &Place, task: &impl Task, not_before: Option<i64>) -> Result {
+    let id = new_id();
+    let due_at = not_before.unwrap_or(tx.now());
+    let task = Stored { kind: task.kind().to_owned(), task: json(task), request_id: id.clone() };
+    insert(tx, &id, place, &task, due_at).await
+}
+
+fn json(task: &impl Task) -> String {
+    serde_json::to_string(task).expect("stored types have text keys")
+}
+
+record! {
+    pub struct Stored { kind: String, task: String, request_id: String }
+}
+
+pub(super) async fn insert(tx: &mut Tx, id: &str, place: &Place, task: &Stored, due_at: i64) -> Result {
+    let Place { lane, account, domain, destination, thread, subject } = place;
+    tx.wake(Queued(lane));
+    let sql = "INSERT INTO job (id, lane, account, domain, destination, thread, subject,
+            kind, task, request_id, created_at, due_at, position)
+        SELECT $1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $11, COALESCE(MAX(position), 0) + 1
+        FROM job WHERE thread = $6 AND lane = $2";
+    let place = args![id, lane, account, domain, destination, thread, subject];
+    tx.run(sql, [place, args![task.kind, task.task, task.request_id, due_at]].concat()).await
+}
+
+/// Takes back the jobs of a kind that are about a subject of a thread.
+pub async fn withdraw(tx: &mut Tx, thread: &str, subject: &str, kind: &str) -> Result {
+    let sql = "DELETE FROM job WHERE thread = $1 AND subject = $2 AND kind = $3 RETURNING lane";
+    for lane in tx.all::<String>(sql, args![thread, subject, kind]).await? {
+        tx.wake(Queued(&lane));
+    }
+    Ok(())
+}
+
+/// Notes that a send which must not be repeated is about to begin. It fails if another instance has taken the job.
+pub async fn mark_sending<T: Task>(store: &Store, job: &Job<T>) -> Result {
+    let tx = store.begin().await?;
+    let sql = "UPDATE job SET may_be_sent = 1 WHERE id = $1 AND attempts = $2 RETURNING id";
+    if !tx.any(sql, args![job.id, job.attempts]).await? {
+        return Err(Error::conflict("another instance has the job now"));
+    }
+    tx.commit().await
+}
+
+/// Removes a job that is done.
+pub async fn finish<T: Task>(tx: &Tx, job: &Job<T>) -> Result {
+    tx.run("DELETE FROM job WHERE id = $1", args![job.id]).await
+}
+
+/// Stores a job's task and request id for a later attempt. False if another instance has taken it meanwhile.
+pub async fn retry<T: Task>(tx: &Tx, job: &Job<T>, setback: &Setback, after_ms: i64) -> Result<bool> {
+    let sql = "UPDATE job SET due_at = $3, kind = $4, task = $5, request_id = $6, cause = $7, detail = $8,
+            is_running = 0, may_be_sent = 0
+        WHERE id = $1 AND attempts = $2 RETURNING id";
+    let attempt = args![job.id, job.attempts, tx.now() + after_ms];
+    let next = args![job.task.kind(), Json(&job.task), job.request_id, setback.cause, setback.detail];
+    tx.any(sql, [attempt, next].concat()).await
+}
+
+record! {
+    /// The jobs of a lane that have fallen due.
+    pub struct Backlog { pub count: i64, pub oldest_at: Option<i64> }
+}
+
+/// A lane's backlog.
+pub async fn backlog(db: &Db, lane: &str) -> Result<Backlog> {
+    let sql = "SELECT COUNT(*), MIN(created_at) FROM job WHERE lane = $1 AND created_at <= $2";
+    Ok(db.one(sql, args![lane, db.now()]).await?.unwrap_or_default())
+}
