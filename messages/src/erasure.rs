@@ -19,11 +19,13 @@ enum Link {
 }
 
 /// Every table, in the order of erasure.
-const TABLES: [(Link, &[&str]); 8] = [
+const TABLES: [(Link, &[&str]); 9] = [
     (Link::Thread, &["message", "file", "feed", "job", "failed_job"]),
     (Link::Conversation, &["seen"]),
     (Link::Contact, &["conversation", "thread", "address", "unattached_address", "term"]),
     (Link::Own, &["contact"]),
+    // These list live conversations, which are never erased.
+    (Link::None, &["conversation_queue", "inbox_count"]),
     // Facts name a conversation by an id that leads nowhere after its erasure.
     (Link::None, &["leg", "offer", "traffic", "presence", "closure"]),
     (Link::None, &["staff", "provider_subject", "session", "link", "guess", "desk", "audit"]),

@@ -23,6 +23,7 @@ pub mod facts;
 mod feed;
 pub mod figures;
 pub mod guesses;
+mod inbox;
 mod lifecycle;
 pub mod limits;
 pub mod lists;

@@ -3,6 +3,7 @@
 use crate::contacts::search::Reading;
 use crate::conversations::Conversation;
 use crate::details::Details;
+use crate::inbox::Inboxes;
 use crate::limits::PAGE;
 use crate::message::{self, Body};
 use crate::sql::Statement;
@@ -30,15 +31,16 @@ record! {
     }
 }
 
+/// Unread are the customer's texts that the owner has not seen; back in an inbox, those that no former owner has.
 const LABELS: &str = "root.id,
     CASE WHEN root.name <> '' THEN root.name
       ELSE (SELECT name FROM contact WHERE contact.root = root.id AND name <> '' ORDER BY id LIMIT 1) END,
     root.visitor,
     (SELECT name FROM resource WHERE id = c.agent), (SELECT name FROM resource WHERE id = c.queue),
     (SELECT name FROM resource WHERE id = c.touchpoint),
-    CASE WHEN c.owner = '' THEN 0 ELSE (SELECT COUNT(*) FROM message m
+    CASE WHEN c.owner = '' AND (c.stage <> 'inbox' OR c.agent = '') THEN 0 ELSE (SELECT COUNT(*) FROM message m
       WHERE m.thread = c.thread AND m.conversation = c.id AND m.author = 'customer' AND m.kind = 'text'
-      AND m.number > COALESCE((SELECT number FROM seen WHERE conversation = c.id AND agent = c.owner), 0)) END,
+      AND m.number > COALESCE((SELECT MAX(number) FROM seen WHERE conversation = c.id AND c.owner IN ('', agent)), 0)) END,
     own.wrapped_key,
     (SELECT body FROM message WHERE thread = c.thread AND number = c.last_text)";
 const FROM: &str =
@@ -125,6 +127,21 @@ fn time_of(scope: Scope<'_>) -> &'static str {
     if matches!(scope, Scope::Ended(_)) { "c.ended_at" } else { "c.started_at" }
 }
 
+/// The same list in the terms of the inboxes' index, if that knows all its conditions.
+fn indexed<'a>(scope: Scope<'a>, filter: &'a Filter) -> Option<Inboxes<'a>> {
+    let Scope::Inbox(_, own) = scope else { return None };
+    let Filter {
+        search, contact, channel, touchpoint, queue, within, agent, disposition, from, until, ..
+    } = filter;
+    let has_other_conditions = [search, contact, agent, disposition].iter().any(|text| !text.is_empty())
+        || !within.is_empty()
+        || from.or(*until).is_some();
+    let queues =
+        if queue.is_empty() { own } else { std::slice::from_ref(own.iter().find(|own| *own == queue)?) };
+    let fits = !has_other_conditions && (1..=Inboxes::QUEUES_MAX).contains(&queues.len());
+    fits.then_some(Inboxes { queues, channel, touchpoint })
+}
+
 fn select(columns: &str, scope: Scope<'_>, filter: &Filter) -> Result<Statement> {
     let mut select = Statement::default();
     select.push(&format!("SELECT {columns} {FROM} WHERE"), args![]);
@@ -140,13 +157,11 @@ fn select(columns: &str, scope: Scope<'_>, filter: &Filter) -> Result<Statement>
             select.push("c.domain = ? AND c.stage = 'ended'", args![domain])
         }
         Scope::Ended(domain) => select.push("c.domain = ? AND c.ended_at IS NOT NULL", args![domain]),
-        Scope::Inbox(domain, queues) => {
-            select
-                .push("c.domain = ? AND c.ended_at IS NULL AND c.stage = 'inbox' AND (FALSE", args![domain]);
-            queues
-                .iter()
-                .for_each(|queue| select.push("OR c.queues LIKE ?", args![format!("%\"{queue}\"%")]));
-            select.push(")", args![]);
+        Scope::Inbox(_, []) => select.push("FALSE", args![]),
+        Scope::Inbox(_, queues) => {
+            let listed = "SELECT conversation FROM conversation_queue WHERE queue IN";
+            let values = queues.iter().flat_map(|queue| args![queue]).collect();
+            select.push(&format!("c.id IN ({listed} ({}))", crate::sql::marks(queues.len())), values);
         }
     }
     if matches!(scope, Scope::Ended(_)) {
@@ -191,14 +206,27 @@ fn push_search(select: &mut Statement, query: &str) -> Result {
 
 /// The length of a list.
 pub async fn count(db: &Db, scope: Scope<'_>, filter: &Filter) -> Result<i64> {
+    if let (Scope::Inbox(domain, _), Some(inboxes)) = (scope, indexed(scope, filter)) {
+        return inboxes.count(db, domain).await;
+    }
     let select = select("COUNT(*)", scope, filter)?;
     Ok(db.one(&select.sql, select.parameters).await?.unwrap_or(0))
 }
 
 /// A page of a list.
 pub async fn page(db: &Db, scope: Scope<'_>, filter: &Filter) -> Result<Page> {
-    let mut select = select(&format!("{}, {LABELS}", Conversation::columns("c")), scope, filter)?;
+    let columns = format!("{}, {LABELS}", Conversation::columns("c"));
     let (time, limit) = (time_of(scope), if matches!(scope, Scope::Work(_)) { WORK_MAX } else { PAGE });
+    let mut select = match indexed(scope, filter) {
+        Some(inboxes) => {
+            let mut select = Statement::default();
+            select.push(&format!("SELECT {columns} {FROM} WHERE c.id IN ("), args![]);
+            inboxes.push_page(&mut select, filter.after.as_ref(), filter.newest_first, limit + 1);
+            select.push(")", args![]);
+            select
+        }
+        None => select(&columns, scope, filter)?,
+    };
     let (comparison, order) = if filter.newest_first { ("<", "DESC") } else { (">", "ASC") };
     if let Some((at, id)) = &filter.after {
         select.push(&format!("AND ({time}, c.id) {comparison} (?, ?)"), args![at, id]);

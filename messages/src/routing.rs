@@ -7,6 +7,7 @@ use crate::domains::Domain;
 use crate::facts::legs::{self, Cause};
 use crate::facts::offers::{self, Offer};
 use crate::facts::{closures, presence, traffic};
+use crate::inbox::{self, Group};
 use crate::message::{self, Author, Draft, Kind};
 use crate::outbox::{self, Start, Task};
 use crate::signals::Topic;
@@ -136,6 +137,7 @@ pub async fn arrive(tx: &mut Tx, domain: &Domain, arrival: &Arrival, at: i64) ->
         outbox::withdraw(tx, &conversation, &Task::Leave).await?;
         message::append(tx, &thread, &conversation, Draft::event(Kind::Event, "delayed", "", "")).await?;
     }
+    let group = Group::of(&conversation);
     conversation.hop = arrival.hop;
     conversation.wake(tx);
     thread.wake(tx);
@@ -143,6 +145,7 @@ pub async fn arrive(tx: &mut Tx, domain: &Domain, arrival: &Arrival, at: i64) ->
     (conversation.domain, conversation.routing) = (domain.id.clone(), arrival.routing.clone());
     (conversation.stage, conversation.priority) = (Stage::Queued, arrival.priority);
     conversation.owner.clear();
+    inbox::follow(tx, &conversation, group).await?;
     conversation.save(tx).await?;
     Ok(Some(conversation.id))
 }
@@ -198,6 +201,7 @@ pub async fn apply(tx: &mut Tx, id: &str, change: Change, at: i64) -> Result {
 }
 
 async fn carry_out(mut case: Case<'_>, change: Change) -> Result {
+    let group = Group::of(&case.conversation);
     case.conversation.wake(case.tx);
     case.thread.wake(case.tx);
     match change {
@@ -220,6 +224,7 @@ async fn carry_out(mut case: Case<'_>, change: Change) -> Result {
         }
         Change::Ended(end) => case.end(end).await?,
     }
+    inbox::follow(case.tx, &case.conversation, group).await?;
     case.conversation.save(case.tx).await
 }
 

@@ -2,6 +2,7 @@
 
 use crate::repair;
 use store::schema::{Migration, Schema, Script, Wrapped};
+use store::sql::Dialect;
 
 /// The tables of the message store.
 pub static SCHEMA: Schema = Schema {
@@ -25,6 +26,15 @@ pub static SCHEMA: Schema = Schema {
             scripts: &[Script::Both(include_str!("../migrations/0004-jobs-and-leases.sql"))],
             backfills: &[],
             oldest_reader: 4,
+        },
+        Migration {
+            scripts: &[
+                Script::Both(include_str!("../migrations/0005-inbox.sql")),
+                Script::Only(Dialect::Sqlite, include_str!("../migrations/0005-inbox.sqlite.sql")),
+                Script::Only(Dialect::Postgres, include_str!("../migrations/0005-inbox.postgres.sql")),
+            ],
+            backfills: &[],
+            oldest_reader: 5,
         },
     ],
     wrapped: &[

@@ -134,6 +134,17 @@ impl Shop {
         Self { store, clock, location, domain, app, folder, _server }
     }
 
+    /// A place for another store, in the same kind of database.
+    pub async fn empty_location(&self) -> Location {
+        match &self.location {
+            Location::File(path) => Location::File(path.with_extension("other")),
+            Location::Postgres(url) => {
+                self.store.any("CREATE DATABASE postgres_other", Vec::new()).await.unwrap();
+                Location::Postgres(format!("{url}_other"))
+            }
+        }
+    }
+
     /// Another store with the same key and clock.
     pub async fn open_at(&self, location: &Location) -> messages::Result<Store> {
         messages::open(location, &self.folder.path().join("key"), self.clock.clone()).await

@@ -9,6 +9,8 @@ mod conversations;
 mod data;
 mod facts;
 mod imports;
+mod inbox;
 mod jobs;
+mod migration;
 mod repair;
 mod search;

@@ -184,13 +184,7 @@ async fn a_backup_of_the_first_schema_is_repaired_once() {
     let id = source.former("Ana", "+370 800 12345", "+370012345").await;
     let backup = Location::File(source.as_first_schema());
     for target in targets {
-        let location = match &target.location {
-            Location::File(path) => Location::File(path.with_extension("restored")),
-            Location::Postgres(url) => {
-                target.store.any("CREATE DATABASE postgres_restored", args![]).await.unwrap();
-                Location::Postgres(format!("{url}_restored"))
-            }
-        };
+        let location = target.empty_location().await;
         copy::copy(&SCHEMA, &backup, &location).await.unwrap();
         let restored = source.open_at(&location).await.unwrap();
         assert_eq!(outcomes(&restored, &id).await, [Attached("+37080012345".into())]);

@@ -1,0 +1,3 @@
+INSERT INTO conversation_queue (queue, started_at, conversation, channel, touchpoint)
+SELECT DISTINCT listed.value, c.started_at, c.id, c.channel, c.touchpoint
+FROM conversation c, json_each(c.queues) listed WHERE c.ended_at IS NULL AND c.stage = 'inbox';

@@ -1,0 +1,117 @@
+use crate::harness::{DOMAIN, NOW, Shop, draft, shops};
+use messages::conversations::Stage;
+use messages::limits::PAGE;
+use messages::lists::{self, Filter, Scope, Summary};
+use messages::routing::{self, Arrival, Change, End, Wait};
+use messages::{Db, agent};
+use proptest::prelude::*;
+use proptest::strategy::ValueTree;
+use proptest::test_runner::TestRunner;
+
+const QUEUES: [&str; 3] = ["a", "b", "c"];
+
+pub fn wait(stage: Stage, queues: &[&str]) -> Change {
+    Change::Waiting(Wait {
+        stage,
+        queues: queues.iter().map(|queue| (*queue).into()).collect(),
+        ..Wait::default()
+    })
+}
+
+/// All pages of a list.
+pub async fn whole(db: &Db, scope: Scope<'_>, filter: &Filter) -> Vec<Summary> {
+    let (mut rows, mut filter) = (Vec::new(), filter.clone());
+    loop {
+        let page = lists::page(db, scope, &filter).await.unwrap();
+        rows.extend(page.rows);
+        if page.next.is_none() {
+            return rows;
+        }
+        filter.after = page.next;
+    }
+}
+
+fn change() -> impl Strategy<Value = Change> {
+    let queues = || prop::sample::subsequence(&QUEUES[..], 1..=3).prop_shuffle();
+    prop_oneof![
+        12 => queues().prop_map(|queues| wait(Stage::Inbox, &queues)),
+        1 => queues().prop_map(|queues| wait(Stage::Queued, &queues)),
+        1 => Just(Change::Assigned("ana".into())),
+        1 => Just(Change::Priority(9)),
+        1 => Just(Change::Ended(End::default())),
+    ]
+}
+
+impl Shop {
+    /// Conversations that go through random changes; many begin in the same millisecond.
+    async fn random_backlog(&self) {
+        let lives = prop::collection::vec(prop::collection::vec(change(), 1..4), 2 * PAGE);
+        let lives = lives.new_tree(&mut TestRunner::deterministic()).unwrap().current();
+        let mut tx = self.store.begin().await.unwrap();
+        for (number, changes) in lives.into_iter().enumerate() {
+            let arrival = Arrival {
+                routing: format!("conv_1_{number}"),
+                channel: ["sms", "email"][number % 2].into(),
+                touchpoint: format!("touch_1_{}", 2 + number % 3),
+                ..Arrival::default()
+            };
+            routing::arrive(&mut tx, &self.domain, &arrival, number as i64 % 17).await.unwrap();
+            for change in changes {
+                routing::follow(&mut tx, &arrival.routing, change, NOW).await.unwrap();
+            }
+        }
+        tx.commit().await.unwrap();
+    }
+}
+
+#[tokio::test]
+async fn pages_and_counts_agree_with_the_list_of_all_live_conversations() {
+    let filters = [
+        Filter::default(),
+        Filter { newest_first: true, ..Filter::default() },
+        Filter { queue: "b".into(), ..Filter::default() },
+        Filter { channel: "sms".into(), touchpoint: "touch_1_3".into(), ..Filter::default() },
+        Filter { from: Some(5), ..Filter::default() },
+    ];
+    for shop in shops().await {
+        shop.random_backlog().await;
+        let mut longest = 0;
+        for filter in &filters {
+            let live = whole(&shop.store, Scope::Live(DOMAIN), filter).await;
+            for own in [&[][..], &["a"], &["c", "b"], &QUEUES] {
+                let own: Vec<String> = own.iter().map(|queue| (*queue).into()).collect();
+                let mut expected = live.clone();
+                expected.retain(|Summary { conversation, .. }| {
+                    conversation.stage == Stage::Inbox
+                        && conversation.queues.iter().any(|queue| own.contains(queue))
+                });
+                let scope = Scope::Inbox(DOMAIN, &own);
+                assert!(whole(&shop.store, scope, filter).await == expected, "{own:?} {filter:?}");
+                assert_eq!(lists::count(&shop.store, scope, filter).await, Ok(expected.len() as i64));
+                longest = longest.max(expected.len());
+            }
+        }
+        assert!(longest > PAGE);
+        for one in routing::all_live(&shop.store, DOMAIN).await.unwrap() {
+            change!(shop, routing::apply(&one.id, Change::Ended(End::default()), NOW)).unwrap();
+        }
+        assert_eq!((shop.rows("conversation_queue").await, shop.rows("inbox_count").await), (0, 0));
+    }
+}
+
+#[tokio::test]
+async fn a_conversation_that_is_sent_back_counts_the_texts_that_its_agent_has_not_seen() {
+    for shop in shops().await {
+        let thread = shop.assigned("one", "hello").await;
+        let unread = async || lists::summary(&shop.store, &thread.conversation).await.unwrap().labels.unread;
+        change!(shop, agent::see(&thread.conversation, "ana", 2)).unwrap();
+        shop.decide(&thread, wait(Stage::Inbox, &["a"]), NOW).await;
+        assert_eq!(unread().await, 0);
+        for text in ["one", "two"] {
+            shop.write("one", draft(text)).await;
+        }
+        assert_eq!(unread().await, 2);
+        shop.decide(&thread, Change::Assigned("ben".into()), NOW).await;
+        assert_eq!(unread().await, 3, "its next agent has seen none");
+    }
+}
