@@ -28,9 +28,10 @@ pub async fn answer(tx: &mut Tx, id: &str, agent: &str, draft: Draft) -> Result<
         return Err(refusals::not_owner(resources::name(tx, &conversation.owner).await?));
     }
     if conversation.origin == Origin::External {
-        return Err(Error::conflict(
-            "another service carries this conversation: answer there, or write a note",
-        ));
+        return Err(Error::conflict(wording!(
+            "carried_elsewhere",
+            "another service carries this conversation: answer there, or write a note"
+        )));
     }
     let number = message::append(tx, &thread, &conversation, draft).await?;
     let idle_due = (!conversation.idle).then(|| tx.now() + IDLE_AFTER_MS);
@@ -69,12 +70,14 @@ async fn customer_id(tx: &Tx, root: &str, touchpoint: &str) -> Result<Address> {
     let ids: Vec<(Address, bool)> = tx.all(sql, args![root, touchpoint]).await?;
     match ids.iter().filter(|(_, used)| *used || ids.len() == 1).collect::<Vec<_>>()[..] {
         [(only, _)] => Ok(only.clone()),
-        _ if ids.is_empty() => {
-            Err(Error::conflict("this contact has no customer id for the app: add one first"))
-        }
-        _ => Err(Error::conflict(
-            "this contact has several customer ids: remove those that the app does not use",
-        )),
+        _ if ids.is_empty() => Err(Error::conflict(wording!(
+            "no_customer_id",
+            "this contact has no customer id for the app: add one first"
+        ))),
+        _ => Err(Error::conflict(wording!(
+            "several_customer_ids",
+            "this contact has several customer ids: remove those that the app does not use"
+        ))),
     }
 }
 
@@ -96,9 +99,10 @@ pub async fn reach_out(
     let identity = Identity { addresses: vec![address], ..Identity::default() };
     let mut thread = match threads::lock_handle(tx, &handle).await? {
         Some(thread) if thread.open => {
-            return Err(Error::conflict(
-                "an outbound conversation with this customer is still open here: continue that one",
-            ));
+            return Err(Error::conflict(wording!(
+                "outbound_open",
+                "an outbound conversation with this customer is still open here: continue that one"
+            )));
         }
         Some(thread) => thread,
         None => customer::arrive(tx, entrance, &handle, &identity, &details).await?,

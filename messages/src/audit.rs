@@ -13,6 +13,8 @@ const FAILED_SIGN_INS_PERIOD_MS: i64 = DAY_MS / 24;
 
 record! {
     /// An administrative act or a sign-in.
+    #[derive(ts_rs::TS)]
+    #[ts(rename = "AuditEntry")]
     pub struct Entry {
         pub id: String,
         pub made_at: i64,

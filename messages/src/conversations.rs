@@ -8,6 +8,7 @@ use crate::{Db, Error, Result, Tx, new_id};
 
 words! {
     /// The stage of a conversation, as far as the cluster's events have been followed.
+    #[derive(ts_rs::TS)]
     pub enum Stage {
         /// Stored, and not yet known to the cluster.
         Starting = "starting",
@@ -23,6 +24,7 @@ words! {
 
 words! {
     /// The side that began a conversation.
+    #[derive(ts_rs::TS)]
     pub enum Origin {
         Inbound = "inbound",
         Outbound = "outbound",
@@ -33,11 +35,13 @@ words! {
 
 words! {
     /// The side that wrote a message.
+    #[derive(ts_rs::TS)]
     pub enum Author { System = "system", Customer = "customer", Agent = "agent", Bot = "bot" }
 }
 
 record! {
     /// A conversation.
+    #[derive(ts_rs::TS)]
     pub struct Conversation {
         pub id: String,
         pub thread: String,

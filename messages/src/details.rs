@@ -6,7 +6,7 @@ use crate::seal::Key;
 use serde::{Deserialize, Serialize};
 
 /// The context that an agent sees. A visitor's is unproven.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ts_rs::TS)]
 #[serde(default)]
 pub struct Details {
     /// The subject.

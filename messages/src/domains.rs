@@ -33,12 +33,14 @@ const PLACEHOLDERS: [&str; 3] = ["{id}", "{email}", "{phone}"];
 
 record! {
     /// A domain of the cluster.
+    #[derive(ts_rs::TS)]
     pub struct Domain { pub id: String, pub account: String, pub name: String, pub settings: Json<Settings> }
 }
 
 /// A domain's settings for its desks and its data.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ts_rs::TS)]
 #[serde(default)]
+#[ts(rename = "DomainSettings")]
 pub struct Settings {
     /// Whether agents may read a conversation of the inbox before they assign it.
     pub preview: bool,
@@ -116,9 +118,10 @@ pub async fn configure(tx: &mut Tx, id: &str, mut settings: Settings) -> Result 
     if settings.facts_retention_days > 0
         && !(1..=settings.facts_retention_days).contains(&settings.retention_days)
     {
-        return Err(Error::invalid(
-            "facts stay at least as long as conversations: give more days, or 0 for ever",
-        ));
+        return Err(Error::invalid(wording!(
+            "facts_too_short",
+            "facts stay at least as long as conversations: give more days, or 0 for ever"
+        )));
     }
     limits::count("reasons", settings.reject_reasons.len(), FIELDS_MAX)?;
     settings.reject_reasons = settings
@@ -136,8 +139,11 @@ fn contact_link(typed: &str) -> Result<String> {
     let filled = PLACEHOLDERS.iter().fold(link.clone(), |link, placeholder| link.replace(placeholder, "x"));
     let Some(start) = filled.find(['{', '}']) else { return Ok(link) };
     let unknown = filled[start..].split_inclusive('}').next().unwrap_or_default();
-    Err(Error::Invalid(format!(
-        "the contact link has '{unknown:.40}', which cannot be filled: use {}",
-        PLACEHOLDERS.join(", ")
+    let (unknown, known) = (format!("{unknown:.40}"), PLACEHOLDERS.join(", "));
+    Err(Error::invalid(wording!(
+        "unknown_placeholder",
+        "the contact link has '{unknown}', which cannot be filled: use {known}",
+        unknown,
+        known
     )))
 }

@@ -17,6 +17,7 @@ pub const APP: &str = "digital_connect";
 
 record! {
     /// A touchpoint's way in.
+    #[derive(ts_rs::TS)]
     pub struct Entrance {
         pub touchpoint: String,
         pub account: String,
@@ -48,8 +49,9 @@ impl Entrance {
 }
 
 /// The settings of an entrance.
-#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ts_rs::TS)]
 #[serde(default)]
+#[ts(rename = "EntranceSettings")]
 pub struct Settings {
     /// Hosts whose pages may show the widget.
     pub sites: Vec<String>,
@@ -70,7 +72,7 @@ pub struct Settings {
 }
 
 /// A field of the form before a chat.
-#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ts_rs::TS)]
 #[serde(default)]
 pub struct Question {
     /// The field's name. `name`, `email` and `phone` become suggestions for the contact.
@@ -84,7 +86,7 @@ pub struct Question {
 }
 
 /// Other routing than the touchpoint's, for a value in the form or the data.
-#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ts_rs::TS)]
 #[serde(default)]
 pub struct Route {
     /// The field's name.
@@ -118,7 +120,7 @@ impl Settings {
             question.name = limits::required("name of a form field", &question.name)?.to_lowercase();
         }
         if self.chats_per_minute == Some(0) {
-            return Err(Error::invalid("new chats a minute must be 1 or more"));
+            return Err(Error::invalid(wording!("no_chats", "new chats a minute must be 1 or more")));
         }
         self.sites = self.sites.iter().map(|typed| site(typed)).collect::<Result<_>>()?;
         self.country = address::country(&self.country)?;
@@ -131,7 +133,8 @@ impl Settings {
 fn webhook(typed: &str) -> Result<String> {
     let link = limits::link("webhook", typed)?;
     if !link.is_empty() {
-        access::http::target(&link).map_err(|fault| Error::Invalid(format!("the webhook {fault}")))?;
+        access::http::target(&link)
+            .map_err(|fault| Error::invalid(wording!("bad_webhook", "the webhook {fault}")))?;
     }
     Ok(link)
 }
@@ -142,7 +145,11 @@ pub fn site(typed: &str) -> Result<String> {
     let bare = lower.strip_prefix("https://").or_else(|| lower.strip_prefix("http://")).unwrap_or(&lower);
     let before_query = bare.split(['?', '#']).next().unwrap_or_default();
     if bare.contains(' ') || before_query.contains([',', ';']) {
-        return Err(Error::Invalid(format!("'{lower}' is not one site: write each on a line of its own")));
+        return Err(Error::invalid(wording!(
+            "several_sites",
+            "'{lower}' is not one site: write each on a line of its own",
+            lower
+        )));
     }
     let site = before_query.split('/').next().unwrap_or_default().trim_start_matches("www.");
     let (host, port) = site.split_once(':').unwrap_or((site, "80"));
@@ -154,8 +161,10 @@ pub fn site(typed: &str) -> Result<String> {
     if host.strip_prefix("*.").unwrap_or(host).split('.').all(is_label) && is_port && !has_broken_scheme {
         return Ok(site.to_owned());
     }
-    Err(Error::Invalid(format!(
-        "'{lower}' is no site: it looks like example.com or *.example.com, with other alphabets in their xn-- form"
+    Err(Error::invalid(wording!(
+        "no_site",
+        "'{lower}' is no site: it looks like example.com or *.example.com, with other alphabets in their xn-- form",
+        lower
     )))
 }
 

@@ -48,9 +48,10 @@ async fn delete_contact(tx: &mut Tx, contact: &str) -> Result {
         threads::lock(tx, &id).await?.wake(tx);
     }
     if !contacts::owners(tx, &root).await?.is_empty() {
-        return Err(Error::conflict(
-            "this contact has a live conversation: close it, then erase the contact",
-        ));
+        return Err(Error::conflict(wording!(
+            "contact_is_live",
+            "this contact has a live conversation: close it, then erase the contact"
+        )));
     }
     for (link, tables) in TABLES {
         let (column, ids) = match link {

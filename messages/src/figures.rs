@@ -4,6 +4,7 @@ use crate::{Db, Result};
 
 record! {
     /// A queue's legs that began within a period. Means are in milliseconds.
+    #[derive(ts_rs::TS)]
     pub struct Figures {
         pub queue: String,
         pub arrived: i64,
@@ -24,6 +25,7 @@ pub async fn since(db: &Db, domain: &str, since: i64) -> Result<Vec<Figures>> {
 
 record! {
     /// A queue's live conversations.
+    #[derive(ts_rs::TS)]
     pub struct Load { pub queue: String, pub waiting: i64, pub working: i64, pub oldest_at: Option<i64> }
 }
 

@@ -45,7 +45,7 @@ pub mod updates;
 pub mod users;
 
 pub use schema::SCHEMA;
-pub use store::{Clock, DAY_MS, Db, Error, Location, Result, Store, Tx, args, new_id};
+pub use store::{Clock, DAY_MS, Db, Error, Location, Result, Store, Tx, Wording, args, new_id, wording};
 pub use store::{copy, jobs, leases, master, rotation, seal, sql};
 
 /// Opens and migrates a store. A new store gets a new key file, unless there is one.

@@ -28,14 +28,30 @@ pub type Fields = BTreeMap<String, String>;
 /// Refuses a count above its limit.
 pub fn count(what: &str, count: usize, max: usize) -> Result {
     if count > max {
-        return Err(Error::Invalid(format!("too many {what}: {count}, and the limit is {max}")));
+        return Err(Error::invalid(wording!(
+            "too_many",
+            "too many {what}: {count}, and the limit is {max}",
+            what,
+            count,
+            max
+        )));
     }
     Ok(())
 }
 
 /// Refuses a text above its limit.
 pub fn length(what: &str, text: &str, max: usize) -> Result {
-    count(&format!("characters in the {what}"), text.chars().count(), max)
+    let count = text.chars().count();
+    if count > max {
+        return Err(Error::invalid(wording!(
+            "too_long",
+            "too many characters in the {what}: {count}, and the limit is {max}",
+            what,
+            count,
+            max
+        )));
+    }
+    Ok(())
 }
 
 /// A name on one line, without surplus spaces and invisible marks.
@@ -50,7 +66,7 @@ pub fn name(what: &str, text: &str) -> Result<String> {
 pub fn required(what: &str, text: &str) -> Result<String> {
     Some(name(what, text)?)
         .filter(|name| !name.is_empty())
-        .ok_or_else(|| Error::Invalid(format!("the {what} is missing")))
+        .ok_or_else(|| Error::invalid(wording!("missing", "the {what} is missing", what)))
 }
 
 /// Refuses too many or too long fields.
@@ -70,12 +86,15 @@ pub fn link(what: &str, text: &str) -> Result<String> {
         return Ok(lower);
     }
     let rest = lower.strip_prefix("https://").or_else(|| lower.strip_prefix("http://"));
-    let rest =
-        rest.ok_or_else(|| Error::Invalid(format!("the {what} must begin with https:// or http://")))?;
+    let rest = rest.ok_or_else(|| {
+        Error::invalid(wording!("no_scheme", "the {what} must begin with https:// or http://", what))
+    })?;
     let host = rest.split(['/', '?', '#']).next().unwrap_or_default();
     if host.is_empty() || host.contains(char::is_whitespace) {
-        return Err(Error::Invalid(format!(
-            "the {what} needs a host without blanks, as in https://example.com/"
+        return Err(Error::invalid(wording!(
+            "no_host",
+            "the {what} needs a host without blanks, as in https://example.com/",
+            what
         )));
     }
     Ok(text.trim().to_owned())

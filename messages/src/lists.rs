@@ -16,6 +16,7 @@ const WORK_MAX: usize = 1_000;
 
 record! {
     /// The names and counts that a list shows with a conversation.
+    #[derive(ts_rs::TS)]
     pub struct Labels {
         pub root: String,
         pub name: String,
@@ -47,7 +48,7 @@ const FROM: &str =
     "FROM conversation c JOIN contact own ON own.id = c.contact JOIN contact root ON root.id = own.root";
 
 /// A conversation as a list shows it.
-#[derive(Debug, Clone, PartialEq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Serialize, ts_rs::TS)]
 pub struct Summary {
     /// The conversation.
     #[serde(flatten)]
@@ -84,7 +85,7 @@ pub enum Scope<'a> {
 }
 
 /// Optional conditions, order and page.
-#[derive(Debug, Clone, Default, Deserialize)]
+#[derive(Debug, Clone, Default, Deserialize, ts_rs::TS)]
 #[serde(default)]
 pub struct Filter {
     /// A search for the contact; for live conversations.
@@ -115,7 +116,7 @@ pub struct Filter {
 }
 
 /// A page of a list.
-#[derive(Debug, Clone, Serialize)]
+#[derive(Debug, Clone, Serialize, ts_rs::TS)]
 pub struct Page {
     /// Its conversations.
     pub rows: Vec<Summary>,

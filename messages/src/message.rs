@@ -19,6 +19,8 @@ const TYPE_NAME_MAX: usize = 127;
 
 words! {
     /// The kind of a message.
+    #[derive(ts_rs::TS)]
+    #[ts(rename = "MessageKind")]
     pub enum Kind {
         /// A text, a file, or both.
         Text = "text",
@@ -34,27 +36,32 @@ words! {
 }
 
 /// The sealed part of a message.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ts_rs::TS)]
 #[serde(default)]
 pub struct Body {
     /// The text, or an event's detail.
     pub text: String,
     /// The author's name, or the name that an event is about.
     #[serde(skip_serializing_if = "String::is_empty")]
+    #[ts(as = "Option<String>", optional)]
     pub name: String,
     /// An event's type, such as `joined`.
     #[serde(skip_serializing_if = "String::is_empty")]
+    #[ts(as = "Option<String>", optional)]
     pub event: String,
     /// The number of the message that an event is about.
     #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
     pub about: Option<i64>,
     /// The attached file.
     #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
     pub file: Option<File>,
 }
 
 /// The facts of a file.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ts_rs::TS)]
+#[ts(rename = "MessageFile")]
 pub struct File {
     /// Its name, without a path.
     pub name: String,
@@ -62,6 +69,7 @@ pub struct File {
     pub media_type: String,
     /// The type that an app gave, where the bytes show none. It is for that app alone: nothing is served as it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
     pub declared_type: Option<String>,
     /// Its bytes.
     pub size: usize,
@@ -71,7 +79,7 @@ impl File {
     fn of(name: &str, bytes: &[u8]) -> Result<Self> {
         limits::count("bytes in the file", bytes.len(), FILE_BYTES_MAX)?;
         if bytes.is_empty() {
-            return Err(Error::invalid("the file is empty: give its data"));
+            return Err(Error::invalid(wording!("empty_file", "the file is empty: give its data")));
         }
         let name = limits::name("file's name", &without_path(name))?;
         let name =
@@ -110,6 +118,7 @@ fn plain_type(text: &str) -> Option<String> {
 
 record! {
     /// The clear part of a message.
+    #[derive(ts_rs::TS)]
     pub struct Head {
         pub number: i64,
         pub conversation: String,
@@ -121,7 +130,7 @@ record! {
 }
 
 /// A stored message.
-#[derive(Debug, Clone, PartialEq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Serialize, ts_rs::TS)]
 pub struct Message {
     /// The clear part.
     #[serde(flatten)]
@@ -150,7 +159,10 @@ impl Draft {
         let (file, bytes) = match file {
             Some((name, bytes)) => (Some(File::of(name, &bytes)?), bytes),
             None if text.is_empty() => {
-                return Err(Error::invalid("the message is empty: give a text or a file"));
+                return Err(Error::invalid(wording!(
+                    "empty_message",
+                    "the message is empty: give a text or a file"
+                )));
             }
             None => (None, Vec::new()),
         };

@@ -5,19 +5,19 @@ use crate::Error;
 /// The agent does not own the conversation. `owner` is the name of its owner, if it has one.
 #[must_use]
 pub fn not_owner(owner: String) -> Error {
-    Error::Refused { code: "NOT_OWNER", about: owner, message: "this conversation is no longer yours" }
+    Error::Refused { reason: "NOT_OWNER", about: owner, message: "this conversation is no longer yours" }
 }
 
 /// The contact with the customer is over.
 #[must_use]
 pub fn ended() -> Error {
     let message = "this conversation has ended: write a note, or start a new one";
-    Error::Refused { code: "ENDED", about: String::new(), message }
+    Error::Refused { reason: "ENDED", about: String::new(), message }
 }
 
 /// The address belongs to the contact with this id.
 #[must_use]
 pub fn address_taken(contact: String) -> Error {
     let message = "another contact has this address: merge the two if they are one person";
-    Error::Refused { code: "ADDRESS_TAKEN", about: contact, message }
+    Error::Refused { reason: "ADDRESS_TAKEN", about: contact, message }
 }

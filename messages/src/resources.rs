@@ -11,6 +11,7 @@ words! {
 
 record! {
     /// A queue, agent or touchpoint.
+    #[derive(ts_rs::TS)]
     pub struct Resource {
         pub id: String,
         #[serde(skip)]

@@ -12,6 +12,7 @@ const SESSIONS_MAX: i64 = 20;
 
 record! {
     /// A signed-in browser.
+    #[derive(ts_rs::TS)]
     pub struct Session { pub id: String, pub browser: String, pub created_at: i64 }
 }
 
@@ -77,7 +78,10 @@ pub async fn link(store: &Store, subject: &str, uses: i64) -> Result<String> {
 const VALID: &str = "id = $1 AND uses > 0 AND expires_at > $2";
 
 fn spent() -> Error {
-    Error::invalid("this link was used or has expired: `centralita store link` prints a new one")
+    Error::invalid(wording!(
+        "link_spent",
+        "this link was used or has expired: `centralita store link` prints a new one"
+    ))
 }
 
 /// The effect of a link.

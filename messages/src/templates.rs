@@ -10,14 +10,15 @@ const TEMPLATES_MAX: usize = 1_000;
 
 record! {
     /// A template. A new one has no id.
-    #[derive(Deserialize)]
+    #[derive(Deserialize, ts_rs::TS)]
     #[serde(default)]
     pub struct Template { pub id: String, pub collection: String, pub name: String, pub texts: Json<Vec<Text>> }
 }
 
 /// A template's text for a channel and a language.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ts_rs::TS)]
 #[serde(default)]
+#[ts(rename = "TemplateText")]
 pub struct Text {
     /// The channel's short name; empty for all.
     pub channel: String,
@@ -41,7 +42,7 @@ pub async fn save(tx: &mut Tx, domain: &str, template: &Template) -> Result {
     let (collection, name) =
         (limits::name("collection", &template.collection)?, limits::required("name", &template.name)?);
     if template.texts.is_empty() || template.texts.iter().any(|text| text.text.trim().is_empty()) {
-        return Err(Error::invalid("the template's text is missing"));
+        return Err(Error::invalid(wording!("template_empty", "the template's text is missing")));
     }
     limits::count("texts", template.texts.len(), FIELDS_MAX)?;
     template.texts.iter().try_for_each(|text| limits::length("template", &text.text, TEXT_MAX))?;
@@ -52,9 +53,12 @@ pub async fn save(tx: &mut Tx, domain: &str, template: &Template) -> Result {
     let sql = "INSERT INTO template (id, domain, collection, name, texts) VALUES ($1, $2, $3, $4, $5)
         ON CONFLICT DO NOTHING RETURNING id";
     let stored = tx.any(sql, args![new_id(), domain, collection, name, template.texts]).await?;
-    stored
-        .then_some(())
-        .ok_or_else(|| Error::conflict("this collection has a template of this name: choose another"))
+    stored.then_some(()).ok_or_else(|| {
+        Error::conflict(wording!(
+            "template_taken",
+            "this collection has a template of this name: choose another"
+        ))
+    })
 }
 
 /// Deletes a template.

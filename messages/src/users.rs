@@ -14,12 +14,13 @@ static HASHING: Semaphore = Semaphore::const_new(2);
 
 words! {
     /// A user's role. Each includes those before it.
+    #[derive(ts_rs::TS)]
     pub enum Role { Agent = "agent", Supervisor = "supervisor", Administrator = "administrator" }
 }
 
 record! {
     /// A user. A new one has no id.
-    #[derive(serde::Deserialize)]
+    #[derive(serde::Deserialize, ts_rs::TS)]
     #[serde(default)]
     pub struct User {
         pub id: String,
@@ -76,13 +77,16 @@ pub async fn save(tx: &mut Tx, user: &User) -> Result<String> {
     tx.exclusively("users").await?;
     let id = if user.id.is_empty() { new_id() } else { get(tx, &user.account, &user.id).await?.id };
     if tx.any("SELECT id FROM staff WHERE email = $2 AND id <> $1", args![id, email]).await? {
-        return Err(Error::conflict("another user has this e-mail address"));
+        return Err(Error::conflict(wording!("email_taken", "another user has this e-mail address")));
     }
     if tx
         .any("SELECT id FROM staff WHERE agent = $2 AND agent <> '' AND id <> $1", args![id, user.agent])
         .await?
     {
-        return Err(Error::conflict("another user works as this agent: choose another agent"));
+        return Err(Error::conflict(wording!(
+            "agent_taken",
+            "another user works as this agent: choose another agent"
+        )));
     }
     // With another address the user may be another person.
     if tx.any("SELECT id FROM staff WHERE id = $1 AND email <> $2", args![id, email]).await? {
@@ -104,7 +108,10 @@ pub async fn save(tx: &mut Tx, user: &User) -> Result<String> {
         )
         .await?
     {
-        return Err(Error::conflict("the account needs an administrator: appoint another one first"));
+        return Err(Error::conflict(wording!(
+            "last_administrator",
+            "the account needs an administrator: appoint another one first"
+        )));
     }
     tx.wake(Topic::User(&id));
     Ok(id)
@@ -128,7 +135,11 @@ async fn hashing<T: Send + 'static>(
 /// The argon2id hash of a new password. It takes time: call it before the transaction.
 pub async fn hash_password(password: &str) -> Result<String> {
     if password.chars().count() < PASSWORD_MIN {
-        return Err(Error::Invalid(format!("the password needs at least {PASSWORD_MIN} characters")));
+        return Err(Error::invalid(wording!(
+            "short_password",
+            "the password needs at least {PASSWORD_MIN} characters",
+            PASSWORD_MIN
+        )));
     }
     hashing(password, |password| Argon2::default().hash_password(password).map(|hash| hash.to_string()))
         .await?

@@ -69,7 +69,7 @@ async fn refuse_if_in_use(store: &Location) -> Result {
         }
         tokio::time::sleep(LOOK_PAUSE).await;
     }
-    Err(Error::Conflict(format!(
+    Err(Error::conflict(format!(
         "{store} is in use, and a move would lose later messages: stop every instance of the web tier first"
     )))
 }
@@ -92,7 +92,7 @@ async fn begin_empty(
     schema.migrate(target, version).await?;
     let tx = target.begin().await?;
     if !tx.query("SELECT id FROM key_check", args![]).await?.is_empty() {
-        return Err(Error::Conflict(format!(
+        return Err(Error::conflict(format!(
             "{name} is in use as a store: give a new file or an empty database"
         )));
     }

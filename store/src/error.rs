@@ -1,25 +1,62 @@
 //! Refusals and failures of the store.
 
+use std::collections::BTreeMap;
+
 /// The result of any function of the store.
 pub type Result<T = ()> = std::result::Result<T, Error>;
+
+/// The words of a refusal. With a code, pages can say it in their language.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Wording {
+    /// The name of the sentence; empty for one that only operators and programmers meet.
+    pub code: &'static str,
+    /// The values in the sentence, by name. `what` is an English noun, which pages translate too.
+    pub values: BTreeMap<&'static str, String>,
+    /// The sentence in English.
+    pub text: String,
+}
+
+/// A [`Wording`] from its code, its English sentence, and the variables that the sentence names.
+#[macro_export]
+macro_rules! wording {
+    ($code:literal, $text:literal $(, $value:ident)* $(,)?) => {
+        $crate::Wording {
+            code: $code,
+            values: [$((stringify!($value), $value.to_string())),*].into(),
+            text: format!($text),
+        }
+    };
+}
+
+impl<T: Into<String>> From<T> for Wording {
+    fn from(text: T) -> Self {
+        Self { text: text.into(), ..Self::default() }
+    }
+}
+
+impl std::fmt::Display for Wording {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str(&self.text)
+    }
+}
 
 /// A refusal or a failure.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum Error {
     /// The input is wrong.
     #[error("{0}")]
-    Invalid(String),
+    Invalid(Wording),
     /// A record of this kind is missing.
     #[error("this {0} does not exist, or was erased")]
     Unknown(&'static str),
     /// The present state forbids the change.
     #[error("{0}")]
-    Conflict(String),
+    Conflict(Wording),
     /// A rule refuses the change, for a reason that callers tell apart.
     #[error("{message}")]
     Refused {
-        /// The reason's code, such as `NOT_OWNER`.
-        code: &'static str,
+        /// The reason, such as `NOT_OWNER`.
+        reason: &'static str,
         /// The name or id that the reason is about; optional.
         about: String,
         /// The reason in English.
@@ -41,15 +78,13 @@ pub(crate) fn with_cause(error: &dyn std::error::Error) -> String {
 
 impl Error {
     /// [`Self::Invalid`].
-    #[must_use]
-    pub fn invalid(text: &str) -> Self {
-        Self::Invalid(text.to_owned())
+    pub fn invalid(wording: impl Into<Wording>) -> Self {
+        Self::Invalid(wording.into())
     }
 
     /// [`Self::Conflict`].
-    #[must_use]
-    pub fn conflict(text: &str) -> Self {
-        Self::Conflict(text.to_owned())
+    pub fn conflict(wording: impl Into<Wording>) -> Self {
+        Self::Conflict(wording.into())
     }
 
     /// [`Self::Database`], with the deepest cause.

@@ -24,7 +24,7 @@ mod tx;
 
 pub use clock::{Clock, DAY_MS};
 pub use db::Db;
-pub use error::{Error, Result};
+pub use error::{Error, Result, Wording};
 pub use id::new_id;
 pub use keys::Keys;
 pub use location::Location;

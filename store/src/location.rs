@@ -35,7 +35,7 @@ impl Location {
     pub fn must_exist(&self) -> Result {
         match self {
             Self::File(path) if !path.is_file() => {
-                Err(Error::Invalid(format!("{self} is no message store: check the path")))
+                Err(Error::invalid(format!("{self} is no message store: check the path")))
             }
             _ => Ok(()),
         }

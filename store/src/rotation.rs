@@ -16,7 +16,7 @@ pub fn add(path: &Path) -> Result {
     keys.push(file::new_key());
     if keys.len() > file::KEYS_MAX {
         let max = file::KEYS_MAX;
-        return Err(Error::Invalid(format!(
+        return Err(Error::invalid(format!(
             "a key file takes {max} keys: rewrap, and retire the older ones"
         )));
     }

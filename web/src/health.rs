@@ -1,6 +1,7 @@
 //! Whether this instance can store a message. The cluster is left out: customers can write while it is away.
 
 use crate::{Problem, Result, Tier, Web};
+use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
@@ -56,7 +57,7 @@ async fn probe(tier: &Tier) -> std::result::Result<(), String> {
 }
 
 /// `GET /health`. It gives the last verdict, so it never waits for the store.
-pub(crate) fn answer(tier: &Tier) -> Result<Response> {
+pub(crate) async fn answer(State(tier): State<Arc<Tier>>) -> Result<Response> {
     if tier.store_answers.load(Ordering::Relaxed) {
         Ok("ok\n".into_response())
     } else {

@@ -3,6 +3,7 @@
 //! An instance keeps no state of its own. Messages are in the store (`messages`); routing is the cluster's, through its
 //! public API.
 
+mod api;
 mod apps;
 mod background;
 mod chat;
@@ -15,6 +16,8 @@ mod limits;
 mod metrics;
 mod problem;
 mod staff;
+#[cfg(test)]
+mod typescript;
 
 pub use access::Network;
 pub use config::{ClientAuth, Config, Origin};

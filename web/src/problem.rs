@@ -1,9 +1,10 @@
 //! A refusal or failure, in the same words for JSON and gRPC.
 
+use crate::api::answers;
 use axum::http::{StatusCode, header};
 use axum::response::{IntoResponse, Response};
-use messages::Error;
-use serde_json::{Value, json};
+use messages::{Error, Wording, wording};
+use std::collections::BTreeMap;
 use std::fmt::{self, Display};
 use std::sync::atomic::{AtomicI64, Ordering};
 use std::time::Duration;
@@ -15,18 +16,35 @@ use tonic_types::{ErrorDetails, StatusExt};
 pub struct Problem {
     pub(crate) code: Code,
     pub(crate) reason: String,
-    message: String,
+    wording: Box<Wording>,
     /// The name or id that the reason is about.
     about: String,
     retry_after_s: Option<u32>,
 }
 
+answers! {
+    /// The JSON of a problem.
+    pub(crate) struct Refusal {
+        reason: String,
+        message: String,
+        /// The name or id that the reason is about.
+        about: String,
+        /// The name of the message's sentence, if pages translate it; and the values in it.
+        code: &'static str,
+        values: BTreeMap<&'static str, String>,
+    }
+}
+
 impl Problem {
     pub(crate) fn new(code: Code, reason: &str, message: impl Display) -> Self {
+        Self::worded(code, reason, message.to_string())
+    }
+
+    fn worded(code: Code, reason: &str, wording: impl Into<Wording>) -> Self {
         Self {
             code,
             reason: reason.to_owned(),
-            message: message.to_string(),
+            wording: Box::new(wording.into()),
             about: String::new(),
             retry_after_s: None,
         }
@@ -41,16 +59,21 @@ impl Problem {
         Self::new(Code::InvalidArgument, "INVALID", message)
     }
 
-    pub(crate) fn forbidden(message: &str) -> Self {
-        Self::new(Code::PermissionDenied, "FORBIDDEN", message)
+    /// As [`Self::invalid`], for a user's own slip.
+    pub(crate) fn wrong(wording: Wording) -> Self {
+        Self::worded(Code::InvalidArgument, "INVALID", wording)
+    }
+
+    pub(crate) fn forbidden(message: impl Into<Wording>) -> Self {
+        Self::worded(Code::PermissionDenied, "FORBIDDEN", message)
     }
 
     pub(crate) fn unknown(what: &'static str) -> Self {
         Error::Unknown(what).into()
     }
 
-    pub(crate) fn unauthenticated(message: impl Display) -> Self {
-        Self::new(Code::Unauthenticated, "UNAUTHENTICATED", message)
+    pub(crate) fn unauthenticated(message: impl Into<Wording>) -> Self {
+        Self::worded(Code::Unauthenticated, "UNAUTHENTICATED", message)
     }
 
     pub(crate) fn unavailable(message: impl Display) -> Self {
@@ -59,8 +82,8 @@ impl Problem {
 
     pub(crate) fn too_many(what: &str, wait: Duration) -> Self {
         let seconds = wait.as_secs() as u32 + 1;
-        let message = format!("too many {what}: try again in {seconds} s");
-        Self { retry_after_s: Some(seconds), ..Self::new(Code::ResourceExhausted, "TOO_MANY", message) }
+        let message = wording!("too_fast", "too many {what}: try again in {seconds} s", seconds);
+        Self { retry_after_s: Some(seconds), ..Self::worded(Code::ResourceExhausted, "TOO_MANY", message) }
     }
 
     /// Whether the same request may succeed later.
@@ -81,14 +104,15 @@ impl Problem {
         }
     }
 
-    pub(crate) fn json(&self) -> Value {
-        json!({ "reason": self.reason, "message": self.message, "about": self.about })
+    pub(crate) fn refusal(&self) -> Refusal {
+        let Wording { code, values, text } = *self.wording.clone();
+        Refusal { reason: self.reason.clone(), message: text, about: self.about.clone(), code, values }
     }
 }
 
 impl Display for Problem {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.message)
+        self.wording.fmt(f)
     }
 }
 
@@ -96,15 +120,15 @@ impl std::error::Error for Problem {}
 
 impl From<Error> for Problem {
     fn from(error: Error) -> Self {
-        let conflict = |reason, about: &str| Self {
-            about: about.to_owned(),
-            ..Self::new(Code::FailedPrecondition, reason, &error)
-        };
         match &error {
-            Error::Invalid(_) => Self::invalid(&error),
-            Error::Unknown(_) => Self::new(Code::NotFound, "UNKNOWN", &error),
-            Error::Conflict(_) => conflict("CONFLICT", ""),
-            Error::Refused { code, about, .. } => conflict(code, about),
+            Error::Invalid(wording) => Self::wrong(wording.clone()),
+            Error::Unknown(what) => {
+                Self::worded(Code::NotFound, "UNKNOWN", wording!("unknown", "{error}", what))
+            }
+            Error::Conflict(wording) => Self::worded(Code::FailedPrecondition, "CONFLICT", wording.clone()),
+            Error::Refused { reason, about, .. } => {
+                Self::new(Code::FailedPrecondition, reason, &error).about(about)
+            }
             // The database's own words are for the log, not for customers.
             Error::Database(_) => {
                 // Once a second: in an outage every request comes here.
@@ -113,7 +137,8 @@ impl From<Error> for Problem {
                 if LOGGED_S.swap(second, Ordering::Relaxed) != second {
                     tracing::warn!("{error}");
                 }
-                Self::unavailable("the message store is not available: try again")
+                let message = wording!("store_away", "the message store is not available: try again");
+                Self::worded(Code::Unavailable, "UNAVAILABLE", message)
             }
             Error::Unusable(_) => {
                 tracing::error!("{error}");
@@ -138,10 +163,12 @@ impl From<Status> for Problem {
                     ..Self::new(status.code(), &info.reason, status.message())
                 }
             }
-            None => Self::unavailable(format!(
-                "the routing cluster does not answer ({}): try again",
-                status.message()
-            )),
+            None => {
+                let cause = status.message();
+                let message =
+                    wording!("cluster_away", "the routing cluster does not answer ({cause}): try again");
+                Self::worded(Code::Unavailable, "UNAVAILABLE", message)
+            }
         }
     }
 }
@@ -152,13 +179,15 @@ impl From<Problem> for Status {
         if let Some(seconds) = problem.retry_after_s {
             details.set_retry_info(Some(Duration::from_secs(seconds.into())));
         }
-        Self::with_error_details(problem.code, problem.message, details)
+        Self::with_error_details(problem.code, problem.wording.text, details)
     }
 }
 
 impl IntoResponse for Problem {
     fn into_response(self) -> Response {
         let retry = self.retry_after_s.map(|seconds| [(header::RETRY_AFTER, seconds)]);
-        (self.http_status(), retry, crate::http::reply(&self.json())).into_response()
+        let answer = (self.http_status(), retry, crate::http::reply(&self.refusal()));
+        // For the metric of refusals.
+        (axum::Extension(self), answer).into_response()
     }
 }

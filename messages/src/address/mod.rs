@@ -7,6 +7,8 @@ use crate::{Error, Result, limits};
 
 words! {
     /// The kind of an address.
+    #[derive(ts_rs::TS)]
+    #[ts(rename = "AddressKind")]
     pub enum Kind {
         /// The customer's id in the company's own systems.
         Id = "id",
@@ -17,6 +19,7 @@ words! {
 
 record! {
     /// An address as it is compared, and as it was typed.
+    #[derive(ts_rs::TS)]
     pub struct Address { pub kind: Kind, pub normal: String, pub typed: String }
 }
 
@@ -25,19 +28,25 @@ impl Address {
     pub fn read(kind: Kind, text: &str, country: &str) -> Result<Self> {
         let typed = limits::required("address", text)?;
         let normal = match kind {
-            Kind::Id => Ok(text.trim().to_owned()),
-            Kind::Email => {
-                email::normal(&typed).ok_or("is no e-mail address: it looks like name@example.com")
-            }
+            Kind::Id => text.trim().to_owned(),
+            Kind::Email => email::normal(&typed).ok_or_else(|| {
+                Error::invalid(wording!(
+                    "no_email",
+                    "'{typed}' is no e-mail address: it looks like name@example.com",
+                    typed
+                ))
+            })?,
             Kind::Phone => phone::read(&typed, phone::region(country))
                 .map(|number| number.to_string())
-                .ok_or("is no complete phone number: it looks like +34 600 111 222"),
+                .ok_or_else(|| {
+                    Error::invalid(wording!(
+                        "no_phone",
+                        "'{typed}' is no complete phone number: it looks like +34 600 111 222",
+                        typed
+                    ))
+                })?,
         };
-        Ok(Self {
-            kind,
-            normal: normal.map_err(|problem| Error::Invalid(format!("'{typed}' {problem}")))?,
-            typed,
-        })
+        Ok(Self { kind, normal, typed })
     }
 
     /// Reads an address of unknown kind. A number with letters around it, such as `C-612345678`, is an id.
@@ -60,5 +69,9 @@ pub fn country(text: &str) -> Result<String> {
     if code.is_empty() || phone::region(&code).is_some() {
         return Ok(code);
     }
-    Err(Error::Invalid(format!("'{code}' is no country code: it looks like ES, GB or US")))
+    Err(Error::invalid(wording!(
+        "no_country",
+        "'{code}' is no country code: it looks like ES, GB or US",
+        code
+    )))
 }

@@ -27,6 +27,7 @@ words! {
 
 record! {
     /// A customer.
+    #[derive(ts_rs::TS)]
     pub struct Contact {
         pub id: String,
         #[serde(skip)]

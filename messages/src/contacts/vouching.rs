@@ -100,7 +100,7 @@ async fn add_address(tx: &Tx, contact: &Contact, address: &Address) -> Result {
 }
 
 /// An address that was given for a contact and is not attached to it.
-#[derive(Debug, Clone, PartialEq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Serialize, ts_rs::TS)]
 pub struct Unattached {
     /// The address. An unreadable one has no normal form.
     #[serde(flatten)]

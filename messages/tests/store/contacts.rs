@@ -1,7 +1,7 @@
 use crate::harness::{ACCOUNT, Shop, identity, shops};
 use messages::address::Address;
-use messages::contacts::{Authority, search};
 use messages::contacts;
+use messages::contacts::{Authority, search};
 use proptest::strategy::{Strategy, ValueTree};
 use proptest::test_runner::TestRunner;
 

@@ -48,7 +48,7 @@ async fn a_former_owner_is_refused_but_its_retry_is_recognised() {
         let answer = async |text| change!(shop, agent::answer(&thread.conversation, "ana", draft(text)));
         let number = answer("in time").await.unwrap();
         shop.decide(&thread, Change::Released, NOW).await;
-        assert!(matches!(answer("late").await, Err(Error::Refused { code: "NOT_OWNER", .. })));
+        assert!(matches!(answer("late").await, Err(Error::Refused { reason: "NOT_OWNER", .. })));
         assert_eq!(answer("in time").await, Ok(number));
     }
 }

@@ -54,6 +54,7 @@ impl Selection<'_> {
 
 record! {
     /// A job that was given up.
+    #[derive(ts_rs::TS)]
     pub struct Failure {
         pub id: String,
         pub lane: String,
@@ -74,7 +75,7 @@ pub async fn page(db: &Db, selection: Selection<'_>, before: &str) -> Result<Vec
 }
 
 /// The trouble of one destination in one lane.
-#[derive(Debug, Clone, Default, PartialEq, serde::Serialize)]
+#[derive(Debug, Clone, Default, PartialEq, serde::Serialize, ts_rs::TS)]
 pub struct Trouble {
     /// The lane.
     pub lane: String,

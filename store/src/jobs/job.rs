@@ -68,6 +68,7 @@ impl<T: Task> FromRow for Job<T> {
 
 record! {
     /// The reason why an attempt failed.
+    #[derive(ts_rs::TS)]
     pub struct Setback {
         /// A code, which pages translate.
         pub cause: String,

@@ -5,9 +5,7 @@ import { dateTime, t } from "../lib/text.js";
 import { button, table } from "../lib/ui.js";
 import { call } from "../shell/session.js";
 
-/** @typedef {{id: string, made_at: number, actor: string, action: string, subject: string, outcome: string}} Entry */
-
-/** @param {Entry} entry */
+/** @param {Api.AuditEntry} entry */
 const result = ({ outcome }) =>
   outcome === "OK" ? h("span", "tag good", t("succeeded")) : h("span", "tag warm", outcome || t("not_known"));
 
@@ -16,7 +14,6 @@ export async function audit(element) {
   const results = element.appendChild(h("div", "stack"));
   /** @param {string} before */
   async function turn(before) {
-    /** @type {{rows: Entry[], next: string | null}} */
     const { rows, next } = await call("audit", { before });
     patch(
       results,

@@ -8,16 +8,10 @@ import { call, directory, unlessPassing, url } from "../shell/session.js";
 
 const REFRESH_MS = 5000;
 
-/**
- * @typedef {{lane: string, destination: string, cause: string, detail: string}} Setback
- * @typedef {Setback & {late: number, given_up: number, since: number}} Trouble
- * @typedef {Setback & {id: string, subject: string, attempts: number, failed_at: number}} Failure
- */
-
-/** @param {Setback} one */
+/** @param {Api.Trouble | Api.Failure} one */
 const touchpoint = ({ destination }) => directory.touchpoints.find(({ id }) => id === destination)?.name ?? destination;
 
-/** @param {Setback} one */
+/** @param {Api.Trouble | Api.Failure} one */
 const cause = ({ cause, detail }) =>
   cause ? [h("div", {}, word("cause", cause)), h("small", { lang: "en" }, detail)] : t("cause_waiting");
 
@@ -29,26 +23,26 @@ export async function failures(element) {
   const results = element.appendChild(h("div", "stack"));
   let before = "";
 
-  /** @param {Json} selection */
+  /** @param {Partial<Api.Jobs>} selection */
   async function retry(selection) {
     toast(t("retried", await call("failures/retry", selection)));
     await load();
   }
 
-  /** @param {Json} selection @param {number} count */
+  /** @param {Partial<Api.Jobs>} selection @param {number} count */
   async function dismiss(selection, count) {
     const action = () => call("failures/dismiss", selection);
     await ask(t("dismiss_failures"), { text: t("dismiss_text", { count }), verb: t("delete"), danger: true, action });
     await load();
   }
 
-  /** @param {Json} selection @param {number} givenUp */
+  /** @param {Partial<Api.Jobs>} selection @param {number} givenUp */
   const controls = (selection, givenUp) => [
     button(t("retry_jobs"), () => retry(selection)),
     givenUp > 0 && iconButton("bin", t("dismiss_failures"), () => dismiss(selection, givenUp)),
   ];
 
-  /** @param {Trouble[]} troubles */
+  /** @param {Api.Trouble[]} troubles */
   const byTouchpoint = (troubles) =>
     table(
       t("failures"),
@@ -64,7 +58,7 @@ export async function failures(element) {
       ],
     );
 
-  /** @param {Failure[]} rows */
+  /** @param {Api.Failure[]} rows */
   const oneByOne = (rows) =>
     table(t("given_up"), rows, [
       [t("made_at"), (one) => h("a", { href: url(`/history/${one.subject}`) }, dateTime(one.failed_at))],
@@ -76,7 +70,6 @@ export async function failures(element) {
 
   async function load(position = before) {
     before = position;
-    /** @type {{troubles: Trouble[], rows: Failure[], next: string | null}} */
     const { troubles, rows, next } = await call("failures", { before });
     patch(
       results,

@@ -10,7 +10,6 @@ export async function reachOut(known) {
   const picked = known ? undefined : await pickContact(t("new_conversation"));
   const contact = known ?? picked?.id;
   if (!contact) return;
-  /** @type {{queues: string[]}} */
   const { queues } = await call("conversations/inbox");
   // One without queues is some agent's own, and the server knows whose.
   const isOwn = (/** @type {Resource} */ one) => !one.queues.length || one.queues.some((id) => queues.includes(id));

@@ -9,10 +9,12 @@ const BYTES_PER_MS = 100;
 
 export class Problem extends Error {
   /** @param {Partial<Refusal>} refusal */
-  constructor({ reason = "OFFLINE", message = "", about = "" }, status = 503, waitMs = 0) {
+  constructor({ reason = "OFFLINE", message = "", about = "", code = "", values = {} }, status = 503, waitMs = 0) {
     super(message);
     this.reason = reason;
     this.about = about;
+    this.code = code;
+    this.values = values;
     /** The same request may succeed later. */
     this.passing = status > 500 || status === 429;
     this.waitMs = waitMs;

@@ -3,7 +3,7 @@
 import { h } from "./dom.js";
 import { icon } from "./icons.js";
 import { Problem } from "./net.js";
-import { fill, t, word } from "./text.js";
+import { fill, t, texts, word } from "./text.js";
 
 const TOAST_MS = 8000;
 const toasts = h("div", { class: "toasts", role: "status" });
@@ -11,7 +11,9 @@ document.body.append(toasts);
 
 /** A refusal in the user's language, or else in the server's words. @param {unknown} error */
 export function explain(error) {
-  const { reason, message, about } = Problem.of(error);
+  const { reason, message, about, code, values } = Problem.of(error);
+  const what = values.what ?? "";
+  if (texts.refusals[code]) return fill(texts.refusals[code], { ...values, what: texts.nouns[what] ?? what });
   const known = word("problem", reason === "NOT_OWNER" && about ? "OWNED" : reason, "");
   return known ? fill(known, { name: about }) : message.charAt(0).toUpperCase() + message.slice(1);
 }

@@ -9,12 +9,6 @@ import { anyCurrent, channel, named, nameOf, presenceSelect, priority, queueTags
 import { call, directory, now, on, unlessPassing, url } from "../shell/session.js";
 import { interventions, showConversation } from "./conversation.js";
 
-/**
- * @typedef {{queue: string, waiting: number, working: number, oldest_at: number | null}} Load
- * @typedef {{queue: string, arrived: number, answered: number, abandoned: number, mean_wait: number | null, mean_handling: number | null}} Figures
- * @typedef {{conversations: Page, load: Load[], held: [string, number][], lag_ms: number, delayed: number}} Overview
- */
-
 const REFRESH_S = 2;
 const AGENTS_SHOWN = 100;
 const LAG_WARNING_MS = 2000;
@@ -24,7 +18,7 @@ let minutes = 15;
 /** @param {Resource} agent */
 const isAvailable = ({ online, presence }) => online && presence === "available";
 
-/** @param {Load[]} load @param {Resource[]} agents */
+/** @param {Api.Load[]} load @param {Resource[]} agents */
 function tiles(load, agents) {
   const sum = (/** @type {"waiting" | "working"} */ name) => load.reduce((total, queue) => total + queue[name], 0);
   const oldest = load.flatMap(({ oldest_at }) => oldest_at ?? []);
@@ -36,7 +30,7 @@ function tiles(load, agents) {
   ].map(([label, value]) => h("div", "card tile", h("span", "muted", label), h("strong", {}, value)));
 }
 
-/** @param {Load[]} load @param {Figures[]} figures @param {Resource[]} agents */
+/** @param {Api.Load[]} load @param {Api.Figures[]} figures @param {Resource[]} agents */
 function queueTable(load, figures, agents) {
   const bound = directory.user.queues;
   const rows = directory.queues
@@ -141,7 +135,6 @@ export function view(element, [id], signal) {
   const load = coalesce(async () => {
     const filter = { ...filters.read(), after };
     const since = minutes ? now() - minutes * 60_000 : new Date(now()).setHours(0, 0, 0, 0);
-    /** @type {[Overview, Figures[], Resource[]]} */
     const [live, figures, all] = await Promise.all([
       call("live", { filter }),
       call("live/figures", { since }),

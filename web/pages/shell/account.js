@@ -74,7 +74,6 @@ const changePassword = () =>
 
 /** @param {HTMLElement} element */
 async function showSessions(element) {
-  /** @type {{current: string, sessions: {id: string, browser: string, created_at: number}[]}} */
   const { current, sessions } = await call("me/sessions");
   patch(
     element,

@@ -41,8 +41,8 @@ export function navigate(address) {
   dispatchEvent(new PopStateEvent("popstate"));
 }
 
-/** @param {string} name @param {unknown} input */
-export const call = (name, input = {}) => post(url(`/api/${name}`), input);
+/** @type {StaffCall} */
+export const call = (name, input) => post(url(`/api/${name}`), input ?? {});
 
 /** A command of this desk. @param {string} method @param {object} input */
 export const command = (method, input) => call(`AgentDesk/${method}`, { ...input, epoch: desk.epoch });

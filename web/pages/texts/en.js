@@ -554,3 +554,9 @@ export const widget = {
   sign_in: "Please sign in to chat with us.",
   unavailable: "The chat is not available. Please reload the page.",
 };
+
+/** The server's sentences by their codes. English needs none: the server sends it. @type {Fields} */
+export const refusals = {};
+
+/** The nouns in those sentences. @type {Fields} */
+export const nouns = {};

@@ -32,12 +32,16 @@ export async function renew() {
   }
 }
 
-/** @param {string} name @param {object} input */
-export async function call(name, input = {}) {
+/**
+ * @template {keyof Api.ChatCalls | "file"} Name
+ * @param {Name} name
+ * @param {Name extends keyof Api.ChatCalls ? Sparse<Api.ChatCalls[Name]["request"]> : {number: number}} [input]
+ */
+export async function call(name, input) {
   const send = () =>
     post(
       `${base}/${name}`,
-      input,
+      input ?? {},
       { authorization: `Bearer ${session.ticket}` },
       name === "file" ? DOWNLOAD_MS : undefined,
     );

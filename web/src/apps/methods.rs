@@ -86,7 +86,7 @@ impl App {
         let mut tx = self.tier.store.begin().await?;
         let mut thread = match threads::lock_handle(&tx, &handle).await? {
             Some(known) if known.details(&tx)?.customer_id != details.customer_id => {
-                return Err(Error::Conflict(
+                return Err(Error::conflict(
                     "this interaction id is another customer's: use a new one".to_owned(),
                 )
                 .into());

@@ -13,6 +13,7 @@ use crate::cluster::json;
 use crate::http::{self, BODY_MAX, Client, FILE_BODY_MAX, Input, Request};
 use crate::{Problem, Result, Tier};
 use access::budget::Room;
+use axum::extract::Path;
 use axum::response::Response;
 use futures::stream::{self, BoxStream};
 use futures::{StreamExt, TryStreamExt};
@@ -87,12 +88,12 @@ macro_rules! serve {
             }
         }
 
-        pub(crate) async fn call(mut request: Request, name: &str) -> Result<Response> {
-            let method = method(name)?;
+        pub(crate) async fn call(Path(name): Path<String>, mut request: Request) -> Result<Response> {
+            let method = method(&name)?;
             let app = App::admit(&request.tier, http::bearer(request.header("authorization"))).await?;
             request.sender = app.client();
             let kind = method.input();
-            let (answer, room) = match name {
+            let (answer, room) = match name.as_str() {
                 $($name => {
                     let input = request.input_as(body_max(&method), |input| from_json(kind, input)).await?;
                     let room = room_for_answer(&request.tier, &request.sender, &method).await?;

@@ -38,7 +38,7 @@ pub(super) fn verify(token: &str, secret: &str, audience: &str, now_s: i64) -> R
     let (header, payload) = signed.split_once('.').ok_or_else(|| refuse("is no JWT"))?;
     let key = hmac::Key::new(hmac::HMAC_SHA256, secret.as_bytes());
     if hmac::verify(&key, signed.as_bytes(), &decode(signature)?).is_err()
-        || Input::parse(&decode(header)?)?.text("alg") != "HS256"
+        || Input::parse(&decode(header)?)?.0["alg"] != "HS256"
     {
         return Err(refuse("must be signed by HS256 with the touchpoint's secret"));
     }
@@ -59,7 +59,7 @@ pub(super) fn verify(token: &str, secret: &str, audience: &str, now_s: i64) -> R
     }
     let text = |claim: &str| match &claims.0[claim] {
         Value::Number(number) if !number.is_f64() => number.to_string(),
-        _ => claims.text(claim).to_owned(),
+        other => other.as_str().unwrap_or_default().to_owned(),
     };
     let id = Address::read(Kind::Id, &text("sub"), "")
         .map_err(|_| refuse("needs the customer's id as `sub`"))?

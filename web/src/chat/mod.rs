@@ -4,14 +4,17 @@ mod identity;
 pub(crate) mod socket;
 mod ticket;
 
+use crate::api::{self, Nothing, Sent, Upload, requests};
 use crate::http::page::Page;
-use crate::http::{self, BODY_MAX, FILE_BODY_MAX, Input, Rate, Request, download};
+use crate::http::{self, BODY_MAX, FILE_BODY_MAX, Rate, Request, download};
 use crate::{Problem, Result};
+use axum::extract::Path;
 use axum::response::Response;
 use messages::entrances::{self, Entrance};
+use messages::limits::Fields;
 use messages::message::View;
-use messages::threads::{self, Details};
-use messages::{Store, customer};
+use messages::threads::{self, Details, Thread};
+use messages::{Tx, customer};
 use serde_json::json;
 use ticket::Ticket;
 
@@ -23,8 +26,48 @@ const FILES_PER_CLIENT: Rate = Rate(30, "files from this address");
 const CHATS_PER_CLIENT: Rate = Rate(20, "new chats from this address");
 const CHATS_PER_TOUCHPOINT: u32 = 600;
 
-pub(crate) async fn page(request: Request, key: &str) -> Result<Response> {
-    let settings = entrances::chat(&request.tier.store, key).await?.settings.0;
+requests! {
+    /// The parts of a chat's context that the widget knows.
+    struct Context {
+        form: Fields,
+        page: Option<String>,
+        data: Option<Fields>,
+    }
+
+    struct VisitorMessage {
+        id: String,
+        text: String,
+        file: Option<Upload>,
+        form: Fields,
+        page: Option<String>,
+        data: Option<Fields>,
+    }
+
+    struct FileRequest {
+        /// The number of its message.
+        number: i64,
+    }
+
+    /// The widget has the messages up to a number.
+    struct Receipt {
+        number: i64,
+        read: bool,
+    }
+}
+
+#[cfg(test)]
+pub(crate) fn declare(types: &mut crate::typescript::Types) {
+    types.call::<ticket::SessionRequest, ticket::ChatSession>("ChatCalls", "session");
+    types.call::<VisitorMessage, Sent>("ChatCalls", "send");
+    types.call::<VisitorMessage, Sent>("ChatCalls", "upload");
+    types.call::<Context, Nothing>("ChatCalls", "context");
+    types.call::<Receipt, Nothing>("ChatCalls", "received");
+    types.call::<Nothing, Nothing>("ChatCalls", "end");
+    ts_rs::TypeVisitor::visit::<socket::ChatNews>(types);
+}
+
+pub(crate) async fn page(Path(key): Path<String>, request: Request) -> Result<Response> {
+    let settings = entrances::chat(&request.tier.store, &key).await?.settings.0;
     let data = json!({ "options": settings.widget, "form": settings.form });
     Ok(Page {
         module: "widget/main.js",
@@ -44,38 +87,101 @@ fn ancestors(sites: &[String]) -> String {
     hosts.map(|host| format!("http://{host} https://{host}")).collect::<Vec<_>>().join(" ")
 }
 
-pub(crate) async fn call(mut request: Request, key: &str, name: &str) -> Result<Response> {
+async fn admit(request: &Request, key: &str) -> Result<Entrance> {
     request.check_origin()?;
     request.tier.limiter.take(CALLS_PER_CLIENT, &request.client())?;
-    let store = request.tier.store.clone();
-    let entrance = entrances::chat(&store, key).await?;
-    if name == "session" {
-        return Ok(http::reply(&ticket::issue(&store, &entrance, &request.input(BODY_MAX).await?).await?));
+    Ok(entrances::chat(&request.tier.store, key).await?)
+}
+
+pub(crate) async fn session(Path(key): Path<String>, mut request: Request) -> Result<Response> {
+    let entrance = admit(&request, &key).await?;
+    let asked = request.read(BODY_MAX).await?;
+    Ok(http::reply(&ticket::issue(&request.tier.store, &entrance, asked).await?))
+}
+
+/// The sender of a call with a valid ticket.
+struct Visitor {
+    entrance: Entrance,
+    ticket: Ticket,
+}
+
+impl Visitor {
+    async fn of(request: &Request, key: &str) -> Result<Self> {
+        let entrance = admit(request, key).await?;
+        let ticket =
+            Ticket::read(&request.tier.store, &entrance, http::bearer(request.header("authorization")))?;
+        Ok(Self { entrance, ticket })
     }
-    let ticket = Ticket::read(&store, &entrance, http::bearer(request.header("authorization")))?;
-    if name == "upload" {
-        // First, so that an upload that must come again does not use up the rates.
-        request.reserve(FILE_BODY_MAX)?;
-        request.tier.limiter.take(FILES, &ticket.handle)?;
-        request.tier.limiter.take(FILES_PER_CLIENT, &request.client())?;
-    }
-    let input = request.input(if name == "upload" { FILE_BODY_MAX } else { BODY_MAX }).await?;
-    match name {
-        "send" | "upload" => {
-            Ok(http::reply(&json!({ "number": send(&request, &entrance, &ticket, &input).await? })))
-        }
-        "file" => {
-            let thread =
-                threads::find(&store, &ticket.handle).await?.ok_or_else(|| Problem::unknown("file"))?;
-            download::file(&request.tier, &request.sender, &thread, View::Customer, input.get("number")?)
-                .await
-        }
-        _ => change(&store, &entrance, &ticket, name, &input).await.map(|()| http::reply(&json!({}))),
+
+    /// Begins a change of its existing thread.
+    async fn lock(&self, request: &Request) -> Result<(Tx, Thread)> {
+        let tx = request.tier.store.begin().await?;
+        let thread = threads::lock_handle(&tx, &self.ticket.handle).await?;
+        Ok((tx, thread.ok_or_else(|| Problem::unknown("chat"))?))
     }
 }
 
-async fn send(request: &Request, entrance: &Entrance, ticket: &Ticket, input: &Input) -> Result<i64> {
-    let (tier, draft) = (&request.tier, input.draft()?);
+async fn done(tx: Tx) -> Result<Response> {
+    tx.commit().await?;
+    Ok(http::reply(&Nothing {}))
+}
+
+pub(crate) async fn send(Path(key): Path<String>, mut request: Request) -> Result<Response> {
+    let visitor = Visitor::of(&request, &key).await?;
+    let message = request.read(BODY_MAX).await?;
+    write(&request, &visitor, message).await
+}
+
+pub(crate) async fn upload(Path(key): Path<String>, mut request: Request) -> Result<Response> {
+    let visitor = Visitor::of(&request, &key).await?;
+    // First, so that an upload that must come again does not use up the rates.
+    request.reserve(FILE_BODY_MAX)?;
+    request.tier.limiter.take(FILES, &visitor.ticket.handle)?;
+    request.tier.limiter.take(FILES_PER_CLIENT, &request.client())?;
+    let message = request.read(FILE_BODY_MAX).await?;
+    write(&request, &visitor, message).await
+}
+
+pub(crate) async fn file(Path(key): Path<String>, mut request: Request) -> Result<Response> {
+    let visitor = Visitor::of(&request, &key).await?;
+    let FileRequest { number } = request.read(BODY_MAX).await?;
+    let thread = threads::find(&request.tier.store, &visitor.ticket.handle).await?;
+    let thread = thread.ok_or_else(|| Problem::unknown("file"))?;
+    download::file(&request.tier, &request.sender, &thread, View::Customer, number).await
+}
+
+pub(crate) async fn context(Path(key): Path<String>, mut request: Request) -> Result<Response> {
+    let visitor = Visitor::of(&request, &key).await?;
+    let context: Context = request.read(BODY_MAX).await?;
+    let (mut tx, mut thread) = visitor.lock(&request).await?;
+    let details = context.over(thread.details(&tx)?);
+    customer::describe(&mut tx, &visitor.entrance, &mut thread, &details).await?;
+    done(tx).await
+}
+
+pub(crate) async fn received(Path(key): Path<String>, mut request: Request) -> Result<Response> {
+    let visitor = Visitor::of(&request, &key).await?;
+    let Receipt { number, read } = request.read(BODY_MAX).await?;
+    let (mut tx, thread) = visitor.lock(&request).await?;
+    threads::acknowledge(&mut tx, &thread, number, read).await?;
+    done(tx).await
+}
+
+pub(crate) async fn end(Path(key): Path<String>, mut request: Request) -> Result<Response> {
+    let visitor = Visitor::of(&request, &key).await?;
+    let Nothing {} = request.read(BODY_MAX).await?;
+    let (mut tx, mut thread) = visitor.lock(&request).await?;
+    customer::leave(&mut tx, &mut thread).await?;
+    done(tx).await
+}
+
+async fn write(
+    request: &Request,
+    Visitor { entrance, ticket }: &Visitor,
+    message: VisitorMessage,
+) -> Result<Response> {
+    let VisitorMessage { id, text, file, form, page, data } = message;
+    let (tier, draft) = (&request.tier, api::draft(&id, &text, file)?);
     tier.limiter.take(MESSAGES, &ticket.handle)?;
     let mut tx = tier.store.begin().await?;
     let thread = threads::lock_handle(&tx, &ticket.handle).await?;
@@ -98,39 +204,18 @@ async fn send(request: &Request, entrance: &Entrance, ticket: &Ticket, input: &I
             customer::arrive(&mut tx, entrance, &ticket.handle, &identity, &Details::default()).await?
         }
     };
-    let details = context(thread.details(&tx)?, input)?;
+    let details = Context { form, page, data }.over(thread.details(&tx)?);
     customer::describe(&mut tx, entrance, &mut thread, &details).await?;
     let number = customer::write(&mut tx, entrance, &mut thread, draft).await?;
     tx.commit().await?;
-    Ok(number)
+    Ok(http::reply(&Sent { number }))
 }
 
-/// The calls that change an existing thread.
-async fn change(store: &Store, entrance: &Entrance, ticket: &Ticket, name: &str, input: &Input) -> Result {
-    let mut tx = store.begin().await?;
-    let mut thread =
-        threads::lock_handle(&tx, &ticket.handle).await?.ok_or_else(|| Problem::unknown("chat"))?;
-    match name {
-        "end" => customer::leave(&mut tx, &mut thread).await?,
-        "received" => {
-            threads::acknowledge(&mut tx, &thread, input.get("number")?, input.get("read")?).await?
-        }
-        "context" => {
-            let details = context(thread.details(&tx)?, input)?;
-            customer::describe(&mut tx, entrance, &mut thread, &details).await?;
-        }
-        _ => return Err(http::no_such_call()),
+impl Context {
+    /// The details with those parts replaced that the widget has sent.
+    fn over(mut self, mut former: Details) -> Details {
+        // A returning visitor is not asked for name and address again.
+        former.form.append(&mut self.form);
+        Details { page: self.page.unwrap_or(former.page), data: self.data.unwrap_or(former.data), ..former }
     }
-    Ok(tx.commit().await?)
-}
-
-/// The details with those parts replaced that the widget has sent.
-fn context(mut former: Details, input: &Input) -> Result<Details> {
-    // A returning visitor is not asked for name and address again.
-    former.form.append(&mut input.get("form")?);
-    Ok(Details {
-        page: input.get::<Option<_>>("page")?.unwrap_or(former.page),
-        data: input.get::<Option<_>>("data")?.unwrap_or(former.data),
-        ..former
-    })
 }

@@ -1,9 +1,11 @@
 //! A visitor's socket. The widget sends its ticket, its thread and its last number once; then messages flow to it.
 
 use super::{CALLS_PER_CLIENT, Ticket};
+use crate::api::{answers, requests};
 use crate::http::Request;
 use crate::http::socket::{self, Heard, Socket};
 use crate::{Problem, Result, Tier};
+use axum::extract::Path;
 use axum::response::Response;
 use futures::FutureExt;
 use messages::entrances;
@@ -11,7 +13,6 @@ use messages::limits::PAGE;
 use messages::message::{self, Message, View};
 use messages::signals::{Subscription, Topic};
 use messages::threads;
-use serde_json::{Value, json};
 use tokio::sync::Semaphore;
 
 /// Apart from the staff's, so that visitors cannot lock agents out.
@@ -20,10 +21,27 @@ static VISITORS: Semaphore = Semaphore::const_new(50_000);
 /// Text in one frame, unless a single message has more. A socket keeps a buffer of its largest frame.
 const FRAME_TEXT_BYTES_MAX: usize = 32 << 10;
 
-pub(crate) async fn open(request: Request, key: &str) -> Result<Response> {
+requests! {
+    /// The widget's first message.
+    struct Hello {
+        ticket: String,
+        /// The thread that it shows, and the last number that it has.
+        thread: String,
+        after: i64,
+    }
+}
+
+answers! {
+    #[serde(tag = "type", rename_all = "lowercase")]
+    pub(super) enum ChatNews {
+        Thread { thread: String, anew: bool, messages: Vec<Message>, open: bool, read: i64 },
+    }
+}
+
+pub(crate) async fn open(Path(key): Path<String>, request: Request) -> Result<Response> {
     request.tier.limiter.take(CALLS_PER_CLIENT, &request.client())?;
     let tier = std::sync::Arc::clone(&request.tier);
-    let entrance = entrances::chat(&tier.store, key).await?;
+    let entrance = entrances::chat(&tier.store, &key).await?;
     let slot = tier.limiter.hold(tier.config.limits.account_streams, "visitors", &entrance.account)?;
     let run = async move |mut socket: Socket| {
         let outcome = serve(&mut socket, &tier, &entrance.domain, &entrance.public_key).await;
@@ -40,11 +58,11 @@ async fn serve(socket: &mut Socket, tier: &Tier, domain: &str, key: &str) -> Res
     let Heard::Message(hello) = socket.hear().await? else {
         return Err(Problem::unavailable("no ticket came"));
     };
-    let valid_ticket = || read_ticket(tier, key, hello.text("ticket"));
+    let Hello { ticket, thread, after } = hello.read()?;
+    let valid_ticket = || read_ticket(tier, key, &ticket);
     let mut settings = store.subscribe(Topic::Directory(domain));
     let ticket = valid_ticket().await?;
-    let mut shown =
-        Shown { thread: hello.get("thread")?, after: hello.get("after")?, since: tier.store.now() };
+    let mut shown = Shown { thread, after, since: tier.store.now() };
     let mut changes = store.subscribe(Topic::Thread(&ticket.handle));
     loop {
         tokio::select! {
@@ -83,7 +101,12 @@ struct Shown {
 }
 
 impl Shown {
-    async fn advance(&mut self, tier: &Tier, ticket: &Ticket, changes: &mut Subscription) -> Result<Value> {
+    async fn advance(
+        &mut self,
+        tier: &Tier,
+        ticket: &Ticket,
+        changes: &mut Subscription,
+    ) -> Result<ChatNews> {
         let store = &tier.store;
         let thread = threads::find(store, &ticket.handle).await?.unwrap_or_default();
         // The thread was erased, handed to a signed-in customer, or restored from a backup.
@@ -103,13 +126,12 @@ impl Shown {
         messages.truncate(count);
         tier.metrics.delivered(&messages, self.since, tier.store.now());
         self.after = messages.last().map_or(self.after, |last| last.head.number);
-        Ok(json!({
-            "type": "thread",
-            "thread": thread.id,
-            "anew": anew,
-            "messages": messages,
-            "open": thread.open,
-            "read": thread.read_number,
-        }))
+        Ok(ChatNews::Thread {
+            thread: thread.id,
+            anew,
+            messages,
+            open: thread.open,
+            read: thread.read_number,
+        })
     }
 }

@@ -1,7 +1,7 @@
 //! A visitor's ticket: the proof of access to one thread, sealed so that any instance can check it.
 
 use super::identity::{self, Claims};
-use crate::http::Input;
+use crate::api::{answers, requests};
 use crate::{Problem, Result};
 use base64::prelude::{BASE64_URL_SAFE_NO_PAD, Engine};
 use messages::contacts::Identity;
@@ -9,7 +9,6 @@ use messages::entrances::Entrance;
 use messages::seal::Key;
 use messages::{DAY_MS, Db, Store, customer, threads};
 use serde::{Deserialize, Serialize};
-use serde_json::{Value, json};
 
 const TICKET_MS: i64 = DAY_MS / 2;
 /// The browser's own secret: 128 bits in hexadecimal.
@@ -27,17 +26,42 @@ fn key(store: &Store, entrance: &Entrance) -> Result<Key> {
     Ok(store.tickets.derive(&entrance.secret(store)?))
 }
 
-pub(super) async fn issue(store: &Store, entrance: &Entrance, input: &Input) -> Result<Value> {
-    if input.text("visitor").len() < VISITOR_CHARS_MIN {
+requests! {
+    pub(super) struct SessionRequest {
+        /// The browser's own secret.
+        visitor: String,
+        /// The company's signed token; optional.
+        identity: String,
+    }
+}
+
+answers! {
+    pub(super) struct ChatSession {
+        ticket: String,
+        /// The handle of the visitor's thread.
+        handle: String,
+        /// Its handle without the identity.
+        anonymous: String,
+        has_thread: bool,
+        is_open: bool,
+    }
+}
+
+pub(super) async fn issue(
+    store: &Store,
+    entrance: &Entrance,
+    request: SessionRequest,
+) -> Result<ChatSession> {
+    if request.visitor.len() < VISITOR_CHARS_MIN {
         return Err(Problem::invalid(format!(
             "the visitor's secret needs at least {VISITOR_CHARS_MIN} random characters"
         )));
     }
-    let anonymous = threads::handle(&entrance.touchpoint, "visitor", input.text("visitor"));
+    let anonymous = threads::handle(&entrance.touchpoint, "visitor", &request.visitor);
     let mut ticket = Ticket { handle: anonymous.clone(), claims: None, expires_at: store.now() + TICKET_MS };
-    if !input.text("identity").is_empty() {
+    if !request.identity.is_empty() {
         let claims = identity::verify(
-            input.text("identity"),
+            &request.identity,
             &entrance.secret(store)?,
             &entrance.public_key,
             store.now() / 1_000,
@@ -53,13 +77,13 @@ pub(super) async fn issue(store: &Store, entrance: &Entrance, input: &Input) -> 
     }
     ticket.check(store, entrance)?;
     let thread = threads::find(store, &ticket.handle).await?;
-    Ok(json!({
-        "ticket": BASE64_URL_SAFE_NO_PAD.encode(key(store, entrance)?.seal_json("ticket", &ticket)),
-        "handle": ticket.handle,
-        "anonymous": anonymous,
-        "has_thread": thread.is_some(),
-        "is_open": thread.is_some_and(|thread| thread.open),
-    }))
+    Ok(ChatSession {
+        ticket: BASE64_URL_SAFE_NO_PAD.encode(key(store, entrance)?.seal_json("ticket", &ticket)),
+        handle: ticket.handle,
+        anonymous,
+        has_thread: thread.is_some(),
+        is_open: thread.is_some_and(|thread| thread.open),
+    })
 }
 
 fn expired() -> Problem {

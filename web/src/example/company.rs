@@ -1,6 +1,5 @@
 //! The setup of the example company from `company.json`, in a new cluster: its ids are the first ones.
 
-use crate::http::Input;
 use crate::staff::sign_in::open_account;
 use crate::{Problem, Result, Tier};
 use messages::users::{self, User};
@@ -13,27 +12,39 @@ pub(super) const DOMAIN: &str = "dom_1";
 pub(super) const CHAT: &str = "touch_1_1";
 pub(super) const COLLEAGUE: &str = "agent_1_2";
 
+#[derive(serde::Deserialize)]
+struct Company {
+    name: String,
+    user: User,
+    settings: domains::Settings,
+    /// Each method of the cluster with its request.
+    calls: Vec<(String, Value)>,
+    /// Each touchpoint with its channel and settings.
+    entrances: Vec<(String, String, entrances::Settings)>,
+    templates: Vec<templates::Template>,
+}
+
 pub(super) async fn found(tier: &Tier) -> Result {
-    let company = Input::parse(include_bytes!("company.json"))?;
-    if open_account(tier, "", company.text("name"), "example").await? != ACCOUNT {
+    let company: Company = serde_json::from_str(include_str!("company.json")).map_err(Problem::invalid)?;
+    if open_account(tier, "", &company.name, "example").await? != ACCOUNT {
         return Err(Problem::invalid(
             "this folder has other data, or an example that was cut short: give an empty folder",
         ));
     }
-    for (method, request) in company.get::<Vec<(String, Value)>>("calls")? {
+    for (method, request) in company.calls {
         call(tier, &method, &request).await?;
     }
     let domain = domains::get(&tier.store, DOMAIN).await?;
     let mut tx = tier.store.begin().await?;
-    domains::add_account(&tx, ACCOUNT, company.text("name")).await?;
-    domains::configure(&mut tx, DOMAIN, company.get("settings")?).await?;
-    for (touchpoint, channel, settings) in company.get::<Vec<(String, String, _)>>("entrances")? {
+    domains::add_account(&tx, ACCOUNT, &company.name).await?;
+    domains::configure(&mut tx, DOMAIN, company.settings).await?;
+    for (touchpoint, channel, settings) in company.entrances {
         entrances::save(&mut tx, &domain, &touchpoint, &channel, settings).await?;
     }
-    for template in company.get::<Vec<_>>("templates")? {
+    for template in company.templates {
         templates::save(&mut tx, DOMAIN, &template).await?;
     }
-    users::save(&mut tx, &User { account: ACCOUNT.to_owned(), ..company.get("user")? }).await?;
+    users::save(&mut tx, &User { account: ACCOUNT.to_owned(), ..company.user }).await?;
     Ok(tx.commit().await?)
 }
 

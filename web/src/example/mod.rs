@@ -31,9 +31,17 @@ pub(crate) async fn start(tier: &Arc<Tier>, customers: u32) -> Result<String> {
     Ok(sessions::link(&tier.store, administrator.map_or("", |user| &user.id), LINK_USES).await?)
 }
 
-/// The split screen, or the shop's site within it.
-pub(crate) fn page(request: &Request, is_split: bool) -> Result<Response> {
+/// The split screen.
+pub(crate) async fn split(request: Request) -> Result<Response> {
+    page(&request, "example/split.js")
+}
+
+/// The shop's site within it.
+pub(crate) async fn site(request: Request) -> Result<Response> {
+    page(&request, "example/site.js")
+}
+
+fn page(request: &Request, module: &str) -> Result<Response> {
     let data = json!({ "chat": request.tier.example.get().ok_or_else(no_such_call)? });
-    let module = if is_split { "example/split.js" } else { "example/site.js" };
     Ok(Page { module, styles: &["example"], data, ancestors: "" }.render(request))
 }

@@ -3,6 +3,7 @@
 use super::{Request, no_such_call};
 use crate::Result;
 use axum::body::Bytes;
+use axum::extract::Path;
 use axum::http::header;
 use axum::response::{IntoResponse, Response};
 use std::borrow::Cow;
@@ -81,8 +82,19 @@ pub(super) fn with_imports(module: &str) -> Vec<String> {
     found
 }
 
+pub(super) async fn file(
+    Path((version, name)): Path<(String, String)>,
+    request: Request,
+) -> Result<Response> {
+    serve(&request, &version, &name)
+}
+
+pub(super) async fn widget(request: Request) -> Result<Response> {
+    serve(&request, "", "widget/loader.js")
+}
+
 /// Another version is served too, for a short time: instances differ during a rollout.
-pub(super) fn serve(request: &Request, version: &str, name: &str) -> Result<Response> {
+fn serve(request: &Request, version: &str, name: &str) -> Result<Response> {
     let text = text(name).ok_or_else(no_such_call)?;
     let kind = match name.rsplit('.').next() {
         Some("js") => "text/javascript; charset=utf-8",

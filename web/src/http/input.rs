@@ -2,13 +2,11 @@
 
 use super::{BODY_MAX, VALUES_MAX};
 use crate::{Problem, Result};
-use base64::prelude::{BASE64_STANDARD, Engine};
-use messages::message::Draft;
 use serde::de::DeserializeOwned;
-use serde_json::Value;
+use serde_json::{Map, Value};
 use std::fmt::Display;
 
-/// A missing field reads as its default.
+/// JSON within the limits of size and memory.
 pub(crate) struct Input(pub(crate) Value);
 
 impl Input {
@@ -27,28 +25,12 @@ impl Input {
         Ok((Self(parsed.value), parsed.tree_bytes))
     }
 
-    pub(crate) fn text(&self, name: &str) -> &str {
-        self.0[name].as_str().unwrap_or_default()
-    }
-
-    pub(crate) fn get<T: DeserializeOwned + Default>(&self, name: &str) -> Result<T> {
-        let value = serde_path_to_error::deserialize::<_, Option<T>>(&self.0[name]);
-        value.map(Option::unwrap_or_default).map_err(|error| match error.path().iter().next() {
-            Some(_) => mistyped(format_args!("{name}.{}", error.path()), error.inner()),
-            None => mistyped(name, error.inner()),
-        })
-    }
-
-    /// The message in `id`, `text` and `file`.
-    pub(crate) fn draft(&self) -> Result<Draft> {
-        let file = &self.0["file"];
-        let bytes = file["data"].as_str().map(|data| BASE64_STANDARD.decode(data)).transpose();
-        let bytes = bytes.map_err(|_| Problem::invalid("the file's data is not base64"))?;
-        Ok(Draft::new(
-            self.text("id"),
-            self.text("text"),
-            bytes.map(|bytes| (file["name"].as_str().unwrap_or_default(), bytes)),
-        )?)
+    /// Reads it as a request. A field that is `null` counts as missing, and unknown fields are left alone.
+    pub(crate) fn read<T: DeserializeOwned>(self) -> Result<T> {
+        let mut fields = if let Value::Object(fields) = self.0 { fields } else { Map::new() };
+        fields.retain(|_, value| !value.is_null());
+        serde_path_to_error::deserialize(Value::Object(fields))
+            .map_err(|error| mistyped(error.path(), error.inner()))
     }
 }
 

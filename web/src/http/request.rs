@@ -1,11 +1,14 @@
 //! A request: its sender, its origin and its input.
 
-use super::{Client, Framing, Incoming, Input, Port, Whole};
+use super::{Client, Framing, Incoming, Input, Whole};
 use crate::{Network, Origin, Problem, Result, Tier};
 use access::budget::{Room, SMALL_BYTES_MAX};
 use access::tls::Peer;
+use axum::extract::FromRequest;
 use axum::http::request::Parts;
 use axum::http::uri::Authority;
+use serde::de::DeserializeOwned;
+use std::convert::Infallible;
 use std::net::IpAddr;
 use std::sync::Arc;
 use tokio::sync::Semaphore;
@@ -13,17 +16,51 @@ use tokio::sync::Semaphore;
 /// Large bodies that are parsed at once. Each is in memory up to four times meanwhile.
 static PARSERS: Semaphore = Semaphore::const_new(2);
 
+/// The audience of a port.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Port {
+    All,
+    /// Customers alone.
+    Public,
+}
+
+impl Port {
+    fn url(self, tier: &Tier) -> Option<&Origin> {
+        match self {
+            Self::All => tier.config.url.as_ref(),
+            Self::Public => tier.config.public_url.as_ref(),
+        }
+    }
+
+    /// Whether the browser uses TLS, to the tier or to its proxy.
+    pub(super) fn is_secure(self, tier: &Tier, peer: &Peer) -> bool {
+        self.url(tier).map_or(peer.encrypted, Origin::is_secure)
+    }
+}
+
 pub(crate) struct Request {
     pub(crate) tier: Arc<Tier>,
     pub(crate) head: Parts,
-    pub(super) peer: Peer,
-    pub(super) port: Port,
+    peer: Peer,
+    port: Port,
     /// The holder of the share of the cap that the body counts for: the address, until a key or session names another.
     pub(crate) sender: Client,
     /// The input's part of the cap, held until the request is answered.
     rooms: Vec<Room>,
     /// In a mutex only so that a request can be shared across an await.
     body: tokio::sync::Mutex<Incoming>,
+}
+
+impl FromRequest<Arc<Tier>> for Request {
+    type Rejection = Infallible;
+
+    async fn from_request(
+        mut request: axum::extract::Request,
+        tier: &Arc<Tier>,
+    ) -> std::result::Result<Self, Infallible> {
+        let (peer, port) = request.extensions_mut().remove().expect("the server names each request's peer");
+        Ok(Self::new(Arc::clone(tier), peer, port, request))
+    }
 }
 
 impl Request {
@@ -56,16 +93,8 @@ impl Request {
         address(&self.tier, &self.peer, &self.head)
     }
 
-    fn url(&self) -> Option<&Origin> {
-        match self.port {
-            Port::All => self.tier.config.url.as_ref(),
-            Port::Public => self.tier.config.public_url.as_ref(),
-        }
-    }
-
-    /// Whether the browser uses TLS, to the tier or to its proxy.
-    pub(crate) fn is_secure(&self) -> bool {
-        self.url().map_or(self.peer.encrypted, Origin::is_secure)
+    fn is_secure(&self) -> bool {
+        self.port.is_secure(&self.tier, &self.peer)
     }
 
     /// The address of this port, as the browser knows it.
@@ -73,7 +102,8 @@ impl Request {
         let host = self.head.uri.authority().map_or(self.header("host"), Authority::as_str);
         let scheme = if self.peer.encrypted { "https" } else { "http" };
         // Any other name may be a stranger's that resolves to this machine.
-        self.url()
+        self.port
+            .url(&self.tier)
             .map(ToString::to_string)
             .or_else(|| is_loopback(host).then(|| format!("{scheme}://{host}")))
     }
@@ -112,6 +142,11 @@ impl Request {
     /// Reads the body as JSON.
     pub(crate) async fn input(&mut self, bytes_max: usize) -> Result<Input> {
         self.input_as(bytes_max, Ok).await
+    }
+
+    /// Reads the body as a request of a page.
+    pub(crate) async fn read<T: DeserializeOwned + Send + 'static>(&mut self, bytes_max: usize) -> Result<T> {
+        self.input_as(bytes_max, Input::read).await
     }
 
     /// Reads the body as JSON and converts it. A large one is parsed on another thread than those that serve requests.

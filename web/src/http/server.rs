@@ -1,5 +1,6 @@
 //! A port's connections, and their deadlines.
 
+use super::{Port, routes};
 use crate::Tier;
 use access::tls::{self, Acceptor, Connection};
 use axum::Router;
@@ -22,16 +23,8 @@ const HEAD_BYTES_MAX: u32 = 64 << 10;
 const SEND_BUFFER_BYTES_MAX: usize = 64 << 10;
 const STREAMS_MAX: u32 = 256;
 
-/// The audience of a port.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Port {
-    All,
-    /// Customers alone.
-    Public,
-}
-
 pub(crate) async fn serve(tier: Arc<Tier>, listener: TcpListener, port: Port) {
-    let (config, router) = (&tier.config, super::router(&tier));
+    let (config, router) = (&tier.config, routes::router(&tier, port));
     let acceptor = Acceptor {
         mode: config.tls,
         identity: config.identity.clone(),
@@ -51,6 +44,7 @@ async fn converse(connection: Connection, router: Router, port: Port, stop: Canc
     let service = service_fn(|mut request: hyper::Request<hyper::body::Incoming>| {
         asked.notify_one();
         request.extensions_mut().insert((peer.clone(), port));
+        routes::trim_slashes(request.uri_mut());
         router.call(request)
     });
     let mut http = Builder::new(TokioExecutor::new());

@@ -1,13 +1,13 @@
 //! A browser's WebSocket. Pings tell whether it is there, since browsers put the timers of hidden tabs to sleep.
 
 use super::{Input, Request};
+use crate::api::Nothing;
 use crate::{Problem, Result};
 use axum::extract::FromRequestParts;
 use axum::extract::ws::{Message, WebSocket, WebSocketUpgrade};
 use axum::response::Response;
 use futures::SinkExt;
 use futures::future::BoxFuture;
-use serde_json::Value;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::Semaphore;
@@ -94,17 +94,19 @@ impl Socket {
             return Err(gone(()));
         }
         self.inner.feed(Message::Ping(Default::default())).await.map_err(gone)?;
-        self.send(serde_json::json!({})).await
+        self.send(Nothing {}).await
     }
 
-    pub(crate) async fn send(&mut self, json: Value) -> Result {
-        timeout(SEND_MAX, self.inner.send(Message::text(json.to_string()))).await.map_err(gone)?.map_err(gone)
+    pub(crate) async fn send(&mut self, news: impl serde::Serialize) -> Result {
+        let frame = Message::text(super::json(&news));
+        drop(news);
+        timeout(SEND_MAX, self.inner.send(frame)).await.map_err(gone)?.map_err(gone)
     }
 
     /// Tells the page of an end that reconnecting cannot mend.
     pub(crate) async fn close(&mut self, outcome: Result) {
         if let Some(problem) = outcome.err().filter(|problem| !problem.is_passing()) {
-            let _ = self.send(serde_json::json!({ "type": "refused", "problem": problem.json() })).await;
+            let _ = self.send(serde_json::json!({ "type": "refused", "problem": problem.refusal() })).await;
         }
     }
 }

@@ -11,7 +11,7 @@ use messages::domains::{self, Domain};
 use messages::lists::{self, Filter, Scope, Summary};
 use messages::reach::Reach;
 use messages::users::{Role, User};
-use messages::{Store, resources, seal, sessions};
+use messages::{Store, resources, seal, sessions, wording};
 use std::sync::Arc;
 
 /// A user at work in one domain.
@@ -40,13 +40,19 @@ impl Caller {
     /// Without a wanted domain: that of the user's agent, or the first.
     async fn load(tier: Arc<Tier>, session: String, wanted: &str) -> Result<Self> {
         let user = sessions::user(&tier.store, &session).await?;
-        let user = user.ok_or_else(|| Problem::unauthenticated("your session has ended: sign in again"))?;
+        let user = user.ok_or_else(|| {
+            Problem::unauthenticated(wording!("session_ended", "your session has ended: sign in again"))
+        })?;
         let all = domains::list(&tier.store, &user.account).await?.into_iter();
         let granted =
             all.filter(|domain| has_domain(&user, domain) && (wanted.is_empty() || domain.id == wanted));
         let domain = granted.min_by_key(|domain| domain.id != domain_of(&user.agent));
-        let domain = domain
-            .ok_or_else(|| Problem::forbidden("you have no access to this domain: ask an administrator"))?;
+        let domain = domain.ok_or_else(|| {
+            Problem::forbidden(wording!(
+                "no_domain",
+                "you have no access to this domain: ask an administrator"
+            ))
+        })?;
         Ok(Self { tier, session, user, domain })
     }
 
@@ -79,9 +85,9 @@ impl Caller {
     }
 
     pub(super) fn require_agent(&self) -> Result<&str> {
-        Some(self.agent())
-            .filter(|agent| !agent.is_empty())
-            .ok_or_else(|| Problem::forbidden("you have no desk in this domain: ask an administrator"))
+        Some(self.agent()).filter(|agent| !agent.is_empty()).ok_or_else(|| {
+            Problem::forbidden(wording!("no_desk", "you have no desk in this domain: ask an administrator"))
+        })
     }
 
     /// Whether the user supervises all queues.
@@ -104,14 +110,17 @@ impl Caller {
             || self.supervises(id)
             || resources::get(self.store(), id).await?.queues.iter().any(|queue| self.supervises(queue))
             || lists::count(self.store(), Scope::Routed(id), &self.confine(Filter::default())).await? > 0;
-        allowed.then_some(()).ok_or_else(|| Problem::forbidden("this is outside your queues"))
+        allowed
+            .then_some(())
+            .ok_or_else(|| Problem::forbidden(wording!("outside_queues", "this is outside your queues")))
     }
 
     pub(super) fn require(&self, role: Role) -> Result {
         if self.user.role >= role {
             Ok(())
         } else {
-            Err(Problem::forbidden(&format!("this needs the role of {}", role.word())))
+            let what = role.word();
+            Err(Problem::forbidden(wording!("needs_role", "this needs the role of {what}", what)))
         }
     }
 
@@ -160,7 +169,10 @@ impl Caller {
         {
             return Ok(());
         }
-        Err(Problem::forbidden("this touchpoint leads to none of your queues: choose another"))
+        Err(Problem::forbidden(wording!(
+            "foreign_touchpoint",
+            "this touchpoint leads to none of your queues: choose another"
+        )))
     }
 
     /// The root of one of the account's contacts.

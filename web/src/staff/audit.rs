@@ -2,10 +2,10 @@
 
 use super::Caller;
 use crate::Result;
+use crate::api::{answers, requests};
 use crate::http::Input;
 use messages::users::User;
 use messages::{Store, audit, limits};
-use serde_json::{Value, json};
 
 /// Reads and the daily work of a desk. Any other call is recorded, so a new one cannot be forgotten.
 const EXEMPT: &str = "agents templates users entrances audit failures live live/figures me/sessions me/end-session \
@@ -56,7 +56,21 @@ pub(super) async fn note_reading(caller: &Caller, action: &str, conversation: &s
     record(caller.store(), &caller.user, action, &subject, async { Ok(()) }).await
 }
 
-pub(super) async fn list(caller: &Caller, input: &Input) -> Result<Value> {
-    let rows = audit::page(caller.store(), &caller.user.account, input.text("before")).await?;
-    Ok(json!({ "next": rows.get(limits::PAGE - 1).map(|last| &last.id), "rows": rows }))
+requests! {
+    pub(super) struct AuditRequest {
+        /// `next` of the former page.
+        before: String,
+    }
+}
+
+answers! {
+    pub(super) struct AuditPage {
+        rows: Vec<audit::Entry>,
+        next: Option<String>,
+    }
+}
+
+pub(super) async fn list(caller: &Caller, request: AuditRequest) -> Result<AuditPage> {
+    let rows = audit::page(caller.store(), &caller.user.account, &request.before).await?;
+    Ok(AuditPage { next: rows.get(limits::PAGE - 1).map(|last| last.id.clone()), rows })
 }

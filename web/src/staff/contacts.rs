@@ -2,59 +2,115 @@
 //! agents within their [`Reach`].
 
 use super::{Caller, done};
-use crate::http::Input;
+use crate::api::{Id, Nothing, answers, requests};
 use crate::{Problem, Result};
 use messages::address::{Address, Kind};
-use messages::contacts::vouching;
+use messages::contacts::search::{self, Match};
+use messages::contacts::vouching::{self, Unattached};
 use messages::contacts::{self, Contact, Identity};
 use messages::lists::{self, Filter, Scope, Summary};
 use messages::reach::Reach;
-use messages::{Tx, erasure, limits};
-use serde::Serialize;
-use serde_json::{Value, json};
+use messages::{Tx, erasure, limits, wording};
 
 /// Pages of a contact's past that are searched for the conversations that the caller may read.
 const PAST_PAGES_MAX: usize = 10;
 
-/// The part of a card for a user who serves or supervises the contact.
-#[derive(Serialize)]
-struct Held {
-    properties: limits::Fields,
-    merged: Vec<Merged>,
-    former: Vec<Summary>,
-    may_change: bool,
+requests! {
+    pub(super) struct Search {
+        query: String,
+    }
+
+    pub(super) struct NewContact {
+        name: String,
+        /// The company's id of the customer.
+        id: String,
+        email: String,
+        phone: String,
+    }
+
+    pub(super) struct UpdateContact {
+        id: String,
+        name: String,
+        link: String,
+        properties: limits::Fields,
+    }
+
+    pub(super) struct Attach {
+        id: String,
+        kind: Kind,
+        address: String,
+        /// For a number from a visitor's form: its touchpoint, whose country goes before the domain's.
+        touchpoint: String,
+    }
+
+    pub(super) struct Detach {
+        id: String,
+        kind: Kind,
+        normal: String,
+        typed: String,
+    }
+
+    pub(super) struct Merge {
+        id: String,
+        into: String,
+    }
 }
 
-#[derive(Serialize)]
-struct Merged {
-    #[serde(flatten)]
-    contact: Contact,
-    may_split: bool,
+answers! {
+    pub(super) struct Found {
+        #[serde(flatten)]
+        found: Match,
+        /// On the last one: further contacts match.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        #[ts(optional)]
+        more: Option<bool>,
+    }
+
+    pub(super) struct Card {
+        contact: Contact,
+        addresses: Vec<Address>,
+        unattached: Vec<Unattached>,
+        #[serde(skip_serializing_if = "Option::is_none")]
+        #[ts(optional)]
+        held: Option<Held>,
+    }
+
+    /// The part of a card for a user who serves or supervises the contact.
+    struct Held {
+        properties: limits::Fields,
+        merged: Vec<Merged>,
+        former: Vec<Summary>,
+        may_change: bool,
+    }
+
+    struct Merged {
+        #[serde(flatten)]
+        contact: Contact,
+        may_split: bool,
+    }
 }
 
-pub(super) async fn search(caller: &Caller, input: &Input) -> Result<Value> {
-    let found =
-        messages::contacts::search::find(caller.store(), &caller.user.account, input.text("query")).await?;
-    let mut matches = json!(found.matches);
+pub(super) async fn search(caller: &Caller, request: Search) -> Result<Vec<Found>> {
+    let search::Found { matches, more } =
+        search::find(caller.store(), &caller.user.account, &request.query).await?;
+    let mut found: Vec<Found> = matches.into_iter().map(|found| Found { found, more: None }).collect();
     // The released answer is an array, so its last entry carries the sign.
-    if found.more {
-        matches[found.matches.len() - 1]["more"] = json!(true);
+    if let Some(last) = found.last_mut() {
+        last.more = more.then_some(true);
     }
-    Ok(matches)
+    Ok(found)
 }
 
-pub(super) async fn get(caller: &Caller, input: &Input) -> Result<Value> {
-    let (store, contact) = (caller.store(), caller.contact(input.text("id")).await?);
-    let mut card = json!({
-        "contact": contact,
-        "addresses": contacts::addresses(store, &contact.id).await?,
-        "unattached": vouching::unattached(store, &contact).await?,
-    });
+pub(super) async fn get(caller: &Caller, Id { id }: Id) -> Result<Card> {
+    let (store, contact) = (caller.store(), caller.contact(&id).await?);
     let reach = caller.reach(&contact.id).await?;
-    if caller.supervises_all() || reach.holds() {
-        card["held"] = json!(held(caller, &contact.id, &reach).await?);
-    }
-    Ok(card)
+    let is_held = caller.supervises_all() || reach.holds();
+    Ok(Card {
+        addresses: contacts::addresses(store, &contact.id).await?,
+        unattached: vouching::unattached(store, &contact).await?,
+        held: if is_held { Some(held(caller, &contact.id, &reach).await?) } else { None },
+        contact,
+    })
 }
 
 async fn held(caller: &Caller, root: &str, reach: &Reach) -> Result<Held> {
@@ -89,93 +145,83 @@ async fn former(caller: &Caller, root: &str, reach: &Reach) -> Result<Vec<Summar
     Ok(former)
 }
 
-pub(super) async fn create(caller: &Caller, input: &Input) -> Result<Value> {
+pub(super) async fn create(caller: &Caller, request: NewContact) -> Result<Id> {
     let mut addresses = Vec::new();
-    for kind in [Kind::Id, Kind::Email, Kind::Phone]
-        .into_iter()
-        .filter(|kind| !input.text(kind.word()).trim().is_empty())
+    for (kind, text) in
+        [(Kind::Id, &request.id), (Kind::Email, &request.email), (Kind::Phone, &request.phone)]
     {
-        addresses.push(Address::read(kind, input.text(kind.word()), &caller.domain.settings.country)?);
+        if !text.trim().is_empty() {
+            addresses.push(Address::read(kind, text, &caller.domain.settings.country)?);
+        }
     }
-    let identity = Identity { name: limits::required("name", input.text("name"))?, addresses: Vec::new() };
+    let identity = Identity { name: limits::required("name", &request.name)?, addresses: Vec::new() };
     let mut tx = caller.store().begin().await?;
     let id = contacts::resolve(&mut tx, &caller.user.account, &identity).await?;
     for address in &addresses {
         contacts::attach(&mut tx, &id, address, caller.authority()).await?;
     }
     tx.commit().await?;
-    Ok(json!({ "id": id }))
+    Ok(Id { id })
 }
 
 /// Begins a change of the contact `id`.
-async fn change(caller: &Caller, input: &Input) -> Result<Tx> {
-    begin(caller, input, Reach::may_change).await
+async fn change(caller: &Caller, id: &str) -> Result<Tx> {
+    begin(caller, id, Reach::may_change).await
 }
 
-async fn begin(caller: &Caller, input: &Input, allows: impl Fn(&Reach) -> bool) -> Result<Tx> {
-    let root = caller.contact(input.text("id")).await?;
+async fn begin(caller: &Caller, id: &str, allows: impl Fn(&Reach) -> bool) -> Result<Tx> {
+    let root = caller.contact(id).await?;
     if !caller.supervises_all() && !allows(&caller.reach(&root.id).await?) {
-        return Err(Problem::forbidden(
-            "you can change a contact while you own a conversation that it began",
-        ));
+        return Err(Problem::forbidden(wording!(
+            "contact_not_held",
+            "you can change a contact while you own a conversation that it began"
+        )));
     }
     Ok(caller.store().begin().await?)
 }
 
-pub(super) async fn update(caller: &Caller, input: &Input) -> Result<Value> {
-    let mut tx = change(caller, input).await?;
-    contacts::update(
-        &mut tx,
-        input.text("id"),
-        input.text("name"),
-        input.text("link"),
-        &input.get("properties")?,
-    )
-    .await?;
+pub(super) async fn update(caller: &Caller, request: UpdateContact) -> Result<Nothing> {
+    let mut tx = change(caller, &request.id).await?;
+    contacts::update(&mut tx, &request.id, &request.name, &request.link, &request.properties).await?;
     done(tx).await
 }
 
-/// A number from a visitor's form names its touchpoint, whose country goes before the domain's.
-pub(super) async fn attach(caller: &Caller, input: &Input) -> Result<Value> {
-    caller.check_id(input.text("touchpoint"))?;
-    let entrance = messages::entrances::get(caller.store(), input.text("touchpoint")).await?;
+pub(super) async fn attach(caller: &Caller, request: Attach) -> Result<Nothing> {
+    caller.check_id(&request.touchpoint)?;
+    let entrance = messages::entrances::get(caller.store(), &request.touchpoint).await?;
     let country =
         entrance.as_ref().map(|entrance| &entrance.settings.country).filter(|country| !country.is_empty());
-    let address = Address::read(
-        input.get("kind")?,
-        input.text("address"),
-        country.unwrap_or(&caller.domain.settings.country),
-    )?;
-    let mut tx = change(caller, input).await?;
-    contacts::attach(&mut tx, input.text("id"), &address, caller.authority()).await?;
-    done(tx).await
-}
-
-pub(super) async fn detach(caller: &Caller, input: &Input) -> Result<Value> {
     let address =
-        Address { kind: input.get("kind")?, normal: input.get("normal")?, typed: input.get("typed")? };
-    let mut tx = change(caller, input).await?;
-    contacts::detach(&mut tx, input.text("id"), &address).await?;
+        Address::read(request.kind, &request.address, country.unwrap_or(&caller.domain.settings.country))?;
+    let mut tx = change(caller, &request.id).await?;
+    contacts::attach(&mut tx, &request.id, &address, caller.authority()).await?;
     done(tx).await
 }
 
-pub(super) async fn merge(caller: &Caller, input: &Input) -> Result<Value> {
-    let into = caller.contact(input.text("into")).await?;
-    let mut tx = change(caller, input).await?;
-    contacts::merge(&mut tx, input.text("id"), &into.id, caller.authority()).await?;
+pub(super) async fn detach(caller: &Caller, request: Detach) -> Result<Nothing> {
+    let address = Address { kind: request.kind, normal: request.normal, typed: request.typed };
+    let mut tx = change(caller, &request.id).await?;
+    contacts::detach(&mut tx, &request.id, &address).await?;
     done(tx).await
 }
 
-pub(super) async fn split(caller: &Caller, input: &Input) -> Result<Value> {
-    let mut tx = begin(caller, input, |reach| reach.may_split(input.text("id"))).await?;
-    contacts::split(&mut tx, input.text("id")).await?;
+pub(super) async fn merge(caller: &Caller, request: Merge) -> Result<Nothing> {
+    let into = caller.contact(&request.into).await?;
+    let mut tx = change(caller, &request.id).await?;
+    contacts::merge(&mut tx, &request.id, &into.id, caller.authority()).await?;
     done(tx).await
 }
 
-pub(super) async fn erase(caller: &Caller, input: &Input) -> Result<Value> {
-    let mut tx = change(caller, input).await?;
-    erasure::erase(&mut tx, input.text("id")).await?;
+pub(super) async fn split(caller: &Caller, request: Id) -> Result<Nothing> {
+    let mut tx = begin(caller, &request.id, |reach| reach.may_split(&request.id)).await?;
+    contacts::split(&mut tx, &request.id).await?;
+    done(tx).await
+}
+
+pub(super) async fn erase(caller: &Caller, request: Id) -> Result<Nothing> {
+    let mut tx = change(caller, &request.id).await?;
+    erasure::erase(&mut tx, &request.id).await?;
     tx.commit().await?;
-    tracing::info!(contact = input.text("id"), user = caller.user.id, "erased a contact");
-    Ok(json!({}))
+    tracing::info!(contact = request.id, user = caller.user.id, "erased a contact");
+    Ok(Nothing {})
 }

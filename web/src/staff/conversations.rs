@@ -1,14 +1,48 @@
 //! Calls about conversations: list, write, begin.
 
 use super::Caller;
-use crate::http::Input;
+use crate::api::{self, Id, Sent, Upload, answers, requests};
 use crate::{Problem, Result, cluster};
 use messages::conversations::{self, Stage};
-use messages::lists::{self, Filter, Scope, Summary};
+use messages::lists::{self, Filter, Page, Scope, Summary};
 use messages::message::{self, View};
 use messages::signals::Topic;
 use messages::{Error, agent, entrances, refusals, threads};
-use serde_json::{Value, json};
+
+requests! {
+    pub(super) struct ListRequest {
+        pub(super) filter: Filter,
+    }
+
+    pub(super) struct StaffMessage {
+        conversation: String,
+        id: String,
+        text: String,
+        file: Option<Upload>,
+        /// Whether it is for staff alone.
+        note: bool,
+    }
+
+    pub(super) struct Outbound {
+        contact: String,
+        touchpoint: String,
+        subject: String,
+        /// That of the desk's session.
+        epoch: u64,
+    }
+}
+
+answers! {
+    pub(super) struct Inbox {
+        #[serde(flatten)]
+        page: Page,
+        count: i64,
+        /// The agent's own conversations that match the filter.
+        mine: Vec<String>,
+        /// The agent's queues.
+        queues: Vec<String>,
+    }
+}
 
 /// Hides the text of a conversation that the caller does not own, where the preview is disabled.
 pub(super) fn veil(caller: &Caller, summary: &mut Summary) {
@@ -17,25 +51,26 @@ pub(super) fn veil(caller: &Caller, summary: &mut Summary) {
     }
 }
 
-pub(super) async fn inbox(caller: &Caller, input: &Input) -> Result<Value> {
-    let (queues, filter) = (caller.queues().await?, input.get("filter")?);
+pub(super) async fn inbox(caller: &Caller, ListRequest { filter }: ListRequest) -> Result<Inbox> {
+    let queues = caller.queues().await?;
     let scope = Scope::Inbox(&caller.domain.id, &queues);
     let mut page = lists::page(caller.store(), scope, &filter).await?;
     page.rows.iter_mut().for_each(|row| veil(caller, row));
     let count = lists::count(caller.store(), scope, &filter).await?;
     let mine =
         lists::page(caller.store(), Scope::Work(caller.agent()), &Filter { after: None, ..filter }).await?;
-    let mine: Vec<&String> = mine.rows.iter().map(|row| &row.conversation.id).collect();
-    Ok(json!({ "rows": page.rows, "next": page.next, "count": count, "mine": mine, "queues": queues }))
+    let mine = mine.rows.into_iter().map(|row| row.conversation.id).collect();
+    Ok(Inbox { page, count, mine, queues })
 }
 
-pub(super) async fn history(caller: &Caller, input: &Input) -> Result<Value> {
-    let filter = Filter { newest_first: true, ..caller.confine(input.get("filter")?) };
-    Ok(json!(lists::page(caller.store(), Scope::Ended(&caller.domain.id), &filter).await?))
+pub(super) async fn history(caller: &Caller, request: ListRequest) -> Result<Page> {
+    let filter = Filter { newest_first: true, ..caller.confine(request.filter) };
+    Ok(lists::page(caller.store(), Scope::Ended(&caller.domain.id), &filter).await?)
 }
 
-pub(super) async fn send(caller: &Caller, input: &Input) -> Result<Value> {
-    let (id, draft, is_note) = (input.text("conversation"), input.draft()?, input.get("note")?);
+pub(super) async fn send(caller: &Caller, message: StaffMessage) -> Result<Sent> {
+    let draft = api::draft(&message.id, &message.text, message.file)?;
+    let (id, is_note) = (&message.conversation, message.note);
     let conversation = conversations::get(caller.store(), id).await?;
     if conversation.domain != caller.domain.id {
         return Err(Problem::unknown("conversation"));
@@ -54,22 +89,21 @@ pub(super) async fn send(caller: &Caller, input: &Input) -> Result<Value> {
         agent::answer(&mut tx, id, caller.agent(), draft).await?
     };
     tx.commit().await?;
-    Ok(json!({ "number": number }))
+    Ok(Sent { number })
 }
 
 /// Begins an outbound conversation, and waits a little for the cluster's answer.
-pub(super) async fn start(caller: &Caller, input: &Input) -> Result<Value> {
-    let (store, contact) = (caller.store(), caller.contact(input.text("contact")).await?);
-    caller.check_id(input.text("touchpoint"))?;
-    let entrance = entrances::get(store, input.text("touchpoint"))
+pub(super) async fn start(caller: &Caller, request: Outbound) -> Result<Id> {
+    let (store, contact) = (caller.store(), caller.contact(&request.contact).await?);
+    caller.check_id(&request.touchpoint)?;
+    let entrance = entrances::get(store, &request.touchpoint)
         .await?
         .filter(|entrance| entrance.channel == entrances::APP);
     let entrance = entrance.ok_or_else(|| Problem::unknown("app"))?;
-    let desk = (caller.require_agent()?.to_owned(), input.get("epoch")?);
+    let desk = (caller.require_agent()?.to_owned(), request.epoch);
     caller.check_own_touchpoint(&entrance.touchpoint).await?;
     let mut tx = store.begin().await?;
-    let mut conversation =
-        agent::reach_out(&mut tx, &entrance, &contact.id, input.text("subject"), desk).await?;
+    let mut conversation = agent::reach_out(&mut tx, &entrance, &contact.id, &request.subject, desk).await?;
     tx.commit().await?;
 
     let mut changes = store.subscribe(Topic::Thread(&conversation.thread));
@@ -85,7 +119,7 @@ pub(super) async fn start(caller: &Caller, input: &Input) -> Result<Value> {
             .await?
             .into_iter()
             .find(|event| event.body.event == "closed");
-        return Err(Error::Conflict(reason.map(|reason| reason.body.text).unwrap_or_default()).into());
+        return Err(Error::conflict(reason.map(|reason| reason.body.text).unwrap_or_default()).into());
     }
-    Ok(json!({ "id": conversation.id }))
+    Ok(Id { id: conversation.id })
 }

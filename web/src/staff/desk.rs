@@ -1,16 +1,47 @@
 //! A window's hold on its agent's desk.
 
 use super::{Caller, conversations};
+use crate::api::{Nothing, answers};
 use crate::cluster::desk::{Claim, Session};
 use crate::cluster::{Actor, domain_of};
-use crate::http::Input;
 use crate::{Problem, Result};
 use messages::desks::{self, Holder};
-use messages::lists::{self, Filter, Scope};
+use messages::lists::{self, Filter, Scope, Summary};
 use messages::users::Role;
 use messages::{limits, new_id};
-use serde_json::{Value, json};
+use serde_json::json;
 use tokio::time::Instant;
+
+answers! {
+    /// The desk of a window that holds it.
+    pub(super) struct DeskView {
+        epoch: u64,
+        presence: String,
+        offers: Vec<Offer>,
+        work: Vec<Summary>,
+    }
+
+    struct Offer {
+        id: String,
+        /// The cluster's id of its conversation.
+        routing: String,
+        automatic: bool,
+        consult: bool,
+        transfer: bool,
+        left_ms: u64,
+        total_ms: u64,
+        /// Absent until the store knows the conversation.
+        summary: Option<Summary>,
+    }
+}
+
+#[derive(serde::Serialize)]
+pub(super) struct DeskNews {
+    /// `here`, `connecting`, or the reason why the window has no desk.
+    status: String,
+    #[serde(flatten)]
+    view: Option<DeskView>,
+}
 
 pub(super) enum Desk {
     /// Not asked for; or, with a reason, lost or elsewhere: then the window stays quiet until its user asks again.
@@ -72,9 +103,9 @@ impl Desk {
     }
 
     /// The whole state of the desk, for the page.
-    pub(super) async fn show(&self, caller: &Caller) -> Result<Value> {
+    pub(super) async fn show(&self, caller: &Caller) -> Result<DeskNews> {
         let state = match self {
-            Self::Off(reason) => return Ok(json!({ "type": "desk", "status": reason })),
+            Self::Off(reason) => return Ok(DeskNews { status: reason.clone(), view: None }),
             Self::Here { session, .. } => session.state.borrow().clone(),
         };
         let (all, mut offers) = (Filter::default(), Vec::new());
@@ -82,34 +113,28 @@ impl Desk {
             let mut summary =
                 lists::page(caller.store(), Scope::Routed(&offer.conversation), &all).await?.rows.pop();
             summary.iter_mut().for_each(|summary| conversations::veil(caller, summary));
-            offers.push(json!({
-                "id": offer.id,
-                "routing": offer.conversation,
-                "automatic": offer.automatic,
-                "consult": offer.consult,
-                "transfer": offer.queue.is_empty() && !offer.dedicated,
-                "left_ms": deadline.saturating_duration_since(Instant::now()).as_millis() as u64,
-                "total_ms": offer.deadline_us.saturating_sub(offer.made_at_us) / 1_000,
-                "summary": summary,
-            }));
+            offers.push(Offer {
+                automatic: offer.automatic,
+                consult: offer.consult,
+                transfer: offer.queue.is_empty() && !offer.dedicated,
+                left_ms: deadline.saturating_duration_since(Instant::now()).as_millis() as u64,
+                total_ms: offer.deadline_us.saturating_sub(offer.made_at_us) / 1_000,
+                id: offer.id,
+                routing: offer.conversation,
+                summary,
+            });
         }
         let work = lists::page(caller.store(), Scope::Work(caller.agent()), &all).await?.rows;
         let status = if state.connected { "here" } else { "connecting" };
-        Ok(json!({
-            "type": "desk",
-            "status": status,
-            "epoch": state.epoch,
-            "presence": state.presence,
-            "offers": offers,
-            "work": work,
-        }))
+        let view = DeskView { epoch: state.epoch, presence: state.presence, offers, work };
+        Ok(DeskNews { status: status.to_owned(), view: Some(view) })
     }
 }
 
 /// Ends the caller's session at the cluster: its conversations wait again at once, instead of after the grace time.
-pub(super) async fn hand_back(caller: &Caller, _: &Input) -> Result<Value> {
+pub(super) async fn hand_back(caller: &Caller, _: Nothing) -> Result<Nothing> {
     log_out(caller, caller.require_agent()?).await?;
-    Ok(json!({}))
+    Ok(Nothing {})
 }
 
 /// The caller has checked its right to this agent.

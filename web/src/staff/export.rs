@@ -4,6 +4,7 @@ use super::Caller;
 use crate::http::{Request, download, no_such_call};
 use crate::{Problem, Result};
 use axum::body::Body;
+use axum::extract::Path;
 use axum::response::Response;
 use futures::{StreamExt, stream};
 use messages::Store;
@@ -12,7 +13,8 @@ use messages::message::{self, Kind, Message, View};
 use messages::threads::{self, Thread};
 use messages::users::Role;
 
-pub(crate) async fn download(request: Request, what: &str) -> Result<Response> {
+pub(crate) async fn download(Path(what): Path<String>, request: Request) -> Result<Response> {
+    let what = what.as_str();
     let caller = Caller::of(&request).await?;
     let answer = answer(&request, &caller, what);
     if !matches!(what, "history" | "transcript") {

@@ -2,35 +2,47 @@
 
 use super::Caller;
 use crate::Result;
-use crate::http::Input;
+use crate::api::{answers, requests};
 use messages::jobs::failures::{self, Failure, PAGE, Selection, Trouble};
-use serde::Serialize;
-use serde_json::{Value, json};
 
-#[derive(Serialize)]
-struct Overview {
-    troubles: Vec<Trouble>,
-    rows: Vec<Failure>,
-    /// `before` of the next page.
-    next: Option<String>,
+requests! {
+    /// The domain's jobs; optionally those of a touchpoint, or one.
+    pub(super) struct Jobs {
+        touchpoint: String,
+        id: String,
+        /// For the list: `next` of the former page.
+        before: String,
+    }
 }
 
-/// The domain's jobs; optionally those of a touchpoint, or one.
-fn selection<'a>(caller: &'a Caller, input: &'a Input) -> Selection<'a> {
-    Selection { domain: &caller.domain.id, destination: input.text("touchpoint"), id: input.text("id") }
+answers! {
+    pub(super) struct Failures {
+        troubles: Vec<Trouble>,
+        rows: Vec<Failure>,
+        next: Option<String>,
+    }
+
+    pub(super) struct Count {
+        count: usize,
+    }
 }
 
-pub(super) async fn list(caller: &Caller, input: &Input) -> Result<Value> {
-    let selection = selection(caller, input);
-    let rows = failures::page(caller.store(), selection, input.text("before")).await?;
+impl Jobs {
+    fn of<'a>(&'a self, caller: &'a Caller) -> Selection<'a> {
+        Selection { domain: &caller.domain.id, destination: &self.touchpoint, id: &self.id }
+    }
+}
+
+pub(super) async fn list(caller: &Caller, jobs: Jobs) -> Result<Failures> {
+    let rows = failures::page(caller.store(), jobs.of(caller), &jobs.before).await?;
     let next = rows.get(PAGE - 1).map(|last| last.id.clone());
-    Ok(json!(Overview { troubles: failures::troubles(caller.store(), selection).await?, rows, next }))
+    Ok(Failures { troubles: failures::troubles(caller.store(), jobs.of(caller)).await?, rows, next })
 }
 
-pub(super) async fn retry(caller: &Caller, input: &Input) -> Result<Value> {
-    Ok(json!({ "count": failures::retry(caller.store(), selection(caller, input)).await? }))
+pub(super) async fn retry(caller: &Caller, jobs: Jobs) -> Result<Count> {
+    Ok(Count { count: failures::retry(caller.store(), jobs.of(caller)).await? })
 }
 
-pub(super) async fn dismiss(caller: &Caller, input: &Input) -> Result<Value> {
-    Ok(json!({ "count": failures::dismiss(caller.store(), selection(caller, input)).await? }))
+pub(super) async fn dismiss(caller: &Caller, jobs: Jobs) -> Result<Count> {
+    Ok(Count { count: failures::dismiss(caller.store(), jobs.of(caller)).await? })
 }

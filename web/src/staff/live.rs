@@ -1,35 +1,55 @@
 //! Calls of the live view.
 
 use super::Caller;
+use super::conversations::ListRequest;
 use crate::Result;
-use crate::http::Input;
+use crate::api::{Nothing, answers, requests};
+use messages::figures::{self, Figures, Load};
 use messages::jobs::failures;
-use messages::lists::{self, Scope};
-use messages::resources::{self, Kind};
-use messages::{DAY_MS, domains, figures, leases};
-use serde_json::{Value, json};
+use messages::lists::{self, Page, Scope};
+use messages::resources::{self, Kind, Resource};
+use messages::{DAY_MS, domains, leases};
 
-pub(super) async fn agents(caller: &Caller, _: &Input) -> Result<Value> {
-    Ok(json!(resources::list(caller.store(), &caller.domain.id, Kind::Agent).await?))
+requests! {
+    pub(super) struct Period {
+        /// The browser names the start, so "today" is that of the reader's time zone.
+        since: i64,
+    }
 }
 
-pub(super) async fn overview(caller: &Caller, input: &Input) -> Result<Value> {
+answers! {
+    pub(super) struct Overview {
+        conversations: Page,
+        load: Vec<Load>,
+        /// Each agent with its number of conversations.
+        held: Vec<(String, i64)>,
+        /// The delay of the store behind the cluster.
+        lag_ms: i64,
+        /// The number of late jobs.
+        delayed: i64,
+    }
+}
+
+pub(super) async fn agents(caller: &Caller, _: Nothing) -> Result<Vec<Resource>> {
+    Ok(resources::list(caller.store(), &caller.domain.id, Kind::Agent).await?)
+}
+
+pub(super) async fn overview(caller: &Caller, request: ListRequest) -> Result<Overview> {
     let (store, domain) = (caller.store(), &caller.domain.id);
     let mut load = figures::load(store, domain).await?;
     load.retain(|row| caller.supervises(&row.queue));
-    Ok(json!({
-        "conversations": lists::page(store, Scope::Live(domain), &caller.confine(input.get("filter")?)).await?,
-        "load": load,
-        "held": figures::held(store, domain).await?,
-        "lag_ms": leases::lag(store, domains::EVENTS, Some(domain)).await?,
-        "delayed": failures::late(store, domain).await?,
-    }))
+    Ok(Overview {
+        conversations: lists::page(store, Scope::Live(domain), &caller.confine(request.filter)).await?,
+        load,
+        held: figures::held(store, domain).await?,
+        lag_ms: leases::lag(store, domains::EVENTS, Some(domain)).await?,
+        delayed: failures::late(store, domain).await?,
+    })
 }
 
-/// The browser names the period's start, so "today" is that of the reader's time zone.
-pub(super) async fn figures(caller: &Caller, input: &Input) -> Result<Value> {
-    let since = input.get::<i64>("since")?.max(caller.store().now() - 2 * DAY_MS);
+pub(super) async fn figures(caller: &Caller, period: Period) -> Result<Vec<Figures>> {
+    let since = period.since.max(caller.store().now() - 2 * DAY_MS);
     let mut figures = figures::since(caller.store(), &caller.domain.id, since).await?;
     figures.retain(|row| caller.supervises(&row.queue));
-    Ok(json!(figures))
+    Ok(figures)
 }

@@ -3,6 +3,7 @@
 mod access;
 mod admin;
 mod audit;
+mod calls;
 mod contacts;
 mod conversations;
 mod desk;
@@ -18,82 +19,63 @@ mod table;
 mod users;
 
 use self::access::Caller;
+use self::calls::CALLS;
 use crate::Result;
+use crate::api::{Nothing, answers};
 use crate::http::page::Page;
-use crate::http::{self, BODY_MAX, FILE_BODY_MAX, Input, Request};
+use crate::http::{self, BODY_MAX, FILE_BODY_MAX, Request};
+use axum::extract::Path;
 use axum::response::{IntoResponse, Redirect, Response};
-use futures::future::BoxFuture;
-use messages::resources::{self, Kind};
-use messages::users::Role;
-use messages::{domains, entrances};
-use serde_json::{Value, json};
+use messages::domains::{self, Domain};
+use messages::entrances;
+use messages::resources::{self, Kind, Resource};
+use messages::users::User;
 
-type Handler = for<'a> fn(&'a Caller, &'a Input) -> BoxFuture<'a, Result<Value>>;
-
-macro_rules! calls {
-    ($($role:ident: $($name:literal => $handler:path),+;)+) => {
-        &[$($(($name, Role::$role, |caller, input| Box::pin($handler(caller, input)))),+),+]
-    };
+answers! {
+    /// The facts that all screens use.
+    struct Directory {
+        user: User,
+        /// The user's agent in this domain; empty if there is none.
+        agent: String,
+        domain: Domain,
+        /// All that the user may open.
+        domains: Vec<Domain>,
+        queues: Vec<Resource>,
+        touchpoints: Vec<Resource>,
+        /// The touchpoints at which an agent can begin a conversation.
+        apps: Vec<String>,
+        public_url: Option<String>,
+        now: i64,
+        /// The version of the pages.
+        version: String,
+    }
 }
 
-/// Every call at `POST /api/NAME`, by the least role that may make it. [`proxy`] has the cluster's.
-const CALLS: &[(&str, Role, Handler)] = calls! {
-    Agent:
-        "agents" => live::agents,
-        "templates" => admin::templates,
-        "conversations/inbox" => conversations::inbox,
-        "conversations/send" => conversations::send,
-        "conversations/start" => conversations::start,
-        "contacts/search" => contacts::search,
-        "contacts/get" => contacts::get,
-        "contacts/create" => contacts::create,
-        "contacts/update" => contacts::update,
-        "contacts/attach" => contacts::attach,
-        "contacts/detach" => contacts::detach,
-        "contacts/merge" => contacts::merge,
-        "contacts/split" => contacts::split,
-        "me/hand-back" => desk::hand_back,
-        "me/password" => users::change_password,
-        "me/sessions" => users::sessions,
-        "me/end-session" => users::end_session;
-    Supervisor:
-        "live" => live::overview,
-        "live/figures" => live::figures,
-        "conversations/history" => conversations::history;
-    Administrator:
-        "contacts/erase" => contacts::erase,
-        "audit" => audit::list,
-        "failures" => failures::list,
-        "failures/retry" => failures::retry,
-        "failures/dismiss" => failures::dismiss,
-        "users" => users::list,
-        "users/save" => users::save,
-        "users/sign-out" => users::sign_out,
-        "templates/save" => admin::save_template,
-        "templates/delete" => admin::delete_template,
-        "entrances" => admin::entrances,
-        "entrances/save" => admin::save_entrance,
-        "entrances/renew" => admin::renew_secrets,
-        "settings/save" => admin::save_settings;
-};
+#[cfg(test)]
+pub(crate) fn declare(types: &mut crate::typescript::Types) {
+    use ts_rs::TypeVisitor;
+    CALLS.iter().for_each(|call| (call.declare)(types));
+    types.visit::<Directory>();
+    types.visit::<desk::DeskView>();
+    types.visit::<socket::ThreadView>();
+}
 
-pub(crate) async fn call(mut request: Request, name: String) -> Result<Response> {
+pub(crate) async fn call(Path(name): Path<String>, mut request: Request) -> Result<Response> {
     request.check_origin()?;
     let caller = Caller::of(&request).await?;
-    let own = CALLS.iter().find(|(known, ..)| *known == name);
-    caller.require(own.map_or_else(|| proxy::role(&name), |(_, role, _)| Ok(*role))?)?;
+    let own = CALLS.iter().find(|call| call.name == name);
+    caller.require(own.map_or_else(|| proxy::role(&name), |call| Ok(call.role))?)?;
     request.sender = http::Client::User(caller.user.id.clone());
     let input = request.input(if name == "conversations/send" { FILE_BODY_MAX } else { BODY_MAX }).await?;
+    let subject = audit::covers(&name).then(|| audit::subject(&caller, &input));
     let act = match own {
-        Some((.., handler)) => handler(&caller, &input),
-        None => Box::pin(proxy::call(&caller, &name, &input)),
+        Some(call) => (call.run)(&caller, input),
+        None => Box::pin(proxy::call(&caller, &name, input)),
     };
-    let answer = if audit::covers(&name) {
-        audit::record(caller.store(), &caller.user, &name, &audit::subject(&caller, &input), act).await?
-    } else {
-        act.await?
-    };
-    Ok(http::reply(&answer))
+    match subject {
+        Some(subject) => audit::record(caller.store(), &caller.user, &name, &subject, act).await,
+        None => act.await,
+    }
 }
 
 /// One page holds all screens, so that the desk stays signed on while its agent looks elsewhere.
@@ -105,32 +87,32 @@ pub(crate) async fn page(request: Request) -> Result<Response> {
         }
         caller => caller?,
     };
-    let data = directory(&caller).await?;
+    let data = serde_json::json!(directory(&caller).await?);
     Ok(Page { module: "shell/main.js", styles: &["thread", "shell", "desk", "tables"], data, ancestors: "" }
         .render(&request))
 }
 
-/// The facts that all screens use.
-async fn directory(caller: &Caller) -> Result<Value> {
+async fn directory(caller: &Caller) -> Result<Directory> {
     let (store, domain) = (caller.store(), &caller.domain.id);
-    let all = domains::list(store, &caller.user.account).await?;
-    let entrances = entrances::list(store, domain).await?;
-    Ok(json!({
-        "user": caller.user,
-        "agent": caller.agent(),
-        "domain": caller.domain,
-        "domains": all.iter().filter(|domain| access::has_domain(&caller.user, domain)).collect::<Vec<_>>(),
-        "queues": resources::list(store, domain, Kind::Queue).await?,
-        "touchpoints": resources::list(store, domain, Kind::Touchpoint).await?,
-        "apps": entrances.iter().filter(|one| one.channel == entrances::APP).map(|one| &one.touchpoint).collect::<Vec<_>>(),
-        "public_url": caller.tier.public_url,
-        "now": store.now(),
-        "version": http::assets::version(),
-    }))
+    let mut domains = domains::list(store, &caller.user.account).await?;
+    domains.retain(|domain| access::has_domain(&caller.user, domain));
+    let entrances = entrances::list(store, domain).await?.into_iter();
+    Ok(Directory {
+        user: caller.user.clone(),
+        agent: caller.agent().to_owned(),
+        domain: caller.domain.clone(),
+        domains,
+        queues: resources::list(store, domain, Kind::Queue).await?,
+        touchpoints: resources::list(store, domain, Kind::Touchpoint).await?,
+        apps: entrances.filter(|one| one.channel == entrances::APP).map(|one| one.touchpoint).collect(),
+        public_url: caller.tier.public_url.clone(),
+        now: store.now(),
+        version: http::assets::version().to_owned(),
+    })
 }
 
 /// Commits a call that has nothing to return.
-async fn done(tx: messages::Tx) -> Result<Value> {
+async fn done(tx: messages::Tx) -> Result<Nothing> {
     tx.commit().await?;
-    Ok(json!({}))
+    Ok(Nothing {})
 }

@@ -4,8 +4,8 @@ use super::Caller;
 use crate::cluster::{Call, directory};
 use crate::http::{Input, no_such_call};
 use crate::{Problem, Result};
+use axum::response::Response;
 use messages::users::Role;
-use serde_json::Value;
 
 pub(super) const METHODS: &[(Role, &str, &str)] = &[
     (
@@ -37,7 +37,7 @@ pub(super) fn role(name: &str) -> Result<Role> {
     Ok(listed.ok_or_else(no_such_call)?.0)
 }
 
-pub(super) async fn call(caller: &Caller, name: &str, input: &Input) -> Result<Value> {
+pub(super) async fn call(caller: &Caller, name: &str, input: Input) -> Result<Response> {
     let (service, method) = name.split_once('/').unwrap_or_default();
     let cluster = caller.cluster(role(name)?)?;
     let mut call = Call::new(name, &input.0)?;
@@ -57,13 +57,13 @@ pub(super) async fn call(caller: &Caller, name: &str, input: &Input) -> Result<V
         }
     }
     if method == "DeleteTouchpoint" {
-        check_unused(caller, input.text("id")).await?;
+        check_unused(caller, input.0["id"].as_str().unwrap_or_default()).await?;
     }
     let answer = cluster.send(&caller.domain.id, &call).await?;
     if matches!(method, "CreateDomain" | "ChangeDomain") {
         directory::sync_domains(&caller.tier, &caller.user.account).await?;
     }
-    Ok(answer)
+    Ok(crate::http::reply(&answer))
 }
 
 /// The cluster can go on with the conversations of a deleted touchpoint, but their messages cannot.

@@ -1,14 +1,16 @@
 //! The ways to a session: a password, a link, or the setup of an account.
 
+use crate::api::{Nothing, requests};
 use crate::cluster::{Actor, directory};
 use crate::http::page::Page;
-use crate::http::{self, BODY_MAX, Input, Rate, Request};
+use crate::http::{self, BODY_MAX, Rate, Request};
 use crate::{Problem, Result, Tier};
+use axum::extract::Path;
 use axum::response::{IntoResponse, Response};
 use messages::address::{Address, Kind};
 use messages::sessions::Purpose;
 use messages::users::{self, Role, User};
-use messages::{Tx, audit, domains, guesses, limits, seal, sessions};
+use messages::{Tx, audit, domains, guesses, limits, seal, sessions, wording};
 use serde_json::{Value, json};
 use tonic::Code;
 
@@ -40,33 +42,57 @@ impl Way {
     }
 }
 
-pub(crate) fn page(request: &Request) -> Response {
-    let home = if request.tier.example.get().is_some() { "/try" } else { "/" };
-    let data = json!({ "home": home, "sso": request.tier.config.oidc.is_some() });
-    Page { module: "shell/sign-in.js", styles: &["shell"], data, ancestors: "" }.render(request)
+requests! {
+    struct Credentials {
+        email: String,
+        password: String,
+    }
+
+    struct Link {
+        /// The link's secret.
+        link: String,
+    }
+
+    /// An account's first administrator.
+    struct Setup {
+        link: String,
+        /// An account that the cluster has; empty for a new one.
+        account: String,
+        company: String,
+        name: String,
+        email: String,
+        password: String,
+    }
 }
 
-pub(crate) async fn call(mut request: Request, way: &str) -> Result<Response> {
+pub(crate) async fn page(request: Request) -> Response {
+    let home = if request.tier.example.get().is_some() { "/try" } else { "/" };
+    let data = json!({ "home": home, "sso": request.tier.config.oidc.is_some() });
+    Page { module: "shell/sign-in.js", styles: &["shell"], data, ancestors: "" }.render(&request)
+}
+
+pub(crate) async fn call(Path(way): Path<String>, mut request: Request) -> Result<Response> {
     request.check_origin()?;
     request.tier.limiter.take(PER_CLIENT, &request.client())?;
     let input = request.input(BODY_MAX).await?;
-    let (tier, secret) = (&request.tier, input.text("link"));
-    let cookie = match way {
-        "password" => by_password(&request, &input).await?,
+    let tier = &request.tier;
+    let cookie = match way.as_str() {
+        "password" => by_password(&request, input.read()?).await?,
         "setup" => {
-            let user = set_up(tier, &input).await?;
+            let user = set_up(tier, input.read()?).await?;
             begin_session(&request, tier.store.begin().await?, &user, Way::Link).await?
         }
-        "link" => match sessions::user_of_link(&tier.store, secret).await? {
-            Some(user) => by_link(&request, &user, secret).await?,
-            None => {
-                let accounts = choices(tier, &account_to_set_up(tier, secret).await?).await?;
+        "link" => {
+            let Link { link } = input.read()?;
+            let Some(user) = sessions::user_of_link(&tier.store, &link).await? else {
+                let accounts = choices(tier, &account_to_set_up(tier, &link).await?).await?;
                 return Ok(http::reply(&json!({ "accounts": accounts })));
-            }
-        },
+            };
+            by_link(&request, &user, &link).await?
+        }
         _ => return Err(http::no_such_call()),
     };
-    Ok(([cookie], http::reply(&json!({}))).into_response())
+    Ok(([cookie], http::reply(&Nothing {})).into_response())
 }
 
 /// The header that sets a session's cookie.
@@ -94,9 +120,9 @@ pub(super) async fn refuse(request: &Request, tx: Tx, user: &User, way: Way, ref
     record.await.map_or_else(Problem::from, |()| refusal)
 }
 
-async fn by_password(request: &Request, input: &Input) -> Result<SetCookie> {
+async fn by_password(request: &Request, given: Credentials) -> Result<SetCookie> {
     let Tier { store, limiter, .. } = &*request.tier;
-    let email = messages::repair::stored_email(store, input.text("email")).await?;
+    let email = messages::repair::stored_email(store, &given.email).await?;
     // Guesses count against one password, so a new one ends the wait at every instance.
     let target = users::password_stamp(store, &email).await?;
     // By address too, so that a stranger's guesses do not lock the user out.
@@ -106,7 +132,7 @@ async fn by_password(request: &Request, input: &Input) -> Result<SetCookie> {
     }
     limiter.take(PER_USER, &guesser)?;
     limiter.take(PER_USER_ANYWHERE, &target)?;
-    let verified = users::verify(store, &email, input.text("password")).await?;
+    let verified = users::verify(store, &email, &given.password).await?;
     let user = users::find(store, &email).await?;
 
     // One commit in every case, so that its time does not show which addresses have a user.
@@ -163,26 +189,24 @@ async fn choices(tier: &Tier, account: &str) -> Result<Value> {
 }
 
 /// Makes an administrator for a new account, or for one that the cluster has.
-async fn set_up(tier: &Tier, input: &Input) -> Result<User> {
-    let bound = account_to_set_up(tier, input.text("link")).await?;
+async fn set_up(tier: &Tier, given: Setup) -> Result<User> {
+    let bound = account_to_set_up(tier, &given.link).await?;
     check_bound(tier, &bound)?;
     // Input is checked first: the cluster cannot delete an account.
-    let (company, name) = (
-        limits::required("company's name", input.text("company"))?,
-        limits::required("name", input.text("name"))?,
-    );
-    if users::find(&tier.store, input.text("email")).await?.is_some() {
-        return Err(Problem::invalid("another user has this e-mail address"));
+    let (company, name) =
+        (limits::required("company's name", &given.company)?, limits::required("name", &given.name)?);
+    if users::find(&tier.store, &given.email).await?.is_some() {
+        return Err(Problem::wrong(wording!("email_taken", "another user has this e-mail address")));
     }
-    let hash = users::hash_password(input.text("password")).await?;
-    let email = Address::read(Kind::Email, input.text("email"), "")?.normal;
-    let wanted = if bound.is_empty() { input.text("account") } else { &bound };
+    let hash = users::hash_password(&given.password).await?;
+    let email = Address::read(Kind::Email, &given.email, "")?.normal;
+    let wanted = if bound.is_empty() { &given.account } else { &bound };
     let account = open_account(tier, wanted, &company, &email).await?;
 
     let user = User { account, name, email, role: Role::Administrator, ..User::default() };
     let save = async {
         let mut tx = tier.store.begin().await?;
-        sessions::use_link(&tx, input.text("link")).await?;
+        sessions::use_link(&tx, &given.link).await?;
         domains::add_account(&tx, &user.account, &company).await?;
         let id = users::save(&mut tx, &user).await?;
         users::set_password(&tx, &id, &hash).await?;

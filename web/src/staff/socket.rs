@@ -1,21 +1,24 @@
 //! A window's one socket: its desk, the conversations that it shows, and hints to read lists again.
 //!
-//! The page sends `desk`, `watch`, `unwatch`, `seen`, `active` and `awake`; it gets `desk`, `thread`, `inbox`, `directory` and
-//! `refused`. Any failure closes the socket, and the page resumes from the numbers that it has.
+//! Any failure closes the socket, and the page resumes from the numbers that it has.
 
-use super::desk::Desk;
-use super::{Caller, audit};
+use super::desk::{Desk, DeskNews};
+use super::{Caller, Directory, audit};
+use crate::api::answers;
+use crate::http::Request;
 use crate::http::socket::{self, Heard, Socket};
-use crate::http::{Input, Request};
+use crate::problem::Refusal;
 use crate::{Problem, Result};
 use axum::response::Response;
 use futures::FutureExt;
+use messages::agent;
 use messages::conversations::{Conversation, Stage};
 use messages::limits::{self, PAGE};
-use messages::message::{self, View};
+use messages::lists::Summary;
+use messages::message::{self, Message, View};
 use messages::signals::{Subscription, Topic};
-use messages::{agent, threads};
-use serde_json::{Value, json};
+use messages::threads::{self, Details};
+use serde::{Deserialize, Serialize};
 use std::time::Duration;
 use tokio::sync::Semaphore;
 use tracing::{Instrument, Span};
@@ -26,6 +29,74 @@ const WATCHES_MAX: usize = 32;
 /// Pings in a row that a page's script may leave unanswered.
 const UNANSWERED_MAX: u32 = 3;
 const WORK_PAUSE: Duration = Duration::from_millis(100);
+
+/// A message of the page.
+#[derive(Deserialize)]
+#[serde(tag = "type", rename_all = "lowercase")]
+enum Order {
+    /// Its script runs.
+    Awake,
+    /// Its user has moved.
+    Active,
+    /// It asks for the desk; with `force` also from another window.
+    Desk {
+        window: String,
+        #[serde(default)]
+        force: bool,
+    },
+    Watch {
+        #[serde(default)]
+        tag: i64,
+        #[serde(default)]
+        conversation: String,
+        #[serde(default)]
+        after: i64,
+    },
+    Unwatch {
+        tag: i64,
+    },
+    Seen {
+        conversation: String,
+        #[serde(default)]
+        number: i64,
+    },
+    /// From a newer page, during a rollout.
+    #[serde(other)]
+    Unknown,
+}
+
+/// A message to the page.
+#[derive(Serialize)]
+#[serde(tag = "type", rename_all = "lowercase")]
+enum News {
+    /// A hint to read the inbox again.
+    Inbox,
+    Directory {
+        directory: Box<Directory>,
+    },
+    Desk(DeskNews),
+    Thread {
+        tag: i64,
+        #[serde(flatten)]
+        view: Option<Box<ThreadView>>,
+        #[serde(skip_serializing_if = "Option::is_none")]
+        problem: Option<Refusal>,
+    },
+}
+
+answers! {
+    /// A watched conversation, with the messages that the page lacks.
+    pub(super) struct ThreadView {
+        summary: Summary,
+        details: Details,
+        messages: Vec<Message>,
+        /// Whether it takes answers.
+        open: bool,
+        /// The numbers up to which the customer's side has received and read.
+        delivered: i64,
+        read: i64,
+    }
+}
 
 /// Each hint makes a page read the inbox, so the pause grows with the windows: an instance sends 500 hints a second at most.
 fn inbox_pause() -> Duration {
@@ -100,7 +171,7 @@ impl Window {
                 ended = self.desk.changed() => self.show_desk(ended).boxed(),
                 _ = work.changed() => self.show_desk(None).boxed(),
                 _ = user.changed() => self.review().boxed(),
-                _ = inbox.changed() => self.socket.send(json!({ "type": "inbox" })).boxed(),
+                _ = inbox.changed() => self.socket.send(News::Inbox).boxed(),
                 signalled = directory.changed() => if signalled { self.show_directory().boxed() } else { continue },
             };
             step.await?;
@@ -118,31 +189,24 @@ impl Window {
                 return Ok(());
             }
         };
-        match input.text("type") {
-            "awake" => {
+        match input.read()? {
+            Order::Awake => {
                 self.unanswered = Some(0);
                 self.desk.beat(std::mem::take(&mut self.active));
             }
-            "active" => self.active = true,
-            "desk" => {
-                self.desk = Desk::claim(&self.caller, input.text("window"), input.get("force")?).await?;
+            Order::Active => self.active = true,
+            Order::Desk { window, force } => {
+                self.desk = Desk::claim(&self.caller, &window, force).await?;
                 self.show_desk(None).await?;
             }
-            "watch" => self.watch(&input).await?,
-            "unwatch" => self.watches.retain(|watch| input.0["tag"] != watch.tag),
-            "seen" => {
+            Order::Watch { tag, conversation, after } => self.watch(tag, conversation, after).await?,
+            Order::Unwatch { tag } => self.watches.retain(|watch| watch.tag != tag),
+            Order::Seen { conversation, number } => {
                 let mut tx = self.caller.store().begin().await?;
-                agent::see(
-                    &mut tx,
-                    input.text("conversation"),
-                    self.caller.require_agent()?,
-                    input.get("number")?,
-                )
-                .await?;
+                agent::see(&mut tx, &conversation, self.caller.require_agent()?, number).await?;
                 tx.commit().await?;
             }
-            // A newer page, during a rollout.
-            _ => {}
+            Order::Unknown => {}
         }
         Ok(())
     }
@@ -171,8 +235,8 @@ impl Window {
 
     async fn show_directory(&mut self) -> Result {
         self.renew_rights().await?;
-        let directory = super::directory(&self.caller).await?;
-        self.socket.send(json!({ "type": "directory", "directory": directory })).await
+        let directory = Box::new(super::directory(&self.caller).await?);
+        self.socket.send(News::Directory { directory }).await
     }
 
     async fn show_desk(&mut self, ended: Option<String>) -> Result {
@@ -180,11 +244,10 @@ impl Window {
             self.desk.review().await?;
             self.desk.release(&self.caller, reason).await?;
         }
-        self.socket.send(self.desk.show(&self.caller).await?).await
+        self.socket.send(News::Desk(self.desk.show(&self.caller).await?)).await
     }
 
-    async fn watch(&mut self, input: &Input) -> Result {
-        let (tag, conversation) = (input.get("tag")?, input.text("conversation").to_owned());
+    async fn watch(&mut self, tag: i64, conversation: String, after: i64) -> Result {
         self.watches.retain(|watch| watch.tag != tag);
         limits::count("conversations in one window", self.watches.len() + 1, WATCHES_MAX)?;
         let thread = messages::conversations::find(self.caller.store(), &conversation)
@@ -195,7 +258,7 @@ impl Window {
         self.watches.push(Watch {
             tag,
             conversation,
-            after: input.get("after")?,
+            after,
             since: self.caller.store().now(),
             changes,
             is_read: false,
@@ -206,13 +269,14 @@ impl Window {
     /// A watch outlives a refusal: the conversation may come back.
     async fn show_thread(&mut self, index: usize) -> Result {
         let watch = &mut self.watches[index];
-        let (mut news, span) = match watch.read(&self.caller).await {
-            Err(problem) if problem.code != tonic::Code::Unavailable => {
-                (json!({ "problem": problem.json() }), Span::none())
+        let tag = watch.tag;
+        let (news, span) = match watch.read(&self.caller).await {
+            Ok((view, span)) => (News::Thread { tag, view: Some(view), problem: None }, span),
+            Err(problem) if problem.code == tonic::Code::Unavailable => return Err(problem),
+            Err(problem) => {
+                (News::Thread { tag, view: None, problem: Some(problem.refusal()) }, Span::none())
             }
-            news => news?,
         };
-        (news["type"], news["tag"]) = (json!("thread"), json!(watch.tag));
         self.socket.send(news).instrument(span).await
     }
 }
@@ -224,7 +288,7 @@ impl Watch {
         conversation.stage == Stage::Ended && !is_resumed
     }
 
-    async fn read(&mut self, caller: &Caller) -> Result<(Value, Span)> {
+    async fn read(&mut self, caller: &Caller) -> Result<(Box<ThreadView>, Span)> {
         let (store, summary) = (caller.store(), caller.readable(&self.conversation).await?);
         if !self.is_read && self.opens_past(caller, &summary.conversation) {
             audit::note_reading(caller, "conversations/read", &self.conversation).await?;
@@ -237,15 +301,16 @@ impl Watch {
             self.changes.again();
         }
         caller.tier.metrics.delivered(&messages, self.since, store.now());
-        let news = json!({
-            "summary": summary,
-            "details": summary.details,
-            "messages": messages,
-            "open": thread.is_open_for(&self.conversation),
-            "delivered": thread.delivered_number,
-            "read": thread.read_number,
-        });
-        Ok((news, crate::metrics::delivery_span(&summary.conversation.routing, &messages)))
+        let span = crate::metrics::delivery_span(&summary.conversation.routing, &messages);
+        let view = ThreadView {
+            details: summary.details.clone(),
+            summary,
+            messages,
+            open: thread.is_open_for(&self.conversation),
+            delivered: thread.delivered_number,
+            read: thread.read_number,
+        };
+        Ok((Box::new(view), span))
     }
 }
 

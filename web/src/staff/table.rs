@@ -25,7 +25,7 @@ fn table() -> String {
         table.extend(paths.split(' ').map(|path| row(&format!("GET {path}"), Some(*role), *audited)));
     }
     let call = |name: &str, role: &Role| row(&format!("POST /api/{name}"), Some(*role), audit::covers(name));
-    table.extend(CALLS.iter().map(|(name, role, _)| call(name, role)));
+    table.extend(CALLS.iter().map(|own| call(own.name, &own.role)));
     for (role, service, methods) in proxy::METHODS {
         table.extend(methods.split(' ').map(|method| call(&format!("{service}/{method}"), role)));
     }

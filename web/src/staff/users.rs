@@ -1,35 +1,54 @@
 //! Calls about users, passwords and sessions.
 
 use super::{Caller, sign_in};
+use crate::api::{Id, Nothing, answers, requests};
 use crate::cluster::domain_of;
-use crate::http::Input;
 use crate::{Problem, Result};
 use messages::users::{self, Role, User};
-use messages::{audit, domains, limits, sessions, subjects};
-use serde::Serialize;
-use serde_json::{Value, json};
+use messages::{audit, domains, limits, sessions, subjects, wording};
 use std::collections::HashSet;
 
 /// A supervisor's queues must fit in a token.
 const QUEUES_MAX: usize = 200;
 
-#[derive(Serialize)]
-struct Listed {
-    #[serde(flatten)]
-    user: User,
-    /// Whether the user is bound to a person at the identity provider.
-    sso: bool,
+requests! {
+    pub(super) struct SaveUser {
+        user: User,
+        /// Empty: an existing user's stays.
+        password: String,
+        /// Unbinds the user from the identity provider.
+        reset_sso: bool,
+    }
+
+    pub(super) struct ChangePassword {
+        current: String,
+        password: String,
+    }
 }
 
-pub(super) async fn list(caller: &Caller, _: &Input) -> Result<Value> {
+answers! {
+    pub(super) struct ListedUser {
+        #[serde(flatten)]
+        user: User,
+        /// Whether the user is bound to a person at the identity provider.
+        sso: bool,
+    }
+
+    pub(super) struct Sessions {
+        current: String,
+        sessions: Vec<sessions::Session>,
+    }
+}
+
+pub(super) async fn list(caller: &Caller, _: Nothing) -> Result<Vec<ListedUser>> {
     let (store, account) = (caller.store(), &caller.user.account);
     let bound: HashSet<String> = subjects::bound_users(store, account).await?.into_iter().collect();
     let users = users::list(store, account).await?.into_iter();
-    Ok(json!(users.map(|user| Listed { sso: bound.contains(&user.id), user }).collect::<Vec<_>>()))
+    Ok(users.map(|user| ListedUser { sso: bound.contains(&user.id), user }).collect())
 }
 
-pub(super) async fn save(caller: &Caller, input: &Input) -> Result<Value> {
-    let mut user = User { account: caller.user.account.clone(), ..input.get("user")? };
+pub(super) async fn save(caller: &Caller, request: SaveUser) -> Result<Id> {
+    let mut user = User { account: caller.user.account.clone(), ..request.user };
     if !user.agent.is_empty() && !user.domains.contains(&domain_of(&user.agent)) {
         user.domains.0.push(domain_of(&user.agent));
     }
@@ -51,29 +70,28 @@ pub(super) async fn save(caller: &Caller, input: &Input) -> Result<Value> {
     {
         return Err(Problem::unknown("queue"));
     }
-    let hash = match input.text("password") {
+    let hash = match request.password.as_str() {
         "" if !user.id.is_empty() => None,
         password => Some(users::hash_password(password).await?),
     };
-    let resets_sso: bool = input.get("reset_sso")?;
     let mut tx = caller.store().begin().await?;
     let id = users::save(&mut tx, &user).await?;
     if let Some(hash) = &hash {
         users::set_password(&tx, &id, hash).await?;
     }
-    if resets_sso {
+    if request.reset_sso {
         subjects::forget(&tx, &id).await?;
         let saved = users::get(&tx, &user.account, &id).await?;
         audit::add(&tx, &caller.user, "users/reset-sso", &saved.email, "OK").await?;
     }
-    if hash.is_some() || user.disabled || resets_sso {
+    if hash.is_some() || user.disabled || request.reset_sso {
         sessions::end_others(&mut tx, &id, &caller.session).await?;
     }
     tx.commit().await?;
     if user.disabled {
         hand_back(caller, &user).await;
     }
-    Ok(json!({ "id": id }))
+    Ok(Id { id })
 }
 
 /// The user is out in any case: if the cluster is away, the conversations return after the grace time.
@@ -85,36 +103,35 @@ async fn hand_back(caller: &Caller, user: &User) {
     }
 }
 
-pub(super) async fn sign_out(caller: &Caller, input: &Input) -> Result<Value> {
-    let user = users::get(caller.store(), &caller.user.account, input.text("id")).await?;
+pub(super) async fn sign_out(caller: &Caller, request: Id) -> Result<Nothing> {
+    let user = users::get(caller.store(), &caller.user.account, &request.id).await?;
     let mut tx = caller.store().begin().await?;
     sessions::end_others(&mut tx, &user.id, "").await?;
     tx.commit().await?;
     hand_back(caller, &user).await;
-    Ok(json!({}))
+    Ok(Nothing {})
 }
 
-pub(super) async fn change_password(caller: &Caller, input: &Input) -> Result<Value> {
+pub(super) async fn change_password(caller: &Caller, request: ChangePassword) -> Result<Nothing> {
     caller.tier.limiter.take(sign_in::PER_USER, &caller.user.email)?;
-    if users::verify(caller.store(), &caller.user.email, input.text("current")).await?.is_none() {
-        return Err(Problem::invalid("the current password is wrong"));
+    if users::verify(caller.store(), &caller.user.email, &request.current).await?.is_none() {
+        return Err(Problem::wrong(wording!("wrong_current_password", "the current password is wrong")));
     }
-    let hash = users::hash_password(input.text("password")).await?;
+    let hash = users::hash_password(&request.password).await?;
     let mut tx = caller.store().begin().await?;
     users::set_password(&tx, &caller.user.id, &hash).await?;
     sessions::end_others(&mut tx, &caller.user.id, &caller.session).await?;
     super::done(tx).await
 }
 
-pub(super) async fn sessions(caller: &Caller, _: &Input) -> Result<Value> {
-    Ok(
-        json!({ "current": caller.session, "sessions": sessions::list(caller.store(), &caller.user.id).await? }),
-    )
+pub(super) async fn sessions(caller: &Caller, _: Nothing) -> Result<Sessions> {
+    let sessions = sessions::list(caller.store(), &caller.user.id).await?;
+    Ok(Sessions { current: caller.session.clone(), sessions })
 }
 
 /// Without an id, the caller's own.
-pub(super) async fn end_session(caller: &Caller, input: &Input) -> Result<Value> {
-    let id = Some(input.text("id")).filter(|id| !id.is_empty()).unwrap_or(&caller.session);
+pub(super) async fn end_session(caller: &Caller, request: Id) -> Result<Nothing> {
+    let id = Some(&request.id).filter(|id| !id.is_empty()).unwrap_or(&caller.session);
     let mut tx = caller.store().begin().await?;
     sessions::end(&mut tx, &caller.user.id, id).await?;
     super::done(tx).await

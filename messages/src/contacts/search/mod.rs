@@ -28,7 +28,7 @@ pub struct Found {
 }
 
 /// A contact that a search has found.
-#[derive(Debug, serde::Serialize)]
+#[derive(Debug, serde::Serialize, ts_rs::TS)]
 pub struct Match {
     /// A root contact.
     pub contact: Contact,

@@ -22,7 +22,7 @@ pub(super) struct Server {
 }
 
 pub(super) fn invalid(cause: impl std::fmt::Display) -> Error {
-    Error::Invalid(format!("the store's address is wrong: {cause}"))
+    Error::invalid(format!("the store's address is wrong: {cause}"))
 }
 
 impl Address {

@@ -12,6 +12,7 @@ use self::provider::{Flow, Grant};
 use super::sign_in::{self, Way};
 use crate::http::{Request, no_such_call};
 use crate::{Problem, Result};
+use axum::extract::Path;
 use axum::response::{AppendHeaders, IntoResponse, Redirect, Response};
 use messages::users::{self, User};
 use messages::{Store, seal, subjects};
@@ -21,10 +22,10 @@ const COOKIE: &str = "centralita_sso";
 const FLOW_MAX_S: i64 = 600;
 const NO_USER: &str = "NO_USER";
 
-pub(crate) async fn step(request: Request, step: &str) -> Result<Response> {
+pub(crate) async fn step(Path(step): Path<String>, request: Request) -> Result<Response> {
     let oidc = request.tier.config.oidc.as_ref().ok_or_else(no_such_call)?;
     request.tier.limiter.take(sign_in::PER_CLIENT, &request.client())?;
-    let answer = match step {
+    let answer = match step.as_str() {
         "sso" => begin(oidc, &request).await,
         "callback" => finish(oidc, &request).await,
         _ => return Err(no_such_call()),

@@ -153,8 +153,10 @@ impl Oidc {
     pub(super) async fn redeem(&self, flow: &Flow, code: &str) -> Result<Grant> {
         let Provider { discovery, keys } = self.provider().await?;
         let Tokens { id_token, access_token } = self.tokens(discovery, flow, code).await?;
-        let IdToken { iss, nonce, azp, person } =
-            keys.verify_id_token(&id_token, &self.client).await.map_err(Problem::unauthenticated)?;
+        let IdToken { iss, nonce, azp, person } = keys
+            .verify_id_token(&id_token, &self.client)
+            .await
+            .map_err(|refusal| Problem::unauthenticated(refusal.to_string()))?;
         require(iss == discovery.issuer, "the id token has another issuer")?;
         require(azp.is_none_or(|party| party == self.client), "the id token is another client's")?;
         require(nonce == flow.nonce, "the id token has another nonce")?;

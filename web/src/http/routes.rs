@@ -1,0 +1,116 @@
+//! The routes, and the guard around them.
+
+use super::{Port, REQUEST_MAX, Request, admit, assets, no_such_call};
+use crate::{Problem, Tier, apps, chat, example, health, staff};
+use access::tls::Peer;
+use axum::Router;
+use axum::extract::{Extension, State};
+use axum::http::{HeaderName, HeaderValue, Uri, header};
+use axum::middleware::{Next, from_fn_with_state};
+use axum::response::{IntoResponse, Response};
+use axum::routing::{any, get, post};
+use std::sync::Arc;
+
+const SCREENS: [&str; 5] = ["desk", "live", "history", "contacts", "admin"];
+
+const DEFAULT_HEADERS: [(HeaderName, &str); 4] = [
+    (header::X_CONTENT_TYPE_OPTIONS, "nosniff"),
+    (header::CONTENT_SECURITY_POLICY, "sandbox; default-src 'none'; frame-ancestors 'none'"),
+    (header::REFERRER_POLICY, "same-origin"),
+    (header::CACHE_CONTROL, "no-store"),
+];
+
+pub(super) fn router(tier: &Arc<Tier>, port: Port) -> Router {
+    let routes = match port {
+        Port::All => of_customers().merge(of_staff()),
+        Port::Public => of_customers(),
+    };
+    routes
+        .fallback(unknown)
+        .method_not_allowed_fallback(unknown)
+        .layer(from_fn_with_state(Arc::clone(tier), guard))
+        // gRPC has its own deadlines and refusals.
+        .route("/centralita.apps.v1.Apps/{method}", any(apps::grpc::answer))
+        .with_state(Arc::clone(tier))
+}
+
+/// Over HTTP/2 a socket begins with `CONNECT`.
+fn of_customers() -> Router<Arc<Tier>> {
+    Router::new()
+        .route("/assets/{version}/{*name}", get(assets::file))
+        .route("/widget.js", get(assets::widget))
+        .route("/health", get(health::answer))
+        .route("/chat/{key}", get(chat::page))
+        .route("/chat/{key}/socket", get(chat::socket::open).connect(chat::socket::open))
+        .route("/chat/{key}/session", post(chat::session))
+        .route("/chat/{key}/send", post(chat::send))
+        .route("/chat/{key}/upload", post(chat::upload))
+        .route("/chat/{key}/file", post(chat::file))
+        .route("/chat/{key}/context", post(chat::context))
+        .route("/chat/{key}/received", post(chat::received))
+        .route("/chat/{key}/end", post(chat::end))
+        .route("/apps/v1/{method}", post(apps::call))
+}
+
+fn of_staff() -> Router<Arc<Tier>> {
+    let mut routes = Router::new().route("/", get(staff::page));
+    for screen in SCREENS {
+        routes = routes.route(&format!("/{screen}"), get(staff::page));
+        routes = routes.route(&format!("/{screen}/{{*rest}}"), get(staff::page));
+    }
+    routes
+        .route("/sign-in", get(staff::sign_in::page))
+        .route("/sign-in/{way}", get(staff::oidc::step).post(staff::sign_in::call))
+        .route("/api/socket", get(staff::socket::open).connect(staff::socket::open))
+        .route("/api/download/{what}", get(staff::export::download))
+        .route("/api/{*name}", post(staff::call))
+        .route("/try", get(example::split))
+        .route("/try/{*rest}", get(example::site))
+}
+
+/// It takes the request, whose body is then read to its end.
+async fn unknown(_: Request) -> Problem {
+    no_such_call()
+}
+
+/// A path means the same with a slash at its end, or with several at its beginning.
+pub(super) fn trim_slashes(uri: &mut Uri) {
+    let path = uri.path().trim_matches('/');
+    if path.len() + 1 >= uri.path().len() {
+        return;
+    }
+    let mut parts = uri.clone().into_parts();
+    let query = uri.query().map(|query| format!("?{query}")).unwrap_or_default();
+    parts.path_and_query = format!("/{path}{query}").parse().ok();
+    if let Ok(trimmed) = Uri::from_parts(parts) {
+        *uri = trimmed;
+    }
+}
+
+/// Counts a request, limits its time, and gives its answer the safe default headers.
+async fn guard(
+    State(tier): State<Arc<Tier>>,
+    Extension((peer, port)): Extension<(Peer, Port)>,
+    request: axum::extract::Request,
+    next: Next,
+) -> Response {
+    let late = |_| Problem::unavailable("the request took too long: try again").into_response();
+    let mut response = match admit(&tier, &peer, request.headers()) {
+        Ok(()) => tokio::time::timeout(REQUEST_MAX, next.run(request)).await.unwrap_or_else(late),
+        Err(problem) => {
+            drop(Request::new(Arc::clone(&tier), peer.clone(), port, request));
+            problem.into_response()
+        }
+    };
+    if let Some(problem) = response.extensions().get() {
+        tier.metrics.refused(problem);
+    }
+    let headers = response.headers_mut();
+    if port.is_secure(&tier, &peer) {
+        headers.insert(header::STRICT_TRANSPORT_SECURITY, HeaderValue::from_static("max-age=31536000"));
+    }
+    for (name, default) in DEFAULT_HEADERS {
+        headers.entry(name).or_insert(HeaderValue::from_static(default));
+    }
+    response
+}

@@ -1,0 +1,81 @@
+//! The table of the staff's calls.
+
+use super::{Caller, admin, audit, contacts, conversations, desk, failures, live, users};
+use crate::Result;
+use crate::http::{self, Input};
+#[cfg(test)]
+use crate::typescript::Types;
+use axum::response::Response;
+use futures::future::BoxFuture;
+use messages::users::Role;
+
+pub(super) struct Call {
+    pub(super) name: &'static str,
+    pub(super) role: Role,
+    pub(super) run: for<'a> fn(&'a Caller, Input) -> BoxFuture<'a, Result<Response>>,
+    #[cfg(test)]
+    pub(super) declare: fn(&mut Types),
+}
+
+/// A handler's signature gives the types of its call.
+#[cfg(test)]
+fn declare<Request: ts_rs::TS + 'static, Answer: ts_rs::TS + 'static>(
+    types: &mut Types,
+    name: &str,
+    _: impl AsyncFn(&Caller, Request) -> Result<Answer>,
+) {
+    types.call::<Request, Answer>("Calls", name);
+}
+
+macro_rules! calls {
+    ($($role:ident: $($name:literal => $handler:path),+;)+) => {
+        &[$($(Call {
+            name: $name,
+            role: Role::$role,
+            run: |caller, input| Box::pin(async move { Ok(http::reply(&$handler(caller, input.read()?).await?)) }),
+            #[cfg(test)]
+            declare: |types| declare(types, $name, $handler),
+        }),+),+]
+    };
+}
+
+/// Every call at `POST /api/NAME`, by the least role that may make it. [`super::proxy`] has the cluster's.
+pub(super) const CALLS: &[Call] = calls! {
+    Agent:
+        "agents" => live::agents,
+        "templates" => admin::templates,
+        "conversations/inbox" => conversations::inbox,
+        "conversations/send" => conversations::send,
+        "conversations/start" => conversations::start,
+        "contacts/search" => contacts::search,
+        "contacts/get" => contacts::get,
+        "contacts/create" => contacts::create,
+        "contacts/update" => contacts::update,
+        "contacts/attach" => contacts::attach,
+        "contacts/detach" => contacts::detach,
+        "contacts/merge" => contacts::merge,
+        "contacts/split" => contacts::split,
+        "me/hand-back" => desk::hand_back,
+        "me/password" => users::change_password,
+        "me/sessions" => users::sessions,
+        "me/end-session" => users::end_session;
+    Supervisor:
+        "live" => live::overview,
+        "live/figures" => live::figures,
+        "conversations/history" => conversations::history;
+    Administrator:
+        "contacts/erase" => contacts::erase,
+        "audit" => audit::list,
+        "failures" => failures::list,
+        "failures/retry" => failures::retry,
+        "failures/dismiss" => failures::dismiss,
+        "users" => users::list,
+        "users/save" => users::save,
+        "users/sign-out" => users::sign_out,
+        "templates/save" => admin::save_template,
+        "templates/delete" => admin::delete_template,
+        "entrances" => admin::entrances,
+        "entrances/save" => admin::save_entrance,
+        "entrances/renew" => admin::renew_secrets,
+        "settings/save" => admin::save_settings;
+};
