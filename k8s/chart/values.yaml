@@ -19,7 +19,7 @@ secrets:
   webKeys: centralita-web-keys # tier.key, messages.key
   backupToken: centralita-backup-token # token
   monitorToken: centralita-monitor-token # token
-  store: centralita-store # url: postgres://...
+  store: centralita-store # url: postgres://...; with web.files also access-key-id, secret-access-key
   # Optional: a public certificate for browsers.
   publicTls: "" # tls.crt, tls.key
   # Needed with web.oidc.
@@ -64,6 +64,8 @@ web:
   oidc: {}
   # Optional: a Secret whose ca.crt verifies PostgreSQL, in addition to the public authorities.
   authoritySecret: ""
+  # Optional, for files outside PostgreSQL: bucket (s3://BUCKET/PREFIX); optionally region and endpoint.
+  files: {}
   replicas: 2
   spread: ScheduleAnyway
   # Optional in both: h2c: true has a gateway speak HTTP/2 to port 80, as gRPC needs.

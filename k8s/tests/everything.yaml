@@ -23,6 +23,7 @@ web:
   proxies: [10.0.0.0/8]
   oidc: {issuer: https://id.example.com, clientId: desk, clientAuth: client_secret_post, trustEmail: true}
   authoritySecret: store-ca
+  files: {bucket: s3://files/centralita, region: eu-south-2}
   staffService: {type: LoadBalancer}
   publicService: {type: LoadBalancer, annotations: {team: support}}
   pod: *pod

@@ -1,8 +1,9 @@
 //! The check of a backup, without restoring it.
 
+use crate::blobs::Reader;
 use crate::seal::Key;
 use crate::sql::{Column, Connection, Dialect, Purpose};
-use crate::{Clock, Db, Error, Location, Result, SCHEMA, master, message};
+use crate::{Clock, Db, Error, Location, Result, SCHEMA, attachments, master, message};
 use std::collections::BTreeMap;
 use std::path::Path;
 use store::Keys;
@@ -55,7 +56,12 @@ async fn read(backup: &Location, keys: Option<Keys>) -> Result<Contents> {
     }
     let newest_message_at = single(snapshot.as_ref(), "SELECT MAX(sent_at) FROM message").await?;
     if let Some(keys) = keys {
-        open_seals(&Db::new(snapshot, Dialect::Sqlite, keys, Clock::system()), backup).await?;
+        open_seals(
+            &Db::new(snapshot, Dialect::Sqlite, keys, Clock::system()),
+            backup,
+            rows.contains_key("attachment"),
+        )
+        .await?;
     }
     Ok(Contents { schema, rows, newest_message_at })
 }
@@ -69,7 +75,7 @@ fn broken(place: &str) -> Error {
     Error::Database(format!("the seal of {place} is broken"))
 }
 
-async fn open_seals(db: &Db, backup: &Location) -> Result {
+async fn open_seals(db: &Db, backup: &Location, has_blobs: bool) -> Result {
     if master::checked_key(db).await?.is_none() {
         return Err(Error::Unusable(format!("{backup} is sealed with another key: give its own key file")));
     }
@@ -86,6 +92,9 @@ async fn open_seals(db: &Db, backup: &Location) -> Result {
             let key = db.keys.unwrap_key(&contact, &wrapped_key).map_err(|_| broken(&contact))?;
             key.open("properties", properties).map_err(|_| broken(&contact))?;
             open_threads(db, &contact, &key).await?;
+            if has_blobs {
+                open_blobs(db, &contact, &key).await?;
+            }
             after = contact;
         }
     }
@@ -113,6 +122,24 @@ async fn open_threads(db: &Db, contact: &str, key: &Key) -> Result {
                 }
             }
         }
+    }
+    Ok(())
+}
+
+record! {
+    pub struct Attachment { thread: String, number: i64, position: i64, wrapped_key: Vec<u8> }
+}
+
+/// A blob that was erased while the backup ran is missing, and left out here.
+async fn open_blobs(db: &Db, contact: &str, key: &Key) -> Result {
+    let sql =
+        "SELECT thread, number, position, wrapped_key FROM attachment JOIN blob ON blob.id = attachment.blob
+        WHERE thread IN (SELECT id FROM thread WHERE contact = $1)";
+    for Attachment { thread, number, position, wrapped_key } in db.all(sql, args![contact]).await? {
+        let place = attachments::place(&thread, number, position);
+        let blob = key.open_json(&place, wrapped_key).map_err(|_| broken(&place))?;
+        let mut reader = Reader::open(db, blob).await?;
+        while reader.next().await.map_err(|_| broken(&place))?.is_some() {}
     }
     Ok(())
 }

@@ -2,7 +2,8 @@
 
 use crate::details::Details;
 use crate::domains::Domain;
-use crate::limits::{self, FIELDS_MAX, Fields};
+use crate::files::{self, Rules};
+use crate::limits::{self, FIELDS_MAX, FILE_BYTES_MAX, Fields, STREAMED_BYTES_MAX};
 use crate::signals::Topic;
 use crate::sql::Json;
 use crate::{DAY_MS, Db, Error, Result, Tx, address, seal};
@@ -69,6 +70,10 @@ pub struct Settings {
     pub country: String,
     /// The app's address for webhooks.
     pub webhook: String,
+    /// The largest file, in MiB; 10 by default.
+    pub file_mib: Option<u16>,
+    /// The endings of the files that customers and agents may send; empty: all.
+    pub file_types: Vec<String>,
 }
 
 /// A field of the form before a chat.
@@ -111,7 +116,24 @@ impl Settings {
             .find(|route| fields().any(|(name, value)| same(name, &route.field) && same(value, &route.value)))
     }
 
-    fn checked(mut self) -> Result<Self> {
+    /// The files that it takes.
+    #[must_use]
+    pub fn file_rules(&self) -> Rules {
+        let bytes_max = self.file_mib.map_or(FILE_BYTES_MAX, |mib| usize::from(mib) << 20);
+        Rules { bytes_max, types: self.file_types.clone() }
+    }
+
+    /// `file_bytes_max` is the largest file that the channel can carry.
+    fn checked(mut self, file_bytes_max: usize) -> Result<Self> {
+        if !(1..=file_bytes_max).contains(&self.file_rules().bytes_max) {
+            let max = file_bytes_max >> 20;
+            return Err(Error::invalid(wording!(
+                "file_limit",
+                "the largest file must be from 1 to {max} MiB",
+                max
+            )));
+        }
+        self.file_types = files::endings(&self.file_types)?;
         limits::count("sites", self.sites.len(), FIELDS_MAX)?;
         limits::count("routes", self.routes.len(), FIELDS_MAX)?;
         limits::count("form fields", self.form.len(), FIELDS_MAX)?;
@@ -208,8 +230,12 @@ pub async fn save(
     if channel != CHAT && channel != APP {
         return Err(Error::invalid("only chat and digital_connect touchpoints have a way in here"));
     }
-    let (settings, secret) =
-        (Json(settings.checked()?), crate::master::sealing(tx).await?.seal_json(touchpoint, &new_secret()));
+    // An app gets a file within one answer.
+    let file_bytes_max = if channel == APP { FILE_BYTES_MAX } else { STREAMED_BYTES_MAX };
+    let (settings, secret) = (
+        Json(settings.checked(file_bytes_max)?),
+        crate::master::sealing(tx).await?.seal_json(touchpoint, &new_secret()),
+    );
     let sql = "INSERT INTO entrance (touchpoint, account, domain, channel, public_key, api_key_hash, secret, settings)
         VALUES ($1, $2, $3, $4, $5, $6, $7, $8) ON CONFLICT (touchpoint) DO UPDATE SET settings = $8";
     tx.run(

@@ -1,7 +1,7 @@
 //! Erasure of a contact, and retention by age.
 
 use crate::limits::PAGE;
-use crate::{Error, Result, Store, Tx, contacts, conversations, threads};
+use crate::{Error, Result, Store, Tx, attachments, contacts, conversations, threads};
 
 /// The way from a table's rows to a customer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -19,11 +19,13 @@ enum Link {
 }
 
 /// Every table, in the order of erasure.
-const TABLES: [(Link, &[&str]); 9] = [
-    (Link::Thread, &["message", "file", "feed", "job", "failed_job"]),
+const TABLES: [(Link, &[&str]); 10] = [
+    (Link::Thread, &["message", "file", "attachment", "feed", "job", "failed_job"]),
     (Link::Conversation, &["seen"]),
     (Link::Contact, &["conversation", "thread", "address", "unattached_address", "term"]),
     (Link::Own, &["contact"]),
+    // Nothing opens a blob without its attachment, and the sweep deletes it.
+    (Link::None, &["blob", "chunk"]),
     // These list live conversations, which are never erased.
     (Link::None, &["conversation_queue", "inbox_count"]),
     // Facts name a conversation by an id that leads nowhere after its erasure.
@@ -53,6 +55,7 @@ async fn delete_contact(tx: &mut Tx, contact: &str) -> Result {
             "this contact has a live conversation: close it, then erase the contact"
         )));
     }
+    attachments::delete(tx, &format!("thread IN ({threads})"), args![root]).await?;
     for (link, tables) in TABLES {
         let (column, ids) = match link {
             Link::Thread => ("thread", threads.as_str()),
@@ -91,12 +94,11 @@ pub async fn expire(store: &Store, domain: &str, before: i64) -> Result<bool> {
 /// A thread goes with its last conversation, and an anonymous contact with its last thread.
 async fn delete(tx: &mut Tx, id: &str) -> Result {
     let (thread, _) = conversations::lock(tx, id).await?;
+    let own =
+        "thread = $1 AND number IN (SELECT number FROM message WHERE thread = $1 AND conversation = $2)";
+    attachments::delete(tx, own, args![thread.id, id]).await?;
     for table in ["file", "feed", "message"] {
-        let sql = format!(
-            "DELETE FROM {table} WHERE thread = $1 AND number IN (SELECT number FROM message WHERE thread = $1
-                AND conversation = $2)"
-        );
-        tx.run(&sql, args![thread.id, id]).await?;
+        tx.run(&format!("DELETE FROM {table} WHERE {own}"), args![thread.id, id]).await?;
     }
     for table in ["job", "failed_job"] {
         tx.run(&format!("DELETE FROM {table} WHERE thread = $1 AND subject = $2"), args![thread.id, id])

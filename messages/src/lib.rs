@@ -9,6 +9,7 @@ extern crate store;
 
 pub mod address;
 pub mod agent;
+pub mod attachments;
 pub mod audit;
 pub mod backup;
 pub mod contacts;
@@ -22,6 +23,7 @@ pub mod erasure;
 pub mod facts;
 mod feed;
 pub mod figures;
+pub mod files;
 pub mod guesses;
 mod inbox;
 mod lifecycle;
@@ -45,8 +47,10 @@ pub mod updates;
 pub mod users;
 
 pub use schema::SCHEMA;
-pub use store::{Clock, DAY_MS, Db, Error, Location, Result, Store, Tx, Wording, args, new_id, wording};
-pub use store::{copy, jobs, leases, master, rotation, seal, sql};
+pub use store::{
+    Bucket, BucketName, Clock, DAY_MS, Db, Error, Location, Result, Store, Tx, Wording, args, new_id, wording,
+};
+pub use store::{blobs, copy, jobs, leases, master, rotation, seal, sql};
 
 /// Opens and migrates a store. A new store gets a new key file, unless there is one.
 pub async fn open(location: &Location, key_file: &std::path::Path, clock: Clock) -> Result<Store> {

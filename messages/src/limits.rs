@@ -11,8 +11,12 @@ pub const NAME_MAX: usize = 256;
 pub const VALUE_MAX: usize = 2_000;
 /// Entries of a form, of a site's data, or of a list in settings.
 pub const FIELDS_MAX: usize = 32;
-/// Bytes of a file.
+/// Bytes of a file that comes within a request's JSON or protobuf, and of any file by default.
 pub const FILE_BYTES_MAX: usize = 10 << 20;
+/// Bytes of a file that is streamed, where its touchpoint allows it.
+pub const STREAMED_BYTES_MAX: usize = 25 << 20;
+/// Files of a message.
+pub const FILES_MAX: usize = 10;
 /// Earlier messages that an app may bring along.
 pub const EARLIER_MAX: usize = 200;
 /// Addresses of a contact.

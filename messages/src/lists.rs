@@ -5,7 +5,7 @@ use crate::conversations::Conversation;
 use crate::details::Details;
 use crate::inbox::Inboxes;
 use crate::limits::PAGE;
-use crate::message::{self, Body};
+use crate::message::Body;
 use crate::sql::Statement;
 use crate::{Db, Error, Result};
 use serde::{Deserialize, Serialize};
@@ -254,7 +254,7 @@ fn summarise(db: &Db, (conversation, mut labels): (Conversation, Labels)) -> Res
     let details: Details = key.open_json(&conversation.thread, conversation.details.clone())?;
     let last: Body = match take(&mut labels.last_body) {
         none if none.is_empty() => Body::default(),
-        sealed => key.open_json(&message::place(&conversation.thread, conversation.last_text), sealed)?,
+        sealed => Body::open(&key, &conversation.thread, conversation.last_text, sealed)?,
     };
     let text = last.file.filter(|_| last.text.is_empty()).map_or(last.text, |file| file.name);
     Ok(Summary {

@@ -1,21 +1,21 @@
-//! Messages and their files. A message's number is its place in its thread.
+//! Messages. A message's number is its place in its thread.
 
 pub use crate::conversations::Author;
+pub use crate::files::File;
 
+use crate::attachments::{self, Content};
 use crate::conversations::Conversation;
 use crate::facts::traffic;
-use crate::limits::{self, FILE_BYTES_MAX, PAGE, TEXT_MAX};
-use crate::sql::{Statement, Value};
+use crate::files::Upload;
+use crate::limits::{self, FILES_MAX, PAGE, TEXT_MAX};
+use crate::seal::Key;
+use crate::sql::Statement;
 use crate::threads::Thread;
 use crate::{Db, Error, Result, Tx, feed};
 use opentelemetry::KeyValue;
 use opentelemetry::metrics::Counter;
 use serde::{Deserialize, Serialize};
 use std::sync::LazyLock;
-
-const UNKNOWN_TYPE: &str = "application/octet-stream";
-/// Characters of each half of a media type.
-const TYPE_NAME_MAX: usize = 127;
 
 words! {
     /// The kind of a message.
@@ -53,67 +53,24 @@ pub struct Body {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub about: Option<i64>,
-    /// The attached file.
+    /// The first of `files`: release 126654f knew one.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub file: Option<File>,
+    /// The attached files.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[ts(as = "Option<Vec<File>>", optional)]
+    pub files: Vec<File>,
 }
 
-/// The facts of a file.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ts_rs::TS)]
-#[ts(rename = "MessageFile")]
-pub struct File {
-    /// Its name, without a path.
-    pub name: String,
-    /// Its type by its first bytes: a raster image, or `application/octet-stream`.
-    pub media_type: String,
-    /// The type that an app gave, where the bytes show none. It is for that app alone: nothing is served as it.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[ts(optional)]
-    pub declared_type: Option<String>,
-    /// Its bytes.
-    pub size: usize,
-}
-
-impl File {
-    fn of(name: &str, bytes: &[u8]) -> Result<Self> {
-        limits::count("bytes in the file", bytes.len(), FILE_BYTES_MAX)?;
-        if bytes.is_empty() {
-            return Err(Error::invalid(wording!("empty_file", "the file is empty: give its data")));
-        }
-        let name = limits::name("file's name", &without_path(name))?;
-        let name =
-            Some(name.trim_start_matches('.')).filter(|name| !name.is_empty()).unwrap_or("file").to_owned();
-        let media_type = match bytes {
-            [0x89, b'P', b'N', b'G', ..] => "image/png",
-            [0xff, 0xd8, 0xff, ..] => "image/jpeg",
-            [b'G', b'I', b'F', b'8', ..] => "image/gif",
-            _ if bytes.starts_with(b"RIFF") && bytes.get(8..12) == Some(b"WEBP") => "image/webp",
-            _ => UNKNOWN_TYPE,
-        };
-        Ok(Self { name, media_type: media_type.to_owned(), declared_type: None, size: bytes.len() })
+impl Body {
+    /// Unseals a stored body, which has either `file` or `files`.
+    pub(crate) fn open(key: &Key, thread: &str, number: i64, sealed: Vec<u8>) -> Result<Self> {
+        let mut body: Self = key.open_json(&place(thread, number), sealed)?;
+        body.files.extend(body.file.take());
+        body.file = body.files.first().cloned();
+        Ok(body)
     }
-}
-
-/// The last part of a path. In any other name, such as `Invoice 12/2026.pdf`, a slash becomes a dash.
-fn without_path(name: &str) -> String {
-    let is_path = name.contains('\\') || name.contains(":/") || name.starts_with(['/', '.', '~']);
-    if is_path {
-        name.rsplit(['/', '\\']).next().unwrap_or_default().to_owned()
-    } else {
-        name.replace('/', "-")
-    }
-}
-
-/// `type/subtype` in lower case and without parameters, if the text has that form.
-fn plain_type(text: &str) -> Option<String> {
-    let is_name = |name: &str| {
-        (1..=TYPE_NAME_MAX).contains(&name.len())
-            && name.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"!#$&-^_.+".contains(&byte))
-    };
-    let plain = text.split(';').next()?.trim();
-    let (kind, subtype) = plain.split_once('/')?;
-    (is_name(kind) && is_name(subtype)).then(|| plain.to_ascii_lowercase())
 }
 
 record! {
@@ -147,40 +104,25 @@ pub struct Draft {
     pub(crate) kind: Kind,
     pub(crate) sender_id: String,
     pub(crate) body: Body,
-    pub(crate) bytes: Vec<u8>,
+    pub(crate) uploads: Vec<Upload>,
 }
 
 impl Draft {
-    /// A text, a named file, or both. The sender repeats its `id` on retries.
-    pub fn new(id: &str, text: &str, file: Option<(&str, Vec<u8>)>) -> Result<Self> {
+    /// A text, files, or both. The sender repeats its `id` on retries.
+    pub fn new(id: &str, text: &str, uploads: Vec<Upload>) -> Result<Self> {
         limits::required("message's id", id)?;
         let text = text.replace("\r\n", "\n").trim_end().trim_start_matches('\n').to_owned();
         limits::length("message", &text, TEXT_MAX)?;
-        let (file, bytes) = match file {
-            Some((name, bytes)) => (Some(File::of(name, &bytes)?), bytes),
-            None if text.is_empty() => {
-                return Err(Error::invalid(wording!(
-                    "empty_message",
-                    "the message is empty: give a text or a file"
-                )));
-            }
-            None => (None, Vec::new()),
-        };
-        Ok(Self {
-            sender_id: id.to_owned(),
-            body: Body { text, file, ..Body::default() },
-            bytes,
-            ..Self::default()
-        })
-    }
-
-    /// The same with the media type that its sender gives the file. A malformed one is left out.
-    #[must_use]
-    pub fn declaring(mut self, media_type: &str) -> Self {
-        if let Some(file) = self.body.file.as_mut().filter(|file| file.media_type == UNKNOWN_TYPE) {
-            file.declared_type = plain_type(media_type);
+        limits::count("files", uploads.len(), FILES_MAX)?;
+        if text.is_empty() && uploads.is_empty() {
+            return Err(Error::invalid(wording!(
+                "empty_message",
+                "the message is empty: give a text or a file"
+            )));
         }
-        self
+        let files = uploads.iter().map(|upload| upload.file.clone()).collect();
+        let body = Body { text, files, ..Body::default() };
+        Ok(Self { sender_id: id.to_owned(), body, uploads, ..Self::default() })
     }
 
     /// The same with an author.
@@ -217,10 +159,6 @@ pub(crate) fn start_counting() {
 #[must_use]
 pub fn place(thread: &str, number: i64) -> String {
     format!("{thread}/{number}")
-}
-
-fn file_place(thread: &str, number: i64) -> String {
-    format!("{thread}/{number}/file")
 }
 
 /// The number of a draft that is stored already.
@@ -260,26 +198,20 @@ pub(crate) async fn append(
     let sql = "INSERT INTO message (thread, number, conversation, sent_at, author, kind, sender_id, body)
         VALUES ($1, $2, $3, $4, $5, $6, $7, $8)";
     tx.run(sql, row).await?;
-    let has_file = draft.body.file.is_some();
+    let has_file = !draft.uploads.is_empty();
     if matches!(draft.kind, Kind::Text | Kind::Earlier) {
         let is_earlier = draft.kind == Kind::Earlier;
         traffic::add(tx, conversation, traffic::Message { number, sent_at, author, is_earlier, has_file })
             .await?;
     }
-    if has_file {
-        let bytes = Value::Blob(key.seal(&file_place(&thread.id, number), &draft.bytes));
-        // The database makes copies of its own.
-        drop(draft.bytes);
-        tx.run(
-            "INSERT INTO file (thread, number, bytes) VALUES ($1, $2, $3)",
-            vec![Value::Text(thread.id.clone()), Value::Int(number), bytes],
-        )
-        .await?;
-    }
+    attachments::add(tx, &thread.id, &key, number, &draft.uploads).await?;
     if conversation.is_of_app()
         && draft.author != Author::Customer
         && matches!(draft.kind, Kind::Text | Kind::Notice)
     {
+        if draft.uploads.len() > 1 {
+            return Err(Error::invalid("an app takes one file a message: send each by itself"));
+        }
         feed::add(tx, conversation, number);
     }
     thread.wake(tx);
@@ -325,15 +257,12 @@ async fn select(
         db.all(&format!("{} ORDER BY number LIMIT {PAGE}", select.sql), select.parameters).await?;
     let key = thread.key(db)?;
     rows.into_iter()
-        .map(|(head, body)| Ok(Message { body: key.open_json(&place(&thread.id, head.number), body)?, head }))
+        .map(|(head, body)| Ok(Message { body: Body::open(&key, &thread.id, head.number, body)?, head }))
         .collect()
 }
 
-/// A message's file.
-pub async fn file(db: &Db, thread: &Thread, view: View<'_>, number: i64) -> Result<(File, Vec<u8>)> {
-    let file = get(db, thread, view, number).await?.body.file;
-    let sealed =
-        db.one("SELECT bytes FROM file WHERE thread = $1 AND number = $2", args![thread.id, number]).await?;
-    let (file, sealed) = file.zip(sealed).ok_or(Error::Unknown("file"))?;
-    Ok((file, thread.key(db)?.open(&file_place(&thread.id, number), sealed)?))
+/// Opens a file of a message, by its position from 0.
+pub async fn file(db: &Db, thread: &Thread, view: View<'_>, number: i64, position: u8) -> Result<Content> {
+    let file = get(db, thread, view, number).await?.body.files.into_iter().nth(position.into());
+    attachments::open(db, thread, number, position.into(), file.ok_or(Error::Unknown("file"))?).await
 }

@@ -36,11 +36,16 @@ pub static SCHEMA: Schema = Schema {
             backfills: &[],
             oldest_reader: 5,
         },
+        Migration {
+            scripts: &[Script::Both(include_str!("../migrations/0006-files.sql"))],
+            backfills: &[],
+            oldest_reader: 6,
+        },
     ],
     wrapped: &[
         Wrapped { table: "contact", id: "id", column: "wrapped_key" },
         Wrapped { table: "entrance", id: "touchpoint", column: "secret" },
         Wrapped { table: "former_secret", id: "touchpoint", column: "secret" },
     ],
-    bulky_tables: &["file"],
+    bulky_tables: &["file", "chunk"],
 };

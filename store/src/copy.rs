@@ -1,8 +1,10 @@
 //! A copy of a whole store: a backup, a restore, or the move to another database. It needs no key.
 
 use crate::schema::{self, Schema, Table};
-use crate::sql::{Column, Connection, Database, Purpose, Statement, Transaction, marks, postgres, sqlite};
-use crate::{Clock, Error, Location, Result};
+use crate::sql::{
+    Column, Connection, Database, FromRow, Purpose, Statement, Transaction, Value, marks, postgres, sqlite,
+};
+use crate::{Bucket, Clock, Error, Location, Result};
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -16,8 +18,9 @@ const MARKS_SINCE: usize = 2;
 const LOOKS_FOR_INSTANCES: u32 = 10;
 const LOOK_PAUSE: Duration = Duration::from_millis(100);
 
-/// Copies a store, as of one moment, into an empty one: all or nothing. Returns the number of rows.
-pub async fn copy(schema: &Schema, from: &Location, to: &Location) -> Result<usize> {
+/// Copies a store, as of one moment, into an empty one: all or nothing. Files in the bucket become rows of the copy.
+/// Returns the number of rows.
+pub async fn copy(schema: &Schema, from: &Location, bucket: Option<&Bucket>, to: &Location) -> Result<usize> {
     from.must_exist()?;
     let source = from.connect(Purpose::Read).await?;
     let snapshot = source.snapshot().await?;
@@ -25,8 +28,44 @@ pub async fn copy(schema: &Schema, from: &Location, to: &Location) -> Result<usi
     let target = to.connect(Purpose::Maintain).await?;
     let tx = begin_empty(schema, target.as_ref(), to, version).await?;
     let rows = copy_tables(schema, snapshot.as_ref(), tx.as_ref(), version).await?;
+    drop(snapshot);
+    if schema.tables(version)?.iter().any(|table| table.name == "blob") {
+        fetch_objects(source.as_ref(), bucket, tx.as_ref()).await?;
+    }
     tx.commit().await?;
     Ok(rows)
+}
+
+/// Gives a copy the chunks of its kept blobs that it lacks.
+async fn fetch_objects(source: &dyn Connection, bucket: Option<&Bucket>, copy: &dyn Connection) -> Result {
+    let sql = "SELECT id, chunks FROM blob WHERE id > $1 AND has_objects = 1 AND expires_at IS NULL
+        AND chunks > (SELECT COUNT(*) FROM chunk WHERE chunk.blob = blob.id) ORDER BY id LIMIT 1";
+    let mut after = String::new();
+    while let Some(row) = copy.query(sql, args![after]).await?.pop() {
+        let (id, chunks): (String, i64) = FromRow::from_row(&mut row.into_iter())?;
+        let bucket =
+            bucket.ok_or_else(|| Error::invalid("this store has files in a bucket: give --store-files"))?;
+        copy.query("UPDATE blob SET has_rows = 1 WHERE id = $1", args![id]).await?;
+        copy.query("DELETE FROM chunk WHERE blob = $1", args![id]).await?;
+        for number in 0..chunks {
+            let Some(sealed) = bucket.get(&id, number).await? else {
+                let is_kept = "SELECT id FROM blob WHERE id = $1 AND expires_at IS NULL";
+                if !source.query(is_kept, args![id]).await?.is_empty() {
+                    return Err(Error::Unusable(format!(
+                        "the bucket lacks the object {id}/{number}: check --store-files, or restore the object"
+                    )));
+                }
+                // It was erased since the copy began.
+                copy.query("DELETE FROM chunk WHERE blob = $1", args![id]).await?;
+                copy.query("DELETE FROM blob WHERE id = $1", args![id]).await?;
+                break;
+            };
+            let row = vec![Value::Text(id.clone()), Value::Int(number), Value::Blob(sealed)];
+            copy.query("INSERT INTO chunk (blob, number, bytes) VALUES ($1, $2, $3)", row).await?;
+        }
+        after = id;
+    }
+    Ok(())
 }
 
 /// Copies a store that no instance uses, and marks it so that none opens it again. Returns the number of rows.

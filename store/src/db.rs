@@ -2,7 +2,7 @@
 
 use crate::keys::Keys;
 use crate::sql::{Connection, Dialect, FromRow, Value};
-use crate::{Clock, Result};
+use crate::{Bucket, Clock, Error, Result};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
@@ -15,6 +15,7 @@ pub struct Db {
     /// The master keys.
     pub keys: Keys,
     clock: Clock,
+    pub(crate) bucket: Option<Arc<Bucket>>,
     has_failed: Arc<AtomicBool>,
 }
 
@@ -22,7 +23,7 @@ impl Db {
     /// Reads through a connection.
     #[must_use]
     pub fn new(connection: Arc<dyn Connection>, dialect: Dialect, keys: Keys, clock: Clock) -> Self {
-        Self { connection, dialect, keys, clock, has_failed: Arc::default() }
+        Self { connection, dialect, keys, clock, bucket: None, has_failed: Arc::default() }
     }
 
     /// The same through another connection.
@@ -41,6 +42,12 @@ impl Db {
     /// Whether a statement or commit has failed since the last call.
     pub(crate) fn take_failure(&self) -> bool {
         self.has_failed.swap(false, Ordering::Relaxed)
+    }
+
+    pub(crate) fn needed_bucket(&self) -> Result<&Bucket> {
+        let missing =
+            || Error::Unusable("this needs the bucket of the store's files: give --store-files".to_owned());
+        self.bucket.as_deref().ok_or_else(missing)
     }
 
     /// Unix time in milliseconds.

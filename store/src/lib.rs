@@ -1,10 +1,12 @@
-//! The tier's database, SQLite or PostgreSQL: transactions, migrations, keys, jobs, leases and signals. It knows no message.
+//! The tier's database, SQLite or PostgreSQL: transactions, migrations, keys, files, jobs, leases and signals. It knows no message.
 //!
 //! Functions that read take a [`Db`]; functions that write take a [`Tx`]. The caller brings the [`schema::Schema`].
 
 #[macro_use]
 pub mod sql;
 
+pub mod blobs;
+mod bucket;
 mod clock;
 pub mod copy;
 mod db;
@@ -22,6 +24,7 @@ pub mod signals;
 mod store;
 mod tx;
 
+pub use bucket::{Bucket, BucketName};
 pub use clock::{Clock, DAY_MS};
 pub use db::Db;
 pub use error::{Error, Result, Wording};

@@ -6,10 +6,11 @@ use crate::schema::Schema;
 use crate::seal::{self, Key};
 use crate::signals::{Signals, Subscription, Topic};
 use crate::sql::{Database, Dialect, Purpose, Value};
-use crate::{Clock, Db, Error, Location, Result, Tx, copy};
+use crate::{Bucket, Clock, Db, Error, Location, Result, Tx, copy};
 use std::ops::Deref;
 use std::path::Path;
 use std::sync::Arc;
+use tokio::sync::Semaphore;
 
 /// The size of the write that proves room after a failure. A full disk can still take small ones.
 const ROOM_BYTES: usize = 256 << 10;
@@ -20,6 +21,8 @@ pub struct Store {
     db: Db,
     database: Arc<dyn Database>,
     signals: Signals,
+    /// Chunks take turns, so that a shared commit carries one at most and messages do not wait for ten.
+    pub(crate) chunk_turns: Arc<Semaphore>,
     pub(crate) schema: &'static Schema,
     /// The key of visitors' tickets. It outlasts a change of the master key.
     pub tickets: Arc<Key>,
@@ -55,7 +58,15 @@ impl Store {
         for backfill in schema.backfills() {
             backfill.run(&db.through(maintained.clone()), &maintained).await?;
         }
-        Ok(Self { db, database, signals, schema, tickets: Arc::new(tickets) })
+        let chunk_turns = Arc::new(Semaphore::new(if db.dialect == Dialect::Sqlite { 1 } else { 4 }));
+        Ok(Self { db, database, signals, chunk_turns, schema, tickets: Arc::new(tickets) })
+    }
+
+    /// The same with a bucket for new files.
+    #[must_use]
+    pub fn with_bucket(mut self, bucket: Option<Bucket>) -> Self {
+        self.db.bucket = bucket.map(Arc::new);
+        self
     }
 
     /// Begins a transaction. It must wait for nothing but the database: with SQLite all writers wait for it.

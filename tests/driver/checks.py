@@ -34,7 +34,10 @@ WEB_TESTS = Phase(
     "web: tests",
     [command("npm --prefix web test --silent")],
     after=[NODE_MODULES, BUILD],
-    tools=[tools.CHROMIUM, tools.POSTGRESQL, tools.PGBOUNCER, tools.OPENSSL, tools.CURL, tools.PROCPS, tools.FAKETIME],
+    tools=[
+        *(tools.CHROMIUM, tools.POSTGRESQL, tools.PGBOUNCER, tools.MINIO),
+        *(tools.OPENSSL, tools.CURL, tools.PROCPS, tools.FAKETIME),
+    ],
     count=runners.node,
 )
 

@@ -32,6 +32,7 @@ POSTGRESQL = Tool(
     refuses_root=True,
 )
 PGBOUNCER = Tool("PgBouncer", ["pgbouncer"], apt="pgbouncer", dnf="pgbouncer", service="pgbouncer")
+MINIO = Tool("MinIO", ["minio"], [Conda("minio-server")], by_hand="micromamba install -c conda-forge minio-server")
 REDIS = Tool(
     "Redis", ["redis-server"], [Conda("redis-server")], apt="redis-server", dnf="redis", service="redis-server"
 )

@@ -42,7 +42,6 @@ interface Calls {
 interface ChatCalls {
   "session": { request: SessionRequest, answer: ChatSession };
   "send": { request: VisitorMessage, answer: Sent };
-  "upload": { request: VisitorMessage, answer: Sent };
   "context": { request: Context, answer: Nothing };
   "received": { request: Receipt, answer: Nothing };
   "end": { request: Nothing, answer: Nothing };
@@ -165,7 +164,11 @@ domains: Array<Domain>, queues: Array<Resource>, touchpoints: Array<Resource>,
 /**
  * The touchpoints at which an agent can begin a conversation.
  */
-apps: Array<string>, public_url: string | null, now: number,
+apps: Array<string>,
+/**
+ * The files that each touchpoint with a way in takes.
+ */
+file_rules: { [key in string]: FileRules }, public_url: string | null, now: number,
 /**
  * The version of the pages.
  */
@@ -253,7 +256,15 @@ country: string,
 /**
  * The app's address for webhooks.
  */
-webhook: string, };
+webhook: string,
+/**
+ * The largest file, in MiB; 10 by default.
+ */
+file_mib: number | null,
+/**
+ * The endings of the files that customers and agents may send; empty: all.
+ */
+file_types: Array<string>, };
 
 /**
  * A job that was given up.
@@ -266,6 +277,19 @@ type Failures = { troubles: Array<Trouble>, rows: Array<Failure>, next: string |
  * A queue's legs that began within a period. Means are in milliseconds.
  */
 type Figures = { queue: string, arrived: number, answered: number, abandoned: number, mean_wait: number | null, mean_handling: number | null, };
+
+/**
+ * The files that a touchpoint takes.
+ */
+type FileRules = {
+/**
+ * The largest size.
+ */
+bytes_max: number,
+/**
+ * The endings of names, in lower case and without their dot; empty: all.
+ */
+types: Array<string>, };
 
 /**
  * Optional conditions, order and page.
@@ -359,6 +383,15 @@ rows: Array<Summary>,
 next: [number, string] | null, };
 
 /**
+ * A file within its message's request.
+ */
+type InlineFile = { name: string,
+/**
+ * In base64.
+ */
+data: string | null, };
+
+/**
  * The domain's jobs; optionally those of a touchpoint, or one.
  */
 type Jobs = { touchpoint: string, id: string,
@@ -417,9 +450,13 @@ event?: string,
  */
 about?: number,
 /**
- * The attached file.
+ * The first of `files`: release 126654f knew one.
  */
-file?: MessageFile, };
+file?: MessageFile,
+/**
+ * The attached files.
+ */
+files?: Array<MessageFile>, };
 
 /**
  * The facts of a file.
@@ -638,7 +675,7 @@ identity: string, };
 
 type Sessions = { current: string, sessions: Array<Session>, };
 
-type StaffMessage = { conversation: string, id: string, text: string, file: Upload | null,
+type StaffMessage = { conversation: string, id: string, text: string, file: InlineFile | null, uploads: Array<string>,
 /**
  * Whether it is for staff alone.
  */
@@ -746,13 +783,13 @@ holder: Contact | null, kind: AddressKind, normal: string, typed: string, };
 type UpdateContact = { id: string, name: string, link: string, properties: { [key in string]: string }, };
 
 /**
- * A message's file.
+ * A stored file that waits for its message.
  */
-type Upload = { name: string,
+type Uploaded = {
 /**
- * In base64.
+ * For the message's `uploads`, within an hour.
  */
-data: string | null, };
+upload: string, };
 
 /**
  * A user. A new one has no id.
@@ -771,6 +808,6 @@ domains: Array<string>,
  */
 queues: Array<string>, disabled: boolean, };
 
-type VisitorMessage = { id: string, text: string, file: Upload | null, form: { [key in string]: string }, page: string | null, data: { [key in string]: string } | null, };
+type VisitorMessage = { id: string, text: string, file: InlineFile | null, uploads: Array<string>, form: { [key in string]: string }, page: string | null, data: { [key in string]: string } | null, };
 
 }

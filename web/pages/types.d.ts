@@ -41,6 +41,7 @@ interface Outgoing {
   id: string;
   text: string;
   file?: File;
+  upload?: import("./lib/upload.js").Upload;
   conversation?: string;
   note?: boolean;
   form?: Fields;

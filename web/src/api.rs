@@ -2,6 +2,10 @@
 
 use crate::{Problem, Result};
 use base64::prelude::{BASE64_STANDARD, Engine};
+use messages::Store;
+use messages::entrances::Entrance;
+use messages::files::Upload;
+use messages::limits::{self, FILES_MAX};
 use messages::message::Draft;
 
 /// Requests, whose missing fields have their defaults.
@@ -35,8 +39,8 @@ pub(crate) struct Id {
 }
 
 requests! {
-    /// A message's file.
-    pub(crate) struct Upload {
+    /// A file within its message's request.
+    pub(crate) struct InlineFile {
         name: String,
         /// In base64.
         data: Option<String>,
@@ -44,16 +48,39 @@ requests! {
 }
 
 answers! {
+    /// A stored file that waits for its message.
+    pub(crate) struct Uploaded {
+        /// For the message's `uploads`, within an hour.
+        pub(crate) upload: String,
+    }
+
     /// A stored message.
     pub(crate) struct Sent {
         pub(crate) number: i64,
     }
 }
 
-/// A message as a page sends it. The page repeats its `id` on retries.
-pub(crate) fn draft(id: &str, text: &str, file: Option<Upload>) -> Result<Draft> {
-    let Upload { name, data } = file.unwrap_or_default();
-    let bytes = data.map(|data| BASE64_STANDARD.decode(data)).transpose();
-    let bytes = bytes.map_err(|_| Problem::invalid("the file's data is not base64"))?;
-    Ok(Draft::new(id, text, bytes.map(|bytes| (name.as_str(), bytes)))?)
+/// A message as a page sends it.
+pub(crate) struct Written {
+    /// The page repeats it on retries.
+    pub(crate) id: String,
+    pub(crate) text: String,
+    pub(crate) file: Option<InlineFile>,
+    pub(crate) uploads: Vec<String>,
+}
+
+impl Written {
+    /// Stores its inline file, so call it outside any transaction.
+    pub(crate) async fn draft(self, store: &Store, entrance: &Entrance) -> Result<Draft> {
+        limits::count("files", self.uploads.len(), FILES_MAX)?;
+        let uploads = self.uploads.iter().map(|token| Upload::from_token(store, &entrance.touchpoint, token));
+        let mut uploads = uploads.collect::<messages::Result<Vec<_>>>()?;
+        if let Some(InlineFile { name, data: Some(data) }) = self.file {
+            let bytes = BASE64_STANDARD
+                .decode(data)
+                .map_err(|_| Problem::invalid("the file's data is not base64"))?;
+            uploads.push(Upload::of(store, &entrance.settings.file_rules(), &name, &bytes).await?);
+        }
+        Ok(Draft::new(&self.id, &self.text, uploads)?)
+    }
 }

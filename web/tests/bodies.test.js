@@ -114,7 +114,7 @@ describe("bodies", () => {
     assert.equal((await large(apps[0])).status, 200);
   });
 
-  it("a download counts until its reader has it or has gone", async () => {
+  it("a download counts with one chunk until its reader has it or has gone", async () => {
     const chat = await (await company(account)).chat();
     const { web, held } = await smallTier();
     const [{ ticket, call }, data] = [await chat.visitor(), randomBytes(2 * MIB)];
@@ -122,7 +122,7 @@ describe("bodies", () => {
     const [path, headers] = [`/chat/${chat.public_key}/file`, { authorization: `Bearer ${ticket}`, origin: web }];
     const unread = (await http2(web)).request({ ":method": "POST", ":path": path, ...headers }).on("error", () => {});
     unread.end(JSON.stringify({ number }));
-    await until(async () => (await held()) === data.length);
+    await until(async () => (await held()) === MIB / 4);
     const whole = await request(web + path, { number }, headers);
     assert.equal(whole.headers.get("content-length"), String(data.length));
     assert.ok(data.equals(Buffer.from(await whole.arrayBuffer())));

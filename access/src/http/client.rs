@@ -4,7 +4,7 @@ use super::route::{self, Failure, Proxy, Reach, Route};
 use crate::Network;
 use crate::tls::{self, Connection, Trust};
 use bytes::Bytes;
-use http_body_util::{BodyExt, Limited};
+use http_body_util::{BodyExt, Full, Limited};
 use hyper::body::Incoming;
 use hyper::header::{HOST, HeaderValue, USER_AGENT};
 use hyper::{HeaderMap, Request, StatusCode, Uri};
@@ -59,12 +59,17 @@ impl Client {
     ///
     /// # Errors
     /// When the server may not or cannot be reached. Any status is an answer.
-    pub async fn send(&self, request: Request<String>) -> Result<Answer, Failure> {
+    pub async fn send(&self, request: Request<impl Into<Bytes>>) -> Result<Answer, Failure> {
+        let request = request.map(|body| Full::new(body.into()));
         let deadline = Instant::now() + self.request_max;
         timeout_at(deadline, self.exchange(request, deadline)).await.map_err(late)?
     }
 
-    async fn exchange(&self, mut request: Request<String>, deadline: Instant) -> Result<Answer, Failure> {
+    async fn exchange(
+        &self,
+        mut request: Request<Full<Bytes>>,
+        deadline: Instant,
+    ) -> Result<Answer, Failure> {
         let uri = request.uri().clone();
         let stream = self.connect(&uri).await?;
         let target =

@@ -37,6 +37,17 @@
 - name: CENTRALITA_STORE
   valueFrom:
     secretKeyRef: {name: {{ .Values.secrets.store }}, key: url, optional: {{ not .Values.web.enabled }}}
+{{- with .Values.web.files }}
+- {name: CENTRALITA_STORE_FILES, value: {{ .bucket | quote }}}
+- {name: AWS_REGION, value: {{ .region | default "" | quote }}}
+- {name: AWS_ENDPOINT, value: {{ .endpoint | default "" | quote }}}
+- name: AWS_ACCESS_KEY_ID
+  valueFrom:
+    secretKeyRef: {name: {{ $.Values.secrets.store }}, key: access-key-id}
+- name: AWS_SECRET_ACCESS_KEY
+  valueFrom:
+    secretKeyRef: {name: {{ $.Values.secrets.store }}, key: secret-access-key}
+{{- end }}
 {{- if .Values.web.authoritySecret }}
 - {name: SSL_CERT_FILE, value: /run/centralita/store-ca.crt}
 - {name: SSL_CERT_DIR, value: /etc/ssl/certs}

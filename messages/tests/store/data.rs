@@ -1,22 +1,22 @@
 use crate::harness::{DOMAIN, NOW, Shop, draft, shops};
 use messages::limits::Fields;
-use messages::message::{self, Draft, View};
+use messages::message::{self, View};
 use messages::routing::{Change, End};
 use messages::{DAY_MS, Error, Location, SCHEMA, agent, contacts, copy, erasure};
 use std::process::Command;
 use std::time::Duration;
 
 const PERSONAL: [&str; 10] =
-    ["contact", "address", "term", "thread", "conversation", "message", "file", "seen", "feed", "job"];
+    ["contact", "address", "term", "thread", "conversation", "message", "attachment", "seen", "feed", "job"];
 
 #[tokio::test]
 async fn a_backup_is_one_whole_file_without_clear_text() {
     for shop in shops().await {
-        let secret =
-            || Draft::new(&messages::new_id(), "SECRET", Some(("SECRET", b"SECRET".to_vec()))).unwrap();
-        let thread = shop.write("one", secret()).await;
-        for _ in 0..9 {
-            change!(shop, agent::note(&thread.conversation, "Ana", secret())).unwrap();
+        let secret = async |id| shop.with_files(&format!("SECRET {id}"), &[b"SECRET"]).await;
+        let thread = shop.write("one", secret(0).await).await;
+        for id in 1..10 {
+            let note = secret(id).await;
+            change!(shop, agent::note(&thread.conversation, "Ana", note)).unwrap();
         }
         change!(
             shop,
@@ -29,23 +29,21 @@ async fn a_backup_is_one_whole_file_without_clear_text() {
         )
         .unwrap();
         let file = |name| shop.folder.path().join(name);
-        copy::copy(&SCHEMA, &shop.location, &Location::File(file("backup"))).await.unwrap();
+        copy::copy(&SCHEMA, &shop.location, None, &Location::File(file("backup"))).await.unwrap();
         std::fs::rename(file("backup"), file("elsewhere")).unwrap();
         let bytes = String::from_utf8_lossy(&std::fs::read(file("elsewhere")).unwrap()).into_owned();
         assert!(bytes.contains("CLEAR") && !bytes.contains("SECRET"));
 
         let backup = Location::File(file("elsewhere"));
-        assert!(matches!(copy::copy(&SCHEMA, &backup, &shop.location).await, Err(Error::Conflict(_))));
+        assert!(matches!(copy::copy(&SCHEMA, &backup, None, &shop.location).await, Err(Error::Conflict(_))));
         let restored = shop.open_at(&backup).await.unwrap();
-        let read =
-            async |number| message::file(&restored, &thread, View::Staff(&thread.conversation), number).await;
+        let view = View::Staff(&thread.conversation);
+        let read = async |number| message::file(&restored, &thread, view, number, 0).await?.whole().await;
         for number in 1..=10 {
-            assert_eq!(read(number).await.unwrap().1, b"SECRET");
+            assert_eq!(read(number).await.unwrap(), b"SECRET");
         }
-        restored
-            .write("UPDATE file SET bytes = (SELECT bytes FROM file WHERE number = 2)", Vec::new())
-            .await
-            .unwrap();
+        let sql = "UPDATE chunk SET bytes = (SELECT bytes FROM chunk ORDER BY blob DESC LIMIT 1)";
+        restored.write(sql, Vec::new()).await.unwrap();
         assert!(
             matches!(read(1).await, Err(Error::Unusable(_))),
             "a sealed value opens in its own row alone"
@@ -64,7 +62,7 @@ async fn a_newer_schema_serves_its_oldest_reader_and_is_never_copied() {
             .unwrap();
         shop.open_at(&shop.location).await.unwrap();
         let backup = Location::File(shop.folder.path().join("backup"));
-        let error = copy::copy(&SCHEMA, &shop.location, &backup).await.unwrap_err();
+        let error = copy::copy(&SCHEMA, &shop.location, None, &backup).await.unwrap_err();
         assert!(error.to_string().contains("run the newer release"));
 
         shop.store.write("INSERT INTO migration VALUES (999)", Vec::new()).await.unwrap();

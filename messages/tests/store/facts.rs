@@ -3,7 +3,6 @@ use messages::conversations::Stage;
 use messages::facts::legs::Cause;
 use messages::facts::offers::{self, Offer, Outcome};
 use messages::facts::{self, closures, presence};
-use messages::message::Draft;
 use messages::resources::{self, Resource};
 use messages::routing::{Change, End, Wait};
 use messages::threads::{self, Thread};
@@ -39,8 +38,7 @@ impl Shop {
         }
         let thread = self.write("one", draft("hello")).await;
         let answer = async |agent, text| {
-            let draft = Draft::new(text, text, None).unwrap();
-            change!(self, agent::answer(&thread.conversation, agent, draft)).unwrap()
+            change!(self, agent::answer(&thread.conversation, agent, draft(text))).unwrap()
         };
         self.decide(&thread, wait("a", Cause::default()), self.at(0)).await;
         self.decide(&thread, offer("1", "ben", "a"), self.at(1)).await;
@@ -48,7 +46,7 @@ impl Shop {
         self.decide(&thread, offer("2", "ana", "a"), self.at(2)).await;
         change!(self, offers::end(DOMAIN, "2", Outcome::Accepted, "", self.at(3))).unwrap();
         self.decide(&thread, Change::Assigned("ana".into()), self.at(3)).await;
-        self.write("one", draft("anyone?")).await;
+        self.write("one", self.with_files("anyone?", &[b"x"]).await).await;
         self.at(5);
         answer("ana", "yes").await;
         answer("ana", "one moment").await;
@@ -94,11 +92,11 @@ async fn a_conversation_leaves_its_legs_offers_and_traffic() {
         assert_eq!(
             shop.lines(&traffic).await,
             [
-                "1 customer 1 -",
+                "1 customer 0 -",
                 "1 customer 1 -",
                 "1 agent 0 5",
                 "1 agent 0 -",
-                "2 customer 1 -",
+                "2 customer 0 -",
                 "2 agent 0 3"
             ]
         );

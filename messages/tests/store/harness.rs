@@ -101,9 +101,9 @@ pub fn identity(name: &str, addresses: &[&str]) -> Identity {
     }
 }
 
-/// Its text is its id, and its file too.
+/// Its text is its id.
 pub fn draft(text: &str) -> Draft {
-    Draft::new(text, text, Some((text, text.into()))).unwrap()
+    Draft::new(text, text, Vec::new()).unwrap()
 }
 
 impl Shop {

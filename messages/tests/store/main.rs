@@ -8,6 +8,7 @@ mod contacts;
 mod conversations;
 mod data;
 mod facts;
+mod files;
 mod imports;
 mod inbox;
 mod jobs;

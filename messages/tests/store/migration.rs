@@ -16,6 +16,7 @@ async fn first_schema(shop: &Shop) -> Location {
     shop.write("one", draft("again")).await;
     let path = shop.as_first_schema();
     let file = rusqlite::Connection::open(&path).unwrap();
+    file.execute("INSERT INTO file VALUES (?1, 1, x'00')", [&thread.id]).unwrap();
     file.execute("INSERT INTO follower VALUES ('dom_1', 'old', 5, -2, 77, 0)", []).unwrap();
     for (position, task) in
         [r#"{"Start":{}}"#, r#""Idle""#, r#""Leave""#, r#"{"Deliver":1}"#].into_iter().enumerate()
@@ -32,14 +33,14 @@ async fn a_migration_that_fails_changes_nothing_and_the_next_one_is_whole() {
     let first = first_schema(&source).await;
     for mut shop in shops().await {
         let location = shop.empty_location().await;
-        copy::copy(&SCHEMA, &first, &location).await.unwrap();
+        copy::copy(&SCHEMA, &first, None, &location).await.unwrap();
         let database = location.connect(Purpose::Maintain).await.unwrap();
         let run = async |sql| {
             let tx = database.begin().await.unwrap();
             tx.script(sql).await.unwrap();
             tx.commit().await.unwrap();
         };
-        // In the way of the last script.
+        // In the way of a late script.
         run("CREATE TABLE inbox_count (id BIGINT)").await;
         assert!(source.open_at(&location).await.is_err());
         assert_eq!(SCHEMA.version(database.as_ref()).await, Ok(1));
@@ -59,7 +60,7 @@ async fn a_migration_that_fails_changes_nothing_and_the_next_one_is_whole() {
             ["digital_connect 0 -", "digital_connect 1 -"]
         );
         let traffic = shop.lines("SELECT part, author, has_file FROM traffic ORDER BY number").await;
-        assert_eq!(traffic, ["1 customer 1", "2 customer 1"]);
+        assert_eq!(traffic, ["1 customer 1", "2 customer 0"]);
         let queues = ["b".to_owned()];
         let inbox = Scope::Inbox(DOMAIN, &queues);
         assert_eq!(whole(&shop.store, inbox, &Filter::default()).await.len(), 1);

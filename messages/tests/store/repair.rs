@@ -185,7 +185,7 @@ async fn a_backup_of_the_first_schema_is_repaired_once() {
     let backup = Location::File(source.as_first_schema());
     for target in targets {
         let location = target.empty_location().await;
-        copy::copy(&SCHEMA, &backup, &location).await.unwrap();
+        copy::copy(&SCHEMA, &backup, None, &location).await.unwrap();
         let restored = source.open_at(&location).await.unwrap();
         assert_eq!(outcomes(&restored, &id).await, [Attached("+37080012345".into())]);
 

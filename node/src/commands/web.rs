@@ -161,7 +161,9 @@ async fn launch(Settings { tier, data, .. }: &Settings, config: Config) -> Resul
         std::fs::create_dir_all(data)
             .map_err(|error| Failure::new(Kind::Data, format!("{}: {error}", data.display())))?;
     }
-    let store = messages::open(&tier.store(data), &tier.key_file(data), Clock::system()).await?;
+    let bucket = tier.bucket()?;
+    let store =
+        messages::open(&tier.store(data), &tier.key_file(data), Clock::system()).await?.with_bucket(bucket);
     let web =
         Web::start(config, store, listener, public).map_err(|problem| Failure::new(Kind::Config, problem))?;
     crate::health::include(&web);

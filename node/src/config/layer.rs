@@ -106,6 +106,7 @@ pub const KEYS: &[Key] = &[
         about: "networks of the proxies in front of the pages; required beyond loopback",
     },
     Key { name: "webhook_networks", about: "private networks that webhooks may reach; default none" },
+    Key { name: "store_files", about: "s3://BUCKET/PREFIX for new files; default in the store" },
     Key { name: "webhook_proxy", about: "proxy for webhooks to the internet; default none" },
     Key {
         name: "store",
@@ -334,6 +335,7 @@ mod tests {
                 "tls" | "tokens" => "both",
                 "limits" => "client_calls = 5, request_bytes=100,",
                 "proxies" | "web_proxies" | "webhook_networks" => "10.0.0.0/8, ::1",
+                "store_files" => "s3://files/centralita",
                 "webhook_proxy" => "http://proxy.example.com:3128",
                 "web_public" => "127.0.0.1:0",
                 "web_public_url" => "https://example.com",

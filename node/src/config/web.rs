@@ -1,7 +1,7 @@
 //! The keys of the web tier, which `serve` and `web` share.
 
 use super::layer::{address, text_of};
-use messages::Location;
+use messages::{Bucket, BucketName, Location};
 use std::path::{Path, PathBuf};
 use web::{ClientAuth, Network, Origin};
 
@@ -29,6 +29,9 @@ pub struct WebLayer {
     /// File with the message store's master key [default: messages.key in the data folder].
     #[arg(long, value_name = "FILE")]
     pub store_key_file: Option<PathBuf>,
+    /// Bucket for new files, as s3://BUCKET/PREFIX [default: files are in the store].
+    #[arg(long, value_name = "BUCKET")]
+    pub store_files: Option<BucketName>,
     /// Second address, which serves customers alone [default: disabled].
     #[arg(long, value_name = "HOST:PORT", value_parser = address)]
     pub web_public: Option<String>,
@@ -80,6 +83,7 @@ impl WebLayer {
             "webhook_proxy" => text.parse().map(|proxy| self.webhook_proxy = Some(proxy)),
             "store" => text.parse().map(|store| self.store = Some(store)),
             "store_key_file" => text_of(text).map(|file| self.store_key_file = Some(file.into())),
+            "store_files" => text.parse().map(|bucket| self.store_files = Some(bucket)),
             "web_public" => address(text).map(|address| self.web_public = Some(address)),
             "web_public_url" => text.parse().map(|value| self.web_public_url = Some(value)),
             "web_tls_cert" => text_of(text).map(|file| self.web_tls_cert = Some(file.into())),
@@ -106,6 +110,7 @@ impl WebLayer {
             webhook_proxy: self.webhook_proxy.or(below.webhook_proxy),
             store: self.store.or(below.store),
             store_key_file: self.store_key_file.or(below.store_key_file),
+            store_files: self.store_files.or(below.store_files),
             web_public: self.web_public.or(below.web_public),
             web_public_url: self.web_public_url.or(below.web_public_url),
             web_tls_cert: self.web_tls_cert.or(below.web_tls_cert),
@@ -130,6 +135,14 @@ impl WebLayer {
     #[must_use]
     pub fn store(&self, data: &Path) -> Location {
         self.store.clone().unwrap_or_else(|| Location::File(data.join("messages.sqlite")))
+    }
+
+    /// The bucket of the store's files, if it has one.
+    ///
+    /// # Errors
+    /// When its credentials are missing.
+    pub fn bucket(&self) -> messages::Result<Option<Bucket>> {
+        self.store_files.as_ref().map(Bucket::from_environment).transpose()
     }
 
     /// The key file, by default in this data folder.

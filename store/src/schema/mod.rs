@@ -7,7 +7,7 @@ pub use backfill::Backfill;
 use crate::sql::{Column, Connection, Database, Dialect};
 use crate::{Error, Result};
 
-/// The tables of a store. They include `key_check`, `mark`, `job`, `failed_job` and `lease`, which this crate uses.
+/// The tables of a store. They include `key_check`, `mark`, `blob`, `chunk`, `job`, `failed_job` and `lease`, which this crate uses.
 pub struct Schema {
     /// The migrations. A store's version is the number that it has had.
     pub migrations: &'static [Migration],

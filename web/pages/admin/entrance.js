@@ -55,6 +55,13 @@ export async function editEntrance(touchpoint, queues) {
   await ask(`${t("way_in")}: ${touchpoint.name}`, {
     fields: [
       ...(entrance.channel === "chat" ? CHAT : [field("webhook", { hint: t("webhook_hint") })]),
+      field("file_mib", {
+        type: "number",
+        min: 1,
+        max: entrance.channel === "chat" ? 25 : 10,
+        hint: t("file_mib_hint"),
+      }),
+      field("file_types", { type: "lines", hint: t("file_types_hint") }),
       field("country", { hint: t("country_hint") }),
       field("routes", { type: "rows", fields: route, hint: t("routes_hint") }),
     ],

@@ -28,6 +28,8 @@ function isInNoteMode(conversation) {
 const refusal = ({ note }, problem) => `${t(note ? "note_not_saved" : "not_sent")} ${explain(problem)}`;
 
 export const sending = outbox(`outbox.${directory.user.id}.${directory.domain.id}`, {
+  upload: (upload, file, { conversation = "" }) =>
+    upload.send(url("/api/uploads", { conversation, name: file.name }), file),
   send: (message) => call("conversations/send", message),
   refused(message, problem) {
     const { conversation, note } = message;
@@ -44,7 +46,8 @@ export function editor(conversation, reader, signal) {
   let note = false;
   const holdsDraft = (/** @type {boolean} */ isNote) => hasDraft(draftKey({ conversation, note: isNote }));
   const hasDrafts = () => holdsDraft(false) || holdsDraft(true);
-  const waiting = () => sending.waiting.filter((message) => message.conversation === conversation);
+  const waiting = () =>
+    sending.waiting.filter((message) => message.conversation === conversation && !message.upload?.isCancelled);
   const modes = [false, true].map((isNote) =>
     button(
       t(isNote ? "note" : "reply"),
@@ -63,6 +66,7 @@ export function editor(conversation, reader, signal) {
 
   const box = composer({
     text: t,
+    rules: () => directory.file_rules[reader.news?.summary.touchpoint ?? ""],
     tools: [h("div", "segments", modes), iconButton("template", t("templates"), insertTemplate, "Alt+P")],
     send: (content) => void reader.thread.expect(sending.add({ ...content, conversation, note })),
   });
@@ -117,7 +121,8 @@ export function editor(conversation, reader, signal) {
     /** A last message must arrive before the conversation ends or moves. */
     async flushed() {
       for (const until = Date.now() + FLUSH_MS; waiting().length; await sleep(20)) {
-        if (Date.now() > until) throw new Problem({});
+        if (Date.now() <= until) continue;
+        throw new Problem({ reason: waiting().some(({ upload }) => upload?.share) ? "UPLOADING" : "OFFLINE" });
       }
     },
   };

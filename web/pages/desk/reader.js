@@ -42,7 +42,8 @@ export class Reader {
       event: ({ event = "", name = "", text }) => fill(word("event", event), { name, text }),
       state: (state) => word("state", state),
       unseen: (count) => t(count === 1 ? "new_message" : "new_messages", { count }),
-      fileUrl: async ({ number }) => url("/api/download/file", { conversation: id, number: String(number) }),
+      fileUrl: async (number, position) =>
+        url("/api/download/file", { conversation: id, number: `${number}`, position: `${position}` }),
     });
     const toggle = button(
       t("contact"),

@@ -5,7 +5,8 @@ import { icon } from "./icons.js";
 import { inTab } from "./storage.js";
 
 const TEXT_MAX = 10_000;
-const FILE_BYTES_MAX = 10 << 20;
+/** @type {Api.FileRules} */
+const DEFAULT_RULES = { bytes_max: 10 << 20, types: [] };
 
 /** The files of each draft, while the page lives: a note's must not leave with a reply. @type {Map<string, File[]>} */
 const filesOf = new Map();
@@ -21,11 +22,12 @@ export const hasDraft = (key) => Boolean(inTab.get(key)?.trim()) || filesOf.has(
 
 /**
  * @param {object} options
- * @param {(key: "send" | "attach" | "too_long" | "too_large") => string} options.text
+ * @param {(key: "send" | "attach" | "too_long" | "too_large" | "wrong_type", values?: Fields) => string} options.text
+ * @param {() => Api.FileRules | undefined} options.rules
  * @param {(content: {text: string, file?: File}) => string | undefined} options.send may return a reason against it
  * @param {Child} [options.tools]
  */
-export function composer({ text, send, tools }) {
+export function composer({ text, rules, send, tools }) {
   let key = "";
   /** @type {File[]} */
   let files = [];
@@ -48,7 +50,7 @@ export function composer({ text, send, tools }) {
       "tools",
       tools,
       picker,
-      h("button", { type: "button", class: "icon", ...named("attach"), onclick: () => picker.click() }, icon("file")),
+      h("button", { type: "button", class: "icon", ...named("attach"), onclick: pick }, icon("file")),
       h("button", { class: "icon primary", ...named("send") }, icon("send")),
     ),
   );
@@ -59,10 +61,23 @@ export function composer({ text, send, tools }) {
     sizer.dataset.text = field.value;
   }
 
+  function pick() {
+    picker.accept = (rules()?.types ?? []).map((ending) => `.${ending}`).join();
+    picker.click();
+  }
+
+  /** @param {File} file */
+  function objection({ name, size }) {
+    const { bytes_max, types } = rules() ?? DEFAULT_RULES;
+    if (size > bytes_max) return text("too_large", { size: `${bytes_max >> 20}` });
+    const isTaken = !types.length || types.some((ending) => name.trim().toLowerCase().endsWith(`.${ending}`));
+    return isTaken ? "" : text("wrong_type", { types: types.join(", ") });
+  }
+
   /** @param {File[]} all */
   function choose(all, takesFocus = true) {
-    files = all.filter((file) => file.size <= FILE_BYTES_MAX);
-    error.textContent = files.length < all.length ? text("too_large") : "";
+    files = all.filter((file) => !objection(file));
+    error.textContent = all.map(objection).find(Boolean) ?? "";
     chosen.replaceChildren(
       ...files.map((file) =>
         h(

@@ -2,19 +2,15 @@
 
 import { backOff, coalesce, Problem, randomId, sleep } from "./net.js";
 import { inTab } from "./storage.js";
-
-/** @param {File} file @returns {Promise<string>} */
-const base64 = (file) =>
-  new Promise((resolve, reject) => {
-    const reader = new FileReader();
-    reader.onload = () => resolve(String(reader.result).split(",")[1] ?? "");
-    reader.onerror = () => reject(reader.error);
-    reader.readAsDataURL(file);
-  });
+import { Upload } from "./upload.js";
 
 /**
  * @param {string} key its name in the storage
- * @param {{send(message: Json): Promise<unknown>, refused(message: Outgoing, problem: Problem): void, delayed?(problem: Problem): void}} on
+ * @param {object} on
+ * @param {(upload: Upload, file: File, message: Outgoing) => Promise<void>} on.upload
+ * @param {(message: Omit<Outgoing, "file" | "upload"> & {uploads: string[]}) => Promise<unknown>} on.send
+ * @param {(message: Outgoing, problem: Problem) => void} on.refused
+ * @param {(problem: Problem) => void} [on.delayed]
  */
 export function outbox(key, on) {
   /** @type {Outgoing[]} */
@@ -22,12 +18,13 @@ export function outbox(key, on) {
   const save = () => inTab.set(key, waiting.length && waiting.filter((message) => !message.file));
 
   /** @param {Outgoing} message */
-  async function deliver(message) {
-    const file = message.file && { name: message.file.name, data: await base64(message.file) };
-    for (let attempt = 0; ; attempt++) {
+  async function deliver({ file, upload, ...message }) {
+    for (let attempt = 0; !upload?.isCancelled; attempt++) {
       try {
-        return await on.send({ ...message, file });
+        if (file && upload && !upload.token) await on.upload(upload, file, message);
+        return await on.send({ ...message, uploads: upload ? [upload.token] : [] });
       } catch (error) {
+        if (upload?.isCancelled) return;
         const problem = Problem.of(error);
         if (!problem.passing) throw problem;
         on.delayed?.(problem);
@@ -49,7 +46,7 @@ export function outbox(key, on) {
     waiting,
     /** @param {Omit<Outgoing, "id">} content */
     add(content) {
-      const message = { ...content, id: randomId() };
+      const message = { ...content, id: randomId(), upload: content.file && new Upload() };
       waiting.push(message);
       save();
       drain();

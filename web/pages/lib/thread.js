@@ -19,8 +19,8 @@ const linked = (text) => splitLinks(text).map((part) => (part.isLink ? webLink(p
  * @property {string} label
  * @property {(message: Message) => string} author
  * @property {(message: Message) => string} event
- * @property {(message: Message) => Promise<string>} fileUrl
- * @property {(state: "sending" | "sent" | "delivered" | "read" | "failed") => string} state
+ * @property {(number: number, position: number) => Promise<string>} fileUrl
+ * @property {(state: "sending" | "sent" | "delivered" | "read" | "failed" | "cancel") => string} state
  * @property {(count: number) => string} unseen
  */
 
@@ -81,16 +81,34 @@ export class Thread {
   }
 
   /** Shows a message until the server's copy comes. @param {Outgoing} message */
-  expect({ id, text, file, note }) {
+  expect({ id, text, file, upload, note }) {
+    if (upload?.isCancelled) return;
     const element = h(
       "div",
       `message own pending ${note ? "note" : ""}`,
       h("div", { class: "bubble", dir: "auto" }, file?.name ?? text),
-      h("div", "receipt", this.side.state("sending")),
+      h("div", "receipt", this.side.state("sending"), upload && this.#progress(id, upload, file?.name ?? "")),
     );
     this.#pending.set(id, element);
     this.tail.append(element);
     this.#reachEnd();
+  }
+
+  /** It can be cancelled until the server has it. @param {string} id @param {import("./upload.js").Upload} upload @param {string} name */
+  #progress(id, upload, name) {
+    const bar = h("progress", { "aria-label": name });
+    const onclick = () => {
+      upload.cancel();
+      this.forget(id);
+      this.element.focus();
+    };
+    const cancel = h("button", { type: "button", onclick }, this.side.state("cancel"));
+    upload.onprogress = () => {
+      bar.value = upload.share;
+      cancel.hidden = Boolean(upload.token);
+    };
+    upload.onprogress();
+    return [bar, cancel];
   }
 
   /** @param {string} id */
@@ -173,18 +191,22 @@ export class Thread {
       `message ${message.kind} ${own ? "own" : ""}`,
       !grouped &&
         h("div", "by", h("bdi", {}, author), " ", message.kind !== "earlier" && h("time", {}, moment(message.sent_at))),
-      h("div", { class: "bubble", dir: "auto" }, this.#file(message), linked(message.text)),
+      h(
+        "div",
+        { class: "bubble", dir: "auto" },
+        message.files?.map((file, position) => this.#file(message.number, file, position)),
+        linked(message.text),
+      ),
       receipt,
     );
   }
 
-  /** @param {Message} message */
-  #file(message) {
-    const { file } = message;
-    if (!file) return null;
+  /** @param {number} number @param {Api.MessageFile} file @param {number} position */
+  #file(number, file, position) {
     const note = h("small", {}, size(file.size));
     /** @param {(url: string) => void} use */
-    const load = (use) => this.side.fileUrl(message).then(use, () => note.replaceChildren(this.side.state("failed")));
+    const load = (use) =>
+      this.side.fileUrl(number, position).then(use, () => note.replaceChildren(this.side.state("failed")));
     const onclick = () => load((href) => h("a", { href, download: file.name }).click());
     const button = h(
       "button",

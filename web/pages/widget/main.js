@@ -1,7 +1,7 @@
 // The chat, within its frame.
 
 import { composer, restoreDraft } from "../lib/composer.js";
-import { h } from "../lib/dom.js";
+import { h, pageData } from "../lib/dom.js";
 import { icon } from "../lib/icons.js";
 import { coalesce, connect, Problem } from "../lib/net.js";
 import { outbox } from "../lib/outbox.js";
@@ -11,7 +11,7 @@ import { dropUnsent, forget, forgetControls, forgetIfEnded, isForgetting } from 
 import { base, context, hasLoader, host, tellHost, text } from "./host.js";
 import { showButton } from "./look.js";
 import { questionnaire } from "./questions.js";
-import { call, renew, session } from "./session.js";
+import { call, renew, session, upload } from "./session.js";
 import { isOutdated, onForgotten, rememberVisitor } from "./visitor.js";
 
 const state = { thread: "", open: false, isLost: false, read: 0, delivered: 0, identity: host.identity, context: "" };
@@ -31,7 +31,7 @@ const thread = new Thread({
   event: ({ event = "", name }) => text(event, { name }),
   state: text,
   unseen: (count) => text(count === 1 ? "new_message" : "new_messages", { count }),
-  fileUrl: async ({ number }) => URL.createObjectURL(await call("file", { number })),
+  fileUrl: async (number, position) => URL.createObjectURL(await call("file", { number, position })),
 });
 const questions = questionnaire();
 const forgetting = forgetControls();
@@ -53,6 +53,7 @@ const draft = () => `draft.${session.handle}`;
 
 const box = composer({
   text,
+  rules: () => pageData.files,
   send(content) {
     const asks = !questions.element.hidden;
     if (asks && !questions.isValid()) return text("incomplete");
@@ -135,7 +136,8 @@ function begin() {
   if (isForgetting) return;
   adoptUnsent();
   sending = outbox(`outbox.${session.handle}`, {
-    send: (message) => call(message.file ? "upload" : "send", { ...message, ...context() }),
+    upload,
+    send: (message) => call("send", { ...message, ...context() }),
     delayed: ({ reason }) => status.replaceChildren(text(reason === "TOO_MANY" ? "slow_down" : "reconnecting")),
     refused(message, problem) {
       thread.forget(message.id);

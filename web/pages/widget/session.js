@@ -4,7 +4,7 @@ import { backOff, Problem, post, sleep } from "../lib/net.js";
 import { base, host } from "./host.js";
 import { visitor } from "./visitor.js";
 
-const DOWNLOAD_MS = 120_000;
+const DOWNLOAD_MS = 900_000;
 
 // Safari has it only from 16.
 AbortSignal.timeout ??= (ms) => {
@@ -35,16 +35,18 @@ export async function renew() {
 /**
  * @template {keyof Api.ChatCalls | "file"} Name
  * @param {Name} name
- * @param {Name extends keyof Api.ChatCalls ? Sparse<Api.ChatCalls[Name]["request"]> : {number: number}} [input]
+ * @param {Name extends keyof Api.ChatCalls ? Sparse<Api.ChatCalls[Name]["request"]> : {number: number, position: number}} [input]
  */
-export async function call(name, input) {
-  const send = () =>
-    post(
-      `${base}/${name}`,
-      input ?? {},
-      { authorization: `Bearer ${session.ticket}` },
-      name === "file" ? DOWNLOAD_MS : undefined,
-    );
+export const call = (name, input) =>
+  withTicket((headers) => post(`${base}/${name}`, input ?? {}, headers, name === "file" ? DOWNLOAD_MS : undefined));
+
+/** @param {import("../lib/upload.js").Upload} transfer @param {File} file */
+export const upload = (transfer, file) =>
+  withTicket((headers) => transfer.send(`${base}/uploads?${new URLSearchParams({ name: file.name })}`, file, headers));
+
+/** Renews a ticket that has ended, once. @template T @param {(headers: Fields) => Promise<T>} request */
+function withTicket(request) {
+  const send = () => request({ authorization: `Bearer ${session.ticket}` });
   return send().catch((error) =>
     Problem.of(error).reason === "UNAUTHENTICATED" ? renew().then(send) : Promise.reject(error),
   );

@@ -6,6 +6,7 @@ use crate::{Problem, Result, Tier};
 use messages::contacts::Identity;
 use messages::contacts::vouching::Customer;
 use messages::entrances::{self, Entrance};
+use messages::files::Upload;
 use messages::limits::{self, PAGE};
 use messages::message::{self, Author, Draft, File, Message, View};
 use messages::signals::Topic;
@@ -108,11 +109,13 @@ impl App {
     pub(super) async fn send(&self, request: v1::SendRequest) -> Result<v1::Thread> {
         // Some clients write `"file": {}` for none.
         let file = request.file.filter(|file| *file != v1::File::default());
-        let draft = match file {
-            Some(file) => Draft::new(&request.id, &request.text, Some((&file.name, file.data)))?
-                .declaring(&file.media_type),
-            None => Draft::new(&request.id, &request.text, None)?,
-        };
+        let mut uploads = Vec::new();
+        if let Some(file) = file {
+            let rules = self.entrance.settings.file_rules();
+            let upload = Upload::of(&self.tier.store, &rules, &file.name, &file.data).await?;
+            uploads.push(upload.declaring(&file.media_type));
+        }
+        let draft = Draft::new(&request.id, &request.text, uploads)?;
         let (mut tx, mut thread) = self.lock(&request.thread).await?;
         let number = customer::write(&mut tx, &self.entrance, &mut thread, draft).await?;
         commit(tx, thread, number).await
@@ -138,9 +141,10 @@ impl App {
 
     pub(super) async fn get_file(&self, request: v1::GetFileRequest) -> Result<v1::File> {
         let thread = self.own(threads::get(&self.tier.store, &request.thread).await?)?;
-        let (file, data) =
-            message::file(&self.tier.store, &thread, View::Customer, request.number.into()).await?;
-        Ok(v1::File { data, ..write_file(file) })
+        let content =
+            message::file(&self.tier.store, &thread, View::Customer, request.number.into(), 0).await?;
+        let file = write_file(content.file.clone());
+        Ok(v1::File { data: content.whole().await?, ..file })
     }
 
     pub(super) async fn poll(&self, request: v1::UpdatesRequest) -> Result<v1::Updates> {
@@ -184,7 +188,8 @@ fn earlier(message: &v1::Earlier) -> Result<Draft> {
         .find(|author| message.author.eq_ignore_ascii_case(author.word()));
     let author = author
         .ok_or_else(|| Problem::invalid("the author of an earlier message is customer, bot or agent"))?;
-    Ok(Draft::new("earlier", &message.text, None)?.by(author, &limits::name("author's name", &message.name)?))
+    Ok(Draft::new("earlier", &message.text, Vec::new())?
+        .by(author, &limits::name("author's name", &message.name)?))
 }
 
 fn write_file(File { name, media_type, declared_type, size }: File) -> v1::File {

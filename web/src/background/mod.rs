@@ -12,7 +12,7 @@ use crate::cluster::directory;
 use crate::{Result, Tier};
 use messages::jobs::failures;
 use messages::outbox::Lane;
-use messages::{DAY_MS, agent, audit, domains, erasure, facts, guesses};
+use messages::{DAY_MS, agent, audit, blobs, domains, erasure, facts, guesses};
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -23,6 +23,7 @@ pub(crate) fn start(tier: &Arc<Tier>) {
     repeat(tier, "leases", Duration::from_millis(500), follower::take_over);
     repeat(tier, "figures", Duration::from_secs(2), sample);
     repeat(tier, "failures", Duration::from_secs(10), sample_failures);
+    repeat(tier, "files", Duration::from_secs(10), sweep_files);
     repeat(tier, "size", Duration::from_secs(30), measure_store);
     repeat(tier, "silences", Duration::from_secs(5), mark_idle);
     repeat(tier, "domains", Duration::from_secs(30), find_domains);
@@ -52,6 +53,11 @@ async fn sample(tier: Arc<Tier>) -> Result {
 
 async fn sample_failures(tier: Arc<Tier>) -> Result {
     tier.metrics.sample_failures(&tier.store).await
+}
+
+async fn sweep_files(tier: Arc<Tier>) -> Result {
+    while blobs::sweep(&tier.store).await? {}
+    Ok(())
 }
 
 async fn measure_store(tier: Arc<Tier>) -> Result {

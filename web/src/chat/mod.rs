@@ -4,7 +4,7 @@ mod identity;
 pub(crate) mod socket;
 mod ticket;
 
-use crate::api::{self, Nothing, Sent, Upload, requests};
+use crate::api::{InlineFile, Nothing, Sent, Written, requests};
 use crate::http::page::Page;
 use crate::http::{self, BODY_MAX, FILE_BODY_MAX, Rate, Request, download};
 use crate::{Problem, Result};
@@ -12,7 +12,7 @@ use axum::extract::Path;
 use axum::response::Response;
 use messages::entrances::{self, Entrance};
 use messages::limits::Fields;
-use messages::message::View;
+use messages::message::{self, View};
 use messages::threads::{self, Details, Thread};
 use messages::{Tx, customer};
 use serde_json::json;
@@ -37,15 +37,17 @@ requests! {
     struct VisitorMessage {
         id: String,
         text: String,
-        file: Option<Upload>,
+        file: Option<InlineFile>,
+        uploads: Vec<String>,
         form: Fields,
         page: Option<String>,
         data: Option<Fields>,
     }
 
     struct FileRequest {
-        /// The number of its message.
+        /// The number of its message, and its place there from 0.
         number: i64,
+        position: u8,
     }
 
     /// The widget has the messages up to a number.
@@ -59,7 +61,6 @@ requests! {
 pub(crate) fn declare(types: &mut crate::typescript::Types) {
     types.call::<ticket::SessionRequest, ticket::ChatSession>("ChatCalls", "session");
     types.call::<VisitorMessage, Sent>("ChatCalls", "send");
-    types.call::<VisitorMessage, Sent>("ChatCalls", "upload");
     types.call::<Context, Nothing>("ChatCalls", "context");
     types.call::<Receipt, Nothing>("ChatCalls", "received");
     types.call::<Nothing, Nothing>("ChatCalls", "end");
@@ -68,7 +69,7 @@ pub(crate) fn declare(types: &mut crate::typescript::Types) {
 
 pub(crate) async fn page(Path(key): Path<String>, request: Request) -> Result<Response> {
     let settings = entrances::chat(&request.tier.store, &key).await?.settings.0;
-    let data = json!({ "options": settings.widget, "form": settings.form });
+    let data = json!({ "options": settings.widget, "form": settings.form, "files": settings.file_rules() });
     Ok(Page {
         module: "widget/main.js",
         styles: &["thread", "widget"],
@@ -113,6 +114,11 @@ impl Visitor {
         Ok(Self { entrance, ticket })
     }
 
+    fn count_file(&self, request: &Request) -> Result {
+        request.tier.limiter.take(FILES, &self.ticket.handle)?;
+        request.tier.limiter.take(FILES_PER_CLIENT, &request.client())
+    }
+
     /// Begins a change of its existing thread.
     async fn lock(&self, request: &Request) -> Result<(Tx, Thread)> {
         let tx = request.tier.store.begin().await?;
@@ -132,22 +138,30 @@ pub(crate) async fn send(Path(key): Path<String>, mut request: Request) -> Resul
     write(&request, &visitor, message).await
 }
 
+/// A file by itself, ahead of its message.
+pub(crate) async fn stream(Path(key): Path<String>, mut request: Request) -> Result<Response> {
+    let visitor = Visitor::of(&request, &key).await?;
+    visitor.count_file(&request)?;
+    http::upload::receive(&mut request, &visitor.entrance).await
+}
+
+/// A message with its file in base64.
 pub(crate) async fn upload(Path(key): Path<String>, mut request: Request) -> Result<Response> {
     let visitor = Visitor::of(&request, &key).await?;
     // First, so that an upload that must come again does not use up the rates.
     request.reserve(FILE_BODY_MAX)?;
-    request.tier.limiter.take(FILES, &visitor.ticket.handle)?;
-    request.tier.limiter.take(FILES_PER_CLIENT, &request.client())?;
+    visitor.count_file(&request)?;
     let message = request.read(FILE_BODY_MAX).await?;
     write(&request, &visitor, message).await
 }
 
 pub(crate) async fn file(Path(key): Path<String>, mut request: Request) -> Result<Response> {
     let visitor = Visitor::of(&request, &key).await?;
-    let FileRequest { number } = request.read(BODY_MAX).await?;
+    let FileRequest { number, position } = request.read(BODY_MAX).await?;
     let thread = threads::find(&request.tier.store, &visitor.ticket.handle).await?;
     let thread = thread.ok_or_else(|| Problem::unknown("file"))?;
-    download::file(&request.tier, &request.sender, &thread, View::Customer, number).await
+    let content = message::file(&request.tier.store, &thread, View::Customer, number, position).await?;
+    download::file(&request.tier, &request.sender, content).await
 }
 
 pub(crate) async fn context(Path(key): Path<String>, mut request: Request) -> Result<Response> {
@@ -180,9 +194,10 @@ async fn write(
     Visitor { entrance, ticket }: &Visitor,
     message: VisitorMessage,
 ) -> Result<Response> {
-    let VisitorMessage { id, text, file, form, page, data } = message;
-    let (tier, draft) = (&request.tier, api::draft(&id, &text, file)?);
+    let VisitorMessage { id, text, file, uploads, form, page, data } = message;
+    let tier = &request.tier;
     tier.limiter.take(MESSAGES, &ticket.handle)?;
+    let draft = Written { id, text, file, uploads }.draft(&tier.store, entrance).await?;
     let mut tx = tier.store.begin().await?;
     let thread = threads::lock_handle(&tx, &ticket.handle).await?;
     if !thread.as_ref().is_some_and(|thread| thread.open) {

@@ -66,7 +66,7 @@ async fn answer(tier: &Tier, conversation: &Conversation) -> Result<bool> {
     if let Some(text) = ANSWERS.get(said).filter(|_| last.head.author != Author::Agent && silence > TYPING_MS)
     {
         let mut tx = tier.store.begin().await?;
-        agent::answer(&mut tx, &conversation.id, COLLEAGUE, Draft::new(&new_id(), text, None)?).await?;
+        agent::answer(&mut tx, &conversation.id, COLLEAGUE, Draft::new(&new_id(), text, Vec::new())?).await?;
         tx.commit().await?;
     }
     Ok(said < ANSWERS.len() && silence < PATIENCE_MS)

@@ -83,11 +83,11 @@ async fn act(tier: &Tier, script: &Script, handle: &str) -> Result {
     if !thread.open {
         let turns = script.earlier.iter().zip([Author::Customer, Author::Bot].into_iter().cycle());
         let earlier = turns
-            .map(|(text, author)| Ok(Draft::new("earlier", text, None)?.by(author, "")))
+            .map(|(text, author)| Ok(Draft::new("earlier", text, Vec::new())?.by(author, "")))
             .collect::<Result<_>>()?;
         customer::begin(&mut tx, &entrance, &mut thread, earlier).await?;
     }
     threads::acknowledge(&mut tx, &thread, thread.last_number, true).await?;
-    customer::write(&mut tx, &entrance, &mut thread, Draft::new(&new_id(), line, None)?).await?;
+    customer::write(&mut tx, &entrance, &mut thread, Draft::new(&new_id(), line, Vec::new())?).await?;
     Ok(tx.commit().await?)
 }

@@ -1,12 +1,13 @@
 //! Downloads. With the server's default headers a file is never a page of this origin.
 
-use super::{Client, paced};
-use crate::{Problem, Result, Tier};
-use axum::body::Body;
+use super::Client;
+use super::paced::in_pieces;
+use crate::{Result, Tier};
+use axum::body::{Body, Bytes};
 use axum::http::header;
 use axum::response::{IntoResponse, Response};
-use messages::message::{self, View};
-use messages::threads::Thread;
+use futures::{StreamExt, TryStreamExt, stream};
+use messages::attachments::Content;
 
 pub(crate) fn attachment(name: &str, media_type: &str, body: Body) -> Response {
     let escape = |byte: u8| match byte {
@@ -18,16 +19,17 @@ pub(crate) fn attachment(name: &str, media_type: &str, body: Body) -> Response {
     ([(header::CONTENT_TYPE, media_type), (header::CONTENT_DISPOSITION, &disposition)], body).into_response()
 }
 
-/// A message's file, with the type that its content has shown. It is read only when the cap has room for it.
-pub(crate) async fn file(
-    tier: &Tier,
-    reader: &Client,
-    thread: &Thread,
-    view: View<'_>,
-    number: i64,
-) -> Result<Response> {
-    let file = message::get(&tier.store, thread, view, number).await?.body.file;
-    let room = tier.bodies.wait(reader, file.ok_or_else(|| Problem::unknown("file"))?.size).await?;
-    let (file, bytes) = message::file(&tier.store, thread, view, number).await?;
-    paced(attachment(&file.name, &file.media_type, bytes.into()), &tier.bodies, reader, Some(room)).await
+/// A file, with the type that its content has shown. It is read part by part, once the cap has room for a part.
+pub(crate) async fn file(tier: &Tier, reader: &Client, mut content: Content) -> Result<Response> {
+    let room = tier.bodies.wait(reader, content.part_bytes()).await?;
+    // Before the head, so that a failing store gives a refusal and no broken download.
+    let first = content.next().await?.unwrap_or_default();
+    let file = content.file.clone();
+    let rest = stream::try_unfold(content, |mut content| async move {
+        Result::Ok(content.next().await?.map(|part| (part, content)))
+    });
+    let parts = stream::iter([Ok(first)]).chain(rest).map_ok(Bytes::from);
+    let mut answer = attachment(&file.name, &file.media_type, in_pieces(parts.boxed(), None, room));
+    answer.headers_mut().insert(header::CONTENT_LENGTH, file.size.into());
+    Ok(answer)
 }

@@ -10,7 +10,7 @@ use axum::http::{Version, header};
 use http_body_util::BodyExt;
 use messages::limits::FILE_BYTES_MAX;
 use std::time::Duration;
-use tokio::time::{Instant, timeout_at};
+use tokio::time::{Instant, timeout};
 use tonic::Code;
 
 /// A body has stalled when the next [`STEP_BYTES`] take longer than this.
@@ -47,8 +47,13 @@ impl Incoming {
 
     /// Takes room for the length in the head, so that a refusal comes before the first byte.
     pub(crate) fn reserve(&mut self, bodies: &Bodies, client: &Client, bytes_max: usize) -> Result {
+        self.fit(bodies, client, self.announced_bytes(), bytes_max)
+    }
+
+    /// The length in the head; 0 without one.
+    pub(super) fn announced_bytes(&self) -> usize {
         let announced = self.chunks.as_ref().map_or(0, |chunks| chunks.body.size_hint().lower());
-        self.fit(bodies, client, announced.try_into().unwrap_or(usize::MAX), bytes_max)
+        announced.try_into().unwrap_or(usize::MAX)
     }
 
     fn room_bytes(&self) -> usize {
@@ -94,7 +99,7 @@ impl Incoming {
         Ok(Whole { bytes, room: self.room.take() })
     }
 
-    async fn next(&mut self) -> Result<Option<Bytes>> {
+    pub(super) async fn next(&mut self) -> Result<Option<Bytes>> {
         let Some(chunks) = &mut self.chunks else { return Ok(None) };
         let chunk = chunks.next().await;
         if !matches!(chunk, Ok(Some(_))) {
@@ -111,7 +116,7 @@ impl Drop for Incoming {
             && !chunks.body.is_end_stream()
             && let Ok(runtime) = tokio::runtime::Handle::try_current()
         {
-            runtime.spawn(tokio::time::timeout(super::REQUEST_MAX, chunks.discard()));
+            runtime.spawn(timeout(super::REQUEST_MAX, chunks.discard()));
         }
     }
 }
@@ -119,24 +124,27 @@ impl Drop for Incoming {
 /// A body's bytes as they come, for as long as they keep coming.
 struct Chunks {
     body: Body,
-    /// The end of the present step; `None` between steps.
-    deadline: Option<Instant>,
+    /// The wait for the sender in the present step. The time in which the store writes does not count.
+    waited: Duration,
     step_bytes: usize,
 }
 
 impl Chunks {
     fn new(body: Body) -> Self {
-        Self { body, deadline: None, step_bytes: 0 }
+        Self { body, waited: Duration::ZERO, step_bytes: 0 }
     }
 
     async fn next(&mut self) -> Result<Option<Bytes>> {
-        let deadline = *self.deadline.get_or_insert_with(|| Instant::now() + STEP_MAX);
-        let frame = timeout_at(deadline, self.body.frame()).await.map_err(|_| too_slow())?;
+        let began = Instant::now();
+        let frame =
+            timeout(STEP_MAX.saturating_sub(self.waited), self.body.frame()).await.map_err(|_| too_slow())?;
+        self.waited += began.elapsed();
         let frame = frame.transpose().map_err(|_| Problem::invalid("the request is incomplete"))?;
         let chunk = frame.and_then(|frame| frame.into_data().ok());
         self.step_bytes += chunk.as_ref().map_or(0, Bytes::len);
         if self.step_bytes >= STEP_BYTES {
-            (self.deadline, self.step_bytes) = (None, 0);
+            self.waited = Duration::ZERO;
+            self.step_bytes = 0;
         }
         Ok(chunk)
     }

@@ -12,6 +12,7 @@ mod request;
 mod routes;
 mod server;
 pub(crate) mod socket;
+pub(crate) mod upload;
 
 pub(crate) use access::header::bearer;
 pub(crate) use bodies::{BODY_MAX, Bodies, CAP_MIB_MIN, Client, FILE_BODY_MAX, VALUES_MAX};

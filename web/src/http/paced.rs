@@ -4,6 +4,8 @@ use access::budget::{Room, SMALL_BYTES_MAX};
 use axum::body::{Body, Bytes};
 use axum::http::{HeaderMap, header};
 use axum::response::Response;
+use futures::TryStreamExt;
+use futures::stream::{self, BoxStream};
 use http_body_util::{BodyExt, StreamBody};
 use hyper::body::Frame;
 use std::time::Duration;
@@ -16,7 +18,7 @@ use crate::{Problem, Result};
 const PIECE_BYTES: usize = 32 << 10;
 /// Longer than for requests: the system's buffers make room in large steps.
 const PIECE_MAX: Duration = Duration::from_secs(30);
-const ANSWER_MAX: Duration = Duration::from_secs(600);
+const ANSWER_MAX: Duration = Duration::from_secs(900);
 
 /// Puts an answer that is in memory under the cap: in `room`, if it was taken ahead.
 pub(crate) async fn paced(
@@ -41,25 +43,33 @@ pub(crate) async fn paced(
     if trailers.is_none() {
         head.headers.insert(header::CONTENT_LENGTH, bytes.len().into());
     }
-    Ok(Response::from_parts(head, in_pieces(bytes, trailers, room)))
+    Ok(Response::from_parts(head, in_pieces(Box::pin(stream::iter([Ok(bytes)])), trailers, room)))
 }
 
 /// A task feeds the body, because the server does not poll one whose reader has stalled.
-fn in_pieces(bytes: Bytes, trailers: Option<HeaderMap>, room: Room) -> Body {
+pub(super) fn in_pieces(
+    mut parts: BoxStream<'static, Result<Bytes>>,
+    trailers: Option<HeaderMap>,
+    room: Room,
+) -> Body {
     // `None` marks the end; without the mark the answer was given up.
     let (feed, fed) = mpsc::channel(1);
     tokio::spawn(timeout(ANSWER_MAX, async move {
-        // Copies: a slice would keep all bytes alive.
-        let pieces = bytes.chunks(PIECE_BYTES).map(|piece| Frame::data(Bytes::copy_from_slice(piece)));
-        for frame in pieces.chain(trailers.map(Frame::trailers)).map(Some).chain([None]) {
-            if feed.send_timeout(frame, PIECE_MAX).await.is_err() {
-                break;
+        let _room = room;
+        let send = |frame| feed.send_timeout(frame, PIECE_MAX);
+        while let Some(part) = parts.try_next().await.ok()? {
+            // Copies: a slice would keep all bytes alive.
+            for piece in part.chunks(PIECE_BYTES) {
+                send(Some(Frame::data(Bytes::copy_from_slice(piece)))).await.ok()?;
             }
         }
-        drop(room);
+        if let Some(trailers) = trailers {
+            send(Some(Frame::trailers(trailers))).await.ok()?;
+        }
+        send(None).await.ok()
     }));
-    Body::new(StreamBody::new(futures::stream::try_unfold(fed, |mut fed| async move {
-        let frame = fed.recv().await.ok_or_else(|| Problem::unavailable("the answer was read too slowly"))?;
+    Body::new(StreamBody::new(stream::try_unfold(fed, |mut fed| async move {
+        let frame = fed.recv().await.ok_or_else(|| Problem::unavailable("the answer was given up"))?;
         Ok::<_, Problem>(frame.map(|frame| (frame, fed)))
     })))
 }

@@ -134,6 +134,10 @@ impl Request {
         ))
     }
 
+    pub(super) fn body(&mut self) -> &mut Incoming {
+        self.body.get_mut()
+    }
+
     /// Takes the body's room under the cap ahead of [`Self::input`].
     pub(crate) fn reserve(&mut self, bytes_max: usize) -> Result {
         self.body.get_mut().reserve(&self.tier.bodies, &self.sender, bytes_max)

@@ -1,5 +1,6 @@
 //! The routes, and the guard around them.
 
+use super::upload::UPLOAD_MAX;
 use super::{Port, REQUEST_MAX, Request, admit, assets, no_such_call};
 use crate::{Problem, Tier, apps, chat, example, health, staff};
 use access::tls::Peer;
@@ -10,6 +11,7 @@ use axum::middleware::{Next, from_fn_with_state};
 use axum::response::{IntoResponse, Response};
 use axum::routing::{any, get, post};
 use std::sync::Arc;
+use std::time::Duration;
 
 const SCREENS: [&str; 5] = ["desk", "live", "history", "contacts", "admin"];
 
@@ -21,14 +23,17 @@ const DEFAULT_HEADERS: [(HeaderName, &str); 4] = [
 ];
 
 pub(super) fn router(tier: &Arc<Tier>, port: Port) -> Router {
-    let routes = match port {
-        Port::All => of_customers().merge(of_staff()),
-        Port::Public => of_customers(),
-    };
+    let mut routes = of_customers();
+    let mut uploads = Router::new().route("/chat/{key}/uploads", post(chat::stream).fallback(unknown));
+    if port == Port::All {
+        routes = routes.merge(of_staff());
+        uploads = uploads.route("/api/uploads", post(staff::upload).fallback(unknown));
+    }
     routes
         .fallback(unknown)
         .method_not_allowed_fallback(unknown)
-        .layer(from_fn_with_state(Arc::clone(tier), guard))
+        .layer(from_fn_with_state((Arc::clone(tier), REQUEST_MAX), guard))
+        .merge(uploads.route_layer(from_fn_with_state((Arc::clone(tier), UPLOAD_MAX), guard)))
         // gRPC has its own deadlines and refusals.
         .route("/centralita.apps.v1.Apps/{method}", any(apps::grpc::answer))
         .with_state(Arc::clone(tier))
@@ -89,14 +94,14 @@ pub(super) fn trim_slashes(uri: &mut Uri) {
 
 /// Counts a request, limits its time, and gives its answer the safe default headers.
 async fn guard(
-    State(tier): State<Arc<Tier>>,
+    State((tier, time_max)): State<(Arc<Tier>, Duration)>,
     Extension((peer, port)): Extension<(Peer, Port)>,
     request: axum::extract::Request,
     next: Next,
 ) -> Response {
     let late = |_| Problem::unavailable("the request took too long: try again").into_response();
     let mut response = match admit(&tier, &peer, request.headers()) {
-        Ok(()) => tokio::time::timeout(REQUEST_MAX, next.run(request)).await.unwrap_or_else(late),
+        Ok(()) => tokio::time::timeout(time_max, next.run(request)).await.unwrap_or_else(late),
         Err(problem) => {
             drop(Request::new(Arc::clone(&tier), peer.clone(), port, request));
             problem.into_response()

@@ -1,9 +1,10 @@
 //! Calls about conversations: list, write, begin.
 
 use super::Caller;
-use crate::api::{self, Id, Sent, Upload, answers, requests};
+use crate::api::{Id, InlineFile, Sent, Written, answers, requests};
 use crate::{Problem, Result, cluster};
-use messages::conversations::{self, Stage};
+use messages::conversations::{self, Conversation, Stage};
+use messages::entrances::Entrance;
 use messages::lists::{self, Filter, Page, Scope, Summary};
 use messages::message::{self, View};
 use messages::signals::Topic;
@@ -18,7 +19,8 @@ requests! {
         conversation: String,
         id: String,
         text: String,
-        file: Option<Upload>,
+        file: Option<InlineFile>,
+        uploads: Vec<String>,
         /// Whether it is for staff alone.
         note: bool,
     }
@@ -68,20 +70,41 @@ pub(super) async fn history(caller: &Caller, request: ListRequest) -> Result<Pag
     Ok(lists::page(caller.store(), Scope::Ended(&caller.domain.id), &filter).await?)
 }
 
-pub(super) async fn send(caller: &Caller, message: StaffMessage) -> Result<Sent> {
-    let draft = api::draft(&message.id, &message.text, message.file)?;
-    let (id, is_note) = (&message.conversation, message.note);
+async fn find(caller: &Caller, id: &str) -> Result<Conversation> {
     let conversation = conversations::get(caller.store(), id).await?;
-    if conversation.domain != caller.domain.id {
-        return Err(Problem::unknown("conversation"));
+    if conversation.domain == caller.domain.id {
+        Ok(conversation)
+    } else {
+        Err(Problem::unknown("conversation"))
     }
-    // The last owner may finish a note after the wrap-up's time has run out.
-    if is_note && !caller.supervises(&conversation.queue) && !caller.is(&conversation.agent) {
-        return Err(refusals::not_owner(
-            messages::resources::name(caller.store(), &conversation.owner).await?,
-        )
-        .into());
+}
+
+/// The last owner may finish a note after the wrap-up's time has run out.
+async fn check_may_note(caller: &Caller, conversation: &Conversation) -> Result {
+    if caller.supervises(&conversation.queue) || caller.is(&conversation.agent) {
+        return Ok(());
     }
+    Err(refusals::not_owner(messages::resources::name(caller.store(), &conversation.owner).await?).into())
+}
+
+/// The entrance whose rules hold for the caller's files in a conversation; without one, the defaults.
+pub(super) async fn entrance_for_files(caller: &Caller, id: &str) -> Result<Entrance> {
+    let conversation = find(caller, id).await?;
+    check_may_note(caller, &conversation).await?;
+    let mut entrance = entrances::get(caller.store(), &conversation.touchpoint).await?.unwrap_or_default();
+    entrance.touchpoint = conversation.touchpoint;
+    Ok(entrance)
+}
+
+pub(super) async fn send(caller: &Caller, message: StaffMessage) -> Result<Sent> {
+    let StaffMessage { conversation: id, id: own_id, text, file, uploads, note: is_note } = message;
+    let (id, conversation) = (&id, find(caller, &id).await?);
+    if is_note {
+        check_may_note(caller, &conversation).await?;
+    }
+    let has_files = file.is_some() || !uploads.is_empty();
+    let entrance = if has_files { entrance_for_files(caller, id).await? } else { Entrance::default() };
+    let draft = Written { id: own_id, text, file, uploads }.draft(caller.store(), &entrance).await?;
     let mut tx = caller.store().begin().await?;
     let number = if is_note {
         agent::note(&mut tx, id, &caller.user.name, draft).await?

@@ -53,7 +53,9 @@ async fn answer(request: &Request, caller: &Caller, what: &str) -> Result<Respon
         "file" => {
             let number = request.query("number").parse().unwrap_or(0);
             let reader = crate::http::Client::User(caller.user.id.clone());
-            download::file(&request.tier, &reader, &thread, View::Staff(&id), number).await
+            let position = request.query("position").parse().unwrap_or(0);
+            let content = message::file(&store, &thread, View::Staff(&id), number, position).await?;
+            download::file(&request.tier, &reader, content).await
         }
         "transcript" => Ok(download::attachment(
             &format!("conversation-{id}.txt"),
@@ -176,8 +178,8 @@ fn entry(Message { head, body }: &Message) -> String {
         Kind::Note => "note",
         Kind::Text | Kind::Earlier => head.author.word(),
     };
-    let file =
-        body.file.as_ref().map(|file| format!("[{}, {} bytes] ", file.name, file.size)).unwrap_or_default();
+    let file: String =
+        body.files.iter().map(|file| format!("[{}, {} bytes] ", file.name, file.size)).collect();
     format!(
         "\n{}\n",
         indented(format!("{} {role} {}\n{file}{}", time(head.sent_at), body.name, body.text).trim_end())

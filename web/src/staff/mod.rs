@@ -28,8 +28,10 @@ use axum::extract::Path;
 use axum::response::{IntoResponse, Redirect, Response};
 use messages::domains::{self, Domain};
 use messages::entrances;
+use messages::files::Rules;
 use messages::resources::{self, Kind, Resource};
 use messages::users::User;
+use std::collections::BTreeMap;
 
 answers! {
     /// The facts that all screens use.
@@ -44,6 +46,8 @@ answers! {
         touchpoints: Vec<Resource>,
         /// The touchpoints at which an agent can begin a conversation.
         apps: Vec<String>,
+        /// The files that each touchpoint with a way in takes.
+        file_rules: BTreeMap<String, Rules>,
         public_url: Option<String>,
         now: i64,
         /// The version of the pages.
@@ -56,6 +60,7 @@ pub(crate) fn declare(types: &mut crate::typescript::Types) {
     use ts_rs::TypeVisitor;
     CALLS.iter().for_each(|call| (call.declare)(types));
     types.visit::<Directory>();
+    types.visit::<crate::api::Uploaded>();
     types.visit::<desk::DeskView>();
     types.visit::<socket::ThreadView>();
 }
@@ -78,6 +83,15 @@ pub(crate) async fn call(Path(name): Path<String>, mut request: Request) -> Resu
     }
 }
 
+/// A file by itself, ahead of its message in the query's conversation.
+pub(crate) async fn upload(mut request: Request) -> Result<Response> {
+    request.check_origin()?;
+    let caller = Caller::of(&request).await?;
+    request.sender = http::Client::User(caller.user.id.clone());
+    let entrance = conversations::entrance_for_files(&caller, &request.query("conversation")).await?;
+    http::upload::receive(&mut request, &entrance).await
+}
+
 /// One page holds all screens, so that the desk stays signed on while its agent looks elsewhere.
 pub(crate) async fn page(request: Request) -> Result<Response> {
     let caller = match Caller::of(&request).await {
@@ -96,7 +110,7 @@ async fn directory(caller: &Caller) -> Result<Directory> {
     let (store, domain) = (caller.store(), &caller.domain.id);
     let mut domains = domains::list(store, &caller.user.account).await?;
     domains.retain(|domain| access::has_domain(&caller.user, domain));
-    let entrances = entrances::list(store, domain).await?.into_iter();
+    let entrances = entrances::list(store, domain).await?;
     Ok(Directory {
         user: caller.user.clone(),
         agent: caller.agent().to_owned(),
@@ -104,7 +118,12 @@ async fn directory(caller: &Caller) -> Result<Directory> {
         domains,
         queues: resources::list(store, domain, Kind::Queue).await?,
         touchpoints: resources::list(store, domain, Kind::Touchpoint).await?,
-        apps: entrances.filter(|one| one.channel == entrances::APP).map(|one| one.touchpoint).collect(),
+        file_rules: entrances.iter().map(|one| (one.touchpoint.clone(), one.settings.file_rules())).collect(),
+        apps: entrances
+            .into_iter()
+            .filter(|one| one.channel == entrances::APP)
+            .map(|one| one.touchpoint)
+            .collect(),
         public_url: caller.tier.public_url.clone(),
         now: store.now(),
         version: http::assets::version().to_owned(),

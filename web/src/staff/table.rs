@@ -24,6 +24,7 @@ fn table() -> String {
     for (paths, role, audited) in ROUTES {
         table.extend(paths.split(' ').map(|path| row(&format!("GET {path}"), Some(*role), *audited)));
     }
+    table += &row("POST /api/uploads", Some(Role::Agent), false);
     let call = |name: &str, role: &Role| row(&format!("POST /api/{name}"), Some(*role), audit::covers(name));
     table.extend(CALLS.iter().map(|own| call(own.name, &own.role)));
     for (role, service, methods) in proxy::METHODS {

@@ -5,7 +5,7 @@ mod failures;
 use super::serve;
 use crate::config::{Settings, WebLayer};
 use crate::failure::{Failure, Kind};
-use messages::{Clock, Location, SCHEMA, Store, backup, copy, rotation, sessions, users};
+use messages::{BucketName, Clock, Location, SCHEMA, Store, backup, blobs, copy, rotation, sessions, users};
 use std::path::{Path, PathBuf};
 
 /// Operate the message store.
@@ -23,6 +23,9 @@ pub struct Args {
     /// File with the message store's master key [default: messages.key in the data folder].
     #[arg(long, global = true, value_name = "FILE")]
     store_key_file: Option<PathBuf>,
+    /// Bucket of the store's files, as s3://BUCKET/PREFIX [default: none].
+    #[arg(long, global = true, value_name = "BUCKET")]
+    store_files: Option<BucketName>,
     #[command(subcommand)]
     command: Command,
 }
@@ -49,6 +52,8 @@ enum Command {
         /// The database: postgres://…, or a SQLite file.
         to: Location,
     },
+    /// Move files from the database to the bucket of --store-files, while the store is in use.
+    Offload,
     /// Change the master key while the store is in use: add, rewrap, retire.
     #[command(subcommand)]
     Key(KeyCommand),
@@ -90,8 +95,10 @@ fn account(text: &str) -> Result<String, &'static str> {
 ///
 /// # Errors
 /// See [`Failure`].
-pub async fn run(Args { config, data, store, store_key_file, command }: Args) -> Result<(), Failure> {
-    let mut tier = WebLayer { store, store_key_file, ..WebLayer::default() };
+pub async fn run(
+    Args { config, data, store, store_key_file, store_files, command }: Args,
+) -> Result<(), Failure> {
+    let mut tier = WebLayer { store, store_key_file, store_files, ..WebLayer::default() };
     if let Command::Link { web_url, .. } = &command {
         tier.web_url.clone_from(web_url);
     }
@@ -109,10 +116,16 @@ pub async fn run(Args { config, data, store, store_key_file, command }: Args) ->
         Command::Restore { file, .. } => (Location::File(file), own),
         Command::Move { to } => return relocate(&own, &to).await,
         Command::Link { user, account, .. } => return link(&settings, user, account).await,
+        Command::Offload => {
+            let store = open(&settings).await?.with_bucket(settings.tier.bucket()?);
+            println!("Files moved to the bucket: {}.", blobs::offload(&store).await?);
+            return Ok(());
+        }
         Command::Failures(args) => return failures::run(&open(&settings).await?, args).await,
         Command::Key(command) => return key(&settings, command).await,
     };
-    let rows = copy::copy(&SCHEMA, &from, &to).await?;
+    let bucket = if is_restore { None } else { settings.tier.bucket()? };
+    let rows = copy::copy(&SCHEMA, &from, bucket.as_ref(), &to).await?;
     if is_restore {
         messages::restored::mark(&to).await?;
     }
@@ -131,15 +144,15 @@ async fn check(Settings { tier, data, .. }: &Settings, file: &Path) -> Result<()
     let key_file = Some(tier.key_file(data)).filter(|file| tier.store_key_file.is_some() || file.exists());
     let contents = backup::check(file, key_file.as_deref()).await?;
     println!("{} is a sound backup, of schema {}.", file.display(), contents.schema);
-    for (table, name) in [
-        ("account", "accounts"),
-        ("staff", "users"),
-        ("contact", "contacts"),
-        ("conversation", "conversations"),
-        ("message", "messages"),
-        ("file", "files"),
+    for (tables, name) in [
+        (&["account"][..], "accounts"),
+        (&["staff"], "users"),
+        (&["contact"], "contacts"),
+        (&["conversation"], "conversations"),
+        (&["message"], "messages"),
+        (&["file", "attachment"], "files"),
     ] {
-        println!("  {name}: {}", contents.rows.get(table).unwrap_or(&0));
+        println!("  {name}: {}", tables.iter().filter_map(|table| contents.rows.get(*table)).sum::<i64>());
     }
     if let Some(time) = contents.newest_message_at.and_then(|at| jiff::Timestamp::from_millisecond(at).ok()) {
         println!("  newest message: {time:.0}");

@@ -1,0 +1,64 @@
+//! A blob's row, and its life.
+
+use crate::seal::{KEY_BYTES, Key};
+use crate::{Db, Error, Result, Tx, wording};
+use serde::{Deserialize, Serialize};
+
+/// A whole blob, with its key: seal it wherever it is kept.
+#[derive(Clone, Serialize, Deserialize)]
+pub struct Blob {
+    /// Its id.
+    pub id: String,
+    pub(super) key: [u8; KEY_BYTES],
+}
+
+impl std::fmt::Debug for Blob {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(f, "Blob({})", self.id)
+    }
+}
+
+impl Blob {
+    pub(super) fn key(&self) -> Key {
+        Key::of(&self.key).expect("32 bytes")
+    }
+
+    /// The place that a chunk is sealed for.
+    pub(super) fn place(&self, chunk: i64) -> String {
+        format!("{}/{chunk}", self.id)
+    }
+}
+
+record! {
+    pub struct Layout {
+        pub(super) chunks: i64,
+        pub(super) chunk_bytes: i64,
+        pub(super) has_rows: bool,
+        pub(super) has_objects: bool,
+    }
+}
+
+pub(super) async fn layout(db: &Db, id: &str) -> Result<Option<Layout>> {
+    db.one(&format!("SELECT {} FROM blob WHERE id = $1", Layout::columns("blob")), args![id]).await
+}
+
+pub(super) async fn row(db: &Db, id: &str, chunk: i64) -> Result<Option<Vec<u8>>> {
+    db.one("SELECT bytes FROM chunk WHERE blob = $1 AND number = $2", args![id, chunk]).await
+}
+
+/// Ends a new blob's expiry. It fails if the blob has expired, or is kept already.
+pub async fn keep(tx: &Tx, blob: &Blob) -> Result {
+    let sql = "UPDATE blob SET expires_at = NULL WHERE id = $1 AND expires_at > $2 RETURNING id";
+    if tx.any(sql, args![blob.id, tx.now()]).await? {
+        return Ok(());
+    }
+    Err(Error::invalid(wording!(
+        "upload_gone",
+        "this upload has expired or was sent before: attach the file again"
+    )))
+}
+
+/// Lets a blob go. [`super::sweep`] deletes its chunks.
+pub async fn release(tx: &Tx, id: &str) -> Result {
+    tx.run("UPDATE blob SET expires_at = 0 WHERE id = $1", args![id]).await
+}

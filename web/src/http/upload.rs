@@ -1,0 +1,25 @@
+//! Uploads: a request whose body is a file, stored as it comes.
+
+use super::{Request, reply};
+use crate::Result;
+use crate::api::Uploaded;
+use axum::response::Response;
+use messages::entrances::Entrance;
+use messages::files::Receiver;
+use std::time::Duration;
+
+/// The time of an upload. The largest file then needs 240 kbit/s.
+pub(super) const UPLOAD_MAX: Duration = Duration::from_secs(900);
+
+/// Stores the body as the file `name` of the query. Its name and its announced size are checked before the first byte.
+pub(crate) async fn receive(request: &mut Request, entrance: &Entrance) -> Result<Response> {
+    let (tier, rules) = (std::sync::Arc::clone(&request.tier), entrance.settings.file_rules());
+    rules.check_size(request.body().announced_bytes())?;
+    let mut receiver = Receiver::new(&tier.store, rules, &request.query("name"))?;
+    let _room = tier.bodies.take(&request.sender, receiver.memory_bytes())?;
+    while let Some(bytes) = request.body().next().await? {
+        receiver.write(&bytes).await?;
+    }
+    let upload = receiver.finish().await?.token(&tier.store, &entrance.touchpoint);
+    Ok(reply(&Uploaded { upload }))
+}
