@@ -1,5 +1,3 @@
--- Additions only: an instance of the former release keeps working until it is replaced.
-
 -- An address that was given for a contact and is not attached to it.
 -- With a `normal` form another contact has it, which suggests a merge. Without one it is unreadable.
 CREATE TABLE unattached_address (

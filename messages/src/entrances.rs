@@ -120,7 +120,7 @@ impl Settings {
     #[must_use]
     pub fn file_rules(&self) -> Rules {
         let bytes_max = self.file_mib.map_or(FILE_BYTES_MAX, |mib| usize::from(mib) << 20);
-        Rules { bytes_max, types: self.file_types.clone() }
+        Rules { bytes_max, types: files::with_synonyms(&self.file_types) }
     }
 
     /// `file_bytes_max` is the largest file that the channel can carry.

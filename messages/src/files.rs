@@ -85,6 +85,18 @@ pub(crate) fn endings(typed: &[String]) -> Result<Vec<String>> {
     limits::count("file types", endings.len(), 2 * limits::FIELDS_MAX).map(|()| endings)
 }
 
+/// The same with the other endings of the same types.
+pub(crate) fn with_synonyms(endings: &[String]) -> Vec<String> {
+    let mut all = endings.to_vec();
+    for pair in [["jpg", "jpeg"], ["tif", "tiff"], ["htm", "html"]] {
+        let is_given = |ending: &&str| endings.iter().any(|given| given == ending);
+        if pair.iter().any(is_given) {
+            all.extend(pair.into_iter().filter(|ending| !is_given(ending)).map(str::to_owned));
+        }
+    }
+    all
+}
+
 /// A file that is stored, and waits for its message.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct Upload {

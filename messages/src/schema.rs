@@ -13,7 +13,11 @@ pub static SCHEMA: Schema = Schema {
             oldest_reader: 1,
         },
         Migration {
-            scripts: &[Script::Both(include_str!("../migrations/0002-addresses-and-marks.sql"))],
+            scripts: &[
+                // In the order in which running instances take them: their writes then drain, and seldom deadlock.
+                Script::Only(Dialect::Postgres, "LOCK TABLE follower, thread"),
+                Script::Both(include_str!("../migrations/0002-addresses-and-marks.sql")),
+            ],
             backfills: repair::BACKFILLS,
             oldest_reader: 2,
         },

@@ -271,7 +271,11 @@ file_types: Array<string>, };
  */
 type Failure = { id: string, lane: string, destination: string, subject: string, attempts: number, failed_at: number, cause: string, detail: string, };
 
-type Failures = { troubles: Array<Trouble>, rows: Array<Failure>, next: string | null, };
+type Failures = { troubles: Array<Trouble>, rows: Array<Failure>,
+/**
+ * The rows' conversations, unless they have moved to another domain.
+ */
+conversations: Array<Summary>, next: string | null, };
 
 /**
  * A queue's legs that began within a period. Means are in milliseconds.

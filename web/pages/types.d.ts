@@ -42,6 +42,8 @@ interface Outgoing {
   text: string;
   file?: File;
   upload?: import("./lib/upload.js").Upload;
+  /** Its file, from before a reload. */
+  former?: { name: string; token: string };
   conversation?: string;
   note?: boolean;
   form?: Fields;

@@ -113,6 +113,8 @@ describe("files", () => {
       await attach(page, "setup.exe", 1);
       await see(page, "These files can be sent: pdf.");
     }
+    await attach(visitor, "empty.pdf", 0);
+    await see(visitor, "This file is empty.");
     await attach(visitor, "large.pdf", 20 * MIB + 1);
     await see(visitor, "A file may have 20 MB.");
 
@@ -127,6 +129,11 @@ describe("files", () => {
     await assertAccessible(desk);
     await press(desk, "Cancel");
     await progress.waitFor({ state: "detached" });
+    await attach(desk, "lost.pdf", 15 * MIB);
+    await editor(desk).press("Enter");
+    await desk.getByRole("progressbar").waitFor();
+    await desk.reload();
+    await see(desk, "The page was reloaded before lost.pdf was sent.");
     await write(desk, "Send me yours");
     await see(visitor, "Send me yours");
 

@@ -121,6 +121,7 @@ describe("jobs", () => {
     const page = await firm.admin.page("/admin/failures");
     await see(page, "The app has removed the webhook");
     await see(page, "Correct the webhook’s address, or remove it.");
+    await see(page.getByRole("table", { name: "Given up" }), "Carla");
     await assertAccessible(page);
     hook.answer = (response) => response.end();
     await press(page.getByRole("table", { name: "Failures" }), "Retry");
@@ -145,7 +146,13 @@ describe("jobs", () => {
     const shown = await succeed(...command("--touchpoint", app.touchpoint));
     for (const part of ["0 late, 2 given up", "301 Moved Permanently", "remedy: give the address", one.id])
       assert.ok(shown.includes(part), shown);
-    assert.equal(run(...command("--dismiss", "--job", " ")).status, 2);
+    for (const wrong of [
+      ["--dismiss", "--job", " "],
+      ["--dismiss"],
+      ["--touchpoint", "Kiosk"],
+      ["--retry", "--job", "1"],
+    ])
+      assert.equal(run(...command(...wrong)).status, 2, wrong.join(" "));
 
     hook.answer = (response) => response.end();
     await succeed(...command("--dismiss", "--job", one.id));

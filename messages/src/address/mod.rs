@@ -36,15 +36,23 @@ impl Address {
                     typed
                 ))
             })?,
-            Kind::Phone => phone::read(&typed, phone::region(country))
-                .map(|number| number.to_string())
-                .ok_or_else(|| {
-                    Error::invalid(wording!(
+            Kind::Phone => match phone::read(&typed, phone::region(country)) {
+                Some(number) => number.to_string(),
+                None if country.is_empty() && typed.starts_with(|c: char| c.is_ascii_digit() || c == '(') => {
+                    return Err(Error::invalid(wording!(
+                        "national_phone",
+                        "'{typed}' is no complete phone number: begin it as in +34 600 111 222, or set the Country in the settings",
+                        typed
+                    )));
+                }
+                None => {
+                    return Err(Error::invalid(wording!(
                         "no_phone",
                         "'{typed}' is no complete phone number: it looks like +34 600 111 222",
                         typed
-                    ))
-                })?,
+                    )));
+                }
+            },
         };
         Ok(Self { kind, normal, typed })
     }

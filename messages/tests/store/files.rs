@@ -121,7 +121,7 @@ async fn a_touchpoints_rules_are_read_as_typed_and_refuse_with_their_cause() {
         assert!(save(Some(mib), &[types]).await.unwrap_err().to_string().contains(cause), "{mib} {types}");
     }
     let rules = save(Some(1), &["*.PDF, .jpg;png", " tar.gz pdf"]).await.unwrap().settings.file_rules();
-    assert_eq!(rules.types, ["pdf", "jpg", "png", "tar.gz"]);
+    assert_eq!(rules.types, ["pdf", "jpg", "png", "tar.gz", "jpeg"]);
     for (name, size, cause) in [
         ("Scan.PDF ", 1 << 20, ""),
         ("a.tar.gz", 1, ""),

@@ -67,3 +67,23 @@ async fn a_migration_that_fails_changes_nothing_and_the_next_one_is_whole() {
         assert_eq!(lists::count(&shop.store, inbox, &Filter::default()).await, Ok(1));
     }
 }
+
+#[tokio::test]
+async fn a_migration_outlasts_a_deadlock_with_a_running_instance() {
+    let (source, Some(shop)) = (Shop::on_sqlite().await, Shop::on_postgres().await) else { return };
+    let location = shop.empty_location().await;
+    copy::copy(&SCHEMA, &first_schema(&source).await, None, &location).await.unwrap();
+    let database = location.connect(Purpose::Maintain).await.unwrap();
+    let running = database.begin().await.unwrap();
+    // So the migration is the side that the server rolls back.
+    running.script("SET LOCAL deadlock_timeout = '1min'; SELECT id FROM contact").await.unwrap();
+    let go_on = async {
+        while running.query("SELECT pid FROM pg_locks WHERE NOT granted", args![]).await.unwrap().is_empty() {
+            tokio::time::sleep(std::time::Duration::from_millis(10)).await;
+        }
+        running.script("SELECT id FROM thread").await?;
+        running.commit().await
+    };
+    let (store, ()) = tokio::try_join!(source.open_at(&location), go_on).unwrap();
+    assert_eq!(store.one("SELECT COUNT(*) FROM job", args![]).await, Ok(Some(4_i64)));
+}

@@ -144,7 +144,8 @@ pub async fn retry(store: &Store, selection: Selection<'_>) -> Result<usize> {
     }
 }
 
-async fn hasten(store: &Store, selection: Selection<'_>) -> Result<usize> {
+/// Ends the pauses of the jobs that have had a setback, and returns their number.
+pub async fn hasten(store: &Store, selection: Selection<'_>) -> Result<usize> {
     let mut tx = store.begin().await?;
     let now = tx.now();
     let mut update = selection.of("UPDATE job SET due_at = created_at");

@@ -4,7 +4,7 @@ mod backfill;
 
 pub use backfill::Backfill;
 
-use crate::sql::{Column, Connection, Database, Dialect};
+use crate::sql::{Column, Connection, Database, Dialect, Transaction};
 use crate::{Error, Result};
 
 /// The tables of a store. They include `key_check`, `mark`, `blob`, `chunk`, `job`, `failed_job` and `lease`, which this crate uses.
@@ -54,6 +54,9 @@ pub struct Table {
     /// The columns of its primary key.
     pub key: Vec<String>,
 }
+
+/// A migration can deadlock with the instances that still run.
+const ATTEMPTS_MAX: u32 = 10;
 
 /// Release 126654f counts the rows of `migration`, so the readers have a table of their own.
 const BOOKKEEPING: &str = "CREATE TABLE IF NOT EXISTS migration (number BIGINT NOT NULL PRIMARY KEY);
@@ -130,13 +133,27 @@ impl Schema {
 
     /// Returns the version that it found.
     async fn raise(&self, database: &dyn Database, to: usize) -> Result<usize> {
-        let (tx, dialect) = (database.begin().await?, database.dialect());
-        lock(tx.as_ref(), dialect).await?;
-        tx.script(BOOKKEEPING).await?;
-        let found = number(tx.as_ref(), "SELECT COUNT(*) FROM migration").await?;
-        if (1..to).contains(&found) {
-            tracing::info!(from = found, to, "migrating the message store");
+        let (dialect, mut attempt) = (database.dialect(), 1);
+        loop {
+            let tx = database.begin().await?;
+            lock(tx.as_ref(), dialect).await?;
+            tx.script(BOOKKEEPING).await?;
+            let found = number(tx.as_ref(), "SELECT COUNT(*) FROM migration").await?;
+            if (1..to).contains(&found) {
+                tracing::info!(from = found, to, "migrating the message store");
+            }
+            match self.apply(tx.as_ref(), dialect, found, to).await {
+                Ok(()) => return tx.commit().await.map(|()| found),
+                Err(error) if dialect == Dialect::Postgres && attempt < ATTEMPTS_MAX => {
+                    tracing::warn!(attempt, %error, "the migration was rolled back, and begins again");
+                    attempt += 1;
+                }
+                Err(error) => return Err(error),
+            }
         }
+    }
+
+    async fn apply(&self, tx: &dyn Transaction, dialect: Dialect, found: usize, to: usize) -> Result {
         for (number, migration) in (1_i64..).zip(self.migrations).take(to).skip(found) {
             for sql in migration.scripts.iter().filter_map(|script| script.sql(dialect)).collect::<Vec<_>>() {
                 tx.script(&sql).await?;
@@ -145,8 +162,7 @@ impl Schema {
             let sql = "INSERT INTO migration_reader (number, oldest) VALUES ($1, $2)";
             tx.query(sql, args![number, migration.oldest_reader as i64]).await?;
         }
-        tx.commit().await?;
-        Ok(found)
+        Ok(())
     }
 
     pub(crate) fn backfills(&self) -> Vec<&Backfill> {

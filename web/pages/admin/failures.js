@@ -4,6 +4,7 @@ import { ask } from "../lib/dialog.js";
 import { h, patch } from "../lib/dom.js";
 import { dateTime, moment, t, word } from "../lib/text.js";
 import { attempt, button, empty, iconButton, table, toast } from "../lib/ui.js";
+import { nameOf } from "../shell/labels.js";
 import { call, directory, unlessPassing, url } from "../shell/session.js";
 
 const REFRESH_MS = 5000;
@@ -14,6 +15,9 @@ const touchpoint = ({ destination }) => directory.touchpoints.find(({ id }) => i
 /** @param {Api.Trouble | Api.Failure} one */
 const cause = ({ cause, detail }) =>
   cause ? [h("div", {}, word("cause", cause)), h("small", { lang: "en" }, detail)] : t("cause_waiting");
+
+/** @param {Summary | undefined} one */
+const customer = (one) => (one ? h("a", { href: url(`/history/${one.id}`) }, nameOf(one)) : "–");
 
 /** @param {number} count @param {string} look */
 const counted = (count, look) => (count ? h("span", `tag ${look}`, count) : "–");
@@ -32,7 +36,12 @@ export async function failures(element) {
   /** @param {Partial<Api.Jobs>} selection @param {number} count */
   async function dismiss(selection, count) {
     const action = () => call("failures/dismiss", selection);
-    await ask(t("dismiss_failures"), { text: t("dismiss_text", { count }), verb: t("delete"), danger: true, action });
+    await ask(t("dismiss_failures"), {
+      text: t("dismiss_text", { count }),
+      verb: t("dismiss_failures"),
+      danger: true,
+      action,
+    });
     await load();
   }
 
@@ -48,38 +57,54 @@ export async function failures(element) {
       t("failures"),
       troubles.map((one) => ({ ...one, id: `${one.lane} ${one.destination}` })),
       [
-        [t("touchpoint"), (one) => [h("div", {}, touchpoint(one)), h("small", {}, word("lane", one.lane))]],
+        [
+          t("touchpoint"),
+          (one) => [
+            h("div", {}, h("a", { href: url("/admin/touchpoints") }, touchpoint(one))),
+            h("small", {}, word("lane", one.lane)),
+          ],
+        ],
         [t("late"), (one) => counted(one.late, "warm")],
         [t("given_up"), (one) => counted(one.given_up, "bad")],
         [t("since"), (one) => moment(one.since)],
-        [t("cause"), cause],
-        [t("remedy"), (one) => word("remedy", one.cause, "")],
+        [t("cause"), cause, "prose"],
+        [t("remedy"), (one) => word("remedy", one.cause, ""), "prose"],
         [t("actions"), (one) => controls({ touchpoint: one.destination }, one.given_up), "controls"],
       ],
     );
 
-  /** @param {Api.Failure[]} rows */
-  const oneByOne = (rows) =>
+  /** @param {Api.Failures} failures */
+  const oneByOne = ({ rows, conversations }) =>
     table(t("given_up"), rows, [
-      [t("made_at"), (one) => h("a", { href: url(`/history/${one.subject}`) }, dateTime(one.failed_at))],
+      [t("contact"), ({ subject }) => customer(conversations.find(({ id }) => id === subject))],
+      [t("made_at"), (one) => dateTime(one.failed_at)],
       [t("touchpoint"), touchpoint],
       [t("attempts"), (one) => one.attempts],
-      [t("cause"), cause],
+      [t("cause"), cause, "prose"],
       [t("actions"), (one) => controls({ id: one.id }, 1), "controls"],
     ]);
 
-  async function load(position = before) {
+  /** @param {string} position */
+  async function turn(position) {
     before = position;
-    const { troubles, rows, next } = await call("failures", { before });
+    await load();
+    element.scrollIntoView();
+  }
+
+  /** @returns {Promise<void>} */
+  async function load() {
+    const found = await call("failures", { before });
+    const { troubles, rows, next } = found;
+    if (before && !rows.length) return turn("");
     patch(
       results,
       troubles.length ? byTouchpoint(troubles) : empty("check", t("no_failures")),
-      rows.length > 0 && [h("h2", {}, t("given_up")), oneByOne(rows)],
+      rows.length > 0 && [h("h2", {}, t("given_up")), oneByOne(found)],
       h(
         "div",
         "buttons",
-        before && button(t("first_page"), () => load("")),
-        next && button(t("next_page"), () => load(next)),
+        before && button(t("first_page"), () => turn("")),
+        next && button(t("next_page"), () => turn(next)),
       ),
     );
   }

@@ -37,7 +37,9 @@ export const sending = outbox(`outbox.${directory.user.id}.${directory.domain.id
     if (note && !hasDraft(draftKey({ conversation }))) inTab.set(modeKey(conversation), "note");
     emit("refused", { message, problem });
     const path = `/desk/${conversation}`;
-    if (location.pathname !== path) toast(`${refusal(message, problem)} `, h("a", { href: url(path) }, t("open")));
+    // Right after a reload no editor listens yet.
+    if (location.pathname !== path || message.former)
+      toast(`${refusal(message, problem)} `, h("a", { href: url(path) }, t("open")));
   },
 });
 

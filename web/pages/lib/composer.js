@@ -22,7 +22,7 @@ export const hasDraft = (key) => Boolean(inTab.get(key)?.trim()) || filesOf.has(
 
 /**
  * @param {object} options
- * @param {(key: "send" | "attach" | "too_long" | "too_large" | "wrong_type", values?: Fields) => string} options.text
+ * @param {(key: "send" | "attach" | "too_long" | "too_large" | "empty_file" | "wrong_type", values?: Fields) => string} options.text
  * @param {() => Api.FileRules | undefined} options.rules
  * @param {(content: {text: string, file?: File}) => string | undefined} options.send may return a reason against it
  * @param {Child} [options.tools]
@@ -69,6 +69,7 @@ export function composer({ text, rules, send, tools }) {
   /** @param {File} file */
   function objection({ name, size }) {
     const { bytes_max, types } = rules() ?? DEFAULT_RULES;
+    if (!size) return text("empty_file");
     if (size > bytes_max) return text("too_large", { size: `${bytes_max >> 20}` });
     const isTaken = !types.length || types.some((ending) => name.trim().toLowerCase().endsWith(`.${ending}`));
     return isTaken ? "" : text("wrong_type", { types: types.join(", ") });

@@ -81,12 +81,12 @@ export class Thread {
   }
 
   /** Shows a message until the server's copy comes. @param {Outgoing} message */
-  expect({ id, text, file, upload, note }) {
+  expect({ id, text, file, upload, former, note }) {
     if (upload?.isCancelled) return;
     const element = h(
       "div",
       `message own pending ${note ? "note" : ""}`,
-      h("div", { class: "bubble", dir: "auto" }, file?.name ?? text),
+      h("div", { class: "bubble", dir: "auto" }, (file ?? former)?.name ?? text),
       h("div", "receipt", this.side.state("sending"), upload && this.#progress(id, upload, file?.name ?? "")),
     );
     this.#pending.set(id, element);

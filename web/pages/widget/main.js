@@ -143,7 +143,9 @@ function begin() {
       thread.forget(message.id);
       restoreDraft(draft(), message);
       questions.show(!state.open, Boolean(state.thread));
-      box.load(draft(), text("placeholder"), `${text("failed")}: ${problem.message}`);
+      const isLost = problem.reason === "FILE_LOST";
+      const words = isLost ? text("file_lost", { name: problem.about }) : `${text("failed")}: ${problem.message}`;
+      box.load(draft(), text("placeholder"), words);
     },
   });
   for (const message of sending.waiting) thread.expect(message);

@@ -6,6 +6,7 @@ use crate::cluster::directory;
 use crate::{Problem, Result};
 use messages::domains;
 use messages::entrances::{self, Entrance};
+use messages::jobs::failures::{self, Selection};
 use messages::resources::Kind;
 use messages::templates::{self, Template};
 
@@ -68,6 +69,8 @@ pub(super) async fn save_entrance(caller: &Caller, request: SaveEntrance) -> Res
     let mut tx = caller.store().begin().await?;
     let entrance = entrances::save(&mut tx, &caller.domain, &touchpoint, &channel, settings).await?;
     tx.commit().await?;
+    // The new settings may mend its webhooks.
+    failures::hasten(caller.store(), Selection { destination: &touchpoint, ..Selection::default() }).await?;
     Ok(entrance)
 }
 

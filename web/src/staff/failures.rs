@@ -4,6 +4,8 @@ use super::Caller;
 use crate::Result;
 use crate::api::{answers, requests};
 use messages::jobs::failures::{self, Failure, PAGE, Selection, Trouble};
+use messages::lists::{self, Filter, Scope, Summary};
+use std::collections::BTreeSet;
 
 requests! {
     /// The domain's jobs; optionally those of a touchpoint, or one.
@@ -19,6 +21,8 @@ answers! {
     pub(super) struct Failures {
         troubles: Vec<Trouble>,
         rows: Vec<Failure>,
+        /// The rows' conversations, unless they have moved to another domain.
+        conversations: Vec<Summary>,
         next: Option<String>,
     }
 
@@ -36,7 +40,13 @@ impl Jobs {
 pub(super) async fn list(caller: &Caller, jobs: Jobs) -> Result<Failures> {
     let rows = failures::page(caller.store(), jobs.of(caller), &jobs.before).await?;
     let next = rows.get(PAGE - 1).map(|last| last.id.clone());
-    Ok(Failures { troubles: failures::troubles(caller.store(), jobs.of(caller)).await?, rows, next })
+    let mut conversations = Vec::new();
+    for id in rows.iter().map(|row| &row.subject).collect::<BTreeSet<_>>() {
+        conversations.extend(lists::page(caller.store(), Scope::One(id), &Filter::default()).await?.rows);
+    }
+    conversations.retain(|one| one.conversation.domain == caller.domain.id);
+    let troubles = failures::troubles(caller.store(), jobs.of(caller)).await?;
+    Ok(Failures { troubles, rows, conversations, next })
 }
 
 pub(super) async fn retry(caller: &Caller, jobs: Jobs) -> Result<Count> {

@@ -9,16 +9,16 @@ use messages::{Store, resources};
 #[derive(Debug, clap::Args)]
 pub(super) struct Args {
     /// Only those of this touchpoint, as touch_1_2. Its jobs that were given up are then listed one by one.
-    #[arg(long, value_name = "ID")]
+    #[arg(long, value_name = "ID", group = "choice")]
     touchpoint: Option<String>,
-    /// Only this job.
-    #[arg(long, value_name = "ID")]
+    /// Only this job, which was given up.
+    #[arg(long, value_name = "ID", group = "choice")]
     job: Option<String>,
     /// Try them again now.
     #[arg(long)]
     retry: bool,
-    /// Delete those that were given up.
-    #[arg(long, conflicts_with = "retry")]
+    /// Delete those that were given up. Needs --touchpoint or --job.
+    #[arg(long, conflicts_with = "retry", requires = "choice")]
     dismiss: bool,
 }
 
@@ -28,6 +28,7 @@ pub(super) async fn run(store: &Store, args: Args) -> Result<(), Failure> {
         destination: given(args.touchpoint.as_deref(), "--touchpoint")?,
         id: given(args.job.as_deref(), "--job")?,
     };
+    check(store, selection).await?;
     if args.retry {
         println!("Jobs to be tried again: {}.", failures::retry(store, selection).await?);
     } else if args.dismiss {
@@ -49,6 +50,20 @@ fn given<'a>(id: Option<&'a str>, flag: &str) -> Result<&'a str, Failure> {
         Some("") => Err(Failure::new(Kind::Config, format!("{flag} is empty: give an id, or leave it out"))),
         id => Ok(id.unwrap_or_default()),
     }
+}
+
+/// A mistyped id must not read as "nothing fails".
+async fn check(store: &Store, selection: Selection<'_>) -> Result<(), Failure> {
+    let Selection { destination, id, .. } = selection;
+    let unknown = if !destination.is_empty() && resources::name(store, destination).await?.is_empty() {
+        format!("no touchpoint has the id '{destination}'")
+    } else if !id.is_empty() && failures::page(store, selection, "").await?.is_empty() {
+        format!("no job with the id '{id}' was given up")
+    } else {
+        return Ok(());
+    };
+    Err(Failure::new(Kind::Config, unknown)
+        .remedy("`centralita store failures` lists the touchpoints, and --touchpoint their jobs"))
 }
 
 fn time(unix_ms: i64) -> String {
@@ -74,12 +89,6 @@ async fn show_troubles(store: &Store, selection: Selection<'_>) -> Result<(), Fa
 
 async fn show_jobs(store: &Store, selection: Selection<'_>) -> Result<(), Failure> {
     let jobs = failures::page(store, selection, "").await?;
-    if jobs.is_empty() && !selection.id.is_empty() {
-        return Err(Failure::new(
-            Kind::Config,
-            "no job with this id was given up: list them with --touchpoint",
-        ));
-    }
     for job in &jobs {
         println!("{}  {}  {}", job.id, time(job.failed_at), terminal::line(&job.detail));
     }
