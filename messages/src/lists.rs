@@ -158,11 +158,14 @@ fn select(columns: &str, scope: Scope<'_>, filter: &Filter) -> Result<Statement>
             select.push("c.domain = ? AND c.stage = 'ended'", args![domain])
         }
         Scope::Ended(domain) => select.push("c.domain = ? AND c.ended_at IS NOT NULL", args![domain]),
-        Scope::Inbox(_, []) => select.push("FALSE", args![]),
-        Scope::Inbox(_, queues) => {
-            let listed = "SELECT conversation FROM conversation_queue WHERE queue IN";
-            let values = queues.iter().flat_map(|queue| args![queue]).collect();
-            select.push(&format!("c.id IN ({listed} ({}))", crate::sql::marks(queues.len())), values);
+        // With conditions that the inboxes' index lacks, walking by age finds a page soonest.
+        Scope::Inbox(domain, queues) => {
+            select
+                .push("c.domain = ? AND c.ended_at IS NULL AND c.stage = 'inbox' AND (FALSE", args![domain]);
+            for queue in queues {
+                select.push("OR c.queues LIKE ?", args![format!("%\"{queue}\"%")]);
+            }
+            select.push(")", args![]);
         }
     }
     if matches!(scope, Scope::Ended(_)) {

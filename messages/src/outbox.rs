@@ -36,7 +36,7 @@ pub enum Task {
     Leave,
     /// The app gets the feed's entry at this position.
     Deliver(i64),
-    /// The same, after staff were told that it is late or has failed.
+    /// The same, after a report to staff of its delay or failure.
     Redeliver(i64),
 }
 

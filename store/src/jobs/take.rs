@@ -61,7 +61,7 @@ impl Usage {
     }
 }
 
-/// Takes some of the due jobs that have room beside the running ones. Call it again until it returns none.
+/// Takes a batch of due jobs within the limits. Call it again until the batch is empty.
 pub async fn take<T: Task>(
     store: &Store,
     lane: &str,
