@@ -137,9 +137,10 @@ async fn open_blobs(db: &Db, contact: &str, key: &Key) -> Result {
         WHERE thread IN (SELECT id FROM thread WHERE contact = $1)";
     for Attachment { thread, number, position, wrapped_key } in db.all(sql, args![contact]).await? {
         let place = attachments::place(&thread, number, position);
-        let blob = key.open_json(&place, wrapped_key).map_err(|_| broken(&place))?;
+        let broken = |_| broken(&format!("{thread}/{number}/file"));
+        let blob = key.open_json(&place, wrapped_key).map_err(broken)?;
         let mut reader = Reader::open(db, blob).await?;
-        while reader.next().await.map_err(|_| broken(&place))?.is_some() {}
+        while reader.next().await.map_err(broken)?.is_some() {}
     }
     Ok(())
 }

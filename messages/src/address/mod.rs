@@ -41,7 +41,7 @@ impl Address {
                 None if country.is_empty() && typed.starts_with(|c: char| c.is_ascii_digit() || c == '(') => {
                     return Err(Error::invalid(wording!(
                         "national_phone",
-                        "'{typed}' is no complete phone number: begin it as in +34 600 111 222, or set the Country in the settings",
+                        "'{typed}' is no complete phone number while no Country is set: it looks like +34 600 111 222",
                         typed
                     )));
                 }

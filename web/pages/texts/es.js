@@ -594,7 +594,7 @@ export const refusals = {
   link_spent: "Este enlace ya se usó o ha caducado. `centralita store link` imprime uno nuevo.",
   missing: "{what}: falta este dato.",
   national_phone:
-    "«{typed}» no es un teléfono completo. Empiézalo como en +34 600 111 222, o indica el País en los ajustes.",
+    "«{typed}» no es un teléfono completo mientras no se indique un País. Tiene la forma +34 600 111 222.",
   needs_role: "Se necesita este rol: {what}.",
   no_chats: "Los chats nuevos por minuto deben ser 1 o más.",
   no_country: "«{code}» no es un código de país, como ES, GB o US.",
