@@ -155,8 +155,16 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "Webhooks of {{ $labels.touchpoint }} were given up"
+          summary: "Jobs of {{ $labels.touchpoint }} were given up"
           runbook: docs/operate/alerts/CentralitaJobsGivenUp.md
+      - alert: CentralitaTouchpointFailing
+        expr: max by (namespace, job, touchpoint) (centralita_touchpoint_failing) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The app or provider of {{ $labels.touchpoint }} keeps failing"
+          runbook: docs/operate/alerts/CentralitaTouchpointFailing.md
       - alert: CentralitaTierUnavailable
         expr: sum by (namespace, job) (rate(centralita_web_refusals_total{reason="UNAVAILABLE"}[2m])) > 0
         for: 5m

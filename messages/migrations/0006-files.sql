@@ -16,7 +16,7 @@ CREATE TABLE chunk (blob TEXT NOT NULL, number BIGINT NOT NULL, bytes BLOB NOT N
 CREATE TABLE attachment (
   thread TEXT NOT NULL,
   number BIGINT NOT NULL,
-  position BIGINT NOT NULL, -- from 0
+  position BIGINT NOT NULL, -- from 0; its HTML has -1
   blob TEXT NOT NULL,
   wrapped_key BLOB NOT NULL,
   PRIMARY KEY (thread, number, position)

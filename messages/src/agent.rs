@@ -3,19 +3,21 @@
 use crate::address::Address;
 use crate::contacts::Identity;
 use crate::conversations::{self, Conversation, Origin, Stage};
-use crate::entrances::Entrance;
-use crate::limits::PAGE;
+use crate::entrances::{self, Entrance};
+use crate::ingest::Slot;
+use crate::limits::{self, PAGE};
 use crate::message::{self, Author, Draft, Kind};
 use crate::outbox::{self, Task};
 use crate::signals::Topic;
-use crate::threads::{self, Details};
-use crate::{Error, Result, Store, Tx, customer, lifecycle, refusals, resources};
+use crate::threads::{self, Details, Thread};
+use crate::{ContactId, ConversationId, Error, Result, Store, Tx, lifecycle, refusals, resources, sending};
+use channels::Cause;
 
 /// Silence after an answer until the conversation awaits its customer: two log entries a pause, not two a message.
 pub const IDLE_AFTER_MS: i64 = 60_000;
 
 /// Stores an answer of the conversation's owner once, and returns its number.
-pub async fn answer(tx: &mut Tx, id: &str, agent: &str, draft: Draft) -> Result<i64> {
+pub async fn answer(tx: &mut Tx, id: &ConversationId, agent: &str, draft: Draft) -> Result<i64> {
     let draft = draft.by(Author::Agent, &resources::name(tx, agent).await?);
     let (thread, conversation) = conversations::lock(tx, id).await?;
     if let Some(number) = message::repeated(tx, &thread, &draft).await? {
@@ -33,6 +35,7 @@ pub async fn answer(tx: &mut Tx, id: &str, agent: &str, draft: Draft) -> Result<
             "another service carries this conversation: answer there, or write a note"
         )));
     }
+    check_channel(tx, &thread, &draft).await?;
     let number = message::append(tx, &thread, &conversation, draft).await?;
     let idle_due = (!conversation.idle).then(|| tx.now() + IDLE_AFTER_MS);
     tx.run(
@@ -44,8 +47,21 @@ pub async fn answer(tx: &mut Tx, id: &str, agent: &str, draft: Draft) -> Result<
     Ok(number)
 }
 
+/// Refuses an answer that its channel cannot carry, or must not.
+async fn check_channel(tx: &Tx, thread: &Thread, draft: &Draft) -> Result {
+    let connector = entrances::connector(tx, &thread.touchpoint).await?;
+    let capabilities = &connector.ok_or(Error::Unknown("touchpoint"))?.capabilities;
+    limits::length("message", &draft.body.text, capabilities.text_max)?;
+    limits::count("files", draft.body.files.len(), capabilities.files_max)?;
+    match sending::barrier(tx, thread, capabilities).await? {
+        Some(Cause::OptedOut) => Err(refusals::opted_out()),
+        Some(_) => Err(refusals::window_closed()),
+        None => Ok(()),
+    }
+}
+
 /// Stores a note once, and returns its number. The caller has checked the author's right.
-pub async fn note(tx: &mut Tx, id: &str, name: &str, draft: Draft) -> Result<i64> {
+pub async fn note(tx: &mut Tx, id: &ConversationId, name: &str, draft: Draft) -> Result<i64> {
     let draft = Draft { kind: Kind::Note, ..draft.by(Author::Agent, name) };
     let (thread, conversation) = conversations::lock(tx, id).await?;
     match message::repeated(tx, &thread, &draft).await? {
@@ -55,7 +71,7 @@ pub async fn note(tx: &mut Tx, id: &str, name: &str, draft: Draft) -> Result<i64
 }
 
 /// Notes that the owner has seen the messages up to a number.
-pub async fn see(tx: &mut Tx, id: &str, agent: &str, number: i64) -> Result {
+pub async fn see(tx: &mut Tx, id: &ConversationId, agent: &str, number: i64) -> Result {
     tx.wake(Topic::Work(agent));
     let sql = "INSERT INTO seen (conversation, agent, number)
         SELECT id, owner, $3 FROM conversation WHERE id = $1 AND owner = $2
@@ -64,7 +80,7 @@ pub async fn see(tx: &mut Tx, id: &str, agent: &str, number: i64) -> Result {
 }
 
 /// A contact's only id, or the only one that has used this app. A guess could reach another customer.
-async fn customer_id(tx: &Tx, root: &str, touchpoint: &str) -> Result<Address> {
+async fn customer_id(tx: &Tx, root: &ContactId, touchpoint: &str) -> Result<Address> {
     let sql = "SELECT kind, normal, typed, (SELECT COUNT(*) FROM thread WHERE contact = a.contact AND touchpoint = $2)
         FROM address a WHERE kind = 'id' AND contact IN (SELECT id FROM contact WHERE root = $1)";
     let ids: Vec<(Address, bool)> = tx.all(sql, args![root, touchpoint]).await?;
@@ -85,7 +101,7 @@ async fn customer_id(tx: &Tx, root: &str, touchpoint: &str) -> Result<Address> {
 pub async fn reach_out(
     tx: &mut Tx,
     entrance: &Entrance,
-    root: &str,
+    root: &ContactId,
     subject: &str,
     desk: (String, u64),
 ) -> Result<Conversation> {
@@ -97,23 +113,21 @@ pub async fn reach_out(
         ..Details::default()
     };
     let identity = Identity { addresses: vec![address], ..Identity::default() };
-    let mut thread = match threads::lock_handle(tx, &handle).await? {
-        Some(thread) if thread.open => {
-            return Err(Error::conflict(wording!(
-                "outbound_open",
-                "an outbound conversation with this customer is still open here: continue that one"
-            )));
-        }
-        Some(thread) => thread,
-        None => customer::arrive(tx, entrance, &handle, &identity, &details).await?,
-    };
+    let slot = Slot::lock(tx, &handle).await?;
+    if slot.is_open() {
+        return Err(Error::conflict(wording!(
+            "outbound_open",
+            "an outbound conversation with this customer is still open here: continue that one"
+        )));
+    }
+    let mut thread = slot.enter(tx, entrance, &identity, &details).await?;
     thread.set_details(tx, &details).await?;
     lifecycle::begin(tx, entrance, &mut thread, Some(desk)).await
 }
 
 /// Lets a page of conversations await their customers, whose silence has lasted until `at`. True if there may be more.
 pub async fn mark_idle(store: &Store, at: i64) -> Result<bool> {
-    let due: Vec<String> = store
+    let due: Vec<ConversationId> = store
         .all(&format!("SELECT id FROM conversation WHERE idle_due <= $1 LIMIT {PAGE}"), args![at])
         .await?;
     for id in &due {

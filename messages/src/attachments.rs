@@ -1,21 +1,33 @@
 //! The stored files of messages.
 
 use crate::blobs::{self, Blob, Reader};
-use crate::files::{File, Upload};
+use crate::files::File;
 use crate::seal::Key;
 use crate::sql::Value;
 use crate::threads::Thread;
-use crate::{Db, Error, Result, Tx};
+use crate::{Db, Error, Result, ThreadId, Tx};
+
+/// A stored file or HTML that waits for its message.
+#[derive(Debug, Clone)]
+pub(crate) struct Part {
+    /// A file's place in its message, from 0; or [`Self::HTML`].
+    pub(crate) position: i64,
+    pub(crate) blob: Blob,
+}
+
+impl Part {
+    pub(crate) const HTML: i64 = -1;
+}
 
 /// The place that an attachment's key is sealed for.
-pub(crate) fn place(thread: &str, number: i64, position: i64) -> String {
+pub(crate) fn place(thread: &ThreadId, number: i64, position: i64) -> String {
     format!("{thread}/{number}/attachment/{position}")
 }
 
-pub(crate) async fn add(tx: &Tx, thread: &str, key: &Key, number: i64, uploads: &[Upload]) -> Result {
-    for (position, Upload { blob, .. }) in (0_i64..).zip(uploads) {
+pub(crate) async fn add(tx: &Tx, thread: &ThreadId, key: &Key, number: i64, parts: &[Part]) -> Result {
+    for Part { position, blob } in parts {
         blobs::keep(tx, blob).await?;
-        let wrapped = key.seal_json(&place(thread, number, position), blob);
+        let wrapped = key.seal_json(&place(thread, number, *position), blob);
         let sql = "INSERT INTO attachment (thread, number, position, blob, wrapped_key) VALUES ($1, $2, $3, $4, $5)";
         tx.run(sql, args![thread, number, position, blob.id, wrapped]).await?;
     }
@@ -47,7 +59,7 @@ enum Source {
 struct FileRow {
     db: Db,
     key: Key,
-    thread: String,
+    thread: ThreadId,
     number: i64,
 }
 

@@ -3,7 +3,7 @@
 use crate::blobs::Reader;
 use crate::seal::Key;
 use crate::sql::{Column, Connection, Dialect, Purpose};
-use crate::{Clock, Db, Error, Location, Result, SCHEMA, attachments, master, message};
+use crate::{Clock, Db, Error, Location, Result, SCHEMA, ThreadId, attachments, master, message};
 use std::collections::BTreeMap;
 use std::path::Path;
 use store::Keys;
@@ -101,7 +101,7 @@ async fn open_seals(db: &Db, backup: &Location, has_blobs: bool) -> Result {
 }
 
 async fn open_threads(db: &Db, contact: &str, key: &Key) -> Result {
-    let threads: Vec<(String, Vec<u8>)> =
+    let threads: Vec<(ThreadId, Vec<u8>)> =
         db.all("SELECT id, details FROM thread WHERE contact = $1", args![contact]).await?;
     for (thread, details) in threads {
         key.open(&thread, details).map_err(|_| broken(&thread))?;
@@ -127,7 +127,7 @@ async fn open_threads(db: &Db, contact: &str, key: &Key) -> Result {
 }
 
 record! {
-    pub struct Attachment { thread: String, number: i64, position: i64, wrapped_key: Vec<u8> }
+    pub struct Attachment { thread: ThreadId, number: i64, position: i64, wrapped_key: Vec<u8> }
 }
 
 /// A blob that was erased while the backup ran is missing, and left out here.

@@ -1,10 +1,10 @@
 //! Conversations: the stretches of a thread that the cluster routes.
 
-use crate::entrances::APP;
 use crate::signals::Topic;
 use crate::sql::Json;
 use crate::threads::{self, Thread};
-use crate::{Db, Error, Result, Tx, new_id};
+use crate::{ContactId, ConversationId, Db, Error, Result, ThreadId, Tx, new_id};
+use channels::Channel;
 
 words! {
     /// The stage of a conversation, as far as the cluster's events have been followed.
@@ -39,20 +39,39 @@ words! {
     pub enum Author { System = "system", Customer = "customer", Agent = "agent", Bot = "bot" }
 }
 
+words! {
+    /// The way in which a conversation has ended. All but the first and the last two are the cluster's.
+    #[derive(ts_rs::TS)]
+    pub enum Ending {
+        /// It has not.
+        Live = "",
+        Completed = "completed",
+        Abandoned = "abandoned",
+        Closed = "closed",
+        Expired = "expired",
+        OwnerLost = "owner_lost",
+        Moved = "moved",
+        /// The cluster refused its start.
+        Refused = "refused",
+        /// Its end was lost in a gap of the events.
+        Unknown = "unknown",
+    }
+}
+
 record! {
     /// A conversation.
     #[derive(ts_rs::TS)]
     pub struct Conversation {
-        pub id: String,
-        pub thread: String,
-        pub contact: String,
+        pub id: ConversationId,
+        pub thread: ThreadId,
+        pub contact: ContactId,
         pub domain: String,
         pub touchpoint: String,
-        pub channel: String,
+        pub channel: Channel,
         pub origin: Origin,
         pub routing: String,
         pub hop: i64,
-        pub continues: String,
+        pub continues: ConversationId,
         pub stage: Stage,
         pub owner: String,
         pub agent: String,
@@ -62,7 +81,7 @@ record! {
         pub started_at: i64,
         pub wrap_up_until: Option<i64>,
         pub ended_at: Option<i64>,
-        pub ending: String,
+        pub ending: Ending,
         pub disposition: String,
         pub last_text: i64,
         pub idle: bool,
@@ -72,10 +91,6 @@ record! {
 }
 
 impl Conversation {
-    pub(crate) fn is_of_app(&self) -> bool {
-        self.channel == APP && self.origin != Origin::External
-    }
-
     /// Wakes the lists that show it.
     pub(crate) fn wake(&self, tx: &mut Tx) {
         if !self.owner.is_empty() {
@@ -100,19 +115,19 @@ impl Conversation {
 }
 
 /// A conversation by its id, if it exists.
-pub async fn find(db: &Db, id: &str) -> Result<Option<Conversation>> {
+pub async fn find(db: &Db, id: &ConversationId) -> Result<Option<Conversation>> {
     db.one(&format!("SELECT {} FROM conversation c WHERE id = $1", Conversation::columns("c")), args![id])
         .await
 }
 
 /// A conversation by its id.
-pub async fn get(db: &Db, id: &str) -> Result<Conversation> {
+pub async fn get(db: &Db, id: &ConversationId) -> Result<Conversation> {
     find(db, id).await?.ok_or(Error::Unknown("conversation"))
 }
 
 /// Locks a conversation's thread, then reads the conversation.
-pub(crate) async fn lock(tx: &Tx, id: &str) -> Result<(Thread, Conversation)> {
-    let thread: Option<String> = tx.one("SELECT thread FROM conversation WHERE id = $1", args![id]).await?;
+pub(crate) async fn lock(tx: &Tx, id: &ConversationId) -> Result<(Thread, Conversation)> {
+    let thread: Option<ThreadId> = tx.one("SELECT thread FROM conversation WHERE id = $1", args![id]).await?;
     Ok((threads::lock(tx, &thread.ok_or(Error::Unknown("conversation"))?).await?, get(tx, id).await?))
 }
 
@@ -121,16 +136,17 @@ pub(crate) async fn insert(
     tx: &Tx,
     thread: &mut Thread,
     domain: &str,
-    channel: &str,
+    channel: Channel,
     origin: Origin,
     at: i64,
 ) -> Result<Conversation> {
-    let id = new_id();
+    let id = ConversationId::from(new_id());
     let sql = "INSERT INTO conversation
         (id, thread, contact, domain, touchpoint, channel, origin, continues, started_at, details)
         SELECT $1, id, contact, $3, touchpoint, $4, $5, conversation, $6, details FROM thread WHERE id = $2";
     tx.run(sql, args![id, thread.id, domain, channel, origin, at]).await?;
     tx.run("UPDATE thread SET conversation = $2, open = 1 WHERE id = $1", args![thread.id, id]).await?;
-    (thread.conversation, thread.open) = (id, true);
+    thread.conversation = id;
+    thread.open = true;
     get(tx, &thread.conversation).await
 }

@@ -1,33 +1,14 @@
-//! A customer's acts: begin, write, sign in, leave. All threads here are locked.
+//! A customer's acts: begin, sign in, leave. All threads here are locked.
 
 use crate::address::{self, Address};
 use crate::contacts::{self, Authority, Identity, vouching};
 use crate::conversations::{self, Conversation};
 use crate::entrances::Entrance;
 use crate::limits::{self, EARLIER_MAX};
-use crate::message::{self, Author, Draft, Kind};
+use crate::message::{self, Draft, Kind};
 use crate::outbox::{self, Task};
 use crate::threads::{self, Details, Thread};
 use crate::{Result, Tx, lifecycle};
-
-/// Creates the thread of a handle that [`threads::lock_handle`] did not find.
-pub async fn arrive(
-    tx: &mut Tx,
-    entrance: &Entrance,
-    handle: &str,
-    identity: &Identity,
-    details: &Details,
-) -> Result<Thread> {
-    let contact = contacts::resolve(tx, &entrance.account, identity).await?;
-    let thread = threads::create(tx, handle, &entrance.touchpoint, &contact, details).await?;
-    contacts::note_address(tx, &thread.id, &entrance.account, identity).await?;
-    Ok(thread)
-}
-
-/// Brings the contact of a thread up to date, before its next conversation.
-pub async fn come_back(tx: &mut Tx, thread: &Thread, identity: &Identity) -> Result {
-    contacts::refresh(tx, &thread.contact, identity).await
-}
 
 /// Replaces the context of a visitor's thread. Name and addresses in its form make the contact findable.
 pub async fn describe(tx: &mut Tx, entrance: &Entrance, thread: &mut Thread, details: &Details) -> Result {
@@ -64,30 +45,6 @@ pub async fn begin(
     Ok(conversation)
 }
 
-/// Stores a message once, and returns its number. After an end it begins a new conversation.
-pub async fn write(tx: &mut Tx, entrance: &Entrance, thread: &mut Thread, draft: Draft) -> Result<i64> {
-    let draft = draft.by(Author::Customer, "");
-    if let Some(number) = message::repeated(tx, thread, &draft).await? {
-        return Ok(number);
-    }
-    let conversation = if thread.open {
-        conversations::get(tx, &thread.conversation).await?
-    } else {
-        begin(tx, entrance, thread, Vec::new()).await?
-    };
-    let number = message::append(tx, thread, &conversation, draft).await?;
-    tx.run(
-        "UPDATE conversation SET last_text = $2, idle_due = NULL, idle = 0 WHERE id = $1",
-        args![conversation.id, number],
-    )
-    .await?;
-    if conversation.idle {
-        outbox::push(tx, &conversation, Task::Wake).await?;
-    }
-    conversation.wake(tx);
-    Ok(number)
-}
-
 /// Ends the open conversation, if there is one.
 pub async fn leave(tx: &mut Tx, thread: &mut Thread) -> Result {
     if !thread.open {
@@ -120,7 +77,7 @@ pub async fn sign_in(
         former.wake(tx);
         tx.run("UPDATE thread SET handle = id WHERE id = $1", args![former.id]).await?;
     }
-    let handle = if is_superseded { &thread.id } else { known };
+    let handle = if is_superseded { &*thread.id } else { known };
     tx.run("UPDATE thread SET handle = $2 WHERE id = $1", args![thread.id, handle]).await?;
     thread.wake(tx);
     // The proof overrules an agent's earlier merge.

@@ -17,6 +17,8 @@ pub struct Details {
     pub interaction_id: String,
     /// The app's id of the customer.
     pub customer_id: String,
+    /// The address that a provider sends answers to.
+    pub reply_to: String,
     /// The address of the visitor's page.
     pub page: String,
     /// The answers in the form before a chat.

@@ -1,7 +1,10 @@
 //! Erasure of a contact, and retention by age.
 
 use crate::limits::PAGE;
-use crate::{Error, Result, Store, Tx, attachments, contacts, conversations, threads};
+use crate::{
+    ContactId, ConversationId, Error, Result, Store, ThreadId, Tx, attachments, contacts, conversations,
+    threads,
+};
 
 /// The way from a table's rows to a customer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -19,8 +22,11 @@ enum Link {
 }
 
 /// Every table, in the order of erasure.
-const TABLES: [(Link, &[&str]); 10] = [
-    (Link::Thread, &["message", "file", "attachment", "feed", "job", "failed_job"]),
+const TABLES: [(Link, &[&str]); 11] = [
+    (
+        Link::Thread,
+        &["message", "file", "attachment", "delivery", "provider_id", "feed", "job", "failed_job"],
+    ),
     (Link::Conversation, &["seen"]),
     (Link::Contact, &["conversation", "thread", "address", "unattached_address", "term"]),
     (Link::Own, &["contact"]),
@@ -32,21 +38,25 @@ const TABLES: [(Link, &[&str]); 10] = [
     (Link::None, &["leg", "offer", "traffic", "presence", "closure"]),
     (Link::None, &["staff", "provider_subject", "session", "link", "guess", "desk", "audit"]),
     (Link::None, &["key_check", "mark", "account", "domain", "lease"]),
-    (Link::None, &["resource", "entrance", "former_secret", "template"]),
+    (Link::None, &["resource", "entrance", "former_secret", "credential", "health", "exchange", "template"]),
+    // These have fingerprints alone. An opt-out must outlast its contact.
+    (Link::None, &["consent", "early_status"]),
 ];
 
 /// Erases a contact and all that are merged with it: rows, files and keys.
-pub async fn erase(tx: &mut Tx, contact: &str) -> Result {
+pub async fn erase(tx: &mut Tx, contact: &ContactId) -> Result {
     tx.purges = true;
     delete_contact(tx, contact).await
 }
 
-async fn delete_contact(tx: &mut Tx, contact: &str) -> Result {
+async fn delete_contact(tx: &mut Tx, contact: &ContactId) -> Result {
     let root = contacts::lock_root(tx, contact).await?.id;
     let family = "SELECT id FROM contact WHERE root = $1";
     let threads = format!("SELECT id FROM thread WHERE contact IN ({family})");
     let conversations = format!("SELECT id FROM conversation WHERE contact IN ({family})");
-    for id in tx.all::<String>(&threads, args![root]).await? {
+    // A thread that is being made for one of them is waited for.
+    tx.run(&format!("{family} {}", tx.dialect.locking("FOR UPDATE")), args![root]).await?;
+    for id in tx.all::<ThreadId>(&threads, args![root]).await? {
         threads::lock(tx, &id).await?.wake(tx);
     }
     if !contacts::owners(tx, &root).await?.is_empty() {
@@ -76,7 +86,7 @@ pub async fn expire(store: &Store, domain: &str, before: i64) -> Result<bool> {
     let sql = format!(
         "SELECT id FROM conversation WHERE domain = $1 AND ended_at < $2 ORDER BY ended_at LIMIT {PAGE}"
     );
-    let expired: Vec<String> = store.all(&sql, args![domain, before]).await?;
+    let expired: Vec<ConversationId> = store.all(&sql, args![domain, before]).await?;
     for id in &expired {
         let mut tx = store.begin().await?;
         // One purge serves the whole page.
@@ -92,12 +102,12 @@ pub async fn expire(store: &Store, domain: &str, before: i64) -> Result<bool> {
 }
 
 /// A thread goes with its last conversation, and an anonymous contact with its last thread.
-async fn delete(tx: &mut Tx, id: &str) -> Result {
+async fn delete(tx: &mut Tx, id: &ConversationId) -> Result {
     let (thread, _) = conversations::lock(tx, id).await?;
     let own =
         "thread = $1 AND number IN (SELECT number FROM message WHERE thread = $1 AND conversation = $2)";
     attachments::delete(tx, own, args![thread.id, id]).await?;
-    for table in ["file", "feed", "message"] {
+    for table in ["file", "delivery", "provider_id", "feed", "message"] {
         tx.run(&format!("DELETE FROM {table} WHERE {own}"), args![thread.id, id]).await?;
     }
     for table in ["job", "failed_job"] {

@@ -24,7 +24,7 @@ async fn insert(tx: &mut Tx, conversation: Conversation, number: i64) -> Result 
     let sql = "INSERT INTO feed (touchpoint, position, thread, number) VALUES ($1, $2, $3, $4)";
     tx.run(sql, args![touchpoint, position, conversation.thread, number]).await?;
     tx.wake(Topic::Feed(touchpoint));
-    if !settings.webhook.is_empty() {
+    if !settings.own::<channels::app::Settings>()?.webhook.is_empty() {
         outbox::push(tx, &conversation, Task::Deliver(position)).await?;
     }
     Ok(())

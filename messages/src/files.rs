@@ -26,6 +26,31 @@ pub struct File {
     pub declared_type: Option<String>,
     /// Its bytes.
     pub size: usize,
+    /// The reason why a customer's file is not there.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub missing: Option<Missing>,
+}
+
+words! {
+    /// The reason why a file is not there.
+    #[derive(ts_rs::TS)]
+    pub enum Missing {
+        /// It is still at its provider.
+        Fetching = "fetching",
+        TooLarge = "too_large",
+        WrongType = "wrong_type",
+        Empty = "empty",
+        /// Its provider did not give it.
+        Lost = "lost",
+    }
+}
+
+impl File {
+    /// A file that is not there.
+    pub(crate) fn missing(name: String, reason: Missing) -> Self {
+        Self { name, media_type: UNKNOWN_TYPE.to_owned(), missing: Some(reason), ..Self::default() }
+    }
 }
 
 /// The files that a touchpoint takes.
@@ -50,7 +75,7 @@ impl Rules {
         limits::count("bytes in the file", bytes, self.bytes_max)
     }
 
-    fn check_type(&self, name: &str) -> Result {
+    pub(crate) fn check_type(&self, name: &str) -> Result {
         let lower = name.to_lowercase();
         if self.types.is_empty() || self.types.iter().any(|ending| lower.ends_with(&format!(".{ending}"))) {
             return Ok(());
@@ -147,9 +172,7 @@ pub struct Receiver {
 impl Receiver {
     /// Checks the file's name.
     pub fn new(store: &Store, rules: Rules, name: &str) -> Result<Self> {
-        let name = limits::name("file's name", &without_path(name))?;
-        let name =
-            Some(name.trim_start_matches('.')).filter(|name| !name.is_empty()).unwrap_or("file").to_owned();
+        let name = safe_name(name)?;
         rules.check_type(&name)?;
         Ok(Self { writer: Writer::new(store), rules, name, head: Vec::new(), size: 0 })
     }
@@ -174,7 +197,7 @@ impl Receiver {
             return Err(Error::invalid(wording!("empty_file", "the file is empty: give its data")));
         }
         let media_type = media_type(&self.head).to_owned();
-        let file = File { name: self.name, media_type, declared_type: None, size: self.size };
+        let file = File { name: self.name, media_type, size: self.size, ..File::default() };
         Ok(Upload { file, blob: self.writer.finish().await? })
     }
 }
@@ -187,6 +210,12 @@ fn media_type(head: &[u8]) -> &'static str {
         [b'R', b'I', b'F', b'F', _, _, _, _, b'W', b'E', b'B', b'P'] => "image/webp",
         _ => UNKNOWN_TYPE,
     }
+}
+
+/// A name without a path, invisible marks and leading dots.
+pub(crate) fn safe_name(typed: &str) -> Result<String> {
+    let name = limits::name("file's name", &without_path(typed))?;
+    Ok(Some(name.trim_start_matches('.')).filter(|name| !name.is_empty()).unwrap_or("file").to_owned())
 }
 
 /// The last part of a path. In any other name, such as `Invoice 12/2026.pdf`, a slash becomes a dash.

@@ -3,10 +3,11 @@
 use crate::conversations::{Conversation, Stage};
 use crate::sql::{Json, Statement};
 use crate::{Db, Result, Tx};
+use channels::Channel;
 
 record! {
     /// Conversations that are counted together.
-    pub struct Group { domain: String, queues: Json<Vec<String>>, channel: String, touchpoint: String }
+    pub struct Group { domain: String, queues: Json<Vec<String>>, channel: Channel, touchpoint: String }
 }
 
 impl Group {
@@ -15,7 +16,7 @@ impl Group {
         (conversation.stage == Stage::Inbox).then(|| Self {
             domain: conversation.domain.clone(),
             queues: conversation.queues.clone(),
-            channel: conversation.channel.clone(),
+            channel: conversation.channel,
             touchpoint: conversation.touchpoint.clone(),
         })
     }

@@ -19,7 +19,7 @@ pub(crate) async fn begin(
         .filter(|former| former.domain == entrance.domain);
     let origin = if desk.is_some() { Origin::Outbound } else { Origin::Inbound };
     let conversation =
-        conversations::insert(tx, thread, &entrance.domain, &entrance.channel, origin, tx.now()).await?;
+        conversations::insert(tx, thread, &entrance.domain, entrance.channel, origin, tx.now()).await?;
     let route = entrance.settings.route(&thread.details(tx)?).cloned().unwrap_or_default();
     let start = Start { continues: former.map(|former| former.routing).unwrap_or_default(), route, desk };
     outbox::push(tx, &conversation, Task::Start(start)).await?;

@@ -7,7 +7,7 @@ use crate::inbox::Inboxes;
 use crate::limits::PAGE;
 use crate::message::Body;
 use crate::sql::Statement;
-use crate::{Db, Error, Result};
+use crate::{ContactId, ConversationId, Db, Error, Result};
 use serde::{Deserialize, Serialize};
 
 const PREVIEW_CHARS: usize = 120;
@@ -18,7 +18,7 @@ record! {
     /// The names and counts that a list shows with a conversation.
     #[derive(ts_rs::TS)]
     pub struct Labels {
-        pub root: String,
+        pub root: ContactId,
         pub name: String,
         pub visitor: i64,
         pub agent_name: String,
@@ -71,7 +71,7 @@ pub struct Summary {
 #[derive(Debug, Clone, Copy)]
 pub enum Scope<'a> {
     /// The conversation with this id.
-    One(&'a str),
+    One(&'a ConversationId),
     /// The live one with this id of the cluster.
     Routed(&'a str),
     /// Those that this agent owns.
@@ -91,7 +91,7 @@ pub struct Filter {
     /// A search for the contact; for live conversations.
     pub search: String,
     /// A root contact.
-    pub contact: String,
+    pub contact: ContactId,
     /// A channel's short name.
     pub channel: String,
     /// A touchpoint.
@@ -134,7 +134,8 @@ fn indexed<'a>(scope: Scope<'a>, filter: &'a Filter) -> Option<Inboxes<'a>> {
     let Filter {
         search, contact, channel, touchpoint, queue, within, agent, disposition, from, until, ..
     } = filter;
-    let has_other_conditions = [search, contact, agent, disposition].iter().any(|text| !text.is_empty())
+    let has_other_conditions = [search, agent, disposition].iter().any(|text| !text.is_empty())
+        || !contact.is_empty()
         || !within.is_empty()
         || from.or(*until).is_some();
     let queues =
@@ -239,7 +240,7 @@ pub async fn page(db: &Db, scope: Scope<'_>, filter: &Filter) -> Result<Page> {
     let rows: Vec<(Conversation, Labels)> = db.all(&sql, select.parameters).await?;
     let next = (rows.len() > limit)
         .then(|| &rows[limit - 1].0)
-        .map(|last| (last.ended_at.unwrap_or(last.started_at), last.id.clone()));
+        .map(|last| (last.ended_at.unwrap_or(last.started_at), last.id.to_string()));
     Ok(Page {
         rows: rows.into_iter().take(limit).map(|row| summarise(db, row)).collect::<Result<_>>()?,
         next,
@@ -247,7 +248,7 @@ pub async fn page(db: &Db, scope: Scope<'_>, filter: &Filter) -> Result<Page> {
 }
 
 /// One conversation as a list shows it.
-pub async fn summary(db: &Db, id: &str) -> Result<Summary> {
+pub async fn summary(db: &Db, id: &ConversationId) -> Result<Summary> {
     page(db, Scope::One(id), &Filter::default()).await?.rows.pop().ok_or(Error::Unknown("conversation"))
 }
 

@@ -1,20 +1,21 @@
 //! Messages. A message's number is its place in its thread.
 
+pub use crate::body::{Body, Mark, place};
 pub use crate::conversations::Author;
 pub use crate::files::File;
 
-use crate::attachments::{self, Content};
+use crate::attachments::{self, Content, Part};
 use crate::conversations::Conversation;
+use crate::deliveries::{self, Delivery};
 use crate::facts::traffic;
 use crate::files::Upload;
 use crate::limits::{self, FILES_MAX, PAGE, TEXT_MAX};
-use crate::seal::Key;
 use crate::sql::Statement;
 use crate::threads::Thread;
-use crate::{Db, Error, Result, Tx, feed};
+use crate::{ConversationId, Db, Error, Result, Tx, outlet};
 use opentelemetry::KeyValue;
 use opentelemetry::metrics::Counter;
-use serde::{Deserialize, Serialize};
+use serde::Serialize;
 use std::sync::LazyLock;
 
 words! {
@@ -35,50 +36,12 @@ words! {
     }
 }
 
-/// The sealed part of a message.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ts_rs::TS)]
-#[serde(default)]
-pub struct Body {
-    /// The text, or an event's detail.
-    pub text: String,
-    /// The author's name, or the name that an event is about.
-    #[serde(skip_serializing_if = "String::is_empty")]
-    #[ts(as = "Option<String>", optional)]
-    pub name: String,
-    /// An event's type, such as `joined`.
-    #[serde(skip_serializing_if = "String::is_empty")]
-    #[ts(as = "Option<String>", optional)]
-    pub event: String,
-    /// The number of the message that an event is about.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[ts(optional)]
-    pub about: Option<i64>,
-    /// The first of `files`: release 126654f knew one.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[ts(optional)]
-    pub file: Option<File>,
-    /// The attached files.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    #[ts(as = "Option<Vec<File>>", optional)]
-    pub files: Vec<File>,
-}
-
-impl Body {
-    /// Unseals a stored body, which has either `file` or `files`.
-    pub(crate) fn open(key: &Key, thread: &str, number: i64, sealed: Vec<u8>) -> Result<Self> {
-        let mut body: Self = key.open_json(&place(thread, number), sealed)?;
-        body.files.extend(body.file.take());
-        body.file = body.files.first().cloned();
-        Ok(body)
-    }
-}
-
 record! {
     /// The clear part of a message.
     #[derive(ts_rs::TS)]
     pub struct Head {
         pub number: i64,
-        pub conversation: String,
+        pub conversation: ConversationId,
         pub sent_at: i64,
         pub author: Author,
         pub kind: Kind,
@@ -95,6 +58,10 @@ pub struct Message {
     /// The sealed part.
     #[serde(flatten)]
     pub body: Body,
+    /// Its state, where a provider carries it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub delivery: Option<Delivery>,
 }
 
 /// A message that is checked and not yet stored.
@@ -104,7 +71,7 @@ pub struct Draft {
     pub(crate) kind: Kind,
     pub(crate) sender_id: String,
     pub(crate) body: Body,
-    pub(crate) uploads: Vec<Upload>,
+    pub(crate) parts: Vec<Part>,
 }
 
 impl Draft {
@@ -122,7 +89,9 @@ impl Draft {
         }
         let files = uploads.iter().map(|upload| upload.file.clone()).collect();
         let body = Body { text, files, ..Body::default() };
-        Ok(Self { sender_id: id.to_owned(), body, uploads, ..Self::default() })
+        let parts =
+            (0..).zip(uploads).map(|(position, upload)| Part { position, blob: upload.blob }).collect();
+        Ok(Self { sender_id: id.to_owned(), body, parts, ..Self::default() })
     }
 
     /// The same with an author.
@@ -153,12 +122,6 @@ pub(crate) fn start_counting() {
     for author in [Author::System, Author::Customer, Author::Agent, Author::Bot] {
         count(author, 0);
     }
-}
-
-/// The place that a message's body is sealed for.
-#[must_use]
-pub fn place(thread: &str, number: i64) -> String {
-    format!("{thread}/{number}")
 }
 
 /// The number of a draft that is stored already.
@@ -198,21 +161,15 @@ pub(crate) async fn append(
     let sql = "INSERT INTO message (thread, number, conversation, sent_at, author, kind, sender_id, body)
         VALUES ($1, $2, $3, $4, $5, $6, $7, $8)";
     tx.run(sql, row).await?;
-    let has_file = !draft.uploads.is_empty();
+    let has_file = !draft.body.files.is_empty();
     if matches!(draft.kind, Kind::Text | Kind::Earlier) {
         let is_earlier = draft.kind == Kind::Earlier;
         traffic::add(tx, conversation, traffic::Message { number, sent_at, author, is_earlier, has_file })
             .await?;
     }
-    attachments::add(tx, &thread.id, &key, number, &draft.uploads).await?;
-    if conversation.is_of_app()
-        && draft.author != Author::Customer
-        && matches!(draft.kind, Kind::Text | Kind::Notice)
-    {
-        if draft.uploads.len() > 1 {
-            return Err(Error::invalid("an app takes one file a message: send each by itself"));
-        }
-        feed::add(tx, conversation, number);
+    attachments::add(tx, &thread.id, &key, number, &draft.parts).await?;
+    if author != Author::Customer && matches!(draft.kind, Kind::Text | Kind::Notice) {
+        outlet::pass(tx, thread, conversation, number, draft.kind == Kind::Notice).await?;
     }
     thread.wake(tx);
     Ok(number)
@@ -224,7 +181,9 @@ pub enum View<'a> {
     /// All conversations, without notes and internal events.
     Customer,
     /// Everything of the conversation with this id.
-    Staff(&'a str),
+    Staff(&'a ConversationId),
+    /// Everything, for jobs.
+    All,
 }
 
 /// A page of messages after a number, in order.
@@ -252,17 +211,66 @@ async fn select(
     match view {
         View::Customer => select.push("AND kind IN ('text', 'earlier', 'notice')", args![]),
         View::Staff(conversation) => select.push("AND conversation = ?", args![conversation]),
+        View::All => {}
     }
     let rows: Vec<(Head, Vec<u8>)> =
         db.all(&format!("{} ORDER BY number LIMIT {PAGE}", select.sql), select.parameters).await?;
+    let mut states = match (rows.first(), rows.last()) {
+        (Some((first, _)), Some((last, _))) if thread.last_change > 0 => {
+            deliveries::between(db, thread, first.number, last.number).await?
+        }
+        _ => Default::default(),
+    };
     let key = thread.key(db)?;
-    rows.into_iter()
-        .map(|(head, body)| Ok(Message { body: Body::open(&key, &thread.id, head.number, body)?, head }))
-        .collect()
+    let open = |(head, sealed): (Head, Vec<u8>)| {
+        let body = Body::open(&key, &thread.id, head.number, sealed)?;
+        Ok(Message { delivery: states.remove(&head.number), head, body })
+    };
+    rows.into_iter().map(open).collect()
+}
+
+/// Messages that have changed since a reader got them.
+#[derive(Debug, Clone, Default)]
+pub struct Changed {
+    /// A page of them, as they are now.
+    pub messages: Vec<Message>,
+    /// The change that the reader goes on from. Below the thread's last, there are more.
+    pub change: i64,
+}
+
+/// The messages up to a number that have changed after a change.
+pub async fn changed(
+    db: &Db,
+    thread: &Thread,
+    view: View<'_>,
+    last_number: i64,
+    after: i64,
+) -> Result<Changed> {
+    let mut changed = Changed { messages: Vec::new(), change: thread.last_change };
+    if thread.last_change == after || last_number == 0 {
+        return Ok(changed);
+    }
+    // A reader that is ahead of a restored store begins again.
+    let after = if after > thread.last_change { 0 } else { after };
+    let changes = deliveries::changes(db, thread, after, last_number).await?;
+    if let Some(last) = changes.get(PAGE - 1) {
+        changed.change = last.change.min(thread.last_change);
+    }
+    for change in changes {
+        changed.messages.extend(select(db, thread, view, "AND number = ?", change.number).await?);
+    }
+    Ok(changed)
 }
 
 /// Opens a file of a message, by its position from 0.
 pub async fn file(db: &Db, thread: &Thread, view: View<'_>, number: i64, position: u8) -> Result<Content> {
     let file = get(db, thread, view, number).await?.body.files.into_iter().nth(position.into());
-    attachments::open(db, thread, number, position.into(), file.ok_or(Error::Unknown("file"))?).await
+    let file = file.filter(|file| file.missing.is_none()).ok_or(Error::Unknown("file"))?;
+    attachments::open(db, thread, number, position.into(), file).await
+}
+
+/// Opens a message's HTML, which is not cleaned.
+pub async fn html(db: &Db, thread: &Thread, view: View<'_>, number: i64) -> Result<Content> {
+    let html = get(db, thread, view, number).await?.body.html.ok_or(Error::Unknown("file"))?;
+    attachments::open(db, thread, number, Part::HTML, html).await
 }

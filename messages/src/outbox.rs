@@ -1,14 +1,32 @@
-//! The jobs of conversations: calls to the cluster and to webhooks.
+//! The jobs of conversations: calls to the cluster, to webhooks and to providers.
+
+pub use channels::Cause;
 
 use crate::conversations::Conversation;
 use crate::entrances::Route;
-use crate::jobs::{self, Place, Setback};
+use crate::jobs::{self, Place};
 use crate::{Result, Tx};
 use serde::{Deserialize, Serialize};
 
 words! {
     /// A part of the queue with its own workers: a slow webhook holds up no routing.
-    pub enum Lane { Cluster = "cluster", Webhook = "webhook" }
+    pub enum Lane { Cluster = "cluster", Webhook = "webhook", Provider = "provider", Media = "media" }
+}
+
+impl Lane {
+    /// All lanes.
+    pub const ALL: [Self; 4] = [Self::Cluster, Self::Webhook, Self::Provider, Self::Media];
+}
+
+/// A file that is still at its provider.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct Fetch {
+    /// The number of its message.
+    pub number: i64,
+    /// Its place there, from 0.
+    pub position: usize,
+    /// The provider's reference, under the contact's key.
+    pub(crate) sealed_reference: Vec<u8>,
 }
 
 /// The parameters of a start, fixed so that a retry is the same request.
@@ -38,6 +56,21 @@ pub enum Task {
     Deliver(i64),
     /// The same, after a report to staff of its delay or failure.
     Redeliver(i64),
+    /// The provider gets the answer with this number.
+    Send(i64),
+    /// A customer's file is downloaded.
+    Fetch(Fetch),
+}
+
+impl Task {
+    fn lane(&self) -> Lane {
+        match self {
+            Self::Start(_) | Self::Idle | Self::Wake | Self::Leave => Lane::Cluster,
+            Self::Deliver(_) | Self::Redeliver(_) => Lane::Webhook,
+            Self::Send(_) => Lane::Provider,
+            Self::Fetch(_) => Lane::Media,
+        }
+    }
 }
 
 impl jobs::Task for Task {
@@ -48,6 +81,8 @@ impl jobs::Task for Task {
             Self::Wake => "wake",
             Self::Leave => "leave",
             Self::Deliver(_) | Self::Redeliver(_) => "deliver",
+            Self::Send(_) => "send",
+            Self::Fetch(_) => "fetch",
         }
     }
 }
@@ -55,67 +90,20 @@ impl jobs::Task for Task {
 /// A job of a conversation, which is its subject. Its destination is the touchpoint.
 pub type Job = jobs::Job<Task>;
 
-words! {
-    /// The cause of a failed attempt.
-    pub enum Cause {
-        Cluster = "cluster",
-        Store = "store",
-        Unreachable = "unreachable",
-        /// 5xx.
-        AppFailed = "app_failed",
-        /// 429.
-        Throttled = "throttled",
-        /// Another 4xx.
-        Refused = "refused",
-        /// 410.
-        Gone = "gone",
-        /// 3xx.
-        Redirected = "redirected",
-        PrivateAddress = "private_address",
-        BadAddress = "bad_address",
-    }
-}
-
-impl Cause {
-    /// A setback with this cause.
-    pub fn with(self, detail: impl std::fmt::Display) -> Setback {
-        const DETAIL_MAX: usize = 300;
-        Setback { cause: self.word().to_owned(), detail: format!("{:.DETAIL_MAX$}", detail.to_string()) }
-    }
-
-    /// The remedy in English. Pages have it as `remedy.WORD`.
-    #[must_use]
-    pub fn remedy(self) -> &'static str {
-        match self {
-            Self::Cluster => "check the routing cluster with `centralita doctor`",
-            Self::Store => "check the message store, and the tier's log",
-            Self::Unreachable => "check that the app runs, and its address and certificate",
-            Self::AppFailed => "look for the error in the app's log",
-            Self::Throttled => "raise the app's limit for webhooks",
-            Self::Refused => "check the webhook's address and the signing secret",
-            Self::Gone => "correct the webhook's address, or remove it",
-            Self::Redirected => "give the address that the redirect leads to",
-            Self::PrivateAddress => "give a public address, or list this one in --webhook-networks",
-            Self::BadAddress => "give an address that begins with https://",
-        }
-    }
-}
-
 /// Queues a task of a conversation whose thread is locked.
 pub(crate) async fn push(tx: &mut Tx, conversation: &Conversation, task: Task) -> Result {
-    let lane = if matches!(task, Task::Deliver(_)) { Lane::Webhook } else { Lane::Cluster };
     // The job is the concern of the touchpoint's domain, also after a transfer to another.
     let sql = "SELECT account, id FROM domain
         WHERE id = COALESCE((SELECT domain FROM entrance WHERE touchpoint = $1), $2)";
     let (account, domain) =
         tx.one(sql, args![conversation.touchpoint, conversation.domain]).await?.unwrap_or_default();
     let place = Place {
-        lane: lane.word().to_owned(),
+        lane: task.lane().word().to_owned(),
         account,
         domain,
         destination: conversation.touchpoint.clone(),
-        thread: conversation.thread.clone(),
-        subject: conversation.id.clone(),
+        thread: conversation.thread.to_string(),
+        subject: conversation.id.to_string(),
     };
     jobs::push(tx, &place, &task, None).await
 }

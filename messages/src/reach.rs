@@ -5,30 +5,30 @@
 
 use crate::contacts::{self, Authority, Contact};
 use crate::conversations::Conversation;
-use crate::{Db, Result};
+use crate::{ContactId, Db, Result, ThreadId};
 use std::collections::HashMap;
 
 /// A customer, as far as the company's word proves it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 struct Person {
     /// The last contact of a chain of the company's merges.
-    contact: String,
+    contact: ContactId,
     /// The thread's `agent_address`: two customers may have been led to one contact.
     agent_address: String,
 }
 
 record! {
     /// A live conversation of the agent.
-    pub struct Held { contact: String, thread: String, is_outbound: bool }
+    pub struct Held { contact: ContactId, thread: ThreadId, is_outbound: bool }
 }
 
 /// An agent's rights to one root contact.
 #[derive(Debug)]
 pub struct Reach {
-    root: String,
+    root: ContactId,
     family: Vec<Contact>,
     /// By thread, where there is one.
-    agent_addresses: HashMap<String, String>,
+    agent_addresses: HashMap<ThreadId, String>,
     holds: bool,
     proved: Vec<Person>,
     may_change: bool,
@@ -36,7 +36,7 @@ pub struct Reach {
 
 impl Reach {
     /// Reads an agent's rights to a root contact.
-    pub async fn of(db: &Db, agent: &str, root: &str) -> Result<Self> {
+    pub async fn of(db: &Db, agent: &str, root: &ContactId) -> Result<Self> {
         let family = "SELECT id FROM contact WHERE root = $1";
         let sql = format!(
             "SELECT contact, thread, CASE WHEN origin = 'outbound' THEN 1 ELSE 0 END FROM conversation
@@ -49,14 +49,14 @@ impl Reach {
         let mut reach = Self {
             root: root.to_owned(),
             family: contacts::family(db, root).await?,
-            agent_addresses: db.all::<(String, String)>(&sql, args![root]).await?.into_iter().collect(),
+            agent_addresses: db.all::<(ThreadId, String)>(&sql, args![root]).await?.into_iter().collect(),
             holds: !held.is_empty(),
             proved: Vec::new(),
             may_change: false,
         };
         let inbound = held.iter().filter(|held| !held.is_outbound);
         reach.proved = inbound.map(|held| reach.person(&held.contact, &held.thread)).collect();
-        for person in reach.proved.iter().filter(|person| person.contact == root) {
+        for person in reach.proved.iter().filter(|person| person.contact == *root) {
             // Through an agent's address, only a contact that no other customer has used, such as one made by hand.
             let sql = "SELECT id FROM thread WHERE contact = $1 AND agent_address <> $2 LIMIT 1";
             reach.may_change |=
@@ -65,13 +65,13 @@ impl Reach {
         Ok(reach)
     }
 
-    fn person(&self, contact: &str, thread: &str) -> Person {
+    fn person(&self, contact: &ContactId, thread: &ThreadId) -> Person {
         let agent_address = self.agent_addresses.get(thread).cloned().unwrap_or_default();
         Person { contact: self.proved_contact(contact).to_owned(), agent_address }
     }
 
-    fn proved_contact<'a>(&'a self, mut id: &'a str) -> &'a str {
-        while let Some(contact) = self.family.iter().find(|contact| contact.id == id)
+    fn proved_contact<'a>(&'a self, mut id: &'a ContactId) -> &'a ContactId {
+        while let Some(contact) = self.family.iter().find(|contact| contact.id == *id)
             && contact.merged_by == Authority::Company
             && !contact.merged_into.is_empty()
         {
@@ -100,8 +100,8 @@ impl Reach {
 
     /// Whether the agent may split a contact off. It may undo a merge of its own customer too.
     #[must_use]
-    pub fn may_split(&self, id: &str) -> bool {
-        self.may_change || id != self.root && self.proved.iter().any(|person| person.contact == id)
+    pub fn may_split(&self, id: &ContactId) -> bool {
+        self.may_change || *id != self.root && self.proved.iter().any(|person| person.contact == *id)
     }
 
     /// The contacts whose properties the agent may read, the root first.

@@ -89,7 +89,7 @@ pub async fn queues_without_targets(db: &Db, domain: &str) -> Result<Vec<String>
 /// Marks a resource as deleted. Its entrance goes, and its user has no desk any more.
 pub async fn delete(tx: &mut Tx, domain: &str, id: &str) -> Result {
     tx.wake(Topic::Directory(domain));
-    for table in ["entrance", "former_secret", "feed"] {
+    for table in ["entrance", "former_secret", "credential", "feed", "health", "exchange"] {
         tx.run(&format!("DELETE FROM {table} WHERE touchpoint = $1"), args![id]).await?;
     }
     if let Some(user) =

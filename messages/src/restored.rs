@@ -5,7 +5,7 @@ use crate::facts::legs;
 use crate::message::{self, Draft, Kind};
 use crate::outbox::{self, Task};
 use crate::sql::Purpose;
-use crate::{Clock, Db, Location, Result, SCHEMA, Tx, entrances};
+use crate::{Clock, ConversationId, Db, Location, Result, SCHEMA, Tx, entrances};
 
 const MARK: &str = "restore";
 /// Cursors go on from the clock, so they pass all that any copy of the store has given. They stay exact in JavaScript.
@@ -40,7 +40,7 @@ pub async fn mark(location: &Location) -> Result {
 }
 
 /// The live conversations of a domain that lack their gap mark, once after a restore.
-pub async fn unmarked(db: &Db, domain: &str) -> Result<Option<Vec<String>>> {
+pub async fn unmarked(db: &Db, domain: &str) -> Result<Option<Vec<ConversationId>>> {
     let sql = "SELECT made_at FROM mark WHERE name = $1";
     let Some(at) = db.one::<i64>(sql, args![format!("{MARK} {domain}")]).await? else { return Ok(None) };
     let sql = "SELECT id FROM conversation WHERE domain = $1 AND ended_at IS NULL AND started_at < $2";
@@ -48,7 +48,7 @@ pub async fn unmarked(db: &Db, domain: &str) -> Result<Option<Vec<String>>> {
 }
 
 /// Adds the notice for staff that messages of a conversation may be missing.
-pub async fn mark_gap(tx: &mut Tx, id: &str) -> Result {
+pub async fn mark_gap(tx: &mut Tx, id: &ConversationId) -> Result {
     let (thread, conversation) = conversations::lock(tx, id).await?;
     legs::mark_gap(tx, id).await?;
     message::append(tx, &thread, &conversation, Draft::event(Kind::Event, "restored", "", "")).await.map(drop)
@@ -60,7 +60,12 @@ pub async fn finish(tx: &Tx, domain: &str) -> Result {
 }
 
 /// Whether a conversation that the store does not know began here, between the backup and its restore.
-pub(crate) async fn has_lost(db: &Db, touchpoint: &str, reference: &str, arrived_at: i64) -> Result<bool> {
+pub(crate) async fn has_lost(
+    db: &Db,
+    touchpoint: &str,
+    reference: &ConversationId,
+    arrived_at: i64,
+) -> Result<bool> {
     let sql = "SELECT name FROM mark WHERE name = $1 AND made_at > $2";
     Ok(uuid::Uuid::try_parse(reference).is_ok_and(|id| id.get_version_num() == 7)
         && db.any(sql, args![MARK, arrived_at]).await?
@@ -69,7 +74,7 @@ pub(crate) async fn has_lost(db: &Db, touchpoint: &str, reference: &str, arrived
 }
 
 /// Ends such a conversation at the cluster. Its customer's next message begins a new one.
-pub(crate) async fn end_lost(tx: &mut Tx, id: &str) -> Result {
+pub(crate) async fn end_lost(tx: &mut Tx, id: &ConversationId) -> Result {
     let (thread, conversation) = conversations::lock(tx, id).await?;
     message::append(tx, &thread, &conversation, Draft::event(Kind::Event, "lost", "", "")).await?;
     outbox::push(tx, &conversation, Task::Leave).await

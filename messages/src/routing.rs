@@ -2,7 +2,7 @@
 
 use crate::address::Address;
 use crate::contacts::{self, Identity};
-use crate::conversations::{self, Conversation, Origin, Stage};
+use crate::conversations::{self, Conversation, Ending, Origin, Stage};
 use crate::domains::Domain;
 use crate::facts::legs::{self, Cause};
 use crate::facts::offers::{self, Offer};
@@ -12,7 +12,8 @@ use crate::message::{self, Author, Draft, Kind};
 use crate::outbox::{self, Start, Task};
 use crate::signals::Topic;
 use crate::threads::{self, Details, Thread};
-use crate::{Db, Result, Tx, entrances, lifecycle, new_id, resources, restored};
+use crate::{ConversationId, Db, Result, Tx, entrances, lifecycle, new_id, resources, restored};
+use channels::{Channel, Connector};
 
 /// A start that takes this long was held up by an outage.
 const OUTAGE_MS: i64 = 5_000;
@@ -23,13 +24,13 @@ pub struct Arrival {
     /// The cluster's id.
     pub routing: String,
     /// The store's id, if the conversation began here.
-    pub reference: String,
+    pub reference: ConversationId,
     /// The `customer` of its `Start`.
     pub customer: String,
     /// The touchpoint.
     pub touchpoint: String,
-    /// The channel's short name.
-    pub channel: String,
+    /// The channel.
+    pub channel: Channel,
     /// The priority.
     pub priority: i64,
     /// Its transfers so far.
@@ -39,8 +40,8 @@ pub struct Arrival {
 /// The end of a conversation.
 #[derive(Debug, Clone, Default)]
 pub struct End {
-    /// As the cluster names it; or `refused` at its start, or `unknown` after a gap.
-    pub ending: String,
+    /// Its kind.
+    pub ending: Ending,
     /// The agent's disposition.
     pub disposition: String,
     /// The reason for closing or refusing it.
@@ -90,7 +91,10 @@ pub enum Change {
 /// Applies a decision to the live conversation with an id of the cluster, if there is one.
 pub async fn follow(tx: &mut Tx, routing: &str, change: Change, at: i64) -> Result {
     let Some(id) = tx
-        .one::<String>("SELECT id FROM conversation WHERE routing = $1 AND ended_at IS NULL", args![routing])
+        .one::<ConversationId>(
+            "SELECT id FROM conversation WHERE routing = $1 AND ended_at IS NULL",
+            args![routing],
+        )
         .await?
     else {
         return Ok(());
@@ -100,7 +104,7 @@ pub async fn follow(tx: &mut Tx, routing: &str, change: Change, at: i64) -> Resu
     if conversation.routing != routing {
         return Ok(());
     }
-    carry_out(Case { tx, thread, conversation, at }, change).await
+    carry_out(Locked { tx, thread, conversation, at }, change).await
 }
 
 /// The conversations that the cluster should have in a domain.
@@ -117,9 +121,14 @@ pub async fn all_live(db: &Db, domain: &str) -> Result<Vec<Conversation>> {
 
 /// Binds an arrival to its conversation, or records it as external. Returns the store's id; `None` if the conversation
 /// has moved on already, since each domain's events are followed at their own pace.
-pub async fn arrive(tx: &mut Tx, domain: &Domain, arrival: &Arrival, at: i64) -> Result<Option<String>> {
+pub async fn arrive(
+    tx: &mut Tx,
+    domain: &Domain,
+    arrival: &Arrival,
+    at: i64,
+) -> Result<Option<ConversationId>> {
     let own = match conversations::find(tx, &arrival.reference).await? {
-        Some(own) if own.contact == arrival.customer => Some(conversations::lock(tx, &own.id).await?),
+        Some(own) if *own.contact == arrival.customer => Some(conversations::lock(tx, &own.id).await?),
         _ => None,
     };
     let is_next = |own: &Conversation| {
@@ -142,8 +151,10 @@ pub async fn arrive(tx: &mut Tx, domain: &Domain, arrival: &Arrival, at: i64) ->
     conversation.wake(tx);
     thread.wake(tx);
     legs::end(tx, &conversation.id, Cause::Transferred.word(), "", at).await?;
-    (conversation.domain, conversation.routing) = (domain.id.clone(), arrival.routing.clone());
-    (conversation.stage, conversation.priority) = (Stage::Queued, arrival.priority);
+    conversation.domain.clone_from(&domain.id);
+    conversation.routing.clone_from(&arrival.routing);
+    conversation.stage = Stage::Queued;
+    conversation.priority = arrival.priority;
     conversation.owner.clear();
     inbox::follow(tx, &conversation, group).await?;
     conversation.save(tx).await?;
@@ -186,7 +197,7 @@ async fn external(
     let mut thread =
         threads::create(tx, &new_id(), &arrival.touchpoint, &contact, &Details::default()).await?;
     let conversation =
-        conversations::insert(tx, &mut thread, &domain.id, &arrival.channel, Origin::External, at).await?;
+        conversations::insert(tx, &mut thread, &domain.id, arrival.channel, Origin::External, at).await?;
     contacts::note_address(tx, &thread.id, &domain.account, &identity).await?;
     if is_lost {
         restored::end_lost(tx, &conversation.id).await?;
@@ -195,48 +206,50 @@ async fn external(
 }
 
 /// Applies a decision of the time `at` to the conversation with the store's `id`.
-pub async fn apply(tx: &mut Tx, id: &str, change: Change, at: i64) -> Result {
+pub async fn apply(tx: &mut Tx, id: &ConversationId, change: Change, at: i64) -> Result {
     let (thread, conversation) = conversations::lock(tx, id).await?;
-    carry_out(Case { tx, thread, conversation, at }, change).await
+    carry_out(Locked { tx, thread, conversation, at }, change).await
 }
 
-async fn carry_out(mut case: Case<'_>, change: Change) -> Result {
-    let group = Group::of(&case.conversation);
-    case.conversation.wake(case.tx);
-    case.thread.wake(case.tx);
+async fn carry_out(mut locked: Locked<'_>, change: Change) -> Result {
+    let group = Group::of(&locked.conversation);
+    locked.conversation.wake(locked.tx);
+    locked.thread.wake(locked.tx);
     match change {
-        Change::Waiting(wait) => case.wait(wait).await?,
-        Change::CameFrom(queues) => case.enter(Stage::Queued, queues).await.map(drop)?,
-        Change::Offered(offer) => case.offer(offer).await?,
-        Change::Assigned(agent) => case.assign(agent).await?,
-        Change::Moved if case.conversation.origin == Origin::External => {
-            case.end(End { ending: "moved".to_owned(), ..End::default() }).await?
+        Change::Waiting(wait) => locked.wait(wait).await?,
+        Change::CameFrom(queues) => locked.enter(Stage::Queued, queues).await.map(drop)?,
+        Change::Offered(offer) => locked.offer(offer).await?,
+        Change::Assigned(agent) => locked.assign(agent).await?,
+        Change::Moved if locked.conversation.origin == Origin::External => {
+            locked.end(End { ending: Ending::Moved, ..End::default() }).await?
         }
-        Change::Released | Change::Moved => case.release().await?,
-        Change::Event(event, about) => case.tell(Kind::Event, event, &about, "").await?,
-        Change::Priority(priority) => case.conversation.priority = priority,
+        Change::Released | Change::Moved => locked.release().await?,
+        Change::Event(event, about) => locked.add_event(Kind::Event, event, &about, "").await?,
+        Change::Priority(priority) => locked.conversation.priority = priority,
         Change::ContactEnded => {
-            legs::end_contact(case.tx, &case.conversation.id, case.at).await?;
-            case.end_contact("ended", case.at).await?;
+            legs::end_contact(locked.tx, &locked.conversation.id, locked.at).await?;
+            locked.end_contact("ended", locked.at).await?;
         }
         Change::Wrapping(until) => {
-            (case.conversation.stage, case.conversation.wrap_up_until) = (Stage::Wrapping, Some(until))
+            locked.conversation.stage = Stage::Wrapping;
+            locked.conversation.wrap_up_until = Some(until);
         }
-        Change::Ended(end) => case.end(end).await?,
+        Change::Ended(end) => locked.end(end).await?,
     }
-    inbox::follow(case.tx, &case.conversation, group).await?;
-    case.conversation.save(case.tx).await
+    inbox::follow(locked.tx, &locked.conversation, group).await?;
+    locked.conversation.save(locked.tx).await
 }
 
-struct Case<'a> {
+/// A conversation under its thread's lock, at the time of a decision.
+struct Locked<'a> {
     tx: &'a mut Tx,
     thread: Thread,
     conversation: Conversation,
     at: i64,
 }
 
-impl Case<'_> {
-    async fn tell(&mut self, kind: Kind, event: &str, about: &str, text: &str) -> Result {
+impl Locked<'_> {
+    async fn add_event(&mut self, kind: Kind, event: &str, about: &str, text: &str) -> Result {
         // A customer who has left gets no more notices.
         let kind = if self.thread.is_open_for(&self.conversation.id) { kind } else { Kind::Event };
         let draft = Draft::event(kind, event, &resources::name(self.tx, about).await?, text);
@@ -248,10 +261,13 @@ impl Case<'_> {
         if begins && cause != Cause::Transferred {
             legs::explain(self.tx, &self.conversation.id, cause).await?;
         }
-        let Conversation { id, domain, queues, origin, .. } = &self.conversation;
+        let Conversation { id, domain, queues, origin, touchpoint, .. } = &self.conversation;
         let expects_answer = begins && *origin != Origin::External && self.thread.is_open_for(id);
-        if expects_answer && !resources::are_served(self.tx, domain, queues, stage == Stage::Queued).await? {
-            self.tell(Kind::Notice, "away", "", "").await?;
+        if expects_answer
+            && !resources::are_served(self.tx, domain, queues, stage == Stage::Queued).await?
+            && !entrances::connector(self.tx, touchpoint).await?.is_some_and(Connector::has_provider)
+        {
+            self.add_event(Kind::Notice, "away", "", "").await?;
         }
         Ok(())
     }
@@ -264,7 +280,8 @@ impl Case<'_> {
         }
         let conversation = &mut self.conversation;
         conversation.queue = queues.first().cloned().unwrap_or_default();
-        (conversation.stage, conversation.queues.0) = (stage, queues);
+        conversation.stage = stage;
+        conversation.queues.0 = queues;
         legs::begin(self.tx, conversation, &conversation.queue, self.at).await
     }
 
@@ -289,9 +306,10 @@ impl Case<'_> {
         // A direct transfer and an outbound conversation wait in no queue, and count in none.
         legs::begin(self.tx, &self.conversation, "", self.at).await?;
         legs::answer(self.tx, &self.conversation.id, &agent, self.at).await?;
-        self.tell(Kind::Notice, "joined", &agent, "").await?;
-        (self.conversation.stage, self.conversation.owner, self.conversation.agent) =
-            (Stage::Assigned, agent.clone(), agent);
+        self.add_event(Kind::Notice, "joined", &agent, "").await?;
+        self.conversation.stage = Stage::Assigned;
+        self.conversation.owner.clone_from(&agent);
+        self.conversation.agent = agent;
         Ok(())
     }
 
@@ -344,8 +362,8 @@ impl Case<'_> {
     }
 
     async fn end(&mut self, end: End) -> Result {
-        match end.ending.as_str() {
-            "refused" => self.end_contact("refused", i64::MAX).await?,
+        match end.ending {
+            Ending::Refused => self.end_contact("refused", i64::MAX).await?,
             _ => self.end_contact("ended", self.at).await?,
         }
         if !end.notes.is_empty() {
@@ -354,29 +372,31 @@ impl Case<'_> {
             message::append(self.tx, &self.thread, &self.conversation, note).await?;
         }
         if !end.reason.is_empty() {
-            self.tell(Kind::Event, "closed", "", &end.reason).await?;
+            self.add_event(Kind::Event, "closed", "", &end.reason).await?;
         }
         // One that was refused, or ended during a transfer, has no open leg to hold its ending.
-        if end.ending != "moved" {
+        if end.ending != Ending::Moved {
             legs::begin(self.tx, &self.conversation, "", self.at).await?;
         }
-        legs::end(self.tx, &self.conversation.id, &end.ending, &end.disposition, self.at).await?;
+        legs::end(self.tx, &self.conversation.id, end.ending.word(), &end.disposition, self.at).await?;
         let conversation = &mut self.conversation;
         conversation.owner.clear();
-        (conversation.stage, conversation.ended_at) = (Stage::Ended, Some(self.at));
-        (conversation.ending, conversation.disposition) = (end.ending, end.disposition);
+        conversation.stage = Stage::Ended;
+        conversation.ended_at = Some(self.at);
+        conversation.ending = end.ending;
+        conversation.disposition = end.disposition;
         Ok(())
     }
 }
 
 /// Ends a conversation that the cluster no longer knows. If its customer awaits an answer, a new one continues it.
-pub async fn lose(tx: &mut Tx, id: &str, at: i64) -> Result {
+pub async fn lose(tx: &mut Tx, id: &ConversationId, at: i64) -> Result {
     let (thread, conversation) = conversations::lock(tx, id).await?;
     let sql = "SELECT number FROM message WHERE thread = $1 AND number = $2 AND author = 'agent'";
     let awaits = thread.is_open_for(id)
         && conversation.origin != Origin::External
         && !tx.any(sql, args![thread.id, conversation.last_text]).await?;
-    apply(tx, id, Change::Ended(End { ending: "unknown".to_owned(), ..End::default() }), at).await?;
+    apply(tx, id, Change::Ended(End { ending: Ending::Unknown, ..End::default() }), at).await?;
     let mut thread = threads::lock(tx, &thread.id).await?;
     if awaits
         && !thread.open
@@ -388,7 +408,7 @@ pub async fn lose(tx: &mut Tx, id: &str, at: i64) -> Result {
 }
 
 /// The live conversations of a touchpoint whose messages the store carries.
-pub async fn carried_at(db: &Db, domain: &str, touchpoint: &str) -> Result<Vec<String>> {
+pub async fn carried_at(db: &Db, domain: &str, touchpoint: &str) -> Result<Vec<ConversationId>> {
     let sql = "SELECT id FROM conversation
         WHERE domain = $1 AND ended_at IS NULL AND touchpoint = $2 AND origin <> 'external'";
     db.all(sql, args![domain, touchpoint]).await

@@ -45,11 +45,17 @@ pub static SCHEMA: Schema = Schema {
             backfills: &[],
             oldest_reader: 6,
         },
+        Migration {
+            scripts: &[Script::Both(include_str!("../migrations/0007-channels.sql"))],
+            backfills: &[],
+            oldest_reader: 7,
+        },
     ],
     wrapped: &[
         Wrapped { table: "contact", id: "id", column: "wrapped_key" },
         Wrapped { table: "entrance", id: "touchpoint", column: "secret" },
         Wrapped { table: "former_secret", id: "touchpoint", column: "secret" },
+        Wrapped { table: "credential", id: "touchpoint", column: "sealed" },
     ],
     bulky_tables: &["file", "chunk"],
 };

@@ -4,20 +4,23 @@ pub use crate::details::Details;
 
 use crate::seal::{self, Key};
 use crate::signals::Topic;
-use crate::{Db, Error, Result, Tx, contacts, new_id};
+use crate::{ContactId, ConversationId, Db, Error, Result, ThreadId, Tx, contacts, new_id};
 
 record! {
     /// A thread, with its contact's key.
     pub struct Thread {
-        pub id: String,
+        pub id: ThreadId,
         pub handle: String,
         pub touchpoint: String,
-        pub contact: String,
+        pub contact: ContactId,
         pub last_number: i64,
         pub delivered_number: i64,
         pub read_number: i64,
-        pub conversation: String,
+        pub conversation: ConversationId,
         pub open: bool,
+        pub last_change: i64,
+        pub customer_at: Option<i64>,
+        pub(crate) address: String,
         details: Vec<u8>,
         wrapped_key: Vec<u8>,
     }
@@ -25,7 +28,7 @@ record! {
 
 const SELECT: &str =
     "SELECT id, handle, touchpoint, contact, last_number, delivered_number, read_number, conversation, open,
-    details, (SELECT wrapped_key FROM contact WHERE contact.id = thread.contact) FROM thread";
+    last_change, customer_at, address, details, (SELECT wrapped_key FROM contact WHERE contact.id = thread.contact) FROM thread";
 
 impl Thread {
     pub(crate) fn key(&self, db: &Db) -> Result<Key> {
@@ -57,8 +60,8 @@ impl Thread {
 
     /// Whether a conversation is the one that takes the customer's messages.
     #[must_use]
-    pub fn is_open_for(&self, conversation: &str) -> bool {
-        self.open && self.conversation == conversation
+    pub fn is_open_for(&self, conversation: &ConversationId) -> bool {
+        self.open && self.conversation == *conversation
     }
 
     pub(crate) fn wake(&self, tx: &mut Tx) {
@@ -74,7 +77,7 @@ pub fn handle(touchpoint: &str, kind: &str, name: &str) -> String {
 }
 
 /// A thread by its id.
-pub async fn get(db: &Db, id: &str) -> Result<Thread> {
+pub async fn get(db: &Db, id: &ThreadId) -> Result<Thread> {
     db.one(&format!("{SELECT} WHERE id = $1"), args![id]).await?.ok_or(Error::Unknown("thread"))
 }
 
@@ -84,7 +87,7 @@ pub async fn find(db: &Db, handle: &str) -> Result<Option<Thread>> {
 }
 
 /// Locks a thread by its id.
-pub async fn lock(tx: &Tx, id: &str) -> Result<Thread> {
+pub async fn lock(tx: &Tx, id: &ThreadId) -> Result<Thread> {
     let sql = format!("{SELECT} WHERE id = $1 {}", tx.dialect.locking("FOR UPDATE"));
     tx.one(&sql, args![id]).await?.ok_or(Error::Unknown("thread"))
 }
@@ -104,10 +107,10 @@ pub async fn create(
     tx: &Tx,
     handle: &str,
     touchpoint: &str,
-    contact: &str,
+    contact: &ContactId,
     details: &Details,
 ) -> Result<Thread> {
-    let id = new_id();
+    let id = ThreadId::from(new_id());
     let sealed = details.sealed(&contacts::get(tx, contact).await?.key(tx)?, &id)?;
     let sql = "INSERT INTO thread (id, handle, touchpoint, contact, details) VALUES ($1, $2, $3, $4, $5)";
     tx.run(sql, args![id, handle, touchpoint, contact, sealed]).await?;

@@ -2,7 +2,7 @@
 
 use crate::message::{self, Draft, Kind, Message, View};
 use crate::threads::{self, Details};
-use crate::{Db, Result, Tx, conversations};
+use crate::{Db, Result, ThreadId, Tx, conversations};
 
 /// An entry of a feed.
 #[derive(Debug, Clone)]
@@ -10,7 +10,7 @@ pub struct Entry {
     /// Its position, from 1.
     pub position: i64,
     /// The thread's id.
-    pub thread: String,
+    pub thread: ThreadId,
     /// The conversation's context.
     pub details: Details,
     /// The message.
@@ -23,7 +23,7 @@ pub async fn after(db: &Db, touchpoint: &str, position: i64, count: usize) -> Re
         WHERE touchpoint = $1 AND position > $2 ORDER BY position LIMIT $3";
     let mut entries = Vec::new();
     for (position, (thread, number)) in
-        db.all::<(i64, (String, i64))>(sql, args![touchpoint, position, count as i64]).await?
+        db.all::<(i64, (ThreadId, i64))>(sql, args![touchpoint, position, count as i64]).await?
     {
         let thread = threads::get(db, &thread).await?;
         let message = message::get(db, &thread, View::Customer, number).await?;

@@ -12,6 +12,7 @@ pub mod copy;
 mod db;
 mod error;
 mod id;
+pub mod input;
 pub mod jobs;
 mod keys;
 pub mod leases;

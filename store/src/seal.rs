@@ -32,6 +32,12 @@ impl Key {
             .expect("32 bytes")
     }
 
+    /// A keyed hash: without this key, a phone number cannot be found by trying all.
+    #[must_use]
+    pub fn fingerprint(&self, text: &str) -> String {
+        BASE64_URL_SAFE_NO_PAD.encode(self.derive(text).bytes)
+    }
+
     /// Encrypts bytes for a place.
     #[must_use]
     pub fn seal(&self, place: &str, plain: &[u8]) -> Vec<u8> {

@@ -26,6 +26,7 @@ pub struct Store {
     pub(crate) schema: &'static Schema,
     /// The key of visitors' tickets. It outlasts a change of the master key.
     pub tickets: Arc<Key>,
+    fingerprints: Arc<Key>,
 }
 
 impl Store {
@@ -55,11 +56,12 @@ impl Store {
                 "{location} is sealed with another key than {file}: give its own key file"
             )));
         };
+        let fingerprints = Arc::new(tickets.derive("fingerprints"));
         for backfill in schema.backfills() {
-            backfill.run(&db.through(maintained.clone()), &maintained).await?;
+            backfill.run(&db.through(maintained.clone()), &maintained, &fingerprints).await?;
         }
         let chunk_turns = Arc::new(Semaphore::new(if db.dialect == Dialect::Sqlite { 1 } else { 4 }));
-        Ok(Self { db, database, signals, chunk_turns, schema, tickets: Arc::new(tickets) })
+        Ok(Self { db, database, signals, chunk_turns, schema, tickets: Arc::new(tickets), fingerprints })
     }
 
     /// The same with a bucket for new files.
@@ -71,7 +73,8 @@ impl Store {
 
     /// Begins a transaction. It must wait for nothing but the database: with SQLite all writers wait for it.
     pub async fn begin(&self) -> Result<Tx> {
-        Tx::begin(&self.db, Arc::clone(&self.database), self.signals.clone()).await
+        Tx::begin(&self.db, Arc::clone(&self.database), self.signals.clone(), Arc::clone(&self.fingerprints))
+            .await
     }
 
     /// Runs one statement in a transaction of its own.

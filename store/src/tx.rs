@@ -1,5 +1,6 @@
 //! Transactions.
 
+use crate::seal::Key;
 use crate::signals::{Signals, Topic};
 use crate::sql::{Database, Dialect, Transaction, Value};
 use crate::{Db, Result};
@@ -26,12 +27,18 @@ pub struct Tx {
     /// Whether the rows that it deletes must leave the database's files too.
     pub purges: bool,
     signals: Signals,
+    fingerprints: Arc<Key>,
     /// Dropped last: closing a database waits for its transactions.
     database: Arc<dyn Database>,
 }
 
 impl Tx {
-    pub(crate) async fn begin(db: &Db, database: Arc<dyn Database>, signals: Signals) -> Result<Self> {
+    pub(crate) async fn begin(
+        db: &Db,
+        database: Arc<dyn Database>,
+        signals: Signals,
+        fingerprints: Arc<Key>,
+    ) -> Result<Self> {
         let transaction = database.begin().await?;
         Ok(Self {
             db: db.through(transaction.clone()),
@@ -41,6 +48,7 @@ impl Tx {
             effects: Vec::new(),
             purges: false,
             signals,
+            fingerprints,
             database,
         })
     }
@@ -48,6 +56,12 @@ impl Tx {
     /// Runs a statement.
     pub async fn run(&self, sql: &str, parameters: Vec<Value>) -> Result {
         self.db.query(sql, parameters).await.map(drop)
+    }
+
+    /// The hash under which an address or an outside id is stored. It outlasts a change of the master key.
+    #[must_use]
+    pub fn fingerprint(&self, text: &str) -> String {
+        self.fingerprints.fingerprint(text)
     }
 
     /// Takes turns with other transactions that name the same, where no row exists to lock.

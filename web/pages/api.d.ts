@@ -7,35 +7,39 @@ interface Calls {
   "templates": { request: Nothing, answer: Array<Template> };
   "conversations/inbox": { request: ListRequest, answer: Inbox };
   "conversations/send": { request: StaffMessage, answer: Sent };
-  "conversations/start": { request: Outbound, answer: Id };
+  "conversations/start": { request: Outbound, answer: Id<ConversationId> };
   "contacts/search": { request: Search, answer: Array<Found> };
-  "contacts/get": { request: Id, answer: Card };
-  "contacts/create": { request: NewContact, answer: Id };
+  "contacts/get": { request: Id<ContactId>, answer: Card };
+  "contacts/create": { request: NewContact, answer: Id<ContactId> };
   "contacts/update": { request: UpdateContact, answer: Nothing };
   "contacts/attach": { request: Attach, answer: Nothing };
   "contacts/detach": { request: Detach, answer: Nothing };
   "contacts/merge": { request: Merge, answer: Nothing };
-  "contacts/split": { request: Id, answer: Nothing };
+  "contacts/split": { request: Id<ContactId>, answer: Nothing };
   "me/hand-back": { request: Nothing, answer: Nothing };
   "me/password": { request: ChangePassword, answer: Nothing };
   "me/sessions": { request: Nothing, answer: Sessions };
-  "me/end-session": { request: Id, answer: Nothing };
+  "me/end-session": { request: Id<string>, answer: Nothing };
   "live": { request: ListRequest, answer: Overview };
   "live/figures": { request: Period, answer: Array<Figures> };
   "conversations/history": { request: ListRequest, answer: Page };
-  "contacts/erase": { request: Id, answer: Nothing };
+  "contacts/erase": { request: Id<ContactId>, answer: Nothing };
   "audit": { request: AuditRequest, answer: AuditPage };
   "failures": { request: Jobs, answer: Failures };
   "failures/retry": { request: Jobs, answer: Count };
   "failures/dismiss": { request: Jobs, answer: Count };
   "users": { request: Nothing, answer: Array<ListedUser> };
-  "users/save": { request: SaveUser, answer: Id };
-  "users/sign-out": { request: Id, answer: Nothing };
+  "users/save": { request: SaveUser, answer: Id<string> };
+  "users/sign-out": { request: Id<string>, answer: Nothing };
   "templates/save": { request: SaveTemplate, answer: Nothing };
-  "templates/delete": { request: Id, answer: Nothing };
+  "templates/delete": { request: Id<string>, answer: Nothing };
+  "connectors": { request: Nothing, answer: Array<Connector> };
   "entrances": { request: Nothing, answer: Array<Entrance> };
   "entrances/save": { request: SaveEntrance, answer: Entrance };
   "entrances/renew": { request: RenewSecrets, answer: Secrets };
+  "entrances/health": { request: Nothing, answer: Array<Health> };
+  "entrances/log": { request: OfTouchpoint, answer: Array<Exchange> };
+  "entrances/test": { request: OfTouchpoint, answer: TestResult };
   "settings/save": { request: SaveSettings, answer: Nothing };
 }
 
@@ -57,7 +61,7 @@ type Address = { kind: AddressKind, normal: string, typed: string, };
  */
 type AddressKind = "id" | "phone" | "email";
 
-type Attach = { id: string, kind: AddressKind, address: string,
+type Attach = { id: ContactId, kind: AddressKind, address: string,
 /**
  * For a number from a visitor's form: its touchpoint, whose country goes before the domain's.
  */
@@ -81,11 +85,82 @@ before: string, };
  */
 type Author = "system" | "customer" | "agent" | "bot";
 
+/**
+ * What a connector can carry.
+ */
+type Capabilities = {
+/**
+ * Characters of an answer.
+ */
+text_max: number,
+/**
+ * Files of an answer.
+ */
+files_max: number,
+/**
+ * Whether the editor sends a text at once, and each file after it by itself.
+ */
+sends_files_apart: boolean,
+/**
+ * The largest file that a touchpoint may allow.
+ */
+file_bytes_max: number,
+/**
+ * The time after a customer's message in which agents may answer; without one, always.
+ */
+reply_window_ms: number | null,
+/**
+ * Whether an agent may begin a conversation, with a customer's id.
+ */
+agent_may_begin: boolean,
+/**
+ * Whether a message that is sent twice under one id arrives once.
+ */
+repeats_are_safe: boolean, };
+
 type Card = { contact: Contact, addresses: Array<Address>, unattached: Array<Unattached>, held?: Held, };
+
+/**
+ * What a touchpoint carries.
+ */
+type Carriage = { files: FileRules,
+/**
+ * Characters of an answer.
+ */
+text_max: number,
+/**
+ * Files of an answer.
+ */
+files_max: number,
+/**
+ * Whether the editor sends a text at once, and each file after it by itself.
+ */
+sends_files_apart: boolean,
+/**
+ * The largest file that a touchpoint may allow.
+ */
+file_bytes_max: number,
+/**
+ * The time after a customer's message in which agents may answer; without one, always.
+ */
+reply_window_ms: number | null,
+/**
+ * Whether an agent may begin a conversation, with a customer's id.
+ */
+agent_may_begin: boolean,
+/**
+ * Whether a message that is sent twice under one id arrives once.
+ */
+repeats_are_safe: boolean, };
 
 type ChangePassword = { current: string, password: string, };
 
-type ChatNews = { "type": "thread", thread: string, anew: boolean, messages: Array<Message>, open: boolean, read: number, };
+/**
+ * A channel, by the cluster's name in lower case.
+ */
+type Channel = "chat" | "digital_connect" | "voice" | "sms" | "email" | "whatsapp" | "messenger";
+
+type ChatNews = { "type": "thread", thread: ThreadId, anew: boolean, messages: Array<Message>, open: boolean, read: number, };
 
 type ChatSession = { ticket: string,
 /**
@@ -98,23 +173,68 @@ handle: string,
 anonymous: string, has_thread: boolean, is_open: boolean, };
 
 /**
+ * One way to carry a channel's messages. Its texts are `connector.NAME` and those of its form.
+ */
+type Connector = {
+/**
+ * Its name in the store. A released one never changes.
+ */
+name: string,
+/**
+ * The channel that the cluster routes it as.
+ */
+channel: Channel,
+/**
+ * What it can carry.
+ */
+capabilities: Capabilities,
+/**
+ * Its own settings and credentials.
+ */
+form: Array<SettingField>,
+/**
+ * The way of its messages.
+ */
+transport: "widget" | "feed" | "provider", };
+
+/**
  * A customer.
  */
-type Contact = { id: string, visitor: number, name: string, link: string, merged_into: string, root: string, unverified_name: string, };
+type Contact = { id: ContactId, visitor: number, name: string, link: string, merged_into: ContactId, root: ContactId, unverified_name: string, };
+
+/**
+ * The id of a contact.
+ */
+type ContactId = string;
 
 /**
  * The parts of a chat's context that the widget knows.
  */
 type Context = { form: { [key in string]: string }, page: string | null, data: { [key in string]: string } | null, };
 
+/**
+ * The store's id of a conversation. The cluster's is its `routing`.
+ */
+type ConversationId = string;
+
 type Count = { count: number, };
+
+/**
+ * A message's state, with the cause of its last setback.
+ */
+type Delivery = { state: DeliveryState, cause: string, detail: string, };
+
+/**
+ * The state of a message. It moves only forward in this list.
+ */
+type DeliveryState = "queued" | "perhaps_sent" | "sent" | "failed" | "delivered" | "read" | "received";
 
 /**
  * The desk of a window that holds it.
  */
 type DeskView = { epoch: number, presence: string, offers: Array<Offer>, work: Array<Summary>, };
 
-type Detach = { id: string, kind: AddressKind, normal: string, typed: string, };
+type Detach = { id: ContactId, kind: AddressKind, normal: string, typed: string, };
 
 /**
  * The context that an agent sees. A visitor's is unproven.
@@ -137,6 +257,10 @@ interaction_id: string,
  */
 customer_id: string,
 /**
+ * The address that a provider sends answers to.
+ */
+reply_to: string,
+/**
  * The address of the visitor's page.
  */
 page: string,
@@ -148,6 +272,11 @@ form: { [key in string]: string },
  * Data of the site or app.
  */
 data: { [key in string]: string }, };
+
+/**
+ * The side that begins an exchange.
+ */
+type Direction = "in" | "out";
 
 /**
  * The facts that all screens use.
@@ -166,9 +295,17 @@ domains: Array<Domain>, queues: Array<Resource>, touchpoints: Array<Resource>,
  */
 apps: Array<string>,
 /**
- * The files that each touchpoint with a way in takes.
+ * By touchpoint, where it has a connector.
  */
-file_rules: { [key in string]: FileRules }, public_url: string | null, now: number,
+carriage: { [key in string]: Carriage },
+/**
+ * The channels whose conversations can wait in an inbox.
+ */
+inbox_channels: Array<Channel>,
+/**
+ * For administrators: the touchpoints with a lasting failure.
+ */
+notices: Array<Health>, public_url: string | null, now: number,
 /**
  * The version of the pages.
  */
@@ -217,34 +354,23 @@ retention_days: number,
 facts_retention_days: number, };
 
 /**
- * A touchpoint's way in.
+ * The way in which a conversation has ended. All but the first and the last two are the cluster's.
  */
-type Entrance = { touchpoint: string, account: string, domain: string, channel: string, public_key: string, settings: EntranceSettings, last_position: number, };
+type Ending = "" | "completed" | "abandoned" | "closed" | "expired" | "owner_lost" | "moved" | "refused" | "unknown";
+
+/**
+ * An entrance as its administrators see it.
+ */
+type Entrance = { touchpoint: string, account: string, domain: string, channel: Channel, connector: string, public_key: string, settings: EntranceSettings, last_position: number,
+/**
+ * The names of the credentials that it has.
+ */
+has_credentials: Array<string>, };
 
 /**
  * The settings of an entrance.
  */
 type EntranceSettings = {
-/**
- * Hosts whose pages may show the widget.
- */
-sites: Array<string>,
-/**
- * Defaults of the widget's options, such as `color` and `greeting`.
- */
-widget: { [key in string]: string },
-/**
- * The form before a chat.
- */
-form: Array<Question>,
-/**
- * Whether anonymous visitors are refused.
- */
-identity_required: boolean,
-/**
- * New chats a minute, at each instance.
- */
-chats_per_minute: number | null,
 /**
  * Routes; the first that matches counts.
  */
@@ -254,10 +380,6 @@ routes: Array<Route>,
  */
 country: string,
 /**
- * The app's address for webhooks.
- */
-webhook: string,
-/**
  * The largest file, in MiB; 10 by default.
  */
 file_mib: number | null,
@@ -265,6 +387,41 @@ file_mib: number | null,
  * The endings of the files that customers and agents may send; empty: all.
  */
 file_types: Array<string>, };
+
+/**
+ * The heading of a message, where its channel has one.
+ */
+type Envelope = {
+/**
+ * Its subject.
+ */
+subject: string,
+/**
+ * Its sender, as the message names it.
+ */
+from: string,
+/**
+ * Its recipients.
+ */
+to: Array<string>,
+/**
+ * Those who get a copy.
+ */
+cc: Array<string>,
+/**
+ * Those who get a blind copy.
+ */
+bcc: Array<string>, };
+
+/**
+ * An entry of the log. Without a cause it succeeded.
+ */
+type Exchange = { made_at: number, kind: ExchangeKind, cause: string, detail: string, };
+
+/**
+ * The purpose of an exchange.
+ */
+type ExchangeKind = "receive" | "send" | "fetch" | "test";
 
 /**
  * A job that was given up.
@@ -306,7 +463,7 @@ search: string,
 /**
  * A root contact.
  */
-contact: string,
+contact: ContactId,
 /**
  * A channel's short name.
  */
@@ -359,6 +516,15 @@ contact: Contact,
 addresses: Array<Address>, };
 
 /**
+ * A touchpoint's health in one direction.
+ */
+type Health = { touchpoint: string, direction: Direction, succeeded_at: number | null, failing_since: number | null,
+/**
+ * Administrators have a notice.
+ */
+is_lasting: boolean, cause: string, detail: string, };
+
+/**
  * The part of a card for a user who serves or supervises the contact.
  */
 type Held = { properties: { [key in string]: string }, merged: Array<Merged>, former: Array<Summary>, may_change: boolean, };
@@ -366,13 +532,13 @@ type Held = { properties: { [key in string]: string }, merged: Array<Merged>, fo
 /**
  * The one record that a call is about, or has made.
  */
-type Id = { id: string, };
+type Id<T = string> = { id: T, };
 
 type Inbox = { count: number,
 /**
  * The agent's own conversations that match the filter.
  */
-mine: Array<string>,
+mine: Array<ConversationId>,
 /**
  * The agent's queues.
  */
@@ -429,14 +595,23 @@ queues: Array<string>, disabled: boolean, };
  */
 type Load = { queue: string, waiting: number, working: number, oldest_at: number | null, };
 
-type Merge = { id: string, into: string, };
+/**
+ * A remark on a customer's message.
+ */
+type Mark = "unverified" | "long" | "crowded";
 
-type Merged = { may_split: boolean, id: string, visitor: number, name: string, link: string, merged_into: string, root: string, unverified_name: string, };
+type Merge = { id: ContactId, into: ContactId, };
+
+type Merged = { may_split: boolean, id: ContactId, visitor: number, name: string, link: string, merged_into: ContactId, root: ContactId, unverified_name: string, };
 
 /**
  * A stored message.
  */
-type Message = { number: number, conversation: string, sent_at: number, author: Author, kind: MessageKind, sender_id: string,
+type Message = {
+/**
+ * Its state, where a provider carries it.
+ */
+delivery?: Delivery, number: number, conversation: ConversationId, sent_at: number, author: Author, kind: MessageKind, sender_id: string,
 /**
  * The text, or an event's detail.
  */
@@ -460,7 +635,27 @@ file?: MessageFile,
 /**
  * The attached files.
  */
-files?: Array<MessageFile>, };
+files?: Array<MessageFile>,
+/**
+ * The text as HTML. It is stored like a file, so lists and sockets do not carry it.
+ */
+html?: MessageFile,
+/**
+ * Its subject and recipients.
+ */
+envelope?: Envelope,
+/**
+ * The sender's own time.
+ */
+written_at?: number,
+/**
+ * The provider's name for a content that cannot be shown.
+ */
+unsupported?: string,
+/**
+ * What staff should know about it.
+ */
+marks?: Array<Mark>, };
 
 /**
  * The facts of a file.
@@ -481,12 +676,21 @@ declared_type?: string,
 /**
  * Its bytes.
  */
-size: number, };
+size: number,
+/**
+ * The reason why a customer's file is not there.
+ */
+missing?: Missing, };
 
 /**
  * The kind of a message.
  */
 type MessageKind = "text" | "earlier" | "notice" | "note" | "event";
+
+/**
+ * The reason why a file is not there.
+ */
+type Missing = "fetching" | "too_large" | "wrong_type" | "empty" | "lost";
 
 type NewContact = { name: string,
 /**
@@ -498,6 +702,8 @@ id: string, email: string, phone: string, };
  * A request or an answer without fields.
  */
 type Nothing = Record<symbol, never>;
+
+type OfTouchpoint = { touchpoint: string, };
 
 type Offer = { id: string,
 /**
@@ -514,7 +720,7 @@ summary: Summary | null, };
  */
 type Origin = "inbound" | "outbound" | "external";
 
-type Outbound = { contact: string, touchpoint: string, subject: string,
+type Outbound = { contact: ContactId, touchpoint: string, subject: string,
 /**
  * That of the desk's session.
  */
@@ -552,27 +758,6 @@ type Period = {
  * The browser names the start, so "today" is that of the reader's time zone.
  */
 since: number, };
-
-/**
- * A field of the form before a chat.
- */
-type Question = {
-/**
- * The field's name. `name`, `email` and `phone` become suggestions for the contact.
- */
-name: string,
-/**
- * Its label.
- */
-label: string,
-/**
- * Its choices; without any it takes free text.
- */
-options: Array<string>,
-/**
- * Whether the widget insists on it.
- */
-required: boolean, };
 
 /**
  * The widget has the messages up to a number.
@@ -637,7 +822,30 @@ priority: number | null,
  */
 skill: string, };
 
-type SaveEntrance = { touchpoint: string, channel: string, settings: EntranceSettings, };
+/**
+ * The settings that an administrator gives a touchpoint.
+ */
+type SaveEntrance = {
+/**
+ * The touchpoint.
+ */
+touchpoint: string,
+/**
+ * Its channel; for a new entrance.
+ */
+channel: Channel | null,
+/**
+ * Its connector; for a new entrance, and optional.
+ */
+connector: string,
+/**
+ * All its settings.
+ */
+settings: EntranceSettings,
+/**
+ * An empty or missing one stays as it is.
+ */
+credentials: { [key in string]: string }, };
 
 type SaveSettings = { settings: DomainSettings, };
 
@@ -679,7 +887,53 @@ identity: string, };
 
 type Sessions = { current: string, sessions: Array<Session>, };
 
-type StaffMessage = { conversation: string, id: string, text: string, file: InlineFile | null, uploads: Array<string>,
+/**
+ * The reason why an attempt failed.
+ */
+type Setback = {
+/**
+ * A code, which pages translate.
+ */
+cause: string,
+/**
+ * The outside party's status, or the system's words.
+ */
+detail: string, };
+
+/**
+ * A field of a form.
+ */
+type SettingField = {
+/**
+ * Its key in the settings. A dot leads into an object.
+ */
+name: string,
+/**
+ * The key of its label among the pages' texts.
+ */
+label: string,
+/**
+ * The key of the text below it; optional.
+ */
+hint: string,
+/**
+ * Whether the form insists on it.
+ */
+required: boolean, } & ({ "type": "text" } | { "type": "server" } | { "type": "secret" } | { "type": "textarea" } | { "type": "lines" } | { "type": "checkbox" } | { "type": "color",
+/**
+ * The value at first.
+ */
+preset: string, } | { "type": "number",
+/**
+ * The least.
+ */
+min: number, } | { "type": "rows",
+/**
+ * The fields of each.
+ */
+fields: SettingField[], });
+
+type StaffMessage = { conversation: ConversationId, id: string, text: string, file: InlineFile | null, uploads: Array<string>,
 /**
  * Whether it is for staff alone.
  */
@@ -705,7 +959,7 @@ subject: string,
 /**
  * The beginning of the last text.
  */
-preview: string, id: string, thread: string, contact: string, domain: string, touchpoint: string, channel: string, origin: Origin, routing: string, hop: number, continues: string, stage: Stage, owner: string, agent: string, queue: string, queues: Array<string>, priority: number, started_at: number, wrap_up_until: number | null, ended_at: number | null, ending: string, disposition: string, last_text: number, idle: boolean, root: string, name: string, visitor: number, agent_name: string, queue_name: string, touchpoint_name: string, unread: number, };
+preview: string, id: ConversationId, thread: ThreadId, contact: ContactId, domain: string, touchpoint: string, channel: Channel, origin: Origin, routing: string, hop: number, continues: ConversationId, stage: Stage, owner: string, agent: string, queue: string, queues: Array<string>, priority: number, started_at: number, wrap_up_until: number | null, ended_at: number | null, ending: Ending, disposition: string, last_text: number, idle: boolean, root: ContactId, name: string, visitor: number, agent_name: string, queue_name: string, touchpoint_name: string, unread: number, };
 
 /**
  * A template. A new one has no id.
@@ -729,10 +983,29 @@ language: string,
  */
 text: string, };
 
+type TestResult = {
+/**
+ * Absent if it has passed.
+ */
+failure: Setback | null, };
+
+/**
+ * The id of a thread.
+ */
+type ThreadId = string;
+
 /**
  * A watched conversation, with the messages that the page lacks.
  */
 type ThreadView = { summary: Summary, details: Details, messages: Array<Message>,
+/**
+ * Those that the page has, and whose state or files have changed up to `change`.
+ */
+changed: Array<Message>, change: number,
+/**
+ * The time from which the reply window runs.
+ */
+customer_at: number | null, is_opted_out: boolean,
 /**
  * Whether it takes answers.
  */
@@ -784,7 +1057,7 @@ type Unattached = {
  */
 holder: Contact | null, kind: AddressKind, normal: string, typed: string, };
 
-type UpdateContact = { id: string, name: string, link: string, properties: { [key in string]: string }, };
+type UpdateContact = { id: ContactId, name: string, link: string, properties: { [key in string]: string }, };
 
 /**
  * A stored file that waits for its message.

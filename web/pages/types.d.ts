@@ -40,10 +40,10 @@ type StaffCall = <Name extends keyof Api.Calls | ClusterMethod>(
 interface Outgoing {
   id: string;
   text: string;
-  file?: File;
+  files?: File[];
   upload?: import("./lib/upload.js").Upload;
-  /** Its file, from before a reload. */
-  former?: { name: string; token: string };
+  /** Its files, from before a reload. Without tokens they are lost. */
+  former?: { names: string; tokens: string[] };
   conversation?: string;
   note?: boolean;
   form?: Fields;
@@ -77,6 +77,7 @@ interface Field {
   min?: number;
   max?: number;
   autocomplete?: string;
+  placeholder?: string;
   choices?: Choice[];
   /** The fields of each row. */
   fields?: Field[];

@@ -33,9 +33,9 @@ pub(crate) struct Nothing {}
 
 /// The one record that a call is about, or has made.
 #[derive(Default, serde::Serialize, serde::Deserialize, ts_rs::TS)]
-#[serde(default)]
-pub(crate) struct Id {
-    pub(crate) id: String,
+pub(crate) struct Id<T = String> {
+    #[serde(default)]
+    pub(crate) id: T,
 }
 
 requests! {

@@ -11,10 +11,12 @@ mod cluster;
 mod config;
 mod example;
 mod health;
+mod hooks;
 mod http;
 mod limits;
 mod metrics;
 mod problem;
+mod provider;
 mod staff;
 #[cfg(test)]
 mod typescript;
@@ -41,6 +43,9 @@ const STOP_MAX: Duration = Duration::from_secs(3);
 /// Time for a request to an address that an administrator gave.
 const OUTGOING_MAX: Duration = Duration::from_secs(10);
 
+/// Time for a request to a provider, which may carry files.
+const PROVIDER_MAX: Duration = Duration::from_secs(30);
+
 type Result<T = ()> = std::result::Result<T, Problem>;
 
 /// The parts that all requests and tasks share.
@@ -50,6 +55,8 @@ struct Tier {
     cluster: Cluster,
     /// For the addresses that administrators give.
     outgoing: access::http::Client,
+    /// The same with more time, for providers.
+    to_providers: Arc<access::http::Client>,
     limiter: http::Limiter,
     bodies: http::Bodies,
     metrics: metrics::Metrics,
@@ -102,13 +109,14 @@ impl Web {
             }
             None => None,
         };
+        let client = |time_max| {
+            let networks = config.webhook_networks.clone();
+            access::http::Client::for_accounts(networks, config.webhook_proxy.as_ref(), time_max)
+        };
         let tier = Arc::new(Tier {
             cluster: Cluster::new(&config)?,
-            outgoing: access::http::Client::for_accounts(
-                config.webhook_networks.clone(),
-                config.webhook_proxy.as_ref(),
-                OUTGOING_MAX,
-            ),
+            outgoing: client(OUTGOING_MAX),
+            to_providers: Arc::new(client(PROVIDER_MAX)),
             metrics: metrics::Metrics::new(),
             store_answers: AtomicBool::new(true),
             bodies: http::Bodies::new(config.limits.bodies_mib),

@@ -5,7 +5,7 @@ use messages::jobs::failures::{self, Selection};
 use messages::jobs::{self, Backlog};
 use messages::message::Message;
 use messages::outbox::Lane;
-use messages::{Store, domains, leases};
+use messages::{Store, domains, health, leases};
 use opentelemetry::KeyValue;
 use opentelemetry::metrics::{Counter, Gauge, Histogram, UpDownCounter};
 use std::collections::BTreeSet;
@@ -21,6 +21,9 @@ pub(crate) struct Metrics {
     given_up: Gauge<i64>,
     /// The lanes and touchpoints of those two. A gauge keeps its last value, so they are set to 0 when their trouble ends.
     troubled: Mutex<BTreeSet<(String, String)>>,
+    failing: Gauge<i64>,
+    /// The touchpoints that it shows as 1.
+    failing_touchpoints: Mutex<BTreeSet<String>>,
     lag: Gauge<f64>,
     writable: Gauge<i64>,
     size: Gauge<i64>,
@@ -56,6 +59,11 @@ impl Metrics {
                 )
                 .build(),
             troubled: Mutex::default(),
+            failing: meter
+                .i64_gauge("centralita.touchpoint.failing")
+                .with_description("1 while a touchpoint has a lasting failure.")
+                .build(),
+            failing_touchpoints: Mutex::default(),
             lag: age("centralita.follower.lag", "Delay of the store behind the cluster's events."),
             writable: meter
                 .i64_gauge("centralita.store.writable")
@@ -91,12 +99,13 @@ impl Metrics {
         for gauge in [&metrics.late, &metrics.given_up] {
             gauge.record(0, &[KeyValue::new("lane", Lane::Webhook.word()), KeyValue::new("touchpoint", "")]);
         }
+        metrics.failing.record(0, &[KeyValue::new("touchpoint", "")]);
         metrics
     }
 
     /// Reads the figures of the store, which are the same at all instances.
     pub(crate) async fn sample(&self, store: &Store) -> Result {
-        for lane in [Lane::Cluster, Lane::Webhook] {
+        for lane in Lane::ALL {
             let Backlog { count, oldest_at } = jobs::backlog(store, lane.word()).await?;
             let labels = [KeyValue::new("lane", lane.word())];
             self.pending.record(count, &labels);
@@ -123,6 +132,20 @@ impl Metrics {
         let mut troubled = self.troubled.lock().unwrap_or_else(PoisonError::into_inner);
         troubled.difference(&present).for_each(|series| record(series, 0, 0));
         *troubled = present;
+        Ok(())
+    }
+
+    pub(crate) async fn sample_health(&self, store: &Store) -> Result {
+        let present: BTreeSet<String> =
+            health::lasting(store, None).await?.into_iter().map(|one| one.touchpoint).collect();
+        let mut former = self.failing_touchpoints.lock().unwrap_or_else(PoisonError::into_inner);
+        for touchpoint in former.union(&present) {
+            self.failing.record(
+                present.contains(touchpoint).into(),
+                &[KeyValue::new("touchpoint", touchpoint.clone())],
+            );
+        }
+        *former = present;
         Ok(())
     }
 

@@ -108,12 +108,12 @@ describe("jobs", () => {
     const { firm, app, thread, say } = await conversation(account, hook.url);
     await say("One");
     await say("Two");
-    const series = `centralita_jobs_given_up{lane="webhook",touchpoint="${app.touchpoint}"`;
-    const gauge = async () => {
+    const gauge = async (start = 'jobs_given_up{lane="webhook",') => {
+      const series = `centralita_${start}touchpoint="${app.touchpoint}"`;
       const lines = (await (await fetch(`http://${health}/metrics`)).text()).split("\n");
       return lines.find((line) => line.startsWith(series))?.replace(/.* /, "");
     };
-    await until(async () => (await gauge()) === "2");
+    await until(async () => (await gauge()) === "2" && (await gauge("touchpoint_failing{")) === "1");
     assert.deepEqual((await (await company(account)).admin.call("failures")).rows, []);
 
     const failed = (await firm.admin.page(`/history/${thread.id}`)).locator(".receipt .bad");

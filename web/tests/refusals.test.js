@@ -10,7 +10,7 @@ import { company } from "./harness/company.js";
 import { ROOT } from "./harness/processes.js";
 import { sharedAccount } from "./harness/suite.js";
 
-const SOURCE = ["store/src", "messages/src", "web/src"]
+const SOURCE = ["store/src", "channels/src", "messages/src", "web/src"]
   .flatMap((folder) => readdirSync(join(ROOT, folder), { recursive: true }).map((name) => join(ROOT, folder, name)))
   .filter((file) => file.endsWith(".rs"))
   .map((file) => readFileSync(file, "utf8"))

@@ -1,10 +1,11 @@
-//! The one client of outgoing requests. It connects to the very addresses that it has checked, and follows no redirect.
+//! The one client of outgoing requests. It connects to the very addresses that it has checked, and follows redirects only for a download.
 
+use super::redirect;
 use super::route::{self, Failure, Proxy, Reach, Route};
 use crate::Network;
 use crate::tls::{self, Connection, Trust};
 use bytes::Bytes;
-use http_body_util::{BodyExt, Full, Limited};
+use http_body_util::{BodyExt, Full};
 use hyper::body::Incoming;
 use hyper::header::{HOST, HeaderValue, USER_AGENT};
 use hyper::{HeaderMap, Request, StatusCode, Uri};
@@ -37,9 +38,8 @@ pub struct Answer {
     _connection: AbortOnDropHandle<hyper::Result<()>>,
 }
 
-fn late<E>(_: E) -> Failure {
-    Failure::unreachable("no answer in time")
-}
+const LATE: &str = "no answer in time";
+const REDIRECTS_MAX: usize = 3;
 
 impl Client {
     /// A client for addresses from an operator. It heeds `HTTPS_PROXY` and `NO_PROXY`.
@@ -62,16 +62,39 @@ impl Client {
     pub async fn send(&self, request: Request<impl Into<Bytes>>) -> Result<Answer, Failure> {
         let request = request.map(|body| Full::new(body.into()));
         let deadline = Instant::now() + self.request_max;
-        timeout_at(deadline, self.exchange(request, deadline)).await.map_err(late)?
+        let stream = timeout_at(deadline, self.connect(request.uri())).await;
+        let stream = stream.map_err(|_| Failure::unreachable(LATE))??;
+        let answer = timeout_at(deadline, Self::exchange(stream, request, deadline)).await;
+        answer.map_err(|_| Failure::unanswered(LATE))?
+    }
+
+    /// Sends a GET, and follows a few redirects. Each address is checked, and the headers stay with the first origin.
+    ///
+    /// # Errors
+    /// As [`Self::send`].
+    pub async fn download(&self, mut uri: Uri, mut headers: HeaderMap) -> Result<Answer, Failure> {
+        for _ in 0..=REDIRECTS_MAX {
+            let mut request = Request::new(Bytes::new());
+            *request.uri_mut() = uri.clone();
+            *request.headers_mut() = headers.clone();
+            let answer = self.send(request).await?;
+            let Some(next) = redirect::target(&uri, answer.status, &answer.headers) else {
+                return Ok(answer);
+            };
+            if !redirect::is_same_origin(&uri, &next) {
+                headers.clear();
+            }
+            uri = next;
+        }
+        Err(Failure::unanswered("too many redirects"))
     }
 
     async fn exchange(
-        &self,
+        stream: Connection,
         mut request: Request<Full<Bytes>>,
         deadline: Instant,
     ) -> Result<Answer, Failure> {
         let uri = request.uri().clone();
-        let stream = self.connect(&uri).await?;
         let target =
             uri.query().map_or_else(|| uri.path().to_owned(), |query| format!("{}?{query}", uri.path()));
         *request.uri_mut() = target.parse().map_err(Failure::unreachable)?;
@@ -82,7 +105,7 @@ impl Client {
         let handshake = hyper::client::conn::http1::handshake(TokioIo::new(stream)).await;
         let (mut sender, connection) = handshake.map_err(Failure::unreachable)?;
         let _connection = AbortOnDropHandle::new(tokio::spawn(connection));
-        let (head, body) = sender.send_request(request).await.map_err(Failure::unreachable)?.into_parts();
+        let (head, body) = sender.send_request(request).await.map_err(Failure::unanswered)?.into_parts();
         Ok(Answer { status: head.status, headers: head.headers, body, deadline, _connection })
     }
 
@@ -115,16 +138,29 @@ async fn tunnel(proxy: &Intercept, uri: &Uri) -> Result<TcpStream, Failure> {
 }
 
 impl Answer {
-    /// Reads the body, within the request's time.
+    /// The body's next bytes, within the request's time; `None` at its end.
+    ///
+    /// # Errors
+    /// When it is late or broken.
+    pub async fn next(&mut self) -> Result<Option<Bytes>, Failure> {
+        let frame =
+            timeout_at(self.deadline, self.body.frame()).await.map_err(|_| Failure::unanswered(LATE))?;
+        let frame = frame.transpose().map_err(Failure::unanswered)?;
+        Ok(frame.map(|frame| frame.into_data().unwrap_or_default()))
+    }
+
+    /// Reads the whole body.
     ///
     /// # Errors
     /// When it is late, broken, or longer than the limit.
-    pub async fn body(self, bytes_max: usize) -> Result<Bytes, Failure> {
-        let mut body = Limited::new(self.body, bytes_max);
+    pub async fn body(mut self, bytes_max: usize) -> Result<Bytes, Failure> {
         // Chunks are copied as they come: kept one by one, tiny ones would take many times their size.
         let mut bytes = Vec::new();
-        while let Some(frame) = timeout_at(self.deadline, body.frame()).await.map_err(late)? {
-            bytes.extend_from_slice(&frame.map_err(Failure::unreachable)?.into_data().unwrap_or_default());
+        while let Some(chunk) = self.next().await? {
+            if bytes.len() + chunk.len() > bytes_max {
+                return Err(Failure::unanswered("length limit exceeded"));
+            }
+            bytes.extend_from_slice(&chunk);
         }
         Ok(bytes.into())
     }

@@ -2,6 +2,7 @@
 
 pub mod bearer;
 mod client;
+mod redirect;
 mod route;
 
 pub use client::{Answer, Client};

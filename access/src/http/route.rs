@@ -28,14 +28,21 @@ pub enum Failure {
     /// The server is on the internet, and the address begins with `http://`.
     #[error("an address on the internet needs https://")]
     Insecure,
-    /// The connection failed, or the answer did not come in time.
+    /// The connection failed, so the server has not seen the request.
     #[error("{0}")]
     Unreachable(String),
+    /// The request may have arrived, and its answer is late, broken or too long.
+    #[error("{0}")]
+    Unanswered(String),
 }
 
 impl Failure {
     pub(super) fn unreachable(error: impl fmt::Display) -> Self {
         Self::Unreachable(error.to_string())
+    }
+
+    pub(super) fn unanswered(error: impl fmt::Display) -> Self {
+        Self::Unanswered(error.to_string())
     }
 }
 

@@ -3,19 +3,9 @@
 pub mod email;
 pub(crate) mod phone;
 
-use crate::{Error, Result, limits};
+pub use channels::AddressKind as Kind;
 
-words! {
-    /// The kind of an address.
-    #[derive(ts_rs::TS)]
-    #[ts(rename = "AddressKind")]
-    pub enum Kind {
-        /// The customer's id in the company's own systems.
-        Id = "id",
-        Phone = "phone",
-        Email = "email",
-    }
-}
+use crate::{Error, Result, limits};
 
 record! {
     /// An address as it is compared, and as it was typed.

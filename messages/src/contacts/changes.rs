@@ -9,10 +9,13 @@ use crate::address::Address;
 use crate::limits::{self, ADDRESSES_MAX, Fields, MERGED_MAX};
 use crate::signals::Topic;
 use crate::sql::Json;
-use crate::{Db, Error, Result, Tx, new_id, refusals, seal};
+use crate::{ContactId, Db, Error, Result, ThreadId, Tx, new_id, refusals, seal};
 
 /// The id of an identity's contact, which is made if it is new.
-pub async fn resolve(tx: &mut Tx, account: &str, identity: &Identity) -> Result<String> {
+pub async fn resolve(tx: &mut Tx, account: &str, identity: &Identity) -> Result<ContactId> {
+    if let Some(id) = unchanged(tx, account, identity).await? {
+        return Ok(id);
+    }
     tx.exclusively(account).await?;
     let id = match find(tx, account, identity).await? {
         Some(id) => id,
@@ -24,7 +27,16 @@ pub async fn resolve(tx: &mut Tx, account: &str, identity: &Identity) -> Result<
     Ok(id)
 }
 
-async fn find(db: &Db, account: &str, identity: &Identity) -> Result<Option<String>> {
+/// A known contact that an identity has no news for. It needs no lock of the account: that of its row holds erasure off.
+async fn unchanged(tx: &Tx, account: &str, identity: &Identity) -> Result<Option<ContactId>> {
+    let Some(id) = find(tx, account, identity).await? else { return Ok(None) };
+    let columns = Contact::columns("contact");
+    let sql = format!("SELECT {columns} FROM contact WHERE id = $1 {}", tx.dialect.locking("FOR KEY SHARE"));
+    let contact: Option<Contact> = tx.one(&sql, args![id]).await?;
+    Ok(contact.filter(|contact| vouching::is_applied(contact, identity)).map(|contact| contact.id))
+}
+
+async fn find(db: &Db, account: &str, identity: &Identity) -> Result<Option<ContactId>> {
     match identity.addresses.first() {
         Some(first) => holder(db, account, first).await,
         None => Ok(None),
@@ -32,8 +44,8 @@ async fn find(db: &Db, account: &str, identity: &Identity) -> Result<Option<Stri
 }
 
 /// Applies a returning customer's identity, unless staff have since given its id to another contact.
-pub(crate) async fn refresh(tx: &mut Tx, id: &str, identity: &Identity) -> Result {
-    if identity.addresses.is_empty() {
+pub(crate) async fn refresh(tx: &mut Tx, id: &ContactId, identity: &Identity) -> Result {
+    if identity.addresses.is_empty() || vouching::is_applied(&get(tx, id).await?, identity) {
         return Ok(());
     }
     let root = lock_root(tx, id).await?;
@@ -47,7 +59,7 @@ pub(crate) async fn refresh(tx: &mut Tx, id: &str, identity: &Identity) -> Resul
 }
 
 /// Notes in a thread whether an agent's address led its customer to the contact.
-pub(crate) async fn note_address(tx: &Tx, thread: &str, account: &str, identity: &Identity) -> Result {
+pub(crate) async fn note_address(tx: &Tx, thread: &ThreadId, account: &str, identity: &Identity) -> Result {
     let Some(address) = identity.addresses.first() else { return Ok(()) };
     let sql = "UPDATE thread SET agent_address = $2 WHERE id = $1 AND EXISTS
         (SELECT 1 FROM address WHERE account = $3 AND kind = $4 AND normal = $5 AND attached_by = 'agent')";
@@ -55,17 +67,22 @@ pub(crate) async fn note_address(tx: &Tx, thread: &str, account: &str, identity:
 }
 
 /// Makes a visitor findable by the answers of its form. They name no contact.
-pub(crate) async fn note_unverified(tx: &mut Tx, id: &str, name: &str, addresses: Vec<String>) -> Result {
+pub(crate) async fn note_unverified(
+    tx: &mut Tx,
+    id: &ContactId,
+    name: &str,
+    addresses: Vec<String>,
+) -> Result {
     let root = lock_root(tx, id).await?;
     let sql = "UPDATE contact SET unverified_name = $2, unverified_addresses = $3 WHERE id = $1";
     tx.run(sql, args![id, name, Json(addresses)]).await?;
     changed(tx, &root.id).await
 }
 
-async fn create(tx: &Tx, account: &str) -> Result<String> {
+async fn create(tx: &Tx, account: &str) -> Result<ContactId> {
     let sql = "UPDATE account SET last_visitor = last_visitor + 1 WHERE id = $1 RETURNING last_visitor";
     let visitor: i64 = tx.one(sql, args![account]).await?.ok_or(Error::Unknown("account"))?;
-    let id = new_id();
+    let id = ContactId::from(new_id());
     let wrapped = crate::master::sealing(tx).await?.wrap_new(&id);
     let properties = tx.keys.unwrap_key(&id, &wrapped)?.seal_json("properties", &Fields::new());
     let sql = "INSERT INTO contact (id, root, account, visitor, name, properties, wrapped_key)
@@ -76,7 +93,7 @@ async fn create(tx: &Tx, account: &str) -> Result<String> {
 
 /// Replaces name, link and properties as [`super::whole`] shows them. An unchanged value of a merged contact stays there alone,
 /// so a split takes it along; a removed one is removed there too.
-pub async fn update(tx: &mut Tx, id: &str, name: &str, link: &str, properties: &Fields) -> Result {
+pub async fn update(tx: &mut Tx, id: &ContactId, name: &str, link: &str, properties: &Fields) -> Result {
     limits::fields(properties)?;
     let name = limits::name("name", name)?;
     let link = limits::link("link", link)?;
@@ -113,11 +130,11 @@ async fn save(tx: &Tx, contact: &Contact, name: &str, link: &str, properties: &F
 }
 
 /// Gives a contact an address.
-pub async fn attach(tx: &mut Tx, id: &str, address: &Address, by: Authority) -> Result {
+pub async fn attach(tx: &mut Tx, id: &ContactId, address: &Address, by: Authority) -> Result {
     let root = lock_root(tx, id).await?;
     if let Some(other) = holder(tx, &root.account, address).await? {
         let other = get(tx, &other).await?.root;
-        return if other == root.id { Ok(()) } else { Err(refusals::address_taken(other)) };
+        return if other == root.id { Ok(()) } else { Err(refusals::address_taken(&other)) };
     }
     limits::count("addresses", addresses(tx, &root.id).await?.len() + 1, ADDRESSES_MAX)?;
     insert_address(tx, &root, address, by).await?;
@@ -125,7 +142,7 @@ pub async fn attach(tx: &mut Tx, id: &str, address: &Address, by: Authority) -> 
 }
 
 /// Takes an address from a contact. An unattached one is named by its typed text.
-pub async fn detach(tx: &mut Tx, id: &str, address: &Address) -> Result {
+pub async fn detach(tx: &mut Tx, id: &ContactId, address: &Address) -> Result {
     let root = lock_root(tx, id).await?;
     let sql = "DELETE FROM address
         WHERE kind = $2 AND normal = $3 AND contact IN (SELECT id FROM contact WHERE root = $1)";
@@ -138,7 +155,7 @@ pub async fn detach(tx: &mut Tx, id: &str, address: &Address) -> Result {
 }
 
 /// Makes two contacts one. Where both have a name, a link or a property, that of `into` shows.
-pub async fn merge(tx: &mut Tx, id: &str, target: &str, by: Authority) -> Result {
+pub async fn merge(tx: &mut Tx, id: &ContactId, target: &ContactId, by: Authority) -> Result {
     let (from, into) = (lock_root(tx, id).await?, lock_root(tx, target).await?);
     if from.account != into.account {
         return Err(Error::Unknown("contact"));
@@ -160,7 +177,7 @@ pub async fn merge(tx: &mut Tx, id: &str, target: &str, by: Authority) -> Result
 }
 
 /// Undoes the merge of a contact. Contacts that were merged into it go along.
-pub async fn split(tx: &mut Tx, id: &str) -> Result {
+pub async fn split(tx: &mut Tx, id: &ContactId) -> Result {
     let former = lock_root(tx, id).await?.id;
     let sql = "UPDATE contact SET root = $1 WHERE id IN (
         WITH RECURSIVE part (id) AS (
@@ -173,7 +190,7 @@ pub async fn split(tx: &mut Tx, id: &str) -> Result {
     changed(tx, id).await
 }
 
-async fn changed(tx: &mut Tx, root: &str) -> Result {
+async fn changed(tx: &mut Tx, root: &ContactId) -> Result {
     for owner in owners(tx, root).await? {
         tx.wake(Topic::Work(&owner));
     }

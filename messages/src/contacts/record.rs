@@ -4,7 +4,7 @@ use crate::address::Address;
 use crate::limits::Fields;
 use crate::seal::Key;
 use crate::sql::Json;
-use crate::{Db, Error, Result, Tx};
+use crate::{ContactId, Db, Error, Result, Tx};
 use serde::{Deserialize, Serialize};
 
 /// Hashes of the values that the company last gave for a contact.
@@ -29,14 +29,14 @@ record! {
     /// A customer.
     #[derive(ts_rs::TS)]
     pub struct Contact {
-        pub id: String,
+        pub id: ContactId,
         #[serde(skip)]
         pub account: String,
         pub visitor: i64,
         pub name: String,
         pub link: String,
-        pub merged_into: String,
-        pub root: String,
+        pub merged_into: ContactId,
+        pub root: ContactId,
         pub unverified_name: String,
         #[serde(skip)]
         pub(crate) unverified_addresses: Json<Vec<String>>,
@@ -97,20 +97,20 @@ pub struct Identity {
 }
 
 /// A contact by its id.
-pub async fn get(db: &Db, id: &str) -> Result<Contact> {
+pub async fn get(db: &Db, id: &ContactId) -> Result<Contact> {
     let sql = format!("SELECT {} FROM contact WHERE id = $1", Contact::columns("contact"));
     db.one(&sql, args![id]).await?.ok_or(Error::Unknown("contact"))
 }
 
 /// The root of a contact as staff see it: merged contacts fill its empty fields.
-pub async fn whole(db: &Db, id: &str) -> Result<Contact> {
+pub async fn whole(db: &Db, id: &ContactId) -> Result<Contact> {
     let family = family(db, &get(db, id).await?.root).await?;
     let root = family.first().ok_or(Error::Unknown("contact"))?;
     Ok(root.clone().filled_from(&family))
 }
 
 /// A root contact, then all that were merged into it.
-pub async fn family(db: &Db, root: &str) -> Result<Vec<Contact>> {
+pub async fn family(db: &Db, root: &ContactId) -> Result<Vec<Contact>> {
     db.all(
         &format!(
             "SELECT {} FROM contact WHERE root = $1 ORDER BY id <> root, id",
@@ -122,19 +122,19 @@ pub async fn family(db: &Db, root: &str) -> Result<Vec<Contact>> {
 }
 
 /// The addresses of a root contact and of all that were merged into it.
-pub async fn addresses(db: &Db, root: &str) -> Result<Vec<Address>> {
+pub async fn addresses(db: &Db, root: &ContactId) -> Result<Vec<Address>> {
     let sql = "SELECT kind, normal, typed FROM address
         WHERE contact IN (SELECT id FROM contact WHERE root = $1) ORDER BY kind, normal";
     db.all(sql, args![root]).await
 }
 
-pub(crate) async fn holder(db: &Db, account: &str, address: &Address) -> Result<Option<String>> {
+pub(crate) async fn holder(db: &Db, account: &str, address: &Address) -> Result<Option<ContactId>> {
     let sql = "SELECT contact FROM address WHERE account = $1 AND kind = $2 AND normal = $3";
     db.one(sql, args![account, address.kind, address.normal]).await
 }
 
 /// A contact's root, read while no other transaction changes the account's contacts.
-pub(crate) async fn lock_root(tx: &Tx, id: &str) -> Result<Contact> {
+pub(crate) async fn lock_root(tx: &Tx, id: &ContactId) -> Result<Contact> {
     tx.exclusively(&get(tx, id).await?.account).await?;
     get(tx, &get(tx, id).await?.root).await
 }
@@ -146,7 +146,7 @@ pub(super) async fn insert_address(tx: &Tx, contact: &Contact, address: &Address
 }
 
 /// The owners of a root contact's live conversations; an empty one for each that waits.
-pub async fn owners(db: &Db, root: &str) -> Result<Vec<String>> {
+pub async fn owners(db: &Db, root: &ContactId) -> Result<Vec<String>> {
     let sql = "SELECT owner FROM conversation
         WHERE contact IN (SELECT id FROM contact WHERE root = $1) AND stage <> 'ended'";
     db.all(sql, args![root]).await

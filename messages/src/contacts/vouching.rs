@@ -74,6 +74,14 @@ pub(crate) async fn apply(tx: &Tx, contact: &Contact, identity: &Identity) -> Re
     tx.run(sql, args![contact.id, name, Json(vouched)]).await
 }
 
+/// Whether [`apply`] would change nothing: the contact's last identity had the same name and addresses.
+pub(super) fn is_applied(contact: &Contact, identity: &Identity) -> bool {
+    let is_vouched = |name: String| name.is_empty() || seal::hash(name) == contact.vouched.name;
+    let given: Vec<String> = identity.addresses.iter().rev().map(fingerprint).collect();
+    limits::name("name", &identity.name).is_ok_and(is_vouched)
+        && contact.vouched.addresses.starts_with(&given)
+}
+
 fn fingerprint(address: &Address) -> String {
     let text = if address.normal.is_empty() { &address.typed } else { &address.normal };
     seal::hash(format!("{} {text}", address.kind.word()))

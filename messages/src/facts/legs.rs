@@ -2,7 +2,7 @@
 
 use super::closures;
 use crate::conversations::Conversation;
-use crate::{Result, Tx};
+use crate::{ConversationId, Result, Tx};
 
 words! {
     /// The cause of a leg's end while its conversation goes on. The last leg has the conversation's ending instead.
@@ -50,13 +50,13 @@ pub(crate) async fn offer(tx: &Tx, conversation: &Conversation, at: i64) -> Resu
     tx.run(&sql, args![id, queue]).await
 }
 
-pub(crate) async fn answer(tx: &Tx, conversation: &str, agent: &str, at: i64) -> Result {
+pub(crate) async fn answer(tx: &Tx, conversation: &ConversationId, agent: &str, at: i64) -> Result {
     let sql = format!("UPDATE leg SET agent = $2, answered_at = $3 WHERE {IS_OPEN}");
     tx.run(&sql, args![conversation, agent, at]).await
 }
 
 /// Notes the end of the contact with the customer. The rest of the leg is wrap-up.
-pub(crate) async fn end_contact(tx: &Tx, conversation: &str, at: i64) -> Result {
+pub(crate) async fn end_contact(tx: &Tx, conversation: &ConversationId, at: i64) -> Result {
     let sql = format!("UPDATE leg SET contact_ended_at = COALESCE(contact_ended_at, $2) WHERE {IS_OPEN}");
     tx.run(&sql, args![conversation, at]).await
 }
@@ -72,7 +72,13 @@ record! {
 }
 
 /// Ends the open leg, if there is one, and sums up its messages and its business time.
-pub(crate) async fn end(tx: &Tx, conversation: &str, outcome: &str, disposition: &str, at: i64) -> Result {
+pub(crate) async fn end(
+    tx: &Tx,
+    conversation: &ConversationId,
+    outcome: &str,
+    disposition: &str,
+    at: i64,
+) -> Result {
     let sql = format!(
         "UPDATE leg SET outcome = $2, disposition = $3, ended_at = $4,
             contact_ended_at = COALESCE(contact_ended_at, $4),
@@ -94,12 +100,12 @@ pub(crate) async fn end(tx: &Tx, conversation: &str, outcome: &str, disposition:
 }
 
 /// Gives the leg that has just ended its true cause, which the cluster names with the next wait.
-pub(crate) async fn explain(tx: &Tx, conversation: &str, cause: Cause) -> Result {
+pub(crate) async fn explain(tx: &Tx, conversation: &ConversationId, cause: Cause) -> Result {
     let sql = format!("UPDATE leg SET outcome = $2 WHERE conversation = $1 AND part = {PRESENT_PART} - 1");
     tx.run(&sql, args![conversation, cause]).await
 }
 
-pub(crate) async fn mark_gap(tx: &Tx, conversation: &str) -> Result {
+pub(crate) async fn mark_gap(tx: &Tx, conversation: &ConversationId) -> Result {
     tx.run(&format!("UPDATE leg SET has_gap = 1 WHERE {IS_OPEN}"), args![conversation]).await
 }
 

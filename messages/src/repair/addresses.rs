@@ -4,14 +4,14 @@ use super::{Batch, phone};
 use crate::address::{self, Address, Kind, email};
 use crate::conversations::Origin;
 use crate::sql::Json;
-use crate::{Db, Result, Tx, contacts};
+use crate::{ContactId, Db, Result, Tx, contacts};
 use rlibphonenumber::Region;
 use serde::Deserialize;
 use std::collections::BTreeMap;
 
 record! {
     /// The contact of an address.
-    pub struct Holder { pub account: String, pub id: String, pub name: String }
+    pub struct Holder { pub account: String, pub id: ContactId, pub name: String }
 }
 
 /// The part that the settings of domains and touchpoints have in common.

@@ -4,7 +4,7 @@ use super::Batch;
 use crate::address::Address;
 use crate::contacts::{Contact, search};
 use crate::sql::FromRow;
-use crate::{Result, Tx};
+use crate::{ContactId, Result, Tx};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Indexes the root contacts that have merged ones, or whose terms differ from today's. The many others cost no statement.
@@ -17,7 +17,7 @@ pub(super) async fn renew(tx: &Tx, batch: &Batch) -> Result {
     let sql = "SELECT contact, term, words FROM term WHERE contact > $1 AND contact <= $2";
     let mut stored = by_root::<(String, String)>(tx, sql, batch).await?;
     let sql = "SELECT DISTINCT root FROM contact WHERE root > $1 AND root <= $2 AND root <> id";
-    let merged: Vec<String> = tx.all(sql, args![batch.after, batch.last]).await?;
+    let merged: Vec<ContactId> = tx.all(sql, args![batch.after, batch.last]).await?;
     let sql = format!(
         "SELECT {} FROM contact WHERE id > $1 AND id <= $2 AND root = id",
         Contact::columns("contact")
@@ -35,9 +35,9 @@ pub(super) async fn renew(tx: &Tx, batch: &Batch) -> Result {
     Ok(())
 }
 
-async fn by_root<T: FromRow>(tx: &Tx, sql: &str, batch: &Batch) -> Result<BTreeMap<String, Vec<T>>> {
+async fn by_root<T: FromRow>(tx: &Tx, sql: &str, batch: &Batch) -> Result<BTreeMap<ContactId, Vec<T>>> {
     let mut groups = BTreeMap::<_, Vec<T>>::new();
-    for (root, row) in tx.all::<(String, T)>(sql, args![batch.after, batch.last]).await? {
+    for (root, row) in tx.all::<(ContactId, T)>(sql, args![batch.after, batch.last]).await? {
         groups.entry(root).or_default().push(row);
     }
     Ok(groups)

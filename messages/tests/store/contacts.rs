@@ -1,11 +1,11 @@
 use crate::harness::{ACCOUNT, Shop, identity, shops};
 use messages::address::Address;
-use messages::contacts;
 use messages::contacts::{Authority, search};
+use messages::{ContactId, contacts};
 use proptest::strategy::{Strategy, ValueTree};
 use proptest::test_runner::TestRunner;
 
-async fn found(shop: &Shop, query: &str) -> Vec<String> {
+async fn found(shop: &Shop, query: &str) -> Vec<ContactId> {
     search::find(&shop.store, ACCOUNT, query)
         .await
         .unwrap()
@@ -33,7 +33,7 @@ async fn a_contact_is_found_as_people_type() {
             "004420",
             "0142",
         ] {
-            assert_eq!(found(&shop, query).await, [id.as_str()], "{query}");
+            assert_eq!(found(&shop, query).await, std::slice::from_ref(&id), "{query}");
         }
         for query in ["", "%", "_", "\0", "maria rossi"] {
             assert!(found(&shop, query).await.is_empty(), "{query}");
@@ -43,7 +43,7 @@ async fn a_contact_is_found_as_people_type() {
                 shop,
                 contacts::attach(&other, &Address::guess("mj@example.com", "").unwrap(), Authority::Agent)
             ),
-            Err(messages::refusals::address_taken(id))
+            Err(messages::refusals::address_taken(&id))
         );
     }
 }
@@ -75,7 +75,7 @@ async fn merges_and_splits_agree_with_a_forest() {
             for one in 0..COUNT {
                 assert_eq!(
                     found(&shop, &format!("id{one}")).await,
-                    [ids[root(&parents, one)].as_str()],
+                    [ids[root(&parents, one)].clone()],
                     "{:?}",
                     &steps[..=step]
                 );

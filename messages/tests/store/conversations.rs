@@ -1,6 +1,6 @@
 use crate::harness::{ACCOUNT, DOMAIN, NOW, draft, identity, shops};
 use futures::future::join_all;
-use messages::conversations::Stage;
+use messages::conversations::{Ending, Stage};
 use messages::domains::{EVENTS, Position};
 use messages::jobs::{self, Limits};
 use messages::leases::{self, LEASE_MS};
@@ -8,7 +8,7 @@ use messages::lists::{self, Filter, Scope};
 use messages::message::View;
 use messages::outbox::Task;
 use messages::routing::{self, Arrival, Change, End, Wait};
-use messages::{Error, agent, contacts, domains, figures, threads};
+use messages::{ContactId, Error, agent, contacts, domains, figures, threads};
 
 #[tokio::test]
 async fn racing_and_repeated_messages_make_one_thread_without_gaps() {
@@ -122,7 +122,7 @@ async fn each_leg_counts_in_its_queue() {
         let wait = |queue: &str| {
             Change::Waiting(Wait { stage: Stage::Queued, queues: vec![queue.into()], ..Wait::default() })
         };
-        let left = Change::Ended(End { ending: "abandoned".into(), ..End::default() });
+        let left = Change::Ended(End { ending: Ending::Abandoned, ..End::default() });
         for (at, change) in [
             (0, wait("a")),
             (5, wait("a")),
@@ -168,7 +168,7 @@ async fn the_last_domain_counts_in_whatever_order_arrivals_are_followed() {
             let thread = shop.write(&format!("{order:?}"), draft("hello")).await;
             for hop in order {
                 let domain = domains::Domain { id: format!("dom_{}", hop + 1), ..shop.domain.clone() };
-                let (reference, customer) = (thread.conversation.clone(), thread.contact.clone());
+                let (reference, customer) = (thread.conversation.clone(), thread.contact.to_string());
                 let arrival =
                     Arrival { routing: messages::new_id(), reference, customer, hop, ..Arrival::default() };
                 change!(shop, routing::arrive(&domain, &arrival, 0)).unwrap();
@@ -186,7 +186,7 @@ async fn outbound_conversations_keep_their_subjects_and_guess_no_customer() {
     for shop in shops().await {
         let contact =
             async |ids: &[&str]| change!(shop, contacts::resolve(ACCOUNT, &identity("Name", ids))).unwrap();
-        let begin = async |root: &str, subject| {
+        let begin = async |root: &ContactId, subject| {
             change!(shop, agent::reach_out(&shop.app, root, subject, ("ana".into(), 1)))
         };
         assert!(matches!(begin(&contact(&["x", "y"]).await, "").await, Err(Error::Conflict(_))));

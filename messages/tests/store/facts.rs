@@ -1,5 +1,5 @@
 use crate::harness::{DOMAIN, NOW, Shop, draft, shops};
-use messages::conversations::Stage;
+use messages::conversations::{Ending, Stage};
 use messages::facts::legs::Cause;
 use messages::facts::offers::{self, Offer, Outcome};
 use messages::facts::{self, closures, presence};
@@ -19,8 +19,8 @@ fn offer(id: &str, agent: &str, queue: &str) -> Change {
     Change::Offered(Offer { id: id.into(), agent: agent.into(), queue: Some(queue.into()) })
 }
 
-fn end(ending: &str) -> Change {
-    Change::Ended(End { ending: ending.into(), ..End::default() })
+fn end(ending: Ending) -> Change {
+    Change::Ended(End { ending, ..End::default() })
 }
 
 impl Shop {
@@ -60,7 +60,7 @@ impl Shop {
         self.at(9);
         answer("ben", "solved").await;
         self.decide(&thread, Change::ContactEnded, self.at(10)).await;
-        self.decide(&thread, end("completed"), self.at(12)).await;
+        self.decide(&thread, end(Ending::Completed), self.at(12)).await;
         thread
     }
 }
@@ -122,7 +122,7 @@ async fn business_time_leaves_out_a_weekend() {
         shop.at(answered + 2);
         change!(shop, agent::answer(&thread.conversation, "ana", draft("hello"))).unwrap();
         set_open(false, answered + 10).await;
-        shop.decide(&thread, end("completed"), shop.at(answered + 100)).await;
+        shop.decide(&thread, end(Ending::Completed), shop.at(answered + 100)).await;
         let sql = format!(
             "SELECT business_wait_ms / {MINUTE}, business_reply_ms / {MINUTE}, business_ms / {MINUTE} FROM leg"
         );
@@ -134,12 +134,12 @@ async fn business_time_leaves_out_a_weekend() {
 async fn a_refusal_counts_and_a_late_message_counts_in_the_next_conversation() {
     for shop in shops().await {
         let refused = shop.write("one", draft("hello")).await;
-        shop.decide(&refused, end("refused"), NOW).await;
+        shop.decide(&refused, end(Ending::Refused), NOW).await;
         assert_eq!(shop.lines("SELECT queue, outcome, customer_messages FROM leg").await, ["refused 1"]);
 
         let first = shop.assigned("two", "hello").await;
         shop.write("two", draft("wait!")).await;
-        shop.decide(&first, end("completed"), NOW).await;
+        shop.decide(&first, end(Ending::Completed), NOW).await;
         let next = threads::get(&shop.store, &first.id).await.unwrap();
         for conversation in [first.conversation, next.conversation] {
             assert_eq!(shop.rows(&format!("traffic WHERE conversation = '{conversation}'")).await, 1);
@@ -188,7 +188,7 @@ async fn facts_outlast_erasure_and_have_their_own_retention() {
 
         facts::expire(&shop.store, DOMAIN, NOW + DAY_MS).await.unwrap();
         assert_eq!(counts().await, [1, 0, 1], "those of a stored conversation stay");
-        shop.decide(&live, end("completed"), NOW).await;
+        shop.decide(&live, end(Ending::Completed), NOW).await;
         erasure::expire(&shop.store, DOMAIN, i64::MAX).await.unwrap();
         assert_eq!(counts().await, [1, 0, 1]);
 

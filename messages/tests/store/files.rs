@@ -1,4 +1,5 @@
-use crate::harness::{DOMAIN, NOW, Shop, shops};
+use crate::harness::{DOMAIN, NOW, Shop, entrance, shops};
+use channels::Channel;
 use messages::entrances::{self, Settings};
 use messages::files::{Receiver, Rules, Upload};
 use messages::message::{self, Draft, View};
@@ -110,7 +111,8 @@ async fn a_touchpoints_rules_are_read_as_typed_and_refuse_with_their_cause() {
     let save = async |file_mib, types: &[&str]| {
         let file_types = types.iter().map(|line| (*line).to_owned()).collect();
         let settings = Settings { file_mib, file_types, ..Settings::default() };
-        change!(shop, entrances::save(&shop.domain, "touch_1_2", entrances::CHAT, settings))
+        let change = entrances::Change { settings, ..entrance("touch_1_2", Channel::Chat) };
+        change!(shop, entrances::save(&shop.domain, change))
     };
     for (mib, types, cause) in [
         (0, "", "1 to 25 MiB"),

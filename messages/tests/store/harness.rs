@@ -1,12 +1,14 @@
+use channels::Channel;
 use messages::address::Address;
 use messages::contacts::Identity;
 use messages::domains::{self, Domain};
 use messages::entrances::{self, Entrance};
+use messages::ingest::{self, Slot};
 use messages::message::{self, Draft, View};
 use messages::routing::{self, Arrival, Change};
 use messages::sql::{FromRow, Row, Value};
-use messages::threads::{self, Details, Thread};
-use messages::{Clock, Location, Store, customer};
+use messages::threads::{Details, Thread};
+use messages::{Clock, Location, Store};
 use std::os::unix::fs::MetadataExt;
 use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
@@ -101,6 +103,11 @@ pub fn identity(name: &str, addresses: &[&str]) -> Identity {
     }
 }
 
+/// An entrance with the default settings.
+pub fn entrance(touchpoint: &str, channel: Channel) -> entrances::Change {
+    entrances::Change { touchpoint: touchpoint.into(), channel: Some(channel), ..Default::default() }
+}
+
 /// Its text is its id.
 pub fn draft(text: &str) -> Draft {
     Draft::new(text, text, Vec::new()).unwrap()
@@ -128,8 +135,7 @@ impl Shop {
         domains::add_account(&tx, ACCOUNT, "Shop").await.unwrap();
         domains::add(&tx, DOMAIN, ACCOUNT, "Shop").await.unwrap();
         let domain = domains::get(&tx, DOMAIN).await.unwrap();
-        let app =
-            entrances::save(&mut tx, &domain, "touch_1_1", entrances::APP, Default::default()).await.unwrap();
+        let app = entrances::save(&mut tx, &domain, entrance("touch_1_1", Channel::App)).await.unwrap();
         tx.commit().await.unwrap();
         Self { store, clock, location, domain, app, folder, _server }
     }
@@ -153,13 +159,10 @@ impl Shop {
     /// A message of an anonymous customer.
     pub async fn write(&self, handle: &str, draft: Draft) -> Thread {
         let mut tx = self.store.begin().await.unwrap();
-        let mut thread = match threads::lock_handle(&tx, handle).await.unwrap() {
-            Some(thread) => thread,
-            None => customer::arrive(&mut tx, &self.app, handle, &Identity::default(), &Details::default())
-                .await
-                .unwrap(),
-        };
-        customer::write(&mut tx, &self.app, &mut thread, draft).await.unwrap();
+        let slot = Slot::lock(&tx, handle).await.unwrap();
+        let mut thread =
+            slot.enter(&mut tx, &self.app, &Identity::default(), &Details::default()).await.unwrap();
+        ingest::write(&mut tx, &self.app, &mut thread, draft).await.unwrap();
         tx.commit().await.unwrap();
         thread
     }
@@ -170,7 +173,7 @@ impl Shop {
         let arrival = Arrival {
             routing: messages::new_id(),
             reference: thread.conversation.clone(),
-            customer: thread.contact.clone(),
+            customer: thread.contact.to_string(),
             ..Arrival::default()
         };
         assert_eq!(

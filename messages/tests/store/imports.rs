@@ -75,3 +75,19 @@ fn a_circle_is_found_through_braces() {
     let modules = [module("a", "use crate::{Db,\n b};"), module("b", "crate::a::f()"), module("c", "")];
     assert_eq!(circles(modules.into()), ["a", "b"]);
 }
+
+/// Only a connector's own folders, and the example company, may.
+#[test]
+fn no_other_code_names_a_channel() {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
+    let mut sources = code(&root.join("src")) + &code(&root.join("../store/src"));
+    for path in root.join("../web/src").read_dir().unwrap().map(|entry| entry.unwrap().path()) {
+        if !["chat", "apps", "example"].iter().any(|own| path.ends_with(own)) {
+            sources += &code(&path);
+        }
+    }
+    let names =
+        ["\"chat\"", "\"digital_connect\"", "\"whatsapp\"", "\"sms\"", "::CONNECTOR.", "test_channel"];
+    assert_eq!(names.into_iter().filter(|name| sources.contains(name)).collect::<Vec<_>>(), [""; 0]);
+    assert_eq!(names_after("Channel::", &sources), ["WITH_INBOX", "from_word"].map(str::to_owned).into());
+}

@@ -1,4 +1,5 @@
 use crate::harness::{DOMAIN, NOW, Shop, draft, shops};
+use channels::Channel;
 use messages::conversations::Stage;
 use messages::limits::PAGE;
 use messages::lists::{self, Filter, Scope, Summary};
@@ -51,7 +52,7 @@ impl Shop {
         for (number, changes) in lives.into_iter().enumerate() {
             let arrival = Arrival {
                 routing: format!("conv_1_{number}"),
-                channel: ["sms", "email"][number % 2].into(),
+                channel: [Channel::Sms, Channel::Email][number % 2],
                 touchpoint: format!("touch_1_{}", 2 + number % 3),
                 ..Arrival::default()
             };

@@ -62,19 +62,23 @@ async fn a_job_waits_for_its_time_and_remembers_a_send_without_a_result() {
         assert!(shop.take().await.is_empty());
         assert_eq!(jobs::backlog(&shop.store, "test").await.unwrap().count, 0);
         shop.clock.advance(1);
-        let frozen = shop.take().await.remove(0);
+        let mut frozen = shop.take().await.remove(0);
         assert!(!frozen.may_be_sent);
-        jobs::mark_sending(&shop.store, &frozen).await.unwrap();
+        jobs::mark_sending(&shop.store, &mut frozen).await.unwrap();
 
         shop.clock.advance(LIMITS.lease_ms);
-        let next = shop.take().await.remove(0);
+        let mut next = shop.take().await.remove(0);
         assert_eq!((next.may_be_sent, next.attempts), (true, 2));
-        let setback = Cause::Throttled.with("429");
-        assert!(jobs::mark_sending(&shop.store, &frozen).await.is_err());
+        let setback = Cause::Throttled.with("429").setback();
+        assert!(jobs::mark_sending(&shop.store, &mut frozen).await.is_err());
         assert_eq!(change!(shop, jobs::retry(&frozen, &setback, 0)), Ok(false));
         assert_eq!(change!(shop, failures::give_up(&frozen, &setback)), Ok(false));
         assert_eq!(change!(shop, jobs::retry(&next, &setback, 0)), Ok(true));
-        assert!(!shop.take().await[0].may_be_sent, "that attempt had a result");
+        next = shop.take().await.remove(0);
+        assert!(next.may_be_sent, "a retry keeps the mark");
+        next.may_be_sent = false;
+        assert_eq!(change!(shop, jobs::retry(&next, &setback, 0)), Ok(true));
+        assert!(!shop.take().await[0].may_be_sent, "its sender has cleared it");
     }
 }
 
@@ -86,12 +90,12 @@ async fn failures_are_counted_paged_and_retried_in_their_order() {
         let mut ids = Vec::new();
         for _ in 0..COUNT {
             let job = shop.take().await.remove(0);
-            assert_eq!(change!(shop, failures::give_up(&job, &Cause::Gone.with("410"))), Ok(true));
+            assert_eq!(change!(shop, failures::give_up(&job, &Cause::Gone.with("410").setback())), Ok(true));
             ids.push(job.id);
         }
         shop.push(&place("b1", "two"), 0..2).await;
         let pausing = shop.take().await.remove(0);
-        change!(shop, jobs::retry(&pausing, &Cause::Refused.with("404"), DAY_MS)).unwrap();
+        change!(shop, jobs::retry(&pausing, &Cause::Refused.with("404").setback(), DAY_MS)).unwrap();
         shop.clock.advance(LATE_MS);
 
         let all = Selection { domain: DOMAIN, ..Selection::default() };
@@ -129,7 +133,7 @@ async fn failures_go_with_their_contact_and_after_thirty_days() {
         shop.push(&place("a1", &thread.id), 0..1).await;
         shop.push(&place("a1", ""), 0..1).await;
         for job in shop.take().await {
-            change!(shop, failures::give_up(&job, &Cause::Gone.with("410"))).unwrap();
+            change!(shop, failures::give_up(&job, &Cause::Gone.with("410").setback())).unwrap();
         }
         shop.decide(&thread, Change::Ended(End::default()), NOW).await;
         change!(shop, erasure::erase(&thread.contact)).unwrap();

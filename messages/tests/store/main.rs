@@ -13,5 +13,6 @@ mod imports;
 mod inbox;
 mod jobs;
 mod migration;
+mod providers;
 mod repair;
 mod search;

@@ -16,13 +16,13 @@ async fn first_schema(shop: &Shop) -> Location {
     shop.write("one", draft("again")).await;
     let path = shop.as_first_schema();
     let file = rusqlite::Connection::open(&path).unwrap();
-    file.execute("INSERT INTO file VALUES (?1, 1, x'00')", [&thread.id]).unwrap();
+    file.execute("INSERT INTO file VALUES (?1, 1, x'00')", [&*thread.id]).unwrap();
     file.execute("INSERT INTO follower VALUES ('dom_1', 'old', 5, -2, 77, 0)", []).unwrap();
     for (position, task) in
         [r#"{"Start":{}}"#, r#""Idle""#, r#""Leave""#, r#"{"Deliver":1}"#].into_iter().enumerate()
     {
         let sql = "INSERT INTO outbox VALUES (?1, 'cluster', ?2, ?1, ?3, ?4, 'request', 1, 2, 3)";
-        file.execute(sql, (position as i64, &thread.id, &thread.conversation, task)).unwrap();
+        file.execute(sql, (position as i64, &*thread.id, &*thread.conversation, task)).unwrap();
     }
     Location::File(path)
 }

@@ -5,7 +5,7 @@ use crate::search::found;
 use messages::address::Kind;
 use messages::repair::{self, BATCH};
 use messages::routing::{self, Arrival};
-use messages::{Location, SCHEMA, Store, args, contacts, copy};
+use messages::{ContactId, Location, SCHEMA, Store, args, contacts, copy};
 
 /// The state of an address, with its normal form.
 #[derive(Debug, PartialEq)]
@@ -18,7 +18,7 @@ use Outcome::{Attached, Suggested, Unreadable};
 
 impl Shop {
     /// A contact without terms.
-    async fn former(&self, name: &str, typed: &str, normal: &str) -> String {
+    async fn former(&self, name: &str, typed: &str, normal: &str) -> ContactId {
         let id = change!(self, contacts::resolve(ACCOUNT, &identity(name, &[]))).unwrap();
         self.store_as(&id, typed, normal).await;
         id

@@ -1,5 +1,6 @@
 use crate::addresses::{COUNTRIES, MAILBOXES, NUMBERS, seeded};
 use crate::harness::{ACCOUNT, Shop, identity, shops};
+use messages::ContactId;
 use messages::address::{Address, Kind};
 use messages::contacts::search::{self, FOUND_MAX, NAME_TERMS_MAX, TERM_MAX, WORDS_BYTES_MAX};
 use messages::contacts::{self, Identity};
@@ -9,7 +10,7 @@ use proptest::test_runner::TestRunner;
 
 const NAMES: &str = r"\PC{0,256}|[\u{20000}-\u{2a6d0}]{256}|([a-zß田ﷺ김ü]{1,3}[ '-]){0,64}";
 
-pub async fn found(store: &messages::Db, query: &str) -> Vec<String> {
+pub async fn found(store: &messages::Db, query: &str) -> Vec<ContactId> {
     let found = search::find(store, ACCOUNT, query).await.unwrap();
     found.matches.into_iter().map(|one| one.contact.id).collect()
 }
@@ -23,7 +24,7 @@ async fn check(shop: &Shop, table: &[(Identity, &[&str])]) {
     for (id, (identity, queries)) in ids.iter().zip(table) {
         let typed = identity.addresses.iter().map(|address| address.typed.as_str());
         for query in queries.iter().copied().chain(typed) {
-            assert_eq!(found(&shop.store, query).await, [id.as_str()], "{query}");
+            assert_eq!(found(&shop.store, query).await, std::slice::from_ref(id), "{query}");
         }
     }
 }

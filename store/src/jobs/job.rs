@@ -42,7 +42,7 @@ pub struct Job<T> {
     pub created_at: i64,
     /// Its attempts, with this one.
     pub attempts: i64,
-    /// Whether an earlier attempt ended between [`super::mark_sending`] and its result.
+    /// Set by [`super::mark_sending`]. The sender clears it once it knows that nothing went out.
     pub may_be_sent: bool,
 }
 

@@ -51,13 +51,15 @@ pub async fn withdraw(tx: &mut Tx, thread: &str, subject: &str, kind: &str) -> R
 }
 
 /// Notes that a send which must not be repeated is about to begin. It fails if another instance has taken the job.
-pub async fn mark_sending<T: Task>(store: &Store, job: &Job<T>) -> Result {
+pub async fn mark_sending<T: Task>(store: &Store, job: &mut Job<T>) -> Result {
     let tx = store.begin().await?;
     let sql = "UPDATE job SET may_be_sent = 1 WHERE id = $1 AND attempts = $2 RETURNING id";
     if !tx.any(sql, args![job.id, job.attempts]).await? {
         return Err(Error::conflict("another instance has the job now"));
     }
-    tx.commit().await
+    tx.commit().await?;
+    job.may_be_sent = true;
+    Ok(())
 }
 
 /// Removes a job that is done.
@@ -65,14 +67,14 @@ pub async fn finish<T: Task>(tx: &Tx, job: &Job<T>) -> Result {
     tx.run("DELETE FROM job WHERE id = $1", args![job.id]).await
 }
 
-/// Stores a job's task and request id for a later attempt. False if another instance has taken it meanwhile.
+/// Stores a job's task, request id and mark for a later attempt. False if another instance has taken it meanwhile.
 pub async fn retry<T: Task>(tx: &Tx, job: &Job<T>, setback: &Setback, after_ms: i64) -> Result<bool> {
     let sql = "UPDATE job SET due_at = $3, kind = $4, task = $5, request_id = $6, cause = $7, detail = $8,
-            is_running = 0, may_be_sent = 0
+            is_running = 0, may_be_sent = $9
         WHERE id = $1 AND attempts = $2 RETURNING id";
     let attempt = args![job.id, job.attempts, tx.now() + after_ms];
     let next = args![job.task.kind(), Json(&job.task), job.request_id, setback.cause, setback.detail];
-    tx.any(sql, [attempt, next].concat()).await
+    tx.any(sql, [attempt, next, args![job.may_be_sent]].concat()).await
 }
 
 record! {

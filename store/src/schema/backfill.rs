@@ -3,6 +3,7 @@
 //! Each batch commits with the progress, which is a row of `mark`. So a killed instance loses one batch at most, and
 //! instances that start together take turns.
 
+use crate::seal::Key;
 use crate::signals::Signals;
 use crate::sql::{Database, Json};
 use crate::{Db, Result, Tx};
@@ -26,11 +27,13 @@ struct Progress {
 
 impl Backfill {
     /// Returns when the work is complete.
-    pub(crate) async fn run(&self, db: &Db, database: &Arc<dyn Database>) -> Result {
+    pub(crate) async fn run(&self, db: &Db, database: &Arc<dyn Database>, fingerprints: &Arc<Key>) -> Result {
         let mut progress = self.progress(db).await?;
         let mut is_announced = false;
         while !progress.is_done {
-            progress = self.advance(Tx::begin(db, Arc::clone(database), Signals::default()).await?).await?;
+            let tx =
+                Tx::begin(db, Arc::clone(database), Signals::default(), Arc::clone(fingerprints)).await?;
+            progress = self.advance(tx).await?;
             if !progress.is_done && !is_announced {
                 tracing::info!(step = self.name, "migrating stored rows, once");
                 is_announced = true;

@@ -2,9 +2,11 @@ import { h } from "../lib/dom.js";
 import { field } from "../lib/form.js";
 import { choices, t, word } from "../lib/text.js";
 import { channel, named, queueTags } from "../shell/labels.js";
-import { call } from "../shell/session.js";
+import { call, directory } from "../shell/session.js";
 import { channelChoices, collection, listAll, optional, shortChannel, unchanged } from "./collection.js";
-import { editEntrance, hasEntrance, install } from "./entrance.js";
+import { connectorsOf, editEntrance } from "./connector.js";
+import { healthTag, showHealth } from "./health.js";
+import { install } from "./install.js";
 
 const MODES = ["to_queue", "simplified", "dedicated"];
 const CONFIRM_MS = 5000;
@@ -12,8 +14,11 @@ const CONFIRM_MS = 5000;
 /** @param {Json} settings */
 const modeOf = (settings) => MODES.find((mode) => mode in settings) ?? MODES[0];
 
+/** @param {string} channel as the cluster's API names it */
+const hasInbox = (channel) => directory.inbox_channels.some((one) => one === shortChannel(channel));
+
 /** @param {Json} values @returns {string} */
-const chosenMode = ({ channel, mode }) => (channel === "CHANNEL_CHAT" && mode === "simplified" ? "to_queue" : mode);
+const chosenMode = ({ channel, mode }) => (mode === "simplified" && !hasInbox(channel) ? "to_queue" : mode);
 
 /** @param {Json} settings */
 function toValues(settings) {
@@ -64,7 +69,7 @@ function edit(row, queues, agents) {
       field("mode", {
         type: "select",
         choices: choices("mode", MODES),
-        when: ({ channel, mode }) => channel !== "CHANNEL_CHAT" || mode === "dedicated",
+        when: ({ channel, mode }) => hasInbox(channel) || mode === "dedicated",
       }),
       field("queues", { type: "several", choices: queues, when: inModes("to_queue", "simplified") }),
       field("priority", { type: "number", min: 0, max: 255, required: true, when: inModes("to_queue") }),
@@ -93,25 +98,55 @@ function edit(row, queues, agents) {
   };
 }
 
+/** The touchpoints, each with its connector and health if it has them; failing ones first. @param {Api.Connector[]} connectors */
+async function load(connectors) {
+  const [rows, entrances, health] = await Promise.all([
+    listAll("Touchpoints"),
+    call("entrances"),
+    call("entrances/health"),
+  ]);
+  const used = new Map(entrances.map((one) => [one.touchpoint, one.connector]));
+  const failing = new Set(health.filter((one) => one.is_lasting).map((one) => one.touchpoint));
+  rows.sort((one, other) => Number(failing.has(other.id)) - Number(failing.has(one.id)));
+  return rows.map((row) => ({
+    ...row,
+    candidates: connectorsOf(connectors, row),
+    connector: connectors.find(({ name }) => name === used.get(row.id)),
+    health: health.filter(({ touchpoint }) => touchpoint === row.id),
+  }));
+}
+
+/** @param {Json} row */
+const needsSetUp = ({ connector, candidates }) => !connector && candidates[0]?.transport === "provider";
+
+/** A widget calls no server. @param {Json} row */
+const hasHealth = ({ connector }) => Boolean(connector) && connector.transport !== "widget";
+
+/** @param {Json} row @param {Choice[]} queues */
+function actions(row, queues) {
+  /** @type {[TextKey, () => unknown][]} */
+  const all = [];
+  if (hasHealth(row)) all.push(["health", () => showHealth(row, row.connector)]);
+  if (row.candidates.length) all.push(["way_in", () => editEntrance(row, row.candidates, queues)]);
+  if (row.candidates.length && !needsSetUp(row)) all.push(["install", () => install(row, row.candidates)]);
+  return all;
+}
+
 /** @param {HTMLElement} element */
 export async function touchpoints(element) {
   const [queues, agents] = (await Promise.all([listAll("Queues"), listAll("Agents")])).map(named);
+  const connectors = await call("connectors");
   await collection(element, {
     add: "new_touchpoint",
-    load: () => listAll("Touchpoints"),
+    load: () => load(connectors),
     columns: [
       [t("channel"), (row) => channel(shortChannel(row.settings.channel))],
       [t("mode"), (row) => word("mode", modeOf(row.settings))],
       [t("queues"), (row) => h("span", "tags", queueTags(toValues(row.settings).queues ?? []))],
+      [t("health"), (row) => (hasHealth(row) ? healthTag(row.health) : needsSetUp(row) ? t("not_set_up") : "–")],
     ],
     edit: (row) => edit(row, queues, agents),
     remove: ({ id }) => call("Admin/DeleteTouchpoint", { id }),
-    actions: (row) =>
-      hasEntrance(row)
-        ? [
-            ["way_in", () => editEntrance(row, queues)],
-            ["install", () => install(row)],
-          ]
-        : [],
+    actions: (row) => actions(row, queues),
   });
 }

@@ -36,6 +36,7 @@ const conversationFacts = ({ summary, details }) =>
     [t("ended"), summary.ended_at && `${moment(summary.ended_at)} · ${word("ending", summary.ending)}`],
     [t("agent"), summary.agent_name],
     [t("disposition"), summary.disposition],
+    [t("reply_to"), details.reply_to],
     [t("source_app"), details.source_app],
     [t("interaction"), details.interaction_id],
     [t("page"), webLink(details.page)],

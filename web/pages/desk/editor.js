@@ -1,6 +1,6 @@
 // Replies and notes. Each conversation keeps its mode and a draft of each kind; only the agent switches to Reply.
 
-import { composer, hasDraft, restoreDraft } from "../lib/composer.js";
+import { composer, hasDraft, PLAIN_RULES, restoreDraft } from "../lib/composer.js";
 import { h } from "../lib/dom.js";
 import { Problem, sleep } from "../lib/net.js";
 import { outbox } from "../lib/outbox.js";
@@ -8,6 +8,7 @@ import { inTab } from "../lib/storage.js";
 import { t } from "../lib/text.js";
 import { attempt, button, explain, iconButton, toast } from "../lib/ui.js";
 import { call, desk, directory, emit, on, url } from "../shell/session.js";
+import { replyWindow } from "./reply-window.js";
 import { chooseTemplate } from "./templates.js";
 
 const FLUSH_MS = 10_000;
@@ -66,12 +67,25 @@ export function editor(conversation, reader, signal) {
     if (one && reader.news) box.insert(await chooseTemplate(one, reader.news.details));
   }
 
+  /** A note is bound by its touchpoint's rules for files alone. */
+  function rules() {
+    const carriage = directory.carriage[reader.news?.summary.touchpoint ?? ""] ?? PLAIN_RULES;
+    return note ? { ...PLAIN_RULES, files: carriage.files } : carriage;
+  }
+
+  const timeLeft = h("small", "time-left");
   const box = composer({
     text: t,
-    rules: () => directory.file_rules[reader.news?.summary.touchpoint ?? ""],
-    tools: [h("div", "segments", modes), iconButton("template", t("templates"), insertTemplate, "Alt+P")],
+    rules,
+    tools: [h("div", "segments", modes), timeLeft, iconButton("template", t("templates"), insertTemplate, "Alt+P")],
     send: (content) => void reader.thread.expect(sending.add({ ...content, conversation, note })),
   });
+
+  function showWindow() {
+    const { isClosed, text } = note ? { isClosed: false, text: "" } : replyWindow(reader.news);
+    box.lock(isClosed ? text : "");
+    timeLeft.textContent = isClosed ? "" : text;
+  }
 
   /** @param {boolean} isNote */
   function switchTo(isNote) {
@@ -91,6 +105,7 @@ export function editor(conversation, reader, signal) {
     }
     box.element.classList.toggle("note", note);
     box.load(draftKey({ conversation, note }), t(note ? "write_note" : "write_reply"), problem);
+    showWindow();
   }
 
   box.field.addEventListener("keydown", (event) => {
@@ -119,6 +134,7 @@ export function editor(conversation, reader, signal) {
       modes[0].hidden = reader.news?.summary.origin === "external";
       if (modes[0].hidden && !note) switchTo(true);
       box.element.hidden = !mayWrite && !hasDrafts();
+      showWindow();
     },
     /** A last message must arrive before the conversation ends or moves. */
     async flushed() {

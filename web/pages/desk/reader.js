@@ -9,6 +9,7 @@ import { button, explain } from "../lib/ui.js";
 import { avatar, channel, clippedName, priority, queueTags } from "../shell/labels.js";
 import { url, watch } from "../shell/session.js";
 import { contactCard } from "./contact.js";
+import { messageParts } from "./message-parts.js";
 
 /** @param {string} id */
 export function readInDialog(id) {
@@ -36,6 +37,7 @@ export class Reader {
   constructor(id, signal) {
     this.thread = new Thread({
       isCustomer: false,
+      parts: messageParts(id),
       label: t("messages"),
       author: ({ name, author, kind }) =>
         [name || word("author", author), word("kind", kind, "")].filter(Boolean).join(" · "),
@@ -63,7 +65,7 @@ export class Reader {
     this.element = h("div", "reader", this.middle, this.#card.element);
     watch(
       id,
-      () => this.thread.last,
+      () => ({ after: this.thread.last, change: this.news?.change }),
       (news) => this.#take(news),
       signal,
     );
@@ -100,6 +102,7 @@ export class Reader {
       this.news = news;
       const { continues } = news.summary;
       patch(this.thread.intro, continues && button(t("continues"), () => readInDialog(continues), { icon: "history" }));
+      this.thread.revise(news.changed);
       this.thread.add(news.messages);
       this.thread.showReceipts(news.delivered, news.read);
       this.#card.addNotes(news.messages.filter(({ kind }) => kind === "note"));

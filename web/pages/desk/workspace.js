@@ -41,7 +41,7 @@ export function workspace(id, go, signal) {
   /** @param {Summary} one */
   const actions = (one) => [
     one.queue &&
-      one.channel === "digital_connect" &&
+      directory.inbox_channels.includes(one.channel) &&
       button(t("send_back"), () => sendBack(one), {
         icon: "inbox",
         look: "shrinks",

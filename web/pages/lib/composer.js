@@ -3,18 +3,25 @@
 import { h } from "./dom.js";
 import { icon } from "./icons.js";
 import { inTab } from "./storage.js";
+import { number } from "./text.js";
 
-const TEXT_MAX = 10_000;
-/** @type {Api.FileRules} */
-const DEFAULT_RULES = { bytes_max: 10 << 20, types: [] };
+/** @typedef {Pick<Api.Carriage, "text_max" | "files_max" | "sends_files_apart" | "files">} Rules */
+
+/** Those of a note, and of the widget but for its files. @type {Rules} */
+export const PLAIN_RULES = {
+  text_max: 10_000,
+  files_max: 10,
+  sends_files_apart: true,
+  files: { bytes_max: 10 << 20, types: [] },
+};
 
 /** The files of each draft, while the page lives: a note's must not leave with a reply. @type {Map<string, File[]>} */
 const filesOf = new Map();
 
-/** Puts a refused message back into its draft. @param {string} key @param {{text: string, file?: File}} message */
-export function restoreDraft(key, { text, file }) {
+/** Puts a refused message back into its draft. @param {string} key @param {{text: string, files?: File[]}} message */
+export function restoreDraft(key, { text, files }) {
   inTab.set(key, [inTab.get(key), text].filter(Boolean).join("\n"));
-  if (file) filesOf.set(key, [...(filesOf.get(key) ?? []), file]);
+  if (files?.length) filesOf.set(key, [...(filesOf.get(key) ?? []), ...files]);
 }
 
 /** @param {string} key */
@@ -22,9 +29,9 @@ export const hasDraft = (key) => Boolean(inTab.get(key)?.trim()) || filesOf.has(
 
 /**
  * @param {object} options
- * @param {(key: "send" | "attach" | "too_long" | "too_large" | "empty_file" | "wrong_type", values?: Fields) => string} options.text
- * @param {() => Api.FileRules | undefined} options.rules
- * @param {(content: {text: string, file?: File}) => string | undefined} options.send may return a reason against it
+ * @param {(key: "send" | "attach" | "too_long" | "too_many_files" | "too_large" | "empty_file" | "wrong_type", values?: Fields) => string} options.text
+ * @param {() => Rules} options.rules
+ * @param {(content: {text: string, files?: File[]}) => string | undefined} options.send may return a reason against it
  * @param {Child} [options.tools]
  */
 export function composer({ text, rules, send, tools }) {
@@ -36,12 +43,14 @@ export function composer({ text, rules, send, tools }) {
   const sizer = h("div", "sizer", field);
   const chosen = h("div", "chosen");
   const error = h("p", { class: "bad", role: "alert" });
+  const barrier = h("p", { class: "barrier", role: "status" });
   const picker = h("input", { type: "file", multiple: true, hidden: true });
   /** @param {"send" | "attach"} name */
   const named = (name) => ({ "aria-label": text(name), title: text(name) });
   const element = h(
     "form",
     { class: "composer", onsubmit: submit },
+    barrier,
     chosen,
     error,
     sizer,
@@ -62,13 +71,15 @@ export function composer({ text, rules, send, tools }) {
   }
 
   function pick() {
-    picker.accept = (rules()?.types ?? []).map((ending) => `.${ending}`).join();
+    picker.accept = rules()
+      .files.types.map((ending) => `.${ending}`)
+      .join();
     picker.click();
   }
 
   /** @param {File} file */
   function objection({ name, size }) {
-    const { bytes_max, types } = rules() ?? DEFAULT_RULES;
+    const { bytes_max, types } = rules().files;
     if (!size) return text("empty_file");
     if (size > bytes_max) return text("too_large", { size: `${bytes_max >> 20}` });
     const isTaken = !types.length || types.some((ending) => name.trim().toLowerCase().endsWith(`.${ending}`));
@@ -102,12 +113,24 @@ export function composer({ text, rules, send, tools }) {
     picker.value = "";
   }
 
+  /** Returns a reason against it, if there is one. @param {string} written */
+  function sendAll(written) {
+    const { text_max, files_max, sends_files_apart } = rules();
+    if ([...written].length > text_max) return text("too_long", { count: number(text_max) });
+    if (!sends_files_apart) {
+      if (files.length > files_max) return text("too_many_files", { count: number(files_max) });
+      return written.trim() || files.length ? send({ text: written, files }) : "";
+    }
+    let against = written.trim() && send({ text: written });
+    for (const file of files) against ||= send({ text: "", files: [file] });
+    return against;
+  }
+
   /** @param {Event} event */
   function submit(event) {
     event.preventDefault();
-    const written = field.value;
-    let against = [...written].length > TEXT_MAX ? text("too_long") : written.trim() && send({ text: written });
-    for (const file of files) against ||= send({ text: "", file });
+    if (field.readOnly) return;
+    const against = sendAll(field.value);
     error.textContent = against ?? "";
     if (against) return;
     field.value = "";
@@ -139,9 +162,18 @@ export function composer({ text, rules, send, tools }) {
       changed();
       error.textContent = problem;
     },
+    /** With a reason, nothing can be typed or sent. The draft stays. @param {string} reason */
+    lock(reason) {
+      if (barrier.textContent === reason) return;
+      barrier.textContent = reason;
+      field.readOnly = Boolean(reason);
+      element.classList.toggle("locked", field.readOnly);
+      for (const control of element.querySelectorAll(".tools > button"))
+        control.toggleAttribute("disabled", field.readOnly);
+    },
     /** @param {string} more */
     insert(more) {
-      if (more) field.setRangeText(more, field.selectionStart, field.selectionEnd, "end");
+      if (more && !field.readOnly) field.setRangeText(more, field.selectionStart, field.selectionEnd, "end");
       changed();
       field.focus();
     },

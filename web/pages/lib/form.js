@@ -36,8 +36,8 @@ const group = ({ label, hint, type }, ...children) =>
 /** @type {Record<string, (field: Field, value: Json) => Control>} */
 const CONTROLS = {
   text(field, value) {
-    const { type = "text", min, max, autocomplete = "off" } = field;
-    const attributes = { type, min, max, autocomplete, value };
+    const { type = "text", min, max, placeholder, autocomplete = "off" } = field;
+    const attributes = { type, min, max, placeholder, autocomplete, value };
     const input = type === "email" ? emailInput(attributes, t("bad_email")) : h("input", attributes);
     if (input.type === "text") clearBlanks(input);
     const number = () => (input.value === "" ? null : input.valueAsNumber);

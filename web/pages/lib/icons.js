@@ -23,6 +23,7 @@ const PATHS = {
   download: "M12 4v11M7 11l5 5 5-5M5 20h14",
   copy: "M9 9h11v11H9zM5 15H4V4h11v1",
   edit: "M4 20l1-5L16 4l4 4L9 19z",
+  warning: "M12 4l9 16H3zM12 10v4.5M12 17.4v.1",
   muted: "M4 9h3l5-4v14l-5-4H4zM16 9l5 6M21 9l-5 6",
 };
 

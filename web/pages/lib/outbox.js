@@ -3,17 +3,17 @@
 
 import { backOff, coalesce, Problem, randomId, sleep } from "./net.js";
 import { inTab } from "./storage.js";
-import { Upload } from "./upload.js";
+import { namesOf, Upload } from "./upload.js";
 
 /** A file cannot be stored in the tab. Its name can, and its token once the server has it. @param {Outgoing} message */
-const storable = ({ file, upload, ...message }) =>
-  file ? { ...message, former: { name: file.name, token: upload?.token ?? "" } } : message;
+const storable = ({ files, upload, ...message }) =>
+  upload ? { ...message, former: { names: namesOf(upload.files), tokens: upload.next ? [] : upload.tokens } } : message;
 
 /**
  * @param {string} key its name in the storage
  * @param {object} on
  * @param {(upload: Upload, file: File, message: Outgoing) => Promise<void>} on.upload
- * @param {(message: Omit<Outgoing, "file" | "upload" | "former"> & {uploads: string[]}) => Promise<unknown>} on.send
+ * @param {(message: Omit<Outgoing, "files" | "upload" | "former"> & {uploads: string[]}) => Promise<unknown>} on.send
  * @param {(message: Outgoing, problem: Problem) => void} on.refused
  * @param {(problem: Problem) => void} [on.delayed]
  */
@@ -24,20 +24,22 @@ export function outbox(key, on) {
     inTab.set(key, waiting.length && waiting.filter(({ upload }) => !upload?.isCancelled).map(storable));
 
   /** @param {Outgoing} message */
-  async function deliver({ file, upload, former, ...message }) {
-    if (former && !former.token) throw new Problem({ reason: "FILE_LOST", about: former.name }, 400);
+  async function deliver({ files, upload, former, ...message }) {
+    if (former && !former.tokens.length) throw new Problem({ reason: "FILE_LOST", about: former.names }, 400);
     for (let attempt = 0; !upload?.isCancelled; attempt++) {
       try {
-        if (file && upload && !upload.token) await on.upload(upload, file, message).then(save);
-        return await on.send({ ...message, uploads: [upload ?? former].flatMap((one) => one?.token ?? []) });
+        while (upload?.next) await on.upload(upload, upload.next, message).then(save);
+        return await on.send({ ...message, uploads: (upload ?? former)?.tokens ?? [] });
       } catch (error) {
-        if (upload?.isCancelled) return;
+        if (upload?.isCancelled) break;
         const problem = Problem.of(error);
         if (!problem.passing) throw problem;
         on.delayed?.(problem);
         await sleep(problem.waitMs || backOff(attempt));
       }
     }
+    // Its text goes back into the draft.
+    if (message.text) throw new Problem({ reason: "CANCELLED" }, 400);
   }
 
   const drain = coalesce(async () => {
@@ -53,7 +55,11 @@ export function outbox(key, on) {
     waiting,
     /** @param {Omit<Outgoing, "id">} content */
     add(content) {
-      const message = { ...content, id: randomId(), upload: content.file && new Upload() };
+      const message = {
+        ...content,
+        id: randomId(),
+        upload: content.files?.length ? new Upload(content.files) : undefined,
+      };
       waiting.push(message);
       save();
       drain();

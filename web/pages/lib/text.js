@@ -28,6 +28,8 @@ const locale = navigator.languages.find((wish) => wish.startsWith(language) && /
 const clock = new Intl.DateTimeFormat(locale, { timeStyle: "short" });
 export const dateTime = new Intl.DateTimeFormat(locale, { dateStyle: "medium", timeStyle: "short" }).format;
 
+export const number = new Intl.NumberFormat(locale, { useGrouping: true }).format;
+
 /** The time, with the date unless it is today's. @param {number} at */
 export const moment = (at) =>
   new Date(at).toDateString() === new Date().toDateString() ? clock.format(at) : dateTime(at);

@@ -4,11 +4,15 @@ import { h, webLink } from "./dom.js";
 import { icon } from "./icons.js";
 import { splitLinks } from "./links.js";
 import { moment, size } from "./text.js";
+import { namesOf } from "./upload.js";
 
 /** Messages of one author this close together share a heading. */
 const GROUP_MS = 120_000;
 /** A reader this near to the end is at the end. */
 const NEAR_PX = 40;
+
+/** @param {Message} message */
+const timeOf = ({ written_at, sent_at }) => written_at ?? sent_at;
 
 /** @param {string} text */
 const linked = (text) => splitLinks(text).map((part) => (part.isLink ? webLink(part.text) : part.text));
@@ -22,6 +26,7 @@ const linked = (text) => splitLinks(text).map((part) => (part.isLink ? webLink(p
  * @property {(number: number, position: number) => Promise<string>} fileUrl
  * @property {(state: "sending" | "sent" | "delivered" | "read" | "failed" | "cancel") => string} state
  * @property {(count: number) => string} unseen
+ * @property {import("../desk/message-parts.js").Parts} [parts] of the messages that a provider carries
  */
 
 export class Thread {
@@ -38,6 +43,8 @@ export class Thread {
   #receipts = new Map();
   /** Those that say that their message has failed. @type {WeakSet<HTMLElement>} */
   #failed = new WeakSet();
+  /** The messages that may change. @type {Map<number, HTMLElement>} */
+  #shown = new Map();
   #atEnd = true;
   #unseen = 0;
   #jump = h("button", { type: "button", class: "primary", hidden: true, onclick: () => this.#jumpToEnd() });
@@ -75,19 +82,21 @@ export class Thread {
   clear() {
     this.log.replaceChildren();
     this.#receipts.clear();
+    this.#shown.clear();
     this.last = 0;
     this.#previous = undefined;
     this.#reachEnd();
   }
 
   /** Shows a message until the server's copy comes. @param {Outgoing} message */
-  expect({ id, text, file, upload, former, note }) {
+  expect({ id, text, files = [], upload, former, note }) {
     if (upload?.isCancelled) return;
+    const names = former?.names ?? namesOf(files);
     const element = h(
       "div",
       `message own pending ${note ? "note" : ""}`,
-      h("div", { class: "bubble", dir: "auto" }, (file ?? former)?.name ?? text),
-      h("div", "receipt", this.side.state("sending"), upload && this.#progress(id, upload, file?.name ?? "")),
+      h("div", { class: "bubble", dir: "auto" }, [names, text].filter(Boolean).join("\n")),
+      h("div", "receipt", this.side.state("sending"), upload && this.#progress(id, upload, names)),
     );
     this.#pending.set(id, element);
     this.tail.append(element);
@@ -105,7 +114,7 @@ export class Thread {
     const cancel = h("button", { type: "button", onclick }, this.side.state("cancel"));
     upload.onprogress = () => {
       bar.value = upload.share;
-      cancel.hidden = Boolean(upload.token);
+      cancel.hidden = !upload.next;
     };
     upload.onprogress();
     return [bar, cancel];
@@ -127,6 +136,17 @@ export class Thread {
       this.#previous = message;
     }
     this.#showUnseen();
+  }
+
+  /** Shows the new states and files of messages. @param {Message[]} messages */
+  revise(messages) {
+    for (const message of messages) {
+      const element = this.#shown.get(message.number);
+      if (!element) continue;
+      this.#receipts.delete(message.number);
+      element.querySelector(".receipt")?.replaceWith(this.#receipt(message));
+      if (message.author === "customer") element.querySelector(".files")?.replaceWith(this.#files(message));
+    }
   }
 
   /** Each state shows under the last message that has it. @param {number} delivered @param {number} read */
@@ -183,22 +203,39 @@ export class Thread {
     const grouped =
       before?.author === message.author &&
       this.side.author(before) === author &&
-      message.sent_at - before.sent_at < GROUP_MS;
-    const receipt = h("div", { class: "receipt", "aria-live": "off" });
-    if (own && message.kind === "text") this.#receipts.set(message.number, receipt);
-    return h(
+      Math.abs(timeOf(message) - timeOf(before)) < GROUP_MS;
+    const { parts } = this.side;
+    const receipt = this.#receipt(message);
+    if (own && message.kind === "text" && !message.delivery) this.#receipts.set(message.number, receipt);
+    const time = h("time", {}, moment(timeOf(message)));
+    const element = h(
       "div",
       `message ${message.kind} ${own ? "own" : ""}`,
-      !grouped &&
-        h("div", "by", h("bdi", {}, author), " ", message.kind !== "earlier" && h("time", {}, moment(message.sent_at))),
+      !grouped && h("div", "by", h("bdi", {}, author), " ", message.kind !== "earlier" && time),
       h(
         "div",
         { class: "bubble", dir: "auto" },
-        message.files?.map((file, position) => this.#file(message.number, file, position)),
-        linked(message.text),
+        parts?.heading(message),
+        message.files && this.#files(message),
+        parts?.content(message, linked(message.text)) ?? linked(message.text),
       ),
       receipt,
     );
+    if (parts) this.#shown.set(message.number, element);
+    return element;
+  }
+
+  /** @param {Message} message */
+  #receipt({ delivery }) {
+    return h("div", { class: "receipt", "aria-live": "off" }, delivery && this.side.parts?.state(delivery));
+  }
+
+  /** @param {Message} message */
+  #files({ number, files = [] }) {
+    const shown = files.map((file, position) =>
+      file.missing ? this.side.parts?.missing(file) : this.#file(number, file, position),
+    );
+    return h("div", "files", shown);
   }
 
   /** @param {number} number @param {Api.MessageFile} file @param {number} position */

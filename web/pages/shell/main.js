@@ -7,6 +7,7 @@ import { inBrowser } from "../lib/storage.js";
 import { t, word } from "../lib/text.js";
 import { attempt, button, empty, explain, iconButton, once } from "../lib/ui.js";
 import { avatar, presenceSelect } from "./labels.js";
+import { failingTouchpoints } from "./notices.js";
 import { offers } from "./offers.js";
 import { claimDesk, command, desk, directory, line, navigate, on, QUIET, url } from "./session.js";
 import { maySound, play, startAudioAtGestures } from "./sounds.js";
@@ -58,7 +59,7 @@ function showFrame() {
       avatar(directory.user),
     ),
   );
-  patch(notice, trouble());
+  patch(notice, trouble() ?? failingTouchpoints());
 }
 
 function trouble() {

@@ -52,7 +52,8 @@ export function unlessPassing(error) {
   if (!Problem.of(error).passing) throw error;
 }
 
-/** @type {Map<number, {conversation: string, after(): number, show(news: ThreadNews): void}>} */
+/** @typedef {{after: number, change?: number}} Place the last message and the last change that the page has */
+/** @type {Map<number, {conversation: string, place(): Place, show(news: ThreadNews): void}>} */
 const watches = new Map();
 let lastTag = 0;
 
@@ -87,8 +88,7 @@ export const socket = connect(url("/api/socket"), {
   open() {
     socket.send({ type: "awake" });
     if (directory.agent && !QUIET.includes(desk.status)) claimDesk(false);
-    for (const [tag, { conversation, after }] of watches)
-      socket.send({ type: "watch", tag, conversation, after: after() });
+    for (const [tag, { conversation, place }] of watches) socket.send({ type: "watch", tag, conversation, ...place() });
   },
   message: (message) => HANDLERS[message.type]?.(message),
   // The browser answers pings for a sleeping tab too. This answer shows that the page itself runs.
@@ -105,12 +105,12 @@ export const socket = connect(url("/api/socket"), {
 
 /**
  * Follows a conversation, across lost connections.
- * @param {string} conversation @param {() => number} after @param {(news: ThreadNews) => void} show @param {AbortSignal} signal
+ * @param {string} conversation @param {() => Place} place @param {(news: ThreadNews) => void} show @param {AbortSignal} signal
  */
-export function watch(conversation, after, show, signal) {
+export function watch(conversation, place, show, signal) {
   const tag = ++lastTag;
-  watches.set(tag, { conversation, after, show });
-  socket.send({ type: "watch", tag, conversation, after: after() });
+  watches.set(tag, { conversation, place, show });
+  socket.send({ type: "watch", tag, conversation, ...place() });
   signal.addEventListener("abort", () => {
     watches.delete(tag);
     socket.send({ type: "unwatch", tag });

@@ -1,6 +1,6 @@
 // The chat, within its frame.
 
-import { composer, restoreDraft } from "../lib/composer.js";
+import { composer, PLAIN_RULES, restoreDraft } from "../lib/composer.js";
 import { h, pageData } from "../lib/dom.js";
 import { icon } from "../lib/icons.js";
 import { coalesce, connect, Problem } from "../lib/net.js";
@@ -53,7 +53,7 @@ const draft = () => `draft.${session.handle}`;
 
 const box = composer({
   text,
-  rules: () => pageData.files,
+  rules: () => ({ ...PLAIN_RULES, files: pageData.files }),
   send(content) {
     const asks = !questions.element.hidden;
     if (asks && !questions.isValid()) return text("incomplete");

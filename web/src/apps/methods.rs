@@ -7,6 +7,7 @@ use messages::contacts::Identity;
 use messages::contacts::vouching::Customer;
 use messages::entrances::{self, Entrance};
 use messages::files::Upload;
+use messages::ingest::{self, Slot};
 use messages::limits::{self, PAGE};
 use messages::message::{self, Author, Draft, File, Message, View};
 use messages::signals::Topic;
@@ -36,7 +37,8 @@ impl App {
     }
 
     async fn of(tier: &Arc<Tier>, key: &str) -> Result<Self> {
-        let entrance = entrances::app(&tier.store, key).await?;
+        let entrance = entrances::by_api_key(&tier.store, key).await?;
+        let entrance = entrance.filter(|entrance| entrance.connector == channels::app::CONNECTOR.name);
         let entrance = entrance.ok_or_else(|| {
             Problem::unauthenticated("the API key is missing or wrong: send `authorization: Bearer KEY`")
         })?;
@@ -55,9 +57,9 @@ impl App {
         }
     }
 
-    async fn lock(&self, id: &str) -> Result<(Tx, Thread)> {
+    async fn lock(&self, id: String) -> Result<(Tx, Thread)> {
         let tx = self.tier.store.begin().await?;
-        let thread = self.own(threads::lock(&tx, id).await?)?;
+        let thread = self.own(threads::lock(&tx, &id.into()).await?)?;
         Ok((tx, thread))
     }
 
@@ -85,22 +87,18 @@ impl App {
             ..Details::default()
         };
         let mut tx = self.tier.store.begin().await?;
-        let mut thread = match threads::lock_handle(&tx, &handle).await? {
-            Some(known) if known.details(&tx)?.customer_id != details.customer_id => {
-                return Err(Error::conflict(
-                    "this interaction id is another customer's: use a new one".to_owned(),
-                )
-                .into());
+        let slot = Slot::lock(&tx, &handle).await?;
+        if let Some(known) = &slot.known {
+            if known.details(&tx)?.customer_id != details.customer_id {
+                return Err(
+                    Error::conflict("this interaction id is another customer's: use a new one").into()
+                );
             }
-            Some(known) if known.open || !details.interaction_id.is_empty() => {
-                return commit(tx, known, 0).await;
+            if known.open || !details.interaction_id.is_empty() {
+                return commit(tx, known.clone(), 0).await;
             }
-            Some(ended) => {
-                customer::come_back(&mut tx, &ended, &identity).await?;
-                ended
-            }
-            None => customer::arrive(&mut tx, &self.entrance, &handle, &identity, &details).await?,
-        };
+        }
+        let mut thread = slot.enter(&mut tx, &self.entrance, &identity, &details).await?;
         thread.set_details(&mut tx, &details).await?;
         customer::begin(&mut tx, &self.entrance, &mut thread, before).await?;
         commit(tx, thread, 0).await
@@ -116,31 +114,31 @@ impl App {
             uploads.push(upload.declaring(&file.media_type));
         }
         let draft = Draft::new(&request.id, &request.text, uploads)?;
-        let (mut tx, mut thread) = self.lock(&request.thread).await?;
-        let number = customer::write(&mut tx, &self.entrance, &mut thread, draft).await?;
+        let (mut tx, mut thread) = self.lock(request.thread).await?;
+        let number = ingest::write(&mut tx, &self.entrance, &mut thread, draft).await?;
         commit(tx, thread, number).await
     }
 
     pub(super) async fn close(&self, request: v1::CloseRequest) -> Result<v1::Thread> {
-        let (mut tx, mut thread) = self.lock(&request.thread).await?;
+        let (mut tx, mut thread) = self.lock(request.thread).await?;
         customer::leave(&mut tx, &mut thread).await?;
         commit(tx, thread, 0).await
     }
 
     pub(super) async fn acknowledge(&self, request: v1::AcknowledgeRequest) -> Result<v1::Thread> {
-        let (mut tx, thread) = self.lock(&request.thread).await?;
+        let (mut tx, thread) = self.lock(request.thread).await?;
         threads::acknowledge(&mut tx, &thread, request.number.into(), request.read).await?;
         commit(tx, thread, 0).await
     }
 
     pub(super) async fn list_messages(&self, request: v1::ListMessagesRequest) -> Result<v1::Messages> {
-        let thread = self.own(threads::get(&self.tier.store, &request.thread).await?)?;
+        let thread = self.own(threads::get(&self.tier.store, &request.thread.into()).await?)?;
         let page = message::after(&self.tier.store, &thread, View::Customer, request.after.into()).await?;
         Ok(v1::Messages { messages: page.into_iter().map(write_message).collect() })
     }
 
     pub(super) async fn get_file(&self, request: v1::GetFileRequest) -> Result<v1::File> {
-        let thread = self.own(threads::get(&self.tier.store, &request.thread).await?)?;
+        let thread = self.own(threads::get(&self.tier.store, &request.thread.into()).await?)?;
         let content =
             message::file(&self.tier.store, &thread, View::Customer, request.number.into(), 0).await?;
         let file = write_file(content.file.clone());
@@ -179,7 +177,7 @@ impl App {
 
 async fn commit(tx: Tx, thread: Thread, number: i64) -> Result<v1::Thread> {
     tx.commit().await?;
-    Ok(v1::Thread { id: thread.id, open: thread.open, number: number as u32 })
+    Ok(v1::Thread { id: thread.id.to_string(), open: thread.open, number: number as u32 })
 }
 
 fn earlier(message: &v1::Earlier) -> Result<Draft> {
@@ -192,11 +190,11 @@ fn earlier(message: &v1::Earlier) -> Result<Draft> {
         .by(author, &limits::name("author's name", &message.name)?))
 }
 
-fn write_file(File { name, media_type, declared_type, size }: File) -> v1::File {
+fn write_file(File { name, media_type, declared_type, size, .. }: File) -> v1::File {
     v1::File { name, media_type: declared_type.unwrap_or(media_type), size: size as u32, data: Vec::new() }
 }
 
-fn write_message(Message { head, body }: Message) -> v1::Message {
+fn write_message(Message { head, body, .. }: Message) -> v1::Message {
     v1::Message {
         number: head.number as u32,
         sent_at_ms: head.sent_at,
@@ -213,7 +211,7 @@ pub(super) fn update(updates::Entry { position, thread, details, message }: upda
     let Details { interaction_id, customer_id, subject, .. } = details;
     v1::Update {
         cursor: position,
-        thread,
+        thread: thread.to_string(),
         interaction_id,
         customer_id,
         subject,

@@ -3,6 +3,9 @@
 pub(crate) mod grpc;
 mod lenient;
 mod methods;
+mod webhook;
+
+pub(crate) use webhook::{has_webhook, post, post_test};
 
 #[allow(missing_docs, clippy::all, reason = "generated code; the documentation is in the .proto file")]
 mod v1 {
@@ -61,14 +64,6 @@ fn from_json<T: prost::Message + Default>(kind: MessageDescriptor, Input(mut inp
 fn to_json(kind: MessageDescriptor, message: &impl prost::Message) -> Value {
     json::write(
         &DynamicMessage::decode(kind, message.encode_to_vec().as_slice()).expect("a message of this kind"),
-    )
-}
-
-/// The body of a webhook.
-pub(crate) fn update_json(entry: messages::updates::Entry) -> Value {
-    to_json(
-        API.get_message_by_name("centralita.apps.v1.Update").expect("a message of the API"),
-        &methods::update(entry),
     )
 }
 

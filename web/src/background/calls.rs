@@ -1,10 +1,12 @@
 //! The outbox's calls to the cluster. They carry ids alone: no text, name or address.
 
+use super::retry;
 use crate::cluster::{Actor, Cluster};
 use crate::{Problem, Result, Tier};
 use access::token::Role;
-use messages::conversations::{self, Conversation, Stage};
-use messages::entrances::Route;
+use channels::{Cause, Connector};
+use messages::conversations::{self, Conversation, Ending, Stage};
+use messages::entrances::{self, Route};
 use messages::jobs;
 use messages::outbox::{Job, Start, Task};
 use messages::routing::{self, Change, End};
@@ -13,10 +15,12 @@ use tracing::{Instrument, Span};
 
 /// Time for which a route's skill is required.
 const SKILL_MS: u64 = 60_000;
+/// Between the starts of a conversation that the cluster refuses.
+const REFUSED_PAUSE_MAX_MS: i64 = 60_000;
 
 /// Makes a job's call, and ends the job. An error asks for another attempt.
 pub(super) async fn make(tier: &Tier, job: &mut Job) -> Result {
-    let conversation = &conversations::get(&tier.store, &job.place.subject).await?;
+    let conversation = &conversations::get(&tier.store, &job.place.subject.clone().into()).await?;
     let refusal = match request(&job.task, conversation)? {
         Some((method, mut request)) => {
             request["mutation"] = json!({ "request_id": job.request_id });
@@ -35,7 +39,14 @@ pub(super) async fn make(tier: &Tier, job: &mut Job) -> Result {
     };
     let mut tx = tier.store.begin().await?;
     if let Some(reason) = refusal {
-        let end = End { ending: "refused".to_owned(), reason, ..End::default() };
+        // A provider's customer would not learn of an end, so the conversation waits.
+        if entrances::connector(&tx, &conversation.touchpoint).await?.is_some_and(Connector::has_provider) {
+            let fault = Cause::NotRouted.with(reason);
+            job.request_id = client::request_id();
+            retry::later(&tx, job, &fault, retry::pause_after(&fault, job, REFUSED_PAUSE_MAX_MS)).await?;
+            return Ok(tx.commit().await?);
+        }
+        let end = End { ending: Ending::Refused, reason, ..End::default() };
         routing::apply(&mut tx, &conversation.id, Change::Ended(end), tier.store.now()).await?;
     }
     jobs::finish(&tx, job).await?;
@@ -68,9 +79,8 @@ fn request(task: &Task, conversation: &Conversation) -> Result<Option<(&'static 
     let about = json!({ "conversation": conversation.routing });
     Ok(match (task, conversation.stage) {
         (Task::Start(start), Stage::Starting) => Some(start_request(start, conversation)),
-        (Task::Start(_) | Task::Deliver(_) | Task::Redeliver(_), _) | (_, Stage::Wrapping | Stage::Ended) => {
-            None
-        }
+        (Task::Start(_), _) | (_, Stage::Wrapping | Stage::Ended) => None,
+        (Task::Deliver(_) | Task::Redeliver(_) | Task::Send(_) | Task::Fetch(_), _) => None,
         (_, Stage::Starting | Stage::Transferring) => {
             return Err(not_arrived());
         }
@@ -105,7 +115,7 @@ fn start_request(
     ("Routing/Start", request)
 }
 
-/// An error asks for another attempt; a text ends the conversation as refused.
+/// An error asks for another attempt; a text is the reason why the start is refused.
 async fn judge(
     tier: &Tier,
     job: &mut Job,

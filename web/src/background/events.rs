@@ -1,7 +1,7 @@
 //! The meaning of the cluster's events for the store.
 
 use crate::cluster::directory;
-use messages::conversations::Stage;
+use messages::conversations::{Ending, Stage};
 use messages::domains::Domain;
 use messages::facts::legs::Cause;
 use messages::facts::offers::{self, Offer, Outcome};
@@ -36,7 +36,7 @@ macro_rules! arrival {
         Arrival {
             channel: directory::channel($from.channel()),
             routing: $from.$id.clone(),
-            reference: $from.reference.clone(),
+            reference: $from.reference.clone().into(),
             customer: $from.customer.clone(),
             touchpoint: $from.touchpoint.clone(),
             priority: $from.priority.into(),
@@ -144,9 +144,9 @@ fn change(kind: Kind, wall_time: impl Fn(u64) -> i64) -> Option<Change> {
         Kind::ContactEnded(_) => Change::ContactEnded,
         Kind::Wrapping(wrapping) => Change::Wrapping(wall_time(wrapping.deadline_us)),
         Kind::WrapUpExtended(wrapping) => Change::Wrapping(wall_time(wrapping.deadline_us)),
-        Kind::Ended(ended) if ended.ending == "moved" => Change::Moved,
+        Kind::Ended(ended) if ended.ending == Ending::Moved.word() => Change::Moved,
         Kind::Ended(ended) => Change::Ended(End {
-            ending: ended.ending,
+            ending: Ending::from_word(&ended.ending).unwrap_or(Ending::Unknown),
             disposition: ended.disposition.unwrap_or_default(),
             reason: ended.reason.unwrap_or_default(),
             notes: ended.notes,

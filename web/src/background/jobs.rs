@@ -1,10 +1,11 @@
 //! The workers of one lane of jobs.
 
-use super::{calls, retry, webhooks};
-use crate::{OUTGOING_MAX, Problem, Tier, cluster};
+use super::{calls, media, retry, sends, webhooks};
+use crate::{OUTGOING_MAX, PROVIDER_MAX, Problem, Tier, cluster};
+use channels::Cause;
 use futures::FutureExt;
 use messages::jobs::{self, Limits, Place, Queued};
-use messages::outbox::{Cause, Job, Lane, Task};
+use messages::outbox::{Job, Lane, Task};
 use std::collections::HashMap;
 use std::sync::Arc;
 use std::time::Duration;
@@ -19,6 +20,8 @@ fn limits(lane: Lane) -> Limits {
     let (places, attempt_max) = match lane {
         Lane::Cluster => (128, cluster::CALL_MAX),
         Lane::Webhook => (512, OUTGOING_MAX),
+        Lane::Provider => (512, PROVIDER_MAX),
+        Lane::Media => (128, PROVIDER_MAX),
     };
     Limits { places, per_account: 64, per_destination: 32, lease_ms: 2 * attempt_max.as_millis() as i64 }
 }
@@ -51,17 +54,22 @@ pub(super) async fn work(tier: Arc<Tier>, lane: Lane) {
 }
 
 async fn attempt(tier: Arc<Tier>, mut job: Job) {
-    let (outcome, cause) = match job.task {
+    let (outcome, cause) = match job.task.clone() {
         Task::Deliver(position) | Task::Redeliver(position) => {
             (webhooks::deliver(&tier, &mut job, position).await, Cause::Store)
         }
-        _ => (calls::make(&tier, &mut job).await, Cause::Cluster),
+        Task::Send(number) => (sends::send(&tier, &mut job, number).await, Cause::Store),
+        Task::Fetch(fetch) => (media::fetch(&tier, &job, &fetch).await, Cause::Store),
+        Task::Start(_) | Task::Idle | Task::Wake | Task::Leave => {
+            (calls::make(&tier, &mut job).await, Cause::Cluster)
+        }
     };
     let Err(problem) = outcome else { return };
-    let pause_ms = retry::pause_ms(job.attempts, PAUSE_MAX_MS);
+    let fault = cause.with(problem);
+    let pause_ms = retry::pause_after(&fault, &job, PAUSE_MAX_MS);
     // If this fails too, the end of the lease brings the job back.
     if let Ok(tx) = tier.store.begin().await
-        && retry::later(&tx, &job, &cause.with(problem), pause_ms).await.is_ok()
+        && retry::later(&tx, &job, &fault, pause_ms).await.is_ok()
     {
         let _ = tx.commit().await;
     }

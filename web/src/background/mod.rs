@@ -4,22 +4,25 @@ mod calls;
 mod events;
 mod follower;
 mod jobs;
+mod media;
 mod picture;
 mod retry;
+mod sends;
 mod webhooks;
 
 use crate::cluster::directory;
 use crate::{Result, Tier};
 use messages::jobs::failures;
 use messages::outbox::Lane;
-use messages::{DAY_MS, agent, audit, blobs, domains, erasure, facts, guesses};
+use messages::{DAY_MS, agent, audit, blobs, domains, erasure, facts, guesses, sending};
 use std::sync::Arc;
 use std::time::Duration;
 
 pub(crate) fn start(tier: &Arc<Tier>) {
     tier.spawn(crate::health::watch(Arc::clone(tier)));
-    tier.spawn(jobs::work(Arc::clone(tier), Lane::Cluster));
-    tier.spawn(jobs::work(Arc::clone(tier), Lane::Webhook));
+    for lane in Lane::ALL {
+        tier.spawn(jobs::work(Arc::clone(tier), lane));
+    }
     repeat(tier, "leases", Duration::from_millis(500), follower::take_over);
     repeat(tier, "figures", Duration::from_secs(2), sample);
     repeat(tier, "failures", Duration::from_secs(10), sample_failures);
@@ -52,7 +55,8 @@ async fn sample(tier: Arc<Tier>) -> Result {
 }
 
 async fn sample_failures(tier: Arc<Tier>) -> Result {
-    tier.metrics.sample_failures(&tier.store).await
+    tier.metrics.sample_failures(&tier.store).await?;
+    tier.metrics.sample_health(&tier.store).await
 }
 
 async fn sweep_files(tier: Arc<Tier>) -> Result {
@@ -82,6 +86,7 @@ async fn expire(tier: Arc<Tier>) -> Result {
     audit::expire(&tier.store).await?;
     guesses::expire(&tier.store).await?;
     failures::expire(&tier.store).await?;
+    sending::expire(&tier.store).await?;
     for (account, _) in domains::accounts(&tier.store).await? {
         for domain in domains::list(&tier.store, &account).await? {
             let (store, settings) = (&tier.store, &domain.settings);

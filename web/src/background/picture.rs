@@ -33,7 +33,7 @@ pub(super) async fn apply(tx: &mut Tx, domain: &Domain, picture: Picture) -> Res
         // A restored cluster gives ids anew.
         if live
             .get(stored.routing.as_str())
-            .is_some_and(|live| live.reference == stored.id || stored.origin == Origin::External)
+            .is_some_and(|live| live.reference == *stored.id || stored.origin == Origin::External)
         {
             kept.insert(stored.routing.clone(), stored);
         } else {

@@ -1,31 +1,43 @@
 //! The pauses between the attempts of a job.
 
-use messages::jobs::{self, Setback};
+use channels::Fault;
 use messages::outbox::Job;
-use messages::{Result, Tx, seal};
+use messages::{Result, Store, Tx, jobs, seal};
 
 const FIRST_PAUSE_MS: i64 = 500;
 
 /// A pause that doubles with each attempt. Up to a quarter is taken off at random, so that jobs which failed together
 /// come back apart.
-pub(super) fn pause_ms(attempts: i64, max_ms: i64) -> i64 {
+fn pause_ms(attempts: i64, max_ms: i64) -> i64 {
     let whole = (FIRST_PAUSE_MS << (attempts - 1).clamp(0, 20)).min(max_ms);
     whole - whole * i64::from(seal::random::<1>()[0]) / 1_024
 }
 
+/// The pause after a fault: no shorter than the outside party has asked for, up to the limit.
+pub(super) fn pause_after(fault: &Fault, job: &Job, max_ms: i64) -> i64 {
+    pause_ms(job.attempts, max_ms).max(fault.wait_ms.min(max_ms))
+}
+
+/// Ends a job that has lost its purpose.
+pub(super) async fn never(store: &Store, job: &Job) -> crate::Result {
+    let tx = store.begin().await?;
+    jobs::finish(&tx, job).await?;
+    Ok(tx.commit().await?)
+}
+
 /// Puts a job back. False if another instance has taken it meanwhile.
-pub(super) async fn later(tx: &Tx, job: &Job, setback: &Setback, pause_ms: i64) -> Result<bool> {
+pub(super) async fn later(tx: &Tx, job: &Job, fault: &Fault, pause_ms: i64) -> Result<bool> {
     if job.attempts > 1 && job.attempts.cast_unsigned().is_power_of_two() {
         tracing::warn!(
             lane = job.place.lane,
             touchpoint = job.place.destination,
             conversation = job.place.subject,
             waited_ms = tx.now() - job.created_at,
-            problem = setback.detail,
+            problem = fault.detail,
             "a call keeps failing"
         );
     }
-    jobs::retry(tx, job, setback, pause_ms).await
+    jobs::retry(tx, job, &fault.setback(), pause_ms).await
 }
 
 #[cfg(test)]

@@ -10,11 +10,14 @@ use crate::http::{self, BODY_MAX, FILE_BODY_MAX, Rate, Request, download};
 use crate::{Problem, Result};
 use axum::extract::Path;
 use axum::response::Response;
+use channels::chat::{CONNECTOR, Settings};
+use messages::contacts::Identity;
 use messages::entrances::{self, Entrance};
+use messages::ingest::{self, Slot};
 use messages::limits::Fields;
 use messages::message::{self, View};
 use messages::threads::{self, Details, Thread};
-use messages::{Tx, customer};
+use messages::{Db, Tx, customer};
 use serde_json::json;
 use ticket::Ticket;
 
@@ -68,8 +71,10 @@ pub(crate) fn declare(types: &mut crate::typescript::Types) {
 }
 
 pub(crate) async fn page(Path(key): Path<String>, request: Request) -> Result<Response> {
-    let settings = entrances::chat(&request.tier.store, &key).await?.settings.0;
-    let data = json!({ "options": settings.widget, "form": settings.form, "files": settings.file_rules() });
+    let entrance = find(&request.tier.store, &key).await?;
+    let settings: Settings = entrance.settings.own()?;
+    let data =
+        json!({ "options": settings.widget, "form": settings.form, "files": entrance.settings.file_rules() });
     Ok(Page {
         module: "widget/main.js",
         styles: &["thread", "widget"],
@@ -88,10 +93,15 @@ fn ancestors(sites: &[String]) -> String {
     hosts.map(|host| format!("http://{host} https://{host}")).collect::<Vec<_>>().join(" ")
 }
 
+async fn find(db: &Db, key: &str) -> Result<Entrance> {
+    let entrance = entrances::by_public_key(db, key).await?;
+    entrance.filter(|entrance| entrance.connector == CONNECTOR.name).ok_or_else(|| Problem::unknown("chat"))
+}
+
 async fn admit(request: &Request, key: &str) -> Result<Entrance> {
     request.check_origin()?;
     request.tier.limiter.take(CALLS_PER_CLIENT, &request.client())?;
-    Ok(entrances::chat(&request.tier.store, key).await?)
+    find(&request.tier.store, key).await
 }
 
 pub(crate) async fn session(Path(key): Path<String>, mut request: Request) -> Result<Response> {
@@ -199,29 +209,18 @@ async fn write(
     tier.limiter.take(MESSAGES, &ticket.handle)?;
     let draft = Written { id, text, file, uploads }.draft(&tier.store, entrance).await?;
     let mut tx = tier.store.begin().await?;
-    let thread = threads::lock_handle(&tx, &ticket.handle).await?;
-    if !thread.as_ref().is_some_and(|thread| thread.open) {
+    let slot = Slot::lock(&tx, &ticket.handle).await?;
+    let mut identity = Identity::default();
+    if !slot.is_open() {
+        let chats_max = entrance.settings.own::<Settings>()?.chats_per_minute.unwrap_or(CHATS_PER_TOUCHPOINT);
         tier.limiter.take(CHATS_PER_CLIENT, &request.client())?;
-        tier.limiter.take(
-            Rate(entrance.settings.chats_per_minute.unwrap_or(CHATS_PER_TOUCHPOINT), "new chats"),
-            &entrance.touchpoint,
-        )?;
+        tier.limiter.take(Rate(chats_max, "new chats"), &entrance.touchpoint)?;
+        identity = ticket.identity(&tx, entrance).await?;
     }
-    let mut thread = match thread {
-        Some(thread) if thread.open => thread,
-        Some(ended) => {
-            let identity = ticket.identity(&tx, entrance).await?;
-            customer::come_back(&mut tx, &ended, &identity).await?;
-            ended
-        }
-        None => {
-            let identity = ticket.identity(&tx, entrance).await?;
-            customer::arrive(&mut tx, entrance, &ticket.handle, &identity, &Details::default()).await?
-        }
-    };
+    let mut thread = slot.enter(&mut tx, entrance, &identity, &Details::default()).await?;
     let details = Context { form, page, data }.over(thread.details(&tx)?);
     customer::describe(&mut tx, entrance, &mut thread, &details).await?;
-    let number = customer::write(&mut tx, entrance, &mut thread, draft).await?;
+    let number = ingest::write(&mut tx, entrance, &mut thread, draft).await?;
     tx.commit().await?;
     Ok(http::reply(&Sent { number }))
 }

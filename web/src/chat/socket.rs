@@ -8,11 +8,10 @@ use crate::{Problem, Result, Tier};
 use axum::extract::Path;
 use axum::response::Response;
 use futures::FutureExt;
-use messages::entrances;
 use messages::limits::PAGE;
 use messages::message::{self, Message, View};
 use messages::signals::{Subscription, Topic};
-use messages::threads;
+use messages::{ThreadId, threads};
 use tokio::sync::Semaphore;
 
 /// Apart from the staff's, so that visitors cannot lock agents out.
@@ -26,7 +25,7 @@ requests! {
     struct Hello {
         ticket: String,
         /// The thread that it shows, and the last number that it has.
-        thread: String,
+        thread: ThreadId,
         after: i64,
     }
 }
@@ -34,14 +33,14 @@ requests! {
 answers! {
     #[serde(tag = "type", rename_all = "lowercase")]
     pub(super) enum ChatNews {
-        Thread { thread: String, anew: bool, messages: Vec<Message>, open: bool, read: i64 },
+        Thread { thread: ThreadId, anew: bool, messages: Vec<Message>, open: bool, read: i64 },
     }
 }
 
 pub(crate) async fn open(Path(key): Path<String>, request: Request) -> Result<Response> {
     request.tier.limiter.take(CALLS_PER_CLIENT, &request.client())?;
     let tier = std::sync::Arc::clone(&request.tier);
-    let entrance = entrances::chat(&tier.store, &key).await?;
+    let entrance = super::find(&tier.store, &key).await?;
     let slot = tier.limiter.hold(tier.config.limits.account_streams, "visitors", &entrance.account)?;
     let run = async move |mut socket: Socket| {
         let outcome = serve(&mut socket, &tier, &entrance.domain, &entrance.public_key).await;
@@ -80,7 +79,7 @@ async fn serve(socket: &mut Socket, tier: &Tier, domain: &str, key: &str) -> Res
 
 /// Reads the entrance anew: new secrets, other settings and the touchpoint's deletion each end a ticket.
 async fn read_ticket(tier: &Tier, key: &str, text: &str) -> Result<Ticket> {
-    Ticket::read(&tier.store, &entrances::chat(&tier.store, key).await?, text)
+    Ticket::read(&tier.store, &super::find(&tier.store, key).await?, text)
 }
 
 /// The number of messages from the start that go into one frame.
@@ -95,7 +94,7 @@ fn fitting(messages: &[Message]) -> usize {
 
 /// The messages that the widget has.
 struct Shown {
-    thread: String,
+    thread: ThreadId,
     after: i64,
     since: i64,
 }

@@ -98,7 +98,7 @@ impl Ticket {
     }
 
     fn check(&self, store: &Store, entrance: &Entrance) -> Result {
-        if entrance.settings.identity_required && self.claims.is_none() {
+        if entrance.settings.own::<channels::chat::Settings>()?.identity_required && self.claims.is_none() {
             return Err(Problem::new(
                 tonic::Code::PermissionDenied,
                 "IDENTITY_REQUIRED",

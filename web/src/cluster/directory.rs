@@ -2,6 +2,7 @@
 
 use super::{Actor, Cluster, domain_of};
 use crate::{Result, Tier};
+use channels::Channel;
 use messages::domains;
 use messages::resources::{Kind, Resource};
 use messages::sql::Json;
@@ -17,8 +18,9 @@ pub(crate) fn presence(intent: Option<v1::Intent>) -> String {
     }
 }
 
-pub(crate) fn channel(channel: v1::Channel) -> String {
-    channel.as_str_name().trim_start_matches("CHANNEL_").to_ascii_lowercase()
+pub(crate) fn channel(channel: v1::Channel) -> Channel {
+    let word = channel.as_str_name().trim_start_matches("CHANNEL_").to_ascii_lowercase();
+    Channel::from_word(&word).unwrap_or_default()
 }
 
 fn named(kind: Kind, id: String, name: String, queues: Vec<String>) -> Resource {

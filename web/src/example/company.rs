@@ -19,8 +19,7 @@ struct Company {
     settings: domains::Settings,
     /// Each method of the cluster with its request.
     calls: Vec<(String, Value)>,
-    /// Each touchpoint with its channel and settings.
-    entrances: Vec<(String, String, entrances::Settings)>,
+    entrances: Vec<entrances::Change>,
     templates: Vec<templates::Template>,
 }
 
@@ -38,8 +37,8 @@ pub(super) async fn found(tier: &Tier) -> Result {
     let mut tx = tier.store.begin().await?;
     domains::add_account(&tx, ACCOUNT, &company.name).await?;
     domains::configure(&mut tx, DOMAIN, company.settings).await?;
-    for (touchpoint, channel, settings) in company.entrances {
-        entrances::save(&mut tx, &domain, &touchpoint, &channel, settings).await?;
+    for entrance in company.entrances {
+        entrances::save(&mut tx, &domain, entrance).await?;
     }
     for template in company.templates {
         templates::save(&mut tx, DOMAIN, &template).await?;

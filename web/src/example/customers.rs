@@ -3,6 +3,7 @@
 use crate::{Problem, Result, Tier};
 use messages::address::Address;
 use messages::contacts::Identity;
+use messages::ingest::{self, Slot};
 use messages::message::{self, Author, Draft, View};
 use messages::threads::{self, Details, Thread};
 use messages::{customer, entrances, new_id};
@@ -76,10 +77,8 @@ async fn act(tier: &Tier, script: &Script, handle: &str) -> Result {
         addresses: script.addresses.iter().filter_map(|text| Address::guess(text, "")).collect(),
     };
     let mut tx = tier.store.begin().await?;
-    let mut thread = match threads::lock_handle(&tx, handle).await? {
-        Some(thread) => thread,
-        None => customer::arrive(&mut tx, &entrance, handle, &identity, &script.details).await?,
-    };
+    let slot = Slot::lock(&tx, handle).await?;
+    let mut thread = slot.enter(&mut tx, &entrance, &identity, &script.details).await?;
     if !thread.open {
         let turns = script.earlier.iter().zip([Author::Customer, Author::Bot].into_iter().cycle());
         let earlier = turns
@@ -88,6 +87,6 @@ async fn act(tier: &Tier, script: &Script, handle: &str) -> Result {
         customer::begin(&mut tx, &entrance, &mut thread, earlier).await?;
     }
     threads::acknowledge(&mut tx, &thread, thread.last_number, true).await?;
-    customer::write(&mut tx, &entrance, &mut thread, Draft::new(&new_id(), line, Vec::new())?).await?;
+    ingest::write(&mut tx, &entrance, &mut thread, Draft::new(&new_id(), line, Vec::new())?).await?;
     Ok(tx.commit().await?)
 }

@@ -31,7 +31,7 @@ const DOWNLOAD_WAIT_MAX: Duration = Duration::from_secs(10);
 pub(crate) enum Client {
     /// A visitor or a stranger. Tickets cost nothing, so the address counts.
     Address(String),
-    /// An app, by its touchpoint.
+    /// An app or a provider, by its touchpoint.
     App(String),
     /// A signed-in user, by id.
     User(String),

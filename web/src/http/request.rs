@@ -143,6 +143,14 @@ impl Request {
         self.body.get_mut().reserve(&self.tier.bodies, &self.sender, bytes_max)
     }
 
+    /// Reads the body as it came.
+    pub(crate) async fn bytes(&mut self, bytes_max: usize) -> Result<Vec<u8>> {
+        let whole =
+            self.body.get_mut().read(&self.tier.bodies, &self.sender, Framing::Http, bytes_max).await?;
+        self.rooms.extend(whole.room);
+        Ok(whole.bytes)
+    }
+
     /// Reads the body as JSON.
     pub(crate) async fn input(&mut self, bytes_max: usize) -> Result<Input> {
         self.input_as(bytes_max, Ok).await
@@ -175,7 +183,8 @@ impl Request {
     }
 }
 
-async fn apart<T: Send + 'static>(parse: impl FnOnce() -> T + Send + 'static) -> Result<T> {
+/// Runs a parser on another thread than those that serve requests.
+pub(crate) async fn apart<T: Send + 'static>(parse: impl FnOnce() -> T + Send + 'static) -> Result<T> {
     let permit = PARSERS.acquire().await.map_err(Problem::unavailable)?;
     let parsed = tokio::task::spawn_blocking(move || {
         let _permit = permit;

@@ -2,7 +2,7 @@
 
 use super::upload::UPLOAD_MAX;
 use super::{Port, REQUEST_MAX, Request, admit, assets, no_such_call};
-use crate::{Problem, Tier, apps, chat, example, health, staff};
+use crate::{Problem, Tier, apps, chat, example, health, hooks, staff};
 use access::tls::Peer;
 use axum::Router;
 use axum::extract::{Extension, State};
@@ -55,6 +55,7 @@ fn of_customers() -> Router<Arc<Tier>> {
         .route("/chat/{key}/received", post(chat::received))
         .route("/chat/{key}/end", post(chat::end))
         .route("/apps/v1/{method}", post(apps::call))
+        .route("/hooks/{key}", get(hooks::receive).post(hooks::receive))
 }
 
 fn of_staff() -> Router<Arc<Tier>> {
@@ -68,6 +69,7 @@ fn of_staff() -> Router<Arc<Tier>> {
         .route("/sign-in/{way}", get(staff::oidc::step).post(staff::sign_in::call))
         .route("/api/socket", get(staff::socket::open).connect(staff::socket::open))
         .route("/api/download/{what}", get(staff::export::download))
+        .route("/api/html", get(staff::html::show))
         .route("/api/{*name}", post(staff::call))
         .route("/try", get(example::split))
         .route("/try/{*rest}", get(example::site))

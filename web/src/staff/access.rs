@@ -11,7 +11,7 @@ use messages::domains::{self, Domain};
 use messages::lists::{self, Filter, Scope, Summary};
 use messages::reach::Reach;
 use messages::users::{Role, User};
-use messages::{Store, resources, seal, sessions, wording};
+use messages::{ContactId, ConversationId, Store, resources, seal, sessions, wording};
 use std::sync::Arc;
 
 /// A user at work in one domain.
@@ -147,7 +147,7 @@ impl Caller {
     }
 
     /// The rights of the user's agent to a root contact.
-    pub(super) async fn reach(&self, root: &str) -> Result<Reach> {
+    pub(super) async fn reach(&self, root: &ContactId) -> Result<Reach> {
         Ok(Reach::of(self.store(), self.agent(), root).await?)
     }
 
@@ -176,14 +176,14 @@ impl Caller {
     }
 
     /// The root of one of the account's contacts.
-    pub(super) async fn contact(&self, id: &str) -> Result<Contact> {
+    pub(super) async fn contact(&self, id: &ContactId) -> Result<Contact> {
         let root = contacts::whole(self.store(), id).await?;
         if root.account == self.user.account { Ok(root) } else { Err(Problem::unknown("contact")) }
     }
 
     /// A conversation that the user may read. Supervisors read their queues'; agents their own, their inboxes' where the
     /// preview is enabled, and ended ones by [`Self::reads_past`].
-    pub(super) async fn readable(&self, id: &str) -> Result<Summary> {
+    pub(super) async fn readable(&self, id: &ConversationId) -> Result<Summary> {
         let summary = lists::summary(self.store(), id).await?;
         let conversation = &summary.conversation;
         if conversation.domain != self.domain.id {

@@ -1,6 +1,6 @@
 //! The table of the staff's calls.
 
-use super::{Caller, admin, audit, contacts, conversations, desk, failures, live, users};
+use super::{Caller, admin, audit, contacts, conversations, desk, entrances, failures, live, users};
 use crate::Result;
 use crate::http::{self, Input};
 #[cfg(test)]
@@ -74,8 +74,12 @@ pub(super) const CALLS: &[Call] = calls! {
         "users/sign-out" => users::sign_out,
         "templates/save" => admin::save_template,
         "templates/delete" => admin::delete_template,
-        "entrances" => admin::entrances,
-        "entrances/save" => admin::save_entrance,
-        "entrances/renew" => admin::renew_secrets,
+        "connectors" => entrances::connectors,
+        "entrances" => entrances::list,
+        "entrances/save" => entrances::save,
+        "entrances/renew" => entrances::renew_secrets,
+        "entrances/health" => entrances::health,
+        "entrances/log" => entrances::log,
+        "entrances/test" => entrances::test,
         "settings/save" => admin::save_settings;
 };

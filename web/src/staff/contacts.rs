@@ -10,7 +10,7 @@ use messages::contacts::vouching::{self, Unattached};
 use messages::contacts::{self, Contact, Identity};
 use messages::lists::{self, Filter, Scope, Summary};
 use messages::reach::Reach;
-use messages::{Tx, erasure, limits, wording};
+use messages::{ContactId, Tx, erasure, limits, wording};
 
 /// Pages of a contact's past that are searched for the conversations that the caller may read.
 const PAST_PAGES_MAX: usize = 10;
@@ -29,14 +29,14 @@ requests! {
     }
 
     pub(super) struct UpdateContact {
-        id: String,
+        id: ContactId,
         name: String,
         link: String,
         properties: limits::Fields,
     }
 
     pub(super) struct Attach {
-        id: String,
+        id: ContactId,
         kind: Kind,
         address: String,
         /// For a number from a visitor's form: its touchpoint, whose country goes before the domain's.
@@ -44,15 +44,15 @@ requests! {
     }
 
     pub(super) struct Detach {
-        id: String,
+        id: ContactId,
         kind: Kind,
         normal: String,
         typed: String,
     }
 
     pub(super) struct Merge {
-        id: String,
-        into: String,
+        id: ContactId,
+        into: ContactId,
     }
 }
 
@@ -101,7 +101,7 @@ pub(super) async fn search(caller: &Caller, request: Search) -> Result<Vec<Found
     Ok(found)
 }
 
-pub(super) async fn get(caller: &Caller, Id { id }: Id) -> Result<Card> {
+pub(super) async fn get(caller: &Caller, Id { id }: Id<ContactId>) -> Result<Card> {
     let (store, contact) = (caller.store(), caller.contact(&id).await?);
     let reach = caller.reach(&contact.id).await?;
     let is_held = caller.supervises_all() || reach.holds();
@@ -113,11 +113,11 @@ pub(super) async fn get(caller: &Caller, Id { id }: Id) -> Result<Card> {
     })
 }
 
-async fn held(caller: &Caller, root: &str, reach: &Reach) -> Result<Held> {
+async fn held(caller: &Caller, root: &ContactId, reach: &Reach) -> Result<Held> {
     let sees_all = caller.supervises_all();
     let family = contacts::family(caller.store(), root).await?;
     let open = if sees_all { family.clone() } else { reach.open_contacts() };
-    let merged = family.into_iter().filter(|contact| contact.id != root);
+    let merged = family.into_iter().filter(|contact| contact.id != *root);
     Ok(Held {
         properties: contacts::properties(caller.store(), &open)?,
         merged: merged
@@ -128,7 +128,7 @@ async fn held(caller: &Caller, root: &str, reach: &Reach) -> Result<Held> {
     })
 }
 
-async fn former(caller: &Caller, root: &str, reach: &Reach) -> Result<Vec<Summary>> {
+async fn former(caller: &Caller, root: &ContactId, reach: &Reach) -> Result<Vec<Summary>> {
     let queues = caller.queues().await?;
     let mut filter = Filter { contact: root.to_owned(), newest_first: true, ..Filter::default() };
     let mut former = Vec::new();
@@ -145,7 +145,7 @@ async fn former(caller: &Caller, root: &str, reach: &Reach) -> Result<Vec<Summar
     Ok(former)
 }
 
-pub(super) async fn create(caller: &Caller, request: NewContact) -> Result<Id> {
+pub(super) async fn create(caller: &Caller, request: NewContact) -> Result<Id<ContactId>> {
     let mut addresses = Vec::new();
     for (kind, text) in
         [(Kind::Id, &request.id), (Kind::Email, &request.email), (Kind::Phone, &request.phone)]
@@ -165,11 +165,11 @@ pub(super) async fn create(caller: &Caller, request: NewContact) -> Result<Id> {
 }
 
 /// Begins a change of the contact `id`.
-async fn change(caller: &Caller, id: &str) -> Result<Tx> {
+async fn change(caller: &Caller, id: &ContactId) -> Result<Tx> {
     begin(caller, id, Reach::may_change).await
 }
 
-async fn begin(caller: &Caller, id: &str, allows: impl Fn(&Reach) -> bool) -> Result<Tx> {
+async fn begin(caller: &Caller, id: &ContactId, allows: impl Fn(&Reach) -> bool) -> Result<Tx> {
     let root = caller.contact(id).await?;
     if !caller.supervises_all() && !allows(&caller.reach(&root.id).await?) {
         return Err(Problem::forbidden(wording!(
@@ -212,16 +212,16 @@ pub(super) async fn merge(caller: &Caller, request: Merge) -> Result<Nothing> {
     done(tx).await
 }
 
-pub(super) async fn split(caller: &Caller, request: Id) -> Result<Nothing> {
+pub(super) async fn split(caller: &Caller, request: Id<ContactId>) -> Result<Nothing> {
     let mut tx = begin(caller, &request.id, |reach| reach.may_split(&request.id)).await?;
     contacts::split(&mut tx, &request.id).await?;
     done(tx).await
 }
 
-pub(super) async fn erase(caller: &Caller, request: Id) -> Result<Nothing> {
+pub(super) async fn erase(caller: &Caller, request: Id<ContactId>) -> Result<Nothing> {
     let mut tx = change(caller, &request.id).await?;
     erasure::erase(&mut tx, &request.id).await?;
     tx.commit().await?;
-    tracing::info!(contact = request.id, user = caller.user.id, "erased a contact");
+    tracing::info!(contact = %request.id, user = caller.user.id, "erased a contact");
     Ok(Nothing {})
 }

@@ -3,12 +3,12 @@
 use super::Caller;
 use crate::api::{Id, InlineFile, Sent, Written, answers, requests};
 use crate::{Problem, Result, cluster};
-use messages::conversations::{self, Conversation, Stage};
+use messages::conversations::{self, Conversation, Ending, Stage};
 use messages::entrances::Entrance;
 use messages::lists::{self, Filter, Page, Scope, Summary};
 use messages::message::{self, View};
 use messages::signals::Topic;
-use messages::{Error, agent, entrances, refusals, threads};
+use messages::{ContactId, ConversationId, Error, agent, entrances, refusals, threads};
 
 requests! {
     pub(super) struct ListRequest {
@@ -16,7 +16,7 @@ requests! {
     }
 
     pub(super) struct StaffMessage {
-        conversation: String,
+        conversation: ConversationId,
         id: String,
         text: String,
         file: Option<InlineFile>,
@@ -26,7 +26,7 @@ requests! {
     }
 
     pub(super) struct Outbound {
-        contact: String,
+        contact: ContactId,
         touchpoint: String,
         subject: String,
         /// That of the desk's session.
@@ -40,14 +40,14 @@ answers! {
         page: Page,
         count: i64,
         /// The agent's own conversations that match the filter.
-        mine: Vec<String>,
+        mine: Vec<ConversationId>,
         /// The agent's queues.
         queues: Vec<String>,
     }
 }
 
 /// Hides the text of a conversation that the caller does not own, where the preview is disabled.
-pub(super) fn veil(caller: &Caller, summary: &mut Summary) {
+pub(super) fn hide_preview(caller: &Caller, summary: &mut Summary) {
     if !caller.domain.settings.preview {
         summary.preview.clear();
     }
@@ -57,7 +57,7 @@ pub(super) async fn inbox(caller: &Caller, ListRequest { filter }: ListRequest) 
     let queues = caller.queues().await?;
     let scope = Scope::Inbox(&caller.domain.id, &queues);
     let mut page = lists::page(caller.store(), scope, &filter).await?;
-    page.rows.iter_mut().for_each(|row| veil(caller, row));
+    page.rows.iter_mut().for_each(|row| hide_preview(caller, row));
     let count = lists::count(caller.store(), scope, &filter).await?;
     let mine =
         lists::page(caller.store(), Scope::Work(caller.agent()), &Filter { after: None, ..filter }).await?;
@@ -70,7 +70,7 @@ pub(super) async fn history(caller: &Caller, request: ListRequest) -> Result<Pag
     Ok(lists::page(caller.store(), Scope::Ended(&caller.domain.id), &filter).await?)
 }
 
-async fn find(caller: &Caller, id: &str) -> Result<Conversation> {
+async fn find(caller: &Caller, id: &ConversationId) -> Result<Conversation> {
     let conversation = conversations::get(caller.store(), id).await?;
     if conversation.domain == caller.domain.id {
         Ok(conversation)
@@ -88,7 +88,7 @@ async fn check_may_note(caller: &Caller, conversation: &Conversation) -> Result 
 }
 
 /// The entrance whose rules hold for the caller's files in a conversation; without one, the defaults.
-pub(super) async fn entrance_for_files(caller: &Caller, id: &str) -> Result<Entrance> {
+pub(super) async fn entrance_for_files(caller: &Caller, id: &ConversationId) -> Result<Entrance> {
     let conversation = find(caller, id).await?;
     check_may_note(caller, &conversation).await?;
     let mut entrance = entrances::get(caller.store(), &conversation.touchpoint).await?.unwrap_or_default();
@@ -116,12 +116,12 @@ pub(super) async fn send(caller: &Caller, message: StaffMessage) -> Result<Sent>
 }
 
 /// Begins an outbound conversation, and waits a little for the cluster's answer.
-pub(super) async fn start(caller: &Caller, request: Outbound) -> Result<Id> {
+pub(super) async fn start(caller: &Caller, request: Outbound) -> Result<Id<ConversationId>> {
     let (store, contact) = (caller.store(), caller.contact(&request.contact).await?);
     caller.check_id(&request.touchpoint)?;
-    let entrance = entrances::get(store, &request.touchpoint)
-        .await?
-        .filter(|entrance| entrance.channel == entrances::APP);
+    let entrance = entrances::get(store, &request.touchpoint).await?.filter(|entrance| {
+        entrance.connector().is_ok_and(|connector| connector.capabilities.agent_may_begin)
+    });
     let entrance = entrance.ok_or_else(|| Problem::unknown("app"))?;
     let desk = (caller.require_agent()?.to_owned(), request.epoch);
     caller.check_own_touchpoint(&entrance.touchpoint).await?;
@@ -136,7 +136,7 @@ pub(super) async fn start(caller: &Caller, request: Outbound) -> Result<Id> {
     {
         conversation = conversations::get(store, &conversation.id).await?;
     }
-    if conversation.ending == "refused" {
+    if conversation.ending == Ending::Refused {
         let thread = threads::get(store, &conversation.thread).await?;
         let reason = message::after(store, &thread, View::Staff(&conversation.id), 0)
             .await?

@@ -112,7 +112,7 @@ impl Desk {
         for (offer, deadline) in state.offers {
             let mut summary =
                 lists::page(caller.store(), Scope::Routed(&offer.conversation), &all).await?.rows.pop();
-            summary.iter_mut().for_each(|summary| conversations::veil(caller, summary));
+            summary.iter_mut().for_each(|summary| conversations::hide_preview(caller, summary));
             offers.push(Offer {
                 automatic: offer.automatic,
                 consult: offer.consult,

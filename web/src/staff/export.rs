@@ -9,7 +9,7 @@ use axum::response::Response;
 use futures::{StreamExt, stream};
 use messages::Store;
 use messages::lists::{self, Filter, Scope, Summary};
-use messages::message::{self, Kind, Message, View};
+use messages::message::{self, File, Kind, Message, View};
 use messages::threads::{self, Thread};
 use messages::users::Role;
 
@@ -43,7 +43,7 @@ async fn answer(request: &Request, caller: &Caller, what: &str) -> Result<Respon
             history(store, caller.domain.id.clone(), caller.confine(filter)),
         ));
     }
-    let id = request.query("conversation");
+    let id = request.query("conversation").into();
     let summary = caller.readable(&id).await?;
     let thread = threads::get(&store, &summary.conversation.thread).await?;
     if what == "file" && summary.conversation.ended_at.is_some() {
@@ -93,16 +93,16 @@ fn cells(Summary { conversation, labels, subject, unverified_name, .. }: Summary
     let (started, ended) =
         (time(conversation.started_at), conversation.ended_at.map(time).unwrap_or_default());
     [
-        conversation.id,
+        conversation.id.to_string(),
         started,
         ended,
         contact,
         subject,
-        conversation.channel,
+        conversation.channel.word().to_owned(),
         labels.touchpoint_name,
         labels.queue_name,
         labels.agent_name,
-        conversation.ending,
+        conversation.ending.word().to_owned(),
         conversation.disposition,
     ]
 }
@@ -172,14 +172,20 @@ fn indented(text: &str) -> String {
         .replace(['\n', '\u{2028}', '\u{2029}'], "\n    ")
 }
 
-fn entry(Message { head, body }: &Message) -> String {
+fn entry(Message { head, body, .. }: &Message) -> String {
     let role = match head.kind {
         Kind::Notice | Kind::Event => &body.event,
         Kind::Note => "note",
         Kind::Text | Kind::Earlier => head.author.word(),
     };
-    let file: String =
-        body.files.iter().map(|file| format!("[{}, {} bytes] ", file.name, file.size)).collect();
+    let describe = |file: &File| match file.missing {
+        Some(reason) => format!("[{}, missing: {}] ", file.name, reason.word()),
+        None => format!("[{}, {} bytes] ", file.name, file.size),
+    };
+    let mut file: String = body.files.iter().map(describe).collect();
+    if !body.unsupported.is_empty() {
+        file += &format!("[unsupported: {}] ", body.unsupported);
+    }
     format!(
         "\n{}\n",
         indented(format!("{} {role} {}\n{file}{}", time(head.sent_at), body.name, body.text).trim_end())

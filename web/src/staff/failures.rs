@@ -3,6 +3,7 @@
 use super::Caller;
 use crate::Result;
 use crate::api::{answers, requests};
+use messages::ConversationId;
 use messages::jobs::failures::{self, Failure, PAGE, Selection, Trouble};
 use messages::lists::{self, Filter, Scope, Summary};
 use std::collections::BTreeSet;
@@ -41,8 +42,8 @@ pub(super) async fn list(caller: &Caller, jobs: Jobs) -> Result<Failures> {
     let rows = failures::page(caller.store(), jobs.of(caller), &jobs.before).await?;
     let next = rows.get(PAGE - 1).map(|last| last.id.clone());
     let mut conversations = Vec::new();
-    for id in rows.iter().map(|row| &row.subject).collect::<BTreeSet<_>>() {
-        conversations.extend(lists::page(caller.store(), Scope::One(id), &Filter::default()).await?.rows);
+    for id in rows.iter().map(|row| ConversationId::from(row.subject.clone())).collect::<BTreeSet<_>>() {
+        conversations.extend(lists::page(caller.store(), Scope::One(&id), &Filter::default()).await?.rows);
     }
     conversations.retain(|one| one.conversation.domain == caller.domain.id);
     let troubles = failures::troubles(caller.store(), jobs.of(caller)).await?;

@@ -7,8 +7,10 @@ mod calls;
 mod contacts;
 mod conversations;
 mod desk;
+mod entrances;
 pub(crate) mod export;
 mod failures;
+pub(crate) mod html;
 mod live;
 pub(crate) mod oidc;
 mod proxy;
@@ -26,11 +28,12 @@ use crate::http::page::Page;
 use crate::http::{self, BODY_MAX, FILE_BODY_MAX, Request};
 use axum::extract::Path;
 use axum::response::{IntoResponse, Redirect, Response};
+use channels::{Capabilities, Channel};
 use messages::domains::{self, Domain};
-use messages::entrances;
 use messages::files::Rules;
+use messages::health::{self, Health};
 use messages::resources::{self, Kind, Resource};
-use messages::users::User;
+use messages::users::{Role, User};
 use std::collections::BTreeMap;
 
 answers! {
@@ -46,12 +49,23 @@ answers! {
         touchpoints: Vec<Resource>,
         /// The touchpoints at which an agent can begin a conversation.
         apps: Vec<String>,
-        /// The files that each touchpoint with a way in takes.
-        file_rules: BTreeMap<String, Rules>,
+        /// By touchpoint, where it has a connector.
+        carriage: BTreeMap<String, Carriage>,
+        /// The channels whose conversations can wait in an inbox.
+        inbox_channels: Vec<Channel>,
+        /// For administrators: the touchpoints with a lasting failure.
+        notices: Vec<Health>,
         public_url: Option<String>,
         now: i64,
         /// The version of the pages.
         version: String,
+    }
+
+    /// What a touchpoint carries.
+    struct Carriage {
+        #[serde(flatten)]
+        capabilities: Capabilities,
+        files: Rules,
     }
 }
 
@@ -88,7 +102,7 @@ pub(crate) async fn upload(mut request: Request) -> Result<Response> {
     request.check_origin()?;
     let caller = Caller::of(&request).await?;
     request.sender = http::Client::User(caller.user.id.clone());
-    let entrance = conversations::entrance_for_files(&caller, &request.query("conversation")).await?;
+    let entrance = conversations::entrance_for_files(&caller, &request.query("conversation").into()).await?;
     http::upload::receive(&mut request, &entrance).await
 }
 
@@ -110,7 +124,13 @@ async fn directory(caller: &Caller) -> Result<Directory> {
     let (store, domain) = (caller.store(), &caller.domain.id);
     let mut domains = domains::list(store, &caller.user.account).await?;
     domains.retain(|domain| access::has_domain(&caller.user, domain));
-    let entrances = entrances::list(store, domain).await?;
+    let mut carriage = BTreeMap::new();
+    for entrance in messages::entrances::list(store, domain).await? {
+        let Ok(connector) = entrance.connector() else { continue };
+        let files = entrance.settings.file_rules();
+        carriage.insert(entrance.touchpoint, Carriage { capabilities: connector.capabilities, files });
+    }
+    let is_administrator = caller.user.role == Role::Administrator;
     Ok(Directory {
         user: caller.user.clone(),
         agent: caller.agent().to_owned(),
@@ -118,12 +138,14 @@ async fn directory(caller: &Caller) -> Result<Directory> {
         domains,
         queues: resources::list(store, domain, Kind::Queue).await?,
         touchpoints: resources::list(store, domain, Kind::Touchpoint).await?,
-        file_rules: entrances.iter().map(|one| (one.touchpoint.clone(), one.settings.file_rules())).collect(),
-        apps: entrances
-            .into_iter()
-            .filter(|one| one.channel == entrances::APP)
-            .map(|one| one.touchpoint)
+        apps: carriage
+            .iter()
+            .filter(|(_, one)| one.capabilities.agent_may_begin)
+            .map(|(id, _)| id.clone())
             .collect(),
+        carriage,
+        inbox_channels: Channel::WITH_INBOX.into(),
+        notices: if is_administrator { health::lasting(store, Some(domain)).await? } else { Vec::new() },
         public_url: caller.tier.public_url.clone(),
         now: store.now(),
         version: http::assets::version().to_owned(),

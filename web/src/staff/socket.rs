@@ -11,13 +11,13 @@ use crate::problem::Refusal;
 use crate::{Problem, Result};
 use axum::response::Response;
 use futures::FutureExt;
-use messages::agent;
 use messages::conversations::{Conversation, Stage};
 use messages::limits::{self, PAGE};
 use messages::lists::Summary;
 use messages::message::{self, Message, View};
 use messages::signals::{Subscription, Topic};
 use messages::threads::{self, Details};
+use messages::{ConversationId, agent, consent};
 use serde::{Deserialize, Serialize};
 use std::time::Duration;
 use tokio::sync::Semaphore;
@@ -48,15 +48,18 @@ enum Order {
         #[serde(default)]
         tag: i64,
         #[serde(default)]
-        conversation: String,
+        conversation: ConversationId,
         #[serde(default)]
         after: i64,
+        /// `change` of the last news that the page has.
+        #[serde(default)]
+        change: i64,
     },
     Unwatch {
         tag: i64,
     },
     Seen {
-        conversation: String,
+        conversation: ConversationId,
         #[serde(default)]
         number: i64,
     },
@@ -90,6 +93,12 @@ answers! {
         summary: Summary,
         details: Details,
         messages: Vec<Message>,
+        /// Those that the page has, and whose state or files have changed up to `change`.
+        changed: Vec<Message>,
+        change: i64,
+        /// The time from which the reply window runs.
+        customer_at: Option<i64>,
+        is_opted_out: bool,
         /// Whether it takes answers.
         open: bool,
         /// The numbers up to which the customer's side has received and read.
@@ -135,8 +144,9 @@ async fn serve(mut socket: Socket, caller: Result<Caller>) {
 struct Watch {
     /// The page's own number for it.
     tag: i64,
-    conversation: String,
+    conversation: ConversationId,
     after: i64,
+    change: i64,
     since: i64,
     changes: Subscription,
     /// Whether the page has had news of it.
@@ -199,7 +209,9 @@ impl Window {
                 self.desk = Desk::claim(&self.caller, &window, force).await?;
                 self.show_desk(None).await?;
             }
-            Order::Watch { tag, conversation, after } => self.watch(tag, conversation, after).await?,
+            Order::Watch { tag, conversation, after, change } => {
+                self.watch(tag, conversation, after, change).await?
+            }
             Order::Unwatch { tag } => self.watches.retain(|watch| watch.tag != tag),
             Order::Seen { conversation, number } => {
                 let mut tx = self.caller.store().begin().await?;
@@ -247,7 +259,7 @@ impl Window {
         self.socket.send(News::Desk(self.desk.show(&self.caller).await?)).await
     }
 
-    async fn watch(&mut self, tag: i64, conversation: String, after: i64) -> Result {
+    async fn watch(&mut self, tag: i64, conversation: ConversationId, after: i64, change: i64) -> Result {
         self.watches.retain(|watch| watch.tag != tag);
         limits::count("conversations in one window", self.watches.len() + 1, WATCHES_MAX)?;
         let thread = messages::conversations::find(self.caller.store(), &conversation)
@@ -259,6 +271,7 @@ impl Window {
             tag,
             conversation,
             after,
+            change,
             since: self.caller.store().now(),
             changes,
             is_read: false,
@@ -295,9 +308,12 @@ impl Watch {
         }
         self.is_read = true;
         let thread = threads::get(store, &summary.conversation.thread).await?;
-        let messages = message::after(store, &thread, View::Staff(&self.conversation), self.after).await?;
+        let view = View::Staff(&self.conversation);
+        let changed = message::changed(store, &thread, view, self.after, self.change).await?;
+        self.change = changed.change;
+        let messages = message::after(store, &thread, view, self.after).await?;
         self.after = messages.last().map_or(self.after, |last| last.head.number);
-        if messages.len() == PAGE {
+        if messages.len() == PAGE || self.change < thread.last_change {
             self.changes.again();
         }
         caller.tier.metrics.delivered(&messages, self.since, store.now());
@@ -306,6 +322,10 @@ impl Watch {
             details: summary.details.clone(),
             summary,
             messages,
+            changed: changed.messages,
+            change: self.change,
+            customer_at: thread.customer_at,
+            is_opted_out: consent::is_withheld(store, &thread).await?,
             open: thread.is_open_for(&self.conversation),
             delivered: thread.delivered_number,
             read: thread.read_number,

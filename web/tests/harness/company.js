@@ -91,11 +91,12 @@ export function user({ web, cookie }, domain) {
         work: [],
         command: (method, input) => call(`AgentDesk/${method}`, { ...input, epoch: desk.epoch }),
       };
-      const watch = ({ id, messages }, tag) => ({
+      const watch = ({ id, messages, change }, tag) => ({
         type: "watch",
         tag,
         conversation: id,
         after: messages.at(-1)?.number,
+        change,
       });
       const accepted = new Set();
       const send = socket(
@@ -104,6 +105,11 @@ export function user({ web, cookie }, domain) {
         () => [{ type: "desk", window: "one" }, ...desk.threads.map(watch)],
         ({ messages = [], ...news }) => {
           if (news.type === "thread") Object.assign(desk.threads[news.tag], news).messages.push(...messages);
+          for (const message of news.changed ?? [])
+            Object.assign(
+              desk.threads[news.tag].messages.find(({ number }) => number === message.number),
+              message,
+            );
           if (news.type === "refused") desk.refused = news.problem;
           if (news.status !== "here") return;
           Object.assign(desk, news);

@@ -11,7 +11,7 @@ use super::record::{self, Contact};
 use crate::address::Address;
 use crate::limits::ADDRESSES_MAX;
 use crate::sql::Statement;
-use crate::{Db, Result, Tx};
+use crate::{ContactId, Db, Result, Tx};
 
 /// Contacts that a search returns.
 pub const FOUND_MAX: usize = 20;
@@ -48,7 +48,7 @@ pub(crate) fn indexed_name(family: &[Contact]) -> String {
 }
 
 /// Writes a root contact's terms anew.
-pub(crate) async fn index(tx: &Tx, root: &str) -> Result {
+pub(crate) async fn index(tx: &Tx, root: &ContactId) -> Result {
     let family = record::family(tx, root).await?;
     let Some(contact) = family.first() else { return Ok(()) };
     let mut addresses = record::addresses(tx, root).await?;
@@ -64,7 +64,7 @@ pub(crate) async fn index(tx: &Tx, root: &str) -> Result {
     Ok(())
 }
 
-async fn unreadable(db: &Db, root: &str) -> Result<Vec<Address>> {
+async fn unreadable(db: &Db, root: &ContactId) -> Result<Vec<Address>> {
     let sql = format!(
         "SELECT kind, normal, typed FROM unattached_address
          WHERE contact IN (SELECT id FROM contact WHERE root = $1) AND normal = ''
@@ -88,8 +88,8 @@ pub async fn find(db: &Db, account: &str, query: &str) -> Result<Found> {
 }
 
 /// Adds contacts until there are more than [`FOUND_MAX`]. One contact may match with many terms.
-async fn gather(db: &Db, account: &str, reading: &Reading, ids: &mut Vec<String>) -> Result {
-    let mut after: Option<(String, String)> = None;
+async fn gather(db: &Db, account: &str, reading: &Reading, ids: &mut Vec<ContactId>) -> Result {
+    let mut after: Option<(String, ContactId)> = None;
     while ids.len() <= FOUND_MAX {
         let mut select = Statement::default();
         select.push("SELECT term, contact FROM term WHERE account = ? AND", args![account]);
@@ -98,7 +98,7 @@ async fn gather(db: &Db, account: &str, reading: &Reading, ids: &mut Vec<String>
             select.push("AND (term, contact) > (?, ?)", args![term, contact]);
         }
         let sql = format!("{} ORDER BY term, contact LIMIT {ROWS_PER_READ}", select.sql);
-        let mut rows: Vec<(String, String)> = db.all(&sql, select.parameters).await?;
+        let mut rows: Vec<(String, ContactId)> = db.all(&sql, select.parameters).await?;
         for (_, id) in &rows {
             if !ids.contains(id) {
                 ids.push(id.clone());

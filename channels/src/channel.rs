@@ -1,0 +1,31 @@
+//! The channels as the cluster routes them, and the kinds of their addresses.
+
+words! {
+    /// A channel, by the cluster's name in lower case.
+    #[derive(ts_rs::TS)]
+    pub enum Channel {
+        Chat = "chat",
+        App = "digital_connect",
+        Voice = "voice",
+        Sms = "sms",
+        Email = "email",
+        WhatsApp = "whatsapp",
+        Messenger = "messenger",
+    }
+}
+
+impl Channel {
+    /// Those whose conversations the cluster lets wait in an inbox.
+    pub const WITH_INBOX: [Self; 5] = [Self::App, Self::Sms, Self::Email, Self::WhatsApp, Self::Messenger];
+}
+
+words! {
+    /// The kind of an address.
+    #[derive(ts_rs::TS)]
+    pub enum AddressKind {
+        /// The customer's id in the company's own systems.
+        Id = "id",
+        Phone = "phone",
+        Email = "email",
+    }
+}

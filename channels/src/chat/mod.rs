@@ -1,0 +1,82 @@
+//! The chat widget. Its routes are in `web/src/chat/`.
+
+mod site;
+
+pub use site::site;
+
+use crate::form::{self, Control, Field, Values};
+use crate::{Capabilities, Channel, Connector, Transport};
+use serde::{Deserialize, Serialize};
+use store::input::{self as limits, FIELDS_MAX, Fields};
+use store::{Error, Result};
+
+/// The chat.
+pub static CONNECTOR: Connector = Connector {
+    name: "chat",
+    channel: Channel::Chat,
+    capabilities: Capabilities { sends_files_apart: true, repeats_are_safe: true, ..Capabilities::PLAIN },
+    form: &[
+        Field::new("sites", "sites", Control::Lines).hint("sites_hint"),
+        Field::new("widget.title", "title", Control::Text),
+        Field::new("widget.color", "color", Control::Color { preset: "#0f766e" }),
+        Field::new("widget.greeting", "greeting", Control::Textarea).hint("default_hint"),
+        Field::new("widget.away", "away", Control::Textarea).hint("default_hint"),
+        Field::new("form", "form", Control::Rows { fields: QUESTION }).hint("form_hint"),
+        Field::new("identity_required", "identity_required", Control::Checkbox),
+        Field::new("chats_per_minute", "chats_per_minute", Control::Number { min: 1 }).hint("default_hint"),
+    ],
+    transport: Transport::Widget,
+    check,
+};
+
+const QUESTION: &[Field] = &[
+    Field::new("name", "field", Control::Text).required(),
+    Field::new("label", "label", Control::Text),
+    Field::new("options", "options", Control::Lines),
+    Field::new("required", "required", Control::Checkbox),
+];
+
+/// The settings of a chat.
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+#[serde(default)]
+pub struct Settings {
+    /// Hosts whose pages may show the widget.
+    pub sites: Vec<String>,
+    /// Defaults of the widget's options, such as `color` and `greeting`.
+    pub widget: Fields,
+    /// The form before a chat.
+    pub form: Vec<Question>,
+    /// Whether anonymous visitors are refused.
+    pub identity_required: bool,
+    /// New chats a minute, at each instance.
+    pub chats_per_minute: Option<u32>,
+}
+
+/// A field of the form before a chat.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ts_rs::TS)]
+#[serde(default)]
+pub struct Question {
+    /// The field's name. `name`, `email` and `phone` become suggestions for the contact.
+    pub name: String,
+    /// Its label.
+    pub label: String,
+    /// Its choices; without any it takes free text.
+    pub options: Vec<String>,
+    /// Whether the widget insists on it.
+    pub required: bool,
+}
+
+fn check(values: &Values) -> Result<Values> {
+    let mut settings: Settings = form::read(values)?;
+    limits::count("sites", settings.sites.len(), FIELDS_MAX)?;
+    limits::count("form fields", settings.form.len(), FIELDS_MAX)?;
+    limits::fields(&settings.widget)?;
+    for question in &mut settings.form {
+        question.name = limits::required("name of a form field", &question.name)?.to_lowercase();
+    }
+    if settings.chats_per_minute == Some(0) {
+        return Err(Error::invalid(wording!("no_chats", "new chats a minute must be 1 or more")));
+    }
+    settings.sites = settings.sites.iter().map(|typed| site(typed)).collect::<Result<_>>()?;
+    Ok(form::write(&settings))
+}

@@ -1,0 +1,54 @@
+//! The description of one way to carry a channel's messages.
+
+use crate::form::{Field, Values};
+use crate::{Capabilities, Channel, Provider, Setup};
+use serde::{Serialize, Serializer};
+use store::Result;
+
+/// One way to carry a channel's messages. Its texts are `connector.NAME` and those of its form.
+#[derive(Debug, Serialize, ts_rs::TS)]
+pub struct Connector {
+    /// Its name in the store. A released one never changes.
+    pub name: &'static str,
+    /// The channel that the cluster routes it as.
+    pub channel: Channel,
+    /// What it can carry.
+    pub capabilities: Capabilities,
+    /// Its own settings and credentials.
+    pub form: &'static [Field],
+    /// The way of its messages.
+    #[ts(type = r#""widget" | "feed" | "provider""#)]
+    pub transport: Transport,
+    /// Checks its settings, and returns them in their normal form.
+    #[serde(skip)]
+    pub check: fn(&Values) -> Result<Values>,
+}
+
+/// The way between the store and a customer.
+#[derive(Debug, Clone, Copy)]
+pub enum Transport {
+    /// Our widget writes and reads its thread.
+    Widget,
+    /// An app calls our API, and reads its touchpoint's feed.
+    Feed,
+    /// An outside service calls our webhook, and a job sends each answer to it.
+    Provider(fn(Setup) -> Result<Box<dyn Provider>>),
+}
+
+impl Serialize for Transport {
+    fn serialize<S: Serializer>(&self, serializer: S) -> std::result::Result<S::Ok, S::Error> {
+        serializer.serialize_str(match self {
+            Self::Widget => "widget",
+            Self::Feed => "feed",
+            Self::Provider(_) => "provider",
+        })
+    }
+}
+
+impl Connector {
+    /// Whether an outside service carries its messages. Their senders get no notices, so they cannot be refused.
+    #[must_use]
+    pub fn has_provider(&self) -> bool {
+        matches!(self.transport, Transport::Provider(_))
+    }
+}

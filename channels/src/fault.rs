@@ -1,0 +1,161 @@
+//! The causes for which an exchange with the outside fails.
+
+use crate::form::Credentials;
+use store::jobs::Setback;
+
+const DETAIL_MAX: usize = 300;
+/// A word with so many digits may be a phone number.
+const DIGITS_OF_NUMBER: usize = 7;
+
+words! {
+    /// The cause of a failed attempt. Pages have its texts as `cause.WORD` and `remedy.WORD`.
+    pub enum Cause {
+        Cluster = "cluster",
+        /// The cluster refuses a conversation, as when its queue is full.
+        NotRouted = "not_routed",
+        Store = "store",
+        /// An app cannot be reached.
+        Unreachable = "unreachable",
+        /// An app answers 5xx.
+        AppFailed = "app_failed",
+        /// An app answers 429.
+        Throttled = "throttled",
+        /// An app answers another 4xx.
+        Refused = "refused",
+        /// An app answers 410.
+        Gone = "gone",
+        /// An app answers 3xx.
+        Redirected = "redirected",
+        PrivateAddress = "private_address",
+        BadAddress = "bad_address",
+        ProviderDown = "provider_down",
+        ProviderBusy = "provider_busy",
+        Credentials = "credentials",
+        /// A provider's webhook has a wrong signature.
+        Signature = "signature",
+        /// A provider's webhook has an unknown form.
+        Unreadable = "unreadable",
+        /// A request has left, and no answer came.
+        NoAnswer = "no_answer",
+        /// The provider refuses this message.
+        Rejected = "rejected",
+        NoRecipient = "no_recipient",
+        OptedOut = "opted_out",
+        WindowClosed = "window_closed",
+    }
+}
+
+/// What a cause means for the next attempt.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Class {
+    /// It may pass by itself.
+    Passing,
+    /// It lasts until an administrator acts.
+    Setup,
+    /// It is about one message, and the touchpoint works.
+    Message,
+}
+
+impl Cause {
+    /// A fault with this cause.
+    pub fn with(self, detail: impl std::fmt::Display) -> Fault {
+        Fault { cause: self, detail: format!("{:.DETAIL_MAX$}", detail.to_string()), wait_ms: 0 }
+    }
+
+    /// Its class.
+    #[must_use]
+    pub fn class(self) -> Class {
+        match self {
+            Self::Gone | Self::Redirected | Self::PrivateAddress | Self::BadAddress | Self::Credentials => {
+                Class::Setup
+            }
+            Self::Rejected | Self::NoRecipient | Self::OptedOut | Self::WindowClosed => Class::Message,
+            _ => Class::Passing,
+        }
+    }
+
+    /// The remedy in English.
+    #[must_use]
+    pub fn remedy(self) -> &'static str {
+        match self {
+            Self::Cluster => "check the routing cluster with `centralita doctor`",
+            Self::NotRouted => "make room in the touchpoint's queues, or give it others",
+            Self::Store => "check the message store, and the tier's log",
+            Self::Unreachable => "check that the app runs, and its address and certificate",
+            Self::AppFailed => "look for the error in the app's log",
+            Self::Throttled => "raise the app's limit for webhooks",
+            Self::Refused => "check the webhook's address and the signing secret",
+            Self::Gone => "correct the webhook's address, or remove it",
+            Self::Redirected => "give the address that the redirect leads to",
+            Self::PrivateAddress => "give a public address, or list this one in --webhook-networks",
+            Self::BadAddress => "correct the address, which must begin with https://",
+            Self::ProviderDown => "check the provider's address and its status page",
+            Self::ProviderBusy => "ask the provider for a higher rate",
+            Self::Credentials => "give the touchpoint valid credentials",
+            Self::Signature => "give the touchpoint the secret that the provider signs with",
+            Self::Unreadable => "check the format and version that the provider is set to",
+            Self::NoAnswer => "look in the provider's log whether it arrived",
+            Self::Rejected => "change the message, and send it again",
+            Self::NoRecipient => "reach the customer at another address",
+            Self::OptedOut => "wait until the customer allows messages again",
+            Self::WindowClosed => "wait until the customer writes again",
+        }
+    }
+}
+
+/// A failed exchange.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Fault {
+    /// Its cause.
+    pub cause: Cause,
+    /// The outside party's status, or the system's words.
+    pub detail: String,
+    /// The pause that the outside party has asked for.
+    pub wait_ms: i64,
+}
+
+impl Fault {
+    /// The same as a job stores it.
+    #[must_use]
+    pub fn setback(&self) -> Setback {
+        Setback { cause: self.cause.word().to_owned(), detail: self.detail.clone() }
+    }
+
+    /// The same without credentials, e-mail addresses and phone numbers, which providers like to quote.
+    #[must_use]
+    pub fn redacted(mut self, credentials: &Credentials) -> Self {
+        // The beginning, since the detail may end within a secret.
+        let secrets: Vec<String> = credentials.values().map(|secret| format!("{secret:.12}")).collect();
+        let is_private = |word: &str| {
+            word.contains('@')
+                || word.chars().filter(char::is_ascii_digit).count() >= DIGITS_OF_NUMBER
+                || secrets.iter().any(|secret| word.contains(secret))
+        };
+        for secret in credentials.values() {
+            self.detail = self.detail.replace(secret, "…");
+        }
+        let words = self.detail.split_whitespace().map(|word| if is_private(word) { "…" } else { word });
+        self.detail = words.collect::<Vec<_>>().join(" ");
+        self
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn credentials_and_addresses_are_redacted() {
+        let token = "abcdefghijklmnopqrstuvwxyz";
+        let credentials = [("token".into(), token.into()), ("password".into(), "two words".into())].into();
+        let cut = format!("{} {token}", "x".repeat(280));
+        for (detail, expected) in [
+            ("400: code 131047", "400: code 131047"),
+            ("no number +34600111222 or <ana@example.com>", "no number … or …"),
+            (&format!("bad token={token}; two words"), "bad token=…; …"),
+            (&cut, &format!("{} …", "x".repeat(280))),
+        ] {
+            assert_eq!(Cause::Rejected.with(detail).redacted(&credentials).detail, expected);
+        }
+    }
+}

@@ -1,0 +1,106 @@
+//! The parts of HTTP that providers share.
+
+use crate::{Cause, Download, Fault, OutgoingFile};
+use access::http::{Answer, Failure};
+use futures::{StreamExt, stream};
+use hyper::HeaderMap;
+use hyper::header::RETRY_AFTER;
+
+/// The part of a refusal's body that is read for its detail.
+const REFUSAL_BYTES_MAX: usize = 16 << 10;
+
+impl From<Failure> for Fault {
+    fn from(failure: Failure) -> Self {
+        let cause = match failure {
+            Failure::Private => Cause::PrivateAddress,
+            Failure::Insecure => Cause::BadAddress,
+            Failure::Unreachable(_) => Cause::ProviderDown,
+            Failure::Unanswered(_) => Cause::NoAnswer,
+        };
+        cause.with(failure)
+    }
+}
+
+/// Passes a successful answer. Any other becomes a fault, by the usual meaning of its status.
+pub async fn successful(answer: Answer) -> Result<Answer, Fault> {
+    let status = answer.status;
+    let cause = match status.as_u16() {
+        200..300 => return Ok(answer),
+        300..400 | 404 | 405 => Cause::BadAddress,
+        401 | 403 => Cause::Credentials,
+        429 => Cause::ProviderBusy,
+        400..500 => Cause::Rejected,
+        // A gateway has passed the request on.
+        504 => Cause::NoAnswer,
+        _ => Cause::ProviderDown,
+    };
+    let wait_ms = retry_after_ms(&answer.headers, store::Clock::system().now());
+    let body = answer.body(REFUSAL_BYTES_MAX).await.unwrap_or_default();
+    Err(Fault { wait_ms, ..cause.with(format_args!("{status} {}", String::from_utf8_lossy(&body))) })
+}
+
+/// The pause in `Retry-After`, which has seconds or a date; 0 without one.
+#[must_use]
+pub fn retry_after_ms(headers: &HeaderMap, now: i64) -> i64 {
+    let text = headers.get(RETRY_AFTER).and_then(|value| value.to_str().ok()).unwrap_or_default().trim();
+    match text.parse::<i64>() {
+        Ok(seconds) => seconds.saturating_mul(1_000),
+        Err(_) => {
+            let date = jiff::fmt::rfc2822::DateTimeParser::new().parse_timestamp(text);
+            date.map_or(0, |date| date.as_millisecond() - now)
+        }
+    }
+}
+
+/// An answer's body as a file.
+#[must_use]
+pub fn download(answer: Answer) -> Download {
+    let next = |mut answer: Answer| async move { Ok(answer.next().await?.map(|bytes| (bytes, answer))) };
+    stream::try_unfold(answer, next).boxed()
+}
+
+/// A body of the type `multipart/form-data`.
+pub struct Multipart {
+    boundary: String,
+    bytes: Vec<u8>,
+}
+
+impl Default for Multipart {
+    fn default() -> Self {
+        Self { boundary: store::seal::token(), bytes: Vec::new() }
+    }
+}
+
+impl Multipart {
+    /// Adds a text.
+    pub fn text(&mut self, field: &'static str, text: &str) {
+        self.part(&format!("name=\"{field}\""), text.as_bytes());
+    }
+
+    /// Adds a file. Its name is escaped as browsers do.
+    pub fn file(&mut self, field: &'static str, file: &OutgoingFile) {
+        let name = file.name.replace('"', "%22").replace('\r', "%0D").replace('\n', "%0A");
+        let head = format!("name=\"{field}\"; filename=\"{name}\"\r\nContent-Type: {}", file.media_type);
+        self.part(&head, &file.bytes);
+    }
+
+    fn part(&mut self, head: &str, content: &[u8]) {
+        let head = format!("--{}\r\nContent-Disposition: form-data; {head}\r\n\r\n", self.boundary);
+        for bytes in [head.as_bytes(), content, b"\r\n"] {
+            self.bytes.extend_from_slice(bytes);
+        }
+    }
+
+    /// The value of `Content-Type`.
+    #[must_use]
+    pub fn content_type(&self) -> String {
+        format!("multipart/form-data; boundary={}", self.boundary)
+    }
+
+    /// The whole body.
+    #[must_use]
+    pub fn finish(mut self) -> Vec<u8> {
+        self.bytes.extend_from_slice(format!("--{}--\r\n", self.boundary).as_bytes());
+        self.bytes
+    }
+}

@@ -1,0 +1,28 @@
+//! The channels: what each can carry, its settings, and its provider's formats. No SQL and no cluster.
+//!
+//! A [`Connector`] describes one way to carry a channel's messages, and has a folder of its own. Other code asks its
+//! [`Capabilities`], never its name. `docs/contribute/channels.md` has the recipe.
+
+#[macro_use]
+extern crate store;
+
+pub mod app;
+mod capabilities;
+mod channel;
+pub mod chat;
+mod connector;
+mod fault;
+pub mod form;
+pub mod html;
+pub mod http;
+pub mod incoming;
+mod provider;
+pub mod registry;
+#[cfg(debug_assertions)]
+mod test_channel;
+
+pub use capabilities::{Capabilities, FILE_BYTES_MAX, FILES_MAX, STREAMED_BYTES_MAX, TEXT_MAX};
+pub use channel::{AddressKind, Channel};
+pub use connector::{Connector, Transport};
+pub use fault::{Cause, Class, Fault};
+pub use provider::{Download, Outgoing, OutgoingFile, Provider, Received, Setup, Webhook};

@@ -1,0 +1,118 @@
+//! The states of the messages that a provider carries. Readers go by a message's number, so each change has a number too.
+
+use crate::limits::PAGE;
+use crate::threads::Thread;
+use crate::{Db, Error, Result, Tx};
+use channels::Fault;
+use channels::incoming::Status;
+use std::collections::BTreeMap;
+
+words! {
+    /// The state of a message. It moves only forward in this list.
+    #[derive(ts_rs::TS)]
+    #[ts(rename = "DeliveryState")]
+    pub enum State {
+        Queued = "queued",
+        /// The provider's answer was lost. It is not sent again.
+        PerhapsSent = "perhaps_sent",
+        Sent = "sent",
+        Failed = "failed",
+        Delivered = "delivered",
+        Read = "read",
+        /// A customer's message whose files have changed.
+        Received = "received",
+    }
+}
+
+record! {
+    /// A message's state, with the cause of its last setback.
+    #[derive(ts_rs::TS)]
+    pub struct Delivery { pub state: State, pub cause: String, pub detail: String }
+}
+
+impl Delivery {
+    /// A state without a setback.
+    #[must_use]
+    pub fn of(state: State) -> Self {
+        Self { state, ..Self::default() }
+    }
+
+    /// A state with a setback.
+    #[must_use]
+    pub fn after(state: State, fault: &Fault) -> Self {
+        Self { state, cause: fault.cause.word().to_owned(), detail: fault.detail.clone() }
+    }
+}
+
+impl From<&Status> for Delivery {
+    fn from(status: &Status) -> Self {
+        match status {
+            Status::Sent => Self::of(State::Sent),
+            Status::Delivered => Self::of(State::Delivered),
+            Status::Read => Self::of(State::Read),
+            Status::Failed(fault) => Self::after(State::Failed, fault),
+        }
+    }
+}
+
+/// The source of a change.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Source {
+    /// The message's own job. It also explains a wait, and takes back its failure when it is retried.
+    Job,
+    /// A status, which may come late or twice.
+    Provider,
+}
+
+/// Changes the state of a message in a locked thread, unless it is further already.
+pub(crate) async fn record(
+    tx: &mut Tx,
+    thread: &Thread,
+    number: i64,
+    new: &Delivery,
+    source: Source,
+) -> Result {
+    let is_news = match between(tx, thread, number, number).await?.remove(&number) {
+        None => true,
+        Some(old) if source == Source::Job && matches!(old.state, State::Queued | State::Failed) => {
+            old != *new
+        }
+        Some(old) => old.state < new.state || new.state == State::Received,
+    };
+    if !is_news {
+        return Ok(());
+    }
+    thread.wake(tx);
+    let sql = "UPDATE thread SET last_change = last_change + 1 WHERE id = $1 RETURNING last_change";
+    let change: i64 = tx.one(sql, args![thread.id]).await?.ok_or(Error::Unknown("thread"))?;
+    let sql =
+        "INSERT INTO delivery (thread, number, change, state, cause, detail) VALUES ($1, $2, $3, $4, $5, $6)
+        ON CONFLICT (thread, number) DO UPDATE SET change = $3, state = $4, cause = $5, detail = $6";
+    tx.run(sql, args![thread.id, number, change, new.state, new.cause, new.detail]).await
+}
+
+/// The states of the messages from one number to another.
+pub(crate) async fn between(
+    db: &Db,
+    thread: &Thread,
+    first: i64,
+    last: i64,
+) -> Result<BTreeMap<i64, Delivery>> {
+    let sql =
+        "SELECT number, state, cause, detail FROM delivery WHERE thread = $1 AND number BETWEEN $2 AND $3";
+    Ok(db.all::<(i64, Delivery)>(sql, args![thread.id, first, last]).await?.into_iter().collect())
+}
+
+record! {
+    /// The last change of a message.
+    pub struct Change { pub(crate) number: i64, pub(crate) change: i64 }
+}
+
+/// A page of the changes after one, in order, of the messages up to a number.
+pub(crate) async fn changes(db: &Db, thread: &Thread, after: i64, last_number: i64) -> Result<Vec<Change>> {
+    let sql = format!(
+        "SELECT number, change FROM delivery WHERE thread = $1 AND change > $2 AND number <= $3
+        ORDER BY change LIMIT {PAGE}"
+    );
+    db.all(&sql, args![thread.id, after, last_number]).await
+}

@@ -1,0 +1,168 @@
+//! A touchpoint's health, and the short log of its exchanges with the outside. Neither holds a customer's data.
+
+use crate::entrances::Entrance;
+use crate::signals::Topic;
+use crate::{Db, Result, Tx};
+use channels::{Class, Fault};
+
+/// Successes, and failures, that the log keeps in each direction.
+const SLOTS: i64 = 10;
+/// A failure that may pass by itself is lasting after so many attempts and so much time without a success.
+const LASTING_FAILURES: i64 = 3;
+const LASTING_MS: i64 = 300_000;
+
+words! {
+    /// The side that begins an exchange.
+    #[derive(ts_rs::TS)]
+    pub enum Direction { In = "in", Out = "out" }
+}
+
+words! {
+    /// The purpose of an exchange.
+    #[derive(ts_rs::TS)]
+    #[ts(rename = "ExchangeKind")]
+    pub enum Kind {
+        /// A provider's webhook.
+        Receive = "receive",
+        /// A message to a provider or an app.
+        Send = "send",
+        /// The download of a file.
+        Fetch = "fetch",
+        /// The *Test* button.
+        Test = "test",
+    }
+}
+
+record! {
+    /// A touchpoint's health in one direction.
+    #[derive(ts_rs::TS)]
+    pub struct Health {
+        pub touchpoint: String,
+        pub direction: Direction,
+        #[serde(skip)]
+        successes: i64,
+        #[serde(skip)]
+        failures: i64,
+        pub succeeded_at: Option<i64>,
+        pub failing_since: Option<i64>,
+        #[serde(skip)]
+        failures_in_a_row: i64,
+        /// Administrators have a notice.
+        pub is_lasting: bool,
+        pub cause: String,
+        pub detail: String,
+    }
+}
+
+record! {
+    /// An entry of the log. Without a cause it succeeded.
+    #[derive(ts_rs::TS)]
+    pub struct Exchange { pub made_at: i64, pub kind: Kind, pub cause: String, pub detail: String }
+}
+
+impl Health {
+    fn succeed(&mut self, at: i64) {
+        let Self { touchpoint, direction, successes, failures, .. } = std::mem::take(self);
+        *self = Self {
+            touchpoint,
+            direction,
+            successes: successes + 1,
+            failures,
+            succeeded_at: Some(at),
+            ..Self::default()
+        };
+    }
+
+    fn fail(&mut self, kind: Kind, fault: &Fault, at: i64) {
+        self.failures += 1;
+        // One message, or one file, says nothing of the touchpoint.
+        if fault.cause.class() == Class::Message || kind == Kind::Fetch {
+            return;
+        }
+        let since = *self.failing_since.get_or_insert(at);
+        self.failures_in_a_row += 1;
+        self.is_lasting |= fault.cause.class() == Class::Setup
+            || self.failures_in_a_row >= LASTING_FAILURES && at - since >= LASTING_MS;
+        self.cause = fault.cause.word().to_owned();
+        self.detail.clone_from(&fault.detail);
+    }
+}
+
+/// Records an exchange at the commit. Its fault must be redacted.
+pub fn record(tx: &mut Tx, entrance: &Entrance, kind: Kind, fault: Option<&Fault>) {
+    let (touchpoint, domain, fault) = (entrance.touchpoint.clone(), entrance.domain.clone(), fault.cloned());
+    tx.write_last(format!("health {touchpoint}"), move |tx| {
+        Box::pin(async move { write(tx, &touchpoint, &domain, kind, fault.as_ref()).await })
+    });
+}
+
+async fn write(tx: &mut Tx, touchpoint: &str, domain: &str, kind: Kind, fault: Option<&Fault>) -> Result {
+    let direction = if kind == Kind::Receive { Direction::In } else { Direction::Out };
+    let sql = format!(
+        "INSERT INTO health (touchpoint, direction) VALUES ($1, $2)
+        ON CONFLICT (touchpoint, direction) DO UPDATE SET direction = $2 RETURNING {}",
+        Health::columns("health")
+    );
+    let mut health: Health = tx.one(&sql, args![touchpoint, direction]).await?.unwrap_or_default();
+    let was_lasting = health.is_lasting;
+    match fault {
+        Some(fault) => health.fail(kind, fault, tx.now()),
+        None => health.succeed(tx.now()),
+    }
+    if health.is_lasting != was_lasting {
+        tx.wake(Topic::Directory(domain));
+    }
+    let sql = "UPDATE health SET successes = $3, failures = $4, succeeded_at = $5,
+            failing_since = $6, failures_in_a_row = $7, is_lasting = $8, cause = $9, detail = $10
+        WHERE touchpoint = $1 AND direction = $2";
+    let counts = args![touchpoint, direction, health.successes, health.failures, health.succeeded_at];
+    let failure =
+        args![health.failing_since, health.failures_in_a_row, health.is_lasting, health.cause, health.detail];
+    tx.run(sql, [counts, failure].concat()).await?;
+
+    let slot = if fault.is_some() { health.failures } else { health.successes } % SLOTS;
+    let setback = fault.map(Fault::setback).unwrap_or_default();
+    let sql = "INSERT INTO exchange (touchpoint, direction, has_failed, slot, made_at, kind, cause, detail)
+        VALUES ($1, $2, $3, $4, $5, $6, $7, $8) ON CONFLICT (touchpoint, direction, has_failed, slot)
+        DO UPDATE SET made_at = $5, kind = $6, cause = $7, detail = $8";
+    tx.run(
+        sql,
+        args![touchpoint, direction, fault.is_some(), slot, tx.now(), kind, setback.cause, setback.detail],
+    )
+    .await
+}
+
+/// Forgets a touchpoint's present failures: new settings may have mended them.
+pub async fn reset(tx: &Tx, touchpoint: &str) -> Result {
+    let sql = "UPDATE health SET failing_since = NULL, failures_in_a_row = 0, is_lasting = 0, cause = '', detail = ''
+        WHERE touchpoint = $1";
+    tx.run(sql, args![touchpoint]).await
+}
+
+async fn select(db: &Db, condition: &str, value: &str) -> Result<Vec<Health>> {
+    let sql = format!(
+        "SELECT {} FROM health h JOIN entrance e ON e.touchpoint = h.touchpoint
+        WHERE {condition} ORDER BY h.touchpoint, direction",
+        Health::columns("h")
+    );
+    db.all(&sql, args![value]).await
+}
+
+/// The health of a domain's touchpoints.
+pub async fn list(db: &Db, domain: &str) -> Result<Vec<Health>> {
+    select(db, "e.domain = $1", domain).await
+}
+
+/// The lasting failures of a domain; without one, of all.
+pub async fn lasting(db: &Db, domain: Option<&str>) -> Result<Vec<Health>> {
+    select(db, "is_lasting = 1 AND $1 IN ('', e.domain)", domain.unwrap_or_default()).await
+}
+
+/// A touchpoint's log, newest first.
+pub async fn log(db: &Db, touchpoint: &str) -> Result<Vec<Exchange>> {
+    let sql = format!(
+        "SELECT {} FROM exchange e WHERE touchpoint = $1 ORDER BY made_at DESC",
+        Exchange::columns("e")
+    );
+    db.all(&sql, args![touchpoint]).await
+}

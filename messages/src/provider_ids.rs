@@ -1,0 +1,44 @@
+//! The ids that providers give to messages.
+
+use crate::deliveries::Delivery;
+use crate::{Result, ThreadId, Tx};
+
+record! {
+    /// The message that an id names.
+    pub struct Place { pub(crate) thread: ThreadId, pub(crate) number: i64 }
+}
+
+/// A provider's id at one touchpoint, as it is stored.
+pub(crate) struct ProviderId(String);
+
+impl ProviderId {
+    pub(crate) fn new(tx: &Tx, touchpoint: &str, id: &str) -> Self {
+        Self(tx.fingerprint(&format!("{touchpoint} {id}")))
+    }
+
+    /// The same, while no other transaction deals with this id. Take it before a thread's lock.
+    pub(crate) async fn lock(tx: &Tx, touchpoint: &str, id: &str) -> Result<Self> {
+        let id = Self::new(tx, touchpoint, id);
+        tx.exclusively(&id.0).await.map(|()| id)
+    }
+
+    pub(crate) async fn find(&self, tx: &Tx) -> Result<Option<Place>> {
+        tx.one("SELECT thread, number FROM provider_id WHERE id = $1", args![self.0]).await
+    }
+
+    pub(crate) async fn bind(&self, tx: &Tx, thread: &ThreadId, number: i64) -> Result {
+        let sql = "INSERT INTO provider_id (id, thread, number) VALUES ($1, $2, $3) ON CONFLICT DO NOTHING";
+        tx.run(sql, args![self.0, thread, number]).await
+    }
+
+    /// Keeps a status until this id is bound.
+    pub(crate) async fn keep_early(&self, tx: &Tx, status: &Delivery) -> Result {
+        let sql = "INSERT INTO early_status (id, state, cause, detail, came_at) VALUES ($1, $2, $3, $4, $5)
+            ON CONFLICT DO NOTHING";
+        tx.run(sql, args![self.0, status.state, status.cause, status.detail, tx.now()]).await
+    }
+
+    pub(crate) async fn take_early(&self, tx: &Tx) -> Result<Vec<Delivery>> {
+        tx.all("DELETE FROM early_status WHERE id = $1 RETURNING state, cause, detail", args![self.0]).await
+    }
+}

@@ -1,0 +1,79 @@
+// A touchpoint's health, its log, and the Test button.
+
+import { dialog } from "../lib/dialog.js";
+import { h, patch } from "../lib/dom.js";
+import { dateTime, moment, t, word } from "../lib/text.js";
+import { button, facts, table } from "../lib/ui.js";
+import { call } from "../shell/session.js";
+
+/** @param {Api.Health[]} directions */
+export function healthTag(directions) {
+  const failing = directions.filter((one) => one.failing_since);
+  if (failing.some((one) => one.is_lasting)) return h("span", "tag bad", t("failing"));
+  if (failing.length) return h("span", "tag warm", t("disturbed"));
+  return directions.some((one) => one.succeeded_at) ? h("span", "tag good", t("working")) : t("not_used");
+}
+
+/** @param {Api.Setback} setback */
+const described = ({ cause, detail }) => [h("div", {}, word("cause", cause)), h("small", { lang: "en" }, detail)];
+
+/** @param {Api.Direction} direction @param {Api.Health | undefined} one */
+const summary = (direction, one) =>
+  h(
+    "section",
+    "stack",
+    h("h3", "bar", word("direction", direction), one && healthTag([one])),
+    facts([
+      [t("last_success"), one?.succeeded_at ? moment(one.succeeded_at) : t("none_yet")],
+      [t("failing_since"), one?.failing_since && moment(one.failing_since)],
+      [t("cause"), one?.cause && described(one)],
+      [t("remedy"), one?.cause && word("remedy", one.cause, "")],
+    ]),
+  );
+
+/** @param {Api.Exchange[]} log */
+const exchanges = (log) =>
+  table(
+    t("exchanges"),
+    log.map((one, at) => ({ ...one, id: `${at}` })),
+    [
+      [t("made_at"), (one) => dateTime(one.made_at)],
+      [t("action"), (one) => word("exchange", one.kind)],
+      [t("outcome"), (one) => (one.cause ? described(one) : t("succeeded")), "prose"],
+    ],
+  );
+
+/** Resolves when the dialog closes. @param {Json} touchpoint @param {Api.Connector} connector */
+export async function showHealth({ id: touchpoint, name }, { transport }) {
+  const verdict = h("p", { class: "grow", role: "status" });
+  const state = h("div", "stack");
+  /** An app's own calls are answered at once, so only its webhook has a health. @type {Api.Direction[]} */
+  const directions = transport === "provider" ? ["in", "out"] : ["out"];
+
+  async function load() {
+    const [all, log] = await Promise.all([call("entrances/health"), call("entrances/log", { touchpoint })]);
+    const own = all.filter((one) => one.touchpoint === touchpoint);
+    const summaries = directions.map((way) =>
+      summary(
+        way,
+        own.find(({ direction }) => direction === way),
+      ),
+    );
+    patch(state, summaries, h("h3", {}, t("exchanges")), exchanges(log));
+  }
+
+  async function test() {
+    patch(verdict, t("testing"));
+    const { failure } = await call("entrances/test", { touchpoint }).finally(() => patch(verdict));
+    patch(
+      verdict,
+      failure ? h("span", "bad", `${t("test_failed")}: ${word("cause", failure.cause)}.`) : t("test_passed"),
+    );
+    await load();
+  }
+
+  await load();
+  const content = h("div", "stack", h("div", "bar", button(t("test"), test, { look: "primary" }), verdict), state);
+  const element = dialog(`${t("health")}: ${name}`, content, "wide");
+  await new Promise((closed) => element.addEventListener("close", closed));
+}

@@ -1,0 +1,45 @@
+//! An app's webhook, whose body is an `Update` of the API.
+
+use super::{API, methods, to_json, v1};
+use crate::{Result, Tier};
+use channels::Fault;
+use channels::app::Settings;
+use channels::app::webhook::Post;
+use messages::entrances::Entrance;
+use messages::message::Author;
+use messages::new_id;
+use messages::updates::Entry;
+
+type Outcome = std::result::Result<(), Fault>;
+
+pub(crate) fn has_webhook(entrance: &Entrance) -> bool {
+    entrance.settings.own().is_ok_and(|Settings { webhook }| !webhook.is_empty())
+}
+
+/// Posts an entry of the feed.
+pub(crate) async fn post(tier: &Tier, entrance: &Entrance, id: &str, entry: Entry) -> Result<Outcome> {
+    send(tier, entrance, id, &methods::update(entry)).await
+}
+
+/// Posts an update with the event `test`, and without a cursor or thread.
+pub(crate) async fn post_test(tier: &Tier, entrance: &Entrance) -> Result<Outcome> {
+    let message = v1::Message {
+        sent_at_ms: tier.store.now(),
+        author: Author::System.word().to_owned(),
+        event: "test".to_owned(),
+        ..Default::default()
+    };
+    send(tier, entrance, &new_id(), &v1::Update { message: Some(message), ..Default::default() }).await
+}
+
+async fn send(tier: &Tier, entrance: &Entrance, id: &str, update: &v1::Update) -> Result<Outcome> {
+    let kind = API.get_message_by_name("centralita.apps.v1.Update").expect("a message of the API");
+    let post = Post {
+        address: entrance.settings.own::<Settings>()?.webhook,
+        id: id.to_owned(),
+        at: tier.store.now(),
+        secrets: entrance.webhook_secrets(&tier.store).await?,
+        body: to_json(kind, update).to_string(),
+    };
+    Ok(post.send(&tier.outgoing).await)
+}

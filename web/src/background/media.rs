@@ -1,0 +1,89 @@
+//! The jobs that fetch customers' files from providers.
+
+use super::retry;
+use crate::provider::Opened;
+use crate::{Result, Tier};
+use channels::{Class, Download, Fault};
+use futures::TryStreamExt;
+use messages::entrances::{self, Entrance};
+use messages::files::{Missing, Receiver, Upload};
+use messages::health::{self, Kind};
+use messages::ingest::media;
+use messages::jobs::{self, failures};
+use messages::outbox::{Fetch, Job};
+use messages::{DAY_MS, threads};
+
+/// Age at which a file is given up.
+const PATIENCE_MS: i64 = DAY_MS;
+const PAUSE_MAX_MS: i64 = 300_000;
+
+/// The result of one attempt.
+enum Outcome {
+    Stored(Upload),
+    /// The touchpoint does not take it.
+    Unwanted(Missing),
+    Failed(Fault),
+}
+
+/// Fetches a file. Then it ends the job, puts it back, or gives it up.
+pub(super) async fn fetch(tier: &Tier, job: &Job, fetch: &Fetch) -> Result {
+    let store = &tier.store;
+    let thread = threads::get(store, &job.place.thread.clone().into()).await?;
+    let Some(entrance) = entrances::get(store, &thread.touchpoint).await? else {
+        let mut tx = store.begin().await?;
+        media::settle(&mut tx, &thread.id, fetch, Err(Missing::Lost)).await?;
+        jobs::finish(&tx, job).await?;
+        return Ok(tx.commit().await?);
+    };
+    let opened = Opened::of(tier, &entrance).await?;
+    let wanted = media::wanted(store, &thread, fetch).await?;
+    let outcome = match opened.provider.fetch(&wanted.reference).await {
+        Ok(download) => receive(tier, &entrance, &wanted.name, download).await?,
+        Err(fault) => Outcome::Failed(fault),
+    };
+
+    let mut tx = store.begin().await?;
+    let (file, fault) = match outcome {
+        Outcome::Stored(upload) => (Ok(upload), None),
+        Outcome::Unwanted(missing) => (Err(missing), None),
+        Outcome::Failed(fault) => (Err(Missing::Lost), Some(opened.redact(fault))),
+    };
+    health::record(&mut tx, &entrance, Kind::Fetch, fault.as_ref());
+    match fault {
+        Some(fault) if fault.cause.class() == Class::Passing && tx.now() - job.created_at < PATIENCE_MS => {
+            retry::later(&tx, job, &fault, retry::pause_after(&fault, job, PAUSE_MAX_MS)).await?;
+        }
+        Some(fault) => {
+            media::settle(&mut tx, &thread.id, fetch, file).await?;
+            failures::give_up(&tx, job, &fault.setback()).await?;
+        }
+        None => {
+            media::settle(&mut tx, &thread.id, fetch, file).await?;
+            jobs::finish(&tx, job).await?;
+        }
+    }
+    Ok(tx.commit().await?)
+}
+
+async fn receive(tier: &Tier, entrance: &Entrance, name: &str, mut download: Download) -> Result<Outcome> {
+    let rules = entrance.settings.file_rules();
+    let bytes_max = rules.bytes_max;
+    // The rules may have changed since its message came.
+    let Ok(mut receiver) = Receiver::new(&tier.store, rules, name) else {
+        return Ok(Outcome::Unwanted(Missing::WrongType));
+    };
+    let mut size = 0;
+    loop {
+        let bytes = match download.try_next().await {
+            Ok(Some(bytes)) => bytes,
+            Ok(None) if size == 0 => return Ok(Outcome::Unwanted(Missing::Empty)),
+            Ok(None) => return Ok(Outcome::Stored(receiver.finish().await?)),
+            Err(fault) => return Ok(Outcome::Failed(fault)),
+        };
+        size += bytes.len();
+        if size > bytes_max {
+            return Ok(Outcome::Unwanted(Missing::TooLarge));
+        }
+        receiver.write(&bytes).await?;
+    }
+}

@@ -1,0 +1,128 @@
+//! The jobs that send answers to providers.
+
+use super::retry;
+use crate::provider::Opened;
+use crate::{Result, Tier};
+use channels::{Capabilities, Cause, Class, Fault};
+use messages::deliveries::{Delivery, State};
+use messages::entrances::{self, Entrance};
+use messages::health::{self, Kind};
+use messages::jobs::{self, failures};
+use messages::message::{self, View};
+use messages::outbox::Job;
+use messages::threads::{self, Thread};
+use messages::{DAY_MS, sending};
+use tokio::sync::Semaphore;
+
+/// Age at which an answer is given up.
+const PATIENCE_MS: i64 = DAY_MS;
+const PAUSE_MAX_MS: i64 = 300_000;
+/// The files that an instance has in memory for sends. A larger message takes all of it.
+const FILES_MIB_MAX: usize = 64;
+static FILES_MIB: Semaphore = Semaphore::const_new(FILES_MIB_MAX);
+
+type Outcome = std::result::Result<Vec<String>, Fault>;
+
+/// Sends an answer. Then it ends the job, puts it back, or gives it up.
+pub(super) async fn send(tier: &Tier, job: &mut Job, number: i64) -> Result {
+    let store = &tier.store;
+    let thread = threads::get(store, &job.place.thread.clone().into()).await?;
+    let Some(entrance) = entrances::get(store, &thread.touchpoint).await? else {
+        return end_unsent(tier, job, &thread, number, Cause::Rejected.with("the touchpoint was deleted"))
+            .await;
+    };
+    let capabilities = &entrance.connector()?.capabilities;
+    if job.may_be_sent {
+        return end_unsent(tier, job, &thread, number, Cause::NoAnswer.with("the attempt was cut short"))
+            .await;
+    }
+    if let Some(cause) = sending::barrier(store, &thread, capabilities).await? {
+        return end_unsent(tier, job, &thread, number, cause.with("")).await;
+    }
+    let outcome = attempt(tier, job, &entrance, &thread, number).await?;
+    // The provider has clearly refused it, so it can be sent again.
+    job.may_be_sent &= !outcome.as_ref().is_err_and(|fault| fault.cause != Cause::NoAnswer);
+
+    let mut tx = store.begin().await?;
+    health::record(&mut tx, &entrance, Kind::Send, outcome.as_ref().err());
+    match outcome {
+        Ok(ids) => {
+            sending::accept(&mut tx, &thread, number, &ids).await?;
+            jobs::finish(&tx, job).await?;
+        }
+        Err(fault) => {
+            let is_too_old = tx.now() - job.created_at >= PATIENCE_MS;
+            let state = state_after(&fault, capabilities, is_too_old);
+            sending::settle(&mut tx, &thread, number, &Delivery::after(state, &fault)).await?;
+            let is_ours = match state {
+                State::Queued => {
+                    retry::later(&tx, job, &fault, retry::pause_after(&fault, job, PAUSE_MAX_MS)).await?
+                }
+                State::Failed if fault.cause.class() != Class::Message => {
+                    failures::give_up(&tx, job, &fault.setback()).await?
+                }
+                _ => jobs::finish(&tx, job).await.map(|()| true)?,
+            };
+            if !is_ours {
+                return Ok(());
+            }
+        }
+    }
+    Ok(tx.commit().await?)
+}
+
+async fn attempt(
+    tier: &Tier,
+    job: &mut Job,
+    entrance: &Entrance,
+    thread: &Thread,
+    number: i64,
+) -> Result<Outcome> {
+    let opened = Opened::of(tier, entrance).await?;
+    let files = message::get(&tier.store, thread, View::All, number).await?.body.files;
+    let mib = files.iter().map(|file| file.size).sum::<usize>().div_ceil(1 << 20).min(FILES_MIB_MAX);
+    let _room = FILES_MIB.acquire_many(mib as u32).await;
+    let outgoing = sending::outgoing(&tier.store, thread, number).await?;
+    if !entrance.connector()?.capabilities.repeats_are_safe {
+        jobs::mark_sending(&tier.store, job).await?;
+    }
+    Ok(opened.provider.send(outgoing).await.map_err(|fault| opened.redact(fault)))
+}
+
+fn state_after(fault: &Fault, capabilities: &Capabilities, is_too_old: bool) -> State {
+    match fault.cause {
+        Cause::NoAnswer if !capabilities.repeats_are_safe => State::PerhapsSent,
+        cause if cause.class() == Class::Message || is_too_old => State::Failed,
+        _ => State::Queued,
+    }
+}
+
+/// Ends a job without an attempt.
+async fn end_unsent(tier: &Tier, job: &Job, thread: &Thread, number: i64, fault: Fault) -> Result {
+    let state = if job.may_be_sent { State::PerhapsSent } else { State::Failed };
+    let mut tx = tier.store.begin().await?;
+    sending::settle(&mut tx, thread, number, &Delivery::after(state, &fault)).await?;
+    jobs::finish(&tx, job).await?;
+    Ok(tx.commit().await?)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_send_is_repeated_only_where_that_is_safe_and_can_help() {
+        for (cause, repeats_are_safe, is_too_old, expected) in [
+            (Cause::NoAnswer, false, false, State::PerhapsSent),
+            (Cause::NoAnswer, false, true, State::PerhapsSent),
+            (Cause::NoAnswer, true, false, State::Queued),
+            (Cause::ProviderDown, false, false, State::Queued),
+            (Cause::ProviderDown, false, true, State::Failed),
+            (Cause::Credentials, false, false, State::Queued),
+            (Cause::NoRecipient, true, false, State::Failed),
+        ] {
+            let capabilities = Capabilities { repeats_are_safe, ..Capabilities::PLAIN };
+            assert_eq!(state_after(&cause.with(""), &capabilities, is_too_old), expected, "{cause:?}");
+        }
+    }
+}

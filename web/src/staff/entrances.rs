@@ -1,0 +1,159 @@
+//! Calls about a touchpoint's connector: its settings, secrets, health and test.
+
+use super::Caller;
+use crate::api::{Nothing, answers, requests};
+use crate::cluster::directory;
+use crate::provider::Opened;
+use crate::{Problem, Result, apps};
+use channels::form;
+use channels::{Channel, Connector, Transport, registry};
+use messages::entrances::{self, Change, Entrance, Settings};
+use messages::health::{self, Exchange, Health};
+use messages::jobs::Setback;
+use messages::jobs::failures::{self, Selection};
+use messages::resources::Kind;
+use messages::{credentials, wording};
+
+requests! {
+    pub(super) struct OfTouchpoint {
+        touchpoint: String,
+    }
+
+    pub(super) struct RenewSecrets {
+        touchpoint: String,
+        /// Whether the former secret signs webhooks too, for a day.
+        overlap: bool,
+    }
+}
+
+answers! {
+    /// An entrance as its administrators see it.
+    #[ts(rename = "Entrance")]
+    pub(super) struct EntranceView {
+        touchpoint: String,
+        account: String,
+        domain: String,
+        channel: Channel,
+        connector: String,
+        public_key: String,
+        settings: Settings,
+        last_position: i64,
+        /// The names of the credentials that it has.
+        has_credentials: Vec<String>,
+    }
+
+    pub(super) struct Secrets {
+        api_key: String,
+        secret: String,
+    }
+
+    pub(super) struct TestResult {
+        /// Absent if it has passed.
+        failure: Option<Setback>,
+    }
+}
+
+async fn view(caller: &Caller, entrance: Entrance) -> Result<EntranceView> {
+    let Entrance {
+        touchpoint, account, domain, channel, connector, public_key, settings, last_position, ..
+    } = entrance;
+    let mut settings = settings.0;
+    // Release 126654f gave every entrance the settings of both its channels.
+    let released =
+        [form::write(&channels::chat::Settings::default()), form::write(&channels::app::Settings::default())];
+    for (name, default) in released.into_iter().flatten() {
+        settings.own.entry(name).or_insert(default);
+    }
+    let has_credentials = credentials::get(caller.store(), &touchpoint).await?.into_keys().collect();
+    Ok(EntranceView {
+        touchpoint,
+        account,
+        domain,
+        channel,
+        connector,
+        public_key,
+        settings,
+        last_position,
+        has_credentials,
+    })
+}
+
+pub(super) async fn connectors(_: &Caller, _: Nothing) -> Result<Vec<&'static Connector>> {
+    Ok(registry::CONNECTORS.to_vec())
+}
+
+pub(super) async fn list(caller: &Caller, _: Nothing) -> Result<Vec<EntranceView>> {
+    let mut views = Vec::new();
+    for entrance in entrances::list(caller.store(), &caller.domain.id).await? {
+        views.push(view(caller, entrance).await?);
+    }
+    Ok(views)
+}
+
+pub(super) async fn save(caller: &Caller, change: Change) -> Result<EntranceView> {
+    caller.check_id(&change.touchpoint)?;
+    let found = directory::fetch(&caller.cluster(caller.user.role)?, &change.touchpoint).await?;
+    if found.is_none_or(|found| found.kind != Kind::Touchpoint) {
+        return Err(Problem::unknown("touchpoint"));
+    }
+    let mut tx = caller.store().begin().await?;
+    let entrance = entrances::save(&mut tx, &caller.domain, change).await?;
+    health::reset(&tx, &entrance.touchpoint).await?;
+    tx.commit().await?;
+    hasten(caller, &entrance).await?;
+    view(caller, entrance).await
+}
+
+/// Ends the pauses of a touchpoint's jobs, whose cause may be mended.
+async fn hasten(caller: &Caller, entrance: &Entrance) -> Result {
+    failures::hasten(caller.store(), Selection { destination: &entrance.touchpoint, ..Selection::default() })
+        .await?;
+    Ok(())
+}
+
+pub(super) async fn renew_secrets(caller: &Caller, request: RenewSecrets) -> Result<Secrets> {
+    caller.check_id(&request.touchpoint)?;
+    let mut tx = caller.store().begin().await?;
+    let (api_key, secret) = entrances::renew_secrets(&mut tx, &request.touchpoint, request.overlap).await?;
+    tx.commit().await?;
+    Ok(Secrets { api_key, secret })
+}
+
+async fn own(caller: &Caller, touchpoint: &str) -> Result<Entrance> {
+    let entrance = entrances::get(caller.store(), touchpoint).await?;
+    entrance
+        .filter(|entrance| entrance.domain == caller.domain.id)
+        .ok_or_else(|| Problem::unknown("touchpoint"))
+}
+
+pub(super) async fn health(caller: &Caller, _: Nothing) -> Result<Vec<Health>> {
+    Ok(health::list(caller.store(), &caller.domain.id).await?)
+}
+
+pub(super) async fn log(caller: &Caller, request: OfTouchpoint) -> Result<Vec<Exchange>> {
+    Ok(health::log(caller.store(), &own(caller, &request.touchpoint).await?.touchpoint).await?)
+}
+
+pub(super) async fn test(caller: &Caller, request: OfTouchpoint) -> Result<TestResult> {
+    let entrance = own(caller, &request.touchpoint).await?;
+    let outcome = match entrance.connector()?.transport {
+        Transport::Provider(_) => {
+            let opened = Opened::of(&caller.tier, &entrance).await?;
+            opened.provider.check().await.map_err(|fault| opened.redact(fault))
+        }
+        Transport::Feed if apps::has_webhook(&entrance) => apps::post_test(&caller.tier, &entrance).await?,
+        Transport::Feed | Transport::Widget => {
+            return Err(Problem::wrong(wording!(
+                "nothing_to_test",
+                "this touchpoint calls no server: give it a webhook first"
+            )));
+        }
+    };
+    let mut tx = caller.store().begin().await?;
+    health::record(&mut tx, &entrance, health::Kind::Test, outcome.as_ref().err());
+    tx.commit().await?;
+    if outcome.is_ok() {
+        hasten(caller, &entrance).await?;
+    }
+    Ok(TestResult { failure: outcome.err().map(|fault| fault.setback()) })
+}

@@ -1,0 +1,36 @@
+//! A message's HTML, cleaned, as a document for a frame. It runs no script, and loads nothing unless the reader asks.
+
+use super::Caller;
+use crate::Result;
+use crate::http::{self, Client, Request};
+use axum::http::header;
+use axum::response::{Html, IntoResponse, Response};
+use messages::message::{self, View};
+use messages::threads;
+
+/// Its origin stays ours so that the page can read its height; without scripts that gives it nothing.
+const POLICY: &str = "sandbox allow-same-origin allow-popups allow-popups-to-escape-sandbox; default-src 'none'; \
+    style-src 'unsafe-inline'; base-uri 'none'; form-action 'none'; frame-ancestors 'self'; img-src data:";
+const HEAD: &str = "<!doctype html><meta charset=\"utf-8\"><style>html{color:#1b1b1b;background:#fff}\
+    body{display:flow-root;margin:0;padding:12px;font:15px/1.45 system-ui,sans-serif;overflow-wrap:anywhere}\
+    img{max-width:100%}</style><body dir=\"auto\">";
+
+pub(crate) async fn show(request: Request) -> Result<Response> {
+    let caller = Caller::of(&request).await?;
+    let conversation = caller.readable(&request.query("conversation").into()).await?.conversation;
+    if conversation.ended_at.is_some() {
+        super::audit::note_reading(&caller, "html", &conversation.id).await?;
+    }
+    let thread = threads::get(caller.store(), &conversation.thread).await?;
+    let number = request.query("number").parse().unwrap_or(0);
+    let content = message::html(caller.store(), &thread, View::Staff(&conversation.id), number).await?;
+    let _room = request.tier.bodies.wait(&Client::User(caller.user.id.clone()), content.file.size).await?;
+    let bytes = content.whole().await?;
+    let cleaned = http::apart(move || channels::html::clean(&String::from_utf8_lossy(&bytes))).await?;
+    let remote = if request.query("images") == "1" { " https:" } else { "" };
+    let headers = [
+        (header::CONTENT_SECURITY_POLICY, format!("{POLICY}{remote}")),
+        (header::X_DNS_PREFETCH_CONTROL, "off".to_owned()),
+    ];
+    Ok((headers, Html(format!("{HEAD}{cleaned}"))).into_response())
+}
