@@ -11,6 +11,7 @@ mod capabilities;
 mod channel;
 pub mod chat;
 mod connector;
+pub mod email;
 mod fault;
 pub mod form;
 pub mod html;

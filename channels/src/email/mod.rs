@@ -1,0 +1,3 @@
+//! E-mail, by IMAP and SMTP.
+
+pub mod read;

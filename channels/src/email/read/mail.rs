@@ -1,0 +1,118 @@
+//! A mail as it was read.
+
+/// A mail as it was read. Ids have no angle brackets, and texts have `\n` as their line end.
+#[derive(Debug, Clone, Default, PartialEq)]
+pub struct Mail {
+    /// `Message-ID`; optional.
+    pub message_id: String,
+    /// `In-Reply-To`.
+    pub in_reply_to: Vec<String>,
+    /// `References`, oldest first.
+    pub references: Vec<String>,
+    /// `From`, which may name several or none.
+    pub from: Vec<Mailbox>,
+    /// `Reply-To`.
+    pub reply_to: Vec<Mailbox>,
+    /// `To`.
+    pub to: Vec<Mailbox>,
+    /// `Cc`.
+    pub cc: Vec<Mailbox>,
+    /// `Subject`.
+    pub subject: String,
+    /// `Date`, in Unix milliseconds.
+    pub date: Option<i64>,
+    /// Its whole plain text; without one, that of its HTML.
+    pub text: String,
+    /// The byte of `text` at which the trailing quote or signature begins; without one, its length.
+    pub fold_at: usize,
+    /// Its HTML, not cleaned; optional. An inline picture is `cid:N`, where N is its place in `attachments`.
+    pub html: String,
+    /// Its files, with those of a `winmail.dat`, invitations and attached mails.
+    pub attachments: Vec<Attachment>,
+    /// The kind of program that wrote it, if no person did.
+    pub automatic: Option<Automatic>,
+    /// The report in it, if it is about a mail that did not arrive.
+    pub bounce: Option<Bounce>,
+    /// The address for an automatic reply; `None` where RFC 3834 or custom forbids one.
+    pub auto_reply_to: Option<String>,
+    /// The topmost `Authentication-Results`.
+    pub authentication: Option<Authentication>,
+    /// The values of `X-Loop`.
+    pub loop_marks: Vec<String>,
+    /// The reasons why a part of it is missing here.
+    pub defects: Vec<Defect>,
+}
+
+/// An address with its name.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Mailbox {
+    /// An optional name.
+    pub name: String,
+    /// The address.
+    pub address: String,
+}
+
+/// A file of a mail.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Attachment {
+    /// The name that the mail gives it.
+    pub name: Option<String>,
+    /// Its type, in lower case.
+    pub media_type: String,
+    /// Its bytes.
+    pub bytes: Vec<u8>,
+}
+
+impl Attachment {
+    /// Its name; without one, or without an ending, one that fits its type.
+    #[must_use]
+    pub fn file_name(&self) -> String {
+        self.name.clone().unwrap_or_default()
+    }
+}
+
+/// The kind of a mail that no person wrote.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Automatic {
+    /// An answer to a mail, such as an absence note or a read receipt.
+    Reply,
+    /// A report on a mail's delivery.
+    Report,
+    /// Any other, such as a notification or a newsletter.
+    Generated,
+}
+
+/// A report on a mail that did not arrive.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Bounce {
+    /// False while the server still tries.
+    pub has_failed: bool,
+    /// The addresses that were not reached.
+    pub recipients: Vec<String>,
+    /// The status, such as `5.1.1`; optional.
+    pub status: String,
+    /// The server's words, on one line.
+    pub reason: String,
+    /// The `Message-ID` of that mail; optional.
+    pub message_id: String,
+}
+
+/// The receiving server's checks of a mail's sender.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Authentication {
+    /// The name that the server gives itself, in lower case. Microsoft 365 gives none.
+    pub server: String,
+    /// Whether DMARC, or DKIM of that very domain, has passed for the mail's only `From`.
+    pub proves_sender: bool,
+}
+
+/// The reason why a part of a mail is missing.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Defect {
+    /// It has too many parts, or they are nested too deeply.
+    TooComplex,
+    /// It is encrypted.
+    Encrypted,
+    /// It is broken.
+    Unreadable,
+}
