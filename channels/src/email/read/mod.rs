@@ -1,6 +1,7 @@
 //! The reading of a mail. It is pure, and never fails: what cannot be read is named in [`Mail::defects`].
 
 mod mail;
+pub(crate) mod words;
 
 pub use mail::*;
 

@@ -1,0 +1,113 @@
+use channels::html::{clean, clean_answer, clean_folded, fits, to_text};
+
+#[test]
+fn formatting_stays_and_all_that_acts_goes() {
+    let link = |href: &str| format!(r#"<a{href} target="_blank">a</a>"#);
+    for (html, expected) in [
+        (r#"<p style="color:red" onclick="f()">a</p>"#, r#"<p style="color:red">a</p>"#),
+        ("<title>t</title><script>f()</script><b>a", "<b>a</b>"),
+        (r#"<meta http-equiv="refresh" content="0"><link rel="preconnect" href="https://a.test">"#, ""),
+        (r#"<form action="https://a.test"><input>a</form><iframe src="/desk"></iframe>"#, "a"),
+        (r#"<img src="/api/download/history">"#, "<img>"),
+        (r#"<img src="cid:12"><img src="cid:logo@a.test">"#, r#"<img src="cid:12"><img>"#),
+        (r#"<a href="https://a.test/">a</a>"#, &link(r#" href="https://a.test/""#)),
+        (r#"<a href="javascript:f()">a</a>"#, &link("")),
+        (r#"<a href=" DATA:text/html,a">a</a>"#, &link("")),
+        (r#"<a href="cid:1">a</a>"#, &link("")),
+    ] {
+        assert_eq!(clean(html), expected);
+    }
+}
+
+#[test]
+fn a_sheet_stays_but_cannot_end_early_or_import() {
+    for (html, expected) in [
+        (r#"<style>.a>b{top:0}</style><p class="a">a"#, r#"<style>.a>b{top:0}</style><p class="a">a</p>"#),
+        ("<STYLE><!--p{top:0}--></STYLE>", "<style> p{top:0} </style>"),
+        ("<!--[if mso]><style>p{top:0}</style><![endif]-->", ""),
+        (r"<style>@import 'a';@\69mport 'a';</style>", r"<style>@no-import 'a';@no-\69mport 'a';</style>"),
+        ("<style>@</style><style>IMPORT 'a';</style>", "<style>@no-IMPORT 'a';</style>"),
+        ("<body bgcolor=black text='#fff'>a", "<style>body{background-color:black;color:#fff;}</style>a"),
+        ("<body style='&lt;/style><script>'>", "<style>body{ /style> script>;}</style>"),
+    ] {
+        assert_eq!(clean(html), expected);
+    }
+}
+
+#[test]
+fn what_would_slow_the_cleaner_does_not_fit() {
+    let attributes: String = (0..1000).map(|number| format!(" a{number}")).collect();
+    let left_open: String = (0..1000).map(|number| format!("<b id={number}>")).collect();
+    assert!(fits(&"<p>a</p>".repeat(10_000)));
+    assert!(fits(&"<p><font><b>a</b></font></p>".repeat(3000)));
+    assert!(!fits(&"<div>".repeat(10_001)));
+    assert!(!fits(&format!("<p{attributes}>")));
+    assert!(!fits(&format!("<p>{left_open}{}", "<p>a".repeat(1000))));
+}
+
+#[test]
+fn an_answer_keeps_only_what_the_editor_offers() {
+    for (html, expected) in [
+        (r#"<p style="color:red" class="a" title="t"><b>a</b><span>b</span></p>"#, "<p><b>a</b>b</p>"),
+        ("<style>p{}</style><h1>a</h1><ul><li><u>b", "a<ul><li><u>b</u></li></ul>"),
+        (r#"<a href="tel:+34600">a</a><a href="cid:1">b</a>"#, r#"<a href="tel:+34600">a</a><a>b</a>"#),
+        (
+            r#"<img src="cid:0" alt="a" width="1"><img src="https://a.test/">"#,
+            r#"<img src="cid:0" alt="a"><img>"#,
+        ),
+    ] {
+        assert_eq!(clean_answer(html), expected);
+    }
+}
+
+#[test]
+fn the_plain_twin_keeps_lines_links_lists_and_quotes() {
+    for (html, expected) in [
+        ("<title>t</title><style>p{}</style><p>a\n b</p><p>c<br>d</p>", "a b\n\nc\nd"),
+        ("<div>a</div><div><br></div><div>b<br></div><div>c</div>", "a\n\nb\nc"),
+        ("<p class=MsoNormal>a</p><p class=MsoNormal>b</p><p class=MsoNormal>&nbsp;</p>c", "a\nb\n\nc"),
+        (r#"<a href="https://a.test/?a&amp;b">Here</a>."#, "Here <https://a.test/?a&b>."),
+        (r#"<a href="https://a.test/">a.test</a> <a href="mailto:a@a.test">a@a.test</a>"#, "a.test a@a.test"),
+        ("<ul><li>a<ol><li>b<li>c</ol><li>d</ul>", "- a\n  1. b\n  2. c\n- d"),
+        ("a<blockquote>b<blockquote>c</blockquote></blockquote>d", "a\n> b\n> > c\nd"),
+        ("<table><tr><td>a<td>b<tr><td>c</table>", "a b\nc"),
+        ("<pre>a\n  b</pre>", "a\n  b"),
+        ("1 < 2 &amp; &euro;&#241;&#xF1; & &é; <img alt='a > b'><!-- c -->", "1 < 2 & €ññ & &é; [a > b]"),
+    ] {
+        assert_eq!(to_text(html), expected, "{html}");
+    }
+}
+
+#[test]
+fn only_a_trailing_quote_is_folded() {
+    for (reply, quote) in [
+        (
+            "a",
+            r#"<div class="gmail_quote"><div class="gmail_attr">Ana:</div><blockquote>b</blockquote></div>"#,
+        ),
+        ("<blockquote>a</blockquote>b", "<blockquote>c<blockquote>d</blockquote></blockquote>"),
+        ("a", r#"<blockquote>b</blockquote><div class="moz-signature">Ana</div>"#),
+        ("<p>a</p>", r#"<div><div style="border-top:solid #E1E1E1 1.0pt">From: Ana</div></div><p>b</p>"#),
+        ("<p>a</p>", r#"<hr><div id="divRplyFwdMsg">From: Ana</div>b"#),
+        ("<p>a</p>", r#"<hr data-marker="__DIVIDER__">b"#),
+    ] {
+        let folded = format!("{reply}<details><summary>&lt;more></summary>{quote}</details>");
+        assert_eq!(clean_folded(&format!("{reply}{quote}"), "<more>"), folded);
+    }
+    for html in [
+        "<blockquote>a</blockquote>",
+        "a<blockquote>b</blockquote>c",
+        "a<blockquote>b</blockquote><img src='cid:0'>",
+        "a<div class=gmail_quote>---------- Forwarded message ---------<br>b<blockquote>c</blockquote></div>",
+        "a<br>Begin forwarded message:<blockquote>b</blockquote>",
+    ] {
+        assert_eq!(clean_folded(html, "more"), clean(html));
+    }
+}
+
+#[test]
+fn the_elements_around_a_fold_are_closed_and_opened_again() {
+    let folded = clean_folded("<div dir=rtl>a<blockquote>b</blockquote></div>", "more");
+    let quote = r#"<div dir="rtl"><blockquote>b</blockquote></div>"#;
+    assert_eq!(folded, format!(r#"<div dir="rtl">a</div><details><summary>more</summary>{quote}</details>"#));
+}

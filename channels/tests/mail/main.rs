@@ -1,0 +1,3 @@
+//! The reading of mails and of their HTML.
+
+mod html;
