@@ -3,7 +3,7 @@
 use super::clean::clean_body;
 use super::tokens::{Placed, Tag, Token, tokens};
 use super::{sheet, to_text};
-use crate::email::read::words;
+use crate::email::read::announces_forward;
 
 const VOID: [&str; 6] = ["area", "br", "col", "hr", "img", "wbr"];
 /// The ids and classes at which older mail begins that is not indented.
@@ -40,7 +40,7 @@ fn quote_at(body: &str) -> Option<usize> {
     let is_written = |line: &&str| !line.trim().is_empty();
     let before = reply_text.lines().rev().filter(is_written).take(NEAR_LINES);
     let after = quote_text.lines().filter(is_written).take(NEAR_LINES);
-    let is_forward = before.chain(after).any(words::announces_forward);
+    let is_forward = before.chain(after).any(announces_forward);
     let has_reply = !reply_text.is_empty() || reply.contains("<img");
     (has_reply && !is_forward && !quote_text.is_empty()).then_some(reply.len())
 }

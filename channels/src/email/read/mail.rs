@@ -1,5 +1,7 @@
 //! A mail as it was read.
 
+use super::file_types;
+
 /// A mail as it was read. Ids have no angle brackets, and texts have `\n` as their line end.
 #[derive(Debug, Clone, Default, PartialEq)]
 pub struct Mail {
@@ -39,8 +41,20 @@ pub struct Mail {
     pub authentication: Option<Authentication>,
     /// The values of `X-Loop`.
     pub loop_marks: Vec<String>,
+    /// The id in `List-Id`; optional.
+    pub list_id: String,
+    /// The character set that its first text declares, in lower case; optional.
+    pub charset: String,
     /// The reasons why a part of it is missing here.
     pub defects: Vec<Defect>,
+}
+
+impl Mail {
+    /// Its text without the trailing quote or signature.
+    #[must_use]
+    pub fn reply_text(&self) -> &str {
+        self.text.get(..self.fold_at).unwrap_or(&self.text).trim_end()
+    }
 }
 
 /// An address with its name.
@@ -50,6 +64,15 @@ pub struct Mailbox {
     pub name: String,
     /// The address.
     pub address: String,
+}
+
+impl std::fmt::Display for Mailbox {
+    fn fmt(&self, formatter: &mut std::fmt::Formatter) -> std::fmt::Result {
+        match self.name.as_str() {
+            "" => formatter.write_str(&self.address),
+            name => write!(formatter, "{name} <{}>", self.address),
+        }
+    }
 }
 
 /// A file of a mail.
@@ -67,7 +90,7 @@ impl Attachment {
     /// Its name; without one, or without an ending, one that fits its type.
     #[must_use]
     pub fn file_name(&self) -> String {
-        self.name.clone().unwrap_or_default()
+        file_types::file_name(self.name.as_deref(), &self.media_type)
     }
 }
 

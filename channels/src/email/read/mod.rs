@@ -1,12 +1,65 @@
 //! The reading of a mail. It is pure, and never fails: what cannot be read is named in [`Mail::defects`].
 
+mod authentication;
+mod automatic;
+mod body;
+mod bounce;
+mod budget;
+mod calendar;
+mod content;
+mod file_types;
+mod flowed;
+mod fold;
 mod mail;
-pub(crate) mod words;
+mod mime;
+mod pictures;
+mod tnef;
 
+pub(crate) use fold::announces_forward;
 pub use mail::*;
 
-/// Reads a mail's bytes, or their beginning.
+use budget::Budget;
+use content::Content;
+use mime::Part;
+
+/// Reads a mail's bytes, or their beginning. Bytes without headers are read as a text.
 #[must_use]
-pub fn read(_raw: &[u8]) -> Mail {
-    Mail::default()
+pub fn read(raw: &[u8]) -> Mail {
+    let raw = mime::as_sent(raw);
+    let mut budget = Budget::default();
+    let root = Part::of_mail(&raw, &mut budget);
+    let mut mail = of_headers(&root);
+    let mut content = Content::of(&root, &mut budget);
+    mail.authentication = authentication::of(&root.headers, &mail.from);
+    mail.bounce = bounce::of(&root, &mail, &content.body.text);
+    mail.automatic = automatic::kind(&root, &mail);
+    mail.auto_reply_to = automatic::reply_address(&root.headers, &mail);
+    let has_attached_text =
+        mail.automatic != Some(Automatic::Report) && content.show_attached_mails(&mut budget);
+    mail.html = pictures::numbered(content.body.html(), &content.files);
+    mail.text = content.body.text;
+    mail.fold_at = if has_attached_text { mail.text.len() } else { fold::at(&mail) };
+    mail.attachments = content.files.into_iter().map(|file| file.attachment).collect();
+    mail.defects = budget.defects;
+    mail
+}
+
+fn of_headers(root: &Part) -> Mail {
+    let headers = &root.headers;
+    let first_id = |name| headers.ids(name).into_iter().next().unwrap_or_default();
+    Mail {
+        message_id: first_id("message-id"),
+        in_reply_to: headers.ids("in-reply-to"),
+        references: headers.ids("references"),
+        from: headers.mailboxes("from"),
+        reply_to: headers.mailboxes("reply-to"),
+        to: headers.mailboxes("to"),
+        cc: headers.mailboxes("cc"),
+        subject: headers.text("subject"),
+        date: headers.date(),
+        loop_marks: headers.all("x-loop").collect(),
+        list_id: first_id("list-id"),
+        charset: headers.charset.clone(),
+        ..Mail::default()
+    }
 }

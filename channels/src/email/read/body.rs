@@ -1,0 +1,75 @@
+//! What a mail says, as text and as HTML.
+
+use crate::html;
+
+#[derive(Default)]
+pub struct Body {
+    pub text: String,
+    /// Whether some of the text was written as text, and not made of HTML.
+    has_plain: bool,
+    /// All of it as HTML; empty while none of it was written so.
+    html: String,
+}
+
+impl Body {
+    pub fn of_text(text: &str) -> Self {
+        let text = tidy(text);
+        Self { has_plain: !text.is_empty(), text, html: String::new() }
+    }
+
+    pub fn of_html(html: &str) -> Self {
+        let html = tidy(html);
+        Self { text: tidy(&html::to_text(&html)), has_plain: false, html }
+    }
+
+    pub fn html(&self) -> &str {
+        &self.html
+    }
+
+    pub fn is_empty(&self) -> bool {
+        self.text.is_empty() && self.html.is_empty()
+    }
+
+    /// Adds what follows it.
+    pub fn append(&mut self, next: Self) {
+        if self.html.is_empty() && !next.html.is_empty() {
+            self.html = as_html(&self.text);
+        }
+        if !next.html.is_empty() {
+            self.html.push_str(&next.html);
+        } else if !self.html.is_empty() {
+            self.html.push_str(&as_html(&next.text));
+        }
+        if !self.text.is_empty() && !next.text.is_empty() {
+            self.text.push_str("\n\n");
+        }
+        self.text.push_str(&next.text);
+        self.has_plain |= next.has_plain;
+    }
+
+    /// Takes what it lacks from another form of the same.
+    pub fn complete(&mut self, other: Self) {
+        if self.text.is_empty() || (other.has_plain && !self.has_plain) {
+            self.text = other.text;
+            self.has_plain = other.has_plain;
+        }
+        if !other.html.is_empty() {
+            self.html = other.html;
+        }
+    }
+}
+
+/// Without control characters, and without empty lines around it.
+fn tidy(text: &str) -> String {
+    let lines = text.replace("\r\n", "\n").replace('\r', "\n");
+    let printable = lines.replace(|letter: char| letter.is_control() && !matches!(letter, '\n' | '\t'), "");
+    printable.trim_start_matches('\n').trim_end().to_owned()
+}
+
+fn as_html(text: &str) -> String {
+    if text.is_empty() {
+        return String::new();
+    }
+    let escaped = text.replace('&', "&amp;").replace('<', "&lt;");
+    format!(r#"<p style="white-space:pre-wrap">{escaped}</p>"#)
+}

@@ -1,0 +1,108 @@
+//! The place in a text at which only older mail and signatures follow. In doubt, nothing is folded.
+
+mod heads;
+mod line;
+mod words;
+
+pub use line::announces_forward;
+
+use super::Mail;
+use line::Line;
+
+/// A longer text is folded only at older mail that begins within these.
+const LINES_MAX: usize = 5000;
+const SIGNATURE_LINES_MAX: usize = 15;
+
+/// The byte of a mail's text at which to fold it.
+pub fn at(mail: &Mail) -> usize {
+    let text = &mail.text;
+    let lines = lines(text);
+    let older = unquoted_older_mail(&lines);
+    let own = &lines[..older.unwrap_or(lines.len())];
+    let is_too_long = older.is_none() && lines.len() == LINES_MAX;
+    let is_forward = has_forward_subject(mail) || forwards(own) || (older.is_some() && begins_thread(mail));
+    if is_too_long || is_forward || !has_own_words(own) {
+        return text.len();
+    }
+    let mut kept = own;
+    for cut in [without_signature, without_quote, without_signature] {
+        let shorter = cut(kept);
+        if has_own_words(shorter) {
+            kept = shorter;
+        }
+    }
+    lines[kept.len()..].iter().find(|line| !line.is_blank()).map_or(text.len(), |line| line.at)
+}
+
+fn lines(text: &str) -> Vec<Line<'_>> {
+    let mut at = 0;
+    let placed = text.split_inclusive('\n').map(|line| {
+        at += line.len();
+        Line::new(at - line.len(), line)
+    });
+    placed.take(LINES_MAX).collect()
+}
+
+fn has_forward_subject(mail: &Mail) -> bool {
+    let after_tag = mail.subject.strip_prefix('[').and_then(|tagged| tagged.split_once(']'));
+    let subject = after_tag.map_or(mail.subject.as_str(), |(_, rest)| rest);
+    let prefix = subject.split_once([':', '：']).map(|(prefix, _)| prefix.trim().to_lowercase());
+    prefix.is_some_and(|prefix| words::FORWARD_PREFIXES.contains(&prefix.as_str()))
+}
+
+/// Older mail in a mail that answers none was put there to be read.
+fn begins_thread(mail: &Mail) -> bool {
+    let has_own_subject = !mail.subject.is_empty() && !mail.subject.contains([':', '：']);
+    has_own_subject && mail.in_reply_to.is_empty() && mail.references.is_empty()
+}
+
+/// Whether the writer forwards a mail. A forward deep in a quote is older mail.
+fn forwards(lines: &[Line]) -> bool {
+    let first_quoted = lines.iter().position(|line| line.is_quoted() && !line.words.is_empty());
+    let is_own = |index: usize| !lines[index].is_quoted() || Some(index) == first_quoted;
+    (0..lines.len()).any(|index| is_own(index) && lines[index].announces_forward())
+}
+
+/// The first line of older mail that has no quote marks, and so lasts to the end.
+fn unquoted_older_mail(lines: &[Line]) -> Option<usize> {
+    (0..lines.len()).filter(|index| !lines[*index].is_quoted()).find_map(|index| {
+        let (through, below) = lines.split_at(index + 1);
+        let is_quote_next = || below.iter().find(|line| !line.is_blank()).is_none_or(Line::is_quoted);
+        if heads::begins_header(&lines[index..]) || (lines[index].announces_original() && !is_quote_next()) {
+            return Some(index);
+        }
+        heads::attribution(through).filter(|first| heads::is_exact(&through[*first..]) && !is_quote_next())
+    })
+}
+
+fn has_own_words(lines: &[Line]) -> bool {
+    let mut rest = lines;
+    loop {
+        rest = without_end(rest, |line| line.is_filler() || line.is_quoted());
+        match heads::attribution(rest) {
+            Some(first) => rest = &rest[..first],
+            None => return !rest.is_empty(),
+        }
+    }
+}
+
+fn without_quote<'a, 'b>(lines: &'a [Line<'b>]) -> &'a [Line<'b>] {
+    let above = without_end(lines, |line| line.is_blank() || line.is_quoted());
+    if !lines[above.len()..].iter().any(Line::is_quoted) {
+        return lines;
+    }
+    let above = &above[..heads::attribution(above).unwrap_or(above.len())];
+    without_end(above, |line| line.is_filler() || line.announces_original())
+}
+
+fn without_signature<'a, 'b>(lines: &'a [Line<'b>]) -> &'a [Line<'b>] {
+    let written = without_end(lines, |line| line.is_filler() || line.names_device());
+    let last_lines = written.iter().enumerate().rev().filter(|(_, line)| !line.is_blank());
+    let mut near = last_lines.take(SIGNATURE_LINES_MAX).take_while(|(_, line)| !line.is_quoted());
+    let mark = near.find(|(_, line)| line.is_signature_mark());
+    mark.map_or(written, |(index, _)| &written[..index])
+}
+
+fn without_end<'a, 'b>(lines: &'a [Line<'b>], goes: impl Fn(&Line) -> bool) -> &'a [Line<'b>] {
+    &lines[..lines.iter().rposition(|line| !goes(line)).map_or(0, |last| last + 1)]
+}

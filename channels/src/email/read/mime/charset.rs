@@ -1,0 +1,77 @@
+//! Bytes as text, whatever character set they claim to have.
+
+use mail_parser::decoders::charsets::DecoderFnc;
+use mail_parser::decoders::charsets::map::charset_decoder;
+
+const WESTERN: &str = "windows-1252";
+/// The names that programs give when they know no better.
+const VAGUE: [&str; 6] = ["us-ascii", "ascii", "iso-8859-1", "latin1", "utf-8", "utf8"];
+const JAPANESE_SHIFT: &str = "\x1b$B";
+/// The bytes at a document's beginning in which it may name its character set.
+const META_BYTES_MAX: usize = 4096;
+
+/// The text of these bytes. The declared character set is in lower case, or empty.
+pub fn decode(bytes: &[u8], declared: &str) -> String {
+    match bytes {
+        [0xef, 0xbb, 0xbf, rest @ ..] => String::from_utf8_lossy(rest).into_owned(),
+        [0xff, 0xfe, rest @ ..] => decode_as(rest, "utf-16le"),
+        [0xfe, 0xff, rest @ ..] => decode_as(rest, "utf-16be"),
+        _ => decode_as(bytes, real(bytes, declared)),
+    }
+}
+
+/// As [`decode`], but a `<meta>` counts where the header says nothing definite.
+pub fn decode_html(bytes: &[u8], declared: &str) -> String {
+    let head = String::from_utf8_lossy(&bytes[..bytes.len().min(META_BYTES_MAX)]).to_ascii_lowercase();
+    let named = head.split_once("charset=").map_or("", |(_, after)| after.trim_start_matches(['"', '\'']));
+    let named = named.split(['"', '\'', ';', '>', ' ', '/']).next().unwrap_or_default();
+    let is_better = !is_definite(declared) && is_definite(named) && !named.starts_with("utf");
+    decode(bytes, if is_better { named } else { declared })
+}
+
+fn real<'a>(bytes: &[u8], declared: &'a str) -> &'a str {
+    if declared.starts_with("utf-16") {
+        return if bytes.contains(&0) || str::from_utf8(bytes).is_err() { declared } else { "utf-8" };
+    }
+    match str::from_utf8(bytes) {
+        Ok(text) if !text.is_ascii() => "utf-8",
+        _ if declared.ends_with("utf-7") => "utf-7",
+        _ if is_definite(declared) => declared,
+        Ok(text) if text.contains(JAPANESE_SHIFT) => "iso-2022-jp",
+        Ok(_) => "utf-8",
+        Err(_) if is_mostly_utf8(bytes) => "utf-8",
+        Err(_) => WESTERN,
+    }
+}
+
+fn is_definite(name: &str) -> bool {
+    !VAGUE.contains(&name) && decoder(name).is_some()
+}
+
+fn is_mostly_utf8(bytes: &[u8]) -> bool {
+    let mut sound = 0;
+    let mut broken = 0;
+    for chunk in bytes.utf8_chunks() {
+        sound += chunk.valid().chars().filter(|letter| !letter.is_ascii()).count();
+        broken += usize::from(!chunk.invalid().is_empty());
+    }
+    sound >= broken
+}
+
+fn decode_as(bytes: &[u8], name: &str) -> String {
+    match decoder(name).filter(|_| name != "utf-8") {
+        Some(decode) => decode(bytes),
+        None => String::from_utf8_lossy(bytes).into_owned(),
+    }
+}
+
+fn decoder(name: &str) -> Option<DecoderFnc> {
+    let known_as = match name {
+        "cp932" | "windows-932" => "shift_jis",
+        "windows-936" => "gbk",
+        "cp949" => "euc-kr",
+        "cp950" | "windows-950" => "big5",
+        _ => name,
+    };
+    charset_decoder(known_as.as_bytes())
+}

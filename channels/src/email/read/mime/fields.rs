@@ -1,0 +1,59 @@
+//! The meanings of a header's fields.
+
+use super::parameters::Parameters;
+use super::{Headers, encoded_words};
+use crate::email::read::Mailbox;
+use mail_parser::parsers::MessageStream;
+use mail_parser::{Addr, DateTime};
+
+/// The fields of one name whose addresses are read.
+const ADDRESS_FIELDS_MAX: usize = 100;
+
+impl Headers<'_> {
+    pub fn text(&self, name: &str) -> String {
+        encoded_words::decode(&self.get(name))
+    }
+
+    pub fn parameters(&self, name: &str) -> Parameters {
+        Parameters::parse(&self.get(name))
+    }
+
+    /// The first word of a field, in lower case.
+    pub fn word(&self, name: &str) -> String {
+        self.parameters(name).kind
+    }
+
+    pub fn mailboxes(&self, name: &str) -> Vec<Mailbox> {
+        self.all(name).take(ADDRESS_FIELDS_MAX).flat_map(|value| mailboxes(&value)).collect()
+    }
+
+    /// The ids in angle brackets, or the whole value if it is a single word.
+    pub fn ids(&self, name: &str) -> Vec<String> {
+        let value = self.get(name).replace(char::is_control, " ");
+        if !value.contains(['<', ' ']) && !value.is_empty() {
+            return vec![value];
+        }
+        let bracketed = value.split('<').skip(1).filter_map(|piece| piece.split_once('>'));
+        bracketed.map(|(id, _)| id.replace(' ', "")).filter(|id| !id.is_empty()).collect()
+    }
+
+    /// `Date`, in Unix milliseconds.
+    pub fn date(&self) -> Option<i64> {
+        let date = DateTime::parse_rfc822(&format!("{}\n", self.get("date"))).filter(DateTime::is_valid)?;
+        Some(date.to_timestamp() * 1000)
+    }
+}
+
+fn mailboxes(value: &str) -> Vec<Mailbox> {
+    // The parser would search for the end of each encoded word that has none.
+    let (closed, unclosed) = value.split_at(value.rfind("?=").map_or(0, |at| at + "?=".len()));
+    let line = format!("{closed}{}\n", unclosed.replace("=?", "= ?"));
+    let parsed = MessageStream::new(line.as_bytes()).parse_address();
+    parsed.as_address().map(|list| list.iter().filter_map(mailbox).collect()).unwrap_or_default()
+}
+
+fn mailbox(parsed: &Addr) -> Option<Mailbox> {
+    let name = encoded_words::one_line(parsed.name().unwrap_or_default());
+    let address = encoded_words::one_line(parsed.address()?);
+    (!address.is_empty()).then_some(Mailbox { name, address })
+}
