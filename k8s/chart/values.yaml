@@ -24,6 +24,8 @@ secrets:
   publicTls: "" # tls.crt, tls.key
   # Needed with web.oidc.
   oidc: centralita-oidc # client-secret
+  # Optional: the account for the product's own mails.
+  smtp: "" # url: smtps://USER:PASSWORD@HOST?from=ADDRESS
 
 # Optional: https addresses of further token keys (JWKS).
 tokenKeyUrls: []
@@ -60,6 +62,8 @@ web:
   publicUrl: ""
   # Networks of the proxies whose X-Forwarded-For is trusted.
   proxies: []
+  # Private networks that webhooks, providers and mail servers may be in.
+  privateNetworks: []
   # Optional single sign-on: issuer and clientId; optionally clientAuth and trustEmail.
   oidc: {}
   # Optional: a Secret whose ca.crt verifies PostgreSQL, in addition to the public authorities.

@@ -1,7 +1,7 @@
 # The optional parts of the chart.
 image: {repository: example/centralita, tag: "1", pullSecrets: [pull]}
 cluster: acme
-secrets: {publicTls: public}
+secrets: {publicTls: public, smtp: postbox}
 tokenKeyUrls: [https://id.example.com/keys]
 certManager:
   enabled: true
@@ -21,6 +21,7 @@ nodes:
     serviceAccountName: support
 web:
   proxies: [10.0.0.0/8]
+  privateNetworks: [10.1.0.0/16, "fd00::/8"]
   oidc: {issuer: https://id.example.com, clientId: desk, clientAuth: client_secret_post, trustEmail: true}
   authoritySecret: store-ca
   files: {bucket: s3://files/centralita, region: eu-south-2}

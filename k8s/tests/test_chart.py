@@ -91,6 +91,8 @@ def test_the_validator_notices_a_misspelt_field() -> None:
         (f"{WEB},tls=off,tokens=off", "proxies"),
         ("web.oidc.issuer=https://id.example.com", "clientId"),
         ("web.oidc.trustEmail=true", "issuer"),
+        ("web.privateNetworks={mail.example.com}", "privateNetworks"),
+        ("secrets.smtp=smtps://mail.example.com", "smtp"),
         ("tokenKeyUrls={http://id.example.com}", "tokenKeyUrls"),
         ("backup.keep=0", "keep"),
         ("backup.schedule=hourly", "schedule"),
@@ -177,6 +179,20 @@ def test_the_options_of_single_sign_on_reach_the_tier() -> None:
     env = variables(pods(render(*VARIANTS["everything"]))["centralita-web"])
     assert env["CENTRALITA_OIDC_CLIENT_AUTH"] == "client_secret_post"
     assert env["CENTRALITA_OIDC_TRUST_EMAIL"] == "true"
+
+
+def test_the_options_of_mail_reach_the_tier_only_when_set() -> None:
+    tier = pods(render(*VARIANTS["everything"]))["centralita-web"]
+    account = {"name": "CENTRALITA_SMTP", "valueFrom": {"secretKeyRef": {"name": "postbox", "key": "url"}}}
+    assert account in tier["containers"][0]["env"]
+    assert variables(tier)["CENTRALITA_WEBHOOK_NETWORKS"] == "10.1.0.0/16,fd00::/8"
+    plain = variables(pods(render("--set", WEB))["centralita-web"])
+    assert plain.keys().isdisjoint({"CENTRALITA_SMTP", "CENTRALITA_WEBHOOK_NETWORKS"})
+
+
+def test_no_policy_limits_outgoing_connections() -> None:
+    policies = [one for one in render(*VARIANTS["everything"]).values() if one["kind"] == "NetworkPolicy"]
+    assert {kind for policy in policies for kind in policy["spec"]["policyTypes"]} == {"Ingress"}
 
 
 def test_alert_rules_arrive_unchanged() -> None:

@@ -26,6 +26,14 @@ spec:
             {{- with .Values.web.proxies }}
             - {name: CENTRALITA_WEB_PROXIES, value: {{ join "," . | quote }}}
             {{- end }}
+            {{- with .Values.web.privateNetworks }}
+            - {name: CENTRALITA_WEBHOOK_NETWORKS, value: {{ join "," . | quote }}}
+            {{- end }}
+            {{- with $secrets.smtp }}
+            - name: CENTRALITA_SMTP
+              valueFrom:
+                secretKeyRef: {name: {{ . }}, key: url}
+            {{- end }}
             {{- include "centralita.storeEnv" . | nindent 12 }}
             - {name: CENTRALITA_STORE_KEY_FILE, value: /run/centralita/messages.key}
             {{- include "centralita.serverEnv" . | nindent 12 }}
