@@ -20,9 +20,13 @@ pub struct Capabilities {
     pub sends_files_apart: bool,
     /// The largest file that a touchpoint may allow.
     pub file_bytes_max: usize,
+    /// The largest file where a touchpoint names none.
+    pub file_bytes_default: usize,
+    /// Whether an answer has a subject, recipients and formatting, and can be a forward.
+    pub has_letters: bool,
     /// The time after a customer's message in which agents may answer; without one, always.
     pub reply_window_ms: Option<i64>,
-    /// Whether an agent may begin a conversation, with a customer's id.
+    /// Whether an agent may begin a conversation, with a customer's id; a letter, with an e-mail address.
     pub agent_may_begin: bool,
     /// Whether a message that is sent twice under one id arrives once.
     pub repeats_are_safe: bool,
@@ -35,6 +39,8 @@ impl Capabilities {
         files_max: FILES_MAX,
         sends_files_apart: false,
         file_bytes_max: STREAMED_BYTES_MAX,
+        file_bytes_default: FILE_BYTES_MAX,
+        has_letters: false,
         reply_window_ms: None,
         agent_may_begin: false,
         repeats_are_safe: false,

@@ -19,9 +19,27 @@ pub struct Connector {
     /// The way of its messages.
     #[ts(type = r#""widget" | "feed" | "provider""#)]
     pub transport: Transport,
+    /// Whether its provider calls us. Without a webhook, one instance [listens](Provider::listen).
+    pub has_webhook: bool,
+    /// Whether the administration offers it for a new entrance.
+    pub is_offered: bool,
+    /// The file types of a new entrance; empty: all.
+    pub file_types: &'static [&'static str],
+    /// The parts of its settings that the editor of letters needs.
+    #[serde(skip)]
+    pub letterhead: fn(&Values) -> Letterhead,
     /// Checks its settings, and returns them in their normal form.
     #[serde(skip)]
     pub check: fn(&Values) -> Result<Values>,
+}
+
+/// A touchpoint as the sender of letters.
+#[derive(Debug, Clone, Default, Serialize, ts_rs::TS)]
+pub struct Letterhead {
+    /// Its own address.
+    pub address: String,
+    /// Its signature, as HTML.
+    pub signature: String,
 }
 
 /// The way between the store and a customer.
@@ -31,7 +49,7 @@ pub enum Transport {
     Widget,
     /// An app calls our API, and reads its touchpoint's feed.
     Feed,
-    /// An outside service calls our webhook, and a job sends each answer to it.
+    /// An outside service calls our webhook or is listened to, and a job sends each answer to it.
     Provider(fn(Setup) -> Result<Box<dyn Provider>>),
 }
 
@@ -46,6 +64,20 @@ impl Serialize for Transport {
 }
 
 impl Connector {
+    /// The values that a connector begins with.
+    pub const PLAIN: Self = Self {
+        name: "",
+        channel: Channel::Chat,
+        capabilities: Capabilities::PLAIN,
+        form: &[],
+        transport: Transport::Widget,
+        has_webhook: true,
+        is_offered: true,
+        file_types: &[],
+        letterhead: |_| Letterhead::default(),
+        check: |_| Ok(Values::new()),
+    };
+
     /// Whether an outside service carries its messages. Their senders get no notices, so they cannot be refused.
     #[must_use]
     pub fn has_provider(&self) -> bool {

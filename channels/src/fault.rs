@@ -31,6 +31,8 @@ words! {
         ProviderDown = "provider_down",
         ProviderBusy = "provider_busy",
         Credentials = "credentials",
+        /// TLS cannot be set up.
+        Encryption = "encryption",
         /// A provider's webhook has a wrong signature.
         Signature = "signature",
         /// A provider's webhook has an unknown form.
@@ -39,6 +41,13 @@ words! {
         NoAnswer = "no_answer",
         /// The provider refuses this message.
         Rejected = "rejected",
+        TooLarge = "too_large",
+        /// The provider no longer has a file.
+        FileGone = "file_gone",
+        /// A message of a blocked sender was left alone.
+        Blocked = "blocked",
+        /// An automatic message without a thread, or our own, was left alone.
+        Ignored = "ignored",
         NoRecipient = "no_recipient",
         OptedOut = "opted_out",
         WindowClosed = "window_closed",
@@ -66,9 +75,9 @@ impl Cause {
     #[must_use]
     pub fn class(self) -> Class {
         match self {
-            Self::Gone | Self::Redirected | Self::PrivateAddress | Self::BadAddress | Self::Credentials => {
-                Class::Setup
-            }
+            Self::Gone | Self::Redirected | Self::PrivateAddress | Self::BadAddress => Class::Setup,
+            Self::Credentials | Self::Encryption => Class::Setup,
+            Self::TooLarge | Self::FileGone | Self::Blocked | Self::Ignored => Class::Message,
             Self::Rejected | Self::NoRecipient | Self::OptedOut | Self::WindowClosed => Class::Message,
             _ => Class::Passing,
         }
@@ -92,6 +101,10 @@ impl Cause {
             Self::ProviderDown => "check the provider's address and its status page",
             Self::ProviderBusy => "ask the provider for a higher rate",
             Self::Credentials => "give the touchpoint valid credentials",
+            Self::Encryption => "check the server's name, port, kind of TLS and certificate",
+            Self::FileGone => "ask the customer to send the file again",
+            Self::TooLarge => "send smaller files",
+            Self::Blocked | Self::Ignored => "look in the mailbox, if the message is missed",
             Self::Signature => "give the touchpoint the secret that the provider signs with",
             Self::Unreadable => "check the format and version that the provider is set to",
             Self::NoAnswer => "look in the provider's log whether it arrived",
@@ -121,19 +134,28 @@ impl Fault {
         Setback { cause: self.cause.word().to_owned(), detail: self.detail.clone() }
     }
 
-    /// The same without credentials, e-mail addresses and phone numbers, which providers like to quote.
+    /// The same without credentials, which providers like to quote.
     #[must_use]
     pub fn redacted(mut self, credentials: &Credentials) -> Self {
-        // The beginning, since the detail may end within a secret.
-        let secrets: Vec<String> = credentials.values().map(|secret| format!("{secret:.12}")).collect();
-        let is_private = |word: &str| {
-            word.contains('@')
-                || word.chars().filter(char::is_ascii_digit).count() >= DIGITS_OF_NUMBER
-                || secrets.iter().any(|secret| word.contains(secret))
-        };
         for secret in credentials.values() {
             self.detail = self.detail.replace(secret, "…");
         }
+        // The detail may have been cut within a secret.
+        let beginnings: Vec<String> = credentials.values().map(|secret| format!("{secret:.12}")).collect();
+        self.without(|word| beginnings.iter().any(|beginning| word.contains(beginning)))
+    }
+
+    /// The same without e-mail addresses and phone numbers, for places that erasure does not reach.
+    #[must_use]
+    pub fn anonymous(&self) -> Self {
+        let is_number = |word: &str| {
+            word.chars().filter(char::is_ascii_digit).count() >= DIGITS_OF_NUMBER
+                && word.matches('.').count() != 3
+        };
+        self.clone().without(|word| word.contains('@') || is_number(word))
+    }
+
+    fn without(mut self, is_private: impl Fn(&str) -> bool) -> Self {
         let words = self.detail.split_whitespace().map(|word| if is_private(word) { "…" } else { word });
         self.detail = words.collect::<Vec<_>>().join(" ");
         self
@@ -155,7 +177,7 @@ mod tests {
             (&format!("bad token={token}; two words"), "bad token=…; …"),
             (&cut, &format!("{} …", "x".repeat(280))),
         ] {
-            assert_eq!(Cause::Rejected.with(detail).redacted(&credentials).detail, expected);
+            assert_eq!(Cause::Rejected.with(detail).redacted(&credentials).anonymous().detail, expected);
         }
     }
 }

@@ -25,9 +25,41 @@ pub struct Field {
     pub hint: &'static str,
     /// Whether the form insists on it.
     pub required: bool,
+    /// It counts only then; optional.
+    pub when: Option<Condition>,
     /// Its kind.
     #[serde(flatten)]
     pub control: Control,
+}
+
+/// A field has one of some values.
+#[derive(Debug, Clone, Copy, Serialize, ts_rs::TS)]
+#[ts(rename = "SettingCondition")]
+pub struct Condition {
+    /// The field's name.
+    pub field: &'static str,
+    /// The values.
+    pub values: &'static [&'static str],
+}
+
+/// A value of a [`Control::Select`].
+#[derive(Debug, Clone, Copy, Serialize, ts_rs::TS)]
+#[ts(rename = "SettingChoice")]
+pub struct Choice {
+    /// The value.
+    pub value: &'static str,
+    /// The key of its label.
+    pub label: &'static str,
+    /// The names and values of other fields that it fills.
+    pub fills: &'static [(&'static str, &'static str)],
+}
+
+impl Choice {
+    /// One that fills nothing.
+    #[must_use]
+    pub const fn new(value: &'static str, label: &'static str) -> Self {
+        Self { value, label, fills: &[] }
+    }
 }
 
 /// The kind of a field.
@@ -43,6 +75,13 @@ pub enum Control {
     Secret,
     /// Several lines.
     Textarea,
+    /// A formatted text, as HTML.
+    Rich,
+    /// One of some values.
+    Select {
+        /// The first is the default.
+        options: &'static [Choice],
+    },
     /// A list of texts.
     Lines,
     /// A flag.
@@ -56,6 +95,8 @@ pub enum Control {
     Number {
         /// The least.
         min: i64,
+        /// The value at first.
+        preset: Option<i64>,
     },
     /// A list of objects.
     Rows {
@@ -69,13 +110,24 @@ impl Field {
     /// An optional field without a hint.
     #[must_use]
     pub const fn new(name: &'static str, label: &'static str, control: Control) -> Self {
-        Self { name, label, hint: "", required: false, control }
+        Self { name, label, hint: "", required: false, when: None, control }
     }
 
     /// The same with a hint.
     #[must_use]
     pub const fn hint(self, hint: &'static str) -> Self {
         Self { hint, ..self }
+    }
+
+    /// The same for some values of another field alone.
+    #[must_use]
+    pub const fn when(self, field: &'static str, values: &'static [&'static str]) -> Self {
+        Self { when: Some(Condition { field, values }), ..self }
+    }
+
+    fn counts(&self, settings: &Values) -> bool {
+        let value = |field| settings.get(field).and_then(Value::as_str).unwrap_or_default();
+        self.when.is_none_or(|when| when.values.contains(&value(when.field)))
     }
 
     /// The same, but required.
@@ -112,9 +164,15 @@ pub fn changes_server(form: &[Field], former: &Values, new: &Values) -> bool {
 }
 
 /// A form's credentials: the given ones, and for those left empty the kept ones.
-pub fn credentials(form: &[Field], given: &Credentials, kept: &Credentials) -> Result<Credentials> {
+pub fn credentials(
+    form: &[Field],
+    settings: &Values,
+    given: &Credentials,
+    kept: &Credentials,
+) -> Result<Credentials> {
     let mut credentials = Credentials::new();
-    for Field { name, required, .. } in form.iter().filter(|field| matches!(field.control, Control::Secret)) {
+    let is_needed = |field: &&Field| matches!(field.control, Control::Secret) && field.counts(settings);
+    for Field { name, required, .. } in form.iter().filter(is_needed) {
         let given = given.get(*name).map(|value| value.trim()).filter(|value| !value.is_empty());
         match given.or(kept.get(*name).map(String::as_str)) {
             Some(value) => {
@@ -124,7 +182,7 @@ pub fn credentials(form: &[Field], given: &Credentials, kept: &Credentials) -> R
             None if *required => {
                 return Err(Error::invalid(wording!(
                     "no_credential",
-                    "the credential '{name}' is missing: a new server address needs it again too",
+                    "the credential '{name}' is missing: enter it, also after a change of its server",
                     name
                 )));
             }
@@ -132,6 +190,29 @@ pub fn credentials(form: &[Field], given: &Credentials, kept: &Credentials) -> R
         }
     }
     Ok(credentials)
+}
+
+/// The same values, with the empty ones that the chosen options fill.
+#[must_use]
+pub fn filled(form: &[Field], values: &Values) -> Values {
+    let mut filled = values.clone();
+    filled.retain(|_, value| !value.is_null() && *value != "");
+    for field in form {
+        let Control::Select { options } = field.control else { continue };
+        let chosen =
+            options.iter().find(|option| values.get(field.name).is_some_and(|value| value == option.value));
+        for (name, text) in chosen.map_or(&[][..], |option| option.fills) {
+            filled.entry(*name).or_insert(text.parse::<u16>().map_or(Value::from(*text), Value::from));
+        }
+    }
+    filled
+}
+
+/// An optional formatted text, cleaned.
+pub fn formatted(what: &str, html: &str) -> Result<String> {
+    limits::length(what, html, crate::TEXT_MAX)?;
+    let cleaned = crate::html::clean_answer(html);
+    Ok(if crate::html::to_text(&cleaned).trim().is_empty() { String::new() } else { cleaned })
 }
 
 /// An optional address that requests can be sent to.

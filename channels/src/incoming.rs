@@ -8,6 +8,8 @@ use serde::{Deserialize, Serialize};
 pub enum Event {
     /// A customer has written.
     Message(Box<Message>),
+    /// Something was left alone on purpose. The touchpoint's log gets the reason.
+    Skipped(Fault),
     /// An answer has come further, or has failed.
     Status {
         /// An id that [`crate::Provider::send`] has returned.
@@ -44,6 +46,8 @@ pub enum Status {
 pub struct Message {
     /// The provider's id. A repeat has the same.
     pub id: String,
+    /// The id by which other messages refer to it, if that is another.
+    pub alias: String,
     /// Its sender.
     pub from: Sender,
     /// The way to its thread.
@@ -54,12 +58,66 @@ pub struct Message {
     pub envelope: Envelope,
     /// Its plain text.
     pub text: String,
+    /// The rest of that text, which repeats older messages; optional.
+    pub quote: String,
     /// The same as HTML, not cleaned; optional.
     pub html: String,
     /// Its files.
     pub media: Vec<Media>,
     /// The provider's name for a content that cannot be shown; optional.
     pub unsupported: String,
+    /// Its bytes as they came, for a download; optional.
+    pub original: Option<Original>,
+    /// What staff should know about it.
+    pub marks: Vec<Mark>,
+    /// Whether it only joins a known thread, and neither begins nor wakes a conversation.
+    pub is_aside: bool,
+    /// The answer that it gets at once, if it begins a conversation.
+    pub auto_reply: Option<AutoReply>,
+}
+
+/// A message in its provider's own format.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Original {
+    /// A name for its file.
+    pub name: &'static str,
+    /// Its bytes.
+    pub bytes: Vec<u8>,
+}
+
+/// An automatic reply.
+#[derive(Debug, Clone, PartialEq)]
+pub struct AutoReply {
+    /// Its recipient.
+    pub to: String,
+    /// Its plain text.
+    pub text: String,
+}
+
+words! {
+    /// A remark on a message.
+    #[derive(ts_rs::TS)]
+    pub enum Mark {
+        /// The channel does not prove its sender.
+        Unverified = "unverified",
+        /// Its text or HTML is above a limit, and is attached whole.
+        Long = "long",
+        /// It had more files or recipients than are kept.
+        Crowded = "crowded",
+        /// Only its beginning was fetched.
+        TooLarge = "too_large",
+        /// A part of it cannot be read.
+        Unreadable = "unreadable",
+        Encrypted = "encrypted",
+        /// A program wrote it, in answer to another message.
+        Automatic = "automatic",
+        /// It reports that an answer has not arrived.
+        Bounce = "bounce",
+        /// An agent sent it to others than the customer.
+        Forward = "forward",
+        /// It answers such a message.
+        ThirdParty = "third_party",
+    }
 }
 
 /// The sender of a message.
@@ -93,12 +151,20 @@ pub struct Envelope {
     pub subject: String,
     /// Its sender, as the message names it.
     pub from: String,
+    /// The name beside that address.
+    pub from_name: String,
+    /// The addresses that answers should go to instead.
+    pub reply_to: Vec<String>,
     /// Its recipients.
     pub to: Vec<String>,
     /// Those who get a copy.
     pub cc: Vec<String>,
     /// Those who get a blind copy.
     pub bcc: Vec<String>,
+    /// Its id, as answers name it.
+    pub id: String,
+    /// The ids of the messages before it, oldest first.
+    pub references: Vec<String>,
 }
 
 /// A file of a message.

@@ -17,6 +17,7 @@ pub mod form;
 pub mod html;
 pub mod http;
 pub mod incoming;
+pub mod oauth;
 mod provider;
 pub mod registry;
 #[cfg(debug_assertions)]
@@ -24,6 +25,8 @@ mod test_channel;
 
 pub use capabilities::{Capabilities, FILE_BYTES_MAX, FILES_MAX, STREAMED_BYTES_MAX, TEXT_MAX};
 pub use channel::{AddressKind, Channel};
-pub use connector::{Connector, Transport};
+pub use connector::{Connector, Letterhead, Transport};
 pub use fault::{Cause, Class, Fault};
-pub use provider::{Download, Outgoing, OutgoingFile, Provider, Received, Setup, Webhook};
+pub use provider::{
+    Download, Outgoing, OutgoingFile, Provider, Quoted, Received, Setup, Sink, Vault, Webhook,
+};

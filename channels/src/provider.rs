@@ -1,8 +1,8 @@
 //! The trait of an outside service that carries messages.
 
-use crate::Fault;
 use crate::form::{Credentials, Values};
-use crate::incoming::Event;
+use crate::incoming::{Envelope, Event};
+use crate::{Cause, Fault, oauth};
 use access::http::Client;
 use async_trait::async_trait;
 use bytes::Bytes;
@@ -14,10 +14,24 @@ use std::sync::Arc;
 #[async_trait]
 pub trait Provider: Send + Sync {
     /// Checks a webhook's signature, and reads it. It makes no request.
-    fn receive(&self, webhook: &Webhook<'_>) -> Result<Received, Fault>;
+    fn receive(&self, _: &Webhook<'_>) -> Result<Received, Fault> {
+        Err(Cause::Unreadable.with("this touchpoint has no webhook"))
+    }
+
+    /// Reads on from a cursor, which is empty at first, until something fails. One instance at a time does so.
+    async fn listen(&self, _cursor: &str, _: &dyn Sink) -> Fault {
+        std::future::pending().await
+    }
 
     /// Begins to download a file of a message.
-    async fn fetch(&self, reference: &str) -> Result<Download, Fault>;
+    async fn fetch(&self, _reference: &str) -> Result<Download, Fault> {
+        Err(Cause::Rejected.with("this provider keeps no files"))
+    }
+
+    /// The client by which an administrator signs in for it, if it has one.
+    fn oauth(&self) -> Option<oauth::Client> {
+        None
+    }
 
     /// Sends an answer, and returns the provider's ids for it. The fault's [class](crate::Class) decides on a retry;
     /// [`crate::Cause::NoAnswer`] is for a request that may have arrived.
@@ -27,12 +41,28 @@ pub trait Provider: Send + Sync {
     async fn check(&self) -> Result<(), Fault>;
 }
 
+/// Takes what a listener has read.
+#[async_trait]
+pub trait Sink: Send + Sync {
+    /// Stores events, and then the cursor after them. Without events it notes that the source answers.
+    async fn take(&self, events: Vec<Event>, cursor: String) -> Result<(), Fault>;
+}
+
+/// Keeps a touchpoint's credentials.
+#[async_trait]
+pub trait Vault: Send + Sync {
+    /// Replaces one, unless it has changed meanwhile.
+    async fn replace(&self, name: &str, former: &str, new: &str) -> Result<(), Fault>;
+}
+
 /// The parts that a provider is made from.
 pub struct Setup {
     /// The touchpoint's settings.
     pub settings: Values,
     /// Its credentials.
     pub credentials: Credentials,
+    /// The place for renewed ones.
+    pub vault: Arc<dyn Vault>,
     /// The client for all requests. It refuses private addresses.
     pub http: Arc<Client>,
 }
@@ -58,23 +88,45 @@ pub struct Received {
 pub type Download = BoxStream<'static, Result<Bytes, Fault>>;
 
 /// An answer to a customer.
-#[derive(Debug)]
+#[derive(Debug, Default)]
 pub struct Outgoing {
-    /// Our id, which a retry repeats.
-    pub id: String,
-    /// The customer's address.
-    pub to: String,
-    /// The thread's subject; optional.
-    pub subject: String,
+    /// Its recipients, subject and references, and our id, which a retry repeats. That of a letter cannot be guessed, and
+    /// leads to its thread.
+    pub envelope: Envelope,
     /// Its text.
     pub text: String,
+    /// The same as HTML, in which `cid:N` is the file at a position; optional.
+    pub html: String,
     /// Its files.
+    pub files: Vec<OutgoingFile>,
+    /// The message that a letter answers or forwards.
+    pub quoted: Option<Quoted>,
+    /// Whether it is an automatic reply.
+    pub is_automatic: bool,
+}
+
+/// A message within another.
+#[derive(Debug, Default)]
+pub struct Quoted {
+    /// Whether it is passed on whole.
+    pub is_forward: bool,
+    /// Its heading.
+    pub envelope: Envelope,
+    /// Its time.
+    pub written_at: i64,
+    /// Its whole text.
+    pub text: String,
+    /// Of a forward: its HTML, not cleaned; optional.
+    pub html: String,
+    /// Of a forward: its files.
     pub files: Vec<OutgoingFile>,
 }
 
 /// A file of an answer.
 #[derive(Debug)]
 pub struct OutgoingFile {
+    /// Its place in its message, from 0.
+    pub position: u8,
     /// Its name.
     pub name: String,
     /// Its type.

@@ -6,6 +6,8 @@ use crate::{Channel, Connector};
 pub static CONNECTORS: &[&Connector] = &[
     &crate::chat::CONNECTOR,
     &crate::app::CONNECTOR,
+    &crate::email::CONNECTOR,
+    &crate::email::simulated::CONNECTOR,
     #[cfg(debug_assertions)]
     &crate::test_channel::CONNECTOR,
 ];

@@ -1,7 +1,7 @@
 //! An agent's acts: answer, note, read, begin.
 
-use crate::address::Address;
-use crate::contacts::Identity;
+use crate::address::{self, Address};
+use crate::contacts::{self, Identity};
 use crate::conversations::{self, Conversation, Origin, Stage};
 use crate::entrances::{self, Entrance};
 use crate::ingest::Slot;
@@ -10,7 +10,9 @@ use crate::message::{self, Author, Draft, Kind};
 use crate::outbox::{self, Task};
 use crate::signals::Topic;
 use crate::threads::{self, Details, Thread};
-use crate::{ContactId, ConversationId, Error, Result, Store, Tx, lifecycle, refusals, resources, sending};
+use crate::{
+    ContactId, ConversationId, Error, Result, Store, Tx, lifecycle, new_id, refusals, resources, sending,
+};
 use channels::Cause;
 
 /// Silence after an answer until the conversation awaits its customer: two log entries a pause, not two a message.
@@ -122,6 +124,36 @@ pub async fn reach_out(
     }
     let mut thread = slot.enter(tx, entrance, &identity, &details).await?;
     thread.set_details(tx, &details).await?;
+    lifecycle::begin(tx, entrance, &mut thread, Some(desk)).await
+}
+
+/// Begins an outbound conversation of letters, in a thread of its own. `typed` is one of the contact's e-mail addresses,
+/// and may be empty if it has only one.
+pub async fn write_to(
+    tx: &mut Tx,
+    entrance: &Entrance,
+    root: &ContactId,
+    typed: &str,
+    subject: &str,
+    desk: (String, u64),
+) -> Result<Conversation> {
+    let wanted =
+        Address::read(address::Kind::Email, typed, "").map(|address| address.normal).unwrap_or_default();
+    let mut addresses = contacts::addresses(tx, root).await?;
+    addresses.retain(|one| one.kind == address::Kind::Email && (typed.is_empty() || one.normal == wanted));
+    let [address] = &addresses[..] else {
+        return Err(Error::conflict(wording!(
+            "no_one_email",
+            "choose one of this contact's e-mail addresses, or add one first"
+        )));
+    };
+    let details = Details {
+        subject: limits::name("subject", subject)?,
+        reply_to: address.normal.clone(),
+        ..Details::default()
+    };
+    let identity = Identity { addresses, ..Identity::default() };
+    let mut thread = Slot::lock(tx, &new_id()).await?.enter(tx, entrance, &identity, &details).await?;
     lifecycle::begin(tx, entrance, &mut thread, Some(desk)).await
 }
 

@@ -10,13 +10,14 @@ use crate::{Db, Error, Result, ThreadId, Tx};
 /// A stored file or HTML that waits for its message.
 #[derive(Debug, Clone)]
 pub(crate) struct Part {
-    /// A file's place in its message, from 0; or [`Self::HTML`].
+    /// A file's place in its message, from 0; or one of the constants.
     pub(crate) position: i64,
     pub(crate) blob: Blob,
 }
 
 impl Part {
     pub(crate) const HTML: i64 = -1;
+    pub(crate) const ORIGINAL: i64 = -2;
 }
 
 /// The place that an attachment's key is sealed for.

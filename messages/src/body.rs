@@ -3,21 +3,8 @@
 use crate::files::File;
 use crate::seal::Key;
 use crate::{Result, ThreadId};
-use channels::incoming::Envelope;
+use channels::incoming::{Envelope, Mark};
 use serde::{Deserialize, Serialize};
-
-words! {
-    /// A remark on a customer's message.
-    #[derive(ts_rs::TS)]
-    pub enum Mark {
-        /// The channel does not prove its sender.
-        Unverified = "unverified",
-        /// Its text or HTML is above a limit, and is attached whole.
-        Long = "long",
-        /// It had more files or recipients than are kept.
-        Crowded = "crowded",
-    }
-}
 
 /// The place that a message's body is sealed for.
 #[must_use]
@@ -31,6 +18,10 @@ pub fn place(thread: &ThreadId, number: i64) -> String {
 pub struct Body {
     /// The text, or an event's detail.
     pub text: String,
+    /// The rest of a customer's text, which repeats older messages.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    #[ts(as = "Option<String>", optional)]
+    pub quote: String,
     /// The author's name, or the name that an event is about.
     #[serde(skip_serializing_if = "String::is_empty")]
     #[ts(as = "Option<String>", optional)]
@@ -39,7 +30,7 @@ pub struct Body {
     #[serde(skip_serializing_if = "String::is_empty")]
     #[ts(as = "Option<String>", optional)]
     pub event: String,
-    /// The number of the message that an event is about.
+    /// The number of the message that an event is about, or that a letter quotes.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub about: Option<i64>,
@@ -55,6 +46,14 @@ pub struct Body {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub html: Option<File>,
+    /// The message as it came, such as a mail with its headers. It is stored like a file.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub original: Option<File>,
+    /// Whether a letter passes on the message that it quotes, with its files.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[ts(as = "Option<bool>", optional)]
+    pub is_forward: bool,
     /// Its subject and recipients.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]

@@ -20,3 +20,14 @@ pub(crate) async fn save(tx: &Tx, touchpoint: &str, credentials: &Credentials) -
         ON CONFLICT (touchpoint) DO UPDATE SET sealed = $2";
     tx.run(sql, args![touchpoint, sealed]).await
 }
+
+/// Sets one of a touchpoint's credentials. With `former`, only while it still has that value.
+pub async fn replace(tx: &Tx, touchpoint: &str, name: &str, former: Option<&str>, new: &str) -> Result {
+    tx.exclusively(touchpoint).await?;
+    let mut credentials = get(tx, touchpoint).await?;
+    if former.is_some_and(|former| credentials.get(name).map_or("", String::as_str) != former) {
+        return Ok(());
+    }
+    credentials.insert(name.to_owned(), new.to_owned());
+    save(tx, touchpoint, &credentials).await
+}

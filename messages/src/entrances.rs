@@ -6,13 +6,16 @@ use crate::files::{self, Rules};
 use crate::limits::{self, FIELDS_MAX, FILE_BYTES_MAX};
 use crate::signals::Topic;
 use crate::sql::Json;
-use crate::{DAY_MS, Db, Error, Result, Tx, address, credentials, seal};
+use crate::{DAY_MS, Db, Error, Result, Tx, address, credentials, leases, seal};
 use base64::prelude::{BASE64_STANDARD, Engine};
 use channels::form::{self, Credentials, Values};
-use channels::{Channel, Connector, registry};
+use channels::{Capabilities, Channel, Connector, registry};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use unicode_normalization::UnicodeNormalization;
+
+/// The kind of the leases under which one instance listens at a touchpoint.
+pub const LISTENERS: &str = "listener";
 
 record! {
     /// A touchpoint's way in.
@@ -110,7 +113,10 @@ impl Settings {
     }
 
     fn checked(mut self, connector: &Connector) -> Result<Self> {
-        let file_bytes_max = connector.capabilities.file_bytes_max;
+        let Capabilities { file_bytes_max, file_bytes_default, .. } = connector.capabilities;
+        if self.file_mib.is_none() && file_bytes_default != FILE_BYTES_MAX {
+            self.file_mib = u16::try_from(file_bytes_default >> 20).ok();
+        }
         if !(1..=file_bytes_max).contains(&self.file_rules().bytes_max) {
             let max = file_bytes_max >> 20;
             return Err(Error::invalid(wording!(
@@ -177,7 +183,7 @@ pub struct Change {
 }
 
 /// Creates an entrance, or replaces its settings.
-pub async fn save(tx: &mut Tx, domain: &Domain, change: Change) -> Result<Entrance> {
+pub async fn save(tx: &mut Tx, domain: &Domain, mut change: Change) -> Result<Entrance> {
     let touchpoint = &change.touchpoint;
     tx.exclusively(touchpoint).await?;
     let former = get(tx, touchpoint).await?;
@@ -189,12 +195,19 @@ pub async fn save(tx: &mut Tx, domain: &Domain, change: Change) -> Result<Entran
             )?
         }
     };
+    if former.is_none() && change.settings.file_types.is_empty() {
+        change.settings.file_types = connector.file_types.iter().map(|ending| (*ending).to_owned()).collect();
+    }
     let settings = change.settings.checked(connector)?;
     let keeps_server = former
         .is_some_and(|former| !form::changes_server(connector.form, &former.settings.own, &settings.own));
     let kept = if keeps_server { credentials::get(tx, touchpoint).await? } else { Credentials::new() };
-    credentials::save(tx, touchpoint, &form::credentials(connector.form, &change.credentials, &kept)?)
-        .await?;
+    credentials::save(
+        tx,
+        touchpoint,
+        &form::credentials(connector.form, &settings.own, &change.credentials, &kept)?,
+    )
+    .await?;
 
     let secret = crate::master::sealing(tx).await?.seal_json(touchpoint, &new_secret());
     let sql = "INSERT INTO entrance
@@ -203,6 +216,9 @@ pub async fn save(tx: &mut Tx, domain: &Domain, change: Change) -> Result<Entran
     let place = args![touchpoint, domain.account, domain.id, connector.channel, connector.name];
     let keys = args![seal::token()[..16], seal::token(), secret];
     tx.run(sql, [place, keys, args![Json(settings)]].concat()).await?;
+    if !connector.has_webhook {
+        leases::add(tx, LISTENERS, touchpoint).await?;
+    }
     tx.wake(Topic::Directory(&domain.id));
     get(tx, touchpoint).await?.ok_or(Error::Unknown("touchpoint"))
 }

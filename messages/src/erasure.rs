@@ -36,11 +36,11 @@ const TABLES: [(Link, &[&str]); 11] = [
     (Link::None, &["conversation_queue", "inbox_count"]),
     // Facts name a conversation by an id that leads nowhere after its erasure.
     (Link::None, &["leg", "offer", "traffic", "presence", "closure"]),
-    (Link::None, &["staff", "provider_subject", "session", "link", "guess", "desk", "audit"]),
+    (Link::None, &["staff", "signature", "provider_subject", "session", "link", "guess", "desk", "audit"]),
     (Link::None, &["key_check", "mark", "account", "domain", "lease"]),
     (Link::None, &["resource", "entrance", "former_secret", "credential", "health", "exchange", "template"]),
     // These have fingerprints alone. An opt-out must outlast its contact.
-    (Link::None, &["consent", "early_status"]),
+    (Link::None, &["consent", "early_status", "auto_reply"]),
 ];
 
 /// Erases a contact and all that are merged with it: rows, files and keys.

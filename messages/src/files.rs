@@ -137,6 +137,11 @@ impl Upload {
         receiver.finish().await
     }
 
+    /// Stores a part of a message itself, which a touchpoint's rules for files do not bind.
+    pub(crate) async fn of_part(store: &Store, name: &str, bytes: &[u8]) -> Result<Self> {
+        Self::of(store, &Rules { bytes_max: bytes.len(), types: Vec::new() }, name, bytes).await
+    }
+
     /// The same with the media type that its sender gives it. A malformed one is left out.
     #[must_use]
     pub fn declaring(mut self, media_type: &str) -> Self {

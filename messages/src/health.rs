@@ -1,6 +1,8 @@
 //! A touchpoint's health, and the short log of its exchanges with the outside. Neither holds a customer's data.
 
 use crate::entrances::Entrance;
+use crate::jobs::{self, Place};
+use crate::outbox::{Lane, Task};
 use crate::signals::Topic;
 use crate::{Db, Result, Tx};
 use channels::{Class, Fault};
@@ -22,7 +24,7 @@ words! {
     #[derive(ts_rs::TS)]
     #[ts(rename = "ExchangeKind")]
     pub enum Kind {
-        /// A provider's webhook.
+        /// A provider's webhook, or a look into a mailbox.
         Receive = "receive",
         /// A message to a provider or an app.
         Send = "send",
@@ -88,15 +90,24 @@ impl Health {
     }
 }
 
-/// Records an exchange at the commit. Its fault must be redacted.
+/// Records an exchange at the commit. Its fault must be without credentials.
 pub fn record(tx: &mut Tx, entrance: &Entrance, kind: Kind, fault: Option<&Fault>) {
-    let (touchpoint, domain, fault) = (entrance.touchpoint.clone(), entrance.domain.clone(), fault.cloned());
-    tx.write_last(format!("health {touchpoint}"), move |tx| {
-        Box::pin(async move { write(tx, &touchpoint, &domain, kind, fault.as_ref()).await })
+    let fault = fault.map(Fault::anonymous);
+    let place = Place {
+        lane: Lane::Notice.word().to_owned(),
+        account: entrance.account.clone(),
+        domain: entrance.domain.clone(),
+        destination: entrance.touchpoint.clone(),
+        ..Place::default()
+    };
+    tx.write_last(format!("health {}", entrance.touchpoint), move |tx| {
+        Box::pin(async move { write(tx, &place, kind, fault.as_ref()).await })
     });
 }
 
-async fn write(tx: &mut Tx, touchpoint: &str, domain: &str, kind: Kind, fault: Option<&Fault>) -> Result {
+/// `place` is that of the mail to administrators.
+async fn write(tx: &mut Tx, place: &Place, kind: Kind, fault: Option<&Fault>) -> Result {
+    let touchpoint = &place.destination;
     let direction = if kind == Kind::Receive { Direction::In } else { Direction::Out };
     let sql = format!(
         "INSERT INTO health (touchpoint, direction) VALUES ($1, $2)
@@ -110,7 +121,11 @@ async fn write(tx: &mut Tx, touchpoint: &str, domain: &str, kind: Kind, fault: O
         None => health.succeed(tx.now()),
     }
     if health.is_lasting != was_lasting {
-        tx.wake(Topic::Directory(domain));
+        tx.wake(Topic::Directory(&place.domain));
+    }
+    // After a test the administrator is looking already.
+    if health.is_lasting && !was_lasting && kind != Kind::Test {
+        jobs::push(tx, place, &Task::Warn, None).await?;
     }
     let sql = "UPDATE health SET successes = $3, failures = $4, succeeded_at = $5,
             failing_since = $6, failures_in_a_row = $7, is_lasting = $8, cause = $9, detail = $10

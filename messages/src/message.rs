@@ -1,8 +1,9 @@
 //! Messages. A message's number is its place in its thread.
 
-pub use crate::body::{Body, Mark, place};
+pub use crate::body::{Body, place};
 pub use crate::conversations::Author;
 pub use crate::files::File;
+pub use channels::incoming::Mark;
 
 use crate::attachments::{self, Content, Part};
 use crate::conversations::Conversation;
@@ -10,9 +11,10 @@ use crate::deliveries::{self, Delivery};
 use crate::facts::traffic;
 use crate::files::Upload;
 use crate::limits::{self, FILES_MAX, PAGE, TEXT_MAX};
+use crate::outlet::{self, Passed};
 use crate::sql::Statement;
 use crate::threads::Thread;
-use crate::{ConversationId, Db, Error, Result, Tx, outlet};
+use crate::{ConversationId, Db, Error, Result, Tx};
 use opentelemetry::KeyValue;
 use opentelemetry::metrics::Counter;
 use serde::Serialize;
@@ -31,6 +33,8 @@ words! {
         Notice = "notice",
         /// A text for staff alone.
         Note = "note",
+        /// An absence note or a bounce, for staff alone. It awaits no answer.
+        Aside = "aside",
         /// An event for staff alone.
         Event = "event",
     }
@@ -169,7 +173,9 @@ pub(crate) async fn append(
     }
     attachments::add(tx, &thread.id, &key, number, &draft.parts).await?;
     if author != Author::Customer && matches!(draft.kind, Kind::Text | Kind::Notice) {
-        outlet::pass(tx, thread, conversation, number, draft.kind == Kind::Notice).await?;
+        let id = draft.body.envelope.map(|envelope| envelope.id);
+        outlet::pass(tx, thread, conversation, Passed { number, is_notice: draft.kind == Kind::Notice, id })
+            .await?;
     }
     thread.wake(tx);
     Ok(number)
@@ -273,4 +279,10 @@ pub async fn file(db: &Db, thread: &Thread, view: View<'_>, number: i64, positio
 pub async fn html(db: &Db, thread: &Thread, view: View<'_>, number: i64) -> Result<Content> {
     let html = get(db, thread, view, number).await?.body.html.ok_or(Error::Unknown("file"))?;
     attachments::open(db, thread, number, Part::HTML, html).await
+}
+
+/// Opens a message as it came.
+pub async fn original(db: &Db, thread: &Thread, view: View<'_>, number: i64) -> Result<Content> {
+    let original = get(db, thread, view, number).await?.body.original.ok_or(Error::Unknown("file"))?;
+    attachments::open(db, thread, number, Part::ORIGINAL, original).await
 }

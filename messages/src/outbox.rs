@@ -10,12 +10,12 @@ use serde::{Deserialize, Serialize};
 
 words! {
     /// A part of the queue with its own workers: a slow webhook holds up no routing.
-    pub enum Lane { Cluster = "cluster", Webhook = "webhook", Provider = "provider", Media = "media" }
+    pub enum Lane { Cluster = "cluster", Webhook = "webhook", Provider = "provider", Media = "media", Notice = "notice" }
 }
 
 impl Lane {
     /// All lanes.
-    pub const ALL: [Self; 4] = [Self::Cluster, Self::Webhook, Self::Provider, Self::Media];
+    pub const ALL: [Self; 5] = [Self::Cluster, Self::Webhook, Self::Provider, Self::Media, Self::Notice];
 }
 
 /// A file that is still at its provider.
@@ -60,6 +60,8 @@ pub enum Task {
     Send(i64),
     /// A customer's file is downloaded.
     Fetch(Fetch),
+    /// Administrators get a mail about a failing touchpoint. It has no conversation.
+    Warn,
 }
 
 impl Task {
@@ -69,6 +71,7 @@ impl Task {
             Self::Deliver(_) | Self::Redeliver(_) => Lane::Webhook,
             Self::Send(_) => Lane::Provider,
             Self::Fetch(_) => Lane::Media,
+            Self::Warn => Lane::Notice,
         }
     }
 }
@@ -83,6 +86,7 @@ impl jobs::Task for Task {
             Self::Deliver(_) | Self::Redeliver(_) => "deliver",
             Self::Send(_) => "send",
             Self::Fetch(_) => "fetch",
+            Self::Warn => "warn",
         }
     }
 }

@@ -3,17 +3,25 @@
 use crate::conversations::{Conversation, Origin};
 use crate::deliveries::{self, Delivery, Source, State};
 use crate::outbox::{self, Task};
+use crate::provider_ids::ProviderId;
 use crate::threads::Thread;
 use crate::{Result, Tx, entrances, feed};
 use channels::Transport;
 
-/// Passes on an answer or a notice.
+/// An answer or a notice that is stored.
+pub(crate) struct Passed {
+    pub(crate) number: i64,
+    pub(crate) is_notice: bool,
+    /// A letter's own id.
+    pub(crate) id: Option<String>,
+}
+
+/// Passes it on.
 pub(crate) async fn pass(
     tx: &mut Tx,
     thread: &Thread,
     conversation: &Conversation,
-    number: i64,
-    is_notice: bool,
+    Passed { number, is_notice, id }: Passed,
 ) -> Result {
     if conversation.origin == Origin::External {
         return Ok(());
@@ -21,6 +29,10 @@ pub(crate) async fn pass(
     match entrances::connector(tx, &conversation.touchpoint).await?.map(|connector| connector.transport) {
         Some(Transport::Feed) => feed::add(tx, conversation, number),
         Some(Transport::Provider(_)) if !is_notice => {
+            // Before it leaves: a reply or a bounce may come sooner than the send's outcome.
+            if let Some(id) = id {
+                ProviderId::new(tx, &thread.touchpoint, &id).bind(tx, &thread.id, number).await?;
+            }
             deliveries::record(tx, thread, number, &Delivery::of(State::Queued), Source::Job).await?;
             outbox::push(tx, conversation, Task::Send(number)).await?;
         }

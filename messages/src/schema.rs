@@ -50,6 +50,11 @@ pub static SCHEMA: Schema = Schema {
             backfills: &[],
             oldest_reader: 7,
         },
+        Migration {
+            scripts: &[Script::Both(include_str!("../migrations/0008-letters.sql"))],
+            backfills: &[],
+            oldest_reader: 8,
+        },
     ],
     wrapped: &[
         Wrapped { table: "contact", id: "id", column: "wrapped_key" },

@@ -1,11 +1,12 @@
 //! Answers on their way to a provider: the rules that stop one, its content, and its outcome.
 
 use crate::deliveries::{self, Delivery, Source, State};
-use crate::message::{self, View};
+use crate::message::{self, Mark, Message, View};
 use crate::provider_ids::ProviderId;
 use crate::threads::{self, Thread};
-use crate::{Db, Result, Store, Tx, consent};
-use channels::{Capabilities, Cause, Outgoing, OutgoingFile};
+use crate::{DAY_MS, Db, Result, Store, Tx, consent};
+use channels::incoming::Envelope;
+use channels::{Capabilities, Cause, Outgoing, OutgoingFile, Quoted};
 
 /// A status for an id that no send returns, such as one of another program's message, goes after this time.
 const EARLY_STATUS_KEPT_MS: i64 = 3_600_000;
@@ -19,17 +20,96 @@ pub async fn barrier(db: &Db, thread: &Thread, capabilities: &Capabilities) -> R
     Ok(capabilities.reply_window_ms.is_some_and(is_over).then_some(Cause::WindowClosed))
 }
 
-/// Reads an answer, with the bytes of its files.
-pub async fn outgoing(db: &Db, thread: &Thread, number: i64) -> Result<Outgoing> {
-    let body = message::get(db, thread, View::All, number).await?.body;
-    let mut files = Vec::new();
-    for (position, file) in (0..).zip(body.files) {
-        let bytes = message::file(db, thread, View::All, number, position).await?.whole().await?;
-        files.push(OutgoingFile { name: file.name, media_type: file.media_type, bytes });
+/// An answer, with the message that it quotes. Its files are not read yet.
+pub struct Answer {
+    message: Message,
+    quoted: Option<Message>,
+}
+
+impl Answer {
+    /// Reads it. A quoted message that retention has deleted is left out.
+    pub async fn read(db: &Db, thread: &Thread, number: i64) -> Result<Self> {
+        let message = message::get(db, thread, View::All, number).await?;
+        let quoted = match message.body.about {
+            Some(about) => message::after(db, thread, View::All, about - 1)
+                .await?
+                .into_iter()
+                .find(|one| one.head.number == about),
+            None => None,
+        };
+        Ok(Self { message, quoted })
     }
-    let details = thread.details(db)?;
-    let id = message::place(&thread.id, number);
-    Ok(Outgoing { id, to: details.reply_to, subject: details.subject, text: body.text, files })
+
+    /// The bytes of the files that go with it.
+    #[must_use]
+    pub fn file_bytes(&self) -> usize {
+        let forwarded = self.quoted.iter().filter(|_| self.message.body.is_forward);
+        forwarded.chain([&self.message]).flat_map(|message| &message.body.files).map(|file| file.size).sum()
+    }
+
+    /// Reads its files.
+    pub async fn load(self, db: &Db, thread: &Thread) -> Result<Outgoing> {
+        let Self { message, quoted } = self;
+        let (html, files) = (html(db, thread, &message).await?, files(db, thread, &message).await?);
+        let Message { head, body, .. } = message;
+        let details = thread.details(db)?;
+        let envelope = body.envelope.unwrap_or_else(|| Envelope {
+            id: message::place(&thread.id, head.number),
+            to: vec![details.reply_to],
+            subject: details.subject,
+            ..Envelope::default()
+        });
+        let quoted = match quoted {
+            Some(quoted) => Some(quote(db, thread, quoted, body.is_forward).await?),
+            None => None,
+        };
+        Ok(Outgoing {
+            envelope,
+            text: body.text,
+            html,
+            files,
+            quoted,
+            is_automatic: body.marks.contains(&Mark::Automatic),
+        })
+    }
+}
+
+async fn quote(db: &Db, thread: &Thread, message: Message, is_forward: bool) -> Result<Quoted> {
+    let mut quoted = Quoted { is_forward, ..Quoted::default() };
+    if is_forward {
+        quoted.html = html(db, thread, &message).await?;
+        quoted.files = files(db, thread, &message).await?;
+    }
+    let Message { head, body, .. } = message;
+    Ok(Quoted {
+        envelope: body.envelope.unwrap_or_default(),
+        written_at: body.written_at.unwrap_or(head.sent_at),
+        text: if body.quote.is_empty() { body.text } else { format!("{}\n\n{}", body.text, body.quote) },
+        ..quoted
+    })
+}
+
+async fn html(db: &Db, thread: &Thread, message: &Message) -> Result<String> {
+    if message.body.html.is_none() {
+        return Ok(String::new());
+    }
+    let bytes = message::html(db, thread, View::All, message.head.number).await?.whole().await?;
+    Ok(String::from_utf8_lossy(&bytes).into_owned())
+}
+
+async fn files(db: &Db, thread: &Thread, message: &Message) -> Result<Vec<OutgoingFile>> {
+    let mut files = Vec::new();
+    for (position, file) in (0..).zip(&message.body.files).filter(|(_, file)| file.missing.is_none()) {
+        let bytes =
+            message::file(db, thread, View::All, message.head.number, position).await?.whole().await?;
+        files.push(OutgoingFile {
+            position,
+            name: file.name.clone(),
+            media_type: file.media_type.clone(),
+            bytes,
+        });
+    }
+    Ok(files)
 }
 
 /// Notes that the provider has taken an answer under these ids, with the statuses that came before.
@@ -56,8 +136,9 @@ pub async fn settle(tx: &mut Tx, thread: &Thread, number: i64, outcome: &Deliver
     deliveries::record(tx, &thread, number, outcome, Source::Job).await
 }
 
-/// Deletes the statuses that have found no message.
+/// Deletes the statuses that have found no message, and the counts of old automatic replies.
 pub async fn expire(store: &Store) -> Result {
+    store.write("DELETE FROM auto_reply WHERE sent_at < $1", args![store.now() - DAY_MS]).await?;
     store
         .write("DELETE FROM early_status WHERE came_at < $1", args![store.now() - EARLY_STATUS_KEPT_MS])
         .await

@@ -26,6 +26,10 @@ pub struct Text {
     pub language: String,
     /// The text.
     pub text: String,
+    /// The same with formatting, for letters; optional.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    #[ts(as = "Option<String>", optional)]
+    pub html: String,
 }
 
 /// A domain's templates, by collection and name.
@@ -46,13 +50,17 @@ pub async fn save(tx: &mut Tx, domain: &str, template: &Template) -> Result {
     }
     limits::count("texts", template.texts.len(), FIELDS_MAX)?;
     template.texts.iter().try_for_each(|text| limits::length("template", &text.text, TEXT_MAX))?;
+    let mut texts = template.texts.clone();
+    for text in &mut texts.0 {
+        text.html = channels::form::formatted("template", &text.html)?;
+    }
     delete(tx, domain, &template.id).await?;
     let others: i64 =
         tx.one("SELECT COUNT(*) FROM template WHERE domain = $1", args![domain]).await?.unwrap_or(0);
     limits::count("templates", others as usize + 1, TEMPLATES_MAX)?;
     let sql = "INSERT INTO template (id, domain, collection, name, texts) VALUES ($1, $2, $3, $4, $5)
         ON CONFLICT DO NOTHING RETURNING id";
-    let stored = tx.any(sql, args![new_id(), domain, collection, name, template.texts]).await?;
+    let stored = tx.any(sql, args![new_id(), domain, collection, name, texts]).await?;
     stored.then_some(()).ok_or_else(|| {
         Error::conflict(wording!(
             "template_taken",

@@ -4,6 +4,7 @@ use crate::{Limits, Oidc, Problem, Result};
 use access::tls::{Identity, Trust};
 use access::token::Signer;
 use access::{Mode, Network};
+use channels::email::Postbox;
 use std::net::SocketAddr;
 use std::str::FromStr;
 
@@ -20,6 +21,8 @@ pub struct Config {
     pub webhook_networks: Vec<Network>,
     /// The proxy of webhooks to the internet; optional.
     pub webhook_proxy: Option<access::http::Proxy>,
+    /// The account that sends the product's own mails; optional.
+    pub smtp: Option<Postbox>,
     /// The cluster's name: the audience of tokens.
     pub cluster_name: String,
     /// Authorities of the nodes' certificates; `None`: no TLS to the cluster.

@@ -24,17 +24,17 @@ pub(crate) async fn receive(Path(key): Path<String>, mut request: Request) -> Re
     let opened = Opened::of(&tier, &entrance).await?;
     request.sender = Client::App(entrance.touchpoint.clone());
     let body = request.bytes(BYTES_MAX).await?;
-    let Received { events, reply } =
+    let Received { mut events, reply } =
         match opened.provider.receive(&Webhook { head: &request.head, body: &body }) {
             Ok(received) => received,
             Err(fault) => return Err(refuse(&tier, &entrance, &opened.redact(fault)).await),
         };
-    for mut event in events {
-        if let Event::Status { status: Status::Failed(fault), .. } = &mut event {
+    for event in &mut events {
+        if let Event::Status { status: Status::Failed(fault), .. } = event {
             *fault = opened.redact(fault.clone());
         }
-        ingest::take(&tier.store, &entrance, event).await?;
     }
+    ingest::take_all(&tier.store, &entrance, events).await?;
     // The events are safe, whatever becomes of this.
     let _ = log(&tier, &entrance, None).await;
     Ok(reply.into_response())

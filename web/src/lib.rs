@@ -22,6 +22,7 @@ mod staff;
 mod typescript;
 
 pub use access::Network;
+pub use channels::email::Postbox;
 pub use config::{ClientAuth, Config, Origin};
 pub use limits::Limits;
 pub use problem::Problem;
@@ -61,6 +62,8 @@ struct Tier {
     bodies: http::Bodies,
     metrics: metrics::Metrics,
     store_answers: AtomicBool,
+    /// The staff's address.
+    url: String,
     /// The customers' address, if they have their own.
     public_url: Option<String>,
     /// Set when the example company runs: the key of its chat.
@@ -86,7 +89,6 @@ impl Tier {
 /// A running instance. Its futures are boxed, so that callers do not compile them again.
 pub struct Web {
     tier: Arc<Tier>,
-    url: String,
 }
 
 impl Web {
@@ -120,6 +122,7 @@ impl Web {
             metrics: metrics::Metrics::new(),
             store_answers: AtomicBool::new(true),
             bodies: http::Bodies::new(config.limits.bodies_mib),
+            url,
             public_url,
             config,
             store,
@@ -133,13 +136,13 @@ impl Web {
         if let Some(public) = public {
             tier.tasks.spawn(http::serve(Arc::clone(&tier), public, http::Port::Public));
         }
-        Ok(Self { tier, url })
+        Ok(Self { tier })
     }
 
     /// The address of the pages.
     #[must_use]
     pub fn url(&self) -> &str {
-        &self.url
+        &self.tier.url
     }
 
     /// The link that makes the first administrator, while there is none.
@@ -153,14 +156,14 @@ impl Web {
                 tracing::info!("no administrator yet: run `centralita store link --account ID`");
                 return Ok(None);
             }
-            Ok(Some(link(&self.url, &sessions::link(&self.tier.store, "", 1).await?)))
+            Ok(Some(link(&self.tier.url, &sessions::link(&self.tier.store, "", 1).await?)))
         })
     }
 
     /// Sets up or resumes the example company, and returns the link that signs its administrator in.
     #[must_use]
     pub fn example(&self, customers: u32) -> BoxFuture<'_, Result<String>> {
-        Box::pin(async move { Ok(link(&self.url, &example::start(&self.tier, customers).await?)) })
+        Box::pin(async move { Ok(link(&self.tier.url, &example::start(&self.tier, customers).await?)) })
     }
 
     /// Closes sockets, gives leases up, and waits briefly for requests under way.

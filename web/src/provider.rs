@@ -1,15 +1,16 @@
 //! A touchpoint's provider, opened with its credentials.
 
 use crate::{Problem, Result, Tier};
+use async_trait::async_trait;
 use channels::form::Credentials;
-use channels::{Fault, Provider, Setup, Transport};
-use messages::credentials;
+use channels::{Cause, Fault, Provider, Setup, Transport, Vault};
 use messages::entrances::Entrance;
+use messages::{Store, credentials};
 use std::sync::Arc;
 
 pub(crate) struct Opened {
     pub(crate) provider: Box<dyn Provider>,
-    credentials: Credentials,
+    pub(crate) credentials: Credentials,
 }
 
 impl Opened {
@@ -22,13 +23,37 @@ impl Opened {
         let provider = open(Setup {
             settings: entrance.settings.own.clone(),
             credentials: credentials.clone(),
+            vault: Arc::new(Stored { store: tier.store.clone(), touchpoint: entrance.touchpoint.clone() }),
             http: Arc::clone(&tier.to_providers),
         })?;
         Ok(Self { provider, credentials })
     }
 
-    /// A fault as it may be stored, logged and shown.
+    /// A fault as it may be stored and shown.
     pub(crate) fn redact(&self, fault: Fault) -> Fault {
         fault.redacted(&self.credentials)
     }
+}
+
+/// A touchpoint's credentials in the store.
+struct Stored {
+    store: Store,
+    touchpoint: String,
+}
+
+#[async_trait]
+impl Vault for Stored {
+    async fn replace(&self, name: &str, former: &str, new: &str) -> std::result::Result<(), Fault> {
+        let replace = async {
+            let tx = self.store.begin().await?;
+            credentials::replace(&tx, &self.touchpoint, name, Some(former), new).await?;
+            tx.commit().await
+        };
+        replace.await.map_err(store_fault)
+    }
+}
+
+/// A failure of the store, as a provider passes it back.
+pub(crate) fn store_fault(error: messages::Error) -> Fault {
+    Cause::Store.with(Problem::from(error))
 }

@@ -1,5 +1,6 @@
 //! `pages/api.d.ts`: the pages' types, made from those of the server.
 
+use crate::example::mailbox;
 use std::collections::BTreeMap;
 use ts_rs::{Config, TS, TypeVisitor};
 
@@ -55,6 +56,7 @@ fn the_pages_types_are_those_of_the_server() {
     let mut types = Types { config, declared: BTreeMap::new(), calls: BTreeMap::new() };
     crate::staff::declare(&mut types);
     crate::chat::declare(&mut types);
+    types.call::<mailbox::SimulatedDraft, mailbox::SimulatedMailbox>("ExampleCalls", "mailbox");
     types.visit::<crate::problem::Refusal>();
     if std::env::var_os("CENTRALITA_WRITE_DOCS").is_some() {
         return std::fs::write(FILE, types.text()).unwrap();

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { createServer } from "node:http";
 import { describe, it } from "node:test";
 import * as en from "../pages/texts/en.js";
-import { assertAccessible, button, editor, log, needsBrowser, press, see, submit, write } from "./harness/browser.js";
+import { assertAccessible, button, editor, fill, log, needsBrowser, press, see, submit, write } from "./harness/browser.js";
 import { company } from "./harness/company.js";
 import { listen, until } from "./harness/processes.js";
 import { sharedAccount } from "./harness/suite.js";
@@ -47,6 +47,8 @@ describe("the test channel's pages", () => {
     await submit(page, { Name: "Post", Channel: "E-mail", Support: true });
     await see(page, "Not set up");
     await press(page, "Way in");
+    await fill(page, { Provider: "Test channel" });
+    await press(page, "Next");
     await submit(page, { Server: ` ${provider.url}/ `, Token: "wrong" });
     await press(page, "Health");
     await press(page, "Test");

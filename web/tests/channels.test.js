@@ -66,7 +66,7 @@ describe("a provider's channel", () => {
         ["", undefined, "poll"],
       ],
     );
-    assert.deepEqual(texts()[0].envelope, { ...envelope, subject: "Order Bcc: x" });
+    assert.deepEqual(texts()[0].envelope, { ...envelope, subject: "Order Bcc: x", from_name: "", reply_to: [], id: "", references: [] });
     const { summary, details } = desk.threads[0];
     assert.deepEqual([summary.name, summary.subject, details.reply_to], ["Eva", "Order Bcc: x", from]);
     assert.equal(desk.threads.length, 1);
@@ -137,7 +137,7 @@ describe("a provider's channel", () => {
     const { rows } = await firm.admin.call("failures");
     assert.deepEqual(
       rows.map(({ cause }) => cause),
-      ["bad_address", "private_address"],
+      ["file_gone", "private_address"],
     );
     await firm.admin.call("failures/retry", { id: rows[0].id });
     await until(() => !missing()[5]);
@@ -166,7 +166,7 @@ describe("a provider's channel", () => {
     assert.deepEqual(await reaches(numbers[2], "failed"), {
       state: "failed",
       cause: "no_recipient",
-      detail: "no mailbox …",
+      detail: `no mailbox ${from}`,
     });
     assert.equal(texts()[2].delivery.state, "read");
     assert.deepEqual(
@@ -192,6 +192,18 @@ describe("a provider's channel", () => {
       ["busy", "busy", "busy", "cut", "bad", "last"],
     );
     assert.deepEqual((await firm.admin.call("failures")).rows, []);
+    const transcript = await (await firm.admin.download("transcript", { conversation })).text();
+    assert.match(transcript, /\[perhaps_sent no_answer\] cut[^]*\[failed rejected\] bad/);
+
+    channel.answer = async (_, response) => {
+      await desk.command("EndContact", { conversation: desk.threads[0].summary.routing });
+      await until(() => !desk.threads[0].open);
+      response.writeHead(400).end("to a@example.com");
+    };
+    await desk.say(conversation, "unseen");
+    await until(async () => (await firm.admin.call("failures")).rows[0]?.cause === "rejected");
+    const log = await firm.admin.call("entrances/log", channel);
+    assert.ok(log.some(({ detail }) => detail === "400 Bad Request to …"));
   });
 
   it("takes answers within its window and its limits, and notes always", async () => {
@@ -270,6 +282,8 @@ describe("a provider's channel", () => {
     const { token } = channel;
     channel.token = "changed";
     assert.equal((await firm.admin.call("entrances/test", channel)).failure.detail, "401 Unauthorized bad Bearer …");
+    await channel.save("");
+    assert.ok((await firm.admin.call("entrances/health")).at(-1).is_lasting, "the same settings mend nothing");
     for (const call of ["entrances", "entrances/health", "entrances/log", "audit"])
       assert.ok(!JSON.stringify(await firm.admin.call(call, channel)).includes(token), call);
     await assert.rejects((await company(account)).admin.call("entrances/log", channel), { reason: "UNKNOWN" });

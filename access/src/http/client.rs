@@ -14,6 +14,7 @@ use hyper_util::client::legacy::connect::proxy::Tunnel;
 use hyper_util::client::proxy::matcher::{Intercept, Matcher};
 use hyper_util::rt::TokioIo;
 use std::error::Error;
+use std::net::SocketAddr;
 use std::time::Duration;
 use tokio::net::TcpStream;
 use tokio::time::{Instant, timeout_at};
@@ -87,6 +88,14 @@ impl Client {
             uri = next;
         }
         Err(Failure::unanswered("too many redirects"))
+    }
+
+    /// The addresses of a server of another protocol, by the same rules. No proxy carries those.
+    ///
+    /// # Errors
+    /// When the name is unknown, or the server may not be reached.
+    pub async fn resolve(&self, host: &str, port: u16, is_secure: bool) -> Result<Vec<SocketAddr>, Failure> {
+        self.reach.resolve(host, port, is_secure).await
     }
 
     async fn exchange(

@@ -119,6 +119,19 @@ impl Reach {
         }
     }
 
+    /// The checked addresses of a server that is reached without a proxy.
+    pub(super) async fn resolve(
+        &self,
+        host: &str,
+        port: u16,
+        is_secure: bool,
+    ) -> Result<Vec<SocketAddr>, Failure> {
+        let addresses =
+            Vec::from_iter(tokio::net::lookup_host((host, port)).await.map_err(Failure::unreachable)?);
+        addresses.iter().try_for_each(|address| self.check(address.ip(), is_secure))?;
+        Ok(addresses)
+    }
+
     pub(super) async fn route(&self, uri: &Uri, proxies: &Matcher) -> Result<Route, Failure> {
         let host = uri.host().unwrap_or_default().trim_matches(['[', ']']);
         let lookup = async { tokio::net::lookup_host((host, port(uri))).await.map(Vec::from_iter) };

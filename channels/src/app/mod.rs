@@ -23,6 +23,7 @@ pub static CONNECTOR: Connector = Connector {
     form: &[Field::new("webhook", "webhook", Control::Text).hint("webhook_hint")],
     transport: Transport::Feed,
     check,
+    ..Connector::PLAIN
 };
 
 /// The settings of an app.

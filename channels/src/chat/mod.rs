@@ -23,10 +23,12 @@ pub static CONNECTOR: Connector = Connector {
         Field::new("widget.away", "away", Control::Textarea).hint("default_hint"),
         Field::new("form", "form", Control::Rows { fields: QUESTION }).hint("form_hint"),
         Field::new("identity_required", "identity_required", Control::Checkbox),
-        Field::new("chats_per_minute", "chats_per_minute", Control::Number { min: 1 }).hint("default_hint"),
+        Field::new("chats_per_minute", "chats_per_minute", Control::Number { min: 1, preset: None })
+            .hint("default_hint"),
     ],
     transport: Transport::Widget,
     check,
+    ..Connector::PLAIN
 };
 
 const QUESTION: &[Field] = &[

@@ -1,3 +1,125 @@
 //! E-mail, by IMAP and SMTP.
 
+mod compose;
+mod events;
+mod file_types;
+mod form;
+mod imap;
+mod listen;
+mod postbox;
 pub mod read;
+mod server;
+mod settings;
+pub mod simulated;
+mod smtp;
+mod token;
+
+pub use postbox::Postbox;
+
+use crate::form::Credentials;
+use crate::{Capabilities, Cause, Channel, Connector, Fault, Outgoing, Provider, STREAMED_BYTES_MAX};
+use crate::{Setup, Sink, Transport, Vault, oauth};
+use access::http::Client;
+use async_trait::async_trait;
+use server::{Login, Secret};
+use settings::{Settings, SignIn};
+use std::sync::Arc;
+
+/// A mailbox.
+pub static CONNECTOR: Connector = Connector {
+    name: "email",
+    channel: Channel::Email,
+    capabilities: CAPABILITIES,
+    form: form::FORM,
+    transport: Transport::Provider(open),
+    has_webhook: false,
+    is_offered: true,
+    file_types: file_types::DEFAULT,
+    letterhead: settings::letterhead,
+    check: settings::check,
+};
+
+const CAPABILITIES: Capabilities = Capabilities {
+    file_bytes_default: STREAMED_BYTES_MAX,
+    has_letters: true,
+    agent_may_begin: true,
+    ..Capabilities::PLAIN
+};
+
+struct Mailbox {
+    settings: Settings,
+    credentials: Credentials,
+    vault: Arc<dyn Vault>,
+    client: Arc<Client>,
+}
+
+fn open(Setup { settings, credentials, vault, http }: Setup) -> store::Result<Box<dyn Provider>> {
+    Ok(Box::new(Mailbox { settings: crate::form::read(&settings)?, credentials, vault, client: http }))
+}
+
+impl Mailbox {
+    fn credential(&self, name: &str) -> String {
+        self.credentials.get(name).cloned().unwrap_or_default()
+    }
+
+    /// Opens a session. A token may have ended before its time, so a kept one that is refused is renewed.
+    async fn signed_in<T, F: Future<Output = Result<T, Fault>>>(
+        &self,
+        open: impl Fn(Login) -> F,
+    ) -> Result<T, Fault> {
+        let with = |secret| open(Login { user: self.settings.user().to_owned(), secret });
+        let Some(oauth) = self.oauth() else {
+            return with(Secret::Password(self.credential("password"))).await;
+        };
+        if let Some(kept) = oauth.kept_token() {
+            match with(Secret::Token(kept)).await {
+                Err(fault) if fault.cause == Cause::Credentials => {}
+                outcome => return outcome,
+            }
+        }
+        with(Secret::Token(oauth.new_token(&self.client, self.vault.as_ref()).await?)).await
+    }
+
+    async fn inbox(&self) -> Result<imap::Inbox, Fault> {
+        self.signed_in(|login| imap::Inbox::open(&self.client, self.settings.imap(), login)).await
+    }
+
+    async fn submission(&self) -> Result<smtp::Session, Fault> {
+        self.signed_in(|login| smtp::Session::open(&self.client, self.settings.smtp(), Some(login))).await
+    }
+}
+
+#[async_trait]
+impl Provider for Mailbox {
+    async fn listen(&self, cursor: &str, sink: &dyn Sink) -> Fault {
+        let run = async { listen::run(self.inbox().await?, &self.settings, cursor, sink).await };
+        let Err(fault) = run.await;
+        fault
+    }
+
+    fn oauth(&self) -> Option<oauth::Client> {
+        let Settings { sign_in, authorize_url, token_url, client_id, scope, .. } = &self.settings;
+        (*sign_in == SignIn::OAuth).then(|| oauth::Client {
+            authorize_url: authorize_url.clone(),
+            token_url: token_url.clone(),
+            id: client_id.clone(),
+            secret: self.credential("client_secret"),
+            scope: scope.clone(),
+            user: self.settings.user().to_owned(),
+            refresh_token: self.credential(oauth::REFRESH_TOKEN),
+        })
+    }
+
+    async fn send(&self, message: Outgoing) -> Result<Vec<String>, Fault> {
+        let session = self.submission().await?;
+        let settings = self.settings.clone();
+        let letter = tokio::task::spawn_blocking(move || compose::letter(&settings, message)).await;
+        session.send(&letter.map_err(|error| Cause::Rejected.with(error))?).await?;
+        Ok(Vec::new())
+    }
+
+    async fn check(&self) -> Result<(), Fault> {
+        self.inbox().await?.close().await;
+        self.submission().await?.try_sender(&self.settings.address).await
+    }
+}

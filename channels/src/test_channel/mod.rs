@@ -32,6 +32,7 @@ pub(crate) static CONNECTOR: Connector = Connector {
     ],
     transport: Transport::Provider(open),
     check,
+    ..Connector::PLAIN
 };
 
 #[derive(Default, Serialize, Deserialize)]
@@ -91,8 +92,8 @@ impl Provider for Service {
 
     async fn send(&self, message: Outgoing) -> Result<Vec<String>, Fault> {
         let mut body = Multipart::default();
-        body.text("to", &message.to);
-        body.text("subject", &message.subject);
+        body.text("to", &message.envelope.to.join(", "));
+        body.text("subject", &message.envelope.subject);
         body.text("text", &message.text);
         message.files.into_iter().for_each(|file| body.file("file", &file));
         let request = Request::post(self.address("messages")?).header(CONTENT_TYPE, body.content_type());

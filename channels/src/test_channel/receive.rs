@@ -103,5 +103,6 @@ fn message(written: Written) -> Message {
         html: written.html,
         media: written.files.into_iter().map(media).collect(),
         unsupported: written.unsupported,
+        ..Message::default()
     }
 }

@@ -6,11 +6,13 @@ use crate::entrances::Entrance;
 use crate::files::{self, File, Missing, Rules, Upload};
 use crate::limits::{self, NAME_MAX, TEXT_MAX};
 use crate::message::{Draft, Mark};
-use crate::{Result, Store};
-use channels::incoming::{Envelope, Media, Message, Source};
+use crate::{Result, Store, letters};
+use channels::incoming::{Envelope, Media, Message, Original, Source};
 
 /// Files, and recipients of each kind, that are kept of a message.
 const ENTRIES_MAX: usize = 100;
+/// Characters of a quote that lists and sockets carry.
+const QUOTE_MAX: usize = 2 * TEXT_MAX;
 
 pub(super) struct Fitted {
     pub(super) draft: Draft,
@@ -32,18 +34,22 @@ pub(super) async fn message(store: &Store, entrance: &Entrance, message: Message
     fitted.draft.body.written_at = message.written_at.map(|at| at.clamp(0, store.now()));
     fitted.draft.body.unsupported = line(&message.unsupported);
     fitted.add_envelope(message.envelope);
-    fitted.add_text(store, &message.text).await?;
-    fitted.add_html(store, &message.html).await?;
+    message.marks.into_iter().for_each(|mark| fitted.mark(mark));
+    // First, so that they keep the positions by which the HTML names them.
     let rules = entrance.settings.file_rules();
     for media in fitted.first(message.media) {
         fitted.add_media(store, &rules, media).await?;
     }
+    let has_only_html = message.text.trim().is_empty() && channels::html::fits(&message.html);
+    let text = if has_only_html { channels::html::to_text(&message.html) } else { message.text };
+    fitted.add_text(store, &text, &message.quote).await?;
+    fitted.add_html(store, &message.html).await?;
+    if let Some(Original { name, bytes }) = message.original.filter(|original| !original.bytes.is_empty()) {
+        let Upload { file, blob } = Upload::of_part(store, name, &bytes).await?;
+        fitted.draft.body.original = Some(file);
+        fitted.draft.parts.push(Part { position: Part::ORIGINAL, blob });
+    }
     Ok(fitted)
-}
-
-/// Stores a part of the message itself, which the touchpoint's rules for files do not bind.
-async fn upload_own(store: &Store, name: &str, content: &str) -> Result<Upload> {
-    Upload::of(store, &Rules { bytes_max: content.len(), types: Vec::new() }, name, content.as_bytes()).await
 }
 
 /// Of a name that is too long, the end, which has its type.
@@ -67,19 +73,27 @@ impl Fitted {
         entries
     }
 
-    fn add_envelope(&mut self, Envelope { subject, from, to, cc, bcc }: Envelope) {
-        let [to, cc, bcc] = [to, cc, bcc].map(|list| self.first(list).iter().map(|one| line(one)).collect());
-        let envelope = Envelope { subject: line(&subject), from: line(&from), to, cc, bcc };
+    fn add_envelope(&mut self, given: Envelope) {
+        let lists = [given.reply_to, given.to, given.cc, given.bcc];
+        let [reply_to, to, cc, bcc] =
+            lists.map(|list| self.first(list).iter().map(|one| line(one)).collect());
+        let [subject, from, from_name, id] =
+            [given.subject, given.from, given.from_name, given.id].map(|one| line(&one));
+        let references = letters::shortened(given.references).iter().map(|one| line(one)).collect();
+        let envelope = Envelope { subject, from, from_name, reply_to, to, cc, bcc, id, references };
         self.draft.body.envelope = Some(envelope).filter(|envelope| *envelope != Envelope::default());
     }
 
-    async fn add_text(&mut self, store: &Store, text: &str) -> Result {
-        let text = text.replace("\r\n", "\n");
-        let text = text.trim_end().trim_start_matches('\n');
-        self.draft.body.text = format!("{text:.TEXT_MAX$}");
-        if self.draft.body.text.len() < text.len() {
+    async fn add_text(&mut self, store: &Store, text: &str, quote: &str) -> Result {
+        let [text, quote] =
+            [text, quote].map(|one| one.replace("\r\n", "\n").trim_end().trim_start_matches('\n').to_owned());
+        let body = &mut self.draft.body;
+        body.text = format!("{text:.TEXT_MAX$}");
+        body.quote = format!("{quote:.QUOTE_MAX$}");
+        if body.text.len() < text.len() || body.quote.len() < quote.len() {
             self.mark(Mark::Long);
-            self.attach(upload_own(store, "message.txt", text).await?);
+            let whole = format!("{text}\n\n{quote}");
+            self.attach(Upload::of_part(store, "message.txt", whole.trim_end().as_bytes()).await?);
         }
         Ok(())
     }
@@ -88,7 +102,7 @@ impl Fitted {
         if html.trim().is_empty() {
             return Ok(());
         }
-        let upload = upload_own(store, "message.html", html).await?;
+        let upload = Upload::of_part(store, "message.html", html.as_bytes()).await?;
         if channels::html::fits(html) {
             self.draft.body.html = Some(upload.file);
             self.draft.parts.push(Part { position: Part::HTML, blob: upload.blob });

@@ -139,6 +139,7 @@ fn configure(
         proxies: tier.web_proxies.clone().unwrap_or_default(),
         webhook_networks: tier.webhook_networks.clone().unwrap_or_default(),
         webhook_proxy: tier.webhook_proxy.clone(),
+        smtp: tier.smtp.clone(),
         oidc,
         limits: tier.web_limits.unwrap_or_default(),
     })

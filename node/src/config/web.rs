@@ -23,6 +23,9 @@ pub struct WebLayer {
     /// Proxy for webhooks to the internet, as http://proxy.example.com:3128 [default: none].
     #[arg(long, value_name = "URL")]
     pub webhook_proxy: Option<access::http::Proxy>,
+    /// SMTP account for the product's own mails, as smtps://USER:PASSWORD@HOST?from=ADDRESS [default: none].
+    #[arg(long, value_name = "URL")]
+    pub smtp: Option<web::Postbox>,
     /// Message store: a SQLite file, or postgres://… [default: messages.sqlite in the data folder].
     #[arg(long, value_name = "STORE")]
     pub store: Option<Location>,
@@ -81,6 +84,7 @@ impl WebLayer {
             "web_proxies" => networks().map(|networks| self.web_proxies = Some(networks)),
             "webhook_networks" => networks().map(|networks| self.webhook_networks = Some(networks)),
             "webhook_proxy" => text.parse().map(|proxy| self.webhook_proxy = Some(proxy)),
+            "smtp" => text.parse().map(|account| self.smtp = Some(account)),
             "store" => text.parse().map(|store| self.store = Some(store)),
             "store_key_file" => text_of(text).map(|file| self.store_key_file = Some(file.into())),
             "store_files" => text.parse().map(|bucket| self.store_files = Some(bucket)),
@@ -108,6 +112,7 @@ impl WebLayer {
             web_proxies: self.web_proxies.or(below.web_proxies),
             webhook_networks: self.webhook_networks.or(below.webhook_networks),
             webhook_proxy: self.webhook_proxy.or(below.webhook_proxy),
+            smtp: self.smtp.or(below.smtp),
             store: self.store.or(below.store),
             store_key_file: self.store_key_file.or(below.store_key_file),
             store_files: self.store_files.or(below.store_files),

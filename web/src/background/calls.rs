@@ -80,7 +80,7 @@ fn request(task: &Task, conversation: &Conversation) -> Result<Option<(&'static 
     Ok(match (task, conversation.stage) {
         (Task::Start(start), Stage::Starting) => Some(start_request(start, conversation)),
         (Task::Start(_), _) | (_, Stage::Wrapping | Stage::Ended) => None,
-        (Task::Deliver(_) | Task::Redeliver(_) | Task::Send(_) | Task::Fetch(_), _) => None,
+        (Task::Deliver(_) | Task::Redeliver(_) | Task::Send(_) | Task::Fetch(_) | Task::Warn, _) => None,
         (_, Stage::Starting | Stage::Transferring) => {
             return Err(not_arrived());
         }

@@ -1,6 +1,6 @@
 //! The workers of one lane of jobs.
 
-use super::{calls, media, retry, sends, webhooks};
+use super::{calls, media, retry, sends, warnings, webhooks};
 use crate::{OUTGOING_MAX, PROVIDER_MAX, Problem, Tier, cluster};
 use channels::Cause;
 use futures::FutureExt;
@@ -22,6 +22,7 @@ fn limits(lane: Lane) -> Limits {
         Lane::Webhook => (512, OUTGOING_MAX),
         Lane::Provider => (512, PROVIDER_MAX),
         Lane::Media => (128, PROVIDER_MAX),
+        Lane::Notice => (8, PROVIDER_MAX),
     };
     Limits { places, per_account: 64, per_destination: 32, lease_ms: 2 * attempt_max.as_millis() as i64 }
 }
@@ -59,6 +60,7 @@ async fn attempt(tier: Arc<Tier>, mut job: Job) {
             (webhooks::deliver(&tier, &mut job, position).await, Cause::Store)
         }
         Task::Send(number) => (sends::send(&tier, &mut job, number).await, Cause::Store),
+        Task::Warn => (warnings::send(&tier, &job).await, Cause::Store),
         Task::Fetch(fetch) => (media::fetch(&tier, &job, &fetch).await, Cause::Store),
         Task::Start(_) | Task::Idle | Task::Wake | Task::Leave => {
             (calls::make(&tier, &mut job).await, Cause::Cluster)

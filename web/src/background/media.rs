@@ -3,7 +3,7 @@
 use super::retry;
 use crate::provider::Opened;
 use crate::{Result, Tier};
-use channels::{Class, Download, Fault};
+use channels::{Cause, Class, Download, Fault};
 use futures::TryStreamExt;
 use messages::entrances::{self, Entrance};
 use messages::files::{Missing, Receiver, Upload};
@@ -39,6 +39,9 @@ pub(super) async fn fetch(tier: &Tier, job: &Job, fetch: &Fetch) -> Result {
     let wanted = media::wanted(store, &thread, fetch).await?;
     let outcome = match opened.provider.fetch(&wanted.reference).await {
         Ok(download) => receive(tier, &entrance, &wanted.name, download).await?,
+        Err(fault) if fault.cause == Cause::BadAddress => {
+            Outcome::Failed(Fault { cause: Cause::FileGone, ..fault })
+        }
         Err(fault) => Outcome::Failed(fault),
     };
 

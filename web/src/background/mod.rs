@@ -4,10 +4,12 @@ mod calls;
 mod events;
 mod follower;
 mod jobs;
+mod listeners;
 mod media;
 mod picture;
 mod retry;
 mod sends;
+mod warnings;
 mod webhooks;
 
 use crate::cluster::directory;
@@ -24,6 +26,7 @@ pub(crate) fn start(tier: &Arc<Tier>) {
         tier.spawn(jobs::work(Arc::clone(tier), lane));
     }
     repeat(tier, "leases", Duration::from_millis(500), follower::take_over);
+    repeat(tier, "listeners", Duration::from_millis(500), listeners::take_over);
     repeat(tier, "figures", Duration::from_secs(2), sample);
     repeat(tier, "failures", Duration::from_secs(10), sample_failures);
     repeat(tier, "files", Duration::from_secs(10), sweep_files);

@@ -8,7 +8,7 @@ const FIRST_PAUSE_MS: i64 = 500;
 
 /// A pause that doubles with each attempt. Up to a quarter is taken off at random, so that jobs which failed together
 /// come back apart.
-fn pause_ms(attempts: i64, max_ms: i64) -> i64 {
+pub(super) fn pause_ms(attempts: i64, max_ms: i64) -> i64 {
     let whole = (FIRST_PAUSE_MS << (attempts - 1).clamp(0, 20)).min(max_ms);
     whole - whole * i64::from(seal::random::<1>()[0]) / 1_024
 }
@@ -33,7 +33,7 @@ pub(super) async fn later(tx: &Tx, job: &Job, fault: &Fault, pause_ms: i64) -> R
             touchpoint = job.place.destination,
             conversation = job.place.subject,
             waited_ms = tx.now() - job.created_at,
-            problem = fault.detail,
+            problem = fault.anonymous().detail,
             "a call keeps failing"
         );
     }

@@ -8,10 +8,9 @@ use messages::deliveries::{Delivery, State};
 use messages::entrances::{self, Entrance};
 use messages::health::{self, Kind};
 use messages::jobs::{self, failures};
-use messages::message::{self, View};
 use messages::outbox::Job;
 use messages::threads::{self, Thread};
-use messages::{DAY_MS, sending};
+use messages::{DAY_MS, Tx, sending};
 use tokio::sync::Semaphore;
 
 /// Age at which an answer is given up.
@@ -58,7 +57,7 @@ pub(super) async fn send(tier: &Tier, job: &mut Job, number: i64) -> Result {
                 State::Queued => {
                     retry::later(&tx, job, &fault, retry::pause_after(&fault, job, PAUSE_MAX_MS)).await?
                 }
-                State::Failed if fault.cause.class() != Class::Message => {
+                State::Failed if fault.cause.class() != Class::Message || !is_attended(&tx, job).await? => {
                     failures::give_up(&tx, job, &fault.setback()).await?
                 }
                 _ => jobs::finish(&tx, job).await.map(|()| true)?,
@@ -79,10 +78,10 @@ async fn attempt(
     number: i64,
 ) -> Result<Outcome> {
     let opened = Opened::of(tier, entrance).await?;
-    let files = message::get(&tier.store, thread, View::All, number).await?.body.files;
-    let mib = files.iter().map(|file| file.size).sum::<usize>().div_ceil(1 << 20).min(FILES_MIB_MAX);
+    let answer = sending::Answer::read(&tier.store, thread, number).await?;
+    let mib = answer.file_bytes().div_ceil(1 << 20).min(FILES_MIB_MAX);
     let _room = FILES_MIB.acquire_many(mib as u32).await;
-    let outgoing = sending::outgoing(&tier.store, thread, number).await?;
+    let outgoing = answer.load(&tier.store, thread).await?;
     if !entrance.connector()?.capabilities.repeats_are_safe {
         jobs::mark_sending(&tier.store, job).await?;
     }
@@ -102,8 +101,18 @@ async fn end_unsent(tier: &Tier, job: &Job, thread: &Thread, number: i64, fault:
     let state = if job.may_be_sent { State::PerhapsSent } else { State::Failed };
     let mut tx = tier.store.begin().await?;
     sending::settle(&mut tx, thread, number, &Delivery::after(state, &fault)).await?;
-    jobs::finish(&tx, job).await?;
+    if state == State::Failed && !is_attended(&tx, job).await? {
+        failures::give_up(&tx, job, &fault.setback()).await?;
+    } else {
+        jobs::finish(&tx, job).await?;
+    }
     Ok(tx.commit().await?)
+}
+
+/// Whether an agent will see an answer's failure. If not, administrators get it.
+async fn is_attended(tx: &Tx, job: &Job) -> Result<bool> {
+    let thread = threads::get(tx, &job.place.thread.clone().into()).await?;
+    Ok(thread.is_open_for(&job.place.subject.clone().into()))
 }
 
 #[cfg(test)]

@@ -10,6 +10,7 @@ use std::time::Duration;
 pub(super) const ACCOUNT: &str = "acct_1";
 pub(super) const DOMAIN: &str = "dom_1";
 pub(super) const CHAT: &str = "touch_1_1";
+pub(super) const MAILBOX: &str = "touch_1_3";
 pub(super) const COLLEAGUE: &str = "agent_1_2";
 
 #[derive(serde::Deserialize)]

@@ -3,6 +3,7 @@
 mod colleague;
 mod company;
 mod customers;
+pub(crate) mod mailbox;
 
 use crate::http::page::Page;
 use crate::http::{Request, no_such_call};

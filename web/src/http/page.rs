@@ -42,7 +42,7 @@ impl Page<'_> {
     }
 }
 
-fn language(request: &Request) -> &'static str {
+pub(crate) fn language(request: &Request) -> &'static str {
     let wishes = format!(
         "{},{},{}",
         request.query("language"),

@@ -69,9 +69,11 @@ fn of_staff() -> Router<Arc<Tier>> {
         .route("/sign-in/{way}", get(staff::oidc::step).post(staff::sign_in::call))
         .route("/api/socket", get(staff::socket::open).connect(staff::socket::open))
         .route("/api/download/{what}", get(staff::export::download))
+        .route("/api/oauth/{step}", get(staff::oauth::step))
         .route("/api/html", get(staff::html::show))
         .route("/api/{*name}", post(staff::call))
         .route("/try", get(example::split))
+        .route("/try/mailbox", get(example::mailbox::page).post(example::mailbox::call))
         .route("/try/{*rest}", get(example::site))
 }
 

@@ -1,6 +1,6 @@
 //! The table of the staff's calls.
 
-use super::{Caller, admin, audit, contacts, conversations, desk, entrances, failures, live, users};
+use super::{Caller, admin, audit, claims, contacts, conversations, desk, entrances, failures, live, users};
 use crate::Result;
 use crate::http::{self, Input};
 #[cfg(test)]
@@ -47,6 +47,8 @@ pub(super) const CALLS: &[Call] = calls! {
         "conversations/inbox" => conversations::inbox,
         "conversations/send" => conversations::send,
         "conversations/start" => conversations::start,
+        "conversations/claim" => claims::get,
+        "conversations/confirm" => claims::confirm,
         "contacts/search" => contacts::search,
         "contacts/get" => contacts::get,
         "contacts/create" => contacts::create,
@@ -57,6 +59,7 @@ pub(super) const CALLS: &[Call] = calls! {
         "contacts/split" => contacts::split,
         "me/hand-back" => desk::hand_back,
         "me/password" => users::change_password,
+        "me/signature" => users::save_signature,
         "me/sessions" => users::sessions,
         "me/end-session" => users::end_session;
     Supervisor:

@@ -165,7 +165,7 @@ pub(super) async fn create(caller: &Caller, request: NewContact) -> Result<Id<Co
 }
 
 /// Begins a change of the contact `id`.
-async fn change(caller: &Caller, id: &ContactId) -> Result<Tx> {
+pub(super) async fn change(caller: &Caller, id: &ContactId) -> Result<Tx> {
     begin(caller, id, Reach::may_change).await
 }
 

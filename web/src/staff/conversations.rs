@@ -3,8 +3,9 @@
 use super::Caller;
 use crate::api::{Id, InlineFile, Sent, Written, answers, requests};
 use crate::{Problem, Result, cluster};
-use messages::conversations::{self, Conversation, Ending, Stage};
+use messages::conversations::{self, Conversation, Ending, Origin, Stage};
 use messages::entrances::Entrance;
+use messages::letters::{self, Letter};
 use messages::lists::{self, Filter, Page, Scope, Summary};
 use messages::message::{self, View};
 use messages::signals::Topic;
@@ -23,12 +24,16 @@ requests! {
         uploads: Vec<String>,
         /// Whether it is for staff alone.
         note: bool,
+        /// For a touchpoint with letters; without it, a reply to the customer.
+        letter: Option<Letter>,
     }
 
     pub(super) struct Outbound {
         contact: ContactId,
         touchpoint: String,
         subject: String,
+        /// For a letter: one of the contact's addresses.
+        address: String,
         /// That of the desk's session.
         epoch: u64,
     }
@@ -97,14 +102,26 @@ pub(super) async fn entrance_for_files(caller: &Caller, id: &ConversationId) -> 
 }
 
 pub(super) async fn send(caller: &Caller, message: StaffMessage) -> Result<Sent> {
-    let StaffMessage { conversation: id, id: own_id, text, file, uploads, note: is_note } = message;
+    let StaffMessage { conversation: id, id: own_id, text, file, uploads, note: is_note, letter } = message;
     let (id, conversation) = (&id, find(caller, &id).await?);
     if is_note {
         check_may_note(caller, &conversation).await?;
     }
-    let has_files = file.is_some() || !uploads.is_empty();
-    let entrance = if has_files { entrance_for_files(caller, id).await? } else { Entrance::default() };
-    let draft = Written { id: own_id, text, file, uploads }.draft(caller.store(), &entrance).await?;
+    let connector = entrances::connector(caller.store(), &conversation.touchpoint).await?;
+    let is_letter = !is_note
+        && conversation.origin != Origin::External
+        && connector.is_some_and(|connector| connector.capabilities.has_letters);
+    let stores_parts = is_letter || file.is_some() || !uploads.is_empty();
+    let entrance = if stores_parts { entrance_for_files(caller, id).await? } else { Entrance::default() };
+    let text = match &letter {
+        Some(letter) if is_letter => letter.text(text)?,
+        _ => text,
+    };
+    let mut draft = Written { id: own_id, text, file, uploads }.draft(caller.store(), &entrance).await?;
+    if is_letter {
+        let thread = threads::get(caller.store(), &conversation.thread).await?;
+        draft = letters::address(caller.store(), &entrance, &thread, id, letter, draft).await?;
+    }
     let mut tx = caller.store().begin().await?;
     let number = if is_note {
         agent::note(&mut tx, id, &caller.user.name, draft).await?
@@ -126,7 +143,11 @@ pub(super) async fn start(caller: &Caller, request: Outbound) -> Result<Id<Conve
     let desk = (caller.require_agent()?.to_owned(), request.epoch);
     caller.check_own_touchpoint(&entrance.touchpoint).await?;
     let mut tx = store.begin().await?;
-    let mut conversation = agent::reach_out(&mut tx, &entrance, &contact.id, &request.subject, desk).await?;
+    let mut conversation = if entrance.connector()?.capabilities.has_letters {
+        agent::write_to(&mut tx, &entrance, &contact.id, &request.address, &request.subject, desk).await?
+    } else {
+        agent::reach_out(&mut tx, &entrance, &contact.id, &request.subject, desk).await?
+    };
     tx.commit().await?;
 
     let mut changes = store.subscribe(Topic::Thread(&conversation.thread));

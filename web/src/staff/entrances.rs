@@ -40,6 +40,8 @@ answers! {
         last_position: i64,
         /// The names of the credentials that it has.
         has_credentials: Vec<String>,
+        /// Whether an administrator signs in for it, at `/api/oauth/start`.
+        signs_in: bool,
     }
 
     pub(super) struct Secrets {
@@ -54,6 +56,8 @@ answers! {
 }
 
 async fn view(caller: &Caller, entrance: Entrance) -> Result<EntranceView> {
+    let oauth = Opened::of(&caller.tier, &entrance).await.ok().and_then(|opened| opened.provider.oauth());
+    let signs_in = oauth.is_some_and(|client| !client.authorize_url.is_empty());
     let Entrance {
         touchpoint, account, domain, channel, connector, public_key, settings, last_position, ..
     } = entrance;
@@ -75,6 +79,7 @@ async fn view(caller: &Caller, entrance: Entrance) -> Result<EntranceView> {
         settings,
         last_position,
         has_credentials,
+        signs_in,
     })
 }
 
@@ -97,15 +102,19 @@ pub(super) async fn save(caller: &Caller, change: Change) -> Result<EntranceView
         return Err(Problem::unknown("touchpoint"));
     }
     let mut tx = caller.store().begin().await?;
+    let former = entrances::get(&tx, &change.touchpoint).await?.unwrap_or_default();
+    let has_credentials = change.credentials.values().any(|value| !value.trim().is_empty());
     let entrance = entrances::save(&mut tx, &caller.domain, change).await?;
-    health::reset(&tx, &entrance.touchpoint).await?;
+    if has_credentials || entrance.settings.own != former.settings.own {
+        health::reset(&tx, &entrance.touchpoint).await?;
+    }
     tx.commit().await?;
     hasten(caller, &entrance).await?;
     view(caller, entrance).await
 }
 
 /// Ends the pauses of a touchpoint's jobs, whose cause may be mended.
-async fn hasten(caller: &Caller, entrance: &Entrance) -> Result {
+pub(super) async fn hasten(caller: &Caller, entrance: &Entrance) -> Result {
     failures::hasten(caller.store(), Selection { destination: &entrance.touchpoint, ..Selection::default() })
         .await?;
     Ok(())

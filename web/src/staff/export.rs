@@ -9,7 +9,7 @@ use axum::response::Response;
 use futures::{StreamExt, stream};
 use messages::Store;
 use messages::lists::{self, Filter, Scope, Summary};
-use messages::message::{self, File, Kind, Message, View};
+use messages::message::{self, Author, File, Kind, Message, View};
 use messages::threads::{self, Thread};
 use messages::users::Role;
 
@@ -46,15 +46,18 @@ async fn answer(request: &Request, caller: &Caller, what: &str) -> Result<Respon
     let id = request.query("conversation").into();
     let summary = caller.readable(&id).await?;
     let thread = threads::get(&store, &summary.conversation.thread).await?;
-    if what == "file" && summary.conversation.ended_at.is_some() {
-        super::audit::note_reading(caller, "download/file", &id).await?;
+    if matches!(what, "file" | "original") && summary.conversation.ended_at.is_some() {
+        super::audit::note_reading(caller, &format!("download/{what}"), &id).await?;
     }
     match what {
-        "file" => {
+        "file" | "original" => {
             let number = request.query("number").parse().unwrap_or(0);
             let reader = crate::http::Client::User(caller.user.id.clone());
             let position = request.query("position").parse().unwrap_or(0);
-            let content = message::file(&store, &thread, View::Staff(&id), number, position).await?;
+            let content = match what {
+                "file" => message::file(&store, &thread, View::Staff(&id), number, position).await?,
+                _ => message::original(&store, &thread, View::Staff(&id), number).await?,
+            };
             download::file(&request.tier, &reader, content).await
         }
         "transcript" => Ok(download::attachment(
@@ -172,10 +175,11 @@ fn indented(text: &str) -> String {
         .replace(['\n', '\u{2028}', '\u{2029}'], "\n    ")
 }
 
-fn entry(Message { head, body, .. }: &Message) -> String {
+fn entry(Message { head, body, delivery }: &Message) -> String {
     let role = match head.kind {
         Kind::Notice | Kind::Event => &body.event,
         Kind::Note => "note",
+        Kind::Aside => "automatic",
         Kind::Text | Kind::Earlier => head.author.word(),
     };
     let describe = |file: &File| match file.missing {
@@ -183,6 +187,24 @@ fn entry(Message { head, body, .. }: &Message) -> String {
         None => format!("[{}, {} bytes] ", file.name, file.size),
     };
     let mut file: String = body.files.iter().map(describe).collect();
+    if let Some(envelope) = &body.envelope {
+        let lines = [
+            ("from", envelope.from.clone()),
+            ("to", envelope.to.join(", ")),
+            ("cc", envelope.cc.join(", ")),
+            ("bcc", envelope.bcc.join(", ")),
+            ("subject", envelope.subject.clone()),
+        ];
+        let heading: String = lines
+            .iter()
+            .filter(|(_, value)| !value.is_empty())
+            .map(|(name, value)| format!("{name}: {value}\n"))
+            .collect();
+        file.insert_str(0, &heading);
+    }
+    if let Some(delivery) = delivery.as_ref().filter(|_| head.author != Author::Customer) {
+        file += &format!("[{}] ", format!("{} {}", delivery.state.word(), delivery.cause).trim_end());
+    }
     if !body.unsupported.is_empty() {
         file += &format!("[unsupported: {}] ", body.unsupported);
     }

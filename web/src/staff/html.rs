@@ -13,7 +13,7 @@ const POLICY: &str = "sandbox allow-same-origin allow-popups allow-popups-to-esc
     style-src 'unsafe-inline'; base-uri 'none'; form-action 'none'; frame-ancestors 'self'; img-src data:";
 const HEAD: &str = "<!doctype html><meta charset=\"utf-8\"><style>html{color:#1b1b1b;background:#fff}\
     body{display:flow-root;margin:0;padding:12px;font:15px/1.45 system-ui,sans-serif;overflow-wrap:anywhere}\
-    img{max-width:100%}</style><body dir=\"auto\">";
+    img{max-width:100%}summary{color:#5f6368;cursor:pointer;font-size:13px}</style><body dir=\"auto\">";
 
 pub(crate) async fn show(request: Request) -> Result<Response> {
     let caller = Caller::of(&request).await?;
@@ -26,10 +26,19 @@ pub(crate) async fn show(request: Request) -> Result<Response> {
     let content = message::html(caller.store(), &thread, View::Staff(&conversation.id), number).await?;
     let _room = request.tier.bodies.wait(&Client::User(caller.user.id.clone()), content.file.size).await?;
     let bytes = content.whole().await?;
-    let cleaned = http::apart(move || channels::html::clean(&String::from_utf8_lossy(&bytes))).await?;
+    let label = if http::page::language(&request) == "es" { "Texto citado" } else { "Quoted text" };
+    let cleaned =
+        http::apart(move || channels::html::clean_folded(&String::from_utf8_lossy(&bytes), label)).await?;
+    // A message's own pictures come from its files.
+    let files = format!("{}/api/download/file", request.own_origin().unwrap_or_default());
+    let own = format!(
+        "{files}?domain={}&amp;conversation={}&amp;number={number}&amp;position=",
+        caller.domain.id, conversation.id
+    );
+    let cleaned = cleaned.replace("src=\"cid:", &format!("src=\"{own}"));
     let remote = if request.query("images") == "1" { " https:" } else { "" };
     let headers = [
-        (header::CONTENT_SECURITY_POLICY, format!("{POLICY}{remote}")),
+        (header::CONTENT_SECURITY_POLICY, format!("{POLICY} {files}{remote}")),
         (header::X_DNS_PREFETCH_CONTROL, "off".to_owned()),
     ];
     Ok((headers, Html(format!("{HEAD}{cleaned}"))).into_response())

@@ -4,6 +4,7 @@ mod access;
 mod admin;
 mod audit;
 mod calls;
+mod claims;
 mod contacts;
 mod conversations;
 mod desk;
@@ -12,6 +13,7 @@ pub(crate) mod export;
 mod failures;
 pub(crate) mod html;
 mod live;
+pub(crate) mod oauth;
 pub(crate) mod oidc;
 mod proxy;
 pub(crate) mod sign_in;
@@ -28,7 +30,7 @@ use crate::http::page::Page;
 use crate::http::{self, BODY_MAX, FILE_BODY_MAX, Request};
 use axum::extract::Path;
 use axum::response::{IntoResponse, Redirect, Response};
-use channels::{Capabilities, Channel};
+use channels::{Capabilities, Channel, Letterhead};
 use messages::domains::{self, Domain};
 use messages::files::Rules;
 use messages::health::{self, Health};
@@ -40,6 +42,8 @@ answers! {
     /// The facts that all screens use.
     struct Directory {
         user: User,
+        /// The user's signature for letters, as HTML.
+        signature: String,
         /// The user's agent in this domain; empty if there is none.
         agent: String,
         domain: Domain,
@@ -66,6 +70,8 @@ answers! {
         #[serde(flatten)]
         capabilities: Capabilities,
         files: Rules,
+        #[serde(flatten)]
+        letterhead: Letterhead,
     }
 }
 
@@ -128,11 +134,16 @@ async fn directory(caller: &Caller) -> Result<Directory> {
     for entrance in messages::entrances::list(store, domain).await? {
         let Ok(connector) = entrance.connector() else { continue };
         let files = entrance.settings.file_rules();
-        carriage.insert(entrance.touchpoint, Carriage { capabilities: connector.capabilities, files });
+        let letterhead = (connector.letterhead)(&entrance.settings.own);
+        carriage.insert(
+            entrance.touchpoint,
+            Carriage { capabilities: connector.capabilities, files, letterhead },
+        );
     }
     let is_administrator = caller.user.role == Role::Administrator;
     Ok(Directory {
         user: caller.user.clone(),
+        signature: messages::signatures::get(store, &caller.user.id).await?,
         agent: caller.agent().to_owned(),
         domain: caller.domain.clone(),
         domains,

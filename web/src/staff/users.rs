@@ -136,3 +136,16 @@ pub(super) async fn end_session(caller: &Caller, request: Id) -> Result<Nothing>
     sessions::end(&mut tx, &caller.user.id, id).await?;
     super::done(tx).await
 }
+
+requests! {
+    pub(super) struct Signature {
+        html: String,
+    }
+}
+
+pub(super) async fn save_signature(caller: &Caller, request: Signature) -> Result<Nothing> {
+    let mut tx = caller.store().begin().await?;
+    messages::signatures::save(&tx, &caller.user.id, &request.html).await?;
+    tx.wake(messages::signals::Topic::Directory(&caller.domain.id));
+    super::done(tx).await
+}

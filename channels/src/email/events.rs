@@ -1,0 +1,164 @@
+//! The meaning of a mail for the tier.
+
+use super::read::{self, Automatic, Bounce, Defect, Mail, Mailbox};
+use super::settings::{Settings, Trust};
+use super::token;
+use crate::incoming::{
+    AutoReply, Envelope, Event, Mark, Media, Message, Original, Sender, Source, Status, ThreadKey,
+};
+use crate::{AddressKind, Cause, html};
+use store::seal;
+
+/// A mail that has come.
+pub(super) struct Arrival {
+    pub(super) raw: Vec<u8>,
+    pub(super) arrived_at: i64,
+    /// Whether `raw` is only its beginning.
+    pub(super) is_cut: bool,
+    /// Whether it came before the mailbox was connected.
+    pub(super) is_backlog: bool,
+}
+
+pub(super) fn of(settings: &Settings, arrival: Arrival) -> Vec<Event> {
+    let mail = read::read(&arrival.raw);
+    if mail.loop_marks.iter().any(|mark| mark.eq_ignore_ascii_case(&settings.address))
+        && mail.bounce.is_none()
+        && is_from(&mail, &settings.address)
+    {
+        return vec![Event::Skipped(Cause::Ignored.with("our own mail has come back"))];
+    }
+    if mail.from.iter().any(|from| settings.blocks(&from.address)) {
+        return vec![Event::Skipped(Cause::Blocked.with(""))];
+    }
+    let failure =
+        mail.bounce.as_ref().filter(|bounce| bounce.has_failed).and_then(|bounce| failure(&mail, bounce));
+    failure.into_iter().chain([Event::Message(Box::new(message(settings, mail, arrival)))]).collect()
+}
+
+fn is_from(mail: &Mail, address: &str) -> bool {
+    mail.from.iter().any(|from| from.address.eq_ignore_ascii_case(address))
+}
+
+/// The ids that a mail refers to, the nearest first.
+fn referred(mail: &Mail) -> impl Iterator<Item = &String> {
+    let returned = mail.bounce.iter().map(|bounce| &bounce.message_id);
+    returned.chain(&mail.in_reply_to).chain(mail.references.iter().rev()).filter(|id| !id.is_empty())
+}
+
+/// Our ids in a mail, the nearest first.
+fn own_ids(mail: &Mail) -> impl Iterator<Item = String> {
+    referred(mail).chain([&mail.subject, &mail.text]).flat_map(|text| token::found_in(text))
+}
+
+fn failure(mail: &Mail, Bounce { recipients, status, reason, .. }: &Bounce) -> Option<Event> {
+    let cause = match status.as_str() {
+        "5.2.3" | "5.3.4" => Cause::TooLarge,
+        status if status.starts_with("5.6") || status.starts_with("5.7") => Cause::Rejected,
+        _ => Cause::NoRecipient,
+    };
+    let fault = cause.with(format_args!("{}: {status} {reason}", recipients.join(", ")));
+    Some(Event::Status { id: own_ids(mail).next()?, status: Status::Failed(fault) })
+}
+
+fn sender(settings: &Settings, mail: &Mail) -> Sender {
+    let is_proven = match settings.trust {
+        Trust::Never => false,
+        Trust::Header => mail
+            .authentication
+            .as_ref()
+            .is_some_and(|result| result.proves_sender && result.server == settings.checker),
+        Trust::Always => mail.from.len() == 1,
+    };
+    let Mailbox { name, address } = mail.from.first().cloned().unwrap_or_default();
+    Sender { kind: AddressKind::Email, address, name, is_proven }
+}
+
+/// Others' ids may be guessed. So an unproven mail finds, and is found by, only unproven ones with the same `From`.
+fn alias(from: &Sender, id: &str) -> String {
+    if from.is_proven {
+        format!("proven {id}")
+    } else {
+        format!("unproven {} {id}", from.address.to_lowercase())
+    }
+}
+
+/// The same for a mail that has come by two ways, whose servers each added their headers. `Message-ID` alone would not do:
+/// some programs repeat it.
+fn identity(mail: &Mail, raw: &[u8]) -> String {
+    if mail.message_id.is_empty() || !mail.defects.is_empty() {
+        return seal::hash(raw);
+    }
+    let files: Vec<String> = mail.attachments.iter().map(|file| seal::hash(&file.bytes)).collect();
+    let Mail { message_id, from, subject, date, text, .. } = mail;
+    let senders: Vec<&String> = from.iter().map(|from| &from.address).collect();
+    seal::hash(serde_json::json!([message_id, senders, subject, date, text, files]).to_string())
+}
+
+fn marks(mail: &Mail, is_cut: bool) -> Vec<Mark> {
+    let of_defect =
+        |defect: &Defect| if *defect == Defect::Encrypted { Mark::Encrypted } else { Mark::Unreadable };
+    let mut marks = if is_cut { vec![Mark::TooLarge] } else { mail.defects.iter().map(of_defect).collect() };
+    if mail.bounce.as_ref().is_some_and(|bounce| bounce.has_failed) {
+        marks.push(Mark::Bounce);
+    } else if is_aside(mail) {
+        marks.push(Mark::Automatic);
+    }
+    marks
+}
+
+fn is_aside(mail: &Mail) -> bool {
+    mail.bounce.is_some() || matches!(mail.automatic, Some(Automatic::Reply | Automatic::Report))
+}
+
+fn auto_reply(settings: &Settings, mail: &Mail) -> Option<AutoReply> {
+    let to = mail.auto_reply_to.clone().filter(|to| !to.eq_ignore_ascii_case(&settings.address))?;
+    let is_wanted = !settings.auto_reply.is_empty() && mail.loop_marks.is_empty();
+    is_wanted.then(|| AutoReply { to, text: html::to_text(&settings.auto_reply) })
+}
+
+fn envelope(mail: &Mail, from: &Sender) -> Envelope {
+    let addresses = |list: &[Mailbox]| list.iter().map(|one| one.address.clone()).collect();
+    Envelope {
+        subject: mail.subject.clone(),
+        from: from.address.clone(),
+        from_name: from.name.clone(),
+        reply_to: addresses(&mail.reply_to),
+        to: addresses(&mail.to),
+        cc: addresses(&mail.cc),
+        bcc: Vec::new(),
+        id: mail.message_id.clone(),
+        references: if mail.references.is_empty() { &mail.in_reply_to } else { &mail.references }.clone(),
+    }
+}
+
+fn message(settings: &Settings, mut mail: Mail, arrival: Arrival) -> Message {
+    let from = sender(settings, &mail);
+    let id = identity(&mail, &arrival.raw);
+    if arrival.is_cut {
+        // The last file is incomplete.
+        mail.attachments.pop();
+    }
+    let references = own_ids(&mail).chain(referred(&mail).map(|id| alias(&from, id))).collect();
+    let (text, quote) = mail.text.split_at_checked(mail.fold_at).unwrap_or((&mail.text, ""));
+    Message {
+        id,
+        alias: if mail.message_id.is_empty() { String::new() } else { alias(&from, &mail.message_id) },
+        thread: ThreadKey::References(references),
+        written_at: Some(mail.date.map_or(arrival.arrived_at, |date| date.min(arrival.arrived_at))),
+        envelope: envelope(&mail, &from),
+        text: text.to_owned(),
+        quote: quote.to_owned(),
+        marks: marks(&mail, arrival.is_cut),
+        is_aside: is_aside(&mail),
+        auto_reply: auto_reply(settings, &mail).filter(|_| !arrival.is_backlog),
+        original: (!arrival.is_cut).then_some(Original { name: "message.eml", bytes: arrival.raw }),
+        media: mail
+            .attachments
+            .into_iter()
+            .map(|file| Media { name: file.file_name(), source: Source::Bytes(file.bytes) })
+            .collect(),
+        html: mail.html,
+        unsupported: String::new(),
+        from,
+    }
+}

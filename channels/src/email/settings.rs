@@ -1,0 +1,217 @@
+//! The settings of a mailbox.
+
+use super::form::FORM;
+use super::server::{self, Security, Server};
+use crate::Letterhead;
+use crate::form::{self, Values};
+use serde::{Deserialize, Serialize};
+use store::input::{self as limits, VALUE_MAX};
+use store::{Error, Result};
+
+const BLOCKED_MAX: usize = 1_000;
+const AUTHORITY_MAX: usize = 20_000;
+
+words! {
+    /// The company that runs the mailbox.
+    pub enum Host { Other = "other", Google = "google", Microsoft = "microsoft" }
+}
+
+words! {
+    /// The way to sign in.
+    pub enum SignIn { Password = "password", OAuth = "oauth" }
+}
+
+words! {
+    /// When `From` names a contact.
+    pub enum Trust {
+        Never = "none",
+        /// When the receiving server's `Authentication-Results` proves it.
+        Header = "header",
+        Always = "all",
+    }
+}
+
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+#[serde(default)]
+pub(super) struct Settings {
+    provider: Host,
+    pub(super) address: String,
+    pub(super) name: String,
+    user: String,
+    imap_host: String,
+    imap_port: Option<u16>,
+    imap_security: Security,
+    smtp_host: String,
+    smtp_port: Option<u16>,
+    smtp_security: Security,
+    /// Further certificate authorities, as PEM.
+    authority: String,
+    pub(super) sign_in: SignIn,
+    pub(super) client_id: String,
+    pub(super) authorize_url: String,
+    pub(super) token_url: String,
+    pub(super) scope: String,
+    pub(super) trust: Trust,
+    /// The receiving server's name in `Authentication-Results`.
+    pub(super) checker: String,
+    signature: String,
+    pub(super) auto_reply: String,
+    /// Addresses, and domains with their `@`.
+    blocked: Vec<String>,
+}
+
+impl Settings {
+    pub(super) fn user(&self) -> &str {
+        if self.user.is_empty() { &self.address } else { &self.user }
+    }
+
+    pub(super) fn imap(&self) -> Server {
+        let usual = if self.imap_security == Security::Tls { 993 } else { 143 };
+        self.server("IMAP", &self.imap_host, self.imap_port.unwrap_or(usual), self.imap_security)
+    }
+
+    pub(super) fn smtp(&self) -> Server {
+        let usual = if self.smtp_security == Security::Tls { 465 } else { 587 };
+        self.server("SMTP", &self.smtp_host, self.smtp_port.unwrap_or(usual), self.smtp_security)
+    }
+
+    fn server(&self, protocol: &'static str, host: &str, port: u16, security: Security) -> Server {
+        Server { protocol, host: host.to_owned(), port, security, authority: self.authority.clone() }
+    }
+
+    /// A domain's block covers its subdomains.
+    pub(super) fn blocks(&self, address: &str) -> bool {
+        let address = address.to_lowercase();
+        self.blocked.iter().any(|entry| match entry.strip_prefix('@') {
+            Some(domain) => address.ends_with(entry) || address.ends_with(&format!(".{domain}")),
+            None => address == *entry,
+        })
+    }
+
+    /// The checks of the parts that need no server.
+    pub(super) fn checked_letters(mut self) -> Result<Self> {
+        self.address = address(&self.address)?;
+        self.name = limits::name("name", &self.name)?;
+        self.checker = limits::name("name", &self.checker)?.to_lowercase();
+        self.signature = form::formatted("signature", &self.signature)?;
+        self.auto_reply = form::formatted("automatic reply", &self.auto_reply)?;
+        let entries =
+            self.blocked.iter().flat_map(|line| line.split([',', ';'])).filter(|one| !one.trim().is_empty());
+        self.blocked = entries.map(blocked).collect::<Result<_>>()?;
+        limits::count("blocked senders", self.blocked.len(), BLOCKED_MAX)?;
+        Ok(self)
+    }
+}
+
+pub(super) fn letterhead(values: &Values) -> Letterhead {
+    let Settings { address, signature, .. } = form::read(values).unwrap_or_default();
+    Letterhead { address, signature }
+}
+
+pub(super) fn check(values: &Values) -> Result<Values> {
+    let mut settings = form::read::<Settings>(&form::filled(FORM, values))?.checked_letters()?;
+    settings.user = limits::name("user", &settings.user)?;
+    settings.imap_host = host(&settings.imap_host)?;
+    settings.smtp_host = host(&settings.smtp_host)?;
+    settings.client_id = limits::name("client id", &settings.client_id)?;
+    settings.authorize_url = form::request_address("address", &settings.authorize_url)?;
+    settings.token_url = form::request_address("address", &settings.token_url)?;
+    limits::length("scope", &settings.scope, VALUE_MAX)?;
+    if settings.sign_in == SignIn::OAuth {
+        limits::required("client id", &settings.client_id)?;
+        limits::required("token address", &settings.token_url)?;
+    }
+    limits::length("certificate", &settings.authority, AUTHORITY_MAX)?;
+    settings.authority = settings.authority.trim().to_owned();
+    if !settings.authority.is_empty() && server::certificates(&settings.authority).is_empty() {
+        return Err(Error::invalid(wording!(
+            "no_certificate",
+            "this is no certificate: paste the text from BEGIN CERTIFICATE to END CERTIFICATE, with its dashes"
+        )));
+    }
+    Ok(form::write(&settings))
+}
+
+/// An address, also from `Name <address>` or a `mailto:` link.
+fn address(typed: &str) -> Result<String> {
+    let typed = limits::required("address", typed)?;
+    let bare = typed.rsplit('<').next().unwrap_or_default().trim_end_matches('>').trim().to_lowercase();
+    let bare = bare.trim_start_matches("mailto:");
+    bare.parse::<lettre::Address>().map(|_| bare.to_owned()).map_err(|_| {
+        Error::invalid(wording!(
+            "no_email",
+            "'{typed}' is no e-mail address: it looks like name@example.com",
+            typed
+        ))
+    })
+}
+
+fn blocked(typed: &str) -> Result<String> {
+    let typed = limits::name("address", typed)?;
+    match typed.trim_start_matches(['*', '@']) {
+        domain if !domain.contains('@') => {
+            host(domain.trim_start_matches('.')).map(|domain| format!("@{domain}"))
+        }
+        _ => address(&typed),
+    }
+}
+
+fn host(typed: &str) -> Result<String> {
+    let typed = limits::required("server", typed)?.to_lowercase();
+    let bare = typed.rsplit("://").next().unwrap_or_default().trim_end_matches(['/', '.']);
+    let is_name =
+        !bare.is_empty() && bare.bytes().all(|byte| byte.is_ascii_alphanumeric() || b".-_".contains(&byte));
+    if is_name || bare.parse::<std::net::Ipv6Addr>().is_ok() {
+        return Ok(bare.to_owned());
+    }
+    Err(Error::invalid(wording!(
+        "no_server",
+        "'{typed}' is no server's name: it looks like mail.example.com, without a port",
+        typed
+    )))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use serde_json::json;
+
+    fn checked(values: &serde_json::Value) -> Result<Settings> {
+        form::read(&check(values.as_object().unwrap())?)
+    }
+
+    #[test]
+    fn a_known_provider_fills_what_is_empty() {
+        let values = json!({ "provider": "google", "address": " Shop <Help@Shop.test> ", "client_id": "c", "smtp_port": 587, "imap_host": "" });
+        let settings = checked(&values).unwrap();
+        assert_eq!((settings.user(), settings.trust), ("help@shop.test", Trust::Header));
+        assert_eq!(
+            [settings.imap(), settings.smtp()].map(|one| (one.host, one.port)),
+            [("imap.gmail.com".to_owned(), 993), ("smtp.gmail.com".to_owned(), 587)]
+        );
+    }
+
+    #[test]
+    fn slips_are_mended_or_named() {
+        let base =
+            json!({ "address": "a@shop.test", "imap_host": " IMAPS://Mail.Shop.test/ ", "smtp_host": "::1" });
+        let with = |name: &str, value| {
+            let mut values = base.clone();
+            values[name] = value;
+            checked(&values)
+        };
+        let settings = with("blocked", json!(["Spam.test; *@junk.test", "Eve <EVE@x.test>"])).unwrap();
+        assert_eq!(settings.imap().host, "mail.shop.test");
+        let blocked = ["a@spam.test", "a@b.junk.test", "Eve@x.test", "a@nospam.test", "steve@x.test"];
+        assert_eq!(blocked.map(|address| settings.blocks(address)), [true, true, true, false, false]);
+        for (name, value, cause) in [
+            ("imap_host", "mail.shop.test:993", "without a port"),
+            ("address", "shop.test", "no e-mail address"),
+            ("authority", "MIIB", "no certificate"),
+            ("sign_in", "oauth", "client id is missing"),
+            ("smtp_security", "ssl", "smtp_security"),
+        ] {
+            assert!(with(name, json!(value)).unwrap_err().to_string().contains(cause), "{name}");
+        }
+    }
+}

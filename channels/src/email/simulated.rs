@@ -1,0 +1,104 @@
+//! A mailbox without servers, for the example company. Its mails are real MIME, written and read as any others.
+
+use super::events::{self, Arrival};
+use super::read::{self, Mail};
+use super::settings::{self, Settings};
+use super::{CAPABILITIES, compose, file_types};
+use crate::form::{self, Control, Field, Values};
+use crate::incoming::Event;
+use crate::{Channel, Connector, Fault, Outgoing, Provider, Setup, Transport};
+use async_trait::async_trait;
+use mail_builder::MessageBuilder;
+use std::collections::VecDeque;
+use std::sync::{Mutex, MutexGuard, PoisonError};
+
+/// The simulated customer.
+pub const CUSTOMER: &str = "marta@customer.example";
+const CUSTOMER_NAME: &str = "Marta Vidal";
+/// The customer's mailbox keeps the last mails, in memory.
+const KEPT_MAX: usize = 30;
+
+static MAILBOX: Mutex<VecDeque<Mail>> = Mutex::new(VecDeque::new());
+
+/// The example company's mailbox.
+pub static CONNECTOR: Connector = Connector {
+    name: "email_simulated",
+    channel: Channel::Email,
+    capabilities: CAPABILITIES,
+    form: &[
+        Field::new("address", "mail.address", Control::Text).required(),
+        Field::new("name", "mail.name", Control::Text).hint("mail.name_hint"),
+        Field::new("signature", "mail.signature", Control::Rich),
+        Field::new("auto_reply", "mail.auto_reply", Control::Rich).hint("mail.auto_reply_hint"),
+    ],
+    transport: Transport::Provider(open),
+    has_webhook: false,
+    is_offered: false,
+    file_types: file_types::DEFAULT,
+    letterhead: settings::letterhead,
+    check: |values| Ok(form::write(&form::read::<Settings>(values)?.checked_letters()?)),
+};
+
+struct Simulated(Settings);
+
+fn open(setup: Setup) -> store::Result<Box<dyn Provider>> {
+    Ok(Box::new(Simulated(form::read(&setup.settings)?)))
+}
+
+#[async_trait]
+impl Provider for Simulated {
+    async fn send(&self, message: Outgoing) -> Result<Vec<String>, Fault> {
+        let letter = compose::letter(&self.0, message);
+        if letter.recipients.iter().any(|recipient| recipient == CUSTOMER) {
+            keep(&letter.bytes);
+        }
+        Ok(Vec::new())
+    }
+
+    async fn check(&self) -> Result<(), Fault> {
+        Ok(())
+    }
+}
+
+fn mailbox() -> MutexGuard<'static, VecDeque<Mail>> {
+    MAILBOX.lock().unwrap_or_else(PoisonError::into_inner)
+}
+
+fn keep(raw: &[u8]) {
+    let mut mail = read::read(raw);
+    mail.attachments.iter_mut().for_each(|file| file.bytes = Vec::new());
+    let mut mailbox = mailbox();
+    mailbox.push_front(mail);
+    mailbox.truncate(KEPT_MAX);
+}
+
+/// The customer's sent and received mails, newest first, without the bytes of their files.
+#[must_use]
+pub fn mails() -> Vec<Mail> {
+    mailbox().iter().cloned().collect()
+}
+
+/// Writes a mail of the customer, optionally in answer to one with this id, and returns its events for the touchpoint.
+pub fn write(
+    settings: &Values,
+    subject: &str,
+    text: &str,
+    answers: &str,
+    now: i64,
+) -> store::Result<Vec<Event>> {
+    let settings: Settings = form::read(settings)?;
+    let mut mail = MessageBuilder::new()
+        .header("Return-Path", mail_builder::headers::raw::Raw::new(format!("<{CUSTOMER}>")))
+        .from((CUSTOMER_NAME, CUSTOMER))
+        .to(settings.address.as_str())
+        .message_id(format!("{}@customer.example", store::new_id()))
+        .subject(subject.replace(char::is_control, " "))
+        .text_body(text);
+    if let Some(parent) = mails().into_iter().find(|mail| mail.message_id == answers) {
+        let references = [parent.references, vec![parent.message_id.clone()]].concat();
+        mail = mail.in_reply_to(parent.message_id).references(references);
+    }
+    let raw = mail.write_to_vec().expect("memory does not fail");
+    keep(&raw);
+    Ok(events::of(&settings, Arrival { raw, arrived_at: now, is_cut: false, is_backlog: false }))
+}

@@ -1,0 +1,26 @@
+//! Our id of a letter, as it stands in the mail: in its `Message-ID`, and in a last line for programs that drop references.
+
+/// It is followed by the id.
+const PREFIX: &str = "ref-";
+/// The characters of an id: hexadecimal digits.
+const LENGTH: usize = 24;
+/// Ids that are taken from a mail's text.
+const FOUND_MAX: usize = 10;
+
+/// The `Message-ID` for our id. Another's id stays as it is.
+pub(super) fn message_id(id: &str, own_address: &str) -> String {
+    if id.len() != LENGTH || !id.bytes().all(|byte| byte.is_ascii_hexdigit()) {
+        return id.to_owned();
+    }
+    format!("{PREFIX}{id}@{}", own_address.rsplit('@').next().unwrap_or_default())
+}
+
+pub(super) fn last_line(id: &str) -> String {
+    format!("[{PREFIX}{id}]")
+}
+
+/// Our ids in a text.
+pub(super) fn found_in(text: &str) -> impl Iterator<Item = String> {
+    let candidates = text.split(PREFIX).skip(1).filter_map(|rest| rest.get(..LENGTH));
+    candidates.filter(|id| id.bytes().all(|byte| byte.is_ascii_hexdigit())).map(str::to_owned).take(FOUND_MAX)
+}

@@ -1,0 +1,163 @@
+//! OAuth 2 for a provider's account: an administrator's sign-in, and the access tokens that follow from it.
+
+use crate::{Cause, Fault, Vault};
+use hyper::Request;
+use hyper::header::{ACCEPT, CONTENT_TYPE};
+use serde::Deserialize;
+use std::collections::BTreeMap;
+use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::time::{Duration, Instant};
+use store::seal;
+
+/// The name of the credential that a sign-in gives.
+pub const REFRESH_TOKEN: &str = "refresh_token";
+
+const ANSWER_BYTES_MAX: usize = 64 << 10;
+/// A token is renewed this long before its end.
+const MARGIN: Duration = Duration::from_secs(60);
+const LIFE_MAX: Duration = Duration::from_secs(3_600);
+
+/// Access tokens until their end, by a hash of all that they were given for.
+static TOKENS: Mutex<BTreeMap<String, Token>> = Mutex::new(BTreeMap::new());
+
+struct Token {
+    text: String,
+    until: Instant,
+}
+
+fn tokens() -> MutexGuard<'static, BTreeMap<String, Token>> {
+    let mut tokens = TOKENS.lock().unwrap_or_else(PoisonError::into_inner);
+    tokens.retain(|_, token| token.until > Instant::now());
+    tokens
+}
+
+/// A client that the company has registered with the provider.
+#[derive(Clone, Default)]
+pub struct Client {
+    /// The provider's page for signing in.
+    pub authorize_url: String,
+    /// The provider's address for tokens.
+    pub token_url: String,
+    /// The client's id.
+    pub id: String,
+    /// Its secret.
+    pub secret: String,
+    /// The rights that it asks for.
+    pub scope: String,
+    /// The user who is to sign in.
+    pub user: String,
+    /// From the sign-in. Without one the client acts as itself.
+    pub refresh_token: String,
+}
+
+/// The answer to a request for a token.
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct Grant {
+    access_token: String,
+    refresh_token: String,
+    expires_in: u64,
+    error: String,
+    error_description: String,
+}
+
+fn encoded<'a>(pairs: impl IntoIterator<Item = (&'a str, &'a str)>) -> String {
+    form_urlencoded::Serializer::new(String::new()).extend_pairs(pairs).finish()
+}
+
+impl Client {
+    /// The address that an administrator's browser is sent to. `verifier` is the secret of PKCE.
+    #[must_use]
+    pub fn sign_in_address(&self, callback: &str, state: &str, verifier: &str) -> String {
+        let query = encoded([
+            ("response_type", "code"),
+            ("client_id", &self.id),
+            ("redirect_uri", callback),
+            ("scope", &self.scope),
+            ("state", state),
+            ("code_challenge", &seal::hash(verifier)),
+            ("code_challenge_method", "S256"),
+            ("login_hint", &self.user),
+            // Google gives a refresh token only with these two.
+            ("access_type", "offline"),
+            ("prompt", "consent"),
+        ]);
+        format!("{}{}{query}", self.authorize_url, if self.authorize_url.contains('?') { '&' } else { '?' })
+    }
+
+    /// The refresh token for the code of a sign-in.
+    pub async fn redeem(
+        &self,
+        http: &access::http::Client,
+        callback: &str,
+        code: &str,
+        verifier: &str,
+    ) -> Result<String, Fault> {
+        let fields = [
+            ("grant_type", "authorization_code"),
+            ("code", code),
+            ("redirect_uri", callback),
+            ("code_verifier", verifier),
+        ];
+        let token = self.ask(http, &fields).await?.refresh_token;
+        if token.is_empty() {
+            return Err(Cause::Credentials.with("OAuth: the sign-in gave no refresh token; check the scope"));
+        }
+        Ok(token)
+    }
+
+    fn key(&self, refresh_token: &str) -> String {
+        seal::hash(format!("{} {} {} {} {refresh_token}", self.token_url, self.id, self.secret, self.scope))
+    }
+
+    /// The last access token, while it lasts.
+    #[must_use]
+    pub fn kept_token(&self) -> Option<String> {
+        tokens().get(&self.key(&self.refresh_token)).map(|token| token.text.clone())
+    }
+
+    /// A new access token. A refresh token that comes with it replaces the stored one.
+    pub async fn new_token(&self, http: &access::http::Client, vault: &dyn Vault) -> Result<String, Fault> {
+        let fields = match self.refresh_token.as_str() {
+            "" => [("grant_type", "client_credentials"), ("scope", self.scope.as_str())],
+            token => [("grant_type", "refresh_token"), ("refresh_token", token)],
+        };
+        let Grant { access_token, mut refresh_token, expires_in, .. } = self.ask(http, &fields).await?;
+        if refresh_token.is_empty() {
+            refresh_token.clone_from(&self.refresh_token);
+        } else if refresh_token != self.refresh_token {
+            vault.replace(REFRESH_TOKEN, &self.refresh_token, &refresh_token).await?;
+        }
+        let until = Instant::now() + Duration::from_secs(expires_in).min(LIFE_MAX).saturating_sub(MARGIN);
+        tokens().insert(self.key(&refresh_token), Token { text: access_token.clone(), until });
+        Ok(access_token)
+    }
+
+    async fn ask(&self, http: &access::http::Client, fields: &[(&str, &str)]) -> Result<Grant, Fault> {
+        let uri = access::http::target(&self.token_url);
+        let uri = uri.map_err(|fault| Cause::BadAddress.with(format!("OAuth: the token address {fault}")))?;
+        let body = encoded([fields, &[("client_id", &self.id), ("client_secret", &self.secret)]].concat());
+        let request = Request::post(uri)
+            .header(CONTENT_TYPE, "application/x-www-form-urlencoded")
+            .header(ACCEPT, "application/json")
+            .body(body)
+            .expect("fixed headers");
+        let unreached = |failure| {
+            let Fault { cause, detail, .. } = Fault::from(failure);
+            // No message has left with this request.
+            let cause = if cause == Cause::NoAnswer { Cause::ProviderDown } else { cause };
+            cause.with(format!("OAuth: {detail}"))
+        };
+        let answer = http.send(request).await.map_err(unreached)?;
+        let status = answer.status;
+        let grant: Grant = serde_json::from_slice(&answer.body(ANSWER_BYTES_MAX).await.map_err(unreached)?)
+            .unwrap_or_default();
+        let cause = match status.as_u16() {
+            200 if !grant.access_token.is_empty() => return Ok(grant),
+            400 | 401 | 403 => Cause::Credentials,
+            429 | 500.. => Cause::ProviderDown,
+            _ => Cause::BadAddress,
+        };
+        Err(cause.with(format!("OAuth: {status} {} {}", grant.error, grant.error_description)))
+    }
+}

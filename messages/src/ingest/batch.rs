@@ -1,0 +1,52 @@
+//! Many events at once. Those that bear on each other keep their order; the others share commits.
+
+use super::events::take;
+use crate::entrances::Entrance;
+use crate::{Result, Store};
+use channels::incoming::{Event, ThreadKey};
+use futures::{StreamExt, TryStreamExt, stream};
+use std::collections::BTreeMap;
+
+/// Groups that are stored at once. PostgreSQL's pool must keep room for other work.
+const AT_ONCE: usize = 8;
+
+/// Stores events. After a failure some may be stored, and the whole can be repeated.
+pub async fn take_all(store: &Store, entrance: &Entrance, events: Vec<Event>) -> Result {
+    let take_group = |group: Vec<Event>| async move {
+        for event in group {
+            take(store, entrance, event).await?;
+        }
+        Ok(())
+    };
+    stream::iter(groups(events)).map(Ok).try_for_each_concurrent(AT_ONCE, take_group).await
+}
+
+/// The ids and addresses by which an event bears on others, the strongest first.
+fn names(event: &Event) -> Vec<&String> {
+    let mut names = match event {
+        Event::Message(message) => {
+            let referred = if let ThreadKey::References(ids) = &message.thread { &ids[..] } else { &[] };
+            referred.iter().chain([&message.from.address, &message.alias, &message.id]).collect()
+        }
+        Event::Status { id, .. } => vec![id],
+        Event::Consent { from, .. } => vec![&from.address],
+        Event::Skipped(_) => Vec::new(),
+    };
+    names.retain(|name| !name.is_empty());
+    names
+}
+
+fn groups(events: Vec<Event>) -> Vec<Vec<Event>> {
+    let mut groups: Vec<Vec<Event>> = Vec::new();
+    let mut group_of = BTreeMap::new();
+    for event in events {
+        let names = names(&event);
+        let group = names.iter().find_map(|name| group_of.get(*name).copied()).unwrap_or(groups.len());
+        for name in names {
+            group_of.entry(name.clone()).or_insert(group);
+        }
+        groups.resize_with(groups.len().max(group + 1), Vec::new);
+        groups[group].push(event);
+    }
+    groups
+}

@@ -1,0 +1,151 @@
+//! One instance at a time listens at a touchpoint whose provider has no webhook, such as a mailbox.
+
+use super::retry;
+use crate::provider::{Opened, store_fault};
+use crate::{Problem, Result, Tier};
+use async_trait::async_trait;
+use channels::incoming::Event;
+use channels::{Class, Fault, Sink};
+use messages::entrances::{self, Entrance, LISTENERS};
+use messages::health::{self, Kind};
+use messages::leases::{self, LEASE_MS, Lease};
+use messages::signals::Topic;
+use messages::{credentials, ingest};
+use std::convert::Infallible;
+use std::sync::atomic::{AtomicI64, Ordering};
+use std::sync::{Arc, Mutex, PoisonError};
+use std::time::Duration;
+
+const RENEW: Duration = Duration::from_millis(LEASE_MS as u64 / 3);
+const PAUSE_MAX_MS: i64 = 30_000;
+/// Providers lock an account after many wrong sign-ins.
+const SETUP_PAUSE_MAX_MS: i64 = 300_000;
+
+/// Begins to listen at each touchpoint whose lease has expired.
+pub(super) async fn take_over(tier: Arc<Tier>) -> Result {
+    for touchpoint in leases::free(&tier.store, LISTENERS).await? {
+        let Some((lease, cursor)) = leases::take(&tier.store, LISTENERS, &touchpoint).await? else {
+            continue;
+        };
+        let listener = Listener {
+            tier: Arc::clone(&tier),
+            lease,
+            cursor: Mutex::new(cursor),
+            failures: AtomicI64::new(0),
+        };
+        tier.tasks.spawn(listener.run());
+    }
+    Ok(())
+}
+
+struct Listener {
+    tier: Arc<Tier>,
+    lease: Lease,
+    /// It is stored with each renewal of the lease. A successor reads a little again, and `ingest` drops the repeats.
+    cursor: Mutex<String>,
+    /// Attempts in a row without a success.
+    failures: AtomicI64,
+}
+
+impl Listener {
+    async fn run(self) {
+        let problem = tokio::select! {
+            () = self.tier.stop.cancelled() => None,
+            Err(problem) = self.keep_lease() => Some(problem),
+            Err(problem) = self.listen() => Some(problem),
+        };
+        match problem {
+            // The rest of the lease is the pause before the next attempt.
+            Some(problem) => tracing::warn!(touchpoint = self.lease.subject, %problem, "stopped listening"),
+            None if self.renew().await.is_ok() => drop(self.lease.release(&self.tier.store).await),
+            None => {}
+        }
+    }
+
+    fn cursor(&self) -> String {
+        self.cursor.lock().unwrap_or_else(PoisonError::into_inner).clone()
+    }
+
+    async fn renew(&self) -> Result {
+        let tx = self.tier.store.begin().await?;
+        self.lease.advance(&tx, &self.cursor(), 0).await?;
+        Ok(tx.commit().await?)
+    }
+
+    async fn keep_lease(&self) -> Result<Infallible> {
+        loop {
+            tokio::time::sleep(RENEW).await;
+            self.renew().await?;
+        }
+    }
+
+    async fn entrance(&self) -> Result<Entrance> {
+        entrances::get(&self.tier.store, &self.lease.subject)
+            .await?
+            .ok_or_else(|| Problem::unknown("touchpoint"))
+    }
+
+    async fn listen(&self) -> Result<Infallible> {
+        loop {
+            let entrance = self.entrance().await?;
+            let opened = Opened::of(&self.tier, &entrance).await?;
+            tokio::select! {
+                ended = self.attempt(&entrance, &opened) => ended?,
+                changed = self.changed(&entrance, &opened) => changed?,
+            }
+        }
+    }
+
+    /// Listens until that fails, and pauses.
+    async fn attempt(&self, entrance: &Entrance, opened: &Opened) -> Result {
+        let failures_before = self.failures.fetch_add(1, Ordering::Relaxed);
+        let fault =
+            opened.redact(opened.provider.listen(&self.cursor(), &Intake { listener: self, entrance }).await);
+        let failures = self.failures.load(Ordering::Relaxed);
+        // Servers end good sessions now and then.
+        if failures > failures_before {
+            self.log(entrance, Some(&fault)).await?;
+        }
+        let pause_max_ms =
+            if fault.cause.class() == Class::Setup { SETUP_PAUSE_MAX_MS } else { PAUSE_MAX_MS };
+        tokio::time::sleep(Duration::from_millis(retry::pause_ms(failures + 1, pause_max_ms).unsigned_abs()))
+            .await;
+        Ok(())
+    }
+
+    /// Returns when the touchpoint has other settings or credentials.
+    async fn changed(&self, entrance: &Entrance, opened: &Opened) -> Result {
+        let mut changes = self.tier.store.subscribe(Topic::Directory(&entrance.domain));
+        loop {
+            changes.changed().await;
+            if self.entrance().await?.settings != entrance.settings
+                || credentials::get(&self.tier.store, &entrance.touchpoint).await? != opened.credentials
+            {
+                self.failures.store(0, Ordering::Relaxed);
+                return Ok(());
+            }
+        }
+    }
+
+    async fn log(&self, entrance: &Entrance, fault: Option<&Fault>) -> messages::Result {
+        let mut tx = self.tier.store.begin().await?;
+        health::record(&mut tx, entrance, Kind::Receive, fault);
+        tx.commit().await
+    }
+}
+
+struct Intake<'a> {
+    listener: &'a Listener,
+    entrance: &'a Entrance,
+}
+
+#[async_trait]
+impl Sink for Intake<'_> {
+    async fn take(&self, events: Vec<Event>, cursor: String) -> std::result::Result<(), Fault> {
+        let Self { listener, entrance } = self;
+        ingest::take_all(&listener.tier.store, entrance, events).await.map_err(store_fault)?;
+        *listener.cursor.lock().unwrap_or_else(PoisonError::into_inner) = cursor;
+        listener.failures.store(0, Ordering::Relaxed);
+        listener.log(entrance, None).await.map_err(store_fault)
+    }
+}

@@ -1,0 +1,369 @@
+// E-mail against real Postfix and Dovecot. Each test has servers of its own.
+
+import assert from "node:assert/strict";
+import { createHash, randomBytes } from "node:crypto";
+import { readdirSync, utimesSync } from "node:fs";
+import { createServer } from "node:http";
+import { createServer as createTcpServer } from "node:net";
+import { join } from "node:path";
+import { text as bodyOf } from "node:stream/consumers";
+import { after, afterEach, describe, it } from "node:test";
+import { closedCluster } from "./harness/closed.js";
+import { company, setUp } from "./harness/company.js";
+import { ANA, BEN, LOOPBACK, MODERN, mailServer, needsMail, SALES, SUPPORT } from "./harness/mail.js";
+import { cleanUp, freeAddress, listen, until } from "./harness/processes.js";
+import { sharedAccount } from "./harness/suite.js";
+
+const range = (length) => [...Array(length).keys()];
+const THANKS = '<p>Thank <b>you</b>. See <a href="https://shop.test/help">our help</a>.</p><script>f()</script>';
+const PROVEN = { "Authentication-Results": "mx.centre.test; dmarc=pass header.from=customer.test" };
+const PNG = Buffer.from("89504e470d0a1a0a0000000d49484452", "hex");
+
+describe("e-mail", needsMail, () => {
+  const account = sharedAccount({ args: LOOPBACK });
+  const servers = [];
+  afterEach(() => Promise.all(servers.splice(0).map((server) => server.stop())));
+
+  /** A company whose agent takes every conversation. `before` runs before the mailbox is connected. */
+  async function office({ args, before, ...settings } = {}) {
+    const [mail, firm] = await Promise.all([mailServer(args), company(account)]);
+    servers.push(mail);
+    await firm.admin.call("Admin/ChangeDomain", {
+      domain: firm.domain,
+      settings: { weights: [{ channel: "CHANNEL_EMAIL", points: 1 }] },
+      mask: ["weights"],
+    });
+    const ana = await firm.agent("Eva");
+    await before?.(mail);
+    const [desk, box] = [await ana.desk(), await mail.touchpoint(firm, settings)];
+    const all = () =>
+      desk.threads.flatMap((thread) => thread.messages.map((one) => Object.assign(one, { thread }))).filter((one) => !one.event);
+    /** Waits for the message whose text begins so. */
+    const shown = (start) => until(() => all().find(({ text }) => text.startsWith(start)));
+    return {
+      mail,
+      firm,
+      desk,
+      box,
+      all,
+      shown,
+      download: (what, { conversation, number }, position = 0) => ana.download(what, { conversation, number, position }),
+      test: async () => (await firm.admin.call("entrances/test", box)).failure,
+      logged: (cause) => until(async () => (await firm.admin.call("entrances/log", box)).find((one) => one.cause === cause)),
+      /** Answers a message, and waits until the attempt has an outcome. */
+      async answer({ conversation, number: about }, text, letter, more) {
+        const sent = await desk.say(conversation, text, { letter: { about, to: [ANA], subject: text, ...letter }, ...more });
+        const stored = () => all().find((one) => one.conversation === conversation && one.number === sent.number);
+        return until(() => (stored()?.delivery?.cause || stored()?.delivery?.state === "sent") && stored());
+      },
+      async upload({ conversation }, name, body) {
+        const query = new URLSearchParams({ domain: firm.domain, conversation, name });
+        const headers = { cookie: ana.cookie, origin: account.web };
+        return (await (await fetch(`${account.web}/api/uploads?${query}`, { method: "POST", body, headers })).json()).upload;
+      },
+      async close({ thread }) {
+        await firm.admin.call("Supervisor/ForceClose", { conversation: thread.summary.routing, reason: "Test" });
+        await until(() => !thread.open);
+      },
+    };
+  }
+
+  it("a mail gets one automatic reply, an answer to all makes one thread, and the reply comes back to it", async () => {
+    const { mail, desk, all, shown, answer, download, upload, close } = await office({ auto_reply: THANKS, name: "Shop" });
+    const files = { "año.pdf": "%PDF", "list.csv": "a,b", "run.exe": "MZ" };
+    const [first] = await mail.send({ subject: "¿Dónde?", text: "Where is it?", cc: BEN, files });
+    const question = await shown("Where is it?");
+    assert.deepEqual(
+      question.files.map(({ name, missing }) => missing ?? name),
+      ["año.pdf", "list.csv", "wrong_type"],
+    );
+    assert.equal(await (await download("file", question)).text(), "%PDF");
+    assert.ok((await (await download("original", question)).text()).includes(first));
+    const [automatic] = await mail.expect(ANA);
+    const { "auto-submitted": submitted, "return-path": path, "in-reply-to": parent, subject } = automatic.headers;
+    assert.deepEqual([submitted, path, parent, subject], ["auto-replied", "<>", first, "Re: ¿Dónde?"]);
+    assert.match(automatic.html, /<b>you<\/b>.*href="https:\/\/shop.test\/help"/);
+    assert.ok(automatic.text.includes("https://shop.test/help") && !automatic.html.includes("f()"));
+
+    await desk.say(question.conversation, "A NOTE", { note: true });
+    const html = '<p><b>Tomorrow</b><img src="cid:0"></p><ul><li>one</li></ul><p onclick="f()">Eva</p>';
+    const uploads = [await upload(question, "shot.png", PNG), await upload(question, 'a "b".pdf', "PDF")];
+    const letter = { subject: "Re: ¿Dónde?\r\nX-Evil: 1", cc: [`Ben <${BEN}>`], bcc: [SALES], html };
+    await answer(question, "", letter, { uploads });
+    const [, sent] = await mail.expect(ANA, "", 2);
+    assert.deepEqual(
+      ["from", "cc", "bcc", "x-evil", "in-reply-to", "references"].map((name) => sent.headers[name]),
+      [`Shop <${SUPPORT}>`, BEN, undefined, undefined, first, first],
+    );
+    assert.match(sent.text, /^Tomorrow[^]*- one[^]*wrote:\n> Where is it\?/);
+    assert.ok(sent.html.includes(`cid:${sent.files[0].cid.slice(1, -1)}"`) && !/onclick|A NOTE/.test(sent.html));
+    assert.deepEqual(
+      sent.files.map(({ name, type }) => [name, type]),
+      [
+        [null, "image/png"],
+        ['a "b".pdf', "application/pdf"],
+      ],
+    );
+    for (const other of [BEN, SALES]) await mail.expect(other, "X-Evil");
+
+    await mail.send({ ...mail.replyTo(sent), text: `Thanks\n\nOn Friday, Shop wrote:\n> Tomorrow` });
+    const thanks = await shown("Thanks");
+    assert.deepEqual([thanks.conversation, thanks.text, thanks.quote.endsWith("> Tomorrow")], [question.conversation, "Thanks", true]);
+    assert.equal(all().filter(({ author }) => author === "system").length, 1);
+
+    await close(question);
+    await mail.send({ subject: "No references", text: `Again\n\n> ${sent.text.trim().split("\n").at(-1)}` });
+    assert.equal((await shown("Again")).thread.summary.continues, question.conversation);
+  });
+
+  it("From names a contact only when it is proven or confirmed, and no subject or guess joins a thread", async () => {
+    const { mail, firm, shown } = await office({ trust: "header", checker: "MX.centre.test" });
+    const [first] = await mail.send({ text: "Proven", headers: PROVEN });
+    const proven = await shown("Proven");
+    assert.deepEqual([proven.thread.summary.name, proven.marks], ["Ana Ruiz", undefined]);
+    const otherServer = { "Authentication-Results": PROVEN["Authentication-Results"].replace("mx.", "") };
+    await mail.send(
+      { text: "Forged", headers: { ...otherServer, "In-Reply-To": first } },
+      { text: "Same subject", headers: PROVEN },
+      { text: "Follow-up", headers: { ...PROVEN, References: first } },
+    );
+    const [forged, same, next] = await Promise.all(["Forged", "Same subject", "Follow-up"].map(shown));
+    assert.deepEqual(
+      [forged, same, next].map((one) => [one.conversation === proven.conversation, one.thread.summary.name]),
+      [
+        [false, ""],
+        [false, "Ana Ruiz"],
+        [true, "Ana Ruiz"],
+      ],
+    );
+    const claim = ({ conversation }) => firm.admin.call("conversations/claim", { conversation });
+    assert.deepEqual([(await claim(forged)).holder.name, await claim(proven)], ["Ana Ruiz", null]);
+    await mail.send({ from: `Ben <${BEN}>`, text: "Unknown" });
+    for (const [one, name] of [[forged, "Ana Ruiz"], [await shown("Unknown"), "Ben"]]) {
+      await firm.admin.call("conversations/confirm", { conversation: one.conversation });
+      assert.equal(await claim(one), null);
+      assert.equal((await firm.live()).find(({ id }) => id === one.conversation).name, name);
+    }
+  });
+
+  it("a forward takes the files along, and its answer is a third party's that the customer never gets", async () => {
+    const { mail, desk, shown, answer } = await office();
+    const [first] = await mail.send({ text: "Broken", html: "<p>Broken <i>bell</i></p>", files: { "bell.pdf": "BELL" } });
+    const question = await shown("Broken");
+    const forward = await answer(question, "Please look", { to: [BEN], is_forward: true });
+    const [passed] = await mail.expect(BEN);
+    assert.deepEqual([passed.files[0].data, passed.headers.references, forward.marks], [btoa("BELL"), undefined, ["forward"]]);
+    assert.ok(passed.html.includes("<i>bell</i>") && passed.text.includes(`From: Ana Ruiz <${ANA}>`));
+    await mail.send({ ...mail.replyTo(passed), from: BEN, text: "INTERNAL" });
+    assert.ok((await shown("INTERNAL")).marks.includes("third_party"));
+    const note = await desk.say(question.conversation, "Secret", { note: true });
+    await assert.rejects(answer({ ...question, ...note }, "Quoted"), /a note or an event/);
+    await assert.rejects(answer(question, "Slip", { cc: ["ben at customer"] }), { code: "no_email" });
+    await desk.say(question.conversation, "Mended");
+    const [reply] = await mail.expect(ANA);
+    assert.deepEqual([reply.headers.references, reply.headers.subject, /INTERNAL/.test(reply.text)], [first, "Re: Hello", false]);
+  });
+
+  it("an agent begins a mail", async () => {
+    const { mail, firm, desk, box } = await office();
+    const { id: contact } = await firm.admin.call("contacts/create", { name: "Desk", email: "Desk@Other.test" });
+    const agent = await firm.agent("Bea");
+    const own = await agent.desk();
+    const { id } = await agent.call("conversations/start", { ...box, contact, subject: "Offer", epoch: own.epoch });
+    await own.say(id, "Dear customer");
+    const [sent] = await mail.expect("desk@other.test", "Offer");
+    await mail.send({ ...mail.replyTo(sent), from: "desk@other.test", text: "Yes" });
+    await until(() => own.threads[0].messages.some(({ text }) => text === "Yes"));
+    assert.deepEqual([sent.headers.subject, desk.threads], ["Offer", []]);
+  });
+
+  it("a bounce marks its message; delays and absence notes open and wake nothing", async () => {
+    const { mail, firm, all, shown, answer, close, logged } = await office({ auto_reply: THANKS });
+    await mail.send({ text: "Question" });
+    const question = await shown("Question");
+    const refused = await answer(question, "Refused", { cc: ["nobody@customer.test"] });
+    assert.deepEqual([refused.delivery.state, refused.delivery.cause], ["failed", "no_recipient"]);
+    assert.match(refused.delivery.detail, /nobody@customer.test.*550/);
+    const gone = await answer(question, "Gone", { to: ["gone@customer.test"] });
+    await until(() => gone.delivery.state === "failed");
+    assert.match(gone.delivery.detail, /^gone@customer.test: 5.1.1/);
+    const slow = await answer(question, "Slow", { to: ["slow@customer.test"] });
+    await until(() => all().filter(({ kind }) => kind === "aside").length === 2);
+    assert.equal(slow.delivery.state, "sent");
+
+    await close(question);
+    const [automatic, ...others] = await mail.read(ANA);
+    assert.deepEqual(others, [], "a mail goes to all or to none");
+    const { subject, headers } = mail.replyTo(automatic);
+    const absent = { "Auto-Submitted": "auto-replied" };
+    await mail.send({ subject, text: "Away", headers: { ...headers, ...absent } }, { text: "Stray", headers: absent });
+    await logged("ignored");
+    const transcript = () => firm.admin.download("transcript", question).then((answer) => answer.text());
+    await until(async () => (await transcript()).includes("Away"));
+    assert.deepEqual(await firm.live(), []);
+  });
+
+  it("two help desks cannot loop, and a blocked sender stays in the mailbox", async () => {
+    const { mail, firm, box, all, shown, logged } = await office({ auto_reply: THANKS, blocked: ["@spam.test"] });
+    // The other one answers each mail with a new one, without any mark.
+    for (const round of range(5)) {
+      await mail.send({ from: "desk@other.test", subject: `Ticket ${round}`, text: `Round ${round}` });
+      await shown(`Round ${round}`);
+    }
+    await mail.send({ from: "a@mail.spam.test", text: "Spam" });
+    await logged("blocked");
+    assert.equal(all().filter(({ author }) => author === "system").length, 3);
+    await mail.expect("desk@other.test", "", 3);
+
+    const other = await company(account);
+    const theirs = await mail.touchpoint(other, { address: SALES, auto_reply: THANKS });
+    await mail.send({ from: SALES, text: "From a desk" });
+    await until(async () => (await other.admin.call("entrances/log", theirs)).some(({ cause }) => cause === "ignored"));
+    assert.deepEqual([await other.live(), (await firm.admin.call("entrances/log", box)).length > 0], [[], true]);
+  });
+
+  it("a new mailbox begins with today's mail, and new UIDs repeat and lose none", async () => {
+    const { mail, firm, all, shown } = await office({
+      auto_reply: THANKS,
+      async before(mail) {
+        const inbox = join(mail.home, "mail", SUPPORT, "Maildir/new");
+        const age = (seconds) => {
+          const at = Math.max(Date.now() / 1000 - seconds, seconds < 60 ? Math.floor(Date.now() / 864e5) * 86_400 : 0);
+          utimesSync(join(inbox, readdirSync(inbox).sort().at(-1)), at, at);
+        };
+        const count = () => readdirSync(join(mail.home, "mail"), { recursive: true }).filter((name) => name.includes("/new/")).length;
+        for (const [at, [text, seconds]] of Object.entries({ Old: 2 * 86_400, Today: 5 }).entries()) {
+          await mail.send({ text });
+          await until(() => count() > at);
+          age(seconds);
+        }
+        await mail.stop();
+        mail.renumber(SUPPORT);
+        await mail.start();
+      },
+    });
+    await shown("Today");
+    const twice = { id: "<same@client.test>", from: BEN, returnPath: "", headers: { "X-Way": "1" } };
+    await mail.send({ ...twice, text: "Same id" }, { ...twice, text: "Same id, other text" });
+    await shown("Same id, other text");
+    await mail.stop();
+    mail.renumber(SUPPORT);
+    await mail.start();
+    await mail.send({ from: BEN, returnPath: "", text: "After" });
+    await shown("After");
+    assert.deepEqual(all().map(({ text }) => text).sort(), ["After", "Same id", "Same id, other text", "Today"]);
+    assert.deepEqual([(await firm.live()).length, await mail.read(ANA)], [4, []]);
+  });
+
+  it("25 MB go each way; the server's limit is heeded, and a huge mail comes with a notice", async () => {
+    const { mail, shown, answer, download, upload } = await office();
+    const file = randomBytes(25_000_000);
+    await mail.send({ text: "Large", files: { "film.mp4": file } });
+    const large = await shown("Large");
+    assert.ok(file.equals(Buffer.from(await (await download("file", large)).arrayBuffer())));
+    await answer(large, "Back", { is_forward: true });
+    assert.ok((await mail.expect(ANA))[0].files[0].data === file.toString("base64"));
+    const tooMuch = { uploads: [await upload(large, "more.pdf", randomBytes(2 << 20))] };
+    await assert.rejects(answer(large, "More", { is_forward: true }, tooMuch), { code: "too_many" });
+
+    const small = await office({ args: ["--size", "1000000"] });
+    await small.mail.send({ text: "Small" });
+    const question = await small.shown("Small");
+    const uploads = [await small.upload(question, "a.pdf", randomBytes(900_000))];
+    const { delivery } = await small.answer(question, "Over", {}, { uploads });
+    assert.deepEqual(delivery, { state: "failed", cause: "too_large", detail: "the mail has 1.2 MB, and the server takes 1.0 MB" });
+
+    const wide = await office({ args: ["--size", "60000000"] });
+    await wide.mail.send({ text: "Huge", files: { "film.mp4": Buffer.alloc(40 << 20) } });
+    const huge = await wide.shown("Huge");
+    assert.deepEqual([huge.marks, huge.files, huge.original], [["unverified", "too_large"], undefined, undefined]);
+  });
+
+  it("Test names the step that fails, and nothing falls back to plain text", async () => {
+    const { mail, box, test } = await office();
+    const heard = [];
+    const bare = await listen(
+      createTcpServer((line) => {
+        line.write("* OK ready\r\n");
+        line.on("data", (bytes) => heard.push(`${bytes}`) && line.write(`${`${bytes}`.split(" ")[0]} BAD no TLS here\r\n`));
+        line.on("error", () => {});
+      }),
+    );
+    const [{ imap, submission, smtp }, closed] = [mail.ports, Number((await freeAddress()).split(":")[1])];
+    for (const [settings, password, expected] of [
+      [{}, "secret", /^passed$/],
+      [{ imap_security: "starttls", imap_port: imap, smtp_security: "starttls", smtp_port: submission }, "secret", /^passed$/],
+      [{}, "wrong", /^credentials IMAP .* signing in: .*Authentication failed/],
+      [{ authority: "" }, "secret", /^encryption IMAP .* TLS: .*UnknownIssuer/],
+      [{ imap_port: imap }, "secret", /^encryption IMAP/],
+      [{ imap_port: bare, imap_security: "starttls" }, "secret", /^encryption IMAP .* STARTTLS: no TLS here/],
+      [{ imap_host: "127.0.0.2" }, "secret", /^private_address IMAP/],
+      [{ smtp_port: closed }, "secret", /^provider_down SMTP .* connecting/],
+      [{ smtp_port: smtp }, "secret", /^encryption SMTP/],
+      [{ address: SALES, user: SUPPORT }, "secret", /^credentials SMTP .* sending as this address: .*553/],
+    ]) {
+      await box.save(settings, { password });
+      const failure = await test();
+      assert.match(failure ? `${failure.cause} ${failure.detail}` : "passed", expected);
+    }
+    assert.ok(heard.length > 0 && heard.every((line) => line.includes("STARTTLS")));
+  });
+
+  it("an administrator signs in by OAuth, and tokens that end or are replaced renew themselves", async () => {
+    const { mail, firm, box, shown, answer, test } = await office({ address: MODERN });
+    const grant = { current: "", challenge: "", count: 0 };
+    // As Microsoft does, it replaces the refresh token at each use. The access tokens are the mail servers' own.
+    const port = await listen(
+      createServer(async (request, response) => {
+        const asked = Object.fromEntries(new URLSearchParams(await bodyOf(request)));
+        const proof = createHash("sha256").update(asked.code_verifier ?? "").digest("base64url");
+        const isRight = asked.code ? asked.code === "code" && proof === grant.challenge : asked.refresh_token === grant.current;
+        if (!isRight) return response.writeHead(400).end('{"error":"invalid_grant"}');
+        grant.current = `refresh-${++grant.count}`;
+        const body = new URLSearchParams({ grant_type: "refresh_token", refresh_token: MODERN, client_secret: asked.client_secret });
+        const token = await (await fetch(mail.token_url, { method: "POST", body })).json();
+        response.end(JSON.stringify({ ...token, refresh_token: grant.current }));
+      }),
+    );
+    const oauth = { sign_in: "oauth", client_id: "desk", authorize_url: `http://127.0.0.1:${port}/authorize`, token_url: `http://127.0.0.1:${port}/token` };
+    await box.save(oauth, { client_secret: "secret" });
+    assert.match((await test()).detail, /OAuth: 400 .*invalid_grant/);
+
+    const visit = async (address, cookie = firm.admin.cookie) => (await fetch(address, { headers: { cookie }, redirect: "manual" })).headers.get("location");
+    const asked = new URL(await visit(`${account.web}/api/oauth/start?touchpoint=${box.touchpoint}`)).searchParams;
+    grant.challenge = asked.get("code_challenge");
+    const back = (code) => `${asked.get("redirect_uri")}?${new URLSearchParams({ code, state: asked.get("state") })}`;
+    assert.equal(await visit(back("code"), (await firm.agent("Other", [], "administrator")).cookie), null);
+    assert.match(await visit(back("wrong")), /signed_in=failed/);
+    assert.match(await visit(back("code")), /signed_in=ok/);
+
+    await mail.send({ to: MODERN, text: "One" });
+    const one = await shown("One");
+    await answer(one, "First");
+    const before = grant.count;
+    await fetch(mail.token_url.replace("token", "expire"), { method: "POST" });
+    assert.equal((await answer(one, "Second")).delivery.state, "sent");
+    await mail.stop();
+    await mail.start();
+    await mail.send({ to: MODERN, text: "Two" });
+    await shown("Two");
+    assert.ok(grant.count >= before + 2);
+  });
+});
+
+describe("the product's own mail", needsMail, () => {
+  after(cleanUp);
+
+  it("tells the administrators once of a mailbox that fails", async () => {
+    const [mail, cluster] = await Promise.all([mailServer(), closedCluster()]);
+    const smtp = `smtp://${SALES}:secret@127.0.0.1:${mail.ports.submission}?from=${SALES}`;
+    const tier = await cluster.tier(LOOPBACK, { CENTRALITA_SMTP: smtp, SSL_CERT_FILE: mail.ca });
+    const firm = await company(await setUp(tier.web, await cluster.link(), BEN));
+    const box = await mail.touchpoint(firm, { credentials: { password: "mistaken" } });
+    await mail.expect(BEN);
+    await until(async () => (await firm.admin.call("entrances/log", box)).length >= 3);
+    const [{ headers, text }, ...more] = await mail.read(BEN);
+    assert.deepEqual([headers.subject, more], [`${SUPPORT} is failing`, []]);
+    assert.match(text, /signing in[^]*valid credentials[^]*\/admin\/touchpoints/);
+  });
+});
