@@ -8,6 +8,8 @@ interface Calls {
   "conversations/inbox": { request: ListRequest, answer: Inbox };
   "conversations/send": { request: StaffMessage, answer: Sent };
   "conversations/start": { request: Outbound, answer: Id<ConversationId> };
+  "conversations/claim": { request: OfConversation, answer: Claim | null };
+  "conversations/confirm": { request: OfConversation, answer: Nothing };
   "contacts/search": { request: Search, answer: Array<Found> };
   "contacts/get": { request: Id<ContactId>, answer: Card };
   "contacts/create": { request: NewContact, answer: Id<ContactId> };
@@ -18,6 +20,7 @@ interface Calls {
   "contacts/split": { request: Id<ContactId>, answer: Nothing };
   "me/hand-back": { request: Nothing, answer: Nothing };
   "me/password": { request: ChangePassword, answer: Nothing };
+  "me/signature": { request: Signature, answer: Nothing };
   "me/sessions": { request: Nothing, answer: Sessions };
   "me/end-session": { request: Id<string>, answer: Nothing };
   "live": { request: ListRequest, answer: Overview };
@@ -49,6 +52,10 @@ interface ChatCalls {
   "context": { request: Context, answer: Nothing };
   "received": { request: Receipt, answer: Nothing };
   "end": { request: Nothing, answer: Nothing };
+}
+
+interface ExampleCalls {
+  "mailbox": { request: SimulatedDraft, answer: SimulatedMailbox };
 }
 
 /**
@@ -106,11 +113,19 @@ sends_files_apart: boolean,
  */
 file_bytes_max: number,
 /**
+ * The largest file where a touchpoint names none.
+ */
+file_bytes_default: number,
+/**
+ * Whether an answer has a subject, recipients and formatting, and can be a forward.
+ */
+has_letters: boolean,
+/**
  * The time after a customer's message in which agents may answer; without one, always.
  */
 reply_window_ms: number | null,
 /**
- * Whether an agent may begin a conversation, with a customer's id.
+ * Whether an agent may begin a conversation, with a customer's id; a letter, with an e-mail address.
  */
 agent_may_begin: boolean,
 /**
@@ -141,17 +156,33 @@ sends_files_apart: boolean,
  */
 file_bytes_max: number,
 /**
+ * The largest file where a touchpoint names none.
+ */
+file_bytes_default: number,
+/**
+ * Whether an answer has a subject, recipients and formatting, and can be a forward.
+ */
+has_letters: boolean,
+/**
  * The time after a customer's message in which agents may answer; without one, always.
  */
 reply_window_ms: number | null,
 /**
- * Whether an agent may begin a conversation, with a customer's id.
+ * Whether an agent may begin a conversation, with a customer's id; a letter, with an e-mail address.
  */
 agent_may_begin: boolean,
 /**
  * Whether a message that is sent twice under one id arrives once.
  */
-repeats_are_safe: boolean, };
+repeats_are_safe: boolean,
+/**
+ * Its own address.
+ */
+address: string,
+/**
+ * Its signature, as HTML.
+ */
+signature: string, };
 
 type ChangePassword = { current: string, password: string, };
 
@@ -171,6 +202,19 @@ handle: string,
  * Its handle without the identity.
  */
 anonymous: string, has_thread: boolean, is_open: boolean, };
+
+/**
+ * The address that an unproven sender gives.
+ */
+type Claim = {
+/**
+ * The address.
+ */
+address: string,
+/**
+ * The contact that has it.
+ */
+holder: Contact | null, };
 
 /**
  * One way to carry a channel's messages. Its texts are `connector.NAME` and those of its form.
@@ -195,7 +239,19 @@ form: Array<SettingField>,
 /**
  * The way of its messages.
  */
-transport: "widget" | "feed" | "provider", };
+transport: "widget" | "feed" | "provider",
+/**
+ * Whether its provider calls us. Without a webhook, one instance [listens](Provider::listen).
+ */
+has_webhook: boolean,
+/**
+ * Whether the administration offers it for a new entrance.
+ */
+is_offered: boolean,
+/**
+ * The file types of a new entrance; empty: all.
+ */
+file_types: Array<string>, };
 
 /**
  * A customer.
@@ -283,6 +339,10 @@ type Direction = "in" | "out";
  */
 type Directory = { user: User,
 /**
+ * The user's signature for letters, as HTML.
+ */
+signature: string,
+/**
  * The user's agent in this domain; empty if there is none.
  */
 agent: string, domain: Domain,
@@ -365,7 +425,11 @@ type Entrance = { touchpoint: string, account: string, domain: string, channel: 
 /**
  * The names of the credentials that it has.
  */
-has_credentials: Array<string>, };
+has_credentials: Array<string>,
+/**
+ * Whether an administrator signs in for it, at `/api/oauth/start`.
+ */
+signs_in: boolean, };
 
 /**
  * The settings of an entrance.
@@ -401,6 +465,14 @@ subject: string,
  */
 from: string,
 /**
+ * The name beside that address.
+ */
+from_name: string,
+/**
+ * The addresses that answers should go to instead.
+ */
+reply_to: Array<string>,
+/**
  * Its recipients.
  */
 to: Array<string>,
@@ -411,7 +483,15 @@ cc: Array<string>,
 /**
  * Those who get a blind copy.
  */
-bcc: Array<string>, };
+bcc: Array<string>,
+/**
+ * Its id, as answers name it.
+ */
+id: string,
+/**
+ * The ids of the messages before it, oldest first.
+ */
+references: Array<string>, };
 
 /**
  * An entry of the log. Without a cause it succeeded.
@@ -570,6 +650,39 @@ type Jobs = { touchpoint: string, id: string,
  */
 before: string, };
 
+/**
+ * The parts of a letter beside its text and files.
+ */
+type Letter = {
+/**
+ * The number of the message that it quotes; 0: none.
+ */
+about: number,
+/**
+ * Whether it passes that message on, with its files.
+ */
+is_forward: boolean,
+/**
+ * Its subject.
+ */
+subject: string,
+/**
+ * Its recipients, as typed.
+ */
+to: Array<string>,
+/**
+ * Those who get a copy.
+ */
+cc: Array<string>,
+/**
+ * Those who get a blind copy.
+ */
+bcc: Array<string>,
+/**
+ * Its formatted text, in which `cid:N` is its file at a position; optional.
+ */
+html: string, };
+
 type ListRequest = { filter: Filter, };
 
 type ListedUser = {
@@ -596,9 +709,9 @@ queues: Array<string>, disabled: boolean, };
 type Load = { queue: string, waiting: number, working: number, oldest_at: number | null, };
 
 /**
- * A remark on a customer's message.
+ * A remark on a message.
  */
-type Mark = "unverified" | "long" | "crowded";
+type Mark = "unverified" | "long" | "crowded" | "too_large" | "unreadable" | "encrypted" | "automatic" | "bounce" | "forward" | "third_party";
 
 type Merge = { id: ContactId, into: ContactId, };
 
@@ -617,6 +730,10 @@ delivery?: Delivery, number: number, conversation: ConversationId, sent_at: numb
  */
 text: string,
 /**
+ * The rest of a customer's text, which repeats older messages.
+ */
+quote?: string,
+/**
  * The author's name, or the name that an event is about.
  */
 name?: string,
@@ -625,7 +742,7 @@ name?: string,
  */
 event?: string,
 /**
- * The number of the message that an event is about.
+ * The number of the message that an event is about, or that a letter quotes.
  */
 about?: number,
 /**
@@ -640,6 +757,14 @@ files?: Array<MessageFile>,
  * The text as HTML. It is stored like a file, so lists and sockets do not carry it.
  */
 html?: MessageFile,
+/**
+ * The message as it came, such as a mail with its headers. It is stored like a file.
+ */
+original?: MessageFile,
+/**
+ * Whether a letter passes on the message that it quotes, with its files.
+ */
+is_forward?: boolean,
 /**
  * Its subject and recipients.
  */
@@ -685,7 +810,7 @@ missing?: Missing, };
 /**
  * The kind of a message.
  */
-type MessageKind = "text" | "earlier" | "notice" | "note" | "event";
+type MessageKind = "text" | "earlier" | "notice" | "note" | "aside" | "event";
 
 /**
  * The reason why a file is not there.
@@ -702,6 +827,8 @@ id: string, email: string, phone: string, };
  * A request or an answer without fields.
  */
 type Nothing = Record<symbol, never>;
+
+type OfConversation = { conversation: ConversationId, };
 
 type OfTouchpoint = { touchpoint: string, };
 
@@ -721,6 +848,10 @@ summary: Summary | null, };
 type Origin = "inbound" | "outbound" | "external";
 
 type Outbound = { contact: ContactId, touchpoint: string, subject: string,
+/**
+ * For a letter: one of the contact's addresses.
+ */
+address: string,
 /**
  * That of the desk's session.
  */
@@ -901,6 +1032,36 @@ cause: string,
 detail: string, };
 
 /**
+ * A value of a [`Control::Select`].
+ */
+type SettingChoice = {
+/**
+ * The value.
+ */
+value: string,
+/**
+ * The key of its label.
+ */
+label: string,
+/**
+ * The names and values of other fields that it fills.
+ */
+fills: Array<[string, string]>, };
+
+/**
+ * A field has one of some values.
+ */
+type SettingCondition = {
+/**
+ * The field's name.
+ */
+field: string,
+/**
+ * The values.
+ */
+values: Array<string>, };
+
+/**
  * A field of a form.
  */
 type SettingField = {
@@ -919,7 +1080,15 @@ hint: string,
 /**
  * Whether the form insists on it.
  */
-required: boolean, } & ({ "type": "text" } | { "type": "server" } | { "type": "secret" } | { "type": "textarea" } | { "type": "lines" } | { "type": "checkbox" } | { "type": "color",
+required: boolean,
+/**
+ * It counts only then; optional.
+ */
+when: SettingCondition | null, } & ({ "type": "text" } | { "type": "server" } | { "type": "secret" } | { "type": "textarea" } | { "type": "rich" } | { "type": "select",
+/**
+ * The first is the default.
+ */
+options: Array<SettingChoice>, } | { "type": "lines" } | { "type": "checkbox" } | { "type": "color",
 /**
  * The value at first.
  */
@@ -927,17 +1096,40 @@ preset: string, } | { "type": "number",
 /**
  * The least.
  */
-min: number, } | { "type": "rows",
+min: number,
+/**
+ * The value at first.
+ */
+preset: number | null, } | { "type": "rows",
 /**
  * The fields of each.
  */
 fields: SettingField[], });
 
+type Signature = { html: string, };
+
+/**
+ * Without a text it only reads the mailbox.
+ */
+type SimulatedDraft = { subject: string, text: string,
+/**
+ * The id of the mail that it answers; optional.
+ */
+answers: string, };
+
+type SimulatedMail = { id: string, from: string, subject: string, at: number | null, text: string, quote: string, files: Array<string>, };
+
+type SimulatedMailbox = { address: string, mails: Array<SimulatedMail>, };
+
 type StaffMessage = { conversation: ConversationId, id: string, text: string, file: InlineFile | null, uploads: Array<string>,
 /**
  * Whether it is for staff alone.
  */
-note: boolean, };
+note: boolean,
+/**
+ * For a touchpoint with letters; without it, a reply to the customer.
+ */
+letter: Letter | null, };
 
 /**
  * The stage of a conversation, as far as the cluster's events have been followed.
@@ -981,7 +1173,11 @@ language: string,
 /**
  * The text.
  */
-text: string, };
+text: string,
+/**
+ * The same with formatting, for letters; optional.
+ */
+html?: string, };
 
 type TestResult = {
 /**

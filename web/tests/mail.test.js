@@ -63,7 +63,7 @@ describe("e-mail", needsMail, () => {
       },
       async close({ thread }) {
         await firm.admin.call("Supervisor/ForceClose", { conversation: thread.summary.routing, reason: "Test" });
-        await until(() => !thread.open);
+        await until(async () => !(await firm.live()).some(({ id }) => id === thread.id));
       },
     };
   }

@@ -122,7 +122,7 @@ pub(crate) async fn page(request: Request) -> Result<Response> {
         caller => caller?,
     };
     let data = serde_json::json!(directory(&caller).await?);
-    Ok(Page { module: "shell/main.js", styles: &["thread", "shell", "desk", "tables"], data, ancestors: "" }
+    Ok(Page { module: "shell/main.js", styles: &["thread", "shell", "desk", "mail", "tables"], data, ancestors: "" }
         .render(&request))
 }
 
