@@ -60,7 +60,7 @@ impl Store {
         for backfill in schema.backfills() {
             backfill.run(&db.through(maintained.clone()), &maintained, &fingerprints).await?;
         }
-        let chunk_turns = Arc::new(Semaphore::new(if db.dialect == Dialect::Sqlite { 1 } else { 4 }));
+        let chunk_turns = Arc::new(Semaphore::new(1));
         Ok(Self { db, database, signals, chunk_turns, schema, tickets: Arc::new(tickets), fingerprints })
     }
 
