@@ -81,8 +81,11 @@ pub async fn find(db: &Db, account: &str, query: &str) -> Result<Found> {
     }
     let mut found = Found { matches: Vec::new(), more: ids.len() > FOUND_MAX };
     for id in ids.iter().take(FOUND_MAX) {
-        let (contact, addresses) = (record::whole(db, id).await?, record::addresses(db, id).await?);
-        found.matches.push(Match { contact, addresses });
+        let family = record::family(db, id).await?;
+        // It was merged or erased meanwhile.
+        let Some(root) = family.first() else { continue };
+        let addresses = record::addresses(db, id).await?;
+        found.matches.push(Match { contact: root.clone().filled_from(&family), addresses });
     }
     Ok(found)
 }
