@@ -67,7 +67,7 @@ describe("the test channel's pages", () => {
     await press(page, "Health");
     await press(page, "Test");
     await see(page, "The test has passed.");
-    assert.equal(await page.getByRole("dialog").getByText("Working").count(), 2);
+    await until(async () => (await page.getByRole("dialog").getByText("Working").count()) === 2);
   });
 
   it("an app's webhook has a test too", needsBrowser, async () => {
