@@ -126,8 +126,8 @@ describe("entrances", () => {
 
   it("settings that cannot work are refused on saving", async () => {
     const firm = await company(account);
-    const { touchpoint } = await firm.app();
-    const save = (settings) => firm.admin.call("entrances/save", { touchpoint, channel: "digital_connect", settings });
+    const [app, chat] = [await firm.app(), await firm.chat()];
+    const save = (settings) => firm.admin.call("entrances/save", { ...(settings.sites ? chat : app), settings });
     const link = (contact_link) => firm.admin.call("settings/save", { settings: { contact_link } });
     for (const [attempt, message] of [
       [() => save({ sites: ["https://one.example/,https://two.example/"] }), /line of its own/],
@@ -144,7 +144,8 @@ describe("entrances", () => {
     ]) {
       await assert.rejects(attempt(), { status: 400, message }, String(attempt));
     }
-    await save({ sites: ["https://one.example/a?b=1,2"], webhook: "https://[2001:db8::1]:8443/in?key=a@b" });
+    await save({ sites: ["https://one.example/a?b=1,2"] });
+    await save({ webhook: "https://[2001:db8::1]:8443/in?key=a@b" });
     await link("https://crm.example/find?q={email}&or={phone}#{id}");
   });
 
