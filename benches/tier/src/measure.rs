@@ -1,149 +1,196 @@
-//! The measurements. Each checks its results, and prints one line.
+//! The measures that any build can have. Each checks its results.
 
-use crate::CONVERSATIONS;
-use crate::desks::{PATIENCE, Shown};
-use crate::fill::{BODY_BYTES, person};
-use crate::site::Site;
+use crate::desks::Desks;
+use crate::figures::{Figures, Times};
+use crate::fill::BODY_BYTES;
+use crate::http::Http;
+use crate::people::person;
+use crate::sends::{self, Schedule, Thread};
+use crate::site::{Site, text};
+use crate::{Args, CONVERSATIONS, PATIENCE, Part, inbox, uploads};
 use anyhow::{Context, Result, ensure};
 use futures::future::try_join_all;
-use messages::{Clock, args, new_id};
 use serde_json::{Value, json};
 use std::time::Duration;
-use tokio::sync::mpsc::Receiver;
-use tokio::time::{Instant, sleep, sleep_until, timeout};
+use store::sql::Dialect;
+use store::{Clock, args, new_id};
+use tokio::time::{Instant, sleep, timeout};
 
 const WRITERS: usize = 32;
-const ROUNDS: usize = 3;
-const SEARCHES: u64 = 200;
-/// Between two messages: 500 a second.
-const PACE: Duration = Duration::from_millis(2);
+const SEARCHES: u64 = 300;
+const INBOX_READS: usize = 300;
+/// For each desk.
+const SIGN_ON_MAX: Duration = Duration::from_millis(20);
 
-fn spread(mut times: Vec<Duration>) -> String {
-    times.sort();
-    let at = |percent: usize| times[(times.len() - 1) * percent / 100].as_secs_f64() * 1e3;
-    format!("median {:.1} ms, p99 {:.1} ms", at(50), at(99))
+pub async fn run(site: &Site, parts: &[Part], args: &Args, figures: &mut Figures) -> Result<()> {
+    let threads = sends::begin_threads(site).await?;
+    for part in parts {
+        let start = Instant::now();
+        match part {
+            Part::Requests => {
+                searches(site, args.contacts, figures).await?;
+                lone_inbox(site, args, figures).await?;
+                throughput(site, &threads, args.span() / 2, figures).await?;
+            }
+            Part::Desks => {
+                let limit = PATIENCE + args.span() * 3 + SIGN_ON_MAX * args.desks.into();
+                let outcome = timeout(limit, with_desks(site, &threads, args, figures)).await;
+                outcome.with_context(|| format!("the desks took over {} s", limit.as_secs()))??;
+            }
+            Part::Uploads => uploads::measure(site, &threads, args.span(), figures).await?,
+        }
+        eprintln!("{part:?}: {} s", start.elapsed().as_secs());
+    }
+    Ok(())
 }
 
-fn message(thread: &str, number: u32) -> Value {
-    json!({ "thread": thread, "id": new_id(), "text": format!("{number:080}") })
-}
-
-pub async fn searches(site: &Site, contacts: u64) -> Result<()> {
+async fn searches(site: &Site, contacts: u64, figures: &mut Figures) -> Result<()> {
     let mut staff = site.staff(0).await?;
     let mut times = [const { Vec::new() }; 5];
     for step in 0..SEARCHES {
         let wanted = person(step * 7_919_993 % contacts);
+        let queries = [&wanted.name, &wanted.name[..3], &wanted.phone[3..], &wanted.email];
         let mut found = Value::Null;
-        for (times, query) in
-            times.iter_mut().zip([&wanted.name, &wanted.name[..3], &wanted.phone[3..], &wanted.email])
-        {
+        for (times, query) in times.iter_mut().zip(queries) {
             let start = Instant::now();
             found = staff.post("/api/contacts/search", json!({ "query": query })).await?;
             times.push(start.elapsed());
             ensure!(found.to_string().contains(query), "'{query}' was not found");
         }
+        let filter = json!({ "contact": found[0]["contact"]["id"] });
         let start = Instant::now();
-        let history = staff
-            .post("/api/conversations/history", json!({ "filter": { "contact": found[0]["contact"]["id"] } }))
-            .await?;
+        let history = staff.post("/api/conversations/history", json!({ "filter": filter })).await?;
         times[4].push(start.elapsed());
         ensure!(history["rows"][0]["name"] == wanted.name, "a history is missing");
     }
-    for (times, name) in times.into_iter().zip([
+    let labels = [
         "search by name",
         "search by three letters",
         "search by number",
         "search by address",
         "a contact's history",
-    ]) {
-        println!("{name}: {}", spread(times));
+    ];
+    for (times, label) in times.into_iter().zip(labels) {
+        figures.add_times(label, &Times::new(times));
     }
     Ok(())
 }
 
-/// Messages a second through the API, in turn with the floor: their rows alone, one durable transaction each.
-pub async fn throughput(site: &Site, threads: &[String], round: Duration) -> Result<()> {
-    for _ in 0..ROUNDS {
-        let mut rates = [0.0; 2];
-        for (rate, is_floor) in rates.iter_mut().zip([true, false]) {
-            let (start, others) = (Instant::now(), threads.iter().map(|_| new_id()).collect::<Vec<_>>());
-            let writer = async |first: usize| -> Result<u32> {
-                let (mut app, mut count) = (site.app().await?, 0);
-                for at in
-                    (first..threads.len()).step_by(WRITERS).cycle().take_while(|_| start.elapsed() < round)
-                {
-                    count += 1;
-                    if is_floor {
-                        let row = args![
-                            others[at],
-                            i64::from(count),
-                            Clock::system().now(),
-                            new_id(),
-                            vec![0_u8; BODY_BYTES]
-                        ];
-                        site.insert(
-                            "INSERT INTO message VALUES ($1, $2, $1, $3, 'customer', 'text', $4, $5)",
-                            row,
-                        )
-                        .await?;
-                    } else {
-                        app.post("/apps/v1/Send", message(&threads[at], count)).await?;
-                    }
-                }
-                Ok(count)
-            };
-            *rate = f64::from(try_join_all((0..WRITERS).map(writer)).await?.iter().sum::<u32>())
-                / start.elapsed().as_secs_f64();
-        }
-        let [floor, api] = rates;
-        println!("messages a second: {:.2} of the floor ({api:.0} of {floor:.0})", api / floor);
+async fn lone_inbox(site: &Site, args: &Args, figures: &mut Figures) -> Result<()> {
+    let (mut staff, mut times) = (site.staff(1).await?, Vec::new());
+    let end = Instant::now() + args.span();
+    while times.len() < INBOX_READS && Instant::now() < end {
+        let start = Instant::now();
+        let count = inbox::read(&mut staff).await?.count;
+        times.push(start.elapsed());
+        ensure!(count == args.waiting, "the inbox has {count} of {} conversations", args.waiting);
     }
+    figures.add_times("inbox, one reader", &Times::new(times));
     Ok(())
 }
 
-/// From the moment at which a message was due, so a server that falls behind is not excused.
-pub async fn latency(
+/// Messages a second through the API, and the floor: their rows alone, one durable transaction each.
+async fn throughput(site: &Site, threads: &[Thread], span: Duration, figures: &mut Figures) -> Result<()> {
+    let others: Vec<_> = threads.iter().map(|_| new_id()).collect();
+    let floor = rate(site, span, async |_, at, number| insert_row(site, &others[at], number).await).await?;
+    let before = site.processes.processor_time()?;
+    let api = rate(site, span, async |app, at, number| threads[at].send(app, number).await).await?;
+    let used = site.processes.processor_time()?.saturating_sub(before);
+    figures.add("messages a second", api);
+    figures.add("the instance's processor µs a message", used.div_duration_f64(span) * 1e6 / api);
+    figures.add("the floor: bare inserts a second", floor);
+    figures.add("messages as a share of the floor", api / floor);
+    Ok(())
+}
+
+/// `write` gets a conversation's place, and a number that is new for it.
+async fn rate(
     site: &Site,
-    threads: &[String],
-    time: Duration,
-    shown: &mut Receiver<Shown>,
-    desks: usize,
-) -> Result<()> {
-    let (start, count) = (Instant::now() + Duration::from_secs(2), time.div_duration_f64(PACE) as u32);
-    try_join_all((0..).zip(threads).map(async |(first, thread)| -> Result<()> {
-        let mut app = site.app().await?;
-        for number in (first..count).step_by(threads.len()) {
-            sleep_until(start + PACE * number).await;
-            app.post("/apps/v1/Send", message(thread, number)).await?;
+    span: Duration,
+    write: impl AsyncFn(&mut Http, usize, u32) -> Result<()>,
+) -> Result<f64> {
+    let start = Instant::now();
+    let writer = async |first: usize| -> Result<u32> {
+        let (mut app, mut count) = (site.app().await?, 0);
+        for at in (first..CONVERSATIONS).step_by(WRITERS).cycle().take_while(|_| start.elapsed() < span) {
+            count += 1;
+            write(&mut app, at, count).await?;
         }
-        Ok(())
-    }))
-    .await?;
-    let mut times = Vec::new();
-    for _ in 0..count {
-        let (message, at) = timeout(PATIENCE, shown.recv())
-            .await
-            .ok()
-            .flatten()
-            .context("a message never reached its desk")?;
-        times.push(at - (start + PACE * message["text"].as_str().unwrap_or_default().parse()?));
+        Ok(count)
+    };
+    let count: u32 = try_join_all((0..WRITERS).map(writer)).await?.iter().sum();
+    Ok(f64::from(count) / start.elapsed().as_secs_f64())
+}
+
+/// In the cheapest way: with shared flushes in SQLite, in one round trip to PostgreSQL.
+async fn insert_row(site: &Site, thread: &str, number: u32) -> Result<()> {
+    let sql = "INSERT INTO message (thread, number, conversation, sent_at, author, kind, sender_id, body)
+        VALUES ($1, $2, $1, $3, 'customer', 'text', $4, $5)";
+    let row = args![thread, i64::from(number), Clock::system().now(), new_id(), vec![0_u8; BODY_BYTES]];
+    if site.database.dialect() == Dialect::Postgres {
+        site.database.query(sql, row).await?;
+        return Ok(());
     }
-    println!("send to desk, 500 a second, {desks} desks: {}", spread(times));
+    let tx = site.database.begin().await?;
+    tx.query(sql, row).await?;
+    Ok(tx.commit().await?)
+}
+
+async fn with_desks(site: &Site, threads: &[Thread], args: &Args, figures: &mut Figures) -> Result<()> {
+    let mut desks = Desks::new();
+    desks.grow_to(site, CONVERSATIONS).await?;
+    desks.await_work().await?;
+    latency(site, threads, &mut desks, args, figures).await?;
+    desks.grow_to(site, args.desks.into()).await?;
+    at_rest(site, &mut desks, args.span() / 2, figures).await?;
+    latency(site, threads, &mut desks, args, figures).await
+}
+
+async fn latency(
+    site: &Site,
+    threads: &[Thread],
+    desks: &mut Desks,
+    args: &Args,
+    figures: &mut Figures,
+) -> Result<()> {
+    desks.reads.await_calm().await?;
+    desks.reads.take();
+    let schedule = Schedule::soon();
+    let end = schedule.start + args.span();
+    let sending = schedule.send(site, threads, || Some(end));
+    let (sent, ()) = tokio::try_join!(sending, inbox::trickle(site, args.arrivals, schedule.start..end))?;
+    let mut times = Vec::new();
+    for _ in sent {
+        let shown = desks.next_shown().await?;
+        times.push(shown.at - schedule.due(text(&shown.message["text"])?.parse()?));
+    }
+    let count = desks.count();
+    figures.add_times(&format!("{count} desks: send to desk"), &Times::new(times));
+    if args.arrivals == 0 {
+        return Ok(());
+    }
+    desks.reads.await_calm().await?;
+    let reads = desks.reads.take();
+    ensure!(!reads.is_empty(), "no desk has read the inbox");
+    let rate = reads.len() as f64 / schedule.start.elapsed().as_secs_f64();
+    figures.add_times(&format!("{count} desks: inbox"), &Times::new(reads));
+    figures.add(format!("{count} desks: inbox reads a second"), rate);
     Ok(())
 }
 
-pub async fn at_rest(site: &Site, desks: usize, before_kb: f64, time: Duration) -> Result<()> {
-    let used = site.processor_s()?;
-    sleep(time).await;
-    let (share, kb) = ((site.processor_s()? - used) / time.as_secs_f64(), site.memory_kb()?);
+async fn at_rest(site: &Site, desks: &mut Desks, span: Duration, figures: &mut Figures) -> Result<()> {
+    // Signing on makes hints too. The last come a pause later, which grows with the desks.
+    sleep(Duration::from_millis(2 * desks.count() as u64)).await;
+    desks.reads.await_calm().await?;
+    let before = site.processes.processor_time()?;
+    sleep(span).await;
+    let used = site.processes.processor_time()?.saturating_sub(before);
+    let memory = site.processes.memory_mib()?;
+    desks.check()?;
     let agents = site.staff(0).await?.post("/api/agents", json!({})).await?;
     let online = agents.as_array().into_iter().flatten().filter(|agent| agent["online"] == true).count();
-    ensure!(online == desks, "{online} of {desks} desks are signed on");
-    println!(
-        "{desks} desks at rest: {:.0} MiB, {:.0} KiB a desk, {:.0} % of a core",
-        kb / 1024.0,
-        (kb - before_kb) / (desks - CONVERSATIONS) as f64,
-        share * 100.0
-    );
+    ensure!(online == desks.count(), "{online} of {} desks are signed on", desks.count());
+    figures.add(format!("{online} desks at rest: MiB"), memory);
+    figures.add(format!("{online} desks at rest: % of a core"), 100.0 * used.div_duration_f64(span));
     Ok(())
 }
