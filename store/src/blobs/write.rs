@@ -3,11 +3,15 @@
 use super::blob::Blob;
 use crate::sql::Value;
 use crate::{Error, Result, Store, new_id, seal};
+use std::time::Duration;
+use tokio::time::{Instant, sleep};
 
 /// A row of this size holds SQLite's only writer for a few milliseconds.
 const ROW_BYTES: usize = 256 << 10;
 /// Each object is a request, which servers charge for.
 const OBJECT_BYTES: usize = 1 << 20;
+/// A longer write has mostly waited, for the network or for other transactions.
+const REST_MAX: Duration = Duration::from_millis(10);
 /// The time for writing a blob and keeping it.
 const LIFE_MS: i64 = 3_600_000;
 
@@ -67,13 +71,21 @@ impl Writer {
                 self.count(None).await?;
                 bucket.put(&blob.id, number, sealed).await?;
             }
-            None => {
-                let _turn = store.chunk_turns.acquire().await;
-                self.count(Some(sealed)).await?;
-            }
+            None => self.insert_in_turn(sealed).await?,
         }
         self.buffer.clear();
         self.chunks += 1;
+        Ok(())
+    }
+
+    /// After a full row the database rests for as long as it has worked, which leaves half of its time to messages.
+    async fn insert_in_turn(&self, sealed: Vec<u8>) -> Result {
+        let _turn = self.store.chunk_turns.acquire().await;
+        let start = Instant::now();
+        self.count(Some(sealed)).await?;
+        if self.buffer.len() == ROW_BYTES {
+            sleep(start.elapsed().min(REST_MAX)).await;
+        }
         Ok(())
     }
 

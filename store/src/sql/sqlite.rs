@@ -19,17 +19,21 @@ const LOCK_WAIT_MAX: Duration = Duration::from_secs(5);
 const PURGE_WAIT_MAX: Duration = Duration::from_millis(100);
 /// Between attempts to empty that log while a long reader, such as a backup, holds it.
 const PURGE_PAUSE: Duration = Duration::from_secs(2);
+/// A transaction with a value of this size leaves the write-ahead log at once. SQLite would gather 4 MB of them, and
+/// hold up all writers while it copies those.
+const BULKY_BYTES: usize = 128 << 10;
 
 type Rows = Result<Vec<Vec<Value>>>;
 
 enum Step {
     Query(String, Vec<Value>, oneshot::Sender<Rows>),
     Script(String, oneshot::Sender<Result>),
-    Commit(Commit),
+    Commit { purges: bool, answer: oneshot::Sender<Result> },
 }
 
 struct Commit {
     purges: bool,
+    is_bulky: bool,
     answer: oneshot::Sender<Result>,
 }
 
@@ -120,8 +124,13 @@ fn write(connection: &rusqlite::Connection, mut waiting: mpsc::Receiver<mpsc::Re
             let is_purged = purge(connection).unwrap_or(false);
             purge_due = (!is_purged).then(|| Instant::now() + PURGE_PAUSE);
         }
+        let is_bulky = committing.iter().any(|commit| commit.is_bulky);
         for Commit { answer, .. } in committing {
             let _ = answer.send(outcome.clone());
+        }
+        if is_bulky {
+            // SQLite's own checkpoints make up for one that fails.
+            let _ = run("PRAGMA wal_checkpoint(PASSIVE)");
         }
     }
 }
@@ -137,10 +146,14 @@ fn purge(connection: &rusqlite::Connection) -> rusqlite::Result<bool> {
 
 /// Runs one transaction. `None`: it failed or was dropped.
 fn serve(connection: &rusqlite::Connection, mut steps: mpsc::Receiver<Step>) -> Option<Commit> {
+    let mut is_bulky = false;
     loop {
         match steps.blocking_recv()? {
-            Step::Commit(commit) => return Some(commit),
+            Step::Commit { purges, answer } => return Some(Commit { purges, is_bulky, answer }),
             Step::Query(sql, parameters, answer) => {
+                is_bulky |= parameters
+                    .iter()
+                    .any(|value| matches!(value, Value::Blob(bytes) if bytes.len() >= BULKY_BYTES));
                 let rows = query(connection, &sql, &parameters);
                 let failed = rows.is_err();
                 if answer.send(rows).is_err() || failed {
@@ -232,7 +245,7 @@ impl Connection for Writing {
 impl Writing {
     async fn finish(&self, purges: bool) -> Result {
         let (answer, answered) = oneshot::channel();
-        self.0.send(Step::Commit(Commit { purges, answer })).await.map_err(rolled_back)?;
+        self.0.send(Step::Commit { purges, answer }).await.map_err(rolled_back)?;
         answered.await.map_err(rolled_back)?
     }
 }
