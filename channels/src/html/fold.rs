@@ -28,7 +28,7 @@ pub fn clean_folded(html: &str, label: &str) -> String {
 }
 
 fn quote_at(body: &str) -> Option<usize> {
-    let mut search = Search::default();
+    let mut search = Search { body, ..Search::default() };
     for placed in tokens(body) {
         if search.step(&placed) == Step::Done {
             break;
@@ -52,7 +52,8 @@ enum Step {
 }
 
 #[derive(Default)]
-struct Search {
+struct Search<'a> {
+    body: &'a str,
     quote_at: Option<usize>,
     /// The beginning of an "On Monday, Ana wrote:" that no quote has followed yet.
     attribution_at: Option<usize>,
@@ -63,7 +64,7 @@ struct Search {
     skipped_depth: Option<usize>,
 }
 
-impl Search {
+impl Search<'_> {
     fn step(&mut self, placed: &Placed) -> Step {
         let at = self.openings_at.take().unwrap_or(placed.at);
         let is_own = self.skipped_depth.is_none();
@@ -96,7 +97,9 @@ impl Search {
             return Step::Done;
         }
         if tag.is("blockquote") {
-            self.quote_at.get_or_insert(self.attribution_at.take().unwrap_or(at));
+            let attribution_at =
+                self.attribution_at.take().filter(|from| is_attribution(&self.body[*from..at.max(*from)]));
+            self.quote_at.get_or_insert(attribution_at.unwrap_or(at));
             self.skipped_depth = Some(self.depth);
         } else if is_marked(tag, &SIGNATURES) && !tag.is_any(&VOID) {
             self.skipped_depth = Some(self.depth);
@@ -105,6 +108,12 @@ impl Search {
         }
         Step::Next
     }
+}
+
+/// People also type their answer into the element that is meant for it.
+fn is_attribution(html: &str) -> bool {
+    let text = to_text(html);
+    text.ends_with([':', '：']) && !text.contains('\n')
 }
 
 fn is_divider(tag: Tag) -> bool {

@@ -89,6 +89,7 @@ fn only_a_trailing_quote_is_folded() {
         ("a", r#"<blockquote>b</blockquote><div class="moz-signature">Ana</div>"#),
         ("<p>a</p>", r#"<div><div style="border-top:solid #E1E1E1 1.0pt">From: Ana</div></div><p>b</p>"#),
         ("<p>a</p>", r#"<hr><div id="divRplyFwdMsg">From: Ana</div>b"#),
+        (r#"<p>a</p><div class="moz-cite-prefix">b<br>Ana:</div>"#, "<blockquote>c</blockquote>"),
         ("<p>a</p>", r#"<hr data-marker="__DIVIDER__">b"#),
     ] {
         let folded = format!("{reply}<details><summary>&lt;more></summary>{quote}</details>");

@@ -1,5 +1,6 @@
 //! What a mail says, as text and as HTML.
 
+use super::mime::charset;
 use crate::html;
 
 #[derive(Default)]
@@ -62,7 +63,8 @@ impl Body {
 /// Without control characters, and without empty lines around it.
 fn tidy(text: &str) -> String {
     let lines = text.replace("\r\n", "\n").replace('\r', "\n");
-    let printable = lines.replace(|letter: char| letter.is_control() && !matches!(letter, '\n' | '\t'), "");
+    let is_printable = |letter: &char| !letter.is_control() || matches!(letter, '\n' | '\t');
+    let printable: String = lines.chars().map(charset::mend).filter(is_printable).collect();
     printable.trim_start_matches('\n').trim_end().to_owned()
 }
 

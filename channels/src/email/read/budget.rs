@@ -1,4 +1,4 @@
-//! The limits on the work for one mail, with the mails in it.
+//! The limits on the work for one mail.
 
 use super::Defect;
 
@@ -7,7 +7,7 @@ const PARTS_MAX: usize = 1000;
 const SEARCHED_BYTES_MAX: usize = 256 << 20;
 const HEADER_BYTES_MAX: usize = 2 << 20;
 /// A text beyond this is kept as a file.
-const TEXT_BYTES_MAX: usize = 8 << 20;
+const TEXT_BYTES_MAX: usize = 4 << 20;
 
 /// What is left of the limits, and what has been left out so far.
 pub struct Budget {

@@ -3,11 +3,7 @@
 use super::body::Body;
 use super::budget::Budget;
 use super::mime::{Part, charset};
-use super::{Attachment, Defect, bounce, calendar, file_types, flowed, tnef};
-
-/// The levels of mails in mails whose text is shown.
-const ATTACHED_DEPTH_MAX: usize = 3;
-const SHOWN_FIELDS: [&str; 4] = ["From", "Date", "Subject", "To"];
+use super::{Attachment, Defect, bounce, calendar, flowed, tnef};
 
 #[derive(Default)]
 pub struct Content {
@@ -76,30 +72,11 @@ impl Content {
                 continue;
             };
             self.body.complete(opened.body);
-            if opened.is_partial || (opened.files.is_empty() && self.body.is_empty()) {
+            let may_hide_text = self.body.is_empty() && (opened.has_rich_text || opened.files.is_empty());
+            if opened.is_partial || may_hide_text {
                 self.files.push(file);
             }
             self.files.extend(opened.files);
-        }
-    }
-
-    /// Adds the sender, subject and text of each attached mail to the body. False if there is none.
-    pub fn show_attached_mails(&mut self, budget: &mut Budget) -> bool {
-        let length = self.body.text.len();
-        self.show_mails(1, budget);
-        self.body.text.len() > length
-    }
-
-    fn show_mails(&mut self, depth: usize, budget: &mut Budget) {
-        let attachments = self.files.iter().map(|file| &file.attachment);
-        for mail in attachments.filter(|attachment| file_types::is_mail(attachment)) {
-            if !budget.parts.take(1) || !budget.searched_bytes.take(mail.bytes.len()) {
-                return;
-            }
-            // The file is kept whole, so nothing of it is missing.
-            let defects = std::mem::take(&mut budget.defects);
-            self.body.append(Body::of_text(&attached_text(&mail.bytes, depth, budget)));
-            budget.defects = defects;
         }
     }
 }
@@ -113,20 +90,6 @@ impl File {
             location: part.headers.get("content-location"),
         }
     }
-}
-
-fn attached_text(raw: &[u8], depth: usize, budget: &mut Budget) -> String {
-    let root = Part::of_mail(raw, budget);
-    let mut content = Content::of(&root, budget);
-    content.files.retain(|file| file_types::is_mail(&file.attachment));
-    if depth < ATTACHED_DEPTH_MAX {
-        content.show_mails(depth + 1, budget);
-    }
-    let mut text = "---------- Forwarded message ----------\n".to_owned();
-    for name in SHOWN_FIELDS.into_iter().filter(|name| root.headers.has(name)) {
-        text.push_str(&format!("{name}: {}\n", root.headers.text(name)));
-    }
-    text + "\n" + &content.body.text
 }
 
 struct Reading {

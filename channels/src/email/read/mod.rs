@@ -1,5 +1,6 @@
 //! The reading of a mail. It is pure, and never fails: what cannot be read is named in [`Mail::defects`].
 
+mod attached;
 mod authentication;
 mod automatic;
 mod body;
@@ -18,6 +19,7 @@ mod tnef;
 pub(crate) use fold::announces_forward;
 pub use mail::*;
 
+use body::Body;
 use budget::Budget;
 use content::Content;
 use mime::Part;
@@ -34,11 +36,12 @@ pub fn read(raw: &[u8]) -> Mail {
     mail.bounce = bounce::of(&root, &mail, &content.body.text);
     mail.automatic = automatic::kind(&root, &mail);
     mail.auto_reply_to = automatic::reply_address(&root.headers, &mail);
-    let has_attached_text =
-        mail.automatic != Some(Automatic::Report) && content.show_attached_mails(&mut budget);
+    let is_report = mail.automatic == Some(Automatic::Report);
+    let attached_text = if is_report { String::new() } else { attached::text(&content.files) };
+    content.body.append(Body::of_text(&attached_text));
     mail.html = pictures::numbered(content.body.html(), &content.files);
     mail.text = content.body.text;
-    mail.fold_at = if has_attached_text { mail.text.len() } else { fold::at(&mail) };
+    mail.fold_at = if attached_text.is_empty() { fold::at(&mail) } else { mail.text.len() };
     mail.attachments = content.files.into_iter().map(|file| file.attachment).collect();
     mail.defects = budget.defects;
     mail

@@ -32,15 +32,13 @@ pub fn is_exact(attribution: &[Line]) -> bool {
 pub fn begins_header(lines: &[Line]) -> bool {
     let is_among = |line: &Line, list: &[&str]| line.label().is_some_and(|label| list.contains(&label));
     let near = &lines[..lines.len().min(HEADER_LINES_MAX)];
-    let Some(first) = near.first() else { return false };
-    let mut fields =
-        near.iter().take_while(|line| is_among(line, words::OTHER_LABELS) || is_among(line, words::FROM));
-    let has_sender = fields.any(|line| is_among(line, words::FROM));
-    let has_others =
-        || near.iter().filter(|line| is_among(line, words::OTHER_LABELS)).count() >= OTHER_FIELDS_MIN;
+    let is_field = |line: &&Line| is_among(line, words::OTHER_LABELS) || is_among(line, words::FROM);
+    let Some(sender) = near.iter().take_while(is_field).find(|line| is_among(line, words::FROM)) else {
+        return begins_notes_header(lines);
+    };
+    let others = near.iter().filter(|line| is_among(line, words::OTHER_LABELS)).count();
     // A journey has a "From:", a "To:" and a "Date:" too.
-    (has_sender && has_others() && is_exact(near))
-        || (first.words.ends_with('>') && begins_notes_header(lines))
+    others > OTHER_FIELDS_MIN || (others == OTHER_FIELDS_MIN && sender.words.contains('@'))
 }
 
 fn is_attribution(lines: &[Line]) -> bool {
@@ -68,5 +66,6 @@ fn has_year(line: &Line) -> bool {
 fn begins_notes_header(lines: &[Line]) -> bool {
     let near = &lines[..lines.len().min(2 * NOTES_LINES_MAX)];
     let has = |label: &str, within: usize| near.iter().take(within).any(|line| line.words == label);
-    has("to", NOTES_LINES_MAX) && has("cc", near.len()) && has("subject", near.len())
+    let has_sender = near.first().is_some_and(|line| line.words.ends_with('>'));
+    has_sender && has("to", NOTES_LINES_MAX) && has("cc", near.len()) && has("subject", near.len())
 }

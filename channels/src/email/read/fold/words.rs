@@ -62,6 +62,6 @@ pub const SENT_FROM: &[&str] = &[
 /// One of these follows.
 #[rustfmt::skip]
 pub const DEVICES: &[&str] = &[
-    "phone", "ipad", "android", "galaxy", "samsung", "huawei", "xiaomi", "blackberry", "tablet", "mobil",
+    "phone", "ipad", "ipod", "android", "galaxy", "samsung", "huawei", "xiaomi", "blackberry", "tablet", "mobil",
     "móvil", "celular", "telefon", "teléfono", "outlook", "yahoo", "proton", "windows", "gmail",
 ];

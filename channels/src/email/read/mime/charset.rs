@@ -29,6 +29,14 @@ pub fn decode_html(bytes: &[u8], declared: &str) -> String {
     decode(bytes, if is_better { named } else { declared })
 }
 
+/// The sign that was meant by a control character, where Windows' bytes were once taken for Latin-1.
+pub fn mend(letter: char) -> char {
+    match u8::try_from(letter) {
+        Ok(byte @ 0x80..=0x9f) => decode_as(&[byte], WESTERN).chars().next().unwrap_or(letter),
+        _ => letter,
+    }
+}
+
 fn real<'a>(bytes: &[u8], declared: &'a str) -> &'a str {
     if declared.starts_with("utf-16") {
         return if bytes.contains(&0) || str::from_utf8(bytes).is_err() { declared } else { "utf-8" };

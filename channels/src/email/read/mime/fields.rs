@@ -6,8 +6,8 @@ use crate::email::read::Mailbox;
 use mail_parser::parsers::MessageStream;
 use mail_parser::{Addr, DateTime};
 
-/// The fields of one name whose addresses are read.
-const ADDRESS_FIELDS_MAX: usize = 100;
+/// The addresses that are read of `To`, or of any other field.
+const MAILBOXES_MAX: usize = 1000;
 
 impl Headers<'_> {
     pub fn text(&self, name: &str) -> String {
@@ -24,7 +24,7 @@ impl Headers<'_> {
     }
 
     pub fn mailboxes(&self, name: &str) -> Vec<Mailbox> {
-        self.all(name).take(ADDRESS_FIELDS_MAX).flat_map(|value| mailboxes(&value)).collect()
+        self.all(name).flat_map(|value| mailboxes(&value)).take(MAILBOXES_MAX).collect()
     }
 
     /// The ids in angle brackets, or the whole value if it is a single word.
@@ -45,9 +45,7 @@ impl Headers<'_> {
 }
 
 fn mailboxes(value: &str) -> Vec<Mailbox> {
-    // The parser would search for the end of each encoded word that has none.
-    let (closed, unclosed) = value.split_at(value.rfind("?=").map_or(0, |at| at + "?=".len()));
-    let line = format!("{closed}{}\n", unclosed.replace("=?", "= ?"));
+    let line = format!("{value}\n");
     let parsed = MessageStream::new(line.as_bytes()).parse_address();
     parsed.as_address().map(|list| list.iter().filter_map(mailbox).collect()).unwrap_or_default()
 }

@@ -38,13 +38,18 @@ impl<'a> Headers<'a> {
             let (lines, after) = rest.split_at(field_length(rest));
             match Field::parse(lines) {
                 Some(field) => headers.push(field),
-                // A stray line, such as a mailbox file's "From ", does not end the header.
-                None if Field::parse(first_line(after)).is_some() && !line.starts_with(b"--") => {}
+                None if headers.is_stray(line, after) => {}
                 None => break,
             }
             *rest = after;
         }
         headers
+    }
+
+    /// Whether a line that is no field stands among fields, or is the "From " of a mailbox file.
+    fn is_stray(&self, line: &[u8], after: &[u8]) -> bool {
+        let is_within = !self.fields.is_empty() || line.starts_with(b"From ");
+        is_within && Field::parse(first_line(after)).is_some()
     }
 
     fn push(&mut self, mut field: Field<'a>) {
@@ -75,8 +80,8 @@ impl<'a> Headers<'a> {
     }
 
     fn unfold(&self, value: &[u8]) -> String {
-        let is_seven_bit_set = self.charset.starts_with("utf") || value.is_ascii();
-        let text = charset::decode(value, if is_seven_bit_set { "" } else { &self.charset });
+        let is_of_no_use = self.charset.starts_with("utf") || value.is_ascii();
+        let text = charset::decode(value, if is_of_no_use { "" } else { &self.charset });
         text.replace(['\r', '\n'], "").trim().to_owned()
     }
 }

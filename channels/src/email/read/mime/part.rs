@@ -73,9 +73,10 @@ impl<'a> Part<'a> {
         let delimiter = format!("--{}", self.content_type.get("boundary").trim_end());
         let mut rest = self.encoded;
         let mut piece = take_piece(&mut rest, &delimiter);
-        if piece.is_last {
+        if piece.is_last || delimiter == "--" {
             // Its boundary never comes, so all that can be shown is its source.
             "text/plain".clone_into(&mut self.content_type.kind);
+            return budget.note(Defect::Unreadable);
         }
         while !piece.is_last {
             if !budget.parts.take(1) {

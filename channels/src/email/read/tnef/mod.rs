@@ -27,6 +27,7 @@ mod attribute {
 
 mod property {
     pub const TEXT: u16 = 0x1000;
+    pub const RICH_TEXT: u16 = 0x1009;
     pub const HTML: u16 = 0x1013;
     pub const FILE_BYTES: u16 = 0x3701;
     pub const LONG_NAME: u16 = 0x3707;
@@ -39,6 +40,8 @@ pub struct Opened {
     pub files: Vec<File>,
     /// Whether it holds something that is not among these.
     pub is_partial: bool,
+    /// Whether it has a text as RTF, which is not read.
+    pub has_rich_text: bool,
     charset: String,
 }
 
@@ -82,6 +85,7 @@ impl Opened {
     }
 
     fn add_mail_property(&mut self, property: &Property, budget: &mut Budget) -> Option<()> {
+        self.has_rich_text |= property.id == property::RICH_TEXT;
         let body = match property.id {
             property::TEXT | property::HTML if !budget.text_bytes.take(property.value.len()) => return None,
             property::TEXT => Body::of_text(&property.text(&self.charset)),
