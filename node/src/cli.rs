@@ -1,6 +1,6 @@
 //! The command line of `centralita`.
 
-use crate::commands::{certs, config, ctl, demo, doctor, restore, serve, store, token, trial, web};
+use crate::commands::{certs, config, ctl, demo, doctor, inspect, restore, serve, store, token, trial, web};
 use crate::failure::{EXIT_CODES, Failure};
 use crate::runtime;
 use clap::{Parser, Subcommand};
@@ -35,6 +35,8 @@ pub enum Command {
     Token(token::Args),
     /// Check disk, clock, limits, certificates, peers and versions.
     Doctor(doctor::Args),
+    /// Show how a mail is read.
+    Inspect(inspect::Args),
     /// Operate a running cluster.
     Ctl(Box<ctl::Args>),
     /// Restore a cluster from a backup.
@@ -59,6 +61,7 @@ impl Cli {
             Command::Certs(args) => certs::run(&args),
             Command::Token(args) => token::run(args),
             Command::Doctor(args) => runtime::run(None, doctor::run(args)),
+            Command::Inspect(args) => inspect::run(&args),
             Command::Ctl(args) => runtime::run(None, ctl::run(*args)),
             Command::Restore(args) => runtime::run(None, restore::run(args)),
         }

@@ -24,6 +24,7 @@ mod grow;
 mod handling;
 mod harness;
 mod hours;
+mod inspect;
 mod large_state;
 mod monitoring;
 mod moves;
