@@ -14,6 +14,7 @@ fn a_text_is_read_whatever_character_set_it_claims() {
         ("text/plain; charset=unheard-of", b"a\xf1o", "año"),
         ("text/plain; charset=utf-16", b"\xff\xfea\0\xf1\0o\0", "año"),
         ("text/plain", b"\x1b$B$O$$\x1b(B", "はい"),
+        ("text/plain; charset=iso-2022-jp", b"\x1b$B$O$$\x1b(B\n\xc3\xb1", "はい\nñ"),
         ("text/html", b"<meta charset='windows-1251'>\xe4\xe0 &#150;", "да –"),
         ("nonsense", b"a\0\x1bb", "ab"),
     ] {

@@ -69,11 +69,12 @@ fn named_recipients(lines: &[&str], mail: &Mail) -> Vec<String> {
     recipients
 }
 
-/// The line with a server's answer, or else the lines after the first recipient.
+/// The line with a server's answer, or else the lines after the first recipient, or else the first.
 fn reason(lines: &[&str], recipients: &[String]) -> String {
     let answer = lines.iter().position(|line| has_reply_code(line));
     let recipient = recipients.first().and_then(|first| lines.iter().position(|line| line.contains(first)));
-    let rest = &lines[answer.or(recipient.map(|at| at + 1)).unwrap_or(0)..];
+    let below = recipient.map(|at| at + 1).filter(|at| lines[*at..].iter().any(|line| !line.is_empty()));
+    let rest = &lines[answer.or(below).unwrap_or(0)..];
     let paragraph = rest.iter().skip_while(|line| line.is_empty()).take_while(|line| !line.is_empty());
     paragraph.take(REASON_LINES_MAX).copied().collect::<Vec<_>>().join(" ")
 }

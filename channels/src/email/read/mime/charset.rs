@@ -16,7 +16,10 @@ pub fn decode(bytes: &[u8], declared: &str) -> String {
         [0xef, 0xbb, 0xbf, rest @ ..] => String::from_utf8_lossy(rest).into_owned(),
         [0xff, 0xfe, rest @ ..] => decode_as(rest, "utf-16le"),
         [0xfe, 0xff, rest @ ..] => decode_as(rest, "utf-16be"),
-        _ => decode_as(bytes, real(bytes, declared)),
+        _ => match real(bytes, declared) {
+            "utf-8" => unshift(String::from_utf8_lossy(bytes).into_owned()),
+            name => decode_as(bytes, name),
+        },
     }
 }
 
@@ -45,11 +48,22 @@ fn real<'a>(bytes: &[u8], declared: &'a str) -> &'a str {
         Ok(text) if !text.is_ascii() => "utf-8",
         _ if declared.ends_with("utf-7") => "utf-7",
         _ if is_definite(declared) => declared,
-        Ok(text) if text.contains(JAPANESE_SHIFT) => "iso-2022-jp",
         Ok(_) => "utf-8",
         Err(_) if is_mostly_utf8(bytes) => "utf-8",
         Err(_) => WESTERN,
     }
+}
+
+/// ISO-2022-JP passes for UTF-8. It is read line by line, since a server may have added a footer in real UTF-8.
+fn unshift(text: String) -> String {
+    if !text.contains(JAPANESE_SHIFT) {
+        return text;
+    }
+    let decode_line = |line: &str| match line.is_ascii() && line.contains(JAPANESE_SHIFT) {
+        true => decode_as(line.as_bytes(), "iso-2022-jp"),
+        false => line.to_owned(),
+    };
+    text.split_inclusive('\n').map(decode_line).collect()
 }
 
 fn is_definite(name: &str) -> bool {

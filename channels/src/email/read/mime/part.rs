@@ -3,10 +3,12 @@
 use super::parameters::Parameters;
 use super::{Headers, first_line, transfer};
 use crate::email::read::Defect;
-use crate::email::read::budget::Budget;
+use crate::email::read::budget::{Allowance, Budget};
 use std::borrow::Cow;
 
 const DEPTH_MAX: usize = 20;
+/// A shorter line takes as long to search as this.
+const LINE_BYTES_MIN: usize = 16;
 /// Without any of these, the bytes are a bare text.
 const MAIL_FIELDS: [&str; 9] = [
     "from",
@@ -58,33 +60,31 @@ impl<'a> Part<'a> {
             budget.note(Defect::TooComplex);
         }
         let mut part = Self::new(headers, default_type, body);
-        if part.is_multipart() {
-            part.split(depth, budget);
+        if part.is_multipart() && (depth == DEPTH_MAX || part.split(depth, budget).is_none()) {
+            budget.note(Defect::TooComplex);
         }
         part
     }
 
-    fn split(&mut self, depth: usize, budget: &mut Budget) {
-        if depth == DEPTH_MAX || !budget.searched_bytes.take(self.encoded.len()) {
-            return budget.note(Defect::TooComplex);
-        }
+    /// `None` if the budget ends before the parts do.
+    fn split(&mut self, depth: usize, budget: &mut Budget) -> Option<()> {
         let default_type =
             if self.media_type() == "multipart/digest" { "message/rfc822" } else { "text/plain" };
         let delimiter = format!("--{}", self.content_type.get("boundary").trim_end());
         let mut rest = self.encoded;
-        let mut piece = take_piece(&mut rest, &delimiter);
+        let mut piece = take_piece(&mut rest, &delimiter, &mut budget.searched_bytes)?;
         if piece.is_last || delimiter == "--" {
             // Its boundary never comes, so all that can be shown is its source.
             "text/plain".clone_into(&mut self.content_type.kind);
-            return budget.note(Defect::Unreadable);
+            budget.note(Defect::Unreadable);
+            return Some(());
         }
         while !piece.is_last {
-            if !budget.parts.take(1) {
-                return budget.note(Defect::TooComplex);
-            }
-            piece = take_piece(&mut rest, &delimiter);
+            budget.parts.take(1).then_some(())?;
+            piece = take_piece(&mut rest, &delimiter, &mut budget.searched_bytes)?;
             self.children.push(Self::parse(piece.bytes, default_type, depth + 1, budget));
         }
+        Some(())
     }
 
     pub fn media_type(&self) -> &str {
@@ -134,19 +134,20 @@ struct Piece<'a> {
 }
 
 /// Takes the bytes up to the next line that is the delimiter.
-fn take_piece<'a>(rest: &mut &'a [u8], delimiter: &str) -> Piece<'a> {
+fn take_piece<'a>(rest: &mut &'a [u8], delimiter: &str, searched: &mut Allowance) -> Option<Piece<'a>> {
     let start = *rest;
     while !rest.is_empty() {
         let before = &start[..start.len() - rest.len()];
         let line = first_line(rest);
+        searched.take(line.len().max(LINE_BYTES_MIN)).then_some(())?;
         *rest = &rest[line.len()..];
         if let Some(ending @ (b"" | b"--")) = line.strip_prefix(delimiter.as_bytes()).map(<[u8]>::trim_ascii)
         {
             let bytes = before.strip_suffix(b"\r\n").or(before.strip_suffix(b"\n")).unwrap_or(before);
-            return Piece { bytes, is_last: ending == b"--" };
+            return Some(Piece { bytes, is_last: ending == b"--" });
         }
     }
-    Piece { bytes: start, is_last: true }
+    Some(Piece { bytes: start, is_last: true })
 }
 
 fn is_media_type(name: &str) -> bool {
