@@ -85,7 +85,7 @@ pub enum Scope<'a> {
 }
 
 /// Optional conditions, order and page.
-#[derive(Debug, Clone, Default, Deserialize, ts_rs::TS)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Hash, Deserialize, ts_rs::TS)]
 #[serde(default)]
 pub struct Filter {
     /// A search for the contact; for live conversations.

@@ -65,6 +65,12 @@ impl Subscription {
         self.last = None;
     }
 
+    /// Whether a signal has come that [`Self::changed`] has not returned for.
+    #[must_use]
+    pub fn has_news(&self) -> bool {
+        self.receiver.as_ref().is_none_or(|receiver| receiver.has_changed().unwrap_or(true))
+    }
+
     /// Returns when it is time to read: at once the first time. True after a signal. Safe to cancel.
     pub async fn changed(&mut self) -> bool {
         let mut signalled = false;

@@ -58,6 +58,7 @@ struct Tier {
     outgoing: access::http::Client,
     /// The same with more time, for providers.
     to_providers: Arc<access::http::Client>,
+    inboxes: staff::inboxes::Inboxes,
     limiter: http::Limiter,
     bodies: http::Bodies,
     metrics: metrics::Metrics,
@@ -126,6 +127,7 @@ impl Web {
             public_url,
             config,
             store,
+            inboxes: staff::inboxes::Inboxes::default(),
             limiter: http::Limiter::default(),
             example: std::sync::OnceLock::new(),
             stop: CancellationToken::new(),

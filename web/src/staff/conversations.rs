@@ -1,6 +1,7 @@
 //! Calls about conversations: list, write, begin.
 
 use super::Caller;
+use super::inboxes::Listing;
 use crate::api::{Id, InlineFile, Sent, Written, answers, requests};
 use crate::{Problem, Result, cluster};
 use messages::conversations::{self, Conversation, Ending, Origin, Stage};
@@ -60,10 +61,9 @@ pub(super) fn hide_preview(caller: &Caller, summary: &mut Summary) {
 
 pub(super) async fn inbox(caller: &Caller, ListRequest { filter }: ListRequest) -> Result<Inbox> {
     let queues = caller.queues().await?;
-    let scope = Scope::Inbox(&caller.domain.id, &queues);
-    let mut page = lists::page(caller.store(), scope, &filter).await?;
+    let Listing { mut page, count } =
+        caller.tier.inboxes.read(caller.store(), &caller.domain.id, &queues, &filter).await?;
     page.rows.iter_mut().for_each(|row| hide_preview(caller, row));
-    let count = lists::count(caller.store(), scope, &filter).await?;
     let mine =
         lists::page(caller.store(), Scope::Work(caller.agent()), &Filter { after: None, ..filter }).await?;
     let mine = mine.rows.into_iter().map(|row| row.conversation.id).collect();

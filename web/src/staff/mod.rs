@@ -12,6 +12,7 @@ mod entrances;
 pub(crate) mod export;
 mod failures;
 pub(crate) mod html;
+pub(crate) mod inboxes;
 mod live;
 pub(crate) mod oauth;
 pub(crate) mod oidc;
@@ -122,8 +123,13 @@ pub(crate) async fn page(request: Request) -> Result<Response> {
         caller => caller?,
     };
     let data = serde_json::json!(directory(&caller).await?);
-    Ok(Page { module: "shell/main.js", styles: &["thread", "shell", "desk", "mail", "tables"], data, ancestors: "" }
-        .render(&request))
+    Ok(Page {
+        module: "shell/main.js",
+        styles: &["thread", "shell", "desk", "mail", "tables"],
+        data,
+        ancestors: "",
+    }
+    .render(&request))
 }
 
 async fn directory(caller: &Caller) -> Result<Directory> {

@@ -17,10 +17,11 @@ use messages::lists::Summary;
 use messages::message::{self, Message, View};
 use messages::signals::{Subscription, Topic};
 use messages::threads::{self, Details};
-use messages::{ConversationId, agent, consent};
+use messages::{ConversationId, agent, consent, seal};
 use serde::{Deserialize, Serialize};
 use std::time::Duration;
 use tokio::sync::Semaphore;
+use tokio::time::{Instant, sleep_until};
 use tracing::{Instrument, Span};
 
 const WINDOWS_MAX: usize = 20_000;
@@ -112,6 +113,12 @@ fn inbox_pause() -> Duration {
     Duration::from_millis(2 * (WINDOWS_MAX - WINDOWS.available_permits()).max(250) as u64)
 }
 
+/// One arrival wakes all windows. Their hints are spread over the same time, so that no message waits for all their reads.
+fn hint_delay() -> Duration {
+    let windows = WINDOWS_MAX - WINDOWS.available_permits();
+    Duration::from_millis(2 * windows as u64) * u32::from(seal::random::<1>()[0]) / 256
+}
+
 pub(crate) async fn open(request: Request) -> Result<Response> {
     // Refused within the socket: a page cannot read the status of a failed upgrade.
     let caller = Caller::of(&request).await;
@@ -172,6 +179,7 @@ impl Window {
         let mut inbox = store.subscribe(Topic::Inbox(domain));
         let mut directory = store.subscribe(Topic::Directory(domain)).at_most_every(WORK_PAUSE);
         self.show_directory().boxed().await?;
+        let mut hint_at = None;
         loop {
             inbox = inbox.at_most_every(inbox_pause());
             // Boxed, so that a window at rest holds none of their memory.
@@ -181,7 +189,14 @@ impl Window {
                 ended = self.desk.changed() => self.show_desk(ended).boxed(),
                 _ = work.changed() => self.show_desk(None).boxed(),
                 _ = user.changed() => self.review().boxed(),
-                _ = inbox.changed() => self.socket.send(News::Inbox).boxed(),
+                _ = inbox.changed() => {
+                    hint_at.get_or_insert_with(|| Instant::now() + hint_delay());
+                    continue;
+                }
+                () = sleep_until(hint_at.unwrap_or_else(Instant::now)), if hint_at.is_some() => {
+                    hint_at = None;
+                    self.socket.send(News::Inbox).boxed()
+                }
                 signalled = directory.changed() => if signalled { self.show_directory().boxed() } else { continue },
             };
             step.await?;
