@@ -23,12 +23,18 @@ pub(crate) async fn show(request: Request) -> Result<Response> {
     }
     let thread = threads::get(caller.store(), &conversation.thread).await?;
     let number = request.query("number").parse().unwrap_or(0);
-    let content = message::html(caller.store(), &thread, View::Staff(&conversation.id), number).await?;
+    let view = View::Staff(&conversation.id);
+    let content = message::html(caller.store(), &thread, view, number).await?;
     let _room = request.tier.bodies.wait(&Client::User(caller.user.id.clone()), content.file.size).await?;
     let bytes = content.whole().await?;
     let label = if http::page::language(&request) == "es" { "Texto citado" } else { "Quoted text" };
-    let cleaned =
-        http::apart(move || channels::html::clean_folded(&String::from_utf8_lossy(&bytes), label)).await?;
+    // Its HTML alone does not tell a forward from a quote.
+    let has_quote = !message::get(caller.store(), &thread, view, number).await?.body.quote.is_empty();
+    let clean = move || {
+        let html = String::from_utf8_lossy(&bytes);
+        if has_quote { channels::html::clean_folded(&html, label) } else { channels::html::clean(&html) }
+    };
+    let cleaned = http::apart(clean).await?;
     // A message's own pictures come from its files.
     let files = format!("{}/api/download/file", request.own_origin().unwrap_or_default());
     let own = format!(
