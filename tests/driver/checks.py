@@ -1,6 +1,7 @@
 """The phases that judge every change."""
 
 import sys
+from collections.abc import Sequence
 
 from . import runners, tools
 from .builds import BUILD, BUILT, NODE_MODULES, PYTHON_TOOLS, VENV_TOOLS, nextest, pytest
@@ -29,25 +30,39 @@ RUST_TESTS = nextest(
     counts_ignored=True,
 )
 
-WEB_LINTS = Phase("web: lints and types", [command("npm --prefix web run --silent check")], after=[NODE_MODULES])
+# Biome's settings in web/ reach no file outside it.
+_BIOME = "../web/node_modules/.bin/biome ci --error-on-warnings --indent-style=space --line-width=120"
+WEB_LINTS = Phase(
+    "web: lints and types",
+    [command("npm --prefix web run --silent check"), command(_BIOME, "mail.mjs", folder=ROOT / "benches")],
+    after=[NODE_MODULES],
+)
 WEB_TESTS = Phase(
     "web: tests",
     [command("npm --prefix web test --silent")],
     after=[NODE_MODULES, BUILD],
     tools=[
-        *(tools.CHROMIUM, tools.POSTGRESQL, tools.PGBOUNCER, tools.MINIO),
+        *(tools.CHROMIUM, tools.POSTGRESQL, tools.PGBOUNCER, tools.MINIO, tools.MAIL_SERVER),
         *(tools.OPENSSL, tools.CURL, tools.PROCPS, tools.FAKETIME),
     ],
     count=runners.node,
 )
+_MAIL_FILES = sorted((ROOT / "web/tests").glob("mail*.test.js"))
+MAIL_TESTS = Phase(
+    "mail: tests",
+    [command("node --test --test-concurrency=2 --test-reporter=spec", *_MAIL_FILES, folder=ROOT / "web")],
+    after=[NODE_MODULES, BUILD],
+    tools=[tools.MAIL_SERVER, tools.CHROMIUM, tools.POSTGRESQL, tools.OPENSSL, tools.PROCPS],
+    count=runners.node,
+)
 
 
-def _python_lints(name: str, folder: str, *outside: str) -> Phase:
-    """`outside` names further files, which are held to the folder's rules."""
+def _python_lints(name: str, folder: str, *outside: str, untyped: Sequence[str] = ()) -> Phase:
+    """`outside` names further files, which are held to the folder's rules; `untyped` ones only to its lints."""
     place = ROOT / folder
     commands = [
-        command("ruff format --check .", *outside, folder=place),
-        command("ruff check .", *outside, folder=place),
+        command("ruff format --check .", *outside, *untyped, folder=place),
+        command("ruff check .", *outside, *untyped, folder=place),
         command("mypy --cache-dir", ROOT / "target/mypy" / folder, folder=place),
         *(command("mypy --cache-dir", ROOT / "target/mypy" / folder, file, folder=place) for file in outside),
     ]
@@ -58,5 +73,5 @@ BENCHMARKS = ("../benches/security.py", "../benches/bodies.py")
 K8S_LINTS = _python_lints("Kubernetes: lints and types", "k8s", *BENCHMARKS)
 K8S_TESTS = pytest("Kubernetes: tests", "k8s/tests", after=[BUILD], uses=[tools.HELM, tools.BUBBLEWRAP, tools.BUSYBOX])
 
-DRIVER_LINTS = _python_lints("driver: lints and types", "tests")
+DRIVER_LINTS = _python_lints("driver: lints and types", "tests", untyped=["../web/tests/harness/mail_client.py"])
 DRIVER_TESTS = pytest("driver: tests", "tests", after=[], uses=[])

@@ -2,6 +2,7 @@
 
 import functools
 import os
+import shlex
 import shutil
 import subprocess
 import sys
@@ -42,18 +43,42 @@ class Unpacked:
     package: str
 
     def fetch(self, folder: Path) -> Path | None:
-        if not shutil.which("apt-get"):
+        return folder / "usr/bin" if _unpack([self.package], folder) else None
+
+
+@dataclass(frozen=True)
+class Peer:
+    """A script of the checkout that runs servers from unpacked Debian packages, in a mount namespace."""
+
+    program: str
+    script: Path
+    packages: list[str]
+
+    def fetch(self, folder: Path) -> Path | None:
+        # Root in a container may lack the right to mount. Other users' tests skip themselves.
+        if os.geteuid() == 0 and not succeeds("unshare", "--mount", "true"):
             return None
-        if os.geteuid() == 0:
-            _update_package_lists()
-        folder.mkdir()
-        if not succeeds("apt-get", "download", "-qq", self.package, folder=folder):
+        if not _unpack(self.packages, folder):
             return None
-        for archive in folder.glob("*.deb"):
-            if not succeeds("dpkg", "--extract", archive, folder):
-                return None
-            archive.unlink()
-        return folder / "usr/bin"
+        line = shlex.join(["python3", str(self.script), "--programs", str(folder)])
+        (folder / self.program).write_text(f'#!/bin/sh\nexec {line} "$@"\n')
+        (folder / self.program).chmod(0o755)
+        return folder
+
+
+def _unpack(packages: list[str], folder: Path) -> bool:
+    if not shutil.which("apt-get"):
+        return False
+    if os.geteuid() == 0:
+        _update_package_lists()
+    folder.mkdir()
+    if not succeeds("apt-get", "download", "-qq", *packages, folder=folder):
+        return False
+    for archive in folder.glob("*.deb"):
+        if not succeeds("dpkg", "--extract", archive, folder):
+            return False
+        archive.unlink()
+    return True
 
 
 @functools.cache

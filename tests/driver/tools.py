@@ -1,6 +1,7 @@
 """The outside programs of the tests. A phase names those that it uses."""
 
-from .sources import Conda, Npm, Unpacked, Wheel
+from .checkout import ROOT
+from .sources import Conda, Npm, Peer, Unpacked, Wheel
 from .tool import Tool
 
 C_COMPILER = Tool("a C compiler", ["cc"], apt="gcc libc6-dev", dnf="gcc")
@@ -44,6 +45,18 @@ PROMETHEUS = Tool(
     service="prometheus",
 )
 HELM = Tool("Helm", ["helm"], [Conda("kubernetes-helm=4")], dnf="helm", by_hand="sudo snap install helm --classic")
+
+_MAIL_PACKAGES = [
+    *("postfix", "dovecot-core", "dovecot-imapd", "dovecot-lmtpd"),
+    *("libdb5.3", "libexttextcat-2.0-0", "libicu72", "liblua5.4-0", "libnsl2", "libsasl2-2"),
+    *("libsodium23", "libstemmer0d", "libtirpc3", "libunwind8", "libwrap0"),
+]
+MAIL_SERVER = Tool(
+    "Postfix and Dovecot",
+    ["mail-server"],
+    [Peer("mail-server", ROOT / "tests/peers/mail_server.py", _MAIL_PACKAGES)],
+    by_hand="(the mail servers need Debian 12, and root with the right to mount)",
+)
 
 CLIENT_GENERATORS = [
     Tool(

@@ -1,5 +1,6 @@
 import io
 import os
+import subprocess
 import sys
 from dataclasses import dataclass
 from pathlib import Path
@@ -8,6 +9,7 @@ import pytest
 
 from driver import system
 from driver.provide import provide
+from driver.sources import Peer
 from driver.tests.workspace import write
 from driver.tool import Tool
 
@@ -54,6 +56,19 @@ def test_the_first_source_with_a_recent_version_serves(calls: Path, tmp_path: Pa
     assert provide([tool], tmp_path / "tools") == []
     assert "v22" in (tmp_path / "tools/bin/widget").read_text()
     assert calls.read_text() == ""
+
+
+@pytest.mark.parametrize("may_mount", [True, False])
+def test_a_peer_runs_the_present_script_if_root_may_mount(calls: Path, tmp_path: Path, may_mount: bool) -> None:
+    program(tmp_path / "system/unshare", f"exit {0 if may_mount else 1}")
+    (tmp_path / "system/python3").symlink_to(sys.executable)
+    script = tmp_path / "a script.py"
+    tool = Tool("Widget", ["widget"], [Peer("widget", script, ["server", "library"])])
+    assert provide([tool], tmp_path / "tools") == ([] if may_mount else [tool])
+    assert ("apt-get download -qq server library" in calls.read_text()) == may_mount
+    if may_mount:
+        write(script, "import sys; print(*sys.argv[1:])")
+        assert subprocess.check_output(["widget", "stop"], text=True) == f"--programs {tmp_path}/tools/widget stop\n"
 
 
 def test_root_installs_a_server_and_stops_only_a_new_service(calls: Path, tmp_path: Path) -> None:
