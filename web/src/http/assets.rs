@@ -55,7 +55,9 @@ pub(crate) fn version() -> &'static str {
 
 /// Whether the staff's page loads a module only when it is needed, which may be days after the rest.
 fn is_loaded_late(name: &str) -> bool {
-    name.starts_with("screens/") || name.starts_with("admin/") || name == "shell/account.js"
+    name.starts_with("screens/")
+        || name.starts_with("admin/")
+        || matches!(name, "shell/account.js" | "desk/letter-editor.js")
 }
 
 pub(super) fn url(name: &str) -> String {
