@@ -47,6 +47,7 @@ interface Outgoing {
   conversation?: string;
   note?: boolean;
   form?: Fields;
+  letter?: Api.StaffMessage["letter"];
 }
 
 interface Field {
@@ -70,6 +71,10 @@ interface Field {
     | "lines"
     | "textarea"
     | "rows";
+  /** A control of its own, instead of a type. */
+  control?: (field: Field, value: Json) => import("./lib/form.js").Control;
+  /** The values that a change of this field writes into others. */
+  fills?: (values: Json, former: Json) => Json;
   hint?: string;
   /** A line below the field, for values that are valid but may be a slip. */
   remark?: (values: Json) => string;

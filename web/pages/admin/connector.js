@@ -2,6 +2,7 @@
 
 import { ask } from "../lib/dialog.js";
 import { field } from "../lib/form.js";
+import { richControl } from "../lib/rich-text.js";
 import { t, texts, word } from "../lib/text.js";
 import { call } from "../shell/session.js";
 import { optional, shortChannel } from "./collection.js";
@@ -15,8 +16,14 @@ const text = (key) => /** @type {Fields} */ (texts.staff)[key] ?? key;
 
 /** @param {Api.SettingField} setting @param {string[]} kept the names of stored credentials @returns {Field} */
 function toField(setting, kept = []) {
-  const { name, required } = setting;
-  const common = { name, required, label: text(setting.label), hint: setting.hint ? text(setting.hint) : undefined };
+  const { name, required, when } = setting;
+  const common = {
+    name,
+    required,
+    label: text(setting.label),
+    hint: setting.hint ? text(setting.hint) : undefined,
+    when: when ? (/** @type {Json} */ values) => when.values.includes(values[when.field]) : undefined,
+  };
   switch (setting.type) {
     case "secret": {
       const isKept = kept.includes(name);
@@ -25,6 +32,15 @@ function toField(setting, kept = []) {
     }
     case "server":
       return common;
+    case "rich":
+      return { ...common, control: richControl };
+    case "select":
+      return {
+        ...common,
+        type: "select",
+        choices: setting.options.map(({ value, label }) => [value, text(label)]),
+        fills: (values) => Object.fromEntries(setting.options.find(({ value }) => value === values[name])?.fills ?? []),
+      };
     case "number":
       return { ...common, type: "number", min: setting.min };
     case "rows":
@@ -40,7 +56,7 @@ function toValues(form, settings) {
   for (const setting of form) {
     const [outer, inner] = setting.name.split(".");
     values[setting.name] = inner ? settings[outer]?.[inner] : settings[outer];
-    if (setting.type === "color") values[setting.name] ??= setting.preset;
+    if (setting.type === "color" || setting.type === "number") values[setting.name] ??= setting.preset;
   }
   return values;
 }
@@ -61,7 +77,7 @@ function fromValues(form, values) {
 
 /** The settings that every connector has. @param {Api.Connector} connector @param {Choice[]} queues */
 function commonFields({ capabilities }, queues) {
-  const max = capabilities.file_bytes_max >> 20;
+  const [usual, max] = [capabilities.file_bytes_default >> 20, capabilities.file_bytes_max >> 20];
   const route = [
     field("field", { required: true }),
     field("value", { required: true }),
@@ -70,7 +86,7 @@ function commonFields({ capabilities }, queues) {
     field("skill"),
   ];
   return [
-    field("file_mib", { type: "number", min: 1, max, hint: t("file_mib_hint", { max }) }),
+    field("file_mib", { type: "number", min: 1, max, hint: t("file_mib_hint", { usual, max }) }),
     field("file_types", { type: "lines", hint: t("file_types_hint") }),
     field("country", { hint: t("country_hint") }),
     field("routes", { type: "rows", fields: route, hint: t("routes_hint") }),
@@ -98,11 +114,12 @@ export async function editEntrance(touchpoint, candidates, queues) {
   const entrance = await entranceOf(touchpoint);
   const connector = candidates.find(({ name }) => name === entrance?.connector) ?? (await choose(candidates));
   if (!connector) return;
-  const { name, channel, form } = connector;
+  const { name, channel, form, file_types, capabilities } = connector;
+  const fresh = file_types.length ? { file_types, file_mib: capabilities.file_bytes_default >> 20 } : {};
   await ask(`${t("way_in")}: ${touchpoint.name}`, {
     text: word("about_connector", name, ""),
     fields: [...form.map((one) => toField(one, entrance?.has_credentials)), ...commonFields(connector, queues)],
-    values: toValues(form, entrance?.settings ?? {}),
+    values: toValues(form, entrance?.settings ?? fresh),
     action: (values) =>
       call("entrances/save", { touchpoint: touchpoint.id, channel, connector: name, ...fromValues(form, values) }),
   });

@@ -68,6 +68,7 @@ export async function showHealth({ id: touchpoint, name }, { transport }) {
     patch(
       verdict,
       failure ? h("span", "bad", `${t("test_failed")}: ${word("cause", failure.cause)}.`) : t("test_passed"),
+      failure?.detail && [" ", h("small", { lang: "en" }, failure.detail)],
     );
     await load();
   }

@@ -1,8 +1,9 @@
 import { h } from "../lib/dom.js";
 import { field } from "../lib/form.js";
 import { choices, t, word } from "../lib/text.js";
+import { toast } from "../lib/ui.js";
 import { channel, named, queueTags } from "../shell/labels.js";
-import { call, directory } from "../shell/session.js";
+import { call, directory, url } from "../shell/session.js";
 import { channelChoices, collection, listAll, optional, shortChannel, unchanged } from "./collection.js";
 import { connectorsOf, editEntrance } from "./connector.js";
 import { healthTag, showHealth } from "./health.js";
@@ -105,13 +106,14 @@ async function load(connectors) {
     call("entrances"),
     call("entrances/health"),
   ]);
-  const used = new Map(entrances.map((one) => [one.touchpoint, one.connector]));
+  const used = new Map(entrances.map((one) => [one.touchpoint, one]));
   const failing = new Set(health.filter((one) => one.is_lasting).map((one) => one.touchpoint));
   rows.sort((one, other) => Number(failing.has(other.id)) - Number(failing.has(one.id)));
   return rows.map((row) => ({
     ...row,
     candidates: connectorsOf(connectors, row),
-    connector: connectors.find(({ name }) => name === used.get(row.id)),
+    entrance: used.get(row.id),
+    connector: connectors.find(({ name }) => name === used.get(row.id)?.connector),
     health: health.filter(({ touchpoint }) => touchpoint === row.id),
   }));
 }
@@ -122,13 +124,43 @@ const needsSetUp = ({ connector, candidates }) => !connector && candidates[0]?.t
 /** A widget calls no server. @param {Json} row */
 const hasHealth = ({ connector }) => Boolean(connector) && connector.transport !== "widget";
 
+/** A provider without a webhook needs nothing from us. @param {Json} row */
+const hasInstall = (row) =>
+  row.candidates.length > 0 &&
+  !needsSetUp(row) &&
+  (row.connector?.transport !== "provider" || row.connector.has_webhook);
+
+/** @param {Json} row */
+function standing(row) {
+  if (row.entrance?.signs_in && !row.entrance.has_credentials.includes("refresh_token"))
+    return h("span", "tag warm", t("not_signed_in"));
+  return hasHealth(row) ? healthTag(row.health) : needsSetUp(row) ? t("not_set_up") : "–";
+}
+
+/** @param {Json} row @returns {[TextKey, () => unknown]} */
+function signIn({ id: touchpoint, entrance }) {
+  /** @type {Record<string, TextKey>} */
+  const labels = { google: "sign_in_google", microsoft: "sign_in_microsoft" };
+  const leave = () => location.assign(url("/api/oauth/start", { touchpoint }));
+  return [labels[entrance.settings.provider] ?? "sign_in", leave];
+}
+
+/** The provider's page leads back here. */
+function reportSignIn() {
+  const outcome = new URLSearchParams(location.search).get("signed_in");
+  if (!outcome) return;
+  history.replaceState(null, "", url(location.pathname));
+  toast(t(outcome === "ok" ? "signed_in" : "sign_in_failed"));
+}
+
 /** @param {Json} row @param {Choice[]} queues */
 function actions(row, queues) {
   /** @type {[TextKey, () => unknown][]} */
   const all = [];
+  if (row.entrance?.signs_in) all.push(signIn(row));
   if (hasHealth(row)) all.push(["health", () => showHealth(row, row.connector)]);
   if (row.candidates.length) all.push(["way_in", () => editEntrance(row, row.candidates, queues)]);
-  if (row.candidates.length && !needsSetUp(row)) all.push(["install", () => install(row, row.candidates)]);
+  if (hasInstall(row)) all.push(["install", () => install(row, row.candidates)]);
   return all;
 }
 
@@ -136,6 +168,7 @@ function actions(row, queues) {
 export async function touchpoints(element) {
   const [queues, agents] = (await Promise.all([listAll("Queues"), listAll("Agents")])).map(named);
   const connectors = await call("connectors");
+  reportSignIn();
   await collection(element, {
     add: "new_touchpoint",
     load: () => load(connectors),
@@ -143,7 +176,7 @@ export async function touchpoints(element) {
       [t("channel"), (row) => channel(shortChannel(row.settings.channel))],
       [t("mode"), (row) => word("mode", modeOf(row.settings))],
       [t("queues"), (row) => h("span", "tags", queueTags(toValues(row.settings).queues ?? []))],
-      [t("health"), (row) => (hasHealth(row) ? healthTag(row.health) : needsSetUp(row) ? t("not_set_up") : "–")],
+      [t("health"), standing],
     ],
     edit: (row) => edit(row, queues, agents),
     remove: ({ id }) => call("Admin/DeleteTouchpoint", { id }),

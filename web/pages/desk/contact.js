@@ -7,6 +7,7 @@ import { attempt, button, facts, iconButton } from "../lib/ui.js";
 import { avatar, nameOf } from "../shell/labels.js";
 import { call, directory, unlessPassing } from "../shell/session.js";
 import { addAddress, attach, detach, edit, merge } from "./contact-changes.js";
+import { hasLetters } from "./letters.js";
 
 /** @typedef {{summary: Summary, details: Details}} Context */
 
@@ -111,6 +112,8 @@ export function contactCard(read) {
     const { contact, addresses, held } = known;
     const mayChange = held?.may_change;
     const data = Object.entries(context?.details.data ?? {});
+    // A mail's sender is confirmed above its thread.
+    const typed = hasLetters(context?.summary.touchpoint) ? {} : context?.details.form;
     const former = held?.former.filter((one) => one.id !== context?.summary.id) ?? [];
     patch(
       element,
@@ -161,7 +164,7 @@ export function contactCard(read) {
       ),
       section(
         "typed_by_visitor",
-        Object.entries(context?.details.form ?? {})
+        Object.entries(typed ?? {})
           .filter(([, value]) => value)
           .map(([name, value]) => suggestion(known, name, value)),
       ),
@@ -201,6 +204,7 @@ export function contactCard(read) {
 
   return {
     element,
+    load,
     /** @param {Message[]} more */
     addNotes: (more) => notes.push(...more),
     /** @param {string} contact @param {Context} [within] */

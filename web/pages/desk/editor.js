@@ -8,16 +8,25 @@ import { inTab } from "../lib/storage.js";
 import { t } from "../lib/text.js";
 import { attempt, button, explain, iconButton, toast } from "../lib/ui.js";
 import { call, desk, directory, emit, on, url } from "../shell/session.js";
+import { hasLetter, hasLetters } from "./letters.js";
 import { replyWindow } from "./reply-window.js";
 import { chooseTemplate } from "./templates.js";
 
 const FLUSH_MS = 10_000;
+
+/** Only a desk with mail loads its editor. @type {typeof import("./letter-editor.js") | undefined} */
+let mailModule;
+const loadMail = async () => (mailModule ??= await import("./letter-editor.js"));
+if (Object.keys(directory.carriage).some(hasLetters)) attempt(loadMail);
 
 /** @param {{conversation?: string, note?: boolean}} message */
 export const draftKey = ({ conversation, note }) => `${note ? "note" : "draft"}.${directory.user.id}.${conversation}`;
 
 /** @param {string | undefined} conversation */
 const modeKey = (conversation) => `mode.${directory.user.id}.${conversation}`;
+
+/** @param {string | undefined} conversation */
+const hasReply = (conversation) => hasDraft(draftKey({ conversation })) || hasLetter(conversation);
 
 /** Without a stored mode, the draft of a note decides. @param {string} conversation */
 function isInNoteMode(conversation) {
@@ -32,10 +41,11 @@ export const sending = outbox(`outbox.${directory.user.id}.${directory.domain.id
   upload: (upload, file, { conversation = "" }) =>
     upload.send(url("/api/uploads", { conversation, name: file.name }), file),
   send: (message) => call("conversations/send", message),
-  refused(message, problem) {
+  async refused(message, problem) {
     const { conversation, note } = message;
-    restoreDraft(draftKey(message), message);
-    if (note && !hasDraft(draftKey({ conversation }))) inTab.set(modeKey(conversation), "note");
+    if (message.letter) (await loadMail()).restoreLetter(message, message.letter);
+    else restoreDraft(draftKey(message), message);
+    if (note && !hasReply(conversation)) inTab.set(modeKey(conversation), "note");
     emit("refused", { message, problem });
     const path = `/desk/${conversation}`;
     // Right after a reload no editor listens yet.
@@ -47,7 +57,11 @@ export const sending = outbox(`outbox.${directory.user.id}.${directory.domain.id
 /** @param {string} conversation @param {import("./reader.js").Reader} reader @param {AbortSignal} signal */
 export function editor(conversation, reader, signal) {
   let note = false;
-  const holdsDraft = (/** @type {boolean} */ isNote) => hasDraft(draftKey({ conversation, note: isNote }));
+  let isLetter = false;
+  /** A draft shows even if the conversation can no longer be read. */
+  const wantsLetter = () => !note && (hasLetters(reader.news?.summary.touchpoint) || hasLetter(conversation));
+  const holdsDraft = (/** @type {boolean} */ isNote) =>
+    isNote ? hasDraft(draftKey({ conversation, note: true })) : hasReply(conversation);
   const hasDrafts = () => holdsDraft(false) || holdsDraft(true);
   const waiting = () =>
     sending.waiting.filter((message) => message.conversation === conversation && !message.upload?.isCancelled);
@@ -56,7 +70,8 @@ export function editor(conversation, reader, signal) {
       t(isNote ? "note" : "reply"),
       () => {
         switchTo(isNote);
-        box.field.focus();
+        if (isLetter) letter?.enter();
+        else box.field.focus();
       },
       { keys: isNote ? "Alt+O" : "Alt+M" },
     ),
@@ -64,7 +79,10 @@ export function editor(conversation, reader, signal) {
 
   async function insertTemplate() {
     const one = desk.work.find(({ id }) => id === conversation);
-    if (one && reader.news) box.insert(await chooseTemplate(one, reader.news.details));
+    if (!one || !reader.news) return;
+    const template = await chooseTemplate(one, reader.news.details);
+    if (isLetter) letter?.insert(template);
+    else box.insert(template?.text ?? "");
   }
 
   /** A note is bound by its touchpoint's rules for files alone. */
@@ -74,11 +92,19 @@ export function editor(conversation, reader, signal) {
   }
 
   const timeLeft = h("small", "time-left");
+  const segments = h("div", "segments", modes);
+  const send = (/** @type {Omit<Outgoing, "id">} */ content) =>
+    void reader.thread.expect(sending.add({ ...content, conversation, note }));
+  /** @type {ReturnType<typeof import("./letter-editor.js").letterEditor> | undefined} */
+  let letter;
+  /** @type {ReturnType<typeof import("./claim.js").claimNotice> | undefined} */
+  let claim;
+  const element = h("div", { hidden: true });
   const box = composer({
     text: t,
     rules,
-    tools: [h("div", "segments", modes), timeLeft, iconButton("template", t("templates"), insertTemplate, "Alt+P")],
-    send: (content) => void reader.thread.expect(sending.add({ ...content, conversation, note })),
+    tools: [timeLeft, iconButton("template", t("templates"), insertTemplate, "Alt+P")],
+    send,
   });
 
   function showWindow() {
@@ -103,9 +129,30 @@ export function editor(conversation, reader, signal) {
       mode.ariaDescription = hidesDraft ? t("has_draft") : null;
       mode.classList.toggle("drafted", hidesDraft);
     }
+    isLetter = wantsLetter();
+    if (isLetter) return showLetter(problem);
+    if (!element.contains(box.element)) {
+      timeLeft.before(segments);
+      element.replaceChildren(box.element);
+    }
     box.element.classList.toggle("note", note);
     box.load(draftKey({ conversation, note }), t(note ? "write_note" : "write_reply"), problem);
     showWindow();
+  }
+
+  /** @param {string} problem */
+  function showLetter(problem) {
+    if (!mailModule) {
+      element.replaceChildren();
+      attempt(() => loadMail().then(() => isLetter && showLetter(problem)));
+      return;
+    }
+    letter ??= mailModule.letterEditor(conversation, reader, { send, template: insertTemplate });
+    if (!element.contains(letter.element)) {
+      letter.modes.append(segments);
+      element.replaceChildren(letter.element);
+    }
+    letter.load(problem);
   }
 
   box.field.addEventListener("keydown", (event) => {
@@ -124,16 +171,24 @@ export function editor(conversation, reader, signal) {
   );
   for (const message of waiting()) reader.thread.expect(message);
   showMode(isInNoteMode(conversation));
-  box.element.hidden = true;
+  reader.onanswer = (mail, way) => {
+    if (note) switchTo(false);
+    letter?.answer(mail, way);
+  };
 
   return {
-    element: box.element,
+    element,
     isUnsent: () => hasDrafts() || waiting().length > 0,
     /** A draft stays visible after the right to send it has gone. @param {boolean} mayWrite */
     show(mayWrite) {
       modes[0].hidden = reader.news?.summary.origin === "external";
       if (modes[0].hidden && !note) switchTo(true);
-      box.element.hidden = !mayWrite && !hasDrafts();
+      if (isLetter !== wantsLetter()) showMode(note);
+      else if (isLetter) letter?.refresh();
+      claim ??= mailModule?.claimNotice(conversation, reader);
+      claim?.refresh();
+      element.hidden = !mayWrite && !hasDrafts();
+      reader.middle.classList.toggle("answerable", mayWrite && hasLetters(reader.news?.summary.touchpoint));
       showWindow();
     },
     /** A last message must arrive before the conversation ends or moves. */

@@ -18,7 +18,6 @@ import {
   queueTags,
 } from "../shell/labels.js";
 import { call, desk, directory, now, on, unlessPassing } from "../shell/session.js";
-import { reachOut } from "./outbound.js";
 
 /** The inbox as last read. @type {Page & {count: number, mine: string[], queues: string[]}} */
 export let inbox = { rows: [], next: null, count: 0, mine: [], queues: [] };
@@ -36,7 +35,7 @@ function describe(one) {
       h(
         "span",
         "bar",
-        h("span", "clip grow muted", one.preview || one.subject),
+        h("span", { class: "clip grow muted", dir: "auto" }, one.preview || one.subject),
         one.unread > 0 &&
           h("b", { class: "count", role: "img", "aria-label": t("unread", { count: one.unread }) }, one.unread),
       ),
@@ -84,7 +83,7 @@ export function lists(selected, open, signal) {
   );
   const isFiltered = () => Object.values(chosen).some(Boolean);
   const toggle = iconButton("filter", t("filters"), () => unfold(Boolean(filters.element.hidden)));
-  const begin = iconButton("edit", t("new_conversation"), () => reachOut());
+  const begin = iconButton("edit", t("new_conversation"), async () => (await import("./outbound.js")).reachOut());
   const both = h("div", "scroll");
 
   /** @param {boolean} shown */

@@ -5,11 +5,25 @@ import { icon } from "../lib/icons.js";
 import { t, word } from "../lib/text.js";
 import { button } from "../lib/ui.js";
 import { url } from "../shell/session.js";
+import { bare, waysOf } from "./letters.js";
 
 /** @typedef {ReturnType<typeof messageParts>} Parts */
 
 /** @param {string} text */
 const warning = (text) => h("p", "warning", icon("warning"), text);
+
+/** @param {Api.Mark} mark */
+function remark(mark) {
+  const text = word("mark", mark);
+  if (mark === "third_party" || mark === "forward") return h("p", "warning third-party", icon("forward"), text);
+  return mark === "automatic" ? h("p", "warning calm", icon("history"), text) : warning(text);
+}
+
+/** @param {Api.Envelope} envelope */
+const sender = ({ from, from_name }) => (from_name && from ? `${from_name} <${from}>` : from || from_name || "");
+
+/** Lets the thread know that its reader is about to make it longer. @param {Element} source */
+const unfolding = (source) => source.dispatchEvent(new Event("unfold", { bubbles: true }));
 
 /** @param {Message} message */
 function heading({ envelope, marks = [] }) {
@@ -21,17 +35,26 @@ function heading({ envelope, marks = [] }) {
         "div",
         "envelope",
         envelope.subject && h("strong", { dir: "auto" }, envelope.subject),
-        line("sender", [envelope.from].filter(Boolean)),
+        line("sender", [sender(envelope)].filter(Boolean)),
+        envelope.reply_to?.some((one) => bare(one) !== bare(envelope.from)) && line("reply_to", envelope.reply_to),
         line("to", envelope.to),
         line("cc", envelope.cc),
         line("bcc", envelope.bcc),
       ),
-    marks.map((mark) => warning(word("mark", mark))),
+    marks.map(remark),
   ];
 }
 
-/** The frame is as high as its document, and the thread scrolls. @param {Fields} place @param {Child} plain */
-function formatted(place, plain) {
+/** Our own mails have no colours, so they can take the page's. @param {HTMLElement} frame @param {HTMLElement} body */
+function blendIn(frame, body) {
+  const { colorScheme, font } = getComputedStyle(document.documentElement);
+  frame.style.colorScheme = colorScheme;
+  Object.assign(body.ownerDocument.documentElement.style, { colorScheme, background: "none", color: "CanvasText" });
+  Object.assign(body.style, { padding: "0", font });
+}
+
+/** The frame is as high as its document, and the thread scrolls. @param {Fields} place @param {Child} plain @param {boolean} isOwn */
+function formatted(place, plain, isOwn) {
   const frame = h("iframe", {
     title: t("formatted_message"),
     sandbox: "allow-same-origin allow-popups allow-popups-to-escape-sandbox",
@@ -59,11 +82,30 @@ function formatted(place, plain) {
     const body = frame.contentDocument?.body;
     fit.disconnect();
     if (!body) return;
+    for (const summary of body.querySelectorAll("summary")) summary.addEventListener("click", () => unfolding(frame));
+    if (isOwn) blendIn(frame, body);
     fit.observe(body);
     images.hidden = body.baseURI.includes("images=1") || !body.querySelector("img[src^='https:' i]");
   };
-  return h("div", "formatted", frame, text, h("div", "buttons", images, toggle));
+  return { element: h("div", "formatted", images, frame, text), toggle };
 }
+
+/** @param {string} quote */
+const folded = (quote) =>
+  h(
+    "details",
+    "quote",
+    h(
+      "summary",
+      {
+        title: t("quoted_text"),
+        "aria-label": t("quoted_text"),
+        onclick: ({ target }) => unfolding(/** @type {Element} */ (target)),
+      },
+      "…",
+    ),
+    h("div", { dir: "auto" }, quote),
+  );
 
 /** @param {Api.Delivery} delivery @returns {Child} */
 function state({ state, cause, detail }) {
@@ -71,23 +113,40 @@ function state({ state, cause, detail }) {
   if (!cause) return word("delivery", state);
   const label = word("delivery", state === "queued" ? "delayed" : state);
   const remedy = word("advice", cause, "");
-  return h(
-    "span",
-    { class: state === "failed" ? "bad" : "warm", title: detail || null },
-    `${label}: ${word("cause", cause)}. ${remedy}`.trim(),
-  );
+  const isFailed = state === "failed";
+  return [
+    h(
+      "span",
+      { class: isFailed ? "bad" : "warm", title: detail || null },
+      `${label}: ${word("cause", cause)}. ${remedy}`.trim(),
+    ),
+    isFailed && detail && h("small", { dir: "auto" }, detail),
+  ];
 }
 
-/** @param {string} conversation */
-export const messageParts = (conversation) => ({
+/** @param {string} conversation @param {(mail: Message, way: import("./letters.js").Way) => void} answer */
+export const messageParts = (conversation, answer) => ({
   heading,
   state,
-  /** @param {Message} message @param {Child} plain @returns {Child} */
-  content: ({ number, html, unsupported, text, files }, plain) => [
-    html ? formatted({ conversation, number: `${number}` }, plain) : plain,
-    unsupported && warning(t("unsupported", { kind: unsupported })),
-    !(html || unsupported || text || files) && h("i", {}, t("no_text")),
-  ],
+  /** @param {Message} message @param {Child} written @returns {Child} */
+  content(message, written) {
+    const { number, html, unsupported, text, quote, files, envelope, original } = message;
+    const place = { conversation, number: `${number}` };
+    const plain = [h("div", { dir: "auto" }, written), quote && folded(quote)];
+    const shown = html && formatted(place, plain, message.author !== "customer");
+    const ways = envelope ? waysOf(message) : [];
+    const tools = [
+      ...ways.map((way) => button(word("way", way), () => answer(message, way), { icon: way, look: "way" })),
+      shown?.toggle,
+      original && h("a", { href: url("/api/download/original", place), download: true }, t("original")),
+    ];
+    return [
+      shown?.element ?? plain,
+      unsupported && warning(t("unsupported", { kind: unsupported })),
+      !(html || unsupported || text || quote || files) && h("i", {}, t("no_text")),
+      tools.some(Boolean) && h("div", { class: "answers", dir: "ltr", "aria-live": "off" }, tools),
+    ];
+  },
   /** @param {Api.MessageFile} file */
   missing: ({ name, missing = "lost" }) =>
     h("div", "missing", icon("file"), h("bdi", {}, name), h("small", {}, word("missing", missing))),

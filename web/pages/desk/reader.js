@@ -9,6 +9,7 @@ import { button, explain } from "../lib/ui.js";
 import { avatar, channel, clippedName, priority, queueTags } from "../shell/labels.js";
 import { url, watch } from "../shell/session.js";
 import { contactCard } from "./contact.js";
+import { hasLetters } from "./letters.js";
 import { messageParts } from "./message-parts.js";
 
 /** @param {string} id */
@@ -26,6 +27,10 @@ export class Reader {
   problem;
   /** @type {(fresh: Message[]) => void} */
   onchange = () => {};
+  /** @type {Parameters<typeof messageParts>[1]} */
+  onanswer = () => {};
+  /** The messages with a heading. @type {Message[]} */
+  mails = [];
   before = h("div", "before");
   title = h("div", "title");
   actions = h("div", "actions");
@@ -37,10 +42,12 @@ export class Reader {
   constructor(id, signal) {
     this.thread = new Thread({
       isCustomer: false,
-      parts: messageParts(id),
+      parts: messageParts(id, (mail, way) => this.onanswer(mail, way)),
       label: t("messages"),
-      author: ({ name, author, kind }) =>
-        [name || word("author", author), word("kind", kind, "")].filter(Boolean).join(" · "),
+      author: ({ name, author, kind, marks }) =>
+        [name || word("author", marks?.includes("third_party") ? "third_party" : author), word("kind", kind, "")]
+          .filter(Boolean)
+          .join(" · "),
       event: ({ event = "", name = "", text }) => fill(word("event", event), { name, text }),
       state: (state) => word("state", state),
       unseen: (count) => t(count === 1 ? "new_message" : "new_messages", { count }),
@@ -93,17 +100,26 @@ export class Reader {
     if (this.element.isConnected) this.#card.show(summary.root, { summary, details: this.news.details });
   }
 
+  reloadContact() {
+    return this.#card.load();
+  }
+
   /** @param {ThreadNews} news */
   #take(news) {
     const fresh = (this.news && news.messages) || [];
     this.problem = news.problem && new Problem(news.problem, 400);
     patch(this.notice, this.problem && h("p", "notice", explain(this.problem)));
     if (!this.problem) {
+      const isFirst = !this.news;
       this.news = news;
       const { continues } = news.summary;
       patch(this.thread.intro, continues && button(t("continues"), () => readInDialog(continues), { icon: "history" }));
       this.thread.revise(news.changed);
+      this.mails.push(...news.messages.filter(({ envelope, number }) => envelope && number > this.thread.last));
       this.thread.add(news.messages);
+      const last = this.mails.findLast(({ author, kind }) => author !== "system" && kind === "text");
+      if (isFirst && last?.author === "customer" && hasLetters(news.summary.touchpoint))
+        this.thread.beginAt(last.number);
       this.thread.showReceipts(news.delivered, news.read);
       this.#card.addNotes(news.messages.filter(({ kind }) => kind === "note"));
       this.showSummary(news.summary);

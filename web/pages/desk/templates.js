@@ -2,13 +2,13 @@ import { ask, pick } from "../lib/dialog.js";
 import { fold, t } from "../lib/text.js";
 import { call } from "../shell/session.js";
 
-const BLANK = /\{\{([^{}]+)\}\}/g;
+export const BLANK = /\{\{([^{}]+)\}\}/g;
 
 /** Names of blanks and fields match without regard to case. @param {string} name */
 const keyOf = (name) => name.trim().normalize().toLowerCase();
 
 /**
- * Asks for a template and for its blanks. Empty if the agent cancels.
+ * Asks for a template and for its blanks. Nothing if the agent cancels. Those of its `html` are still to be filled.
  * @param {Summary} one @param {Details} details
  */
 export async function chooseTemplate(one, details) {
@@ -18,15 +18,17 @@ export async function chooseTemplate(one, details) {
   const variants = (/** @type {Template} */ { collection, name, texts }) =>
     texts
       .filter(({ channel }) => !channel || channel === one.channel)
-      .map(({ language, text }) => ({
+      .map(({ language, text, html }) => ({
         label: [name, language, collection].filter(Boolean).join(" · "),
         detail: text,
-        value: text,
+        value: { text, html: html ?? "" },
       }));
-  const text = await pick(t("templates"), async (query) =>
+  /** @type {{text: string, html: string} | undefined} */
+  const chosen = await pick(t("templates"), async (query) =>
     (await templates).flatMap(variants).filter(({ label, detail }) => fold(`${label} ${detail}`).includes(fold(query))),
   );
-  if (!text) return "";
+  if (!chosen) return;
+  const { text, html } = chosen;
 
   // The agent's name is the one that customers see; the user's own name is private.
   const certain = new Map([
@@ -46,7 +48,8 @@ export async function chooseTemplate(one, details) {
       verb: t("insert"),
       action() {},
     }));
-  return values
-    ? text.replace(BLANK, (_, name) => certain.get(keyOf(name)) || values[blanks.indexOf(keyOf(name))])
-    : "";
+  if (!values) return;
+  /** @param {string} name @returns {string} */
+  const filled = (name) => certain.get(keyOf(name)) || (values[blanks.indexOf(keyOf(name))] ?? "");
+  return { text: text.replace(BLANK, (_, name) => filled(name)), html, filled };
 }

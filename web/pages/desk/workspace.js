@@ -93,10 +93,12 @@ export function workspace(id, go, signal) {
       );
     if (wrapping) wrapping.hidden = !mine || !here;
     const stage = `${one?.stage} ${Boolean(mine)}`;
-    const typing = document.activeElement instanceof HTMLTextAreaElement && document.activeElement.checkVisibility();
+    const typing =
+      document.activeElement?.matches("textarea, .letter :is(input, .rich)") &&
+      document.activeElement.checkVisibility();
     if (hadFocus && stage !== shown && !typing) {
       // Never a button but Assign: a space that is being typed would press it.
-      const controls = reader.middle.querySelectorAll(".notice .primary, .foot select, .foot textarea");
+      const controls = reader.middle.querySelectorAll(".notice .primary, .foot select, .foot textarea, .foot .rich");
       focus([...controls].find((control) => control.checkVisibility()) ?? reader.element.parentElement);
     }
     shown = stage;

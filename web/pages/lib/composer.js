@@ -6,6 +6,7 @@ import { inTab } from "./storage.js";
 import { number } from "./text.js";
 
 /** @typedef {Pick<Api.Carriage, "text_max" | "files_max" | "sends_files_apart" | "files">} Rules */
+/** @typedef {(key: "send" | "attach" | "too_long" | "too_many_files" | "too_large" | "empty_file" | "wrong_type", values?: Fields) => string} Texts */
 
 /** Those of a note, and of the widget but for its files. @type {Rules} */
 export const PLAIN_RULES = {
@@ -27,9 +28,17 @@ export function restoreDraft(key, { text, files }) {
 /** @param {string} key */
 export const hasDraft = (key) => Boolean(inTab.get(key)?.trim()) || filesOf.has(key);
 
+/** A reason against a file, if there is one. @param {File} file @param {Rules} rules @param {Texts} text */
+export function objection({ name, size }, { files: { bytes_max, types } }, text) {
+  if (!size) return text("empty_file");
+  if (size > bytes_max) return text("too_large", { size: `${bytes_max >> 20}` });
+  const isTaken = !types.length || types.some((ending) => name.trim().toLowerCase().endsWith(`.${ending}`));
+  return isTaken ? "" : text("wrong_type", { types: types.join(", ") });
+}
+
 /**
  * @param {object} options
- * @param {(key: "send" | "attach" | "too_long" | "too_many_files" | "too_large" | "empty_file" | "wrong_type", values?: Fields) => string} options.text
+ * @param {Texts} options.text
  * @param {() => Rules} options.rules
  * @param {(content: {text: string, files?: File[]}) => string | undefined} options.send may return a reason against it
  * @param {Child} [options.tools]
@@ -77,19 +86,11 @@ export function composer({ text, rules, send, tools }) {
     picker.click();
   }
 
-  /** @param {File} file */
-  function objection({ name, size }) {
-    const { bytes_max, types } = rules().files;
-    if (!size) return text("empty_file");
-    if (size > bytes_max) return text("too_large", { size: `${bytes_max >> 20}` });
-    const isTaken = !types.length || types.some((ending) => name.trim().toLowerCase().endsWith(`.${ending}`));
-    return isTaken ? "" : text("wrong_type", { types: types.join(", ") });
-  }
-
   /** @param {File[]} all */
   function choose(all, takesFocus = true) {
-    files = all.filter((file) => !objection(file));
-    error.textContent = all.map(objection).find(Boolean) ?? "";
+    const against = all.map((file) => objection(file, rules(), text));
+    files = all.filter((_, at) => !against[at]);
+    error.textContent = against.find(Boolean) ?? "";
     chosen.replaceChildren(
       ...files.map((file) =>
         h(

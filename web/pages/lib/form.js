@@ -144,7 +144,9 @@ const CONTROLS = {
  * @param {Field[]} list @param {Json} values @returns {Required<Control>}
  */
 export function fields(list, values = {}) {
-  const controls = list.map((field) => (CONTROLS[field.type ?? ""] ?? CONTROLS.text)(field, values[field.name]));
+  /** @param {Field} field @param {Json} value */
+  const control = (field, value) => (field.control ?? CONTROLS[field.type ?? ""] ?? CONTROLS.text)(field, value);
+  const controls = list.map((field) => control(field, values[field.name]));
   const read = () => ({ ...values, ...Object.fromEntries(list.map(({ name }, at) => [name, controls[at].read()])) });
   const remarks = list.map(({ remark }) => remark && h("p", { class: "remark", role: "status" }));
   function reveal() {
@@ -154,11 +156,25 @@ export function fields(list, values = {}) {
       remarks[at]?.replaceChildren(remark?.(now) ?? "");
     }
   }
+  let former = read();
+  /** @param {Event} event */
+  function onchange({ target }) {
+    const changed = list[controls.findIndex(({ element }) => element.contains(/** @type {Node} */ (target)))];
+    const filled = changed?.fills?.(read(), former) ?? {};
+    for (const [at, field] of list.entries()) {
+      if (field === changed || !(field.name in filled)) continue;
+      const { element } = controls[at];
+      controls[at] = control(field, filled[field.name]);
+      element.replaceWith(controls[at].element);
+    }
+    former = read();
+    reveal();
+  }
   reveal();
   return {
     element: h(
       "div",
-      { class: "fields", onchange: reveal },
+      { class: "fields", onchange },
       controls.map(({ element }, at) => [element, remarks[at]]),
     ),
     read,

@@ -24,6 +24,15 @@ const PATHS = {
   copy: "M9 9h11v11H9zM5 15H4V4h11v1",
   edit: "M4 20l1-5L16 4l4 4L9 19z",
   warning: "M12 4l9 16H3zM12 10v4.5M12 17.4v.1",
+  reply: "M9 6l-5 5 5 5M4 11h10a6 6 0 0 1 6 6v1",
+  reply_all: "M7 6l-5 5 5 5M12 6l-5 5 5 5M7 11h9a6 6 0 0 1 6 6v1",
+  forward: "M15 6l5 5-5 5M20 11H10a6 6 0 0 0-6 6v1",
+  bold: "M7 5h6a3.5 3.5 0 0 1 0 7H7zM7 12h7a3.5 3.5 0 0 1 0 7H7z",
+  italic: "M10 5h8M6 19h8M14 5l-4 14",
+  underline: "M7 4v7a5 5 0 0 0 10 0V4M5 20h14",
+  link: "M10 8H7a4 4 0 0 0 0 8h3M14 8h3a4 4 0 0 1 0 8h-3M8.5 12h7",
+  bullets: "M9 6h11M9 12h11M9 18h11M4 6h.5M4 12h.5M4 18h.5",
+  numbers: "M11 6h9M11 12h9M11 18h9M4 5l1.5-1v6M3.5 15c.5-1.5 3.5-1.5 3 .8L3.5 20H7",
   muted: "M4 9h3l5-4v14l-5-4H4zM16 9l5 6M21 9l-5 6",
 };
 

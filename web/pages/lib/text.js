@@ -21,6 +21,9 @@ export const word = (group, value, otherwise = value) =>
 /** @param {string} group @param {string[]} values @returns {Choice[]} */
 export const choices = (group, values) => values.map((value) => [value, word(group, value)]);
 
+/** Keeps a name that runs from right to left from reordering the text around it. @param {string} text */
+export const isolated = (text) => `\u2068${text}\u2069`;
+
 /** Lower case without accents, for searches. @param {string} text */
 export const fold = (text) => text.normalize("NFD").replace(/\p{M}/gu, "").toLowerCase().trim();
 

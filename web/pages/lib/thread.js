@@ -45,6 +45,8 @@ export class Thread {
   #failed = new WeakSet();
   /** The messages that may change. @type {Map<number, HTMLElement>} */
   #shown = new Map();
+  /** The message whose beginning stays in view, until the reader scrolls or another comes. @type {HTMLElement | undefined} */
+  #held;
   #atEnd = true;
   #unseen = 0;
   #jump = h("button", { type: "button", class: "primary", hidden: true, onclick: () => this.#jumpToEnd() });
@@ -66,13 +68,21 @@ export class Thread {
     let top = 0;
     element.onscroll = () => {
       if (!element.clientHeight) return;
+      if (element.scrollTop !== top) this.#held = undefined;
       if (isNearEnd()) this.#reachEnd();
       else if (element.scrollTop < top) this.#atEnd = false;
       top = element.scrollTop;
     };
     const follow = new ResizeObserver(() => {
-      if (this.#atEnd) element.scrollTo(0, element.scrollHeight);
+      if (this.#held) {
+        element.scrollBy(0, this.#held.getBoundingClientRect().top - element.getBoundingClientRect().top);
+        top = element.scrollTop;
+        this.#atEnd = isNearEnd();
+      } else if (this.#atEnd) element.scrollTo(0, element.scrollHeight);
       else if (element.clientHeight && isNearEnd()) this.#reachEnd();
+    });
+    element.addEventListener("unfold", () => {
+      this.#atEnd = false;
     });
     follow.observe(content);
     follow.observe(element);
@@ -88,6 +98,11 @@ export class Thread {
     this.#reachEnd();
   }
 
+  /** A long mail is read from its beginning. @param {number} number */
+  beginAt(number) {
+    this.#held = this.#shown.get(number);
+  }
+
   /** Shows a message until the server's copy comes. @param {Outgoing} message */
   expect({ id, text, files = [], upload, former, note }) {
     if (upload?.isCancelled) return;
@@ -100,6 +115,7 @@ export class Thread {
     );
     this.#pending.set(id, element);
     this.tail.append(element);
+    this.#held = undefined;
     this.#reachEnd();
   }
 
@@ -130,6 +146,7 @@ export class Thread {
   add(messages) {
     for (const message of messages.filter(({ number }) => number > this.last)) {
       if (!this.#atEnd && this.#isNews(message)) this.#unseen++;
+      if (!message.event) this.#held = undefined;
       this.forget(message.sender_id);
       this.log.append(message.event ? this.#event(message) : this.#message(message));
       this.last = message.number;

@@ -3,6 +3,7 @@
 import { ask, dialog, form } from "../lib/dialog.js";
 import { h, patch } from "../lib/dom.js";
 import { field } from "../lib/form.js";
+import { richControl } from "../lib/rich-text.js";
 import { inBrowser } from "../lib/storage.js";
 import { choices, dateTime, language, t } from "../lib/text.js";
 import { button, facts } from "../lib/ui.js";
@@ -113,9 +114,21 @@ export async function openAccount() {
         }),
         field("theme", { type: "select", choices: choices("theme", ["", "light", "dark"]) }),
         field("sounds", { type: "several", choices: choices("sound", Object.keys(TUNES)) }),
+        field("signature", {
+          control: richControl,
+          hint: t("signature_hint"),
+          when: () => Boolean(directory.agent) && Object.values(directory.carriage).some((one) => one.has_letters),
+        }),
       ],
-      values: { domain: directory.domain.id, language, theme: inBrowser.get("theme"), sounds: enabledSounds() },
-      action(values) {
+      values: {
+        domain: directory.domain.id,
+        language,
+        theme: inBrowser.get("theme"),
+        sounds: enabledSounds(),
+        signature: directory.signature,
+      },
+      async action(values) {
+        if (values.signature !== directory.signature) await call("me/signature", { html: values.signature });
         inBrowser.set("theme", values.theme);
         inBrowser.set("sounds", values.sounds);
         // biome-ignore lint/suspicious/noDocumentCookie: not all browsers have the Cookie Store API

@@ -1,0 +1,88 @@
+// The drafts of mails. The first of a conversation is shown; a refused mail goes before it, and is never mixed with it.
+
+import { parse, reduce, toPlain } from "../lib/markup.js";
+import { randomId } from "../lib/net.js";
+import { draftsOf, keepDrafts, splitAddresses } from "./letters.js";
+
+/**
+ * @typedef {object} Draft
+ * @property {string} id
+ * @property {import("./letters.js").Heading} heading
+ * @property {string} html
+ * @property {string[]} names of its files and pictures, which a reload loses
+ * @property {boolean} isWritten more than a choice of Reply or Forward
+ */
+
+/** By draft, while the page lives. @type {Map<string, File[]>} */
+const attached = new Map();
+/** By the address under which the editor shows them. @type {Map<string, File>} */
+const pictures = new Map();
+
+/** @param {File} file */
+export function showPicture(file) {
+  const source = URL.createObjectURL(file);
+  pictures.set(source, file);
+  return source;
+}
+
+/** @param {string} source */
+export const knownPicture = (source) => (pictures.has(source) ? source : undefined);
+
+/** The HTML as it is sent, and its uploads: the files, then the pictures. @param {string} shown @param {File[]} files */
+export function withPictures(shown, files) {
+  const uploads = [...files];
+  const html = reduce(parse(shown), (source) => {
+    const file = pictures.get(source);
+    if (file && !uploads.includes(file)) uploads.push(file);
+    return file && `cid:${uploads.indexOf(file)}`;
+  });
+  return { html, uploads };
+}
+
+/** @param {string} conversation */
+export function loadLetter(conversation) {
+  const draft = draftsOf(conversation).at(0);
+  return draft && { ...draft, files: attached.get(draft.id) ?? [], lost: attached.has(draft.id) ? [] : draft.names };
+}
+
+/** @param {string} conversation @param {Omit<Draft, "id" | "names">} draft @param {File[]} files */
+export function saveLetter(conversation, draft, files) {
+  const [{ id } = { id: randomId() }, ...others] = draftsOf(conversation);
+  const names = withPictures(draft.html, files).uploads.map(({ name }) => name);
+  attached.set(id, files);
+  keepDrafts(conversation, [{ ...draft, id, names }, ...others]);
+}
+
+/** @param {string} conversation */
+export function dropLetter(conversation) {
+  const [first, ...others] = draftsOf(conversation);
+  attached.delete(first?.id);
+  keepDrafts(conversation, others);
+}
+
+/** @param {Omit<Draft, "id" | "names" | "isWritten">} draft @param {File[]} files */
+export function toMessage({ heading, html: shown }, files) {
+  const { html, uploads } = withPictures(shown, files);
+  const [to, cc, bcc] = [heading.to, heading.cc, heading.bcc].map(splitAddresses);
+  return { text: toPlain(html), files: uploads, letter: { ...heading, to, cc, bcc, html } };
+}
+
+/** Makes a refused mail a draft again. @param {Outgoing} message @param {NonNullable<Outgoing["letter"]>} letter */
+export function restoreLetter({ id, conversation, files = [] }, { html: sent, ...letter }) {
+  const rest = new Set(files);
+  const html = reduce(parse(sent), (source) => {
+    const file = files[Number(source.replace("cid:", ""))];
+    rest.delete(file);
+    return file && showPicture(file);
+  });
+  const [to, cc, bcc] = [letter.to, letter.cc, letter.bcc].map((all) => all.join(", "));
+  const draft = {
+    id,
+    heading: { ...letter, to, cc, bcc },
+    html,
+    names: files.map(({ name }) => name),
+    isWritten: true,
+  };
+  attached.set(id, [...rest]);
+  keepDrafts(conversation, [draft, ...draftsOf(conversation).filter(({ isWritten }) => isWritten)]);
+}
