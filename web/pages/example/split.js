@@ -3,27 +3,42 @@
 import { h } from "../lib/dom.js";
 import { t } from "../lib/text.js";
 
-/** @param {TextKey} title @param {TextKey} hint @param {string} src */
-const half = (title, hint, src) =>
-  h(
-    "section",
-    {},
-    h(
-      "div",
-      "bar",
-      h("h2", {}, t(title)),
-      h("span", "clip grow", t(hint)),
-      h("a", { href: src, target: "_blank" }, t("own_window")),
-    ),
-    h("iframe", { src, title: t(title), allow: "autoplay; clipboard-write" }),
+/** With several pages, a switch shows one of them. @param {TextKey} title @param {TextKey} hint @param {[TextKey, string][]} pages */
+function half(title, hint, pages) {
+  const link = h("a", { target: "_blank" }, t("own_window"));
+  const frames = pages.map(([name, src], at) =>
+    h("iframe", { src, title: t(at ? name : title), loading: at ? "lazy" : null, allow: "autoplay; clipboard-write" }),
   );
+  const switches = pages.map(([name], at) => h("button", { type: "button", onclick: () => show(at) }, t(name)));
+  /** @param {number} shown */
+  function show(shown) {
+    link.href = pages[shown][1];
+    for (const at of pages.keys()) {
+      frames[at].hidden = at !== shown;
+      switches[at].ariaPressed = String(at === shown);
+    }
+  }
+  show(0);
+  const bar = h(
+    "div",
+    "bar",
+    h("h2", {}, t(title)),
+    pages.length > 1 && switches,
+    h("span", "clip grow", t(hint)),
+    link,
+  );
+  return h("section", {}, bar, frames);
+}
 
 document.body.append(
   h(
     "main",
     "split",
     h("h1", "unseen", "Centralita"),
-    half("author.customer", "try_customer", "/try/site"),
-    half("agent", "try_agent", "/desk"),
+    half("author.customer", "try_customer", [
+      ["channel.chat", "/try/site"],
+      ["channel.email", "/try/mailbox"],
+    ]),
+    half("agent", "try_agent", [["desk", "/desk"]]),
   ),
 );
