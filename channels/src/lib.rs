@@ -28,5 +28,5 @@ pub use channel::{AddressKind, Channel};
 pub use connector::{Connector, Letterhead, Transport};
 pub use fault::{Cause, Class, Fault};
 pub use provider::{
-    Download, Outgoing, OutgoingFile, Provider, Quoted, Received, Setup, Sink, Vault, Webhook,
+    Departure, Download, Outgoing, OutgoingFile, Provider, Quoted, Received, Setup, Sink, Vault, Webhook,
 };

@@ -6,6 +6,7 @@ use crate::{Cause, Fault, oauth};
 use access::http::Client;
 use async_trait::async_trait;
 use bytes::Bytes;
+use futures::future::BoxFuture;
 use futures::stream::BoxStream;
 use hyper::http::request::Parts;
 use std::sync::Arc;
@@ -37,9 +38,17 @@ pub trait Provider: Send + Sync {
     /// [`crate::Cause::NoAnswer`] is for a request that may have arrived.
     async fn send(&self, message: Outgoing) -> Result<Vec<String>, Fault>;
 
+    /// The part of a send that may be repeated, such as connecting. A crash counts as *perhaps sent* only in the rest.
+    async fn prepare<'a>(&'a self, message: Outgoing) -> Result<Departure<'a>, Fault> {
+        Ok(self.send(message))
+    }
+
     /// Tries the settings and credentials, without a message to a customer.
     async fn check(&self) -> Result<(), Fault>;
 }
+
+/// The rest of a send, from the moment at which the message may arrive.
+pub type Departure<'a> = BoxFuture<'a, Result<Vec<String>, Fault>>;
 
 /// Takes what a listener has read.
 #[async_trait]

@@ -18,7 +18,7 @@ pub use postbox::Postbox;
 
 use crate::form::Credentials;
 use crate::{Capabilities, Cause, Channel, Connector, Fault, Outgoing, Provider, STREAMED_BYTES_MAX};
-use crate::{Setup, Sink, Transport, Vault, oauth};
+use crate::{Departure, Setup, Sink, Transport, Vault, oauth};
 use access::http::Client;
 use async_trait::async_trait;
 use server::{Login, Secret};
@@ -111,11 +111,16 @@ impl Provider for Mailbox {
     }
 
     async fn send(&self, message: Outgoing) -> Result<Vec<String>, Fault> {
-        let session = self.submission().await?;
+        self.prepare(message).await?.await
+    }
+
+    async fn prepare<'a>(&'a self, message: Outgoing) -> Result<Departure<'a>, Fault> {
+        let mut session = self.submission().await?;
         let settings = self.settings.clone();
         let letter = tokio::task::spawn_blocking(move || compose::letter(&settings, message)).await;
-        session.send(&letter.map_err(|error| Cause::Rejected.with(error))?).await?;
-        Ok(Vec::new())
+        let letter = letter.map_err(|error| Cause::Rejected.with(error))?;
+        session.announce(&letter).await?;
+        Ok(Box::pin(async move { session.transfer(&letter).await.map(|()| Vec::new()) }))
     }
 
     async fn check(&self) -> Result<(), Fault> {

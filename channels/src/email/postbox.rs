@@ -80,7 +80,9 @@ impl Postbox {
         let letter =
             Letter { sender: self.from.clone(), recipients: vec![to.to_owned()], is_automatic: false, bytes };
         let client = Client::for_operators(STEP_MAX);
-        Session::open(&client, self.server.clone(), self.login.clone()).await?.send(&letter).await
+        let mut session = Session::open(&client, self.server.clone(), self.login.clone()).await?;
+        session.announce(&letter).await?;
+        session.transfer(&letter).await
     }
 }
 

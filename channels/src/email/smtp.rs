@@ -114,8 +114,8 @@ impl Session {
         Ok(())
     }
 
-    /// A mail goes to all its recipients or to none.
-    pub(super) async fn send(mut self, letter: &Letter) -> Result<(), Fault> {
+    /// Names a mail's sender and recipients: it goes to all or to none.
+    pub(super) async fn announce(&mut self, letter: &Letter) -> Result<(), Fault> {
         if let Some(max) = self.bytes_max.filter(|max| letter.bytes.len() > *max) {
             let [bytes, max] = [letter.bytes.len(), max].map(|bytes| bytes as f64 / 1e6);
             return Err(
@@ -128,7 +128,11 @@ impl Session {
             self.command(Cause::NoRecipient, &format!("to {recipient}"), Rcpt::new(address, Vec::new()))
                 .await?;
         }
-        self.command(Cause::Rejected, "sending", Data).await?;
+        self.command(Cause::Rejected, "sending", Data).await
+    }
+
+    /// Sends the announced mail.
+    pub(super) async fn transfer(mut self, letter: &Letter) -> Result<(), Fault> {
         match tokio::time::timeout(TRANSFER_MAX, self.connection.message(&letter.bytes)).await {
             Ok(Ok(_)) => {}
             Ok(Err(error)) if error.status().is_some() => {

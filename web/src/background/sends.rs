@@ -82,10 +82,14 @@ async fn attempt(
     let mib = answer.file_bytes().div_ceil(1 << 20).min(FILES_MIB_MAX);
     let _room = FILES_MIB.acquire_many(mib as u32).await;
     let outgoing = answer.load(&tier.store, thread).await?;
+    let departure = match opened.provider.prepare(outgoing).await {
+        Ok(departure) => departure,
+        Err(fault) => return Ok(Err(opened.redact(fault))),
+    };
     if !entrance.connector()?.capabilities.repeats_are_safe {
         jobs::mark_sending(&tier.store, job).await?;
     }
-    Ok(opened.provider.send(outgoing).await.map_err(|fault| opened.redact(fault)))
+    Ok(departure.await.map_err(|fault| opened.redact(fault)))
 }
 
 fn state_after(fault: &Fault, capabilities: &Capabilities, is_too_old: bool) -> State {
