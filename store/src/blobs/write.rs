@@ -8,6 +8,8 @@ use tokio::time::{Instant, sleep};
 
 /// A row of this size holds SQLite's only writer for a few milliseconds.
 const ROW_BYTES: usize = 256 << 10;
+/// A row up to this size costs no more than a message, and needs no turn.
+const SMALL_BYTES: usize = 32 << 10;
 /// Each object is a request, which servers charge for.
 const OBJECT_BYTES: usize = 1 << 20;
 /// A longer write has mostly waited, for the network or for other transactions.
@@ -71,6 +73,7 @@ impl Writer {
                 self.count(None).await?;
                 bucket.put(&blob.id, number, sealed).await?;
             }
+            None if sealed.len() <= SMALL_BYTES => self.count(Some(sealed)).await?,
             None => self.insert_in_turn(sealed).await?,
         }
         self.buffer.clear();
