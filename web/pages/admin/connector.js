@@ -86,7 +86,12 @@ function commonFields({ capabilities }, queues) {
     field("skill"),
   ];
   return [
-    field("file_mib", { type: "number", min: 1, max, hint: t("file_mib_hint", { usual, max }) }),
+    field("file_mib", {
+      type: "number",
+      min: 1,
+      max,
+      hint: t(usual === max ? "file_mib_max_hint" : "file_mib_hint", { usual, max }),
+    }),
     field("file_types", { type: "lines", hint: t("file_types_hint") }),
     field("country", { hint: t("country_hint") }),
     field("routes", { type: "rows", fields: route, hint: t("routes_hint") }),

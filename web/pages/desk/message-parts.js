@@ -84,6 +84,7 @@ function formatted(place, plain, isOwn) {
     if (!body) return;
     for (const summary of body.querySelectorAll("summary")) summary.addEventListener("click", () => unfolding(frame));
     if (isOwn) blendIn(frame, body);
+    shrink(body);
     fit.observe(body);
     images.hidden = body.baseURI.includes("images=1") || !body.querySelector("img[src^='https:' i]");
   };
@@ -106,6 +107,12 @@ const folded = (quote) =>
     ),
     h("div", { dir: "auto" }, quote),
   );
+
+/** A newsletter has a fixed width. Below two thirds its text is too small, and the frame scrolls. @param {HTMLElement} body */
+function shrink(body) {
+  const { clientWidth, scrollWidth } = body.ownerDocument.documentElement;
+  if (scrollWidth > clientWidth) body.style.zoom = `${Math.max(clientWidth / (scrollWidth + 12), 0.66)}`;
+}
 
 /** @param {Api.Delivery} delivery @returns {Child} */
 function state({ state, cause, detail }) {

@@ -90,7 +90,7 @@ export function composer({ text, rules, send, tools }) {
   function choose(all, takesFocus = true) {
     const against = all.map((file) => objection(file, rules(), text));
     files = all.filter((_, at) => !against[at]);
-    error.textContent = against.find(Boolean) ?? "";
+    error.textContent = all.flatMap(({ name }, at) => (against[at] ? `${name}: ${against[at]}` : [])).join(" ");
     chosen.replaceChildren(
       ...files.map((file) =>
         h(
