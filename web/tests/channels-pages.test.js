@@ -4,7 +4,18 @@ import assert from "node:assert/strict";
 import { createServer } from "node:http";
 import { describe, it } from "node:test";
 import * as en from "../pages/texts/en.js";
-import { assertAccessible, button, editor, fill, log, needsBrowser, press, see, submit, write } from "./harness/browser.js";
+import {
+  assertAccessible,
+  button,
+  editor,
+  fill,
+  log,
+  needsBrowser,
+  press,
+  see,
+  submit,
+  write,
+} from "./harness/browser.js";
 import { company } from "./harness/company.js";
 import { listen, until } from "./harness/processes.js";
 import { sharedAccount } from "./harness/suite.js";

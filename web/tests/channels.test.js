@@ -66,7 +66,14 @@ describe("a provider's channel", () => {
         ["", undefined, "poll"],
       ],
     );
-    assert.deepEqual(texts()[0].envelope, { ...envelope, subject: "Order Bcc: x", from_name: "", reply_to: [], id: "", references: [] });
+    assert.deepEqual(texts()[0].envelope, {
+      ...envelope,
+      subject: "Order Bcc: x",
+      from_name: "",
+      reply_to: [],
+      id: "",
+      references: [],
+    });
     const { summary, details } = desk.threads[0];
     assert.deepEqual([summary.name, summary.subject, details.reply_to], ["Eva", "Order Bcc: x", from]);
     assert.equal(desk.threads.length, 1);
@@ -193,7 +200,7 @@ describe("a provider's channel", () => {
     );
     assert.deepEqual((await firm.admin.call("failures")).rows, []);
     const transcript = await (await firm.admin.download("transcript", { conversation })).text();
-    assert.match(transcript, /\[perhaps_sent no_answer\] cut[^]*\[failed rejected\] bad/);
+    assert.match(transcript, /\[perhaps_sent no_answer\] cut.*\[failed rejected\] bad/s);
 
     channel.answer = async (_, response) => {
       await desk.command("EndContact", { conversation: desk.threads[0].summary.routing });

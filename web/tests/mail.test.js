@@ -37,7 +37,9 @@ describe("e-mail", needsMail, () => {
     await before?.(mail);
     const [desk, box] = [await ana.desk(), await mail.touchpoint(firm, settings)];
     const all = () =>
-      desk.threads.flatMap((thread) => thread.messages.map((one) => Object.assign(one, { thread }))).filter((one) => !one.event);
+      desk.threads
+        .flatMap((thread) => thread.messages.map((one) => Object.assign(one, { thread })))
+        .filter((one) => !one.event);
     /** Waits for the message whose text begins so. */
     const shown = (start) => until(() => all().find(({ text }) => text.startsWith(start)));
     return {
@@ -47,19 +49,25 @@ describe("e-mail", needsMail, () => {
       box,
       all,
       shown,
-      download: (what, { conversation, number }, position = 0) => ana.download(what, { conversation, number, position }),
+      download: (what, { conversation, number }, position = 0) =>
+        ana.download(what, { conversation, number, position }),
       test: async () => (await firm.admin.call("entrances/test", box)).failure,
-      logged: (cause) => until(async () => (await firm.admin.call("entrances/log", box)).find((one) => one.cause === cause)),
+      logged: (cause) =>
+        until(async () => (await firm.admin.call("entrances/log", box)).find((one) => one.cause === cause)),
       /** Answers a message, and waits until the attempt has an outcome. */
       async answer({ conversation, number: about }, text, letter, more) {
-        const sent = await desk.say(conversation, text, { letter: { about, to: [ANA], subject: text, ...letter }, ...more });
+        const sent = await desk.say(conversation, text, {
+          letter: { about, to: [ANA], subject: text, ...letter },
+          ...more,
+        });
         const stored = () => all().find((one) => one.conversation === conversation && one.number === sent.number);
         return until(() => (stored()?.delivery?.cause || stored()?.delivery?.state === "sent") && stored());
       },
       async upload({ conversation }, name, body) {
         const query = new URLSearchParams({ domain: firm.domain, conversation, name });
         const headers = { cookie: ana.cookie, origin: account.web };
-        return (await (await fetch(`${account.web}/api/uploads?${query}`, { method: "POST", body, headers })).json()).upload;
+        return (await (await fetch(`${account.web}/api/uploads?${query}`, { method: "POST", body, headers })).json())
+          .upload;
       },
       async close({ thread }) {
         await firm.admin.call("Supervisor/ForceClose", { conversation: thread.summary.routing, reason: "Test" });
@@ -69,7 +77,10 @@ describe("e-mail", needsMail, () => {
   }
 
   it("a mail gets one automatic reply, an answer to all makes one thread, and the reply comes back to it", async () => {
-    const { mail, desk, all, shown, answer, download, upload, close } = await office({ auto_reply: THANKS, name: "Shop" });
+    const { mail, desk, all, shown, answer, download, upload, close } = await office({
+      auto_reply: THANKS,
+      name: "Shop",
+    });
     const files = { "año.pdf": "%PDF", "list.csv": "a,b", "run.exe": "MZ" };
     const [first] = await mail.send({ subject: "¿Dónde?", text: "Where is it?", cc: BEN, files });
     const question = await shown("Where is it?");
@@ -95,7 +106,7 @@ describe("e-mail", needsMail, () => {
       ["from", "cc", "bcc", "x-evil", "in-reply-to", "references"].map((name) => sent.headers[name]),
       [`Shop <${SUPPORT}>`, BEN, undefined, undefined, first, first],
     );
-    assert.match(sent.text, /^Tomorrow[^]*- one[^]*wrote:\n> Where is it\?/);
+    assert.match(sent.text, /^Tomorrow.*- one.*wrote:\n> Where is it\?/s);
     assert.ok(sent.html.includes(`cid:${sent.files[0].cid.slice(1, -1)}"`) && !/onclick|A NOTE/.test(sent.html));
     assert.deepEqual(
       sent.files.map(({ name, type }) => [name, type]),
@@ -108,7 +119,10 @@ describe("e-mail", needsMail, () => {
 
     await mail.send({ ...mail.replyTo(sent), text: `Thanks\n\nOn Friday, Shop wrote:\n> Tomorrow` });
     const thanks = await shown("Thanks");
-    assert.deepEqual([thanks.conversation, thanks.text, thanks.quote.endsWith("> Tomorrow")], [question.conversation, "Thanks", true]);
+    assert.deepEqual(
+      [thanks.conversation, thanks.text, thanks.quote.endsWith("> Tomorrow")],
+      [question.conversation, "Thanks", true],
+    );
     assert.equal(all().filter(({ author }) => author === "system").length, 1);
 
     await close(question);
@@ -139,7 +153,10 @@ describe("e-mail", needsMail, () => {
     const claim = ({ conversation }) => firm.admin.call("conversations/claim", { conversation });
     assert.deepEqual([(await claim(forged)).holder.name, await claim(proven)], ["Ana Ruiz", null]);
     await mail.send({ from: `Ben <${BEN}>`, text: "Unknown" });
-    for (const [one, name] of [[forged, "Ana Ruiz"], [await shown("Unknown"), "Ben"]]) {
+    for (const [one, name] of [
+      [forged, "Ana Ruiz"],
+      [await shown("Unknown"), "Ben"],
+    ]) {
       await firm.admin.call("conversations/confirm", { conversation: one.conversation });
       assert.equal(await claim(one), null);
       assert.equal((await firm.live()).find(({ id }) => id === one.conversation).name, name);
@@ -148,11 +165,18 @@ describe("e-mail", needsMail, () => {
 
   it("a forward takes the files along, and its answer is a third party's that the customer never gets", async () => {
     const { mail, desk, shown, answer } = await office();
-    const [first] = await mail.send({ text: "Broken", html: "<p>Broken <i>bell</i></p>", files: { "bell.pdf": "BELL" } });
+    const [first] = await mail.send({
+      text: "Broken",
+      html: "<p>Broken <i>bell</i></p>",
+      files: { "bell.pdf": "BELL" },
+    });
     const question = await shown("Broken");
     const forward = await answer(question, "Please look", { to: [BEN], is_forward: true });
     const [passed] = await mail.expect(BEN);
-    assert.deepEqual([passed.files[0].data, passed.headers.references, forward.marks], [btoa("BELL"), undefined, ["forward"]]);
+    assert.deepEqual(
+      [passed.files[0].data, passed.headers.references, forward.marks],
+      [btoa("BELL"), undefined, ["forward"]],
+    );
     assert.ok(passed.html.includes("<i>bell</i>") && passed.text.includes(`From: Ana Ruiz <${ANA}>`));
     await mail.send({ ...mail.replyTo(passed), from: BEN, text: "INTERNAL" });
     assert.ok((await shown("INTERNAL")).marks.includes("third_party"));
@@ -161,7 +185,10 @@ describe("e-mail", needsMail, () => {
     await assert.rejects(answer(question, "Slip", { cc: ["ben at customer"] }), { code: "no_email" });
     await desk.say(question.conversation, "Mended");
     const [reply] = await mail.expect(ANA);
-    assert.deepEqual([reply.headers.references, reply.headers.subject, /INTERNAL/.test(reply.text)], [first, "Re: Hello", false]);
+    assert.deepEqual(
+      [reply.headers.references, reply.headers.subject, /INTERNAL/.test(reply.text)],
+      [first, "Re: Hello", false],
+    );
   });
 
   it("an agent begins a mail", async () => {
@@ -231,7 +258,8 @@ describe("e-mail", needsMail, () => {
           const at = Math.max(Date.now() / 1000 - seconds, seconds < 60 ? Math.floor(Date.now() / 864e5) * 86_400 : 0);
           utimesSync(join(inbox, readdirSync(inbox).sort().at(-1)), at, at);
         };
-        const count = () => readdirSync(join(mail.home, "mail"), { recursive: true }).filter((name) => name.includes("/new/")).length;
+        const count = () =>
+          readdirSync(join(mail.home, "mail"), { recursive: true }).filter((name) => name.includes("/new/")).length;
         for (const [at, [text, seconds]] of Object.entries({ Old: 2 * 86_400, Today: 5 }).entries()) {
           await mail.send({ text });
           await until(() => count() > at);
@@ -251,7 +279,12 @@ describe("e-mail", needsMail, () => {
     await mail.start();
     await mail.send({ from: BEN, returnPath: "", text: "After" });
     await shown("After");
-    assert.deepEqual(all().map(({ text }) => text).sort(), ["After", "Same id", "Same id, other text", "Today"]);
+    assert.deepEqual(
+      all()
+        .map(({ text }) => text)
+        .sort(),
+      ["After", "Same id", "Same id, other text", "Today"],
+    );
     assert.deepEqual([(await firm.live()).length, await mail.read(ANA)], [4, []]);
   });
 
@@ -271,7 +304,11 @@ describe("e-mail", needsMail, () => {
     const question = await small.shown("Small");
     const uploads = [await small.upload(question, "a.pdf", randomBytes(900_000))];
     const { delivery } = await small.answer(question, "Over", {}, { uploads });
-    assert.deepEqual(delivery, { state: "failed", cause: "too_large", detail: "the mail has 1.2 MB, and the server takes 1.0 MB" });
+    assert.deepEqual(delivery, {
+      state: "failed",
+      cause: "too_large",
+      detail: "the mail has 1.2 MB, and the server takes 1.0 MB",
+    });
 
     const wide = await office({ args: ["--size", "60000000"] });
     await wide.mail.send({ text: "Huge", files: { "film.mp4": Buffer.alloc(40 << 20) } });
@@ -285,14 +322,21 @@ describe("e-mail", needsMail, () => {
     const bare = await listen(
       createTcpServer((line) => {
         line.write("* OK ready\r\n");
-        line.on("data", (bytes) => heard.push(`${bytes}`) && line.write(`${`${bytes}`.split(" ")[0]} BAD no TLS here\r\n`));
+        line.on(
+          "data",
+          (bytes) => heard.push(`${bytes}`) && line.write(`${`${bytes}`.split(" ")[0]} BAD no TLS here\r\n`),
+        );
         line.on("error", () => {});
       }),
     );
     const [{ imap, submission, smtp }, closed] = [mail.ports, Number((await freeAddress()).split(":")[1])];
     for (const [settings, password, expected] of [
       [{}, "secret", /^passed$/],
-      [{ imap_security: "starttls", imap_port: imap, smtp_security: "starttls", smtp_port: submission }, "secret", /^passed$/],
+      [
+        { imap_security: "starttls", imap_port: imap, smtp_security: "starttls", smtp_port: submission },
+        "secret",
+        /^passed$/,
+      ],
       [{}, "wrong", /^credentials IMAP .* signing in: .*Authentication failed/],
       [{ authority: "" }, "secret", /^encryption IMAP .* TLS: .*UnknownIssuer/],
       [{ imap_port: imap }, "secret", /^encryption IMAP/],
@@ -316,20 +360,34 @@ describe("e-mail", needsMail, () => {
     const port = await listen(
       createServer(async (request, response) => {
         const asked = Object.fromEntries(new URLSearchParams(await bodyOf(request)));
-        const proof = createHash("sha256").update(asked.code_verifier ?? "").digest("base64url");
-        const isRight = asked.code ? asked.code === "code" && proof === grant.challenge : asked.refresh_token === grant.current;
+        const proof = createHash("sha256")
+          .update(asked.code_verifier ?? "")
+          .digest("base64url");
+        const isRight = asked.code
+          ? asked.code === "code" && proof === grant.challenge
+          : asked.refresh_token === grant.current;
         if (!isRight) return response.writeHead(400).end('{"error":"invalid_grant"}');
         grant.current = `refresh-${++grant.count}`;
-        const body = new URLSearchParams({ grant_type: "refresh_token", refresh_token: MODERN, client_secret: asked.client_secret });
+        const body = new URLSearchParams({
+          grant_type: "refresh_token",
+          refresh_token: MODERN,
+          client_secret: asked.client_secret,
+        });
         const token = await (await fetch(mail.token_url, { method: "POST", body })).json();
         response.end(JSON.stringify({ ...token, refresh_token: grant.current }));
       }),
     );
-    const oauth = { sign_in: "oauth", client_id: "desk", authorize_url: `http://127.0.0.1:${port}/authorize`, token_url: `http://127.0.0.1:${port}/token` };
+    const oauth = {
+      sign_in: "oauth",
+      client_id: "desk",
+      authorize_url: `http://127.0.0.1:${port}/authorize`,
+      token_url: `http://127.0.0.1:${port}/token`,
+    };
     await box.save(oauth, { client_secret: "secret" });
     assert.match((await test()).detail, /OAuth: 400 .*invalid_grant/);
 
-    const visit = async (address, cookie = firm.admin.cookie) => (await fetch(address, { headers: { cookie }, redirect: "manual" })).headers.get("location");
+    const visit = async (address, cookie = firm.admin.cookie) =>
+      (await fetch(address, { headers: { cookie }, redirect: "manual" })).headers.get("location");
     const asked = new URL(await visit(`${account.web}/api/oauth/start?touchpoint=${box.touchpoint}`)).searchParams;
     grant.challenge = asked.get("code_challenge");
     const back = (code) => `${asked.get("redirect_uri")}?${new URLSearchParams({ code, state: asked.get("state") })}`;
@@ -364,6 +422,6 @@ describe("the product's own mail", needsMail, () => {
     await until(async () => (await firm.admin.call("entrances/log", box)).length >= 3);
     const [{ headers, text }, ...more] = await mail.read(BEN);
     assert.deepEqual([headers.subject, more], [`${SUPPORT} is failing`, []]);
-    assert.match(text, /signing in[^]*valid credentials[^]*\/admin\/touchpoints/);
+    assert.match(text, /signing in.*valid credentials.*\/admin\/touchpoints/s);
   });
 });

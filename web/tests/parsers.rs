@@ -2,7 +2,7 @@
 
 use access::budget::{Budget, Room, SMALL_BYTES_MAX};
 use access::{Network, header, json, protobuf};
-use messages::entrances::site;
+use channels::chat::site;
 use proptest::collection::{btree_map, vec};
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;

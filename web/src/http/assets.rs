@@ -57,7 +57,7 @@ pub(crate) fn version() -> &'static str {
 fn is_loaded_late(name: &str) -> bool {
     name.starts_with("screens/")
         || name.starts_with("admin/")
-        || matches!(name, "shell/account.js" | "desk/letter-editor.js")
+        || matches!(name, "shell/account.js" | "desk/letter-editor.js" | "desk/outbound.js")
 }
 
 pub(super) fn url(name: &str) -> String {

@@ -13,7 +13,9 @@ const CLIENT = fileURLToPath(new URL("mail_client.py", import.meta.url));
 const PORTS = 6;
 const run = promisify(execFile);
 
-export const needsMail = { skip: (!PROGRAM || process.getuid() !== 0) && "the mail servers need `./test mail`, as root" };
+export const needsMail = {
+  skip: (!PROGRAM || process.getuid() !== 0) && "the mail servers need `./test mail`, as root",
+};
 /** The tier's flags for servers on loopback. */
 export const LOOPBACK = ["--webhook-networks", "127.0.0.1/32"];
 export const [SUPPORT, SALES, MODERN] = ["support", "sales", "modern"].map((name) => `${name}@centre.test`);
@@ -21,7 +23,8 @@ export const [ANA, BEN] = ["ana", "ben"].map((name) => `${name}@customer.test`);
 
 async function freePorts() {
   const ports = [];
-  while (ports.length < PORTS || ports.at(-1) - ports.at(-PORTS) >= PORTS) ports.push(Number((await freeAddress()).split(":")[1]));
+  while (ports.length < PORTS || ports.at(-1) - ports.at(-PORTS) >= PORTS)
+    ports.push(Number((await freeAddress()).split(":")[1]));
   return ports.at(-PORTS);
 }
 
@@ -53,7 +56,13 @@ export async function mailServer(args = []) {
      */
     async send(...given) {
       const mails = given.map(({ raw, files = {}, ...one }) => ({
-        ...{ id: `<${randomUUID()}@client.test>`, from: `Ana Ruiz <${ANA}>`, to: SUPPORT, subject: "Hello", text: "Hello" },
+        ...{
+          id: `<${randomUUID()}@client.test>`,
+          from: `Ana Ruiz <${ANA}>`,
+          to: SUPPORT,
+          subject: "Hello",
+          text: "Hello",
+        },
         ...one,
         ...(raw && { raw: base64(raw) }),
         files: Object.fromEntries(Object.entries(files).map(([name, content]) => [name, base64(content)])),
@@ -89,7 +98,10 @@ export async function mailServer(args = []) {
       authority: readFileSync(server.ca, "utf8"),
     }),
     /** A touchpoint that reads an account. `save` changes its settings. */
-    async touchpoint(firm, { address = SUPPORT, mode = firm.offered, credentials = { password: "secret" }, ...settings } = {}) {
+    async touchpoint(
+      firm,
+      { address = SUPPORT, mode = firm.offered, credentials = { password: "secret" }, ...settings } = {},
+    ) {
       const { id: touchpoint } = await firm.admin.call("Admin/CreateTouchpoint", {
         settings: { address, channel: "CHANNEL_EMAIL", ...mode },
       });
