@@ -1,4 +1,4 @@
-//! What a provider reports, in words that all channels share. Nothing here needs to fit a limit: `ingest` cuts and marks.
+//! A provider's events, in words that all channels share. Nothing here needs to fit a limit: `ingest` cuts and marks.
 
 use crate::{AddressKind, Fault};
 use serde::{Deserialize, Serialize};
@@ -68,7 +68,7 @@ pub struct Message {
     pub unsupported: String,
     /// Its bytes as they came, for a download; optional.
     pub original: Option<Original>,
-    /// What staff should know about it.
+    /// Remarks for staff.
     pub marks: Vec<Mark>,
     /// Whether it only joins a known thread, and neither begins nor wakes a conversation.
     pub is_aside: bool,
@@ -151,7 +151,7 @@ pub struct Envelope {
     pub subject: String,
     /// Its sender, as the message names it.
     pub from: String,
-    /// The name beside that address.
+    /// The sender's name.
     pub from_name: String,
     /// The addresses that answers should go to instead.
     pub reply_to: Vec<String>,

@@ -44,7 +44,7 @@ pub struct Client {
     pub secret: String,
     /// The rights that it asks for.
     pub scope: String,
-    /// The user who is to sign in.
+    /// The account's user.
     pub user: String,
     /// From the sign-in. Without one the client acts as itself.
     pub refresh_token: String,

@@ -66,7 +66,7 @@ pub struct Body {
     #[serde(skip_serializing_if = "String::is_empty")]
     #[ts(as = "Option<String>", optional)]
     pub unsupported: String,
-    /// What staff should know about it.
+    /// Remarks for staff.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[ts(as = "Option<Vec<Mark>>", optional)]
     pub marks: Vec<Mark>,

@@ -1,4 +1,4 @@
-//! A sender whom the channel does not prove, and an agent's confirmation of it.
+//! An unproven sender, and an agent's confirmation of it.
 
 use crate::address::Address;
 use crate::contacts::{self, Authority, Contact};

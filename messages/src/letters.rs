@@ -18,7 +18,7 @@ const HTML_MAX: usize = 5 * TEXT_MAX;
 /// The ids that it names: the first of its thread, and the latest.
 const REFERENCES_MAX: usize = 20;
 
-/// The parts of a letter beside its text and files.
+/// A letter's heading and formatting.
 #[derive(Debug, Clone, Default, serde::Deserialize, ts_rs::TS)]
 #[serde(default)]
 pub struct Letter {

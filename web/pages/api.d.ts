@@ -465,7 +465,7 @@ subject: string,
  */
 from: string,
 /**
- * The name beside that address.
+ * The sender's name.
  */
 from_name: string,
 /**
@@ -651,7 +651,7 @@ type Jobs = { touchpoint: string, id: string,
 before: string, };
 
 /**
- * The parts of a letter beside its text and files.
+ * A letter's heading and formatting.
  */
 type Letter = {
 /**
@@ -778,7 +778,7 @@ written_at?: number,
  */
 unsupported?: string,
 /**
- * What staff should know about it.
+ * Remarks for staff.
  */
 marks?: Array<Mark>, };
 

@@ -9,7 +9,7 @@ use mail_builder::headers::address::Address;
 use mail_builder::headers::raw::Raw;
 use mail_builder::mime::MimePart;
 
-/// A mail, with what SMTP needs beside it.
+/// A mail, with its sender and recipients for SMTP.
 #[derive(Debug)]
 pub(super) struct Letter {
     pub(super) sender: String,

@@ -167,7 +167,7 @@ impl Inbox {
         Ok(fetched)
     }
 
-    /// Whether the server has told of a change since the last call.
+    /// Whether the server has reported a change since the last call.
     pub(super) fn has_news(&self) -> bool {
         std::iter::from_fn(|| self.session.unsolicited_responses.try_recv().ok()).count() > 0
     }

@@ -42,7 +42,7 @@ pub fn to_text(html: &str) -> String {
     page.text.trim_end().to_owned()
 }
 
-/// What is owed before the next character.
+/// The gap before the next character.
 #[derive(Default, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Gap {
     #[default]

@@ -1,4 +1,4 @@
-//! HTML as a row of tags and texts. It builds no tree, so its time is linear whatever the nesting.
+//! HTML as a row of tags and texts. It builds no tree, so its time is linear at any depth.
 //!
 //! It is no guard: only the cleaner decides what reaches a browser.
 

@@ -1,4 +1,4 @@
-//! Real mails against what their sources say of them. They are others' data, in `mail` beside `CENTRALITA_DATA`.
+//! Real mails against their sources' readings. They are others' data, in `$CENTRALITA_DATA/../mail`.
 
 use channels::email::read::{Attachment, Automatic, Bounce, Mail, Mailbox, read};
 use serde_json::Value;
@@ -85,7 +85,7 @@ fn holds(mail: &Mail, fact: &str, value: &Value) -> bool {
     }
 }
 
-/// A forward is not taken apart: its parties, subject and text must be in what is not folded.
+/// A forward is not taken apart: its parties, subject and text must be in the unfolded part.
 fn shows_forward(mail: &Mail, forward: &Value) -> bool {
     let shown = mail.reply_text().replace('>', "");
     forward.as_object().unwrap().values().flat_map(texts).all(|piece| contains(&shown, piece))

@@ -1,4 +1,4 @@
-//! Calls about a sender whom the channel does not prove.
+//! Calls about an unproven sender.
 
 use super::{Caller, contacts, done};
 use crate::Result;

@@ -1,4 +1,4 @@
-//! The mails that are attached to a mail, as text. Their files are kept, so what is left out here is no defect.
+//! The mails that are attached to a mail, as text. Their files are kept, so an omission here is no defect.
 
 use super::budget::Budget;
 use super::content::{Content, File};

@@ -1,4 +1,4 @@
-//! What a mail says, as text and as HTML.
+//! A mail's body, as text and as HTML.
 
 use super::mime::charset;
 use crate::html;

@@ -9,7 +9,7 @@ const HEADER_BYTES_MAX: usize = 2 << 20;
 /// A text beyond this is kept as a file.
 const TEXT_BYTES_MAX: usize = 4 << 20;
 
-/// What is left of the limits, and what has been left out so far.
+/// The rest of the limits, and the omissions so far.
 pub struct Budget {
     pub parts: Allowance,
     pub searched_bytes: Allowance,

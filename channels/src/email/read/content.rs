@@ -43,7 +43,7 @@ impl Content {
         content
     }
 
-    /// Keeps the files of a part, and returns what it says.
+    /// Keeps the files of a part, and returns its text.
     fn sort(&mut self, part: &Part, budget: &mut Budget) -> Body {
         let mut body = Body::default();
         if part.is_multipart() {

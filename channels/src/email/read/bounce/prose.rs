@@ -1,4 +1,4 @@
-//! What a report says in its words for people.
+//! The facts in a report's prose.
 
 use crate::email::read::{Bounce, Mail};
 

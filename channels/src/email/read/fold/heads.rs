@@ -6,7 +6,7 @@ use super::words;
 const ATTRIBUTION_LINES_MAX: usize = 3;
 /// The lines in which a copied header has its fields.
 const HEADER_LINES_MAX: usize = 10;
-/// The fields that it has beside `From`.
+/// Its fields other than `From`.
 const OTHER_FIELDS_MIN: usize = 2;
 /// The lines from the sender to `To` in a header of Lotus Notes.
 const NOTES_LINES_MAX: usize = 10;

@@ -14,7 +14,7 @@ pub struct Line<'a> {
     pub words: String,
 }
 
-/// Whether a line says that a forwarded mail follows.
+/// Whether a line announces a forwarded mail.
 pub fn announces_forward(line: &str) -> bool {
     Line::new(0, line).announces_forward()
 }

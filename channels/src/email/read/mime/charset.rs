@@ -1,4 +1,4 @@
-//! Bytes as text, whatever character set they claim to have.
+//! Bytes as text, also under a wrong character set.
 
 use mail_parser::decoders::charsets::DecoderFnc;
 use mail_parser::decoders::charsets::map::charset_decoder;
@@ -23,7 +23,7 @@ pub fn decode(bytes: &[u8], declared: &str) -> String {
     }
 }
 
-/// As [`decode`], but a `<meta>` counts where the header says nothing definite.
+/// As [`decode`], but a `<meta>` counts where the header is vague.
 pub fn decode_html(bytes: &[u8], declared: &str) -> String {
     let head = String::from_utf8_lossy(&bytes[..bytes.len().min(META_BYTES_MAX)]).to_ascii_lowercase();
     let named = head.split_once("charset=").map_or("", |(_, after)| after.trim_start_matches(['"', '\'']));

@@ -45,7 +45,7 @@ pub struct Opened {
     charset: String,
 }
 
-/// What is in a `winmail.dat`; `None` for other bytes and for a broken one.
+/// The contents of a `winmail.dat`; `None` for other bytes and for a broken one.
 pub fn open(bytes: &[u8], budget: &mut Budget) -> Option<Opened> {
     let mut cursor = Cursor(bytes);
     cursor.u32().filter(|signature| *signature == SIGNATURE)?;
