@@ -3,7 +3,7 @@
 use crate::conversations;
 use crate::facts::legs;
 use crate::message::{self, Draft, Kind};
-use crate::outbox::{self, Task};
+use crate::outbox::{self, Lane, Task};
 use crate::sql::Purpose;
 use crate::{Clock, ConversationId, Db, Location, Result, SCHEMA, Tx, entrances};
 
@@ -32,6 +32,8 @@ pub async fn mark(location: &Location) -> Result {
         );
         tx.query(&sql, args![floor, STEP_MIN]).await?;
     }
+    // An answer that was queued then has probably left since.
+    tx.query("UPDATE job SET may_be_sent = 1 WHERE lane = $1", args![Lane::Provider]).await?;
     tx.query("DELETE FROM mark WHERE name LIKE $1 || '%'", args![MARK]).await?;
     let sql = "INSERT INTO mark (name, made_at) SELECT $1 || ' ' || id, CAST($2 AS BIGINT) FROM domain
         UNION ALL SELECT $1, CAST($2 AS BIGINT)";

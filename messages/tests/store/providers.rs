@@ -110,7 +110,10 @@ async fn the_new_tables_are_copied_erased_and_deleted_with_their_touchpoint() {
             (Location::File(shop.folder.path().join("backup")), shop.empty_location().await);
         copy::copy(&SCHEMA, &shop.location, None, &backup).await.unwrap();
         copy::copy(&SCHEMA, &backup, None, &target).await.unwrap();
+        messages::restored::mark(&target).await.unwrap();
         let restored = shop.open_at(&target).await.unwrap();
+        let marked = restored.all("SELECT kind FROM job WHERE may_be_sent = 1", Vec::new()).await;
+        assert_eq!(marked, Ok(vec!["send".to_owned()]));
         for table in
             ["credential", "provider_id", "delivery", "early_status", "consent", "health", "exchange"]
         {
