@@ -109,7 +109,7 @@ impl Cause {
             Self::Unreadable => "check the format and version that the provider is set to",
             Self::NoAnswer => "look in the provider's log whether it arrived",
             Self::Rejected => "change the message, and send it again",
-            Self::NoRecipient => "reach the customer at another address",
+            Self::NoRecipient => "check the recipients, or reach the customer in another way",
             Self::OptedOut => "wait until the customer allows messages again",
             Self::WindowClosed => "wait until the customer writes again",
         }

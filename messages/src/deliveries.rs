@@ -64,14 +64,14 @@ pub(crate) enum Source {
     Provider,
 }
 
-/// Changes the state of a message in a locked thread, unless it is further already.
+/// Changes the state of a message in a locked thread, unless it is further already. True if it has changed.
 pub(crate) async fn record(
     tx: &mut Tx,
     thread: &Thread,
     number: i64,
     new: &Delivery,
     source: Source,
-) -> Result {
+) -> Result<bool> {
     let is_news = match between(tx, thread, number, number).await?.remove(&number) {
         None => true,
         Some(old) if source == Source::Job && matches!(old.state, State::Queued | State::Failed) => {
@@ -80,7 +80,7 @@ pub(crate) async fn record(
         Some(old) => old.state < new.state || new.state == State::Received,
     };
     if !is_news {
-        return Ok(());
+        return Ok(false);
     }
     thread.wake(tx);
     let sql = "UPDATE thread SET last_change = last_change + 1 WHERE id = $1 RETURNING last_change";
@@ -88,7 +88,7 @@ pub(crate) async fn record(
     let sql =
         "INSERT INTO delivery (thread, number, change, state, cause, detail) VALUES ($1, $2, $3, $4, $5, $6)
         ON CONFLICT (thread, number) DO UPDATE SET change = $3, state = $4, cause = $5, detail = $6";
-    tx.run(sql, args![thread.id, number, change, new.state, new.cause, new.detail]).await
+    tx.run(sql, args![thread.id, number, change, new.state, new.cause, new.detail]).await.map(|()| true)
 }
 
 /// The states of the messages from one number to another.

@@ -8,7 +8,8 @@ use crate::{Db, Result, Tx};
 use channels::{Class, Fault};
 
 /// Successes, and failures, that the log keeps in each direction.
-const SLOTS: i64 = 10;
+const SUCCESS_SLOTS: i64 = 10;
+const FAILURE_SLOTS: i64 = 100;
 /// A failure that may pass by itself is lasting after so many attempts and so much time without a success.
 const LASTING_FAILURES: i64 = 3;
 const LASTING_MS: i64 = 300_000;
@@ -135,7 +136,8 @@ async fn write(tx: &mut Tx, place: &Place, kind: Kind, fault: Option<&Fault>) ->
         args![health.failing_since, health.failures_in_a_row, health.is_lasting, health.cause, health.detail];
     tx.run(sql, [counts, failure].concat()).await?;
 
-    let slot = if fault.is_some() { health.failures } else { health.successes } % SLOTS;
+    let slot =
+        if fault.is_some() { health.failures % FAILURE_SLOTS } else { health.successes % SUCCESS_SLOTS };
     let setback = fault.map(Fault::setback).unwrap_or_default();
     let sql = "INSERT INTO exchange (touchpoint, direction, has_failed, slot, made_at, kind, cause, detail)
         VALUES ($1, $2, $3, $4, $5, $6, $7, $8) ON CONFLICT (touchpoint, direction, has_failed, slot)

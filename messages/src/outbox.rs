@@ -4,7 +4,7 @@ pub use channels::Cause;
 
 use crate::conversations::Conversation;
 use crate::entrances::Route;
-use crate::jobs::{self, Place};
+use crate::jobs::{self, Place, Setback};
 use crate::{Result, Tx};
 use serde::{Deserialize, Serialize};
 
@@ -96,20 +96,29 @@ pub type Job = jobs::Job<Task>;
 
 /// Queues a task of a conversation whose thread is locked.
 pub(crate) async fn push(tx: &mut Tx, conversation: &Conversation, task: Task) -> Result {
+    let place = place(tx, conversation, &task).await?;
+    jobs::push(tx, &place, &task, None).await
+}
+
+/// Lists a task of a conversation among the failures.
+pub(crate) async fn fail(tx: &Tx, conversation: &Conversation, task: Task, setback: &Setback) -> Result {
+    jobs::failures::add(tx, place(tx, conversation, &task).await?, task, setback).await
+}
+
+async fn place(tx: &Tx, conversation: &Conversation, task: &Task) -> Result<Place> {
     // The job is the concern of the touchpoint's domain, also after a transfer to another.
     let sql = "SELECT account, id FROM domain
         WHERE id = COALESCE((SELECT domain FROM entrance WHERE touchpoint = $1), $2)";
     let (account, domain) =
         tx.one(sql, args![conversation.touchpoint, conversation.domain]).await?.unwrap_or_default();
-    let place = Place {
+    Ok(Place {
         lane: task.lane().word().to_owned(),
         account,
         domain,
         destination: conversation.touchpoint.clone(),
         thread: conversation.thread.to_string(),
         subject: conversation.id.to_string(),
-    };
-    jobs::push(tx, &place, &task, None).await
+    })
 }
 
 /// Takes back a conversation's tasks of the same kind.

@@ -1,10 +1,12 @@
 //! Answers on their way to a provider: the rules that stop one, its content, and its outcome.
 
 use crate::deliveries::{self, Delivery, Source, State};
+use crate::jobs::Setback;
 use crate::message::{self, Mark, Message, View};
+use crate::outbox::{self, Task};
 use crate::provider_ids::ProviderId;
 use crate::threads::{self, Thread};
-use crate::{DAY_MS, Db, Result, Store, Tx, consent};
+use crate::{DAY_MS, Db, Result, Store, Tx, consent, conversations};
 use channels::incoming::Envelope;
 use channels::{Capabilities, Cause, Outgoing, OutgoingFile, Quoted};
 
@@ -122,10 +124,24 @@ pub async fn accept(tx: &mut Tx, thread: &Thread, number: i64, ids: &[String]) -
     for id in locked {
         id.bind(tx, &thread.id, number).await?;
         for status in id.take_early(tx).await? {
-            deliveries::record(tx, thread, number, &status, Source::Provider).await?;
+            report(tx, &threads::get(tx, &thread.id).await?, number, &status).await?;
         }
     }
     Ok(())
+}
+
+/// Notes a provider's word on an answer in a locked thread. A failure that no agent will see goes to the administrators.
+pub(crate) async fn report(tx: &mut Tx, thread: &Thread, number: i64, status: &Delivery) -> Result {
+    let is_news = deliveries::record(tx, thread, number, status, Source::Provider).await?;
+    if !is_news || status.state != State::Failed {
+        return Ok(());
+    }
+    let Message { head, body, .. } = message::get(tx, thread, View::All, number).await?;
+    if thread.is_open_for(&head.conversation) || body.marks.contains(&Mark::Automatic) {
+        return Ok(());
+    }
+    let setback = Setback { cause: status.cause.clone(), detail: status.detail.clone() };
+    outbox::fail(tx, &conversations::get(tx, &head.conversation).await?, Task::Send(number), &setback).await
 }
 
 /// Notes the outcome of an attempt.
@@ -133,7 +149,7 @@ pub async fn settle(tx: &mut Tx, thread: &Thread, number: i64, outcome: &Deliver
     let thread = threads::lock(tx, &thread.id).await?;
     // Retention may have deleted it meanwhile.
     message::get(tx, &thread, View::All, number).await?;
-    deliveries::record(tx, &thread, number, outcome, Source::Job).await
+    deliveries::record(tx, &thread, number, outcome, Source::Job).await.map(drop)
 }
 
 /// Deletes the statuses that have found no message, and the counts of old automatic replies.

@@ -18,6 +18,26 @@ const range = (length) => [...Array(length).keys()];
 const THANKS = '<p>Thank <b>you</b>. See <a href="https://shop.test/help">our help</a>.</p><script>f()</script>';
 const PROVEN = { "Authentication-Results": "mx.centre.test; dmarc=pass header.from=customer.test" };
 const PNG = Buffer.from("89504e470d0a1a0a0000000d49484452", "hex");
+const lateBounce = (id) =>
+  `From: MAILER-DAEMON@customer.test
+Content-Type: multipart/report; report-type=delivery-status; boundary=b
+
+--b
+Content-Type: message/delivery-status
+
+Reporting-MTA: dns; customer.test
+
+Final-Recipient: rfc822; slow@customer.test
+Action: failed
+Status: 5.2.2
+
+--b
+Content-Type: text/rfc822-headers
+
+Message-ID: <ref-${id}@centre.test>
+
+--b--
+`.replaceAll("\n", "\r\n");
 
 describe("e-mail", needsMail, () => {
   const account = sharedAccount({ args: LOOPBACK });
@@ -152,10 +172,10 @@ describe("e-mail", needsMail, () => {
     );
     const claim = ({ conversation }) => firm.admin.call("conversations/claim", { conversation });
     assert.deepEqual([(await claim(forged)).holder.name, await claim(proven)], ["Ana Ruiz", null]);
-    await mail.send({ from: `Ben <${BEN}>`, text: "Unknown" });
+    await mail.send({ from: BEN, text: "Unknown" });
     for (const [one, name] of [
       [forged, "Ana Ruiz"],
-      [await shown("Unknown"), "Ben"],
+      [await shown("Unknown"), BEN],
     ]) {
       await firm.admin.call("conversations/confirm", { conversation: one.conversation });
       assert.equal(await claim(one), null);
@@ -227,6 +247,10 @@ describe("e-mail", needsMail, () => {
     await logged("ignored");
     const transcript = () => firm.admin.download("transcript", question).then((answer) => answer.text());
     await until(async () => (await transcript()).includes("Away"));
+    assert.deepEqual((await firm.admin.call("failures")).rows, []);
+    await mail.send({ returnPath: "", raw: lateBounce(slow.envelope.id) });
+    const failure = await until(async () => (await firm.admin.call("failures")).rows[0]);
+    assert.deepEqual([failure.subject, failure.cause], [question.conversation, "no_recipient"]);
     assert.deepEqual(await firm.live(), []);
   });
 

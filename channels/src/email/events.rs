@@ -88,7 +88,8 @@ fn identity(mail: &Mail, raw: &[u8]) -> String {
     if mail.message_id.is_empty() || !mail.defects.is_empty() {
         return seal::hash(raw);
     }
-    let files: Vec<String> = mail.attachments.iter().map(|file| seal::hash(&file.bytes)).collect();
+    let files: Vec<String> =
+        mail.attachments.iter().map(|file| file.file_name() + &seal::hash(&file.bytes)).collect();
     let Mail { message_id, from, subject, date, text, .. } = mail;
     let senders: Vec<&String> = from.iter().map(|from| &from.address).collect();
     seal::hash(serde_json::json!([message_id, senders, subject, date, text, files]).to_string())

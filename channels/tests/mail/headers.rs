@@ -51,3 +51,10 @@ fn only_the_topmost_results_for_the_only_senders_domain_prove_it() {
         assert_eq!((checks.server.as_str(), checks.proves_sender), (server, proves), "{results}");
     }
 }
+
+#[test]
+fn a_quoted_local_part_stays_in_its_address() {
+    let mail = channels::email::read::read(b"To: \"a.b\"@c.test, \"x y\"@c.test\n\n");
+    let addresses: Vec<&str> = mail.to.iter().map(|one| one.address.as_str()).collect();
+    assert_eq!(addresses, ["a.b@c.test", "\"x y\"@c.test"]);
+}

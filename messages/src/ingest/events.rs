@@ -4,13 +4,13 @@ use super::fit::{self, Fitted};
 use super::thread::{Slot, write};
 use super::{auto_reply, media};
 use crate::address::{Address, Kind};
-use crate::contacts::{Identity, vouching};
-use crate::deliveries::{self, Delivery, Source};
+use crate::contacts::{self, Identity, vouching};
+use crate::deliveries::Delivery;
 use crate::entrances::Entrance;
 use crate::message::{self, Author, Draft, Mark, View};
 use crate::provider_ids::{Place, ProviderId};
 use crate::threads::{self, Details, Thread};
-use crate::{Result, Store, Tx, consent, conversations, customer, health, letters, new_id};
+use crate::{Result, Store, Tx, consent, conversations, customer, health, letters, new_id, sending};
 use channels::incoming::{Event, Message, Sender, ThreadKey};
 use channels::{Cause, Fault};
 
@@ -42,7 +42,7 @@ async fn take_status(store: &Store, entrance: &Entrance, id: &str, status: &Deli
     match id.find(&tx).await? {
         Some(place) => {
             let thread = threads::lock(&tx, &place.thread).await?;
-            deliveries::record(&mut tx, &thread, place.number, status, Source::Provider).await?;
+            sending::report(&mut tx, &thread, place.number, status).await?;
         }
         None => id.keep_early(&tx, status).await?,
     }
@@ -143,9 +143,14 @@ impl Customer {
         };
         match read {
             Some(address) if sender.is_proven => {
+                // The address is the name of a new contact alone.
+                let is_new =
+                    name.is_empty() && contacts::holder(store, &entrance.account, &address).await?.is_none();
+                let name = if is_new { address.normal.clone() } else { name };
                 customer.identity = Identity { name, addresses: vec![address] }
             }
             _ => {
+                let name = if name.is_empty() { customer.address.clone() } else { name };
                 let field = if sender.kind == Kind::Id { "address" } else { sender.kind.word() };
                 let claims = [("name".to_owned(), name), (field.to_owned(), customer.address.clone())];
                 customer.details.form.extend(claims.into_iter().filter(|(_, claim)| !claim.is_empty()));

@@ -72,5 +72,5 @@ pub async fn settle(
         args![thread.id, number, sealed],
     )
     .await?;
-    deliveries::record(tx, &thread, number, &Delivery::of(State::Received), Source::Job).await
+    deliveries::record(tx, &thread, number, &Delivery::of(State::Received), Source::Job).await.map(drop)
 }

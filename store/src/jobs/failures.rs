@@ -19,6 +19,25 @@ pub async fn give_up<T: Task>(tx: &Tx, job: &Job<T>, setback: &Setback) -> Resul
     {
         return Ok(false);
     }
+    insert(tx, job, setback).await.map(|()| true)
+}
+
+/// Adds the failure of a task whose job had seemed to succeed.
+pub async fn add<T: Task>(tx: &Tx, place: Place, task: T, setback: &Setback) -> Result {
+    let id = crate::new_id();
+    let job = Job {
+        request_id: id.clone(),
+        id,
+        place,
+        task,
+        created_at: tx.now(),
+        attempts: 1,
+        may_be_sent: false,
+    };
+    insert(tx, &job, setback).await
+}
+
+async fn insert<T: Task>(tx: &Tx, job: &Job<T>, setback: &Setback) -> Result {
     let Place { lane, account, domain, destination, thread, subject } = &job.place;
     let sql = "INSERT INTO failed_job (id, lane, account, domain, destination, thread, subject,
             kind, task, request_id, attempts, failed_at, cause, detail)
@@ -26,7 +45,7 @@ pub async fn give_up<T: Task>(tx: &Tx, job: &Job<T>, setback: &Setback) -> Resul
     let place = args![job.id, lane, account, domain, destination, thread, subject];
     let task = args![job.task.kind(), Json(&job.task), job.request_id];
     let failure = args![job.attempts, tx.now(), setback.cause, setback.detail];
-    tx.run(sql, [place, task, failure].concat()).await.map(|()| true)
+    tx.run(sql, [place, task, failure].concat()).await
 }
 
 /// A choice of jobs. An empty part matches all.

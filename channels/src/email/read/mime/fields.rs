@@ -53,5 +53,11 @@ fn mailboxes(value: &str) -> Vec<Mailbox> {
 fn mailbox(parsed: &Addr) -> Option<Mailbox> {
     let name = encoded_words::one_line(parsed.name().unwrap_or_default());
     let address = encoded_words::one_line(parsed.address()?);
+    // The parser takes a quoted local part for a name.
+    if address.starts_with('@') && !name.is_empty() {
+        let is_plain = name.chars().all(|c| c.is_alphanumeric() || ".+-_'".contains(c));
+        let local = if is_plain { name } else { format!("\"{}\"", name.replace(['"', '\\'], "")) };
+        return Some(Mailbox { name: String::new(), address: local + &address });
+    }
     (!address.is_empty()).then_some(Mailbox { name, address })
 }
