@@ -279,12 +279,12 @@ describe("e-mail", needsMail, () => {
       async before(mail) {
         const inbox = join(mail.home, "mail", SUPPORT, "Maildir/new");
         const age = (seconds) => {
-          const at = Math.max(Date.now() / 1000 - seconds, seconds < 60 ? Math.floor(Date.now() / 864e5) * 86_400 : 0);
+          const at = Math.max(Date.now() / 1000 - seconds, seconds < 3_600 ? Math.floor(Date.now() / 864e5) * 86_400 : 0);
           utimesSync(join(inbox, readdirSync(inbox).sort().at(-1)), at, at);
         };
         const count = () =>
           readdirSync(join(mail.home, "mail"), { recursive: true }).filter((name) => name.includes("/new/")).length;
-        for (const [at, [text, seconds]] of Object.entries({ Old: 2 * 86_400, Today: 5 }).entries()) {
+        for (const [at, [text, seconds]] of Object.entries({ Old: 2 * 86_400, Today: 90 }).entries()) {
           await mail.send({ text });
           await until(() => count() > at);
           age(seconds);

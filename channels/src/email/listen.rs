@@ -21,6 +21,9 @@ static READING_MIB: Semaphore = Semaphore::const_new(64);
 /// Mails do not get their UIDs in the exact order of their arrival.
 const DISORDER_MS: i64 = 600_000;
 
+/// The first connection follows the saving of its settings within this time. A mail from then is no backlog.
+const CONNECTING_MS: i64 = 30_000;
+
 /// The place in a mailbox.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 #[serde(default)]
@@ -160,8 +163,7 @@ async fn fetch(inbox: &mut Inbox, batch: &[Listed], began_at: i64) -> Result<Vec
     let fetched = inbox.fetch(&uids, &items).await?;
     let body = |uid| fetched.iter().filter(|one| one.uid == Some(uid)).find_map(|one| one.body());
     let arrivals = batch.iter().filter_map(|one| {
-        // The server's times have whole seconds.
-        let is_backlog = one.arrived_at < began_at - 1_000;
+        let is_backlog = one.arrived_at < began_at - CONNECTING_MS;
         Some(Arrival { raw: body(one.uid)?.to_vec(), arrived_at: one.arrived_at, is_cut, is_backlog })
     });
     let arrivals = arrivals.collect();
