@@ -279,7 +279,10 @@ describe("e-mail", needsMail, () => {
       async before(mail) {
         const inbox = join(mail.home, "mail", SUPPORT, "Maildir/new");
         const age = (seconds) => {
-          const at = Math.max(Date.now() / 1000 - seconds, seconds < 3_600 ? Math.floor(Date.now() / 864e5) * 86_400 : 0);
+          const at = Math.max(
+            Date.now() / 1000 - seconds,
+            seconds < 3_600 ? Math.floor(Date.now() / 864e5) * 86_400 : 0,
+          );
           utimesSync(join(inbox, readdirSync(inbox).sort().at(-1)), at, at);
         };
         const count = () =>
@@ -346,10 +349,12 @@ describe("e-mail", needsMail, () => {
     const bare = await listen(
       createTcpServer((line) => {
         line.write("* OK ready\r\n");
-        line.on(
-          "data",
-          (bytes) => heard.push(`${bytes}`) && line.write(`${`${bytes}`.split(" ")[0]} BAD no TLS here\r\n`),
-        );
+        // A command may come in several pieces.
+        const at = heard.push("") - 1;
+        line.on("data", (bytes) => {
+          heard[at] += bytes;
+          if (heard[at].endsWith("\n")) line.write(`${heard[at].split(" ")[0]} BAD no TLS here\r\n`);
+        });
         line.on("error", () => {});
       }),
     );
@@ -374,7 +379,7 @@ describe("e-mail", needsMail, () => {
       const failure = await test();
       assert.match(failure ? `${failure.cause} ${failure.detail}` : "passed", expected);
     }
-    assert.ok(heard.length > 0 && heard.every((line) => line.includes("STARTTLS")));
+    assert.match(heard.join(""), /^(\S+ STARTTLS\r\n)+$/);
   });
 
   it("an administrator signs in by OAuth, and tokens that end or are replaced renew themselves", async () => {
