@@ -237,7 +237,7 @@ describe("the pages of e-mail", { skip: needsBrowser.skip || needsMail.skip }, (
     assert.doesNotMatch(JSON.stringify(all), /fault|ours|private|other\.test/);
   });
 
-  it("a draft keeps its recipients through a reload and a refusal", async () => {
+  it("a draft keeps its recipients, files and pictures through a reload and a refusal", async () => {
     const desk = await mailbox({ signature: "The Shop" });
     const { mail, page } = desk;
     await receive(desk, { subject: "Lamp" });
@@ -247,18 +247,27 @@ describe("the pages of e-mail", { skip: needsBrowser.skip || needsMail.skip }, (
     await typeAll(page, "Control+i", "Half");
     await press(page, "Cc, Bcc");
     await typeAll(page, "ben at home");
+    await paste(body(page), { "image/png": PNG });
+    await page
+      .locator(".letter input[type=file]")
+      .setInputFiles({ name: "a.txt", mimeType: "text/plain", buffer: Buffer.from("A") });
+    await until(() =>
+      page.evaluate(async () => (await (await import("/assets/any/lib/file-store.js")).keptFiles())[0]?.files.length),
+    );
     await page.reload();
     await see(body(page).locator("i"), "Half");
     assert.deepEqual(await heading(page), [ANA, "ben at home", "", "Re: Lamp"]);
 
-    await paste(body(page), { "image/png": PNG });
     await press(page, "Send");
     await see(page, /^Not sent\..*ben at home/);
     assert.deepEqual(await heading(page), [ANA, "ben at home", "", "Re: Lamp"]);
     await line(page, "Cc").fill(BEN);
     await press(page, "Send");
     const [{ text, files }] = await mail.expect(BEN, "Lamp");
-    assert.deepEqual([text.match(/Half|The Shop/g), files.map(({ data }) => data)], [["Half", "The Shop"], [PNG]]);
+    assert.deepEqual(
+      [text.match(/Half|The Shop/g), files.map(({ data }) => data).sort()],
+      [["Half", "The Shop"], [btoa("A"), PNG].sort()],
+    );
 
     await typeAll(page, "Never mind");
     await press(page, "Discard draft");

@@ -1,5 +1,6 @@
 // The drafts of mails. The first of a conversation is shown; a refused mail goes before it, and is never mixed with it.
 
+import { dropFiles, keepFiles, keptFiles } from "../lib/file-store.js";
 import { parse, reduce, toPlain } from "../lib/markup.js";
 import { randomId } from "../lib/net.js";
 import { draftsOf, keepDrafts, splitAddresses } from "./letters.js";
@@ -9,14 +10,37 @@ import { draftsOf, keepDrafts, splitAddresses } from "./letters.js";
  * @property {string} id
  * @property {import("./letters.js").Heading} heading
  * @property {string} html
- * @property {string[]} names of its files and pictures, which a reload loses
+ * @property {string[]} names of its files and pictures, in case the browser loses them
  * @property {boolean} isWritten more than a choice of Reply or Forward
  */
 
-/** By draft, while the page lives. @type {Map<string, File[]>} */
+/** By draft: its files, and all that it has with its pictures. @type {Map<string, {files: File[], uploads: File[], isSaved?: boolean}>} */
 const attached = new Map();
 /** By the address under which the editor shows them. @type {Map<string, File>} */
 const pictures = new Map();
+/** The new addresses of the pictures from before a reload. @type {Map<string, string>} */
+const renewed = new Map();
+
+for (const kept of await keptFiles()) {
+  for (const [source, file] of kept.pictures) renewed.set(source, showPicture(file));
+  attached.set(kept.id, { files: kept.files, uploads: [...kept.files, ...kept.pictures.map(([, file]) => file)] });
+}
+
+/** Returns the names of a draft's files and pictures. @param {string} id @param {string} html @param {File[]} files */
+function attach(id, html, files) {
+  const [{ uploads }, former] = [withPictures(html, files), attached.get(id)?.uploads ?? []];
+  if (
+    uploads.length !== former.length ||
+    uploads.some((file, at) => file !== former[at]) ||
+    !attached.get(id)?.isSaved
+  ) {
+    const shown = [...pictures].filter(([, file]) => uploads.includes(file));
+    if (uploads.length) keepFiles({ id, files, pictures: shown });
+    else dropFiles(id);
+  }
+  attached.set(id, { files, uploads, isSaved: true });
+  return uploads.map(({ name }) => name);
+}
 
 /** @param {File} file */
 export function showPicture(file) {
@@ -26,7 +50,7 @@ export function showPicture(file) {
 }
 
 /** @param {string} source */
-export const knownPicture = (source) => (pictures.has(source) ? source : undefined);
+export const knownPicture = (source) => (pictures.has(source) ? source : renewed.get(source));
 
 /** The HTML as it is sent, and its uploads: the files, then the pictures. @param {string} shown @param {File[]} files */
 export function withPictures(shown, files) {
@@ -42,21 +66,21 @@ export function withPictures(shown, files) {
 /** @param {string} conversation */
 export function loadLetter(conversation) {
   const draft = draftsOf(conversation).at(0);
-  return draft && { ...draft, files: attached.get(draft.id) ?? [], lost: attached.has(draft.id) ? [] : draft.names };
+  if (!draft) return;
+  const { files = [], uploads = [] } = attached.get(draft.id) ?? {};
+  return { ...draft, files, lost: draft.names.filter((name) => !uploads.some((file) => file.name === name)) };
 }
 
 /** @param {string} conversation @param {Omit<Draft, "id" | "names">} draft @param {File[]} files */
 export function saveLetter(conversation, draft, files) {
   const [{ id } = { id: randomId() }, ...others] = draftsOf(conversation);
-  const names = withPictures(draft.html, files).uploads.map(({ name }) => name);
-  attached.set(id, files);
-  keepDrafts(conversation, [{ ...draft, id, names }, ...others]);
+  keepDrafts(conversation, [{ ...draft, id, names: attach(id, draft.html, files) }, ...others]);
 }
 
 /** @param {string} conversation */
 export function dropLetter(conversation) {
   const [first, ...others] = draftsOf(conversation);
-  attached.delete(first?.id);
+  if (attached.delete(first?.id)) dropFiles(first.id);
   keepDrafts(conversation, others);
 }
 
@@ -83,6 +107,6 @@ export function restoreLetter({ id, conversation, files = [] }, { html: sent, ..
     names: files.map(({ name }) => name),
     isWritten: true,
   };
-  attached.set(id, [...rest]);
+  attach(id, html, [...rest]);
   keepDrafts(conversation, [draft, ...draftsOf(conversation).filter(({ isWritten }) => isWritten)]);
 }
