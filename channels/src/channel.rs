@@ -27,5 +27,7 @@ words! {
         Id = "id",
         Phone = "phone",
         Email = "email",
+        /// The customer's id at a provider, after a prefix that names the provider.
+        User = "user",
     }
 }

@@ -1,7 +1,7 @@
 //! The description of one way to carry a channel's messages.
 
 use crate::form::{Field, Values};
-use crate::{Capabilities, Channel, Provider, Setup};
+use crate::{Capabilities, Channel, Hook, Line, Provider, Refusals, Setup};
 use serde::{Serialize, Serializer};
 use store::Result;
 
@@ -19,18 +19,32 @@ pub struct Connector {
     /// The way of its messages.
     #[ts(type = r#""widget" | "feed" | "provider""#)]
     pub transport: Transport,
-    /// Whether its provider calls us. Without a webhook, one instance [listens](Provider::listen).
-    pub has_webhook: bool,
+    /// Its provider's calls. Without them, one instance [listens](Provider::listen).
+    pub hook: Option<Hook>,
     /// Whether the administration offers it for a new entrance.
     pub is_offered: bool,
     /// The file types of a new entrance; empty: all.
     pub file_types: &'static [&'static str],
+    /// The settings of a new entrance.
+    #[serde(serialize_with = "called")]
+    #[ts(type = "Record<string, unknown>")]
+    pub presets: fn() -> Values,
+    /// The touchpoint at its provider, by its settings.
+    #[serde(skip)]
+    pub line: fn(&Values) -> Line,
+    /// What it cannot send to an address, by its settings.
+    #[serde(skip)]
+    pub refusals: fn(&Values, &str) -> Refusals,
     /// The parts of its settings that the editor of letters needs.
     #[serde(skip)]
     pub letterhead: fn(&Values) -> Letterhead,
     /// Checks its settings, and returns them in their normal form.
     #[serde(skip)]
     pub check: fn(&Values) -> Result<Values>,
+}
+
+fn called<S: Serializer>(presets: &fn() -> Values, serializer: S) -> std::result::Result<S::Ok, S::Error> {
+    presets().serialize(serializer)
 }
 
 /// A touchpoint as the sender of letters.
@@ -71,9 +85,12 @@ impl Connector {
         capabilities: Capabilities::PLAIN,
         form: &[],
         transport: Transport::Widget,
-        has_webhook: true,
+        hook: Some(Hook::PLAIN),
         is_offered: true,
         file_types: &[],
+        presets: Values::new,
+        line: |_| Line::default(),
+        refusals: |_, _| Refusals::default(),
         letterhead: |_| Letterhead::default(),
         check: |_| Ok(Values::new()),
     };

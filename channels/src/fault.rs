@@ -9,6 +9,7 @@ const DIGITS_OF_NUMBER: usize = 7;
 
 words! {
     /// The cause of a failed attempt. Pages have its texts as `cause.WORD` and `remedy.WORD`.
+    #[derive(ts_rs::TS)]
     pub enum Cause {
         Cluster = "cluster",
         /// The cluster refuses a conversation, as when its queue is full.
@@ -51,6 +52,18 @@ words! {
         NoRecipient = "no_recipient",
         OptedOut = "opted_out",
         WindowClosed = "window_closed",
+        /// A carrier has taken the message for spam.
+        Filtered = "filtered",
+        /// The touchpoint does not send to the customer's country.
+        BlockedCountry = "blocked_country",
+        /// One of the two numbers is in a country without MMS.
+        NoMms = "no_mms",
+        /// US carriers take no messages from the number until it is verified or registered.
+        Unregistered = "unregistered",
+        /// The provider has blocked or limited the account.
+        Restricted = "restricted",
+        /// Webhooks that should come do not.
+        Silent = "silent",
     }
 }
 
@@ -63,6 +76,16 @@ pub enum Class {
     Setup,
     /// It is about one message, and the touchpoint works.
     Message,
+    /// The message fails, and others may too until an administrator has settled it with the provider.
+    Standing,
+}
+
+impl Class {
+    /// Whether another attempt cannot help.
+    #[must_use]
+    pub fn is_final(self) -> bool {
+        matches!(self, Self::Message | Self::Standing)
+    }
 }
 
 impl Cause {
@@ -76,7 +99,9 @@ impl Cause {
     pub fn class(self) -> Class {
         match self {
             Self::Gone | Self::Redirected | Self::PrivateAddress | Self::BadAddress => Class::Setup,
-            Self::Credentials | Self::Encryption => Class::Setup,
+            Self::Credentials | Self::Encryption | Self::Silent => Class::Setup,
+            Self::Unregistered | Self::Restricted => Class::Standing,
+            Self::Filtered | Self::BlockedCountry | Self::NoMms => Class::Message,
             Self::TooLarge | Self::FileGone | Self::Blocked | Self::Ignored => Class::Message,
             Self::Rejected | Self::NoRecipient | Self::OptedOut | Self::WindowClosed => Class::Message,
             _ => Class::Passing,
@@ -112,6 +137,22 @@ impl Cause {
             Self::NoRecipient => "check the recipients, or reach the customer in another way",
             Self::OptedOut => "wait until the customer allows messages again",
             Self::WindowClosed => "wait until the customer writes again",
+            Self::Filtered => {
+                "change the text: carriers filter shortened links and texts that look like spam"
+            }
+            Self::BlockedCountry => "reach the customer on another channel",
+            Self::NoMms => "send a link to the file, or use another channel",
+            Self::Unregistered => {
+                "1. In the provider's console, submit the toll-free verification; for a local US number, register \
+                 the brand and an A2P 10DLC campaign, and add the number to it. 2. Wait for the approval, which \
+                 takes days. 3. Press Settled under the touchpoint's Health, and have the failed messages sent again"
+            }
+            Self::Restricted => {
+                "read the reason in the provider's console and settle it, then press Settled under the touchpoint's Health"
+            }
+            Self::Silent => {
+                "check at the provider that the webhook's address is set, subscribed and reachable"
+            }
         }
     }
 }
@@ -132,6 +173,12 @@ impl Fault {
     #[must_use]
     pub fn setback(&self) -> Setback {
         Setback { cause: self.cause.word().to_owned(), detail: self.detail.clone() }
+    }
+
+    /// The same for a request that carried no message, so that a lost answer does no harm.
+    #[must_use]
+    pub fn repeatable(self) -> Self {
+        if self.cause == Cause::NoAnswer { Self { cause: Cause::ProviderDown, ..self } } else { self }
     }
 
     /// The same without credentials, which providers like to quote.

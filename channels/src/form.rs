@@ -25,6 +25,8 @@ pub struct Field {
     pub hint: &'static str,
     /// Whether the form insists on it.
     pub required: bool,
+    /// Whether the form shows it only on request.
+    pub advanced: bool,
     /// It counts only then; optional.
     pub when: Option<Condition>,
     /// Its kind.
@@ -110,7 +112,7 @@ impl Field {
     /// An optional field without a hint.
     #[must_use]
     pub const fn new(name: &'static str, label: &'static str, control: Control) -> Self {
-        Self { name, label, hint: "", required: false, when: None, control }
+        Self { name, label, hint: "", required: false, advanced: false, when: None, control }
     }
 
     /// The same with a hint.
@@ -128,6 +130,12 @@ impl Field {
     fn counts(&self, settings: &Values) -> bool {
         let value = |field| settings.get(field).and_then(Value::as_str).unwrap_or_default();
         self.when.is_none_or(|when| when.values.contains(&value(when.field)))
+    }
+
+    /// The same, but shown only on request.
+    #[must_use]
+    pub const fn advanced(self) -> Self {
+        Self { advanced: true, ..self }
     }
 
     /// The same, but required.
@@ -223,4 +231,34 @@ pub fn request_address(what: &str, typed: &str) -> Result<String> {
         access::http::target(&link).map_err(refuse)?;
     }
     Ok(link)
+}
+
+/// Reads stored values, which a check has passed.
+#[must_use]
+pub(crate) fn stored<T: DeserializeOwned + Default>(values: &Values) -> T {
+    read(values).unwrap_or_default()
+}
+
+/// The address of a provider's server, without a slash at its end.
+pub(crate) fn server(typed: &str) -> Result<String> {
+    let address = request_address("address", &limits::required("address", typed)?)?;
+    Ok(address.trim_end_matches('/').to_owned())
+}
+
+/// A provider's id or version, which becomes part of an address. It has the same kinds of characters as the example.
+pub(crate) fn identifier(what: &str, typed: &str, example: &str) -> Result<String> {
+    let id = limits::required(what, typed)?;
+    let has_letters = example.contains(|c: char| c.is_ascii_alphabetic());
+    let fits = |c: char| c.is_ascii_digit() || has_letters && c.is_ascii_alphabetic() || example.contains(c);
+    let prefix = example.trim_end_matches(|c: char| !c.is_ascii_alphabetic());
+    if id.chars().all(fits) && id.starts_with(prefix) && id.contains(|c: char| c.is_ascii_alphanumeric()) {
+        return Ok(id);
+    }
+    Err(Error::invalid(wording!(
+        "bad_identifier",
+        "'{id}' is no {what}: it looks like {example}",
+        id,
+        what,
+        example
+    )))
 }

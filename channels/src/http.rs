@@ -3,8 +3,8 @@
 use crate::{Cause, Download, Fault, OutgoingFile};
 use access::http::{Answer, Failure};
 use futures::{StreamExt, stream};
-use hyper::HeaderMap;
-use hyper::header::RETRY_AFTER;
+use hyper::header::{AUTHORIZATION, HeaderValue, RETRY_AFTER};
+use hyper::{HeaderMap, StatusCode, Uri};
 
 /// The part of a refusal's body that is read for its detail.
 const REFUSAL_BYTES_MAX: usize = 16 << 10;
@@ -21,11 +21,25 @@ impl From<Failure> for Fault {
     }
 }
 
-/// Passes a successful answer. Any other becomes a fault, by the usual meaning of its status.
-pub async fn successful(answer: Answer) -> Result<Answer, Fault> {
-    let status = answer.status;
-    let cause = match status.as_u16() {
-        200..300 => return Ok(answer),
+/// A query or a form.
+pub(crate) fn encoded<'a>(pairs: impl IntoIterator<Item = (&'a str, &'a str)>) -> String {
+    form_urlencoded::Serializer::new(String::new()).extend_pairs(pairs).finish()
+}
+
+/// An address that a request can be sent to.
+pub(crate) fn target(address: &str) -> Result<Uri, Fault> {
+    access::http::target(address).map_err(|fault| Cause::BadAddress.with(format!("the address {fault}")))
+}
+
+/// The header `Authorization`.
+pub(crate) fn authorization(scheme: &str, secret: &str) -> Result<HeaderMap, Fault> {
+    let value = HeaderValue::try_from(format!("{scheme} {secret}"));
+    Ok(HeaderMap::from_iter([(AUTHORIZATION, value.map_err(|error| Cause::Credentials.with(error))?)]))
+}
+
+/// The usual meaning of a status that is no success.
+pub(crate) fn cause_of(status: StatusCode) -> Cause {
+    match status.as_u16() {
         300..400 | 404 | 405 => Cause::BadAddress,
         401 | 403 => Cause::Credentials,
         429 => Cause::ProviderBusy,
@@ -33,10 +47,21 @@ pub async fn successful(answer: Answer) -> Result<Answer, Fault> {
         // A gateway has passed the request on.
         504 => Cause::NoAnswer,
         _ => Cause::ProviderDown,
-    };
+    }
+}
+
+/// Passes a successful answer. Any other becomes a fault, by the usual meaning of its status.
+pub async fn successful(answer: Answer) -> Result<Answer, Fault> {
+    let status = answer.status;
+    if status.is_success() {
+        return Ok(answer);
+    }
     let wait_ms = retry_after_ms(&answer.headers, store::Clock::system().now());
     let body = answer.body(REFUSAL_BYTES_MAX).await.unwrap_or_default();
-    Err(Fault { wait_ms, ..cause.with(format_args!("{status} {}", String::from_utf8_lossy(&body))) })
+    Err(Fault {
+        wait_ms,
+        ..cause_of(status).with(format_args!("{status} {}", String::from_utf8_lossy(&body)))
+    })
 }
 
 /// The pause in `Retry-After`, which has seconds or a date; 0 without one.
@@ -80,7 +105,7 @@ impl Multipart {
     /// Adds a file. Its name is escaped as browsers do.
     pub fn file(&mut self, field: &'static str, file: &OutgoingFile) {
         let name = file.name.replace('"', "%22").replace('\r', "%0D").replace('\n', "%0A");
-        let head = format!("name=\"{field}\"; filename=\"{name}\"\r\nContent-Type: {}", file.media_type);
+        let head = format!("name=\"{field}\"; filename=\"{name}\"\r\nContent-Type: {}", file.declared_type());
         self.part(&head, &file.bytes);
     }
 

@@ -11,14 +11,20 @@ pub enum Event {
     /// Something was left alone on purpose. The touchpoint's log gets the reason.
     Skipped(Fault),
     /// An answer has come further, or has failed.
-    Status {
-        /// An id that [`crate::Provider::send`] has returned.
-        id: String,
-        /// Its state.
+    Status(Report),
+    /// All answers that had left for a customer by a time have come this far.
+    Watermark {
+        /// The customer.
+        to: Sender,
+        /// That time.
+        until: i64,
+        /// Their state.
         status: Status,
     },
     /// A customer has forbidden or allowed messages, at all of the account's touchpoints of this channel.
     Consent {
+        /// An optional id, for a provider that gives no time.
+        id: String,
         /// The customer.
         from: Sender,
         /// The time of that wish: a late repeat must not undo a newer one.
@@ -26,6 +32,43 @@ pub enum Event {
         /// Whether messages are allowed.
         is_allowed: bool,
     },
+    /// A customer has another number or id.
+    NewAddress {
+        /// An id, which a repeat shares.
+        id: String,
+        /// The customer until now.
+        former: Box<Sender>,
+        /// The same from now on.
+        new: Box<Sender>,
+    },
+    /// The provider reports trouble with the account.
+    Alert {
+        /// An optional id, which a repeat shares.
+        id: String,
+        /// The trouble.
+        fault: Fault,
+    },
+}
+
+impl Event {
+    /// The status of an answer that one id names.
+    #[must_use]
+    pub fn status(id: String, status: Status) -> Self {
+        Self::Status(Report { id, own_id: String::new(), to: None, status })
+    }
+}
+
+/// The status of one answer.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Report {
+    /// An id that [`crate::Provider::send`] has returned.
+    pub id: String,
+    /// Our id, if the provider hands it back. It names an answer whose send got no reply.
+    pub own_id: String,
+    /// Its recipient as the provider knows it, which may differ from the number that was typed.
+    pub to: Option<Sender>,
+    /// Its state.
+    pub status: Status,
 }
 
 /// A provider's word on an answer.
@@ -74,6 +117,92 @@ pub struct Message {
     pub is_aside: bool,
     /// The answer that it gets at once, if it begins a conversation.
     pub auto_reply: Option<AutoReply>,
+    /// Its contents that are neither text nor file.
+    pub cards: Vec<Card>,
+    /// The provider's id of the message that it quotes or amends; optional.
+    pub about: String,
+    /// Its effect on that message.
+    pub amendment: Option<Amendment>,
+    /// The wish that it is as a whole.
+    pub keyword: Option<Keyword>,
+}
+
+words! {
+    /// The effect of a message on an earlier one.
+    #[derive(ts_rs::TS)]
+    pub enum Amendment {
+        /// Its text is the emoji; without one, the reaction is taken back.
+        Reaction = "reaction",
+        /// Its text replaces the earlier one.
+        Edit = "edit",
+        Deletion = "deletion",
+    }
+}
+
+/// A content with a structure.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ts_rs::TS)]
+#[serde(default)]
+#[ts(rename = "MessageCard")]
+pub struct Card {
+    /// Its kind.
+    pub kind: CardKind,
+    /// An optional heading.
+    pub title: String,
+    /// Its further lines.
+    pub lines: Vec<String>,
+    /// An optional web page.
+    pub link: String,
+}
+
+words! {
+    /// The kind of a card.
+    #[derive(ts_rs::TS)]
+    pub enum CardKind {
+        Link = "link",
+        Location = "location",
+        Contact = "contact",
+        /// The customer has pressed a button, or chosen from a list.
+        Choice = "choice",
+        Order = "order",
+        Form = "form",
+        /// The advertisement, product or link that the customer came by.
+        Referral = "referral",
+    }
+}
+
+impl Card {
+    /// One without its empty lines, and without a link.
+    pub(crate) fn new(kind: CardKind, title: String, lines: impl IntoIterator<Item = String>) -> Self {
+        let lines = lines.into_iter().filter(|line| !line.is_empty()).collect();
+        Self { kind, title, lines, link: String::new() }
+    }
+
+    pub(crate) fn location([latitude, longitude]: [f64; 2], name: String, address: String) -> Self {
+        Self {
+            link: format!("https://www.openstreetmap.org/?mlat={latitude}&mlon={longitude}&zoom=17"),
+            ..Self::new(CardKind::Location, name, [address, format!("{latitude:.5}, {longitude:.5}")])
+        }
+    }
+}
+
+/// A word such as STOP, alone in its message.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Keyword {
+    /// Its meaning.
+    pub wish: Wish,
+    /// Its answer; empty if the provider has sent its own.
+    pub reply: String,
+}
+
+/// The meaning of a keyword.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Wish {
+    /// No more messages.
+    Stop,
+    /// Messages again. From a customer who has not stopped them, it is an ordinary word.
+    Start,
+    /// An explanation.
+    Help,
 }
 
 /// A message in its provider's own format.
@@ -117,6 +246,18 @@ words! {
         Forward = "forward",
         /// It answers such a message.
         ThirdParty = "third_party",
+        /// The customer passes on another's message.
+        Forwarded = "forwarded",
+        /// It was written in a group, and an answer goes to its sender alone.
+        Group = "group",
+        /// The company wrote it in another program.
+        Elsewhere = "elsewhere",
+        /// It is the automatic answer to a keyword, which an opt-out does not stop.
+        Keyword = "keyword",
+        /// With it, the customer has forbidden messages.
+        Stop = "stop",
+        /// With it, the customer has allowed them again.
+        Start = "start",
     }
 }
 
@@ -131,6 +272,26 @@ pub struct Sender {
     pub name: String,
     /// Whether the channel proves the address. Only then does it name a contact.
     pub is_proven: bool,
+    /// Beside a number, the sender's address of the kind [`AddressKind::User`]; optional.
+    pub user: String,
+}
+
+impl Sender {
+    /// A number that the provider proves.
+    pub(crate) fn number(number: &str) -> Self {
+        Self { kind: AddressKind::Phone, address: number.to_owned(), is_proven: true, ..Self::default() }
+    }
+
+    /// A provider's user without a number.
+    pub(crate) fn user(address: String) -> Self {
+        Self { kind: AddressKind::User, address, is_proven: true, ..Self::default() }
+    }
+
+    /// The address that is least likely to change.
+    #[must_use]
+    pub fn key(&self) -> &String {
+        if self.user.is_empty() { &self.address } else { &self.user }
+    }
 }
 
 /// The way to a message's thread.

@@ -14,19 +14,32 @@ mod connector;
 pub mod email;
 mod fault;
 pub mod form;
+mod hook;
 pub mod html;
 pub mod http;
 pub mod incoming;
+mod line;
+pub mod media_types;
+pub mod messenger;
+mod meta;
 pub mod oauth;
+mod phone;
+pub mod profile;
 mod provider;
 pub mod registry;
+pub mod sms;
+mod split;
+pub mod templates;
 #[cfg(debug_assertions)]
 mod test_channel;
+pub mod update;
+pub mod whatsapp;
 
-pub use capabilities::{Capabilities, FILE_BYTES_MAX, FILES_MAX, STREAMED_BYTES_MAX, TEXT_MAX};
+pub use capabilities::{Capabilities, FILE_BYTES_MAX, FILES_MAX, FileKind, STREAMED_BYTES_MAX, TEXT_MAX};
 pub use channel::{AddressKind, Channel};
 pub use connector::{Connector, Letterhead, Transport};
 pub use fault::{Cause, Class, Fault};
-pub use provider::{
-    Departure, Download, Outgoing, OutgoingFile, Provider, Quoted, Received, Setup, Sink, Vault, Webhook,
-};
+pub use hook::{Arrival, Handshake, Hook, SharedHook, Webhook};
+pub use line::{Line, Rate, Refusals};
+pub use provider::{Departure, Download, Outgoing, OutgoingFile, Provider, Quoted, Setup, Sink, Vault};
+pub use split::split;

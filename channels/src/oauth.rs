@@ -1,6 +1,8 @@
 //! OAuth 2 for a provider's account: an administrator's sign-in, and the access tokens that follow from it.
 
+use crate::http::encoded;
 use crate::{Cause, Fault, Vault};
+use async_trait::async_trait;
 use hyper::Request;
 use hyper::header::{ACCEPT, CONTENT_TYPE};
 use serde::Deserialize;
@@ -10,7 +12,7 @@ use std::time::{Duration, Instant};
 use store::seal;
 
 /// The name of the credential that a sign-in gives.
-pub const REFRESH_TOKEN: &str = "refresh_token";
+pub(crate) const REFRESH_TOKEN: &str = "refresh_token";
 
 const ANSWER_BYTES_MAX: usize = 64 << 10;
 /// A token is renewed this long before its end.
@@ -29,6 +31,36 @@ fn tokens() -> MutexGuard<'static, BTreeMap<String, Token>> {
     let mut tokens = TOKENS.lock().unwrap_or_else(PoisonError::into_inner);
     tokens.retain(|_, token| token.until > Instant::now());
     tokens
+}
+
+/// An administrator's sign-in at a provider's page, which gives a touchpoint one of its credentials.
+#[async_trait]
+pub trait SignIn: Send + Sync {
+    /// The name of that credential.
+    fn credential(&self) -> &'static str;
+
+    /// The address that gets the code.
+    fn token_url(&self) -> String;
+
+    /// The address that the administrator's browser is sent to.
+    fn address(&self, attempt: Attempt<'_>, state: &str) -> String;
+
+    /// The credential for the code that the browser brings back.
+    async fn redeem(
+        &self,
+        http: &access::http::Client,
+        attempt: Attempt<'_>,
+        code: &str,
+    ) -> Result<String, Fault>;
+}
+
+/// One sign-in.
+#[derive(Debug, Clone, Copy)]
+pub struct Attempt<'a> {
+    /// Our address that the browser comes back to.
+    pub callback: &'a str,
+    /// The secret of PKCE.
+    pub verifier: &'a str,
 }
 
 /// A client that the company has registered with the provider.
@@ -61,14 +93,17 @@ struct Grant {
     error_description: String,
 }
 
-fn encoded<'a>(pairs: impl IntoIterator<Item = (&'a str, &'a str)>) -> String {
-    form_urlencoded::Serializer::new(String::new()).extend_pairs(pairs).finish()
-}
+#[async_trait]
+impl SignIn for Client {
+    fn credential(&self) -> &'static str {
+        REFRESH_TOKEN
+    }
 
-impl Client {
-    /// The address that an administrator's browser is sent to. `verifier` is the secret of PKCE.
-    #[must_use]
-    pub fn sign_in_address(&self, callback: &str, state: &str, verifier: &str) -> String {
+    fn token_url(&self) -> String {
+        self.token_url.clone()
+    }
+
+    fn address(&self, Attempt { callback, verifier }: Attempt<'_>, state: &str) -> String {
         let query = encoded([
             ("response_type", "code"),
             ("client_id", &self.id),
@@ -85,14 +120,13 @@ impl Client {
         format!("{}{}{query}", self.authorize_url, if self.authorize_url.contains('?') { '&' } else { '?' })
     }
 
-    /// The refresh token for the code of a sign-in.
-    pub async fn redeem(
+    async fn redeem(
         &self,
         http: &access::http::Client,
-        callback: &str,
+        attempt: Attempt<'_>,
         code: &str,
-        verifier: &str,
     ) -> Result<String, Fault> {
+        let Attempt { callback, verifier } = attempt;
         let fields = [
             ("grant_type", "authorization_code"),
             ("code", code),
@@ -105,7 +139,9 @@ impl Client {
         }
         Ok(token)
     }
+}
 
+impl Client {
     fn key(&self, refresh_token: &str) -> String {
         seal::hash(format!("{} {} {} {} {refresh_token}", self.token_url, self.id, self.secret, self.scope))
     }
@@ -143,9 +179,7 @@ impl Client {
             .body(body)
             .expect("fixed headers");
         let unreached = |failure| {
-            let Fault { cause, detail, .. } = Fault::from(failure);
-            // No message has left with this request.
-            let cause = if cause == Cause::NoAnswer { Cause::ProviderDown } else { cause };
+            let Fault { cause, detail, .. } = Fault::from(failure).repeatable();
             cause.with(format!("OAuth: {detail}"))
         };
         let answer = http.send(request).await.map_err(unreached)?;

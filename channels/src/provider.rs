@@ -2,21 +2,27 @@
 
 use crate::form::{Credentials, Values};
 use crate::incoming::{Envelope, Event};
-use crate::{Cause, Fault, oauth};
+use crate::profile::{Account, Profile};
+use crate::templates::{Filled, Template};
+use crate::{Arrival, Cause, Fault, Webhook, media_types, oauth};
 use access::http::Client;
 use async_trait::async_trait;
 use bytes::Bytes;
 use futures::future::BoxFuture;
 use futures::stream::BoxStream;
-use hyper::http::request::Parts;
 use std::sync::Arc;
 
 /// An outside service, as one touchpoint uses it. It is made anew for each use, and keeps no state.
 #[async_trait]
 pub trait Provider: Send + Sync {
-    /// Checks a webhook's signature, and reads it. It makes no request.
-    fn receive(&self, _: &Webhook<'_>) -> Result<Received, Fault> {
+    /// Checks a webhook's signature. It makes no request.
+    fn verify(&self, _: &Webhook<'_>) -> Result<(), Fault> {
         Err(Cause::Unreadable.with("this touchpoint has no webhook"))
+    }
+
+    /// Reads the events of a webhook that are for this touchpoint. It makes no request.
+    fn read(&self, _: &Arrival) -> Result<Vec<Event>, Fault> {
+        Ok(Vec::new())
     }
 
     /// Reads on from a cursor, which is empty at first, until something fails. One instance at a time does so.
@@ -29,8 +35,8 @@ pub trait Provider: Send + Sync {
         Err(Cause::Rejected.with("this provider keeps no files"))
     }
 
-    /// The client by which an administrator signs in for it, if it has one.
-    fn oauth(&self) -> Option<oauth::Client> {
+    /// The way in which an administrator signs in for it, if it has one.
+    fn sign_in(&self) -> Option<Box<dyn oauth::SignIn>> {
         None
     }
 
@@ -45,6 +51,31 @@ pub trait Provider: Send + Sync {
 
     /// Tries the settings and credentials, without a message to a customer.
     async fn check(&self) -> Result<(), Fault>;
+
+    /// Tells a customer that the message with this id, and those before it, were read.
+    async fn mark_read(&self, _customer: &str, _id: &str) -> Result<(), Fault> {
+        Ok(())
+    }
+
+    /// A customer's name; empty if the provider does not give it.
+    async fn name_of(&self, _customer: &str) -> Result<String, Fault> {
+        Ok(String::new())
+    }
+
+    /// The approved templates; optionally those of a name.
+    async fn templates(&self, _name: &str) -> Result<Vec<Template>, Fault> {
+        Ok(Vec::new())
+    }
+
+    /// The company as the provider shows it.
+    async fn account(&self) -> Result<Account, Fault> {
+        Err(Cause::Rejected.with("this provider keeps no profile"))
+    }
+
+    /// Replaces the company's profile, and optionally its picture.
+    async fn save_profile(&self, _: &Profile, _picture: Option<Vec<u8>>) -> Result<(), Fault> {
+        Err(Cause::Rejected.with("this provider keeps no profile"))
+    }
 }
 
 /// The rest of a send, from the moment at which the message may arrive.
@@ -74,23 +105,8 @@ pub struct Setup {
     pub vault: Arc<dyn Vault>,
     /// The client for all requests. It refuses private addresses.
     pub http: Arc<Client>,
-}
-
-/// A request to a touchpoint's webhook.
-pub struct Webhook<'a> {
-    /// Its method, path and headers.
-    pub head: &'a Parts,
-    /// Its bytes as they came.
-    pub body: &'a [u8],
-}
-
-/// The meaning of a webhook.
-#[derive(Debug, Default, PartialEq)]
-pub struct Received {
-    /// Its events.
-    pub events: Vec<Event>,
-    /// The plain text of its answer, once they are stored.
-    pub reply: String,
+    /// The public address of the touchpoint's webhook.
+    pub hook_address: String,
 }
 
 /// A file's bytes as they come.
@@ -112,6 +128,18 @@ pub struct Outgoing {
     pub quoted: Option<Quoted>,
     /// Whether it is an automatic reply.
     pub is_automatic: bool,
+    /// The time since the customer's last message.
+    pub since_customer_ms: Option<i64>,
+    /// The provider's template that its text was made from.
+    pub template: Option<Filled>,
+}
+
+impl Outgoing {
+    /// Its first recipient.
+    #[must_use]
+    pub fn recipient(&self) -> &str {
+        self.envelope.to.first().map_or("", String::as_str)
+    }
 }
 
 /// A message within another.
@@ -138,8 +166,22 @@ pub struct OutgoingFile {
     pub position: u8,
     /// Its name.
     pub name: String,
-    /// Its type.
+    /// Its type by its first bytes.
     pub media_type: String,
     /// Its bytes.
     pub bytes: Vec<u8>,
+    /// A secret address at which a provider can fetch it for a while.
+    pub link: String,
+}
+
+impl OutgoingFile {
+    /// Its type by its first bytes, or else by its name.
+    #[must_use]
+    pub fn declared_type(&self) -> &str {
+        if self.media_type == media_types::UNKNOWN {
+            media_types::of_name(&self.name)
+        } else {
+            &self.media_type
+        }
+    }
 }

@@ -8,6 +8,9 @@ pub static CONNECTORS: &[&Connector] = &[
     &crate::app::CONNECTOR,
     &crate::email::CONNECTOR,
     &crate::email::simulated::CONNECTOR,
+    &crate::sms::twilio::CONNECTOR,
+    &crate::whatsapp::CONNECTOR,
+    &crate::messenger::CONNECTOR,
     #[cfg(debug_assertions)]
     &crate::test_channel::CONNECTOR,
 ];

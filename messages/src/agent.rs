@@ -1,19 +1,13 @@
-//! An agent's acts: answer, note, read, begin.
+//! An agent's acts: answer, note, read.
 
-use crate::address::{self, Address};
-use crate::contacts::{self, Identity};
-use crate::conversations::{self, Conversation, Origin, Stage};
-use crate::entrances::{self, Entrance};
-use crate::ingest::Slot;
+use crate::conversations::{self, Origin, Stage};
 use crate::limits::{self, PAGE};
 use crate::message::{self, Author, Draft, Kind};
 use crate::outbox::{self, Task};
 use crate::signals::Topic;
-use crate::threads::{self, Details, Thread};
-use crate::{
-    ContactId, ConversationId, Error, Result, Store, Tx, lifecycle, new_id, refusals, resources, sending,
-};
-use channels::Cause;
+use crate::threads::Thread;
+use crate::{ConversationId, Error, Result, Store, Tx, entrances, files, refusals, resources, sending};
+use channels::registry;
 
 /// Silence after an answer until the conversation awaits its customer: two log entries a pause, not two a message.
 pub const IDLE_AFTER_MS: i64 = 60_000;
@@ -37,8 +31,10 @@ pub async fn answer(tx: &mut Tx, id: &ConversationId, agent: &str, draft: Draft)
             "another service carries this conversation: answer there, or write a note"
         )));
     }
-    check_channel(tx, &thread, &draft).await?;
-    let number = message::append(tx, &thread, &conversation, draft).await?;
+    let number = thread.last_number + 1;
+    for part in fit_channel(tx, &thread, draft).await? {
+        message::append(tx, &thread, &conversation, part).await?;
+    }
     let idle_due = (!conversation.idle).then(|| tx.now() + IDLE_AFTER_MS);
     tx.run(
         "UPDATE conversation SET last_text = $2, idle_due = $3 WHERE id = $1",
@@ -49,16 +45,21 @@ pub async fn answer(tx: &mut Tx, id: &ConversationId, agent: &str, draft: Draft)
     Ok(number)
 }
 
-/// Refuses an answer that its channel cannot carry, or must not.
-async fn check_channel(tx: &Tx, thread: &Thread, draft: &Draft) -> Result {
-    let connector = entrances::connector(tx, &thread.touchpoint).await?;
-    let capabilities = &connector.ok_or(Error::Unknown("touchpoint"))?.capabilities;
+/// The messages that an answer leaves as. It refuses one that its channel cannot carry, or must not.
+async fn fit_channel(tx: &Tx, thread: &Thread, draft: Draft) -> Result<Vec<Draft>> {
+    let connector =
+        entrances::connector(tx, &thread.touchpoint).await?.ok_or(Error::Unknown("touchpoint"))?;
+    let capabilities = &connector.capabilities;
     limits::length("message", &draft.body.text, capabilities.text_max)?;
     limits::count("files", draft.body.files.len(), capabilities.files_max)?;
-    match sending::barrier(tx, thread, capabilities).await? {
-        Some(Cause::OptedOut) => Err(refusals::opted_out()),
-        Some(_) => Err(refusals::window_closed()),
-        None => Ok(()),
+    if !connector.has_provider() {
+        return Ok(vec![draft]);
+    }
+    draft.body.files.iter().try_for_each(|file| files::check_kind(capabilities.file_kinds, file))?;
+    let entrance = entrances::get(tx, &thread.touchpoint).await?.ok_or(Error::Unknown("touchpoint"))?;
+    match sending::barrier(tx, &entrance, thread, &draft.body).await? {
+        Some(cause) => Err(refusals::barred(cause)),
+        None => Ok(draft.into_parts(capabilities)),
     }
 }
 
@@ -75,86 +76,29 @@ pub async fn note(tx: &mut Tx, id: &ConversationId, name: &str, draft: Draft) ->
 /// Notes that the owner has seen the messages up to a number.
 pub async fn see(tx: &mut Tx, id: &ConversationId, agent: &str, number: i64) -> Result {
     tx.wake(Topic::Work(agent));
+    queue_receipt(tx, id, agent, number).await?;
     let sql = "INSERT INTO seen (conversation, agent, number)
         SELECT id, owner, $3 FROM conversation WHERE id = $1 AND owner = $2
         ON CONFLICT (conversation, agent) DO UPDATE SET number = $3 WHERE seen.number < $3";
     tx.run(sql, args![id, agent, number]).await
 }
 
-/// A contact's only id, or the only one that has used this app. A guess could reach another customer.
-async fn customer_id(tx: &Tx, root: &ContactId, touchpoint: &str) -> Result<Address> {
-    let sql = "SELECT kind, normal, typed, (SELECT COUNT(*) FROM thread WHERE contact = a.contact AND touchpoint = $2)
-        FROM address a WHERE kind = 'id' AND contact IN (SELECT id FROM contact WHERE root = $1)";
-    let ids: Vec<(Address, bool)> = tx.all(sql, args![root, touchpoint]).await?;
-    match ids.iter().filter(|(_, used)| *used || ids.len() == 1).collect::<Vec<_>>()[..] {
-        [(only, _)] => Ok(only.clone()),
-        _ if ids.is_empty() => Err(Error::conflict(wording!(
-            "no_customer_id",
-            "this contact has no customer id for the app: add one first"
-        ))),
-        _ => Err(Error::conflict(wording!(
-            "several_customer_ids",
-            "this contact has several customer ids: remove those that the app does not use"
-        ))),
+/// One receipt covers the messages before it.
+async fn queue_receipt(tx: &mut Tx, id: &ConversationId, agent: &str, number: i64) -> Result {
+    let sql = "SELECT connector FROM entrance
+        WHERE touchpoint = (SELECT touchpoint FROM conversation WHERE id = $1 AND owner = $2)";
+    let connector = tx.one::<String>(sql, args![id, agent]).await?.and_then(|name| registry::named(&name));
+    if !connector.is_some_and(|connector| connector.capabilities.sends_receipts) {
+        return Ok(());
     }
-}
-
-/// Begins an outbound conversation in an app: one at a time for a customer and touchpoint.
-pub async fn reach_out(
-    tx: &mut Tx,
-    entrance: &Entrance,
-    root: &ContactId,
-    subject: &str,
-    desk: (String, u64),
-) -> Result<Conversation> {
-    let address = customer_id(tx, root, &entrance.touchpoint).await?;
-    let handle = threads::handle(&entrance.touchpoint, "outbound", &address.normal);
-    let details = Details {
-        subject: subject.trim().to_owned(),
-        customer_id: address.normal.clone(),
-        ..Details::default()
-    };
-    let identity = Identity { addresses: vec![address], ..Identity::default() };
-    let slot = Slot::lock(tx, &handle).await?;
-    if slot.is_open() {
-        return Err(Error::conflict(wording!(
-            "outbound_open",
-            "an outbound conversation with this customer is still open here: continue that one"
-        )));
+    let (thread, conversation) = conversations::lock(tx, id).await?;
+    let sql = "SELECT number FROM message
+        WHERE thread = $1 AND conversation = $2 AND author = 'customer' AND kind = 'text' AND number <= $3
+        AND number > COALESCE((SELECT MAX(number) FROM seen WHERE conversation = $2), 0) ORDER BY number DESC LIMIT 1";
+    match tx.one(sql, args![thread.id, id, number]).await? {
+        Some(last) => outbox::push(tx, &conversation, Task::Receipt(last)).await,
+        None => Ok(()),
     }
-    let mut thread = slot.enter(tx, entrance, &identity, &details).await?;
-    thread.set_details(tx, &details).await?;
-    lifecycle::begin(tx, entrance, &mut thread, Some(desk)).await
-}
-
-/// Begins an outbound conversation of letters, in a thread of its own. `typed` is one of the contact's e-mail addresses,
-/// and may be empty if it has only one.
-pub async fn write_to(
-    tx: &mut Tx,
-    entrance: &Entrance,
-    root: &ContactId,
-    typed: &str,
-    subject: &str,
-    desk: (String, u64),
-) -> Result<Conversation> {
-    let wanted =
-        Address::read(address::Kind::Email, typed, "").map(|address| address.normal).unwrap_or_default();
-    let mut addresses = contacts::addresses(tx, root).await?;
-    addresses.retain(|one| one.kind == address::Kind::Email && (typed.is_empty() || one.normal == wanted));
-    let [address] = &addresses[..] else {
-        return Err(Error::conflict(wording!(
-            "no_one_email",
-            "choose one of this contact's e-mail addresses, or add one first"
-        )));
-    };
-    let details = Details {
-        subject: limits::name("subject", subject)?,
-        reply_to: address.normal.clone(),
-        ..Details::default()
-    };
-    let identity = Identity { addresses, ..Identity::default() };
-    let mut thread = Slot::lock(tx, &new_id()).await?.enter(tx, entrance, &identity, &details).await?;
-    lifecycle::begin(tx, entrance, &mut thread, Some(desk)).await
 }
 
 /// Lets a page of conversations await their customers, whose silence has lasted until `at`. True if there may be more.

@@ -3,7 +3,8 @@
 use crate::files::File;
 use crate::seal::Key;
 use crate::{Result, ThreadId};
-use channels::incoming::{Envelope, Mark};
+use channels::incoming::{Amendment, Card, Envelope, Mark};
+use channels::templates::Filled;
 use serde::{Deserialize, Serialize};
 
 /// The place that a message's body is sealed for.
@@ -30,7 +31,7 @@ pub struct Body {
     #[serde(skip_serializing_if = "String::is_empty")]
     #[ts(as = "Option<String>", optional)]
     pub event: String,
-    /// The number of the message that an event is about, or that a letter quotes.
+    /// The number of the message that an event is about, or that this one quotes or amends.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub about: Option<i64>,
@@ -70,9 +71,46 @@ pub struct Body {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[ts(as = "Option<Vec<Mark>>", optional)]
     pub marks: Vec<Mark>,
+    /// Its contents that are neither text nor file.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[ts(as = "Option<Vec<Card>>", optional)]
+    pub cards: Vec<Card>,
+    /// Its effect on the message that it is about.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub amendment: Option<Amendment>,
+    /// The beginning of that message, which may be in a former conversation.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    #[ts(as = "Option<String>", optional)]
+    pub excerpt: String,
+    /// The provider's template that its text was made from.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub template: Option<Filled>,
+    /// The provider's id, where a receipt needs it.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    #[ts(as = "Option<String>", optional)]
+    pub receipt_id: String,
 }
 
 impl Body {
+    /// Its text; or else the name of its first file, the first line of its first card, or the kind that cannot be shown.
+    #[must_use]
+    pub fn gist(&self) -> &str {
+        let files = self.files.iter().map(|file| &file.name);
+        let cards = self
+            .cards
+            .iter()
+            .flat_map(|card| [&card.title].into_iter().chain(&card.lines).chain([&card.link]));
+        [&self.text]
+            .into_iter()
+            .chain(files)
+            .chain(cards)
+            .chain([&self.unsupported])
+            .find(|text| !text.is_empty())
+            .map_or("", String::as_str)
+    }
+
     /// Unseals a stored body, which has either `file` or `files`.
     pub(crate) fn open(key: &Key, thread: &ThreadId, number: i64, sealed: Vec<u8>) -> Result<Self> {
         let mut body: Self = key.open_json(&place(thread, number), sealed)?;

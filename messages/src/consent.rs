@@ -22,8 +22,19 @@ pub(crate) async fn set(tx: &mut Tx, key: &str, is_allowed: bool, given_at: i64)
     Ok(())
 }
 
+/// Whether the address with a key has forbidden messages.
+pub(crate) async fn forbids(db: &Db, key: &str) -> Result<bool> {
+    let sql = "SELECT address FROM consent WHERE address = $1 AND is_allowed = 0";
+    Ok(!key.is_empty() && db.any(sql, args![key]).await?)
+}
+
 /// Whether a thread's customer has forbidden messages.
 pub async fn is_withheld(db: &Db, thread: &Thread) -> Result<bool> {
-    let sql = "SELECT address FROM consent WHERE address = $1 AND is_allowed = 0";
-    Ok(!thread.address.is_empty() && db.any(sql, args![thread.address]).await?)
+    forbids(db, &thread.address).await
+}
+
+/// Puts a new thread under the consent of its address.
+pub(crate) async fn bind(tx: &Tx, entrance: &Entrance, thread: &mut Thread, address: &str) -> Result {
+    thread.address = key(tx, entrance, address);
+    tx.run("UPDATE thread SET address = $2 WHERE id = $1", args![thread.id, thread.address]).await
 }

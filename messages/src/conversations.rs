@@ -40,7 +40,7 @@ words! {
 }
 
 words! {
-    /// The way in which a conversation has ended. All but the first and the last two are the cluster's.
+    /// The way in which a conversation has ended. All but the first and the last three are the cluster's.
     #[derive(ts_rs::TS)]
     pub enum Ending {
         /// It has not.
@@ -55,6 +55,8 @@ words! {
         Refused = "refused",
         /// Its end was lost in a gap of the events.
         Unknown = "unknown",
+        /// It was a keyword such as STOP, which needed no agent.
+        Automatic = "automatic",
     }
 }
 

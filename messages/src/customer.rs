@@ -32,7 +32,7 @@ pub async fn begin(
     earlier: Vec<Draft>,
 ) -> Result<Conversation> {
     limits::count("earlier messages", earlier.len(), EARLIER_MAX)?;
-    let conversation = lifecycle::begin(tx, entrance, thread, None).await?;
+    let conversation = lifecycle::begin(tx, entrance, thread).await?;
     for draft in earlier {
         message::append(
             tx,

@@ -116,3 +116,19 @@ pub(crate) async fn changes(db: &Db, thread: &Thread, after: i64, last_number: i
     );
     db.all(&sql, args![thread.id, after, last_number]).await
 }
+
+/// Notes that an attempt begins, in a locked thread. That of a failed message takes the failure back.
+pub(crate) async fn note_attempt(tx: &mut Tx, thread: &Thread, number: i64) -> Result {
+    let sql = "UPDATE delivery SET left_at = $3 WHERE thread = $1 AND number = $2 RETURNING state";
+    if tx.one(sql, args![thread.id, number, tx.now()]).await? == Some(State::Failed) {
+        record(tx, thread, number, &Delivery::of(State::Queued), Source::Job).await?;
+    }
+    Ok(())
+}
+
+/// The messages that had left by a time, and may be further than their state says.
+pub(crate) async fn left_until(db: &Db, thread: &Thread, until: i64) -> Result<Vec<i64>> {
+    let sql = "SELECT number FROM delivery WHERE thread = $1 AND left_at <= $2
+        AND (state IN ('perhaps_sent', 'sent', 'delivered') OR state = 'queued' AND cause = '') ORDER BY number";
+    db.all(sql, args![thread.id, until]).await
+}

@@ -6,10 +6,10 @@ use crate::files::{self, Rules};
 use crate::limits::{self, FIELDS_MAX, FILE_BYTES_MAX};
 use crate::signals::Topic;
 use crate::sql::Json;
-use crate::{DAY_MS, Db, Error, Result, Tx, address, credentials, leases, seal};
+use crate::{DAY_MS, Db, Error, Result, Tx, address, credentials, leases, lines, seal};
 use base64::prelude::{BASE64_STANDARD, Engine};
 use channels::form::{self, Credentials, Values};
-use channels::{Capabilities, Channel, Connector, registry};
+use channels::{Capabilities, Channel, Connector, Line, Refusals, registry};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use unicode_normalization::UnicodeNormalization;
@@ -28,6 +28,8 @@ record! {
         pub public_key: String,
         pub settings: Json<Settings>,
         pub last_position: i64,
+        pub connected_by: String,
+        pub connected_at: Option<i64>,
         #[serde(skip)]
         secret: Vec<u8>,
     }
@@ -37,6 +39,26 @@ impl Entrance {
     /// Its connector. A store from another build may name one that this build lacks.
     pub fn connector(&self) -> Result<&'static Connector> {
         registry::named(&self.connector).ok_or(Error::Unknown("connector"))
+    }
+
+    /// Its connector's capabilities, as its settings change them.
+    pub fn capabilities(&self) -> Result<Capabilities> {
+        let usual = self.connector()?.capabilities;
+        Ok(Capabilities { reply_window_ms: self.line().reply_window_ms.or(usual.reply_window_ms), ..usual })
+    }
+
+    /// Its number or Page.
+    #[must_use]
+    pub fn line(&self) -> Line {
+        self.connector().map(|connector| (connector.line)(&self.settings.own)).unwrap_or_default()
+    }
+
+    /// What it cannot send to an address.
+    #[must_use]
+    pub fn refusals(&self, address: &str) -> Refusals {
+        self.connector()
+            .map(|connector| (connector.refusals)(&self.settings.own, address))
+            .unwrap_or_default()
     }
 
     /// The secret that signs webhooks and visitors' identities.
@@ -199,6 +221,12 @@ pub async fn save(tx: &mut Tx, domain: &Domain, mut change: Change) -> Result<En
         change.settings.file_types = connector.file_types.iter().map(|ending| (*ending).to_owned()).collect();
     }
     let settings = change.settings.checked(connector)?;
+    let owner = lines::Owner {
+        account: domain.account.clone(),
+        channel: connector.channel,
+        touchpoint: touchpoint.clone(),
+    };
+    lines::claim(tx, &owner, &(connector.line)(&settings.own).addresses).await?;
     let keeps_server = former
         .is_some_and(|former| !form::changes_server(connector.form, &former.settings.own, &settings.own));
     let kept = if keeps_server { credentials::get(tx, touchpoint).await? } else { Credentials::new() };
@@ -211,16 +239,22 @@ pub async fn save(tx: &mut Tx, domain: &Domain, mut change: Change) -> Result<En
 
     let secret = crate::master::sealing(tx).await?.seal_json(touchpoint, &new_secret());
     let sql = "INSERT INTO entrance
-            (touchpoint, account, domain, channel, connector, public_key, api_key_hash, secret, settings)
-        VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9) ON CONFLICT (touchpoint) DO UPDATE SET settings = $9";
+            (touchpoint, account, domain, channel, connector, public_key, api_key_hash, secret, settings, checked_at)
+        VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10) ON CONFLICT (touchpoint) DO UPDATE SET settings = $9";
     let place = args![touchpoint, domain.account, domain.id, connector.channel, connector.name];
     let keys = args![seal::token()[..16], seal::token(), secret];
-    tx.run(sql, [place, keys, args![Json(settings)]].concat()).await?;
-    if !connector.has_webhook {
+    tx.run(sql, [place, keys, args![Json(settings), tx.now()]].concat()).await?;
+    if connector.hook.is_none() {
         leases::add(tx, LISTENERS, touchpoint).await?;
     }
     tx.wake(Topic::Directory(&domain.id));
     get(tx, touchpoint).await?.ok_or(Error::Unknown("touchpoint"))
+}
+
+/// Notes the name of the user who has given a touchpoint credentials.
+pub async fn note_connected(tx: &Tx, touchpoint: &str, user: &str) -> Result {
+    let sql = "UPDATE entrance SET connected_by = $2, connected_at = $3 WHERE touchpoint = $1";
+    tx.run(sql, args![touchpoint, user, tx.now()]).await
 }
 
 fn new_secret() -> String {

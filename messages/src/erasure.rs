@@ -22,7 +22,7 @@ enum Link {
 }
 
 /// Every table, in the order of erasure.
-const TABLES: [(Link, &[&str]); 11] = [
+const TABLES: [(Link, &[&str]); 13] = [
     (
         Link::Thread,
         &["message", "file", "attachment", "delivery", "provider_id", "feed", "job", "failed_job"],
@@ -39,6 +39,9 @@ const TABLES: [(Link, &[&str]); 11] = [
     (Link::None, &["staff", "signature", "provider_subject", "session", "link", "guess", "desk", "audit"]),
     (Link::None, &["key_check", "mark", "account", "domain", "lease"]),
     (Link::None, &["resource", "entrance", "former_secret", "credential", "health", "exchange", "template"]),
+    (Link::None, &["line", "pace"]),
+    // A webhook belongs to no contact yet, and goes once its job has run.
+    (Link::None, &["arrival"]),
     // These have fingerprints alone. An opt-out must outlast its contact.
     (Link::None, &["consent", "early_status", "auto_reply"]),
 ];
@@ -118,8 +121,10 @@ async fn delete(tx: &mut Tx, id: &ConversationId) -> Result {
         tx.run(sql, args![id]).await?;
     }
     let sql = "DELETE FROM thread
-        WHERE id = $1 AND NOT EXISTS (SELECT 1 FROM conversation WHERE contact = $2 AND thread = $1)";
-    tx.run(sql, args![thread.id, thread.contact]).await?;
+        WHERE id = $1 AND NOT EXISTS (SELECT 1 FROM conversation WHERE contact = $2 AND thread = $1) RETURNING id";
+    if tx.any(sql, args![thread.id, thread.contact]).await? {
+        tx.run("DELETE FROM provider_id WHERE thread = $1", args![thread.id]).await?;
+    }
     let root = contacts::lock_root(tx, &thread.contact).await?;
     let used = tx
         .any(

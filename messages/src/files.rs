@@ -4,6 +4,7 @@ use crate::blobs::{Blob, Writer};
 use crate::limits::{self, FILE_BYTES_MAX};
 use crate::{Error, Result, Store};
 use base64::prelude::{BASE64_URL_SAFE_NO_PAD, Engine};
+use channels::FileKind;
 use serde::{Deserialize, Serialize};
 
 const UNKNOWN_TYPE: &str = "application/octet-stream";
@@ -86,6 +87,18 @@ impl Rules {
             "this kind of file is not taken here: send one of {types}",
             types
         )))
+    }
+}
+
+/// Refuses a file that a provider does not send. Without kinds it sends all.
+pub(crate) fn check_kind(kinds: &[FileKind], file: &File) -> Result {
+    match kinds.iter().find(|kind| kind.has(&file.name)) {
+        Some(kind) => limits::count("bytes in the file", file.size, kind.bytes_max),
+        None => {
+            let types =
+                kinds.iter().flat_map(|kind| kind.endings).map(|ending| (*ending).to_owned()).collect();
+            Rules { types, ..Rules::default() }.check_type(&file.name)
+        }
     }
 }
 

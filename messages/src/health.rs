@@ -2,10 +2,13 @@
 
 use crate::entrances::Entrance;
 use crate::jobs::{self, Place};
-use crate::outbox::{Lane, Task};
+use crate::outbox::Task;
 use crate::signals::Topic;
 use crate::{Db, Result, Tx};
 use channels::{Class, Fault};
+use opentelemetry::KeyValue;
+use opentelemetry::metrics::Counter;
+use std::sync::LazyLock;
 
 /// Successes, and failures, that the log keeps in each direction.
 const SUCCESS_SLOTS: i64 = 10;
@@ -13,11 +16,17 @@ const FAILURE_SLOTS: i64 = 100;
 /// A failure that may pass by itself is lasting after so many attempts and so much time without a success.
 const LASTING_FAILURES: i64 = 3;
 const LASTING_MS: i64 = 300_000;
+const MENDED: &str = "failing_since = NULL, failures_in_a_row = 0, is_lasting = 0, cause = '', detail = '', awaited_since = NULL";
 
 words! {
     /// The side that begins an exchange.
     #[derive(ts_rs::TS)]
-    pub enum Direction { In = "in", Out = "out" }
+    pub enum Direction {
+        In = "in",
+        Out = "out",
+        /// Neither: the account's standing at its provider, which only an administrator sets right again.
+        Standing = "standing",
+    }
 }
 
 words! {
@@ -33,6 +42,10 @@ words! {
         Fetch = "fetch",
         /// The *Test* button.
         Test = "test",
+        /// The same trial, made every hour.
+        Check = "check",
+        /// A provider's report of trouble.
+        Alert = "alert",
     }
 }
 
@@ -84,23 +97,26 @@ impl Health {
         }
         let since = *self.failing_since.get_or_insert(at);
         self.failures_in_a_row += 1;
-        self.is_lasting |= fault.cause.class() == Class::Setup
+        self.is_lasting |= matches!(fault.cause.class(), Class::Setup | Class::Standing)
             || self.failures_in_a_row >= LASTING_FAILURES && at - since >= LASTING_MS;
         self.cause = fault.cause.word().to_owned();
         self.detail.clone_from(&fault.detail);
     }
 }
 
+static EXCHANGES: LazyLock<Counter<u64>> = LazyLock::new(|| {
+    let meter = opentelemetry::global::meter("centralita");
+    let about = "Exchanges with providers and apps, by channel, kind and outcome.";
+    meter.u64_counter("centralita.touchpoint.exchanges").with_description(about).build()
+});
+
 /// Records an exchange at the commit. Its fault must be without credentials.
 pub fn record(tx: &mut Tx, entrance: &Entrance, kind: Kind, fault: Option<&Fault>) {
     let fault = fault.map(Fault::anonymous);
-    let place = Place {
-        lane: Lane::Notice.word().to_owned(),
-        account: entrance.account.clone(),
-        domain: entrance.domain.clone(),
-        destination: entrance.touchpoint.clone(),
-        ..Place::default()
-    };
+    let outcome = fault.as_ref().map_or("ok", |fault| fault.cause.word());
+    let labels = [("channel", entrance.channel.word()), ("kind", kind.word()), ("outcome", outcome)];
+    tx.after_commit(move || EXCHANGES.add(1, &labels.map(|(name, value)| KeyValue::new(name, value))));
+    let place = Task::Warn.place_at(entrance);
     tx.write_last(format!("health {}", entrance.touchpoint), move |tx| {
         Box::pin(async move { write(tx, &place, kind, fault.as_ref()).await })
     });
@@ -109,7 +125,11 @@ pub fn record(tx: &mut Tx, entrance: &Entrance, kind: Kind, fault: Option<&Fault
 /// `place` is that of the mail to administrators.
 async fn write(tx: &mut Tx, place: &Place, kind: Kind, fault: Option<&Fault>) -> Result {
     let touchpoint = &place.destination;
-    let direction = if kind == Kind::Receive { Direction::In } else { Direction::Out };
+    let direction = match kind {
+        _ if fault.is_some_and(|fault| fault.cause.class() == Class::Standing) => Direction::Standing,
+        Kind::Receive => Direction::In,
+        _ => Direction::Out,
+    };
     let sql = format!(
         "INSERT INTO health (touchpoint, direction) VALUES ($1, $2)
         ON CONFLICT (touchpoint, direction) DO UPDATE SET direction = $2 RETURNING {}",
@@ -151,9 +171,15 @@ async fn write(tx: &mut Tx, place: &Place, kind: Kind, fault: Option<&Fault>) ->
 
 /// Forgets a touchpoint's present failures: new settings may have mended them.
 pub async fn reset(tx: &Tx, touchpoint: &str) -> Result {
-    let sql = "UPDATE health SET failing_since = NULL, failures_in_a_row = 0, is_lasting = 0, cause = '', detail = ''
-        WHERE touchpoint = $1";
-    tx.run(sql, args![touchpoint]).await
+    let sql = format!("UPDATE health SET {MENDED} WHERE touchpoint = $1 AND direction <> 'standing'");
+    tx.run(&sql, args![touchpoint]).await
+}
+
+/// Takes an administrator's word that a touchpoint's standing is good again.
+pub async fn settle(tx: &mut Tx, entrance: &Entrance) -> Result {
+    tx.wake(Topic::Directory(&entrance.domain));
+    let sql = format!("UPDATE health SET {MENDED} WHERE touchpoint = $1 AND direction = 'standing'");
+    tx.run(&sql, args![entrance.touchpoint]).await
 }
 
 async fn select(db: &Db, condition: &str, value: &str) -> Result<Vec<Health>> {

@@ -260,13 +260,12 @@ fn summarise(db: &Db, (conversation, mut labels): (Conversation, Labels)) -> Res
         none if none.is_empty() => Body::default(),
         sealed => Body::open(&key, &conversation.thread, conversation.last_text, sealed)?,
     };
-    let text = last.file.filter(|_| last.text.is_empty()).map_or(last.text, |file| file.name);
     Ok(Summary {
         conversation,
         labels,
         unverified_name: details.unverified_name(),
         subject: details.subject.clone(),
         details,
-        preview: text.chars().take(PREVIEW_CHARS).collect(),
+        preview: last.gist().chars().take(PREVIEW_CHARS).collect(),
     })
 }

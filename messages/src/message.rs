@@ -15,6 +15,8 @@ use crate::outlet::{self, Passed};
 use crate::sql::Statement;
 use crate::threads::Thread;
 use crate::{ConversationId, Db, Error, Result, Tx};
+use channels::Capabilities;
+use channels::templates::Filled;
 use opentelemetry::KeyValue;
 use opentelemetry::metrics::Counter;
 use serde::Serialize;
@@ -33,7 +35,7 @@ words! {
         Notice = "notice",
         /// A text for staff alone.
         Note = "note",
-        /// An absence note or a bounce, for staff alone. It awaits no answer.
+        /// A message that awaits no answer, for staff alone: an absence note, a bounce, a reaction, a keyword.
         Aside = "aside",
         /// An event for staff alone.
         Event = "event",
@@ -105,6 +107,36 @@ impl Draft {
         self
     }
 
+    /// The same as a provider's template.
+    #[must_use]
+    pub fn of_template(mut self, template: Filled) -> Self {
+        self.body.template = Some(template);
+        self
+    }
+
+    /// The messages that a provider takes in its place: the parts of its text, then each file. A template is one.
+    pub(crate) fn into_parts(self, capabilities: &Capabilities) -> Vec<Self> {
+        if !capabilities.sends_files_apart || self.body.template.is_some() {
+            return vec![self];
+        }
+        let Self { author, kind, sender_id, body: Body { name, text, files, .. }, parts } = self;
+        let texts = channels::split(&text, capabilities.part_max).into_iter();
+        let texts = texts.map(|text| (Body { text: text.to_owned(), ..Body::default() }, None));
+        let files = files.into_iter().zip(parts).map(|(file, Part { blob, .. })| {
+            (Body { files: vec![file], ..Body::default() }, Some(Part { position: 0, blob }))
+        });
+        // The first keeps the id, by which a repeat of the whole is known.
+        let ids = std::iter::once(sender_id).chain(std::iter::repeat(String::new()));
+        let draft = |((body, part), sender_id): ((Body, Option<Part>), String)| Self {
+            author,
+            kind,
+            sender_id,
+            body: Body { name: name.clone(), ..body },
+            parts: Vec::from_iter(part),
+        };
+        texts.chain(files).zip(ids).map(draft).collect()
+    }
+
     pub(crate) fn event(kind: Kind, event: &str, name: &str, text: &str) -> Self {
         let body =
             Body { event: event.to_owned(), name: name.to_owned(), text: text.to_owned(), ..Body::default() };
@@ -173,7 +205,7 @@ pub(crate) async fn append(
     }
     attachments::add(tx, &thread.id, &key, number, &draft.parts).await?;
     if author != Author::Customer && matches!(draft.kind, Kind::Text | Kind::Notice) {
-        let id = draft.body.envelope.map(|envelope| envelope.id);
+        let id = draft.body.envelope.map_or_else(|| place(&thread.id, number), |envelope| envelope.id);
         outlet::pass(tx, thread, conversation, Passed { number, is_notice: draft.kind == Kind::Notice, id })
             .await?;
     }
@@ -233,6 +265,18 @@ async fn select(
         Ok(Message { delivery: states.remove(&head.number), head, body })
     };
     rows.into_iter().map(open).collect()
+}
+
+/// Moves each late message of the customer before the first that was written after it. Mail has no trusted time.
+#[must_use]
+pub fn in_written_order(messages: Vec<Message>) -> Vec<Message> {
+    let time = |message: &Message| message.body.written_at.filter(|_| message.body.envelope.is_none());
+    let mut ordered: Vec<Message> = Vec::new();
+    for message in messages {
+        let later = time(&message).and_then(|own| ordered.iter().position(|other| time(other) > Some(own)));
+        ordered.insert(later.unwrap_or(ordered.len()), message);
+    }
+    ordered
 }
 
 /// Messages that have changed since a reader got them.

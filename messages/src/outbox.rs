@@ -3,19 +3,27 @@
 pub use channels::Cause;
 
 use crate::conversations::Conversation;
-use crate::entrances::Route;
+use crate::entrances::{Entrance, Route};
 use crate::jobs::{self, Place, Setback};
 use crate::{Result, Tx};
 use serde::{Deserialize, Serialize};
 
 words! {
     /// A part of the queue with its own workers: a slow webhook holds up no routing.
-    pub enum Lane { Cluster = "cluster", Webhook = "webhook", Provider = "provider", Media = "media", Notice = "notice" }
+    pub enum Lane {
+        Cluster = "cluster",
+        Webhook = "webhook",
+        Intake = "intake",
+        Provider = "provider",
+        Media = "media",
+        Notice = "notice",
+    }
 }
 
 impl Lane {
     /// All lanes.
-    pub const ALL: [Self; 5] = [Self::Cluster, Self::Webhook, Self::Provider, Self::Media, Self::Notice];
+    pub const ALL: [Self; 6] =
+        [Self::Cluster, Self::Webhook, Self::Intake, Self::Provider, Self::Media, Self::Notice];
 }
 
 /// A file that is still at its provider.
@@ -62,6 +70,14 @@ pub enum Task {
     Fetch(Fetch),
     /// Administrators get a mail about a failing touchpoint. It has no conversation.
     Warn,
+    /// The stored webhook with this id is worked on. It has no conversation.
+    Read(String),
+    /// The customer is told that the message with this number was read.
+    Receipt(i64),
+    /// The provider is asked for the customer's name.
+    Name,
+    /// A touchpoint's credentials are tried. It has no conversation.
+    Check,
 }
 
 impl Task {
@@ -70,8 +86,20 @@ impl Task {
             Self::Start(_) | Self::Idle | Self::Wake | Self::Leave => Lane::Cluster,
             Self::Deliver(_) | Self::Redeliver(_) => Lane::Webhook,
             Self::Send(_) => Lane::Provider,
-            Self::Fetch(_) => Lane::Media,
+            Self::Read(_) => Lane::Intake,
+            Self::Fetch(_) | Self::Receipt(_) | Self::Name | Self::Check => Lane::Media,
             Self::Warn => Lane::Notice,
+        }
+    }
+
+    /// The place of a task that has no conversation.
+    pub(crate) fn place_at(&self, entrance: &Entrance) -> Place {
+        Place {
+            lane: self.lane().word().to_owned(),
+            account: entrance.account.clone(),
+            domain: entrance.domain.clone(),
+            destination: entrance.touchpoint.clone(),
+            ..Place::default()
         }
     }
 }
@@ -87,6 +115,10 @@ impl jobs::Task for Task {
             Self::Send(_) => "send",
             Self::Fetch(_) => "fetch",
             Self::Warn => "warn",
+            Self::Read(_) => "read",
+            Self::Receipt(_) => "receipt",
+            Self::Name => "name",
+            Self::Check => "check",
         }
     }
 }

@@ -12,8 +12,8 @@ use channels::Transport;
 pub(crate) struct Passed {
     pub(crate) number: i64,
     pub(crate) is_notice: bool,
-    /// A letter's own id.
-    pub(crate) id: Option<String>,
+    /// Our id, by which a reply or a status may name it.
+    pub(crate) id: String,
 }
 
 /// Passes it on.
@@ -30,9 +30,7 @@ pub(crate) async fn pass(
         Some(Transport::Feed) => feed::add(tx, conversation, number),
         Some(Transport::Provider(_)) if !is_notice => {
             // Before it leaves: a reply or a bounce may come sooner than the send's outcome.
-            if let Some(id) = id {
-                ProviderId::new(tx, &thread.touchpoint, &id).bind(tx, &thread.id, number).await?;
-            }
+            ProviderId::new(tx, &thread.touchpoint, &id).bind(tx, &thread.id, number).await?;
             deliveries::record(tx, thread, number, &Delivery::of(State::Queued), Source::Job).await?;
             outbox::push(tx, conversation, Task::Send(number)).await?;
         }

@@ -31,6 +31,17 @@ impl ProviderId {
         tx.run(sql, args![self.0, thread, number]).await
     }
 
+    pub(crate) async fn forget(&self, tx: &Tx) -> Result {
+        tx.run("DELETE FROM provider_id WHERE id = $1", args![self.0]).await
+    }
+
+    /// Whether an event that has no message comes for the first time. One without an id always does.
+    pub(crate) async fn is_first(tx: &Tx, touchpoint: &str, event: &str) -> Result<bool> {
+        let id = Self::new(tx, touchpoint, &format!("event {event}"));
+        let sql = "INSERT INTO provider_id (id, thread, number) VALUES ($1, '', 0) ON CONFLICT DO NOTHING RETURNING id";
+        Ok(event.is_empty() || tx.any(sql, args![id.0]).await?)
+    }
+
     /// Keeps a status until this id is bound.
     pub(crate) async fn keep_early(&self, tx: &Tx, status: &Delivery) -> Result {
         let sql = "INSERT INTO early_status (id, state, cause, detail, came_at) VALUES ($1, $2, $3, $4, $5)

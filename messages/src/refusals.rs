@@ -1,6 +1,7 @@
 //! The refusals that pages put into their own words.
 
 use crate::{ContactId, Error};
+use channels::Cause;
 
 /// The agent does not own the conversation. `owner` is the name of its owner, if it has one.
 #[must_use]
@@ -15,18 +16,21 @@ pub fn ended() -> Error {
     Error::Refused { reason: "ENDED", about: String::new(), message }
 }
 
-/// The channel takes no answer so long after the customer's last message.
+/// A channel's rule forbids an answer.
 #[must_use]
-pub fn window_closed() -> Error {
-    let message = "the time for answers on this channel is over: wait until the customer writes again";
-    Error::Refused { reason: "WINDOW_CLOSED", about: String::new(), message }
-}
-
-/// The customer has forbidden messages.
-#[must_use]
-pub fn opted_out() -> Error {
-    let message = "this customer has asked for no more messages on this channel";
-    Error::Refused { reason: "OPTED_OUT", about: String::new(), message }
+pub fn barred(cause: Cause) -> Error {
+    let (reason, message) = match cause {
+        Cause::OptedOut => ("OPTED_OUT", "this customer has asked for no more messages on this channel"),
+        Cause::BlockedCountry => {
+            ("BLOCKED_COUNTRY", "this channel sends nothing to this customer's country: use another channel")
+        }
+        Cause::NoMms => ("NO_MMS", "one of the two numbers is in a country without MMS: send a link instead"),
+        _ => (
+            "WINDOW_CLOSED",
+            "the time for answers on this channel is over: wait until the customer writes again",
+        ),
+    };
+    Error::Refused { reason, about: String::new(), message }
 }
 
 /// The address belongs to the contact with this id.

@@ -26,7 +26,7 @@ record! {
         pub presence: String,
         pub online: bool,
         pub paused: bool,
-        #[serde(skip)]
+        /// The agent whose own line a touchpoint is.
         pub dedicated_agent: String,
         pub deleted: bool,
         /// A queue's service target: this percentage is answered within this time.
@@ -89,7 +89,7 @@ pub async fn queues_without_targets(db: &Db, domain: &str) -> Result<Vec<String>
 /// Marks a resource as deleted. Its entrance goes, and its user has no desk any more.
 pub async fn delete(tx: &mut Tx, domain: &str, id: &str) -> Result {
     tx.wake(Topic::Directory(domain));
-    for table in ["entrance", "former_secret", "credential", "feed", "health", "exchange"] {
+    for table in ["entrance", "former_secret", "credential", "feed", "health", "exchange", "line"] {
         tx.run(&format!("DELETE FROM {table} WHERE touchpoint = $1"), args![id]).await?;
     }
     tx.run("DELETE FROM lease WHERE kind = $1 AND subject = $2", args![crate::entrances::LISTENERS, id])

@@ -349,7 +349,7 @@ impl Locked<'_> {
         if let Some(last) = last.flatten()
             && let Some(entrance) = entrances::get(tx, &thread.touchpoint).await?
         {
-            let next = lifecycle::begin(tx, &entrance, thread, None).await?;
+            let next = lifecycle::begin(tx, &entrance, thread).await?;
             tx.run(
                 &format!("UPDATE message SET conversation = $4 WHERE {missed}"),
                 args![thread.id, conversation.id, late, next.id],
@@ -402,7 +402,7 @@ pub async fn lose(tx: &mut Tx, id: &ConversationId, at: i64) -> Result {
         && !thread.open
         && let Some(entrance) = entrances::get(tx, &thread.touchpoint).await?
     {
-        lifecycle::begin(tx, &entrance, &mut thread, None).await?;
+        lifecycle::begin(tx, &entrance, &mut thread).await?;
     }
     Ok(())
 }

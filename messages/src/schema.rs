@@ -55,6 +55,11 @@ pub static SCHEMA: Schema = Schema {
             backfills: &[],
             oldest_reader: 8,
         },
+        Migration {
+            scripts: &[Script::Both(include_str!("../migrations/0009-lines.sql"))],
+            backfills: &[],
+            oldest_reader: 9,
+        },
     ],
     wrapped: &[
         Wrapped { table: "contact", id: "id", column: "wrapped_key" },

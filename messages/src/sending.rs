@@ -1,25 +1,29 @@
 //! Answers on their way to a provider: the rules that stop one, its content, and its outcome.
 
 use crate::deliveries::{self, Delivery, Source, State};
+use crate::entrances::Entrance;
 use crate::jobs::Setback;
-use crate::message::{self, Mark, Message, View};
+use crate::message::{self, Body, Mark, Message, View};
 use crate::outbox::{self, Task};
 use crate::provider_ids::ProviderId;
 use crate::threads::{self, Thread};
-use crate::{DAY_MS, Db, Result, Store, Tx, consent, conversations};
+use crate::{DAY_MS, Db, Result, Store, Tx, consent, conversations, silence};
 use channels::incoming::Envelope;
-use channels::{Capabilities, Cause, Outgoing, OutgoingFile, Quoted};
+use channels::{Cause, Fault, Outgoing, OutgoingFile, Quoted, Refusals};
 
 /// A status for an id that no send returns, such as one of another program's message, goes after this time.
 const EARLY_STATUS_KEPT_MS: i64 = 3_600_000;
 
-/// The rule that forbids an answer now: [`Cause::OptedOut`] or [`Cause::WindowClosed`].
-pub async fn barrier(db: &Db, thread: &Thread, capabilities: &Capabilities) -> Result<Option<Cause>> {
-    if consent::is_withheld(db, thread).await? {
+/// The rule that forbids an answer now.
+pub async fn barrier(db: &Db, entrance: &Entrance, thread: &Thread, answer: &Body) -> Result<Option<Cause>> {
+    if !answer.marks.contains(&Mark::Keyword) && consent::is_withheld(db, thread).await? {
         return Ok(Some(Cause::OptedOut));
     }
+    let Refusals { messages, files } = entrance.refusals(&thread.details(db)?.reply_to);
     let is_over = |window_ms| thread.customer_at.is_none_or(|at| at + window_ms <= db.now());
-    Ok(capabilities.reply_window_ms.is_some_and(is_over).then_some(Cause::WindowClosed))
+    let is_closed =
+        answer.template.is_none() && entrance.capabilities()?.reply_window_ms.is_some_and(is_over);
+    Ok(messages.or(is_closed.then_some(Cause::WindowClosed)).or(files.filter(|_| !answer.files.is_empty())))
 }
 
 /// An answer, with the message that it quotes. Its files are not read yet.
@@ -40,6 +44,19 @@ impl Answer {
             None => None,
         };
         Ok(Self { message, quoted })
+    }
+
+    /// Its content.
+    #[must_use]
+    pub fn body(&self) -> &Body {
+        &self.message.body
+    }
+
+    /// Whether a status has shown that an earlier attempt arrived.
+    #[must_use]
+    pub fn has_left(&self) -> bool {
+        let state = self.message.delivery.as_ref().map(|delivery| delivery.state);
+        matches!(state, Some(State::Sent | State::Delivered | State::Read))
     }
 
     /// The bytes of the files that go with it.
@@ -72,6 +89,8 @@ impl Answer {
             files,
             quoted,
             is_automatic: body.marks.contains(&Mark::Automatic),
+            since_customer_ms: thread.customer_at.map(|at| db.now() - at),
+            template: body.template,
         })
     }
 }
@@ -109,39 +128,77 @@ async fn files(db: &Db, thread: &Thread, message: &Message) -> Result<Vec<Outgoi
             name: file.name.clone(),
             media_type: file.media_type.clone(),
             bytes,
+            link: String::new(),
         });
     }
     Ok(files)
 }
 
-/// Notes that the provider has taken an answer under these ids, with the statuses that came before.
+/// Notes that an attempt begins.
+pub async fn depart(tx: &mut Tx, thread: &Thread, number: i64) -> Result {
+    let thread = threads::lock(tx, &thread.id).await?;
+    deliveries::note_attempt(tx, &thread, number).await
+}
+
+/// Notes that the provider has taken an answer under these ids. A status may have come before.
 pub async fn accept(tx: &mut Tx, thread: &Thread, number: i64, ids: &[String]) -> Result {
     let mut locked = Vec::new();
     for id in ids {
         locked.push(ProviderId::lock(tx, &thread.touchpoint, id).await?);
     }
-    settle(tx, thread, number, &Delivery::of(State::Sent)).await?;
+    let thread = threads::lock(tx, &thread.id).await?;
+    // Retention may have deleted it meanwhile.
+    message::get(tx, &thread, View::All, number).await?;
+    deliveries::record(tx, &thread, number, &Delivery::of(State::Sent), Source::Provider).await?;
     for id in locked {
         id.bind(tx, &thread.id, number).await?;
         for status in id.take_early(tx).await? {
-            report(tx, &threads::get(tx, &thread.id).await?, number, &status).await?;
+            report(tx, &thread, number, &status).await?;
         }
+    }
+    let sql = "SELECT left_at FROM delivery WHERE thread = $1 AND number = $2 AND left_at IS NOT NULL";
+    if !ids.is_empty()
+        && let Some(left_at) = tx.one(sql, args![thread.id, number]).await?
+    {
+        silence::expect_webhook(tx, &thread.touchpoint, left_at);
     }
     Ok(())
 }
 
-/// Notes a provider's word on an answer in a locked thread. A failure that no agent will see goes to the administrators.
-pub(crate) async fn report(tx: &mut Tx, thread: &Thread, number: i64, status: &Delivery) -> Result {
+/// Notes the provider's refusal of an attempt, and what it says of the customer.
+pub async fn refuse(tx: &mut Tx, thread: &Thread, number: i64, state: State, fault: &Fault) -> Result {
+    settle(tx, thread, number, &Delivery::after(state, fault)).await?;
+    let written_at = message::get(tx, thread, View::All, number).await?.head.sent_at;
+    match fault.cause {
+        Cause::OptedOut => consent::set(tx, &thread.address, false, written_at).await,
+        Cause::WindowClosed => close_window(tx, thread, written_at).await,
+        _ => Ok(()),
+    }
+}
+
+/// The provider's count of the window overrules ours, unless the customer has written since.
+async fn close_window(tx: &Tx, thread: &Thread, at: i64) -> Result {
+    tx.run("UPDATE thread SET customer_at = NULL WHERE id = $1 AND customer_at < $2", args![thread.id, at])
+        .await
+}
+
+/// Notes a provider's word on an answer in a locked thread, and returns whether it is news. A failure that no agent will
+/// see goes to the administrators.
+pub(crate) async fn report(tx: &mut Tx, thread: &Thread, number: i64, status: &Delivery) -> Result<bool> {
     let is_news = deliveries::record(tx, thread, number, status, Source::Provider).await?;
     if !is_news || status.state != State::Failed {
-        return Ok(());
+        return Ok(is_news);
     }
     let Message { head, body, .. } = message::get(tx, thread, View::All, number).await?;
-    if thread.is_open_for(&head.conversation) || body.marks.contains(&Mark::Automatic) {
-        return Ok(());
+    if status.cause == Cause::WindowClosed.word() {
+        close_window(tx, thread, head.sent_at).await?;
     }
-    let setback = Setback { cause: status.cause.clone(), detail: status.detail.clone() };
-    outbox::fail(tx, &conversations::get(tx, &head.conversation).await?, Task::Send(number), &setback).await
+    if !thread.is_open_for(&head.conversation) && !body.marks.contains(&Mark::Automatic) {
+        let setback = Setback { cause: status.cause.clone(), detail: status.detail.clone() };
+        outbox::fail(tx, &conversations::get(tx, &head.conversation).await?, Task::Send(number), &setback)
+            .await?;
+    }
+    Ok(true)
 }
 
 /// Notes the outcome of an attempt.

@@ -5,6 +5,7 @@ declare namespace Api {
 interface Calls {
   "agents": { request: Nothing, answer: Array<Resource> };
   "templates": { request: Nothing, answer: Array<Template> };
+  "templates/approved": { request: OfTouchpoint, answer: Array<ApprovedTemplate> };
   "conversations/inbox": { request: ListRequest, answer: Inbox };
   "conversations/send": { request: StaffMessage, answer: Sent };
   "conversations/start": { request: Outbound, answer: Id<ConversationId> };
@@ -43,6 +44,9 @@ interface Calls {
   "entrances/health": { request: Nothing, answer: Array<Health> };
   "entrances/log": { request: OfTouchpoint, answer: Array<Exchange> };
   "entrances/test": { request: OfTouchpoint, answer: TestResult };
+  "entrances/settle": { request: OfTouchpoint, answer: Nothing };
+  "entrances/profile": { request: OfTouchpoint, answer: BusinessAccount };
+  "entrances/save-profile": { request: SaveProfile, answer: Nothing };
   "settings/save": { request: SaveSettings, answer: Nothing };
 }
 
@@ -56,6 +60,7 @@ interface ChatCalls {
 
 interface ExampleCalls {
   "mailbox": { request: SimulatedDraft, answer: SimulatedMailbox };
+  "phone": { request: SimulatedUse, answer: Array<SimulatedText> };
 }
 
 /**
@@ -66,7 +71,41 @@ type Address = { kind: AddressKind, normal: string, typed: string, };
 /**
  * The kind of an address.
  */
-type AddressKind = "id" | "phone" | "email";
+type AddressKind = "id" | "phone" | "email" | "user";
+
+/**
+ * The effect of a message on an earlier one.
+ */
+type Amendment = "reaction" | "edit" | "deletion";
+
+/**
+ * An approved template in one language.
+ */
+type ApprovedTemplate = {
+/**
+ * Its name.
+ */
+name: string,
+/**
+ * Its language, as the provider writes it.
+ */
+language: string,
+/**
+ * Its category, which decides its price.
+ */
+category: string,
+/**
+ * All that the customer sees of it, with each blank as `{{KEY}}`.
+ */
+text: string,
+/**
+ * Its blanks, in order.
+ */
+blanks: Array<TemplateBlank>,
+/**
+ * The endings of the file that it needs; empty if it has none.
+ */
+file_types: Array<string>, };
 
 type Attach = { id: ContactId, kind: AddressKind, address: string,
 /**
@@ -93,6 +132,77 @@ before: string, };
 type Author = "system" | "customer" | "agent" | "bot";
 
 /**
+ * A touchpoint's account at its provider.
+ */
+type BusinessAccount = {
+/**
+ * The touchpoint's profile.
+ */
+profile: BusinessProfile,
+/**
+ * Its picture in base64; optional.
+ */
+picture: string,
+/**
+ * The account's numbers, the touchpoint's first.
+ */
+numbers: Array<BusinessNumber>,
+/**
+ * The numbers that it may have.
+ */
+numbers_max: number, };
+
+/**
+ * A number of an account.
+ */
+type BusinessNumber = {
+/**
+ * The provider's id.
+ */
+id: string,
+/**
+ * The number.
+ */
+number: string,
+/**
+ * The name that customers see.
+ */
+display_name: string,
+/**
+ * The state of that name's review, in lower case.
+ */
+name_state: string,
+/**
+ * The provider's rating of its messages, in lower case.
+ */
+quality: string, };
+
+/**
+ * The texts that an administrator can change.
+ */
+type BusinessProfile = {
+/**
+ * The line below the name.
+ */
+about: string,
+/**
+ * A longer text.
+ */
+description: string,
+/**
+ * A postal address.
+ */
+address: string,
+/**
+ * An e-mail address.
+ */
+email: string,
+/**
+ * Web sites.
+ */
+websites: Array<string>, };
+
+/**
  * What a connector can carry.
  */
 type Capabilities = {
@@ -101,13 +211,25 @@ type Capabilities = {
  */
 text_max: number,
 /**
+ * Characters of one message at its provider. A longer answer leaves as several.
+ */
+part_max: number,
+/**
+ * Whether a text is billed in the segments of SMS.
+ */
+has_segments: boolean,
+/**
  * Files of an answer.
  */
 files_max: number,
 /**
- * Whether the editor sends a text at once, and each file after it by itself.
+ * Whether a text leaves at once, and each file after it by itself.
  */
 sends_files_apart: boolean,
+/**
+ * The files that its provider sends; empty: all.
+ */
+file_kinds: Array<FileKind>,
 /**
  * The largest file that a touchpoint may allow.
  */
@@ -125,9 +247,29 @@ has_letters: boolean,
  */
 reply_window_ms: number | null,
 /**
- * Whether an agent may begin a conversation, with a customer's id; a letter, with an e-mail address.
+ * Whether its provider keeps approved templates, which may be sent outside that time.
+ */
+has_templates: boolean,
+/**
+ * Whether an agent may begin a conversation.
  */
 agent_may_begin: boolean,
+/**
+ * The kind of address that such a conversation goes to.
+ */
+address_kind: AddressKind,
+/**
+ * Whether the customer is told that an agent has read a message.
+ */
+sends_receipts: boolean,
+/**
+ * Whether its provider is asked for the name of a customer who comes without one.
+ */
+asks_names: boolean,
+/**
+ * Whether its provider keeps a profile of the company.
+ */
+has_profile: boolean,
 /**
  * Whether a message that is sent twice under one id arrives once.
  */
@@ -136,21 +278,42 @@ repeats_are_safe: boolean, };
 type Card = { contact: Contact, addresses: Array<Address>, unattached: Array<Unattached>, held?: Held, };
 
 /**
+ * The kind of a card.
+ */
+type CardKind = "link" | "location" | "contact" | "choice" | "order" | "form" | "referral";
+
+/**
  * What a touchpoint carries.
  */
-type Carriage = { files: FileRules,
+type Carriage = { channel: Channel, files: FileRules,
+/**
+ * The link by which a customer begins to write to it; optional.
+ */
+link: string,
 /**
  * Characters of an answer.
  */
 text_max: number,
 /**
+ * Characters of one message at its provider. A longer answer leaves as several.
+ */
+part_max: number,
+/**
+ * Whether a text is billed in the segments of SMS.
+ */
+has_segments: boolean,
+/**
  * Files of an answer.
  */
 files_max: number,
 /**
- * Whether the editor sends a text at once, and each file after it by itself.
+ * Whether a text leaves at once, and each file after it by itself.
  */
 sends_files_apart: boolean,
+/**
+ * The files that its provider sends; empty: all.
+ */
+file_kinds: Array<FileKind>,
 /**
  * The largest file that a touchpoint may allow.
  */
@@ -168,9 +331,29 @@ has_letters: boolean,
  */
 reply_window_ms: number | null,
 /**
- * Whether an agent may begin a conversation, with a customer's id; a letter, with an e-mail address.
+ * Whether its provider keeps approved templates, which may be sent outside that time.
+ */
+has_templates: boolean,
+/**
+ * Whether an agent may begin a conversation.
  */
 agent_may_begin: boolean,
+/**
+ * The kind of address that such a conversation goes to.
+ */
+address_kind: AddressKind,
+/**
+ * Whether the customer is told that an agent has read a message.
+ */
+sends_receipts: boolean,
+/**
+ * Whether its provider is asked for the name of a customer who comes without one.
+ */
+asks_names: boolean,
+/**
+ * Whether its provider keeps a profile of the company.
+ */
+has_profile: boolean,
 /**
  * Whether a message that is sent twice under one id arrives once.
  */
@@ -183,6 +366,11 @@ address: string,
  * Its signature, as HTML.
  */
 signature: string, };
+
+/**
+ * The cause of a failed attempt. Pages have its texts as `cause.WORD` and `remedy.WORD`.
+ */
+type Cause = "cluster" | "not_routed" | "store" | "unreachable" | "app_failed" | "throttled" | "refused" | "gone" | "redirected" | "private_address" | "bad_address" | "provider_down" | "provider_busy" | "credentials" | "encryption" | "signature" | "unreadable" | "no_answer" | "rejected" | "too_large" | "file_gone" | "blocked" | "ignored" | "no_recipient" | "opted_out" | "window_closed" | "filtered" | "blocked_country" | "no_mms" | "unregistered" | "restricted" | "silent";
 
 type ChangePassword = { current: string, password: string, };
 
@@ -241,9 +429,9 @@ form: Array<SettingField>,
  */
 transport: "widget" | "feed" | "provider",
 /**
- * Whether its provider calls us. Without a webhook, one instance [listens](Provider::listen).
+ * Its provider's calls. Without them, one instance [listens](Provider::listen).
  */
-has_webhook: boolean,
+hook: Hook | null,
 /**
  * Whether the administration offers it for a new entrance.
  */
@@ -251,7 +439,11 @@ is_offered: boolean,
 /**
  * The file types of a new entrance; empty: all.
  */
-file_types: Array<string>, };
+file_types: Array<string>,
+/**
+ * The settings of a new entrance.
+ */
+presets: Record<string, unknown>, };
 
 /**
  * A customer.
@@ -332,7 +524,7 @@ data: { [key in string]: string }, };
 /**
  * The side that begins an exchange.
  */
-type Direction = "in" | "out";
+type Direction = "in" | "out" | "standing";
 
 /**
  * The facts that all screens use.
@@ -414,9 +606,9 @@ retention_days: number,
 facts_retention_days: number, };
 
 /**
- * The way in which a conversation has ended. All but the first and the last two are the cluster's.
+ * The way in which a conversation has ended. All but the first and the last three are the cluster's.
  */
-type Ending = "" | "completed" | "abandoned" | "closed" | "expired" | "owner_lost" | "moved" | "refused" | "unknown";
+type Ending = "" | "completed" | "abandoned" | "closed" | "expired" | "owner_lost" | "moved" | "refused" | "unknown" | "automatic";
 
 /**
  * An entrance as its administrators see it.
@@ -429,7 +621,19 @@ has_credentials: Array<string>,
 /**
  * Whether an administrator signs in for it, at `/api/oauth/start`.
  */
-signs_in: boolean, };
+signs_in: boolean,
+/**
+ * Whether it still lacks the credential that this gives.
+ */
+needs_sign_in: boolean,
+/**
+ * The user who last gave it credentials, and the time.
+ */
+connected_by: string, connected_at: number | null,
+/**
+ * The address that its provider calls.
+ */
+hook_address: string, };
 
 /**
  * The settings of an entrance.
@@ -501,7 +705,7 @@ type Exchange = { made_at: number, kind: ExchangeKind, cause: string, detail: st
 /**
  * The purpose of an exchange.
  */
-type ExchangeKind = "receive" | "send" | "fetch" | "test";
+type ExchangeKind = "receive" | "send" | "fetch" | "test" | "check" | "alert";
 
 /**
  * A job that was given up.
@@ -520,6 +724,19 @@ conversations: Array<Summary>, next: string | null, };
 type Figures = { queue: string, arrived: number, answered: number, abandoned: number, mean_wait: number | null, mean_handling: number | null, };
 
 /**
+ * Files that share a limit.
+ */
+type FileKind = {
+/**
+ * The endings of their names.
+ */
+endings: Array<string>,
+/**
+ * The size of one.
+ */
+bytes_max: number, };
+
+/**
  * The files that a touchpoint takes.
  */
 type FileRules = {
@@ -531,6 +748,23 @@ bytes_max: number,
  * The endings of names, in lower case and without their dot; empty: all.
  */
 types: Array<string>, };
+
+/**
+ * A template with the values of its blanks.
+ */
+type FilledTemplate = {
+/**
+ * The template's name.
+ */
+name: string,
+/**
+ * Its language.
+ */
+language: string,
+/**
+ * The values by their blanks' keys.
+ */
+values: { [key in string]: string }, };
 
 /**
  * Optional conditions, order and page.
@@ -608,6 +842,19 @@ is_lasting: boolean, cause: string, detail: string, };
  * The part of a card for a user who serves or supervises the contact.
  */
 type Held = { properties: { [key in string]: string }, merged: Array<Merged>, former: Array<Summary>, may_change: boolean, };
+
+/**
+ * The way in which a provider calls us.
+ */
+type Hook = {
+/**
+ * Set if one address, `/hooks/CONNECTOR`, serves all touchpoints. Otherwise each has `/hooks/KEY`.
+ */
+is_shared: boolean,
+/**
+ * Options for the provider, at the end of the address that it is given; optional.
+ */
+fragment: string, };
 
 /**
  * The one record that a call is about, or has made.
@@ -711,7 +958,7 @@ type Load = { queue: string, waiting: number, working: number, oldest_at: number
 /**
  * A remark on a message.
  */
-type Mark = "unverified" | "long" | "crowded" | "too_large" | "unreadable" | "encrypted" | "automatic" | "bounce" | "forward" | "third_party";
+type Mark = "unverified" | "long" | "crowded" | "too_large" | "unreadable" | "encrypted" | "automatic" | "bounce" | "forward" | "third_party" | "forwarded" | "group" | "elsewhere" | "keyword" | "stop" | "start";
 
 type Merge = { id: ContactId, into: ContactId, };
 
@@ -742,7 +989,7 @@ name?: string,
  */
 event?: string,
 /**
- * The number of the message that an event is about, or that a letter quotes.
+ * The number of the message that an event is about, or that this one quotes or amends.
  */
 about?: number,
 /**
@@ -780,7 +1027,48 @@ unsupported?: string,
 /**
  * Remarks for staff.
  */
-marks?: Array<Mark>, };
+marks?: Array<Mark>,
+/**
+ * Its contents that are neither text nor file.
+ */
+cards?: Array<MessageCard>,
+/**
+ * Its effect on the message that it is about.
+ */
+amendment?: Amendment,
+/**
+ * The beginning of that message, which may be in a former conversation.
+ */
+excerpt?: string,
+/**
+ * The provider's template that its text was made from.
+ */
+template?: FilledTemplate,
+/**
+ * The provider's id, where a receipt needs it.
+ */
+receipt_id?: string, };
+
+/**
+ * A content with a structure.
+ */
+type MessageCard = {
+/**
+ * Its kind.
+ */
+kind: CardKind,
+/**
+ * An optional heading.
+ */
+title: string,
+/**
+ * Its further lines.
+ */
+lines: Array<string>,
+/**
+ * An optional web page.
+ */
+link: string, };
 
 /**
  * The facts of a file.
@@ -847,11 +1135,19 @@ summary: Summary | null, };
  */
 type Origin = "inbound" | "outbound" | "external";
 
-type Outbound = { contact: ContactId, touchpoint: string, subject: string,
+type Outbound = {
 /**
- * For a letter: one of the contact's addresses.
+ * Optional with an address.
+ */
+contact: ContactId, touchpoint: string, subject: string,
+/**
+ * One of the contact's numbers or e-mail addresses; without a contact, any.
  */
 address: string,
+/**
+ * Optional: a conversation of the same contact that this one continues.
+ */
+continues: ConversationId,
 /**
  * That of the desk's session.
  */
@@ -921,7 +1217,11 @@ type Resource = { id: string, name: string, queues: Array<string>, dispositions:
 /**
  * `available`, `draining`, or `unavailable:` and the reason.
  */
-presence: string, online: boolean, paused: boolean, deleted: boolean, };
+presence: string, online: boolean, paused: boolean,
+/**
+ * The agent whose own line a touchpoint is.
+ */
+dedicated_agent: string, deleted: boolean, };
 
 /**
  * A user's role. Each includes those before it.
@@ -977,6 +1277,12 @@ settings: EntranceSettings,
  * An empty or missing one stays as it is.
  */
 credentials: { [key in string]: string }, };
+
+type SaveProfile = { touchpoint: string, profile: BusinessProfile,
+/**
+ * A new picture, in base64; optional.
+ */
+picture: string, };
 
 type SaveSettings = { settings: DomainSettings, };
 
@@ -1082,6 +1388,10 @@ hint: string,
  */
 required: boolean,
 /**
+ * Whether the form shows it only on request.
+ */
+advanced: boolean,
+/**
  * It counts only then; optional.
  */
 when: SettingCondition | null, } & ({ "type": "text" } | { "type": "server" } | { "type": "secret" } | { "type": "textarea" } | { "type": "rich" } | { "type": "select",
@@ -1108,6 +1418,8 @@ fields: SettingField[], });
 
 type Signature = { html: string, };
 
+type SimulatedAct = { "text": string } | "location" | { "reaction": string };
+
 /**
  * Without a text it only reads the mailbox.
  */
@@ -1121,6 +1433,22 @@ type SimulatedMail = { id: string, from: string, subject: string, at: number | n
 
 type SimulatedMailbox = { address: string, mails: Array<SimulatedMail>, };
 
+type SimulatedText = { id: string, channel: Channel, text: string,
+/**
+ * Whether the customer wrote it.
+ */
+is_own: boolean,
+/**
+ * Whether the company has sent a receipt for it.
+ */
+is_read: boolean, };
+
+type SimulatedUse = { channel: Channel,
+/**
+ * Without one it only reads the messages.
+ */
+act: SimulatedAct | null, };
+
 type StaffMessage = { conversation: ConversationId, id: string, text: string, file: InlineFile | null, uploads: Array<string>,
 /**
  * Whether it is for staff alone.
@@ -1129,7 +1457,11 @@ note: boolean,
 /**
  * For a touchpoint with letters; without it, a reply to the customer.
  */
-letter: Letter | null, };
+letter: Letter | null,
+/**
+ * In place of a text, for a touchpoint with approved templates.
+ */
+template: FilledTemplate | null, };
 
 /**
  * The stage of a conversation, as far as the cluster's events have been followed.
@@ -1157,6 +1489,19 @@ preview: string, id: ConversationId, thread: ThreadId, contact: ContactId, domai
  * A template. A new one has no id.
  */
 type Template = { id: string, collection: string, name: string, texts: Array<TemplateText>, };
+
+/**
+ * A blank of a template.
+ */
+type TemplateBlank = {
+/**
+ * Its key, which only the connector takes apart.
+ */
+key: string,
+/**
+ * The provider's example of its value; optional.
+ */
+example: string, };
 
 /**
  * A template's text for a channel and a language.
@@ -1202,6 +1547,10 @@ changed: Array<Message>, change: number,
  * The time from which the reply window runs.
  */
 customer_at: number | null, is_opted_out: boolean,
+/**
+ * The reasons against any answer to this customer's address, and against files.
+ */
+refusal: Cause | null, file_refusal: Cause | null,
 /**
  * Whether it takes answers.
  */

@@ -6,7 +6,7 @@ type Fields = Record<string, string>;
 type Json = any;
 type Child = Node | string | number | false | null | undefined | Child[];
 type Choice = [value: string, label: string];
-type TextKey = keyof typeof import("./texts/en.js").staff;
+type TextKey = keyof typeof import("./texts/en.js").staff | keyof typeof import("./texts/admin-en.js").staff;
 
 type Address = Api.Address;
 type Card = Api.Card;
@@ -48,6 +48,7 @@ interface Outgoing {
   note?: boolean;
   form?: Fields;
   letter?: Api.StaffMessage["letter"];
+  template?: Api.FilledTemplate;
 }
 
 interface Field {
@@ -64,6 +65,7 @@ interface Field {
     | "date"
     | "time"
     | "color"
+    | "file"
     | "duration"
     | "checkbox"
     | "select"
@@ -82,6 +84,8 @@ interface Field {
   min?: number;
   max?: number;
   autocomplete?: string;
+  /** The endings of a file. */
+  endings?: string[];
   placeholder?: string;
   choices?: Choice[];
   /** The fields of each row. */

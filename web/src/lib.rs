@@ -10,6 +10,7 @@ mod chat;
 mod cluster;
 mod config;
 mod example;
+mod file_links;
 mod health;
 mod hooks;
 mod http;
@@ -67,13 +68,22 @@ struct Tier {
     url: String,
     /// The customers' address, if they have their own.
     public_url: Option<String>,
-    /// Set when the example company runs: the key of its chat.
-    example: std::sync::OnceLock<String>,
+    /// Set when the example company runs.
+    example: std::sync::OnceLock<example::Example>,
     stop: CancellationToken,
     tasks: TaskTracker,
 }
 
 impl Tier {
+    fn to_providers(&self) -> &Arc<access::http::Client> {
+        self.example.get().map_or(&self.to_providers, |example| &example.to_providers)
+    }
+
+    /// The address at which customers and providers reach it.
+    fn customers_url(&self) -> &str {
+        self.public_url.as_ref().unwrap_or(&self.url)
+    }
+
     /// Counts a call of a user or an app.
     fn admit(&self, account: &str, client: &str, calls: u32) -> Result {
         self.limiter.take(http::Rate(calls, "calls of this client"), client)?;

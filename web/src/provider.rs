@@ -24,7 +24,8 @@ impl Opened {
             settings: entrance.settings.own.clone(),
             credentials: credentials.clone(),
             vault: Arc::new(Stored { store: tier.store.clone(), touchpoint: entrance.touchpoint.clone() }),
-            http: Arc::clone(&tier.to_providers),
+            http: Arc::clone(tier.to_providers()),
+            hook_address: hook_address(tier, entrance),
         })?;
         Ok(Self { provider, credentials })
     }
@@ -33,6 +34,23 @@ impl Opened {
     pub(crate) fn redact(&self, fault: Fault) -> Fault {
         fault.redacted(&self.credentials)
     }
+
+    /// The refusal of a user's call that needed the provider. Pages do not repeat it by themselves.
+    pub(crate) fn problem(&self, fault: Fault) -> Problem {
+        let Fault { cause, detail, .. } = self.redact(fault);
+        Problem::new(tonic::Code::FailedPrecondition, "PROVIDER", detail).about(cause.word())
+    }
+}
+
+/// The address that a touchpoint's provider calls.
+pub(crate) fn hook_address(tier: &Tier, entrance: &Entrance) -> String {
+    let is_shared =
+        entrance.connector().is_ok_and(|connector| connector.hook.is_some_and(|hook| hook.shared.is_some()));
+    format!(
+        "{}/hooks/{}",
+        tier.customers_url(),
+        if is_shared { &entrance.connector } else { &entrance.public_key }
+    )
 }
 
 /// A touchpoint's credentials in the store.

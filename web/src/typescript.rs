@@ -1,6 +1,6 @@
 //! `pages/api.d.ts`: the pages' types, made from those of the server.
 
-use crate::example::mailbox;
+use crate::example::{mailbox, phone};
 use std::collections::BTreeMap;
 use ts_rs::{Config, TS, TypeVisitor};
 
@@ -57,6 +57,7 @@ fn the_pages_types_are_those_of_the_server() {
     crate::staff::declare(&mut types);
     crate::chat::declare(&mut types);
     types.call::<mailbox::SimulatedDraft, mailbox::SimulatedMailbox>("ExampleCalls", "mailbox");
+    types.call::<phone::SimulatedUse, Vec<phone::SimulatedText>>("ExampleCalls", "phone");
     types.visit::<crate::problem::Refusal>();
     if std::env::var_os("CENTRALITA_WRITE_DOCS").is_some() {
         return std::fs::write(FILE, types.text()).unwrap();

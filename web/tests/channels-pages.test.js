@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { createServer } from "node:http";
 import { describe, it } from "node:test";
+import * as admin from "../pages/texts/admin-en.js";
 import * as en from "../pages/texts/en.js";
 import {
   assertAccessible,
@@ -46,7 +47,7 @@ describe("the test channel's pages", () => {
     const used = connectors.flatMap(({ name, form }) => [`connector.${name}`, ...keys(form)]).filter(Boolean);
     assert.ok(used.includes("test.token_hint"));
     assert.deepEqual(
-      used.filter((key) => !en.staff[key]),
+      used.filter((key) => !admin.staff[key] && !en.staff[key]),
       [],
     );
   });

@@ -44,7 +44,7 @@ struct Content {
 impl Content {
     /// Adds HTML with its message's files. `suffix` makes the ids of its pictures unique.
     fn add(&mut self, mut html: String, files: Vec<OutgoingFile>, suffix: &str) {
-        for OutgoingFile { position, name, media_type, bytes } in files {
+        for OutgoingFile { position, name, media_type, bytes, .. } in files {
             let (reference, id) = (format!("\"cid:{position}\""), format!("{position}.{suffix}"));
             let is_picture = media_type.starts_with("image/");
             let media_type = if is_picture { media_type } else { file_types::of_name(&name).to_owned() };
@@ -108,7 +108,7 @@ impl Content {
 }
 
 pub(super) fn letter(settings: &Settings, message: Outgoing) -> Letter {
-    let Outgoing { envelope, text, html, files, quoted, is_automatic } = message;
+    let Outgoing { envelope, text, html, files, quoted, is_automatic, .. } = message;
     let id = token::message_id(&envelope.id, &settings.address);
     let html = match html {
         _ if is_automatic && !settings.auto_reply.is_empty() => settings.auto_reply.clone(),

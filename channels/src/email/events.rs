@@ -57,7 +57,7 @@ fn failure(mail: &Mail, Bounce { recipients, status, reason, .. }: &Bounce) -> O
         _ => Cause::NoRecipient,
     };
     let fault = cause.with(format_args!("{}: {status} {reason}", recipients.join(", ")));
-    Some(Event::Status { id: own_ids(mail).next()?, status: Status::Failed(fault) })
+    Some(Event::status(own_ids(mail).next()?, Status::Failed(fault)))
 }
 
 fn sender(settings: &Settings, mail: &Mail) -> Sender {
@@ -70,7 +70,7 @@ fn sender(settings: &Settings, mail: &Mail) -> Sender {
         Trust::Always => mail.from.len() == 1,
     };
     let Mailbox { name, address } = mail.from.first().cloned().unwrap_or_default();
-    Sender { kind: AddressKind::Email, address, name, is_proven }
+    Sender { kind: AddressKind::Email, address, name, is_proven, ..Sender::default() }
 }
 
 /// Others' ids may be guessed. So an unproven mail finds, and is found by, only unproven ones with the same `From`.
@@ -159,7 +159,7 @@ fn message(settings: &Settings, mut mail: Mail, arrival: Arrival) -> Message {
             .map(|file| Media { name: file.file_name(), source: Source::Bytes(file.bytes) })
             .collect(),
         html: mail.html,
-        unsupported: String::new(),
         from,
+        ..Message::default()
     }
 }

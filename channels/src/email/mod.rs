@@ -17,8 +17,8 @@ mod token;
 pub use postbox::Postbox;
 
 use crate::form::Credentials;
+use crate::{AddressKind, Departure, Setup, Sink, Transport, Vault, oauth};
 use crate::{Capabilities, Cause, Channel, Connector, Fault, Outgoing, Provider, STREAMED_BYTES_MAX};
-use crate::{Departure, Setup, Sink, Transport, Vault, oauth};
 use access::http::Client;
 use async_trait::async_trait;
 use server::{Login, Secret};
@@ -32,17 +32,19 @@ pub static CONNECTOR: Connector = Connector {
     capabilities: CAPABILITIES,
     form: form::FORM,
     transport: Transport::Provider(open),
-    has_webhook: false,
+    hook: None,
     is_offered: true,
     file_types: file_types::DEFAULT,
     letterhead: settings::letterhead,
     check: settings::check,
+    ..Connector::PLAIN
 };
 
 const CAPABILITIES: Capabilities = Capabilities {
     file_bytes_default: STREAMED_BYTES_MAX,
     has_letters: true,
     agent_may_begin: true,
+    address_kind: AddressKind::Email,
     ..Capabilities::PLAIN
 };
 
@@ -53,13 +55,26 @@ struct Mailbox {
     client: Arc<Client>,
 }
 
-fn open(Setup { settings, credentials, vault, http }: Setup) -> store::Result<Box<dyn Provider>> {
+fn open(Setup { settings, credentials, vault, http, .. }: Setup) -> store::Result<Box<dyn Provider>> {
     Ok(Box::new(Mailbox { settings: crate::form::read(&settings)?, credentials, vault, client: http }))
 }
 
 impl Mailbox {
     fn credential(&self, name: &str) -> String {
         self.credentials.get(name).cloned().unwrap_or_default()
+    }
+
+    fn oauth(&self) -> Option<oauth::Client> {
+        let Settings { sign_in, authorize_url, token_url, client_id, scope, .. } = &self.settings;
+        (*sign_in == SignIn::OAuth).then(|| oauth::Client {
+            authorize_url: authorize_url.clone(),
+            token_url: token_url.clone(),
+            id: client_id.clone(),
+            secret: self.credential("client_secret"),
+            scope: scope.clone(),
+            user: self.settings.user().to_owned(),
+            refresh_token: self.credential(oauth::REFRESH_TOKEN),
+        })
     }
 
     /// Opens a session. A token may have ended before its time, so a kept one that is refused is renewed.
@@ -97,17 +112,8 @@ impl Provider for Mailbox {
         fault
     }
 
-    fn oauth(&self) -> Option<oauth::Client> {
-        let Settings { sign_in, authorize_url, token_url, client_id, scope, .. } = &self.settings;
-        (*sign_in == SignIn::OAuth).then(|| oauth::Client {
-            authorize_url: authorize_url.clone(),
-            token_url: token_url.clone(),
-            id: client_id.clone(),
-            secret: self.credential("client_secret"),
-            scope: scope.clone(),
-            user: self.settings.user().to_owned(),
-            refresh_token: self.credential(oauth::REFRESH_TOKEN),
-        })
+    fn sign_in(&self) -> Option<Box<dyn oauth::SignIn>> {
+        Some(Box::new(self.oauth().filter(|client| !client.authorize_url.is_empty())?))
     }
 
     async fn send(&self, message: Outgoing) -> Result<Vec<String>, Fault> {

@@ -32,11 +32,12 @@ pub static CONNECTOR: Connector = Connector {
         Field::new("auto_reply", "mail.auto_reply", Control::Rich).hint("mail.auto_reply_hint"),
     ],
     transport: Transport::Provider(open),
-    has_webhook: false,
+    hook: None,
     is_offered: false,
     file_types: file_types::DEFAULT,
     letterhead: settings::letterhead,
     check: |values| Ok(form::write(&form::read::<Settings>(values)?.checked_letters()?)),
+    ..Connector::PLAIN
 };
 
 struct Simulated(Settings);

@@ -5,15 +5,16 @@ mod receive;
 
 use crate::form::{self, Control, Field, Values};
 use crate::http::{self, Multipart};
-use crate::{Capabilities, Cause, Channel, Connector, Download, Fault, Outgoing, Provider, Received};
-use crate::{Setup, Transport, Webhook};
+use crate::incoming::Event;
+use crate::{Arrival, Setup, Transport, Webhook};
+use crate::{Capabilities, Cause, Channel, Connector, Download, Fault, Outgoing, Provider};
 use access::http::Client;
 use async_trait::async_trait;
-use hyper::header::{AUTHORIZATION, CONTENT_TYPE, HeaderValue};
+use hyper::header::CONTENT_TYPE;
 use hyper::{HeaderMap, Request, Uri};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
-use store::{DAY_MS, input as limits};
+use store::DAY_MS;
 
 const RECEIPT_BYTES_MAX: usize = 4 << 10;
 
@@ -43,8 +44,7 @@ struct Settings {
 
 fn check(values: &Values) -> store::Result<Values> {
     let Settings { server } = form::read(values)?;
-    let server = form::request_address("address", &limits::required("address", &server)?)?;
-    Ok(form::write(&Settings { server: server.trim_end_matches('/').to_owned() }))
+    Ok(form::write(&Settings { server: form::server(&server)? }))
 }
 
 struct Service {
@@ -66,13 +66,11 @@ struct Receipt {
 
 impl Service {
     fn address(&self, path: &str) -> Result<Uri, Fault> {
-        let address = format!("{}/{path}", self.settings.server);
-        access::http::target(&address).map_err(|fault| Cause::BadAddress.with(format!("the address {fault}")))
+        http::target(&format!("{}/{path}", self.settings.server))
     }
 
     fn headers(&self) -> Result<HeaderMap, Fault> {
-        let bearer = HeaderValue::try_from(format!("Bearer {}", self.token));
-        Ok(HeaderMap::from_iter([(AUTHORIZATION, bearer.map_err(|error| Cause::Credentials.with(error))?)]))
+        http::authorization("Bearer", &self.token)
     }
 
     async fn get(&self, path: &str) -> Result<access::http::Answer, Fault> {
@@ -82,8 +80,12 @@ impl Service {
 
 #[async_trait]
 impl Provider for Service {
-    fn receive(&self, webhook: &Webhook<'_>) -> Result<Received, Fault> {
-        receive::events(&self.token, webhook).map(|events| Received { events, ..Received::default() })
+    fn verify(&self, webhook: &Webhook<'_>) -> Result<(), Fault> {
+        receive::verify(&self.token, webhook)
+    }
+
+    fn read(&self, arrival: &Arrival) -> Result<Vec<Event>, Fault> {
+        receive::events(&arrival.body)
     }
 
     async fn fetch(&self, reference: &str) -> Result<Download, Fault> {

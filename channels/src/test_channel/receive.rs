@@ -54,37 +54,38 @@ struct File {
     id: String,
 }
 
-pub(super) fn events(token: &str, webhook: &Webhook<'_>) -> Result<Vec<Event>, Fault> {
+pub(super) fn verify(token: &str, webhook: &Webhook<'_>) -> Result<(), Fault> {
     let signature = webhook.head.headers.get("x-signature");
     let signature = signature.and_then(|value| BASE64_STANDARD.decode(value).ok()).unwrap_or_default();
     hmac::verify(&hmac::Key::new(hmac::HMAC_SHA256, token.as_bytes()), webhook.body, &signature)
-        .map_err(|_| Cause::Signature.with("x-signature is missing or wrong"))?;
+        .map_err(|_| Cause::Signature.with("x-signature is missing or wrong"))
+}
+
+pub(super) fn events(body: &[u8]) -> Result<Vec<Event>, Fault> {
     // The parser's own words would quote the customer's.
     let unreadable = |error: serde_json::Error| {
         Cause::Unreadable.with(format!("no list of events, at column {}", error.column()))
     };
-    let entries: Vec<Entry> = serde_json::from_slice(webhook.body).map_err(unreadable)?;
+    let entries: Vec<Entry> = serde_json::from_slice(body).map_err(unreadable)?;
     Ok(entries.into_iter().filter_map(event).collect())
 }
 
 fn event(entry: Entry) -> Option<Event> {
     Some(match entry {
         Entry::Message(written) => Event::Message(Box::new(message(*written))),
-        Entry::Sent { id } => Event::Status { id, status: Status::Sent },
-        Entry::Delivered { id } => Event::Status { id, status: Status::Delivered },
-        Entry::Read { id } => Event::Status { id, status: Status::Read },
-        Entry::Failed { id, error } => {
-            Event::Status { id, status: Status::Failed(Cause::NoRecipient.with(error)) }
-        }
+        Entry::Sent { id } => Event::status(id, Status::Sent),
+        Entry::Delivered { id } => Event::status(id, Status::Delivered),
+        Entry::Read { id } => Event::status(id, Status::Read),
+        Entry::Failed { id, error } => Event::status(id, Status::Failed(Cause::NoRecipient.with(error))),
         Entry::Consent { from, at, allowed } => {
-            Event::Consent { from: sender(from), at, is_allowed: allowed }
+            Event::Consent { id: String::new(), from: sender(from), at, is_allowed: allowed }
         }
         Entry::Unknown => return None,
     })
 }
 
 fn sender(address: String) -> Sender {
-    Sender { kind: AddressKind::Email, address, name: String::new(), is_proven: true }
+    Sender { kind: AddressKind::Email, address, is_proven: true, ..Sender::default() }
 }
 
 fn message(written: Written) -> Message {

@@ -18,7 +18,7 @@ impl Address {
     pub fn read(kind: Kind, text: &str, country: &str) -> Result<Self> {
         let typed = limits::required("address", text)?;
         let normal = match kind {
-            Kind::Id => text.trim().to_owned(),
+            Kind::Id | Kind::User => text.trim().to_owned(),
             Kind::Email => email::normal(&typed).ok_or_else(|| {
                 Error::invalid(wording!(
                     "no_email",

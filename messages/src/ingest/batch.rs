@@ -21,16 +21,34 @@ pub async fn take_all(store: &Store, entrance: &Entrance, events: Vec<Event>) ->
     stream::iter(groups(events)).map(Ok).try_for_each_concurrent(AT_ONCE, take_group).await
 }
 
+/// The customer whose acts some events are, if it is one. Statuses need no order.
+#[must_use]
+pub fn only_customer(events: &[Event]) -> Option<&str> {
+    let mut customers = events.iter().filter_map(|event| match event {
+        Event::Message(message) => Some(message.from.key()),
+        Event::NewAddress { new, .. } => Some(new.key()),
+        _ => None,
+    });
+    let first = customers.next()?;
+    customers.all(|other| other == first).then_some(first)
+}
+
 /// The ids and addresses by which an event bears on others, the strongest first.
 fn names(event: &Event) -> Vec<&String> {
     let mut names = match event {
         Event::Message(message) => {
             let referred = if let ThreadKey::References(ids) = &message.thread { &ids[..] } else { &[] };
-            referred.iter().chain([&message.from.address, &message.alias, &message.id]).collect()
+            referred
+                .iter()
+                .chain([&message.from.user, &message.from.address, &message.alias, &message.id])
+                .collect()
         }
-        Event::Status { id, .. } => vec![id],
-        Event::Consent { from, .. } => vec![&from.address],
-        Event::Skipped(_) => Vec::new(),
+        Event::Status(report) => vec![&report.id],
+        Event::Watermark { to: customer, .. } | Event::Consent { from: customer, .. } => {
+            vec![&customer.address]
+        }
+        Event::NewAddress { former, new, .. } => vec![&former.user, &former.address, &new.user, &new.address],
+        Event::Skipped(_) | Event::Alert { .. } => Vec::new(),
     };
     names.retain(|name| !name.is_empty());
     names

@@ -7,9 +7,9 @@ use crate::files::{self, File, Missing, Rules, Upload};
 use crate::limits::{self, NAME_MAX, TEXT_MAX};
 use crate::message::{Draft, Mark};
 use crate::{Result, Store, letters};
-use channels::incoming::{Envelope, Media, Message, Original, Source};
+use channels::incoming::{Card, Envelope, Media, Message, Original, Source};
 
-/// Files, and recipients of each kind, that are kept of a message.
+/// Files, cards, and recipients of each kind, that are kept of a message.
 const ENTRIES_MAX: usize = 100;
 /// Characters of a quote that lists and sockets carry.
 const QUOTE_MAX: usize = 2 * TEXT_MAX;
@@ -33,6 +33,11 @@ pub(super) async fn message(store: &Store, entrance: &Entrance, message: Message
     }
     fitted.draft.body.written_at = message.written_at.map(|at| at.clamp(0, store.now()));
     fitted.draft.body.unsupported = line(&message.unsupported);
+    fitted.draft.body.amendment = message.amendment;
+    fitted.add_cards(message.cards);
+    if entrance.connector()?.capabilities.sends_receipts {
+        fitted.draft.body.receipt_id = line(&message.id);
+    }
     fitted.add_envelope(message.envelope);
     message.marks.into_iter().for_each(|mark| fitted.mark(mark));
     // First, so that they keep the positions by which the HTML names them.
@@ -71,6 +76,14 @@ impl Fitted {
             self.mark(Mark::Crowded);
         }
         entries
+    }
+
+    fn add_cards(&mut self, given: Vec<Card>) {
+        for Card { kind, title, lines, link } in self.first(given) {
+            let lines = self.first(lines).iter().map(|one| line(one)).collect();
+            let link = limits::link("link", &link).unwrap_or_default();
+            self.draft.body.cards.push(Card { kind, title: line(&title), lines, link });
+        }
     }
 
     fn add_envelope(&mut self, given: Envelope) {

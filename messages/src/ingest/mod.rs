@@ -4,9 +4,14 @@ mod auto_reply;
 mod batch;
 mod events;
 mod fit;
+mod keywords;
 pub mod media;
+mod sender;
+mod statuses;
 mod thread;
+mod written;
 
-pub use batch::take_all;
+pub use batch::{only_customer, take_all};
 pub use events::take;
+pub use sender::name_sender;
 pub use thread::{Slot, write};

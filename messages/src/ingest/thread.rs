@@ -57,7 +57,7 @@ pub async fn write(tx: &mut Tx, entrance: &Entrance, thread: &mut Thread, draft:
     let conversation = if thread.open {
         conversations::get(tx, &thread.conversation).await?
     } else {
-        lifecycle::begin(tx, entrance, thread, None).await?
+        lifecycle::begin(tx, entrance, thread).await?
     };
     let number = message::append(tx, thread, &conversation, draft).await?;
     tx.run(

@@ -34,7 +34,7 @@ pub(super) async fn detach_wrong(tx: &Tx, batch: &Batch) -> Result {
             countries.insert(holder.account.clone(), regions(tx, &holder.account).await?);
         }
         let right = match stored.kind {
-            Kind::Id => continue,
+            Kind::Id | Kind::User => continue,
             Kind::Email => email::normal(&stored.typed),
             Kind::Phone => phone::right_form(&stored, &countries[&holder.account]),
         };

@@ -6,6 +6,7 @@ use messages::jobs::{self, Limits};
 use messages::leases::{self, LEASE_MS};
 use messages::lists::{self, Filter, Scope};
 use messages::message::View;
+use messages::outbound::{self, Opening};
 use messages::outbox::Task;
 use messages::routing::{self, Arrival, Change, End, Wait};
 use messages::{ContactId, Error, agent, contacts, domains, figures, threads};
@@ -186,8 +187,14 @@ async fn outbound_conversations_keep_their_subjects_and_guess_no_customer() {
     for shop in shops().await {
         let contact =
             async |ids: &[&str]| change!(shop, contacts::resolve(ACCOUNT, &identity("Name", ids))).unwrap();
-        let begin = async |root: &ContactId, subject| {
-            change!(shop, agent::reach_out(&shop.app, root, subject, ("ana".into(), 1)))
+        let begin = async |root: &ContactId, subject: &str| {
+            let opening = Opening {
+                contact: root.clone(),
+                subject: subject.into(),
+                desk: ("ana".into(), 1),
+                ..Opening::default()
+            };
+            change!(shop, outbound::begin(&shop.app, opening))
         };
         assert!(matches!(begin(&contact(&["x", "y"]).await, "").await, Err(Error::Conflict(_))));
         let (known, caller) = (contact(&["C-1"]).await, contact(&["600111222"]).await);

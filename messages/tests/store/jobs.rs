@@ -62,15 +62,19 @@ async fn a_job_waits_for_its_time_and_remembers_a_send_without_a_result() {
         assert!(shop.take().await.is_empty());
         assert_eq!(jobs::backlog(&shop.store, "test").await.unwrap().count, 0);
         shop.clock.advance(1);
-        let mut frozen = shop.take().await.remove(0);
+        let frozen = shop.take().await.remove(0);
         assert!(!frozen.may_be_sent);
-        jobs::mark_sending(&shop.store, &mut frozen).await.unwrap();
+        change!(shop, jobs::mark_sending(&frozen)).unwrap();
+        shop.clock.advance(LIMITS.lease_ms - 1);
+        jobs::renew(&shop.store, &LIMITS, &[&frozen.id]).await.unwrap();
+        shop.clock.advance(LIMITS.lease_ms - 1);
+        assert!(shop.take().await.is_empty(), "a renewed job stays with its instance");
 
-        shop.clock.advance(LIMITS.lease_ms);
+        shop.clock.advance(1);
         let mut next = shop.take().await.remove(0);
         assert_eq!((next.may_be_sent, next.attempts), (true, 2));
         let setback = Cause::Throttled.with("429").setback();
-        assert!(jobs::mark_sending(&shop.store, &mut frozen).await.is_err());
+        assert!(change!(shop, jobs::mark_sending(&frozen)).is_err());
         assert_eq!(change!(shop, jobs::retry(&frozen, &setback, 0)), Ok(false));
         assert_eq!(change!(shop, failures::give_up(&frozen, &setback)), Ok(false));
         assert_eq!(change!(shop, jobs::retry(&next, &setback, 0)), Ok(true));

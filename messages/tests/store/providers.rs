@@ -2,12 +2,13 @@
 
 use crate::harness::{ACCOUNT, DOMAIN, NOW, Shop, draft, entrance, identity, shops};
 use channels::incoming::{Event, Media, Message, Sender, Source, Status};
-use channels::{Cause, Channel};
+use channels::{Cause, Channel, Line, Rate};
 use messages::conversations::Ending;
 use messages::entrances::{self, Entrance};
 use messages::files::Missing;
 use messages::health::{self, Kind};
 use messages::message::{self, View};
+use messages::pace::{self, Turn};
 use messages::routing::{self, Change, End};
 use messages::threads::{self, Thread};
 use messages::{
@@ -55,8 +56,32 @@ async fn the_window_runs_from_the_senders_time() {
         let number = change!(shop, agent::answer(&thread.conversation, "ana", draft("last"))).unwrap();
         shop.clock.advance(1);
         let answer = async |text| change!(shop, agent::answer(&thread.conversation, "ana", draft(text)));
-        assert_eq!(answer("late").await, Err(refusals::window_closed()));
+        assert_eq!(answer("late").await, Err(refusals::barred(Cause::WindowClosed)));
         assert_eq!(answer("last").await, Ok(number), "a retry learns that it was stored");
+    }
+}
+
+#[tokio::test]
+async fn turns_keep_a_lines_rate_and_a_customers_burst() {
+    for shop in shops().await {
+        let (one, other) = (shop.write("one", draft("a")).await, shop.write("other", draft("a")).await);
+        let customer_rate = Some(Rate { every_us: 6_000_000, burst: 2 });
+        let line =
+            Line { rate: Some(Rate { every_us: 3_000_000, burst: 1 }), customer_rate, ..Line::default() };
+        for (after_ms, thread, expected) in [
+            (0, &one, Turn::After(0)),
+            (0, &one, Turn::After(3_000)),
+            (0, &other, Turn::Later(6_001)),
+            (2_000, &one, Turn::Later(4_001)),
+            (0, &other, Turn::After(4_000)),
+            (60_000, &one, Turn::After(0)),
+        ] {
+            shop.clock.advance(after_ms);
+            assert_eq!(pace::take_turn(&shop.store, &line, thread).await, Ok(expected));
+        }
+        shop.clock.advance(DAY_MS);
+        pace::expire(&shop.store).await.unwrap();
+        assert_eq!(shop.rows("pace").await, 0);
     }
 }
 
@@ -99,8 +124,9 @@ async fn the_new_tables_are_copied_erased_and_deleted_with_their_touchpoint() {
             shop.receive(&entrance, Message { html: "<b>a</b>".into(), media, ..Message::default() }).await;
         let number = change!(shop, agent::answer(&thread.conversation, "ana", draft("answer"))).unwrap();
         change!(shop, sending::accept(&thread, number, &["out".to_owned()])).unwrap();
-        let status = Event::Status { id: "foreign".into(), status: Status::Read };
-        let consent = Event::Consent { from: Sender::default(), at: NOW, is_allowed: false };
+        let status = Event::status("foreign".into(), Status::Read);
+        let consent =
+            Event::Consent { id: String::new(), from: Sender::default(), at: NOW, is_allowed: false };
         for event in [status, consent] {
             ingest::take(&shop.store, &entrance, event).await.unwrap();
         }

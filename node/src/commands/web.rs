@@ -152,6 +152,25 @@ async fn listen(address: &str, flag: &str) -> Result<TcpListener, Failure> {
     })
 }
 
+/// In debug builds, tests move the clock forward by writing milliseconds into the file `TEST_CLOCK_FILE`.
+fn clock() -> Clock {
+    let clock = Clock::system();
+    if let Some(file) = std::env::var_os("TEST_CLOCK_FILE").filter(|_| cfg!(debug_assertions)) {
+        let moved = clock.clone();
+        tokio::spawn(async move {
+            let mut ahead_ms = 0;
+            loop {
+                let wanted = tokio::fs::read_to_string(&file).await.ok().and_then(|text| text.parse().ok());
+                let step_ms = wanted.map_or(0, |wanted_ms: i64| wanted_ms - ahead_ms);
+                moved.advance(step_ms);
+                ahead_ms += step_ms;
+                tokio::time::sleep(std::time::Duration::from_millis(20)).await;
+            }
+        });
+    }
+    clock
+}
+
 async fn launch(Settings { tier, data, .. }: &Settings, config: Config) -> Result<Web, Failure> {
     let listener = listen(tier.listen(), "--web").await?;
     let public = match &tier.web_public {
@@ -163,8 +182,7 @@ async fn launch(Settings { tier, data, .. }: &Settings, config: Config) -> Resul
             .map_err(|error| Failure::new(Kind::Data, format!("{}: {error}", data.display())))?;
     }
     let bucket = tier.bucket()?;
-    let store =
-        messages::open(&tier.store(data), &tier.key_file(data), Clock::system()).await?.with_bucket(bucket);
+    let store = messages::open(&tier.store(data), &tier.key_file(data), clock()).await?.with_bucket(bucket);
     let web =
         Web::start(config, store, listener, public).map_err(|problem| Failure::new(Kind::Config, problem))?;
     crate::health::include(&web);

@@ -6,5 +6,5 @@ mod queue;
 mod take;
 
 pub use job::{Job, Place, Setback, Task};
-pub use queue::{Backlog, Queued, backlog, finish, mark_sending, push, retry, withdraw};
-pub use take::{Limits, take};
+pub use queue::{Backlog, Queued, backlog, finish, mark_sending, postpone, push, retry, withdraw};
+pub use take::{Limits, renew, take};

@@ -51,15 +51,20 @@ pub async fn withdraw(tx: &mut Tx, thread: &str, subject: &str, kind: &str) -> R
 }
 
 /// Notes that a send which must not be repeated is about to begin. It fails if another instance has taken the job.
-pub async fn mark_sending<T: Task>(store: &Store, job: &mut Job<T>) -> Result {
-    let tx = store.begin().await?;
+pub async fn mark_sending<T: Task>(tx: &Tx, job: &Job<T>) -> Result {
     let sql = "UPDATE job SET may_be_sent = 1 WHERE id = $1 AND attempts = $2 RETURNING id";
-    if !tx.any(sql, args![job.id, job.attempts]).await? {
-        return Err(Error::conflict("another instance has the job now"));
+    if tx.any(sql, args![job.id, job.attempts]).await? {
+        Ok(())
+    } else {
+        Err(Error::conflict("another instance has the job now"))
     }
-    tx.commit().await?;
-    job.may_be_sent = true;
-    Ok(())
+}
+
+/// Puts a job back, without a setback and without counting its attempt.
+pub async fn postpone<T: Task>(store: &Store, job: &Job<T>, after_ms: i64) -> Result {
+    let sql =
+        "UPDATE job SET due_at = $3, attempts = attempts - 1, is_running = 0 WHERE id = $1 AND attempts = $2";
+    store.write(sql, args![job.id, job.attempts, store.now() + after_ms]).await
 }
 
 /// Removes a job that is done.

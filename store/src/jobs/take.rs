@@ -14,7 +14,7 @@ pub struct Limits {
     pub per_account: usize,
     /// For one destination.
     pub per_destination: usize,
-    /// A job falls due again after this time, in case its instance dies.
+    /// A job that is not [renewed](renew) falls due again after this time, in case its instance dies.
     pub lease_ms: i64,
 }
 
@@ -95,4 +95,17 @@ pub async fn take<T: Task>(
         tx.commit().await?;
     }
     Ok(taken)
+}
+
+/// Extends the leases of jobs that are still running. One that a transaction holds is about to end, and is not waited for.
+pub async fn renew(store: &Store, limits: &Limits, ids: &[&String]) -> Result {
+    if ids.is_empty() {
+        return Ok(());
+    }
+    let (marks, locking) = (marks(ids.len()), store.dialect.locking("FOR UPDATE SKIP LOCKED"));
+    let mut update = Statement::default();
+    update.push("UPDATE job SET due_at = ? WHERE id IN", args![store.now() + limits.lease_ms]);
+    let running = format!("(SELECT id FROM job WHERE is_running = 1 AND id IN ({marks}) {locking})");
+    update.push(&running, ids.iter().map(|id| id.value()).collect());
+    store.write(&update.sql, update.parameters).await
 }

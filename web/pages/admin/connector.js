@@ -114,18 +114,32 @@ async function choose(candidates) {
 /** @param {Json} touchpoint */
 export const entranceOf = async ({ id }) => (await call("entrances")).find((one) => one.touchpoint === id);
 
-/** @param {Json} touchpoint @param {Api.Connector[]} candidates @param {Choice[]} queues */
+/** The fields of a form with advanced ones: those, and the common ones, come on request. @param {Field[]} first @param {Field[]} rest */
+function folded(first, rest) {
+  const onRequest = rest.map((one) => ({
+    ...one,
+    when: (/** @type {Json} */ values) => values.advanced && one.when?.(values) !== false,
+  }));
+  return [...first, field("advanced", { type: "checkbox" }), ...onRequest];
+}
+
+/** True if it is new. @param {Json} touchpoint @param {Api.Connector[]} candidates @param {Choice[]} queues */
 export async function editEntrance(touchpoint, candidates, queues) {
   const entrance = await entranceOf(touchpoint);
   const connector = candidates.find(({ name }) => name === entrance?.connector) ?? (await choose(candidates));
   if (!connector) return;
-  const { name, channel, form, file_types, capabilities } = connector;
-  const fresh = file_types.length ? { file_types, file_mib: capabilities.file_bytes_default >> 20 } : {};
-  await ask(`${t("way_in")}: ${touchpoint.name}`, {
+  const { name, channel, form, file_types, capabilities, presets } = connector;
+  const files = file_types.length ? { file_types, file_mib: capabilities.file_bytes_default >> 20 } : {};
+  /** @param {boolean} isAdvanced */
+  const own = (isAdvanced) =>
+    form.filter(({ advanced }) => advanced === isAdvanced).map((one) => toField(one, entrance?.has_credentials));
+  const rest = [...own(true), ...commonFields(connector, queues)];
+  const saved = await ask(`${t("way_in")}: ${touchpoint.name}`, {
     text: word("about_connector", name, ""),
-    fields: [...form.map((one) => toField(one, entrance?.has_credentials)), ...commonFields(connector, queues)],
-    values: toValues(form, entrance?.settings ?? fresh),
-    action: (values) =>
+    fields: own(true).length ? folded(own(false), rest) : [...own(false), ...rest],
+    values: toValues(form, entrance?.settings ?? { ...presets, ...files }),
+    action: ({ advanced: _, ...values }) =>
       call("entrances/save", { touchpoint: touchpoint.id, channel, connector: name, ...fromValues(form, values) }),
   });
+  return Boolean(saved) && !entrance;
 }

@@ -17,19 +17,37 @@ export function healthTag(directions) {
 /** @param {Api.Setback} setback */
 const described = ({ cause, detail }) => [h("div", {}, word("cause", cause)), h("small", { lang: "en" }, detail)];
 
-/** @param {Api.Direction} direction @param {Api.Health | undefined} one */
-const summary = (direction, one) =>
+/** @param {Api.Direction} direction @param {Api.Health | undefined} one @param {Child} action */
+const summary = (direction, one, action) =>
   h(
     "section",
-    "stack",
+    { class: "stack", key: direction },
     h("h3", "bar", word("direction", direction), one && healthTag([one])),
     facts([
-      [t("last_success"), one?.succeeded_at ? moment(one.succeeded_at) : t("none_yet")],
+      [t("last_success"), direction !== "standing" && (one?.succeeded_at ? moment(one.succeeded_at) : t("none_yet"))],
       [t("failing_since"), one?.failing_since && moment(one.failing_since)],
       [t("cause"), one?.cause && described(one)],
       [t("remedy"), one?.cause && word("remedy", one.cause, "")],
     ]),
+    action && h("div", "bar", action),
   );
+
+/** @param {Api.Entrance} entrance @returns {[string, Child]} */
+export const connection = ({ connected_by, connected_at }) => [
+  t("connected_by"),
+  connected_at && `${connected_by}, ${dateTime(connected_at)}`,
+];
+
+/** Tries a touchpoint's credentials, and shows the outcome. @param {string} touchpoint @param {Element} verdict */
+export async function test(touchpoint, verdict) {
+  patch(verdict, t("testing"));
+  const { failure } = await call("entrances/test", { touchpoint }).finally(() => patch(verdict));
+  patch(
+    verdict,
+    failure ? h("span", "bad", `${t("test_failed")}: ${word("cause", failure.cause)}.`) : t("test_passed"),
+    failure?.detail && [" ", h("small", { lang: "en" }, failure.detail)],
+  );
+}
 
 /** @param {Api.Exchange[]} log */
 const exchanges = (log) =>
@@ -44,7 +62,7 @@ const exchanges = (log) =>
   );
 
 /** Resolves when the dialog closes. @param {Json} touchpoint @param {Api.Connector} connector */
-export async function showHealth({ id: touchpoint, name }, { transport }) {
+export async function showHealth({ id: touchpoint, name, entrance }, { transport }) {
   const verdict = h("p", { class: "grow", role: "status" });
   const state = h("div", "stack");
   /** An app's own calls are answered at once, so only its webhook has a health. @type {Api.Direction[]} */
@@ -53,28 +71,21 @@ export async function showHealth({ id: touchpoint, name }, { transport }) {
   async function load() {
     const [all, log] = await Promise.all([call("entrances/health"), call("entrances/log", { touchpoint })]);
     const own = all.filter((one) => one.touchpoint === touchpoint);
-    const summaries = directions.map((way) =>
-      summary(
-        way,
-        own.find(({ direction }) => direction === way),
-      ),
-    );
-    patch(state, summaries, h("h3", {}, t("exchanges")), exchanges(log));
-  }
-
-  async function test() {
-    patch(verdict, t("testing"));
-    const { failure } = await call("entrances/test", { touchpoint }).finally(() => patch(verdict));
+    const of = (/** @type {Api.Direction} */ way) => own.find(({ direction }) => direction === way);
+    const settle = button(t("settled"), () => call("entrances/settle", { touchpoint }).then(load));
     patch(
-      verdict,
-      failure ? h("span", "bad", `${t("test_failed")}: ${word("cause", failure.cause)}.`) : t("test_passed"),
-      failure?.detail && [" ", h("small", { lang: "en" }, failure.detail)],
+      state,
+      entrance.connected_at && facts([connection(entrance)]),
+      of("standing")?.is_lasting && summary("standing", of("standing"), settle),
+      directions.map((way) => summary(way, of(way), null)),
+      h("h3", {}, t("exchanges")),
+      exchanges(log),
     );
-    await load();
   }
 
   await load();
-  const content = h("div", "stack", h("div", "bar", button(t("test"), test, { look: "primary" }), verdict), state);
+  const tester = button(t("test"), () => test(touchpoint, verdict).then(load), { look: "primary" });
+  const content = h("div", "stack", h("div", "bar", tester, verdict), state);
   const element = dialog(`${t("health")}: ${name}`, content, "wide");
   await new Promise((closed) => element.addEventListener("close", closed));
 }

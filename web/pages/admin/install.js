@@ -3,10 +3,17 @@
 import { ask, dialog } from "../lib/dialog.js";
 import { h, patch } from "../lib/dom.js";
 import { field } from "../lib/form.js";
-import { t } from "../lib/text.js";
-import { button, copy, iconButton } from "../lib/ui.js";
+import { moment, t, word } from "../lib/text.js";
+import { attempt, button, copy, facts, iconButton } from "../lib/ui.js";
 import { call, directory } from "../shell/session.js";
 import { entranceOf } from "./connector.js";
+import { connection, test } from "./health.js";
+import { signIn } from "./sign-in.js";
+
+const LOOK_MS = 2000;
+
+/** A connector with these has a guided set-up. @param {string} connector */
+export const stepsOf = (connector) => word("steps", connector, "").split("\n").filter(Boolean);
 
 /** @param {TextKey} label @param {string} text */
 const snippet = (label, text) =>
@@ -43,7 +50,50 @@ function secrets({ touchpoint, settings }, hasApiKey) {
   return [shown, h("div", "buttons", button(t("new_secrets"), renew))];
 }
 
-/** @type {Record<Api.Connector["transport"], (entrance: Api.Entrance, origin: string) => Child>} */
+/** Tests the credentials at once, and watches for the first webhook while it is shown. @param {Api.Entrance} entrance */
+function progress(entrance) {
+  const { touchpoint, needs_sign_in } = entrance;
+  const verdict = h("span", { role: "status" }, needs_sign_in && t("not_signed_in"));
+  const heard = h("span", { role: "status" }, t("none_yet"));
+  async function look() {
+    const health = (await call("entrances/health")).find(
+      (one) => one.touchpoint === touchpoint && one.direction === "in",
+    );
+    if (health?.cause)
+      patch(heard, h("span", "bad", `${word("cause", health.cause)}. ${word("remedy", health.cause, "")}`));
+    else if (health?.succeeded_at) patch(heard, moment(health.succeeded_at));
+    setTimeout(() => heard.isConnected && attempt(look), LOOK_MS);
+  }
+  attempt(look);
+  if (!needs_sign_in) attempt(() => test(touchpoint, verdict));
+  const [label, leave] = signIn(entrance);
+  return [
+    facts([[t("credentials"), verdict], connection(entrance), [t("last_webhook"), heard]]),
+    h(
+      "div",
+      "buttons",
+      button(t("test"), () => test(touchpoint, verdict)),
+      entrance.signs_in && button(t(label), leave, { look: "primary" }),
+    ),
+  ];
+}
+
+/** @param {Api.Entrance} entrance @param {Api.Connector} connector */
+function atProvider(entrance, { name, hook }) {
+  const address = snippet("hook_address", entrance.hook_address + hook?.fragment);
+  const steps = stepsOf(name).map((step) => h("li", {}, step));
+  if (!steps.length) return address;
+  return [
+    !entrance.hook_address.startsWith("https://") && h("p", "notice", t("hook_not_public")),
+    h("ol", "steps", steps),
+    address,
+    hook?.is_shared && snippet("verify_token", entrance.public_key),
+    entrance.signs_in && snippet("redirect_address", `${location.origin}/api/oauth/callback`),
+    progress(entrance),
+  ];
+}
+
+/** @type {Record<Api.Connector["transport"], (entrance: Api.Entrance, origin: string, connector: Api.Connector) => Child>} */
 const INSTRUCTIONS = {
   widget(entrance, origin) {
     const frame = `${origin}/chat/${entrance.public_key}`;
@@ -56,7 +106,7 @@ const INSTRUCTIONS = {
     ];
   },
   feed: (entrance, origin) => [snippet("api_address", `${origin}/apps/v1/`), secrets(entrance, true)],
-  provider: ({ public_key }, origin) => snippet("hook_address", `${origin}/hooks/${public_key}`),
+  provider: (entrance, _, connector) => atProvider(entrance, connector),
 };
 
 /** An entrance that needs no settings is made at its first use. @param {Json} touchpoint @param {Api.Connector[]} candidates */
@@ -64,7 +114,8 @@ export async function install(touchpoint, candidates) {
   const entrance =
     (await entranceOf(touchpoint)) ??
     (await call("entrances/save", { touchpoint: touchpoint.id, channel: candidates[0].channel }));
-  const { transport } = candidates.find(({ name }) => name === entrance.connector) ?? candidates[0];
-  const instructions = INSTRUCTIONS[transport](entrance, directory.public_url ?? location.origin);
-  dialog(`${t("install")}: ${touchpoint.name}`, h("div", "stack", instructions), "wide");
+  const connector = candidates.find(({ name }) => name === entrance.connector) ?? candidates[0];
+  const instructions = INSTRUCTIONS[connector.transport](entrance, directory.public_url ?? location.origin, connector);
+  const element = dialog(`${t("install")}: ${touchpoint.name}`, h("div", "stack", instructions), "wide");
+  await new Promise((closed) => element.addEventListener("close", closed));
 }

@@ -1,13 +1,15 @@
 import { h } from "../lib/dom.js";
 import { field } from "../lib/form.js";
 import { choices, t, word } from "../lib/text.js";
-import { toast } from "../lib/ui.js";
+import { attempt, toast } from "../lib/ui.js";
 import { channel, named, queueTags } from "../shell/labels.js";
 import { call, directory, url } from "../shell/session.js";
 import { channelChoices, collection, listAll, optional, shortChannel, unchanged } from "./collection.js";
 import { connectorsOf, editEntrance } from "./connector.js";
 import { healthTag, showHealth } from "./health.js";
-import { install } from "./install.js";
+import { install, stepsOf } from "./install.js";
+import { editProfile } from "./profile.js";
+import { signIn } from "./sign-in.js";
 
 const MODES = ["to_queue", "simplified", "dedicated"];
 const CONFIRM_MS = 5000;
@@ -126,40 +128,37 @@ const hasHealth = ({ connector }) => Boolean(connector) && connector.transport !
 
 /** A provider without a webhook needs nothing from us. @param {Json} row */
 const hasInstall = (row) =>
-  row.candidates.length > 0 &&
-  !needsSetUp(row) &&
-  (row.connector?.transport !== "provider" || row.connector.has_webhook);
+  row.candidates.length > 0 && !needsSetUp(row) && (row.connector?.transport !== "provider" || row.connector.hook);
 
 /** @param {Json} row */
 function standing(row) {
-  if (row.entrance?.signs_in && !row.entrance.has_credentials.includes("refresh_token"))
-    return h("span", "tag warm", t("not_signed_in"));
+  if (row.entrance?.needs_sign_in) return h("span", "tag warm", t("not_signed_in"));
   return hasHealth(row) ? healthTag(row.health) : needsSetUp(row) ? t("not_set_up") : "–";
 }
 
-/** @param {Json} row @returns {[TextKey, () => unknown]} */
-function signIn({ id: touchpoint, entrance }) {
-  /** @type {Record<string, TextKey>} */
-  const labels = { google: "sign_in_google", microsoft: "sign_in_microsoft" };
-  const leave = () => location.assign(url("/api/oauth/start", { touchpoint }));
-  return [labels[entrance.settings.provider] ?? "sign_in", leave];
-}
-
-/** The provider's page leads back here. */
+/** The provider's page leads back here. Returns the touchpoint that is signed in now. */
 function reportSignIn() {
-  const outcome = new URLSearchParams(location.search).get("signed_in");
+  const query = new URLSearchParams(location.search);
+  const outcome = query.get("signed_in");
   if (!outcome) return;
   history.replaceState(null, "", url(location.pathname));
   toast(t(outcome === "ok" ? "signed_in" : "sign_in_failed"));
+  return outcome === "ok" ? query.get("touchpoint") : undefined;
 }
+
+/** A guided set-up goes on with its second step. @param {Json} row */
+const guide = (row) =>
+  row.candidates.some((/** @type {Api.Connector} */ { name }) => stepsOf(name).length) && install(row, row.candidates);
 
 /** @param {Json} row @param {Choice[]} queues */
 function actions(row, queues) {
   /** @type {[TextKey, () => unknown][]} */
   const all = [];
-  if (row.entrance?.signs_in) all.push(signIn(row));
+  if (row.entrance?.signs_in) all.push(signIn(row.entrance));
+  if (row.connector?.capabilities.has_profile) all.push(["profile", () => editProfile(row)]);
   if (hasHealth(row)) all.push(["health", () => showHealth(row, row.connector)]);
-  if (row.candidates.length) all.push(["way_in", () => editEntrance(row, row.candidates, queues)]);
+  if (row.candidates.length)
+    all.push(["way_in", async () => (await editEntrance(row, row.candidates, queues)) && guide(row)]);
   if (hasInstall(row)) all.push(["install", () => install(row, row.candidates)]);
   return all;
 }
@@ -168,7 +167,9 @@ function actions(row, queues) {
 export async function touchpoints(element) {
   const [queues, agents] = (await Promise.all([listAll("Queues"), listAll("Agents")])).map(named);
   const connectors = await call("connectors");
-  reportSignIn();
+  const signedIn = reportSignIn();
+  const resumed = signedIn && (await load(connectors)).find(({ id }) => id === signedIn);
+  if (resumed) attempt(() => guide(resumed));
   await collection(element, {
     add: "new_touchpoint",
     load: () => load(connectors),

@@ -7,20 +7,26 @@ import { choices, t } from "../lib/text.js";
 import { nameOf } from "../shell/labels.js";
 import { call } from "../shell/session.js";
 
-/** @param {string} title */
-export function pickContact(title, except = "") {
+/**
+ * @template [Other=never]
+ * @param {string} title
+ * @param {(query: string) => {label: string, detail: string, value: Other}[]} others further choices, after the contacts
+ * @returns {Promise<Contact | Other | undefined>}
+ */
+export function pickContact(title, except = "", others = () => []) {
   let hasMore = false;
   async function search(/** @type {string} */ query) {
     /** @type {Match[]} */
     const found = await call("contacts/search", { query });
     hasMore = Boolean(found.at(-1)?.more);
-    return found
+    const contacts = found
       .filter(({ contact }) => contact.id !== except)
       .map(({ contact, addresses }) => ({
         label: nameOf(contact),
         detail: addresses.map(({ typed }) => typed).join(" · "),
-        value: contact,
+        value: /** @type {Contact | Other} */ (contact),
       }));
+    return [...contacts, ...others(query)];
   }
   return pick(title, search, () => (hasMore ? t("more_matches") : ""));
 }

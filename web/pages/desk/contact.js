@@ -4,7 +4,7 @@ import { h, patch, webLink } from "../lib/dom.js";
 import { coalesce } from "../lib/net.js";
 import { dateTime, moment, t, word } from "../lib/text.js";
 import { attempt, button, facts, iconButton } from "../lib/ui.js";
-import { avatar, nameOf } from "../shell/labels.js";
+import { avatar, CHANNELS, nameOf } from "../shell/labels.js";
 import { call, directory, unlessPassing } from "../shell/session.js";
 import { addAddress, attach, detach, edit, merge } from "./contact-changes.js";
 import { hasLetters } from "./letters.js";
@@ -28,6 +28,12 @@ const section = (title, content) => content.length > 0 && h("section", { key: ti
 const entry = (label, value, action) =>
   h("div", "bar entry", h("div", "grow", h("small", {}, label), h("div", {}, value)), action);
 
+/** A user's id at a provider begins with its channel. @param {string} address */
+function shownAddress(address) {
+  const [prefix, ...rest] = address.split(":");
+  return rest.length && CHANNELS.includes(prefix) ? `${word("channel", prefix)} ${rest.at(-1)}` : address;
+}
+
 /** @param {Context} context */
 const conversationFacts = ({ summary, details }) =>
   facts([
@@ -37,7 +43,7 @@ const conversationFacts = ({ summary, details }) =>
     [t("ended"), summary.ended_at && `${moment(summary.ended_at)} · ${word("ending", summary.ending)}`],
     [t("agent"), summary.agent_name],
     [t("disposition"), summary.disposition],
-    [t("reply_to"), details.reply_to],
+    [t("reply_to"), details.reply_to && shownAddress(details.reply_to)],
     [t("source_app"), details.source_app],
     [t("interaction"), details.interaction_id],
     [t("page"), webLink(details.page)],
@@ -135,7 +141,7 @@ export function contactCard(read) {
         addresses.map((address) =>
           entry(
             word("address", address.kind),
-            address.typed,
+            address.kind === "user" ? shownAddress(address.typed) : address.typed,
             mayChange &&
               iconButton(
                 "close",

@@ -5,9 +5,10 @@ import { h } from "../lib/dom.js";
 import { Problem, sleep } from "../lib/net.js";
 import { outbox } from "../lib/outbox.js";
 import { inTab } from "../lib/storage.js";
-import { t } from "../lib/text.js";
+import { t, word } from "../lib/text.js";
 import { attempt, button, explain, iconButton, toast } from "../lib/ui.js";
 import { call, desk, directory, emit, on, url } from "../shell/session.js";
+import { lengthLine } from "./length.js";
 import { hasLetter, hasLetters } from "./letters.js";
 import { replyWindow } from "./reply-window.js";
 import { chooseTemplate } from "./templates.js";
@@ -44,7 +45,7 @@ export const sending = outbox(`outbox.${directory.user.id}.${directory.domain.id
   async refused(message, problem) {
     const { conversation, note } = message;
     if (message.letter) (await loadMail()).restoreLetter(message, message.letter);
-    else restoreDraft(draftKey(message), message);
+    else if (!message.template) restoreDraft(draftKey(message), message);
     if (note && !hasReply(conversation)) inTab.set(modeKey(conversation), "note");
     emit("refused", { message, problem });
     const path = `/desk/${conversation}`;
@@ -85,13 +86,24 @@ export function editor(conversation, reader, signal) {
     else box.insert(template?.text ?? "");
   }
 
+  async function sendApproved() {
+    const content = await (await import("./approved.js")).fillApproved(reader.news?.summary.touchpoint ?? "");
+    if (content) send(content);
+  }
+
+  const carriage = () => directory.carriage[reader.news?.summary.touchpoint ?? ""];
+
   /** A note is bound by its touchpoint's rules for files alone. */
   function rules() {
-    const carriage = directory.carriage[reader.news?.summary.touchpoint ?? ""] ?? PLAIN_RULES;
-    return note ? { ...PLAIN_RULES, files: carriage.files } : carriage;
+    const own = carriage() ?? PLAIN_RULES;
+    return note ? { ...PLAIN_RULES, files: own.files } : own;
   }
 
   const timeLeft = h("small", "time-left");
+  const length = lengthLine();
+  const showLength = (/** @type {string} */ text) => length.show(text, note ? undefined : carriage());
+  // Within an element of its own, so that a locked editor keeps it.
+  const approved = h("span", { class: "approved", hidden: true }, button(t("approved"), sendApproved));
   const segments = h("div", "segments", modes);
   const send = (/** @type {Omit<Outgoing, "id">} */ content) =>
     void reader.thread.expect(sending.add({ ...content, conversation, note }));
@@ -103,14 +115,20 @@ export function editor(conversation, reader, signal) {
   const box = composer({
     text: t,
     rules,
-    tools: [timeLeft, iconButton("template", t("templates"), insertTemplate, "Alt+P")],
+    tools: [timeLeft, length.element, approved, iconButton("template", t("templates"), insertTemplate, "Alt+P")],
     send,
+    onchange: showLength,
   });
 
   function showWindow() {
-    const { isClosed, text } = note ? { isClosed: false, text: "" } : replyWindow(reader.news);
+    const { isClosed, text, takesTemplates } = replyWindow(note ? undefined : reader.news);
+    const fileRefusal = note ? null : reader.news?.file_refusal;
     box.lock(isClosed ? text : "");
+    box.explainFiles(fileRefusal ? word("problem", fileRefusal.toUpperCase()) : "");
     timeLeft.textContent = isClosed ? "" : text;
+    approved.hidden = !takesTemplates;
+    approved.firstElementChild?.classList.toggle("primary", isClosed);
+    showLength(box.field.value);
   }
 
   /** @param {boolean} isNote */

@@ -15,7 +15,7 @@ import {
   named,
   period,
   priority,
-  queueTags,
+  routeTags,
 } from "../shell/labels.js";
 import { call, desk, directory, now, on, unlessPassing } from "../shell/session.js";
 
@@ -43,7 +43,7 @@ function describe(one) {
         "span",
         "tags",
         channel(one.channel),
-        queueTags(one.queues),
+        routeTags(one),
         priority(one.priority),
         one.stage === "wrapping"
           ? h("span", "tag warm", t("stage.wrapping"))

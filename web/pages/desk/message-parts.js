@@ -1,8 +1,8 @@
-// The parts of a message that only providers bring: heading, HTML, missing files and delivery states.
+// The parts of a message that only providers bring: heading, HTML, cards, missing files and delivery states.
 
-import { h } from "../lib/dom.js";
+import { h, webLink } from "../lib/dom.js";
 import { icon } from "../lib/icons.js";
-import { t, word } from "../lib/text.js";
+import { isolated, t, word } from "../lib/text.js";
 import { button } from "../lib/ui.js";
 import { url } from "../shell/session.js";
 import { bare, waysOf } from "./letters.js";
@@ -14,7 +14,9 @@ const warning = (text) => h("p", "warning", icon("warning"), text);
 
 /** @param {Api.Mark} mark */
 function remark(mark) {
+  if (mark === "keyword") return null;
   const text = word("mark", mark);
+  if (mark === "forwarded" || mark === "elsewhere" || mark === "start") return h("p", "warning calm", text);
   if (mark === "third_party" || mark === "forward") return h("p", "warning third-party", icon("forward"), text);
   return mark === "automatic" ? h("p", "warning calm", icon("history"), text) : warning(text);
 }
@@ -26,7 +28,7 @@ const sender = ({ from, from_name }) => (from_name && from ? `${from_name} <${fr
 const unfolding = (source) => source.dispatchEvent(new Event("unfold", { bubbles: true }));
 
 /** @param {Message} message */
-function heading({ envelope, marks = [] }) {
+function heading({ envelope, marks = [], template, amendment, excerpt }) {
   const line = (/** @type {TextKey} */ label, /** @type {string[]} */ addresses = []) =>
     addresses.length > 0 && h("div", {}, `${t(label)}: `, h("bdi", {}, addresses.join(", ")));
   return [
@@ -42,7 +44,37 @@ function heading({ envelope, marks = [] }) {
         line("bcc", envelope.bcc),
       ),
     marks.map(remark),
+    template && h("p", "warning calm", icon("template"), template.name),
+    amendment === "edit" && h("p", "warning calm", icon("edit"), t("edited")),
+    (excerpt || amendment === "edit") && h("blockquote", { dir: "auto" }, excerpt || "…"),
   ];
+}
+
+/** @param {Api.MessageCard} card */
+const card = ({ kind, title, lines, link }) =>
+  h(
+    "div",
+    "card-part",
+    h("small", {}, word("card", kind)),
+    title && h("strong", { dir: "auto" }, title),
+    lines.map((line) => h("span", { dir: "auto" }, line)),
+    link && webLink(link, kind === "location" ? t("open_map") : link),
+  );
+
+/** The browser finds the format by itself, and runs nothing of it. @param {Api.MessageFile} file @param {Fields} place */
+function player({ name, missing }, place) {
+  const tag = /\.(ogg|mp3|m4a|aac|wav)$/i.test(name) ? "audio" : /\.(mp4|webm|mov)$/i.test(name) ? "video" : undefined;
+  return (
+    tag &&
+    !missing &&
+    h(tag, { controls: true, preload: "none", src: url("/api/download/file", place), "aria-label": name })
+  );
+}
+
+/** A reaction or a deletion, as a line. @param {Message} message */
+function amended({ amendment, text: emoji, excerpt = "…" }) {
+  const key = amendment === "deletion" ? "deleted" : emoji ? "reacted" : "reaction_removed";
+  return t(key, { emoji, excerpt: isolated(excerpt) });
 }
 
 /** Our own mails have no colours, so they can take the page's. @param {HTMLElement} frame @param {HTMLElement} body */
@@ -135,9 +167,14 @@ function state({ state, cause, detail }) {
 export const messageParts = (conversation, answer) => ({
   heading,
   state,
+  amended,
+  /** @param {string} emoji */
+  reaction: (emoji) => h("span", { class: "reaction", role: "img", "aria-label": t("reaction", { emoji }) }, emoji),
+  /** @param {number} number @param {Api.MessageFile} file @param {number} position */
+  player: (number, file, position) => player(file, { conversation, number: `${number}`, position: `${position}` }),
   /** @param {Message} message @param {Child} written @returns {Child} */
   content(message, written) {
-    const { number, html, unsupported, text, quote, files, envelope, original } = message;
+    const { number, html, unsupported, text, quote, files, envelope, original, cards } = message;
     const place = { conversation, number: `${number}` };
     const plain = [h("div", { dir: "auto" }, written), quote && folded(quote)];
     const shown = html && formatted(place, plain, message.author !== "customer");
@@ -149,8 +186,9 @@ export const messageParts = (conversation, answer) => ({
     ];
     return [
       shown?.element ?? plain,
+      cards?.map(card),
       unsupported && warning(t("unsupported", { kind: unsupported })),
-      !(html || unsupported || text || quote || files) && h("i", {}, t("no_text")),
+      !(html || unsupported || text || quote || files || cards) && h("i", {}, t("no_text")),
       tools.some(Boolean) && h("div", { class: "answers", dir: "ltr", "aria-live": "off" }, tools),
     ];
   },

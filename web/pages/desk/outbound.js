@@ -1,44 +1,102 @@
+// Conversations that an agent begins: with a contact, with a typed address, or in place of one on another channel.
+
 import { ask } from "../lib/dialog.js";
 import { field } from "../lib/form.js";
-import { t } from "../lib/text.js";
-import { named, nameOf } from "../shell/labels.js";
+import { t, word } from "../lib/text.js";
+import { nameOf } from "../shell/labels.js";
 import { call, desk, directory, navigate, url } from "../shell/session.js";
 import { pickContact } from "./contact-changes.js";
-import { hasLetters } from "./letters.js";
 
-/** Begins a conversation in the company's app, or by mail. @param {string} [known] a contact's id */
+/** @typedef {Pick<Address, "kind" | "normal" | "typed">} Way an address that the customer has */
+/** @typedef {{contact?: string, addresses: Way[], name?: string, continues?: Summary}} Recipient */
+
+/** The server reads the address in full. @type {[Api.AddressKind, RegExp][]} */
+const FORMS = [
+  ["phone", /^[+(]?(\D{0,2}\d){7,}$/],
+  ["email", /^\S+@\S+\.\S+$/],
+];
+
+/** @param {string} touchpoint */
+const kindOf = (touchpoint) => directory.carriage[touchpoint].address_kind;
+
+/** @param {string} query */
+function typedAddress(query) {
+  const typed = query.trim();
+  const kind = FORMS.find(([, form]) => form.test(typed))?.[0];
+  if (!kind || !directory.apps.some((touchpoint) => kindOf(touchpoint) === kind)) return [];
+  return [
+    { label: t("write_to", { address: typed }), detail: t("typed_address"), value: { kind, normal: typed, typed } },
+  ];
+}
+
+/** @param {string} [known] a contact's id */
 export async function reachOut(known) {
-  const picked = known ? undefined : await pickContact(t("new_conversation"));
-  const contact = known ?? picked?.id;
-  if (!contact) return;
+  if (known) return begin(await recipient(known));
+  const picked = await pickContact(t("new_conversation"), "", typedAddress);
+  if (!picked) return;
+  await begin(
+    "id" in picked
+      ? { ...(await recipient(picked.id)), name: nameOf(picked) }
+      : { addresses: [picked], name: picked.typed },
+  );
+}
+
+/** @param {Summary} one */
+export async function continueElsewhere(one) {
+  await begin({ ...(await recipient(one.root)), name: nameOf(one), continues: one });
+}
+
+/** @param {string} contact */
+const recipient = async (contact) => ({ contact, addresses: (await call("contacts/get", { id: contact })).addresses });
+
+/** The agent's touchpoints, those that can reach the recipient alone if there are any. @param {Recipient} recipient */
+async function touchpointsFor({ contact, addresses, continues }) {
   const { queues } = await call("conversations/inbox");
-  // One without queues is some agent's own, and the server knows whose.
-  const isOwn = (/** @type {Resource} */ one) => !one.queues.length || one.queues.some((id) => queues.includes(id));
-  const apps = named(directory.touchpoints.filter((one) => directory.apps.includes(one.id) && isOwn(one)));
-  if (!apps.length) throw new Error(t("no_own_app"));
-  const card = apps.some(([id]) => hasLetters(id)) ? await call("contacts/get", { id: contact }) : undefined;
-  const emails = card?.addresses.filter(({ kind }) => kind === "email") ?? [];
-  const isMail = (/** @type {Json} */ values) => hasLetters(values.touchpoint);
+  const isOwn = (/** @type {Resource} */ one) =>
+    one.dedicated_agent === directory.agent || one.queues.some((id) => queues.includes(id));
+  const own = directory.touchpoints.filter(
+    (one) => directory.apps.includes(one.id) && one.id !== continues?.touchpoint && isOwn(one),
+  );
+  const reaching = own.filter(({ id }) =>
+    addresses.some(({ kind, normal }) =>
+      kind === "user" ? normal.startsWith(`${directory.carriage[id].channel}:`) : kind === kindOf(id),
+    ),
+  );
+  // For a contact that none can reach, the server says which address is missing.
+  return reaching.length || !contact || continues ? reaching : own;
+}
+
+/** @param {Recipient} recipient */
+async function begin(recipient) {
+  const { contact, addresses, name, continues } = recipient;
+  const touchpoints = await touchpointsFor(recipient);
+  if (!touchpoints.length) throw new Error(t(continues ? "no_other_channel" : "no_own_app"));
+  const hasChannels = new Set(touchpoints.map(({ id }) => directory.carriage[id].channel)).size > 1 || continues;
+  /** @param {Resource} one @returns {Choice} */
+  const choice = ({ id, name }) => [
+    id,
+    hasChannels ? `${word("channel", directory.carriage[id].channel)}: ${name}` : name,
+  ];
+  /** @param {Api.AddressKind} kind */
+  function addressField(kind) {
+    const own = addresses.filter((one) => one.kind === kind);
+    const when = (/** @type {Json} */ { touchpoint }) => kindOf(touchpoint) === kind && own.length > 0;
+    return field("to", { name: kind, type: "select", choices: own.map(({ normal, typed }) => [normal, typed]), when });
+  }
   let id = "";
-  await ask(t("new_conversation"), {
-    text: picked && t("conversation_with", { name: nameOf(picked) }),
+  await ask(t(continues ? "other_channel" : "new_conversation"), {
+    text: name && t("conversation_with", { name }),
     fields: [
+      field("touchpoint", { type: "select", choices: touchpoints.map(choice) }),
+      ...FORMS.map(([kind]) => addressField(kind)),
       field("subject"),
-      field("touchpoint", {
-        type: "select",
-        choices: apps,
-      }),
-      field("to", {
-        name: "address",
-        type: "select",
-        choices: emails.map(({ normal, typed }) => [normal, typed]),
-        when: (values) => isMail(values) && emails.length > 0,
-      }),
     ],
+    values: { subject: continues?.subject },
     verb: t("start"),
     async action(values) {
-      const address = isMail(values) ? values.address : undefined;
-      ({ id } = await call("conversations/start", { ...values, address, contact, epoch: desk.epoch }));
+      const { touchpoint, subject } = values;
+      const request = { touchpoint, subject, contact, address: values[kindOf(touchpoint)], continues: continues?.id };
+      ({ id } = await call("conversations/start", { ...request, epoch: desk.epoch }));
     },
   });
   if (id) navigate(url(`/desk/${id}`));

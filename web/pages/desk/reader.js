@@ -6,7 +6,7 @@ import { Problem } from "../lib/net.js";
 import { fill, t, word } from "../lib/text.js";
 import { Thread } from "../lib/thread.js";
 import { button, explain } from "../lib/ui.js";
-import { avatar, channel, clippedName, priority, queueTags } from "../shell/labels.js";
+import { avatar, channel, clippedName, priority, routeTags } from "../shell/labels.js";
 import { url, watch } from "../shell/session.js";
 import { contactCard } from "./contact.js";
 import { hasLetters } from "./letters.js";
@@ -88,7 +88,7 @@ export class Reader {
         "div",
         "about",
         h("h2", "clip", clippedName(one)),
-        h("div", "tags", channel(one.channel), queueTags(one.queues), priority(one.priority), subject),
+        h("div", "tags", channel(one.channel), routeTags(one), priority(one.priority), subject),
       ),
     );
   }

@@ -1,11 +1,19 @@
 import { ask, pick } from "../lib/dialog.js";
 import { fold, t } from "../lib/text.js";
-import { call } from "../shell/session.js";
+import { call, directory } from "../shell/session.js";
 
 export const BLANK = /\{\{([^{}]+)\}\}/g;
 
 /** Names of blanks and fields match without regard to case. @param {string} name */
 const keyOf = (name) => name.trim().normalize().toLowerCase();
+
+/** The links to touchpoints, by their names; and by a channel's name, that of its first. @returns {[string, string][]} */
+function links() {
+  return directory.touchpoints.toReversed().flatMap(({ id, name }) => {
+    const { link, channel } = directory.carriage[id] ?? {};
+    return link ? [channel, keyOf(`link ${name}`)].map((key) => /** @type {[string, string]} */ ([key, link])) : [];
+  });
+}
 
 /**
  * Asks for a template and for its blanks. Nothing if the agent cancels. Those of its `html` are still to be filled.
@@ -31,10 +39,7 @@ export async function chooseTemplate(one, details) {
   const { text, html } = chosen;
 
   // The agent's name is the one that customers see; the user's own name is private.
-  const certain = new Map([
-    ["agent", one.agent_name],
-    ["contact", one.name],
-  ]);
+  const certain = new Map([["agent", one.agent_name], ["contact", one.name], ...links()]);
   const given = Object.entries({ ...details.data, ...details.form, contact: details.form.name });
   const suggested = new Map(given.map(([name, value]) => [keyOf(name), value]));
   const labels = new Map(Array.from(text.matchAll(BLANK), ([, name]) => [keyOf(name), name.trim()]));

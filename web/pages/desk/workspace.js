@@ -40,6 +40,11 @@ export function workspace(id, go, signal) {
 
   /** @param {Summary} one */
   const actions = (one) => [
+    directory.apps.some((touchpoint) => touchpoint !== one.touchpoint) &&
+      button(t("other_channel"), async () => (await import("./outbound.js")).continueElsewhere(one), {
+        icon: "forward",
+        look: "shrinks",
+      }),
     one.queue &&
       directory.inbox_channels.includes(one.channel) &&
       button(t("send_back"), () => sendBack(one), {

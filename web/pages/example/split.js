@@ -19,15 +19,8 @@ function half(title, hint, pages) {
     }
   }
   show(0);
-  const bar = h(
-    "div",
-    "bar",
-    h("h2", {}, t(title)),
-    pages.length > 1 && switches,
-    h("span", "clip grow", t(hint)),
-    link,
-  );
-  return h("section", {}, bar, frames);
+  const bar = h("div", "bar", h("h2", {}, t(title)), h("span", "clip grow", t(hint)), link);
+  return h("section", {}, bar, pages.length > 1 && h("div", "switches", switches), frames);
 }
 
 document.body.append(
@@ -38,6 +31,9 @@ document.body.append(
     half("author.customer", "try_customer", [
       ["channel.chat", "/try/site"],
       ["channel.email", "/try/mailbox"],
+      ["channel.sms", "/try/phone?channel=sms"],
+      ["channel.whatsapp", "/try/phone?channel=whatsapp"],
+      ["channel.messenger", "/try/phone?channel=messenger"],
     ]),
     half("agent", "try_agent", [["desk", "/desk"]]),
   ),

@@ -5,7 +5,7 @@ import { icon } from "./icons.js";
 import { inTab } from "./storage.js";
 import { number } from "./text.js";
 
-/** @typedef {Pick<Api.Carriage, "text_max" | "files_max" | "sends_files_apart" | "files">} Rules */
+/** @typedef {Pick<Api.Carriage, "text_max" | "files_max" | "sends_files_apart" | "files"> & {file_kinds?: Api.FileKind[]}} Rules */
 /** @typedef {(key: "send" | "attach" | "too_long" | "too_many_files" | "too_large" | "empty_file" | "wrong_type", values?: Fields) => string} Texts */
 
 /** Those of a note, and of the widget but for its files. @type {Rules} */
@@ -28,12 +28,21 @@ export function restoreDraft(key, { text, files }) {
 /** @param {string} key */
 export const hasDraft = (key) => Boolean(inTab.get(key)?.trim()) || filesOf.has(key);
 
+/** The endings that both the touchpoint and its provider take; none: all. @param {Rules} rules */
+function endingsOf({ files: { types }, file_kinds = [] }) {
+  const sent = file_kinds.flatMap(({ endings }) => endings);
+  const both = sent.filter((ending) => types.includes(ending));
+  return both.length ? both : types.length ? types : sent;
+}
+
 /** A reason against a file, if there is one. @param {File} file @param {Rules} rules @param {Texts} text */
-export function objection({ name, size }, { files: { bytes_max, types } }, text) {
+export function objection({ name, size }, rules, text) {
+  const has = (/** @type {string[]} */ endings) => endings.some((one) => name.trim().toLowerCase().endsWith(`.${one}`));
+  const [types, kind] = [endingsOf(rules), rules.file_kinds?.find(({ endings }) => has(endings))];
   if (!size) return text("empty_file");
-  if (size > bytes_max) return text("too_large", { size: `${bytes_max >> 20}` });
-  const isTaken = !types.length || types.some((ending) => name.trim().toLowerCase().endsWith(`.${ending}`));
-  return isTaken ? "" : text("wrong_type", { types: types.join(", ") });
+  if (kind && size > kind.bytes_max) return text("too_large", { size: number(kind.bytes_max / 1e6) });
+  if (size > rules.files.bytes_max) return text("too_large", { size: `${rules.files.bytes_max >> 20}` });
+  return !types.length || has(types) ? "" : text("wrong_type", { types: types.join(", ") });
 }
 
 /**
@@ -42,9 +51,11 @@ export function objection({ name, size }, { files: { bytes_max, types } }, text)
  * @param {() => Rules} options.rules
  * @param {(content: {text: string, files?: File[]}) => string | undefined} options.send may return a reason against it
  * @param {Child} [options.tools]
+ * @param {(text: string) => void} [options.onchange]
  */
-export function composer({ text, rules, send, tools }) {
+export function composer({ text, rules, send, tools, onchange }) {
   let key = "";
+  let fileRefusal = "";
   /** @type {File[]} */
   let files = [];
   const field = h("textarea", { rows: 1, dir: "auto", oninput: changed });
@@ -56,6 +67,7 @@ export function composer({ text, rules, send, tools }) {
   const picker = h("input", { type: "file", multiple: true, hidden: true });
   /** @param {"send" | "attach"} name */
   const named = (name) => ({ "aria-label": text(name), title: text(name) });
+  const clip = h("button", { type: "button", class: "icon", ...named("attach"), onclick: pick }, icon("file"));
   const element = h(
     "form",
     { class: "composer", onsubmit: submit },
@@ -63,32 +75,28 @@ export function composer({ text, rules, send, tools }) {
     chosen,
     error,
     sizer,
-    h(
-      "div",
-      "tools",
-      tools,
-      picker,
-      h("button", { type: "button", class: "icon", ...named("attach"), onclick: pick }, icon("file")),
-      h("button", { class: "icon primary", ...named("send") }, icon("send")),
-    ),
+    h("div", "tools", tools, picker, clip, h("button", { class: "icon primary", ...named("send") }, icon("send"))),
   );
 
   function changed() {
     inTab.set(key, field.value);
     error.textContent = "";
     sizer.dataset.text = field.value;
+    onchange?.(field.value);
   }
 
   function pick() {
-    picker.accept = rules()
-      .files.types.map((ending) => `.${ending}`)
+    error.textContent = fileRefusal;
+    if (fileRefusal) return;
+    picker.accept = endingsOf(rules())
+      .map((ending) => `.${ending}`)
       .join();
     picker.click();
   }
 
   /** @param {File[]} all */
   function choose(all, takesFocus = true) {
-    const against = all.map((file) => objection(file, rules(), text));
+    const against = all.map((file) => fileRefusal || objection(file, rules(), text));
     files = all.filter((_, at) => !against[at]);
     error.textContent = all.flatMap(({ name }, at) => (against[at] ? `${name}: ${against[at]}` : [])).join(" ");
     chosen.replaceChildren(
@@ -171,6 +179,14 @@ export function composer({ text, rules, send, tools }) {
       element.classList.toggle("locked", field.readOnly);
       for (const control of element.querySelectorAll(".tools > button"))
         control.toggleAttribute("disabled", field.readOnly);
+    },
+    /** Tells at the button which files can be sent, or why none can. @param {string} refusal */
+    explainFiles(refusal) {
+      fileRefusal = refusal;
+      const limit = (/** @type {number} */ bytes) => number(Math.min(bytes / 1e6, rules().files.bytes_max >> 20));
+      const kinds = (rules().file_kinds ?? []).map((kind) => `${kind.endings.join(", ")}: ${limit(kind.bytes_max)} MB`);
+      clip.title = refusal || [text("attach"), ...kinds].join("\n");
+      clip.classList.toggle("refusing", Boolean(refusal));
     },
     /** @param {string} more */
     insert(more) {

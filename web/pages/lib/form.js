@@ -56,6 +56,10 @@ const CONTROLS = {
     const input = h("input", { type: "checkbox", checked: Boolean(value) });
     return labelled(field, input, () => input.checked);
   },
+  file(field) {
+    const input = h("input", { type: "file", accept: field.endings?.map((ending) => `.${ending}`).join() });
+    return labelled(field, input, () => input.files?.[0]);
+  },
   textarea(field, value) {
     const input = h("textarea", { rows: 3, value });
     clearBlanks(input);

@@ -9,7 +9,12 @@ export const texts = await import(`../texts/${language}.js`);
 export const fill = (text, values = {}) => text.replace(/\{(\w+)\}/g, (blank, name) => String(values[name] ?? blank));
 
 /** @param {TextKey} key @param {Record<string, unknown>} [values] */
-export const t = (key, values) => fill(texts.staff[key], values);
+export const t = (key, values) => fill(/** @type {Fields} */ (texts.staff)[key], values);
+
+/** Adds the texts that only the administration needs. */
+export async function addAdminTexts() {
+  Object.assign(texts.staff, (await import(`../texts/admin-${language}.js`)).staff);
+}
 
 /**
  * The text for a value from the server, such as a stage.

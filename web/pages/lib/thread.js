@@ -1,4 +1,4 @@
-// The messages of a thread, for the desk and the widget. It only appends, so screen readers announce each once.
+// The messages of a thread, for the desk and the widget. It only adds, so screen readers announce each once.
 
 import { h, webLink } from "./dom.js";
 import { icon } from "./icons.js";
@@ -45,6 +45,10 @@ export class Thread {
   #failed = new WeakSet();
   /** The messages that may change. @type {Map<number, HTMLElement>} */
   #shown = new Map();
+  /** The customer's, with the times at which they were written, in that order. @type {{at: number, element: HTMLElement}[]} */
+  #written = [];
+  /** The time of each message's last reaction. @type {Map<number, number>} */
+  #reactedAt = new Map();
   /** The message whose beginning stays in view, until the reader scrolls or another comes. @type {HTMLElement | undefined} */
   #held;
   #atEnd = true;
@@ -93,6 +97,7 @@ export class Thread {
     this.log.replaceChildren();
     this.#receipts.clear();
     this.#shown.clear();
+    this.#written = [];
     this.last = 0;
     this.#previous = undefined;
     this.#reachEnd();
@@ -148,11 +153,33 @@ export class Thread {
       if (!this.#atEnd && this.#isNews(message)) this.#unseen++;
       if (!message.event) this.#held = undefined;
       this.forget(message.sender_id);
-      this.log.append(message.event ? this.#event(message) : this.#message(message));
       this.last = message.number;
-      this.#previous = message;
+      if (!this.#react(message)) this.#place(message);
     }
     this.#showUnseen();
+  }
+
+  /** A message that comes late goes before those that were written after it. A mail's time is not trusted. @param {Message} message */
+  #place(message) {
+    const at = message.envelope ? undefined : message.written_at;
+    const next = at === undefined ? -1 : this.#written.findIndex((other) => other.at > at);
+    if (next >= 0) this.#previous = undefined;
+    const isLine = message.event || (message.amendment && message.amendment !== "edit");
+    const element = isLine ? this.#event(message) : this.#message(message);
+    this.log.insertBefore(element, this.#written[next]?.element ?? null);
+    if (at !== undefined) this.#written.splice(next < 0 ? this.#written.length : next, 0, { at, element });
+    this.#previous = next < 0 && !isLine ? message : undefined;
+  }
+
+  /** Puts a reaction on its message, if that is shown. @param {Message} message */
+  #react({ amendment, about = 0, text, written_at = 0 }) {
+    const element = amendment === "reaction" && this.#shown.get(about);
+    if (!element) return false;
+    if (written_at < (this.#reactedAt.get(about) ?? 0)) return true;
+    this.#reactedAt.set(about, written_at);
+    element.querySelector(".reaction")?.remove();
+    if (text) element.querySelector(".bubble")?.after(this.side.parts?.reaction(text) ?? "");
+    return true;
   }
 
   /** Shows the new states and files of messages. @param {Message[]} messages */
@@ -178,8 +205,13 @@ export class Thread {
   }
 
   /** Neither an event nor the reader's own message. @param {Message} message */
-  #isNews({ event, author, sender_id }) {
-    return !event && !this.#pending.has(sender_id) && !(this.side.isCustomer && author === "customer");
+  #isNews({ event, author, sender_id, amendment }) {
+    return (
+      !event &&
+      amendment !== "reaction" &&
+      !this.#pending.has(sender_id) &&
+      !(this.side.isCustomer && author === "customer")
+    );
   }
 
   #showUnseen() {
@@ -204,6 +236,7 @@ export class Thread {
 
   /** @param {Message} message */
   #event(message) {
+    if (message.amendment) return h("p", "event", this.side.parts?.amended(message));
     const receipt = this.#receipts.get(message.about ?? 0);
     if (receipt && message.event === "undelivered") {
       this.#failed.add(receipt);
@@ -250,7 +283,9 @@ export class Thread {
   /** @param {Message} message */
   #files({ number, files = [] }) {
     const shown = files.map((file, position) =>
-      file.missing ? this.side.parts?.missing(file) : this.#file(number, file, position),
+      file.missing
+        ? this.side.parts?.missing(file)
+        : [this.#file(number, file, position), this.side.parts?.player(number, file, position)],
     );
     return h("div", "files", shown);
   }

@@ -14,6 +14,7 @@ export function explain(error) {
   const { reason, message, about, code, values } = Problem.of(error);
   const what = values.what ?? "";
   if (texts.refusals[code]) return fill(texts.refusals[code], { ...values, what: texts.nouns[what] ?? what });
+  if (reason === "PROVIDER") return `${word("cause", about)}. ${message}`;
   const known = word("problem", reason === "NOT_OWNER" && about ? "OWNED" : reason, "");
   return known ? fill(known, { name: about }) : message.charAt(0).toUpperCase() + message.slice(1);
 }

@@ -5,7 +5,7 @@ import { field, fields } from "../lib/form.js";
 import { coalesce } from "../lib/net.js";
 import { fold, span, t, word } from "../lib/text.js";
 import { attempt, button, table } from "../lib/ui.js";
-import { anyCurrent, channel, named, nameOf, presenceSelect, priority, queueTags } from "../shell/labels.js";
+import { anyCurrent, channel, named, nameOf, presenceSelect, priority, queueTags, routeTags } from "../shell/labels.js";
 import { call, directory, now, on, unlessPassing, url } from "../shell/session.js";
 import { interventions, showConversation } from "./conversation.js";
 
@@ -72,7 +72,7 @@ const conversationTable = (rows) =>
         ],
       ],
       [t("stage"), (one) => h("span", one.owner ? "tag good" : "tag warm", word("stage", one.stage))],
-      [t("queue"), (one) => h("span", "tags", channel(one.channel), queueTags(one.queues), priority(one.priority))],
+      [t("queue"), (one) => h("span", "tags", channel(one.channel), routeTags(one), priority(one.priority))],
       [t("agent"), (one) => one.owner && one.agent_name],
       [t("age"), (one) => span(now() - one.started_at), "figure"],
       [t("actions"), (one) => interventions(one, "icon"), "controls"],

@@ -43,8 +43,14 @@ export function avatar({ name }) {
 
 /** @param {string} name */
 export function channel(name) {
-  const sign = name === "voice" || name === "email" ? name : name === "digital_connect" ? "app" : "chat";
-  return h("span", "tag plain", icon(sign), word("channel", name));
+  const sign = name === "digital_connect" ? "app" : CHANNELS.includes(name) ? name : "chat";
+  return h("span", "tag plain", icon(/** @type {import("../lib/icons.js").Icon} */ (sign)), word("channel", name));
+}
+
+/** A conversation's queues, or the label of one agent's own line. @param {Summary} one */
+export function routeTags({ queues, touchpoint }) {
+  const isDedicated = !queues.length && directory.touchpoints.find(({ id }) => id === touchpoint)?.dedicated_agent;
+  return isDedicated ? h("span", "tag", t("dedicated")) : queueTags(queues);
 }
 
 /** @param {number} level */

@@ -4,7 +4,7 @@ import { view as deskView } from "../desk/view.js";
 import { h, patch } from "../lib/dom.js";
 import { icon } from "../lib/icons.js";
 import { inBrowser } from "../lib/storage.js";
-import { t, word } from "../lib/text.js";
+import { addAdminTexts, t, word } from "../lib/text.js";
 import { attempt, button, empty, explain, iconButton, once } from "../lib/ui.js";
 import { avatar, presenceSelect } from "./labels.js";
 import { failingTouchpoints } from "./notices.js";
@@ -21,7 +21,12 @@ const SCREENS = [
   { name: "live", sign: "live", allowed: role !== "agent", load: () => import("../screens/live.js") },
   { name: "history", sign: "history", allowed: role !== "agent", load: () => import("../screens/history.js") },
   { name: "contacts", sign: "person", allowed: true, load: () => import("../screens/contacts.js") },
-  { name: "admin", sign: "admin", allowed: role === "administrator", load: () => import("../admin/view.js") },
+  {
+    name: "admin",
+    sign: "admin",
+    allowed: role === "administrator",
+    load: () => addAdminTexts().then(() => import("../admin/view.js")),
+  },
 ];
 const screens = SCREENS.filter(({ allowed }) => allowed);
 

@@ -4,7 +4,7 @@ import { pick } from "../lib/dialog.js";
 import { h, patch } from "../lib/dom.js";
 import { choices, fold, span, t } from "../lib/text.js";
 import { attempt, button } from "../lib/ui.js";
-import { avatar, channel, nameOf, priority, queueTags } from "./labels.js";
+import { avatar, channel, nameOf, priority, routeTags } from "./labels.js";
 import { command, desk, directory, navigate, now, on, url } from "./session.js";
 import { play } from "./sounds.js";
 
@@ -53,7 +53,7 @@ function card(offer) {
         "div",
         "tags",
         h("strong", {}, summary ? nameOf(summary) : t("conversation")),
-        summary && [channel(summary.channel), queueTags(summary.queues), priority(summary.priority)],
+        summary && [channel(summary.channel), routeTags(summary), priority(summary.priority)],
         offer.transfer &&
           h(
             "span",

@@ -5,7 +5,7 @@ use crate::cluster::{Actor, Cluster};
 use crate::{Problem, Result, Tier};
 use access::token::Role;
 use channels::{Cause, Connector};
-use messages::conversations::{self, Conversation, Ending, Stage};
+use messages::conversations::{self, Conversation, Ending, Origin, Stage};
 use messages::entrances::{self, Route};
 use messages::jobs;
 use messages::outbox::{Job, Start, Task};
@@ -39,8 +39,14 @@ pub(super) async fn make(tier: &Tier, job: &mut Job) -> Result {
     };
     let mut tx = tier.store.begin().await?;
     if let Some(reason) = refusal {
-        // A provider's customer would not learn of an end, so the conversation waits.
-        if entrances::connector(&tx, &conversation.touchpoint).await?.is_some_and(Connector::has_provider) {
+        // A provider's customer who has written would not learn of an end, so the conversation waits for any agent.
+        let has_written = conversation.origin == Origin::Inbound || conversation.last_text > 0;
+        if has_written
+            && entrances::connector(&tx, &conversation.touchpoint).await?.is_some_and(Connector::has_provider)
+        {
+            if let Task::Start(start) = &mut job.task {
+                start.desk = None;
+            }
             let fault = Cause::NotRouted.with(reason);
             job.request_id = client::request_id();
             retry::later(&tx, job, &fault, retry::pause_after(&fault, job, REFUSED_PAUSE_MAX_MS)).await?;
@@ -80,7 +86,6 @@ fn request(task: &Task, conversation: &Conversation) -> Result<Option<(&'static 
     Ok(match (task, conversation.stage) {
         (Task::Start(start), Stage::Starting) => Some(start_request(start, conversation)),
         (Task::Start(_), _) | (_, Stage::Wrapping | Stage::Ended) => None,
-        (Task::Deliver(_) | Task::Redeliver(_) | Task::Send(_) | Task::Fetch(_) | Task::Warn, _) => None,
         (_, Stage::Starting | Stage::Transferring) => {
             return Err(not_arrived());
         }
@@ -90,6 +95,8 @@ fn request(task: &Task, conversation: &Conversation) -> Result<Option<(&'static 
         )),
         (Task::Wake, _) => Some(("Routing/Wake", about)),
         (Task::Leave, _) => Some(("Routing/Abandon", about)),
+        // The other lanes have their own workers.
+        _ => None,
     })
 }
 

@@ -1,7 +1,7 @@
 //! The workers of one lane of jobs.
 
-use super::{calls, media, retry, sends, warnings, webhooks};
-use crate::{OUTGOING_MAX, PROVIDER_MAX, Problem, Tier, cluster};
+use super::{calls, errands, intake, media, retry, sends, warnings, webhooks};
+use crate::{Problem, Tier};
 use channels::Cause;
 use futures::FutureExt;
 use messages::jobs::{self, Limits, Place, Queued};
@@ -10,31 +10,50 @@ use std::collections::HashMap;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::task::{self, JoinSet};
+use tokio::time::Instant;
 
 /// Between looks for retries that have fallen due.
 const LOOK: Duration = Duration::from_millis(500);
 /// Between attempts while the cluster or the store fails.
 const PAUSE_MAX_MS: i64 = 5_000;
+/// The jobs of an instance that has died wait this long.
+const LEASE: Duration = Duration::from_secs(20);
+const RENEWED_EVERY: Duration = Duration::from_secs(5);
 
 fn limits(lane: Lane) -> Limits {
-    let (places, attempt_max) = match lane {
-        Lane::Cluster => (128, cluster::CALL_MAX),
-        Lane::Webhook => (512, OUTGOING_MAX),
-        Lane::Provider => (512, PROVIDER_MAX),
-        Lane::Media => (128, PROVIDER_MAX),
-        Lane::Notice => (8, PROVIDER_MAX),
+    let (places, per_account, per_destination) = match lane {
+        Lane::Cluster | Lane::Media => (128, 64, 32),
+        Lane::Webhook => (512, 64, 32),
+        // These need the store alone, and must leave it room for the answers to further webhooks.
+        Lane::Intake => (16, 12, 8),
+        // Sends also wait here for their turn.
+        Lane::Provider => (512, 256, 32),
+        Lane::Notice => (8, 8, 8),
     };
-    Limits { places, per_account: 64, per_destination: 32, lease_ms: 2 * attempt_max.as_millis() as i64 }
+    Limits { places, per_account, per_destination, lease_ms: LEASE.as_millis() as i64 }
+}
+
+/// A job that this instance works on.
+struct Running {
+    id: String,
+    place: Place,
 }
 
 pub(super) async fn work(tier: Arc<Tier>, lane: Lane) {
     let limits = limits(lane);
     let mut queued = tier.store.subscribe(Queued(lane.word()));
     let mut attempts = JoinSet::new();
-    let mut places = HashMap::<task::Id, Place>::new();
+    let mut running = HashMap::<task::Id, Running>::new();
+    let mut renewed_at = Instant::now();
     loop {
-        let running: Vec<&Place> = places.values().collect();
-        let taken = jobs::take(&tier.store, lane.word(), &limits, &running).await;
+        if renewed_at.elapsed() >= RENEWED_EVERY {
+            let ids: Vec<&String> = running.values().map(|job| &job.id).collect();
+            if jobs::renew(&tier.store, &limits, &ids).await.is_ok() {
+                renewed_at = Instant::now();
+            }
+        }
+        let places: Vec<&Place> = running.values().map(|job| &job.place).collect();
+        let taken = jobs::take(&tier.store, lane.word(), &limits, &places).await;
         let taken: Vec<Job> = taken.map_err(Problem::from).unwrap_or_default();
         let mut ended = None;
         if taken.is_empty() {
@@ -45,11 +64,11 @@ pub(super) async fn work(tier: Arc<Tier>, lane: Lane) {
             }
         }
         for job in taken {
-            let place = job.place.clone();
-            places.insert(attempts.spawn(attempt(Arc::clone(&tier), job).boxed()).id(), place);
+            let noted = Running { id: job.id.clone(), place: job.place.clone() };
+            running.insert(attempts.spawn(attempt(Arc::clone(&tier), job).boxed()).id(), noted);
         }
         for ended in ended.into_iter().chain(std::iter::from_fn(|| attempts.try_join_next_with_id())) {
-            places.remove(&ended.map_or_else(|failed| failed.id(), |(id, ())| id));
+            running.remove(&ended.map_or_else(|failed| failed.id(), |(id, ())| id));
         }
     }
 }
@@ -62,6 +81,8 @@ async fn attempt(tier: Arc<Tier>, mut job: Job) {
         Task::Send(number) => (sends::send(&tier, &mut job, number).await, Cause::Store),
         Task::Warn => (warnings::send(&tier, &job).await, Cause::Store),
         Task::Fetch(fetch) => (media::fetch(&tier, &job, &fetch).await, Cause::Store),
+        Task::Read(id) => (intake::read(&tier, &job, &id).await, Cause::Store),
+        Task::Receipt(_) | Task::Name | Task::Check => (errands::run(&tier, &job).await, Cause::Store),
         Task::Start(_) | Task::Idle | Task::Wake | Task::Leave => {
             (calls::make(&tier, &mut job).await, Cause::Cluster)
         }

@@ -1,8 +1,10 @@
 //! The work that instances share: following the cluster's events, jobs, upkeep.
 
 mod calls;
+mod errands;
 mod events;
 mod follower;
+mod intake;
 mod jobs;
 mod listeners;
 mod media;
@@ -16,7 +18,9 @@ use crate::cluster::directory;
 use crate::{Result, Tier};
 use messages::jobs::failures;
 use messages::outbox::Lane;
-use messages::{DAY_MS, agent, audit, blobs, domains, erasure, facts, guesses, sending};
+use messages::{
+    DAY_MS, agent, arrivals, audit, blobs, domains, erasure, facts, guesses, pace, sending, silence,
+};
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -32,6 +36,7 @@ pub(crate) fn start(tier: &Arc<Tier>) {
     repeat(tier, "files", Duration::from_secs(10), sweep_files);
     repeat(tier, "size", Duration::from_secs(30), measure_store);
     repeat(tier, "silences", Duration::from_secs(5), mark_idle);
+    repeat(tier, "lines", Duration::from_secs(10), watch_lines);
     repeat(tier, "domains", Duration::from_secs(30), find_domains);
     repeat(tier, "retention", Duration::from_secs(600), expire);
 }
@@ -78,6 +83,11 @@ async fn mark_idle(tier: Arc<Tier>) -> Result {
     Ok(())
 }
 
+async fn watch_lines(tier: Arc<Tier>) -> Result {
+    silence::report(&tier.store).await?;
+    Ok(silence::queue_checks(&tier.store).await?)
+}
+
 async fn find_domains(tier: Arc<Tier>) -> Result {
     for (account, _) in domains::accounts(&tier.store).await? {
         directory::sync_domains(&tier, &account).await?;
@@ -90,6 +100,8 @@ async fn expire(tier: Arc<Tier>) -> Result {
     guesses::expire(&tier.store).await?;
     failures::expire(&tier.store).await?;
     sending::expire(&tier.store).await?;
+    arrivals::expire(&tier.store).await?;
+    pace::expire(&tier.store).await?;
     for (account, _) in domains::accounts(&tier.store).await? {
         for domain in domains::list(&tier.store, &account).await? {
             let (store, settings) = (&tier.store, &domain.settings);

@@ -2,15 +2,19 @@
 
 use super::retry;
 use crate::provider::Opened;
-use crate::{Result, Tier};
-use channels::{Capabilities, Cause, Class, Fault};
+use crate::{Result, Tier, file_links};
+use channels::{Capabilities, Cause, Fault};
 use messages::deliveries::{Delivery, State};
 use messages::entrances::{self, Entrance};
 use messages::health::{self, Kind};
 use messages::jobs::{self, failures};
+use messages::message::Mark;
 use messages::outbox::Job;
+use messages::pace::{self, Turn};
+use messages::sending::{self, Answer};
 use messages::threads::{self, Thread};
-use messages::{DAY_MS, Tx, sending};
+use messages::{DAY_MS, Tx};
+use std::time::Duration;
 use tokio::sync::Semaphore;
 
 /// Age at which an answer is given up.
@@ -30,15 +34,24 @@ pub(super) async fn send(tier: &Tier, job: &mut Job, number: i64) -> Result {
         return end_unsent(tier, job, &thread, number, Cause::Rejected.with("the touchpoint was deleted"))
             .await;
     };
-    let capabilities = &entrance.connector()?.capabilities;
+    let answer = Answer::read(store, &thread, number).await?;
+    if answer.has_left() {
+        return retry::never(store, job).await;
+    }
     if job.may_be_sent {
         return end_unsent(tier, job, &thread, number, Cause::NoAnswer.with("the attempt was cut short"))
             .await;
     }
-    if let Some(cause) = sending::barrier(store, &thread, capabilities).await? {
+    match pace::take_turn(store, &entrance.line(), &thread).await? {
+        Turn::After(0) => {}
+        Turn::After(wait_ms) => tokio::time::sleep(Duration::from_millis(wait_ms.cast_unsigned())).await,
+        Turn::Later(wait_ms) => return Ok(jobs::postpone(store, job, wait_ms).await?),
+    }
+    if let Some(cause) = sending::barrier(store, &entrance, &thread, answer.body()).await? {
         return end_unsent(tier, job, &thread, number, cause.with("")).await;
     }
-    let outcome = attempt(tier, job, &entrance, &thread, number).await?;
+    let answers_keyword = answer.body().marks.contains(&Mark::Keyword);
+    let outcome = attempt(tier, job, &entrance, &thread, number, answer).await?;
     // The provider has clearly refused it, so it can be sent again.
     job.may_be_sent &= !outcome.as_ref().is_err_and(|fault| fault.cause != Cause::NoAnswer);
 
@@ -51,13 +64,17 @@ pub(super) async fn send(tier: &Tier, job: &mut Job, number: i64) -> Result {
         }
         Err(fault) => {
             let is_too_old = tx.now() - job.created_at >= PATIENCE_MS;
-            let state = state_after(&fault, capabilities, is_too_old);
-            sending::settle(&mut tx, &thread, number, &Delivery::after(state, &fault)).await?;
+            let state = state_after(&fault, &entrance.connector()?.capabilities, is_too_old);
+            sending::refuse(&mut tx, &thread, number, state, &fault).await?;
             let is_ours = match state {
                 State::Queued => {
                     retry::later(&tx, job, &fault, retry::pause_after(&fault, job, PAUSE_MAX_MS)).await?
                 }
-                State::Failed if fault.cause.class() != Class::Message || !is_attended(&tx, job).await? => {
+                // A provider that blocks the customer by itself has also confirmed that.
+                State::Failed if answers_keyword && fault.cause == Cause::OptedOut => {
+                    jobs::finish(&tx, job).await.map(|()| true)?
+                }
+                State::Failed if !fault.cause.class().is_final() || !is_attended(&tx, job).await? => {
                     failures::give_up(&tx, job, &fault.setback()).await?
                 }
                 _ => jobs::finish(&tx, job).await.map(|()| true)?,
@@ -76,26 +93,34 @@ async fn attempt(
     entrance: &Entrance,
     thread: &Thread,
     number: i64,
+    answer: Answer,
 ) -> Result<Outcome> {
     let opened = Opened::of(tier, entrance).await?;
-    let answer = sending::Answer::read(&tier.store, thread, number).await?;
     let mib = answer.file_bytes().div_ceil(1 << 20).min(FILES_MIB_MAX);
     let _room = FILES_MIB.acquire_many(mib as u32).await;
-    let outgoing = answer.load(&tier.store, thread).await?;
+    let mut outgoing = answer.load(&tier.store, thread).await?;
+    for file in &mut outgoing.files {
+        file.link = file_links::address(tier, &thread.id, number, file);
+    }
     let departure = match opened.provider.prepare(outgoing).await {
         Ok(departure) => departure,
         Err(fault) => return Ok(Err(opened.redact(fault))),
     };
-    if !entrance.connector()?.capabilities.repeats_are_safe {
-        jobs::mark_sending(&tier.store, job).await?;
+    let is_marked = !entrance.connector()?.capabilities.repeats_are_safe;
+    let mut tx = tier.store.begin().await?;
+    sending::depart(&mut tx, thread, number).await?;
+    if is_marked {
+        jobs::mark_sending(&tx, job).await?;
     }
+    tx.commit().await?;
+    job.may_be_sent = is_marked;
     Ok(departure.await.map_err(|fault| opened.redact(fault)))
 }
 
 fn state_after(fault: &Fault, capabilities: &Capabilities, is_too_old: bool) -> State {
     match fault.cause {
         Cause::NoAnswer if !capabilities.repeats_are_safe => State::PerhapsSent,
-        cause if cause.class() == Class::Message || is_too_old => State::Failed,
+        cause if cause.class().is_final() || is_too_old => State::Failed,
         _ => State::Queued,
     }
 }
@@ -132,6 +157,7 @@ mod tests {
             (Cause::ProviderDown, false, false, State::Queued),
             (Cause::ProviderDown, false, true, State::Failed),
             (Cause::Credentials, false, false, State::Queued),
+            (Cause::Unregistered, false, false, State::Failed),
             (Cause::NoRecipient, true, false, State::Failed),
         ] {
             let capabilities = Capabilities { repeats_are_safe, ..Capabilities::PLAIN };

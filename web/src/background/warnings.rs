@@ -16,7 +16,8 @@ const PAUSE_MAX_MS: i64 = 300_000;
 pub(super) async fn send(tier: &Tier, job: &Job) -> Result {
     let (store, place) = (&tier.store, &job.place);
     let lasting = health::lasting(store, Some(&place.domain)).await?;
-    let failure = lasting.into_iter().find(|one| one.touchpoint == place.destination);
+    let failure = lasting.into_iter().filter(|one| one.touchpoint == place.destination);
+    let failure = failure.max_by_key(|one| one.failing_since);
     let Some((postbox, failure)) = tier.config.smtp.as_ref().zip(failure) else {
         return retry::never(store, job).await;
     };

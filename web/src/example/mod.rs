@@ -4,10 +4,11 @@ mod colleague;
 mod company;
 mod customers;
 pub(crate) mod mailbox;
+pub(crate) mod phone;
 
 use crate::http::page::Page;
 use crate::http::{Request, no_such_call};
-use crate::{Result, Tier};
+use crate::{PROVIDER_MAX, Result, Tier};
 use axum::response::Response;
 use messages::{entrances, sessions, users};
 use serde_json::json;
@@ -15,6 +16,14 @@ use std::sync::Arc;
 
 /// The link may be opened in several browsers.
 const LINK_USES: i64 = 100;
+
+/// The running example.
+pub(crate) struct Example {
+    /// The key of its chat.
+    chat: String,
+    /// It also reaches loopback, where the simulated providers are.
+    pub(crate) to_providers: Arc<access::http::Client>,
+}
 
 /// Returns the secret of the link that signs in.
 pub(crate) async fn start(tier: &Arc<Tier>, customers: u32) -> Result<String> {
@@ -24,7 +33,12 @@ pub(crate) async fn start(tier: &Arc<Tier>, customers: u32) -> Result<String> {
     let staff = users::list(&tier.store, company::ACCOUNT).await?;
     let administrator = staff.iter().find(|user| user.role == users::Role::Administrator && !user.disabled);
     let chat = entrances::get(&tier.store, company::CHAT).await?.unwrap_or_default();
-    let _ = tier.example.set(chat.public_key);
+    let loopback = ["127.0.0.0/8", "::1"].into_iter().filter_map(|network| network.parse().ok());
+    let networks = tier.config.webhook_networks.iter().copied().chain(loopback).collect();
+    let client =
+        access::http::Client::for_accounts(networks, tier.config.webhook_proxy.as_ref(), PROVIDER_MAX);
+    let _ = tier.example.set(Example { chat: chat.public_key, to_providers: Arc::new(client) });
+    phone::connect(tier).await?;
     tier.spawn(colleague::work(Arc::clone(tier)));
     for number in 0..customers as usize {
         tier.spawn(customers::visit(Arc::clone(tier), number));
@@ -43,6 +57,6 @@ pub(crate) async fn site(request: Request) -> Result<Response> {
 }
 
 fn page(request: &Request, module: &str) -> Result<Response> {
-    let data = json!({ "chat": request.tier.example.get().ok_or_else(no_such_call)? });
-    Ok(Page { module, styles: &["example"], data, ancestors: "" }.render(request))
+    let data = json!({ "chat": request.tier.example.get().ok_or_else(no_such_call)?.chat });
+    Ok(Page { module, styles: &["thread", "example"], data, ancestors: "" }.render(request))
 }

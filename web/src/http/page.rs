@@ -7,7 +7,7 @@ use serde_json::Value;
 
 const LANGUAGES: [&str; 2] = ["en", "es"];
 const POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' blob:; connect-src 'self'; \
-    frame-src 'self'; base-uri 'none'; form-action 'self'; frame-ancestors 'self'";
+    media-src 'self'; frame-src 'self'; base-uri 'none'; form-action 'self'; frame-ancestors 'self'";
 
 pub(crate) struct Page<'a> {
     pub(crate) module: &'a str,

@@ -2,7 +2,7 @@
 
 use super::upload::UPLOAD_MAX;
 use super::{Port, REQUEST_MAX, Request, admit, assets, no_such_call};
-use crate::{Problem, Tier, apps, chat, example, health, hooks, staff};
+use crate::{Problem, Tier, apps, chat, example, file_links, health, hooks, staff};
 use access::tls::Peer;
 use axum::Router;
 use axum::extract::{Extension, State};
@@ -56,6 +56,7 @@ fn of_customers() -> Router<Arc<Tier>> {
         .route("/chat/{key}/end", post(chat::end))
         .route("/apps/v1/{method}", post(apps::call))
         .route("/hooks/{key}", get(hooks::receive).post(hooks::receive))
+        .route("/hooks/files/{token}", get(file_links::serve))
 }
 
 fn of_staff() -> Router<Arc<Tier>> {
@@ -74,6 +75,8 @@ fn of_staff() -> Router<Arc<Tier>> {
         .route("/api/{*name}", post(staff::call))
         .route("/try", get(example::split))
         .route("/try/mailbox", get(example::mailbox::page).post(example::mailbox::call))
+        .route("/try/phone", get(example::phone::page).post(example::phone::call))
+        .route("/try/provider/{*path}", any(example::phone::provider::answer))
         .route("/try/{*rest}", get(example::site))
 }
 

@@ -9,7 +9,7 @@ use messages::{Store, audit, limits};
 
 /// Reads and the daily work of a desk. Any other call is recorded, so a new one cannot be forgotten.
 const EXEMPT: &str = "agents templates users entrances audit failures live live/figures me/sessions me/end-session \
-    conversations/claim me/signature connectors entrances/health entrances/log \
+    conversations/claim me/signature connectors entrances/health entrances/log entrances/profile templates/approved \
     contacts/search contacts/get contacts/create me/hand-back \
     conversations/inbox conversations/send conversations/history Supervisor/ExplainWait";
 const EXEMPT_PREFIXES: [&str; 3] = ["AgentDesk/", "Admin/List", "Admin/Get"];

@@ -1,6 +1,9 @@
 //! The table of the staff's calls.
 
-use super::{Caller, admin, audit, claims, contacts, conversations, desk, entrances, failures, live, users};
+use super::{
+    Caller, admin, approved, audit, claims, contacts, conversations, desk, entrances, failures, live,
+};
+use super::{outbound, profiles, users};
 use crate::Result;
 use crate::http::{self, Input};
 #[cfg(test)]
@@ -44,9 +47,10 @@ pub(super) const CALLS: &[Call] = calls! {
     Agent:
         "agents" => live::agents,
         "templates" => admin::templates,
+        "templates/approved" => approved::list,
         "conversations/inbox" => conversations::inbox,
         "conversations/send" => conversations::send,
-        "conversations/start" => conversations::start,
+        "conversations/start" => outbound::start,
         "conversations/claim" => claims::get,
         "conversations/confirm" => claims::confirm,
         "contacts/search" => contacts::search,
@@ -84,5 +88,8 @@ pub(super) const CALLS: &[Call] = calls! {
         "entrances/health" => entrances::health,
         "entrances/log" => entrances::log,
         "entrances/test" => entrances::test,
+        "entrances/settle" => entrances::settle,
+        "entrances/profile" => profiles::get,
+        "entrances/save-profile" => profiles::save,
         "settings/save" => admin::save_settings;
 };

@@ -1,16 +1,15 @@
 //! Calls about conversations: list, write, begin.
 
-use super::Caller;
 use super::inboxes::Listing;
-use crate::api::{Id, InlineFile, Sent, Written, answers, requests};
-use crate::{Problem, Result, cluster};
-use messages::conversations::{self, Conversation, Ending, Origin, Stage};
+use super::{Caller, approved};
+use crate::api::{InlineFile, Sent, Written, answers, requests};
+use crate::{Problem, Result};
+use channels::templates::Filled;
+use messages::conversations::{self, Conversation, Origin};
 use messages::entrances::Entrance;
 use messages::letters::{self, Letter};
 use messages::lists::{self, Filter, Page, Scope, Summary};
-use messages::message::{self, View};
-use messages::signals::Topic;
-use messages::{ContactId, ConversationId, Error, agent, entrances, refusals, threads};
+use messages::{ConversationId, agent, entrances, refusals, threads};
 
 requests! {
     pub(super) struct ListRequest {
@@ -27,16 +26,8 @@ requests! {
         note: bool,
         /// For a touchpoint with letters; without it, a reply to the customer.
         letter: Option<Letter>,
-    }
-
-    pub(super) struct Outbound {
-        contact: ContactId,
-        touchpoint: String,
-        subject: String,
-        /// For a letter: one of the contact's addresses.
-        address: String,
-        /// That of the desk's session.
-        epoch: u64,
+        /// In place of a text, for a touchpoint with approved templates.
+        template: Option<Filled>,
     }
 }
 
@@ -102,7 +93,9 @@ pub(super) async fn entrance_for_files(caller: &Caller, id: &ConversationId) -> 
 }
 
 pub(super) async fn send(caller: &Caller, message: StaffMessage) -> Result<Sent> {
-    let StaffMessage { conversation: id, id: own_id, text, file, uploads, note: is_note, letter } = message;
+    let StaffMessage { conversation: id, id: own_id, text, file, uploads, note: is_note, letter, template } =
+        message;
+    let template = template.filter(|_| !is_note);
     let (id, conversation) = (&id, find(caller, &id).await?);
     if is_note {
         check_may_note(caller, &conversation).await?;
@@ -111,13 +104,17 @@ pub(super) async fn send(caller: &Caller, message: StaffMessage) -> Result<Sent>
     let is_letter = !is_note
         && conversation.origin != Origin::External
         && connector.is_some_and(|connector| connector.capabilities.has_letters);
-    let stores_parts = is_letter || file.is_some() || !uploads.is_empty();
+    let stores_parts = is_letter || template.is_some() || file.is_some() || !uploads.is_empty();
     let entrance = if stores_parts { entrance_for_files(caller, id).await? } else { Entrance::default() };
     let text = match &letter {
         Some(letter) if is_letter => letter.text(text)?,
         _ => text,
     };
-    let mut draft = Written { id: own_id, text, file, uploads }.draft(caller.store(), &entrance).await?;
+    let written = Written { id: own_id, text, file, uploads };
+    let mut draft = match template {
+        Some(template) => approved::draft(caller, &entrance, template, written).await?,
+        None => written.draft(caller.store(), &entrance).await?,
+    };
     if is_letter {
         let thread = threads::get(caller.store(), &conversation.thread).await?;
         draft = letters::address(caller.store(), &entrance, &thread, id, letter, draft).await?;
@@ -130,40 +127,4 @@ pub(super) async fn send(caller: &Caller, message: StaffMessage) -> Result<Sent>
     };
     tx.commit().await?;
     Ok(Sent { number })
-}
-
-/// Begins an outbound conversation, and waits a little for the cluster's answer.
-pub(super) async fn start(caller: &Caller, request: Outbound) -> Result<Id<ConversationId>> {
-    let (store, contact) = (caller.store(), caller.contact(&request.contact).await?);
-    caller.check_id(&request.touchpoint)?;
-    let entrance = entrances::get(store, &request.touchpoint).await?.filter(|entrance| {
-        entrance.connector().is_ok_and(|connector| connector.capabilities.agent_may_begin)
-    });
-    let entrance = entrance.ok_or_else(|| Problem::unknown("app"))?;
-    let desk = (caller.require_agent()?.to_owned(), request.epoch);
-    caller.check_own_touchpoint(&entrance.touchpoint).await?;
-    let mut tx = store.begin().await?;
-    let mut conversation = if entrance.connector()?.capabilities.has_letters {
-        agent::write_to(&mut tx, &entrance, &contact.id, &request.address, &request.subject, desk).await?
-    } else {
-        agent::reach_out(&mut tx, &entrance, &contact.id, &request.subject, desk).await?
-    };
-    tx.commit().await?;
-
-    let mut changes = store.subscribe(Topic::Thread(&conversation.thread));
-    let deadline = tokio::time::Instant::now() + cluster::CALL_MAX;
-    while conversation.stage < Stage::Assigned
-        && tokio::time::timeout_at(deadline, changes.changed()).await.is_ok()
-    {
-        conversation = conversations::get(store, &conversation.id).await?;
-    }
-    if conversation.ending == Ending::Refused {
-        let thread = threads::get(store, &conversation.thread).await?;
-        let reason = message::after(store, &thread, View::Staff(&conversation.id), 0)
-            .await?
-            .into_iter()
-            .find(|event| event.body.event == "closed");
-        return Err(Error::conflict(reason.map(|reason| reason.body.text).unwrap_or_default()).into());
-    }
-    Ok(Id { id: conversation.id })
 }

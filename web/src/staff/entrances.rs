@@ -3,7 +3,7 @@
 use super::Caller;
 use crate::api::{Nothing, answers, requests};
 use crate::cluster::directory;
-use crate::provider::Opened;
+use crate::provider::{Opened, hook_address};
 use crate::{Problem, Result, apps};
 use channels::form;
 use channels::{Channel, Connector, Transport, registry};
@@ -16,7 +16,7 @@ use messages::{credentials, wording};
 
 requests! {
     pub(super) struct OfTouchpoint {
-        touchpoint: String,
+        pub(super) touchpoint: String,
     }
 
     pub(super) struct RenewSecrets {
@@ -42,6 +42,13 @@ answers! {
         has_credentials: Vec<String>,
         /// Whether an administrator signs in for it, at `/api/oauth/start`.
         signs_in: bool,
+        /// Whether it still lacks the credential that this gives.
+        needs_sign_in: bool,
+        /// The user who last gave it credentials, and the time.
+        connected_by: String,
+        connected_at: Option<i64>,
+        /// The address that its provider calls.
+        hook_address: String,
     }
 
     pub(super) struct Secrets {
@@ -56,10 +63,20 @@ answers! {
 }
 
 async fn view(caller: &Caller, entrance: Entrance) -> Result<EntranceView> {
-    let oauth = Opened::of(&caller.tier, &entrance).await.ok().and_then(|opened| opened.provider.oauth());
-    let signs_in = oauth.is_some_and(|client| !client.authorize_url.is_empty());
+    let sign_in = Opened::of(&caller.tier, &entrance).await.ok().and_then(|opened| opened.provider.sign_in());
+    let hook_address = hook_address(&caller.tier, &entrance);
     let Entrance {
-        touchpoint, account, domain, channel, connector, public_key, settings, last_position, ..
+        touchpoint,
+        account,
+        domain,
+        channel,
+        connector,
+        public_key,
+        settings,
+        last_position,
+        connected_by,
+        connected_at,
+        ..
     } = entrance;
     let mut settings = settings.0;
     // Release 126654f gave every entrance the settings of both its channels.
@@ -68,7 +85,7 @@ async fn view(caller: &Caller, entrance: Entrance) -> Result<EntranceView> {
     for (name, default) in released.into_iter().flatten() {
         settings.own.entry(name).or_insert(default);
     }
-    let has_credentials = credentials::get(caller.store(), &touchpoint).await?.into_keys().collect();
+    let credentials = credentials::get(caller.store(), &touchpoint).await?;
     Ok(EntranceView {
         touchpoint,
         account,
@@ -78,8 +95,12 @@ async fn view(caller: &Caller, entrance: Entrance) -> Result<EntranceView> {
         public_key,
         settings,
         last_position,
-        has_credentials,
-        signs_in,
+        signs_in: sign_in.is_some(),
+        needs_sign_in: sign_in.is_some_and(|sign_in| !credentials.contains_key(sign_in.credential())),
+        has_credentials: credentials.into_keys().collect(),
+        connected_by,
+        connected_at,
+        hook_address,
     })
 }
 
@@ -105,12 +126,15 @@ pub(super) async fn save(caller: &Caller, change: Change) -> Result<EntranceView
     let former = entrances::get(&tx, &change.touchpoint).await?.unwrap_or_default();
     let has_credentials = change.credentials.values().any(|value| !value.trim().is_empty());
     let entrance = entrances::save(&mut tx, &caller.domain, change).await?;
+    if has_credentials {
+        entrances::note_connected(&tx, &entrance.touchpoint, &caller.user.name).await?;
+    }
     if has_credentials || entrance.settings.own != former.settings.own {
         health::reset(&tx, &entrance.touchpoint).await?;
     }
     tx.commit().await?;
     hasten(caller, &entrance).await?;
-    view(caller, entrance).await
+    view(caller, own(caller, &entrance.touchpoint).await?).await
 }
 
 /// Ends the pauses of a touchpoint's jobs, whose cause may be mended.
@@ -128,7 +152,7 @@ pub(super) async fn renew_secrets(caller: &Caller, request: RenewSecrets) -> Res
     Ok(Secrets { api_key, secret })
 }
 
-async fn own(caller: &Caller, touchpoint: &str) -> Result<Entrance> {
+pub(super) async fn own(caller: &Caller, touchpoint: &str) -> Result<Entrance> {
     let entrance = entrances::get(caller.store(), touchpoint).await?;
     entrance
         .filter(|entrance| entrance.domain == caller.domain.id)
@@ -141,6 +165,13 @@ pub(super) async fn health(caller: &Caller, _: Nothing) -> Result<Vec<Health>> {
 
 pub(super) async fn log(caller: &Caller, request: OfTouchpoint) -> Result<Vec<Exchange>> {
     Ok(health::log(caller.store(), &own(caller, &request.touchpoint).await?.touchpoint).await?)
+}
+
+pub(super) async fn settle(caller: &Caller, request: OfTouchpoint) -> Result<Nothing> {
+    let entrance = own(caller, &request.touchpoint).await?;
+    let mut tx = caller.store().begin().await?;
+    health::settle(&mut tx, &entrance).await?;
+    super::done(tx).await
 }
 
 pub(super) async fn test(caller: &Caller, request: OfTouchpoint) -> Result<TestResult> {

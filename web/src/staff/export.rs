@@ -6,6 +6,7 @@ use crate::{Problem, Result};
 use axum::body::Body;
 use axum::extract::Path;
 use axum::response::Response;
+use channels::incoming::{Amendment, Card};
 use futures::{StreamExt, stream};
 use messages::Store;
 use messages::lists::{self, Filter, Scope, Summary};
@@ -153,12 +154,9 @@ fn transcript(store: Store, thread: Thread, summary: Summary) -> Body {
         (store, thread, summary.conversation.id.clone(), 0),
         |(store, thread, id, after)| async move {
             let page = message::after(&store, &thread, View::Staff(&id), after).await?;
-            Ok(page.last().map(|last| {
-                (
-                    page.iter().map(entry).collect::<String>().into_bytes(),
-                    (store, thread, id, last.head.number),
-                )
-            }))
+            let Some(last) = page.last().map(|last| last.head.number) else { return Ok(None) };
+            let text: String = message::in_written_order(page).iter().map(entry).collect();
+            Ok(Some((text.into_bytes(), (store, thread, id, last))))
         },
     );
     let head: String = COLUMNS
@@ -179,8 +177,8 @@ fn entry(Message { head, body, delivery }: &Message) -> String {
     let role = match head.kind {
         Kind::Notice | Kind::Event => &body.event,
         Kind::Note => "note",
-        Kind::Aside => "automatic",
-        Kind::Text | Kind::Earlier => head.author.word(),
+        Kind::Aside if body.envelope.is_some() => "automatic",
+        Kind::Text | Kind::Earlier | Kind::Aside => head.author.word(),
     };
     let describe = |file: &File| match file.missing {
         Some(reason) => format!("[{}, missing: {}] ", file.name, reason.word()),
@@ -204,6 +202,14 @@ fn entry(Message { head, body, delivery }: &Message) -> String {
     }
     if let Some(delivery) = delivery.as_ref().filter(|_| head.author != Author::Customer) {
         file += &format!("[{}] ", format!("{} {}", delivery.state.word(), delivery.cause).trim_end());
+    }
+    if body.amendment.is_some() || !body.excerpt.is_empty() {
+        file += &format!("[{}: {}] ", body.amendment.map_or("reply to", Amendment::word), body.excerpt);
+    }
+    for Card { kind, title, lines, link } in &body.cards {
+        let parts = [title].into_iter().chain(lines).chain([link]).filter(|part| !part.is_empty());
+        file += &parts.fold(format!("[{}", kind.word()), |text, part| format!("{text}, {part}"));
+        file += "] ";
     }
     if !body.unsupported.is_empty() {
         file += &format!("[unsupported: {}] ", body.unsupported);

@@ -2,6 +2,7 @@
 
 mod access;
 mod admin;
+mod approved;
 mod audit;
 mod calls;
 mod claims;
@@ -16,6 +17,8 @@ pub(crate) mod inboxes;
 mod live;
 pub(crate) mod oauth;
 pub(crate) mod oidc;
+mod outbound;
+mod profiles;
 mod proxy;
 pub(crate) mod sign_in;
 pub(crate) mod socket;
@@ -70,7 +73,10 @@ answers! {
     struct Carriage {
         #[serde(flatten)]
         capabilities: Capabilities,
+        channel: Channel,
         files: Rules,
+        /// The link by which a customer begins to write to it; optional.
+        link: String,
         #[serde(flatten)]
         letterhead: Letterhead,
     }
@@ -92,7 +98,8 @@ pub(crate) async fn call(Path(name): Path<String>, mut request: Request) -> Resu
     let own = CALLS.iter().find(|call| call.name == name);
     caller.require(own.map_or_else(|| proxy::role(&name), |call| Ok(call.role))?)?;
     request.sender = http::Client::User(caller.user.id.clone());
-    let input = request.input(if name == "conversations/send" { FILE_BODY_MAX } else { BODY_MAX }).await?;
+    let has_file = matches!(name.as_str(), "conversations/send" | "entrances/save-profile");
+    let input = request.input(if has_file { FILE_BODY_MAX } else { BODY_MAX }).await?;
     let subject = audit::covers(&name).then(|| audit::subject(&caller, &input));
     let act = match own {
         Some(call) => (call.run)(&caller, input),
@@ -139,12 +146,14 @@ async fn directory(caller: &Caller) -> Result<Directory> {
     let mut carriage = BTreeMap::new();
     for entrance in messages::entrances::list(store, domain).await? {
         let Ok(connector) = entrance.connector() else { continue };
-        let files = entrance.settings.file_rules();
-        let letterhead = (connector.letterhead)(&entrance.settings.own);
-        carriage.insert(
-            entrance.touchpoint,
-            Carriage { capabilities: connector.capabilities, files, letterhead },
-        );
+        let carried = Carriage {
+            capabilities: entrance.capabilities()?,
+            channel: entrance.channel,
+            files: entrance.settings.file_rules(),
+            link: entrance.line().link,
+            letterhead: (connector.letterhead)(&entrance.settings.own),
+        };
+        carriage.insert(entrance.touchpoint, carried);
     }
     let is_administrator = caller.user.role == Role::Administrator;
     Ok(Directory {

@@ -1,4 +1,4 @@
-//! An administrator's sign-in at a touchpoint's provider, which gives the touchpoint its refresh token.
+//! An administrator's sign-in at a touchpoint's provider, which gives the touchpoint a token.
 
 use super::{Caller, audit};
 use crate::http::{Request, no_such_call};
@@ -7,7 +7,7 @@ use crate::{Problem, Result};
 use axum::extract::Path;
 use axum::response::{IntoResponse, Redirect, Response};
 use base64::prelude::{BASE64_URL_SAFE_NO_PAD, Engine};
-use channels::oauth::{self, REFRESH_TOKEN};
+use channels::oauth::{Attempt, SignIn};
 use messages::entrances::{self, Entrance};
 use messages::health::{self, Kind};
 use messages::signals::Topic;
@@ -45,13 +45,13 @@ fn key(caller: &Caller) -> seal::Key {
     caller.store().tickets.derive("oauth")
 }
 
-async fn client(caller: &Caller, touchpoint: &str) -> Result<(Entrance, Opened, oauth::Client)> {
+async fn client(caller: &Caller, touchpoint: &str) -> Result<(Entrance, Opened, Box<dyn SignIn>)> {
     let entrance = entrances::get(caller.store(), touchpoint).await?;
     let entrance = entrance
         .filter(|one| one.account == caller.user.account)
         .ok_or_else(|| Problem::unknown("touchpoint"))?;
     let opened = Opened::of(&caller.tier, &entrance).await?;
-    let client = opened.provider.oauth().filter(|client| !client.authorize_url.is_empty());
+    let client = opened.provider.sign_in();
     let client = client
         .ok_or_else(|| Problem::invalid("this touchpoint has no page for signing in: check its settings"))?;
     Ok((entrance, opened, client))
@@ -61,12 +61,13 @@ async fn start(caller: &Caller, touchpoint: &str, callback: &str) -> Result<Resp
     let (.., client) = client(caller, touchpoint).await?;
     let state = State {
         touchpoint: touchpoint.to_owned(),
-        token_url: client.token_url.clone(),
+        token_url: client.token_url(),
         verifier: seal::token(),
         expires_at: caller.store().now() + LIFE_MS,
     };
     let sealed = BASE64_URL_SAFE_NO_PAD.encode(key(caller).seal_json(&caller.session, &state));
-    Ok(Redirect::to(&client.sign_in_address(callback, &sealed, &state.verifier)).into_response())
+    Ok(Redirect::to(&client.address(Attempt { callback, verifier: &state.verifier }, &sealed))
+        .into_response())
 }
 
 async fn finish(caller: &Caller, request: &Request, callback: &str) -> Result<Response> {
@@ -75,20 +76,25 @@ async fn finish(caller: &Caller, request: &Request, callback: &str) -> Result<Re
     let sealed = BASE64_URL_SAFE_NO_PAD.decode(request.query("state")).unwrap_or_default();
     let state: State = key(caller).open_json(&caller.session, sealed).map_err(|_| expired())?;
     let (entrance, opened, client) = client(caller, &state.touchpoint).await?;
-    if state.expires_at <= caller.store().now() || state.token_url != client.token_url {
+    if state.expires_at <= caller.store().now() || state.token_url != client.token_url() {
         return Err(expired());
     }
     let redeem = async {
         let token = match request.query("code").as_str() {
             "" => Err(channels::Cause::Credentials.with(format!("OAuth: {}", request.query("error")))),
-            code => client.redeem(&caller.tier.to_providers, callback, code, &state.verifier).await,
+            code => {
+                client
+                    .redeem(caller.tier.to_providers(), Attempt { callback, verifier: &state.verifier }, code)
+                    .await
+            }
         };
-        keep(caller, &entrance, token.map_err(|fault| opened.redact(fault))).await
+        keep(caller, &entrance, client.credential(), token.map_err(|fault| opened.redact(fault))).await
     };
     let subject = format!("{}, {}", entrance.domain, entrance.touchpoint);
     let outcome = audit::record(caller.store(), &caller.user, "oauth/callback", &subject, redeem).await;
     let word = if outcome.is_ok() { "ok" } else { "failed" };
-    Ok(Redirect::to(&format!("/admin/touchpoints?domain={}&signed_in={word}", entrance.domain))
+    let Entrance { domain, touchpoint, .. } = entrance;
+    Ok(Redirect::to(&format!("/admin/touchpoints?domain={domain}&signed_in={word}&touchpoint={touchpoint}"))
         .into_response())
 }
 
@@ -96,12 +102,14 @@ async fn finish(caller: &Caller, request: &Request, callback: &str) -> Result<Re
 async fn keep(
     caller: &Caller,
     entrance: &Entrance,
+    name: &str,
     token: std::result::Result<String, channels::Fault>,
 ) -> Result {
     let mut tx = caller.store().begin().await?;
     match &token {
         Ok(token) => {
-            credentials::replace(&tx, &entrance.touchpoint, REFRESH_TOKEN, None, token).await?;
+            credentials::replace(&tx, &entrance.touchpoint, name, None, token).await?;
+            entrances::note_connected(&tx, &entrance.touchpoint, &caller.user.name).await?;
             health::reset(&tx, &entrance.touchpoint).await?;
             tx.wake(Topic::Directory(&entrance.domain));
         }

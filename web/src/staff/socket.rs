@@ -10,6 +10,7 @@ use crate::http::socket::{self, Heard, Socket};
 use crate::problem::Refusal;
 use crate::{Problem, Result};
 use axum::response::Response;
+use channels::Cause;
 use futures::FutureExt;
 use messages::conversations::{Conversation, Stage};
 use messages::limits::{self, PAGE};
@@ -17,7 +18,7 @@ use messages::lists::Summary;
 use messages::message::{self, Message, View};
 use messages::signals::{Subscription, Topic};
 use messages::threads::{self, Details};
-use messages::{ConversationId, agent, consent, seal};
+use messages::{ConversationId, agent, consent, entrances, seal};
 use serde::{Deserialize, Serialize};
 use std::time::Duration;
 use tokio::sync::Semaphore;
@@ -100,6 +101,9 @@ answers! {
         /// The time from which the reply window runs.
         customer_at: Option<i64>,
         is_opted_out: bool,
+        /// The reasons against any answer to this customer's address, and against files.
+        refusal: Option<Cause>,
+        file_refusal: Option<Cause>,
         /// Whether it takes answers.
         open: bool,
         /// The numbers up to which the customer's side has received and read.
@@ -333,7 +337,13 @@ impl Watch {
         }
         caller.tier.metrics.delivered(&messages, self.since, store.now());
         let span = crate::metrics::delivery_span(&summary.conversation.routing, &messages);
+        let address = &summary.details.reply_to;
+        let entrance =
+            if address.is_empty() { None } else { entrances::get(store, &thread.touchpoint).await? };
+        let refusals = entrance.map(|entrance| entrance.refusals(address)).unwrap_or_default();
         let view = ThreadView {
+            refusal: refusals.messages,
+            file_refusal: refusals.files,
             details: summary.details.clone(),
             summary,
             messages,

@@ -1,13 +1,11 @@
 //! `inspect mail`: a saved mail as the desk gets it.
 
-use crate::failure::{Failure, Kind};
+use super::load;
+use crate::failure::Failure;
 use crate::terminal;
 use channels::email::read::{Attachment, Authentication, Automatic, Bounce, Defect, Mail, Mailbox, read};
 use serde_json::{Value, json};
-use std::io::Read;
-use std::path::{Path, PathBuf};
-
-const FILE_MIB_MAX: u64 = 50;
+use std::path::PathBuf;
 
 #[derive(Debug, clap::Args)]
 pub struct Args {
@@ -26,18 +24,6 @@ pub fn run(args: &Args) -> Result<(), Failure> {
         print(&mail);
     }
     Ok(())
-}
-
-fn load(path: &Path) -> Result<Vec<u8>, Failure> {
-    let refuse =
-        |reason: String| Failure::new(Kind::Config, format!("cannot read {}: {reason}", path.display()));
-    let bytes_max = FILE_MIB_MAX << 20;
-    let mut bytes = Vec::new();
-    let loaded = std::fs::File::open(path).and_then(|file| file.take(bytes_max + 1).read_to_end(&mut bytes));
-    if loaded.map_err(|error| refuse(error.to_string()))? as u64 > bytes_max {
-        return Err(refuse(format!("it has more than {FILE_MIB_MAX} MiB")));
-    }
-    Ok(bytes)
 }
 
 fn print(mail: &Mail) {

@@ -1,0 +1,73 @@
+//! A provider's webhooks.
+
+use crate::Fault;
+use hyper::http::request::Parts;
+
+/// The way in which a provider calls us.
+#[derive(Debug, Clone, Copy, serde::Serialize, ts_rs::TS)]
+pub struct Hook {
+    /// Set if one address, `/hooks/CONNECTOR`, serves all touchpoints. Otherwise each has `/hooks/KEY`.
+    #[serde(rename = "is_shared", serialize_with = "is_some")]
+    #[ts(type = "boolean")]
+    pub shared: Option<SharedHook>,
+    /// Options for the provider, at the end of the address that it is given; optional.
+    pub fragment: &'static str,
+    /// The type of the answer.
+    #[serde(skip)]
+    pub reply_type: &'static str,
+    /// The body of the answer.
+    #[serde(skip)]
+    pub reply: &'static str,
+}
+
+impl Hook {
+    /// The values that a connector begins with.
+    pub const PLAIN: Self = Self { shared: None, fragment: "", reply_type: "text/plain", reply: "" };
+}
+
+fn is_some<S: serde::Serializer>(shared: &Option<SharedHook>, serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.serialize_bool(shared.is_some())
+}
+
+/// The ways from a request at a shared address to its touchpoints.
+#[derive(Debug, Clone, Copy)]
+pub struct SharedHook {
+    /// The [addresses](crate::Line::addresses) that a body is for. Its signature is not checked yet.
+    pub recipients: fn(&[u8]) -> Result<Vec<String>, Fault>,
+    /// Reads the query by which the provider tries the address.
+    pub handshake: fn(&str) -> Handshake,
+}
+
+/// A provider's trial of a shared address.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Handshake {
+    /// The key of a touchpoint, which the administrator gave to the provider.
+    pub key: String,
+    /// The text to answer with.
+    pub challenge: String,
+}
+
+/// A request to a touchpoint's webhook.
+pub struct Webhook<'a> {
+    /// Its method, path and headers.
+    pub head: &'a Parts,
+    /// Its bytes as they came.
+    pub body: &'a [u8],
+}
+
+/// A webhook whose signature was right.
+#[derive(Debug, Clone, Default)]
+pub struct Arrival {
+    /// The query of its address.
+    pub query: String,
+    /// Its bytes as they came.
+    pub body: Vec<u8>,
+    /// Its time.
+    pub came_at: i64,
+}
+
+/// The value of a name in a query or a form; empty without one.
+pub(crate) fn parameter(encoded: &str, name: &str) -> String {
+    let found = form_urlencoded::parse(encoded.as_bytes()).find(|(key, _)| key == name);
+    found.map(|(_, value)| value.into_owned()).unwrap_or_default()
+}

@@ -1,0 +1,178 @@
+//! Messenger, for one Facebook Page.
+
+mod read;
+mod settings;
+mod sign_in;
+
+pub use read::read;
+
+use crate::http::{self, Multipart};
+use crate::incoming::Event;
+use crate::meta::{self, Graph, Lenient};
+use crate::{
+    AddressKind, Arrival, Capabilities, Cause, Channel, Class, Connector, Download, Fault, Hook, Outgoing,
+};
+use crate::{FileKind, OutgoingFile};
+use crate::{Provider, STREAMED_BYTES_MAX, Setup, SharedHook, Transport, Webhook, form, oauth, update};
+use async_trait::async_trait;
+use hyper::HeaderMap;
+use serde_json::{Value, json};
+use settings::Settings;
+use store::DAY_MS;
+
+/// The webhooks that a Page is subscribed to.
+const FIELDS: &str = "messages,message_deliveries,message_reads,message_echoes,message_reactions,message_edits,\
+    messaging_postbacks,messaging_referrals,messaging_policy_enforcement";
+const FILES: FileKind = FileKind {
+    endings: &[
+        "jpg", "jpeg", "png", "gif", "mp3", "m4a", "aac", "wav", "ogg", "mp4", "mov", "pdf", "txt", "csv",
+        "doc", "docx", "xls", "xlsx", "ppt", "pptx", "odt", "ods", "zip",
+    ],
+    bytes_max: 25_000_000,
+};
+
+/// A Page.
+pub static CONNECTOR: Connector = Connector {
+    name: "messenger",
+    channel: Channel::Messenger,
+    capabilities: Capabilities {
+        part_max: 2_000,
+        sends_files_apart: true,
+        file_kinds: &[FILES],
+        file_bytes_default: STREAMED_BYTES_MAX,
+        reply_window_ms: Some(DAY_MS),
+        agent_may_begin: true,
+        address_kind: AddressKind::User,
+        sends_receipts: true,
+        asks_names: true,
+        ..Capabilities::PLAIN
+    },
+    form: settings::FORM,
+    transport: Transport::Provider(open),
+    hook: Some(Hook {
+        shared: Some(SharedHook { recipients: read::recipients, handshake: meta::handshake }),
+        ..Hook::PLAIN
+    }),
+    presets: || form::write(&Settings::default()),
+    line: settings::line,
+    check: settings::check,
+    ..Connector::PLAIN
+};
+
+#[derive(Clone)]
+struct Page {
+    settings: Settings,
+    app_secret: String,
+    graph: Graph,
+}
+
+fn open(mut setup: Setup) -> store::Result<Box<dyn Provider>> {
+    let settings: Settings = form::read(&setup.settings)?;
+    let mut credential = |name| setup.credentials.remove(name).unwrap_or_default();
+    let (app_secret, token) = (credential(meta::APP_SECRET), credential(meta::TOKEN));
+    let graph = Graph { api: settings.api.clone(), token, client: setup.http };
+    Ok(Box::new(Page { settings, app_secret, graph }))
+}
+
+impl Page {
+    /// The API with the Page's token.
+    fn connected(&self) -> Result<&Graph, Fault> {
+        if self.graph.token.is_empty() {
+            Err(Cause::Credentials.with("the Page is not connected"))
+        } else {
+            Ok(&self.graph)
+        }
+    }
+
+    fn path(&self, edge: &str) -> String {
+        format!("{}/{edge}", self.settings.page_id)
+    }
+
+    /// After the first day only a person may answer, with a tag.
+    fn envelope(&self, message: &Outgoing) -> Value {
+        let recipient = json!({ "id": read::user_id(message.recipient()) });
+        let is_late = message.since_customer_ms.is_some_and(|since_ms| since_ms >= DAY_MS);
+        if is_late && self.settings.human_agent && !message.is_automatic {
+            return json!({ "recipient": recipient, "messaging_type": "MESSAGE_TAG", "tag": "HUMAN_AGENT" });
+        }
+        json!({ "recipient": recipient, "messaging_type": "RESPONSE" })
+    }
+}
+
+/// The fields of a request as parts, with its file.
+fn with_file(mut request: Value, file: &OutgoingFile) -> Multipart {
+    let kind =
+        file.declared_type().split('/').next().filter(|kind| ["image", "audio", "video"].contains(kind));
+    request["message"]["attachment"] = json!({ "type": kind.unwrap_or("file"), "payload": {} });
+    let mut parts = Multipart::default();
+    for field in ["recipient", "messaging_type", "tag", "message"] {
+        match &request[field] {
+            Value::Null => {}
+            Value::String(text) => parts.text(field, text),
+            object => parts.text(field, &object.to_string()),
+        }
+    }
+    parts.file("filedata", file);
+    parts
+}
+
+#[async_trait]
+impl Provider for Page {
+    fn verify(&self, webhook: &Webhook<'_>) -> Result<(), Fault> {
+        meta::verify(&self.app_secret, webhook)
+    }
+
+    fn read(&self, arrival: &Arrival) -> Result<Vec<Event>, Fault> {
+        Ok(update::events_for(&self.settings.page_id, read(&arrival.body)?, arrival.came_at))
+    }
+
+    /// The address itself is the secret, and it expires.
+    async fn fetch(&self, address: &str) -> Result<Download, Fault> {
+        match http::successful(self.graph.client.download(http::target(address)?, HeaderMap::new()).await?)
+            .await
+        {
+            Err(fault) if fault.cause == Cause::Credentials => Err(Fault { cause: Cause::FileGone, ..fault }),
+            answer => answer.map(http::download),
+        }
+    }
+
+    fn sign_in(&self) -> Option<Box<dyn oauth::SignIn>> {
+        Some(Box::new(self.clone()))
+    }
+
+    async fn send(&self, message: Outgoing) -> Result<Vec<String>, Fault> {
+        let (graph, path) = (self.connected()?, self.path("messages"));
+        let mut request = self.envelope(&message);
+        request["message"] = json!({ "metadata": read::metadata(&message.envelope.id) });
+        let answer = match message.files.first() {
+            Some(file) => graph.post_parts(&path, with_file(request, file)).await?,
+            None => {
+                request["message"]["text"] = json!(message.text);
+                graph.post(&path, &request).await?
+            }
+        };
+        let id = answer["message_id"].text();
+        if id.is_empty() { Err(Cause::NoAnswer.with("the answer names no message")) } else { Ok(vec![id]) }
+    }
+
+    /// Subscribes the Page: Meta drops a subscription after an hour of failures.
+    async fn check(&self) -> Result<(), Fault> {
+        let subscription = json!({ "subscribed_fields": FIELDS });
+        let answer = self.connected()?.post(&self.path("subscribed_apps"), &subscription).await;
+        answer.map(drop).map_err(Fault::repeatable)
+    }
+
+    async fn mark_read(&self, customer: &str, _: &str) -> Result<(), Fault> {
+        let action = json!({ "recipient": { "id": read::user_id(customer) }, "sender_action": "mark_seen" });
+        self.connected()?.post(&self.path("messages"), &action).await.map(drop)
+    }
+
+    /// Meta refuses names without the customer's consent or a review of the app.
+    async fn name_of(&self, customer: &str) -> Result<String, Fault> {
+        match self.connected()?.get(read::user_id(customer), &[("fields", "first_name,last_name")]).await {
+            Ok(user) => Ok(format!("{} {}", user["first_name"].text(), user["last_name"].text())),
+            Err(fault) if fault.cause.class() == Class::Passing => Err(fault),
+            Err(_) => Ok(String::new()),
+        }
+    }
+}

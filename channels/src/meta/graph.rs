@@ -1,0 +1,125 @@
+//! Requests to the Graph API.
+
+use super::{Lenient, fault_of};
+use crate::http::{self, Multipart};
+use crate::{Cause, Fault, form};
+use access::http::{Answer, Client};
+use hyper::header::CONTENT_TYPE;
+use hyper::{HeaderMap, Method, Request};
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
+use std::sync::Arc;
+
+const ANSWER_BYTES_MAX: usize = 4 << 20;
+const PAGES_MAX: usize = 60;
+const PAGE: &str = "100";
+
+/// The settings that say where the API is.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+#[serde(default)]
+pub(crate) struct Api {
+    pub(crate) server: String,
+    pub(crate) version: String,
+}
+
+impl Default for Api {
+    fn default() -> Self {
+        Self { server: "https://graph.facebook.com".to_owned(), version: "v27.0".to_owned() }
+    }
+}
+
+impl Api {
+    pub(crate) fn checked(&self) -> store::Result<Self> {
+        let version = format!("v{}", self.version.trim().trim_start_matches(['v', 'V']));
+        Ok(Self {
+            server: form::server(&self.server)?,
+            version: form::identifier("version", &version, "v27.0")?,
+        })
+    }
+
+    pub(crate) fn address(&self, path: &str) -> String {
+        format!("{}/{}/{path}", self.server, self.version)
+    }
+}
+
+/// The API with one token; optional.
+#[derive(Clone)]
+pub(crate) struct Graph {
+    pub(crate) api: Api,
+    pub(crate) token: String,
+    pub(crate) client: Arc<Client>,
+}
+
+impl Graph {
+    pub(crate) fn authorization(&self) -> Result<HeaderMap, Fault> {
+        if self.token.is_empty() { Ok(HeaderMap::new()) } else { http::authorization("Bearer", &self.token) }
+    }
+
+    pub(crate) async fn get(&self, path: &str, query: &[(&str, &str)]) -> Result<Value, Fault> {
+        let path = format!("{path}?{}", http::encoded(query.iter().copied()));
+        let answer = self.send(Method::GET, path.trim_end_matches('?'), "application/json", Vec::new()).await;
+        answer.map_err(Fault::repeatable)
+    }
+
+    /// The entries of all pages of a list.
+    pub(crate) async fn list(&self, path: &str, query: &[(&str, &str)]) -> Result<Vec<Value>, Fault> {
+        let (mut entries, mut after) = (Vec::new(), String::new());
+        for _ in 0..PAGES_MAX {
+            let mut query = [query, &[("limit", PAGE)]].concat();
+            query.extend((!after.is_empty()).then_some(("after", after.as_str())));
+            let page = self.get(path, &query).await?;
+            entries.extend_from_slice(page["data"].list());
+            after = page["paging"]["cursors"]["after"].text();
+            if after.is_empty() || page["paging"]["next"].is_null() {
+                break;
+            }
+        }
+        Ok(entries)
+    }
+
+    pub(crate) async fn post(&self, path: &str, body: &Value) -> Result<Value, Fault> {
+        self.send(Method::POST, path, "application/json", body.to_string().into_bytes()).await
+    }
+
+    pub(crate) async fn post_parts(&self, path: &str, parts: Multipart) -> Result<Value, Fault> {
+        self.send(Method::POST, path, &parts.content_type(), parts.finish()).await
+    }
+
+    async fn send(
+        &self,
+        method: Method,
+        path: &str,
+        media_type: &str,
+        body: Vec<u8>,
+    ) -> Result<Value, Fault> {
+        let request = Request::builder().method(method).header(CONTENT_TYPE, media_type);
+        self.exchange(request, path, self.authorization()?, body).await
+    }
+
+    /// Sends a request with further headers.
+    pub(crate) async fn exchange(
+        &self,
+        request: hyper::http::request::Builder,
+        path: &str,
+        headers: HeaderMap,
+        body: Vec<u8>,
+    ) -> Result<Value, Fault> {
+        let request = request.uri(http::target(&self.api.address(path))?).body(body);
+        let mut request = request.map_err(|error| Cause::BadAddress.with(error))?;
+        request.headers_mut().extend(headers);
+        outcome(self.client.send(request).await?).await
+    }
+}
+
+/// An error may come with any status, 200 too.
+async fn outcome(answer: Answer) -> Result<Value, Fault> {
+    let status = answer.status;
+    let wait_ms = http::retry_after_ms(&answer.headers, store::Clock::system().now());
+    let body: Value = serde_json::from_slice(&answer.body(ANSWER_BYTES_MAX).await?).unwrap_or_default();
+    let fault = match &body["error"] {
+        error @ Value::Object(_) => fault_of(error),
+        _ if status.is_success() => return Ok(body),
+        _ => http::cause_of(status).with(status),
+    };
+    Err(Fault { wait_ms: wait_ms.max(fault.wait_ms), ..fault })
+}

@@ -1,0 +1,85 @@
+//! Meta's JSON. Its fields come and go and change their types, and one odd entry must not lose a batch.
+
+use crate::{Cause, Fault};
+use serde::de::DeserializeOwned;
+use serde_json::Value;
+
+/// A time below this is in seconds.
+const FIRST_MS: i64 = 100_000_000_000;
+
+/// Readings that give an empty value for a missing or mistyped one.
+pub(crate) trait Lenient {
+    /// A text, or a number's digits.
+    fn text(&self) -> String;
+    /// A number, also within a text.
+    fn number<T: std::str::FromStr>(&self) -> Option<T> {
+        self.text().parse().ok()
+    }
+    /// A time in seconds or milliseconds.
+    fn time_ms(&self) -> Option<i64> {
+        self.number().map(|time: i64| if time < FIRST_MS { time.saturating_mul(1_000) } else { time })
+    }
+    /// The entries of a list.
+    fn list(&self) -> &[Value];
+    /// The first of some fields that has a text.
+    fn first_of(&self, fields: &[&str]) -> String;
+}
+
+impl Lenient for Value {
+    fn text(&self) -> String {
+        match self {
+            Self::String(text) => text.replace('\0', ""),
+            Self::Number(number) => number.to_string(),
+            _ => String::new(),
+        }
+    }
+
+    fn list(&self) -> &[Value] {
+        self.as_array().map_or(&[], Vec::as_slice)
+    }
+
+    fn first_of(&self, fields: &[&str]) -> String {
+        fields.iter().map(|field| self[field].text()).find(|text| !text.is_empty()).unwrap_or_default()
+    }
+}
+
+/// Reads a webhook's body. The parser's own words would quote the customer's.
+pub(crate) fn parse<T: DeserializeOwned>(body: &[u8]) -> Result<T, Fault> {
+    let text = String::from_utf8_lossy(body);
+    let text = text.trim_start_matches('\u{feff}');
+    serde_json::from_str(text)
+        .or_else(|_| serde_json::from_str(&without_lone_surrogates(text)))
+        .map_err(|error| Cause::Unreadable.with(format!("no JSON of Meta, at column {}", error.column())))
+}
+
+/// A name or a text that was cut within an emoji leaves half of its escaped pair.
+fn without_lone_surrogates(json: &str) -> String {
+    let unit = |text: &str| u16::from_str_radix(text.strip_prefix("\\u")?.get(..4)?, 16).ok();
+    let (mut mended, mut rest) = (String::new(), json);
+    while let Some(at) = rest.find('\\') {
+        mended += &rest[..at];
+        rest = &rest[at..];
+        let length = match unit(rest) {
+            Some(0xd800..0xdc00) if matches!(unit(&rest[6..]), Some(0xdc00..0xe000)) => 12,
+            Some(0xd800..0xe000) => {
+                mended.push(char::REPLACEMENT_CHARACTER);
+                rest = &rest[6..];
+                continue;
+            }
+            _ if rest.starts_with("\\\\") => 2,
+            _ => 1,
+        };
+        mended += &rest[..length];
+        rest = &rest[length..];
+    }
+    mended + rest
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn half_an_emoji_does_not_lose_its_body() {
+        let read: Vec<String> = super::parse(br#"["a\ud83d", "\ud83d\ude00\ude00", "\\ud83d\n"]"#).unwrap();
+        assert_eq!(read, ["a\u{fffd}", "😀\u{fffd}", "\\ud83d\n"]);
+    }
+}

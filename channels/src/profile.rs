@@ -1,0 +1,96 @@
+//! The company as a provider shows it to customers.
+
+use serde::{Deserialize, Serialize};
+use store::{Error, Result, input as limits};
+
+/// The side of a picture.
+const PICTURE_PIXELS_MIN: usize = 640;
+/// The size of a picture.
+pub const PICTURE_BYTES_MAX: usize = 5_000_000;
+const ABOUT_MAX: usize = 139;
+const EMAIL_MAX: usize = 128;
+/// Characters of any other text.
+const TEXT_MAX: usize = 256;
+const SITES_MAX: usize = 2;
+
+/// The texts that an administrator can change.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ts_rs::TS)]
+#[serde(default)]
+#[ts(rename = "BusinessProfile")]
+pub struct Profile {
+    /// The line below the name.
+    pub about: String,
+    /// A longer text.
+    pub description: String,
+    /// A postal address.
+    pub address: String,
+    /// An e-mail address.
+    pub email: String,
+    /// Web sites.
+    pub websites: Vec<String>,
+}
+
+/// A touchpoint's account at its provider.
+#[derive(Debug, Clone, Default, Serialize, ts_rs::TS)]
+#[ts(rename = "BusinessAccount")]
+pub struct Account {
+    /// The touchpoint's profile.
+    pub profile: Profile,
+    /// Its picture in base64; optional.
+    pub picture: String,
+    /// The account's numbers, the touchpoint's first.
+    pub numbers: Vec<Number>,
+    /// The numbers that it may have.
+    pub numbers_max: usize,
+}
+
+/// A number of an account.
+#[derive(Debug, Clone, Default, Serialize, ts_rs::TS)]
+#[ts(rename = "BusinessNumber")]
+pub struct Number {
+    /// The provider's id.
+    pub id: String,
+    /// The number.
+    pub number: String,
+    /// The name that customers see.
+    pub display_name: String,
+    /// The state of that name's review, in lower case.
+    pub name_state: String,
+    /// The provider's rating of its messages, in lower case.
+    pub quality: String,
+}
+
+impl Profile {
+    /// The same within the limits. A site without a scheme gets `https://`.
+    pub fn checked(mut self) -> Result<Self> {
+        limits::length("about line", &self.about, ABOUT_MAX)?;
+        limits::length("description", &self.description, TEXT_MAX)?;
+        limits::length("address", &self.address, TEXT_MAX)?;
+        limits::length("e-mail address", &self.email, EMAIL_MAX)?;
+        limits::count("sites", self.websites.len(), SITES_MAX)?;
+        for site in &mut self.websites {
+            let scheme = if site.contains("://") { "" } else { "https://" };
+            *site = limits::link("site", &format!("{scheme}{}", site.trim()))?;
+            limits::length("site", site, TEXT_MAX)?;
+        }
+        Ok(self)
+    }
+}
+
+/// Refuses a picture that is no square JPEG or PNG of a sufficient size.
+pub fn check_picture(bytes: &[u8]) -> Result {
+    limits::count("bytes in the file", bytes.len(), PICTURE_BYTES_MAX)?;
+    let imagesize::ImageSize { width, height } = imagesize::blob_size(bytes)
+        .map_err(|_| Error::invalid(wording!("no_picture", "the picture must be a JPEG or PNG file")))?;
+    let min = PICTURE_PIXELS_MIN;
+    if width != height || width < min {
+        return Err(Error::invalid(wording!(
+            "picture_size",
+            "the picture has {width} × {height} pixels: give a square one of at least {min}",
+            width,
+            height,
+            min
+        )));
+    }
+    Ok(())
+}

@@ -1,0 +1,168 @@
+//! STOP, START and HELP.
+
+use crate::form::{Control, Field};
+use crate::incoming::{Keyword, Wish};
+use crate::update::{Kind, Update};
+use serde::{Deserialize, Serialize};
+use store::{Result, input as limits};
+
+/// Carriers require these, so they hold whatever the settings say.
+const STANDARD_STOP: &str = "STOP, STOPALL, UNSUBSCRIBE, CANCEL, END, QUIT, OPTOUT, REVOKE";
+const STANDARD_START: &str = "START, YES, UNSTOP";
+const STANDARD_HELP: &str = "HELP, INFO";
+const REPLY_MAX: usize = 320;
+
+pub(super) const FIELDS: &[Field] = &[
+    Field::new("language", "language", Control::Text).required(),
+    Field::new("stop", "sms.stop", Control::Text),
+    Field::new("start", "sms.start", Control::Text),
+    Field::new("help", "sms.help", Control::Text),
+    Field::new("stop_reply", "sms.stop_reply", Control::Textarea),
+    Field::new("start_reply", "sms.start_reply", Control::Textarea),
+    Field::new("help_reply", "sms.help_reply", Control::Textarea),
+];
+
+/// The words of one language, divided by commas, and their answers.
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+#[serde(default)]
+pub(super) struct Language {
+    language: String,
+    stop: String,
+    start: String,
+    help: String,
+    stop_reply: String,
+    start_reply: String,
+    help_reply: String,
+}
+
+impl Language {
+    fn standard() -> Self {
+        Self {
+            language: "English".into(),
+            stop: STANDARD_STOP.into(),
+            start: STANDARD_START.into(),
+            help: STANDARD_HELP.into(),
+            stop_reply: "You will get no more messages from us. Reply START to get them again.".into(),
+            start_reply: "You will get our messages again. Reply STOP to end them.".into(),
+            help_reply: "Write your question here, and we will answer. Reply STOP to get no more messages."
+                .into(),
+        }
+    }
+
+    /// The Spanish answers keep to GSM-7, so each is one segment.
+    pub(super) fn presets() -> Vec<Self> {
+        let spanish = Self {
+            language: "Español".into(),
+            stop: "BAJA, PARAR".into(),
+            start: "ALTA".into(),
+            help: "AYUDA".into(),
+            stop_reply: "Hemos dejado de enviarle mensajes. Responda ALTA para volver a recibirlos.".into(),
+            start_reply: "Vuelve a recibir nuestros mensajes. Responda BAJA para dejar de recibirlos.".into(),
+            help_reply:
+                "Escriba su consulta y le responderemos. Responda BAJA para dejar de recibir mensajes.".into(),
+        };
+        vec![Self::standard(), spanish]
+    }
+
+    pub(super) fn checked(&self) -> Result<Self> {
+        let words = |typed: &str| limits::name("keywords", typed);
+        let reply =
+            |typed: &str| limits::length("message", typed, REPLY_MAX).map(|()| typed.trim().to_owned());
+        Ok(Self {
+            language: limits::required("language", &self.language)?,
+            stop: words(&self.stop)?,
+            start: words(&self.start)?,
+            help: words(&self.help)?,
+            stop_reply: reply(&self.stop_reply)?,
+            start_reply: reply(&self.start_reply)?,
+            help_reply: reply(&self.help_reply)?,
+        })
+    }
+
+    fn find(&self, text: &str) -> Option<Keyword> {
+        let meanings = [
+            (Wish::Stop, &self.stop, &self.stop_reply),
+            (Wish::Start, &self.start, &self.start_reply),
+            (Wish::Help, &self.help, &self.help_reply),
+        ];
+        let has_text = |words: &str| words.split([',', ';']).any(|word| plain(word) == text);
+        let (wish, _, reply) = meanings.into_iter().find(|(_, words, _)| has_text(words))?;
+        Some(Keyword { wish, reply: reply.clone() })
+    }
+}
+
+/// Without case, the signs around it, and the gaps of `opt-out` and `stop all`.
+fn plain(text: &str) -> String {
+    text.trim_matches(|c: char| !c.is_alphanumeric()).to_uppercase().replace([' ', '-'], "")
+}
+
+/// The keyword that a message is. One that the provider has answered gets no second answer.
+pub(super) fn of(languages: &[Language], provider_answers: bool, update: &Update) -> Option<Keyword> {
+    let text = plain(&update.text);
+    let answered = match update.opt.as_str() {
+        "STOP" => Some(Wish::Stop),
+        "START" => Some(Wish::Start),
+        "HELP" => Some(Wish::Help),
+        _ if update.kind != Kind::Text || text.is_empty() => return None,
+        _ => Language::standard().find(&text).filter(|_| provider_answers).map(|keyword| keyword.wish),
+    };
+    if let Some(wish) = answered {
+        return Some(Keyword { wish, reply: String::new() });
+    }
+    languages.iter().find_map(|language| language.find(&text)).or_else(|| Language::standard().find(&text))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn read(languages: &[Language], provider_answers: bool, text: &str, opt: &str) -> Option<(Wish, String)> {
+        let update = Update { kind: Kind::Text, text: text.into(), opt: opt.into(), ..Update::default() };
+        of(languages, provider_answers, &update)
+            .map(|keyword| (keyword.wish, format!("{:.5}", keyword.reply)))
+    }
+
+    #[test]
+    fn a_word_counts_alone_in_any_case() {
+        for (text, expected) in [
+            ("STOP", Some((Wish::Stop, "You w"))),
+            (" stop.\n", Some((Wish::Stop, "You w"))),
+            ("Opt-out", Some((Wish::Stop, "You w"))),
+            ("Stop all", Some((Wish::Stop, "You w"))),
+            ("revoke", Some((Wish::Stop, "You w"))),
+            ("¡Baja!", Some((Wish::Stop, "Hemos"))),
+            ("Yes", Some((Wish::Start, "You w"))),
+            ("help?", Some((Wish::Help, "Write"))),
+            ("STOP PLEASE", None),
+            ("stopped", None),
+            ("?", None),
+        ] {
+            let expected = expected.map(|(wish, reply)| (wish, reply.to_owned()));
+            assert_eq!(read(&Language::presets(), false, text, ""), expected, "{text}");
+        }
+    }
+
+    #[test]
+    fn the_standard_words_hold_without_settings() {
+        assert_eq!(read(&[], false, "quit", ""), Some((Wish::Stop, "You w".into())));
+        assert_eq!(read(&[], false, "baja", ""), None);
+    }
+
+    #[test]
+    fn the_providers_own_answer_is_not_doubled() {
+        let languages = Language::presets();
+        assert_eq!(read(&languages, false, "arret", "STOP"), Some((Wish::Stop, String::new())));
+        assert_eq!(read(&languages, true, "help", ""), Some((Wish::Help, String::new())));
+        assert_eq!(read(&languages, true, "baja", ""), Some((Wish::Stop, "Hemos".into())));
+    }
+
+    #[test]
+    fn each_preset_answer_is_one_segment() {
+        for Language { stop_reply, start_reply, help_reply, .. } in Language::presets() {
+            assert_eq!(
+                [stop_reply, start_reply, help_reply].map(|text| crate::sms::segments::count(&text).segments),
+                [1; 3]
+            );
+        }
+    }
+}

@@ -1,0 +1,87 @@
+//! SMS and MMS. Keywords, countries and segments are the same with all providers; each has one file with a `Gateway`.
+
+mod keywords;
+pub mod segments;
+mod settings;
+pub mod twilio;
+
+use crate::incoming::Event;
+use crate::update::Update;
+use crate::{
+    AddressKind, Arrival, Capabilities, Channel, Connector, Download, Fault, FileKind, Outgoing, Provider,
+};
+use crate::{Webhook, form};
+use async_trait::async_trait;
+use settings::Settings;
+
+/// The values that a provider's connector begins with.
+const CONNECTOR: Connector = Connector {
+    channel: Channel::Sms,
+    capabilities: Capabilities {
+        part_max: 1_600,
+        has_segments: true,
+        sends_files_apart: true,
+        file_kinds: &[
+            FileKind { endings: &["jpg", "jpeg", "png", "gif"], bytes_max: 5_000_000 },
+            FileKind { endings: &["pdf", "vcf", "ics", "mp3", "amr", "mp4", "3gp"], bytes_max: 500_000 },
+        ],
+        agent_may_begin: true,
+        address_kind: AddressKind::Phone,
+        ..Capabilities::PLAIN
+    },
+    line: settings::line,
+    refusals: settings::refusals,
+    ..Connector::PLAIN
+};
+
+/// A provider's own formats.
+#[async_trait]
+trait Gateway: Send + Sync {
+    fn verify(&self, webhook: &Webhook<'_>) -> Result<(), Fault>;
+    fn read(&self, arrival: &Arrival) -> Result<Vec<Update>, Fault>;
+    async fn fetch(&self, address: &str) -> Result<Download, Fault>;
+    /// Returns the message's id.
+    async fn send(&self, from: &str, message: &Outgoing) -> Result<String, Fault>;
+    async fn check(&self) -> Result<(), Fault>;
+}
+
+/// A number at a gateway.
+struct Number<G> {
+    settings: Settings,
+    gateway: G,
+}
+
+fn open(settings: &form::Values, gateway: impl Gateway + 'static) -> store::Result<Box<dyn Provider>> {
+    Ok(Box::new(Number { settings: form::read(settings)?, gateway }))
+}
+
+#[async_trait]
+impl<G: Gateway> Provider for Number<G> {
+    fn verify(&self, webhook: &Webhook<'_>) -> Result<(), Fault> {
+        self.gateway.verify(webhook)
+    }
+
+    fn read(&self, arrival: &Arrival) -> Result<Vec<Event>, Fault> {
+        let mut events = Vec::new();
+        for update in self.gateway.read(arrival)? {
+            let keyword = keywords::of(&self.settings.languages, self.settings.provider_answers, &update);
+            events.extend(update.events(arrival.came_at));
+            if let (Some(Event::Message(message)), Some(_)) = (events.last_mut(), &keyword) {
+                message.keyword = keyword;
+            }
+        }
+        Ok(events)
+    }
+
+    async fn fetch(&self, reference: &str) -> Result<Download, Fault> {
+        self.gateway.fetch(reference).await
+    }
+
+    async fn send(&self, message: Outgoing) -> Result<Vec<String>, Fault> {
+        Ok(vec![self.gateway.send(&self.settings.number, &message).await?])
+    }
+
+    async fn check(&self) -> Result<(), Fault> {
+        self.gateway.check().await.map_err(Fault::repeatable)
+    }
+}

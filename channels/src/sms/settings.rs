@@ -1,0 +1,97 @@
+//! The settings of a number that no provider has a part in.
+
+use super::keywords::{self, Language};
+use crate::form::{self, Control, Field, Values};
+use crate::{Cause, Line, Rate, Refusals, line, phone};
+use serde::{Deserialize, Serialize};
+use store::{Error, Result, input as limits};
+
+pub(super) const NUMBER_FIELD: Field =
+    Field::new("number", "line.number", Control::Text).hint("sms.number_hint").required();
+pub(super) const LANGUAGES_FIELD: Field =
+    Field::new("languages", "sms.languages", Control::Rows { fields: keywords::FIELDS })
+        .hint("sms.languages_hint")
+        .advanced();
+pub(super) const PROVIDER_ANSWERS_FIELD: Field =
+    Field::new("provider_answers", "sms.provider_answers", Control::Checkbox)
+        .hint("sms.provider_answers_hint")
+        .advanced();
+pub(super) const MMS_FIELD: Field =
+    Field::new("mms_countries", "sms.mms", Control::Lines).hint("sms.mms_hint").advanced();
+
+#[derive(Debug, Clone, Serialize, Deserialize)]
+#[serde(default)]
+pub(super) struct Settings {
+    pub(super) number: String,
+    pub(super) languages: Vec<Language>,
+    /// Whether the provider answers the standard words without saying so.
+    pub(super) provider_answers: bool,
+    mms_countries: Vec<String>,
+    per_second: u16,
+    silence_hours: u16,
+}
+
+impl Default for Settings {
+    fn default() -> Self {
+        Self {
+            number: String::new(),
+            languages: Language::presets(),
+            provider_answers: false,
+            mms_countries: vec!["US".to_owned(), "CA".to_owned()],
+            per_second: 10,
+            silence_hours: 72,
+        }
+    }
+}
+
+/// These settings and a provider's own, as one.
+pub(super) fn joined(common: &Settings, own: &impl Serialize) -> Values {
+    form::write(common).into_iter().chain(form::write(own)).collect()
+}
+
+impl Settings {
+    pub(super) fn checked(values: &Values) -> Result<Self> {
+        let given: Self = form::read(values)?;
+        limits::count("languages", given.languages.len(), limits::FIELDS_MAX)?;
+        let mut mms_countries: Vec<String> =
+            phone::entries(&given.mms_countries).map(country).collect::<Result<_>>()?;
+        mms_countries.sort();
+        mms_countries.dedup();
+        let typed = given.number.trim();
+        Ok(Self {
+            number: if phone::is_short_code(typed) { typed.to_owned() } else { phone::international(typed)? },
+            languages: given.languages.iter().map(Language::checked).collect::<Result<_>>()?,
+            mms_countries,
+            ..given
+        })
+    }
+}
+
+fn country(typed: &str) -> Result<String> {
+    let code = limits::name("country", typed)?.to_uppercase();
+    if phone::calling_code(&code).is_some() {
+        return Ok(code);
+    }
+    Err(Error::invalid(wording!(
+        "no_country",
+        "'{code}' is no country code: it looks like ES, GB or US",
+        code
+    )))
+}
+
+pub(super) fn line(values: &Values) -> Line {
+    let Settings { number, per_second, silence_hours, .. } = form::stored(values);
+    Line {
+        addresses: vec![number],
+        rate: Some(Rate::per_second(per_second)),
+        silence_ms: line::silence_ms(silence_hours),
+        ..Line::default()
+    }
+}
+
+pub(super) fn refusals(values: &Values, address: &str) -> Refusals {
+    let Settings { number, mms_countries, .. } = form::stored(values);
+    let has_mms = |number: &str| mms_countries.iter().any(|country| phone::is_in(number, country));
+    let both_have_mms = (has_mms(&number) || phone::is_short_code(&number)) && has_mms(address);
+    Refusals { messages: None, files: (!both_have_mms).then_some(Cause::NoMms) }
+}

@@ -1,0 +1,141 @@
+//! WhatsApp, by Meta's Cloud API.
+
+mod account;
+mod content;
+mod customer;
+mod read;
+mod send;
+mod settings;
+mod templates;
+
+pub use read::read;
+
+use crate::incoming::Event;
+use crate::meta::{self, Graph, Lenient};
+use crate::profile::{Account, Profile};
+use crate::templates::Template;
+use crate::{
+    AddressKind, Arrival, Capabilities, Cause, Channel, Connector, Departure, Download, Fault, Hook,
+};
+use crate::{
+    Outgoing, Provider, STREAMED_BYTES_MAX, Setup, SharedHook, Transport, Webhook, form, http, update,
+};
+use async_trait::async_trait;
+use serde_json::json;
+use settings::Settings;
+use store::DAY_MS;
+
+/// A number of a WhatsApp Business account.
+pub static CONNECTOR: Connector = Connector {
+    name: "whatsapp",
+    channel: Channel::WhatsApp,
+    capabilities: Capabilities {
+        part_max: 4_096,
+        sends_files_apart: true,
+        file_kinds: &[send::IMAGE, send::AUDIO, send::VIDEO, send::DOCUMENT],
+        file_bytes_default: STREAMED_BYTES_MAX,
+        reply_window_ms: Some(DAY_MS),
+        has_templates: true,
+        agent_may_begin: true,
+        address_kind: AddressKind::Phone,
+        sends_receipts: true,
+        has_profile: true,
+        ..Capabilities::PLAIN
+    },
+    form: settings::FORM,
+    transport: Transport::Provider(open),
+    hook: Some(Hook {
+        shared: Some(SharedHook { recipients: read::recipients, handshake: meta::handshake }),
+        ..Hook::PLAIN
+    }),
+    presets: || form::write(&Settings::default()),
+    line: settings::line,
+    refusals: settings::refusals,
+    check: settings::check,
+    ..Connector::PLAIN
+};
+
+struct Number {
+    settings: Settings,
+    app_secret: String,
+    graph: Graph,
+}
+
+fn open(mut setup: Setup) -> store::Result<Box<dyn Provider>> {
+    let settings: Settings = form::read(&setup.settings)?;
+    let mut credential = |name| setup.credentials.remove(name).unwrap_or_default();
+    let (app_secret, token) = (credential(meta::APP_SECRET), credential(meta::TOKEN));
+    let graph = Graph { api: settings.api.clone(), token, client: setup.http };
+    Ok(Box::new(Number { settings, app_secret, graph }))
+}
+
+impl Number {
+    fn path(&self, edge: &str) -> String {
+        format!("{}/{edge}", self.settings.number_id)
+    }
+}
+
+#[async_trait]
+impl Provider for Number {
+    fn verify(&self, webhook: &Webhook<'_>) -> Result<(), Fault> {
+        meta::verify(&self.app_secret, webhook)
+    }
+
+    fn read(&self, arrival: &Arrival) -> Result<Vec<Event>, Fault> {
+        Ok(update::events_for(&self.settings.number_id, read(&arrival.body)?, arrival.came_at))
+    }
+
+    /// A file's address lasts five minutes, so each attempt asks for a new one.
+    async fn fetch(&self, id: &str) -> Result<Download, Fault> {
+        let id = percent_encoding::utf8_percent_encode(id, percent_encoding::NON_ALPHANUMERIC).to_string();
+        let address = http::target(&self.graph.get(&id, &[]).await?["url"].text())?;
+        match http::successful(self.graph.client.download(address, self.graph.authorization()?).await?).await
+        {
+            Ok(answer) => Ok(http::download(answer)),
+            Err(fault) if fault.cause == Cause::BadAddress => {
+                Err(Fault { cause: Cause::ProviderDown, ..fault })
+            }
+            Err(fault) => Err(fault),
+        }
+    }
+
+    async fn send(&self, message: Outgoing) -> Result<Vec<String>, Fault> {
+        self.prepare(message).await?.await
+    }
+
+    async fn prepare<'a>(&'a self, message: Outgoing) -> Result<Departure<'a>, Fault> {
+        let request = send::request(self, &message).await?;
+        Ok(Box::pin(async move {
+            let id = self.graph.post(&self.path("messages"), &request).await?["messages"][0]["id"].text();
+            if id.is_empty() {
+                Err(Cause::NoAnswer.with("the answer names no message"))
+            } else {
+                Ok(vec![id])
+            }
+        }))
+    }
+
+    async fn check(&self) -> Result<(), Fault> {
+        account::check(self).await
+    }
+
+    async fn mark_read(&self, _: &str, id: &str) -> Result<(), Fault> {
+        let receipt = json!({ "messaging_product": "whatsapp", "status": "read", "message_id": id });
+        self.graph.post(&self.path("messages"), &receipt).await.map(drop)
+    }
+
+    async fn templates(&self, name: &str) -> Result<Vec<Template>, Fault> {
+        let mut query = vec![("status", "APPROVED")];
+        query.extend((!name.is_empty()).then_some(("name", name)));
+        let all = self.graph.list(&format!("{}/message_templates", self.settings.account_id), &query).await?;
+        Ok(all.iter().filter_map(templates::read).collect())
+    }
+
+    async fn account(&self) -> Result<Account, Fault> {
+        account::read(self).await
+    }
+
+    async fn save_profile(&self, profile: &Profile, picture: Option<Vec<u8>>) -> Result<(), Fault> {
+        account::save(self, profile, picture).await.map_err(Fault::repeatable)
+    }
+}

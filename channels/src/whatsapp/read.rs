@@ -1,0 +1,175 @@
+//! The envelope of WhatsApp's webhooks: who wrote, statuses, changes of address and errors.
+
+use super::content;
+use super::customer::Customer;
+use crate::Fault;
+use crate::meta::{self, Lenient};
+use crate::update::{self, Kind, Update};
+use serde_json::Value;
+use std::collections::BTreeMap;
+
+/// The values of a body's changes.
+fn changes(body: &Value) -> impl Iterator<Item = &Value> {
+    body["entry"].list().iter().flat_map(|entry| entry["changes"].list()).map(|change| &change["value"])
+}
+
+fn line(change: &Value) -> String {
+    change["metadata"]["phone_number_id"].text()
+}
+
+pub(super) fn recipients(body: &[u8]) -> Result<Vec<String>, Fault> {
+    Ok(changes(&meta::parse(body)?).map(line).collect())
+}
+
+/// The updates of a webhook's body.
+pub fn read(body: &[u8]) -> Result<Vec<Update>, Fault> {
+    Ok(update::distinct(changes(&meta::parse(body)?).flat_map(updates).collect()))
+}
+
+fn updates(change: &Value) -> Vec<Update> {
+    let contacts = Contacts::of(change);
+    let errors = change["errors"].list();
+    let mut updates: Vec<Update> = Vec::new();
+    updates.extend(change["messages"].list().iter().map(|one| message(one, &contacts, errors.first())));
+    updates.extend(change["message_echoes"].list().iter().map(echo));
+    updates.extend(change["statuses"].list().iter().map(|one| status(one, &contacts)));
+    updates.extend(change["user_id_update"].list().iter().map(new_user_id));
+    if updates.is_empty() {
+        updates.extend(
+            errors.iter().map(|error| with_error(Update { kind: Kind::Alert, ..Update::default() }, error)),
+        );
+    }
+    if updates.is_empty() {
+        updates.push(Update::default());
+    }
+    updates.into_iter().map(|update| Update { line: line(change), ..update }).collect()
+}
+
+/// The profiles that come with a change.
+struct Contacts<'a> {
+    by_address: BTreeMap<String, &'a Value>,
+    only: Option<&'a Value>,
+}
+
+impl<'a> Contacts<'a> {
+    fn of(change: &'a Value) -> Self {
+        let all = change["contacts"].list();
+        let addresses = |one: &'a Value| ["wa_id", "user_id"].map(|field| (one[field].text(), one));
+        Self {
+            by_address: all.iter().flat_map(addresses).collect(),
+            only: all.first().filter(|_| all.len() == 1),
+        }
+    }
+
+    /// The customer that two fields name, completed from its profile; and its name.
+    fn find(&self, entry: &Value, fields: [&str; 2]) -> (Customer, String) {
+        let named: Vec<String> =
+            fields.iter().map(|field| entry[field].text()).filter(|one| !one.is_empty()).collect();
+        let known = named.iter().find_map(|address| self.by_address.get(address).copied());
+        let contact = known.or(self.only.filter(|_| named.is_empty())).unwrap_or(&Value::Null);
+        let customer =
+            Customer::among(named.into_iter().chain([contact["wa_id"].text(), contact["user_id"].text()]));
+        let profile = &known.or(self.only).unwrap_or(&Value::Null)["profile"];
+        (customer, profile.first_of(&["name", "username"]))
+    }
+}
+
+fn with_error(update: Update, error: &Value) -> Update {
+    Update { error: error["code"].number(), fault: Some(meta::fault_of(error)), ..update }
+}
+
+fn sent_by(customer: Customer, update: Update) -> Update {
+    Update { customer: customer.sender(), sender: customer.number, user_id: customer.user_id, ..update }
+}
+
+fn sent_to(customer: Customer, update: Update) -> Update {
+    Update { customer: customer.sender(), recipient: customer.number, user_id: customer.user_id, ..update }
+}
+
+fn written(message: &Value) -> Update {
+    let context = &message["context"];
+    Update {
+        id: message["id"].text(),
+        time_ms: message["timestamp"].time_ms(),
+        reply_to: context["id"].text(),
+        forwarded: context["forwarded"] == true || context["frequently_forwarded"] == true,
+        group: message["group_id"].text(),
+        ..content::of(message)
+    }
+}
+
+fn message(message: &Value, contacts: &Contacts<'_>, error: Option<&Value>) -> Update {
+    let (customer, name) = contacts.find(message, ["from", "from_user_id"]);
+    if let Some(update) = new_address(message, &customer) {
+        return update;
+    }
+    if customer.is_nobody() {
+        return Update::default();
+    }
+    let mut update = Update { name, ..written(message) };
+    if update.kind == Kind::Unsupported {
+        update.error = message["errors"].list().first().or(error).and_then(|error| error["code"].number());
+    }
+    sent_by(customer, update)
+}
+
+fn echo(message: &Value) -> Update {
+    let customer = Customer::among([message["to"].text(), message["to_user_id"].text()]);
+    let update = written(message);
+    if customer.is_nobody() || !update.about.is_empty() {
+        return Update::default();
+    }
+    sent_to(customer, Update { kind: Kind::Echo, ..update })
+}
+
+fn status(status: &Value, contacts: &Contacts<'_>) -> Update {
+    let word = status["status"].text();
+    if !matches!(word.as_str(), "sent" | "delivered" | "read" | "played" | "failed") {
+        return Update::default();
+    }
+    let update = Update {
+        kind: Kind::Status,
+        about: status["id"].text(),
+        time_ms: status["timestamp"].time_ms(),
+        callback_data: status["biz_opaque_callback_data"].text(),
+        status: word,
+        ..Update::default()
+    };
+    let update = if update.status == "failed" { with_error(update, &status["errors"][0]) } else { update };
+    sent_to(contacts.find(status, ["recipient_id", "recipient_user_id"]).0, update)
+}
+
+fn moved(former: Customer, new: Customer, entry: &Value) -> Update {
+    let update = Update {
+        kind: Kind::NewAddress,
+        id: entry["id"].text(),
+        time_ms: entry["timestamp"].time_ms(),
+        new_customer: new.sender(),
+        new_address: if new.number.is_empty() { new.user_id } else { new.number },
+        ..Update::default()
+    };
+    sent_by(former, update)
+}
+
+/// A former user id may stand in the notice's sentence alone: "… changed from OLD to NEW".
+fn new_address(message: &Value, sender: &Customer) -> Option<Update> {
+    let system = &message["system"];
+    let new = Customer::among(["wa_id", "new_wa_id", "user_id"].map(|field| system[field].text()));
+    if new.is_nobody() {
+        return None;
+    }
+    let sentence = system["body"].text();
+    let named = sentence.rsplit_once(" changed from ").and_then(|(_, rest)| rest.split(' ').next());
+    let known = [sender.number.clone(), sender.user_id.clone(), named.unwrap_or_default().to_owned()];
+    Some(moved(Customer::among(known), new, message))
+}
+
+fn new_user_id(update: &Value) -> Update {
+    let former = Customer::among([update["wa_id"].text(), update["user_id"]["previous"].text()]);
+    let new = Customer::among([update["user_id"]["current"].text()]);
+    if new.is_nobody() {
+        return Update::default();
+    }
+    let new_customer = Customer { number: former.number.clone(), ..new.clone() }.sender();
+    Update { new_customer, ..moved(former, new, update) }
+}

@@ -1,0 +1,59 @@
+//! The request that sends a message: a text, one file, or a template.
+
+use super::{Number, customer, templates};
+use crate::http::Multipart;
+use crate::meta::Lenient;
+use crate::{Cause, Fault, FileKind, Outgoing, OutgoingFile};
+use serde_json::{Value, json};
+
+pub(super) const IMAGE: FileKind = FileKind { endings: &["jpg", "jpeg", "png"], bytes_max: 5_000_000 };
+pub(super) const AUDIO: FileKind =
+    FileKind { endings: &["aac", "amr", "mp3", "m4a", "ogg"], bytes_max: 16_000_000 };
+pub(super) const VIDEO: FileKind = FileKind { endings: &["mp4", "3gp"], bytes_max: 16_000_000 };
+pub(super) const DOCUMENT: FileKind = FileKind {
+    endings: &["pdf", "txt", "doc", "docx", "xls", "xlsx", "ppt", "pptx"],
+    bytes_max: 100_000_000,
+};
+
+/// Uploads the message's file, which may be repeated.
+pub(super) async fn request(number: &Number, message: &Outgoing) -> Result<Value, Fault> {
+    let media = match message.files.first() {
+        Some(file) => Some(upload(number, file).await?),
+        None => None,
+    };
+    let mut request = match (&message.template, media) {
+        (Some(template), media) => typed("template", templates::object(template, media)),
+        (None, Some(media)) => media,
+        (None, None) => typed("text", json!({ "body": message.text, "preview_url": true })),
+    };
+    request["messaging_product"] = json!("whatsapp");
+    request["recipient_type"] = json!("individual");
+    request["biz_opaque_callback_data"] = json!(message.envelope.id);
+    match customer::user_id(message.recipient()) {
+        Some(user_id) => request["recipient"] = json!(user_id),
+        None => request["to"] = json!(message.recipient()),
+    }
+    Ok(request)
+}
+
+fn typed(name: &str, content: Value) -> Value {
+    json!({ "type": name, name: content })
+}
+
+/// A file as the content of a message, or as a template's parameter.
+async fn upload(number: &Number, file: &OutgoingFile) -> Result<Value, Fault> {
+    let mut parts = Multipart::default();
+    parts.text("messaging_product", "whatsapp");
+    parts.text("type", file.declared_type());
+    parts.file("file", file);
+    let id =
+        number.graph.post_parts(&number.path("media"), parts).await.map_err(Fault::repeatable)?["id"].text();
+    if id.is_empty() {
+        return Err(Cause::ProviderDown.with("the upload's answer names no file"));
+    }
+    let kinds = [("image", IMAGE), ("audio", AUDIO), ("video", VIDEO)];
+    Ok(match kinds.into_iter().find(|(_, kind)| kind.has(&file.name)) {
+        Some((name, _)) => typed(name, json!({ "id": id })),
+        None => typed("document", json!({ "id": id, "filename": file.name })),
+    })
+}

@@ -1,0 +1,81 @@
+//! Others' payloads against their readings, and Twilio's own counts. They are in `$CENTRALITA_DATA/../webhooks`.
+
+use crate::{is_signed, provider};
+use channels::sms::segments;
+use channels::update::Update;
+use serde_json::{Value, json};
+use std::path::{Path, PathBuf};
+
+fn folder() -> Option<PathBuf> {
+    let folder = std::env::var_os("CENTRALITA_DATA").map(|data| Path::new(&data).join("../webhooks"));
+    let folder = folder.filter(|folder| folder.is_dir());
+    if folder.is_none() {
+        eprintln!("skipped: no folder of webhooks lies beside CENTRALITA_DATA");
+    }
+    folder
+}
+
+fn json_of(file: &Path) -> Value {
+    serde_json::from_slice(&std::fs::read(file).unwrap()).unwrap()
+}
+
+/// A file's facts may name fewer fields than we read.
+fn agrees(read: &Value, expected: &Value) -> bool {
+    match (read, expected) {
+        (Value::Array(read), Value::Array(expected)) => {
+            read.len() == expected.len() && read.iter().zip(expected).all(|(one, other)| agrees(one, other))
+        }
+        (_, Value::Object(fields)) => fields.iter().all(|(name, value)| agrees(&read[name], value)),
+        _ => read == expected,
+    }
+}
+
+#[test]
+fn every_webhook_is_signed_and_read_as_expected() {
+    let Some(folder) = folder() else { return };
+    let (mut compared, mut misses) = (0, Vec::new());
+    for (file, entry) in json_of(&folder.join("expected.json")).as_object().unwrap() {
+        let body = std::fs::read(folder.join(file)).unwrap();
+        let (connector, secret, updates) = match file.split('/').next().unwrap() {
+            "whatsapp" => ("whatsapp", "app-secret", channels::whatsapp::read(&body)),
+            "messenger" => ("messenger", "app-secret", channels::messenger::read(&body)),
+            "twilio" => ("twilio", "12345", channels::sms::twilio::read(&body)),
+            _ => continue,
+        };
+        let provider = provider(connector, &json!({}), secret, "https://centre.test/sms");
+        let signed = |body: &[u8]| {
+            is_signed(&*provider, "/sms?touchpoint=1", entry["signature"].as_str().unwrap(), body)
+        };
+        assert!(signed(&body) && !signed(&[&body[..], b"1"].concat()), "{file}");
+
+        let read: Vec<Value> = updates.unwrap().iter().map(Update::facts).collect();
+        let expected = entry["events"].as_array().unwrap();
+        assert_eq!(read.len(), expected.len(), "{file}");
+        for (read, expected) in read.iter().zip(expected) {
+            for (fact, claim) in expected
+                .as_object()
+                .unwrap()
+                .iter()
+                .filter(|(fact, claim)| !agrees(&read[fact], &claim["is"]))
+            {
+                misses.push(format!("{file}: {fact} is {}, not {}", read[fact], claim["is"]));
+            }
+        }
+        compared += 1;
+    }
+    assert_eq!(misses, [""; 0]);
+    assert!(compared >= 88, "{compared}");
+}
+
+#[test]
+fn segments_are_those_of_twilios_calculator() {
+    let Some(folder) = folder() else { return };
+    let cases = json_of(&folder.join("sms-segments.json"))["cases"].take();
+    assert!(cases.as_array().unwrap().len() >= 60);
+    for case in cases.as_array().unwrap() {
+        let counted = json!(segments::count(case["text"].as_str().unwrap()));
+        for fact in ["encoding", "places", "segments", "not_gsm"] {
+            assert_eq!(counted[fact], case[fact], "{}", case["name"]);
+        }
+    }
+}

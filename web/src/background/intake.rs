@@ -1,0 +1,49 @@
+//! The jobs that work on stored webhooks.
+
+use crate::provider::Opened;
+use crate::{Problem, Result, Tier};
+use channels::incoming::{Event, Report, Status};
+use channels::{Arrival, Cause};
+use messages::entrances::{self, Entrance};
+use messages::health::{self, Kind};
+use messages::jobs::{self, failures};
+use messages::outbox::Job;
+use messages::{arrivals, ingest};
+
+/// Stores a webhook's events. One that cannot be stored goes to the failures, and is kept for a retry.
+pub(super) async fn read(tier: &Tier, job: &Job, id: &str) -> Result {
+    let store = &tier.store;
+    let found = entrances::get(store, &job.place.destination).await?.zip(arrivals::get(store, id).await?);
+    let outcome = match &found {
+        Some((entrance, arrival)) => take_in(tier, entrance, arrival).await,
+        None => Ok(()),
+    };
+    let fault = match outcome {
+        Err(problem) if problem.is_passing() => return Err(problem),
+        outcome => outcome.err().map(|problem| Cause::Unreadable.with(problem)),
+    };
+    let mut tx = store.begin().await?;
+    if let Some((entrance, _)) = &found {
+        health::record(&mut tx, entrance, Kind::Receive, fault.as_ref());
+    }
+    if let Some(fault) = fault {
+        failures::give_up(&tx, job, &fault.anonymous().setback()).await?;
+    } else {
+        arrivals::delete(&tx, id).await?;
+        jobs::finish(&tx, job).await?;
+    }
+    Ok(tx.commit().await?)
+}
+
+async fn take_in(tier: &Tier, entrance: &Entrance, arrival: &Arrival) -> Result {
+    let opened = Opened::of(tier, entrance).await?;
+    let mut events = opened.provider.read(arrival).map_err(|fault| Problem::invalid(fault.detail))?;
+    for event in &mut events {
+        if let Event::Status(Report { status: Status::Failed(fault), .. }) | Event::Alert { fault, .. } =
+            event
+        {
+            *fault = opened.redact(fault.clone());
+        }
+    }
+    Ok(ingest::take_all(&tier.store, entrance, events).await?)
+}

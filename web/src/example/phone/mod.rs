@@ -1,0 +1,83 @@
+//! The phone of the example's simulated customer. It reaches the real connectors through simulated providers.
+
+mod history;
+pub(crate) mod provider;
+mod webhooks;
+
+#[cfg(test)]
+pub(crate) use history::SimulatedText;
+
+use super::{company, page as example_page};
+use crate::api::requests;
+use crate::http::{self, BODY_MAX, Rate, Request, no_such_call};
+use crate::{Result, Tier};
+use axum::response::Response;
+use channels::Channel;
+use messages::entrances::{self, Change};
+use messages::{credentials, domains, limits};
+use webhooks::Update;
+
+const ACTS: Rate = Rate(120, "messages");
+const TEXT_MAX: usize = 1_600;
+const PROVIDER_PATH: &str = "/try/provider";
+
+requests! {
+    pub(crate) struct SimulatedUse {
+        channel: Channel,
+        /// Without one it only reads the messages.
+        act: Option<SimulatedAct>,
+    }
+}
+
+#[derive(serde::Deserialize, ts_rs::TS)]
+#[serde(rename_all = "lowercase")]
+enum SimulatedAct {
+    Text(String),
+    Location,
+    /// A thumb for the message with this id.
+    Reaction(String),
+}
+
+/// Points the example's numbers and Page at the simulated providers, whose port may differ with each start.
+pub(super) async fn connect(tier: &Tier) -> Result {
+    let domain = domains::get(&tier.store, company::DOMAIN).await?;
+    for entrance in entrances::list(&tier.store, company::DOMAIN).await? {
+        let mut settings = entrance.settings.0;
+        let server = settings.own.get_mut("server");
+        let Some(server) =
+            server.filter(|server| server.as_str().is_some_and(|text| text.ends_with(PROVIDER_PATH)))
+        else {
+            continue;
+        };
+        *server = format!("{}{PROVIDER_PATH}", tier.url).into();
+        let mut tx = tier.store.begin().await?;
+        let credentials = credentials::get(&tx, &entrance.touchpoint).await?;
+        let change = Change { touchpoint: entrance.touchpoint, settings, credentials, ..Change::default() };
+        entrances::save(&mut tx, &domain, change).await?;
+        tx.commit().await?;
+    }
+    Ok(())
+}
+
+pub(crate) async fn page(request: Request) -> Result<Response> {
+    example_page(&request, "example/phone.js")
+}
+
+pub(crate) async fn call(mut request: Request) -> Result<Response> {
+    request.tier.example.get().ok_or_else(no_such_call)?;
+    request.check_origin()?;
+    let SimulatedUse { channel, act } = request.read(BODY_MAX).await?;
+    if let Some(act) = act {
+        request.tier.limiter.take(ACTS, PROVIDER_PATH)?;
+        let update = match &act {
+            SimulatedAct::Text(text) => {
+                limits::length("message", text, TEXT_MAX)?;
+                Update::Text { id: history::add(channel, text, true), text }
+            }
+            SimulatedAct::Location => Update::Location { id: history::add(channel, "📍", true) },
+            SimulatedAct::Reaction(about) => Update::Reaction { about },
+        };
+        webhooks::post(&request.tier, channel, update).await?;
+    }
+    Ok(http::reply(&history::of(channel)))
+}

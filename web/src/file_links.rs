@@ -1,0 +1,54 @@
+//! The secret addresses at which a provider fetches the files of an answer, as for MMS.
+
+use crate::http::{Request, download};
+use crate::{Problem, Result, Tier};
+use axum::extract::Path;
+use axum::response::Response;
+use base64::prelude::{BASE64_URL_SAFE_NO_PAD, Engine};
+use channels::OutgoingFile;
+use messages::message::{self, View};
+use messages::{DAY_MS, ThreadId, seal, threads};
+use serde::{Deserialize, Serialize};
+
+/// A provider may queue a message for hours before it fetches its files.
+const LIFE_MS: i64 = DAY_MS;
+const PLACE: &str = "file";
+
+#[derive(Serialize, Deserialize)]
+struct Link {
+    thread: ThreadId,
+    number: i64,
+    position: u8,
+    media_type: String,
+    expires_at: i64,
+}
+
+fn key(tier: &Tier) -> seal::Key {
+    tier.store.tickets.derive("file links")
+}
+
+pub(crate) fn address(tier: &Tier, thread: &ThreadId, number: i64, file: &OutgoingFile) -> String {
+    let link = Link {
+        thread: thread.clone(),
+        number,
+        position: file.position,
+        media_type: file.declared_type().to_owned(),
+        expires_at: tier.store.now() + LIFE_MS,
+    };
+    format!(
+        "{}/hooks/files/{}",
+        tier.customers_url(),
+        BASE64_URL_SAFE_NO_PAD.encode(key(tier).seal_json(PLACE, &link))
+    )
+}
+
+pub(crate) async fn serve(Path(token): Path<String>, request: Request) -> Result<Response> {
+    let (tier, store) = (&request.tier, &request.tier.store);
+    let link = key(tier).open_json::<Link>(PLACE, BASE64_URL_SAFE_NO_PAD.decode(token).unwrap_or_default());
+    let link =
+        link.ok().filter(|link| link.expires_at > store.now()).ok_or_else(|| Problem::unknown("file"))?;
+    let thread = threads::get(store, &link.thread).await?;
+    let mut content = message::file(store, &thread, View::All, link.number, link.position).await?;
+    content.file.media_type = link.media_type;
+    download::file(tier, &request.sender, content).await
+}
