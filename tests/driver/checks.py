@@ -34,7 +34,7 @@ RUST_TESTS = nextest(
 _BIOME = "../web/node_modules/.bin/biome ci --error-on-warnings --indent-style=space --line-width=120"
 WEB_LINTS = Phase(
     "web: lints and types",
-    [command("npm --prefix web run --silent check"), command(_BIOME, "mail.mjs", folder=ROOT / "benches")],
+    [command("npm --prefix web run --silent check"), command(_BIOME, "mail.mjs", "webhooks.mjs", folder=ROOT / "benches")],
     after=[NODE_MODULES],
 )
 WEB_TESTS = Phase(
@@ -51,6 +51,15 @@ _MAIL_FILES = sorted((ROOT / "web/tests").glob("mail*.test.js"))
 MAIL_TESTS = Phase(
     "mail: tests",
     [command("node --test --test-concurrency=2 --test-reporter=spec", *_MAIL_FILES, folder=ROOT / "web")],
+    after=[NODE_MODULES, BUILD],
+    tools=[tools.MAIL_SERVER, tools.CHROMIUM, tools.POSTGRESQL, tools.OPENSSL, tools.PROCPS],
+    count=runners.node,
+)
+_MESSAGING_FILES = sorted((ROOT / "web/tests").glob("messaging*.test.js"))
+MESSAGING_FORMATS = nextest("messaging: formats", "binary(messaging)", BUILT, after=[BUILD], uses=[])
+MESSAGING_TESTS = Phase(
+    "messaging: tests",
+    [command("node --test --test-concurrency=2 --test-reporter=spec", *_MESSAGING_FILES, folder=ROOT / "web")],
     after=[NODE_MODULES, BUILD],
     tools=[tools.MAIL_SERVER, tools.CHROMIUM, tools.POSTGRESQL, tools.OPENSSL, tools.PROCPS],
     count=runners.node,
@@ -73,5 +82,6 @@ BENCHMARKS = ("../benches/security.py", "../benches/bodies.py")
 K8S_LINTS = _python_lints("Kubernetes: lints and types", "k8s", *BENCHMARKS)
 K8S_TESTS = pytest("Kubernetes: tests", "k8s/tests", after=[BUILD], uses=[tools.HELM, tools.BUBBLEWRAP, tools.BUSYBOX])
 
-DRIVER_LINTS = _python_lints("driver: lints and types", "tests", untyped=["../web/tests/harness/mail_client.py"])
+_HARNESS = ["../web/tests/harness/mail_client.py", "../web/tests/harness/validate_requests.py"]
+DRIVER_LINTS = _python_lints("driver: lints and types", "tests", untyped=_HARNESS)
 DRIVER_TESTS = pytest("driver: tests", "tests", after=[], uses=[])

@@ -31,6 +31,10 @@ PARTS = {
         "the web tier: lints and types of the pages, browsers, apps, kills", [checks.WEB_LINTS, checks.WEB_TESTS]
     ),
     "mail": Part("e-mail, against Postfix and Dovecot; a part of web", [checks.MAIL_TESTS]),
+    "messaging": Part(
+        "SMS, WhatsApp and Messenger, against stand-ins; a part of change",
+        [checks.MESSAGING_FORMATS, checks.MESSAGING_TESTS],
+    ),
     "k8s": Part("the chart, the manifests and the image", [checks.K8S_LINTS, checks.K8S_TESTS]),
     "sim": Part("the cluster simulator, changed or not", [simulator.MANIFEST_CHECKS], [suites.SIMULATOR], again=True),
     "brief": Part("the checks that compile nothing", [simulator.MANIFEST_CHECKS, *_BRIEF, checks.DRIVER_TESTS]),

@@ -31,11 +31,18 @@ async function twoInstances() {
     count: async (rows) => Number(await database.sql(`SELECT count(*) FROM ${rows}`)),
     /** Waits for a count, with pauses: each look starts two processes. */
     counts: (rows, isEnough) => until(async () => isEnough(await tier.count(rows)) || sleep(200), PATIENCE_S),
+    /** If some stay, it says which and why. */
+    jobsEnd: () =>
+      tier
+        .counts("job", (count) => count === 0)
+        .catch(async () => {
+          assert.fail(await database.sql("SELECT kind, attempts, is_running, cause, detail FROM job LIMIT 20"));
+        }),
     async killAndRestart(...places) {
       await Promise.all(places.map((at) => instances[at].stop()));
       const running = await database.sql("SELECT string_agg(id, ',') FROM job WHERE is_running = 1");
       for (const at of places) instances[at] = await instances[at].again();
-      // Instead of a minute's wait for the end of their leases.
+      // Instead of a wait for the end of their leases.
       await database.sql(`UPDATE job SET due_at = 0 WHERE is_running = 1 AND id = ANY ('{${running}}')`);
     },
   };
@@ -118,7 +125,7 @@ describe("e-mail through outages", { skip: needsMail.skip || needsPostgres.skip 
     }
     assert.deepEqual([mails.length, answers.length], [1_000, 300]);
 
-    await tier.counts("job", (count) => count === 0);
+    await tier.jobsEnd();
     const written = (address) => mails.filter(({ to }) => to === address).map(({ text }) => text);
     await until(async () => (await inbox()).length >= written(SALES).length, PATIENCE_S);
     await until(() => texts("customer").length >= written(SUPPORT).length);

@@ -110,6 +110,7 @@ export function user({ web, cookie }, domain) {
               desk.threads[news.tag].messages.find(({ number }) => number === message.number),
               message,
             );
+          for (const message of [...messages, ...(news.changed ?? [])]) if (message.delivery) desk.onchange?.(message);
           if (news.type === "refused") desk.refused = news.problem;
           if (news.status !== "here") return;
           Object.assign(desk, news);
@@ -123,6 +124,7 @@ export function user({ web, cookie }, domain) {
           }
         },
       );
+      desk.see = (conversation, number) => send({ type: "seen", conversation, number });
       desk.say = (conversation, text, more) =>
         call("conversations/send", { conversation, text, id: randomUUID(), ...more });
       return until(() => desk.epoch && desk);

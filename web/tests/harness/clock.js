@@ -1,0 +1,28 @@
+// The tier's clock, which a debug build lets a test move forward.
+
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { company, setUp } from "./company.js";
+import { folder, serve, until } from "./processes.js";
+
+export const HOUR_MS = 3_600_000;
+
+/** A company on a server of its own. */
+export async function companyWithClock(args) {
+  const file = join(folder(), "clock");
+  const server = await serve({ args, env: { TEST_CLOCK_FILE: file } });
+  const account = await setUp(server.web, await server.link());
+  const firm = await company(account);
+  let aheadMs = 0;
+  const shown = async () =>
+    Number((await (await fetch(server.web, { headers: { cookie: account.cookie } })).text()).match(/"now":(\d+)/)[1]);
+  return Object.assign(firm, {
+    now: () => Date.now() + aheadMs,
+    async advance(ms) {
+      aheadMs += ms;
+      const wanted = firm.now();
+      writeFileSync(file, `${aheadMs}`);
+      await until(async () => (await shown()) >= wanted);
+    },
+  });
+}

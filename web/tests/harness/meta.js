@@ -1,0 +1,241 @@
+// Stand-ins for Meta: one WhatsApp number, and one Page.
+
+import { createHmac, randomUUID } from "node:crypto";
+import { connect, deliver, digits, newNumber, standIn } from "./stand-in.js";
+
+export const APP_SECRET = "app-secret";
+const EXPIRED = [401, { error: { code: 190, message: "Error validating access token" } }];
+const approved = (name, ...components) => ({
+  name,
+  language: "en",
+  status: "APPROVED",
+  category: "UTILITY",
+  components,
+});
+const TEMPLATES = [
+  approved(
+    "order_ready",
+    { type: "HEADER", format: "TEXT", text: "Order {{1}}" },
+    { type: "BODY", text: "Hello {{1}}, it is ready at {{2}}.", example: { body_text: [["Eva", "the shop"]] } },
+    {
+      type: "BUTTONS",
+      buttons: [
+        { type: "QUICK_REPLY", text: "Thanks" },
+        { type: "URL", text: "Track", url: "https://shop.test/{{1}}" },
+      ],
+    },
+  ),
+  { ...approved("sale", { type: "BODY", text: "Buy!" }), status: "REJECTED" },
+  approved("invoice", { type: "HEADER", format: "DOCUMENT" }, { type: "BODY", text: "Your invoice, {{first_name}}." }),
+];
+
+/** As Meta writes it: with all beyond ASCII escaped. */
+function signed(url, object, entry) {
+  const escaped = (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`;
+  const body = JSON.stringify({ object, entry }).replace(/[\u0080-\uffff]/g, escaped);
+  const signature = createHmac("sha256", APP_SECRET).update(body).digest("hex");
+  return { url, body, headers: { "x-hub-signature-256": `sha256=${signature}` } };
+}
+
+const parts = ({ body, headers }) => new Response(body, { headers }).formData();
+const described = async (file) => ({ name: file.name, type: file.type, content: await file.text() });
+
+export async function whatsapp() {
+  const [number, numberId, accountId] = [newNumber(), digits(), digits()];
+  const uploads = new Map();
+  const own = {
+    id: numberId,
+    display_phone_number: number,
+    verified_name: "Example Cycles",
+    name_status: "APPROVED",
+    quality_rating: "GREEN",
+  };
+
+  function send(sent) {
+    if (sent.status === "read") return provider.read.push(sent.message_id) && { success: true };
+    const message = {
+      request: sent,
+      to: sent.to ?? sent.recipient,
+      text: sent.text?.body,
+      file: uploads.get(sent[sent.type].id),
+    };
+    return provider.accept(message, (id) => ({ messages: [{ id }] }));
+  }
+
+  /** One template a page, so that the pages are followed. */
+  function templates(query) {
+    const all = TEMPLATES.filter(({ name }) => name.includes(query.get("name") ?? ""));
+    const at = Number(query.get("after") ?? 0);
+    return { data: all.slice(at, at + 1), paging: { cursors: { after: `${at + 1}` }, next: all[at + 1] && "more" } };
+  }
+
+  const provider = await standIn("whatsapp", async (request) => {
+    const { method, address, headers, body } = request;
+    if (headers.authorization?.split(" ")[1] !== provider.token) return EXPIRED;
+    const name = address.pathname.split("/").at(-1);
+    const answers = {
+      messages: () => send(JSON.parse(body)),
+      async media() {
+        const id = digits();
+        uploads.set(id, await described((await parts(request)).get("file")));
+        return { id };
+      },
+      message_templates: () => templates(address.searchParams),
+      phone_numbers: () => ({
+        data: [
+          { id: "1", display_phone_number: "+1 202-555-0199", verified_name: "Outlet", name_status: "PENDING_REVIEW" },
+          own,
+        ],
+      }),
+      subscribed_apps: () => Object.assign(provider, { isSubscribed: true }) && { success: true },
+      whatsapp_business_profile: () =>
+        method === "GET" ? { data: [provider.profile] } : Object.assign(provider.profile, JSON.parse(body)),
+      uploads: () => ({ id: "upload:1" }),
+      "upload:1"() {
+        provider.files.set("picture", () => body);
+        provider.profile.profile_picture_url = `${provider.url}/files/picture`;
+        return { h: "handle" };
+      },
+      [accountId]: () => ({ business_verification_status: "verified" }),
+    };
+    const media = () =>
+      provider.files.has(name)
+        ? { url: `${provider.url}/files/${name}` }
+        : [400, { error: { code: 100, error_subcode: 33 } }];
+    return (answers[name] ?? media)();
+  });
+
+  const change = (value) => ({ field: "messages", value: { metadata: { phone_number_id: numberId }, ...value } });
+  const batch = (values) =>
+    signed(provider.hook, "whatsapp_business_account", [{ id: accountId, changes: values.map(change) }]);
+  /** `customer` has a number, a user id or both, and a name. `content` is a text, or a message's fields. */
+  function written({ number, user_id, name = "Eva" }, content, at = Date.now()) {
+    const from = number?.slice(1);
+    const fields = typeof content === "string" ? { type: "text", text: { body: content } } : content;
+    const message = {
+      from,
+      from_user_id: user_id,
+      id: `wamid.${randomUUID()}`,
+      timestamp: `${Math.floor(at / 1000)}`,
+      ...fields,
+    };
+    return { contacts: [{ profile: { name }, wa_id: from, user_id }], messages: [message] };
+  }
+  const message = (...all) => batch([written(...all)]);
+  const status = ({ id, to, request }, status, more) =>
+    batch([
+      {
+        statuses: [
+          {
+            id,
+            status,
+            recipient_id: to.replace("+", ""),
+            biz_opaque_callback_data: request.biz_opaque_callback_data,
+            ...more,
+          },
+        ],
+      },
+    ]);
+  return Object.assign(provider, {
+    number,
+    settings: { number, number_id: numberId, account_id: accountId, app_id: "1", server: provider.url },
+    credentials: { token: provider.token, app_secret: APP_SECRET },
+    profile: { about: "Bicycles" },
+    /** The ids that were marked as read. */
+    read: [],
+    batch,
+    written,
+    message,
+    status,
+    write: (...all) => deliver(message(...all)),
+    report: (...all) => deliver(status(...all)),
+  });
+}
+
+export async function messenger() {
+  const pageId = digits();
+
+  async function send(request) {
+    const isJson = request.headers["content-type"] === "application/json";
+    const form = isJson ? undefined : await parts(request);
+    const sent = isJson
+      ? JSON.parse(request.body)
+      : { recipient: JSON.parse(form.get("recipient")), message: JSON.parse(form.get("message")) };
+    if (sent.sender_action) return provider.read.push(sent.recipient.id) && {};
+    const message = {
+      request: sent,
+      to: sent.recipient.id,
+      text: sent.message.text,
+      file: form && (await described(form.get("filedata"))),
+    };
+    return provider.accept(message, (id) => ({ message_id: id }));
+  }
+
+  /** Facebook Login: a code gives a brief token, that a lasting one, and that the Page's. */
+  function signIn(name, { searchParams: query }, response) {
+    if (name === "oauth") {
+      response.setHeader("location", `${query.get("redirect_uri")}?code=code&state=${query.get("state")}`);
+      return [302, ""];
+    }
+    const token = query.get("code") === "code" ? "brief" : query.get("fb_exchange_token") === "brief" && "lasting";
+    return token && query.get("client_secret") === APP_SECRET ? { access_token: token } : EXPIRED;
+  }
+
+  const provider = await standIn("messenger", (request) => {
+    const { address, headers, response } = request;
+    const [name, token] = [address.pathname.split("/").at(-1), headers.authorization?.split(" ")[1]];
+    if (address.pathname.includes("oauth")) return signIn(name, address, response);
+    if (name === "accounts" && token === "lasting")
+      return {
+        data: [
+          { id: "1", access_token: "other" },
+          { id: pageId, access_token: provider.token },
+        ],
+      };
+    if (token !== provider.token) return EXPIRED;
+    if (name === "messages") return send(request);
+    if (name === "subscribed_apps") return Object.assign(provider, { isSubscribed: true }) && { success: true };
+    return provider.names[name] ?? [400, { error: { code: 100, error_subcode: 2018218 } }];
+  });
+
+  const entry = (user, fields, at = Date.now()) => ({
+    id: pageId,
+    messaging: [{ sender: { id: user }, recipient: { id: pageId }, timestamp: at, ...fields }],
+  });
+  const batch = (entries) => signed(provider.hook, "page", entries);
+  const written = (user, text, at) => entry(user, { message: { mid: `m_${randomUUID()}`, text } }, at);
+  const message = (...all) => batch([written(...all)]);
+  function status({ id, to, request }, state) {
+    const echo = {
+      sender: { id: pageId },
+      recipient: { id: to },
+      message: { mid: id, is_echo: true, ...request.message },
+    };
+    const watermark = Date.now();
+    return batch([
+      entry(
+        to,
+        { sent: echo, delivered: { delivery: { mids: [id], watermark } }, read: { read: { watermark } } }[state],
+      ),
+    ]);
+  }
+  return Object.assign(provider, {
+    pageId,
+    settings: { page_id: pageId, app_id: "1", server: provider.url, sign_in_server: provider.url },
+    credentials: { token: provider.token, app_secret: APP_SECRET },
+    /** By user. Others' are refused. */
+    names: {},
+    /** The users who were told that their messages were read. */
+    read: [],
+    entry,
+    batch,
+    written,
+    message,
+    status,
+    write: (...all) => deliver(message(...all)),
+    report: (...all) => deliver(status(...all)),
+  });
+}
+
+export const whatsappLine = async (firm, options) => connect(firm, "whatsapp", await whatsapp(), options);
+export const messengerPage = async (firm, options) => connect(firm, "messenger", await messenger(), options);
