@@ -10,6 +10,9 @@ pub struct Hook {
     #[serde(rename = "is_shared", serialize_with = "is_some")]
     #[ts(type = "boolean")]
     pub shared: Option<SharedHook>,
+    /// The number that a body names, if it may be that of another touchpoint than the one whose address was called.
+    #[serde(skip)]
+    pub recipient: fn(&[u8]) -> Option<String>,
     /// Options for the provider, at the end of the address that it is given; optional.
     pub fragment: &'static str,
     /// The type of the answer.
@@ -22,7 +25,8 @@ pub struct Hook {
 
 impl Hook {
     /// The values that a connector begins with.
-    pub const PLAIN: Self = Self { shared: None, fragment: "", reply_type: "text/plain", reply: "" };
+    pub const PLAIN: Self =
+        Self { shared: None, recipient: |_| None, fragment: "", reply_type: "text/plain", reply: "" };
 }
 
 fn is_some<S: serde::Serializer>(shared: &Option<SharedHook>, serializer: S) -> Result<S::Ok, S::Error> {

@@ -64,6 +64,17 @@ pub async fn successful(answer: Answer) -> Result<Answer, Fault> {
     })
 }
 
+/// Reads an answer's body, and judges it with its status. A fault gets the pause that the answer asks for.
+pub(crate) async fn judged<T>(
+    answer: Answer,
+    bytes_max: usize,
+    judge: fn(StatusCode, &[u8]) -> Result<T, Fault>,
+) -> Result<T, Fault> {
+    let (status, wait_ms) = (answer.status, retry_after_ms(&answer.headers, store::Clock::system().now()));
+    judge(status, &answer.body(bytes_max).await?)
+        .map_err(|fault| Fault { wait_ms: wait_ms.max(fault.wait_ms), ..fault })
+}
+
 /// The pause in `Retry-After`, which has seconds or a date; 0 without one.
 #[must_use]
 pub fn retry_after_ms(headers: &HeaderMap, now: i64) -> i64 {

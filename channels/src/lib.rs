@@ -27,6 +27,7 @@ mod phone;
 pub mod profile;
 mod provider;
 pub mod registry;
+pub mod reply;
 pub mod sms;
 mod split;
 pub mod templates;

@@ -67,10 +67,12 @@ impl Profile {
         limits::length("description", &self.description, TEXT_MAX)?;
         limits::length("address", &self.address, TEXT_MAX)?;
         limits::length("e-mail address", &self.email, EMAIL_MAX)?;
+        let sites = self.websites.iter().flat_map(|line| line.split_whitespace());
+        self.websites = sites.map(|site| site.trim_end_matches([',', ';']).to_owned()).collect();
         limits::count("sites", self.websites.len(), SITES_MAX)?;
         for site in &mut self.websites {
             let scheme = if site.contains("://") { "" } else { "https://" };
-            *site = limits::link("site", &format!("{scheme}{}", site.trim()))?;
+            *site = limits::link("site", &format!("{scheme}{site}"))?;
             limits::length("site", site, TEXT_MAX)?;
         }
         Ok(self)

@@ -122,11 +122,11 @@ pub(crate) fn distinct(mut updates: Vec<Update>) -> Vec<Update> {
     updates
 }
 
-/// The events of the updates that are for a line.
-pub(crate) fn events_for(line: &str, updates: Vec<Update>, came_at: i64) -> Vec<Event> {
+/// The events of the updates that are for one of these addresses.
+pub(crate) fn events_for(lines: &[&String], updates: Vec<Update>, came_at: i64) -> Vec<Event> {
     updates
         .into_iter()
-        .filter(|update| update.line == line)
+        .filter(|update| lines.contains(&&update.line))
         .flat_map(|update| update.events(came_at))
         .collect()
 }

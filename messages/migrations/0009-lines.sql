@@ -19,6 +19,9 @@ CREATE TABLE arrival (
   body BLOB NOT NULL
 );
 
+-- A provider's id without a message: that of an erased one, or of another event. Its repeat changes nothing.
+CREATE TABLE past_id (id TEXT NOT NULL PRIMARY KEY, kept_since BIGINT NOT NULL) WITHOUT ROWID; -- as in provider_id
+
 -- The time up to which a touchpoint or a thread has used its provider's rate.
 CREATE TABLE pace (id TEXT NOT NULL PRIMARY KEY, used_until_us BIGINT NOT NULL) WITHOUT ROWID;
 

@@ -94,6 +94,12 @@ pub struct Body {
 }
 
 impl Body {
+    /// The sender's time, where the provider gives it. That of a mail is the sender's own word.
+    #[must_use]
+    pub fn written_time(&self) -> Option<i64> {
+        self.written_at.filter(|_| self.envelope.is_none())
+    }
+
     /// Its text; or else the name of its first file, the first line of its first card, or the kind that cannot be shown.
     #[must_use]
     pub fn gist(&self) -> &str {

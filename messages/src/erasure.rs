@@ -3,7 +3,7 @@
 use crate::limits::PAGE;
 use crate::{
     ContactId, ConversationId, Error, Result, Store, ThreadId, Tx, attachments, contacts, conversations,
-    threads,
+    provider_ids, threads,
 };
 
 /// The way from a table's rows to a customer.
@@ -43,7 +43,7 @@ const TABLES: [(Link, &[&str]); 13] = [
     // A webhook belongs to no contact yet, and goes once its job has run.
     (Link::None, &["arrival"]),
     // These have fingerprints alone. An opt-out must outlast its contact.
-    (Link::None, &["consent", "early_status", "auto_reply"]),
+    (Link::None, &["consent", "early_status", "auto_reply", "past_id"]),
 ];
 
 /// Erases a contact and all that are merged with it: rows, files and keys.
@@ -69,6 +69,7 @@ async fn delete_contact(tx: &mut Tx, contact: &ContactId) -> Result {
         )));
     }
     attachments::delete(tx, &format!("thread IN ({threads})"), args![root]).await?;
+    provider_ids::remember(tx, &format!("thread IN ({threads})"), args![root]).await?;
     for (link, tables) in TABLES {
         let (column, ids) = match link {
             Link::Thread => ("thread", threads.as_str()),
@@ -110,6 +111,7 @@ async fn delete(tx: &mut Tx, id: &ConversationId) -> Result {
     let own =
         "thread = $1 AND number IN (SELECT number FROM message WHERE thread = $1 AND conversation = $2)";
     attachments::delete(tx, own, args![thread.id, id]).await?;
+    provider_ids::remember(tx, own, args![thread.id, id]).await?;
     for table in ["file", "delivery", "provider_id", "feed", "message"] {
         tx.run(&format!("DELETE FROM {table} WHERE {own}"), args![thread.id, id]).await?;
     }

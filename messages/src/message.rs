@@ -267,10 +267,10 @@ async fn select(
     rows.into_iter().map(open).collect()
 }
 
-/// Moves each late message of the customer before the first that was written after it. Mail has no trusted time.
+/// Moves each late message of the customer before the first that was written after it.
 #[must_use]
 pub fn in_written_order(messages: Vec<Message>) -> Vec<Message> {
-    let time = |message: &Message| message.body.written_at.filter(|_| message.body.envelope.is_none());
+    let time = |message: &Message| message.body.written_time();
     let mut ordered: Vec<Message> = Vec::new();
     for message in messages {
         let later = time(&message).and_then(|own| ordered.iter().position(|other| time(other) > Some(own)));

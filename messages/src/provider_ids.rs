@@ -1,7 +1,11 @@
 //! The ids that providers give to messages.
 
 use crate::deliveries::Delivery;
-use crate::{Result, ThreadId, Tx};
+use crate::sql::Value;
+use crate::{DAY_MS, Result, Store, ThreadId, Tx};
+
+/// Meta repeats a webhook for seven days.
+const PAST_KEPT_MS: i64 = 14 * DAY_MS;
 
 record! {
     /// The message that an id names.
@@ -38,8 +42,17 @@ impl ProviderId {
     /// Whether an event that has no message comes for the first time. One without an id always does.
     pub(crate) async fn is_first(tx: &Tx, touchpoint: &str, event: &str) -> Result<bool> {
         let id = Self::new(tx, touchpoint, &format!("event {event}"));
-        let sql = "INSERT INTO provider_id (id, thread, number) VALUES ($1, '', 0) ON CONFLICT DO NOTHING RETURNING id";
-        Ok(event.is_empty() || tx.any(sql, args![id.0]).await?)
+        let sql = "INSERT INTO past_id (id, kept_since) VALUES ($1, $2) ON CONFLICT DO NOTHING RETURNING id";
+        Ok(event.is_empty() || tx.any(sql, args![id.0, tx.now()]).await?)
+    }
+
+    /// Whether it names a message, also one that was erased lately.
+    pub(crate) async fn is_known(&self, tx: &Tx) -> Result<bool> {
+        tx.any(
+            "SELECT id FROM provider_id WHERE id = $1 UNION ALL SELECT id FROM past_id WHERE id = $1",
+            args![self.0],
+        )
+        .await
     }
 
     /// Keeps a status until this id is bound.
@@ -52,4 +65,19 @@ impl ProviderId {
     pub(crate) async fn take_early(&self, tx: &Tx) -> Result<Vec<Delivery>> {
         tx.all("DELETE FROM early_status WHERE id = $1 RETURNING state, cause, detail", args![self.0]).await
     }
+}
+
+/// Remembers the ids of the messages that are about to be deleted, so that no repeat brings one back.
+pub(crate) async fn remember(tx: &Tx, condition: &str, parameters: Vec<Value>) -> Result {
+    let sql = format!(
+        "INSERT INTO past_id (id, kept_since) SELECT id, {} FROM provider_id WHERE {condition} AND number > 0
+        ON CONFLICT DO NOTHING",
+        tx.now()
+    );
+    tx.run(&sql, parameters).await
+}
+
+/// Forgets those that no provider repeats any more.
+pub(crate) async fn expire(store: &Store) -> Result {
+    store.write("DELETE FROM past_id WHERE kept_since < $1", args![store.now() - PAST_KEPT_MS]).await
 }

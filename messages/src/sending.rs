@@ -5,7 +5,7 @@ use crate::entrances::Entrance;
 use crate::jobs::Setback;
 use crate::message::{self, Body, Mark, Message, View};
 use crate::outbox::{self, Task};
-use crate::provider_ids::ProviderId;
+use crate::provider_ids::{self, ProviderId};
 use crate::threads::{self, Thread};
 use crate::{DAY_MS, Db, Result, Store, Tx, consent, conversations, silence};
 use channels::incoming::Envelope;
@@ -209,8 +209,9 @@ pub async fn settle(tx: &mut Tx, thread: &Thread, number: i64, outcome: &Deliver
     deliveries::record(tx, &thread, number, outcome, Source::Job).await.map(drop)
 }
 
-/// Deletes the statuses that have found no message, and the counts of old automatic replies.
+/// Deletes the statuses that have found no message, old ids, and the counts of old automatic replies.
 pub async fn expire(store: &Store) -> Result {
+    provider_ids::expire(store).await?;
     store.write("DELETE FROM auto_reply WHERE sent_at < $1", args![store.now() - DAY_MS]).await?;
     store
         .write("DELETE FROM early_status WHERE came_at < $1", args![store.now() - EARLY_STATUS_KEPT_MS])

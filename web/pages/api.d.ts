@@ -1418,7 +1418,7 @@ fields: SettingField[], });
 
 type Signature = { html: string, };
 
-type SimulatedAct = { "text": string } | "location" | { "reaction": string };
+type SimulatedAct = { "text": string } | { "file": { name: string, data: string, } } | "location" | { "reaction": string };
 
 /**
  * Without a text it only reads the mailbox.

@@ -7,7 +7,8 @@ use access::budget::SMALL_BYTES_MAX;
 use axum::extract::Path;
 use axum::http::{Method, header};
 use axum::response::{IntoResponse, Response};
-use channels::{Arrival, Cause, Connector, Fault, Handshake, Hook, SharedHook, Webhook, registry};
+use channels::incoming::Event;
+use channels::{Arrival, Cause, Channel, Connector, Fault, Handshake, Hook, SharedHook, Webhook, registry};
 use messages::entrances::{self, Entrance};
 use messages::health::{self, Kind};
 use messages::{arrivals, ingest, limits, lines};
@@ -38,8 +39,26 @@ async fn receive_own(mut request: Request, key: &str) -> Result<Response> {
     let opened = Opened::of(&request.tier, &entrance).await?;
     request.sender = Client::App(entrance.touchpoint.clone());
     let arrival = arrival(&mut request).await?;
-    keep(&request, &entrance, &opened, &arrival).await?;
-    Ok(reply(entrance.connector()?))
+    let events = check(&request, &entrance, &opened, &arrival).await?;
+    let recipient = sibling(&request.tier, &entrance, &arrival).await?.unwrap_or(entrance);
+    keep(&request.tier, &recipient, &arrival, &events).await?;
+    Ok(reply(recipient.connector()?))
+}
+
+/// The account's touchpoint with the number that a webhook names.
+async fn sibling(tier: &Tier, called: &Entrance, arrival: &Arrival) -> Result<Option<Entrance>> {
+    let Some(address) = called.connector()?.hook.and_then(|hook| (hook.recipient)(&arrival.body)) else {
+        return Ok(None);
+    };
+    let named = by_address(tier, called.channel, &address).await?;
+    Ok(named.filter(|named| named.account == called.account && named.connector == called.connector))
+}
+
+async fn by_address(tier: &Tier, channel: Channel, address: &str) -> Result<Option<Entrance>> {
+    match lines::touchpoint(&tier.store, channel, address).await? {
+        Some(touchpoint) => Ok(entrances::get(&tier.store, &touchpoint).await?),
+        None => Ok(None),
+    }
 }
 
 async fn shake_hands(request: &Request, connector: &Connector, shared: SharedHook) -> Result<Response> {
@@ -61,13 +80,14 @@ async fn receive_shared(mut request: Request, connector: &Connector, shared: Sha
     let (recipients, arrival) = if is_small { read() } else { apart(read).await? };
     let recipients = BTreeSet::from_iter(recipients.map_err(|fault| Problem::invalid(fault.detail))?);
     limits::count("recipients", recipients.len(), RECIPIENTS_MAX)?;
-    let (store, mut refusal, mut is_kept) = (&request.tier.store, None, false);
+    let (tier, mut refusal, mut is_kept) = (&request.tier, None, false);
     for address in recipients {
-        let Some(touchpoint) = lines::touchpoint(store, connector.channel, &address).await? else { continue };
-        let Some(entrance) = entrances::get(store, &touchpoint).await? else { continue };
-        match keep(&request, &entrance, &Opened::of(&request.tier, &entrance).await?, &arrival).await {
-            Ok(()) => is_kept = true,
-            Err(problem) if problem.is_passing() => return Err(problem),
+        let Some(entrance) = by_address(tier, connector.channel, &address).await? else { continue };
+        match check(&request, &entrance, &Opened::of(tier, &entrance).await?, &arrival).await {
+            Ok(events) => {
+                keep(tier, &entrance, &arrival, &events).await?;
+                is_kept = true;
+            }
             Err(problem) => refusal = Some(problem),
         }
     }
@@ -79,17 +99,24 @@ async fn arrival(request: &mut Request) -> Result<Arrival> {
     Ok(Arrival { query, body: request.bytes(BYTES_MAX).await?, came_at: request.tier.store.now() })
 }
 
-async fn keep(request: &Request, entrance: &Entrance, opened: &Opened, arrival: &Arrival) -> Result {
+/// Returns its events, unless it is a batch: that is of many customers, and is read by its job alone.
+async fn check(
+    request: &Request,
+    entrance: &Entrance,
+    opened: &Opened,
+    arrival: &Arrival,
+) -> Result<Vec<Event>> {
     let verified = opened.provider.verify(&Webhook { head: &request.head, body: &arrival.body });
-    // A batch is of many customers, and is read by its job alone.
     let is_batch = arrival.body.len() > SMALL_BYTES_MAX;
-    let events =
-        match verified.and_then(|()| if is_batch { Ok(Vec::new()) } else { opened.provider.read(arrival) }) {
-            Ok(events) => events,
-            Err(fault) => return Err(refuse(&request.tier, entrance, &opened.redact(fault)).await),
-        };
-    let customer = ingest::only_customer(&events).unwrap_or_default();
-    Ok(arrivals::keep(&request.tier.store, entrance, arrival, customer).await?)
+    match verified.and_then(|()| if is_batch { Ok(Vec::new()) } else { opened.provider.read(arrival) }) {
+        Ok(events) => Ok(events),
+        Err(fault) => Err(refuse(&request.tier, entrance, &opened.redact(fault)).await),
+    }
+}
+
+async fn keep(tier: &Tier, entrance: &Entrance, arrival: &Arrival, events: &[Event]) -> Result {
+    Ok(arrivals::keep(&tier.store, entrance, arrival, ingest::only_customer(events).unwrap_or_default())
+        .await?)
 }
 
 fn reply(connector: &Connector) -> Response {

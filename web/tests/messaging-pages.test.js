@@ -112,6 +112,11 @@ describe("messaging in a browser", needsBrowser, () => {
     await line.write(customer, "START");
     await until(async () => !(await isLocked(page)));
     await wrapUp(page);
+
+    await admin.keyboard.press("Escape");
+    await press(admin.getByRole("row", { name: /^Shop/ }), "Way in");
+    await submit(admin, { "Auth token": "wrong" });
+    await see(admin, "The test has failed: The provider refuses the credentials.");
   });
 
   it("SMS: a dedicated line, a typed number without MMS, and an answer on another channel", async () => {
@@ -132,8 +137,8 @@ describe("messaging in a browser", needsBrowser, () => {
     await accept(page);
 
     await press(page, "New conversation");
-    await dialog(page).getByRole("searchbox").fill("600 11 12 99");
-    await press(page, /Write to 600 11 12 99/);
+    await dialog(page).getByRole("searchbox").fill("tel:600 11 12 99");
+    await press(page, /Write to tel:600 11 12 99/);
     await fill(page, { Touchpoint: "SMS: Ana's line" });
     await press(page, "Start");
     await page.getByRole("heading", { name: "+34600111299" }).first().waitFor();
@@ -324,6 +329,12 @@ describe("messaging in a browser", needsBrowser, () => {
       await write(desk, `Answer by ${channel}`);
       await see(phone, `Answer by ${channel}`);
       await see(log(desk), channel === "SMS" ? /^Delivered$/ : /^Read$/);
+      await phone.locator("input[type=file]").setInputFiles(await png(page, 20, 20));
+      await until(() =>
+        log(desk)
+          .locator("img")
+          .evaluate(({ naturalWidth }) => naturalWidth === 20),
+      );
       await press(desk, "End");
     }
   });

@@ -232,7 +232,8 @@ describe("SMS", () => {
     await hears("yes");
     await say("Not blocked");
 
-    const stop = other.message(customer, " stop ");
+    const stop = other.message(customer, " stop ", { MediaUrl0: `${other.url}/files/gone` });
+    other.files.set("gone", () => [404, ""]);
     await deliver(stop);
     await until(() => desk.threads[0].is_opted_out);
     await assert.rejects(say("Blocked"), { reason: "OPTED_OUT" });
@@ -251,6 +252,14 @@ describe("SMS", () => {
     assert.deepEqual(beginnings(line).slice(0, 3), ["Not blocked", "Write your quest", "Vuelve a recibir"]);
     assert.equal(desk.threads[0].messages.filter(({ marks }) => marks?.includes("keyword")).length, 2);
     assert.equal(desk.threads.length, 1, "a keyword alone needs no agent");
+  });
+
+  it("a message goes to the touchpoint with its number, also through another's address", async () => {
+    const { firm, line, customer, desk, hears } = await talk("twilio");
+    const other = await smsLine(firm);
+    await line.write(customer, "For the other", { To: other.number });
+    await desk.say((await hears("For the other")).conversation, "From the other");
+    assert.equal((await until(() => other.sent[0])).from, other.number);
   });
 
   it("an agent begins with a typed number, whose reply joins that conversation", async () => {
@@ -321,6 +330,39 @@ describe("WhatsApp", () => {
       [first.number, second.number],
     );
     assert.equal(desk.threads.length, 1);
+  });
+
+  it("an edit, a deletion and a change of number that come out of order find their places", async () => {
+    const { firm, desk, hears, messages } = await office();
+    const [line, former, next] = [await whatsappLine(firm), { number: newNumber() }, { number: newNumber() }];
+    await line.write(former, { type: "revoke", revoke: { original_message_id: "first" } });
+    await line.write(former, {
+      type: "edit",
+      edit: { original_message_id: "first", message: { type: "text", text: { body: "Mended" } } },
+    });
+    await line.write(next, "From the new number");
+    await hears("From the new number");
+    await line.write(former, { id: "first", type: "text", text: { body: "Original" } });
+    const amendments = () =>
+      messages().flatMap(({ amendment, excerpt }) => (amendment ? `${amendment} ${excerpt}` : []));
+    await until(() => amendments().length === 2);
+    assert.deepEqual(amendments().sort(), ["deletion Original", "edit Original"]);
+    await line.write(former, { type: "system", system: { wa_id: next.number.slice(1) } });
+    await until(() => desk.work.length === 2 && desk.work[0].root === desk.work[1].root);
+  });
+
+  it("a repeat does not bring an erased contact back", async () => {
+    const { firm, line, desk, hears } = await talk("whatsapp");
+    const erased = line.message({ number: newNumber(), name: "Forgotten" }, "Erase me");
+    await deliver(erased);
+    const { conversation } = await hears("Erase me");
+    const { root, routing } = desk.work.find(({ id }) => id === conversation);
+    await firm.admin.call("Supervisor/ForceClose", { conversation: routing, reason: "Test" });
+    await until(() => firm.admin.call("contacts/erase", { id: root }).catch(() => false));
+    await deliver(erased);
+    const reads = async () => (await firm.admin.call("entrances/log", line)).filter(({ kind }) => kind === "receive");
+    await until(async () => (await reads()).length === 3);
+    assert.deepEqual(await firm.admin.call("contacts/search", { query: "Forgotten" }), []);
   });
 
   it("a template begins a conversation, and the reply opens the window under the id of its status", async () => {

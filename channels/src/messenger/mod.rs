@@ -4,6 +4,7 @@ mod read;
 mod settings;
 mod sign_in;
 
+pub use crate::meta::read_reply;
 pub use read::read;
 
 use crate::http::{self, Multipart};
@@ -123,7 +124,7 @@ impl Provider for Page {
     }
 
     fn read(&self, arrival: &Arrival) -> Result<Vec<Event>, Fault> {
-        Ok(update::events_for(&self.settings.page_id, read(&arrival.body)?, arrival.came_at))
+        Ok(update::events_for(&[&self.settings.page_id], read(&arrival.body)?, arrival.came_at))
     }
 
     /// The address itself is the secret, and it expires.
@@ -151,8 +152,7 @@ impl Provider for Page {
                 graph.post(&path, &request).await?
             }
         };
-        let id = answer["message_id"].text();
-        if id.is_empty() { Err(Cause::NoAnswer.with("the answer names no message")) } else { Ok(vec![id]) }
+        Ok(vec![meta::message_id(&answer)?])
     }
 
     /// Subscribes the Page: Meta drops a subscription after an hour of failures.

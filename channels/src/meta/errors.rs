@@ -15,6 +15,9 @@ pub(crate) fn fault_of(error: &Value) -> Fault {
     if words.is_empty() {
         words = error.first_of(&["details", "message", "title"]);
     }
+    if code == Some(131_026) {
+        words += " (the number is not on WhatsApp, or its app is too old)";
+    }
     let detail = code.map_or(words.clone(), |code| format!("{code}: {words}"));
     Fault { wait_ms: if cause == Cause::ProviderBusy { LIMIT_PAUSE_MS } else { 0 }, ..cause.with(detail) }
 }

@@ -2,10 +2,10 @@
 
 use super::{Lenient, fault_of};
 use crate::http::{self, Multipart};
-use crate::{Cause, Fault, form};
-use access::http::{Answer, Client};
+use crate::{Cause, Fault, form, reply};
+use access::http::Client;
 use hyper::header::CONTENT_TYPE;
-use hyper::{HeaderMap, Method, Request};
+use hyper::{HeaderMap, Method, Request, StatusCode};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use std::sync::Arc;
@@ -52,7 +52,11 @@ pub(crate) struct Graph {
 
 impl Graph {
     pub(crate) fn authorization(&self) -> Result<HeaderMap, Fault> {
-        if self.token.is_empty() { Ok(HeaderMap::new()) } else { http::authorization("Bearer", &self.token) }
+        if self.token.is_empty() {
+            Ok(HeaderMap::new())
+        } else {
+            http::authorization("Bearer", self.token.trim_start_matches("Bearer "))
+        }
     }
 
     pub(crate) async fn get(&self, path: &str, query: &[(&str, &str)]) -> Result<Value, Fault> {
@@ -107,19 +111,21 @@ impl Graph {
         let request = request.uri(http::target(&self.api.address(path))?).body(body);
         let mut request = request.map_err(|error| Cause::BadAddress.with(error))?;
         request.headers_mut().extend(headers);
-        outcome(self.client.send(request).await?).await
+        http::judged(self.client.send(request).await?, ANSWER_BYTES_MAX, outcome).await
     }
 }
 
 /// An error may come with any status, 200 too.
-async fn outcome(answer: Answer) -> Result<Value, Fault> {
-    let status = answer.status;
-    let wait_ms = http::retry_after_ms(&answer.headers, store::Clock::system().now());
-    let body: Value = serde_json::from_slice(&answer.body(ANSWER_BYTES_MAX).await?).unwrap_or_default();
-    let fault = match &body["error"] {
-        error @ Value::Object(_) => fault_of(error),
-        _ if status.is_success() => return Ok(body),
-        _ => http::cause_of(status).with(status),
-    };
-    Err(Fault { wait_ms: wait_ms.max(fault.wait_ms), ..fault })
+pub(crate) fn outcome(status: StatusCode, body: &[u8]) -> Result<Value, Fault> {
+    let body: Value = serde_json::from_slice(body).unwrap_or_default();
+    match &body["error"] {
+        error @ Value::Object(_) => Err(fault_of(error)),
+        _ if status.is_success() => Ok(body),
+        _ => Err(http::cause_of(status).with(status)),
+    }
+}
+
+/// The id in the answer to a send, of either channel.
+pub(crate) fn message_id(answer: &Value) -> Result<String, Fault> {
+    reply::named(answer.pointer("/messages/0/id").unwrap_or(&answer["message_id"]).text())
 }

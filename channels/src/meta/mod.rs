@@ -5,11 +5,12 @@ mod graph;
 mod json;
 
 pub(crate) use errors::fault_of;
-pub(crate) use graph::{Api, Graph};
+pub(crate) use graph::{Api, Graph, message_id};
 pub(crate) use json::{Lenient, parse};
 
 use crate::form::{Control, Field};
 use crate::hook::parameter;
+use crate::reply::Reply;
 use crate::{Cause, Fault, Handshake, Webhook};
 use ring::hmac;
 
@@ -37,4 +38,10 @@ fn from_hex(digits: &str) -> Option<Vec<u8>> {
 
 pub(crate) fn handshake(query: &str) -> Handshake {
     Handshake { key: parameter(query, "hub.verify_token"), challenge: parameter(query, "hub.challenge") }
+}
+
+/// Reads the answer to a send.
+#[must_use]
+pub fn read_reply(status: hyper::StatusCode, body: &[u8]) -> Reply {
+    graph::outcome(status, body).and_then(|answer| message_id(&answer)).into()
 }

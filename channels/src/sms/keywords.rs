@@ -2,7 +2,7 @@
 
 use crate::form::{Control, Field};
 use crate::incoming::{Keyword, Wish};
-use crate::update::{Kind, Update};
+use crate::update::Update;
 use serde::{Deserialize, Serialize};
 use store::{Result, input as limits};
 
@@ -103,7 +103,7 @@ pub(super) fn of(languages: &[Language], provider_answers: bool, update: &Update
         "STOP" => Some(Wish::Stop),
         "START" => Some(Wish::Start),
         "HELP" => Some(Wish::Help),
-        _ if update.kind != Kind::Text || text.is_empty() => return None,
+        _ if text.is_empty() => return None,
         _ => Language::standard().find(&text).filter(|_| provider_answers).map(|keyword| keyword.wish),
     };
     if let Some(wish) = answered {
@@ -117,7 +117,7 @@ mod tests {
     use super::*;
 
     fn read(languages: &[Language], provider_answers: bool, text: &str, opt: &str) -> Option<(Wish, String)> {
-        let update = Update { kind: Kind::Text, text: text.into(), opt: opt.into(), ..Update::default() };
+        let update = Update { text: text.into(), opt: opt.into(), ..Update::default() };
         of(languages, provider_answers, &update)
             .map(|keyword| (keyword.wish, format!("{:.5}", keyword.reply)))
     }

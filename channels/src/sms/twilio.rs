@@ -4,16 +4,17 @@ use super::{Gateway, settings};
 use crate::form::{self, Control, Field, Values};
 use crate::hook::parameter;
 use crate::incoming::Sender;
+use crate::reply::{self, Reply};
 use crate::update::{File, Kind, Update};
 use crate::{
     Arrival, Cause, Connector, Download, Fault, Hook, Outgoing, Provider, Setup, Transport, Webhook, http,
     line,
 };
-use access::http::{Answer, Client};
+use access::http::Client;
 use async_trait::async_trait;
 use base64::prelude::{BASE64_STANDARD, Engine};
 use hyper::header::CONTENT_TYPE;
-use hyper::{HeaderMap, Request};
+use hyper::{HeaderMap, Request, StatusCode};
 use ring::hmac;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
@@ -46,6 +47,8 @@ pub static CONNECTOR: Connector = Connector {
     transport: Transport::Provider(open),
     hook: Some(Hook {
         shared: None,
+        // The numbers of a Messaging Service share one address.
+        recipient: |body| read(body).ok()?.pop().map(|update| update.line),
         fragment: RETRIES,
         reply_type: "text/xml",
         reply: "<Response></Response>",
@@ -208,23 +211,26 @@ fn fault_of(code: i64, words: &str) -> Fault {
 /// An answer of the API.
 #[derive(Default, Deserialize)]
 #[serde(default)]
-struct Reply {
+struct Answer {
     sid: String,
     code: Option<i64>,
     message: String,
 }
 
-async fn outcome(answer: Answer) -> Result<Reply, Fault> {
-    let (status, wait_ms) =
-        (answer.status, http::retry_after_ms(&answer.headers, store::Clock::system().now()));
-    let reply: Reply = serde_json::from_slice(&answer.body(ANSWER_BYTES_MAX).await?).unwrap_or_default();
-    let fault = match reply.code.map(|code| fault_of(code, &reply.message)) {
-        _ if status.is_success() => return Ok(reply),
-        Some(fault) if fault.cause == Cause::Rejected => Fault { cause: http::cause_of(status), ..fault },
-        Some(fault) => fault,
-        None => http::cause_of(status).with(status),
-    };
-    Err(Fault { wait_ms, ..fault })
+fn outcome(status: StatusCode, body: &[u8]) -> Result<Answer, Fault> {
+    let answer: Answer = serde_json::from_slice(body).unwrap_or_default();
+    match answer.code.map(|code| fault_of(code, &answer.message)) {
+        Some(fault) if fault.cause != Cause::Rejected || status.is_success() => Err(fault),
+        Some(fault) => Err(Fault { cause: http::cause_of(status), ..fault }),
+        None if status.is_success() => Ok(answer),
+        None => Err(http::cause_of(status).with(status)),
+    }
+}
+
+/// Reads the answer to a send.
+#[must_use]
+pub fn read_reply(status: StatusCode, body: &[u8]) -> Reply {
+    outcome(status, body).and_then(|answer| reply::named(answer.sid)).into()
 }
 
 impl Twilio {
@@ -287,12 +293,12 @@ impl Gateway for Twilio {
             .header(CONTENT_TYPE, "application/x-www-form-urlencoded");
         let mut request = request.body(http::encoded(fields)).expect("a fixed header");
         request.headers_mut().extend(self.authorization()?);
-        let Reply { sid, .. } = outcome(self.client.send(request).await?).await?;
-        if sid.is_empty() { Err(Cause::NoAnswer.with("the answer names no message")) } else { Ok(sid) }
+        reply::named(http::judged(self.client.send(request).await?, ANSWER_BYTES_MAX, outcome).await?.sid)
     }
 
     async fn check(&self) -> Result<(), Fault> {
         let address = http::target(&format!("{}?PageSize=1", self.messages()))?;
-        outcome(self.client.download(address, self.authorization()?).await?).await.map(drop)
+        let answer = self.client.download(address, self.authorization()?).await?;
+        http::judged(answer, ANSWER_BYTES_MAX, outcome).await.map(drop)
     }
 }

@@ -20,7 +20,10 @@ pub(super) async fn check(own: &Number) -> Result<(), Fault> {
     let listed = listed.ok_or_else(|| Cause::Credentials.with("the account has no number with this id"))?;
     // The last digits: WhatsApp writes the numbers of some countries with another prefix.
     if digits(&listed.number).bytes().rev().take(8).ne(digits(&own.settings.number).bytes().rev().take(8)) {
-        return Err(Cause::Credentials.with("this id belongs to another number of the account"));
+        return Err(Cause::Credentials.with(format!(
+            "the phone number id is that of {}: correct it, or the number",
+            listed.number.replace([' ', '-'], "")
+        )));
     }
     let subscription = format!("{}/subscribed_apps", own.settings.account_id);
     own.graph.post(&subscription, &json!({})).await.map(drop).map_err(Fault::repeatable)

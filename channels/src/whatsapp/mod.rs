@@ -8,6 +8,7 @@ mod send;
 mod settings;
 mod templates;
 
+pub use crate::meta::read_reply;
 pub use read::read;
 
 use crate::incoming::Event;
@@ -82,7 +83,11 @@ impl Provider for Number {
     }
 
     fn read(&self, arrival: &Arrival) -> Result<Vec<Event>, Fault> {
-        Ok(update::events_for(&self.settings.number_id, read(&arrival.body)?, arrival.came_at))
+        Ok(update::events_for(
+            &[&self.settings.number_id, &self.settings.number],
+            read(&arrival.body)?,
+            arrival.came_at,
+        ))
     }
 
     /// A file's address lasts five minutes, so each attempt asks for a new one.
@@ -106,12 +111,7 @@ impl Provider for Number {
     async fn prepare<'a>(&'a self, message: Outgoing) -> Result<Departure<'a>, Fault> {
         let request = send::request(self, &message).await?;
         Ok(Box::pin(async move {
-            let id = self.graph.post(&self.path("messages"), &request).await?["messages"][0]["id"].text();
-            if id.is_empty() {
-                Err(Cause::NoAnswer.with("the answer names no message"))
-            } else {
-                Ok(vec![id])
-            }
+            Ok(vec![meta::message_id(&self.graph.post(&self.path("messages"), &request).await?)?])
         }))
     }
 

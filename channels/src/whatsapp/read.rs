@@ -2,9 +2,9 @@
 
 use super::content;
 use super::customer::Customer;
-use crate::Fault;
 use crate::meta::{self, Lenient};
 use crate::update::{self, Kind, Update};
+use crate::{Cause, Fault};
 use serde_json::Value;
 use std::collections::BTreeMap;
 
@@ -13,8 +13,12 @@ fn changes(body: &Value) -> impl Iterator<Item = &Value> {
     body["entry"].list().iter().flat_map(|entry| entry["changes"].list()).map(|change| &change["value"])
 }
 
+/// News of an account may name the number itself.
 fn line(change: &Value) -> String {
-    change["metadata"]["phone_number_id"].text()
+    match change["metadata"]["phone_number_id"].text() {
+        id if id.is_empty() => Customer::among([change["phone_number"].text()]).number,
+        id => id,
+    }
 }
 
 pub(super) fn recipients(body: &[u8]) -> Result<Vec<String>, Fault> {
@@ -40,7 +44,7 @@ fn updates(change: &Value) -> Vec<Update> {
         );
     }
     if updates.is_empty() {
-        updates.push(Update::default());
+        updates.push(restriction(change).unwrap_or_default());
     }
     updates.into_iter().map(|update| Update { line: line(change), ..update }).collect()
 }
@@ -76,6 +80,20 @@ impl<'a> Contacts<'a> {
 
 fn with_error(update: Update, error: &Value) -> Update {
     Update { error: error["code"].number(), fault: Some(meta::fault_of(error)), ..update }
+}
+
+fn restriction(change: &Value) -> Option<Update> {
+    let event = change["event"].text();
+    let is_bad = ["DISABLED_UPDATE", "ACCOUNT_RESTRICTION", "ACCOUNT_VIOLATION"].contains(&event.as_str());
+    if !is_bad || change["ban_info"]["waba_ban_state"].to_string().contains("REINSTATE") {
+        return None;
+    }
+    Some(Update {
+        kind: Kind::Alert,
+        fault: Some(Cause::Restricted.with(&event)),
+        text: event,
+        ..Update::default()
+    })
 }
 
 fn sent_by(customer: Customer, update: Update) -> Update {

@@ -1,8 +1,9 @@
 //! Others' payloads against their readings, and Twilio's own counts. They are in `$CENTRALITA_DATA/../webhooks`.
 
 use crate::{is_signed, provider};
-use channels::sms::segments;
+use channels::sms::{segments, twilio};
 use channels::update::Update;
+use channels::{messenger, whatsapp};
 use serde_json::{Value, json};
 use std::path::{Path, PathBuf};
 
@@ -30,41 +31,42 @@ fn agrees(read: &Value, expected: &Value) -> bool {
     }
 }
 
-#[test]
-fn every_webhook_is_signed_and_read_as_expected() {
-    let Some(folder) = folder() else { return };
-    let (mut compared, mut misses) = (0, Vec::new());
-    for (file, entry) in json_of(&folder.join("expected.json")).as_object().unwrap() {
-        let body = std::fs::read(folder.join(file)).unwrap();
-        let (connector, secret, updates) = match file.split('/').next().unwrap() {
-            "whatsapp" => ("whatsapp", "app-secret", channels::whatsapp::read(&body)),
-            "messenger" => ("messenger", "app-secret", channels::messenger::read(&body)),
-            "twilio" => ("twilio", "12345", channels::sms::twilio::read(&body)),
-            _ => continue,
-        };
-        let provider = provider(connector, &json!({}), secret, "https://centre.test/sms");
-        let signed = |body: &[u8]| {
-            is_signed(&*provider, "/sms?touchpoint=1", entry["signature"].as_str().unwrap(), body)
-        };
-        assert!(signed(&body) && !signed(&[&body[..], b"1"].concat()), "{file}");
+/// The events of a webhook, whose signature must hold; or the one of a reply.
+fn read(file: &str, entry: &Value, body: &[u8]) -> Vec<Value> {
+    let (connector, secret, updates) = match file.split('/').next().unwrap() {
+        "whatsapp" => ("whatsapp", "app-secret", whatsapp::read(body)),
+        "messenger" => ("messenger", "app-secret", messenger::read(body)),
+        "twilio" => ("twilio", "12345", twilio::read(body)),
+        _ => {
+            let read_reply = if file.contains("twilio") { twilio::read_reply } else { whatsapp::read_reply };
+            return vec![json!(read_reply(entry["http"]["is"].to_string().parse().unwrap(), body))];
+        }
+    };
+    let provider = provider(connector, &json!({}), secret, "https://centre.test/sms");
+    let signed =
+        |body: &[u8]| is_signed(&*provider, "/sms?touchpoint=1", entry["signature"].as_str().unwrap(), body);
+    assert!(signed(body) && !signed(&[body, b"1"].concat()), "{file}");
+    updates.unwrap().iter().map(Update::facts).collect()
+}
 
-        let read: Vec<Value> = updates.unwrap().iter().map(Update::facts).collect();
+#[test]
+fn every_body_is_read_as_expected() {
+    let Some(folder) = folder() else { return };
+    let (all, mut misses) = (json_of(&folder.join("expected.json")), Vec::new());
+    assert!(all.as_object().unwrap().len() >= 101);
+    for (file, entry) in all.as_object().unwrap() {
+        let read = read(file, entry, &std::fs::read(folder.join(file)).unwrap());
         let expected = entry["events"].as_array().unwrap();
         assert_eq!(read.len(), expected.len(), "{file}");
         for (read, expected) in read.iter().zip(expected) {
-            for (fact, claim) in expected
-                .as_object()
-                .unwrap()
-                .iter()
-                .filter(|(fact, claim)| !agrees(&read[fact], &claim["is"]))
-            {
-                misses.push(format!("{file}: {fact} is {}, not {}", read[fact], claim["is"]));
+            for (fact, claim) in expected.as_object().unwrap() {
+                if !agrees(&read[fact], &claim["is"]) {
+                    misses.push(format!("{file}: {fact} is {}, not {}", read[fact], claim["is"]));
+                }
             }
         }
-        compared += 1;
     }
     assert_eq!(misses, [""; 0]);
-    assert!(compared >= 88, "{compared}");
 }
 
 #[test]

@@ -2,6 +2,7 @@
 
 use super::events::take;
 use crate::entrances::Entrance;
+use crate::provider_ids::ProviderId;
 use crate::{Result, Store};
 use channels::incoming::{Event, ThreadKey};
 use futures::{StreamExt, TryStreamExt, stream};
@@ -21,7 +22,35 @@ pub async fn take_all(store: &Store, entrance: &Entrance, events: Vec<Event>) ->
     stream::iter(groups(events)).map(Ok).try_for_each_concurrent(AT_ONCE, take_group).await
 }
 
-/// The customer whose acts some events are, if it is one. Statuses need no order.
+/// The id of the message that an event reacts to, edits or deletes.
+fn amended(event: &Event) -> Option<&str> {
+    match event {
+        Event::Message(message) if message.amendment.is_some() => Some(&message.about),
+        _ => None,
+    }
+}
+
+/// As [`take_all`], but it leaves out the amendments whose message has not come yet. True if there were none.
+pub async fn take_all_in_order(store: &Store, entrance: &Entrance, events: Vec<Event>) -> Result<bool> {
+    let (amendments, others): (Vec<_>, _) = events.into_iter().partition(|event| amended(event).is_some());
+    take_all(store, entrance, others).await?;
+    let mut is_complete = true;
+    for event in amendments {
+        let tx = store.begin().await?;
+        let is_due = ProviderId::new(&tx, &entrance.touchpoint, amended(&event).unwrap_or_default())
+            .is_known(&tx)
+            .await?;
+        drop(tx);
+        if is_due {
+            take(store, entrance, event).await?;
+        }
+        is_complete &= is_due;
+    }
+    Ok(is_complete)
+}
+
+/// The customer whose acts some events are, if it is one. Statuses need no order, and an amendment must not hold up the
+/// message that it waits for.
 #[must_use]
 pub fn only_customer(events: &[Event]) -> Option<&str> {
     let mut customers = events.iter().filter_map(|event| match event {
@@ -30,7 +59,8 @@ pub fn only_customer(events: &[Event]) -> Option<&str> {
         _ => None,
     });
     let first = customers.next()?;
-    customers.all(|other| other == first).then_some(first)
+    let has_amendment = events.iter().any(|event| amended(event).is_some());
+    (!has_amendment && customers.all(|other| other == first)).then_some(first)
 }
 
 /// The ids and addresses by which an event bears on others, the strongest first.

@@ -2,6 +2,7 @@
 
 use super::sender::Customer;
 use super::{statuses, written};
+use crate::contacts::{self, Authority};
 use crate::entrances::Entrance;
 use crate::health::{self, Kind};
 use crate::message::{self, Draft};
@@ -53,7 +54,11 @@ async fn change_address(tx: &mut Tx, entrance: &Entrance, former: &Customer, new
     let Some(thread) = senders::find(tx, &entrance.touchpoint, &former.keys()).await? else { return Ok(()) };
     let mut thread = threads::lock(tx, &thread.id).await?;
     senders::release(tx, &thread, &former.keys()).await?;
-    senders::bind(tx, &thread, &new.keys()).await?;
+    match senders::find(tx, &entrance.touchpoint, &new.keys()).await? {
+        // The notice has come after a first message from the new address.
+        Some(later) => contacts::merge(tx, &later.contact, &thread.contact, Authority::Company).await?,
+        None => senders::bind(tx, &thread, &new.keys()).await.map(drop)?,
+    }
     new.take_over(tx, &mut thread, former).await?;
     let conversation = conversations::get(tx, &thread.conversation).await?;
     let event = Draft::event(message::Kind::Event, "new_address", "", &new.address);

@@ -11,7 +11,7 @@ mod statuses;
 mod thread;
 mod written;
 
-pub use batch::{only_customer, take_all};
+pub use batch::{only_customer, take_all, take_all_in_order};
 pub use events::take;
 pub use sender::name_sender;
 pub use thread::{Slot, write};

@@ -38,7 +38,7 @@ pub(super) async fn take(store: &Store, entrance: &Entrance, mut message: Messag
 
     let mut tx = store.begin().await?;
     let id = ProviderId::lock(&tx, &entrance.touchpoint, &own_id).await?;
-    if id.find(&tx).await?.is_some() {
+    if id.is_known(&tx).await? {
         return Ok(());
     }
     let handle = match &key {

@@ -123,7 +123,7 @@ function folded(first, rest) {
   return [...first, field("advanced", { type: "checkbox" }), ...onRequest];
 }
 
-/** True if it is new. @param {Json} touchpoint @param {Api.Connector[]} candidates @param {Choice[]} queues */
+/** Says whether it was saved, and whether it is new. @param {Json} touchpoint @param {Api.Connector[]} candidates @param {Choice[]} queues */
 export async function editEntrance(touchpoint, candidates, queues) {
   const entrance = await entranceOf(touchpoint);
   const connector = candidates.find(({ name }) => name === entrance?.connector) ?? (await choose(candidates));
@@ -141,5 +141,5 @@ export async function editEntrance(touchpoint, candidates, queues) {
     action: ({ advanced: _, ...values }) =>
       call("entrances/save", { touchpoint: touchpoint.id, channel, connector: name, ...fromValues(form, values) }),
   });
-  return Boolean(saved) && !entrance;
+  return saved && { isNew: !entrance };
 }

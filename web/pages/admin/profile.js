@@ -1,5 +1,6 @@
 // The company's profile at a provider, with the account's numbers.
 
+import { toBase64 } from "../lib/base64.js";
 import { dialog, form } from "../lib/dialog.js";
 import { h } from "../lib/dom.js";
 import { field } from "../lib/form.js";
@@ -8,17 +9,6 @@ import { table, toast } from "../lib/ui.js";
 import { call } from "../shell/session.js";
 
 const PICTURE_MB_MAX = 5;
-
-/** @param {File} file @returns {Promise<string>} */
-function toBase64(file) {
-  if (file.size > PICTURE_MB_MAX * 1e6) throw new Error(t("too_large", { size: PICTURE_MB_MAX }));
-  return new Promise((resolve, reject) => {
-    const reader = new FileReader();
-    reader.onload = () => resolve(String(reader.result).replace(/^.*,/, ""));
-    reader.onerror = () => reject(reader.error);
-    reader.readAsDataURL(file);
-  });
-}
 
 /** @param {string} base64 */
 function picture(base64) {
@@ -61,6 +51,7 @@ export async function editProfile({ id: touchpoint, name }) {
     ],
     values: account.profile,
     async action({ picture, ...profile }) {
+      if (picture?.size > PICTURE_MB_MAX * 1e6) throw new Error(t("too_large", { size: PICTURE_MB_MAX }));
       await call("entrances/save-profile", { touchpoint, profile, picture: picture && (await toBase64(picture)) });
       element.close();
       toast(t("saved"));

@@ -6,7 +6,7 @@ import { channel, named, queueTags } from "../shell/labels.js";
 import { call, directory, url } from "../shell/session.js";
 import { channelChoices, collection, listAll, optional, shortChannel, unchanged } from "./collection.js";
 import { connectorsOf, editEntrance } from "./connector.js";
-import { healthTag, showHealth } from "./health.js";
+import { healthTag, showHealth, test } from "./health.js";
 import { install, stepsOf } from "./install.js";
 import { editProfile } from "./profile.js";
 import { signIn } from "./sign-in.js";
@@ -146,9 +146,18 @@ function reportSignIn() {
   return outcome === "ok" ? query.get("touchpoint") : undefined;
 }
 
-/** A guided set-up goes on with its second step. @param {Json} row */
-const guide = (row) =>
-  row.candidates.some((/** @type {Api.Connector} */ { name }) => stepsOf(name).length) && install(row, row.candidates);
+/** @param {Json} row */
+const isGuided = (row) => row.candidates.some((/** @type {Api.Connector} */ { name }) => stepsOf(name).length);
+
+/** A guided set-up goes on with its second step; a later change is tested at once. @param {Json} row @param {Choice[]} queues */
+async function editWayIn(row, queues) {
+  const saved = await editEntrance(row, row.candidates, queues);
+  if (!saved || !isGuided(row)) return;
+  if (saved.isNew) return install(row, row.candidates);
+  const verdict = h("span");
+  await test(row.id, verdict);
+  toast(verdict);
+}
 
 /** @param {Json} row @param {Choice[]} queues */
 function actions(row, queues) {
@@ -157,8 +166,7 @@ function actions(row, queues) {
   if (row.entrance?.signs_in) all.push(signIn(row.entrance));
   if (row.connector?.capabilities.has_profile) all.push(["profile", () => editProfile(row)]);
   if (hasHealth(row)) all.push(["health", () => showHealth(row, row.connector)]);
-  if (row.candidates.length)
-    all.push(["way_in", async () => (await editEntrance(row, row.candidates, queues)) && guide(row)]);
+  if (row.candidates.length) all.push(["way_in", () => editWayIn(row, queues)]);
   if (hasInstall(row)) all.push(["install", () => install(row, row.candidates)]);
   return all;
 }
@@ -169,7 +177,7 @@ export async function touchpoints(element) {
   const connectors = await call("connectors");
   const signedIn = reportSignIn();
   const resumed = signedIn && (await load(connectors)).find(({ id }) => id === signedIn);
-  if (resumed) attempt(() => guide(resumed));
+  if (resumed && isGuided(resumed)) attempt(() => install(resumed, resumed.candidates));
   await collection(element, {
     add: "new_touchpoint",
     load: () => load(connectors),

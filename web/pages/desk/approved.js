@@ -11,6 +11,7 @@ import { BLANK } from "./templates.js";
 /** A key is a blank's name, after the part that it is in. @param {string} key */
 function label(key) {
   const [name, part = ""] = key.split(" ").reverse();
+  if (!part && Number.isNaN(Number(name))) return name.replaceAll("_", " ");
   return fill(word("blank", part, t("blank")), { name });
 }
 

@@ -45,8 +45,8 @@ function heading({ envelope, marks = [], template, amendment, excerpt }) {
       ),
     marks.map(remark),
     template && h("p", "warning calm", icon("template"), template.name),
-    amendment === "edit" && h("p", "warning calm", icon("edit"), t("edited")),
-    (excerpt || amendment === "edit") && h("blockquote", { dir: "auto" }, excerpt || "…"),
+    amendment === "edit" && h("p", "warning calm", icon("edit"), t(excerpt ? "edited_from" : "edited")),
+    excerpt && h("blockquote", { dir: "auto" }, excerpt),
   ];
 }
 

@@ -12,8 +12,8 @@ import { pickContact } from "./contact-changes.js";
 
 /** The server reads the address in full. @type {[Api.AddressKind, RegExp][]} */
 const FORMS = [
-  ["phone", /^[+(]?(\D{0,2}\d){7,}$/],
-  ["email", /^\S+@\S+\.\S+$/],
+  ["phone", /^(tel:)?[^\p{L}\d]*(\d[^\p{L}\d]*){7,}$/iu],
+  ["email", /\S@\S+\.\S/],
 ];
 
 /** @param {string} touchpoint */

@@ -1,9 +1,10 @@
 // The simulated customer's phone, on one channel.
 
+import { toBase64 } from "../lib/base64.js";
 import { h, patch } from "../lib/dom.js";
 import { post } from "../lib/net.js";
 import { t } from "../lib/text.js";
-import { button, once } from "../lib/ui.js";
+import { button, iconButton, once } from "../lib/ui.js";
 
 const REFRESH_MS = 1000;
 
@@ -41,11 +42,19 @@ const onsubmit = once(async () => {
   input.value = "";
   await exchange({ text });
 });
+const picker = h("input", { type: "file", hidden: true });
+picker.onchange = once(async () => {
+  const [file] = picker.files ?? [];
+  picker.value = "";
+  if (file) await exchange({ file: { name: file.name, data: await toBase64(file) } });
+});
 const form = h(
   "form",
   { class: "bar", onsubmit },
   input,
   h("button", "primary", t("send")),
+  picker,
+  iconButton("file", t("attach"), () => picker.click()),
   !isSms && button(t("share_location"), () => exchange("location")),
 );
 document.body.append(

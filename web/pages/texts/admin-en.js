@@ -218,7 +218,7 @@ export const staff = {
   "steps.twilio":
     "In Twilio’s console, open the number. If it is in a Messaging Service, open that service’s Integration.\nUnder “A message comes in”, choose Webhook and HTTP POST, and paste the whole address below.\nSend an SMS to the number.",
   "steps.whatsapp":
-    "In your app at Meta, open WhatsApp → Configuration.\nPaste the address and the verify token below. All numbers of the app share them.\nSubscribe to the webhook fields “messages” and “user_id_update”.\nSend a WhatsApp message to the number.",
+    "In your app at Meta, open WhatsApp → Configuration.\nPaste the address and the verify token below. All numbers of the app share them.\nSubscribe to the webhook fields “messages”, “user_id_update” and “account_update”.\nSend a WhatsApp message to the number.",
   "steps.messenger":
     "In your app at Meta, open Messenger → Settings → Webhooks.\nPaste the address and the verify token below. All Pages of the app share them.\nAllow the redirect address below under Facebook Login, and connect the Page.\nSend a message to the Page.",
   verify_token: "Verify token",

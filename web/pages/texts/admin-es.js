@@ -221,7 +221,7 @@ export const staff = {
   "steps.twilio":
     "En la consola de Twilio, abre el número. Si está en un Messaging Service, abre su Integration.\nEn «A message comes in», elige Webhook y HTTP POST, y pega entera la dirección de abajo.\nEnvía un SMS al número.",
   "steps.whatsapp":
-    "En tu app de Meta, abre WhatsApp → Configuration.\nPega la dirección y el token de verificación de abajo. Todos los números de la app los comparten.\nSuscríbete a los campos «messages» y «user_id_update».\nEnvía un mensaje de WhatsApp al número.",
+    "En tu app de Meta, abre WhatsApp → Configuration.\nPega la dirección y el token de verificación de abajo. Todos los números de la app los comparten.\nSuscríbete a los campos «messages», «user_id_update» y «account_update».\nEnvía un mensaje de WhatsApp al número.",
   "steps.messenger":
     "En tu app de Meta, abre Messenger → Settings → Webhooks.\nPega la dirección y el token de verificación de abajo. Todas las páginas de la app los comparten.\nPermite la dirección de redirección de abajo en Facebook Login y conecta la página.\nEnvía un mensaje a la página.",
   verify_token: "Token de verificación",

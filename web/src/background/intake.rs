@@ -10,17 +10,24 @@ use messages::jobs::{self, failures};
 use messages::outbox::Job;
 use messages::{arrivals, ingest};
 
+/// The time for which a reaction, an edit or a deletion waits for its message. After that it is shown by itself.
+const EARLY_MAX_MS: i64 = 60_000;
+const EARLY_PAUSE_MIN_MS: i64 = 200;
+
 /// Stores a webhook's events. One that cannot be stored goes to the failures, and is kept for a retry.
 pub(super) async fn read(tier: &Tier, job: &Job, id: &str) -> Result {
     let store = &tier.store;
     let found = entrances::get(store, &job.place.destination).await?.zip(arrivals::get(store, id).await?);
-    let outcome = match &found {
-        Some((entrance, arrival)) => take_in(tier, entrance, arrival).await,
-        None => Ok(()),
+    let waited_ms = store.now() - job.created_at;
+    let is_complete = match &found {
+        Some((entrance, arrival)) => take_in(tier, entrance, arrival, waited_ms < EARLY_MAX_MS).await,
+        None => Ok(true),
     };
-    let fault = match outcome {
+    let fault = match is_complete {
+        Ok(true) => None,
+        Ok(false) => return Ok(jobs::postpone(store, job, waited_ms.max(EARLY_PAUSE_MIN_MS)).await?),
         Err(problem) if problem.is_passing() => return Err(problem),
-        outcome => outcome.err().map(|problem| Cause::Unreadable.with(problem)),
+        Err(problem) => Some(Cause::Unreadable.with(problem)),
     };
     let mut tx = store.begin().await?;
     if let Some((entrance, _)) = &found {
@@ -35,7 +42,8 @@ pub(super) async fn read(tier: &Tier, job: &Job, id: &str) -> Result {
     Ok(tx.commit().await?)
 }
 
-async fn take_in(tier: &Tier, entrance: &Entrance, arrival: &Arrival) -> Result {
+/// False if some events have to wait.
+async fn take_in(tier: &Tier, entrance: &Entrance, arrival: &Arrival, may_wait: bool) -> Result<bool> {
     let opened = Opened::of(tier, entrance).await?;
     let mut events = opened.provider.read(arrival).map_err(|fault| Problem::invalid(fault.detail))?;
     for event in &mut events {
@@ -45,5 +53,9 @@ async fn take_in(tier: &Tier, entrance: &Entrance, arrival: &Arrival) -> Result 
             *fault = opened.redact(fault.clone());
         }
     }
-    Ok(ingest::take_all(&tier.store, entrance, events).await?)
+    if may_wait {
+        return Ok(ingest::take_all_in_order(&tier.store, entrance, events).await?);
+    }
+    ingest::take_all(&tier.store, entrance, events).await?;
+    Ok(true)
 }

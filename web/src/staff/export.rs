@@ -203,6 +203,9 @@ fn entry(Message { head, body, delivery }: &Message) -> String {
     if let Some(delivery) = delivery.as_ref().filter(|_| head.author != Author::Customer) {
         file += &format!("[{}] ", format!("{} {}", delivery.state.word(), delivery.cause).trim_end());
     }
+    for mark in body.marks.iter().filter(|_| body.envelope.is_none()) {
+        file += &format!("[{}] ", mark.word());
+    }
     if body.amendment.is_some() || !body.excerpt.is_empty() {
         file += &format!("[{}: {}] ", body.amendment.map_or("reply to", Amendment::word), body.excerpt);
     }
@@ -216,7 +219,15 @@ fn entry(Message { head, body, delivery }: &Message) -> String {
     }
     format!(
         "\n{}\n",
-        indented(format!("{} {role} {}\n{file}{}", time(head.sent_at), body.name, body.text).trim_end())
+        indented(
+            format!(
+                "{} {role} {}\n{file}{}",
+                time(body.written_time().unwrap_or(head.sent_at)),
+                body.name,
+                body.text
+            )
+            .trim_end()
+        )
     )
 }
 

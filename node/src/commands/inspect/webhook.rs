@@ -3,6 +3,10 @@
 use super::load;
 use crate::failure::{Failure, Kind};
 use crate::terminal;
+use channels::reply::StatusCode;
+use channels::sms::twilio;
+use channels::update::Update;
+use channels::{Fault, messenger, whatsapp};
 use serde_json::{Value, json};
 use std::path::PathBuf;
 
@@ -10,8 +14,11 @@ use std::path::PathBuf;
 pub struct Args {
     /// The channel that it came on.
     channel: Channel,
-    /// The body: Meta's JSON, or Twilio's form.
+    /// The body: Meta's JSON, or Twilio's form. The provider's reply to a send is read too.
     file: PathBuf,
+    /// The HTTP status of such a reply.
+    #[arg(long, default_value = "200")]
+    status: StatusCode,
     /// Print JSON.
     #[arg(long)]
     json: bool,
@@ -29,17 +36,11 @@ pub fn run(args: &Args) -> Result<(), Failure> {
     let bytes = load(&args.file)?;
     // Editors add a mark and a line's end.
     let body = bytes.strip_prefix("\u{feff}".as_bytes()).unwrap_or(&bytes).trim_ascii();
-    let updates = match args.channel {
-        Channel::Whatsapp => channels::whatsapp::read(body),
-        Channel::Messenger => channels::messenger::read(body),
-        Channel::Sms => channels::sms::twilio::read(body),
-    };
-    let updates = updates.map_err(|fault| {
+    let events = events(args, body).map_err(|fault| {
         let failure =
             Failure::new(Kind::Config, format!("cannot read {}: {}", args.file.display(), fault.detail));
         failure.remedy("give the body alone, as UTF-8, and the channel that it came on")
     })?;
-    let events: Vec<Value> = updates.iter().map(channels::update::Update::facts).collect();
     if args.json {
         println!("{}", terminal::lines(&format!("{:#}", json!({ "events": events }))));
     } else {
@@ -48,8 +49,26 @@ pub fn run(args: &Args) -> Result<(), Failure> {
     Ok(())
 }
 
+fn events(args: &Args, body: &[u8]) -> Result<Vec<Value>, Fault> {
+    let json: Value = serde_json::from_slice(body).unwrap_or_default();
+    if ["error", "code", "sid", "messages", "message_id"].iter().any(|field| json.get(field).is_some()) {
+        let reply = match args.channel {
+            Channel::Whatsapp => whatsapp::read_reply(args.status, body),
+            Channel::Messenger => messenger::read_reply(args.status, body),
+            Channel::Sms => twilio::read_reply(args.status, body),
+        };
+        return Ok(vec![json!(reply)]);
+    }
+    let updates = match args.channel {
+        Channel::Whatsapp => whatsapp::read(body),
+        Channel::Messenger => messenger::read(body),
+        Channel::Sms => twilio::read(body),
+    };
+    Ok(updates?.iter().map(Update::facts).collect())
+}
+
 fn print(event: &Value) {
-    println!("{}", event["kind"].as_str().unwrap_or_default());
+    println!("{}", event["kind"].as_str().unwrap_or("reply"));
     let is_shown =
         |name: &str, fact: &Value| name != "kind" && ![Value::Null, json!(false), json!([])].contains(fact);
     for (name, fact) in event.as_object().into_iter().flatten().filter(|(name, fact)| is_shown(name, fact)) {

@@ -8,6 +8,9 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 const KEPT_MAX: usize = 150;
 
 static MESSAGES: Mutex<VecDeque<SimulatedText>> = Mutex::new(VecDeque::new());
+/// The files are fetched at once, so few are kept.
+const FILES_MAX: usize = 4;
+static FILES: Mutex<VecDeque<(String, Vec<u8>)>> = Mutex::new(VecDeque::new());
 
 answers! {
     #[derive(Clone)]
@@ -50,4 +53,16 @@ pub(super) fn mark_read(channel: Channel) {
 
 pub(super) fn of(channel: Channel) -> Vec<SimulatedText> {
     messages().iter().filter(|message| message.channel == channel).cloned().collect()
+}
+
+/// Keeps the customer's file under the id of its message.
+pub(super) fn keep_file(id: &str, bytes: Vec<u8>) {
+    let mut files = FILES.lock().unwrap_or_else(PoisonError::into_inner);
+    files.push_front((id.to_owned(), bytes));
+    files.truncate(FILES_MAX);
+}
+
+pub(super) fn file(id: &str) -> Option<Vec<u8>> {
+    let files = FILES.lock().unwrap_or_else(PoisonError::into_inner);
+    files.iter().find(|(kept, _)| kept == id).map(|(_, bytes)| bytes.clone())
 }

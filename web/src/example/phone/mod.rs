@@ -9,17 +9,18 @@ pub(crate) use history::SimulatedText;
 
 use super::{company, page as example_page};
 use crate::api::requests;
-use crate::http::{self, BODY_MAX, Rate, Request, no_such_call};
-use crate::{Result, Tier};
+use crate::http::{self, FILE_BODY_MAX, Rate, Request, no_such_call};
+use crate::{Problem, Result, Tier};
 use axum::response::Response;
+use base64::prelude::{BASE64_STANDARD, Engine};
 use channels::Channel;
 use messages::entrances::{self, Change};
 use messages::{credentials, domains, limits};
-use webhooks::Update;
+use provider::PROVIDER_PATH;
+use webhooks::{File, Update};
 
 const ACTS: Rate = Rate(120, "messages");
 const TEXT_MAX: usize = 1_600;
-const PROVIDER_PATH: &str = "/try/provider";
 
 requests! {
     pub(crate) struct SimulatedUse {
@@ -33,6 +34,11 @@ requests! {
 #[serde(rename_all = "lowercase")]
 enum SimulatedAct {
     Text(String),
+    /// Its data is in base64.
+    File {
+        name: String,
+        data: String,
+    },
     Location,
     /// A thumb for the message with this id.
     Reaction(String),
@@ -66,13 +72,19 @@ pub(crate) async fn page(request: Request) -> Result<Response> {
 pub(crate) async fn call(mut request: Request) -> Result<Response> {
     request.tier.example.get().ok_or_else(no_such_call)?;
     request.check_origin()?;
-    let SimulatedUse { channel, act } = request.read(BODY_MAX).await?;
+    let SimulatedUse { channel, act } = request.read(FILE_BODY_MAX).await?;
     if let Some(act) = act {
         request.tier.limiter.take(ACTS, PROVIDER_PATH)?;
         let update = match &act {
             SimulatedAct::Text(text) => {
                 limits::length("message", text, TEXT_MAX)?;
                 Update::Text { id: history::add(channel, text, true), text }
+            }
+            SimulatedAct::File { name, data } => {
+                let id =
+                    history::add(channel, &format!("📎 {}", limits::required("file's name", name)?), true);
+                history::keep_file(&id, BASE64_STANDARD.decode(data).map_err(Problem::invalid)?);
+                Update::File(File { url: provider::file_address(&request.tier, &id, name), id, name })
             }
             SimulatedAct::Location => Update::Location { id: history::add(channel, "📍", true) },
             SimulatedAct::Reaction(about) => Update::Reaction { about },

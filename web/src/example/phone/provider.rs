@@ -1,12 +1,12 @@
 //! The simulated providers' APIs. What they are sent appears on the phone.
 
 use super::history;
-use super::webhooks::{self, Update};
+use super::webhooks::{self, CUSTOMER_NUMBER, Update};
 use crate::http::{self, Request, no_such_call};
 use crate::{Problem, Result, Tier};
 use axum::extract::Path;
 use axum::http::Method;
-use axum::response::Response;
+use axum::response::{IntoResponse, Response};
 use channels::{Channel, STREAMED_BYTES_MAX};
 use serde_json::{Value, json};
 use std::sync::{LazyLock, Mutex, PoisonError};
@@ -15,6 +15,8 @@ use std::sync::{LazyLock, Mutex, PoisonError};
 static ANSWERS: LazyLock<Mutex<Value>> = LazyLock::new(|| {
     Mutex::new(serde_json::from_str(include_str!("answers.json")).expect("a test reads them"))
 });
+pub(super) const PROVIDER_PATH: &str = "/try/provider";
+const PARTS_HEAD_BYTES: usize = 4 << 10;
 const PROFILE: &str = "whatsapp_business_profile";
 
 fn fixed(name: &str) -> Value {
@@ -22,33 +24,61 @@ fn fixed(name: &str) -> Value {
     answers.get(name).unwrap_or(&answers["other"]).clone()
 }
 
+/// The address at which the customer's file is fetched.
+pub(super) fn file_address(tier: &Tier, id: &str, name: &str) -> String {
+    let name: String =
+        name.chars().map(|c| if c.is_ascii_alphanumeric() || c == '.' { c } else { '_' }).collect();
+    format!("{}{PROVIDER_PATH}/files/{id}/{name}", tier.url)
+}
+
 pub(crate) async fn answer(Path(path): Path<String>, mut request: Request) -> Result<Response> {
     request.tier.example.get().ok_or_else(no_such_call)?;
+    if let Some((id, _)) = path.strip_prefix("files/").and_then(|rest| rest.split_once('/')) {
+        return Ok(history::file(id).ok_or_else(|| Problem::unknown("file"))?.into_response());
+    }
     let body = request.bytes(STREAMED_BYTES_MAX + (1 << 20)).await?;
     let (tier, name) = (&request.tier, path.rsplit('/').next().unwrap_or_default());
     let sent: Value = serde_json::from_slice(&body).unwrap_or_default();
     Ok(http::reply(&match name {
+        id if history::file(id).is_some() => json!({ "url": file_address(tier, id, "file") }),
         _ if request.head.method == Method::GET => fixed(name),
-        "Messages.json" => {
-            let text = form_urlencoded::parse(&body)
-                .find(|(name, _)| name == "Body")
-                .map_or("📎".into(), |(_, text)| text);
-            json!({ "sid": deliver(tier, Channel::Sms, &text).await?, "status": "queued" })
-        }
+        "Messages.json" => sms(tier, &body).await?,
         "messages" if sent["messaging_product"] == "whatsapp" => whatsapp(tier, &sent).await?,
-        "messages" => messenger(tier, &sent).await?,
+        "messages" => messenger(tier, &sent, &body).await?,
+        "media" => json!({ "id": file_name(&body) }),
         PROFILE => {
-            ANSWERS.lock().unwrap_or_else(PoisonError::into_inner)[PROFILE] = json!({ "data": [sent] });
-            fixed("other")
+            let mut answers = ANSWERS.lock().unwrap_or_else(PoisonError::into_inner);
+            for (field, value) in sent.as_object().into_iter().flatten() {
+                answers[PROFILE]["data"][0][field] = value.clone();
+            }
+            json!({ "success": true })
         }
         _ => fixed("other"),
     }))
 }
 
-/// Returns the message's id. As with real providers, its status may come before that.
-async fn deliver(tier: &Tier, channel: Channel, text: &str) -> Result<String> {
+/// The name of the file in a body of several parts. It is all that the phone shows of it.
+fn file_name(body: &[u8]) -> String {
+    let head = String::from_utf8_lossy(&body[..body.len().min(PARTS_HEAD_BYTES)]);
+    head.split("filename=\"").nth(1).and_then(|rest| rest.split('"').next()).unwrap_or_default().to_owned()
+}
+
+/// Returns the message's id. As with real providers, its status may come before that. Another number's phone is off.
+async fn deliver(tier: &Tier, channel: Channel, number: Option<&str>, text: &str) -> Result<String> {
+    if number.is_some_and(|number| number != CUSTOMER_NUMBER) {
+        return Ok(messages::new_id());
+    }
     let id = history::add(channel, text, false);
     webhooks::post(tier, channel, Update::Arrived { id: &id }).await.map(|()| id)
+}
+
+async fn sms(tier: &Tier, body: &[u8]) -> Result<Value> {
+    let field =
+        |wanted| form_urlencoded::parse(body).find(|(name, _)| name == wanted).map(|(_, value)| value);
+    let text = field("Body").unwrap_or("📎 MMS".into());
+    Ok(
+        json!({ "sid": deliver(tier, Channel::Sms, field("To").as_deref(), &text).await?, "status": "queued" }),
+    )
 }
 
 async fn whatsapp(tier: &Tier, sent: &Value) -> Result<Value> {
@@ -61,9 +91,9 @@ async fn whatsapp(tier: &Tier, sent: &Value) -> Result<Value> {
         Some("template") => {
             template(&sent["template"]).ok_or_else(|| Problem::invalid("no such template"))?
         }
-        Some(kind) => format!("📎 {}", sent[kind]["filename"].as_str().unwrap_or(kind)),
+        Some(kind) => format!("📎 {}", sent[kind]["id"].as_str().unwrap_or(kind)),
     };
-    Ok(json!({ "messages": [{ "id": deliver(tier, Channel::WhatsApp, &text).await? }] }))
+    Ok(json!({ "messages": [{ "id": deliver(tier, Channel::WhatsApp, sent["to"].as_str(), &text).await? }] }))
 }
 
 fn template(sent: &Value) -> Option<String> {
@@ -81,11 +111,12 @@ fn template(sent: &Value) -> Option<String> {
 }
 
 /// A file comes in parts, and so is no JSON.
-async fn messenger(tier: &Tier, sent: &Value) -> Result<Value> {
+async fn messenger(tier: &Tier, sent: &Value, body: &[u8]) -> Result<Value> {
     if sent["sender_action"] == "mark_seen" {
         history::mark_read(Channel::Messenger);
         return Ok(fixed("other"));
     }
-    let text = sent["message"]["text"].as_str().unwrap_or("📎");
-    Ok(json!({ "message_id": deliver(tier, Channel::Messenger, text).await? }))
+    let text =
+        sent["message"]["text"].as_str().map_or_else(|| format!("📎 {}", file_name(body)), str::to_owned);
+    Ok(json!({ "message_id": deliver(tier, Channel::Messenger, None, &text).await? }))
 }

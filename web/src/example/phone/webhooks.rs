@@ -16,7 +16,7 @@ const NUMBER: &str = "+12025550100";
 const NUMBER_ID: &str = "100000000000001";
 const PAGE_ID: &str = "100000000000002";
 
-const CUSTOMER_NUMBER: &str = "+12025550142";
+pub(super) const CUSTOMER_NUMBER: &str = "+12025550142";
 const CUSTOMER_USER_ID: &str = "US.200000000000001";
 const CUSTOMER_AT_PAGE: &str = "200000000000002";
 const PLACE: [f64; 2] = [40.41689, -3.70354];
@@ -26,6 +26,7 @@ pub(super) enum Update<'a> {
         id: String,
         text: &'a str,
     },
+    File(File<'a>),
     Location {
         id: String,
     },
@@ -36,6 +37,27 @@ pub(super) enum Update<'a> {
     Arrived {
         id: &'a str,
     },
+}
+
+pub(super) struct File<'a> {
+    /// That of its message too.
+    pub(super) id: String,
+    pub(super) name: &'a str,
+    pub(super) url: String,
+}
+
+impl File<'_> {
+    fn media_type(&self) -> &'static str {
+        channels::media_types::of_name(self.name)
+    }
+
+    /// Meta's word for it.
+    fn kind(&self, otherwise: &'static str) -> &'static str {
+        ["image", "audio", "video"]
+            .into_iter()
+            .find(|kind| self.media_type().starts_with(kind))
+            .unwrap_or(otherwise)
+    }
 }
 
 pub(super) async fn post(tier: &Tier, channel: Channel, update: Update<'_>) -> Result {
@@ -87,11 +109,19 @@ fn sms(update: Update<'_>) -> Result<String> {
             ("To", NUMBER),
             ("Body", text),
         ]),
+        Update::File(file) => {
+            form.extend_pairs([("MessageSid", &*file.id), ("From", CUSTOMER_NUMBER), ("To", NUMBER)]);
+            form.extend_pairs([
+                ("NumMedia", "1"),
+                ("MediaUrl0", &file.url),
+                ("MediaContentType0", file.media_type()),
+            ])
+        }
         Update::Arrived { id } => {
             form.extend_pairs([("MessageSid", id), ("MessageStatus", "delivered"), ("To", CUSTOMER_NUMBER)])
         }
         Update::Location { .. } | Update::Reaction { .. } => {
-            return Err(Problem::invalid("an SMS is a text"));
+            return Err(Problem::invalid("an SMS has a text or a file"));
         }
     };
     Ok(form.finish())
@@ -105,6 +135,10 @@ fn whatsapp(update: Update<'_>, now: i64) -> Value {
     };
     let (list, entry) = match update {
         Update::Text { id, text } => message(&id, "text", json!({ "body": text })),
+        Update::File(file) => {
+            let content = json!({ "id": file.id, "mime_type": file.media_type(), "filename": file.name });
+            message(&file.id, file.kind("document"), content)
+        }
         Update::Location { id } => message(
             &id,
             "location",
@@ -130,6 +164,10 @@ fn whatsapp(update: Update<'_>, now: i64) -> Value {
 fn messenger(update: Update<'_>, now: i64) -> Value {
     let (field, content) = match update {
         Update::Text { id, text } => ("message", json!({ "mid": id, "text": text })),
+        Update::File(file) => {
+            let attachment = json!({ "type": file.kind("file"), "payload": { "url": file.url } });
+            ("message", json!({ "mid": file.id, "attachments": [attachment] }))
+        }
         Update::Location { id } => {
             let place = json!({ "type": "location", "payload": { "coordinates": { "lat": PLACE[0], "long": PLACE[1] } } });
             ("message", json!({ "mid": id, "attachments": [place] }))
