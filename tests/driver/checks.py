@@ -34,7 +34,10 @@ RUST_TESTS = nextest(
 _BIOME = "../web/node_modules/.bin/biome ci --error-on-warnings --indent-style=space --line-width=120"
 WEB_LINTS = Phase(
     "web: lints and types",
-    [command("npm --prefix web run --silent check"), command(_BIOME, "mail.mjs", "webhooks.mjs", folder=ROOT / "benches")],
+    [
+        command("npm --prefix web run --silent check"),
+        command(_BIOME, "mail.mjs", "webhooks.mjs", folder=ROOT / "benches"),
+    ],
     after=[NODE_MODULES],
 )
 WEB_TESTS = Phase(

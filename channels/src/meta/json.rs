@@ -5,7 +5,7 @@ use serde::de::DeserializeOwned;
 use serde_json::Value;
 
 /// A time below this is in seconds.
-const FIRST_MS: i64 = 100_000_000_000;
+const FIRST_MS: f64 = 1e11;
 
 /// Readings that give an empty value for a missing or mistyped one.
 pub(crate) trait Lenient {
@@ -17,7 +17,9 @@ pub(crate) trait Lenient {
     }
     /// A time in seconds or milliseconds.
     fn time_ms(&self) -> Option<i64> {
-        self.number().map(|time: i64| if time < FIRST_MS { time.saturating_mul(1_000) } else { time })
+        let time: f64 = self.number()?;
+        let time_ms = if time < FIRST_MS { time * 1_000.0 } else { time };
+        Some(time_ms.round() as i64)
     }
     /// The entries of a list.
     fn list(&self) -> &[Value];
@@ -77,6 +79,18 @@ fn without_lone_surrogates(json: &str) -> String {
 
 #[cfg(test)]
 mod tests {
+    use super::Lenient;
+    use serde_json::json;
+
+    #[test]
+    fn a_time_is_read_in_every_spelling() {
+        for time in [json!(1_700_000_000_250_i64), json!("1700000000250"), json!(1_700_000_000.25)] {
+            assert_eq!(time.time_ms(), Some(1_700_000_000_250), "{time}");
+        }
+        assert_eq!(json!("1700000000").time_ms(), Some(1_700_000_000_000));
+        assert_eq!(json!("soon").time_ms(), None);
+    }
+
     #[test]
     fn half_an_emoji_does_not_lose_its_body() {
         let read: Vec<String> = super::parse(br#"["a\ud83d", "\ud83d\ude00\ude00", "\\ud83d\n"]"#).unwrap();

@@ -5,6 +5,7 @@ use crate::meta::Lenient;
 use crate::profile::{self, Account, PICTURE_BYTES_MAX, Profile};
 use crate::{Cause, Fault, http};
 use base64::prelude::{BASE64_STANDARD, Engine};
+use futures::future::try_join_all;
 use hyper::{HeaderMap, Request};
 use serde_json::{Value, json};
 
@@ -30,13 +31,13 @@ pub(super) async fn check(own: &Number) -> Result<(), Fault> {
 }
 
 async fn numbers(own: &Number) -> Result<Vec<profile::Number>, Fault> {
-    let fields = [("fields", "id,display_phone_number,verified_name,name_status,quality_rating")];
+    let fields = [("fields", "id,display_phone_number,verified_name,quality_rating")];
     let listed = own.graph.list(&format!("{}/phone_numbers", own.settings.account_id), &fields).await?;
     let number = |listed: &Value| profile::Number {
         id: listed["id"].text(),
         number: listed["display_phone_number"].text(),
         display_name: listed["verified_name"].text(),
-        name_state: listed["name_status"].text().to_lowercase(),
+        name_state: String::new(),
         quality: listed["quality_rating"].text().to_lowercase(),
     };
     Ok(listed.iter().map(number).collect())
@@ -58,6 +59,14 @@ pub(super) async fn read(own: &Number) -> Result<Account, Fault> {
         own.graph.get(&own.settings.account_id, &[("fields", "business_verification_status")]).await?;
     let is_verified = business["business_verification_status"].text().eq_ignore_ascii_case("verified");
     let mut numbers = numbers(own).await?;
+    // The specification has this field for a single number alone.
+    let reviews = numbers
+        .iter()
+        .take(NUMBERS_MAX_VERIFIED)
+        .map(|one| own.graph.get(&one.id, &[("fields", "name_status")]));
+    for (review, number) in try_join_all(reviews).await?.iter().zip(&mut numbers) {
+        number.name_state = review["name_status"].text().to_lowercase();
+    }
     numbers.sort_by_key(|number| number.id != own.settings.number_id);
     Ok(Account {
         profile,

@@ -47,7 +47,6 @@ export async function whatsapp() {
     id: numberId,
     display_phone_number: number,
     verified_name: "Example Cycles",
-    name_status: "APPROVED",
     quality_rating: "GREEN",
   };
 
@@ -82,10 +81,7 @@ export async function whatsapp() {
       },
       message_templates: () => templates(address.searchParams),
       phone_numbers: () => ({
-        data: [
-          { id: "1", display_phone_number: "+1 202-555-0199", verified_name: "Outlet", name_status: "PENDING_REVIEW" },
-          own,
-        ],
+        data: [{ id: "1", display_phone_number: "+1 202-555-0199", verified_name: "Outlet" }, own],
       }),
       subscribed_apps: () => Object.assign(provider, { isSubscribed: true }) && { success: true },
       whatsapp_business_profile: () =>
@@ -96,6 +92,8 @@ export async function whatsapp() {
         provider.profile.profile_picture_url = `${provider.url}/files/picture`;
         return { h: "handle" };
       },
+      1: () => ({ name_status: "PENDING_REVIEW" }),
+      [numberId]: () => ({ name_status: "APPROVED" }),
       [accountId]: () => ({ business_verification_status: "verified" }),
     };
     const media = () =>
