@@ -1,4 +1,4 @@
-// The time in which signed WhatsApp webhooks are answered, and the time until they are worked on. See README.md.
+// The time in which signed WhatsApp webhooks are answered, and the wait of a message behind them. See README.md.
 
 import { randomUUID } from "node:crypto";
 import { Agent, request } from "node:http";
@@ -47,7 +47,7 @@ function report(what, times) {
   console.log(`${what}: median ${median} ms, p99 ${p99} ms`);
 }
 
-/** The seconds until a last message has its conversation in the inbox. Jobs are taken oldest first. */
+/** The seconds until a last message has its conversation in the inbox. */
 async function catchUp(line, reader) {
   const [began, name] = [performance.now(), randomUUID().replaceAll("-", "")];
   await post(line.message({ number: newNumber(), name }, "Last"), 200);
