@@ -129,7 +129,7 @@ describe("the pages of e-mail", { skip: needsBrowser.skip || needsMail.skip }, (
     });
     await see(page, "Not signed in");
     await press(page, "Sign in");
-    await see(page, "The mailbox is signed in.");
+    await see(page, "The touchpoint is signed in.");
     await button(page, "Way in").waitFor();
     assert.equal(await page.getByText("Not signed in").count(), 0);
   });
