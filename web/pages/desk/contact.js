@@ -6,10 +6,12 @@ import { dateTime, moment, t, word } from "../lib/text.js";
 import { attempt, button, facts, iconButton } from "../lib/ui.js";
 import { avatar, CHANNELS, nameOf } from "../shell/labels.js";
 import { call, directory, unlessPassing } from "../shell/session.js";
-import { addAddress, attach, detach, edit, merge } from "./contact-changes.js";
 import { hasLetters } from "./letters.js";
 
+const loadChanges = () => import("./contact-changes.js");
+
 /** @typedef {{summary: Summary, details: Details}} Context */
+/** @typedef {typeof import("./contact-changes.js")} Changes */
 
 /** The contact's own link, or the domain's pattern if the contact has the addresses for it. @param {Card} card */
 function ownSystem({ contact, addresses }) {
@@ -66,8 +68,8 @@ export function contactCard(read) {
     render();
   });
 
-  /** @param {() => Promise<unknown>} change */
-  const changing = (change) => () => change().then(load);
+  /** @param {(changes: Changes) => Promise<unknown>} change */
+  const changing = (change) => () => loadChanges().then(change).then(load);
 
   /** A visitor's own word names no contact until an agent confirms it. @param {Card} card @param {string} name @param {string} value */
   function suggestion({ contact, addresses, held }, name, value) {
@@ -75,7 +77,8 @@ export function contactCard(read) {
     const isNew = isAddress
       ? !addresses.some(({ typed, normal }) => typed === value || normal === value.toLowerCase())
       : name === "name" && !contact.name;
-    const confirm = () =>
+    /** @param {Changes} changes */
+    const confirm = ({ attach }) =>
       isAddress
         ? attach(contact, { kind: name, address: value, touchpoint: context?.summary.touchpoint ?? "" })
         : call("contacts/update", { ...contact, name: value, properties: held?.properties });
@@ -93,17 +96,17 @@ export function contactCard(read) {
     const remedy = holder
       ? button(
           t("merge_the_two"),
-          changing(() => merge(contact, holder)),
+          changing(({ merge }) => merge(contact, holder)),
         )
       : normal &&
         button(
           t("add"),
-          changing(() => attach(contact, { kind, address: normal })),
+          changing(({ attach }) => attach(contact, { kind, address: normal })),
         );
     const remove = iconButton(
       "close",
       `${t("remove")} ${typed}`,
-      changing(() => detach(contact, address)),
+      changing(({ detach }) => detach(contact, address)),
     );
     return [
       entry(word("address", kind), typed, held?.may_change && remove),
@@ -135,7 +138,7 @@ export function contactCard(read) {
             iconButton(
               "edit",
               t("edit_contact"),
-              changing(() => edit(known)),
+              changing(({ edit }) => edit(known)),
             ),
         ),
         addresses.map((address) =>
@@ -146,7 +149,7 @@ export function contactCard(read) {
               iconButton(
                 "close",
                 `${t("remove")} ${address.typed}`,
-                changing(() => detach(contact, address)),
+                changing(({ detach }) => detach(contact, address)),
               ),
           ),
         ),
@@ -159,11 +162,11 @@ export function contactCard(read) {
             "tags",
             button(
               t("add_address"),
-              changing(() => addAddress(contact)),
+              changing(({ addAddress }) => addAddress(contact)),
             ),
             button(
               t("merge"),
-              changing(() => merge(contact)),
+              changing(({ merge }) => merge(contact)),
             ),
           ),
         ],

@@ -59,7 +59,7 @@ fn is_loaded_late(name: &str) -> bool {
         || name.starts_with("admin/")
         || name.starts_with("texts/admin-")
         || matches!(name, "shell/account.js" | "desk/letter-editor.js" | "desk/outbound.js")
-        || matches!(name, "desk/approved.js" | "lib/segments.js")
+        || matches!(name, "desk/approved.js" | "desk/contact-changes.js" | "lib/segments.js")
 }
 
 pub(super) fn url(name: &str) -> String {
