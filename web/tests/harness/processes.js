@@ -75,9 +75,10 @@ export function launch(program, args, options = {}) {
     printed: (pattern) =>
       until(() => {
         const match = running.output.match(pattern);
-        if (!match && child.stdout.closed && child.stderr.closed)
-          throw new Error(`${program} ended:\n${running.output}`);
+        if (!match && child.stdout.closed && child.stderr.closed) throw new Error("ended");
         return match;
+      }).catch((error) => {
+        throw new Error(`${program} ${error.message}:\n${running.output}`);
       }),
   };
   for (const stream of [child.stdout, child.stderr])
