@@ -1,4 +1,28 @@
 //! Flows: the steps that serve a customer before an agent does.
+//!
+//! A [`Flow`] is data. [`check`] finds its faults, a [`Program`] is its compiled form, and [`run::step`] takes one input
+//! of one run. Nothing here knows a clock, a store or a network: time comes with each input, and the outside is reached by
+//! effects. So a [case](cases) or a [replay] is the same code with other inputs.
 
+pub mod answer;
+pub mod cases;
+pub mod check;
+pub mod compare;
+pub mod exits;
+mod expression;
+pub mod facts;
+pub mod format;
 pub mod limits;
+mod name;
+pub mod person;
+mod plain;
+mod problem;
+mod program;
+pub mod replay;
 pub mod reply;
+pub mod run;
+mod template;
+
+pub use format::Flow;
+pub use problem::{Fault, Problem};
+pub use program::Program;

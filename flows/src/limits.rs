@@ -1,5 +1,19 @@
-//! The limits of flows and runs.
+//! The limits of flows and runs. Times are in seconds.
 
+/// Steps of a flow.
+pub const STEPS_MAX: usize = 250;
+/// Bytes of a flow as JSON, with its cases.
+pub const FLOW_BYTES_MAX: usize = 1 << 20;
+/// Cases of a flow.
+pub const CASES_MAX: usize = 100;
+/// Inputs of a case.
+pub const CASE_INPUTS_MAX: usize = 200;
+/// Sub-flows that a flow uses, directly or not.
+pub const SUB_FLOWS_MAX: usize = 20;
+/// Branches, shares, headers or values of one step.
+pub const ENTRIES_MAX: usize = 20;
+/// Queues or skills of one assignment, as in the cluster.
+pub const TARGETS_MAX: usize = 8;
 /// Messages of a virtual agent in one turn.
 pub const BOT_MESSAGES_MAX: usize = 5;
 /// Buttons of a message, and choices of a question.
@@ -8,3 +22,32 @@ pub const CHOICES_MAX: usize = 10;
 pub const NAME_MAX: usize = 80;
 /// Characters of a text or a value.
 pub const TEXT_MAX: usize = 4_000;
+/// Bytes of a CEL expression.
+pub const EXPRESSION_BYTES_MAX: usize = 1 << 10;
+/// Bytes of a look-up's response.
+pub const RESPONSE_BYTES_MAX: usize = 64 << 10;
+
+/// Steps of a run.
+pub const RUN_STEPS_MAX: usize = 1_000;
+/// Messages in a row that a customer does not answer.
+pub const UNANSWERED_MAX: usize = 30;
+/// Messages of a customer that are joined into one answer.
+pub const FRAGMENTS_MAX: usize = 10;
+/// Bytes of a run's variables.
+pub const VARIABLES_BYTES_MAX: usize = 32 << 10;
+/// Bytes of the inputs that a run keeps for replay.
+pub const RECORDING_BYTES_MAX: usize = 128 << 10;
+
+/// One wait.
+pub const WAIT_MAX_S: u32 = 7 * 86_400;
+/// A whole run.
+pub const RUN_MAX_S: u32 = 30 * 86_400;
+/// A look-up.
+pub const LOOK_UP_MAX_S: u32 = 10;
+/// The wait for the first message of a conversation that begins without one.
+pub const OPENING_S: u32 = 2;
+/// The wait for a request's result. Each request has a shorter limit of its own; this one outlasts a failover.
+pub const REQUEST_MAX_S: u32 = 300;
+
+const _: () = assert!(STEPS_MAX < RUN_STEPS_MAX && WAIT_MAX_S < RUN_MAX_S && LOOK_UP_MAX_S < REQUEST_MAX_S);
+const _: () = assert!(RESPONSE_BYTES_MAX < RECORDING_BYTES_MAX && BOT_MESSAGES_MAX < UNANSWERED_MAX);

@@ -1,0 +1,151 @@
+//! The checks before a flow is published.
+
+mod graph;
+mod settings;
+pub(crate) mod uses;
+
+pub use uses::{Kind, Reference};
+
+use crate::format::{FORMAT, Step};
+use crate::limits::{CASES_MAX, NAME_MAX, STEPS_MAX, SUB_FLOWS_MAX};
+use crate::name::{Name, is_identifier};
+use crate::template::Template;
+use crate::{Fault, Flow, Problem, Program};
+use std::collections::{BTreeMap, BTreeSet};
+use uses::Uses;
+
+/// The number of things of the installation that a reference fits.
+pub type Lookup<'a> = &'a dyn Fn(&Reference) -> usize;
+
+/// All faults of a program's main flow.
+#[must_use]
+pub fn problems(program: &Program, lookup: Lookup<'_>) -> Vec<Problem> {
+    let flow = program.main();
+    let mut faults = of_whole(flow, lookup);
+    let callees = callees(program, &mut faults);
+    if callees.len() > SUB_FLOWS_MAX {
+        faults.push(Fault::TooMany { field: "flow", max: SUB_FLOWS_MAX });
+    }
+    let known: BTreeSet<&str> = callees.into_iter().chain([flow]).flat_map(variables).collect();
+
+    let mut problems: Vec<_> =
+        faults.into_iter().map(|fault| Problem { step: String::new(), fault }).collect();
+    for step in flow.steps.iter().take(STEPS_MAX) {
+        let mut faults = settings::faults(step);
+        faults.extend(of_names(program, step, &known, lookup));
+        problems.extend(faults.into_iter().map(|fault| Problem { step: step.name.clone(), fault }));
+    }
+    if flow.steps.len() <= STEPS_MAX {
+        problems.extend(graph::problems(flow));
+    }
+    problems.dedup();
+    problems
+}
+
+/// The things of the installation that a program's main flow names.
+#[must_use]
+pub fn references(program: &Program) -> BTreeSet<Reference> {
+    let flow = program.main();
+    let of_steps = flow.steps.iter().flat_map(|step| references_of(program, step));
+    of_steps.chain([Reference { kind: Kind::Queue, name: flow.fallback_queue.clone() }]).collect()
+}
+
+/// The names of the sub-flows that a flow calls itself.
+#[must_use]
+pub fn sub_flows(flow: &Flow) -> BTreeSet<String> {
+    let references = flow.steps.iter().flat_map(|step| Uses::of(step).references);
+    references.filter(|one| one.kind == Kind::Flow).map(|one| one.name).collect()
+}
+
+fn references_of(program: &Program, step: &Step) -> Vec<Reference> {
+    let Uses { expressions, mut references, .. } = Uses::of(step);
+    let read = expressions.into_iter().filter_map(|source| program.expression(source).ok());
+    let queues = read.flat_map(|expression| &expression.queues);
+    references.extend(queues.map(|name| Reference { kind: Kind::Queue, name: name.clone() }));
+    references
+}
+
+fn of_whole(flow: &Flow, lookup: Lookup<'_>) -> Vec<Fault> {
+    let mut check = settings::Check::default();
+    check.unless((1..=FORMAT).contains(&flow.format), Fault::Format { format: flow.format });
+    check.text("name", &flow.name, NAME_MAX);
+    check.text("fallback_queue", &flow.fallback_queue, usize::MAX);
+    check.text("start", &flow.start, usize::MAX);
+    check.count("steps", flow.steps.len(), STEPS_MAX);
+    check.count("cases", flow.cases.len(), CASES_MAX);
+    check.distinct(flow.steps.iter().map(|step| step.name.clone()));
+    check.distinct(flow.cases.iter().map(|case| case.name.clone()));
+    for name in flow.variables.keys() {
+        check.unless(is_identifier(name), Fault::BadVariable { name: name.clone() });
+    }
+    if !flow.fallback_queue.is_empty() {
+        check
+            .faults
+            .extend(unknown(Reference { kind: Kind::Queue, name: flow.fallback_queue.clone() }, lookup));
+    }
+    check.faults
+}
+
+/// The flows that the main one calls, directly or not. A circle among those alone was refused when it was published.
+fn callees<'a>(program: &'a Program, faults: &mut Vec<Fault>) -> Vec<&'a Flow> {
+    let mut found = BTreeMap::new();
+    let mut open = vec![program.main()];
+    while let Some(flow) = open.pop() {
+        for name in sub_flows(flow) {
+            if name == program.main().name {
+                faults.push(Fault::Recursion { name });
+            } else if let Some(callee) = program.flow(&name)
+                && found.insert(name, callee).is_none()
+            {
+                open.push(callee);
+            }
+        }
+    }
+    found.into_values().collect()
+}
+
+fn variables(flow: &Flow) -> impl Iterator<Item = &str> {
+    let set = flow.steps.iter().flat_map(|step| Uses::of(step).sets);
+    set.chain(flow.variables.keys().map(String::as_str))
+}
+
+fn of_names(program: &Program, step: &Step, known: &BTreeSet<&str>, lookup: Lookup<'_>) -> Vec<Fault> {
+    let uses = Uses::of(step);
+    let mut faults = Vec::new();
+    let mut read = BTreeSet::new();
+    for text in uses.texts {
+        match Template::read(text) {
+            Ok(template) => read.extend(template.names().filter_map(|name| match name {
+                Name::Variable(name) => Some(name.clone()),
+                _ => None,
+            })),
+            Err(fault) => faults.push(fault),
+        }
+    }
+    for source in uses.expressions.into_iter().filter(|source| !source.trim().is_empty()) {
+        match program.expression(source) {
+            Ok(expression) => read.extend(expression.variables.iter().cloned()),
+            Err(fault) => faults.push(fault),
+        }
+    }
+    read.retain(|name| !known.contains(name.as_str()));
+    faults.extend(read.into_iter().map(|name| Fault::UnknownVariable { name }));
+    let malformed = uses.sets.into_iter().filter(|name| !is_identifier(name));
+    faults.extend(malformed.map(|name| Fault::BadVariable { name: name.to_owned() }));
+    faults.extend(references_of(program, step).into_iter().filter_map(|one| unknown(one, lookup)));
+    faults
+}
+
+fn unknown(reference: Reference, lookup: Lookup<'_>) -> Option<Fault> {
+    let fits = lookup(&reference);
+    let name = reference.name;
+    Some(match (fits, reference.kind) {
+        (1, _) => return None,
+        (2.., _) => Fault::Ambiguous { name },
+        (0, Kind::Queue) => Fault::UnknownQueue { name },
+        (0, Kind::Agent) => Fault::UnknownAgent { name },
+        (0, Kind::Bot) => Fault::UnknownBot { name },
+        (0, Kind::Connection) => Fault::UnknownConnection { name },
+        (0, Kind::Flow) => Fault::UnknownFlow { name },
+    })
+}

@@ -1,0 +1,186 @@
+//! CEL without macros. It has no loops, so an expression's length bounds its cost.
+
+use crate::Fault;
+use crate::facts::{Figures, Scope, Value};
+use crate::limits::EXPRESSION_BYTES_MAX;
+use crate::name::{CONTACT_FIELDS, MAPS, Name, QUEUE_FIELDS, TEXTS};
+use crate::plain::{cut, plain};
+use cel::common::ast::{CallExpr, EntryExpr, Expr, IdedExpr, LiteralValue, operators};
+use cel::extractors::This;
+use cel::{Context, Env};
+use std::collections::BTreeSet;
+use std::sync::{Arc, LazyLock};
+
+/// Beside the operators.
+const FUNCTIONS: [&str; 11] = [
+    "size",
+    "contains",
+    "startsWith",
+    "endsWith",
+    "matches",
+    "int",
+    "uint",
+    "double",
+    "string",
+    "dyn",
+    "plain",
+];
+/// The parser's recursion must fit a worker's stack.
+const NESTING_MAX: u16 = 16;
+/// The same for evaluation, which also recurses along a chain such as `a + b + c`.
+const DEPTH_MAX: usize = 40;
+/// Characters of the library's words on a fault.
+const DETAIL_MAX: usize = 200;
+
+static ENV: LazyLock<Arc<Env>> = LazyLock::new(|| Arc::new(Env::default().with_stdlib()));
+
+/// A parsed expression, and the names in it.
+#[derive(Debug, Default)]
+pub(crate) struct Expression {
+    tree: IdedExpr,
+    roots: BTreeSet<String>,
+    pub(crate) variables: BTreeSet<String>,
+    pub(crate) queues: BTreeSet<String>,
+}
+
+impl Expression {
+    pub(crate) fn read(source: &str) -> Result<Self, Fault> {
+        if source.len() > EXPRESSION_BYTES_MAX {
+            return Err(Fault::TooLong { field: "expression", max: EXPRESSION_BYTES_MAX });
+        }
+        let parser = ENV.parser().max_recursion_depth(NESTING_MAX).error_recovery_limit(1);
+        let tree = parser.parse(source).map_err(|errors| {
+            let first = errors.errors.first();
+            malformed(first.map(|error| format!("{} (at {})", error.msg, error.pos.1)).unwrap_or_default())
+        })?;
+        let mut expression = Self::default();
+        expression.visit(&tree, 0)?;
+        Ok(Self { tree, ..expression })
+    }
+
+    fn visit(&mut self, node: &IdedExpr, depth: usize) -> Result<(), Fault> {
+        if depth > DEPTH_MAX {
+            return Err(malformed("it is nested too deeply"));
+        }
+        if let Some(path) = path(node) {
+            return self.note(&path);
+        }
+        let children: Vec<&IdedExpr> = match &node.expr {
+            Expr::Call(call) => {
+                check_call(call)?;
+                call.target.as_deref().into_iter().chain(&call.args).collect()
+            }
+            Expr::List(list) => list.elements.iter().collect(),
+            Expr::Map(map) => (map.entries.iter())
+                .flat_map(|entry| match &entry.expr {
+                    EntryExpr::MapEntry(entry) => vec![&entry.key, &entry.value],
+                    EntryExpr::StructField(field) => vec![&field.value],
+                })
+                .collect(),
+            Expr::Select(select) => vec![&select.operand],
+            Expr::Literal(_) | Expr::Ident(_) => Vec::new(),
+            Expr::Struct(object) => return Err(Fault::UnknownName { name: object.type_name.clone() }),
+            Expr::Comprehension(_) | Expr::Unspecified => return Err(malformed("it has a macro")),
+        };
+        children.into_iter().try_for_each(|child| self.visit(child, depth + 1))
+    }
+
+    fn note(&mut self, path: &[&str]) -> Result<(), Fault> {
+        let is_known = match *path {
+            ["vars", name] => {
+                self.variables.insert(name.to_owned());
+                true
+            }
+            ["queues", name] | ["queues", name, _] => {
+                self.queues.insert(name.to_owned());
+                path.get(2).is_none_or(|field| QUEUE_FIELDS.contains(field))
+            }
+            ["contact"] | ["contact", "properties", _] => true,
+            ["contact", field] => CONTACT_FIELDS.contains(&field),
+            [root] => TEXTS.contains(&root) || MAPS.contains(&root),
+            [root, _] => MAPS.contains(&root),
+            _ => false,
+        };
+        self.roots.insert(path[0].to_owned());
+        if is_known { Ok(()) } else { Err(Fault::UnknownName { name: path.join(".") }) }
+    }
+
+    pub(crate) fn reads_contact(&self) -> bool {
+        self.roots.contains("contact")
+    }
+
+    /// Its value. An error is never false.
+    pub(crate) fn value(&self, scope: Scope<'_>, figures: &Figures) -> Result<Value, String> {
+        let mut context = Context::with_env(Arc::clone(&ENV));
+        context.add_function("plain", |This(text): This<Arc<String>>| plain(&text)).map_err(detail)?;
+        for root in &self.roots {
+            let added = match root.as_str() {
+                "vars" => context.add_variable(root, scope.variables),
+                "form" => context.add_variable(root, &scope.facts.form),
+                "data" => context.add_variable(root, &scope.facts.data),
+                "contact" => context.add_variable(root, &scope.facts.contact),
+                "queues" => context.add_variable(root, &figures.queues),
+                text => context.add_variable(root, Name::read(text).and_then(|name| name.value(scope))),
+            };
+            added.map_err(detail)?;
+        }
+        match context.resolve(&self.tree).map_err(detail)? {
+            cel::Value::Bool(value) => Ok(Value::Bool(value)),
+            cel::Value::Int(value) => Ok(Value::Whole(value)),
+            cel::Value::Float(value) if value.is_finite() => Ok(Value::Fraction(value)),
+            cel::Value::String(text) => Ok(Value::Text(text.to_string())),
+            _ => Err("its value is no text, int, finite double or bool".to_owned()),
+        }
+    }
+}
+
+fn detail(error: impl ToString) -> String {
+    cut(&error.to_string(), DETAIL_MAX)
+}
+
+fn malformed(error: impl ToString) -> Fault {
+    Fault::BadExpression { detail: detail(error) }
+}
+
+/// The parts of a name such as `queues["Sales"].open`.
+fn path(node: &IdedExpr) -> Option<Vec<&str>> {
+    let (parent, last) = match &node.expr {
+        Expr::Ident(root) => return Some(vec![root]),
+        Expr::Select(select) => (&*select.operand, select.field.as_str()),
+        Expr::Call(call) if call.func_name == operators::INDEX => {
+            (call.args.first()?, literal(call.args.get(1)?)?)
+        }
+        _ => return None,
+    };
+    let mut parts = path(parent)?;
+    parts.push(last);
+    Some(parts)
+}
+
+fn literal(node: &IdedExpr) -> Option<&str> {
+    match &node.expr {
+        Expr::Literal(LiteralValue::String(text)) => Some(text.inner()),
+        _ => None,
+    }
+}
+
+fn check_call(call: &CallExpr) -> Result<(), Fault> {
+    let name = &call.func_name;
+    let is_operator = !name.starts_with(|first: char| first.is_ascii_alphabetic());
+    if !is_operator && !FUNCTIONS.contains(&name.as_str()) {
+        return Err(Fault::UnknownName { name: format!("{name}()") });
+    }
+    if name == "matches" {
+        // A customer's text must not become a pattern.
+        let pattern = call.args.last().filter(|pattern| literal(pattern).is_some());
+        let pattern = pattern.ok_or_else(|| malformed("the pattern of matches() must be in quotes"))?;
+        let trial = CallExpr {
+            func_name: name.clone(),
+            target: Some(Box::new(pattern.clone())),
+            args: vec![pattern.clone()],
+        };
+        let trial = IdedExpr { id: 0, expr: Expr::Call(trial) };
+        Context::with_env(Arc::clone(&ENV)).resolve(&trial).map_err(malformed)?;
+    }
+    Ok(())
+}

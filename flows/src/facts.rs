@@ -1,0 +1,111 @@
+//! The data that conditions and blanks read.
+
+use crate::format::part;
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+
+/// Texts by name.
+pub type Fields = BTreeMap<String, String>;
+/// A run's variables.
+pub type Variables = BTreeMap<String, Value>;
+
+/// The value of a variable.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ts_rs::TS)]
+#[serde(untagged, expecting = "a text, a number, true or false")]
+#[ts(rename = "FlowValue")]
+pub enum Value {
+    /// True or false.
+    Bool(bool),
+    /// CEL's `int`.
+    Whole(i64),
+    /// CEL's `double`.
+    Fraction(f64),
+    /// A text.
+    Text(String),
+}
+
+impl std::fmt::Display for Value {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        match self {
+            Self::Bool(value) => value.fmt(f),
+            Self::Whole(value) => value.fmt(f),
+            Self::Fraction(value) => value.fmt(f),
+            Self::Text(value) => value.fmt(f),
+        }
+    }
+}
+
+part! {
+    /// The facts about a conversation.
+    #[ts(rename = "FlowFacts")]
+    pub struct Facts {
+        /// The channel's short name.
+        channel: String = "chat".to_owned(),
+        /// The touchpoint's name.
+        touchpoint: String,
+        /// The subject of a mail, or of an app's thread.
+        subject: String,
+        /// The address of the visitor's page.
+        page: String,
+        /// The country of national phone numbers.
+        country: String,
+        /// The customer.
+        contact: Contact,
+        /// The answers in the form before a chat.
+        form: Fields,
+        /// Data of the site or app.
+        data: Fields,
+        /// Decides the splits.
+        seed: u32,
+        /// For a case: the share that a split takes, by the step's name.
+        splits: Fields,
+    }
+
+    /// A customer, as far as a channel, a token or an agent has named it.
+    #[ts(rename = "FlowContact")]
+    pub struct Contact {
+        /// Its name.
+        name: String,
+        /// The company's id for it.
+        id: String,
+        /// Its first e-mail address.
+        email: String,
+        /// Its first phone number.
+        phone: String,
+        /// The company's own fields.
+        properties: Fields,
+    }
+
+    /// The present state of some queues and of an agent.
+    #[ts(rename = "FlowFigures")]
+    pub struct Figures {
+        /// By name. In a case, one that is missing has the defaults.
+        queues: BTreeMap<String, QueueFigures>,
+        /// Whether the agent of an assignment is available.
+        is_agent_available: bool = true,
+    }
+
+    /// The present state of a queue.
+    #[ts(rename = "FlowQueue")]
+    pub struct QueueFigures {
+        /// Whether it is within its hours, and not paused.
+        open: bool = true,
+        /// Its available agents, busy ones too.
+        available: i64 = 1,
+        /// Its waiting conversations, with those in its inbox.
+        waiting: i64,
+        /// The expected wait, if the cluster can tell.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        #[ts(optional)]
+        wait_s: Option<i64>,
+    }
+}
+
+/// All that an expression or a text can name.
+#[derive(Clone, Copy)]
+pub(crate) struct Scope<'a> {
+    pub(crate) facts: &'a Facts,
+    pub(crate) variables: &'a Variables,
+    /// The customer's last message.
+    pub(crate) message: &'a str,
+}

@@ -1,0 +1,90 @@
+//! The faults for which a flow is not published.
+
+use serde::Serialize;
+
+/// A fault and its place.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, ts_rs::TS)]
+#[ts(rename = "FlowProblem")]
+pub struct Problem {
+    /// The step; empty for the flow as a whole.
+    pub step: String,
+    /// The fault.
+    #[serde(flatten)]
+    pub fault: Fault,
+}
+
+impl std::fmt::Display for Problem {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        if !self.step.is_empty() {
+            write!(f, "step '{}': ", self.step)?;
+        }
+        self.fault.fmt(f)
+    }
+}
+
+/// A fault. Pages translate it by its code; `field` is a field of the file.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, thiserror::Error, ts_rs::TS)]
+#[serde(tag = "code", rename_all = "snake_case")]
+#[expect(missing_docs, reason = "each has its sentence")]
+pub enum Fault {
+    #[error("the file has format {format}, which this release does not know: upgrade it")]
+    Format { format: u32 },
+    #[error("`{field}` is missing")]
+    Missing { field: &'static str },
+    #[error("`{field}` is too long: the limit is {max}")]
+    TooLong { field: &'static str, max: usize },
+    #[error("`{field}` has too many entries: the limit is {max}")]
+    TooMany { field: &'static str, max: usize },
+    #[error("`{field}` must be from {min} to {max}")]
+    OutOfRange { field: &'static str, min: u32, max: u32 },
+    #[error("the name '{name}' is used twice: change one")]
+    Twice { name: String },
+    #[error("the exit '{exit}' leads nowhere: give it a next step")]
+    OpenExit { exit: String },
+    #[error("this step has no exit '{exit}': remove it")]
+    UnknownExit { exit: String },
+    #[error("there is no step '{name}'")]
+    UnknownStep { name: String },
+    #[error("no way leads to this step: connect it, or delete it")]
+    Unreachable,
+    #[error("it is in a loop without a wait: put a question or a wait into the loop")]
+    Loop,
+    #[error("the sub-flow '{name}' leads back into itself")]
+    Recursion { name: String },
+    #[error("there is no queue '{name}'")]
+    UnknownQueue { name: String },
+    #[error("there is no agent '{name}'")]
+    UnknownAgent { name: String },
+    #[error("there is no bot '{name}'")]
+    UnknownBot { name: String },
+    #[error("there is no connection '{name}'")]
+    UnknownConnection { name: String },
+    #[error("there is no published flow '{name}'")]
+    UnknownFlow { name: String },
+    #[error("several queues or agents are called '{name}': rename one")]
+    Ambiguous { name: String },
+    #[error("no step sets the variable '{name}': set it, or give it a first value")]
+    UnknownVariable { name: String },
+    #[error("'{name}' is not known: names look like contact.name, vars.order or data.plan")]
+    UnknownName { name: String },
+    #[error("'{name}' cannot name a variable: begin with a letter, and use a to z, digits and _")]
+    BadVariable { name: String },
+    #[error("a blank lacks its closing brace: write {{{{ for a brace in the text")]
+    OpenBlank,
+    #[error("the expression cannot be read: {detail}")]
+    BadExpression { detail: String },
+    #[error("the shares are {sum} per cent together: make them 100")]
+    Shares { sum: u32 },
+    #[error("the least number is above the greatest")]
+    EmptyRange,
+    #[error("an assignment has skills or an agent, not both")]
+    SkillsAndAgent,
+    #[error(
+        "the address must begin with https:// and a host without blanks, or be the rest after a connection's"
+    )]
+    BadAddress,
+    #[error("'{name}' cannot be set as a header")]
+    BadHeader { name: String },
+    #[error("the header '{name}' holds a secret: put that into a connection")]
+    Secret { name: String },
+}

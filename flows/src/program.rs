@@ -1,0 +1,61 @@
+//! A flow that is ready to run.
+
+use crate::answer::Addresses;
+use crate::check::uses::Uses;
+use crate::expression::Expression;
+use crate::format::Step;
+use crate::run::Place;
+use crate::{Fault, Flow};
+use std::collections::BTreeMap;
+
+/// A flow with its sub-flows and their parsed expressions.
+#[derive(Debug)]
+pub struct Program {
+    main: Flow,
+    /// By the name that their callers know.
+    sub_flows: BTreeMap<String, Flow>,
+    expressions: BTreeMap<String, Result<Expression, Fault>>,
+    pub(crate) addresses: Addresses,
+    /// Whether a step reads the contact, which a run must then keep up to date.
+    pub reads_contact: bool,
+}
+
+impl Program {
+    /// Compiles flows, checked or not. A run that meets a fault takes it as an error.
+    #[must_use]
+    pub fn new(main: Flow, sub_flows: BTreeMap<String, Flow>, addresses: Addresses) -> Self {
+        let mut expressions = BTreeMap::new();
+        let mut reads_contact = false;
+        for step in sub_flows.values().chain([&main]).flat_map(|flow| &flow.steps) {
+            let uses = Uses::of(step);
+            reads_contact |= uses.texts.iter().any(|text| text.contains("contact."));
+            for source in uses.expressions {
+                let read = expressions.entry(source.to_owned()).or_insert_with(|| Expression::read(source));
+                reads_contact |= read.as_ref().is_ok_and(Expression::reads_contact);
+            }
+        }
+        Self { main, sub_flows, expressions, addresses, reads_contact }
+    }
+
+    /// The flow that runs begin in.
+    #[must_use]
+    pub fn main(&self) -> &Flow {
+        &self.main
+    }
+
+    /// A sub-flow; for the empty name, the main one.
+    pub(crate) fn flow(&self, name: &str) -> Option<&Flow> {
+        if name.is_empty() { Some(&self.main) } else { self.sub_flows.get(name) }
+    }
+
+    /// The step at a place.
+    #[must_use]
+    pub fn step(&self, place: &Place) -> Option<&Step> {
+        self.flow(&place.flow)?.step(&place.step)
+    }
+
+    /// An expression of one of its steps.
+    pub(crate) fn expression(&self, source: &str) -> Result<&Expression, Fault> {
+        self.expressions[source].as_ref().map_err(Fault::clone)
+    }
+}

@@ -1,0 +1,85 @@
+//! The effects of a step, which its caller commits together with the run.
+
+use crate::facts::{Fields, Variables};
+use crate::format::{Assign, Method};
+use serde::{Deserialize, Serialize};
+
+/// An effect of a step.
+#[derive(Debug, Clone, PartialEq)]
+pub enum Effect {
+    /// The customer gets a message.
+    Say(Speech),
+    /// The contact gets a property.
+    Property {
+        /// Its name.
+        name: String,
+        /// Its value; an empty one removes it.
+        value: String,
+    },
+    /// The run's [request](super::Run::request) is made.
+    Request,
+    /// The conversation goes to agents. [`super::Input::Taken`], `Timeout` or `Failure` follows.
+    Assign(Assign),
+    /// The conversation goes to the fallback queue.
+    Fallback,
+    /// The conversation ends, with this disposition.
+    Close(String),
+}
+
+/// A message to the customer.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, ts_rs::TS)]
+#[ts(rename = "FlowSpeech")]
+pub struct Speech {
+    /// Its text.
+    pub text: String,
+    /// The labels of its buttons, or of its numbered choices.
+    pub choices: Vec<String>,
+    /// The label of a further choice that asks for a person; optional.
+    pub person: String,
+    /// The virtual agent that says it; empty for the flow itself.
+    pub bot: String,
+    /// Whether it is that agent's first.
+    pub is_first: bool,
+}
+
+/// Work that needs the outside.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub enum Request {
+    /// The figures of queues, and of an optional agent.
+    Figures {
+        /// Their names.
+        queues: Vec<String>,
+        /// Its name.
+        agent: String,
+        /// Whether expected waits are needed too.
+        has_waits: bool,
+    },
+    /// An HTTP request.
+    LookUp(LookUpRequest),
+    /// A virtual agent's turn.
+    Bot {
+        /// Its name.
+        bot: String,
+        /// The customer's new messages.
+        texts: Vec<String>,
+        /// That of the button that the customer has pressed.
+        payload: String,
+    },
+}
+
+/// A look-up with its blanks filled.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct LookUpRequest {
+    /// The connection's name; optional.
+    pub connection: String,
+    /// The address, or its rest after the connection's.
+    pub address: String,
+    /// The method.
+    pub method: Method,
+    /// Further headers.
+    pub headers: Fields,
+    /// A POST's JSON.
+    pub body: Variables,
+    /// Its time.
+    pub timeout_s: u32,
+}

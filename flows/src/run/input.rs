@@ -1,0 +1,47 @@
+//! The inputs of a run.
+
+use crate::facts::{Facts, Figures};
+use crate::reply::Reply;
+use serde::{Deserialize, Serialize};
+
+/// An input of a run.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ts_rs::TS)]
+#[serde(rename_all = "snake_case")]
+#[ts(rename = "FlowInput")]
+pub enum Input {
+    /// A message of the customer.
+    Says(String),
+    /// The customer has paused after some messages.
+    Pause,
+    /// The deadline of the wait has passed.
+    Timeout,
+    /// The facts have changed.
+    Facts(Box<Facts>),
+    /// The figures that were asked for.
+    Figures(Figures),
+    /// A look-up's response.
+    Response(Response),
+    /// A virtual agent's answer.
+    Bot(Reply),
+    /// The cause for which a request or an assignment has failed.
+    Failure(String),
+    /// The agents have the conversation for good.
+    Taken,
+    /// The customer has left, or the conversation has ended otherwise.
+    Left,
+    /// The cause for which the fallback queue takes over, whatever the run waits for.
+    Interrupted(String),
+}
+
+/// A look-up's response.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ts_rs::TS)]
+#[serde(deny_unknown_fields)]
+#[ts(rename = "FlowResponse")]
+pub struct Response {
+    /// Its status.
+    pub status: u16,
+    /// Its JSON; null if it has none.
+    #[serde(default)]
+    #[ts(type = "unknown")]
+    pub body: serde_json::Value,
+}

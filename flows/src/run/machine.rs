@@ -1,0 +1,287 @@
+//! The step: one input, then all steps up to the next wait.
+
+use super::state::{Phase, after};
+use super::{Awaited, Effect, Ending, Entry, Input, Outcome, Passage, Request, Run, Speech};
+use crate::Program;
+use crate::exits::{DONE, ERROR, NEXT, TIMEOUT};
+use crate::facts::Value;
+use crate::format::{Action, Step};
+use crate::limits::{
+    FRAGMENTS_MAX, REQUEST_MAX_S, RUN_MAX_S, RUN_STEPS_MAX, TEXT_MAX, UNANSWERED_MAX, VARIABLES_BYTES_MAX,
+};
+use crate::plain::cut;
+use crate::reply::Choice;
+use crate::template::Template;
+
+/// An input that the run does not wait for. It changes nothing.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Unfit;
+
+/// The course after a step has done something. An error is the cause of its exit `error`.
+pub(super) type Course = Result<Move, String>;
+
+pub(super) enum Move {
+    /// The run waits, or has ended.
+    Stay,
+    Exit(String),
+    /// It enters the step at its place.
+    Enter,
+    /// Its sub-flow has ended.
+    Return,
+}
+
+pub(super) fn exit(name: &str) -> Course {
+    Ok(Move::Exit(name.to_owned()))
+}
+
+/// A run during one input.
+pub(super) struct Machine<'a> {
+    pub(super) program: &'a Program,
+    pub(super) run: &'a mut Run,
+    pub(super) now: i64,
+    pub(super) effects: Vec<Effect>,
+}
+
+/// Gives an input to a run, and returns its effects. Afterwards the run has ended, or waits.
+///
+/// # Errors
+/// When the run does not wait for such an input.
+pub fn step(program: &Program, run: &mut Run, input: Input, now: i64) -> Result<Vec<Effect>, Unfit> {
+    let awaited = run.awaited().filter(|awaited| fits(*awaited, &input)).ok_or(Unfit)?;
+    let input = match input {
+        Input::Says(text) => Input::Says(cut(&text, TEXT_MAX)),
+        other => other,
+    };
+    run.recording.add(Entry { place: run.place.clone(), input: input.clone() });
+    let mut machine = Machine { program, run, now, effects: Vec::new() };
+    let course = machine.take(awaited, input);
+    machine.follow(course);
+    Ok(machine.effects)
+}
+
+fn fits(awaited: Awaited, input: &Input) -> bool {
+    match input {
+        Input::Says(_) | Input::Facts(_) | Input::Left => true,
+        Input::Interrupted(_) => awaited != Awaited::Agent,
+        Input::Pause => awaited == Awaited::Pause,
+        Input::Timeout => awaited != Awaited::Pause,
+        Input::Figures(_) => awaited == Awaited::Figures,
+        Input::Response(_) => awaited == Awaited::Response,
+        Input::Bot(_) => awaited == Awaited::Bot,
+        Input::Taken => awaited == Awaited::Agent,
+        Input::Failure(_) => {
+            matches!(awaited, Awaited::Figures | Awaited::Response | Awaited::Bot | Awaited::Agent)
+        }
+    }
+}
+
+impl<'a> Machine<'a> {
+    pub(super) fn step(&self) -> Result<&'a Step, String> {
+        self.program.step(&self.run.place).ok_or_else(|| "this step does not exist".to_owned())
+    }
+
+    fn take(&mut self, awaited: Awaited, input: Input) -> Course {
+        match input {
+            Input::Facts(facts) => self.run.facts = *facts,
+            Input::Interrupted(cause) => self.fall_back(cause),
+            Input::Left if awaited != Awaited::Agent => self.end(Ending::Left, String::new()),
+            Input::Failure(cause) => return Err(cause),
+            input if self.run.phase == Phase::Opening => {
+                if let Input::Says(text) = input {
+                    self.hear(text);
+                    self.keep_unheard();
+                }
+                return self.begin("");
+            }
+            input => return self.resume(input),
+        }
+        Ok(Move::Stay)
+    }
+
+    fn resume(&mut self, input: Input) -> Course {
+        if let Input::Says(text) = &input {
+            self.hear(text.clone());
+        }
+        match (&self.step()?.action, input) {
+            (Action::Question(question), input) => self.answer(question, &input),
+            (Action::Bot(bot), input) => self.talk(bot, input),
+            (_, Input::Says(_)) => {
+                self.keep_unheard();
+                Ok(Move::Stay)
+            }
+            (Action::Assign(assign), Input::Taken | Input::Left) => Ok(self.end_assigned(assign)),
+            (Action::Assign(_), Input::Timeout) if self.run.phase == Phase::Queued => exit(TIMEOUT),
+            (Action::Wait(_), _) => exit(NEXT),
+            (Action::LookUp(look_up), Input::Response(response)) => self.take_response(look_up, &response),
+            (_, Input::Figures(figures)) => self.enter(Some(&figures)),
+            _ => Err("no result came in time".to_owned()),
+        }
+    }
+
+    /// Notes a message. One that presses a button, or gives its number, becomes the button's label.
+    fn hear(&mut self, text: String) {
+        let labels: Vec<&str> = self.run.offered.iter().map(|choice| choice.label.as_str()).collect();
+        let pressed = crate::answer::chosen(&labels, &text).map(|index| self.run.offered[index].clone());
+        if pressed.is_some() {
+            self.run.offered.clear();
+        }
+        let Choice { label, payload } = pressed.unwrap_or(Choice { label: text, payload: String::new() });
+        (self.run.message, self.run.payload, self.run.unanswered) = (label, payload, 0);
+    }
+
+    pub(super) fn keep_unheard(&mut self) {
+        if self.run.unheard.len() == FRAGMENTS_MAX {
+            self.run.unheard.remove(0);
+        }
+        self.run.unheard.push(self.run.message.clone());
+    }
+
+    /// Goes to the first step of the main flow, or of a sub-flow.
+    pub(super) fn begin(&mut self, name: &str) -> Course {
+        let flow = self.program.flow(name).ok_or("the sub-flow does not exist")?;
+        for (variable, value) in &flow.variables {
+            self.run.variables.entry(variable.clone()).or_insert_with(|| value.clone());
+        }
+        let caller = std::mem::replace(
+            &mut self.run.place,
+            super::Place { flow: name.to_owned(), step: flow.start.clone() },
+        );
+        self.run.callers.extend((!name.is_empty()).then_some(caller));
+        Ok(Move::Enter)
+    }
+
+    fn follow(&mut self, mut course: Course) {
+        loop {
+            course = match course {
+                Ok(Move::Stay) => return,
+                Ok(Move::Enter) => match self.exceeded_limit() {
+                    Some(cause) => return self.fall_back(cause),
+                    None => self.enter(None),
+                },
+                Ok(Move::Exit(exit)) => match self.leave(&exit, String::new()) {
+                    true => Ok(Move::Enter),
+                    false => return self.finish_in_fallback(),
+                },
+                Ok(Move::Return) => {
+                    self.pass("", String::new());
+                    let Some(caller) = self.run.callers.pop() else { return self.finish_in_fallback() };
+                    self.run.place = caller;
+                    exit(DONE)
+                }
+                Err(cause) if self.leave(ERROR, cause.clone()) => Ok(Move::Enter),
+                Err(cause) => {
+                    let Some(caller) = self.run.callers.pop() else { return self.finish_in_fallback() };
+                    self.run.place = caller;
+                    Err(cause)
+                }
+            }
+        }
+    }
+
+    fn exceeded_limit(&self) -> Option<String> {
+        if self.run.path.len() + self.run.callers.len() >= RUN_STEPS_MAX {
+            Some(format!("the run has passed {RUN_STEPS_MAX} steps"))
+        } else if self.run.unanswered >= UNANSWERED_MAX {
+            Some(format!("the customer has got {UNANSWERED_MAX} messages without answering"))
+        } else {
+            (self.now >= after(self.run.began_at, RUN_MAX_S)).then(|| "the run has lasted 30 days".to_owned())
+        }
+    }
+
+    /// Takes an exit. False if it has no next step.
+    fn leave(&mut self, exit: &str, cause: String) -> bool {
+        self.pass(exit, cause);
+        let Some(next) = self.step().ok().and_then(|step| step.next(exit)) else { return false };
+        next.clone_into(&mut self.run.place.step);
+        true
+    }
+
+    fn pass(&mut self, exit: &str, cause: String) {
+        let place = self.run.place.clone();
+        self.run.path.push(Passage { place, exit: exit.to_owned(), cause, at: self.now });
+    }
+
+    fn fall_back(&mut self, cause: String) {
+        self.pass("", cause);
+        self.finish_in_fallback();
+    }
+
+    fn finish_in_fallback(&mut self) {
+        self.effects.push(Effect::Fallback);
+        self.finish(Ending::Fallback, self.program.main().fallback_queue.clone());
+    }
+
+    /// Ends the run at its step.
+    pub(super) fn end(&mut self, ending: Ending, destination: String) {
+        self.pass("", String::new());
+        self.finish(ending, destination);
+    }
+
+    fn finish(&mut self, ending: Ending, destination: String) {
+        self.run.phase = Phase::Ended(Outcome { ending, destination });
+        self.run.due_at = None;
+    }
+
+    pub(super) fn wait(&mut self, phase: Phase, seconds: u32) -> Course {
+        self.run.phase = phase;
+        self.run.due_at = Some(after(self.now, seconds));
+        Ok(Move::Stay)
+    }
+
+    /// `turns` counts a virtual agent's answers so far.
+    pub(super) fn request(&mut self, request: Request, turns: u32) -> Course {
+        self.run.turn += 1;
+        self.effects.push(Effect::Request);
+        self.wait(Phase::Requesting { request, turns }, REQUEST_MAX_S)
+    }
+
+    pub(super) fn fill(&self, template: &str) -> Result<String, String> {
+        Ok(cut(read_template(template)?.text(self.run.scope()).trim(), TEXT_MAX))
+    }
+
+    /// Says a text, unless it is empty. Its choices replace those offered before.
+    pub(super) fn say(&mut self, speech: Speech, choices: Vec<Choice>) {
+        if speech.text.is_empty() {
+            return;
+        }
+        let labels = choices.iter().map(|choice| choice.label.clone()).collect();
+        self.effects.push(Effect::Say(Speech { choices: labels, ..speech }));
+        self.run.offered = choices;
+        self.run.unanswered += 1;
+    }
+
+    /// Says a text of the flow itself.
+    pub(super) fn say_own(&mut self, template: &str, labels: &[String]) -> Result<(), String> {
+        let choices = labels.iter().map(|label| Choice { label: label.clone(), payload: String::new() });
+        self.say(Speech { text: self.fill(template)?, ..Speech::default() }, choices.collect());
+        Ok(())
+    }
+
+    /// Sets a variable, unless its name is empty.
+    pub(super) fn set(&mut self, name: &str, value: Value) -> Result<(), String> {
+        let value = match value {
+            Value::Text(text) => Value::Text(cut(&text, TEXT_MAX)),
+            other => other,
+        };
+        let others = self
+            .run
+            .variables
+            .iter()
+            .filter(|(other, _)| *other != name)
+            .map(|(name, value)| (name.as_str(), value));
+        let bytes: usize =
+            others.chain([(name, &value)]).map(|(name, value)| name.len() + value.to_string().len()).sum();
+        if name.is_empty() {
+            return Ok(());
+        }
+        if bytes > VARIABLES_BYTES_MAX {
+            return Err(format!("the variables would have more than {} KiB", VARIABLES_BYTES_MAX >> 10));
+        }
+        self.run.variables.insert(name.to_owned(), value);
+        Ok(())
+    }
+}
+
+pub(super) fn read_template(text: &str) -> Result<Template<'_>, String> {
+    Template::read(text).map_err(|fault| fault.to_string())
+}

@@ -1,0 +1,17 @@
+//! Runs: the state of one conversation in its flow, and the step that takes an input.
+
+mod bot;
+mod effect;
+mod enter;
+mod input;
+mod look_up;
+mod machine;
+mod question;
+mod recording;
+mod state;
+
+pub use effect::{Effect, LookUpRequest, Request, Speech};
+pub use input::{Input, Response};
+pub use machine::{Unfit, step};
+pub use recording::{Entry, Recording};
+pub use state::{Awaited, Ending, Outcome, Passage, Place, Run};

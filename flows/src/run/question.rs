@@ -1,0 +1,66 @@
+//! A question and its answers.
+
+use super::Input;
+use super::machine::{Course, Machine, exit};
+use super::state::Phase;
+use crate::answer;
+use crate::exits::{ANSWERED, INVALID, TIMEOUT};
+use crate::facts::Value;
+use crate::format::{Expected, Question};
+use crate::limits::FRAGMENTS_MAX;
+
+impl Machine<'_> {
+    /// Asks, after some answers that did not fit.
+    pub(super) fn ask(&mut self, question: &Question, text: &str, tries: u32) -> Course {
+        // A text may be answered with the buttons of the message before it.
+        let suggested = std::mem::take(&mut self.run.offered);
+        let labels = if question.expects == Expected::Choice { &question.choices[..] } else { &[] };
+        self.say_own(text, labels)?;
+        // A choice reads its own numbers.
+        self.run.offered = if question.expects == Expected::Text { suggested } else { Vec::new() };
+        self.wait(Phase::Asking { tries, fragments: Vec::new() }, question.timeout_s)
+    }
+
+    /// An answer that fits is taken at once. A text, or one that does not fit, may go on in further messages.
+    pub(super) fn answer(&mut self, question: &Question, input: &Input) -> Course {
+        let Phase::Asking { tries, mut fragments } = self.run.phase.clone() else { return exit(TIMEOUT) };
+        match input {
+            Input::Says(_) => {
+                if question.expects != Expected::Text
+                    && let Some(value) = self.read(question, &self.run.message)
+                {
+                    return self.accept(question, value);
+                }
+                fragments.push(self.run.message.clone());
+                if question.pause_s > 0 && fragments.len() < FRAGMENTS_MAX {
+                    return self.wait(Phase::Asking { tries, fragments }, question.pause_s);
+                }
+            }
+            Input::Pause => {}
+            _ => return exit(TIMEOUT),
+        }
+        let joint = if question.expects == Expected::Text { "\n" } else { " " };
+        match self.read(question, &fragments.join(joint)) {
+            Some(value) => self.accept(question, value),
+            None if tries + 1 >= question.tries => {
+                // It may be a question that a virtual agent can answer.
+                self.run.unheard = fragments;
+                exit(INVALID)
+            }
+            None if question.retry.trim().is_empty() => self.ask(question, &question.text, tries + 1),
+            None => self.ask(question, &question.retry, tries + 1),
+        }
+    }
+
+    fn read(&self, question: &Question, text: &str) -> Option<Value> {
+        answer::read(question, text, self.program.addresses, &self.run.facts.country)
+    }
+
+    fn accept(&mut self, question: &Question, value: Value) -> Course {
+        let label = value.to_string();
+        let has_own_exit = question.expects == Expected::Choice && self.step()?.next(&label).is_some();
+        self.run.offered.clear();
+        self.set(&question.variable, value)?;
+        exit(if has_own_exit { &label } else { ANSWERED })
+    }
+}

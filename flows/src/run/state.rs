@@ -1,0 +1,208 @@
+//! The stored state of a run.
+
+use super::{Input, Recording, Request};
+use crate::facts::{Facts, Scope, Variables};
+use crate::limits::OPENING_S;
+use crate::reply::Choice;
+use serde::{Deserialize, Serialize};
+
+/// A step of a flow or of one of its sub-flows.
+#[derive(Debug, Clone, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ts_rs::TS)]
+#[ts(rename = "FlowPlace")]
+pub struct Place {
+    /// The sub-flow; empty in the main one.
+    pub flow: String,
+    /// The step.
+    pub step: String,
+}
+
+/// A step that a run has passed.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ts_rs::TS)]
+#[ts(rename = "FlowPassage")]
+pub struct Passage {
+    /// The step.
+    #[serde(flatten)]
+    pub place: Place,
+    /// The exit that it took; empty where the run or its sub-flow ended.
+    pub exit: String,
+    /// The cause of an error.
+    pub cause: String,
+    /// The time at which it left.
+    pub at: i64,
+}
+
+/// The way in which a run has ended.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ts_rs::TS)]
+#[serde(rename_all = "snake_case")]
+#[ts(rename = "FlowEnding")]
+pub enum Ending {
+    /// A step gave the conversation to agents.
+    Assigned,
+    /// A step closed it.
+    Closed,
+    /// The fallback queue took it.
+    Fallback,
+    /// Its customer left.
+    Left,
+}
+
+impl Ending {
+    /// Its name in files and metrics.
+    #[must_use]
+    pub fn word(self) -> &'static str {
+        match self {
+            Self::Assigned => "assigned",
+            Self::Closed => "closed",
+            Self::Fallback => "fallback",
+            Self::Left => "left",
+        }
+    }
+}
+
+/// The end of a run.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ts_rs::TS)]
+#[ts(rename = "FlowOutcome")]
+pub struct Outcome {
+    /// Its kind.
+    pub ending: Ending,
+    /// The queues with the agent or the skills; or the disposition.
+    pub destination: String,
+}
+
+/// The thing that a run waits for.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, ts_rs::TS)]
+#[serde(rename_all = "snake_case")]
+#[ts(rename = "FlowAwaited")]
+pub enum Awaited {
+    /// A message.
+    Customer,
+    /// The end of a message in fragments.
+    Pause,
+    /// The end of a step that waits.
+    Time,
+    /// The figures of queues.
+    Figures,
+    /// A look-up's response.
+    Response,
+    /// A virtual agent's answer.
+    Bot,
+    /// The agents.
+    Agent,
+}
+
+/// The progress within a step.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub(super) enum Phase {
+    Opening,
+    Asking { tries: u32, fragments: Vec<String> },
+    Sleeping,
+    Requesting { request: Request, turns: u32 },
+    Listening { turns: u32 },
+    Queued,
+    Ended(Outcome),
+}
+
+/// One conversation in its flow.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct Run {
+    /// The facts as they are now.
+    pub facts: Facts,
+    /// Its variables.
+    pub variables: Variables,
+    /// The steps that it has passed.
+    pub path: Vec<Passage>,
+    /// The step that it waits at, or ended at.
+    pub place: Place,
+    /// Counts its requests and assignments. A result with another count is late, and its caller drops it.
+    pub turn: i64,
+    /// The deadline of its wait. Only a wait for agents may lack one, since the cluster keeps the conversation.
+    pub due_at: Option<i64>,
+    /// Its inputs.
+    pub recording: Recording,
+    pub(super) phase: Phase,
+    pub(super) began_at: i64,
+    /// The steps that have called the present sub-flow.
+    pub(super) callers: Vec<Place>,
+    /// The customer's last message.
+    pub(super) message: String,
+    /// The messages that no question and no virtual agent has taken.
+    pub(super) unheard: Vec<String>,
+    /// The buttons that the customer last got.
+    pub(super) offered: Vec<Choice>,
+    /// The payload of the button that the last message pressed.
+    pub(super) payload: String,
+    /// Our messages since the customer's last.
+    pub(super) unanswered: usize,
+}
+
+impl Run {
+    /// A run that awaits its first message for a moment.
+    #[must_use]
+    pub fn new(facts: Facts, now: i64) -> Self {
+        Self {
+            recording: Recording::new(facts.clone()),
+            facts,
+            variables: Variables::new(),
+            path: Vec::new(),
+            place: Place::default(),
+            turn: 0,
+            due_at: Some(after(now, OPENING_S)),
+            phase: Phase::Opening,
+            began_at: now,
+            callers: Vec::new(),
+            message: String::new(),
+            unheard: Vec::new(),
+            offered: Vec::new(),
+            payload: String::new(),
+            unanswered: 0,
+        }
+    }
+
+    /// Its end, once it has one.
+    #[must_use]
+    pub fn outcome(&self) -> Option<&Outcome> {
+        match &self.phase {
+            Phase::Ended(outcome) => Some(outcome),
+            _ => None,
+        }
+    }
+
+    /// The request whose result it waits for.
+    #[must_use]
+    pub fn request(&self) -> Option<&Request> {
+        match &self.phase {
+            Phase::Requesting { request, .. } => Some(request),
+            _ => None,
+        }
+    }
+
+    /// The thing that it waits for, until it ends.
+    #[must_use]
+    pub fn awaited(&self) -> Option<Awaited> {
+        Some(match &self.phase {
+            Phase::Asking { fragments, .. } if !fragments.is_empty() => Awaited::Pause,
+            Phase::Listening { .. } if !self.unheard.is_empty() => Awaited::Pause,
+            Phase::Opening | Phase::Asking { .. } | Phase::Listening { .. } => Awaited::Customer,
+            Phase::Sleeping => Awaited::Time,
+            Phase::Requesting { request: Request::Figures { .. }, .. } => Awaited::Figures,
+            Phase::Requesting { request: Request::LookUp(_), .. } => Awaited::Response,
+            Phase::Requesting { request: Request::Bot { .. }, .. } => Awaited::Bot,
+            Phase::Queued => Awaited::Agent,
+            Phase::Ended(_) => return None,
+        })
+    }
+
+    /// The input at its deadline.
+    #[must_use]
+    pub fn due_input(&self) -> Input {
+        if self.awaited() == Some(Awaited::Pause) { Input::Pause } else { Input::Timeout }
+    }
+
+    pub(super) fn scope(&self) -> Scope<'_> {
+        Scope { facts: &self.facts, variables: &self.variables, message: &self.message }
+    }
+}
+
+pub(super) fn after(now: i64, seconds: u32) -> i64 {
+    now + i64::from(seconds) * 1_000
+}
