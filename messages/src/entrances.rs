@@ -257,7 +257,7 @@ pub async fn note_connected(tx: &Tx, touchpoint: &str, user: &str) -> Result {
     tx.run(sql, args![touchpoint, user, tx.now()]).await
 }
 
-fn new_secret() -> String {
+pub(crate) fn new_secret() -> String {
     format!("whsec_{}", BASE64_STANDARD.encode(seal::random::<24>()))
 }
 

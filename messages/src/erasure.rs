@@ -25,7 +25,17 @@ enum Link {
 const TABLES: [(Link, &[&str]); 13] = [
     (
         Link::Thread,
-        &["message", "file", "attachment", "delivery", "provider_id", "feed", "job", "failed_job"],
+        &[
+            "message",
+            "file",
+            "attachment",
+            "delivery",
+            "provider_id",
+            "feed",
+            "job",
+            "failed_job",
+            "unanswered",
+        ],
     ),
     (Link::Conversation, &["seen"]),
     (Link::Contact, &["conversation", "thread", "address", "unattached_address", "term"]),
@@ -39,7 +49,7 @@ const TABLES: [(Link, &[&str]); 13] = [
     (Link::None, &["staff", "signature", "provider_subject", "session", "link", "guess", "desk", "audit"]),
     (Link::None, &["key_check", "mark", "account", "domain", "lease"]),
     (Link::None, &["resource", "entrance", "former_secret", "credential", "health", "exchange", "template"]),
-    (Link::None, &["line", "pace"]),
+    (Link::None, &["line", "pace", "bot", "bot_secret"]),
     // A webhook belongs to no contact yet, and goes once its job has run.
     (Link::None, &["arrival"]),
     // These have fingerprints alone. An opt-out must outlast its contact.
@@ -112,7 +122,7 @@ async fn delete(tx: &mut Tx, id: &ConversationId) -> Result {
         "thread = $1 AND number IN (SELECT number FROM message WHERE thread = $1 AND conversation = $2)";
     attachments::delete(tx, own, args![thread.id, id]).await?;
     provider_ids::remember(tx, own, args![thread.id, id]).await?;
-    for table in ["file", "delivery", "provider_id", "feed", "message"] {
+    for table in ["file", "delivery", "provider_id", "feed", "unanswered", "message"] {
         tx.run(&format!("DELETE FROM {table} WHERE {own}"), args![thread.id, id]).await?;
     }
     for table in ["job", "failed_job"] {

@@ -14,6 +14,7 @@ pub mod attachments;
 pub mod audit;
 pub mod backup;
 mod body;
+pub mod bots;
 pub mod claims;
 pub mod consent;
 pub mod contacts;

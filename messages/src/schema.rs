@@ -60,12 +60,18 @@ pub static SCHEMA: Schema = Schema {
             backfills: &[],
             oldest_reader: 9,
         },
+        Migration {
+            scripts: &[Script::Both(include_str!("../migrations/0010-bots.sql"))],
+            backfills: &[],
+            oldest_reader: 10,
+        },
     ],
     wrapped: &[
         Wrapped { table: "contact", id: "id", column: "wrapped_key" },
         Wrapped { table: "entrance", id: "touchpoint", column: "secret" },
         Wrapped { table: "former_secret", id: "touchpoint", column: "secret" },
         Wrapped { table: "credential", id: "touchpoint", column: "sealed" },
+        Wrapped { table: "bot_secret", id: "bot", column: "sealed" },
     ],
     bulky_tables: &["file", "chunk"],
 };

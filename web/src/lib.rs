@@ -6,6 +6,8 @@
 mod api;
 mod apps;
 mod background;
+#[allow(dead_code, reason = "flows call it")]
+mod bots;
 mod chat;
 mod cluster;
 mod config;
@@ -59,6 +61,7 @@ struct Tier {
     outgoing: access::http::Client,
     /// The same with more time, for providers.
     to_providers: Arc<access::http::Client>,
+    bots: bots::Bots,
     inboxes: staff::inboxes::Inboxes,
     limiter: http::Limiter,
     bodies: http::Bodies,
@@ -130,6 +133,7 @@ impl Web {
             cluster: Cluster::new(&config)?,
             outgoing: client(OUTGOING_MAX),
             to_providers: Arc::new(client(PROVIDER_MAX)),
+            bots: bots::Bots::new(client(bots::TIME_MAX)),
             metrics: metrics::Metrics::new(),
             store_answers: AtomicBool::new(true),
             bodies: http::Bodies::new(config.limits.bodies_mib),

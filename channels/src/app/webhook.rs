@@ -22,8 +22,8 @@ pub struct Post {
 }
 
 impl Post {
-    /// Sends it.
-    pub async fn send(self, client: &Client) -> Result<(), Fault> {
+    /// The signed request.
+    pub fn request(self) -> Result<Request<String>, Fault> {
         let Self { address, id, at, secrets, body } = self;
         let uri = access::http::target(&address);
         let uri = uri.map_err(|fault| Cause::BadAddress.with(format!("the webhook {fault}")))?;
@@ -37,7 +37,13 @@ impl Post {
             .header(header::CONTENT_TYPE, "application/json")
             .body(body)
             .expect("ids, digits and base64 fit a header");
-        match client.send(request).await {
+        Ok(request)
+    }
+
+    /// Sends it.
+    pub async fn send(self, client: &Client) -> Result<(), Fault> {
+        let at = self.at;
+        match client.send(self.request()?).await {
             Ok(Answer { status, headers, .. }) => judge(status, &headers, at),
             Err(Failure::Private) => Err(Cause::PrivateAddress
                 .with("the webhook has a private address: an operator can allow it with --webhook-networks")),

@@ -13,7 +13,7 @@ pub(crate) const CAP_MIB_MIN: u32 = 64;
 
 /// Values of a body. A `Start` with all its earlier messages has 850.
 pub(crate) const VALUES_MAX: usize = 2_048;
-/// A schedule with all its dates and openings has 19,000.
+/// A schedule with all its dates and openings has 19,000, and so has the largest bot.
 const STAFF_VALUES_MAX: usize = 20_000;
 
 const _: () = {

@@ -10,12 +10,13 @@ use messages::{Store, audit, limits};
 /// Reads and the daily work of a desk. Any other call is recorded, so a new one cannot be forgotten.
 const EXEMPT: &str = "agents templates users entrances audit failures live live/figures me/sessions me/end-session \
     conversations/claim me/signature connectors entrances/health entrances/log entrances/profile templates/approved \
+    bots bots/get bots/ask bots/unanswered \
     contacts/search contacts/get contacts/create me/hand-back \
     conversations/inbox conversations/send conversations/history Supervisor/ExplainWait";
 const EXEMPT_PREFIXES: [&str; 3] = ["AgentDesk/", "Admin/List", "Admin/Get"];
 /// The fields that name an act's subject. None holds a secret or a customer's data.
 const SUBJECTS: &str = "/id /into /contact /queue /agent /touchpoint /conversation /user/email /user/role /template/name \
-    /settings/name /settings/address";
+    /bot/id /bot/name /settings/name /settings/address";
 
 pub(super) fn covers(name: &str) -> bool {
     !EXEMPT.split(' ').any(|exempt| exempt == name)

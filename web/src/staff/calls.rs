@@ -3,7 +3,7 @@
 use super::{
     Caller, admin, approved, audit, claims, contacts, conversations, desk, entrances, failures, live,
 };
-use super::{outbound, profiles, users};
+use super::{bots, outbound, profiles, users};
 use crate::Result;
 use crate::http::{self, Input};
 #[cfg(test)]
@@ -81,6 +81,15 @@ pub(super) const CALLS: &[Call] = calls! {
         "users/sign-out" => users::sign_out,
         "templates/save" => admin::save_template,
         "templates/delete" => admin::delete_template,
+        "bots" => bots::list,
+        "bots/get" => bots::get,
+        "bots/save" => bots::save,
+        "bots/delete" => bots::delete,
+        "bots/renew" => bots::renew_secret,
+        "bots/import" => bots::import,
+        "bots/ask" => bots::ask,
+        "bots/unanswered" => bots::unanswered,
+        "bots/settle" => bots::settle,
         "connectors" => entrances::connectors,
         "entrances" => entrances::list,
         "entrances/save" => entrances::save,

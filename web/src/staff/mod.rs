@@ -4,6 +4,7 @@ mod access;
 mod admin;
 mod approved;
 mod audit;
+mod bots;
 mod calls;
 mod claims;
 mod contacts;
@@ -98,8 +99,11 @@ pub(crate) async fn call(Path(name): Path<String>, mut request: Request) -> Resu
     let own = CALLS.iter().find(|call| call.name == name);
     caller.require(own.map_or_else(|| proxy::role(&name), |call| Ok(call.role))?)?;
     request.sender = http::Client::User(caller.user.id.clone());
-    let has_file = matches!(name.as_str(), "conversations/send" | "entrances/save-profile");
-    let input = request.input(if has_file { FILE_BODY_MAX } else { BODY_MAX }).await?;
+    let is_large = matches!(
+        name.as_str(),
+        "conversations/send" | "entrances/save-profile" | "bots/save" | "bots/import"
+    );
+    let input = request.input(if is_large { FILE_BODY_MAX } else { BODY_MAX }).await?;
     let subject = audit::covers(&name).then(|| audit::subject(&caller, &input));
     let act = match own {
         Some(call) => (call.run)(&caller, input),

@@ -1,0 +1,58 @@
+//! The replies of the built-in bot.
+
+use crate::learn::Decision;
+use crate::{Answer, Knowledge, Phrases};
+use flows::reply::{Choice, Next, Reply, Said};
+
+/// The beginning of a payload that names an answer.
+const ANSWER: &str = "answer:";
+/// The payload of the last choice.
+const NONE: &str = "none";
+
+/// The reply that carries out a decision.
+#[must_use]
+pub fn reply(decision: &Decision, knowledge: &Knowledge, phrases: &Phrases) -> Reply {
+    match decision {
+        Decision::Answer(answer) => give(&knowledge.answers[*answer], phrases),
+        Decision::Offer(answers) => offer(answers.iter().map(|answer| &knowledge.answers[*answer]), phrases),
+        Decision::HandOver => hand_over(phrases),
+    }
+}
+
+/// The decision that a pressed button makes. `None` if it names no present answer.
+#[must_use]
+pub fn pressed(payload: &str, knowledge: &Knowledge) -> Option<Decision> {
+    match payload {
+        NONE => Some(Decision::HandOver),
+        _ => knowledge.position(payload.strip_prefix(ANSWER)?).map(Decision::Answer),
+    }
+}
+
+/// The reply to a turn without words.
+#[must_use]
+pub fn prompt(phrases: &Phrases) -> Reply {
+    say(&phrases.prompt, Next::Continue)
+}
+
+pub(crate) fn say(text: &str, next: Next) -> Reply {
+    Reply { messages: vec![Said { text: text.to_owned(), choices: Vec::new() }], next, queue: String::new() }
+}
+
+fn hand_over(phrases: &Phrases) -> Reply {
+    say(&phrases.hand_over, Next::HandOver)
+}
+
+fn give(answer: &Answer, phrases: &Phrases) -> Reply {
+    if answer.text.is_empty() && answer.then != Next::Close {
+        return hand_over(phrases);
+    }
+    say(&answer.text, answer.then)
+}
+
+fn offer<'a>(answers: impl Iterator<Item = &'a Answer>, phrases: &Phrases) -> Reply {
+    let choice =
+        |answer: &Answer| Choice { label: answer.name.clone(), payload: format!("{ANSWER}{}", answer.name) };
+    let none = Choice { label: phrases.none_of_these.clone(), payload: NONE.to_owned() };
+    let said = Said { text: phrases.unsure.clone(), choices: answers.map(choice).chain([none]).collect() };
+    Reply { messages: vec![said], ..Reply::default() }
+}

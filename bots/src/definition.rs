@@ -1,0 +1,230 @@
+//! The parts of a bot that its administrators write.
+
+use flows::reply::Next;
+use serde::{Deserialize, Serialize};
+use std::collections::HashSet;
+use std::time::Duration;
+
+/// The name, in place of an answer's, of the questions that fit none.
+pub const OUT_OF_SCOPE: &str = "oos";
+
+/// The kind of a bot.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ts_rs::TS)]
+#[serde(rename_all = "snake_case")]
+#[ts(rename = "BotKind")]
+pub enum Kind {
+    /// Answers that are chosen by their examples.
+    #[default]
+    BuiltIn,
+    /// A language model behind an OpenAI-compatible endpoint.
+    Openai,
+    /// A program behind a signed webhook.
+    Webhook,
+    /// Rasa's REST channel.
+    Rasa,
+}
+
+impl Kind {
+    /// All kinds.
+    pub const ALL: [Self; 4] = [Self::BuiltIn, Self::Openai, Self::Webhook, Self::Rasa];
+
+    /// Its name in JSON and in metrics.
+    #[must_use]
+    pub fn word(self) -> &'static str {
+        match self {
+            Self::BuiltIn => "built_in",
+            Self::Openai => "openai",
+            Self::Webhook => "webhook",
+            Self::Rasa => "rasa",
+        }
+    }
+}
+
+/// A bot's settings. Each kind reads those that concern it.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ts_rs::TS)]
+#[serde(default)]
+#[ts(rename = "BotSettings")]
+pub struct Settings {
+    /// Its kind.
+    pub kind: Kind,
+    /// Its server. For a built-in bot it is optional, and gives embeddings.
+    pub address: String,
+    /// The name of the language model, or of the model of embeddings.
+    pub model: String,
+    /// Seconds for one turn.
+    pub time_limit_s: u32,
+    /// The names of the queues that it may propose.
+    pub queues: Vec<String>,
+    /// Its own words.
+    pub phrases: Phrases,
+    /// Built in: the certainty that an answer needs.
+    pub strictness: Strictness,
+    /// Language model: its task.
+    pub instructions: String,
+    /// Language model: characters of answers that one request holds.
+    pub knowledge_max: u32,
+    /// Language model: tokens of a reply.
+    pub tokens_max: u32,
+    /// Language model: the field that carries `tokens_max`.
+    pub length_field: LengthField,
+    /// Language model: absent for the server's own.
+    pub temperature: Option<f64>,
+}
+
+impl Default for Settings {
+    fn default() -> Self {
+        Self {
+            kind: Kind::default(),
+            address: String::new(),
+            model: String::new(),
+            time_limit_s: 30,
+            queues: Vec::new(),
+            phrases: Phrases::default(),
+            strictness: Strictness::default(),
+            instructions: String::new(),
+            knowledge_max: 6_000,
+            tokens_max: 1_000,
+            length_field: LengthField::default(),
+            temperature: None,
+        }
+    }
+}
+
+impl Settings {
+    /// The time for one turn.
+    #[must_use]
+    pub fn time_limit(&self) -> Duration {
+        Duration::from_secs(self.time_limit_s.into())
+    }
+
+    /// Whether it is a built-in bot that compares meanings instead of letters.
+    #[must_use]
+    pub fn has_embeddings(&self) -> bool {
+        self.kind == Kind::BuiltIn && !self.address.is_empty()
+    }
+}
+
+/// The words of a bot that are no answer.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ts_rs::TS)]
+#[serde(default)]
+#[ts(rename = "BotPhrases")]
+pub struct Phrases {
+    /// The reply to a turn without words, such as a picture.
+    pub prompt: String,
+    /// The text above the choices.
+    pub unsure: String,
+    /// The last choice, which hands over.
+    pub none_of_these: String,
+    /// The words before a hand-over; optional.
+    pub hand_over: String,
+}
+
+impl Default for Phrases {
+    fn default() -> Self {
+        Self {
+            prompt: "Please write your question.".to_owned(),
+            unsure: "Did you mean one of these?".to_owned(),
+            none_of_these: "None of these".to_owned(),
+            hand_over: "I am passing you to a person.".to_owned(),
+        }
+    }
+}
+
+/// The certainty that an answer needs. A stricter bot is less often wrong, and hands over more.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ts_rs::TS)]
+#[serde(rename_all = "snake_case")]
+#[ts(rename = "BotStrictness")]
+#[allow(missing_docs, reason = "the steps of a scale")]
+pub enum Strictness {
+    Loosest,
+    Loose,
+    #[default]
+    Normal,
+    Strict,
+    Strictest,
+}
+
+/// The name under which a server takes the length of a reply.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ts_rs::TS)]
+#[serde(rename_all = "snake_case")]
+#[ts(rename = "BotLengthField")]
+pub enum LengthField {
+    /// OpenAI's present name.
+    #[default]
+    MaxCompletionTokens,
+    /// The only one that Ollama reads.
+    MaxTokens,
+}
+
+/// The answers of a bot, and the questions that it must leave to people.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ts_rs::TS)]
+#[serde(default)]
+#[ts(rename = "BotKnowledge")]
+pub struct Knowledge {
+    /// Its answers.
+    pub answers: Vec<Answer>,
+    /// Examples that fit no answer.
+    pub out_of_scope: Vec<String>,
+}
+
+/// An answer with the questions that ask for it.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ts_rs::TS)]
+#[serde(default)]
+#[ts(rename = "BotAnswer")]
+pub struct Answer {
+    /// Its name, which customers see as a choice.
+    pub name: String,
+    /// Its text. An answer that has none and would continue hands over instead.
+    pub text: String,
+    /// Questions in customers' words.
+    pub examples: Vec<String>,
+    /// The course after it.
+    pub then: Next,
+}
+
+impl Knowledge {
+    /// The place of the answer of a name, whatever its case.
+    #[must_use]
+    pub fn position(&self, name: &str) -> Option<usize> {
+        let name = name.to_lowercase();
+        self.answers.iter().position(|answer| answer.name.to_lowercase() == name)
+    }
+
+    /// The examples of the answer of a name, or those that are out of scope.
+    pub fn examples_mut(&mut self, name: &str) -> Option<&mut Vec<String>> {
+        if name.eq_ignore_ascii_case(OUT_OF_SCOPE) {
+            return Some(&mut self.out_of_scope);
+        }
+        self.position(name).map(|position| &mut self.answers[position].examples)
+    }
+
+    /// All examples.
+    pub fn examples(&self) -> impl Iterator<Item = &String> {
+        self.answers.iter().flat_map(|answer| &answer.examples).chain(&self.out_of_scope)
+    }
+
+    /// The size of its texts and examples.
+    #[must_use]
+    pub fn bytes(&self) -> usize {
+        let texts = self.answers.iter().map(|answer| &answer.text);
+        texts.chain(self.examples()).map(String::len).sum()
+    }
+
+    /// Puts each example on one line, and drops those that are empty or repeated within their answer.
+    pub fn tidy(&mut self) {
+        let lists = self.answers.iter_mut().map(|answer| &mut answer.examples);
+        for examples in lists.chain([&mut self.out_of_scope]) {
+            let mut seen = HashSet::new();
+            examples.retain_mut(|example| {
+                *example = one_line(example);
+                !example.is_empty() && seen.insert(example.to_lowercase())
+            });
+        }
+    }
+}
+
+/// A text with single spaces between its words.
+pub(crate) fn one_line(text: &str) -> String {
+    let words = text.split(|c: char| c.is_whitespace() || c.is_control());
+    words.filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ")
+}

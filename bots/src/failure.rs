@@ -1,0 +1,75 @@
+//! The reasons for a turn without a reply.
+
+use serde::{Deserialize, Serialize};
+use std::fmt;
+
+/// The kind of a failure, which pages put into their own words.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, thiserror::Error, ts_rs::TS)]
+#[serde(rename_all = "snake_case")]
+#[ts(rename = "BotCause")]
+#[allow(missing_docs, reason = "each has its sentence")]
+pub enum Cause {
+    #[error("the bot did not answer within its time limit")]
+    Late,
+    #[error("the bot cannot be reached")]
+    Unreachable,
+    #[error("the bot has a private address: an operator can allow it with --webhook-networks")]
+    PrivateAddress,
+    #[error("the bot's address cannot be used: correct it")]
+    BadAddress,
+    #[error("the bot's server refuses the key or signature: give the right one")]
+    WrongKey,
+    #[error("the account at the bot's provider has no credit left: add some there")]
+    NoQuota,
+    #[error("the bot's server is busy or failing")]
+    Busy,
+    #[error("the request is too long for the model: shorten the instructions or the knowledge")]
+    TooLong,
+    #[error("the bot's server refused the request")]
+    Refused,
+    #[error("the bot's answer cannot be used")]
+    Broken,
+    #[error("the bot named something that does not exist")]
+    Invented,
+    #[error("the bot said nothing")]
+    Empty,
+    #[error("the model's answer was cut off: allow more tokens")]
+    CutOff,
+    #[error("the turn was interrupted, and Rasa cannot be asked twice")]
+    Interrupted,
+}
+
+impl Cause {
+    /// A failure with a detail, which must hold no secret and no customer's text.
+    #[must_use]
+    pub fn with(self, detail: impl Into<String>) -> Failure {
+        Failure { cause: self, detail: detail.into() }
+    }
+}
+
+/// A turn without a reply.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ts_rs::TS)]
+#[ts(rename = "BotFailure")]
+pub struct Failure {
+    /// Its kind.
+    pub cause: Cause,
+    /// More about it, in English; optional.
+    pub detail: String,
+}
+
+impl From<Cause> for Failure {
+    fn from(cause: Cause) -> Self {
+        cause.with("")
+    }
+}
+
+impl fmt::Display for Failure {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self.detail.as_str() {
+            "" => self.cause.fmt(f),
+            detail => write!(f, "{} ({detail})", self.cause),
+        }
+    }
+}
+
+impl std::error::Error for Failure {}

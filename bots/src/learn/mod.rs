@@ -1,0 +1,19 @@
+//! The choice of an answer for a question: by its letters, or by its meaning.
+
+mod decision;
+mod letters;
+mod meanings;
+mod pieces;
+mod svm;
+mod vocabulary;
+
+pub use decision::{Decision, Ranking, Scored};
+pub use letters::Letters;
+pub use meanings::{Embedding, Meanings};
+
+use crate::Answer;
+
+/// The questions that an answer is learned from. Its name stands in while it has no examples.
+fn examples_of(answer: &Answer) -> &[String] {
+    if answer.examples.is_empty() { std::slice::from_ref(&answer.name) } else { &answer.examples }
+}

@@ -1,0 +1,80 @@
+//! A linear support vector machine with squared hinge loss, by dual coordinate descent with shrinking
+//! (Hsieh and others, ICML 2008).
+//!
+//! It has no bias: an answer's own examples are drawn up to 1 and all others down to 0. A question that shares nothing
+//! with the examples thus scores 0 in a bot of any size, and a single answer can be learned.
+
+use super::vocabulary::Entry;
+
+/// The weight of errors against that of large weights.
+const COST: f32 = 1.0;
+/// The steepest gradient that counts as none.
+const TOLERANCE: f32 = 0.02;
+const PASSES_MAX: usize = 60;
+/// An example that lies this far on its right side is left out until the last check.
+const SETTLED: f32 = 0.02;
+
+/// An example as a vector.
+pub(super) struct Sample {
+    pub(super) vector: Vec<Entry>,
+    /// `None` if it is out of scope.
+    pub(super) answer: Option<usize>,
+}
+
+fn dot(weights: &[f32], vector: &[Entry]) -> f32 {
+    vector.iter().map(|entry| weights[entry.index as usize] * entry.value).sum()
+}
+
+/// The weights that tell one answer from the rest.
+pub(super) fn learn(samples: &[Sample], answer: usize, dimensions: usize) -> Vec<f32> {
+    let softness = 0.5 / COST;
+    let mut weights = vec![0.0; dimensions];
+    let mut multipliers = vec![0.0_f32; samples.len()];
+    let mut shuffler = Shuffler::default();
+    // Its own examples come first: before them, all others lie on their margin.
+    let mut active: Vec<usize> =
+        (0..samples.len()).filter(|at| samples[*at].answer == Some(answer)).collect();
+    for pass in 0..PASSES_MAX {
+        let is_whole = active.len() == samples.len();
+        let mut steepest = 0.0_f32;
+        shuffler.shuffle(&mut active);
+        active.retain(|&at| {
+            let Sample { vector, answer: own } = &samples[at];
+            let (sign, margin) = if *own == Some(answer) { (1.0, 1.0) } else { (-1.0, 0.0) };
+            let multiplier = &mut multipliers[at];
+            let gradient = sign * dot(&weights, vector) - margin + softness * *multiplier;
+            if *multiplier == 0.0 && gradient >= 0.0 {
+                return gradient > 0.0 && gradient < SETTLED;
+            }
+            steepest = steepest.max(gradient.abs());
+            // Vectors have the length 1.
+            let step = (-gradient / (1.0 + softness)).max(-*multiplier);
+            *multiplier += step;
+            for entry in vector {
+                weights[entry.index as usize] += sign * step * entry.value;
+            }
+            true
+        });
+        if steepest < TOLERANCE && is_whole {
+            break;
+        }
+        if steepest < TOLERANCE || pass == 0 {
+            active = (0..samples.len()).collect();
+        }
+    }
+    weights
+}
+
+/// A fixed sequence of orders, so that the same examples give the same bot everywhere.
+#[derive(Default)]
+struct Shuffler(u64);
+
+impl Shuffler {
+    fn shuffle(&mut self, items: &mut [usize]) {
+        for last in (1..items.len()).rev() {
+            // Knuth's linear congruential generator.
+            self.0 = self.0.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
+            items.swap(last, (self.0 >> 33) as usize % (last + 1));
+        }
+    }
+}

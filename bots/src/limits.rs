@@ -1,0 +1,16 @@
+//! The limits of a bot. Those of its replies are the flows'.
+
+/// Answers of a bot.
+pub const ANSWERS_MAX: usize = 500;
+/// Examples of a bot, with those that are out of scope.
+pub const EXAMPLES_MAX: usize = 16_000;
+/// Characters of an example. A question is read as far.
+pub const EXAMPLE_MAX: usize = 500;
+/// Bytes of all texts and examples of a bot.
+pub const KNOWLEDGE_BYTES_MAX: usize = 3 << 20;
+/// Characters of the instructions for a language model.
+pub const INSTRUCTIONS_MAX: usize = 20_000;
+/// Queues that a bot may propose.
+pub const QUEUES_MAX: usize = 50;
+/// Seconds for one turn.
+pub const TIME_LIMIT_S_MAX: u32 = 120;

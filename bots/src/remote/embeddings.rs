@@ -1,0 +1,54 @@
+//! Embeddings from an OpenAI-compatible endpoint.
+
+use super::server::{self, Server};
+use crate::learn::Embedding;
+use crate::limits::EXAMPLE_MAX;
+use crate::{Cause, Failure};
+use serde::{Deserialize, Serialize};
+
+/// Texts of one request. Some servers take no more.
+pub const BATCH_MAX: usize = 32;
+const DIMENSIONS_MAX: usize = 4_096;
+/// A number on a line of its own, indented.
+const NUMBER_BYTES_MAX: usize = 40;
+
+#[derive(Serialize)]
+struct Request<'a> {
+    model: &'a str,
+    input: Vec<String>,
+}
+
+#[derive(Deserialize)]
+struct Response {
+    data: Vec<Item>,
+}
+
+#[derive(Deserialize)]
+struct Item {
+    #[serde(default)]
+    index: usize,
+    embedding: Vec<f32>,
+}
+
+/// The embeddings of at most [`BATCH_MAX`] texts, in their order.
+pub async fn fetch(server: Server<'_>, texts: &[&str]) -> Result<Vec<Embedding>, Failure> {
+    let input = texts.iter().map(|text| text.chars().take(EXAMPLE_MAX).collect()).collect();
+    let request = server.post("/embeddings", &Request { model: &server.settings.model, input })?;
+    let response = server.send_twice(request, texts.len() * DIMENSIONS_MAX * NUMBER_BYTES_MAX).await?;
+    read(&response.body, texts.len())
+}
+
+fn read(body: &[u8], count: usize) -> Result<Vec<Embedding>, Failure> {
+    let Response { mut data } = server::read(body)?;
+    if data.len() != count {
+        return Err(Cause::Broken.with(format!("{} embeddings for {count} texts", data.len())));
+    }
+    data.sort_by_key(|item| item.index);
+    let embedding = |item: &Item| {
+        let embedding = Embedding::of(&item.embedding).filter(|one| one.dimensions() <= DIMENSIONS_MAX);
+        embedding.ok_or_else(|| {
+            Cause::Broken.with(format!("an embedding needs 1 to {DIMENSIONS_MAX} numbers, not all 0"))
+        })
+    };
+    data.iter().map(embedding).collect()
+}

@@ -1,0 +1,147 @@
+//! The request for a chat completion.
+
+use super::{CLOSE, HAND_OVER};
+use crate::learn::Ranking;
+use crate::{Answer, Knowledge, LengthField, Settings, Turn};
+use flows::limits::TEXT_MAX;
+use flows::reply::Next;
+use serde::Serialize;
+use serde_json::{Value, json};
+
+/// Characters of earlier messages. Some servers drop what is too much, and begin with the instructions.
+const HISTORY_MAX: usize = 4_000;
+
+const RULES: &str = "You answer a company's customers in plain text, briefly, and in their language. \
+    State only what your instructions and the company's answers say. \
+    Call hand_over when they do not cover the question, or when the customer wants a person. \
+    Call close when the customer needs nothing more.";
+
+#[derive(Serialize)]
+pub(super) struct Request<'a> {
+    model: &'a str,
+    messages: Vec<Message>,
+    tools: [Value; 2],
+    #[serde(skip_serializing_if = "Option::is_none")]
+    max_completion_tokens: Option<u32>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    max_tokens: Option<u32>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    temperature: Option<f64>,
+}
+
+#[derive(Serialize)]
+struct Message {
+    role: Role,
+    content: String,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+enum Role {
+    System,
+    User,
+    Assistant,
+}
+
+/// Whether all answers fit into one request.
+#[must_use]
+pub fn fits(knowledge: &Knowledge, settings: &Settings) -> bool {
+    knowledge.answers.iter().map(length).sum::<usize>() <= settings.knowledge_max as usize
+}
+
+/// The best answers that fit into one request.
+#[must_use]
+pub fn select<'a>(knowledge: &'a Knowledge, settings: &Settings, ranking: &Ranking) -> Vec<&'a Answer> {
+    let mut room = settings.knowledge_max as usize;
+    let mut selected = Vec::new();
+    for answer in ranking.scored.iter().map(|one| &knowledge.answers[one.answer]) {
+        if let Some(left) = room.checked_sub(length(answer)) {
+            room = left;
+            selected.push(answer);
+        }
+    }
+    selected
+}
+
+fn length(answer: &Answer) -> usize {
+    section(answer).chars().count()
+}
+
+/// An answer as the model reads it; empty for one that is not written yet.
+fn section(Answer { name, text, then, .. }: &Answer) -> String {
+    let course = match then {
+        Next::Continue if text.is_empty() => return String::new(),
+        Next::Continue => "",
+        Next::HandOver => "\n(Then call hand_over.)",
+        Next::Close => "\n(Then call close.)",
+    };
+    format!("\n\n## {name}\n{text}{course}")
+}
+
+pub(super) fn build<'a>(settings: &'a Settings, answers: &[&Answer], turn: &Turn) -> Request<'a> {
+    let mut messages = vec![Message { role: Role::System, content: system(settings, answers) }];
+    messages.extend(dialogue(turn));
+    let tokens = |field| (settings.length_field == field).then_some(settings.tokens_max);
+    Request {
+        model: &settings.model,
+        messages,
+        tools: tools(&settings.queues),
+        max_completion_tokens: tokens(LengthField::MaxCompletionTokens),
+        max_tokens: tokens(LengthField::MaxTokens),
+        temperature: settings.temperature,
+    }
+}
+
+fn system(settings: &Settings, answers: &[&Answer]) -> String {
+    let mut text = RULES.to_owned();
+    if !settings.instructions.is_empty() {
+        text += &format!("\n\n# Instructions\n{}", settings.instructions);
+    }
+    let sections: String = answers.iter().copied().map(section).collect();
+    if !sections.is_empty() {
+        text += &format!("\n\n# The company's answers{sections}");
+    }
+    text
+}
+
+/// The last messages. They begin with the customer's and alternate, as many models' templates demand.
+fn dialogue(turn: &Turn) -> Vec<Message> {
+    let mut length = 0;
+    let recent = turn.history.iter().rev().take_while(|line| {
+        length += line.text.chars().count();
+        length <= HISTORY_MAX
+    });
+    let recent = &turn.history[turn.history.len() - recent.count()..];
+    let earlier =
+        recent.iter().filter(|line| !line.text.trim().is_empty()).skip_while(|line| !line.is_customer);
+    let earlier = earlier.map(|line| Message {
+        role: if line.is_customer { Role::User } else { Role::Assistant },
+        content: line.text.clone(),
+    });
+    let new = Message { role: Role::User, content: turn.text.chars().take(TEXT_MAX).collect() };
+    let mut messages: Vec<Message> = Vec::new();
+    for message in earlier.chain([new]) {
+        match messages.last_mut().filter(|last| last.role == message.role) {
+            Some(last) => last.content += &format!("\n{}", message.content),
+            None => messages.push(message),
+        }
+    }
+    messages
+}
+
+fn tools(queues: &[String]) -> [Value; 2] {
+    let tool = |name: &str, description: &str, properties: Value| {
+        let parameters = json!({ "type": "object", "properties": properties });
+        json!({ "type": "function", "function": { "name": name, "description": description, "parameters": parameters } })
+    };
+    let queue = match queues {
+        [] => json!({}),
+        _ => {
+            json!({ "queue": { "type": "string", "enum": queues, "description": "The team that fits best." } })
+        }
+    };
+    [
+        tool(HAND_OVER, "Pass the conversation to a person.", queue),
+        tool(CLOSE, "End the conversation, because the customer needs nothing more.", json!({})),
+    ]
+}

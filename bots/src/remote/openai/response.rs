@@ -1,0 +1,115 @@
+//! A chat completion as a reply.
+
+use super::{CLOSE, HAND_OVER};
+use crate::built_in::say;
+use crate::remote::server;
+use crate::{Cause, Failure, Phrases};
+use flows::reply::{Next, Reply};
+use serde::Deserialize;
+use serde_json::Value;
+
+/// The marks of a call that the server has left in the text, as it does when its tools are not set up.
+const CALL_MARKS: [&str; 5] =
+    ["<tool_call>", "[TOOL_CALLS]", "<function=", "<|python_tag|>", "\"hand_over\""];
+
+#[derive(Deserialize)]
+struct Completion {
+    choices: Vec<Candidate>,
+}
+
+#[derive(Deserialize)]
+struct Candidate {
+    finish_reason: Option<String>,
+    message: Message,
+}
+
+#[derive(Deserialize)]
+struct Message {
+    content: Option<Content>,
+    refusal: Option<String>,
+    tool_calls: Option<Vec<Call>>,
+}
+
+#[derive(Deserialize)]
+#[serde(untagged)]
+enum Content {
+    Text(String),
+    Parts(Vec<Part>),
+}
+
+#[derive(Deserialize)]
+struct Part {
+    #[serde(default)]
+    text: String,
+}
+
+#[derive(Deserialize)]
+struct Call {
+    function: Function,
+}
+
+#[derive(Deserialize)]
+struct Function {
+    name: String,
+    /// JSON in a text; at some servers the JSON itself.
+    #[serde(default)]
+    arguments: Value,
+}
+
+pub(super) fn read(body: &[u8], phrases: &Phrases) -> Result<Reply, Failure> {
+    let Completion { choices } = server::read(body)?;
+    let Candidate { finish_reason, message } = choices.into_iter().next().ok_or(Cause::Empty)?;
+    let finish_reason = finish_reason.unwrap_or_default();
+    if finish_reason == "content_filter" || message.refusal.is_some_and(|refusal| !refusal.is_empty()) {
+        return Err(Cause::Refused.with("the model or its filter declined to answer"));
+    }
+    let calls = message.tool_calls.unwrap_or_default();
+    let text = match finish_reason.as_str() {
+        "length" if calls.is_empty() => return Err(Cause::CutOff.into()),
+        "length" => String::new(),
+        _ => spoken(message.content)?,
+    };
+    let mut reply = say(&text, Next::Continue);
+    for Call { function } in calls {
+        match function.name.as_str() {
+            HAND_OVER => (reply.next, reply.queue) = (Next::HandOver, queue(function.arguments)?),
+            // A person outweighs an end.
+            CLOSE if reply.next == Next::HandOver => {}
+            CLOSE => reply.next = Next::Close,
+            _ => return Err(Cause::Invented.with("a tool")),
+        }
+    }
+    if reply.next == Next::HandOver && text.is_empty() {
+        reply.messages[0].text.clone_from(&phrases.hand_over);
+    }
+    Ok(reply)
+}
+
+/// The words for the customer, without the model's thoughts.
+fn spoken(content: Option<Content>) -> Result<String, Failure> {
+    let whole = match content {
+        None => String::new(),
+        Some(Content::Text(text)) => text,
+        Some(Content::Parts(parts)) => parts.into_iter().map(|part| part.text).collect(),
+    };
+    let after_thoughts = whole.rsplit("</think>").next().unwrap_or_default();
+    let text = after_thoughts.split("<think>").next().unwrap_or_default().trim();
+    if CALL_MARKS.iter().any(|mark| text.contains(mark)) {
+        return Err(Cause::Broken.with("a tool's call within the text: set up tools at the server"));
+    }
+    Ok(text.to_owned())
+}
+
+fn queue(arguments: Value) -> Result<String, Failure> {
+    let broken = || Cause::Broken.with("the arguments of hand_over");
+    let arguments = match arguments {
+        Value::String(text) if text.trim().is_empty() => Value::Null,
+        Value::String(text) => serde_json::from_str(&text).map_err(|_| broken())?,
+        other => other,
+    };
+    match &arguments["queue"] {
+        Value::String(queue) => Ok(queue.clone()),
+        Value::Null if arguments.is_object() || arguments.is_null() => Ok(String::new()),
+        _ => Err(broken()),
+    }
+}

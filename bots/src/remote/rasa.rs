@@ -1,0 +1,82 @@
+//! Rasa's REST channel. Rasa keeps each conversation's state, so no request is repeated.
+
+use super::server::{self, BODY_MAX, Server};
+use crate::{Cause, Failure, Turn};
+use channels::Channel;
+use flows::reply::{Choice, Next, Reply, Said};
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
+use std::collections::BTreeMap;
+
+const PATH: &str = "/webhooks/rest/webhook";
+
+#[derive(Serialize)]
+struct Request<'a> {
+    sender: &'a str,
+    message: &'a str,
+    metadata: Metadata<'a>,
+}
+
+#[derive(Serialize)]
+struct Metadata<'a> {
+    channel: Channel,
+    contact: &'a str,
+    variables: &'a BTreeMap<String, Value>,
+}
+
+#[derive(Deserialize)]
+struct Item {
+    text: Option<String>,
+    image: Option<String>,
+    buttons: Option<Vec<Button>>,
+    /// The bot's author may put anything here.
+    #[serde(default)]
+    custom: Value,
+}
+
+#[derive(Deserialize)]
+struct Button {
+    title: String,
+    payload: Option<String>,
+}
+
+/// Sends the customer's words, or the payload of the pressed button.
+pub async fn ask(server: Server<'_>, turn: &Turn) -> Result<Reply, Failure> {
+    if turn.is_repeat {
+        return Err(Cause::Interrupted.into());
+    }
+    let metadata = Metadata { channel: turn.channel, contact: &turn.contact, variables: &turn.variables };
+    let request = Request { sender: &turn.conversation, message: message(turn), metadata };
+    // A channel of another name has its whole address.
+    let path = if server.settings.address.contains("/webhooks/") { "" } else { PATH };
+    read(&server.send(server.post(path, &request)?, BODY_MAX).await?.body)
+}
+
+/// Rasa takes a text that begins with a slash for a command, which only its own buttons may give.
+fn message(turn: &Turn) -> &str {
+    match turn.payload.as_str() {
+        "" => turn.text.trim_start_matches(|c: char| c == '/' || c.is_whitespace() || c.is_control()),
+        payload => payload,
+    }
+}
+
+fn read(body: &[u8]) -> Result<Reply, Failure> {
+    let mut reply = Reply::default();
+    for Item { text, image, buttons, custom } in server::read::<Vec<Item>>(body)? {
+        let texts = text.into_iter().chain(image).filter(|text| !text.trim().is_empty());
+        reply.messages.extend(texts.map(|text| Said { text, choices: Vec::new() }));
+        for Button { title, payload } in buttons.unwrap_or_default() {
+            let said =
+                reply.messages.last_mut().ok_or_else(|| Cause::Broken.with("choices without a text"))?;
+            said.choices.push(Choice { label: title, payload: payload.unwrap_or_default() });
+        }
+        let is_set = |name: &str| !matches!(custom[name], Value::Null | Value::Bool(false));
+        if is_set("hand_over") {
+            reply.next = Next::HandOver;
+            reply.queue = custom["hand_over"]["queue"].as_str().unwrap_or_default().to_owned();
+        } else if is_set("close") && reply.next == Next::Continue {
+            reply.next = Next::Close;
+        }
+    }
+    Ok(reply)
+}

@@ -1,0 +1,182 @@
+//! Questions with their answers' names, from CSV as spreadsheets save it.
+
+use crate::definition::one_line;
+use crate::{Answer, Knowledge, OUT_OF_SCOPE};
+use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1252};
+use std::collections::HashMap;
+
+const DELIMITERS: [u8; 4] = *b"|\t;,";
+/// The rows that tell the delimiter, and among which the header is sought.
+const FIRST_ROWS: usize = 20;
+
+/// The titles of each column, the likeliest first.
+const QUESTION_TITLES: &str = "question questions example examples utterance query sentence phrase text \
+    pregunta preguntas ejemplo ejemplos frase texto";
+const NAME_TITLES: &str = "intent name answer_name answer's_name intent_name label category topic class answer \
+    intención intencion nombre categoría categoria tema respuesta";
+const TEXT_TITLES: &str = "reply response answer_text answer respuesta text texto";
+
+/// A question with the name of its answer.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Row {
+    /// Its line in the file, from 1.
+    pub line: u64,
+    /// The question.
+    pub question: String,
+    /// The answer's name.
+    pub name: String,
+    /// The answer's text; optional.
+    pub text: String,
+}
+
+/// The reason why a file was not read.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
+#[allow(missing_docs, reason = "each has its sentence")]
+pub enum Unreadable {
+    #[error("the file is no text: save it as CSV in UTF-8")]
+    NoText,
+    #[error("the file has no questions: give a question and its answer's name in each row")]
+    Empty,
+    #[error("line {line} needs a question and its answer's name")]
+    Incomplete { line: u64 },
+    #[error(
+        "line {line} has too many columns: put quotes around a text with commas, or name the columns in a header"
+    )]
+    Surplus { line: u64 },
+    #[error("line {line} opens quotes that are never closed: close them, or double a quote within a text")]
+    OpenQuote { line: u64 },
+}
+
+/// The cells of a row that is not blank, without empty ones at its end.
+struct Record {
+    line: u64,
+    cells: Vec<String>,
+}
+
+/// The places of the columns.
+struct Columns {
+    question: usize,
+    name: usize,
+    text: Option<usize>,
+    count: usize,
+}
+
+impl Columns {
+    const WITHOUT_HEADER: Self = Self { question: 0, name: 1, text: None, count: 2 };
+
+    /// `None` unless the record is a header.
+    fn named_by(record: &Record) -> Option<Self> {
+        let titles: Vec<String> =
+            record.cells.iter().map(|cell| one_line(cell).to_lowercase().replace(' ', "_")).collect();
+        let find = |known: &str, taken: &[usize]| {
+            let place = |title| (0..titles.len()).find(|at| titles[*at] == title && !taken.contains(at));
+            known.split(' ').find_map(place)
+        };
+        let question = find(QUESTION_TITLES, &[])?;
+        let name = find(NAME_TITLES, &[question])?;
+        Some(Self { question, name, text: find(TEXT_TITLES, &[question, name]), count: titles.len() })
+    }
+
+    fn row(&self, Record { line, cells }: &Record) -> Result<Row, Unreadable> {
+        if cells.len() > self.count {
+            return Err(Unreadable::Surplus { line: *line });
+        }
+        let cell = |at: usize| cells.get(at).map_or("", String::as_str);
+        let (question, name) = (one_line(cell(self.question)), one_line(cell(self.name)));
+        if question.is_empty() || name.is_empty() {
+            return Err(Unreadable::Incomplete { line: *line });
+        }
+        Ok(Row { line: *line, question, name, text: self.text.map_or("", cell).to_owned() })
+    }
+}
+
+/// Reads a file of two columns, question and name; or one whose header names its columns.
+pub fn read(bytes: &[u8]) -> Result<Vec<Row>, Unreadable> {
+    let text = decode(bytes)?.replace("\r\n", "\n").replace('\r', "\n");
+    let fit = |delimiter: &u8| {
+        let first: Vec<Record> = records(&text, *delimiter).take(FIRST_ROWS).collect();
+        let has_header = first.iter().any(|record| Columns::named_by(record).is_some());
+        (has_header, first.iter().filter(|record| record.cells.len() == 2).count())
+    };
+    let delimiter = DELIMITERS.into_iter().max_by_key(fit).unwrap_or(b',');
+    let records: Vec<Record> = records(&text, delimiter).collect();
+
+    // A title may stand above the header.
+    let mut first = records.iter().take(FIRST_ROWS).enumerate();
+    let header = first.find_map(|(at, record)| Some((at + 1, Columns::named_by(record)?)));
+    let (skipped, columns) = header.unwrap_or((0, Columns::WITHOUT_HEADER));
+    if let Some(last) = records.last().filter(|last| has_open_quote(&text, last)) {
+        return Err(Unreadable::OpenQuote { line: last.line });
+    }
+    // Files that were joined repeat their header.
+    let is_header = |record: &Record| skipped > 0 && record.cells == records[skipped - 1].cells;
+    let rows =
+        records[skipped..].iter().filter(|record| !is_header(record)).map(|record| columns.row(record));
+    let rows = rows.collect::<Result<Vec<Row>, _>>()?;
+    if rows.is_empty() { Err(Unreadable::Empty) } else { Ok(rows) }
+}
+
+/// Adds rows as examples. A new name makes an answer, and a row's text replaces its answer's.
+pub fn add(knowledge: &mut Knowledge, rows: Vec<Row>) {
+    let names = knowledge.answers.iter().map(|answer| answer.name.to_lowercase());
+    let mut places: HashMap<String, usize> = names.zip(0..).collect();
+    for Row { question, name, text, .. } in rows {
+        if name.eq_ignore_ascii_case(OUT_OF_SCOPE) {
+            knowledge.out_of_scope.push(question);
+            continue;
+        }
+        let place = *places.entry(name.to_lowercase()).or_insert_with(|| {
+            knowledge.answers.push(Answer { name, ..Answer::default() });
+            knowledge.answers.len() - 1
+        });
+        let answer = &mut knowledge.answers[place];
+        answer.examples.push(question);
+        if !text.is_empty() {
+            answer.text = text;
+        }
+    }
+    knowledge.tidy();
+}
+
+fn decode(bytes: &[u8]) -> Result<String, Unreadable> {
+    let zeros = |first: usize| bytes.iter().skip(first).step_by(2).filter(|byte| **byte == 0).count();
+    let without_mark: &Encoding = match (zeros(0), zeros(1)) {
+        (0, 0) if str::from_utf8(bytes).is_ok() => UTF_8,
+        (0, 0) => WINDOWS_1252,
+        (even, odd) if even > odd => UTF_16BE,
+        _ => UTF_16LE,
+    };
+    let (text, _, is_malformed) = without_mark.decode(bytes);
+    let is_workbook = bytes.starts_with(b"PK\x03\x04");
+    if is_malformed || is_workbook || text.contains('\0') {
+        return Err(Unreadable::NoText);
+    }
+    Ok(text.replace(['\u{feff}', '\u{200b}', '\u{1a}'], ""))
+}
+
+fn records(text: &str, delimiter: u8) -> impl Iterator<Item = Record> {
+    let reader = csv::ReaderBuilder::new()
+        .delimiter(delimiter)
+        .has_headers(false)
+        .flexible(true)
+        .from_reader(text.as_bytes());
+    // Reading a text from memory, with any number of columns, cannot fail.
+    reader.into_records().flatten().filter_map(|record| {
+        let mut cells: Vec<String> = record.iter().map(|cell| cell.trim().to_owned()).collect();
+        cells.truncate(cells.iter().rposition(|cell| !cell.is_empty())? + 1);
+        // The reader's position is before the empty lines that it has passed.
+        let position = record.position()?;
+        let empty_lines =
+            text.bytes().skip(position.byte() as usize).take_while(|byte| *byte == b'\n').count();
+        let line = position.line() + empty_lines as u64;
+        let is_excel_hint = line == 1 && cells[0].starts_with("sep=");
+        (!is_excel_hint).then_some(Record { line, cells })
+    })
+}
+
+/// Whether the last record has swallowed the rest of the file.
+fn has_open_quote(text: &str, last: &Record) -> bool {
+    let own_lines = text.lines().skip(last.line as usize - 1);
+    let quotes: usize = own_lines.map(|line| line.matches('"').count()).sum();
+    quotes % 2 == 1 && last.cells.iter().any(|cell| cell.contains('\n'))
+}

@@ -1,0 +1,102 @@
+//! The learning of a bot's model: once for all turns, and apart from the threads that serve requests.
+
+use ::bots::learn::{Embedding, Letters, Meanings};
+use ::bots::remote::{Server, embeddings};
+use ::bots::{Cause, Failure, Kind};
+use access::http::Client;
+use futures::FutureExt;
+use futures::future::{BoxFuture, Shared};
+use messages::Clock;
+use messages::bots::Bot;
+use std::collections::{BTreeSet, HashMap};
+use std::sync::Arc;
+use tokio::sync::{Mutex, Semaphore};
+use tokio::time::Instant;
+use tokio_util::task::AbortOnDropHandle;
+
+/// Models that are computed at once.
+static LEARNERS: Semaphore = Semaphore::const_new(2);
+
+/// The embeddings of a bot's examples, by text. Its next revision takes them over.
+pub(super) type Embeddings = Arc<Mutex<HashMap<String, Embedding>>>;
+
+/// A model under way, or its result. It goes on when a turn runs out of time, and ends when nobody holds it.
+pub(super) type Learning = Shared<BoxFuture<'static, Result<Arc<Model>, Failure>>>;
+
+pub(super) enum Model {
+    Letters(Letters),
+    Meanings { meanings: Meanings, embeddings_bytes: usize },
+}
+
+impl Model {
+    pub(super) fn bytes(&self) -> usize {
+        match self {
+            Self::Letters(letters) => letters.bytes(),
+            Self::Meanings { meanings, embeddings_bytes } => meanings.bytes() + embeddings_bytes,
+        }
+    }
+}
+
+/// All that learning needs.
+pub(super) struct Lesson {
+    pub(super) bot: Arc<Bot>,
+    pub(super) secret: String,
+    pub(super) client: Arc<Client>,
+    pub(super) embeddings: Embeddings,
+}
+
+impl Lesson {
+    pub(super) fn begin(self) -> Learning {
+        let task = AbortOnDropHandle::new(tokio::spawn(self.learn()));
+        task.map(|joined| joined.map_err(stopped)?.map(Arc::new)).boxed().shared()
+    }
+
+    async fn learn(self) -> Result<Model, Failure> {
+        let bot = Arc::clone(&self.bot);
+        if bot.settings.has_embeddings() {
+            let mut known = Arc::clone(&self.embeddings).lock_owned().await;
+            self.complete(&mut known).await?;
+            let embeddings_bytes = known.iter().map(|(text, one)| text.len() + one.dimensions()).sum();
+            let meanings = compute(move || {
+                // Embeddings that do not fit each other are fetched anew.
+                Meanings::learn(&bot.knowledge, &known).inspect_err(|_| known.clear())
+            });
+            return Ok(Model::Meanings { meanings: meanings.await??, embeddings_bytes });
+        }
+        let learn =
+            if bot.settings.kind == Kind::Openai { Letters::learn_with_texts } else { Letters::learn };
+        compute(move || Model::Letters(learn(&bot.knowledge))).await
+    }
+
+    /// Fetches the embeddings that are missing, and drops those of former examples.
+    async fn complete(&self, known: &mut HashMap<String, Embedding>) -> Result<(), Failure> {
+        let wanted: BTreeSet<&str> = Meanings::texts(&self.bot.knowledge).collect();
+        known.retain(|text, _| wanted.contains(text.as_str()));
+        let missing: Vec<&str> = wanted.into_iter().filter(|text| !known.contains_key(*text)).collect();
+        for texts in missing.chunks(embeddings::BATCH_MAX) {
+            let server = Server {
+                client: &self.client,
+                settings: &self.bot.settings,
+                secret: &self.secret,
+                now: Clock::system().now(),
+                deadline: Instant::now() + self.bot.settings.time_limit(),
+            };
+            let fetched = embeddings::fetch(server, texts).await?;
+            known.extend(texts.iter().map(ToString::to_string).zip(fetched));
+        }
+        Ok(())
+    }
+}
+
+async fn compute<T: Send + 'static>(work: impl FnOnce() -> T + Send + 'static) -> Result<T, Failure> {
+    let permit = LEARNERS.acquire().await.map_err(stopped)?;
+    let computed = tokio::task::spawn_blocking(move || {
+        let _permit = permit;
+        work()
+    });
+    computed.await.map_err(stopped)
+}
+
+fn stopped(_: impl std::error::Error) -> Failure {
+    Cause::Broken.with("its learning was stopped")
+}

@@ -1,0 +1,134 @@
+//! One revision of a bot in memory, and its way to a reply by its kind.
+
+use super::Outcome;
+use super::learning::{Embeddings, Learning, Lesson, Model};
+use crate::Tier;
+use ::bots::learn::{Decision, Ranking};
+use ::bots::remote::{Server, embeddings, openai, rasa, webhook};
+use ::bots::{Answer, Cause, Failure, Kind, Turn, built_in, check};
+use ::flows::reply::Reply;
+use futures::FutureExt;
+use messages::bots::Bot;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use tokio::time::{Instant, timeout_at};
+
+/// The least memory that a bot is counted with, which bounds their number.
+const BYTES_MIN: usize = 64 << 10;
+
+pub(crate) struct Loaded {
+    pub(crate) bot: Arc<Bot>,
+    secret: String,
+    text_bytes: usize,
+    embeddings: Embeddings,
+    learning: Mutex<Option<Learning>>,
+}
+
+impl Loaded {
+    pub(super) fn new(bot: Bot, secret: String, former: Option<&Self>) -> Self {
+        let has_same_model = |former: &&Self| {
+            former.bot.settings.address == bot.settings.address
+                && former.bot.settings.model == bot.settings.model
+        };
+        let embeddings = former.filter(has_same_model).map(|former| Arc::clone(&former.embeddings));
+        Self {
+            text_bytes: bot.knowledge.bytes(),
+            bot: Arc::new(bot),
+            secret,
+            embeddings: embeddings.unwrap_or_default(),
+            learning: Mutex::default(),
+        }
+    }
+
+    fn learning(&self) -> MutexGuard<'_, Option<Learning>> {
+        self.learning.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// About the memory that it takes by now.
+    pub(super) fn bytes(&self) -> usize {
+        let model = self.learning().clone().and_then(FutureExt::now_or_never).and_then(Result::ok);
+        BYTES_MIN + 2 * self.text_bytes + model.map_or(0, |model| model.bytes())
+    }
+
+    /// The checked reply to a turn, within the bot's time limit.
+    pub(super) async fn answer(&self, tier: &Tier, turn: &Turn) -> Result<Outcome, Failure> {
+        let settings = &self.bot.settings;
+        let deadline = Instant::now() + settings.time_limit();
+        let server = Server {
+            client: &tier.bots.client,
+            settings,
+            secret: &self.secret,
+            now: tier.store.now(),
+            deadline,
+        };
+        let reply = match settings.kind {
+            Kind::Webhook => match webhook::ask(server, turn).await? {
+                Some(reply) => reply,
+                None => {
+                    let left = deadline.saturating_duration_since(Instant::now());
+                    return Ok(Outcome::Later { within_ms: left.as_millis() as i64 });
+                }
+            },
+            _ if turn.is_blank() => built_in::prompt(&settings.phrases),
+            Kind::BuiltIn => return self.choose(tier, server, turn).await,
+            Kind::Openai => openai::ask(server, &self.relevant(tier, server, turn).await?, turn).await?,
+            Kind::Rasa => rasa::ask(server, turn).await?,
+        };
+        Ok(Outcome::Replied { reply: self.checked(reply)?, is_unanswered: false, ranking: None })
+    }
+
+    fn checked(&self, reply: Reply) -> Result<Reply, Failure> {
+        check::reply(reply, &self.bot.settings.queues)
+    }
+
+    /// The turn of the built-in bot.
+    async fn choose(&self, tier: &Tier, server: Server<'_>, turn: &Turn) -> Result<Outcome, Failure> {
+        let Bot { settings, knowledge, .. } = &*self.bot;
+        let (decision, ranking) = match built_in::pressed(&turn.payload, knowledge) {
+            Some(decision) => (decision, None),
+            None => {
+                let ranking = self.rank(tier, server, &turn.text).await?;
+                (ranking.decide(settings.strictness), Some(ranking))
+            }
+        };
+        let reply = self.checked(built_in::reply(&decision, knowledge, &settings.phrases))?;
+        let is_unanswered = ranking.is_some() && !matches!(decision, Decision::Answer(_));
+        Ok(Outcome::Replied { reply, is_unanswered, ranking })
+    }
+
+    /// The answers that a language model gets: all, or the best for the customer's last two messages.
+    async fn relevant(&self, tier: &Tier, server: Server<'_>, turn: &Turn) -> Result<Vec<&Answer>, Failure> {
+        let Bot { settings, knowledge, .. } = &*self.bot;
+        if openai::fits(knowledge, settings) {
+            return Ok(knowledge.answers.iter().collect());
+        }
+        let before = turn.history.iter().rfind(|line| line.is_customer).map_or("", |line| &line.text);
+        let ranking = self.rank(tier, server, &format!("{} {before}", turn.text)).await?;
+        Ok(openai::select(knowledge, settings, &ranking))
+    }
+
+    async fn rank(&self, tier: &Tier, server: Server<'_>, question: &str) -> Result<Ranking, Failure> {
+        let model = timeout_at(server.deadline, self.learn(tier)).await;
+        match &*model.map_err(|_| Cause::Late.with("it is still learning its examples"))?? {
+            Model::Letters(letters) => Ok(letters.rank(question)),
+            Model::Meanings { meanings, .. } => {
+                meanings.rank(&embeddings::fetch(server, &[question]).await?[0])
+            }
+        }
+    }
+
+    /// The model's learning, which begins now unless it is under way or has succeeded.
+    fn learn(&self, tier: &Tier) -> Learning {
+        let mut learning = self.learning();
+        learning.take_if(|learning| matches!(learning.clone().now_or_never(), Some(Err(_))));
+        let begin = || {
+            let lesson = Lesson {
+                bot: Arc::clone(&self.bot),
+                secret: self.secret.clone(),
+                client: Arc::clone(&tier.bots.client),
+                embeddings: Arc::clone(&self.embeddings),
+            };
+            lesson.begin()
+        };
+        learning.get_or_insert_with(begin).clone()
+    }
+}

@@ -1,0 +1,134 @@
+//! The turns of virtual agents: from a bot's id and a customer's words to a checked reply.
+
+mod cache;
+mod learning;
+mod loaded;
+mod metrics;
+
+pub(crate) use ::bots::{Line, Turn};
+
+use self::cache::Cache;
+use self::loaded::Loaded;
+use self::metrics::Metrics;
+use crate::{Problem, Result, Tier};
+use ::bots::learn::Ranking;
+use ::bots::limits::TIME_LIMIT_S_MAX;
+use ::bots::remote::webhook;
+use ::bots::{Failure, check};
+use ::flows::reply::Reply;
+use access::http::Client;
+use messages::bots::{self as stored, State};
+use std::sync::Arc;
+use std::time::Duration;
+use tokio::time::Instant;
+
+/// Time for a request. Each bot's own limit ends it sooner.
+pub(crate) const TIME_MAX: Duration = Duration::from_secs(TIME_LIMIT_S_MAX as u64 + 1);
+
+/// The parts that the turns of an instance share.
+pub(crate) struct Bots {
+    client: Arc<Client>,
+    cache: Cache,
+    metrics: Metrics,
+}
+
+impl Bots {
+    pub(crate) fn new(client: Client) -> Self {
+        Self { client: Arc::new(client), cache: Cache::default(), metrics: Metrics::new() }
+    }
+}
+
+/// The end of a turn.
+#[derive(Debug, Clone, PartialEq)]
+pub(crate) enum Asked {
+    /// The bot's checked reply. `is_unanswered` if the built-in bot hands the question over, or offers choices for it.
+    Replied { reply: Reply, is_unanswered: bool },
+    /// The bot will post its reply to the turn's `answer_url`.
+    Later { within_ms: i64 },
+    /// The cause, without secrets or a customer's text.
+    Failed(String),
+}
+
+/// The same in full, for an administrator's trial.
+pub(crate) enum Outcome {
+    Replied { reply: Reply, is_unanswered: bool, ranking: Option<Ranking> },
+    Later { within_ms: i64 },
+    Failed(Failure),
+}
+
+/// A bot as it is stored now.
+pub(crate) struct Present {
+    pub(crate) state: State,
+    pub(crate) loaded: Arc<Loaded>,
+}
+
+/// Asks a bot. `Err` only when the store fails.
+pub(crate) async fn ask(tier: &Tier, bot_id: &str, turn: &Turn) -> Result<Asked> {
+    let Some(bot) = find(tier, bot_id).await? else {
+        return Ok(Asked::Failed("the bot was deleted".to_owned()));
+    };
+    Ok(match take_turn(tier, &bot, turn).await {
+        Outcome::Replied { reply, is_unanswered, .. } => Asked::Replied { reply, is_unanswered },
+        Outcome::Later { within_ms } => Asked::Later { within_ms },
+        Outcome::Failed(failure) => Asked::Failed(failure.to_string()),
+    })
+}
+
+/// Reads and checks the reply that a webhook's bot posts later.
+pub(crate) async fn read_later(tier: &Tier, bot_id: &str, body: &[u8]) -> Result<Reply> {
+    let bot = find(tier, bot_id).await?.ok_or_else(|| Problem::unknown("bot"))?;
+    let reply = webhook::read(body).and_then(|reply| check::reply(reply, &bot.loaded.bot.settings.queues));
+    note_health(tier, &bot, reply.as_ref().err()).await;
+    reply.map_err(Problem::invalid)
+}
+
+/// A bot at its present revision; `None` if it was deleted.
+pub(crate) async fn find(tier: &Tier, id: &str) -> Result<Option<Present>> {
+    // A further round follows only a change between two reads.
+    while let Some(state) = stored::state(&tier.store, id).await? {
+        if let Some(loaded) = tier.bots.cache.get(id, &state.revision) {
+            return Ok(Some(Present { state, loaded }));
+        }
+        let bot = match stored::get(&tier.store, &state.domain, id).await {
+            Err(messages::Error::Unknown(_)) => break,
+            bot => bot?,
+        };
+        if let Some(secret) = stored::secrets::get(&tier.store, id, &bot.revision).await? {
+            return Ok(Some(Present { state, loaded: tier.bots.cache.insert(bot, secret) }));
+        }
+    }
+    tier.bots.cache.remove(id);
+    Ok(None)
+}
+
+/// Asks a bot, and notes how it went.
+pub(crate) async fn take_turn(tier: &Tier, bot: &Present, turn: &Turn) -> Outcome {
+    let began = Instant::now();
+    let outcome = Box::pin(bot.loaded.answer(tier, turn)).await.unwrap_or_else(Outcome::Failed);
+    tier.bots.metrics.count(bot.loaded.bot.settings.kind, &outcome, began.elapsed());
+    match &outcome {
+        Outcome::Replied { .. } => note_health(tier, bot, None).await,
+        Outcome::Failed(failure) => note_health(tier, bot, Some(failure)).await,
+        Outcome::Later { .. } => {}
+    }
+    outcome
+}
+
+/// A turn's outcome stands even if this note cannot be stored: a repeat would ask the bot twice.
+async fn note_health(tier: &Tier, bot: &Present, failure: Option<&Failure>) {
+    if failure.is_none() && !bot.state.is_failing {
+        return;
+    }
+    let id = &bot.loaded.bot.id;
+    let note = async {
+        let tx = tier.store.begin().await?;
+        match failure {
+            Some(failure) => stored::note_failure(&tx, id, failure).await?,
+            None => stored::note_recovery(&tx, id).await?,
+        }
+        tx.commit().await
+    };
+    if let Err(error) = note.await {
+        tracing::warn!(bot = id, %error, "a bot's health was not stored");
+    }
+}
