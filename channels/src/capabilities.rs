@@ -20,6 +20,8 @@ pub struct Capabilities {
     pub part_max: usize,
     /// Whether a text is billed in the segments of SMS.
     pub has_segments: bool,
+    /// The buttons below a text.
+    pub buttons: Buttons,
     /// Files of an answer.
     pub files_max: usize,
     /// Whether a text leaves at once, and each file after it by itself.
@@ -50,6 +52,17 @@ pub struct Capabilities {
     pub repeats_are_safe: bool,
 }
 
+/// The limits of a text with buttons, in units of UTF-16.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize, ts_rs::TS)]
+pub struct Buttons {
+    /// Their number; 0: the channel has none.
+    pub count_max: usize,
+    /// One's label.
+    pub label_max: usize,
+    /// The text.
+    pub text_max: usize,
+}
+
 /// Files that share a limit.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize, ts_rs::TS)]
 pub struct FileKind {
@@ -73,6 +86,7 @@ impl Capabilities {
         text_max: TEXT_MAX,
         part_max: TEXT_MAX,
         has_segments: false,
+        buttons: Buttons { count_max: 0, label_max: 0, text_max: 0 },
         files_max: FILES_MAX,
         sends_files_apart: false,
         file_kinds: &[],

@@ -36,7 +36,9 @@ mod test_channel;
 pub mod update;
 pub mod whatsapp;
 
-pub use capabilities::{Capabilities, FILE_BYTES_MAX, FILES_MAX, FileKind, STREAMED_BYTES_MAX, TEXT_MAX};
+pub use capabilities::{
+    Buttons, Capabilities, FILE_BYTES_MAX, FILES_MAX, FileKind, STREAMED_BYTES_MAX, TEXT_MAX,
+};
 pub use channel::{AddressKind, Channel};
 pub use connector::{Connector, Letterhead, Transport};
 pub use fault::{Cause, Class, Fault};

@@ -126,7 +126,9 @@ pub struct Outgoing {
     pub files: Vec<OutgoingFile>,
     /// The message that a letter answers or forwards.
     pub quoted: Option<Quoted>,
-    /// Whether it is an automatic reply.
+    /// The labels of its buttons, within the connector's [limits](crate::Buttons).
+    pub buttons: Vec<String>,
+    /// Whether a program wrote it.
     pub is_automatic: bool,
     /// The time since the customer's last message.
     pub since_customer_ms: Option<i64>,

@@ -87,6 +87,14 @@ pub struct Body {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub template: Option<Filled>,
+    /// The labels of its buttons. One that is pressed comes back as a text.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[ts(as = "Option<Vec<String>>", optional)]
+    pub buttons: Vec<String>,
+    /// Whether no program may answer it, as for a mailing list's.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[ts(as = "Option<bool>", optional)]
+    pub takes_no_replies: bool,
     /// The provider's id, where a receipt needs it.
     #[serde(skip_serializing_if = "String::is_empty")]
     #[ts(as = "Option<String>", optional)]

@@ -12,6 +12,8 @@ words! {
     pub enum Stage {
         /// Stored, and not yet known to the cluster.
         Starting = "starting",
+        /// A flow serves it, and the cluster does not have it.
+        Flow = "flow",
         Queued = "queued",
         Inbox = "inbox",
         Offered = "offered",
@@ -55,7 +57,7 @@ words! {
         Refused = "refused",
         /// Its end was lost in a gap of the events.
         Unknown = "unknown",
-        /// It was a keyword such as STOP, which needed no agent.
+        /// It needed no agent: a flow closed it, or it was a keyword such as STOP.
         Automatic = "automatic",
     }
 }
@@ -87,6 +89,7 @@ record! {
         pub disposition: String,
         pub last_text: i64,
         pub idle: bool,
+        pub has_run: bool,
         #[serde(skip)]
         pub(crate) details: Vec<u8>,
     }

@@ -6,7 +6,6 @@ use crate::conversations::{self, Conversation};
 use crate::entrances::Entrance;
 use crate::limits::{self, EARLIER_MAX};
 use crate::message::{self, Draft, Kind};
-use crate::outbox::{self, Task};
 use crate::threads::{self, Details, Thread};
 use crate::{Result, Tx, lifecycle};
 
@@ -51,8 +50,7 @@ pub async fn leave(tx: &mut Tx, thread: &mut Thread) -> Result {
         return Ok(());
     }
     let conversation = conversations::get(tx, &thread.conversation).await?;
-    lifecycle::end_contact(tx, thread, &conversation, "left").await?;
-    outbox::push(tx, &conversation, Task::Leave).await
+    lifecycle::abandon(tx, thread, conversation, "left").await
 }
 
 /// Gives an anonymous visitor's open chat to the customer who has just signed in. If that customer has an open one,

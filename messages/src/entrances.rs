@@ -82,6 +82,8 @@ impl Entrance {
 #[serde(default)]
 #[ts(rename = "EntranceSettings")]
 pub struct Settings {
+    /// The id of a flow, in place of routes; optional.
+    pub flow: String,
     /// Routes; the first that matches counts.
     pub routes: Vec<Route>,
     /// The country of national phone numbers.
@@ -221,6 +223,13 @@ pub async fn save(tx: &mut Tx, domain: &Domain, mut change: Change) -> Result<En
         change.settings.file_types = connector.file_types.iter().map(|ending| (*ending).to_owned()).collect();
     }
     let settings = change.settings.checked(connector)?;
+    let flows = crate::flows::of_kind(tx, &domain.id, flows::check::Kind::Flow).await?;
+    if !settings.flow.is_empty() && !flows.iter().any(|flow| flow.id == settings.flow) {
+        return Err(Error::invalid(wording!(
+            "flow_unpublished",
+            "this flow does not exist, or is not published yet"
+        )));
+    }
     let owner = lines::Owner {
         account: domain.account.clone(),
         channel: connector.channel,

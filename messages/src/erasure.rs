@@ -37,7 +37,7 @@ const TABLES: [(Link, &[&str]); 13] = [
             "unanswered",
         ],
     ),
-    (Link::Conversation, &["seen"]),
+    (Link::Conversation, &["seen", "run"]),
     (Link::Contact, &["conversation", "thread", "address", "unattached_address", "term"]),
     (Link::Own, &["contact"]),
     // Nothing opens a blob without its attachment, and the sweep deletes it.
@@ -45,11 +45,11 @@ const TABLES: [(Link, &[&str]); 13] = [
     // These list live conversations, which are never erased.
     (Link::None, &["conversation_queue", "inbox_count"]),
     // Facts name a conversation by an id that leads nowhere after its erasure.
-    (Link::None, &["leg", "offer", "traffic", "presence", "closure"]),
+    (Link::None, &["leg", "offer", "traffic", "presence", "closure", "passage"]),
     (Link::None, &["staff", "signature", "provider_subject", "session", "link", "guess", "desk", "audit"]),
     (Link::None, &["key_check", "mark", "account", "domain", "lease"]),
     (Link::None, &["resource", "entrance", "former_secret", "credential", "health", "exchange", "template"]),
-    (Link::None, &["line", "pace", "bot", "bot_secret"]),
+    (Link::None, &["flow", "flow_version", "connection", "line", "pace", "bot", "bot_secret"]),
     // A webhook belongs to no contact yet, and goes once its job has run.
     (Link::None, &["arrival"]),
     // These have fingerprints alone. An opt-out must outlast its contact.
@@ -129,8 +129,8 @@ async fn delete(tx: &mut Tx, id: &ConversationId) -> Result {
         tx.run(&format!("DELETE FROM {table} WHERE thread = $1 AND subject = $2"), args![thread.id, id])
             .await?;
     }
-    for sql in ["DELETE FROM seen WHERE conversation = $1", "DELETE FROM conversation WHERE id = $1"] {
-        tx.run(sql, args![id]).await?;
+    for rows in ["seen WHERE conversation", "run WHERE conversation", "conversation WHERE id"] {
+        tx.run(&format!("DELETE FROM {rows} = $1"), args![id]).await?;
     }
     let sql = "DELETE FROM thread
         WHERE id = $1 AND NOT EXISTS (SELECT 1 FROM conversation WHERE contact = $2 AND thread = $1) RETURNING id";

@@ -33,7 +33,7 @@ record! {
 pub async fn load(db: &Db, domain: &str) -> Result<Vec<Load>> {
     let sql = "SELECT queue, COUNT(*) FILTER (WHERE owner = ''), COUNT(*) FILTER (WHERE owner <> ''),
         MIN(started_at) FILTER (WHERE owner = '') FROM conversation
-        WHERE domain = $1 AND ended_at IS NULL GROUP BY queue";
+        WHERE domain = $1 AND ended_at IS NULL AND stage <> 'flow' GROUP BY queue";
     db.all(sql, args![domain]).await
 }
 

@@ -4,16 +4,38 @@ use crate::conversations::{self, Conversation, Ending, Origin, Stage};
 use crate::entrances::Entrance;
 use crate::message::{self, Draft, Kind};
 use crate::outbox::{self, Start, Task};
+use crate::runs::{self, Moment};
 use crate::threads::Thread;
-use crate::{Result, Tx};
+use crate::{Db, Result, Tx};
 
-/// Begins a customer's conversation, and queues its start at the cluster.
+/// Begins a customer's conversation: in its touchpoint's flow, or else with a start at the cluster.
 pub(crate) async fn begin(tx: &mut Tx, entrance: &Entrance, thread: &mut Thread) -> Result<Conversation> {
     let former = conversations::find(tx, &thread.conversation).await?;
-    start(tx, entrance, thread, former, None).await
+    let mut conversation = insert(tx, entrance, thread, Origin::Inbound).await?;
+    if !runs::begin(tx, entrance, thread, &mut conversation).await? {
+        outbox::push_start(tx, &conversation, plain_start(tx, entrance, thread, former)?).await?;
+    }
+    Ok(conversation)
 }
 
-/// The same for an agent and its epoch. It continues the given conversation, or else the thread's last.
+/// The same without a flow, for a customer who has been through it. The route that it chose then holds again.
+pub(crate) async fn begin_again(
+    tx: &mut Tx,
+    entrance: &Entrance,
+    thread: &mut Thread,
+) -> Result<Conversation> {
+    let chosen = runs::former_start(tx, &thread.conversation).await?;
+    let former = conversations::find(tx, &thread.conversation).await?;
+    let mut start = plain_start(tx, entrance, thread, former)?;
+    if let Some(Start { route, assignment, .. }) = chosen {
+        (start.route, start.assignment) = (route, assignment);
+    }
+    let conversation = insert(tx, entrance, thread, Origin::Inbound).await?;
+    outbox::push_start(tx, &conversation, start).await?;
+    Ok(conversation)
+}
+
+/// Begins a conversation for an agent and its epoch. It continues the given conversation, or else the thread's last.
 pub(crate) async fn begin_outbound(
     tx: &mut Tx,
     entrance: &Entrance,
@@ -23,36 +45,32 @@ pub(crate) async fn begin_outbound(
 ) -> Result<Conversation> {
     let former = continues.or(conversations::find(tx, &thread.conversation).await?);
     let continues = former.as_ref().map(|former| former.id.clone()).unwrap_or_default();
-    let conversation = start(tx, entrance, thread, former, Some(desk)).await?;
+    let start = Start { desk: Some(desk), ..plain_start(tx, entrance, thread, former)? };
+    let conversation = insert(tx, entrance, thread, Origin::Outbound).await?;
+    outbox::push_start(tx, &conversation, start).await?;
     tx.run("UPDATE conversation SET continues = $2 WHERE id = $1", args![conversation.id, continues]).await?;
     Ok(Conversation { continues, ..conversation })
 }
 
-async fn start(
-    tx: &mut Tx,
-    entrance: &Entrance,
-    thread: &mut Thread,
-    former: Option<Conversation>,
-    desk: Option<(String, u64)>,
-) -> Result<Conversation> {
+async fn insert(tx: &Tx, entrance: &Entrance, thread: &mut Thread, origin: Origin) -> Result<Conversation> {
+    conversations::insert(tx, thread, &entrance.domain, entrance.channel, origin, tx.now()).await
+}
+
+/// A start by the touchpoint's routes.
+fn plain_start(db: &Db, entrance: &Entrance, thread: &Thread, former: Option<Conversation>) -> Result<Start> {
     let former = former.filter(|former| former.domain == entrance.domain);
-    let origin = if desk.is_some() { Origin::Outbound } else { Origin::Inbound };
-    let conversation =
-        conversations::insert(tx, thread, &entrance.domain, entrance.channel, origin, tx.now()).await?;
-    let route = entrance.settings.route(&thread.details(tx)?).cloned().unwrap_or_default();
-    let start = Start { continues: former.map(|former| former.routing).unwrap_or_default(), route, desk };
-    outbox::push(tx, &conversation, Task::Start(start)).await?;
-    Ok(conversation)
+    let route = entrance.settings.route(&thread.details(db)?).cloned().unwrap_or_default();
+    Ok(Start {
+        continues: former.map(|former| former.routing).unwrap_or_default(),
+        route,
+        ..Start::default()
+    })
 }
 
 /// Gives a new thread a conversation that has ended already, and that the cluster never sees.
 pub(crate) async fn begin_ended(tx: &mut Tx, entrance: &Entrance, thread: &mut Thread) -> Result {
-    let now = tx.now();
-    let begun =
-        conversations::insert(tx, thread, &entrance.domain, entrance.channel, Origin::Inbound, now).await?;
-    Conversation { stage: Stage::Ended, ended_at: Some(now), ending: Ending::Automatic, ..begun }
-        .save(tx)
-        .await?;
+    let mut conversation = insert(tx, entrance, thread, Origin::Inbound).await?;
+    end_unrouted(tx, &mut conversation, Ending::Automatic).await?;
     thread.open = false;
     tx.run("UPDATE thread SET open = 0 WHERE id = $1", args![thread.id]).await
 }
@@ -67,4 +85,25 @@ pub(crate) async fn end_contact(
     thread.open = false;
     tx.run("UPDATE thread SET open = 0 WHERE id = $1", args![thread.id]).await?;
     message::append(tx, thread, conversation, Draft::event(Kind::Notice, notice, "", "")).await.map(drop)
+}
+
+/// Ends a conversation that the cluster does not have.
+pub(crate) async fn end_unrouted(tx: &mut Tx, conversation: &mut Conversation, ending: Ending) -> Result {
+    (conversation.stage, conversation.ended_at, conversation.ending) = (Stage::Ended, Some(tx.now()), ending);
+    conversation.save(tx).await
+}
+
+/// Ends an open conversation from its customer's side.
+pub(crate) async fn abandon(
+    tx: &mut Tx,
+    thread: &mut Thread,
+    mut conversation: Conversation,
+    notice: &str,
+) -> Result {
+    end_contact(tx, thread, &conversation, notice).await?;
+    runs::note(tx, thread, &mut conversation, Moment::Left).await?;
+    match conversation.stage {
+        Stage::Flow => end_unrouted(tx, &mut conversation, Ending::Abandoned).await,
+        _ => outbox::push(tx, &conversation, Task::Leave).await,
+    }
 }

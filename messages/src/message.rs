@@ -6,7 +6,7 @@ pub use crate::files::File;
 pub use channels::incoming::Mark;
 
 use crate::attachments::{self, Content, Part};
-use crate::conversations::Conversation;
+use crate::conversations::{Conversation, Stage};
 use crate::deliveries::{self, Delivery};
 use crate::facts::traffic;
 use crate::files::Upload;
@@ -114,9 +114,10 @@ impl Draft {
         self
     }
 
-    /// The messages that a provider takes in its place: the parts of its text, then each file. A template is one.
+    /// The messages that a provider takes in its place: the parts of its text, then each file. A template, or a
+    /// text with buttons, is one.
     pub(crate) fn into_parts(self, capabilities: &Capabilities) -> Vec<Self> {
-        if !capabilities.sends_files_apart || self.body.template.is_some() {
+        if !capabilities.sends_files_apart || self.body.template.is_some() || !self.body.buttons.is_empty() {
             return vec![self];
         }
         let Self { author, kind, sender_id, body: Body { name, text, files, .. }, parts } = self;
@@ -199,7 +200,8 @@ pub(crate) async fn append(
     tx.run(sql, row).await?;
     let has_file = !draft.body.files.is_empty();
     if matches!(draft.kind, Kind::Text | Kind::Earlier) {
-        let is_earlier = draft.kind == Kind::Earlier;
+        // No agent owes an answer to a message that a flow takes.
+        let is_earlier = draft.kind == Kind::Earlier || conversation.stage == Stage::Flow;
         traffic::add(tx, conversation, traffic::Message { number, sent_at, author, is_earlier, has_file })
             .await?;
     }

@@ -6,6 +6,7 @@ use crate::conversations::Conversation;
 use crate::entrances::{Entrance, Route};
 use crate::jobs::{self, Place, Setback};
 use crate::{Result, Tx};
+use flows::format::{Accept, Assign};
 use serde::{Deserialize, Serialize};
 
 words! {
@@ -17,13 +18,14 @@ words! {
         Provider = "provider",
         Media = "media",
         Notice = "notice",
+        Flow = "flow",
     }
 }
 
 impl Lane {
     /// All lanes.
-    pub const ALL: [Self; 6] =
-        [Self::Cluster, Self::Webhook, Self::Intake, Self::Provider, Self::Media, Self::Notice];
+    pub const ALL: [Self; 7] =
+        [Self::Cluster, Self::Webhook, Self::Intake, Self::Provider, Self::Media, Self::Notice, Self::Flow];
 }
 
 /// A file that is still at its provider.
@@ -46,6 +48,9 @@ pub struct Start {
     pub route: Route,
     /// For an outbound conversation: the agent and its session's epoch.
     pub desk: Option<(String, u64)>,
+    /// A flow's choice, in place of a route. It has ids for its names.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub assignment: Option<Box<Assign>>,
 }
 
 /// A call to make.
@@ -78,12 +83,20 @@ pub enum Task {
     Name,
     /// A touchpoint's credentials are tried. It has no conversation.
     Check,
+    /// The request of a run's turn is made.
+    Consult(i64),
+    /// It goes back to its flow, unless the run is past this turn.
+    Recall(i64),
+    /// It has started, and moves into the inbox of this assignment.
+    Shelve(Box<Assign>),
 }
 
 impl Task {
     fn lane(&self) -> Lane {
         match self {
             Self::Start(_) | Self::Idle | Self::Wake | Self::Leave => Lane::Cluster,
+            Self::Recall(_) | Self::Shelve(_) => Lane::Cluster,
+            Self::Consult(_) => Lane::Flow,
             Self::Deliver(_) | Self::Redeliver(_) => Lane::Webhook,
             Self::Send(_) => Lane::Provider,
             Self::Read(_) => Lane::Intake,
@@ -119,6 +132,9 @@ impl jobs::Task for Task {
             Self::Receipt(_) => "receipt",
             Self::Name => "name",
             Self::Check => "check",
+            Self::Consult(_) => "consult",
+            Self::Recall(_) => "recall",
+            Self::Shelve(_) => "shelve",
         }
     }
 }
@@ -130,6 +146,22 @@ pub type Job = jobs::Job<Task>;
 pub(crate) async fn push(tx: &mut Tx, conversation: &Conversation, task: Task) -> Result {
     let place = place(tx, conversation, &task).await?;
     jobs::push(tx, &place, &task, None).await
+}
+
+/// Queues a conversation's start. The cluster cannot start one in an inbox of the caller's choice, so that is a second call.
+pub(crate) async fn push_start(tx: &mut Tx, conversation: &Conversation, start: Start) -> Result {
+    let for_inbox = start.assignment.clone().filter(|assign| assign.accept == Accept::Inbox);
+    push(tx, conversation, Task::Start(start)).await?;
+    match for_inbox {
+        Some(assign) => push(tx, conversation, Task::Shelve(assign)).await,
+        None => Ok(()),
+    }
+}
+
+/// Takes back both calls.
+pub(crate) async fn withdraw_start(tx: &mut Tx, conversation: &Conversation) -> Result {
+    withdraw(tx, conversation, &Task::Start(Start::default())).await?;
+    withdraw(tx, conversation, &Task::Shelve(Box::default())).await
 }
 
 /// Lists a task of a conversation among the failures.

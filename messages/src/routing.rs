@@ -10,6 +10,7 @@ use crate::facts::{closures, presence, traffic};
 use crate::inbox::{self, Group};
 use crate::message::{self, Author, Draft, Kind};
 use crate::outbox::{self, Start, Task};
+use crate::runs::{self, Moment};
 use crate::signals::Topic;
 use crate::threads::{self, Details, Thread};
 use crate::{ConversationId, Db, Result, Tx, entrances, lifecycle, new_id, resources, restored};
@@ -132,9 +133,10 @@ pub async fn arrive(
         _ => None,
     };
     let is_next = |own: &Conversation| {
-        own.stage == Stage::Starting || own.stage != Stage::Ended && own.hop < arrival.hop
+        matches!(own.stage, Stage::Starting | Stage::Flow)
+            || own.stage != Stage::Ended && own.hop < arrival.hop
     };
-    let (thread, mut conversation) = match own {
+    let (mut thread, mut conversation) = match own {
         Some(own) if is_next(&own.1) => own,
         Some((_, own)) if own.domain != domain.id && own.hop > arrival.hop => return Ok(None),
         // Also an enquiry, which has the reference of the conversation that it is about.
@@ -158,6 +160,7 @@ pub async fn arrive(
     conversation.owner.clear();
     inbox::follow(tx, &conversation, group).await?;
     conversation.save(tx).await?;
+    runs::note(tx, &mut thread, &mut conversation, Moment::Arrived).await?;
     Ok(Some(conversation.id))
 }
 
@@ -215,6 +218,11 @@ async fn carry_out(mut locked: Locked<'_>, change: Change) -> Result {
     let group = Group::of(&locked.conversation);
     locked.conversation.wake(locked.tx);
     locked.thread.wake(locked.tx);
+    match &change {
+        Change::Assigned(_) | Change::Moved => locked.tell_run(Moment::Taken).await?,
+        Change::Ended(end) if !locked.is_recalled(end) => locked.tell_run(Moment::Left).await?,
+        _ => {}
+    }
     match change {
         Change::Waiting(wait) => locked.wait(wait).await?,
         Change::CameFrom(queues) => locked.enter(Stage::Queued, queues).await.map(drop)?,
@@ -234,6 +242,7 @@ async fn carry_out(mut locked: Locked<'_>, change: Change) -> Result {
             locked.conversation.stage = Stage::Wrapping;
             locked.conversation.wrap_up_until = Some(until);
         }
+        Change::Ended(end) if locked.is_recalled(&end) => locked.take_back().await?,
         Change::Ended(end) => locked.end(end).await?,
     }
     inbox::follow(locked.tx, &locked.conversation, group).await?;
@@ -256,13 +265,37 @@ impl Locked<'_> {
         message::append(self.tx, &self.thread, &self.conversation, draft).await.map(drop)
     }
 
+    async fn tell_run(&mut self, moment: Moment) -> Result {
+        runs::note(self.tx, &mut self.thread, &mut self.conversation, moment).await
+    }
+
+    /// Whether the cluster has closed it for its flow, which goes on.
+    fn is_recalled(&self, end: &End) -> bool {
+        self.conversation.has_run
+            && end.reason == runs::RECALL_REASON
+            && self.thread.is_open_for(&self.conversation.id)
+    }
+
+    async fn take_back(&mut self) -> Result {
+        legs::end(self.tx, &self.conversation.id, Cause::Overflow.word(), "", self.at).await?;
+        let conversation = &mut self.conversation;
+        conversation.routing.clear();
+        conversation.queue.clear();
+        conversation.queues.0.clear();
+        runs::take_back(self.tx, &mut self.thread, conversation).await
+    }
+
     async fn wait(&mut self, Wait { stage, queues, cause }: Wait) -> Result {
         let begins = self.enter(stage, queues).await?;
         if begins && cause != Cause::Transferred {
             legs::explain(self.tx, &self.conversation.id, cause).await?;
         }
-        let Conversation { id, domain, queues, origin, touchpoint, .. } = &self.conversation;
-        let expects_answer = begins && *origin != Origin::External && self.thread.is_open_for(id);
+        let Conversation { id, domain, queues, origin, touchpoint, has_run, agent, .. } = &self.conversation;
+        // A flow has its own words for the first wait.
+        let is_told = *has_run
+            && agent.is_empty()
+            && runs::former_start(self.tx, id).await?.is_some_and(|start| start.assignment.is_some());
+        let expects_answer = begins && !is_told && *origin != Origin::External && self.thread.is_open_for(id);
         if expects_answer
             && !resources::are_served(self.tx, domain, queues, stage == Stage::Queued).await?
             && !entrances::connector(self.tx, touchpoint).await?.is_some_and(Connector::has_provider)
@@ -349,7 +382,7 @@ impl Locked<'_> {
         if let Some(last) = last.flatten()
             && let Some(entrance) = entrances::get(tx, &thread.touchpoint).await?
         {
-            let next = lifecycle::begin(tx, &entrance, thread).await?;
+            let next = lifecycle::begin_again(tx, &entrance, thread).await?;
             tx.run(
                 &format!("UPDATE message SET conversation = $4 WHERE {missed}"),
                 args![thread.id, conversation.id, late, next.id],
@@ -402,7 +435,7 @@ pub async fn lose(tx: &mut Tx, id: &ConversationId, at: i64) -> Result {
         && !thread.open
         && let Some(entrance) = entrances::get(tx, &thread.touchpoint).await?
     {
-        lifecycle::begin(tx, &entrance, &mut thread).await?;
+        lifecycle::begin_again(tx, &entrance, &mut thread).await?;
     }
     Ok(())
 }
@@ -423,8 +456,7 @@ pub async fn delete_resource(tx: &mut Tx, domain: &str, id: &str, at: i64) -> Re
         if thread.is_open_for(&conversation.id) {
             let cause = Draft::event(Kind::Event, "touchpoint_deleted", "", "");
             message::append(tx, &thread, &conversation, cause).await?;
-            lifecycle::end_contact(tx, &mut thread, &conversation, "ended").await?;
-            outbox::push(tx, &conversation, Task::Leave).await?;
+            lifecycle::abandon(tx, &mut thread, conversation, "ended").await?;
         }
     }
     resources::delete(tx, domain, id).await

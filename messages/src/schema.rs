@@ -65,6 +65,11 @@ pub static SCHEMA: Schema = Schema {
             backfills: &[],
             oldest_reader: 10,
         },
+        Migration {
+            scripts: &[Script::Both(include_str!("../migrations/0011-flows.sql"))],
+            backfills: &[],
+            oldest_reader: 11,
+        },
     ],
     wrapped: &[
         Wrapped { table: "contact", id: "id", column: "wrapped_key" },
@@ -72,6 +77,7 @@ pub static SCHEMA: Schema = Schema {
         Wrapped { table: "former_secret", id: "touchpoint", column: "secret" },
         Wrapped { table: "credential", id: "touchpoint", column: "sealed" },
         Wrapped { table: "bot_secret", id: "bot", column: "sealed" },
+        Wrapped { table: "connection", id: "id", column: "secret" },
     ],
     bulky_tables: &["file", "chunk"],
 };

@@ -3,7 +3,7 @@
 use crate::deliveries::{self, Delivery, Source, State};
 use crate::entrances::Entrance;
 use crate::jobs::Setback;
-use crate::message::{self, Body, Mark, Message, View};
+use crate::message::{self, Author, Body, Mark, Message, View};
 use crate::outbox::{self, Task};
 use crate::provider_ids::{self, ProviderId};
 use crate::threads::{self, Thread};
@@ -88,7 +88,8 @@ impl Answer {
             html,
             files,
             quoted,
-            is_automatic: body.marks.contains(&Mark::Automatic),
+            buttons: body.buttons,
+            is_automatic: head.author == Author::Bot || body.marks.contains(&Mark::Automatic),
             since_customer_ms: thread.customer_at.map(|at| db.now() - at),
             template: body.template,
         })
@@ -193,7 +194,8 @@ pub(crate) async fn report(tx: &mut Tx, thread: &Thread, number: i64, status: &D
     if status.cause == Cause::WindowClosed.word() {
         close_window(tx, thread, head.sent_at).await?;
     }
-    if !thread.is_open_for(&head.conversation) && !body.marks.contains(&Mark::Automatic) {
+    let is_automatic = head.author == Author::Bot || body.marks.contains(&Mark::Automatic);
+    if !thread.is_open_for(&head.conversation) && !is_automatic {
         let setback = Setback { cause: status.cause.clone(), detail: status.detail.clone() };
         outbox::fail(tx, &conversations::get(tx, &head.conversation).await?, Task::Send(number), &setback)
             .await?;

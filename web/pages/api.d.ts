@@ -11,6 +11,7 @@ interface Calls {
   "conversations/start": { request: Outbound, answer: Id<ConversationId> };
   "conversations/claim": { request: OfConversation, answer: Claim | null };
   "conversations/confirm": { request: OfConversation, answer: Nothing };
+  "conversations/run": { request: Id<ConversationId>, answer: FlowRun };
   "contacts/search": { request: Search, answer: Array<Found> };
   "contacts/get": { request: Id<ContactId>, answer: Card };
   "contacts/create": { request: NewContact, answer: Id<ContactId> };
@@ -26,6 +27,7 @@ interface Calls {
   "me/end-session": { request: Id<string>, answer: Nothing };
   "live": { request: ListRequest, answer: Overview };
   "live/figures": { request: Period, answer: Array<Figures> };
+  "conversations/leave-flow": { request: Id<ConversationId>, answer: Nothing };
   "conversations/history": { request: ListRequest, answer: Page };
   "contacts/erase": { request: Id<ContactId>, answer: Nothing };
   "audit": { request: AuditRequest, answer: AuditPage };
@@ -37,6 +39,15 @@ interface Calls {
   "users/sign-out": { request: Id<string>, answer: Nothing };
   "templates/save": { request: SaveTemplate, answer: Nothing };
   "templates/delete": { request: Id<string>, answer: Nothing };
+  "bots": { request: Nothing, answer: Array<BotSummary> };
+  "bots/get": { request: Id<string>, answer: Bot };
+  "bots/save": { request: SaveBot, answer: SavedBot };
+  "bots/delete": { request: Id<string>, answer: Nothing };
+  "bots/renew": { request: Id<string>, answer: SavedBot };
+  "bots/import": { request: ImportExamples, answer: ImportedExamples };
+  "bots/ask": { request: AskBot, answer: BotTrial };
+  "bots/unanswered": { request: Id<string>, answer: Array<UnansweredQuestion> };
+  "bots/settle": { request: SettleQuestion, answer: Nothing };
   "connectors": { request: Nothing, answer: Array<Connector> };
   "entrances": { request: Nothing, answer: Array<Entrance> };
   "entrances/save": { request: SaveEntrance, answer: Entrance };
@@ -47,6 +58,21 @@ interface Calls {
   "entrances/settle": { request: OfTouchpoint, answer: Nothing };
   "entrances/profile": { request: OfTouchpoint, answer: BusinessAccount };
   "entrances/save-profile": { request: SaveProfile, answer: Nothing };
+  "flows": { request: Nothing, answer: Array<FlowRow> };
+  "flows/names": { request: Nothing, answer: FlowNames };
+  "flows/get": { request: Id<string>, answer: OpenedFlow };
+  "flows/save": { request: SaveFlow, answer: FlowRevision };
+  "flows/check": { request: CheckFlow, answer: FlowReview };
+  "flows/publish": { request: FlowRevision, answer: FlowPublication };
+  "flows/go-back": { request: OfVersion, answer: FlowPublication };
+  "flows/version": { request: OfVersion, answer: Flow };
+  "flows/compare": { request: CompareVersions, answer: Array<FlowDifference> };
+  "flows/delete": { request: Id<string>, answer: Nothing };
+  "flows/try": { request: TryFlow, answer: TriedFlow };
+  "flows/replay": { request: Id<string>, answer: FlowReplay };
+  "connections": { request: Nothing, answer: Array<Connection> };
+  "connections/save": { request: SaveConnection, answer: Id<string> };
+  "connections/delete": { request: Id<string>, answer: Nothing };
   "settings/save": { request: SaveSettings, answer: Nothing };
 }
 
@@ -107,6 +133,53 @@ blanks: Array<TemplateBlank>,
  */
 file_types: Array<string>, };
 
+type AskBot = { id: string, text: string,
+/**
+ * Of a pressed choice.
+ */
+payload: string, history: Array<BotLine>,
+/**
+ * Any word that the turns of one trial share; optional.
+ */
+trial: string, };
+
+/**
+ * Gives the conversation to agents.
+ */
+type AssignStep = {
+/**
+ * In order of preference; none: the fallback queue.
+ */
+queues: Array<string>,
+/**
+ * Skills that the agent must have.
+ */
+skills: Array<string>,
+/**
+ * One agent, in place of skills.
+ */
+agent: string,
+/**
+ * The time for which the skills or the agent are required; 0: for ever.
+ */
+insist_s: number,
+/**
+ * In place of the touchpoint's.
+ */
+priority: number | null,
+/**
+ * The way in which agents get it.
+ */
+accept: FlowAccept,
+/**
+ * The time for which an offer rings.
+ */
+ring_s: number,
+/**
+ * The wait before the exit `timeout`; 0: no limit.
+ */
+wait_s: number, };
+
 type Attach = { id: ContactId, kind: AddressKind, address: string,
 /**
  * For a number from a visitor's form: its touchpoint, whose country goes before the domain's.
@@ -130,6 +203,269 @@ before: string, };
  * The side that wrote a message.
  */
 type Author = "system" | "customer" | "agent" | "bot";
+
+/**
+ * A bot. A new one has no id and no revision.
+ */
+type Bot = {
+/**
+ * Its id.
+ */
+id: string,
+/**
+ * The name by which flows call it.
+ */
+name: string,
+/**
+ * The revision that was read, and that a change replaces.
+ */
+revision: string,
+/**
+ * Its settings.
+ */
+settings: BotSettings,
+/**
+ * Its answers.
+ */
+answers: Array<BotAnswer>,
+/**
+ * Examples that fit no answer.
+ */
+out_of_scope: Array<string>, };
+
+/**
+ * An answer with the questions that ask for it.
+ */
+type BotAnswer = {
+/**
+ * Its name, which customers see as a choice.
+ */
+name: string,
+/**
+ * Its text. An answer that has none and would continue hands over instead.
+ */
+text: string,
+/**
+ * Questions in customers' words.
+ */
+examples: Array<string>,
+/**
+ * The course after it.
+ */
+then: BotNext, };
+
+/**
+ * The kind of a failure, which pages put into their own words.
+ */
+type BotCause = "late" | "unreachable" | "private_address" | "bad_address" | "wrong_key" | "no_quota" | "busy" | "too_long" | "refused" | "broken" | "invented" | "empty" | "cut_off" | "interrupted";
+
+/**
+ * A button.
+ */
+type BotChoice = {
+/**
+ * The text that the customer sees.
+ */
+label: string,
+/**
+ * The bot gets this back with the choice; optional.
+ */
+payload: string, };
+
+/**
+ * A turn without a reply.
+ */
+type BotFailure = {
+/**
+ * Its kind.
+ */
+cause: BotCause,
+/**
+ * More about it, in English; optional.
+ */
+detail: string, };
+
+/**
+ * The kind of a bot.
+ */
+type BotKind = "built_in" | "openai" | "webhook" | "rasa";
+
+/**
+ * The name under which a server takes the length of a reply.
+ */
+type BotLengthField = "max_completion_tokens" | "max_tokens";
+
+/**
+ * An earlier message.
+ */
+type BotLine = {
+/**
+ * Whether the customer wrote it.
+ */
+is_customer: boolean,
+/**
+ * Its text.
+ */
+text: string, };
+
+/**
+ * One message of a virtual agent.
+ */
+type BotMessage = {
+/**
+ * Its text, which is never read as a template.
+ */
+text: string,
+/**
+ * Its buttons.
+ */
+choices: Array<BotChoice>, };
+
+/**
+ * The course after an answer.
+ */
+type BotNext = "continue" | "hand_over" | "close";
+
+/**
+ * The words of a bot that are no answer.
+ */
+type BotPhrases = {
+/**
+ * The reply to a turn without words, such as a picture.
+ */
+prompt: string,
+/**
+ * The text above the choices.
+ */
+unsure: string,
+/**
+ * The last choice, which hands over.
+ */
+none_of_these: string,
+/**
+ * The words before a hand-over; optional.
+ */
+hand_over: string, };
+
+/**
+ * A virtual agent's answer to one turn.
+ */
+type BotReply = {
+/**
+ * Its messages to the customer.
+ */
+messages: Array<BotMessage>,
+/**
+ * The course after them.
+ */
+next: BotNext,
+/**
+ * The queue that it proposes with a hand-over; optional.
+ */
+queue: string, };
+
+type BotScore = { name: string, score: number, };
+
+/**
+ * A bot's settings. Each kind reads those that concern it.
+ */
+type BotSettings = {
+/**
+ * Its kind.
+ */
+kind: BotKind,
+/**
+ * Its server. For a built-in bot it is optional, and gives embeddings.
+ */
+address: string,
+/**
+ * The name of the language model, or of the model of embeddings.
+ */
+model: string,
+/**
+ * Seconds for one turn.
+ */
+time_limit_s: number,
+/**
+ * The names of the queues that it may propose.
+ */
+queues: Array<string>,
+/**
+ * Its own words.
+ */
+phrases: BotPhrases,
+/**
+ * Built in: the certainty that an answer needs.
+ */
+strictness: BotStrictness,
+/**
+ * Language model: its task.
+ */
+instructions: string,
+/**
+ * Language model: characters of answers that one request holds.
+ */
+knowledge_max: number,
+/**
+ * Language model: tokens of a reply.
+ */
+tokens_max: number,
+/**
+ * Language model: the field that carries `tokens_max`.
+ */
+length_field: BotLengthField,
+/**
+ * Language model: absent for the server's own.
+ */
+temperature: number | null, };
+
+/**
+ * A virtual agent's talk with the customer.
+ */
+type BotStep = {
+/**
+ * The virtual agent.
+ */
+bot: string,
+/**
+ * Its opening. Without one it first answers what the customer has written so far.
+ */
+text: string,
+/**
+ * The label of the button that asks for a person.
+ */
+person: string,
+/**
+ * Its answers before the exit `hand_over`.
+ */
+turns_max: number,
+/**
+ * Silence before the exit `silence`.
+ */
+timeout_s: number,
+/**
+ * Silence that ends a question in several messages.
+ */
+pause_s: number, };
+
+/**
+ * The certainty that an answer needs. A stricter bot is less often wrong, and hands over more.
+ */
+type BotStrictness = "loosest" | "loose" | "normal" | "strict" | "strictest";
+
+/**
+ * A bot without its answers.
+ */
+type BotSummary = { id: string, name: string, revision: string, settings: BotSettings, answer_count: number, example_count: number, failure: BotFailure | null, failed_at: number | null, is_failing: boolean, has_secret: boolean, unanswered_count: number, };
+
+/**
+ * A trial's turn. With neither a reply nor a failure, the bot would answer later.
+ */
+type BotTrial = { reply: BotReply | null, failure: BotFailure | null,
+/**
+ * Of a built-in bot: its best answers, and the score below which it hands over.
+ */
+scores: Array<BotScore>, threshold: number | null, };
 
 /**
  * A touchpoint's account at its provider.
@@ -203,6 +539,23 @@ email: string,
 websites: Array<string>, };
 
 /**
+ * The limits of a text with buttons, in units of UTF-16.
+ */
+type Buttons = {
+/**
+ * Their number; 0: the channel has none.
+ */
+count_max: number,
+/**
+ * One's label.
+ */
+label_max: number,
+/**
+ * The text.
+ */
+text_max: number, };
+
+/**
  * What a connector can carry.
  */
 type Capabilities = {
@@ -218,6 +571,10 @@ part_max: number,
  * Whether a text is billed in the segments of SMS.
  */
 has_segments: boolean,
+/**
+ * The buttons below a text.
+ */
+buttons: Buttons,
 /**
  * Files of an answer.
  */
@@ -302,6 +659,10 @@ part_max: number,
  * Whether a text is billed in the segments of SMS.
  */
 has_segments: boolean,
+/**
+ * The buttons below a text.
+ */
+buttons: Buttons,
 /**
  * Files of an answer.
  */
@@ -391,6 +752,8 @@ handle: string,
  */
 anonymous: string, has_thread: boolean, is_open: boolean, };
 
+type CheckFlow = { flow: Flow, };
+
 /**
  * The address that an unproven sender gives.
  */
@@ -403,6 +766,47 @@ address: string,
  * The contact that has it.
  */
 holder: Contact | null, };
+
+/**
+ * Ends the conversation without an agent.
+ */
+type CloseStep = {
+/**
+ * A last message; optional.
+ */
+text: string,
+/**
+ * The disposition in the history; optional.
+ */
+disposition: string, };
+
+type CompareVersions = { id: string,
+/**
+ * 0: the draft.
+ */
+from: number, to: number, };
+
+/**
+ * The first branch that holds gives the exit.
+ */
+type ConditionStep = {
+/**
+ * Its branches.
+ */
+branches: Array<FlowBranch>, };
+
+/**
+ * A connection.
+ */
+type Connection = { id: string, name: string,
+/**
+ * The beginning of its look-ups' addresses.
+ */
+address: string,
+/**
+ * The header that carries its secret.
+ */
+header: string, has_secret: boolean, };
 
 /**
  * One way to carry a channel's messages. Its texts are `connector.NAME` and those of its form.
@@ -640,6 +1044,10 @@ hook_address: string, };
  */
 type EntranceSettings = {
 /**
+ * The id of a flow, in place of routes; optional.
+ */
+flow: string,
+/**
  * Routes; the first that matches counts.
  */
 routes: Array<Route>,
@@ -696,6 +1104,12 @@ id: string,
  * The ids of the messages before it, oldest first.
  */
 references: Array<string>, };
+
+type ExamplesFile = {
+/**
+ * CSV in base64.
+ */
+data: string, };
 
 /**
  * An entry of the log. Without a cause it succeeded.
@@ -815,6 +1229,593 @@ newest_first: boolean,
  */
 after: [number, string] | null, };
 
+/**
+ * A flow. Texts may have blanks, such as `{contact.name|there}`.
+ */
+type Flow = {
+/**
+ * The format of its file.
+ */
+format: number,
+/**
+ * Its name.
+ */
+name: string,
+/**
+ * The queue that takes every error without an exit of its own.
+ */
+fallback_queue: string,
+/**
+ * The first step.
+ */
+start: string,
+/**
+ * First values. A sub-flow also lists here those that it expects from its caller.
+ */
+variables: { [key in string]: FlowValue },
+/**
+ * Its steps, in any order.
+ */
+steps: Array<FlowStep>,
+/**
+ * Its tests.
+ */
+cases: Array<FlowCase>, };
+
+/**
+ * The way in which agents get a conversation.
+ */
+type FlowAccept = "touchpoint" | "manual" | "automatic" | "inbox";
+
+/**
+ * The thing that a run waits for.
+ */
+type FlowAwaited = "customer" | "pause" | "time" | "figures" | "response" | "bot" | "agent";
+
+/**
+ * A branch of a condition.
+ */
+type FlowBranch = {
+/**
+ * The name of its exit.
+ */
+name: string,
+/**
+ * A CEL expression.
+ */
+when: string, };
+
+/**
+ * A test of a flow. Pauses and the steps that wait pass by themselves.
+ */
+type FlowCase = {
+/**
+ * Its name.
+ */
+name: string,
+/**
+ * The conversation.
+ */
+facts: FlowFacts,
+/**
+ * The queues.
+ */
+figures: FlowFigures,
+/**
+ * The customer's messages, time-outs, responses and bots' answers, in their order.
+ */
+inputs: Array<FlowInput>,
+/**
+ * The result.
+ */
+expect: FlowExpectation, };
+
+/**
+ * A customer, as far as a channel, a token or an agent has named it.
+ */
+type FlowContact = {
+/**
+ * Its name.
+ */
+name: string,
+/**
+ * The company's id for it.
+ */
+id: string,
+/**
+ * Its first e-mail address.
+ */
+email: string,
+/**
+ * Its first phone number.
+ */
+phone: string,
+/**
+ * The company's own fields.
+ */
+properties: { [key in string]: string }, };
+
+/**
+ * The runs that have taken an exit; for the empty exit, those that have ended at the step.
+ */
+type FlowCount = { step: string, exit: string, count: number, };
+
+/**
+ * A setting that differs; without a field, a whole step or case that only one version has.
+ */
+type FlowDifference = {
+/**
+ * The kind of the part.
+ */
+part: FlowPart,
+/**
+ * Its name.
+ */
+name: string,
+/**
+ * The field of the file, such as `text` or `exits.next`.
+ */
+field: string,
+/**
+ * The former value; null if there was none.
+ */
+before: unknown,
+/**
+ * The new one.
+ */
+after: unknown, };
+
+/**
+ * The way in which a run has ended.
+ */
+type FlowEnding = "assigned" | "closed" | "fallback" | "left";
+
+/**
+ * An exit of a step.
+ */
+type FlowExit = {
+/**
+ * The step.
+ */
+step: string,
+/**
+ * The exit.
+ */
+exit: string, };
+
+/**
+ * The result of a case. An empty part is not checked.
+ */
+type FlowExpectation = {
+/**
+ * The step at which the run ends, or waits after the last input.
+ */
+step: string,
+/**
+ * The way in which it ends.
+ */
+ending: FlowEnding | null,
+/**
+ * Parts of the messages to the customer.
+ */
+says: Array<string>,
+/**
+ * Values of variables.
+ */
+variables: { [key in string]: FlowValue }, };
+
+/**
+ * The kind of answer to a question.
+ */
+type FlowExpected = "text" | "choice" | "number" | "email" | "phone";
+
+/**
+ * The facts about a conversation.
+ */
+type FlowFacts = {
+/**
+ * The channel's short name.
+ */
+channel: string,
+/**
+ * The touchpoint's name.
+ */
+touchpoint: string,
+/**
+ * The subject of a mail, or of an app's thread.
+ */
+subject: string,
+/**
+ * The address of the visitor's page.
+ */
+page: string,
+/**
+ * The country of national phone numbers.
+ */
+country: string,
+/**
+ * The customer.
+ */
+contact: FlowContact,
+/**
+ * The answers in the form before a chat.
+ */
+form: { [key in string]: string },
+/**
+ * Data of the site or app.
+ */
+data: { [key in string]: string },
+/**
+ * Decides the splits.
+ */
+seed: number,
+/**
+ * For a case: the share that a split takes, by the step's name.
+ */
+splits: { [key in string]: string }, };
+
+/**
+ * The present state of some queues and of an agent.
+ */
+type FlowFigures = {
+/**
+ * By name. In a case, one that is missing has the defaults.
+ */
+queues: { [key in string]: FlowQueue },
+/**
+ * Whether the agent of an assignment is available.
+ */
+is_agent_available: boolean, };
+
+/**
+ * An input of a run.
+ */
+type FlowInput = { "says": string } | "pause" | "timeout" | { "facts": FlowFacts } | { "figures": FlowFigures } | { "response": FlowResponse } | { "bot": BotReply } | { "failure": string } | "taken" | "left" | { "interrupted": string };
+
+/**
+ * A line of a trial's conversation.
+ */
+type FlowLine = { "input": FlowInput } | { "speech": FlowSpeech };
+
+/**
+ * The method of a look-up.
+ */
+type FlowMethod = "get" | "post";
+
+/**
+ * A difference between a trial and its case. Pages translate it by its code.
+ */
+type FlowMismatch = { "code": "step", expected: string, found: string, } | { "code": "ending", expected: string, found: string, } | { "code": "unsaid", expected: string, } | { "code": "variable", name: string, expected: string, found: string, } | { "code": "input", number: number, found: string, } | { "code": "nothing_expected" };
+
+/**
+ * The names that a flow can use.
+ */
+type FlowNames = { queues: Array<string>, agents: Array<string>, bots: Array<string>, connections: Array<string>, flows: Array<string>, };
+
+/**
+ * The end of a run.
+ */
+type FlowOutcome = {
+/**
+ * Its kind.
+ */
+ending: FlowEnding,
+/**
+ * The queues with the agent or the skills; or the disposition.
+ */
+destination: string, };
+
+/**
+ * The part of a flow that differs.
+ */
+type FlowPart = "flow" | "step" | "case";
+
+/**
+ * A step that a run has passed.
+ */
+type FlowPassage = {
+/**
+ * The exit that it took; empty where the run or its sub-flow ended.
+ */
+exit: string,
+/**
+ * The cause of an error.
+ */
+cause: string,
+/**
+ * The time at which it left.
+ */
+at: number,
+/**
+ * The sub-flow; empty in the main one.
+ */
+flow: string,
+/**
+ * The step.
+ */
+step: string, };
+
+/**
+ * A step of a flow or of one of its sub-flows.
+ */
+type FlowPlace = {
+/**
+ * The sub-flow; empty in the main one.
+ */
+flow: string,
+/**
+ * The step.
+ */
+step: string, };
+
+/**
+ * A fault and its place.
+ */
+type FlowProblem = {
+/**
+ * The step; empty for the flow as a whole.
+ */
+step: string, } & ({ "code": "format", format: number, } | { "code": "missing", field: string, } | { "code": "too_long", field: string, max: number, } | { "code": "too_many", field: string, max: number, } | { "code": "out_of_range", field: string, min: number, max: number, } | { "code": "twice", name: string, } | { "code": "open_exit", exit: string, } | { "code": "unknown_exit", exit: string, } | { "code": "unknown_step", name: string, } | { "code": "unreachable" } | { "code": "loop" } | { "code": "recursion", name: string, } | { "code": "unknown_queue", name: string, } | { "code": "unknown_agent", name: string, } | { "code": "unknown_bot", name: string, } | { "code": "unknown_connection", name: string, } | { "code": "unknown_flow", name: string, } | { "code": "ambiguous", name: string, } | { "code": "unknown_variable", name: string, } | { "code": "unknown_name", name: string, } | { "code": "bad_variable", name: string, } | { "code": "open_blank" } | { "code": "bad_expression", detail: string, } | { "code": "shares", sum: number, } | { "code": "empty_range" } | { "code": "skills_and_agent" } | { "code": "bad_address" } | { "code": "bad_header", name: string, } | { "code": "secret", name: string, });
+
+/**
+ * The result of an attempt to publish.
+ */
+type FlowPublication = {
+/**
+ * The checks.
+ */
+review: FlowReview,
+/**
+ * The published version; none if they have failed.
+ */
+number: number | null, };
+
+/**
+ * The present state of a queue.
+ */
+type FlowQueue = {
+/**
+ * Whether it is within its hours, and not paused.
+ */
+open: boolean,
+/**
+ * Its available agents, busy ones too.
+ */
+available: number,
+/**
+ * Its waiting conversations, with those in its inbox.
+ */
+waiting: number,
+/**
+ * The expected wait, if the cluster can tell.
+ */
+wait_s?: number, };
+
+type FlowReplay = {
+/**
+ * Those that were looked at.
+ */
+runs: number,
+/**
+ * Those that would end as they did.
+ */
+same: number,
+/**
+ * Those whose inputs were too large to keep.
+ */
+skipped: number,
+/**
+ * The others, the largest first.
+ */
+groups: Array<ReplayGroup>, };
+
+/**
+ * A look-up's response.
+ */
+type FlowResponse = {
+/**
+ * Its status.
+ */
+status: number,
+/**
+ * Its JSON; null if it has none.
+ */
+body: unknown, };
+
+/**
+ * The faults of a flow, and the results of its cases.
+ */
+type FlowReview = {
+/**
+ * Its faults.
+ */
+problems: Array<FlowProblem>,
+/**
+ * Its cases.
+ */
+tests: FlowTests, };
+
+/**
+ * A state of a draft.
+ */
+type FlowRevision = { id: string, revision: number, };
+
+type FlowRow = {
+/**
+ * Those that have it.
+ */
+touchpoints: Array<string>, id: string, name: string,
+/**
+ * The number of its published version.
+ */
+published: number | null,
+/**
+ * Whether its draft differs from that.
+ */
+has_changes: boolean, changed_at: number, changed_by: string, };
+
+/**
+ * A run as its conversation's page shows it.
+ */
+type FlowRun = {
+/**
+ * The name of its flow; empty once that is deleted.
+ */
+flow: string,
+/**
+ * The number of its version.
+ */
+version: number,
+/**
+ * Its variables, with the customer's answers.
+ */
+variables: { [key in string]: FlowValue },
+/**
+ * The steps passed.
+ */
+path: Array<FlowPassage>,
+/**
+ * The step that it waits at, or ended at.
+ */
+place: FlowPlace,
+/**
+ * Its end.
+ */
+outcome: FlowOutcome | null, };
+
+/**
+ * A share of a split.
+ */
+type FlowShare = {
+/**
+ * The name of its exit.
+ */
+name: string,
+/**
+ * Its size.
+ */
+percent: number, };
+
+/**
+ * A message to the customer.
+ */
+type FlowSpeech = {
+/**
+ * Its text.
+ */
+text: string,
+/**
+ * The labels of its buttons, or of its numbered choices.
+ */
+choices: Array<string>,
+/**
+ * The label of a further choice that asks for a person; optional.
+ */
+person: string,
+/**
+ * The virtual agent that says it; empty for the flow itself.
+ */
+bot: string,
+/**
+ * Whether it is that agent's first.
+ */
+is_first: boolean, };
+
+/**
+ * One step.
+ */
+type FlowStep = {
+/**
+ * Its name, which no other step of the flow has.
+ */
+name: string,
+/**
+ * The next step's name, by [exit](crate::exits).
+ */
+exits: { [key in string]: string }, } & ({ "kind": "message" } & MessageStep | { "kind": "question" } & QuestionStep | { "kind": "condition" } & ConditionStep | { "kind": "split" } & SplitStep | { "kind": "hours" } & HoursStep | { "kind": "set" } & SetStep | { "kind": "look_up" } & LookUpStep | { "kind": "wait" } & WaitStep | { "kind": "bot" } & BotStep | { "kind": "sub_flow" } & SubFlowStep | { "kind": "return" } & ReturnStep | { "kind": "assign" } & AssignStep | { "kind": "close" } & CloseStep);
+
+/**
+ * The thing that a step sets.
+ */
+type FlowTarget = "variable" | "property";
+
+/**
+ * The results of all cases of a flow.
+ */
+type FlowTests = {
+/**
+ * In their order.
+ */
+cases: Array<FlowVerdict>,
+/**
+ * The connected exits that no case takes.
+ */
+untested: Array<FlowExit>, };
+
+/**
+ * A case that has run.
+ */
+type FlowTrial = {
+/**
+ * The conversation.
+ */
+lines: Array<FlowLine>,
+/**
+ * The steps passed.
+ */
+path: Array<FlowPassage>,
+/**
+ * The step that it ended at, or waits at.
+ */
+place: FlowPlace,
+/**
+ * The thing that it waits for.
+ */
+awaited: FlowAwaited | null,
+/**
+ * Its end.
+ */
+outcome: FlowOutcome | null,
+/**
+ * Its variables.
+ */
+variables: { [key in string]: FlowValue },
+/**
+ * The contact's properties.
+ */
+properties: { [key in string]: string },
+/**
+ * None if it has passed.
+ */
+mismatches: Array<FlowMismatch>, };
+
+/**
+ * The value of a variable.
+ */
+type FlowValue = boolean | number | number | string;
+
+/**
+ * The result of a case.
+ */
+type FlowVerdict = {
+/**
+ * The case.
+ */
+name: string,
+/**
+ * None if it has passed.
+ */
+mismatches: Array<FlowMismatch>, };
+
+/**
+ * A version.
+ */
+type FlowVersion = { number: number, published_at: number, published_by: string,
+/**
+ * Otherwise it is archived.
+ */
+is_published: boolean, live_runs: number, };
+
 type Found = {
 /**
  * On the last one: further contacts match.
@@ -857,9 +1858,26 @@ is_shared: boolean,
 fragment: string, };
 
 /**
+ * The opening hours of a queue.
+ */
+type HoursStep = {
+/**
+ * The queue.
+ */
+queue: string, };
+
+/**
  * The one record that a call is about, or has made.
  */
 type Id<T = string> = { id: T, };
+
+type ImportExamples = { id: string, file: ExamplesFile, };
+
+type ImportedExamples = {
+/**
+ * The numbers of those that are new.
+ */
+answers: number, examples: number, };
 
 type Inbox = { count: number,
 /**
@@ -956,6 +1974,39 @@ queues: Array<string>, disabled: boolean, };
 type Load = { queue: string, waiting: number, working: number, oldest_at: number | null, };
 
 /**
+ * An HTTP request.
+ */
+type LookUpStep = {
+/**
+ * The connection that gives the beginning of the address, and a secret; optional.
+ */
+connection: string,
+/**
+ * The address, or its rest after the connection's.
+ */
+address: string,
+/**
+ * The method.
+ */
+method: FlowMethod,
+/**
+ * Further headers.
+ */
+headers: { [key in string]: string },
+/**
+ * The fields of a POST's JSON.
+ */
+body: { [key in string]: string },
+/**
+ * By variable, its path in the response's JSON, such as `orders.0.state`.
+ */
+save: { [key in string]: string },
+/**
+ * Its time.
+ */
+timeout_s: number, };
+
+/**
  * A remark on a message.
  */
 type Mark = "unverified" | "long" | "crowded" | "too_large" | "unreadable" | "encrypted" | "automatic" | "bounce" | "forward" | "third_party" | "forwarded" | "group" | "elsewhere" | "keyword" | "stop" | "start";
@@ -1045,6 +2096,14 @@ excerpt?: string,
  */
 template?: FilledTemplate,
 /**
+ * The labels of its buttons. One that is pressed comes back as a text.
+ */
+buttons?: Array<string>,
+/**
+ * Whether no program may answer it, as for a mailing list's.
+ */
+takes_no_replies?: boolean,
+/**
  * The provider's id, where a receipt needs it.
  */
 receipt_id?: string, };
@@ -1101,6 +2160,19 @@ missing?: Missing, };
 type MessageKind = "text" | "earlier" | "notice" | "note" | "aside" | "event";
 
 /**
+ * A message to the customer.
+ */
+type MessageStep = {
+/**
+ * Its text.
+ */
+text: string,
+/**
+ * Suggested replies, for the question or the virtual agent that follows.
+ */
+buttons: Array<string>, };
+
+/**
  * The reason why a file is not there.
  */
 type Missing = "fetching" | "too_large" | "wrong_type" | "empty" | "lost";
@@ -1120,6 +2192,12 @@ type OfConversation = { conversation: ConversationId, };
 
 type OfTouchpoint = { touchpoint: string, };
 
+type OfVersion = { id: string,
+/**
+ * 0: the draft.
+ */
+number: number, };
+
 type Offer = { id: string,
 /**
  * The cluster's id of its conversation.
@@ -1129,6 +2207,12 @@ routing: string, automatic: boolean, consult: boolean, transfer: boolean, left_m
  * Absent until the store knows the conversation.
  */
 summary: Summary | null, };
+
+type OpenedFlow = { versions: Array<FlowVersion>,
+/**
+ * Of the last week.
+ */
+counts: Array<FlowCount>, id: string, revision: number, draft: Flow, };
 
 /**
  * The side that began a conversation.
@@ -1187,6 +2271,51 @@ type Period = {
 since: number, };
 
 /**
+ * A question, and the wait for its answer.
+ */
+type QuestionStep = {
+/**
+ * Its text.
+ */
+text: string,
+/**
+ * The kind of answer.
+ */
+expects: FlowExpected,
+/**
+ * The labels of a choice.
+ */
+choices: Array<string>,
+/**
+ * The least number.
+ */
+min: number | null,
+/**
+ * The greatest number.
+ */
+max: number | null,
+/**
+ * The variable that takes the answer; optional.
+ */
+variable: string,
+/**
+ * The text after an answer that does not fit; empty: the question again.
+ */
+retry: string,
+/**
+ * Answers before the exit `invalid`.
+ */
+tries: number,
+/**
+ * Silence before the exit `timeout`.
+ */
+timeout_s: number,
+/**
+ * Silence that ends an answer in several messages.
+ */
+pause_s: number, };
+
+/**
  * The widget has the messages up to a number.
  */
 type Receipt = { number: number, read: boolean, };
@@ -1211,6 +2340,19 @@ type RenewSecrets = { touchpoint: string,
 overlap: boolean, };
 
 /**
+ * Runs that would change in one way.
+ */
+type ReplayGroup = { before: FlowOutcome,
+/**
+ * None if that is not known.
+ */
+after: FlowOutcome | null,
+/**
+ * Then, the step that needs an input which these runs never had.
+ */
+step: string, count: number, conversations: Array<ConversationId>, };
+
+/**
  * A queue, agent or touchpoint.
  */
 type Resource = { id: string, name: string, queues: Array<string>, dispositions: Array<string>, disposition_required: boolean,
@@ -1222,6 +2364,11 @@ presence: string, online: boolean, paused: boolean,
  * The agent whose own line a touchpoint is.
  */
 dedicated_agent: string, deleted: boolean, };
+
+/**
+ * The end of a sub-flow. Without a caller, the fallback queue takes the conversation.
+ */
+type ReturnStep = object;
 
 /**
  * A user's role. Each includes those before it.
@@ -1253,6 +2400,37 @@ priority: number | null,
  */
 skill: string, };
 
+type SaveBot = { bot: Bot,
+/**
+ * The key of its server. Absent keeps the present one, and an empty one removes it.
+ */
+key: string | null, };
+
+/**
+ * The settings that an administrator gives a connection.
+ */
+type SaveConnection = {
+/**
+ * Empty for a new one.
+ */
+id: string,
+/**
+ * Its name.
+ */
+name: string,
+/**
+ * The beginning of its addresses.
+ */
+address: string,
+/**
+ * `Authorization` by default.
+ */
+header: string,
+/**
+ * An empty one stays as it is, unless the address changes.
+ */
+secret: string, };
+
 /**
  * The settings that an administrator gives a touchpoint.
  */
@@ -1278,6 +2456,16 @@ settings: EntranceSettings,
  */
 credentials: { [key in string]: string }, };
 
+type SaveFlow = {
+/**
+ * Empty for a new one.
+ */
+id: string,
+/**
+ * That of the draft which it replaces.
+ */
+revision: number, flow: Flow, };
+
 type SaveProfile = { touchpoint: string, profile: BusinessProfile,
 /**
  * A new picture, in base64; optional.
@@ -1297,6 +2485,23 @@ password: string,
  * Unbinds the user from the identity provider.
  */
 reset_sso: boolean, };
+
+/**
+ * A bot that was stored.
+ */
+type SavedBot = {
+/**
+ * Its id.
+ */
+id: string,
+/**
+ * Its new revision.
+ */
+revision: string,
+/**
+ * A webhook's signing secret, if this change has made one. It is never shown again.
+ */
+secret: string | null, };
 
 type Search = { query: string, };
 
@@ -1323,6 +2528,27 @@ visitor: string,
 identity: string, };
 
 type Sessions = { current: string, sessions: Array<Session>, };
+
+/**
+ * Gives a value to a variable, or to a property of the contact.
+ */
+type SetStep = {
+/**
+ * The kind of its target.
+ */
+target: FlowTarget,
+/**
+ * The target's name.
+ */
+field: string,
+/**
+ * A text with blanks, or a CEL expression.
+ */
+value: string,
+/**
+ * Whether the value is CEL.
+ */
+is_expression: boolean, };
 
 /**
  * The reason why an attempt failed.
@@ -1416,6 +2642,16 @@ preset: number | null, } | { "type": "rows",
  */
 fields: SettingField[], });
 
+type SettleQuestion = { id: string, thread: ThreadId, number: number,
+/**
+ * The name of the answer that gets the example, or `oos`. Empty dismisses the question.
+ */
+answer: string,
+/**
+ * The question as it is to be kept. Erasure does not reach it, so it should name nobody.
+ */
+example: string, };
+
 type Signature = { html: string, };
 
 type SimulatedAct = { "text": string } | { "file": { name: string, data: string, } } | "location" | { "reaction": string };
@@ -1449,6 +2685,15 @@ type SimulatedUse = { channel: Channel,
  */
 act: SimulatedAct | null, };
 
+/**
+ * Each exit takes its share of the runs.
+ */
+type SplitStep = {
+/**
+ * Together 100 per cent.
+ */
+shares: Array<FlowShare>, };
+
 type StaffMessage = { conversation: ConversationId, id: string, text: string, file: InlineFile | null, uploads: Array<string>,
 /**
  * Whether it is for staff alone.
@@ -1466,7 +2711,16 @@ template: FilledTemplate | null, };
 /**
  * The stage of a conversation, as far as the cluster's events have been followed.
  */
-type Stage = "starting" | "queued" | "inbox" | "offered" | "assigned" | "transferring" | "wrapping" | "ended";
+type Stage = "starting" | "flow" | "queued" | "inbox" | "offered" | "assigned" | "transferring" | "wrapping" | "ended";
+
+/**
+ * Another flow, until it returns. Both have the same variables.
+ */
+type SubFlowStep = {
+/**
+ * That flow.
+ */
+flow: string, };
 
 /**
  * A conversation as a list shows it.
@@ -1483,7 +2737,7 @@ subject: string,
 /**
  * The beginning of the last text.
  */
-preview: string, id: ConversationId, thread: ThreadId, contact: ContactId, domain: string, touchpoint: string, channel: Channel, origin: Origin, routing: string, hop: number, continues: ConversationId, stage: Stage, owner: string, agent: string, queue: string, queues: Array<string>, priority: number, started_at: number, wrap_up_until: number | null, ended_at: number | null, ending: Ending, disposition: string, last_text: number, idle: boolean, root: ContactId, name: string, visitor: number, agent_name: string, queue_name: string, touchpoint_name: string, unread: number, };
+preview: string, id: ConversationId, thread: ThreadId, contact: ContactId, domain: string, touchpoint: string, channel: Channel, origin: Origin, routing: string, hop: number, continues: ConversationId, stage: Stage, owner: string, agent: string, queue: string, queues: Array<string>, priority: number, started_at: number, wrap_up_until: number | null, ended_at: number | null, ending: Ending, disposition: string, last_text: number, idle: boolean, has_run: boolean, root: ContactId, name: string, visitor: number, agent_name: string, queue_name: string, touchpoint_name: string, unread: number, };
 
 /**
  * A template. A new one has no id.
@@ -1560,6 +2814,12 @@ open: boolean,
  */
 delivered: number, read: number, };
 
+type TriedFlow = {
+/**
+ * With the real results.
+ */
+case: FlowCase, trial: FlowTrial, };
+
 /**
  * The trouble of one destination in one lane.
  */
@@ -1592,6 +2852,21 @@ cause: string,
  * The outside party's status, or the system's words.
  */
 detail: string, };
+
+type TryFlow = { flow: Flow, case: FlowCase,
+/**
+ * Whether look-ups and bots are asked for real, when the case has no result for them.
+ */
+is_live: boolean, };
+
+/**
+ * A question with its text.
+ */
+type UnansweredQuestion = {
+/**
+ * The customer's words.
+ */
+text: string, thread: ThreadId, number: number, asked_at: number, };
 
 /**
  * An address that was given for a contact and is not attached to it.
@@ -1631,5 +2906,14 @@ domains: Array<string>,
 queues: Array<string>, disabled: boolean, };
 
 type VisitorMessage = { id: string, text: string, file: InlineFile | null, uploads: Array<string>, form: { [key in string]: string }, page: string | null, data: { [key in string]: string } | null, };
+
+/**
+ * A pause.
+ */
+type WaitStep = {
+/**
+ * Its length.
+ */
+wait_s: number, };
 
 }

@@ -6,13 +6,13 @@
 mod api;
 mod apps;
 mod background;
-#[allow(dead_code, reason = "flows call it")]
 mod bots;
 mod chat;
 mod cluster;
 mod config;
 mod example;
 mod file_links;
+mod flows;
 mod health;
 mod hooks;
 mod http;

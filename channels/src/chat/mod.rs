@@ -5,7 +5,7 @@ mod site;
 pub use site::site;
 
 use crate::form::{self, Control, Field, Values};
-use crate::{Capabilities, Channel, Connector, Transport};
+use crate::{Buttons, Capabilities, Channel, Connector, TEXT_MAX, Transport};
 use serde::{Deserialize, Serialize};
 use store::input::{self as limits, FIELDS_MAX, Fields};
 use store::{Error, Result};
@@ -14,7 +14,12 @@ use store::{Error, Result};
 pub static CONNECTOR: Connector = Connector {
     name: "chat",
     channel: Channel::Chat,
-    capabilities: Capabilities { sends_files_apart: true, repeats_are_safe: true, ..Capabilities::PLAIN },
+    capabilities: Capabilities {
+        buttons: Buttons { count_max: 12, label_max: 160, text_max: TEXT_MAX },
+        sends_files_apart: true,
+        repeats_are_safe: true,
+        ..Capabilities::PLAIN
+    },
     form: &[
         Field::new("sites", "sites", Control::Lines).hint("sites_hint"),
         Field::new("widget.title", "title", Control::Text),

@@ -111,10 +111,10 @@ fn is_aside(mail: &Mail) -> bool {
     mail.bounce.is_some() || matches!(mail.automatic, Some(Automatic::Reply | Automatic::Report))
 }
 
-fn auto_reply(settings: &Settings, mail: &Mail) -> Option<AutoReply> {
-    let to = mail.auto_reply_to.clone().filter(|to| !to.eq_ignore_ascii_case(&settings.address))?;
-    let is_wanted = !settings.auto_reply.is_empty() && mail.loop_marks.is_empty();
-    is_wanted.then(|| AutoReply { to, text: html::to_text(&settings.auto_reply) })
+/// The address that a program may answer at.
+fn reply_address(settings: &Settings, mail: &Mail) -> Option<String> {
+    let to = mail.auto_reply_to.clone().filter(|to| !to.eq_ignore_ascii_case(&settings.address));
+    to.filter(|_| mail.loop_marks.is_empty())
 }
 
 fn envelope(mail: &Mail, from: &Sender) -> Envelope {
@@ -141,6 +141,7 @@ fn message(settings: &Settings, mut mail: Mail, arrival: Arrival) -> Message {
     }
     let references = own_ids(&mail).chain(referred(&mail).map(|id| alias(&from, id))).collect();
     let (text, quote) = mail.text.split_at_checked(mail.fold_at).unwrap_or((&mail.text, ""));
+    let reply_to = reply_address(settings, &mail).filter(|_| !arrival.is_backlog);
     Message {
         id,
         alias: if mail.message_id.is_empty() { String::new() } else { alias(&from, &mail.message_id) },
@@ -151,7 +152,9 @@ fn message(settings: &Settings, mut mail: Mail, arrival: Arrival) -> Message {
         quote: quote.to_owned(),
         marks: marks(&mail, arrival.is_cut),
         is_aside: is_aside(&mail),
-        auto_reply: auto_reply(settings, &mail).filter(|_| !arrival.is_backlog),
+        takes_no_replies: reply_to.is_none(),
+        auto_reply: (reply_to.filter(|_| !settings.auto_reply.is_empty()))
+            .map(|to| AutoReply { to, text: html::to_text(&settings.auto_reply) }),
         original: (!arrival.is_cut).then_some(Original { name: "message.eml", bytes: arrival.raw }),
         media: mail
             .attachments

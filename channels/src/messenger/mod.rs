@@ -38,6 +38,7 @@ pub static CONNECTOR: Connector = Connector {
     channel: Channel::Messenger,
     capabilities: Capabilities {
         part_max: 2_000,
+        buttons: crate::Buttons { count_max: 13, label_max: 20, text_max: 2_000 },
         sends_files_apart: true,
         file_kinds: &[FILES],
         file_bytes_default: STREAMED_BYTES_MAX,
@@ -149,6 +150,10 @@ impl Provider for Page {
             Some(file) => graph.post_parts(&path, with_file(request, file)).await?,
             None => {
                 request["message"]["text"] = json!(message.text);
+                if !message.buttons.is_empty() {
+                    let reply = |label| json!({ "content_type": "text", "title": label, "payload": label });
+                    request["message"]["quick_replies"] = message.buttons.iter().map(reply).collect();
+                }
                 graph.post(&path, &request).await?
             }
         };

@@ -32,6 +32,7 @@ pub static CONNECTOR: Connector = Connector {
     channel: Channel::WhatsApp,
     capabilities: Capabilities {
         part_max: 4_096,
+        buttons: crate::Buttons { count_max: 10, label_max: 20, text_max: 1_024 },
         sends_files_apart: true,
         file_kinds: &[send::IMAGE, send::AUDIO, send::VIDEO, send::DOCUMENT],
         file_bytes_default: STREAMED_BYTES_MAX,

@@ -1,4 +1,4 @@
-//! The request that sends a message: a text, one file, or a template.
+//! The request that sends a message: a text with optional buttons, one file, or a template.
 
 use super::{Number, customer, templates};
 use crate::http::Multipart;
@@ -24,6 +24,7 @@ pub(super) async fn request(number: &Number, message: &Outgoing) -> Result<Value
     let mut request = match (&message.template, media) {
         (Some(template), media) => typed("template", templates::object(template, media)),
         (None, Some(media)) => media,
+        (None, None) if !message.buttons.is_empty() => typed("interactive", interactive(message)),
         (None, None) => typed("text", json!({ "body": message.text, "preview_url": true })),
     };
     request["messaging_product"] = json!("whatsapp");
@@ -34,6 +35,20 @@ pub(super) async fn request(number: &Number, message: &Outgoing) -> Result<Value
         None => request["to"] = json!(message.recipient()),
     }
     Ok(request)
+}
+
+/// A few buttons stand below the text. More are a list, whose own button needs no language.
+fn interactive(Outgoing { text, buttons, .. }: &Outgoing) -> Value {
+    const BUTTONS_MAX: usize = 3;
+    let rows = (1..)
+        .zip(buttons)
+        .map(|(number, label): (u8, _)| json!({ "id": number.to_string(), "title": label }));
+    if buttons.len() > BUTTONS_MAX {
+        let action = json!({ "button": "☰", "sections": [{ "rows": rows.collect::<Value>() }] });
+        return json!({ "type": "list", "body": { "text": text }, "action": action });
+    }
+    let buttons: Value = rows.map(|row| typed("reply", row)).collect();
+    json!({ "type": "button", "body": { "text": text }, "action": { "buttons": buttons } })
 }
 
 fn typed(name: &str, content: Value) -> Value {

@@ -123,6 +123,17 @@ pub async fn update(tx: &mut Tx, id: &ContactId, name: &str, link: &str, propert
     changed(tx, &root.id).await
 }
 
+/// Sets one property. An empty value removes it.
+pub(crate) async fn set_property(tx: &mut Tx, id: &ContactId, name: &str, value: &str) -> Result {
+    let root = lock_root(tx, id).await?;
+    let mut properties = root.properties(tx)?;
+    properties.insert(name.to_owned(), value.to_owned());
+    properties.retain(|field, value| field != name || !value.is_empty());
+    limits::fields(&properties)?;
+    save(tx, &root, &root.name, &root.link, &properties).await?;
+    changed(tx, &root.id).await
+}
+
 async fn save(tx: &Tx, contact: &Contact, name: &str, link: &str, properties: &Fields) -> Result {
     let sealed = contact.key(tx)?.seal_json("properties", properties);
     let sql = "UPDATE contact SET name = $2, link = $3, properties = $4 WHERE id = $1";

@@ -4,6 +4,7 @@
 pub mod closures;
 pub mod legs;
 pub mod offers;
+pub mod passages;
 pub mod presence;
 pub(crate) mod traffic;
 
@@ -21,7 +22,7 @@ struct Table {
 }
 
 /// The facts of a stored conversation stay: its next leg is numbered by them.
-const TABLES: [Table; 5] = [
+const TABLES: [Table; 6] = [
     Table {
         name: "leg",
         key: "conversation, part",
@@ -33,6 +34,7 @@ const TABLES: [Table; 5] = [
         is_old: "sent_at < $2 AND NOT EXISTS (SELECT 1 FROM conversation c WHERE c.id = fact.conversation)",
     },
     Table { name: "offer", key: "conversation, id", is_old: "offered_at < $2 AND ended_at < $2" },
+    Table { name: "passage", key: "conversation, position", is_old: "passed_at < $2" },
     Table { name: "presence", key: "agent, number", is_old: "ended_at < $2" },
     Table { name: "closure", key: "queue, began_at", is_old: "ended_at < $2" },
 ];

@@ -34,6 +34,7 @@ pub(super) async fn message(store: &Store, entrance: &Entrance, message: Message
     fitted.draft.body.written_at = message.written_at.map(|at| at.clamp(0, store.now()));
     fitted.draft.body.unsupported = line(&message.unsupported);
     fitted.draft.body.amendment = message.amendment;
+    fitted.draft.body.takes_no_replies = message.takes_no_replies;
     fitted.add_cards(message.cards);
     if entrance.connector()?.capabilities.sends_receipts {
         fitted.draft.body.receipt_id = line(&message.id);

@@ -2,10 +2,10 @@
 
 use crate::contacts::{self, Identity};
 use crate::entrances::Entrance;
-use crate::message::{self, Author, Draft};
+use crate::message::{self, Author, Draft, Mark};
 use crate::outbox::{self, Task};
 use crate::threads::{self, Details, Thread};
-use crate::{Result, Tx, conversations, lifecycle};
+use crate::{Result, Tx, conversations, lifecycle, runs};
 
 /// The locked place of a thread, which may not exist yet.
 pub struct Slot {
@@ -54,11 +54,14 @@ pub async fn write(tx: &mut Tx, entrance: &Entrance, thread: &mut Thread, draft:
     if let Some(number) = message::repeated(tx, thread, &draft).await? {
         return Ok(number);
     }
-    let conversation = if thread.open {
-        conversations::get(tx, &thread.conversation).await?
-    } else {
-        lifecycle::begin(tx, entrance, thread).await?
+    let is_own = !draft.body.marks.contains(&Mark::ThirdParty);
+    let mut conversation = match (thread.open, is_own) {
+        (true, _) => conversations::get(tx, &thread.conversation).await?,
+        (false, true) => lifecycle::begin(tx, entrance, thread).await?,
+        (false, false) => lifecycle::begin_again(tx, entrance, thread).await?,
     };
+    let heard =
+        (is_own && conversation.has_run && conversation.agent.is_empty()).then(|| draft.body.text.clone());
     let number = message::append(tx, thread, &conversation, draft).await?;
     tx.run(
         "UPDATE conversation SET last_text = $2, idle_due = NULL, idle = 0 WHERE id = $1",
@@ -69,5 +72,9 @@ pub async fn write(tx: &mut Tx, entrance: &Entrance, thread: &mut Thread, draft:
         outbox::push(tx, &conversation, Task::Wake).await?;
     }
     conversation.wake(tx);
+    if let Some(text) = heard {
+        conversation.last_text = number;
+        runs::hear(tx, thread, &mut conversation, text).await?;
+    }
     Ok(number)
 }

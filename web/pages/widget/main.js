@@ -15,7 +15,7 @@ import { call, renew, session, upload } from "./session.js";
 import { isOutdated, onForgotten, rememberVisitor } from "./visitor.js";
 
 const state = { thread: "", open: false, isLost: false, read: 0, delivered: 0, identity: host.identity, context: "" };
-/** The numbers of the agents' messages. @type {number[]} */
+/** The numbers of the agents' and the bots' messages. @type {number[]} */
 let answers = [];
 /** @type {ReturnType<typeof connect> | undefined} */
 let socket;
@@ -27,13 +27,15 @@ let awaitsFocus = false;
 const thread = new Thread({
   isCustomer: true,
   label: text("messages"),
-  author: ({ author, name }) => (author === "customer" ? text("you") : name || text("title")),
+  author: ({ author, name }) =>
+    author === "customer" ? text("you") : `${name || text("title")}${author === "bot" ? ` · ${text("bot")}` : ""}`,
   event: ({ event = "", name }) => text(event, { name }),
   state: text,
   unseen: (count) => text(count === 1 ? "new_message" : "new_messages", { count }),
   fileUrl: async (number, position) => URL.createObjectURL(await call("file", { number, position })),
 });
 const questions = questionnaire();
+const choices = h("div", { class: "choices", "aria-live": "polite" });
 const forgetting = forgetControls();
 const status = h("p", { class: "notice", role: "status" });
 const minimise = () => tellHost({ type: "close" });
@@ -59,8 +61,23 @@ const box = composer({
     if (asks && !questions.isValid()) return text("incomplete");
     thread.expect(sending.add({ ...content, form: asks ? questions.read() : undefined }));
     questions.element.hidden = true;
+    showChoices([]);
   },
 });
+
+/** @param {Message} message */
+const isAnswer = ({ author }) => author === "agent" || author === "bot";
+
+/** The buttons of the last message. A press sends its label. @param {string[]} labels */
+function showChoices(labels) {
+  const choose = (/** @type {string} */ label) => () => {
+    thread.expect(sending.add({ text: label }));
+    showChoices([]);
+    // A phone's keyboard would cover the answer.
+    (matchMedia("(pointer: coarse)").matches ? thread.element : box.field).focus();
+  };
+  choices.replaceChildren(...labels.map((label) => h("button", { dir: "auto", onclick: choose(label) }, label)));
+}
 
 /** @param {unknown} error */
 function fail(error) {
@@ -103,7 +120,9 @@ function show({ anew, messages, ...rest }) {
   }
   Object.assign(state, rest);
   thread.add(messages);
-  answers.push(...messages.filter(({ author }) => author === "agent").map(({ number }) => number));
+  answers.push(...messages.filter(isAnswer).map(({ number }) => number));
+  const last = messages.at(-1);
+  if (last || anew) showChoices(last?.buttons ?? []);
   status.textContent = state.isLost ? text("interrupted") : "";
   end.hidden = !state.open;
   forgetting.show(Boolean(state.thread) && !state.open && !host.identity);
@@ -182,7 +201,7 @@ addEventListener("keydown", (event) => event.key === "Escape" && !event.isCompos
 
 box.element.hidden = questions.element.hidden = true;
 thread.intro.append(h("div", "message", h("div", { class: "bubble", dir: "auto" }, text("greeting"))));
-thread.tail.after(questions.element);
+thread.tail.after(choices, questions.element);
 document.body.append(
   h(
     "header",

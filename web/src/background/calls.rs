@@ -1,15 +1,15 @@
 //! The outbox's calls to the cluster. They carry ids alone: no text, name or address.
 
-use super::retry;
+use super::{assignments, retry};
 use crate::cluster::{Actor, Cluster};
 use crate::{Problem, Result, Tier};
 use access::token::Role;
 use channels::{Cause, Connector};
 use messages::conversations::{self, Conversation, Ending, Origin, Stage};
 use messages::entrances::{self, Route};
-use messages::jobs;
 use messages::outbox::{Job, Start, Task};
 use messages::routing::{self, Change, End};
+use messages::{jobs, runs};
 use serde_json::{Value, json};
 use tracing::{Instrument, Span};
 
@@ -21,6 +21,11 @@ const REFUSED_PAUSE_MAX_MS: i64 = 60_000;
 /// Makes a job's call, and ends the job. An error asks for another attempt.
 pub(super) async fn make(tier: &Tier, job: &mut Job) -> Result {
     let conversation = &conversations::get(&tier.store, &job.place.subject.clone().into()).await?;
+    if let Task::Recall(turn) = job.task
+        && !runs::is_at_turn(&tier.store, &conversation.id, turn).await?
+    {
+        return retry::never(&tier.store, job).await;
+    }
     let refusal = match request(&job.task, conversation)? {
         Some((method, mut request)) => {
             request["mutation"] = json!({ "request_id": job.request_id });
@@ -39,6 +44,16 @@ pub(super) async fn make(tier: &Tier, job: &mut Job) -> Result {
     };
     let mut tx = tier.store.begin().await?;
     if let Some(reason) = refusal {
+        if let Task::Start(start) = &mut job.task
+            && start.assignment.take().is_some()
+        {
+            // Without a run to choose anew, the touchpoint's own routing is left.
+            if !runs::refuse(&mut tx, &conversation.id, &reason).await? {
+                job.request_id = client::request_id();
+                retry::later(&tx, job, &Cause::NotRouted.with(reason), 0).await?;
+            }
+            return Ok(tx.commit().await?);
+        }
         // A provider's customer who has written would not learn of an end, so the conversation waits for any agent.
         let has_written = conversation.origin == Origin::Inbound || conversation.last_text > 0;
         if has_written
@@ -71,7 +86,7 @@ async fn acting(tier: &Tier, task: &Task, domain: &str) -> Result<Cluster> {
         Task::Start(Start { desk: Some((agent, _)), .. }) => {
             Actor { role: Role::Agent, agent: Some(agent.clone()), ..service }
         }
-        Task::Idle => Actor { role: Role::Supervisor, ..service },
+        Task::Idle | Task::Shelve(_) => Actor { role: Role::Supervisor, ..service },
         _ => service,
     }))
 }
@@ -85,7 +100,7 @@ fn request(task: &Task, conversation: &Conversation) -> Result<Option<(&'static 
     let about = json!({ "conversation": conversation.routing });
     Ok(match (task, conversation.stage) {
         (Task::Start(start), Stage::Starting) => Some(start_request(start, conversation)),
-        (Task::Start(_), _) | (_, Stage::Wrapping | Stage::Ended) => None,
+        (Task::Start(_), _) | (_, Stage::Flow | Stage::Wrapping | Stage::Ended) => None,
         (_, Stage::Starting | Stage::Transferring) => {
             return Err(not_arrived());
         }
@@ -95,13 +110,18 @@ fn request(task: &Task, conversation: &Conversation) -> Result<Option<(&'static 
         )),
         (Task::Wake, _) => Some(("Routing/Wake", about)),
         (Task::Leave, _) => Some(("Routing/Abandon", about)),
+        (Task::Recall(_), _) => Some((
+            "Routing/Close",
+            json!({ "conversation": conversation.routing, "reason": runs::RECALL_REASON }),
+        )),
+        (Task::Shelve(assign), _) => assignments::shelving(assign, conversation),
         // The other lanes have their own workers.
         _ => None,
     })
 }
 
 fn start_request(
-    Start { continues, route, desk }: &Start,
+    Start { continues, route, desk, assignment }: &Start,
     conversation: &Conversation,
 ) -> (&'static str, Value) {
     let Conversation { id, touchpoint, contact, .. } = conversation;
@@ -118,6 +138,9 @@ fn start_request(
     if !route.skill.is_empty() {
         request["criteria"] =
             json!({ "steps": [{ "required": [{ "name": route.skill, "level": 1 }], "lasts_ms": SKILL_MS }] });
+    }
+    if let Some(assign) = assignment {
+        assignments::add_to_start(&mut request, assign);
     }
     ("Routing/Start", request)
 }

@@ -1,6 +1,6 @@
 //! The workers of one lane of jobs.
 
-use super::{calls, errands, intake, media, retry, sends, warnings, webhooks};
+use super::{calls, consults, errands, intake, media, retry, sends, warnings, webhooks};
 use crate::{Problem, Tier};
 use channels::Cause;
 use futures::FutureExt;
@@ -28,6 +28,8 @@ fn limits(lane: Lane) -> Limits {
         Lane::Intake => (16, 12, 8),
         // Sends also wait here for their turn.
         Lane::Provider => (512, 256, 32),
+        // A bot may think for minutes.
+        Lane::Flow => (1_024, 512, 256),
         Lane::Notice => (8, 8, 8),
     };
     Limits { places, per_account, per_destination, lease_ms: LEASE.as_millis() as i64 }
@@ -83,7 +85,8 @@ async fn attempt(tier: Arc<Tier>, mut job: Job) {
         Task::Fetch(fetch) => (media::fetch(&tier, &job, &fetch).await, Cause::Store),
         Task::Read(id) => (intake::read(&tier, &job, &id).await, Cause::Store),
         Task::Receipt(_) | Task::Name | Task::Check => (errands::run(&tier, &job).await, Cause::Store),
-        Task::Start(_) | Task::Idle | Task::Wake | Task::Leave => {
+        Task::Consult(turn) => (consults::make(&tier, &job, turn).await, Cause::Cluster),
+        Task::Start(_) | Task::Idle | Task::Wake | Task::Leave | Task::Recall(_) | Task::Shelve(_) => {
             (calls::make(&tier, &mut job).await, Cause::Cluster)
         }
     };

@@ -1,6 +1,8 @@
 //! The work that instances share: following the cluster's events, jobs, upkeep.
 
+mod assignments;
 mod calls;
+mod consults;
 mod errands;
 mod events;
 mod follower;
@@ -19,7 +21,7 @@ use crate::{Result, Tier};
 use messages::jobs::failures;
 use messages::outbox::Lane;
 use messages::{
-    DAY_MS, agent, arrivals, audit, blobs, domains, erasure, facts, guesses, pace, sending, silence,
+    DAY_MS, agent, arrivals, audit, blobs, domains, erasure, facts, guesses, pace, runs, sending, silence,
 };
 use std::sync::Arc;
 use std::time::Duration;
@@ -31,6 +33,7 @@ pub(crate) fn start(tier: &Arc<Tier>) {
     }
     repeat(tier, "leases", Duration::from_millis(500), follower::take_over);
     repeat(tier, "listeners", Duration::from_millis(500), listeners::take_over);
+    repeat(tier, "runs", Duration::from_millis(200), wake_runs);
     repeat(tier, "figures", Duration::from_secs(2), sample);
     repeat(tier, "failures", Duration::from_secs(10), sample_failures);
     repeat(tier, "files", Duration::from_secs(10), sweep_files);
@@ -80,6 +83,11 @@ async fn measure_store(tier: Arc<Tier>) -> Result {
 async fn mark_idle(tier: Arc<Tier>) -> Result {
     let at = tier.store.now();
     while agent::mark_idle(&tier.store, at).await? {}
+    Ok(())
+}
+
+async fn wake_runs(tier: Arc<Tier>) -> Result {
+    while runs::wake_due(&tier.store).await? {}
     Ok(())
 }
 

@@ -62,22 +62,27 @@ pub(crate) fn touchpoint(touchpoint: v1::Touchpoint) -> Resource {
     }
 }
 
-/// One resource, as the page that follows the id before it. `None` if it was deleted.
-pub(crate) async fn fetch(cluster: &Cluster, id: &str) -> Result<Option<Resource>> {
+/// The page of one entry that follows the id before this one.
+fn page_of(id: &str) -> v1::ListRequest {
     let (stem, number) = id.rsplit_once('_').unwrap_or_default();
     let after = number
         .parse::<u64>()
         .ok()
         .filter(|number| *number > 1)
         .map(|number| format!("{stem}_{}", number - 1));
-    let page = &v1::ListRequest {
-        domain: domain_of(id),
-        after: after.unwrap_or_default(),
-        limit: 1,
-        follows_next: false,
-    };
+    v1::ListRequest { domain: domain_of(id), after: after.unwrap_or_default(), limit: 1, follows_next: false }
+}
+
+/// One queue with its figures. `None` if it was deleted.
+pub(crate) async fn fetch_queue(cluster: &Cluster, id: &str) -> Result<Option<v1::Queue>> {
+    let list = |node| async move { AdminClient::new(node).list_queues(page_of(id)).await };
+    Ok(cluster.client.call(id, list).await?.queues.pop().filter(|queue| queue.id == id))
+}
+
+/// One resource. `None` if it was deleted.
+pub(crate) async fn fetch(cluster: &Cluster, id: &str) -> Result<Option<Resource>> {
     let list = |node| async move {
-        let (mut admin, page) = (AdminClient::new(node), page.clone());
+        let (mut admin, page) = (AdminClient::new(node), page_of(id));
         Ok(match id.split('_').next() {
             Some("queue") => admin.list_queues(page).await?.map(|mut list| list.queues.pop().map(queue)),
             Some("agent") => admin.list_agents(page).await?.map(|mut list| list.agents.pop().map(agent)),

@@ -41,11 +41,11 @@ fn gzip(text: &str) -> Bytes {
 }
 
 fn text(name: &str) -> Option<Cow<'static, str>> {
-    let (name, embedded) = FILES.iter().find(|(known, _)| *known == name)?;
-    match &*FOLDER {
-        Some(folder) => std::fs::read_to_string(format!("{folder}/{name}")).ok().map(Cow::Owned),
-        None => Some(Cow::Borrowed(embedded)),
-    }
+    let Some(folder) = &*FOLDER else {
+        return FILES.iter().find(|(known, _)| *known == name).map(|(_, text)| Cow::Borrowed(*text));
+    };
+    let is_within = name.split('/').all(|part| part.starts_with(|first: char| first.is_ascii_alphanumeric()));
+    is_within.then(|| std::fs::read_to_string(format!("{folder}/{name}")).ok())?.map(Cow::Owned)
 }
 
 /// The version of the pages. It changes with any of their files.
@@ -57,7 +57,9 @@ pub(crate) fn version() -> &'static str {
 fn is_loaded_late(name: &str) -> bool {
     name.starts_with("screens/")
         || name.starts_with("admin/")
+        || name.starts_with("flows/")
         || name.starts_with("texts/admin-")
+        || name.starts_with("texts/flows-")
         || matches!(name, "shell/account.js" | "desk/letter-editor.js" | "desk/outbound.js")
         || matches!(name, "desk/approved.js" | "desk/contact-changes.js" | "lib/segments.js")
 }

@@ -13,7 +13,7 @@ use axum::routing::{any, get, post};
 use std::sync::Arc;
 use std::time::Duration;
 
-const SCREENS: [&str; 5] = ["desk", "live", "history", "contacts", "admin"];
+const SCREENS: [&str; 6] = ["desk", "live", "history", "contacts", "flows", "admin"];
 
 const DEFAULT_HEADERS: [(HeaderName, &str); 4] = [
     (header::X_CONTENT_TYPE_OPTIONS, "nosniff"),
@@ -56,6 +56,7 @@ fn of_customers() -> Router<Arc<Tier>> {
         .route("/chat/{key}/end", post(chat::end))
         .route("/apps/v1/{method}", post(apps::call))
         .route("/hooks/{key}", get(hooks::receive).post(hooks::receive))
+        .route("/hooks/bots/{turn}", post(crate::flows::later::receive))
         .route("/hooks/files/{token}", get(file_links::serve))
 }
 

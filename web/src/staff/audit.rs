@@ -7,10 +7,12 @@ use crate::http::Input;
 use messages::users::User;
 use messages::{Store, audit, limits};
 
-/// Reads and the daily work of a desk. Any other call is recorded, so a new one cannot be forgotten.
+/// Reads, drafts, and the daily work of a desk. Any other call is recorded, so a new one cannot be forgotten.
 const EXEMPT: &str = "agents templates users entrances audit failures live live/figures me/sessions me/end-session \
     conversations/claim me/signature connectors entrances/health entrances/log entrances/profile templates/approved \
     bots bots/get bots/ask bots/unanswered \
+    flows flows/names flows/get flows/save flows/check flows/version flows/compare flows/try flows/replay \
+    connections conversations/run \
     contacts/search contacts/get contacts/create me/hand-back \
     conversations/inbox conversations/send conversations/history Supervisor/ExplainWait";
 const EXEMPT_PREFIXES: [&str; 3] = ["AgentDesk/", "Admin/List", "Admin/Get"];

@@ -3,7 +3,7 @@
 use super::{
     Caller, admin, approved, audit, claims, contacts, conversations, desk, entrances, failures, live,
 };
-use super::{bots, outbound, profiles, users};
+use super::{bots, flows, outbound, profiles, rehearsals, users};
 use crate::Result;
 use crate::http::{self, Input};
 #[cfg(test)]
@@ -53,6 +53,7 @@ pub(super) const CALLS: &[Call] = calls! {
         "conversations/start" => outbound::start,
         "conversations/claim" => claims::get,
         "conversations/confirm" => claims::confirm,
+        "conversations/run" => flows::run,
         "contacts/search" => contacts::search,
         "contacts/get" => contacts::get,
         "contacts/create" => contacts::create,
@@ -69,6 +70,7 @@ pub(super) const CALLS: &[Call] = calls! {
     Supervisor:
         "live" => live::overview,
         "live/figures" => live::figures,
+        "conversations/leave-flow" => flows::leave,
         "conversations/history" => conversations::history;
     Administrator:
         "contacts/erase" => contacts::erase,
@@ -100,5 +102,20 @@ pub(super) const CALLS: &[Call] = calls! {
         "entrances/settle" => entrances::settle,
         "entrances/profile" => profiles::get,
         "entrances/save-profile" => profiles::save,
+        "flows" => flows::list,
+        "flows/names" => flows::names,
+        "flows/get" => flows::get,
+        "flows/save" => flows::save,
+        "flows/check" => flows::check,
+        "flows/publish" => flows::publish,
+        "flows/go-back" => flows::go_back,
+        "flows/version" => flows::version,
+        "flows/compare" => flows::compare,
+        "flows/delete" => flows::delete,
+        "flows/try" => rehearsals::try_case,
+        "flows/replay" => rehearsals::replay,
+        "connections" => flows::connections,
+        "connections/save" => flows::save_connection,
+        "connections/delete" => flows::delete_connection,
         "settings/save" => admin::save_settings;
 };

@@ -13,6 +13,7 @@ mod desk;
 mod entrances;
 pub(crate) mod export;
 mod failures;
+mod flows;
 pub(crate) mod html;
 pub(crate) mod inboxes;
 mod live;
@@ -21,6 +22,7 @@ pub(crate) mod oidc;
 mod outbound;
 mod profiles;
 mod proxy;
+mod rehearsals;
 pub(crate) mod sign_in;
 pub(crate) mod socket;
 #[cfg(test)]
@@ -101,7 +103,13 @@ pub(crate) async fn call(Path(name): Path<String>, mut request: Request) -> Resu
     request.sender = http::Client::User(caller.user.id.clone());
     let is_large = matches!(
         name.as_str(),
-        "conversations/send" | "entrances/save-profile" | "bots/save" | "bots/import"
+        "conversations/send"
+            | "entrances/save-profile"
+            | "bots/save"
+            | "bots/import"
+            | "flows/save"
+            | "flows/check"
+            | "flows/try"
     );
     let input = request.input(if is_large { FILE_BODY_MAX } else { BODY_MAX }).await?;
     let subject = audit::covers(&name).then(|| audit::subject(&caller, &input));

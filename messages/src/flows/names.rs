@@ -1,0 +1,69 @@
+//! The queues, agents, bots, connections and flows that a flow can name.
+
+use crate::{Db, Result, bots};
+use flows::check::{Kind, Reference};
+use serde::{Deserialize, Serialize};
+
+/// A name with its id.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Binding {
+    /// The kind of the thing.
+    pub kind: Kind,
+    /// Its name.
+    pub name: String,
+    /// Its id.
+    pub id: String,
+}
+
+/// A domain's things of one kind. Of flows, only published ones count.
+pub async fn of_kind(db: &Db, domain: &str, kind: Kind) -> Result<Vec<Binding>> {
+    let select = |source: &str| format!("SELECT id, name FROM {source} AND domain = $1 ORDER BY LOWER(name)");
+    let rows: Vec<(String, String)> = match kind {
+        Kind::Queue => {
+            db.all(&select("resource WHERE kind = 'queue' AND deleted = 0"), args![domain]).await?
+        }
+        Kind::Agent => {
+            db.all(&select("resource WHERE kind = 'agent' AND deleted = 0"), args![domain]).await?
+        }
+        Kind::Connection => db.all(&select("connection WHERE TRUE"), args![domain]).await?,
+        Kind::Flow => db.all(&select("flow WHERE published <> ''"), args![domain]).await?,
+        Kind::Bot => bots::names(db, domain).await?,
+    };
+    Ok(rows.into_iter().map(|(id, name)| Binding { kind, name, id }).collect())
+}
+
+/// The id for a name in a version with these bindings.
+pub async fn find(
+    db: &Db,
+    domain: &str,
+    bound: &[Binding],
+    kind: Kind,
+    name: &str,
+) -> Result<Option<String>> {
+    let names = Names(of_kind(db, domain, kind).await?);
+    Ok(names.ids(&Reference { kind, name: name.to_owned() }, bound).first().map(|id| (*id).to_owned()))
+}
+
+/// Things of a domain.
+pub struct Names(Vec<Binding>);
+
+impl Names {
+    /// All of them.
+    pub async fn of(db: &Db, domain: &str) -> Result<Self> {
+        let mut all = Vec::new();
+        for kind in [Kind::Queue, Kind::Agent, Kind::Bot, Kind::Connection, Kind::Flow] {
+            all.extend(of_kind(db, domain, kind).await?);
+        }
+        Ok(Self(all))
+    }
+
+    /// The id that a name was bound to, while that thing exists; or else those that have the name now.
+    pub(super) fn ids(&self, Reference { kind, name }: &Reference, bound: &[Binding]) -> Vec<&str> {
+        let has_name = |binding: &&Binding| binding.kind == *kind && binding.name == *name;
+        let kept = bound.iter().find(has_name).and_then(|bound| self.0.iter().find(|one| one.id == bound.id));
+        match kept {
+            Some(kept) => vec![&kept.id],
+            None => self.0.iter().filter(has_name).map(|one| one.id.as_str()).collect(),
+        }
+    }
+}

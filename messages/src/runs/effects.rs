@@ -1,0 +1,97 @@
+//! The effects of a step, as rows.
+
+use super::live::Live;
+use super::speech;
+use crate::conversations::{self, Ending, Stage};
+use crate::entrances::Route;
+use crate::outbox::{self, Start, Task};
+use crate::{Error, Result, contacts, lifecycle, limits};
+use channels::Channel;
+use flows::check::Kind;
+use flows::format::{Accept, Assign};
+use flows::run::{Awaited, Effect, Input};
+
+impl Live<'_> {
+    /// Returns the next input if one fails.
+    pub(super) async fn carry_out(&mut self, effects: Vec<Effect>) -> Result<Option<Input>> {
+        let (mut speeches, mut others) = (Vec::new(), Vec::new());
+        for effect in effects {
+            match effect {
+                Effect::Say(speech) => speeches.push(speech),
+                other => others.push(other),
+            }
+        }
+        let is_said = speech::say(self.tx, self.thread, self.conversation, speeches).await?;
+        for effect in others {
+            match effect {
+                Effect::Property { name, value } => self.set_property(&name, &value).await?,
+                Effect::Request => {
+                    outbox::push(self.tx, self.conversation, Task::Consult(self.run.turn)).await?
+                }
+                Effect::Assign(assign) => match self.with_ids(assign).await? {
+                    Ok(assign) => {
+                        self.start(Start { assignment: Some(Box::new(assign)), ..Start::default() }).await?
+                    }
+                    Err(cause) => return Ok(Some(Input::Failure(cause))),
+                },
+                Effect::Fallback => {
+                    let name = &self.compiled.program.main().fallback_queue;
+                    let route = Route {
+                        queue: self.find(Kind::Queue, name).await?.unwrap_or_default(),
+                        ..Route::default()
+                    };
+                    self.start(Start { route, ..Start::default() }).await?;
+                }
+                Effect::Close(disposition) => {
+                    self.conversation.disposition = limits::name("disposition", &disposition)?;
+                    lifecycle::end_contact(self.tx, self.thread, self.conversation, "ended").await?;
+                    lifecycle::end_unrouted(self.tx, self.conversation, Ending::Automatic).await?;
+                }
+                Effect::Say(_) => {}
+            }
+        }
+        let waits_in_vain = !is_said && self.run.awaited() == Some(Awaited::Customer);
+        Ok(waits_in_vain.then(|| Input::Interrupted("this sender takes no automatic replies".to_owned())))
+    }
+
+    /// A contact without room for a further property must not stop its customer.
+    async fn set_property(&mut self, name: &str, value: &str) -> Result {
+        match contacts::set_property(self.tx, &self.thread.contact, name, value).await {
+            Err(Error::Invalid(cause)) => {
+                tracing::warn!(conversation = %self.conversation.id, %cause, "a flow's property is not set");
+                Ok(())
+            }
+            other => other,
+        }
+    }
+
+    async fn find(&self, kind: Kind, name: &str) -> Result<Option<String>> {
+        crate::flows::find(self.tx, &self.conversation.domain, &self.compiled.bindings, kind, name).await
+    }
+
+    /// An assignment with ids in place of its names.
+    async fn with_ids(&self, mut assign: Assign) -> Result<std::result::Result<Assign, String>> {
+        let agent = Some((Kind::Agent, &mut assign.agent)).filter(|(_, name)| !name.is_empty());
+        let names: Vec<_> = assign.queues.iter_mut().map(|name| (Kind::Queue, name)).chain(agent).collect();
+        for (kind, name) in names {
+            match self.find(kind, name).await? {
+                Some(id) => *name = id,
+                None => return Ok(Err(format!("'{name}' does not exist any more"))),
+            }
+        }
+        if assign.accept == Accept::Inbox && !Channel::WITH_INBOX.contains(&self.conversation.channel) {
+            assign.accept = Accept::Manual;
+        }
+        Ok(Ok(assign))
+    }
+
+    async fn start(&mut self, mut start: Start) -> Result {
+        let former = conversations::find(self.tx, &self.conversation.continues).await?;
+        let former = former.filter(|former| former.domain == self.conversation.domain);
+        start.continues = former.map(|former| former.routing).unwrap_or_default();
+        self.row.start.0.clone_from(&start);
+        self.conversation.stage = Stage::Starting;
+        self.conversation.save(self.tx).await?;
+        outbox::push_start(self.tx, self.conversation, start).await
+    }
+}

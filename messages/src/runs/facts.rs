@@ -1,0 +1,50 @@
+//! The facts that a flow reads.
+
+use crate::address::Kind;
+use crate::contacts::{self, vouching};
+use crate::entrances::Entrance;
+use crate::threads::{Details, Thread};
+use crate::{Db, Result, resources, seal};
+use flows::facts::{Contact, Facts};
+
+/// Those at a run's beginning. They have the contact in any case, since a replayed draft may read it.
+pub(super) async fn first(db: &Db, entrance: &Entrance, thread: &Thread) -> Result<Facts> {
+    let fixed = Facts {
+        channel: entrance.channel.word().to_owned(),
+        touchpoint: resources::name(db, &entrance.touchpoint).await?,
+        country: vouching::country(db, entrance).await?,
+        seed: u32::from_le_bytes(seal::random()),
+        ..Facts::default()
+    };
+    renewed(db, thread, fixed, true).await
+}
+
+/// The same with the thread's present context, and optionally its contact.
+pub(super) async fn renewed(
+    db: &Db,
+    thread: &Thread,
+    mut facts: Facts,
+    reads_contact: bool,
+) -> Result<Facts> {
+    if reads_contact {
+        facts.contact = contact(db, thread).await?;
+    }
+    let Details { subject, page, form, data, .. } = thread.details(db)?;
+    Ok(Facts { subject, page, form, data, ..facts })
+}
+
+async fn contact(db: &Db, thread: &Thread) -> Result<Contact> {
+    let root = contacts::get(db, &thread.contact).await?.root;
+    let family = contacts::family(db, &root).await?;
+    let addresses = contacts::addresses(db, &root).await?;
+    let first = |kind| {
+        addresses.iter().find(|one| one.kind == kind).map(|one| one.normal.clone()).unwrap_or_default()
+    };
+    Ok(Contact {
+        name: contacts::Contact::default().filled_from(&family).name,
+        id: first(Kind::Id),
+        email: first(Kind::Email),
+        phone: first(Kind::Phone),
+        properties: contacts::properties(db, &family)?,
+    })
+}

@@ -1,0 +1,192 @@
+//! The ways in which a run begins and gets its inputs.
+
+use super::facts;
+use super::live::{Live, Row};
+use crate::conversations::{self, Conversation, Stage};
+use crate::entrances::Entrance;
+use crate::flows::Edition;
+use crate::limits::PAGE;
+use crate::outbox::{self, Start, Task};
+use crate::sql::Json;
+use crate::threads::Thread;
+use crate::{ConversationId, Db, Error, Result, Store, Tx, reply_counts};
+use flows::run::{Awaited, Input, Run};
+use futures::{StreamExt, stream};
+
+/// The reason with which the cluster closes a conversation that goes back to its flow.
+pub const RECALL_REASON: &str = "flow: its wait has run out";
+/// Another program may answer each end of a flow with a message that begins the next.
+const RUNS_OF_ADDRESS: reply_counts::Limit = reply_counts::Limit { of: "runs ", hour_max: 10, day_max: 50 };
+/// Due runs that are woken at once. PostgreSQL's pool must keep room for other work.
+const WOKEN_AT_ONCE: usize = 8;
+
+/// Puts a new conversation into its touchpoint's flow. False if there is none.
+pub(crate) async fn begin(
+    tx: &mut Tx,
+    entrance: &Entrance,
+    thread: &mut Thread,
+    conversation: &mut Conversation,
+) -> Result<bool> {
+    let flow = &entrance.settings.flow;
+    let edition = if flow.is_empty() { None } else { Edition::published(tx, flow).await? };
+    let Some(Edition { version, sub_versions }) = edition else { return Ok(false) };
+    (conversation.stage, conversation.has_run) = (Stage::Flow, true);
+    let sql = "UPDATE conversation SET stage = $2, has_run = 1 WHERE id = $1";
+    tx.run(sql, args![conversation.id, conversation.stage]).await?;
+
+    let run = Run::new(facts::first(tx, entrance, thread).await?, tx.now());
+    let place = Row { conversation: conversation.id.clone(), ..Row::default() }.place();
+    let state = thread.key(tx)?.seal_json(&place, &run);
+    let sql =
+        "INSERT INTO run (conversation, flow, version, sub_versions, turn, start, started_at, due_at, state)
+        VALUES ($1, $2, $3, $4, 0, $5, $6, $7, $8)";
+    let versions = args![conversation.id, flow, version, Json(sub_versions)];
+    tx.run(sql, [versions, args![Json(Start::default()), tx.now(), run.due_at, state]].concat()).await?;
+
+    if entrance.connector()?.has_provider()
+        && !reply_counts::admit(tx, entrance, &thread.details(tx)?.reply_to, &RUNS_OF_ADDRESS).await?
+        && let Some(mut live) = Live::of(tx, thread, conversation).await?
+    {
+        live.give(Input::Interrupted("this address has begun too many runs: it may be a program".to_owned()))
+            .await?;
+    }
+    Ok(true)
+}
+
+/// Gives a customer's stored message to its conversation's run, if it has a live one.
+pub(crate) async fn hear(
+    tx: &mut Tx,
+    thread: &mut Thread,
+    conversation: &mut Conversation,
+    text: String,
+) -> Result {
+    let Some(mut live) = Live::of(tx, thread, conversation).await? else { return Ok(()) };
+    // The facts of a run without a step yet are fresh.
+    let reads_contact = live.compiled.program.reads_contact && !live.run.place.step.is_empty();
+    let facts = facts::renewed(live.tx, live.thread, live.run.facts.clone(), reads_contact).await?;
+    if facts != live.run.facts {
+        live.give(Input::Facts(Box::new(facts))).await?;
+    }
+    live.give(Input::Says(text)).await.map(drop)
+}
+
+/// A moment of a conversation that may end its run.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Moment {
+    /// The cluster has it.
+    Arrived,
+    /// An agent or another domain has it.
+    Taken,
+    /// It is over for its customer.
+    Left,
+}
+
+/// Tells a conversation's run, if it has a live one.
+pub(crate) async fn note(
+    tx: &mut Tx,
+    thread: &mut Thread,
+    conversation: &mut Conversation,
+    moment: Moment,
+) -> Result {
+    let Some(mut live) = Live::of(tx, thread, conversation).await? else { return Ok(()) };
+    match moment {
+        Moment::Left => live.give(Input::Left).await.map(drop),
+        // The store was restored to a time before the assignment.
+        _ if live.run.awaited() != Some(Awaited::Agent) => {
+            outbox::withdraw(live.tx, live.conversation, &Task::Consult(0)).await?;
+            let sql = "UPDATE run SET due_at = NULL, ended_at = $2 WHERE conversation = $1";
+            live.tx.run(sql, args![live.row.conversation, live.tx.now()]).await
+        }
+        Moment::Arrived if live.run.due_at.is_some() => Ok(()),
+        Moment::Arrived | Moment::Taken => live.give(Input::Taken).await.map(drop),
+    }
+}
+
+/// Goes on with a conversation that the cluster has closed for [`RECALL_REASON`].
+pub(crate) async fn take_back(tx: &mut Tx, thread: &mut Thread, conversation: &mut Conversation) -> Result {
+    conversation.stage = Stage::Flow;
+    if let Some(mut live) = Live::of(tx, thread, conversation).await? {
+        return live.give(Input::Timeout).await.map(drop);
+    }
+    // An agent has had it, and given it back, since the wait ran out.
+    conversation.stage = Stage::Starting;
+    let start = former_start(tx, &conversation.id).await?.unwrap_or_default();
+    outbox::push_start(tx, conversation, start).await
+}
+
+/// The route that a conversation's flow has chosen.
+pub(crate) async fn former_start(db: &Db, conversation: &ConversationId) -> Result<Option<Start>> {
+    Ok(Row::get(db, conversation).await?.map(|row| row.start.0))
+}
+
+/// Gives a run the result of a turn. False if that turn is over.
+pub async fn answer(tx: &mut Tx, id: &ConversationId, turn: i64, result: Input) -> Result<bool> {
+    let (mut thread, mut conversation) = conversations::lock(tx, id).await?;
+    match Live::of(tx, &mut thread, &mut conversation).await? {
+        Some(mut live) if live.run.turn == turn => live.give(result).await,
+        _ => Ok(false),
+    }
+}
+
+/// Gives a turn's result, which will come by itself, a deadline.
+pub async fn postpone(tx: &mut Tx, id: &ConversationId, turn: i64, within_ms: i64) -> Result {
+    let (mut thread, mut conversation) = conversations::lock(tx, id).await?;
+    match Live::of(tx, &mut thread, &mut conversation).await? {
+        Some(mut live) if live.run.turn == turn && live.run.request().is_some() => {
+            live.run.due_at = Some(live.tx.now() + within_ms);
+            live.save().await
+        }
+        _ => Ok(()),
+    }
+}
+
+/// Tells a run that the cluster has refused its assignment. False if the run is over.
+pub async fn refuse(tx: &mut Tx, id: &ConversationId, reason: &str) -> Result<bool> {
+    let (mut thread, mut conversation) = conversations::lock(tx, id).await?;
+    let live = Live::of(tx, &mut thread, &mut conversation).await?;
+    let Some(mut live) = live.filter(|live| live.conversation.stage == Stage::Starting) else {
+        return Ok(false);
+    };
+    outbox::withdraw_start(live.tx, live.conversation).await?;
+    live.conversation.stage = Stage::Flow;
+    live.conversation.save(live.tx).await?;
+    live.give(Input::Failure(reason.to_owned())).await
+}
+
+/// Takes a conversation out of its flow, into the fallback queue.
+pub async fn interrupt(tx: &mut Tx, id: &ConversationId, user: &str) -> Result {
+    let (mut thread, mut conversation) = conversations::lock(tx, id).await?;
+    if let Some(mut live) = Live::of(tx, &mut thread, &mut conversation).await?
+        && live.give(Input::Interrupted(format!("{user} has handed it to a person"))).await?
+    {
+        return Ok(());
+    }
+    Err(Error::conflict(wording!("not_in_flow", "this conversation has left its flow already")))
+}
+
+/// Wakes a page of the runs whose deadline has passed. True if there may be more.
+pub async fn wake_due(store: &Store) -> Result<bool> {
+    let sql = format!("SELECT conversation FROM run WHERE due_at <= $1 ORDER BY due_at LIMIT {PAGE}");
+    let due: Vec<ConversationId> = store.all(&sql, args![store.now()]).await?;
+    let has_more = due.len() == PAGE;
+    let outcomes: Vec<Result> =
+        stream::iter(due).map(|id| wake(store, id)).buffer_unordered(WOKEN_AT_ONCE).collect().await;
+    outcomes.into_iter().collect::<Result>().map(|()| has_more)
+}
+
+async fn wake(store: &Store, id: ConversationId) -> Result {
+    let mut tx = store.begin().await?;
+    let (mut thread, mut conversation) = conversations::lock(&tx, &id).await?;
+    let now = tx.now();
+    let live = Live::of(&mut tx, &mut thread, &mut conversation).await?;
+    match live.filter(|live| live.row.due_at.is_some_and(|due_at| due_at <= now)) {
+        // An agent may be accepting it, and the cluster decides that race.
+        Some(live) if live.run.awaited() == Some(Awaited::Agent) => {
+            outbox::push(live.tx, live.conversation, Task::Recall(live.run.turn)).await?;
+            live.tx.run("UPDATE run SET due_at = NULL WHERE conversation = $1", args![id]).await?;
+        }
+        Some(mut live) => drop(live.give(live.run.due_input()).await?),
+        None => {}
+    }
+    tx.commit().await
+}

@@ -1,0 +1,12 @@
+//! Runs of flows. Each input is taken under its thread's lock, and its effects are rows of the same transaction.
+
+mod effects;
+mod facts;
+mod inputs;
+mod live;
+mod reading;
+mod speech;
+
+pub(crate) use inputs::{Moment, begin, former_start, hear, note, take_back};
+pub use inputs::{RECALL_REASON, answer, interrupt, postpone, refuse, wake_due};
+pub use reading::{Pending, Replayed, View, is_at_turn, pending, recent, view};

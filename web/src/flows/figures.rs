@@ -1,0 +1,59 @@
+//! The present figures of queues, from the cluster.
+
+use super::Asker;
+use crate::Result;
+use crate::cluster::{Actor, Cluster, directory};
+use channels::Channel;
+use flows::check::Kind;
+use flows::facts::{Figures, QueueFigures};
+use messages::{domains, resources};
+use proto::v1::expected_wait_request::{OnArrival, Who};
+use proto::v1::queue_hours::State;
+use proto::v1::routing_client::RoutingClient;
+use proto::v1::{self, ExpectedWaitRequest};
+
+/// With a channel they have expected waits. A queue that does not exist is left out.
+pub(super) async fn read(
+    asker: &Asker<'_>,
+    queues: &[String],
+    agent: &str,
+    channel: Option<Channel>,
+) -> Result<Figures> {
+    let store = &asker.tier.store;
+    let domain = domains::get(store, asker.domain).await?;
+    let cluster =
+        asker.tier.cluster.acting(Actor { domain: Some(domain.id), ..Actor::service(&domain.account) });
+    let mut figures = Figures { is_agent_available: false, ..Figures::default() };
+    for name in queues {
+        let Some(id) = asker.find(Kind::Queue, name).await? else { continue };
+        let Some(queue) = directory::fetch_queue(&cluster, &id).await? else { continue };
+        let is_in_hours =
+            queue.hours.is_none_or(|hours| !matches!(hours.state(), State::Closing | State::Closed));
+        let of_queue = QueueFigures {
+            open: is_in_hours && !queue.paused,
+            available: queue.staffed.cast_signed(),
+            waiting: (queue.waiting + queue.inbox).cast_signed(),
+            wait_s: match channel {
+                Some(channel) => expected_wait_s(&cluster, &id, channel).await?,
+                None => None,
+            },
+        };
+        figures.queues.insert(name.clone(), of_queue);
+    }
+    if !agent.is_empty()
+        && let Some(id) = asker.find(Kind::Agent, agent).await?
+    {
+        let agent = resources::get(store, &id).await?;
+        figures.is_agent_available = agent.online && agent.presence == "available";
+    }
+    Ok(figures)
+}
+
+async fn expected_wait_s(cluster: &Cluster, queue: &str, channel: Channel) -> Result<Option<i64>> {
+    let channel = v1::Channel::from_str_name(&format!("CHANNEL_{}", channel.word().to_ascii_uppercase()));
+    let arrival =
+        OnArrival { queue: queue.to_owned(), channel: channel.unwrap_or_default().into(), priority: 0 };
+    let request = &ExpectedWaitRequest { who: Some(Who::OnArrival(arrival)) };
+    let ask = |node| async move { RoutingClient::new(node).expected_wait(request.clone()).await };
+    Ok(cluster.client.call(queue, ask).await?.wait_us.map(|wait_us| (wait_us / 1_000_000).cast_signed()))
+}

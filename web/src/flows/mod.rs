@@ -1,0 +1,59 @@
+//! The outside of flows: the results of a run's requests.
+
+mod figures;
+pub(crate) mod later;
+mod look_up;
+pub(crate) mod turns;
+
+use crate::bots::{self, Asked, Turn};
+use crate::{Result, Tier};
+use flows::check::Kind;
+use flows::run::{Input, Request};
+use messages::flows::Binding;
+
+/// The flow for which a request is made.
+pub(crate) struct Asker<'a> {
+    pub(crate) tier: &'a Tier,
+    pub(crate) domain: &'a str,
+    pub(crate) bindings: &'a [Binding],
+}
+
+/// The result of a request.
+pub(crate) enum Answer {
+    /// The run's next input.
+    Now(Input),
+    /// The same from the bot with this id, which has no answer to the question.
+    Unanswered(Input, String),
+    /// A bot will post it within this time.
+    Later { within_ms: i64 },
+}
+
+impl Asker<'_> {
+    async fn find(&self, kind: Kind, name: &str) -> Result<Option<String>> {
+        Ok(messages::flows::find(&self.tier.store, self.domain, self.bindings, kind, name).await?)
+    }
+
+    /// Makes a request. `turn` has its id and channel, and for a bot all else. An error asks for another attempt.
+    pub(crate) async fn ask(&self, request: &Request, turn: &Turn) -> Result<Answer> {
+        let input = match request {
+            Request::Figures { queues, agent, has_waits } => {
+                Input::Figures(figures::read(self, queues, agent, has_waits.then_some(turn.channel)).await?)
+            }
+            Request::LookUp(request) => look_up::make(self, request, &turn.id).await?,
+            Request::Bot { bot, .. } => return self.ask_bot(bot, turn).await,
+        };
+        Ok(Answer::Now(input))
+    }
+
+    async fn ask_bot(&self, name: &str, turn: &Turn) -> Result<Answer> {
+        let Some(id) = self.find(Kind::Bot, name).await? else {
+            return Ok(Answer::Now(Input::Failure(format!("the bot '{name}' does not exist"))));
+        };
+        Ok(match bots::ask(self.tier, &id, turn).await? {
+            Asked::Replied { reply, is_unanswered: true } => Answer::Unanswered(Input::Bot(reply), id),
+            Asked::Replied { reply, .. } => Answer::Now(Input::Bot(reply)),
+            Asked::Later { within_ms } => Answer::Later { within_ms },
+            Asked::Failed(cause) => Answer::Now(Input::Failure(cause)),
+        })
+    }
+}

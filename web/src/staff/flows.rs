@@ -1,0 +1,180 @@
+//! Calls about flows: drafts, versions and their review; and about one conversation's run.
+
+use super::{Caller, done};
+use crate::Result;
+use crate::api::{Id, Nothing, answers, requests};
+use flows::Flow;
+use flows::check::Kind;
+use flows::compare::{self, Difference};
+use messages::connections::{self, Connection};
+use messages::facts::passages::{self, Count};
+use messages::flows::{self as stored, Draft, Listed, Publication, Review, Version};
+use messages::sql::Json;
+use messages::{ConversationId, entrances, runs};
+
+requests! {
+    pub(super) struct SaveFlow {
+        /// Empty for a new one.
+        id: String,
+        /// That of the draft which it replaces.
+        revision: i64,
+        flow: Flow,
+    }
+
+    pub(super) struct CheckFlow {
+        flow: Flow,
+    }
+
+    pub(super) struct OfVersion {
+        id: String,
+        /// 0: the draft.
+        number: i64,
+    }
+
+    pub(super) struct CompareVersions {
+        id: String,
+        /// 0: the draft.
+        from: i64,
+        to: i64,
+    }
+}
+
+/// A state of a draft.
+#[derive(Default, serde::Serialize, serde::Deserialize, ts_rs::TS)]
+#[serde(default)]
+pub(super) struct FlowRevision {
+    id: String,
+    revision: i64,
+}
+
+answers! {
+    pub(super) struct FlowRow {
+        #[serde(flatten)]
+        listed: Listed,
+        /// Those that have it.
+        touchpoints: Vec<String>,
+    }
+
+    /// The names that a flow can use.
+    pub(super) struct FlowNames {
+        queues: Vec<String>,
+        agents: Vec<String>,
+        bots: Vec<String>,
+        connections: Vec<String>,
+        flows: Vec<String>,
+    }
+
+    pub(super) struct OpenedFlow {
+        #[serde(flatten)]
+        draft: Draft,
+        versions: Vec<Version>,
+        /// Of the last week.
+        counts: Vec<Count>,
+    }
+}
+
+pub(super) async fn list(caller: &Caller, _: Nothing) -> Result<Vec<FlowRow>> {
+    let entrances = entrances::list(caller.store(), &caller.domain.id).await?;
+    let row = |listed: Listed| {
+        let users = entrances.iter().filter(|entrance| entrance.settings.flow == listed.id);
+        FlowRow { touchpoints: users.map(|entrance| entrance.touchpoint.clone()).collect(), listed }
+    };
+    Ok(stored::list(caller.store(), &caller.domain.id).await?.into_iter().map(row).collect())
+}
+
+async fn names_of(caller: &Caller, kind: Kind) -> Result<Vec<String>> {
+    Ok(stored::of_kind(caller.store(), &caller.domain.id, kind)
+        .await?
+        .into_iter()
+        .map(|one| one.name)
+        .collect())
+}
+
+pub(super) async fn names(caller: &Caller, _: Nothing) -> Result<FlowNames> {
+    Ok(FlowNames {
+        queues: names_of(caller, Kind::Queue).await?,
+        agents: names_of(caller, Kind::Agent).await?,
+        bots: names_of(caller, Kind::Bot).await?,
+        connections: names_of(caller, Kind::Connection).await?,
+        flows: names_of(caller, Kind::Flow).await?,
+    })
+}
+
+pub(super) async fn get(caller: &Caller, Id { id }: Id) -> Result<OpenedFlow> {
+    let store = caller.store();
+    Ok(OpenedFlow {
+        draft: stored::get(store, &caller.domain.id, &id).await?,
+        versions: stored::versions(store, &id).await?,
+        counts: passages::counts(store, &id).await?,
+    })
+}
+
+pub(super) async fn save(caller: &Caller, SaveFlow { id, revision, flow }: SaveFlow) -> Result<FlowRevision> {
+    let mut tx = caller.store().begin().await?;
+    let draft = Draft { id, revision, draft: Json(flow) };
+    let Draft { id, revision, .. } =
+        stored::save(&mut tx, &caller.domain.id, &caller.user.name, draft).await?;
+    tx.commit().await?;
+    Ok(FlowRevision { id, revision })
+}
+
+pub(super) async fn check(caller: &Caller, CheckFlow { flow }: CheckFlow) -> Result<Review> {
+    Ok(stored::review(caller.store(), &caller.domain.id, flow, Vec::new()).await?)
+}
+
+pub(super) async fn publish(
+    caller: &Caller,
+    FlowRevision { id, revision }: FlowRevision,
+) -> Result<Publication> {
+    Ok(stored::publish(caller.store(), &caller.domain.id, &caller.user.name, &id, revision).await?)
+}
+
+pub(super) async fn go_back(caller: &Caller, OfVersion { id, number }: OfVersion) -> Result<Publication> {
+    Ok(stored::go_back(caller.store(), &caller.domain.id, &id, number).await?)
+}
+
+pub(super) async fn version(caller: &Caller, OfVersion { id, number }: OfVersion) -> Result<Flow> {
+    Ok(stored::content(caller.store(), &caller.domain.id, &id, number).await?)
+}
+
+pub(super) async fn compare(
+    caller: &Caller,
+    CompareVersions { id, from, to }: CompareVersions,
+) -> Result<Vec<Difference>> {
+    let content = |number| stored::content(caller.store(), &caller.domain.id, &id, number);
+    Ok(compare::differences(&content(from).await?, &content(to).await?))
+}
+
+pub(super) async fn delete(caller: &Caller, Id { id }: Id) -> Result<Nothing> {
+    let mut tx = caller.store().begin().await?;
+    stored::delete(&mut tx, &caller.domain.id, &id).await?;
+    done(tx).await
+}
+
+pub(super) async fn run(caller: &Caller, Id { id }: Id<ConversationId>) -> Result<runs::View> {
+    Ok(runs::view(caller.store(), &caller.readable(&id).await?.conversation).await?)
+}
+
+pub(super) async fn leave(caller: &Caller, Id { id }: Id<ConversationId>) -> Result<Nothing> {
+    caller.readable(&id).await?;
+    let mut tx = caller.store().begin().await?;
+    runs::interrupt(&mut tx, &id, &caller.user.name).await?;
+    done(tx).await
+}
+
+pub(super) async fn connections(caller: &Caller, _: Nothing) -> Result<Vec<Connection>> {
+    Ok(connections::list(caller.store(), &caller.domain.id).await?)
+}
+
+pub(super) async fn save_connection(caller: &Caller, change: connections::Change) -> Result<Id> {
+    let mut tx = caller.store().begin().await?;
+    let id = connections::save(&mut tx, &caller.domain.id, change).await?;
+    tx.commit().await?;
+    Ok(Id { id })
+}
+
+pub(super) async fn delete_connection(caller: &Caller, Id { id }: Id) -> Result<Nothing> {
+    let mut tx = caller.store().begin().await?;
+    connections::delete(&mut tx, &caller.domain.id, &id).await?;
+    done(tx).await
+}
