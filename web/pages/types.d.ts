@@ -7,6 +7,7 @@ type Json = any;
 type Child = Node | string | number | false | null | undefined | Child[];
 type Choice = [value: string, label: string];
 type TextKey = keyof typeof import("./texts/en.js").staff | keyof typeof import("./texts/admin-en.js").staff;
+type FlowTextKey = keyof typeof import("./texts/en.js").staff | keyof typeof import("./texts/flows-en.js").flows;
 
 type Address = Api.Address;
 type Card = Api.Card;
@@ -92,6 +93,21 @@ interface Field {
   fields?: Field[];
   /** Shows the field only for some values of the others. */
   when?: (values: Json) => boolean;
+}
+
+type Flow = Api.Flow;
+type Step = Api.FlowStep;
+type StoredFlow = Api.Calls["flows/get"]["answer"];
+type FlowNames = Api.Calls["flows/names"]["answer"];
+type FlowEditor = import("./flows/editor.js").Editor;
+
+/** The content of a tab beside a flow's graph. */
+interface FlowPanel {
+  element: HTMLElement;
+  /** Follows each change of the draft and of its review. */
+  refresh?(): void;
+  /** The control that takes the focus. */
+  first?(): Element | null;
 }
 
 /** A screen fills its element; the signal ends its timers and listeners. */

@@ -1,7 +1,7 @@
 // Takes the manual's pictures from `centralita try`: npm run pictures [FOLDER]
 
 import { join } from "node:path";
-import { button, closePages, editor, fill, log, newPage, press, see, write } from "./harness/browser.js";
+import { button, closePages, editor, fill, log, newPage, press, see, submit, write } from "./harness/browser.js";
 import { cleanUp, folder, freeAddress, ROOT, start } from "./harness/processes.js";
 
 const target = process.argv[2] ?? join(ROOT, "docs/pictures");
@@ -25,6 +25,22 @@ async function assign(page, name, answer) {
   await page.getByRole("option", { name }).click();
   await press(page, "Assign to me");
   await write(page, answer);
+}
+
+/** A flow to start from, in the middle of its test. */
+async function tryFlow(page) {
+  await page.getByRole("link", { name: "Flows" }).click();
+  await press(page, "New flow");
+  await submit(page, { Name: "Order status", "Begin with": "An order look-up" }, "Create");
+  await press(page, "Test");
+  for (const text of ["Hi! Where is my bike?", "A-1042"]) {
+    await fill(page, { "Write as the customer": text });
+    await press(page, "Send");
+    await see(log(page), text);
+  }
+  await press(page, "Make up a result");
+  await submit(page, { "JSON of the response": '{ "state": "on its way" }' }, "Apply");
+  await see(log(page), "anything else");
 }
 
 try {
@@ -86,6 +102,8 @@ try {
   await page.getByRole("link", { name: "Administration" }).click();
   await see(page, "Longest idle");
   await take(page, "admin");
+  await tryFlow(page);
+  await take(page, "flows");
   await closePages();
 } finally {
   await cleanUp();

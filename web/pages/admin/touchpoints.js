@@ -1,7 +1,8 @@
+import { flowChoice } from "../flows/touchpoint.js";
 import { h } from "../lib/dom.js";
 import { field } from "../lib/form.js";
 import { choices, t, word } from "../lib/text.js";
-import { attempt, toast } from "../lib/ui.js";
+import { attempt, explain, toast } from "../lib/ui.js";
 import { channel, named, queueTags } from "../shell/labels.js";
 import { call, directory, url } from "../shell/session.js";
 import { channelChoices, collection, listAll, optional, shortChannel, unchanged } from "./collection.js";
@@ -58,8 +59,26 @@ function toSettings(values) {
   };
 }
 
-/** @param {Json} row @param {Choice[]} queues @param {Choice[]} agents @returns {import("../lib/dialog.js").Question} */
-function edit(row, queues, agents) {
+/** @typedef {Awaited<ReturnType<typeof flowChoice>>} FlowChoice */
+
+/** @param {Json} row @param {Json} values @param {FlowChoice} flows */
+async function save(row, values, flows) {
+  const settings = toSettings(values);
+  const { id = row.id } = await call(row ? "Admin/UpdateTouchpoint" : "Admin/CreateTouchpoint", {
+    mutation: row && unchanged(row),
+    touchpoint: row?.id,
+    settings,
+  });
+  if (values.flow === (row?.entrance?.settings.flow ?? "")) return;
+  // The touchpoint is saved, so its dialog closes, and a refusal of the flow shows after that.
+  await flows.save(id, values).catch((error) => setTimeout(() => toast(explain(error))));
+}
+
+/**
+ * @param {Json} row @param {Choice[]} queues @param {Choice[]} agents @param {FlowChoice} flows
+ * @returns {import("../lib/dialog.js").Question}
+ */
+function edit(row, queues, agents, flows) {
   const inModes =
     (/** @type {string[]} */ ...modes) =>
     (/** @type {Json} */ values) =>
@@ -69,6 +88,7 @@ function edit(row, queues, agents) {
     fields: [
       field("name", { name: "address", required: true }),
       field("channel", { type: "select", choices: channelChoices, when: () => !row }),
+      flows.field(row),
       field("mode", {
         type: "select",
         choices: choices("mode", MODES),
@@ -91,13 +111,8 @@ function edit(row, queues, agents) {
         when: (values) => offers(values) && !values.automatic,
       }),
     ],
-    values: toValues(row?.settings ?? {}),
-    action: (values) =>
-      call(row ? "Admin/UpdateTouchpoint" : "Admin/CreateTouchpoint", {
-        mutation: row && unchanged(row),
-        touchpoint: row?.id,
-        settings: toSettings(values),
-      }),
+    values: { ...toValues(row?.settings ?? {}), flow: row?.entrance?.settings.flow },
+    action: (values) => save(row, values, flows),
   };
 }
 
@@ -175,6 +190,7 @@ function actions(row, queues) {
 export async function touchpoints(element) {
   const [queues, agents] = (await Promise.all([listAll("Queues"), listAll("Agents")])).map(named);
   const connectors = await call("connectors");
+  const flows = await flowChoice(connectors);
   const signedIn = reportSignIn();
   const resumed = signedIn && (await load(connectors)).find(({ id }) => id === signedIn);
   if (resumed && isGuided(resumed)) attempt(() => install(resumed, resumed.candidates));
@@ -183,11 +199,11 @@ export async function touchpoints(element) {
     load: () => load(connectors),
     columns: [
       [t("channel"), (row) => channel(shortChannel(row.settings.channel))],
-      [t("mode"), (row) => word("mode", modeOf(row.settings))],
+      [t("mode"), (row) => [word("mode", modeOf(row.settings)), flows.tag(row)]],
       [t("queues"), (row) => h("span", "tags", queueTags(toValues(row.settings).queues ?? []))],
       [t("health"), standing],
     ],
-    edit: (row) => edit(row, queues, agents),
+    edit: (row) => edit(row, queues, agents, flows),
     remove: ({ id }) => call("Admin/DeleteTouchpoint", { id }),
     actions: (row) => actions(row, queues),
   });

@@ -62,9 +62,18 @@ export function contactCard(read) {
   let context;
   /** @type {Message[]} */
   const notes = [];
+  let runStage = "";
+  /** @type {(() => Child) | undefined} */
+  let runSection;
 
   const load = coalesce(async () => {
     card = await call("contacts/get", { id });
+    render();
+  });
+
+  const loadRun = coalesce(async () => {
+    const flows = await import("../flows/run-card.js");
+    runSection = context && (await flows.loadRun(context.summary.id));
     render();
   });
 
@@ -177,6 +186,7 @@ export function contactCard(read) {
           .filter(([, value]) => value)
           .map(([name, value]) => suggestion(known, name, value)),
       ),
+      runSection?.(),
       context && section("conversation", [conversationFacts(context)]),
       data.length > 0 && section("site_data", [facts(data)]),
       section(
@@ -222,6 +232,9 @@ export function contactCard(read) {
       const state = `${contact} ${within?.summary.owner} ${within?.summary.name}`;
       if (state !== loadedFor || !card) attempt(() => load().catch(unlessPassing));
       loadedFor = state;
+      const stage = within?.summary.has_run ? within.summary.stage : "";
+      if (stage !== runStage || stage === "flow") attempt(() => loadRun().catch(unlessPassing));
+      runStage = stage;
       render();
     },
   };

@@ -31,7 +31,7 @@ function details(one) {
 /** @param {Summary} one @param {string} look */
 export function interventions(one, look) {
   const about = { conversation: one.routing };
-  const routed = one.stage !== "ended" && one.stage !== "starting";
+  const routed = !["starting", "flow", "ended"].includes(one.stage);
   const close = () =>
     ask(t("close_conversation"), {
       fields: [field("reason", { required: true, hint: t("reason_hint") })],
@@ -40,6 +40,8 @@ export function interventions(one, look) {
       action: (values) => call("Supervisor/ForceClose", { ...about, ...values }),
     });
   return [
+    one.stage === "flow" &&
+      button(t("leave_flow"), () => call("conversations/leave-flow", { id: one.id }), { icon: "person", look }),
     routed &&
       one.stage !== "wrapping" &&
       button(t("transfer"), () => transfer(one, (target) => call("Supervisor/Transfer", { ...about, target })), {

@@ -58,6 +58,9 @@ function queueTable(load, figures, agents) {
   ]);
 }
 
+/** A conversation in a flow does not wait for an agent. @param {Summary} one */
+const stageLook = ({ owner, stage }) => (owner ? "tag good" : stage === "flow" ? "tag" : "tag warm");
+
 /** @param {Summary[]} rows */
 const conversationTable = (rows) =>
   table(
@@ -71,7 +74,7 @@ const conversationTable = (rows) =>
           h("small", "clip", one.preview || one.subject),
         ],
       ],
-      [t("stage"), (one) => h("span", one.owner ? "tag good" : "tag warm", word("stage", one.stage))],
+      [t("stage"), (one) => h("span", stageLook(one), word("stage", one.stage))],
       [t("queue"), (one) => h("span", "tags", channel(one.channel), routeTags(one), priority(one.priority))],
       [t("agent"), (one) => one.owner && one.agent_name],
       [t("age"), (one) => span(now() - one.started_at), "figure"],

@@ -1,0 +1,50 @@
+// A text with blanks, and the help for them.
+
+import { pick } from "../lib/dialog.js";
+import { h } from "../lib/dom.js";
+import { fold } from "../lib/text.js";
+import { button } from "../lib/ui.js";
+import { announce, single } from "./controls.js";
+import { variablesOf } from "./kinds.js";
+import { t, word } from "./words.js";
+
+const FIXED = ["contact.email", "contact.phone", "contact.id", "message", "channel", "touchpoint", "subject", "page"];
+const MAPS = ["form", "data", "contact.properties"];
+
+/** @param {Flow} flow */
+function blanksOf(flow) {
+  const blanks = [
+    { label: `{contact.name|${t("nameless")}}`, detail: t("blank_name") },
+    ...variablesOf(flow).map((name) => ({ label: `{vars.${name}}`, detail: word("row_field", "vars") })),
+    ...FIXED.map((name) => ({ label: `{${name}}`, detail: word("row_field", name) })),
+    ...MAPS.map((name) => ({ label: `{${name}.${t("blank_key")}}`, detail: word("row_field", name) })),
+  ];
+  return blanks.map((blank) => ({ ...blank, value: blank.label }));
+}
+
+/** @param {Flow} flow @param {HTMLInputElement} input */
+async function insertBlank(flow, input) {
+  /** @param {string} query */
+  const search = async (query) =>
+    blanksOf(flow).filter(({ label, detail }) => fold(`${label} ${detail}`).includes(fold(query)));
+  const blank = await pick(t("insert_blank"), search, () => t("blanks_help"));
+  if (!blank) return;
+  const start = input.selectionStart ?? 0;
+  input.setRangeText(blank, start, input.selectionEnd ?? start, "end");
+  input.focus();
+  // The author types the entry's name over its placeholder.
+  const key = blank.indexOf(`.${t("blank_key")}}`);
+  if (key >= 0) input.setSelectionRange(start + key + 1, start + blank.length - 1);
+  announce(input);
+}
+
+/** @param {FlowEditor} editor @param {"text" | "textarea"} type @returns {Partial<Field>} */
+export const withBlanks = (editor, type = "textarea") => ({
+  control(one, value) {
+    const { element, input, read } = single({ ...one, type }, value);
+    const insert = button(t("insert_blank"), () => insertBlank(editor.draft.flow, input), { look: "quiet" });
+    element.classList.add("has-blanks");
+    input.after(h("div", "aside", insert));
+    return { element, read };
+  },
+});

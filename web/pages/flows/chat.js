@@ -1,0 +1,163 @@
+// The test chat: a case that grows. The server runs all its inputs anew after each change.
+
+import { h, patch } from "../lib/dom.js";
+import { coalesce } from "../lib/net.js";
+import { attempt, button, facts } from "../lib/ui.js";
+import { call } from "../shell/session.js";
+import { saveAsCase } from "./cases.js";
+import { editCircumstances, newSeed } from "./circumstances.js";
+import { writeValue } from "./controls.js";
+import { presentStep } from "./graph.js";
+import { stepOf } from "./kinds.js";
+import { makeUpReply, makeUpResponse } from "./made-up.js";
+import { outcomeText, t, word } from "./words.js";
+
+/** An input in words. @param {Api.FlowInput} input */
+export function inputText(input) {
+  if (typeof input === "string") return word("input", input);
+  if ("says" in input) return input.says;
+  if ("response" in input) return t("input.response", input.response);
+  if ("bot" in input) return t("input.bot", { next: word("bot_next", input.bot.next) });
+  if ("failure" in input) return t("input.failure", { cause: input.failure });
+  return word("input", Object.keys(input)[0]);
+}
+
+/** @param {Api.FlowLine} line */
+function lineOf(line) {
+  if ("speech" in line) {
+    const { bot, text } = line.speech;
+    return h("div", "message", bot && h("div", "by", `${bot} · ${t("author.bot")}`), h("div", "bubble", text));
+  }
+  const isSaid = typeof line.input === "object" && "says" in line.input;
+  const text = inputText(line.input);
+  return isSaid ? h("div", "message own", h("div", "bubble", text)) : h("p", "event", text);
+}
+
+/** @param {Api.FlowTrial} trial */
+function remarks({ path, outcome, awaited, place, mismatches }) {
+  const errors = path.filter(({ cause }) => cause).map(({ step, cause }) => h("p", "event bad", `${step}: ${cause}`));
+  return [
+    errors,
+    mismatches.some(({ code }) => code === "input") && h("p", "event", t("inputs_left_over")),
+    outcome && h("p", "event", h("strong", {}, outcomeText(outcome))),
+    awaited && awaited !== "customer" && h("p", "event", `${place.step}: ${word("awaited", awaited)}`),
+  ];
+}
+
+/** @param {FlowEditor} editor @returns {FlowPanel} */
+export function chatPanel(editor) {
+  const { draft } = editor;
+  const head = h("div", "bar");
+  const log = h("div", { class: "talk", role: "log", "aria-label": t("messages"), tabindex: 0 });
+  const moves = h("div", "moves");
+  const input = h("input", { "aria-label": t("write_as_customer"), placeholder: t("write_as_customer") });
+  const foot = h("div", "chat-foot");
+  /** @type {Flow | undefined} */
+  let triedFlow;
+  let isLive = false;
+  /** The number of the sample's inputs that its last run has taken, if some did not fit. @type {number | undefined} */
+  let fitting;
+
+  const run = coalesce(async () => {
+    const { sample } = editor;
+    const request = { flow: draft.flow, case: sample, is_live: isLive };
+    isLive = false;
+    const answer = sample.inputs.length ? await call("flows/try", request) : undefined;
+    if (editor.sample !== sample || !element.isConnected) return;
+    const unfit = answer?.trial.mismatches.find((mismatch) => mismatch.code === "input");
+    fitting = unfit && unfit.number - 1;
+    editor.sample = answer?.case ?? sample;
+    editor.trial = answer?.trial;
+    editor.render();
+    log.scrollTop = log.scrollHeight;
+    if (answer) editor.graph.reveal(presentStep(draft.flow, answer.trial));
+  });
+
+  const inputs = () => editor.sample.inputs.slice(0, fitting);
+
+  /** @param {Api.FlowInput[]} all */
+  function runWith(all) {
+    editor.sample = { ...editor.sample, inputs: all };
+    fitting = undefined;
+    input.focus();
+    return run();
+  }
+
+  /** @param {Api.FlowInput} one */
+  const give = (one) => runWith([...inputs(), one]);
+
+  /** @param {Api.FlowInput[]} first */
+  function restart(first = []) {
+    editor.sample = { ...editor.sample, name: "", facts: { ...editor.sample.facts, seed: newSeed() } };
+    return runWith(first);
+  }
+
+  function callForReal() {
+    isLive = true;
+    return runWith(inputs());
+  }
+
+  /** @param {Api.FlowTrial} trial */
+  function movesOf({ awaited, lines, place }) {
+    const runOut = button(t("run_out"), () => give("timeout"), { look: "quiet" });
+    const fail = button(t("let_fail"), () => give({ failure: t("made_up_failure") }));
+    if (awaited === "agent") return [button(t("agent_takes"), () => give("taken")), runOut];
+    if (awaited === "response" || awaited === "bot") {
+      const step = place.flow ? undefined : stepOf(draft.flow, place.step);
+      const makeUp = async () => {
+        const result = await (awaited === "bot" ? makeUpReply() : makeUpResponse(step));
+        if (result) await give(result);
+      };
+      return [button(t("call_for_real"), callForReal), button(t("make_up"), makeUp), fail];
+    }
+    if (awaited !== "customer") return [];
+    const spoken = lines.slice(lines.findLastIndex((line) => "input" in line) + 1);
+    const speeches = spoken.flatMap((line) => ("speech" in line ? [line.speech] : []));
+    const offered = speeches.findLast(({ choices }) => choices.length)?.choices ?? [];
+    const labels = [...offered, speeches.at(-1)?.person ?? ""].filter(Boolean);
+    return [labels.map((says) => button(says, () => give({ says }), { look: "choice" })), runOut];
+  }
+
+  function refresh() {
+    const { trial, sample } = editor;
+    const variables = Object.entries(trial?.variables ?? {}).map(([name, value]) => [name, writeValue(value)]);
+    const values = /** @type {[string, string][]} */ ([...variables, ...Object.entries(trial?.properties ?? {})]);
+    const about = [sample.name, word("channel", sample.facts.channel), sample.facts.contact.name];
+    patch(
+      head,
+      button(t("circumstances"), () => editCircumstances(editor).then(run)),
+      h("small", "clip grow", about.filter(Boolean).join(" · ")),
+      trial && button(t("take_back"), () => runWith(inputs().slice(0, -1)), { icon: "back", look: "quiet" }),
+    );
+    patch(log, trial ? [trial.lines.map(lineOf), remarks(trial)] : h("p", "none", t("chat_hint")));
+    patch(moves, trial && movesOf(trial));
+    patch(
+      foot,
+      values.some(([, value]) => value) &&
+        h("section", { "aria-label": t("run_variables"), tabindex: 0 }, facts(values)),
+      trial &&
+        h(
+          "div",
+          "buttons",
+          button(t("start_again"), restart),
+          button(t("save_as_case"), () => saveAsCase(editor, { ...sample, inputs: inputs() }, trial)),
+        ),
+    );
+    if (triedFlow === draft.flow) return;
+    triedFlow = draft.flow;
+    attempt(run);
+  }
+
+  /** After the end, a message begins the next conversation. @param {SubmitEvent} event */
+  function onsubmit(event) {
+    event.preventDefault();
+    const says = input.value.trim();
+    if (!says) return;
+    input.value = "";
+    attempt(() => (editor.trial?.outcome ? restart([{ says }]) : give({ says })));
+  }
+
+  const form = h("form", { class: "bar", onsubmit }, input, h("button", "primary", t("send")));
+  const element = h("div", "test-chat", head, log, moves, form, foot);
+  return { element, refresh, first: () => input };
+}

@@ -1,0 +1,67 @@
+// The differences between two versions, in words.
+
+import { h } from "../lib/dom.js";
+import { span } from "../lib/text.js";
+import { inputText } from "./chat.js";
+import { settingLabel } from "./problems.js";
+import { describeCondition } from "./rows.js";
+import { summaryOf } from "./summary.js";
+import { t, word } from "./words.js";
+
+/** The settings whose values are words. */
+const WORDS = ["kind", "expects", "target", "method", "accept"];
+/** The parts of a case's fields that say nothing to a reader. */
+const WRAPPERS = /^(facts|figures|expect)\./;
+
+/** @param {string} field such as `exits.next` */
+function fieldText(field) {
+  const [outer, ...rest] = field.replace(WRAPPERS, "").split(".");
+  const inner = rest.join(".");
+  if (outer === "exits") return t("exit_named", { exit: word("exit", inner) });
+  return [settingLabel(outer), inner].filter(Boolean).join(": ");
+}
+
+/** @param {string} field @param {Json} value @returns {string} */
+function valueText(field, value) {
+  if (value === null || value === "" || value.length === 0) return "–";
+  if (Array.isArray(value)) return value.map((entry) => valueText(field, entry)).join("\n");
+  if (field === "inputs") return inputText(value);
+  if (field === "branches") return `${value.name}: ${describeCondition(value.when)}`;
+  if (field === "shares") return `${value.name}: ${value.percent} %`;
+  if (field === "expect.ending") return word("run_ending", value);
+  if (WORDS.includes(field)) return word(field, value);
+  if (typeof value === "boolean") return t(value ? "yes" : "no");
+  if (typeof value === "number" && /^\w+_s$/.test(field)) return span(value * 1000, true);
+  return typeof value === "object" ? JSON.stringify(value) : String(value);
+}
+
+/** @param {Api.FlowDifference} difference @param {Flow} flow */
+function change({ part, field, before, after }, flow) {
+  if (field) {
+    const values = [h("del", {}, valueText(field, before)), h("ins", {}, valueText(field, after))];
+    return h("div", "change", h("span", "muted", fieldText(field)), values);
+  }
+  const step = part === "step" && /** @type {Step} */ (after ?? before);
+  const text = step ? [word("kind", step.kind), summaryOf(step, flow)].filter(Boolean).join(" · ") : t("part.case");
+  return h(
+    "div",
+    "change whole",
+    h("span", "muted", t(after ? "added" : "removed")),
+    h(after ? "ins" : "del", {}, text),
+  );
+}
+
+/** @param {Api.FlowDifference[]} differences @param {Flow} flow */
+export function differenceList(differences, flow) {
+  if (!differences.length) return h("p", "none", t("no_differences"));
+  const titleOf = (/** @type {Api.FlowDifference} */ { part, name }) =>
+    [word("part", part), name].filter(Boolean).join(": ");
+  return [...new Set(differences.map(titleOf))].map((title) =>
+    h(
+      "section",
+      "changes",
+      h("h3", {}, title),
+      differences.filter((one) => titleOf(one) === title).map((one) => change(one, flow)),
+    ),
+  );
+}

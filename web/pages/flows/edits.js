@@ -1,0 +1,108 @@
+// Changes of a flow. Each keeps the exits and the cases in step with the names.
+
+import { exitsOf, mainExit, newStep, nextOf, ownExits, stepOf } from "./kinds.js";
+
+/** @typedef {{step: string, exit: string} | null} Source an exit, or the flow's start */
+
+/** The wish, or else the wish with the first free number. @param {string} wish @param {string[]} taken */
+export function freeName(wish, taken) {
+  let name = wish;
+  for (let number = 2; taken.includes(name); number++) name = `${wish} ${number}`;
+  return name;
+}
+
+/** @template Value @param {Record<string, Value>} entries @param {string} from @param {string} to */
+const withKeyRenamed = (entries, from, to) =>
+  Object.fromEntries(Object.entries(entries).map(([key, value]) => [key === from ? to : key, value]));
+
+/** @param {Flow} flow @param {Source} source */
+export function targetOf(flow, source) {
+  if (!source) return flow.start;
+  const step = stepOf(flow, source.step);
+  return step ? nextOf(step, source.exit) : "";
+}
+
+/** An empty target disconnects. @param {Flow} flow @param {Source} source @param {string} target */
+export function connect(flow, source, target) {
+  const step = source && stepOf(flow, source.step);
+  if (!source) flow.start = target;
+  if (!step) return;
+  step.exits = { ...step.exits, [source.exit]: target };
+  if (!target) delete step.exits[source.exit];
+}
+
+/** Puts a new step at an exit, before the step that it led to. @param {Flow} flow @param {Source} source @param {Step["kind"]} kind @param {string} name */
+export function insertStep(flow, source, kind, name) {
+  const step = newStep(kind, name, flow);
+  const onward = mainExit(step) ?? ownExits(step)[0];
+  flow.steps.push(step);
+  if (onward) connect(flow, { step: name, exit: onward }, targetOf(flow, source));
+  connect(flow, source, name);
+}
+
+/** @param {Flow} flow @param {string} from @param {string} to */
+function redirect(flow, from, to) {
+  if (flow.start === from) flow.start = to;
+  for (const step of flow.steps) {
+    const exits = Object.keys(step.exits).filter((exit) => step.exits[exit] === from);
+    for (const exit of exits) connect(flow, { step: step.name, exit }, to);
+  }
+}
+
+/** The exits that led to it then lead to the step after it. @param {Flow} flow @param {string} name */
+export function deleteStep(flow, name) {
+  const step = stepOf(flow, name);
+  if (!step) return;
+  const following = [mainExit(step), ...ownExits(step)].map((exit) => nextOf(step, exit));
+  flow.steps.splice(flow.steps.indexOf(step), 1);
+  redirect(flow, name, following.find((next) => next && next !== name) ?? "");
+  for (const { facts } of flow.cases) delete facts.splits[name];
+}
+
+/** @param {Flow} flow @param {string} from @param {string} to */
+function followStepName(flow, from, to) {
+  redirect(flow, from, to);
+  for (const { facts, expect } of flow.cases) {
+    facts.splits = withKeyRenamed(facts.splits, from, to);
+    if (expect.step === from) expect.step = to;
+  }
+}
+
+/** @param {Flow} flow @param {Step & {kind: "question"}} step @param {string} from @param {string} to */
+function followChoice(flow, step, from, to) {
+  // A case does not say which question it answers, so a label that another question has too stays.
+  if (flow.steps.some((other) => other.kind === "question" && ownExits(other).includes(from))) return;
+  for (const one of flow.cases) {
+    one.inputs = one.inputs.map((input) =>
+      typeof input === "object" && "says" in input && input.says === from ? { says: to } : input,
+    );
+    if (one.expect.variables[step.variable] === from) one.expect.variables[step.variable] = to;
+  }
+}
+
+/** @param {Flow} flow @param {Step} step @param {string} from @param {string} to */
+function followExitName(flow, step, from, to) {
+  step.exits = withKeyRenamed(step.exits, from, to);
+  if (step.kind === "question") followChoice(flow, step, from, to);
+  for (const { facts } of flow.cases) {
+    if (facts.splits[step.name] === from) facts.splits[step.name] = to;
+  }
+}
+
+/**
+ * Gives a step the values of its form. One exit with another name in the same place is a renamed one.
+ * @param {Flow} flow @param {string} name @param {Json} values
+ */
+export function changeStep(flow, name, values) {
+  const step = stepOf(flow, name);
+  if (!step) return;
+  const before = ownExits(step);
+  Object.assign(step, values, { exits: step.exits });
+  if (step.name !== name) followStepName(flow, name, step.name);
+  const after = ownExits(step);
+  const changed = before.filter((exit, at) => exit !== after[at]);
+  if (before.length === after.length && changed.length === 1)
+    followExitName(flow, step, changed[0], after[before.indexOf(changed[0])]);
+  const possible = exitsOf(step).map((exit) => exit.name);
+  step.exits = Object.fromEntries(Object.entries(step.exits).filter(([exit]) => possible.includes(exit)));
+}

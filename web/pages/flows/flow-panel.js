@@ -1,0 +1,46 @@
+// The side panel for the flow's own settings.
+
+import { h, patch } from "../lib/dom.js";
+import { button } from "../lib/ui.js";
+import { url } from "../shell/session.js";
+import { liveForm, oneOf, pairs, uniqueName } from "./controls.js";
+import { exportFlow } from "./files.js";
+import { problemText } from "./problems.js";
+import { field, t } from "./words.js";
+
+/** @param {FlowEditor} editor @returns {FlowPanel} */
+export function flowPanel({ draft, names, otherFlows }) {
+  const { name, fallback_queue, start, variables, steps } = draft.flow;
+  const taken = () => otherFlows;
+  const form = liveForm(
+    [
+      field("name", uniqueName(taken)),
+      field("fallback_queue", { ...oneOf(names.queues), hint: t("fallback_hint") }),
+      field("start", oneOf(steps.map((step) => step.name))),
+      field("variables", { ...pairs("variable", "value", { isTyped: true }), hint: t("variables_hint") }),
+    ],
+    { name, fallback_queue, start, variables },
+    (values, typedIn) => draft.change((flow) => Object.assign(flow, values), typedIn),
+  );
+  const problems = h("div", { class: "step-problems", role: "status" });
+  const element = h(
+    "div",
+    "stack",
+    form,
+    h("p", "muted", t("attach_hint"), " ", h("a", { href: url("/admin/touchpoints") }, t("touchpoints"))),
+    h(
+      "div",
+      "tags",
+      button(t("export"), () => exportFlow(draft.flow), { icon: "download" }),
+    ),
+    problems,
+  );
+  function refresh() {
+    const own = draft.review?.problems.filter(({ step }) => !step) ?? [];
+    patch(
+      problems,
+      own.map((problem) => h("p", "bad", problemText(problem, draft.flow))),
+    );
+  }
+  return { element, refresh, first: () => element.querySelector("input") };
+}

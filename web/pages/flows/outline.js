@@ -1,0 +1,38 @@
+// The outline: all steps in the order of reading, for a flow that is larger than the screen.
+
+import { arrows, h, patch } from "../lib/dom.js";
+import { icon } from "../lib/icons.js";
+import { sign } from "./drawing.js";
+import { t } from "./words.js";
+
+const DEPTH_MAX = 4;
+
+/** @param {FlowEditor} editor */
+export function outline(editor) {
+  const element = h("nav", { class: "outline", "aria-label": t("outline"), onkeydown: arrows });
+  let revealed = "";
+  function render() {
+    const { selected, review } = editor.draft;
+    const faulty = new Set(review?.problems.map(({ step }) => step));
+    const items = editor.graph.boxes.map(({ step: { name, kind }, column }) =>
+      h(
+        "button",
+        {
+          key: name,
+          class: `kind-${kind} depth-${Math.min(column, DEPTH_MAX)}`,
+          "data-item": true,
+          "aria-current": name === selected ? "step" : null,
+          tabindex: name === selected ? 0 : -1,
+          onclick: () => editor.goTo(name),
+        },
+        sign(kind),
+        h("span", "clip grow", name),
+        faulty.has(name) && h("span", "faults", icon("warning")),
+      ),
+    );
+    patch(element, items);
+    if (revealed !== selected) element.querySelector("[aria-current]")?.scrollIntoView({ block: "nearest" });
+    revealed = selected;
+  }
+  return { element, render };
+}

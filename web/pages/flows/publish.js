@@ -1,0 +1,64 @@
+// Publishing, and its refusal.
+
+import { ask, dialog } from "../lib/dialog.js";
+import { h } from "../lib/dom.js";
+import { toast } from "../lib/ui.js";
+import { call } from "../shell/session.js";
+import { mismatchText } from "./cases.js";
+import { lead, problemText } from "./problems.js";
+import { t } from "./words.js";
+
+/**
+ * The problems and the failed cases, each leading to its place in the draft.
+ * @param {FlowEditor} editor @param {Api.FlowReview} review @param {string} text
+ */
+export function showRefusal(editor, { problems, tests }, text) {
+  /** @param {() => void} action */
+  const leaving = (action) => () => {
+    for (const open of document.querySelectorAll("dialog")) open.close();
+    action();
+  };
+  const faults = problems.map((problem) =>
+    lead(
+      problem.step || t("flow"),
+      problemText(problem, editor.draft.flow),
+      leaving(() => (problem.step ? editor.open(problem.step, { takesFocus: true }) : editor.show("flow"))),
+    ),
+  );
+  const failures = tests.cases
+    .filter(({ mismatches }) => mismatches.length)
+    .map(({ name, mismatches }) =>
+      lead(
+        t("failed_case", { name }),
+        mismatches.map(mismatchText).join(" "),
+        leaving(() => editor.show("cases")),
+      ),
+    );
+  dialog(t("not_published"), h("div", "leads", h("p", {}, text), faults, failures));
+  [...faults, ...failures][0]?.focus();
+}
+
+/** @param {FlowEditor} editor */
+export async function publish(editor) {
+  const { draft } = editor;
+  await editor.save();
+  const review = await call("flows/check", { flow: draft.flow });
+  const { cases, untested } = review.tests;
+  if (review.problems.length || cases.some(({ mismatches }) => mismatches.length))
+    return showRefusal(editor, review, t("refused_text"));
+  /** @type {Api.Calls["flows/publish"]["answer"] | undefined} */
+  let answer;
+  const asked = ask(t("publish"), {
+    text: t("publish_text", { cases: cases.length, untested: untested.length }),
+    verb: t("publish"),
+    async action() {
+      answer = await call("flows/publish", { id: draft.id, revision: draft.revision });
+    },
+  });
+  /** @type {HTMLElement | null} */ (document.querySelector("dialog[open] .primary"))?.focus();
+  await asked;
+  if (!answer) return;
+  if (answer.number === null) return showRefusal(editor, answer.review, t("refused_text"));
+  await editor.reload();
+  toast(t("is_published", answer));
+}

@@ -1,0 +1,136 @@
+// The flows to start from, in the user's language and with the domain's queues. The server fills in the defaults.
+
+import { h } from "../lib/dom.js";
+import { url } from "../shell/session.js";
+import { t } from "./words.js";
+
+const MENU_CHOICES = 3;
+/** A choice is an exit, whose name is short and none of the question's own. */
+const isLabel = (/** @type {string} */ name) => name.length <= 60 && !["answered", "invalid", "timeout"].includes(name);
+
+const hello = () => ({ says: t("starter.hello") });
+
+/** @param {FlowNames} names */
+function menu({ queues }) {
+  const [hours, question, closed, anyone, inbox] = /** @type {const} */ ([
+    "hours",
+    "menu",
+    "closed",
+    "anyone",
+    "inbox",
+  ]).map((name) => t(`starter.${name}`));
+  const offered = queues.filter(isLabel).slice(0, MENU_CHOICES);
+  const other = t("starter.other");
+  const toQueue = (/** @type {string} */ queue) => t("starter.to_queue", { queue });
+  const ways = Object.fromEntries(offered.map((queue) => [queue, toQueue(queue)]));
+  const shut = { queues: { [queues[0]]: { open: false } } };
+  return {
+    start: hours,
+    steps: [
+      { name: hours, kind: "hours", queue: queues[0], exits: { open: question, closed } },
+      {
+        name: question,
+        kind: "question",
+        text: t("starter.menu_text"),
+        expects: "choice",
+        choices: [...new Set([...offered, other])],
+        variable: t("starter.topic"),
+        retry: t("starter.menu_retry"),
+        exits: { [other]: anyone, ...ways, invalid: anyone, timeout: anyone },
+      },
+      ...offered.map((queue) => ({ name: toQueue(queue), kind: "assign", queues: [queue] })),
+      { name: anyone, kind: "assign" },
+      { name: closed, kind: "message", text: t("starter.closed_text"), exits: { next: inbox } },
+      { name: inbox, kind: "assign", accept: "inbox" },
+    ],
+    cases: [
+      {
+        name: t("starter.case_choice"),
+        inputs: [hello(), { says: offered[0] ?? other }],
+        expect: { step: offered.length ? toQueue(offered[0]) : anyone, ending: "assigned" },
+      },
+      { name: t("starter.case_closed"), figures: shut, inputs: [hello()], expect: { step: inbox, ending: "assigned" } },
+    ],
+  };
+}
+
+/** @param {FlowNames} names */
+function botFirst({ bots }) {
+  const [bot, handOver, anyone, goodbye] = /** @type {const} */ (["bot", "hand_over", "anyone", "goodbye"]).map(
+    (name) => t(`starter.${name}`),
+  );
+  const person = t("talk_to_person");
+  const exits = { solved: goodbye, hand_over: handOver, silence: goodbye, error: handOver };
+  const reply = { bot: { messages: [{ text: t("starter.bot_text") }] } };
+  return {
+    start: bot,
+    steps: [
+      { name: bot, kind: "bot", bot: bots[0] ?? "", person, exits },
+      { name: handOver, kind: "message", text: t("starter.hand_over_text"), exits: { next: anyone } },
+      { name: anyone, kind: "assign" },
+      { name: goodbye, kind: "close", text: t("starter.goodbye_text") },
+    ],
+    cases: [
+      {
+        name: t("starter.case_person"),
+        inputs: [hello(), reply, { says: person }],
+        expect: { step: anyone, ending: "assigned" },
+      },
+    ],
+  };
+}
+
+function orderLookUp() {
+  const [number, lookUp, tell, unknown, anyone, goodbye] = /** @type {const} */ ([
+    "number",
+    "look_up",
+    "tell",
+    "unknown",
+    "anyone",
+    "goodbye",
+  ]).map((name) => t(`starter.${name}`));
+  const [order, state, yes, no] = [t("starter.order"), t("starter.state"), t("yes"), t("no")];
+  const response = { status: 200, body: { state: t("starter.shipped") } };
+  return {
+    start: number,
+    steps: [
+      {
+        name: number,
+        kind: "question",
+        text: t("starter.number_text"),
+        variable: order,
+        exits: { answered: lookUp, invalid: anyone, timeout: anyone },
+      },
+      {
+        name: lookUp,
+        kind: "look_up",
+        address: `https://shop.example/orders/{vars.${order}}`,
+        save: { [state]: "state" },
+        exits: { found: tell, refused: unknown, error: anyone },
+      },
+      {
+        name: tell,
+        kind: "question",
+        text: t("starter.tell_text"),
+        expects: "choice",
+        choices: [yes, no],
+        exits: { [yes]: anyone, [no]: goodbye, invalid: anyone, timeout: goodbye },
+      },
+      { name: unknown, kind: "message", text: t("starter.unknown_text"), exits: { next: anyone } },
+      { name: anyone, kind: "assign" },
+      { name: goodbye, kind: "close", text: t("starter.goodbye_text") },
+    ],
+    cases: [
+      {
+        name: t("starter.case_order"),
+        inputs: [hello(), { says: "A-1042" }, { response }, { says: no }],
+        expect: { step: goodbye, ending: "closed", says: [response.body.state] },
+      },
+    ],
+  };
+}
+
+/** @type {Record<string, (names: FlowNames) => Json>} */
+export const STARTERS = { nothing: () => ({}), menu, bot: botFirst, order: orderLookUp };
+
+export const noBotYet = () => h("p", "remark", t("no_bot"), " ", h("a", { href: url("/admin/bots") }, t("create_bot")));

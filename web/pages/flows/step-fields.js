@@ -1,0 +1,126 @@
+// The form of each kind of step.
+
+import { fields } from "../lib/form.js";
+import { withBlanks } from "./blanks.js";
+import { condition } from "./condition.js";
+import { fraction, labels, list, numbered, oneOf, pairs, seconds, single, uniqueName } from "./controls.js";
+import { choices, field, t } from "./words.js";
+
+/** @param {string} group @param {string[]} values @returns {Partial<Field>} */
+const select = (group, values) => ({ type: "select", choices: choices(group, values) });
+
+/** @param {number} min @param {number} max @returns {Partial<Field>} */
+const whole = (min, max) => ({ type: "number", min, max, required: true });
+
+/** @param {string} name @param {unknown} value @returns {Partial<Field>} */
+const onlyIf = (name, value) => ({ when: (values) => values[name] === value });
+
+/** @param {{name: string}[]} entries */
+const namesOf = (entries) => entries.map(({ name }) => name);
+
+/** @param {FlowEditor} editor */
+const branches = (editor) =>
+  list({
+    add: t("add_branch"),
+    isOrdered: true,
+    isFramed: true,
+    fresh: (all) => ({ name: numbered(t("branch"), namesOf(all)), when: "" }),
+    entry(branch, all) {
+      const taken = () => [...namesOf(all()), "otherwise", "error"];
+      return fields(
+        [field("branch", { name: "name", ...uniqueName(taken) }), field("when", condition(editor))],
+        branch,
+      );
+    },
+  });
+
+const shares = list({
+  add: t("add_share"),
+  fresh: (all) => ({ name: numbered(t("share"), namesOf(all)), percent: 0 }),
+  entry(share, all) {
+    const taken = () => namesOf(all());
+    return fields([field("share", { name: "name", ...uniqueName(taken) }), field("percent", whole(0, 100))], share);
+  },
+});
+
+/** @param {FlowEditor} editor */
+const queues = ({ names }) =>
+  list({
+    add: t("add_queue"),
+    isOrdered: true,
+    fresh: (all) => names.queues.find((name) => !all.includes(name)) ?? "",
+    entry: (name) => single(field("queue", { type: "select", choices: names.queues.map((one) => [one, one]) }), name),
+  });
+
+/** @type {Record<Step["kind"], (editor: FlowEditor) => Field[]>} */
+export const STEP_FIELDS = {
+  message: (editor) => [
+    field("text", withBlanks(editor)),
+    field("buttons", { ...labels("button", "add_button"), hint: t("buttons_hint") }),
+  ],
+  question: (editor) => [
+    field("text", withBlanks(editor)),
+    field("expects", select("expects", ["text", "choice", "number", "email", "phone"])),
+    field("choices", {
+      ...labels("choice", "add_choice", ["answered", "invalid", "timeout"]),
+      ...onlyIf("expects", "choice"),
+      hint: t("choices_hint"),
+    }),
+    field("min", { ...fraction, ...onlyIf("expects", "number") }),
+    field("max", { ...fraction, ...onlyIf("expects", "number") }),
+    field("variable", { hint: t("variable_hint") }),
+    field("retry", { ...withBlanks(editor), hint: t("retry_hint") }),
+    field("tries", whole(1, 10)),
+    field("timeout_s", seconds),
+    field("pause_s", { ...seconds, hint: t("pause_hint") }),
+  ],
+  condition: (editor) => [field("branches", { control: branches(editor), hint: t("branches_hint") })],
+  split: () => [field("shares", { control: shares, hint: t("shares_hint") })],
+  hours: ({ names }) => [field("queue", { ...oneOf(names.queues), hint: t("hours_hint") })],
+  set: (editor) => [
+    field("target", select("target", ["variable", "property"])),
+    field("field"),
+    field("value", withBlanks(editor)),
+    field("is_expression", { type: "checkbox" }),
+  ],
+  look_up: (editor) => [
+    field("connection", { ...oneOf(editor.names.connections), hint: t("connection_hint") }),
+    field("address", { ...withBlanks(editor, "text"), hint: t("address_hint") }),
+    field("method", select("method", ["get", "post"])),
+    field("body", { ...pairs("field", "value"), ...onlyIf("method", "post"), hint: t("body_hint") }),
+    field("save_values", { name: "save", ...pairs("variable", "path"), hint: t("save_hint") }),
+    field("headers", pairs("header", "value")),
+    field("timeout_s", seconds),
+  ],
+  wait: () => [field("wait_s", seconds)],
+  bot: (editor) => [
+    field("bot", oneOf(editor.names.bots)),
+    field("text", { ...withBlanks(editor), hint: t("opening_hint") }),
+    field("person"),
+    field("turns_max", whole(1, 100)),
+    field("timeout_s", seconds),
+    field("pause_s", { ...seconds, hint: t("pause_hint") }),
+  ],
+  sub_flow: ({ names, draft }) => [
+    field("flow", { ...oneOf(names.flows.filter((name) => name !== draft.flow.name)), hint: t("sub_flow_hint") }),
+  ],
+  return: () => [],
+  assign: (editor) => [
+    field("queues", { control: queues(editor), hint: t("queues_hint") }),
+    field("skills", { type: "lines", when: ({ agent, skills }) => !agent || skills.length > 0 }),
+    field("agent", {
+      ...oneOf(editor.names.agents, t("any_agent")),
+      when: ({ agent, skills }) => Boolean(agent) || !skills.length,
+    }),
+    field("insist_s", {
+      ...seconds,
+      hint: t("insist_hint"),
+      when: ({ agent, skills }) => Boolean(agent) || skills.length > 0,
+    }),
+    field("priority", { type: "number", min: 0, max: 255, hint: t("priority_hint") }),
+    field("accept", select("accept", ["touchpoint", "manual", "automatic", "inbox"])),
+    field("ring_s", { ...seconds, ...onlyIf("accept", "manual") }),
+    field("wait_s", { ...seconds, hint: t("wait_hint") }),
+  ],
+  close: (editor) => [field("text", { ...withBlanks(editor), hint: t("last_text_hint") }), field("disposition")],
+};

@@ -1,0 +1,88 @@
+// The side panel for a step: its settings, exits and problems.
+
+import { h, patch } from "../lib/dom.js";
+import { icon } from "../lib/icons.js";
+import { empty, iconButton, once } from "../lib/ui.js";
+import { chooseTarget, removeStep } from "./actions.js";
+import { liveForm, uniqueName } from "./controls.js";
+import { sign } from "./drawing.js";
+import { changeStep } from "./edits.js";
+import { exitsOf, nextOf, stepOf } from "./kinds.js";
+import { problemText } from "./problems.js";
+import { noBotYet } from "./starters.js";
+import { STEP_FIELDS } from "./step-fields.js";
+import { field, t, word } from "./words.js";
+
+/** @param {FlowEditor} editor @param {Step} step @param {import("./kinds.js").Exit} exit */
+function exitLine(editor, step, { name, label, isRequired, isOwn }) {
+  const target = nextOf(step, name);
+  const otherwise = isRequired ? t("connect") : isOwn ? t("as_answered") : word("unconnected", name);
+  const onclick = once(() => chooseTarget(editor, { step: step.name, exit: name }));
+  return h(
+    "button",
+    { key: name, class: !target && isRequired ? "way open" : "way", onclick },
+    h("span", "clip", label),
+    " ",
+    h("span", target ? "clip" : "clip muted", target || otherwise),
+    icon(target ? "edit" : "plus"),
+  );
+}
+
+/** @param {FlowEditor} editor @param {string} name */
+function sources(editor, name) {
+  const steps = editor.draft.flow.steps.filter((step) => Object.values(step.exits).includes(name));
+  const link = (/** @type {Step} */ step) =>
+    h("button", { class: "quiet", onclick: () => editor.goTo(step.name) }, h("span", "clip", step.name));
+  return steps.length > 0 && [h("h3", {}, t("reached_from")), h("div", "tags", steps.map(link))];
+}
+
+/** @param {FlowEditor} editor @returns {FlowPanel} */
+export function stepPanel(editor) {
+  const { draft } = editor;
+  const first = stepOf(draft.flow, draft.selected);
+  if (!first) return { element: empty("plus", t("no_steps"), t("no_steps_text")) };
+  let { name } = first;
+
+  /** @param {Json} values @param {Element} [typedIn] */
+  function apply(values, typedIn) {
+    draft.change((flow) => {
+      changeStep(flow, name, values);
+      if (draft.selected === name) draft.selected = values.name;
+      name = values.name;
+    }, typedIn);
+  }
+
+  const taken = () => draft.flow.steps.map((step) => step.name);
+  const ways = h("div", "ways");
+  const problems = h("div", { class: "step-problems", role: "status" });
+  const element = h(
+    "div",
+    "stack",
+    h(
+      "div",
+      `bar kind-${first.kind}`,
+      sign(first.kind),
+      h("div", "grow", h("h2", {}, word("kind", first.kind)), h("small", {}, word("about_kind", first.kind))),
+      iconButton("bin", t("delete_step"), () => removeStep(editor, name)),
+    ),
+    first.kind === "bot" && !editor.names.bots.length && noBotYet(),
+    liveForm([field("name", uniqueName(taken)), ...STEP_FIELDS[first.kind](editor)], first, apply),
+    ways,
+    problems,
+  );
+
+  function refresh() {
+    const step = stepOf(draft.flow, name);
+    if (!step) return;
+    const exits = exitsOf(step).map((exit) => exitLine(editor, step, exit));
+    patch(ways, exits.length > 0 && h("h3", {}, t("exits")), exits, sources(editor, name));
+    // An open exit shows at the exit itself.
+    const own = draft.review?.problems.filter((one) => one.step === name && one.code !== "open_exit") ?? [];
+    patch(
+      problems,
+      own.map((problem) => h("p", "bad", problemText(problem, draft.flow))),
+    );
+  }
+
+  return { element, refresh, first: () => element.querySelector("input") };
+}

@@ -1,0 +1,54 @@
+// The choice of a flow in a touchpoint's dialog. The touchpoint's entrance keeps it.
+
+import { connectorsOf, entranceOf } from "../admin/connector.js";
+import { h } from "../lib/dom.js";
+import { call, url } from "../shell/session.js";
+import { field, t } from "./words.js";
+
+/** @param {Api.Connector[]} connectors */
+export async function flowChoice(connectors) {
+  const published = (await call("flows")).filter((flow) => flow.published);
+  /** @type {Choice[]} */
+  const choices = published.map(({ id, name }) => [id, name]);
+
+  /** A provider's entrance cannot be made without its settings. @param {string} channel as the cluster's API names it */
+  function plainConnector(channel) {
+    const [first] = connectorsOf(connectors, { settings: { channel } });
+    return first?.transport === "provider" ? undefined : first;
+  }
+
+  return {
+    /** @param {Json} row a touchpoint of the list */
+    tag(row) {
+      const flow = published.find(({ id }) => id === row.entrance?.settings.flow);
+      return flow && h("small", "clip", `${t("flow")}: `, h("a", { href: url(`/flows/${flow.id}`) }, flow.name));
+    },
+
+    /** @param {Json} row nothing for a new touchpoint */
+    field: (row) =>
+      field("flow", {
+        type: "select",
+        choices: [["", t("no_flow")], ...choices],
+        hint: t("touchpoint_hint"),
+        when: ({ channel }) => choices.length > 0 && Boolean(row?.entrance ?? plainConnector(channel)),
+      }),
+
+    /** @param {string} touchpoint @param {{channel: string, flow: string}} values */
+    async save(touchpoint, { channel, flow }) {
+      const entrance = await entranceOf({ id: touchpoint });
+      if (flow === (entrance?.settings.flow ?? "")) return;
+      if (entrance) {
+        const { connector, settings } = entrance;
+        await call("entrances/save", {
+          touchpoint,
+          channel: entrance.channel,
+          connector,
+          settings: { ...settings, flow },
+        });
+        return;
+      }
+      const connector = plainConnector(channel);
+      if (connector) await call("entrances/save", { touchpoint, channel: connector.channel, settings: { flow } });
+    },
+  };
+}

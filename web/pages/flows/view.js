@@ -1,0 +1,21 @@
+// The screen of flows: their list, or the editor of one.
+
+import { h } from "../lib/dom.js";
+import { call } from "../shell/session.js";
+import { lastSave } from "./draft.js";
+import { Editor } from "./editor.js";
+import { showList } from "./list.js";
+
+await new Promise((onload, onerror) => {
+  const href = new URL("../styles/flows.css", import.meta.url).href;
+  document.head.append(h("link", { rel: "stylesheet", href, onload, onerror }));
+});
+
+/** @type {View} */
+export async function view(element, [id], signal) {
+  await lastSave();
+  if (!id) return showList(element);
+  const [stored, names, flows] = await Promise.all([call("flows/get", { id }), call("flows/names"), call("flows")]);
+  const others = flows.filter((flow) => flow.id !== id).map((flow) => flow.name);
+  if (!signal.aborted) new Editor(stored, names, others).mount(element, signal);
+}
