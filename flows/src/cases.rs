@@ -228,9 +228,10 @@ impl Report {
         report
     }
 
-    /// Whether all have passed.
-    #[must_use]
-    pub fn has_passed(&self) -> bool {
-        self.cases.iter().all(|case| case.mismatches.is_empty())
+    /// Each mismatch as a sentence.
+    pub fn failures(&self) -> impl Iterator<Item = String> {
+        self.cases
+            .iter()
+            .flat_map(|case| case.mismatches.iter().map(|one| format!("case '{}': {one}", case.name)))
     }
 }

@@ -7,6 +7,7 @@ use crate::name::{CONTACT_FIELDS, MAPS, Name, QUEUE_FIELDS, TEXTS};
 use crate::plain::{cut, plain};
 use cel::common::ast::{CallExpr, EntryExpr, Expr, IdedExpr, LiteralValue, operators};
 use cel::extractors::This;
+use cel::parser::PrattParser;
 use cel::{Context, Env};
 use std::collections::BTreeSet;
 use std::sync::{Arc, LazyLock};
@@ -48,7 +49,7 @@ impl Expression {
         if source.len() > EXPRESSION_BYTES_MAX {
             return Err(Fault::TooLong { field: "expression", max: EXPRESSION_BYTES_MAX });
         }
-        let parser = ENV.parser().max_recursion_depth(NESTING_MAX).error_recovery_limit(1);
+        let parser = PrattParser::new().max_recursion_depth(NESTING_MAX).error_recovery_limit(1);
         let tree = parser.parse(source).map_err(|errors| {
             let first = errors.errors.first();
             malformed(first.map(|error| format!("{} (at {})", error.msg, error.pos.1)).unwrap_or_default())
@@ -62,7 +63,7 @@ impl Expression {
         if depth > DEPTH_MAX {
             return Err(malformed("it is nested too deeply"));
         }
-        if let Some(path) = path(node) {
+        if let Some(path) = path(node, DEPTH_MAX) {
             return self.note(&path);
         }
         let children: Vec<&IdedExpr> = match &node.expr {
@@ -77,10 +78,15 @@ impl Expression {
                     EntryExpr::StructField(field) => vec![&field.value],
                 })
                 .collect(),
+            Expr::Select(select) if select.test => {
+                return Err(Fault::UnknownName { name: "has()".to_owned() });
+            }
             Expr::Select(select) => vec![&select.operand],
             Expr::Literal(_) | Expr::Ident(_) => Vec::new(),
             Expr::Struct(object) => return Err(Fault::UnknownName { name: object.type_name.clone() }),
-            Expr::Comprehension(_) | Expr::Unspecified => return Err(malformed("it has a macro")),
+            Expr::Comprehension(_) | Expr::Unspecified => {
+                return Err(Fault::UnknownName { name: "all(), exists(), filter() or map()".to_owned() });
+            }
         };
         children.into_iter().try_for_each(|child| self.visit(child, depth + 1))
     }
@@ -143,16 +149,16 @@ fn malformed(error: impl ToString) -> Fault {
 }
 
 /// The parts of a name such as `queues["Sales"].open`.
-fn path(node: &IdedExpr) -> Option<Vec<&str>> {
+fn path(node: &IdedExpr, parts_max: usize) -> Option<Vec<&str>> {
     let (parent, last) = match &node.expr {
         Expr::Ident(root) => return Some(vec![root]),
-        Expr::Select(select) => (&*select.operand, select.field.as_str()),
+        Expr::Select(select) if !select.test => (&*select.operand, select.field.as_str()),
         Expr::Call(call) if call.func_name == operators::INDEX => {
             (call.args.first()?, literal(call.args.get(1)?)?)
         }
         _ => return None,
     };
-    let mut parts = path(parent)?;
+    let mut parts = path(parent, parts_max.checked_sub(1)?)?;
     parts.push(last);
     Some(parts)
 }

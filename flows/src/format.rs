@@ -307,7 +307,7 @@ choice! {
         Manual,
         /// An offer that the desk accepts.
         Automatic,
-        /// The inbox of the first queue. A chat has none, and is offered.
+        /// The inbox. A chat has none, and is offered.
         Inbox,
     }
 }

@@ -55,6 +55,8 @@ pub enum Fault {
     UnknownQueue { name: String },
     #[error("there is no agent '{name}'")]
     UnknownAgent { name: String },
+    #[error("no agent has the skill '{name}'")]
+    UnknownSkill { name: String },
     #[error("there is no bot '{name}'")]
     UnknownBot { name: String },
     #[error("there is no connection '{name}'")]
@@ -79,6 +81,8 @@ pub enum Fault {
     EmptyRange,
     #[error("an assignment has skills or an agent, not both")]
     SkillsAndAgent,
+    #[error("an inbox is for all agents of its queue: remove the skills and the agent, or choose an offer")]
+    InboxForAll,
     #[error(
         "the address must begin with https:// and a host without blanks, or be the rest after a connection's"
     )]

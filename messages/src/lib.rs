@@ -80,5 +80,6 @@ pub use store::{blobs, copy, jobs, leases, master, rotation, seal, sql};
 /// Opens and migrates a store. A new store gets a new key file, unless there is one.
 pub async fn open(location: &Location, key_file: &std::path::Path, clock: Clock) -> Result<Store> {
     message::start_counting();
+    runs::start_counting();
     Store::open(&SCHEMA, location, key_file, clock).await
 }

@@ -148,7 +148,7 @@ pub(crate) async fn push(tx: &mut Tx, conversation: &Conversation, task: Task) -
     jobs::push(tx, &place, &task, None).await
 }
 
-/// Queues a conversation's start. The cluster cannot start one in an inbox of the caller's choice, so that is a second call.
+/// Queues a conversation's start. Only an inbox touchpoint starts one in an inbox; elsewhere that is a second call.
 pub(crate) async fn push_start(tx: &mut Tx, conversation: &Conversation, start: Start) -> Result {
     let for_inbox = start.assignment.clone().filter(|assign| assign.accept == Accept::Inbox);
     push(tx, conversation, Task::Start(start)).await?;

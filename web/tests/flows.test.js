@@ -223,14 +223,15 @@ describe("flows", () => {
   it("an assignment reaches an agent, a skill or an inbox, from any touchpoint", async () => {
     const firm = await company(account);
     const [ana, ben] = [await firm.agent("Ana", [firm.billing]), await firm.agent("Ben", [firm.billing])];
-    const [anas, bens] = [await ana.desk(), await ben.desk()];
+    const { agent } = await firm.agent("Cleo", [firm.billing]);
+    await firm.admin.call("Supervisor/SetSkills", { agent, skills: [{ name: "es", level: 1 }] });
     const branches = ["ben", "skill"].map((name) => ({ name, when: `message == "${name}"` }));
     const flow = await publish(
       firm,
       flowOf([
         step("which", "condition", { branches }, { ben: "ben", skill: "skill", otherwise: "inbox" }),
         assign("ben", "Billing", { agent: "Ben", accept: "automatic" }),
-        assign("skill", "Billing", { skills: ["es"], insist_s: 0, accept: "manual" }),
+        assign("skill", "Billing", { skills: ["es"], insist_s: 0 }),
         assign("inbox", "Billing", { accept: "inbox" }),
       ]),
     );
@@ -241,6 +242,7 @@ describe("flows", () => {
       const inbox = await ana.call("conversations/inbox");
       return inbox.count === 2 && inbox;
     });
+    const [anas, bens] = [await ana.desk(), await ben.desk()];
     await pulled.begin("c", "skill");
     await pulled.begin("d", "ben");
     await until(() => bens.work.length);
@@ -255,11 +257,15 @@ describe("flows", () => {
   it("an assignment that cannot be made takes its exit error, and at last the fallback queue", async () => {
     const firm = await company(account);
     const { id: queue } = await firm.admin.call("Admin/CreateQueue", { settings: { name: "Gone" } });
+    await firm.admin.call("Admin/ChangeQueue", {
+      queue: firm.support,
+      settings: { waiting_max: 1 },
+      mask: ["waiting_max"],
+    });
+    await (await chatter(await firm.chat())).write("I fill the queue");
+    await until(async () => (await firm.live())[0]?.queue);
     await until(async () => (await firm.admin.call("flows/names")).queues.includes("Gone"));
-    const steps = [
-      assign("refused", "Support", { skills: ["ñ".repeat(40)] }, { error: "gone" }),
-      assign("gone", "Gone"),
-    ];
+    const steps = [assign("refused", "Support", {}, { error: "gone" }), assign("gone", "Gone")];
     const chat = await firm.chat({ flow: await publish(firm, flowOf(steps, { fallback_queue: "Billing" })) });
     await firm.admin.call("Admin/DeleteQueue", { id: queue });
     const visitor = await chatter(chat);

@@ -144,6 +144,7 @@ fn unknown(reference: Reference, lookup: Lookup<'_>) -> Option<Fault> {
         (2.., _) => Fault::Ambiguous { name },
         (0, Kind::Queue) => Fault::UnknownQueue { name },
         (0, Kind::Agent) => Fault::UnknownAgent { name },
+        (0, Kind::Skill) => Fault::UnknownSkill { name },
         (0, Kind::Bot) => Fault::UnknownBot { name },
         (0, Kind::Connection) => Fault::UnknownConnection { name },
         (0, Kind::Flow) => Fault::UnknownFlow { name },

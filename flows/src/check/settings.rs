@@ -1,7 +1,7 @@
 //! The checks of one step's settings.
 
 use crate::Fault;
-use crate::format::{Action, Assign, Expected, LookUp, Question, Step};
+use crate::format::{Accept, Action, Assign, Expected, LookUp, Question, Step};
 use crate::limits::{CHOICES_MAX, ENTRIES_MAX, LOOK_UP_MAX_S, NAME_MAX, TARGETS_MAX, TEXT_MAX, WAIT_MAX_S};
 use crate::plain::plain;
 use std::collections::BTreeSet;
@@ -113,6 +113,8 @@ impl Check {
         assign.queues.iter().for_each(|queue| self.text("queues", queue, usize::MAX));
         assign.skills.iter().for_each(|skill| self.text("skills", skill, SKILL_MAX));
         self.unless(assign.skills.is_empty() || assign.agent.is_empty(), Fault::SkillsAndAgent);
+        let is_for_all = assign.skills.is_empty() && assign.agent.is_empty();
+        self.unless(is_for_all || assign.accept != Accept::Inbox, Fault::InboxForAll);
         self.range("insist_s", assign.insist_s, 0..=86_400);
         self.range("ring_s", assign.ring_s, 1..=600);
         self.range("wait_s", assign.wait_s, 0..=WAIT_MAX_S);

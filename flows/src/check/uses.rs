@@ -12,6 +12,7 @@ pub(crate) const BOT_QUEUE: &str = "bot_queue";
 pub enum Kind {
     Queue,
     Agent,
+    Skill,
     Bot,
     Connection,
     Flow,
@@ -68,6 +69,7 @@ impl<'a> Uses<'a> {
             Action::SubFlow(sub_flow) => uses.name(Kind::Flow, &sub_flow.flow),
             Action::Assign(assign) => {
                 assign.queues.iter().for_each(|queue| uses.name(Kind::Queue, queue));
+                assign.skills.iter().for_each(|skill| uses.name(Kind::Skill, skill));
                 uses.name(Kind::Agent, &assign.agent);
             }
             Action::Close(close) => uses.texts.push(&close.text),

@@ -15,7 +15,7 @@ pub struct Binding {
     pub id: String,
 }
 
-/// A domain's things of one kind. Of flows, only published ones count.
+/// A domain's things of one kind. Of flows, only published ones count. Skills are the cluster's alone.
 pub async fn of_kind(db: &Db, domain: &str, kind: Kind) -> Result<Vec<Binding>> {
     let select = |source: &str| format!("SELECT id, name FROM {source} AND domain = $1 ORDER BY LOWER(name)");
     let rows: Vec<(String, String)> = match kind {
@@ -27,6 +27,7 @@ pub async fn of_kind(db: &Db, domain: &str, kind: Kind) -> Result<Vec<Binding>> 
         }
         Kind::Connection => db.all(&select("connection WHERE TRUE"), args![domain]).await?,
         Kind::Flow => db.all(&select("flow WHERE published <> ''"), args![domain]).await?,
+        Kind::Skill => Vec::new(),
         Kind::Bot => bots::names(db, domain).await?,
     };
     Ok(rows.into_iter().map(|(id, name)| Binding { kind, name, id }).collect())
@@ -48,13 +49,20 @@ pub async fn find(
 pub struct Names(Vec<Binding>);
 
 impl Names {
-    /// All of them.
-    pub async fn of(db: &Db, domain: &str) -> Result<Self> {
-        let mut all = Vec::new();
+    /// All of them, with the skills that its agents have.
+    pub async fn of(db: &Db, domain: &str, skills: Vec<String>) -> Result<Self> {
+        let skill = |name: String| Binding { kind: Kind::Skill, id: name.clone(), name };
+        let mut all: Vec<_> = skills.into_iter().map(skill).collect();
         for kind in [Kind::Queue, Kind::Agent, Kind::Bot, Kind::Connection, Kind::Flow] {
             all.extend(of_kind(db, domain, kind).await?);
         }
         Ok(Self(all))
+    }
+
+    /// The names of one kind.
+    #[must_use]
+    pub fn list(&self, kind: Kind) -> Vec<String> {
+        self.0.iter().filter(|one| one.kind == kind).map(|one| one.name.clone()).collect()
     }
 
     /// The id that a name was bound to, while that thing exists; or else those that have the name now.

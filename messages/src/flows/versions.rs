@@ -35,6 +35,8 @@ pub struct Review {
     pub problems: Vec<Problem>,
     /// Its cases.
     pub tests: Report,
+    /// The faults and the failed cases in English, for a program to print.
+    pub sentences: Vec<String>,
     #[serde(skip)]
     bindings: Vec<Binding>,
 }
@@ -51,21 +53,23 @@ pub struct Publication {
 
 impl Review {
     fn has_passed(&self) -> bool {
-        self.problems.is_empty() && self.tests.has_passed()
+        self.sentences.is_empty()
     }
 }
 
 /// Checks a flow against a domain's names, and runs its cases. A version has bindings; a draft has none.
-pub async fn review(db: &Db, domain: &str, flow: Flow, bound: Vec<Binding>) -> Result<Review> {
-    let names = Names::of(db, domain).await?;
+pub async fn review(db: &Db, domain: &str, names: &Names, flow: Flow, bound: Vec<Binding>) -> Result<Review> {
     let program = compile(db, domain, flow, bound.clone()).await?.program;
     let bind = |reference: Reference| {
         let id = (*names.ids(&reference, &bound).first()?).to_owned();
         Some(Binding { kind: reference.kind, name: reference.name, id })
     };
+    let problems = check::problems(&program, &|reference| names.ids(reference, &bound).len());
+    let tests = Report::of(&program);
     Ok(Review {
-        problems: check::problems(&program, &|reference| names.ids(reference, &bound).len()),
-        tests: Report::of(&program),
+        sentences: problems.iter().map(Problem::to_string).chain(tests.failures()).collect(),
+        problems,
+        tests,
         bindings: check::references(&program).into_iter().filter_map(bind).collect(),
     })
 }
@@ -100,12 +104,13 @@ pub async fn content(db: &Db, domain: &str, flow: &str, number: i64) -> Result<F
 pub async fn publish(
     store: &Store,
     domain: &str,
+    names: &Names,
     user: &str,
     flow: &str,
     revision: i64,
 ) -> Result<Publication> {
     let Draft { draft, revision: reviewed, .. } = drafts::get(store, domain, flow).await?;
-    let review = review(store, domain, draft.0.clone(), Vec::new()).await?;
+    let review = review(store, domain, names, draft.0.clone(), Vec::new()).await?;
     if !review.has_passed() {
         return Ok(Publication { review, number: None });
     }
@@ -134,9 +139,15 @@ pub async fn publish(
 }
 
 /// Publishes an archived version again, if it still passes its review. The draft stays.
-pub async fn go_back(store: &Store, domain: &str, flow: &str, number: i64) -> Result<Publication> {
+pub async fn go_back(
+    store: &Store,
+    domain: &str,
+    names: &Names,
+    flow: &str,
+    number: i64,
+) -> Result<Publication> {
     let Stored { id, content, bindings } = stored(store, domain, flow, number).await?;
-    let review = review(store, domain, content.0, bindings.0).await?;
+    let review = review(store, domain, names, content.0, bindings.0).await?;
     if !review.has_passed() {
         return Ok(Publication { review, number: None });
     }

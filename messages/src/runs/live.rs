@@ -11,7 +11,7 @@ use crate::{ConversationId, Db, Result, Tx};
 use flows::check::Kind;
 use flows::exits::ERROR;
 use flows::facts::Facts;
-use flows::run::{self, Input, Run};
+use flows::run::{self, Ending, Input, Run};
 use opentelemetry::KeyValue;
 use opentelemetry::metrics::Counter;
 use std::collections::BTreeMap;
@@ -31,6 +31,14 @@ static ERRORS: LazyLock<Counter<u64>> = LazyLock::new(|| {
         .with_description("Steps of flows that took their exit error.")
         .build()
 });
+
+/// A rate misses the first increase of a series that did not exist.
+pub(crate) fn start_counting() {
+    ERRORS.add(0, &[]);
+    for ending in [Ending::Assigned, Ending::Closed, Ending::Fallback, Ending::Left] {
+        ENDED.add(0, &[KeyValue::new("ending", ending.word())]);
+    }
+}
 
 record! {
     /// A stored run.

@@ -9,4 +9,5 @@ mod speech;
 
 pub(crate) use inputs::{Moment, begin, former_start, hear, note, take_back};
 pub use inputs::{RECALL_REASON, answer, interrupt, postpone, refuse, wake_due};
+pub(crate) use live::start_counting;
 pub use reading::{Pending, Replayed, View, is_at_turn, pending, recent, view};

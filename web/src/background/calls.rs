@@ -166,7 +166,11 @@ async fn judge(
             tracing::warn!(touchpoint = conversation.touchpoint, %problem, "a refused route is skipped");
             start.route = Route::default();
         }
-        (_, Task::Start(_)) => return Ok(Some(problem.to_string())),
+        (_, Task::Start(start)) => {
+            if !start.assignment.as_deref_mut().is_some_and(assignments::offer_instead) {
+                return Ok(Some(problem.to_string()));
+            }
+        }
         _ => return Ok(None),
     }
     job.request_id = client::request_id();

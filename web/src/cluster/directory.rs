@@ -92,6 +92,22 @@ pub(crate) async fn fetch(cluster: &Cluster, id: &str) -> Result<Option<Resource
     Ok(cluster.client.call(id, list).await?.filter(|resource| resource.id == id))
 }
 
+/// The names of the skills that a domain's agents have.
+pub(crate) async fn skills(cluster: &Cluster, domain: &str) -> Result<Vec<String>> {
+    let mut names = std::collections::BTreeSet::new();
+    let mut request = v1::ListRequest { domain: domain.to_owned(), follows_next: true, ..Default::default() };
+    loop {
+        let asked = &request;
+        let list = |node| async move { AdminClient::new(node).list_agents(asked.clone()).await };
+        let page = cluster.client.call(domain, list).await?;
+        names.extend(page.agents.into_iter().flat_map(|agent| agent.skills).map(|skill| skill.name));
+        if page.next.is_empty() {
+            return Ok(names.into_iter().collect());
+        }
+        request.after = page.next;
+    }
+}
+
 /// Copies an account's new and renamed domains to the store.
 pub(crate) async fn sync_domains(tier: &Tier, account: &str) -> Result {
     let request = &v1::ListDomainsRequest { account: account.to_owned(), ..Default::default() };

@@ -3,12 +3,14 @@
 use super::{Caller, done};
 use crate::Result;
 use crate::api::{Id, Nothing, answers, requests};
+use crate::cluster::directory;
 use flows::Flow;
 use flows::check::Kind;
 use flows::compare::{self, Difference};
+use flows::format::Action;
 use messages::connections::{self, Connection};
 use messages::facts::passages::{self, Count};
-use messages::flows::{self as stored, Draft, Listed, Publication, Review, Version};
+use messages::flows::{self as stored, Draft, Listed, Names, Publication, Review, Version};
 use messages::sql::Json;
 use messages::{ConversationId, entrances, runs};
 
@@ -59,6 +61,7 @@ answers! {
     pub(super) struct FlowNames {
         queues: Vec<String>,
         agents: Vec<String>,
+        skills: Vec<String>,
         bots: Vec<String>,
         connections: Vec<String>,
         flows: Vec<String>,
@@ -82,21 +85,35 @@ pub(super) async fn list(caller: &Caller, _: Nothing) -> Result<Vec<FlowRow>> {
     Ok(stored::list(caller.store(), &caller.domain.id).await?.into_iter().map(row).collect())
 }
 
-async fn names_of(caller: &Caller, kind: Kind) -> Result<Vec<String>> {
-    Ok(stored::of_kind(caller.store(), &caller.domain.id, kind)
-        .await?
-        .into_iter()
-        .map(|one| one.name)
-        .collect())
+async fn all_names(caller: &Caller) -> Result<Names> {
+    let skills = directory::skills(&caller.cluster(caller.user.role)?, &caller.domain.id).await?;
+    Ok(Names::of(caller.store(), &caller.domain.id, skills).await?)
+}
+
+/// The same without a call to the cluster, unless a flow has skills: going back must work in an outage too.
+async fn names_for(caller: &Caller, flow: &Flow) -> Result<Names> {
+    if flow
+        .steps
+        .iter()
+        .any(|step| matches!(&step.action, Action::Assign(assign) if !assign.skills.is_empty()))
+    {
+        return all_names(caller).await;
+    }
+    Ok(Names::of(caller.store(), &caller.domain.id, Vec::new()).await?)
 }
 
 pub(super) async fn names(caller: &Caller, _: Nothing) -> Result<FlowNames> {
+    let names = match all_names(caller).await {
+        Err(problem) if problem.is_passing() => names_for(caller, &Flow::default()).await?,
+        names => names?,
+    };
     Ok(FlowNames {
-        queues: names_of(caller, Kind::Queue).await?,
-        agents: names_of(caller, Kind::Agent).await?,
-        bots: names_of(caller, Kind::Bot).await?,
-        connections: names_of(caller, Kind::Connection).await?,
-        flows: names_of(caller, Kind::Flow).await?,
+        queues: names.list(Kind::Queue),
+        agents: names.list(Kind::Agent),
+        skills: names.list(Kind::Skill),
+        bots: names.list(Kind::Bot),
+        connections: names.list(Kind::Connection),
+        flows: names.list(Kind::Flow),
     })
 }
 
@@ -119,18 +136,23 @@ pub(super) async fn save(caller: &Caller, SaveFlow { id, revision, flow }: SaveF
 }
 
 pub(super) async fn check(caller: &Caller, CheckFlow { flow }: CheckFlow) -> Result<Review> {
-    Ok(stored::review(caller.store(), &caller.domain.id, flow, Vec::new()).await?)
+    let names = names_for(caller, &flow).await?;
+    Ok(stored::review(caller.store(), &caller.domain.id, &names, flow, Vec::new()).await?)
 }
 
 pub(super) async fn publish(
     caller: &Caller,
     FlowRevision { id, revision }: FlowRevision,
 ) -> Result<Publication> {
-    Ok(stored::publish(caller.store(), &caller.domain.id, &caller.user.name, &id, revision).await?)
+    let (store, domain) = (caller.store(), &caller.domain.id);
+    let names = names_for(caller, &stored::content(store, domain, &id, 0).await?).await?;
+    Ok(stored::publish(store, domain, &names, &caller.user.name, &id, revision).await?)
 }
 
 pub(super) async fn go_back(caller: &Caller, OfVersion { id, number }: OfVersion) -> Result<Publication> {
-    Ok(stored::go_back(caller.store(), &caller.domain.id, &id, number).await?)
+    let (store, domain) = (caller.store(), &caller.domain.id);
+    let names = names_for(caller, &stored::content(store, domain, &id, number).await?).await?;
+    Ok(stored::go_back(store, domain, &names, &id, number).await?)
 }
 
 pub(super) async fn version(caller: &Caller, OfVersion { id, number }: OfVersion) -> Result<Flow> {
@@ -152,7 +174,11 @@ pub(super) async fn delete(caller: &Caller, Id { id }: Id) -> Result<Nothing> {
 }
 
 pub(super) async fn run(caller: &Caller, Id { id }: Id<ConversationId>) -> Result<runs::View> {
-    Ok(runs::view(caller.store(), &caller.readable(&id).await?.conversation).await?)
+    let conversation = caller.readable(&id).await?.conversation;
+    if conversation.ended_at.is_some() {
+        super::audit::note_reading(caller, "conversations/run", &id).await?;
+    }
+    Ok(runs::view(caller.store(), &conversation).await?)
 }
 
 pub(super) async fn leave(caller: &Caller, Id { id }: Id<ConversationId>) -> Result<Nothing> {

@@ -1,0 +1,57 @@
+//! Checks, runs and replays of whole flows.
+
+mod checks;
+mod graphs;
+mod replays;
+mod runs;
+
+use flows::answer::Addresses;
+use flows::facts::Facts;
+use flows::run::{self, Effect, Input, Run};
+use flows::{Flow, Program};
+use serde_json::{Value, json};
+
+const ADDRESSES: Addresses = Addresses { email: |text| Some(text.to_owned()), phone: |_, _| None };
+
+/// A flow that begins with its first step.
+fn flow(steps: &Value) -> Flow {
+    let file =
+        json!({ "name": "Main", "fallback_queue": "Fallback", "start": steps[0]["name"], "steps": steps });
+    Flow::read(&file.to_string()).unwrap()
+}
+
+fn program(steps: &Value) -> Program {
+    Program::new(flow(steps), [].into(), ADDRESSES)
+}
+
+fn says(text: &str) -> Input {
+    Input::Says(text.to_owned())
+}
+
+fn bot(reply: Value) -> Input {
+    Input::Bot(serde_json::from_value(reply).unwrap())
+}
+
+/// A run after some inputs, and the texts that it has said.
+fn play(program: &Program, inputs: impl IntoIterator<Item = Input>) -> (Run, Vec<String>) {
+    let (mut run, mut texts) = (Run::new(Facts::default(), 0), Vec::new());
+    for input in inputs {
+        for effect in run::step(program, &mut run, input.clone(), 0)
+            .unwrap_or_else(|_| panic!("{input:?} does not fit"))
+        {
+            if let Effect::Say(speech) = effect {
+                texts.push(speech.text);
+            }
+        }
+    }
+    (run, texts)
+}
+
+/// A run's way, as `step>exit` in a line.
+fn way(run: &Run) -> String {
+    run.path
+        .iter()
+        .map(|passage| format!("{}>{}", passage.place.step, passage.exit))
+        .collect::<Vec<_>>()
+        .join(" ")
+}
