@@ -37,6 +37,8 @@ pub enum Command {
     Doctor(doctor::Args),
     /// Show how a mail is read.
     Inspect(inspect::Args),
+    /// Check, test, export and import flows.
+    Flow(crate::commands::flow::Args),
     /// Operate a running cluster.
     Ctl(Box<ctl::Args>),
     /// Restore a cluster from a backup.
@@ -62,6 +64,7 @@ impl Cli {
             Command::Token(args) => token::run(args),
             Command::Doctor(args) => runtime::run(None, doctor::run(args)),
             Command::Inspect(args) => inspect::run(&args),
+            Command::Flow(args) => crate::commands::flow::run(args),
             Command::Ctl(args) => runtime::run(None, ctl::run(*args)),
             Command::Restore(args) => runtime::run(None, restore::run(args)),
         }

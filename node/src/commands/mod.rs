@@ -5,6 +5,7 @@ pub mod config;
 pub mod ctl;
 pub mod demo;
 pub mod doctor;
+pub mod flow;
 pub mod inspect;
 mod key_file;
 pub mod restore;
