@@ -3,6 +3,7 @@
 mod colleague;
 mod company;
 mod customers;
+mod flow;
 pub(crate) mod mailbox;
 pub(crate) mod phone;
 
@@ -29,6 +30,7 @@ pub(crate) struct Example {
 pub(crate) async fn start(tier: &Arc<Tier>, customers: u32) -> Result<String> {
     if messages::domains::accounts(&tier.store).await?.is_empty() {
         company::found(tier).await?;
+        flow::set_up(tier).await?;
     }
     let staff = users::list(&tier.store, company::ACCOUNT).await?;
     let administrator = staff.iter().find(|user| user.role == users::Role::Administrator && !user.disabled);

@@ -1,0 +1,44 @@
+//! The flow of the shop's chat, with its built-in bot.
+
+use super::company::{CHAT, DOMAIN};
+use crate::{Problem, Result, Tier};
+use flows::Flow;
+use messages::entrances::{self, Change, Settings};
+use messages::flows::{self as stored, Draft, Names};
+use messages::sql::Json;
+use messages::{bots, domains};
+use std::time::Duration;
+
+const AUTHOR: &str = "Ana";
+
+pub(super) async fn set_up(tier: &Tier) -> Result {
+    let store = &tier.store;
+    let bot = serde_json::from_str(include_str!("bot.json")).map_err(Problem::invalid)?;
+    let draft = Json(Flow::read(include_str!("flow.json")).map_err(Problem::invalid)?);
+    let mut tx = store.begin().await?;
+    bots::save(&mut tx, DOMAIN, bot).await?;
+    let Draft { id, revision, .. } =
+        stored::save(&mut tx, DOMAIN, AUTHOR, Draft { draft, ..Draft::default() }).await?;
+    tx.commit().await?;
+    publish(tier, &id, revision).await?;
+
+    let (domain, chat) =
+        (domains::get(store, DOMAIN).await?, entrances::get(store, CHAT).await?.unwrap_or_default());
+    let settings = Settings { flow: id, ..chat.settings.0 };
+    let mut tx = store.begin().await?;
+    entrances::save(&mut tx, &domain, Change { touchpoint: chat.touchpoint, settings, ..Change::default() })
+        .await?;
+    Ok(tx.commit().await?)
+}
+
+/// The store's copy of the queues follows the cluster by a moment.
+async fn publish(tier: &Tier, id: &str, revision: i64) -> Result {
+    for _ in 0..300 {
+        let names = Names::of(&tier.store, DOMAIN, Vec::new()).await?;
+        if stored::publish(&tier.store, DOMAIN, &names, AUTHOR, id, revision).await?.number.is_some() {
+            return Ok(());
+        }
+        tokio::time::sleep(Duration::from_millis(100)).await;
+    }
+    Err(Problem::unavailable("the example's queues did not reach the store within 30 s"))
+}
