@@ -165,6 +165,16 @@ groups:
         annotations:
           summary: "The app or provider of {{ $labels.touchpoint }} keeps failing"
           runbook: docs/operate/alerts/CentralitaTouchpointFailing.md
+      - alert: CentralitaFlowErrors
+        expr: >-
+          sum by (namespace, job) (rate(centralita_flow_errors_total[10m]))
+          > 0.1 * sum by (namespace, job) (rate(centralita_flow_runs_total[10m]))
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Steps of flows fail in over a tenth of their runs"
+          runbook: docs/operate/alerts/CentralitaFlowErrors.md
       - alert: CentralitaTierUnavailable
         expr: sum by (namespace, job) (rate(centralita_web_refusals_total{reason="UNAVAILABLE"}[2m])) > 0
         for: 5m

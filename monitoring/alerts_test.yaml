@@ -77,6 +77,18 @@ tests:
       - expr: count(ALERTS{alertname="CentralitaTouchpointFailing", alertstate="firing", touchpoint="touch_1_2"})
         eval_time: 50m
         exp_samples: [{ labels: "{}", value: 1 }]
+  - interval: 1m
+    input_series:
+      - *scraped
+      - series: centralita_flow_runs_total{ending="assigned"}
+        values: 0+100x50
+      - series: centralita_flow_errors_total
+        values: 0+1x20 50+30x29
+    promql_expr_test:
+      - { expr: ALERTS, eval_time: 20m, exp_samples: [] }
+      - expr: count(ALERTS{alertname="CentralitaFlowErrors", alertstate="firing"})
+        eval_time: 50m
+        exp_samples: [{ labels: "{}", value: 1 }]
   - name: all pods of one tier vanish
     interval: 1m
     input_series:
