@@ -36,7 +36,7 @@ WEB_LINTS = Phase(
     "web: lints and types",
     [
         command("npm --prefix web run --silent check"),
-        command(_BIOME, "mail.mjs", "webhooks.mjs", folder=ROOT / "benches"),
+        command(_BIOME, "mail.mjs", "webhooks.mjs", "flows.mjs", folder=ROOT / "benches"),
     ],
     after=[NODE_MODULES],
 )
@@ -65,6 +65,21 @@ MESSAGING_TESTS = Phase(
     [command("node --test --test-concurrency=2 --test-reporter=spec", *_MESSAGING_FILES, folder=ROOT / "web")],
     after=[NODE_MODULES, BUILD],
     tools=[tools.MAIL_SERVER, tools.CHROMIUM, tools.POSTGRESQL, tools.OPENSSL, tools.PROCPS],
+    count=runners.node,
+)
+_FLOWS_FILES = sorted((ROOT / "web/tests").glob("flows*.test.js"))
+FLOWS_CORE = nextest("flows: checks and runs", "package(centralita-flows)", BUILT, after=[BUILD], uses=[])
+FLOWS_TESTS = Phase(
+    "flows: tests",
+    [
+        Command(
+            ["node", "--test", "--test-reporter=spec", *map(str, _FLOWS_FILES)],
+            ROOT / "web",
+            {"CONVERSATIONS": "10000"},
+        )
+    ],
+    after=[NODE_MODULES, BUILD],
+    tools=[tools.CHROMIUM, tools.POSTGRESQL, tools.OPENSSL, tools.PROCPS],
     count=runners.node,
 )
 
