@@ -28,12 +28,6 @@ pub fn pressed(payload: &str, knowledge: &Knowledge) -> Option<Decision> {
     }
 }
 
-/// The reply to a turn without words.
-#[must_use]
-pub fn prompt(phrases: &Phrases) -> Reply {
-    say(&phrases.prompt, Next::Continue)
-}
-
 pub(crate) fn say(text: &str, next: Next) -> Reply {
     Reply { messages: vec![Said { text: text.to_owned(), choices: Vec::new() }], next, queue: String::new() }
 }

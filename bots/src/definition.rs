@@ -109,8 +109,6 @@ impl Settings {
 #[serde(default)]
 #[ts(rename = "BotPhrases")]
 pub struct Phrases {
-    /// The reply to a turn without words, such as a picture.
-    pub prompt: String,
     /// The text above the choices.
     pub unsure: String,
     /// The last choice, which hands over.
@@ -122,7 +120,6 @@ pub struct Phrases {
 impl Default for Phrases {
     fn default() -> Self {
         Self {
-            prompt: "Please write your question.".to_owned(),
             unsure: "Did you mean one of these?".to_owned(),
             none_of_these: "None of these".to_owned(),
             hand_over: "I am passing you to a person.".to_owned(),

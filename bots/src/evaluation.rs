@@ -29,7 +29,7 @@ pub struct Figures {
     pub offered_right: Option<f64>,
     /// Of those in scope: handed over.
     pub missed: Option<f64>,
-    /// Of those out of scope: handed over at once.
+    /// Of those out of scope: handed over at once. An offer of choices does not count.
     pub handed_over: Option<f64>,
     /// Of those out of scope: offered choices.
     pub out_of_scope_offered: Option<f64>,

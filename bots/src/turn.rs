@@ -39,11 +39,3 @@ pub struct Line {
     /// Its text.
     pub text: String,
 }
-
-impl Turn {
-    /// Whether it has neither words nor a pressed button.
-    #[must_use]
-    pub fn is_blank(&self) -> bool {
-        self.text.trim().is_empty() && self.payload.is_empty()
-    }
-}

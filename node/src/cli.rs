@@ -1,6 +1,8 @@
 //! The command line of `centralita`.
 
-use crate::commands::{certs, config, ctl, demo, doctor, inspect, restore, serve, store, token, trial, web};
+use crate::commands::{
+    bot, certs, config, ctl, demo, doctor, inspect, restore, serve, store, token, trial, web,
+};
 use crate::failure::{EXIT_CODES, Failure};
 use crate::runtime;
 use clap::{Parser, Subcommand};
@@ -37,6 +39,8 @@ pub enum Command {
     Doctor(doctor::Args),
     /// Show how a mail is read.
     Inspect(inspect::Args),
+    /// Test the built-in virtual agent with files of examples and questions.
+    Bot(bot::Args),
     /// Operate a running cluster.
     Ctl(Box<ctl::Args>),
     /// Restore a cluster from a backup.
@@ -62,6 +66,7 @@ impl Cli {
             Command::Token(args) => token::run(args),
             Command::Doctor(args) => runtime::run(None, doctor::run(args)),
             Command::Inspect(args) => inspect::run(&args),
+            Command::Bot(args) => bot::run(&args),
             Command::Ctl(args) => runtime::run(None, ctl::run(*args)),
             Command::Restore(args) => runtime::run(None, restore::run(args)),
         }

@@ -37,6 +37,15 @@ interface Calls {
   "users/sign-out": { request: Id<string>, answer: Nothing };
   "templates/save": { request: SaveTemplate, answer: Nothing };
   "templates/delete": { request: Id<string>, answer: Nothing };
+  "bots": { request: Nothing, answer: Array<BotSummary> };
+  "bots/get": { request: Id<string>, answer: Bot };
+  "bots/save": { request: SaveBot, answer: SavedBot };
+  "bots/delete": { request: Id<string>, answer: Nothing };
+  "bots/renew": { request: Id<string>, answer: SavedBot };
+  "bots/import": { request: ImportExamples, answer: ImportedExamples };
+  "bots/ask": { request: AskBot, answer: BotTrial };
+  "bots/unanswered": { request: Id<string>, answer: Array<UnansweredQuestion> };
+  "bots/settle": { request: SettleQuestion, answer: Nothing };
   "connectors": { request: Nothing, answer: Array<Connector> };
   "entrances": { request: Nothing, answer: Array<Entrance> };
   "entrances/save": { request: SaveEntrance, answer: Entrance };
@@ -107,6 +116,16 @@ blanks: Array<TemplateBlank>,
  */
 file_types: Array<string>, };
 
+type AskBot = { id: string, text: string,
+/**
+ * Of a pressed choice.
+ */
+payload: string, history: Array<BotLine>,
+/**
+ * Any word that the turns of one trial share; optional.
+ */
+trial: string, };
+
 type Attach = { id: ContactId, kind: AddressKind, address: string,
 /**
  * For a number from a visitor's form: its touchpoint, whose country goes before the domain's.
@@ -130,6 +149,236 @@ before: string, };
  * The side that wrote a message.
  */
 type Author = "system" | "customer" | "agent" | "bot";
+
+/**
+ * A bot. A new one has no id and no revision.
+ */
+type Bot = {
+/**
+ * Its id.
+ */
+id: string,
+/**
+ * The name by which flows call it.
+ */
+name: string,
+/**
+ * The revision that was read, and that a change replaces.
+ */
+revision: string,
+/**
+ * Its settings.
+ */
+settings: BotSettings,
+/**
+ * Its answers.
+ */
+answers: Array<BotAnswer>,
+/**
+ * Examples that fit no answer.
+ */
+out_of_scope: Array<string>, };
+
+/**
+ * An answer with the questions that ask for it.
+ */
+type BotAnswer = {
+/**
+ * Its name, which customers see as a choice.
+ */
+name: string,
+/**
+ * Its text. An answer that has none and would continue hands over instead.
+ */
+text: string,
+/**
+ * Questions in customers' words.
+ */
+examples: Array<string>,
+/**
+ * The course after it.
+ */
+then: BotNext, };
+
+/**
+ * The kind of a failure, which pages put into their own words.
+ */
+type BotCause = "late" | "unreachable" | "private_address" | "bad_address" | "wrong_key" | "no_quota" | "busy" | "too_long" | "refused" | "broken" | "invented" | "empty" | "cut_off" | "interrupted";
+
+/**
+ * A button.
+ */
+type BotChoice = {
+/**
+ * The text that the customer sees.
+ */
+label: string,
+/**
+ * The bot gets this back with the choice; optional.
+ */
+payload: string, };
+
+/**
+ * A turn without a reply.
+ */
+type BotFailure = {
+/**
+ * Its kind.
+ */
+cause: BotCause,
+/**
+ * More about it, in English; optional.
+ */
+detail: string, };
+
+/**
+ * The kind of a bot.
+ */
+type BotKind = "built_in" | "openai" | "webhook" | "rasa";
+
+/**
+ * The name under which a server takes the length of a reply.
+ */
+type BotLengthField = "max_completion_tokens" | "max_tokens";
+
+/**
+ * An earlier message.
+ */
+type BotLine = {
+/**
+ * Whether the customer wrote it.
+ */
+is_customer: boolean,
+/**
+ * Its text.
+ */
+text: string, };
+
+/**
+ * One message of a virtual agent.
+ */
+type BotMessage = {
+/**
+ * Its text, which is never read as a template.
+ */
+text: string,
+/**
+ * Its buttons.
+ */
+choices: Array<BotChoice>, };
+
+/**
+ * The course after an answer.
+ */
+type BotNext = "continue" | "hand_over" | "close";
+
+/**
+ * The words of a bot that are no answer.
+ */
+type BotPhrases = {
+/**
+ * The text above the choices.
+ */
+unsure: string,
+/**
+ * The last choice, which hands over.
+ */
+none_of_these: string,
+/**
+ * The words before a hand-over; optional.
+ */
+hand_over: string, };
+
+/**
+ * A virtual agent's answer to one turn.
+ */
+type BotReply = {
+/**
+ * Its messages to the customer.
+ */
+messages: Array<BotMessage>,
+/**
+ * The course after them.
+ */
+next: BotNext,
+/**
+ * The queue that it proposes with a hand-over; optional.
+ */
+queue: string, };
+
+type BotScore = { name: string, score: number, };
+
+/**
+ * A bot's settings. Each kind reads those that concern it.
+ */
+type BotSettings = {
+/**
+ * Its kind.
+ */
+kind: BotKind,
+/**
+ * Its server. For a built-in bot it is optional, and gives embeddings.
+ */
+address: string,
+/**
+ * The name of the language model, or of the model of embeddings.
+ */
+model: string,
+/**
+ * Seconds for one turn.
+ */
+time_limit_s: number,
+/**
+ * The names of the queues that it may propose.
+ */
+queues: Array<string>,
+/**
+ * Its own words.
+ */
+phrases: BotPhrases,
+/**
+ * Built in: the certainty that an answer needs.
+ */
+strictness: BotStrictness,
+/**
+ * Language model: its task.
+ */
+instructions: string,
+/**
+ * Language model: characters of answers that one request holds.
+ */
+knowledge_max: number,
+/**
+ * Language model: tokens of a reply.
+ */
+tokens_max: number,
+/**
+ * Language model: the field that carries `tokens_max`.
+ */
+length_field: BotLengthField,
+/**
+ * Language model: absent for the server's own.
+ */
+temperature: number | null, };
+
+/**
+ * The certainty that an answer needs. A stricter bot is less often wrong, and hands over more.
+ */
+type BotStrictness = "loosest" | "loose" | "normal" | "strict" | "strictest";
+
+/**
+ * A bot without its answers.
+ */
+type BotSummary = { id: string, name: string, revision: string, settings: BotSettings, answer_count: number, example_count: number, failure: BotFailure | null, failed_at: number | null, is_failing: boolean, has_secret: boolean, unanswered_count: number, };
+
+/**
+ * A trial's turn. With neither a reply nor a failure, the bot would answer later.
+ */
+type BotTrial = { reply: BotReply | null, failure: BotFailure | null,
+/**
+ * Of a built-in bot: its best answers, and the score below which it hands over.
+ */
+scores: Array<BotScore>, threshold: number | null, };
 
 /**
  * A touchpoint's account at its provider.
@@ -697,6 +946,12 @@ id: string,
  */
 references: Array<string>, };
 
+type ExamplesFile = {
+/**
+ * CSV in base64.
+ */
+data: string, };
+
 /**
  * An entry of the log. Without a cause it succeeded.
  */
@@ -860,6 +1115,14 @@ fragment: string, };
  * The one record that a call is about, or has made.
  */
 type Id<T = string> = { id: T, };
+
+type ImportExamples = { id: string, file: ExamplesFile, };
+
+type ImportedExamples = {
+/**
+ * The numbers of those that are new.
+ */
+answers: number, examples: number, };
 
 type Inbox = { count: number,
 /**
@@ -1253,6 +1516,12 @@ priority: number | null,
  */
 skill: string, };
 
+type SaveBot = { bot: Bot,
+/**
+ * The key of its server. Absent keeps the present one, and an empty one removes it.
+ */
+key: string | null, };
+
 /**
  * The settings that an administrator gives a touchpoint.
  */
@@ -1297,6 +1566,23 @@ password: string,
  * Unbinds the user from the identity provider.
  */
 reset_sso: boolean, };
+
+/**
+ * A bot that was stored.
+ */
+type SavedBot = {
+/**
+ * Its id.
+ */
+id: string,
+/**
+ * Its new revision.
+ */
+revision: string,
+/**
+ * A webhook's signing secret, if this change has made one. It is never shown again.
+ */
+secret: string | null, };
 
 type Search = { query: string, };
 
@@ -1415,6 +1701,16 @@ preset: number | null, } | { "type": "rows",
  * The fields of each.
  */
 fields: SettingField[], });
+
+type SettleQuestion = { id: string, thread: ThreadId, number: number,
+/**
+ * The name of the answer that gets the example, or `oos`. Empty dismisses the question.
+ */
+answer: string,
+/**
+ * The question as it is to be kept. Erasure does not reach it, so it should name nobody.
+ */
+example: string, };
 
 type Signature = { html: string, };
 
@@ -1592,6 +1888,15 @@ cause: string,
  * The outside party's status, or the system's words.
  */
 detail: string, };
+
+/**
+ * A question with its text.
+ */
+type UnansweredQuestion = {
+/**
+ * The customer's words.
+ */
+text: string, thread: ThreadId, number: number, asked_at: number, };
 
 /**
  * An address that was given for a contact and is not attached to it.

@@ -2,17 +2,8 @@
 
 use crate::Strictness;
 
-/// Answers among the choices. With "none of these" they fit the three buttons of WhatsApp, or nearly.
+/// Answers among the choices.
 const OFFERED_MAX: usize = 3;
-
-/// A model's measure of its own scores.
-#[derive(Debug, Clone, Copy)]
-pub(super) struct Scale {
-    /// The least score of an answer, at the normal strictness.
-    pub(super) threshold: f32,
-    /// The least lead of a sure answer over the next.
-    pub(super) doubt: f32,
-}
 
 /// An answer's fit for a question.
 #[derive(Debug, Clone, Copy, PartialEq)]
@@ -39,32 +30,36 @@ pub enum Decision {
 pub struct Ranking {
     /// The answers.
     pub scored: Vec<Scored>,
-    scale: Scale,
+    /// The least score of an answer, at the normal strictness.
+    threshold: f32,
+    /// The lead that a sure answer needs, as a share of the threshold.
+    doubt: f32,
 }
 
 impl Ranking {
-    pub(super) fn of(scores: Vec<f32>, scale: Scale) -> Self {
+    pub(super) fn of(scores: Vec<f32>, threshold: f32, doubt: f32) -> Self {
         let mut scored: Vec<Scored> =
             scores.into_iter().enumerate().map(|(answer, score)| Scored { answer, score }).collect();
         scored.sort_by(|one, other| other.score.total_cmp(&one.score));
-        Self { scored, scale }
+        Self { scored, threshold, doubt }
     }
 
     /// The score below which the bot hands over.
     #[must_use]
     pub fn threshold(&self, strictness: Strictness) -> f32 {
-        self.scale.threshold * factor(strictness)
+        self.threshold * factor(strictness)
     }
 
-    /// The bot's course. It is unsure when the best answer has a close rival.
+    /// The bot's course. It is unsure when the best answer has a close rival, or is barely above the threshold.
     #[must_use]
     pub fn decide(&self, strictness: Strictness) -> Decision {
         let threshold = self.threshold(strictness);
         let Some(best) = self.scored.first().filter(|best| best.score >= threshold) else {
             return Decision::HandOver;
         };
-        let doubt = self.scale.doubt * factor(strictness);
-        if self.scored.get(1).is_none_or(|next| best.score - next.score >= doubt) {
+        let lead = self.doubt * threshold;
+        let has_rival = self.scored.get(1).is_some_and(|next| best.score - next.score < lead);
+        if !has_rival && best.score >= threshold + lead / 2.0 {
             return Decision::Answer(best.answer);
         }
         let near = self.scored.iter().take(OFFERED_MAX).filter(|one| one.score >= threshold / 2.0);

@@ -1,6 +1,7 @@
 //! The model that compares letters: it needs nothing but the examples.
 
-use super::decision::{Ranking, Scale};
+use super::calibration;
+use super::decision::Ranking;
 use super::examples_of;
 use super::pieces::plain;
 use super::svm::{self, Sample};
@@ -8,8 +9,12 @@ use super::vocabulary::{Entry, Vocabulary};
 use crate::Knowledge;
 use std::collections::HashMap;
 
-/// Lesser weights change no decision, and are most of all.
+/// The lead that a sure answer needs, as a share of the threshold.
+const DOUBT: f32 = 0.15;
+/// Lesser weights hardly move a score.
 const WEIGHT_MIN: f32 = 0.002;
+/// Lines of an answer's text that count as examples.
+const LINES_MAX: usize = 20;
 
 /// An example with its answer; `None` if it is out of scope.
 #[derive(Clone, Copy)]
@@ -26,7 +31,7 @@ pub struct Letters {
     /// The answers of the examples themselves, by their plain words.
     known: HashMap<String, Vec<Option<usize>>>,
     answer_count: usize,
-    scale: Scale,
+    threshold: f32,
 }
 
 impl Letters {
@@ -42,7 +47,7 @@ impl Letters {
         let mut examples = examples(knowledge);
         for (at, answer) in knowledge.answers.iter().enumerate() {
             let texts = answer.text.lines().chain([answer.name.as_str()]).filter(|text| !text.is_empty());
-            examples.extend(texts.take(20).map(|text| Example { text, answer: Some(at) }));
+            examples.extend(texts.take(LINES_MAX).map(|text| Example { text, answer: Some(at) }));
         }
         Self::of(&examples, knowledge.answers.len())
     }
@@ -52,6 +57,7 @@ impl Letters {
         let sample =
             |example: &Example| Sample { vector: vocabulary.vector(example.text), answer: example.answer };
         let samples: Vec<Sample> = examples.iter().map(sample).collect();
+        let samples = Vec::from_iter(&samples);
         let mut weights = vec![Vec::new(); vocabulary.len()];
         for answer in 0..answer_count {
             let learned = svm::learn(&samples, answer, vocabulary.len());
@@ -67,7 +73,8 @@ impl Letters {
             known.entry(plain(example.text)).or_default().push(example.answer);
         }
         known.remove("");
-        Self { vocabulary, weights, known, answer_count, scale: scale(examples.len(), answer_count) }
+        let threshold = calibration::threshold(&samples, answer_count, vocabulary.len());
+        Self { vocabulary, weights, known, answer_count, threshold }
     }
 
     /// The answers, by their fit for a question.
@@ -84,7 +91,7 @@ impl Letters {
             scores.iter_mut().for_each(|score| *score = score.min(0.0));
             owners.iter().flatten().for_each(|owner| scores[*owner] = 1.0);
         }
-        Ranking::of(scores, self.scale)
+        Ranking::of(scores, self.threshold, DOUBT)
     }
 
     /// About the memory that it takes.
@@ -102,8 +109,4 @@ fn examples(knowledge: &Knowledge) -> Vec<Example<'_>> {
     }
     examples.extend(knowledge.out_of_scope.iter().map(|text| Example { text, answer: None }));
     examples
-}
-
-fn scale(_: usize, _: usize) -> Scale {
-    Scale { threshold: 0.2, doubt: 0.03 }
 }

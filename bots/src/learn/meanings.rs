@@ -3,12 +3,13 @@
 //! Models of embeddings differ in their scale: unrelated texts have a cosine of 0 in one, and of 0.7 in another. So a
 //! score is 0 at the nearness of unrelated sentences, and 1 at that of the bot's own examples.
 
-use super::decision::{Ranking, Scale};
+use super::decision::Ranking;
 use super::examples_of;
 use crate::{Cause, Failure, Knowledge};
 use std::collections::HashMap;
 
-const SCALE: Scale = Scale { threshold: 0.6, doubt: 0.03 };
+/// Scores of meanings lie closer together than those of letters.
+const DOUBT: f32 = 0.08;
 /// The nearness of an answer's examples, from unrelated (0) to the same (1), that is assumed before any are seen.
 const USUAL_NEARNESS: f32 = 0.6;
 /// The number of examples that this assumption weighs as.
@@ -122,7 +123,12 @@ impl Meanings {
             let cosine = dot(centre, &question);
             if cosine < outside { 0.0 } else { (cosine - self.far) / span }
         };
-        Ok(Ranking::of(self.centres.iter().map(score).collect(), SCALE))
+        Ok(Ranking::of(self.centres.iter().map(score).collect(), self.threshold(), DOUBT))
+    }
+
+    /// Among many answers, one lies near a stray question by chance. The constants suit all-MiniLM-L6-v2 on CLINC150.
+    fn threshold(&self) -> f32 {
+        0.36 + 0.035 * (self.centres.len().max(1) as f32).ln()
     }
 
     /// About the memory that it takes.

@@ -1,5 +1,6 @@
 //! The choice of an answer for a question: by its letters, or by its meaning.
 
+mod calibration;
 mod decision;
 mod letters;
 mod meanings;

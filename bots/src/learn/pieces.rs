@@ -5,7 +5,7 @@ use std::ops::RangeInclusive;
 use unicode_normalization::UnicodeNormalization;
 use unicode_normalization::char::is_combining_mark;
 
-/// Up to five characters, of 21 bits each.
+/// Up to five characters, of 21 bits each; or, with the highest bit, the hash of two words.
 pub(super) type Piece = u128;
 
 /// The way in which a script builds words.
@@ -81,15 +81,28 @@ pub(super) fn plain(text: &str) -> String {
     words(&folded(text)).map(|(_, word)| String::from_iter(word)).collect::<Vec<_>>().join(" ")
 }
 
-/// The pieces of all words, sorted, with repeats. A space marks each end of a word.
+/// The pieces of all words, and each pair of neighbours: sorted, with repeats. A space marks each end of a word.
 pub(super) fn pieces(text: &str) -> Vec<Piece> {
-    let pack = |piece: &[char]| piece.iter().fold(0, |packed, c| packed << 21 | Piece::from(*c));
+    let folded = folded(text);
     let mut pieces = Vec::new();
-    for (script, word) in words(&folded(text)) {
+    let mut former = None;
+    for (script, word) in words(&folded) {
         let edge: &[char] = if script == Script::Spaced { &[' '] } else { &[] };
-        let word = [edge, word, edge].concat();
-        pieces.extend(script.piece_lengths().flat_map(|length| word.windows(length)).map(pack));
+        let marked = [edge, word, edge].concat();
+        pieces.extend(script.piece_lengths().flat_map(|length| marked.windows(length)).map(packed));
+        pieces.extend(former.replace(word).map(|former| pair(former, word)));
     }
     pieces.sort_unstable();
     pieces
+}
+
+fn packed(piece: &[char]) -> Piece {
+    piece.iter().fold(0, |packed, c| packed << 21 | Piece::from(*c))
+}
+
+fn pair(first: &[char], second: &[char]) -> Piece {
+    // The first prime above all characters.
+    const BASE: Piece = 1_114_117;
+    let both = first.iter().chain(&[' ']).chain(second);
+    both.fold(0, |hash: Piece, c| hash.wrapping_mul(BASE).wrapping_add(Piece::from(*c))) | 1 << 127
 }

@@ -7,7 +7,7 @@
 use super::vocabulary::Entry;
 
 /// The weight of errors against that of large weights.
-const COST: f32 = 1.0;
+const COST: f32 = 2.0;
 /// The steepest gradient that counts as none.
 const TOLERANCE: f32 = 0.02;
 const PASSES_MAX: usize = 60;
@@ -21,12 +21,13 @@ pub(super) struct Sample {
     pub(super) answer: Option<usize>,
 }
 
-fn dot(weights: &[f32], vector: &[Entry]) -> f32 {
+/// A vector's score under an answer's weights.
+pub(super) fn dot(weights: &[f32], vector: &[Entry]) -> f32 {
     vector.iter().map(|entry| weights[entry.index as usize] * entry.value).sum()
 }
 
 /// The weights that tell one answer from the rest.
-pub(super) fn learn(samples: &[Sample], answer: usize, dimensions: usize) -> Vec<f32> {
+pub(super) fn learn(samples: &[&Sample], answer: usize, dimensions: usize) -> Vec<f32> {
     let softness = 0.5 / COST;
     let mut weights = vec![0.0; dimensions];
     let mut multipliers = vec![0.0_f32; samples.len()];
@@ -39,7 +40,7 @@ pub(super) fn learn(samples: &[Sample], answer: usize, dimensions: usize) -> Vec
         let mut steepest = 0.0_f32;
         shuffler.shuffle(&mut active);
         active.retain(|&at| {
-            let Sample { vector, answer: own } = &samples[at];
+            let Sample { vector, answer: own } = samples[at];
             let (sign, margin) = if *own == Some(answer) { (1.0, 1.0) } else { (-1.0, 0.0) };
             let multiplier = &mut multipliers[at];
             let gradient = sign * dot(&weights, vector) - margin + softness * *multiplier;

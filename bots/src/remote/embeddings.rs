@@ -52,3 +52,17 @@ fn read(body: &[u8], count: usize) -> Result<Vec<Embedding>, Failure> {
     };
     data.iter().map(embedding).collect()
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_text_needs_its_embedding_in_any_order() {
+        let body = br#"{"data":[{"index":1,"embedding":[0,2]},{"index":0,"embedding":[0.5,0]}]}"#;
+        let expected = [[1.0, 0.0], [0.0, 1.0]].map(|values| Embedding::of(&values).unwrap());
+        assert_eq!(read(body, 2).unwrap(), expected);
+        assert_eq!(read(body, 3), Err(Cause::Broken.with("2 embeddings for 3 texts")));
+        assert_eq!(read(br#"{"data":[{"embedding":[]}]}"#, 1).unwrap_err().cause, Cause::Broken);
+    }
+}

@@ -80,3 +80,61 @@ fn read(body: &[u8]) -> Result<Reply, Failure> {
     }
     Ok(reply)
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use serde_json::json;
+
+    #[test]
+    fn only_a_button_gives_a_command() {
+        for (text, payload, expected) in [
+            ("/restart", "", "restart"),
+            (" / /greet", "", "greet"),
+            ("a/b", "", "a/b"),
+            ("Yes", "/affirm", "/affirm"),
+        ] {
+            let turn = Turn { text: text.to_owned(), payload: payload.to_owned(), ..Turn::default() };
+            assert_eq!(message(&turn), expected);
+        }
+    }
+
+    #[test]
+    fn items_are_joined_into_one_reply() {
+        let yes = json!([{ "label": "Yes", "payload": "/affirm" }]);
+        let buttons = json!([{ "title": "Yes", "payload": "/affirm" }]);
+        for (items, expected) in [
+            (json!([]), json!({})),
+            (
+                json!([{ "text": "Sure?", "buttons": buttons }]),
+                json!({ "messages": [{ "text": "Sure?", "choices": yes }] }),
+            ),
+            (
+                json!([{ "text": "Sure?" }, { "buttons": buttons }]),
+                json!({ "messages": [{ "text": "Sure?", "choices": yes }] }),
+            ),
+            (
+                json!([{ "image": "https://a.test/1.png" }]),
+                json!({ "messages": [{ "text": "https://a.test/1.png" }] }),
+            ),
+            (
+                json!([{ "custom": { "hand_over": { "queue": "Cards" } } }]),
+                json!({ "next": "hand_over", "queue": "Cards" }),
+            ),
+            (
+                json!([{ "custom": { "hand_over": true } }, { "custom": { "close": true } }]),
+                json!({ "next": "hand_over" }),
+            ),
+            (
+                json!([{ "custom": { "close": true, "hand_over": false } }, { "custom": [1] }]),
+                json!({ "next": "close" }),
+            ),
+        ] {
+            assert_eq!(
+                read(items.to_string().as_bytes()),
+                Ok(serde_json::from_value(expected).unwrap()),
+                "{items}"
+            );
+        }
+    }
+}

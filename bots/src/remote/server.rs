@@ -149,3 +149,38 @@ pub(super) fn read<T: DeserializeOwned>(body: &[u8]) -> Result<T, Failure> {
         Cause::Broken.with(format!("{fault} at line {}, column {}", error.line(), error.column()))
     })
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_path_is_added_once() {
+        for (address, expected) in [
+            ("https://a.test/v1", "https://a.test/v1/embeddings"),
+            ("https://a.test/v1/", "https://a.test/v1/embeddings"),
+            ("https://a.test/v1/embeddings", "https://a.test/v1/embeddings"),
+            ("https://a.test/m?api-version=1", "https://a.test/m/embeddings?api-version=1"),
+        ] {
+            assert_eq!(joined(address, "/embeddings"), expected);
+        }
+    }
+
+    #[test]
+    fn a_refusal_has_its_cause_and_none_of_the_servers_words() {
+        for (status, body, expected) in [
+            (401, r#"{"error":{"message":"Incorrect key: sk-1","code":"invalid_api_key"}}"#, Cause::WrongKey),
+            (429, r#"{"error":{"type":"insufficient_quota","code":null}}"#, Cause::NoQuota),
+            (429, r#"{"error":{"code":"rate_limit_exceeded"}}"#, Cause::Busy),
+            (400, r#"{"error":{"code":"context_length_exceeded"}}"#, Cause::TooLong),
+            (400, r#"{"error":{"code":400,"type":"exceed_context_size_error"}}"#, Cause::TooLong),
+            (400, r#"{"error":"no tools"}"#, Cause::Refused),
+            (503, "<html>", Cause::Busy),
+            (302, "", Cause::BadAddress),
+            (404, "", Cause::BadAddress),
+        ] {
+            let failure = refusal(StatusCode::from_u16(status).unwrap(), body.as_bytes());
+            assert_eq!(failure, expected.with(format!("HTTP {status}")), "{body}");
+        }
+    }
+}

@@ -70,10 +70,10 @@ fn queues(queues: &mut Vec<String>) -> Result {
     Ok(())
 }
 
-fn phrases(Phrases { prompt, unsure, none_of_these, hand_over }: &mut Phrases) -> Result {
+fn phrases(Phrases { unsure, none_of_these, hand_over }: &mut Phrases) -> Result {
     *hand_over = hand_over.trim().to_owned();
     limits::length("phrase", hand_over, TEXT_MAX)?;
-    for phrase in [prompt, unsure, none_of_these] {
+    for phrase in [unsure, none_of_these] {
         *phrase = limits::required("phrase", phrase)?;
     }
     Ok(())

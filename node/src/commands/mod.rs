@@ -1,5 +1,6 @@
 //! One file per command.
 
+pub mod bot;
 pub mod certs;
 pub mod config;
 pub mod ctl;

@@ -68,7 +68,6 @@ impl Loaded {
                     return Ok(Outcome::Later { within_ms: left.as_millis() as i64 });
                 }
             },
-            _ if turn.is_blank() => built_in::prompt(&settings.phrases),
             Kind::BuiltIn => return self.choose(tier, server, turn).await,
             Kind::Openai => openai::ask(server, &self.relevant(tier, server, turn).await?, turn).await?,
             Kind::Rasa => rasa::ask(server, turn).await?,

@@ -145,3 +145,56 @@ fn tools(queues: &[String]) -> [Value; 2] {
         tool(CLOSE, "End the conversation, because the customer needs nothing more.", json!({})),
     ]
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::Line;
+    use crate::learn::Letters;
+
+    #[test]
+    fn nothing_is_sent_that_was_not_set() {
+        let fields = |settings: &Settings| {
+            let request = json!(build(settings, &[], &Turn::default()));
+            let mut names: Vec<String> = request.as_object().unwrap().keys().cloned().collect();
+            names.sort();
+            names.join(" ")
+        };
+        assert_eq!(fields(&Settings::default()), "max_completion_tokens messages model tools");
+        let set =
+            Settings { length_field: LengthField::MaxTokens, temperature: Some(0.0), ..Settings::default() };
+        assert_eq!(fields(&set), "max_tokens messages model temperature tools");
+    }
+
+    #[test]
+    fn the_history_is_cut_and_alternates_from_the_customer() {
+        let long = "x".repeat(HISTORY_MAX);
+        let lines =
+            [(true, long.as_str()), (false, "a"), (true, "b"), (false, "c"), (false, "d"), (true, "e")];
+        let history = lines.map(|(is_customer, text)| Line { is_customer, text: text.to_owned() }).into();
+        assert_eq!(
+            json!(dialogue(&Turn { history, text: "f".to_owned(), ..Turn::default() })),
+            json!([
+                { "role": "user", "content": "b" },
+                { "role": "assistant", "content": "c\nd" },
+                { "role": "user", "content": "e\nf" },
+            ])
+        );
+    }
+
+    #[test]
+    fn answers_without_examples_are_selected_by_their_texts() {
+        let answer =
+            |name: &str, text: &str| Answer { name: name.into(), text: text.into(), ..Answer::default() };
+        let answers = vec![
+            answer("A", "We open at nine."),
+            answer("B", "Refunds take a week."),
+            answer("C", "Parcels go by post."),
+        ];
+        let knowledge = Knowledge { answers, ..Knowledge::default() };
+        let settings = Settings { knowledge_max: 30, ..Settings::default() };
+        assert!(!fits(&knowledge, &settings) && fits(&knowledge, &Settings::default()));
+        let ranking = Letters::learn_with_texts(&knowledge).rank("where is my refund");
+        assert_eq!(select(&knowledge, &settings, &ranking), [&knowledge.answers[1]]);
+    }
+}

@@ -113,3 +113,61 @@ fn queue(arguments: Value) -> Result<String, Failure> {
         _ => Err(broken()),
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use serde_json::json;
+
+    fn outcome(finish_reason: &str, message: &Value) -> String {
+        let body = json!({ "choices": [{ "finish_reason": finish_reason, "message": message }] });
+        let phrases = Phrases { hand_over: "Wait".to_owned(), ..Phrases::default() };
+        match read(body.to_string().as_bytes(), &phrases) {
+            Ok(Reply { messages, next, queue }) => format!("{}/{next:?}/{queue}", messages[0].text),
+            Err(failure) => format!("{:?}", failure.cause),
+        }
+    }
+
+    #[test]
+    fn text_is_shown_only_if_it_is_whole_and_meant_for_the_customer() {
+        for (finish_reason, message, expected) in [
+            ("stop", json!({ "content": "Hi", "refusal": null, "tool_calls": null }), "Hi/Continue/"),
+            ("tool_calls", json!({ "content": "Hi", "tool_calls": [] }), "Hi/Continue/"),
+            (
+                "stop",
+                json!({ "content": [{ "type": "thinking" }, { "type": "text", "text": "Hi" }] }),
+                "Hi/Continue/",
+            ),
+            ("stop", json!({ "content": "<think>hm</think>\nHi" }), "Hi/Continue/"),
+            ("length", json!({ "content": "The price is 1" }), "CutOff"),
+            ("content_filter", json!({ "content": "Hi" }), "Refused"),
+            ("stop", json!({ "content": null, "refusal": "No" }), "Refused"),
+            ("stop", json!({ "content": "<tool_call>{\"name\": \"close\"}</tool_call>" }), "Broken"),
+            ("stop", json!({ "content": 7 }), "Broken"),
+        ] {
+            assert_eq!(outcome(finish_reason, &message), expected, "{message}");
+        }
+    }
+
+    #[test]
+    fn calls_decide_whatever_the_finish_reason() {
+        let call =
+            |name: &str, arguments: Value| json!({ "function": { "name": name, "arguments": arguments } });
+        let (hand_over, close) = (call(HAND_OVER, json!("{}")), call(CLOSE, json!("{}")));
+        for (finish_reason, content, calls, expected) in [
+            ("stop", "", vec![call(HAND_OVER, json!(r#"{"queue":"Cards"}"#))], "Wait/HandOver/Cards"),
+            ("tool_calls", "", vec![call(HAND_OVER, json!({ "queue": "Cards" }))], "Wait/HandOver/Cards"),
+            ("tool_calls", "Sorry", vec![call(HAND_OVER, json!(""))], "Sorry/HandOver/"),
+            ("tool_calls", "Bye", vec![close.clone()], "Bye/Close/"),
+            ("tool_calls", "", vec![hand_over.clone(), close], "Wait/HandOver/"),
+            ("length", "The price is 1", vec![hand_over], "Wait/HandOver/"),
+            ("tool_calls", "", vec![call(HAND_OVER, json!(r#"{"queue":"Car"#))], "Broken"),
+            ("tool_calls", "", vec![call(HAND_OVER, json!(r#"{"queue":7}"#))], "Broken"),
+            ("tool_calls", "", vec![call(HAND_OVER, json!("[]"))], "Broken"),
+            ("tool_calls", "Done", vec![call("refund", json!("{}"))], "Invented"),
+        ] {
+            let message = json!({ "content": content, "tool_calls": calls });
+            assert_eq!(outcome(finish_reason, &message), expected, "{message}");
+        }
+    }
+}

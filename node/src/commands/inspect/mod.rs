@@ -50,7 +50,8 @@ pub fn run(args: &Args) -> Result<(), Failure> {
     }
 }
 
-fn load(path: &Path) -> Result<Vec<u8>, Failure> {
+/// A file of a bounded size.
+pub(super) fn load(path: &Path) -> Result<Vec<u8>, Failure> {
     let refuse =
         |reason: String| Failure::new(Kind::Config, format!("cannot read {}: {reason}", path.display()));
     let bytes_max = FILE_MIB_MAX << 20;

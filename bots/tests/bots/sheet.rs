@@ -1,0 +1,65 @@
+use bots::sheet::{self, Unreadable};
+
+fn read(bytes: &[u8]) -> Result<Vec<String>, Unreadable> {
+    Ok(sheet::read(bytes)?.iter().map(|row| format!("{} → {}", row.question, row.name)).collect())
+}
+
+fn utf_16(text: &str, bytes: fn(u16) -> [u8; 2]) -> Vec<u8> {
+    text.encode_utf16().flat_map(bytes).collect()
+}
+
+#[test]
+fn a_file_reads_the_same_however_it_was_saved() {
+    let plain = "text,intent\n\"sí, hoy\",hours\nback; now,returns\n";
+    let texts = [
+        plain,
+        "\"sí, hoy\",hours\nback; now,returns",
+        "\u{feff}Text,Intent\r\n\"sí, hoy\",hours\r\nback; now,returns\r\n",
+        "text,intent\r\"sí, hoy\",hours\rback; now,returns\r",
+        "sí, hoy;hours\n\"back; now\";returns\n",
+        "sep=;\nPregunta;Respuesta;;\nsí, hoy;hours;;\n;;;\n\"back; now\";returns;;\n",
+        "sí, hoy\thours\n\n back; now \t returns\n",
+        "Our questions\n\nid,label,question\n1,hours,\"sí,\nhoy\"\nid,label,question\n2,returns,back; now\n",
+    ];
+    let encoded = [
+        utf_16(&format!("\u{feff}{plain}"), u16::to_le_bytes),
+        utf_16(&format!("\u{feff}{plain}"), u16::to_be_bytes),
+        utf_16(plain, u16::to_le_bytes),
+        b"\"s\xed, hoy\",hours\nback; now,returns".to_vec(),
+    ];
+    for bytes in texts.map(Vec::from).into_iter().chain(encoded) {
+        assert_eq!(
+            read(&bytes).unwrap(),
+            ["sí, hoy → hours", "back; now → returns"],
+            "{}",
+            bytes.escape_ascii()
+        );
+    }
+}
+
+#[test]
+fn a_doubtful_file_is_refused_with_its_line() {
+    for (bytes, expected) in [
+        (&b""[..], Unreadable::Empty),
+        (b"text,intent\n", Unreadable::Empty),
+        (b"PK\x03\x04\x14", Unreadable::NoText),
+        (b"a,b\r\n\r\nc\r\n", Unreadable::Incomplete { line: 3 }),
+        (b"a,b\n,d\n", Unreadable::Incomplete { line: 2 }),
+        (b"a,b\nyes, today,hours\n", Unreadable::Surplus { line: 2 }),
+        (b"a,b\nc,\"d\ne,f\n", Unreadable::OpenQuote { line: 2 }),
+    ] {
+        assert_eq!(read(bytes), Err(expected), "{}", bytes.escape_ascii());
+    }
+}
+
+#[test]
+fn rows_join_the_answers_of_their_names_once() {
+    let mut knowledge = crate::knowledge(&[("Hours", "open?")]);
+    let file =
+        "question,name,reply\nOPEN?,hours,\nclosed?,hours,\nback,Returns,\"Within\n30 days\"\nowls,OOS,\n";
+    sheet::add(&mut knowledge, sheet::read(file.as_bytes()).unwrap());
+    let mut expected = crate::knowledge(&[("Hours", "open?|closed?"), ("Returns", "back")]);
+    expected.answers[1].text = "Within\n30 days".to_owned();
+    expected.out_of_scope.push("owls".to_owned());
+    assert_eq!(knowledge, expected);
+}
