@@ -16,7 +16,7 @@ const LOOK_MS = 2000;
 export const stepsOf = (connector) => word("steps", connector, "").split("\n").filter(Boolean);
 
 /** @param {TextKey} label @param {string} text */
-const snippet = (label, text) =>
+export const snippet = (label, text) =>
   h(
     "div",
     { role: "group", "aria-label": t(label) },
