@@ -1,9 +1,9 @@
-"""Phases with builds of their own, which run only when named."""
+"""Phases with builds or downloads of their own, which run only when named."""
 
 import os
 
-from . import tools
-from .builds import BUILD, BUILT, VENV_TOOLS, nextest, pip
+from . import runners, tools
+from .builds import BUILD, BUILT, NODE_MODULES, VENV_TOOLS, nextest, pip
 from .checkout import ROOT
 from .phase import Command, Phase, command
 
@@ -20,6 +20,23 @@ STORES = [
         "object stores: tests", "test(backup::) + test(object_store::)", [*_STORES_BUILD], after=[_S3_SERVER], uses=[]
     ),
 ]
+
+_MODEL_FILE = ROOT / "target/peers/model/small.gguf"
+_MODEL = Phase(
+    "set-up: a small language model",
+    [pip("tests/peers/requirements.txt"), command(".venv/bin/python tests/peers/small_model.py", _MODEL_FILE)],
+    after=[VENV_TOOLS],
+    needs=[tools.LLAMA],
+    count=None,
+)
+
+BOTS = Phase(
+    "bots: a real language model",
+    [command("node --test --test-reporter=spec tests/peers/llama.test.js", folder=ROOT / "web", MODEL=str(_MODEL_FILE))],
+    after=[NODE_MODULES, BUILD, _MODEL],
+    needs=[tools.LLAMA],
+    count=runners.node,
+)
 
 # Each release, and the variable that gives its program to the tests.
 RELEASES = {"2d9a98c": "RELEASED", "126654f": "RELEASED_126654F"}

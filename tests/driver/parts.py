@@ -40,5 +40,6 @@ PARTS = {
     "brief": Part("the checks that compile nothing", [simulator.MANIFEST_CHECKS, *_BRIEF, checks.DRIVER_TESTS]),
     "features": Part("whether `cargo run` and the tests share their dependencies", [checks.FEATURES]),
     "stores": Part("backups in object stores: another build, and an S3 server", extras.STORES),
+    "bots": Part("a conversation with a real llama.cpp server: downloads of 1.2 GB", [extras.BOTS]),
     "upgrade": Part("upgrades from the releases, which are built from the history", [extras.UPGRADE]),
 }

@@ -45,6 +45,12 @@ PROMETHEUS = Tool(
     service="prometheus",
 )
 HELM = Tool("Helm", ["helm"], [Conda("kubernetes-helm=4")], dnf="helm", by_hand="sudo snap install helm --classic")
+LLAMA = Tool(
+    "llama.cpp",
+    ["llama-server"],
+    [Conda("llama.cpp=*=cpu*")],
+    by_hand="micromamba install -c conda-forge 'llama.cpp=*=cpu*'",
+)
 
 _MAIL_PACKAGES = [
     *("postfix", "dovecot-core", "dovecot-imapd", "dovecot-lmtpd"),
