@@ -331,10 +331,6 @@ type BotNext = "continue" | "hand_over" | "close";
  */
 type BotPhrases = {
 /**
- * The reply to a turn without words, such as a picture.
- */
-prompt: string,
-/**
  * The text above the choices.
  */
 unsure: string,
