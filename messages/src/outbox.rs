@@ -84,9 +84,9 @@ pub enum Task {
     /// A touchpoint's credentials are tried. It has no conversation.
     Check,
     /// The request of a run's turn is made.
-    Consult(i64),
+    Request(i64),
     /// It goes back to its flow, unless the run is past this turn.
-    Recall(i64),
+    TakeBack(i64),
     /// It has started, and moves into the inbox of this assignment.
     Shelve(Box<Assign>),
 }
@@ -95,8 +95,8 @@ impl Task {
     fn lane(&self) -> Lane {
         match self {
             Self::Start(_) | Self::Idle | Self::Wake | Self::Leave => Lane::Cluster,
-            Self::Recall(_) | Self::Shelve(_) => Lane::Cluster,
-            Self::Consult(_) => Lane::Flow,
+            Self::TakeBack(_) | Self::Shelve(_) => Lane::Cluster,
+            Self::Request(_) => Lane::Flow,
             Self::Deliver(_) | Self::Redeliver(_) => Lane::Webhook,
             Self::Send(_) => Lane::Provider,
             Self::Read(_) => Lane::Intake,
@@ -132,8 +132,8 @@ impl jobs::Task for Task {
             Self::Receipt(_) => "receipt",
             Self::Name => "name",
             Self::Check => "check",
-            Self::Consult(_) => "consult",
-            Self::Recall(_) => "recall",
+            Self::Request(_) => "request",
+            Self::TakeBack(_) => "take_back",
             Self::Shelve(_) => "shelve",
         }
     }

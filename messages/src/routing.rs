@@ -220,7 +220,7 @@ async fn carry_out(mut locked: Locked<'_>, change: Change) -> Result {
     locked.thread.wake(locked.tx);
     match &change {
         Change::Assigned(_) | Change::Moved => locked.tell_run(Moment::Taken).await?,
-        Change::Ended(end) if !locked.is_recalled(end) => locked.tell_run(Moment::Left).await?,
+        Change::Ended(end) if !locked.is_taken_back(end) => locked.tell_run(Moment::Left).await?,
         _ => {}
     }
     match change {
@@ -242,7 +242,7 @@ async fn carry_out(mut locked: Locked<'_>, change: Change) -> Result {
             locked.conversation.stage = Stage::Wrapping;
             locked.conversation.wrap_up_until = Some(until);
         }
-        Change::Ended(end) if locked.is_recalled(&end) => locked.take_back().await?,
+        Change::Ended(end) if locked.is_taken_back(&end) => locked.take_back().await?,
         Change::Ended(end) => locked.end(end).await?,
     }
     inbox::follow(locked.tx, &locked.conversation, group).await?;
@@ -270,9 +270,9 @@ impl Locked<'_> {
     }
 
     /// Whether the cluster has closed it for its flow, which goes on.
-    fn is_recalled(&self, end: &End) -> bool {
+    fn is_taken_back(&self, end: &End) -> bool {
         self.conversation.has_run
-            && end.reason == runs::RECALL_REASON
+            && end.reason == runs::TAKE_BACK_REASON
             && self.thread.is_open_for(&self.conversation.id)
     }
 

@@ -248,7 +248,11 @@ describe("administrators and supervisors", needsBrowser, () => {
     ];
     const server = await start(["try", "--web", await freeAddress(), "--keep", folder()], { TMPDIR });
     await page.goto(await server.link());
-    await meet(chat, desk);
+    await write(chat, "When are you open?");
+    await see(chat, "Monday to Saturday");
+    await press(chat, "Talk to a person");
+    await press(desk, "Accept");
+    await see(desk, "Spoke · Bot");
     await see(desk, "Carla Example");
     assert.equal(await server.stop("SIGINT"), 0);
     const again = await server.again();

@@ -10,6 +10,7 @@ import { text as bodyOf } from "node:stream/consumers";
 import { after, afterEach, describe, it } from "node:test";
 import { closedCluster } from "./harness/closed.js";
 import { company, setUp } from "./harness/company.js";
+import { assign, flowOf, publish, say, step } from "./harness/flows.js";
 import { ANA, BEN, LOOPBACK, MODERN, mailServer, needsMail, SALES, SUPPORT } from "./harness/mail.js";
 import { cleanUp, freeAddress, listen, until } from "./harness/processes.js";
 import { sharedAccount } from "./harness/suite.js";
@@ -95,6 +96,36 @@ describe("e-mail", needsMail, () => {
       },
     };
   }
+
+  it("a flow answers in one mail, reads the choice above a quote, and answers no list", async () => {
+    const { mail, firm, box, shown } = await office();
+    const settings = { text: "About what?", expects: "choice", choices: ["Bill", "Other"] };
+    const exits = { Bill: "billing", answered: "support", invalid: "support", timeout: "support" };
+    const steps = [say("greet", "Hello", "menu"), step("menu", "question", settings, exits)];
+    const flow = await publish(firm, flowOf([...steps, assign("billing", "Billing"), assign("support", "Support")]));
+    await firm.admin.call("entrances/save", { touchpoint: box.touchpoint, settings: { ...box.settings, flow } });
+
+    const [first] = await mail.send({ subject: "Help", text: "Hi" });
+    const [{ headers, text }] = await mail.expect(ANA);
+    assert.deepEqual(
+      [headers["auto-submitted"], headers["in-reply-to"], headers.subject],
+      ["auto-replied", first, "Re: Help"],
+    );
+    assert.match(text, /^Hello\n\nAbout what\?\n\n1\. Bill\n2\. Other/);
+    await mail.send({ ...mail.replyTo({ headers }), text: "1\n\nAna\n\n> 2. Other" });
+    await until(async () => (await firm.live())[0].queue === firm.billing);
+
+    await mail.send({
+      subject: "News",
+      text: "Offers",
+      headers: { "List-Id": "<news.customer.test>", Precedence: "bulk" },
+    });
+    const { thread } = await shown("Offers");
+    assert.deepEqual(
+      thread.messages.filter(({ author }) => author === "bot"),
+      [],
+    );
+  });
 
   it("a mail gets one automatic reply, an answer to all makes one thread, and the reply comes back to it", async () => {
     const { mail, desk, all, shown, answer, download, upload, close } = await office({

@@ -54,9 +54,10 @@ try {
   await see(desk, "Diego");
   await chat.getByLabel("Your name").fill("Greta");
   await write(chat, "Hi! I am 1.72 m tall. Which size of the Gravel 2 fits me?");
+  await press(chat, "Talk to a person");
   await press(desk, "Accept");
-  await write(desk, "Hello Greta! Size M is right for you. Would you like a test ride?");
-  await see(log(chat), "Size M");
+  await write(desk, "Hello Greta! Size M it is. Would you like a test ride?");
+  await see(log(chat), "Size M it is");
   await write(chat, "Yes, please. Is Saturday possible?");
   await see(log(desk), "Saturday");
   await page.screenshot({ path: join(target, "try.png") });
@@ -86,6 +87,8 @@ try {
   const other = await newPage();
   await other.goto(site.url());
   await write(other.frameLocator("iframe"), "Do you ship to the Canary Islands?");
+  const person = button(other.frameLocator("iframe"), "Talk to a person");
+  await person.or(other.frameLocator("iframe").getByText("to a person.")).first().click();
   await button(page, "Accept").waitFor();
   await take(page, "desk");
 

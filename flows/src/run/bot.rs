@@ -17,7 +17,6 @@ impl Machine<'_> {
         self.set(BOT_QUEUE, Value::Text(String::new()))?;
         let text = self.fill(&bot.text)?;
         if !text.is_empty() {
-            let suggested = std::mem::take(&mut self.run.offered);
             let speech = Speech {
                 text,
                 person: bot.person.clone(),
@@ -26,7 +25,6 @@ impl Machine<'_> {
                 ..Speech::default()
             };
             self.say(speech, Vec::new());
-            self.run.offered = suggested;
             self.run.unheard.clear();
         }
         if self.run.unheard.iter().any(|text| person::is_asked_for(text, &bot.person)) {

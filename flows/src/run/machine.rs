@@ -239,10 +239,17 @@ impl<'a> Machine<'a> {
         Ok(cut(read_template(template)?.text(self.run.scope()).trim(), TEXT_MAX))
     }
 
-    /// Says a text, unless it is empty. Its choices replace those offered before.
-    pub(super) fn say(&mut self, speech: Speech, choices: Vec<Choice>) {
+    /// Says a text, unless it is empty. Channels show the buttons of their last message alone, so a text without choices
+    /// takes over those of the text right before it.
+    pub(super) fn say(&mut self, speech: Speech, mut choices: Vec<Choice>) {
         if speech.text.is_empty() {
             return;
+        }
+        if choices.is_empty()
+            && let Some(Effect::Say(former)) = self.effects.last_mut()
+            && !std::mem::take(&mut former.choices).is_empty()
+        {
+            choices = std::mem::take(&mut self.run.offered);
         }
         let labels = choices.iter().map(|choice| choice.label.clone()).collect();
         self.effects.push(Effect::Say(Speech { choices: labels, ..speech }));

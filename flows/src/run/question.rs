@@ -12,12 +12,12 @@ use crate::limits::FRAGMENTS_MAX;
 impl Machine<'_> {
     /// Asks, after some answers that did not fit.
     pub(super) fn ask(&mut self, question: &Question, text: &str, tries: u32) -> Course {
-        // A text may be answered with the buttons of the message before it.
-        let suggested = std::mem::take(&mut self.run.offered);
         let labels = if question.expects == Expected::Choice { &question.choices[..] } else { &[] };
         self.say_own(text, labels)?;
         // A choice reads its own numbers.
-        self.run.offered = if question.expects == Expected::Text { suggested } else { Vec::new() };
+        if !labels.is_empty() {
+            self.run.offered.clear();
+        }
         self.wait(Phase::Asking { tries, fragments: Vec::new() }, question.timeout_s)
     }
 

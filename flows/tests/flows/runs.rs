@@ -3,7 +3,7 @@
 use crate::{ADDRESSES, bot, flow, play, program, says, way};
 use flows::Program;
 use flows::facts::Facts;
-use flows::run::{self, Ending, Input, Request, Run, Unfit};
+use flows::run::{self, Effect, Ending, Input, Request, Run, Unfit};
 use serde_json::{Value, json};
 
 fn with_bot(settings: Value) -> Program {
@@ -124,4 +124,17 @@ fn a_split_keeps_its_shares() {
     let exits: Vec<String> = (0..5_000).map(exit).collect();
     let count = |name| exits.iter().filter(|exit| *exit == name).count();
     assert!((430..570).contains(&count("few")) && count("none") == 0, "{}", count("few"));
+}
+
+#[test]
+fn the_buttons_of_a_message_go_with_the_question_after_it() {
+    let program = program(&json!([
+        { "name": "m", "kind": "message", "text": "Hello", "buttons": ["Skip"], "exits": { "next": "q" } },
+        { "name": "q", "kind": "question", "text": "Name?", "variable": "name", "pause_s": 0, "exits": { "answered": "end" } },
+        { "name": "end", "kind": "close", "text": "{vars.name}" },
+    ]));
+    let effects = run::step(&program, &mut Run::new(Facts::default(), 0), says("Hi"), 0).unwrap();
+    let [Effect::Say(hello), Effect::Say(question)] = &effects[..] else { panic!("{effects:?}") };
+    assert_eq!((hello.choices.len(), &question.choices[..]), (0, &["Skip".to_owned()][..]));
+    assert_eq!(play(&program, [says("Hi"), says("1")]).1, ["Hello", "Name?", "Skip"]);
 }

@@ -26,7 +26,7 @@ impl Live<'_> {
             match effect {
                 Effect::Property { name, value } => self.set_property(&name, &value).await?,
                 Effect::Request => {
-                    outbox::push(self.tx, self.conversation, Task::Consult(self.run.turn)).await?
+                    outbox::push(self.tx, self.conversation, Task::Request(self.run.turn)).await?
                 }
                 Effect::Assign(assign) => match self.with_ids(assign).await? {
                     Ok(assign) => {

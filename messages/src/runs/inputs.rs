@@ -14,7 +14,7 @@ use flows::run::{Awaited, Input, Run};
 use futures::{StreamExt, stream};
 
 /// The reason with which the cluster closes a conversation that goes back to its flow.
-pub const RECALL_REASON: &str = "flow: its wait has run out";
+pub const TAKE_BACK_REASON: &str = "flow: its wait has run out";
 /// Another program may answer each end of a flow with a message that begins the next.
 const RUNS_OF_ADDRESS: reply_counts::Limit = reply_counts::Limit { of: "runs ", hour_max: 10, day_max: 50 };
 /// Due runs that are woken at once. PostgreSQL's pool must keep room for other work.
@@ -93,7 +93,7 @@ pub(crate) async fn note(
         Moment::Left => live.give(Input::Left).await.map(drop),
         // The store was restored to a time before the assignment.
         _ if live.run.awaited() != Some(Awaited::Agent) => {
-            outbox::withdraw(live.tx, live.conversation, &Task::Consult(0)).await?;
+            outbox::withdraw(live.tx, live.conversation, &Task::Request(0)).await?;
             let sql = "UPDATE run SET due_at = NULL, ended_at = $2 WHERE conversation = $1";
             live.tx.run(sql, args![live.row.conversation, live.tx.now()]).await
         }
@@ -102,7 +102,7 @@ pub(crate) async fn note(
     }
 }
 
-/// Goes on with a conversation that the cluster has closed for [`RECALL_REASON`].
+/// Goes on with a conversation that the cluster has closed for [`TAKE_BACK_REASON`].
 pub(crate) async fn take_back(tx: &mut Tx, thread: &mut Thread, conversation: &mut Conversation) -> Result {
     conversation.stage = Stage::Flow;
     if let Some(mut live) = Live::of(tx, thread, conversation).await? {
@@ -182,7 +182,7 @@ async fn wake(store: &Store, id: ConversationId) -> Result {
     match live.filter(|live| live.row.due_at.is_some_and(|due_at| due_at <= now)) {
         // An agent may be accepting it, and the cluster decides that race.
         Some(live) if live.run.awaited() == Some(Awaited::Agent) => {
-            outbox::push(live.tx, live.conversation, Task::Recall(live.run.turn)).await?;
+            outbox::push(live.tx, live.conversation, Task::TakeBack(live.run.turn)).await?;
             live.tx.run("UPDATE run SET due_at = NULL WHERE conversation = $1", args![id]).await?;
         }
         Some(mut live) => drop(live.give(live.run.due_input()).await?),

@@ -122,7 +122,7 @@ impl<'a> Live<'a> {
         };
         // The job of a request that is over must not hold up the next.
         if had_request && (self.run.request().is_none() || self.run.turn != turn) {
-            outbox::withdraw(self.tx, self.conversation, &Task::Consult(turn)).await?;
+            outbox::withdraw(self.tx, self.conversation, &Task::Request(turn)).await?;
         }
         while let Some(failure) = self.carry_out(effects).await? {
             effects =

@@ -15,4 +15,5 @@ mod jobs;
 mod migration;
 mod providers;
 mod repair;
+mod runs;
 mod search;

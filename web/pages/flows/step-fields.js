@@ -107,7 +107,11 @@ export const STEP_FIELDS = {
   return: () => [],
   assign: (editor) => [
     field("queues", { control: queues(editor), hint: t("queues_hint") }),
-    field("skills", { type: "lines", when: ({ agent, skills }) => !agent || skills.length > 0 }),
+    field("skills", {
+      type: "several",
+      choices: editor.names.skills.map((name) => [name, name]),
+      when: ({ agent, skills }) => (!agent && editor.names.skills.length > 0) || skills.length > 0,
+    }),
     field("agent", {
       ...oneOf(editor.names.agents, t("any_agent")),
       when: ({ agent, skills }) => Boolean(agent) || !skills.length,

@@ -460,6 +460,7 @@ export const staff = {
   "lane.provider": "Provider",
   "lane.media": "Files",
   "lane.notice": "Notices by mail",
+  "lane.flow": "Flows",
   "lane.cluster": "Routing",
   "remedy.not_routed": "Make room in the touchpoint’s queues, or give it others. No message is lost.",
   "remedy.provider_down": "Check the provider’s address and its status page.",

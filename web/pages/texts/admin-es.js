@@ -467,6 +467,7 @@ export const staff = {
   "lane.provider": "Proveedor",
   "lane.media": "Archivos",
   "lane.notice": "Avisos por correo",
+  "lane.flow": "Flujos",
   "lane.cluster": "Enrutamiento",
   "remedy.not_routed": "Haz sitio en las colas del punto de contacto o asígnale otras. No se pierde ningún mensaje.",
   "remedy.provider_down": "Comprueba la dirección del proveedor y su página de estado.",

@@ -300,6 +300,7 @@ export const flows = {
   "fault.recursion": "The sub-flow “{name}” leads back into itself. Choose another.",
   "fault.unknown_queue": "There is no queue “{name}”. Choose another.",
   "fault.unknown_agent": "There is no agent “{name}”. Choose another.",
+  "fault.unknown_skill": "No agent has the skill “{name}”. Give it to one, or remove it here.",
   "fault.unknown_bot": "There is no bot “{name}”. Choose another, or create it.",
   "fault.unknown_connection": "There is no connection “{name}”. Choose another, or create it.",
   "fault.unknown_flow": "There is no published flow “{name}”. Publish it first.",
@@ -312,6 +313,8 @@ export const flows = {
   "fault.shares": "The shares are {sum} per cent together. Make them 100.",
   "fault.empty_range": "The least number is above the greatest. Change one.",
   "fault.skills_and_agent": "Choose skills or an agent, not both.",
+  "fault.inbox_for_all":
+    "An inbox is for all agents of its queue. Remove the skills and the agent, or choose an offer.",
   "fault.bad_address":
     "Begin the address with https:// and a host without blanks, or choose a connection and write only the rest.",
   "fault.bad_header": "“{name}” cannot be set as a header. Remove it.",

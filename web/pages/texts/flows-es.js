@@ -302,6 +302,7 @@ export const flows = {
   "fault.recursion": "El subflujo «{name}» vuelve a sí mismo. Elige otro.",
   "fault.unknown_queue": "No existe la cola «{name}». Elige otra.",
   "fault.unknown_agent": "No existe el agente «{name}». Elige otro.",
+  "fault.unknown_skill": "Ningún agente tiene la habilidad «{name}». Dásela a uno o quítala de aquí.",
   "fault.unknown_bot": "No existe el bot «{name}». Elige otro o créalo.",
   "fault.unknown_connection": "No existe la conexión «{name}». Elige otra o créala.",
   "fault.unknown_flow": "No hay ningún flujo publicado «{name}». Publícalo primero.",
@@ -314,6 +315,8 @@ export const flows = {
   "fault.shares": "Las partes suman el {sum} por ciento. Haz que sumen 100.",
   "fault.empty_range": "El número mínimo supera al máximo. Cambia uno.",
   "fault.skills_and_agent": "Elige habilidades o un agente, no ambos.",
+  "fault.inbox_for_all":
+    "Una bandeja es para todos los agentes de su cola. Quita las habilidades y el agente, o elige una oferta.",
   "fault.bad_address":
     "Empieza la dirección con https:// y un servidor sin datos entre llaves, o elige una conexión y escribe solo el resto.",
   "fault.bad_header": "«{name}» no se puede usar como cabecera. Quítala.",

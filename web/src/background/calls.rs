@@ -21,7 +21,7 @@ const REFUSED_PAUSE_MAX_MS: i64 = 60_000;
 /// Makes a job's call, and ends the job. An error asks for another attempt.
 pub(super) async fn make(tier: &Tier, job: &mut Job) -> Result {
     let conversation = &conversations::get(&tier.store, &job.place.subject.clone().into()).await?;
-    if let Task::Recall(turn) = job.task
+    if let Task::TakeBack(turn) = job.task
         && !runs::is_at_turn(&tier.store, &conversation.id, turn).await?
     {
         return retry::never(&tier.store, job).await;
@@ -110,9 +110,9 @@ fn request(task: &Task, conversation: &Conversation) -> Result<Option<(&'static 
         )),
         (Task::Wake, _) => Some(("Routing/Wake", about)),
         (Task::Leave, _) => Some(("Routing/Abandon", about)),
-        (Task::Recall(_), _) => Some((
+        (Task::TakeBack(_), _) => Some((
             "Routing/Close",
-            json!({ "conversation": conversation.routing, "reason": runs::RECALL_REASON }),
+            json!({ "conversation": conversation.routing, "reason": runs::TAKE_BACK_REASON }),
         )),
         (Task::Shelve(assign), _) => assignments::shelving(assign, conversation),
         // The other lanes have their own workers.

@@ -1,6 +1,6 @@
 //! The workers of one lane of jobs.
 
-use super::{calls, consults, errands, intake, media, retry, sends, warnings, webhooks};
+use super::{calls, errands, intake, media, requests, retry, sends, warnings, webhooks};
 use crate::{Problem, Tier};
 use channels::Cause;
 use futures::FutureExt;
@@ -85,8 +85,8 @@ async fn attempt(tier: Arc<Tier>, mut job: Job) {
         Task::Fetch(fetch) => (media::fetch(&tier, &job, &fetch).await, Cause::Store),
         Task::Read(id) => (intake::read(&tier, &job, &id).await, Cause::Store),
         Task::Receipt(_) | Task::Name | Task::Check => (errands::run(&tier, &job).await, Cause::Store),
-        Task::Consult(turn) => (consults::make(&tier, &job, turn).await, Cause::Cluster),
-        Task::Start(_) | Task::Idle | Task::Wake | Task::Leave | Task::Recall(_) | Task::Shelve(_) => {
+        Task::Request(turn) => (requests::make(&tier, &job, turn).await, Cause::Cluster),
+        Task::Start(_) | Task::Idle | Task::Wake | Task::Leave | Task::TakeBack(_) | Task::Shelve(_) => {
             (calls::make(&tier, &mut job).await, Cause::Cluster)
         }
     };

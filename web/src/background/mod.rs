@@ -2,7 +2,6 @@
 
 mod assignments;
 mod calls;
-mod consults;
 mod errands;
 mod events;
 mod follower;
@@ -11,6 +10,7 @@ mod jobs;
 mod listeners;
 mod media;
 mod picture;
+mod requests;
 mod retry;
 mod sends;
 mod warnings;
