@@ -32,7 +32,11 @@ _MODEL = Phase(
 
 BOTS = Phase(
     "bots: a real language model",
-    [command("node --test --test-reporter=spec tests/peers/llama.test.js", folder=ROOT / "web", MODEL=str(_MODEL_FILE))],
+    [
+        command(
+            "node --test --test-reporter=spec tests/peers/llama.test.js", folder=ROOT / "web", MODEL=str(_MODEL_FILE)
+        )
+    ],
     after=[NODE_MODULES, BUILD, _MODEL],
     needs=[tools.LLAMA],
     count=runners.node,

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { describe, it } from "node:test";
 import { Webhook } from "standardwebhooks";
 import { ANSWERS, botServer, chatWith, newBot } from "./harness/bots.js";
-import { assertAccessible, button, fill, needsBrowser, press, see, submit } from "./harness/browser.js";
+import { assertAccessible, fill, needsBrowser, press, see, submit } from "./harness/browser.js";
 import { company, request } from "./harness/company.js";
 import { chatter, endedRun, way } from "./harness/flows.js";
 import { folder, freeAddress, python, ROOT, run, until } from "./harness/processes.js";
@@ -33,9 +33,9 @@ describe("the built-in bot", () => {
     const visitor = await chatter(await chatWith(firm, bot));
     assert.equal(await visitor.ask("What are your opening times?"), "From 9 to 19.");
     await visitor.write("It does not fit!");
-    const { text, choices } = await visitor.hear();
+    const { text, buttons } = await visitor.hear();
     assert.equal(text, "Did you mean one of these?");
-    assert.deepEqual(choices.slice(0, 3), ["Returns", "Repairs", "None of these"]);
+    assert.deepEqual(buttons.slice(0, 3), ["Returns", "Repairs", "None of these"]);
     assert.equal(await visitor.ask("Repairs"), "Bring it in.");
     assert.equal(await visitor.ask("Thanks a lot"), "Goodbye!");
     assert.equal(await wayOf(firm, visitor), "bot>solved done");
@@ -107,8 +107,18 @@ describe("the built-in bot", () => {
   it("is measured by `bot test`", () => {
     const [examples, questions] = ["examples.csv", "questions.csv"].map((name) => join(folder(), name));
     const test = () => run("bot", "test", "--examples", examples, "--questions", questions, "--json");
-    writeFileSync(examples, ANSWERS.flatMap(({ name, examples }) => examples.map((one) => `${one};${name}\n`)).join(""));
-    const asked = ["open today,Hours", "thank you,Returns", "it does not fit,Returns", "xyz,Thanks", "xyz,oos", "thank you,oos"];
+    writeFileSync(
+      examples,
+      ANSWERS.flatMap(({ name, examples }) => examples.map((one) => `${one};${name}\n`)).join(""),
+    );
+    const asked = [
+      "open today,Hours",
+      "thank you,Returns",
+      "it does not fit,Returns",
+      "xyz,Thanks",
+      "xyz,oos",
+      "thank you,oos",
+    ];
     writeFileSync(questions, `text,intent\n${asked.join("\n")}`);
     const { best_guess, right, wrong, offered, missed, handed_over } = JSON.parse(test().stdout);
     assert.deepEqual([best_guess, right, wrong, offered, missed, handed_over], [0.5, 0.25, 0.25, 0.25, 0.25, 0.5]);
@@ -145,7 +155,10 @@ describe("a bot behind an address", () => {
     const bot = await newBot(firm, { kind: "openai", address: server.url, model: "m" }, { key: "sk-secret" });
     await bot.change({ model: "n" });
     await bot.ask("Hello");
-    assert.deepEqual(server.requests.map(({ headers }) => headers.authorization), ["Bearer sk-secret"]);
+    assert.deepEqual(
+      server.requests.map(({ headers }) => headers.authorization),
+      ["Bearer sk-secret"],
+    );
     const failing = await bot.summary();
     assert.deepEqual([failing.is_failing, failing.failure.cause, failing.has_secret], [true, "no_quota", true]);
     const seen = [failing, await firm.admin.call("bots/get", bot), await firm.admin.call("audit")];

@@ -4,7 +4,7 @@ use super::calibration;
 use super::decision::Ranking;
 use super::examples_of;
 use super::pieces::plain;
-use super::svm::{self, Sample};
+use super::svm::{self, Sample, Shuffler};
 use super::vocabulary::{Entry, Vocabulary};
 use crate::Knowledge;
 use std::collections::HashMap;
@@ -38,7 +38,7 @@ impl Letters {
     /// Learns the examples. A large bot takes seconds.
     #[must_use]
     pub fn learn(knowledge: &Knowledge) -> Self {
-        Self::of(&examples(knowledge), knowledge.answers.len())
+        Self::of(examples(knowledge), knowledge.answers.len())
     }
 
     /// Learns the answers' names and texts too, to find those that bear on a question.
@@ -49,10 +49,11 @@ impl Letters {
             let texts = answer.text.lines().chain([answer.name.as_str()]).filter(|text| !text.is_empty());
             examples.extend(texts.take(LINES_MAX).map(|text| Example { text, answer: Some(at) }));
         }
-        Self::of(&examples, knowledge.answers.len())
+        Self::of(examples, knowledge.answers.len())
     }
 
-    fn of(examples: &[Example], answer_count: usize) -> Self {
+    fn of(mut examples: Vec<Example>, answer_count: usize) -> Self {
+        Shuffler::default().shuffle(&mut examples);
         let vocabulary = Vocabulary::of(examples.iter().map(|example| example.text));
         let sample =
             |example: &Example| Sample { vector: vocabulary.vector(example.text), answer: example.answer };

@@ -11,6 +11,8 @@ const COST: f32 = 2.0;
 /// The steepest gradient that counts as none.
 const TOLERANCE: f32 = 0.02;
 const PASSES_MAX: usize = 60;
+/// Examples that fit into the processor's cache.
+const CACHED_MAX: usize = 1_000;
 /// An example that lies this far on its right side is left out until the last check.
 const SETTLED: f32 = 0.02;
 
@@ -26,7 +28,7 @@ pub(super) fn dot(weights: &[f32], vector: &[Entry]) -> f32 {
     vector.iter().map(|entry| weights[entry.index as usize] * entry.value).sum()
 }
 
-/// The weights that tell one answer from the rest.
+/// The weights that tell one answer from the rest. Many samples must be in a shuffled order.
 pub(super) fn learn(samples: &[&Sample], answer: usize, dimensions: usize) -> Vec<f32> {
     let softness = 0.5 / COST;
     let mut weights = vec![0.0; dimensions];
@@ -38,7 +40,10 @@ pub(super) fn learn(samples: &[&Sample], answer: usize, dimensions: usize) -> Ve
     for pass in 0..PASSES_MAX {
         let is_whole = active.len() == samples.len();
         let mut steepest = 0.0_f32;
-        shuffler.shuffle(&mut active);
+        // All examples are read as they lie in memory, which spares the cache.
+        if !is_whole || samples.len() <= CACHED_MAX {
+            shuffler.shuffle(&mut active);
+        }
         active.retain(|&at| {
             let Sample { vector, answer: own } = samples[at];
             let (sign, margin) = if *own == Some(answer) { (1.0, 1.0) } else { (-1.0, 0.0) };
@@ -68,10 +73,10 @@ pub(super) fn learn(samples: &[&Sample], answer: usize, dimensions: usize) -> Ve
 
 /// A fixed sequence of orders, so that the same examples give the same bot everywhere.
 #[derive(Default)]
-struct Shuffler(u64);
+pub(super) struct Shuffler(u64);
 
 impl Shuffler {
-    fn shuffle(&mut self, items: &mut [usize]) {
+    pub(super) fn shuffle<T>(&mut self, items: &mut [T]) {
         for last in (1..items.len()).rev() {
             // Knuth's linear congruential generator.
             self.0 = self.0.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);

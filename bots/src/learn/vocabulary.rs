@@ -53,7 +53,6 @@ impl Vocabulary {
             entries.extend(index.map(|index| Entry { index, value }));
         }
         let length = f32::sqrt(squares);
-        entries.iter_mut().for_each(|entry| entry.value /= length);
-        entries
+        entries.iter().map(|entry| Entry { value: entry.value / length, ..*entry }).collect()
     }
 }

@@ -87,6 +87,7 @@ pub async fn state(db: &Db, id: &str) -> Result<Option<State>> {
 }
 
 record! {
+    /// The columns of a [`Bot`].
     pub struct Row { name: String, revision: String, settings: Json<Settings>, knowledge: Json<Knowledge> }
 }
 
@@ -123,19 +124,22 @@ pub async fn save(tx: &mut Tx, domain: &str, bot: Bot) -> Result<Saved> {
         false
     } else {
         let former = get(tx, domain, &bot.id).await?;
-        check_change(&former, &bot)?;
+        check_revision(&former, &bot)?;
         former.settings.kind == bot.settings.kind && former.settings.address == bot.settings.address
     };
     let revision = write(tx, domain, &bot).await?;
     let secret = match bot.settings.kind {
         _ if keeps_server => None,
         Kind::Webhook => Some(secrets::make(tx, &bot.id).await?),
-        _ => secrets::set(tx, &bot.id, "").await.map(|()| None)?,
+        _ => {
+            secrets::set(tx, &bot.id, "").await?;
+            None
+        }
     };
     Ok(Saved { id: bot.id, revision, secret })
 }
 
-fn check_change(former: &Bot, new: &Bot) -> Result {
+fn check_revision(former: &Bot, new: &Bot) -> Result {
     if former.revision != new.revision {
         return Err(Error::conflict(wording!(
             "bot_changed",
@@ -159,9 +163,10 @@ async fn write(tx: &Tx, domain: &str, bot: &Bot) -> Result<String> {
     Ok(revision)
 }
 
-/// Deletes a bot, with its secret and its list of unanswered questions.
+/// Deletes a bot, with its secret and its list of unanswered questions, unless a published flow uses it.
 pub async fn delete(tx: &mut Tx, domain: &str, id: &str) -> Result {
     lock(tx, domain, id).await?;
+    crate::flows::check_unused(tx, domain, id).await?;
     tx.run("DELETE FROM unanswered WHERE bot = $1", args![id]).await?;
     secrets::set(tx, id, "").await?;
     tx.run("DELETE FROM bot WHERE id = $1", args![id]).await

@@ -4,6 +4,7 @@
 mod harness;
 
 mod addresses;
+mod bots;
 mod contacts;
 mod conversations;
 mod data;

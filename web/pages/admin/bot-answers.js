@@ -10,9 +10,9 @@ import { call } from "../shell/session.js";
 import { botField } from "./bot-settings.js";
 import { collection } from "./collection.js";
 
-/** Lines in a box that shows a dozen. @type {Field["control"]} */
-function manyLines({ control: _, ...field }, value) {
-  const { element, read } = fields([{ ...field, type: "lines" }], { [field.name]: value });
+/** Lines in a box that shows a dozen. @param {Field} field @param {Json} value */
+function manyLines(field, value) {
+  const { element, read } = fields([{ ...field, control: undefined, type: "lines" }], { [field.name]: value });
   element.querySelector("textarea")?.setAttribute("rows", "12");
   return { element, read: () => read()[field.name] };
 }

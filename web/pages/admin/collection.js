@@ -78,7 +78,7 @@ export async function collection(element, { add, load, columns, edit, remove, ac
 
   function show() {
     const found = rows.filter(({ name }) => fold(name).includes(fold(search.value)));
-    const title = element.querySelector("h1")?.textContent ?? "";
+    const title = element.querySelector("h1, h2")?.textContent ?? "";
     patch(
       list,
       table(

@@ -552,7 +552,8 @@ export const refusals = {
   answer_taken: "El nombre «{name}» ya está en uso: elige otro.",
   bad_address:
     "{what}: no es válido. Tiene la forma https://app.example.com/hook, sin espacios, usuario ni contraseña, y con un puerto de 1 a 65535.",
-  bad_connection: "Una conexión tiene una dirección sin ?, # ni @, un nombre de cabecera como X-Api-Key y un secreto de una línea.",
+  bad_connection:
+    "Una conexión tiene una dirección sin ?, # ni @, un nombre de cabecera como X-Api-Key y un secreto de una línea.",
   bad_identifier: "{what}: «{id}» no es válido. Tiene la forma {example}.",
   bot_address: "La dirección tiene la forma https://bot.example.com/v1, sin espacios, usuario ni contraseña.",
   bot_changed: "Este bot ha cambiado desde que lo abriste: ábrelo de nuevo y repite tu cambio.",

@@ -10,6 +10,7 @@ export const ANSWERS = [
   { name: "Hours", text: "From 9 to 19.", examples: ["when do you open", "opening hours", "are you open on Sundays"] },
   { name: "Returns", text: "Within 30 days.", examples: ["return my order", "how do returns work", "it does not fit"] },
   { name: "Repairs", text: "Bring it in.", examples: ["repair my bicycle", "I have a puncture", "it does not fit"] },
+  // biome-ignore lint/suspicious/noThenProperty: it is no function, so nothing awaits it
   { name: "Thanks", text: "Goodbye!", examples: ["thank you", "thanks, that is all"], then: "close" },
 ];
 
