@@ -1,7 +1,7 @@
 //! The command line of `centralita`.
 
 use crate::commands::{
-    bot, certs, config, ctl, demo, doctor, inspect, restore, serve, store, token, trial, web,
+    bot, certs, config, ctl, demo, doctor, flow, inspect, restore, serve, store, token, trial, web,
 };
 use crate::failure::{EXIT_CODES, Failure};
 use crate::runtime;
@@ -41,6 +41,8 @@ pub enum Command {
     Inspect(inspect::Args),
     /// Test the built-in virtual agent with files of examples and questions.
     Bot(bot::Args),
+    /// Check, test, export and import flows.
+    Flow(flow::Args),
     /// Operate a running cluster.
     Ctl(Box<ctl::Args>),
     /// Restore a cluster from a backup.
@@ -67,6 +69,7 @@ impl Cli {
             Command::Doctor(args) => runtime::run(None, doctor::run(args)),
             Command::Inspect(args) => inspect::run(&args),
             Command::Bot(args) => bot::run(&args),
+            Command::Flow(args) => flow::run(args),
             Command::Ctl(args) => runtime::run(None, ctl::run(*args)),
             Command::Restore(args) => runtime::run(None, restore::run(args)),
         }
