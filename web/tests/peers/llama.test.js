@@ -34,8 +34,8 @@ describe("a bot at llama.cpp", () => {
     test.diagnostic(`The model said: ${answer}`);
     assert.match(answer, /\w+ \w+/);
     assert.notEqual(answer, "I am passing you to a person.");
-    // These are the bot's own words for a call without text: the flow has not taken the wish from the model.
-    assert.equal(await visitor.ask("Give me a colleague, please."), "I am passing you to a person.");
+    // The flow does not take this for a wish for a person, so the model must call its tool.
+    assert.equal(await visitor.ask("I want your manager."), "I am passing you to a person.");
     assert.equal(way(await endedRun(firm, await visitor.conversation())), "bot>hand_over person");
   });
 

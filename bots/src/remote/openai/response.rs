@@ -64,12 +64,16 @@ pub(super) fn read(body: &[u8], phrases: &Phrases) -> Result<Reply, Failure> {
         return Err(Cause::Refused.with("the model or its filter declined to answer"));
     }
     let calls = message.tool_calls.unwrap_or_default();
-    let text = match finish_reason.as_str() {
-        "length" if calls.is_empty() => return Err(Cause::CutOff.into()),
-        "length" => String::new(),
-        _ => spoken(message.content)?,
-    };
-    let mut reply = say(&text, Next::Continue);
+    if finish_reason == "length" {
+        // Its text is never shown, but a call that is whole stands.
+        let whole = carry_out("", calls, phrases).ok().filter(|reply| reply.next != Next::Continue);
+        return whole.ok_or_else(|| Cause::CutOff.into());
+    }
+    carry_out(&spoken(message.content)?, calls, phrases)
+}
+
+fn carry_out(text: &str, calls: Vec<Call>, phrases: &Phrases) -> Result<Reply, Failure> {
+    let mut reply = say(text, Next::Continue);
     for Call { function } in calls {
         match function.name.as_str() {
             HAND_OVER => (reply.next, reply.queue) = (Next::HandOver, queue(function.arguments)?),
@@ -161,6 +165,7 @@ mod tests {
             ("tool_calls", "Bye", vec![close.clone()], "Bye/Close/"),
             ("tool_calls", "", vec![hand_over.clone(), close], "Wait/HandOver/"),
             ("length", "The price is 1", vec![hand_over], "Wait/HandOver/"),
+            ("length", "", vec![call(HAND_OVER, json!("{"))], "CutOff"),
             ("tool_calls", "", vec![call(HAND_OVER, json!(r#"{"queue":"Car"#))], "Broken"),
             ("tool_calls", "", vec![call(HAND_OVER, json!(r#"{"queue":7}"#))], "Broken"),
             ("tool_calls", "", vec![call(HAND_OVER, json!("[]"))], "Broken"),
