@@ -1486,7 +1486,7 @@ type FlowMismatch = { "code": "step", expected: string, found: string, } | { "co
 /**
  * The names that a flow can use.
  */
-type FlowNames = { queues: Array<string>, agents: Array<string>, bots: Array<string>, connections: Array<string>, flows: Array<string>, };
+type FlowNames = { queues: Array<string>, agents: Array<string>, skills: Array<string>, bots: Array<string>, connections: Array<string>, flows: Array<string>, };
 
 /**
  * The end of a run.
@@ -1551,7 +1551,7 @@ type FlowProblem = {
 /**
  * The step; empty for the flow as a whole.
  */
-step: string, } & ({ "code": "format", format: number, } | { "code": "missing", field: string, } | { "code": "too_long", field: string, max: number, } | { "code": "too_many", field: string, max: number, } | { "code": "out_of_range", field: string, min: number, max: number, } | { "code": "twice", name: string, } | { "code": "open_exit", exit: string, } | { "code": "unknown_exit", exit: string, } | { "code": "unknown_step", name: string, } | { "code": "unreachable" } | { "code": "loop" } | { "code": "recursion", name: string, } | { "code": "unknown_queue", name: string, } | { "code": "unknown_agent", name: string, } | { "code": "unknown_bot", name: string, } | { "code": "unknown_connection", name: string, } | { "code": "unknown_flow", name: string, } | { "code": "ambiguous", name: string, } | { "code": "unknown_variable", name: string, } | { "code": "unknown_name", name: string, } | { "code": "bad_variable", name: string, } | { "code": "open_blank" } | { "code": "bad_expression", detail: string, } | { "code": "shares", sum: number, } | { "code": "empty_range" } | { "code": "skills_and_agent" } | { "code": "bad_address" } | { "code": "bad_header", name: string, } | { "code": "secret", name: string, });
+step: string, } & ({ "code": "format", format: number, } | { "code": "missing", field: string, } | { "code": "too_long", field: string, max: number, } | { "code": "too_many", field: string, max: number, } | { "code": "out_of_range", field: string, min: number, max: number, } | { "code": "twice", name: string, } | { "code": "open_exit", exit: string, } | { "code": "unknown_exit", exit: string, } | { "code": "unknown_step", name: string, } | { "code": "unreachable" } | { "code": "loop" } | { "code": "recursion", name: string, } | { "code": "unknown_queue", name: string, } | { "code": "unknown_agent", name: string, } | { "code": "unknown_skill", name: string, } | { "code": "unknown_bot", name: string, } | { "code": "unknown_connection", name: string, } | { "code": "unknown_flow", name: string, } | { "code": "ambiguous", name: string, } | { "code": "unknown_variable", name: string, } | { "code": "unknown_name", name: string, } | { "code": "bad_variable", name: string, } | { "code": "open_blank" } | { "code": "bad_expression", detail: string, } | { "code": "shares", sum: number, } | { "code": "empty_range" } | { "code": "skills_and_agent" } | { "code": "inbox_for_all" } | { "code": "bad_address" } | { "code": "bad_header", name: string, } | { "code": "secret", name: string, });
 
 /**
  * The result of an attempt to publish.
@@ -1629,7 +1629,11 @@ problems: Array<FlowProblem>,
 /**
  * Its cases.
  */
-tests: FlowTests, };
+tests: FlowTests,
+/**
+ * The faults and the failed cases in English, for a program to print.
+ */
+sentences: Array<string>, };
 
 /**
  * A state of a draft.

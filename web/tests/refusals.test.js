@@ -4,12 +4,14 @@ import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, it } from "node:test";
-import { nouns, refusals } from "../pages/texts/es.js";
+import { refusals as ofAdministrators } from "../pages/texts/admin-es.js";
+import { nouns, refusals as ofAll } from "../pages/texts/es.js";
 import { fill, needsBrowser, press, see } from "./harness/browser.js";
 import { company } from "./harness/company.js";
 import { ROOT } from "./harness/processes.js";
 import { sharedAccount } from "./harness/suite.js";
 
+const refusals = { ...ofAll, ...ofAdministrators };
 const SOURCE = ["store/src", "channels/src", "messages/src", "web/src"]
   .flatMap((folder) => readdirSync(join(ROOT, folder), { recursive: true }).map((name) => join(ROOT, folder, name)))
   .filter((file) => file.endsWith(".rs"))

@@ -13,7 +13,9 @@ export const t = (key, values) => fill(/** @type {Fields} */ (texts.staff)[key],
 
 /** Adds the texts that only the administration needs. */
 export async function addAdminTexts() {
-  Object.assign(texts.staff, (await import(`../texts/admin-${language}.js`)).staff);
+  const { staff, refusals } = await import(`../texts/admin-${language}.js`);
+  Object.assign(texts.staff, staff);
+  Object.assign(texts.refusals, refusals);
 }
 
 /**

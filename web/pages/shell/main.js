@@ -21,7 +21,12 @@ const SCREENS = [
   { name: "live", sign: "live", allowed: role !== "agent", load: () => import("../screens/live.js") },
   { name: "history", sign: "history", allowed: role !== "agent", load: () => import("../screens/history.js") },
   { name: "contacts", sign: "person", allowed: true, load: () => import("../screens/contacts.js") },
-  { name: "flows", sign: "transfer", allowed: role === "administrator", load: () => import("../flows/view.js") },
+  {
+    name: "flows",
+    sign: "transfer",
+    allowed: role === "administrator",
+    load: () => addAdminTexts().then(() => import("../flows/view.js")),
+  },
   {
     name: "admin",
     sign: "admin",

@@ -492,3 +492,6 @@ export const staff = {
   new_domain: "New domain",
   new_domain_text: "A domain has its own queues, agents and touchpoints.",
 };
+
+/** The server words its refusals in English. @type {Fields} */
+export const refusals = {};

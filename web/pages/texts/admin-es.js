@@ -499,3 +499,53 @@ export const staff = {
   new_domain: "Nuevo dominio",
   new_domain_text: "Un dominio tiene sus propias colas, agentes y puntos de contacto.",
 };
+
+/** The refusals that only administrators meet. @type {Fields} */
+export const refusals = {
+  agent_taken: "Otro usuario trabaja como este agente. Elige otro agente.",
+  answer_taken: "El nombre «{name}» ya está en uso: elige otro.",
+  bad_connection:
+    "Una conexión tiene una dirección sin ?, # ni @, un nombre de cabecera como X-Api-Key y un secreto de una línea.",
+  bot_address: "La dirección tiene la forma https://bot.example.com/v1, sin espacios, usuario ni contraseña.",
+  bot_changed: "Este bot ha cambiado desde que lo abriste: ábrelo de nuevo y repite tu cambio.",
+  bot_key: "La clave tiene un espacio o un carácter extraño: cópiala de nuevo.",
+  bot_range: "{what}: debe estar entre {min} y {max}.",
+  bot_taken: "Otro bot tiene este nombre: elige otro.",
+  connection_name_taken: "Otra conexión se llama «{name}».",
+  email_taken: "Otro usuario tiene esta dirección de correo.",
+  facts_too_short:
+    "Las métricas se conservan al menos tanto como las conversaciones. Indica más días, o 0 para siempre.",
+  file_limit: "El archivo más grande debe tener de 1 a {max} MB.",
+  flow_changed: "Otro usuario ha cambiado este flujo. Vuelve a cargarlo.",
+  flow_has_runs: "Hay clientes en este flujo. Bórralo cuando hayan salido.",
+  flow_in_use: "Un punto de contacto usa este flujo. Dale otro primero.",
+  flow_name_taken: "Otro flujo se llama «{name}».",
+  flow_unpublished: "Este flujo no existe o aún no está publicado.",
+  last_administrator: "La cuenta necesita un administrador. Nombra primero a otro.",
+  line_in_use: "El punto de contacto {name} ya tiene {address}. Cámbialo o elimínalo primero.",
+  line_of_other_account: "{address} pertenece a otra cuenta. Pide que lo quiten allí primero.",
+  no_certificate:
+    "Esto no es un certificado. Pega el texto desde BEGIN CERTIFICATE hasta END CERTIFICATE, con sus guiones.",
+  no_chats: "Los chats nuevos por minuto deben ser 1 o más.",
+  no_credential: "Falta la credencial «{name}». Con una nueva dirección del servidor hay que indicarla otra vez.",
+  no_ending: "«{word}» no es una extensión de archivo, como pdf o jpg.",
+  no_picture: "La imagen debe ser un archivo JPEG o PNG.",
+  no_prefix: "«{typed}» no es el comienzo de un número. Tiene la forma +53.",
+  no_server: "«{typed}» no es el nombre de un servidor. Tiene la forma mail.example.com, sin puerto.",
+  no_site:
+    "«{lower}» no es un sitio. Tiene la forma example.com o *.example.com, con otros alfabetos en su forma xn--.",
+  nothing_to_test: "Este punto de contacto no llama a ningún servidor. Dale primero un webhook.",
+  picture_size: "La imagen tiene {width} × {height} píxeles. Usa una cuadrada de al menos {min}.",
+  secret_again: "Un secreto no sigue a su dirección. Escríbelo de nuevo.",
+  several_sites: "«{lower}» no es un solo sitio. Escribe cada uno en su línea.",
+  sheet_empty: "El archivo no tiene preguntas: pon en cada fila una pregunta y el nombre de su respuesta.",
+  sheet_incomplete: "La línea {line} necesita una pregunta y el nombre de su respuesta.",
+  sheet_no_text: "El archivo no es de texto: guárdalo como CSV en UTF-8.",
+  sheet_open_quote:
+    "La línea {line} abre unas comillas que no se cierran: ciérralas, o duplica las que van dentro de un texto.",
+  sheet_surplus:
+    "La línea {line} tiene demasiadas columnas: pon entre comillas el texto con comas, o nombra las columnas en una cabecera.",
+  template_taken: "Esta colección ya tiene una plantilla con este nombre. Elige otro.",
+  unknown_placeholder: "El enlace del contacto tiene «{unknown}», que no se puede rellenar. Usa {known}.",
+  used_by_flow: "El flujo publicado «{name}» usa esto. Cambia primero ese flujo.",
+};
