@@ -223,8 +223,8 @@ pub async fn save(tx: &mut Tx, domain: &Domain, mut change: Change) -> Result<En
         change.settings.file_types = connector.file_types.iter().map(|ending| (*ending).to_owned()).collect();
     }
     let settings = change.settings.checked(connector)?;
-    let flows = crate::flows::of_kind(tx, &domain.id, flows::check::Kind::Flow).await?;
-    if !settings.flow.is_empty() && !flows.iter().any(|flow| flow.id == settings.flow) {
+    let published = "SELECT id FROM flow WHERE domain = $1 AND id = $2 AND published <> ''";
+    if !settings.flow.is_empty() && !tx.any(published, args![domain.id, settings.flow]).await? {
         return Err(Error::invalid(wording!(
             "flow_unpublished",
             "this flow does not exist, or is not published yet"

@@ -26,6 +26,7 @@ pub mod deliveries;
 pub mod desks;
 mod details;
 pub mod domains;
+mod endings;
 pub mod entrances;
 pub mod erasure;
 pub mod facts;

@@ -1,8 +1,8 @@
-//! The beginning of a conversation, and the end of the contact with its customer.
+//! The beginning of a conversation, and its end from the customer's side.
 
 use crate::conversations::{self, Conversation, Ending, Origin, Stage};
+use crate::endings::{end_contact, end_unrouted};
 use crate::entrances::Entrance;
-use crate::message::{self, Draft, Kind};
 use crate::outbox::{self, Start, Task};
 use crate::runs::{self, Moment};
 use crate::threads::Thread;
@@ -73,24 +73,6 @@ pub(crate) async fn begin_ended(tx: &mut Tx, entrance: &Entrance, thread: &mut T
     end_unrouted(tx, &mut conversation, Ending::Automatic).await?;
     thread.open = false;
     tx.run("UPDATE thread SET open = 0 WHERE id = $1", args![thread.id]).await
-}
-
-/// Ends the contact with the customer: the next message begins a new conversation.
-pub(crate) async fn end_contact(
-    tx: &mut Tx,
-    thread: &mut Thread,
-    conversation: &Conversation,
-    notice: &str,
-) -> Result {
-    thread.open = false;
-    tx.run("UPDATE thread SET open = 0 WHERE id = $1", args![thread.id]).await?;
-    message::append(tx, thread, conversation, Draft::event(Kind::Notice, notice, "", "")).await.map(drop)
-}
-
-/// Ends a conversation that the cluster does not have.
-pub(crate) async fn end_unrouted(tx: &mut Tx, conversation: &mut Conversation, ending: Ending) -> Result {
-    (conversation.stage, conversation.ended_at, conversation.ending) = (Stage::Ended, Some(tx.now()), ending);
-    conversation.save(tx).await
 }
 
 /// Ends an open conversation from its customer's side.

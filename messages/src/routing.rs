@@ -13,7 +13,7 @@ use crate::outbox::{self, Start, Task};
 use crate::runs::{self, Moment};
 use crate::signals::Topic;
 use crate::threads::{self, Details, Thread};
-use crate::{ConversationId, Db, Result, Tx, entrances, lifecycle, new_id, resources, restored};
+use crate::{ConversationId, Db, Result, Tx, endings, entrances, lifecycle, new_id, resources, restored};
 use channels::{Channel, Connector};
 
 /// A start that takes this long was held up by an outage.
@@ -369,7 +369,7 @@ impl Locked<'_> {
         if !thread.is_open_for(&conversation.id) {
             return Ok(());
         }
-        lifecycle::end_contact(tx, thread, conversation, notice).await?;
+        endings::end_contact(tx, thread, conversation, notice).await?;
         let missed =
             "thread = $1 AND conversation = $2 AND author = 'customer' AND kind = 'text' AND sent_at >= $3
             AND number > (SELECT MIN(number) FROM message WHERE thread = $1 AND conversation = $2)";

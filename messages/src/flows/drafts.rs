@@ -1,6 +1,6 @@
 //! Flows and their drafts.
 
-use super::versions::check_unused;
+use super::uses::{check_unused, lock};
 use crate::sql::Json;
 use crate::{Db, Error, Result, Tx, entrances, limits, new_id};
 use flows::Flow;
@@ -43,11 +43,6 @@ pub async fn list(db: &Db, domain: &str) -> Result<Vec<Listed>> {
 pub async fn get(db: &Db, domain: &str, id: &str) -> Result<Draft> {
     let sql = "SELECT id, revision, draft FROM flow WHERE domain = $1 AND id = $2";
     db.one(sql, args![domain, id]).await?.ok_or(Error::Unknown("flow"))
-}
-
-/// Takes turns with other changes of a domain's flows, and of their uses.
-pub(super) async fn lock(tx: &Tx, domain: &str) -> Result {
-    tx.exclusively(&format!("flows {domain}")).await
 }
 
 pub(super) fn changed_meanwhile() -> Error {

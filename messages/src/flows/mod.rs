@@ -3,12 +3,12 @@
 mod drafts;
 mod names;
 mod programs;
+mod uses;
 mod versions;
 
 pub use drafts::{Draft, Listed, delete, get, list, save};
 pub use names::{Binding, Names, find, of_kind};
 pub use programs::{ADDRESSES, Compiled, compile};
 pub(crate) use programs::{Edition, load};
-pub use versions::{
-    Publication, Review, Version, check_unused, content, go_back, publish, review, users_of, versions,
-};
+pub use uses::check_unused;
+pub use versions::{Publication, Review, Version, content, go_back, publish, review, versions};

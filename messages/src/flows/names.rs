@@ -1,6 +1,6 @@
 //! The queues, agents, bots, connections and flows that a flow can name.
 
-use crate::{Db, Result, bots};
+use crate::{Db, Result};
 use flows::check::{Kind, Reference};
 use serde::{Deserialize, Serialize};
 
@@ -28,7 +28,7 @@ pub async fn of_kind(db: &Db, domain: &str, kind: Kind) -> Result<Vec<Binding>> 
         Kind::Connection => db.all(&select("connection WHERE TRUE"), args![domain]).await?,
         Kind::Flow => db.all(&select("flow WHERE published <> ''"), args![domain]).await?,
         Kind::Skill => Vec::new(),
-        Kind::Bot => bots::names(db, domain).await?,
+        Kind::Bot => db.all(&select("bot WHERE TRUE"), args![domain]).await?,
     };
     Ok(rows.into_iter().map(|(id, name)| Binding { kind, name, id }).collect())
 }

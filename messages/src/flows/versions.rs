@@ -3,8 +3,9 @@
 use super::drafts::{self, Draft};
 use super::names::{Binding, Names};
 use super::programs::compile;
+use super::uses;
 use crate::sql::Json;
-use crate::{Db, Error, Result, Store, Tx, new_id};
+use crate::{Db, Error, Result, Store, new_id};
 use flows::cases::Report;
 use flows::check::{self, Reference};
 use flows::{Flow, Problem};
@@ -115,7 +116,7 @@ pub async fn publish(
         return Ok(Publication { review, number: None });
     }
     let tx = store.begin().await?;
-    drafts::lock(&tx, domain).await?;
+    uses::lock(&tx, domain).await?;
     if [reviewed, drafts::get(&tx, domain, flow).await?.revision] != [revision; 2] {
         return Err(drafts::changed_meanwhile());
     }
@@ -153,26 +154,4 @@ pub async fn go_back(
     }
     store.write("UPDATE flow SET published = $2 WHERE id = $1", args![flow, id]).await?;
     Ok(Publication { review, number: Some(number) })
-}
-
-/// The names of the published flows that use the bot, connection or flow with an id.
-pub async fn users_of(db: &Db, domain: &str, id: &str) -> Result<Vec<String>> {
-    let sql = "SELECT f.name, v.bindings FROM flow f JOIN flow_version v ON v.id = f.published
-        WHERE f.domain = $1 ORDER BY f.name";
-    let flows: Vec<(String, Json<Vec<Binding>>)> = db.all(sql, args![domain]).await?;
-    let users = flows.into_iter().filter(|(_, bindings)| bindings.iter().any(|binding| binding.id == id));
-    Ok(users.map(|(name, _)| name).collect())
-}
-
-/// Refuses the deletion of a thing that a published flow uses.
-pub async fn check_unused(tx: &Tx, domain: &str, id: &str) -> Result {
-    drafts::lock(tx, domain).await?;
-    match users_of(tx, domain, id).await?.first() {
-        Some(name) => Err(Error::conflict(wording!(
-            "used_by_flow",
-            "the published flow '{name}' uses this: change that flow first",
-            name
-        ))),
-        None => Ok(()),
-    }
 }

@@ -5,7 +5,7 @@ use super::speech;
 use crate::conversations::{self, Ending, Stage};
 use crate::entrances::Route;
 use crate::outbox::{self, Start, Task};
-use crate::{Error, Result, contacts, lifecycle, limits};
+use crate::{Error, Result, contacts, endings, limits};
 use channels::Channel;
 use flows::check::Kind;
 use flows::format::{Accept, Assign};
@@ -44,8 +44,8 @@ impl Live<'_> {
                 }
                 Effect::Close(disposition) => {
                     self.conversation.disposition = limits::name("disposition", &disposition)?;
-                    lifecycle::end_contact(self.tx, self.thread, self.conversation, "ended").await?;
-                    lifecycle::end_unrouted(self.tx, self.conversation, Ending::Automatic).await?;
+                    endings::end_contact(self.tx, self.thread, self.conversation, "ended").await?;
+                    endings::end_unrouted(self.tx, self.conversation, Ending::Automatic).await?;
                 }
                 Effect::Say(_) => {}
             }

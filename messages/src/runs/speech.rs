@@ -4,8 +4,8 @@ use crate::conversations::{Author, Conversation};
 use crate::message::{self, Body, Draft, Mark, View};
 use crate::threads::Thread;
 use crate::{Result, Tx, entrances, letters};
+use channels::Buttons;
 use channels::incoming::Envelope;
-use channels::{Capabilities, Connector};
 use flows::person;
 use flows::run::Speech;
 
@@ -20,7 +20,9 @@ pub(super) async fn say(
         return Ok(true);
     }
     let Some(connector) = entrances::connector(tx, &thread.touchpoint).await? else { return Ok(false) };
-    let mut bodies: Vec<Body> = speeches.into_iter().map(|speech| body(connector, speech)).collect();
+    let (limits, shows_authors) = (&connector.capabilities.buttons, !connector.has_provider());
+    let mut bodies: Vec<Body> =
+        speeches.into_iter().map(|speech| body(limits, shows_authors, speech)).collect();
     if connector.capabilities.has_letters {
         let Some(letter) = letter(tx, thread, conversation, bodies).await? else { return Ok(false) };
         bodies = vec![letter];
@@ -35,14 +37,17 @@ pub(super) async fn say(
     Ok(true)
 }
 
-fn body(connector: &Connector, Speech { mut text, choices, person, bot, is_first }: Speech) -> Body {
-    // A provider shows no author.
-    if is_first && connector.has_provider() {
+fn body(
+    limits: &Buttons,
+    shows_authors: bool,
+    Speech { mut text, choices, person, bot, is_first }: Speech,
+) -> Body {
+    if is_first && !shows_authors {
         text = format!("{bot} (bot): {text}");
     }
     let person = Some(person).filter(|label| !label.is_empty());
     let buttons: Vec<String> = choices.iter().chain(&person).cloned().collect();
-    if fits(&connector.capabilities, &text, &buttons) {
+    if fits(limits, &text, &buttons) {
         return Body { text, buttons, name: bot, ..Body::default() };
     }
     let numbered = (1..).zip(&choices).map(|(number, label)| format!("\n{number}. {label}"));
@@ -51,9 +56,8 @@ fn body(connector: &Connector, Speech { mut text, choices, person, bot, is_first
     Body { text: format!("{text}\n{lines}"), name: bot, ..Body::default() }
 }
 
-fn fits(capabilities: &Capabilities, text: &str, buttons: &[String]) -> bool {
+fn fits(limits: &Buttons, text: &str, buttons: &[String]) -> bool {
     let units = |text: &str| text.encode_utf16().count();
-    let limits = &capabilities.buttons;
     let is_distinct = (1..buttons.len()).all(|index| !buttons[..index].contains(&buttons[index]));
     buttons.is_empty()
         || is_distinct
@@ -96,12 +100,13 @@ mod tests {
     #[test]
     fn choices_are_buttons_where_they_fit_and_numbers_elsewhere() {
         let numbered = |first: &str| format!("Ada (bot): Which?\n\n1. {first}\n2. B\n0. Person");
-        for (connector, first, text, buttons) in [
-            ("chat", "A", "Which?".to_owned(), 3),
-            ("whatsapp", "A", "Ada (bot): Which?".to_owned(), 3),
-            ("whatsapp", "A label that is too long for it", numbered("A label that is too long for it"), 0),
-            ("messenger", "B", numbered("B"), 0),
-            ("sms", "A", numbered("A"), 0),
+        let roomy = Buttons { count_max: 3, label_max: 6, text_max: 20 };
+        for (buttons, first, text, count) in [
+            (roomy, "A", "Ada (bot): Which?".to_owned(), 3),
+            (roomy, "Too long", numbered("Too long"), 0),
+            (roomy, "B", numbered("B"), 0),
+            (Buttons { count_max: 2, ..roomy }, "A", numbered("A"), 0),
+            (Buttons { text_max: 16, ..roomy }, "A", numbered("A"), 0),
         ] {
             let choices = vec![first.to_owned(), "B".to_owned()];
             let speech = Speech {
@@ -111,10 +116,8 @@ mod tests {
                 bot: "Ada".into(),
                 is_first: true,
             };
-            let connector =
-                channels::registry::CONNECTORS.iter().find(|one| one.channel.word() == connector).unwrap();
-            let body = body(connector, speech);
-            assert_eq!((body.text, body.buttons.len()), (text, buttons));
+            let body = body(&buttons, false, speech);
+            assert_eq!((body.text, body.buttons.len()), (text, count));
         }
     }
 }

@@ -89,5 +89,8 @@ fn no_other_code_names_a_channel() {
     let names =
         ["\"chat\"", "\"digital_connect\"", "\"whatsapp\"", "\"sms\"", "::CONNECTOR.", "test_channel"];
     assert_eq!(names.into_iter().filter(|name| sources.contains(name)).collect::<Vec<_>>(), [""; 0]);
-    assert_eq!(names_after("Channel::", &sources), ["WITH_INBOX", "from_word"].map(str::to_owned).into());
+    assert_eq!(
+        names_after("Channel::", &sources),
+        ["WITH_INBOX", "from_str_name", "from_word"].map(str::to_owned).into()
+    );
 }

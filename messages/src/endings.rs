@@ -1,0 +1,24 @@
+//! The end of the contact with a customer, and of a conversation that the cluster does not have.
+
+use crate::conversations::{Conversation, Ending, Stage};
+use crate::message::{self, Draft, Kind};
+use crate::threads::Thread;
+use crate::{Result, Tx};
+
+/// Ends the contact with the customer: the next message begins a new conversation.
+pub(crate) async fn end_contact(
+    tx: &mut Tx,
+    thread: &mut Thread,
+    conversation: &Conversation,
+    notice: &str,
+) -> Result {
+    thread.open = false;
+    tx.run("UPDATE thread SET open = 0 WHERE id = $1", args![thread.id]).await?;
+    message::append(tx, thread, conversation, Draft::event(Kind::Notice, notice, "", "")).await.map(drop)
+}
+
+/// Ends a conversation that the cluster does not have.
+pub(crate) async fn end_unrouted(tx: &mut Tx, conversation: &mut Conversation, ending: Ending) -> Result {
+    (conversation.stage, conversation.ended_at, conversation.ending) = (Stage::Ended, Some(tx.now()), ending);
+    conversation.save(tx).await
+}
