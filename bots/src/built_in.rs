@@ -1,6 +1,6 @@
 //! The replies of the built-in bot.
 
-use crate::learn::Decision;
+use crate::learn::{Decision, plain};
 use crate::{Answer, Knowledge, Phrases};
 use flows::reply::{Choice, Next, Reply, Said};
 
@@ -25,6 +25,24 @@ pub fn pressed(payload: &str, knowledge: &Knowledge) -> Option<Decision> {
     match payload {
         NONE => Some(Decision::HandOver),
         _ => knowledge.position(payload.strip_prefix(ANSWER)?).map(Decision::Answer),
+    }
+}
+
+/// An answer that closes is only offered when the question says more than its examples do, as in "thanks, but…".
+#[must_use]
+pub fn guarded(decision: Decision, question: &str, knowledge: &Knowledge) -> Decision {
+    const NEW_WORDS_MAX: usize = 1;
+    let Decision::Answer(place) = decision else { return decision };
+    let answer = &knowledge.answers[place];
+    if answer.then != Next::Close {
+        return decision;
+    }
+    let examples = plain(&answer.examples.join(" "));
+    let is_new = |word: &&str| !examples.split(' ').any(|known| known == *word);
+    if plain(question).split(' ').filter(is_new).count() > NEW_WORDS_MAX {
+        Decision::Offer(vec![place])
+    } else {
+        decision
     }
 }
 

@@ -3,7 +3,9 @@
 use crate::definition::one_line;
 use crate::{Answer, Knowledge, OUT_OF_SCOPE};
 use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1252};
+use flows::limits::NAME_MAX;
 use std::collections::HashMap;
+use unicode_normalization::UnicodeNormalization;
 
 const DELIMITERS: [u8; 4] = *b"|\t;,";
 /// The rows that tell the delimiter, and among which the header is sought.
@@ -86,7 +88,12 @@ impl Columns {
         if question.is_empty() || name.is_empty() {
             return Err(Unreadable::Incomplete { line: *line });
         }
-        Ok(Row { line: *line, question, name, text: self.text.map_or("", cell).to_owned() })
+        // A list of frequent questions has the answers' texts where their names would be.
+        let is_sentence =
+            name.contains(' ') && (name.ends_with(['.', '!']) || name.chars().count() > NAME_MAX);
+        let text = self.text.or(is_sentence.then_some(self.name)).map_or("", cell).to_owned();
+        let name_max = if is_sentence { NAME_MAX } else { usize::MAX };
+        Ok(Row { line: *line, question, name: name.nfc().take(name_max).collect(), text })
     }
 }
 

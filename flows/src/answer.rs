@@ -5,6 +5,9 @@ use crate::format::{Expected, Question};
 use crate::plain::{plain, words};
 use unicode_normalization::UnicodeNormalization;
 
+/// A greater number could be rounded.
+const EXACT_MAX: f64 = 1e15;
+
 /// The readers of addresses, which give their normal forms.
 #[derive(Debug, Clone, Copy)]
 pub struct Addresses {
@@ -26,8 +29,11 @@ pub(crate) fn read(question: &Question, text: &str, addresses: Addresses, countr
             let index = chosen(&labels, text).or_else(|| mentioned(&labels, text))?;
             Some(Value::Text(labels[index].to_owned()))
         }
+        Expected::Code => code(&normal).map(|code| Value::Text(code.to_owned())),
+        // A hyphen after a letter is no minus.
+        Expected::Number if code(&normal).is_some_and(|code| code.contains('-')) => None,
         Expected::Number => {
-            let (min, max) = (question.min.unwrap_or(f64::MIN), question.max.unwrap_or(f64::MAX));
+            let (min, max) = (question.min.unwrap_or(-EXACT_MAX), question.max.unwrap_or(EXACT_MAX));
             let digits = only(digit_runs(&normal, "-.,' ").filter_map(number))?;
             let number = digits.parse::<f64>().ok().filter(|number| (min..=max).contains(number))?;
             Some(digits.parse().map_or(Value::Fraction(number), Value::Whole))
@@ -37,9 +43,12 @@ pub(crate) fn read(question: &Question, text: &str, addresses: Addresses, countr
             let candidates = words.map(|word| word.trim_end_matches(['.', '!', '?']));
             candidates.filter(|word| word.contains('@')).find_map(addresses.email).map(Value::Text)
         }
-        Expected::Phone => {
-            digit_runs(&normal, "+()-./ ").find_map(|run| (addresses.phone)(run, country)).map(Value::Text)
-        }
+        Expected::Phone => digit_runs(&normal, "+()-./ ")
+            .find_map(|run| {
+                let international = || (addresses.phone)(&format!("+{}", run.strip_prefix("00")?), country);
+                (addresses.phone)(run, country).or_else(international)
+            })
+            .map(Value::Text),
     }
 }
 
@@ -58,22 +67,31 @@ pub(crate) fn chosen(labels: &[&str], text: &str) -> Option<usize> {
     by_label.or_else(by_words).or_else(by_number)
 }
 
-/// The one choice whose label is in a short text, or has all its words. A negation would turn the sense.
+/// The one choice that a text names with nothing but courtesy around it. Any other word may turn the sense.
 fn mentioned(labels: &[&str], text: &str) -> Option<usize> {
-    const WORDS_MAX: usize = 8;
-    const NEGATIONS: [&str; 8] = ["no", "not", "t", "dont", "nicht", "kein", "pas", "nao"];
+    const COURTESY: &str = "please pls thanks thank you it its s is about the a my i d want need like would option number \
+        por favor gracias es sobre el la un una mi quiero opcion merci bitte danke grazie obrigado";
+    /// Letters of a word that names a longer label by itself.
     const WORD_MIN: usize = 4;
     let typed = words(text);
-    let is_negated = |label: &[String]| {
-        typed.iter().any(|word| NEGATIONS.contains(&word.as_str()) && !label.contains(word))
+    let is_courtesy = |word: &String| COURTESY.split(' ').any(|known| known == word);
+    let fits = |at: &usize, needs_whole: bool| {
+        let label = words(labels[*at]);
+        let (own, rest): (Vec<_>, Vec<_>) = typed.iter().partition(|word| label.contains(word));
+        let is_whole = !label.is_empty() && label.iter().all(|word| typed.contains(word));
+        let is_named = own.into_iter().any(|word| word.len() >= WORD_MIN && !is_courtesy(word));
+        (is_whole || is_named && !needs_whole) && rest.into_iter().all(is_courtesy)
     };
-    let fits = |label: &[String]| {
-        let has_label = !label.is_empty() && typed.windows(label.len()).any(|part| part == label);
-        let is_part =
-            typed.iter().all(|word| label.contains(word)) && typed.iter().any(|word| word.len() >= WORD_MIN);
-        (has_label || is_part) && !is_negated(label)
-    };
-    only((0..labels.len()).filter(|at| typed.len() <= WORDS_MAX && fits(&words(labels[*at]))))
+    [true, false]
+        .into_iter()
+        .find_map(|needs_whole| only((0..labels.len()).filter(|at| fits(at, needs_whole))))
+}
+
+/// The one word with a digit, in the first line that has any.
+fn code(text: &str) -> Option<&str> {
+    let has_digit = |text: &&str| text.contains(|sign: char| sign.is_ascii_digit());
+    let words = text.lines().find(has_digit)?.split_whitespace();
+    only(words.filter(has_digit)).map(|word| word.trim_matches(|sign: char| !sign.is_alphanumeric()))
 }
 
 fn only<T>(mut items: impl Iterator<Item = T>) -> Option<T> {
@@ -141,6 +159,7 @@ mod tests {
             ("👍", "👍"),
             ("order", ""),
             ("not my order", ""),
+            ("my order is fine, the bike is not", ""),
             ("2 bikes", ""),
             ("0", ""),
             ("5", ""),
@@ -148,6 +167,21 @@ mod tests {
             ("", ""),
         ];
         check(&Question { expects: Expected::Choice, choices, ..Question::default() }, &table);
+        let table = [
+            ("no, thanks", "No"),
+            ("Yes please!", "Yes"),
+            ("there is no parcel", ""),
+            ("No idea", ""),
+            ("yes and no", ""),
+        ];
+        check(
+            &Question {
+                expects: Expected::Choice,
+                choices: vec!["Yes".into(), "No".into()],
+                ..Question::default()
+            },
+            &table,
+        );
         assert_eq!(chosen(&["5", "2", "1"], "1"), Some(2));
     }
 
@@ -170,9 +204,22 @@ mod tests {
             ("3 or 4", ""),
             ("3 4", ""),
             ("1.2.3", ""),
+            ("ORD-5", ""),
+            ("12345678901234567890", ""),
             ("many", ""),
         ];
         check(&Question { expects: Expected::Number, min: Some(-10.0), ..Question::default() }, &table);
+    }
+
+    #[test]
+    fn a_code_keeps_its_letters_and_zeros() {
+        let table = [
+            ("It is #A-0042.", "A-0042"),
+            ("Hi,\n00123\n\nMarta, tel. 600", "00123"),
+            ("1 or 2", ""),
+            ("where is it", ""),
+        ];
+        check(&Question { expects: Expected::Code, ..Question::default() }, &table);
     }
 
     #[test]

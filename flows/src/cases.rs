@@ -1,7 +1,7 @@
 //! Cases: a flow's own tests. The editor's test chat is a case that grows.
 
 use crate::Program;
-use crate::facts::{Facts, Fields, Figures, Variables};
+use crate::facts::{Facts, Fields, Figures, Value, Variables};
 use crate::format::part;
 use crate::limits::{CASE_INPUTS_MAX, CASES_MAX};
 use crate::run::{self, Awaited, Effect, Ending, Input, Outcome, Passage, Place, Request, Run, Speech};
@@ -170,8 +170,14 @@ fn compare(expected: &Expectation, run: &Run, lines: &[Line]) -> Vec<Mismatch> {
     for (name, value) in
         expected.variables.iter().filter(|(name, value)| run.variables.get(*name) != Some(value))
     {
-        let found = run.variables.get(name).map(ToString::to_string).unwrap_or_default();
-        mismatches.push(Mismatch::Variable { name: name.clone(), expected: value.to_string(), found });
+        let found = run.variables.get(name);
+        // Quotes tell a text from the number that reads the same.
+        let reads_alike = found.is_some_and(|found| found.to_string() == value.to_string());
+        let shown = |value: &Value| {
+            if reads_alike { serde_json::json!(value).to_string() } else { value.to_string() }
+        };
+        let (expected, found) = (shown(value), found.map(shown).unwrap_or_default());
+        mismatches.push(Mismatch::Variable { name: name.clone(), expected, found });
     }
     mismatches
 }

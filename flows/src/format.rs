@@ -274,6 +274,8 @@ choice! {
         Choice,
         /// A number.
         Number,
+        /// A word with digits, such as an order's number. It stays a text.
+        Code,
         /// An e-mail address.
         Email,
         /// A phone number.

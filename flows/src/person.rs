@@ -16,12 +16,15 @@ const FILLERS: &str = "i d a an the want need like would get give me please pls 
     quiero necesito un una el por favor real ya je veux une s il vous plait ich will mochte einen ein bitte \
     voglio per favore quero um uma";
 
+/// Whether a text presses the button with this label, or is such a wish.
 pub(crate) fn is_asked_for(text: &str, label: &str) -> bool {
     let typed = words(text);
+    typed == [NUMBER] || text.trim() == label || !typed.is_empty() && typed == words(label) || is_wished(text)
+}
+
+pub(crate) fn is_wished(text: &str) -> bool {
+    let typed = words(text);
     let is_in = |list: &str, word: &String| list.split(' ').any(|known| known == word);
-    if typed == [NUMBER] || text.trim() == label || !typed.is_empty() && typed == words(label) {
-        return true;
-    }
     let is_bare = typed.iter().all(|word| is_in(PERSONS, word) || is_in(FILLERS, word));
     typed.iter().any(|word| is_in(PERSONS, word))
         && (is_bare || typed.iter().any(|word| is_in(SPEAKING, word)))

@@ -41,7 +41,7 @@ pub enum Fault {
     Twice { name: String },
     #[error("the exit '{exit}' leads nowhere: give it a next step")]
     OpenExit { exit: String },
-    #[error("this step has no exit '{exit}': remove it")]
+    #[error("this step has no exit '{exit}': spell it as the step does, or remove it")]
     UnknownExit { exit: String },
     #[error("there is no step '{name}'")]
     UnknownStep { name: String },

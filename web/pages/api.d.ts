@@ -1403,7 +1403,7 @@ variables: { [key in string]: FlowValue }, };
 /**
  * The kind of answer to a question.
  */
-type FlowExpected = "text" | "choice" | "number" | "email" | "phone";
+type FlowExpected = "text" | "choice" | "number" | "code" | "email" | "phone";
 
 /**
  * The facts about a conversation.

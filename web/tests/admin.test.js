@@ -250,6 +250,8 @@ describe("administrators and supervisors", needsBrowser, () => {
     await page.goto(await server.link());
     await write(chat, "When are you open?");
     await see(chat, "Monday to Saturday");
+    await write(chat, "thanks, that is all wrong and broken");
+    await see(chat, "None of these");
     await press(chat, "Talk to a person");
     await press(desk, "Accept");
     await see(desk, "Spoke · Bot");

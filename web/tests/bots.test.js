@@ -263,6 +263,7 @@ describe("a bot behind an address", () => {
     await visitor.write("Hello");
     assert.equal(await wayOf(firm, visitor), "bot>error rescue");
     assert.equal((await request(server.requests[0].json.answer_url, { next: "close" })).status, 409);
+    assert.equal((await bot.summary()).failure.cause, "late");
   });
 });
 

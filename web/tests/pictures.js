@@ -88,7 +88,7 @@ try {
   await other.goto(site.url());
   await write(other.frameLocator("iframe"), "Do you ship to the Canary Islands?");
   const person = button(other.frameLocator("iframe"), "Talk to a person");
-  await person.or(other.frameLocator("iframe").getByText("to a person.")).first().click();
+  await person.or(other.frameLocator("iframe").getByText("will take over")).first().click();
   await button(page, "Accept").waitFor();
   await take(page, "desk");
 

@@ -11,6 +11,7 @@ mod vocabulary;
 pub use decision::{Decision, Ranking, Scored};
 pub use letters::Letters;
 pub use meanings::{Embedding, Meanings};
+pub(crate) use pieces::plain;
 
 use crate::Answer;
 

@@ -77,7 +77,7 @@ fn words(folded: &[char]) -> impl Iterator<Item = (Script, &[char])> {
 }
 
 /// A text's words alone. Texts that differ in case, accents or punctuation have the same.
-pub(super) fn plain(text: &str) -> String {
+pub(crate) fn plain(text: &str) -> String {
     words(&folded(text)).map(|(_, word)| String::from_iter(word)).collect::<Vec<_>>().join(" ")
 }
 

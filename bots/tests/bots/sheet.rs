@@ -63,3 +63,9 @@ fn rows_join_the_answers_of_their_names_once() {
     expected.out_of_scope.push("owls".to_owned());
     assert_eq!(knowledge, expected);
 }
+
+#[test]
+fn a_list_of_frequent_questions_keeps_its_answers_as_texts() {
+    let rows = bots::sheet::read(b"Question,Answer\nWhen?,We open at nine.\nWhere?,Our address\n").unwrap();
+    assert_eq!(rows.iter().map(|row| row.text.as_str()).collect::<Vec<_>>(), ["We open at nine.", ""]);
+}

@@ -3,11 +3,11 @@
 use super::Input;
 use super::machine::{Course, Machine, exit};
 use super::state::Phase;
-use crate::answer;
 use crate::exits::{ANSWERED, INVALID, TIMEOUT};
 use crate::facts::Value;
 use crate::format::{Expected, Question};
 use crate::limits::FRAGMENTS_MAX;
+use crate::{answer, person};
 
 impl Machine<'_> {
     /// Asks, after some answers that did not fit.
@@ -32,6 +32,9 @@ impl Machine<'_> {
                     return self.accept(question, value);
                 }
                 fragments.push(self.run.message.clone());
+                if question.expects != Expected::Text && person::is_wished(&self.run.message) {
+                    return self.give_up(fragments);
+                }
                 if question.pause_s > 0 && fragments.len() < FRAGMENTS_MAX {
                     return self.wait(Phase::Asking { tries, fragments }, question.pause_s);
                 }
@@ -42,14 +45,16 @@ impl Machine<'_> {
         let joint = if question.expects == Expected::Text { "\n" } else { " " };
         match self.read(question, &fragments.join(joint)) {
             Some(value) => self.accept(question, value),
-            None if tries + 1 >= question.tries => {
-                // It may be a question that a virtual agent can answer.
-                self.run.unheard = fragments;
-                exit(INVALID)
-            }
+            None if tries + 1 >= question.tries => self.give_up(fragments),
             None if question.retry.trim().is_empty() => self.ask(question, &question.text, tries + 1),
             None => self.ask(question, &question.retry, tries + 1),
         }
+    }
+
+    /// The last words may be a question that a virtual agent can answer.
+    fn give_up(&mut self, fragments: Vec<String>) -> Course {
+        self.run.unheard = fragments;
+        exit(INVALID)
     }
 
     fn read(&self, question: &Question, text: &str) -> Option<Value> {

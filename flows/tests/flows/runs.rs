@@ -28,6 +28,7 @@ fn a_greeting_before_the_answer_costs_no_try() {
             "invalid",
             "How many?,How many?,none",
         ),
+        (vec![says("agent!")], "invalid", "How many?,none"),
         (vec![Input::Timeout], "timeout", "How many?,none"),
     ] {
         let (run, said) = play(&program, [says("9 is no answer yet")].into_iter().chain(inputs));

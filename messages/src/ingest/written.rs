@@ -75,7 +75,7 @@ pub(super) async fn take(store: &Store, entrance: &Entrance, mut message: Messag
     if begins {
         ask_name(&mut tx, entrance, &thread).await?;
     }
-    if let Some(reply) = reply.filter(|_| begins) {
+    if let Some(reply) = reply.filter(|_| begins && entrance.settings.flow.is_empty()) {
         auto_reply::send(&mut tx, entrance, &thread, &envelope, reply).await?;
     }
     effect.answer(&mut tx, &thread).await?;

@@ -65,7 +65,8 @@ impl Live<'_> {
         }
     }
 
-    async fn find(&self, kind: Kind, name: &str) -> Result<Option<String>> {
+    /// The id for a name of the flow.
+    pub(super) async fn find(&self, kind: Kind, name: &str) -> Result<Option<String>> {
         crate::flows::find(self.tx, &self.conversation.domain, &self.compiled.bindings, kind, name).await
     }
 

@@ -40,8 +40,11 @@ async fn contact(db: &Db, thread: &Thread) -> Result<Contact> {
     let first = |kind| {
         addresses.iter().find(|one| one.kind == kind).map(|one| one.normal.clone()).unwrap_or_default()
     };
+    let name = contacts::Contact::default().filled_from(&family).name;
+    // A contact without a name is listed under its address.
+    let is_address = addresses.iter().any(|address| [&address.typed, &address.normal].contains(&&name));
     Ok(Contact {
-        name: contacts::Contact::default().filled_from(&family).name,
+        name: if is_address { String::new() } else { name },
         id: first(Kind::Id),
         email: first(Kind::Email),
         phone: first(Kind::Phone),

@@ -10,7 +10,8 @@ use crate::outbox::{self, Start, Task};
 use crate::sql::Json;
 use crate::threads::Thread;
 use crate::{ConversationId, Db, Error, Result, Store, Tx, reply_counts};
-use flows::run::{Awaited, Input, Run};
+use flows::check::Kind;
+use flows::run::{Awaited, Input, Request, Run};
 use futures::{StreamExt, stream};
 
 /// The reason with which the cluster closes a conversation that goes back to its flow.
@@ -185,7 +186,14 @@ async fn wake(store: &Store, id: ConversationId) -> Result {
             outbox::push(live.tx, live.conversation, Task::TakeBack(live.run.turn)).await?;
             live.tx.run("UPDATE run SET due_at = NULL WHERE conversation = $1", args![id]).await?;
         }
-        Some(mut live) => drop(live.give(live.run.due_input()).await?),
+        Some(mut live) => {
+            if let Some(Request::Bot { bot, .. }) = live.run.request()
+                && let Some(bot) = live.find(Kind::Bot, bot).await?
+            {
+                crate::bots::note_failure(live.tx, &bot, &bots::Cause::Late.into()).await?;
+            }
+            live.give(live.run.due_input()).await?;
+        }
         None => {}
     }
     tx.commit().await

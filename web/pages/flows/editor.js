@@ -175,7 +175,8 @@ export class Editor {
       this.#bar,
       h("a", { class: "back", href: url("/flows"), "aria-label": t("all_flows"), title: t("all_flows") }, icon("back")),
       h("h1", "clip", flow.name),
-      h("span", published ? "tag good" : "tag", published ? t("published_number", published) : t("draft")),
+      h("span", "tag", t("draft")),
+      published && h("span", "tag good", t("published_number", published)),
       h("small", "grow saving", t(refusal ? "not_saved" : isSaved ? "saved" : "saving")),
       h(
         "div",

@@ -98,6 +98,7 @@ function orderLookUp() {
         name: number,
         kind: "question",
         text: t("starter.number_text"),
+        expects: "code",
         variable: order,
         exits: { answered: lookUp, invalid: anyone, timeout: anyone },
       },

@@ -60,7 +60,7 @@ export const STEP_FIELDS = {
   ],
   question: (editor) => [
     field("text", withBlanks(editor)),
-    field("expects", select("expects", ["text", "choice", "number", "email", "phone"])),
+    field("expects", select("expects", ["text", "choice", "number", "code", "email", "phone"])),
     field("choices", {
       ...labels("choice", "add_choice", ["answered", "invalid", "timeout"]),
       ...onlyIf("expects", "choice"),

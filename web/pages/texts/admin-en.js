@@ -200,7 +200,8 @@ export const staff = {
   identity_required: "Only for signed-in customers",
   chats_per_minute: "New chats a minute, at most",
   routes: "Routes",
-  routes_hint: "The first route that matches a field of the form or the data decides.",
+  routes_hint:
+    "The first route that matches a field of the form or the data decides. A flow, chosen under Edit, replaces them.",
   webhook: "Webhook",
   webhook_hint: "Optional: the address that receives the agents' messages.",
   install: "Install",

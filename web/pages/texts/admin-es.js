@@ -203,7 +203,8 @@ export const staff = {
   identity_required: "Solo para clientes identificados",
   chats_per_minute: "Máximo de chats nuevos por minuto",
   routes: "Rutas",
-  routes_hint: "Decide la primera ruta que coincide con un campo del formulario o de los datos.",
+  routes_hint:
+    "Decide la primera ruta que coincide con un campo del formulario o de los datos. Un flujo, que se elige en Editar, las sustituye.",
   webhook: "Webhook",
   webhook_hint: "Opcional: la dirección que recibe los mensajes de los agentes.",
   install: "Instalar",

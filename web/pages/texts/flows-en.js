@@ -170,6 +170,7 @@ export const flows = {
   "expects.text": "Any text",
   "expects.choice": "A choice",
   "expects.number": "A number",
+  "expects.code": "A code, such as an order’s number",
   "expects.email": "An e-mail address",
   "expects.phone": "A phone number",
   choices: "Choices",

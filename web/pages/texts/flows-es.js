@@ -172,6 +172,7 @@ export const flows = {
   "expects.text": "Cualquier texto",
   "expects.choice": "Una opción",
   "expects.number": "Un número",
+  "expects.code": "Un código, como el número de un pedido",
   "expects.email": "Una dirección de correo",
   "expects.phone": "Un número de teléfono",
   choices: "Opciones",

@@ -86,7 +86,7 @@ impl Loaded {
             Some(decision) => (decision, None),
             None => {
                 let ranking = self.rank(tier, server, &turn.text).await?;
-                (ranking.decide(settings.strictness), Some(ranking))
+                (built_in::guarded(ranking.decide(settings.strictness), &turn.text, knowledge), Some(ranking))
             }
         };
         let reply = self.checked(built_in::reply(&decision, knowledge, &settings.phrases))?;

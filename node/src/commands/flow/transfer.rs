@@ -84,6 +84,7 @@ pub(super) async fn import(Import { files, publish, target }: Import) -> Result<
                 Some(known) => session.call("flows/get", json!({ "id": known.id })).await?,
                 None => Draft::default(),
             };
+            let saved = if id.is_empty() { "saved as a new draft" } else { "saved in place of its draft" };
             let Draft { id, revision } = session
                 .call("flows/save", json!({ "id": id, "revision": revision, "flow": file.flow }))
                 .await?;
@@ -95,10 +96,7 @@ pub(super) async fn import(Import { files, publish, target }: Import) -> Result<
                 },
             };
             review.sentences.iter().for_each(|sentence| file.print(sentence));
-            file.print(
-                &number
-                    .map_or("saved as a draft".to_owned(), |number| format!("published as version {number}")),
-            );
+            file.print(&number.map_or(saved.to_owned(), |number| format!("published as version {number}")));
             super::verdict(review.sentences.len())?;
         }
         Ok(())

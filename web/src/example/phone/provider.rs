@@ -88,12 +88,24 @@ async fn whatsapp(tier: &Tier, sent: &Value) -> Result<Value> {
             return Ok(fixed("other"));
         }
         Some("text") => sent["text"]["body"].as_str().unwrap_or_default().to_owned(),
+        Some("interactive") => {
+            let (text, action) = (&sent["interactive"]["body"]["text"], &sent["interactive"]["action"]);
+            let buttons = action["buttons"].as_array().into_iter().flatten().map(|button| &button["reply"]);
+            let rows = action["sections"][0]["rows"].as_array().into_iter().flatten();
+            with_buttons(text.as_str().unwrap_or_default(), buttons.chain(rows))
+        }
         Some("template") => {
             template(&sent["template"]).ok_or_else(|| Problem::invalid("no such template"))?
         }
         Some(kind) => format!("📎 {}", sent[kind]["id"].as_str().unwrap_or(kind)),
     };
     Ok(json!({ "messages": [{ "id": deliver(tier, Channel::WhatsApp, sent["to"].as_str(), &text).await? }] }))
+}
+
+/// The phone shows buttons as lines. Typing a label is the same as a press.
+fn with_buttons<'a>(text: &str, buttons: impl Iterator<Item = &'a Value>) -> String {
+    let labels = buttons.filter_map(|button| button["title"].as_str());
+    labels.fold(text.to_owned(), |text, label| format!("{text}\n[ {label} ]"))
 }
 
 fn template(sent: &Value) -> Option<String> {
@@ -118,5 +130,6 @@ async fn messenger(tier: &Tier, sent: &Value, body: &[u8]) -> Result<Value> {
     }
     let text =
         sent["message"]["text"].as_str().map_or_else(|| format!("📎 {}", file_name(body)), str::to_owned);
+    let text = with_buttons(&text, sent["message"]["quick_replies"].as_array().into_iter().flatten());
     Ok(json!({ "message_id": deliver(tier, Channel::Messenger, None, &text).await? }))
 }
