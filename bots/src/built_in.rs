@@ -31,7 +31,8 @@ pub fn pressed(payload: &str, knowledge: &Knowledge) -> Option<Decision> {
 /// An answer that closes is only offered when the question says more than its examples do, as in "thanks, but…".
 #[must_use]
 pub fn guarded(decision: Decision, question: &str, knowledge: &Knowledge) -> Decision {
-    const NEW_WORDS_MAX: usize = 1;
+    /// Enough for "very much".
+    const NEW_LETTERS_MAX: usize = 8;
     let Decision::Answer(place) = decision else { return decision };
     let answer = &knowledge.answers[place];
     if answer.then != Next::Close {
@@ -39,11 +40,8 @@ pub fn guarded(decision: Decision, question: &str, knowledge: &Knowledge) -> Dec
     }
     let examples = plain(&answer.examples.join(" "));
     let is_new = |word: &&str| !examples.split(' ').any(|known| known == *word);
-    if plain(question).split(' ').filter(is_new).count() > NEW_WORDS_MAX {
-        Decision::Offer(vec![place])
-    } else {
-        decision
-    }
+    let new_letters = plain(question).split(' ').filter(is_new).flat_map(str::chars).count();
+    if new_letters > NEW_LETTERS_MAX { Decision::Offer(vec![place]) } else { decision }
 }
 
 pub(crate) fn say(text: &str, next: Next) -> Reply {

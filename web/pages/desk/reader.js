@@ -45,7 +45,11 @@ export class Reader {
       parts: messageParts(id, (mail, way) => this.onanswer(mail, way)),
       label: t("messages"),
       author: ({ name, author, kind, marks }) =>
-        [name || word("author", marks?.includes("third_party") ? "third_party" : author), word("kind", kind, "")]
+        [
+          name || word("author", marks?.includes("third_party") ? "third_party" : author),
+          author === "bot" && name && word("author", author),
+          word("kind", kind, ""),
+        ]
           .filter(Boolean)
           .join(" · "),
       event: ({ event = "", name = "", text }) => fill(word("event", event), { name, text }),
