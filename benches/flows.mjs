@@ -53,7 +53,9 @@ async function visitorAt(chat, number, reply, times) {
     () => [{ ticket }],
     ({ messages = [] }) => {
       isOpen = true;
-      for (const { author } of messages) if (author === reply) times.push(performance.now() - dues.shift());
+      // A bot answers at once all that came while it was asked.
+      for (const { author, name } of messages)
+        if (author === reply) times.push(...dues.splice(0, name ? dues.length : 1).map((due) => performance.now() - due));
     },
   );
   await until(() => isOpen);

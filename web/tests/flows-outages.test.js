@@ -172,11 +172,17 @@ it(
     await until(async () => (await unsettled()) === 0 || sleep(500), PATIENCE_S);
     t.diagnostic(`${Math.round((performance.now() - began) / 1000)} s with ${4 * ROUNDS} kills`);
 
-    const rows = await database.sql(`SELECT c.id, c.stage,
+    const page = (at) =>
+      database.sql(`SELECT c.id, c.stage,
       (SELECT string_agg(step || '>' || exit, ' ' ORDER BY position) FROM passage WHERE conversation = c.id)
-    FROM conversation c JOIN message m ON m.thread = c.thread AND m.number = 1 ORDER BY CAST(m.sender_id AS NUMERIC)`);
-    assert.deepEqual([await count("conversation"), await count("failed_job")], [CONVERSATIONS, 0]);
-    for (const [number, row] of rows.split("\n").entries()) {
+    FROM conversation c JOIN message m ON m.thread = c.thread AND m.number = 1 ORDER BY CAST(m.sender_id AS NUMERIC)
+    LIMIT 1000 OFFSET ${1000 * at}`);
+    const rows = (await Promise.all(range(Math.ceil(CONVERSATIONS / 1000)).map(page))).join("\n").split("\n");
+    assert.deepEqual(
+      [await count("conversation"), rows.length, await count("failed_job")],
+      [CONVERSATIONS, CONVERSATIONS, 0],
+    );
+    for (const [number, row] of rows.entries()) {
       const [conversation, stage, way] = row.split("|");
       const transcript = await until(async () => {
         const response = await firm.admin.download("transcript", { conversation });
