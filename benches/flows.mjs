@@ -55,7 +55,8 @@ async function visitorAt(chat, number, reply, times) {
       isOpen = true;
       // A bot answers at once all that came while it was asked.
       for (const { author, name } of messages)
-        if (author === reply) times.push(...dues.splice(0, name ? dues.length : 1).map((due) => performance.now() - due));
+        if (author === reply)
+          times.push(...dues.splice(0, name ? dues.length : 1).map((due) => performance.now() - due));
     },
   );
   await until(() => isOpen);

@@ -38,7 +38,14 @@ class LongTests:
 
 
 NODE_TESTS = Target("centralita-node", "all")
-TIER = ["centralita-store", "centralita-channels", "centralita-flows", "centralita-bots", "centralita-messages", "centralita-web"]
+TIER = [
+    "centralita-store",
+    "centralita-channels",
+    "centralita-flows",
+    "centralita-bots",
+    "centralita-messages",
+    "centralita-web",
+]
 # The slow modules of `node/tests` that start nodes, and no tier.
 CLUSTER_MODULES = [
     *("backup", "consult", "crash", "ctl", "drain", "grow", "hours", "moves", "pace", "picture"),
