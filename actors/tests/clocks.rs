@@ -52,8 +52,10 @@ async fn a_node_whose_clock_differs_is_an_alarm_at_every_node_until_it_is_right(
     second.store(-360_000, Ordering::Relaxed);
     for node in 1..=3 {
         let engine = cluster.engine(node);
-        let text = eventually("an alarm", || Some(engine.cluster().alarms.first()?.text.clone())).await;
-        assert!(text.contains("the clock of node_2 is 6 min 0 s behind"), "at node_{node}: {text}");
+        // A node that has heard only one other cannot tell yet which of the two is wrong.
+        let names_node = |text: &str| text.contains("the clock of node_2 is 6 min 0 s behind");
+        let alarm = || engine.cluster().alarms.into_iter().find(|alarm| names_node(&alarm.text));
+        eventually("an alarm that names node_2", alarm).await;
     }
     second.store(0, Ordering::Relaxed);
     for node in 1..=3 {

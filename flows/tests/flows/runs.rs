@@ -139,3 +139,16 @@ fn the_buttons_of_a_message_go_with_the_question_after_it() {
     assert_eq!((hello.choices.len(), &question.choices[..]), (0, &["Skip".to_owned()][..]));
     assert_eq!(play(&program, [says("Hi"), says("1")]).1, ["Hello", "Name?", "Skip"]);
 }
+
+#[test]
+fn a_bot_that_has_handed_over_says_no_more_while_the_run_goes_on() {
+    let program = program(&json!([
+        { "name": "b", "kind": "bot", "bot": "Ada", "exits": { "hand_over": "q" } },
+        { "name": "q", "kind": "question", "text": "Your name?" },
+    ]));
+    let (mut run, _) = play(&program, [says("Hi"), says("a person, please")]);
+    assert_eq!(
+        run::step(&program, &mut run, bot(json!({ "messages": [{ "text": "Late" }] })), 0),
+        Err(Unfit)
+    );
+}
