@@ -103,7 +103,7 @@ describe("e-mail", needsMail, () => {
     const exits = { Bill: "billing", answered: "support", invalid: "support", timeout: "support" };
     const steps = [say("greet", "Hello", "menu"), step("menu", "question", settings, exits)];
     const flow = await publish(firm, flowOf([...steps, assign("billing", "Billing"), assign("support", "Support")]));
-    await firm.admin.call("entrances/save", { touchpoint: box.touchpoint, settings: { ...box.settings, flow } });
+    await box.save({ flow });
 
     const [first] = await mail.send({ subject: "Help", text: "Hi" });
     const [{ headers, text }] = await mail.expect(ANA);
