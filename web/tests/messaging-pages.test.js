@@ -227,7 +227,10 @@ describe("messaging in a browser", needsBrowser, () => {
     await send("location", { latitude: 40.4, longitude: -3.7, name: "<i>Sol</i>" }, { context: { id } });
     await send("contacts", [{ name: { formatted_name: "Ben Ruiz" }, phones: [{ phone: "+34 600 111 222" }] }]);
     await send("button", { text: "Yes, please", payload: "yes" });
+    // An edit is not queued behind its customer's other messages, and these have the same second.
+    await see(log(page), "Yes, please");
     await send("edit", { original_message_id: "second", message: { type: "text", text: { body: "Second, mended" } } });
+    await see(log(page), "Second, mended");
     await send("revoke", { original_message_id: "second" });
     await send("poll", {});
     await see(page, "cannot be shown here (poll)");
