@@ -471,8 +471,8 @@ impl Locked<'_> {
         legs::end(self.tx, &self.conversation.id, Cause::Transferred.word(), "", self.at).await
     }
 
-    /// The customer's messages from this time on, but for the conversation's first, were stored after the cluster had ended
-    /// it. They move to a new conversation.
+    /// The customer's messages from this time on were stored after the cluster had ended the conversation. They move to a
+    /// new one. The time is by the leader's clock, which may be behind: so the first message stays, and all that have an answer.
     async fn end_contact(&mut self, parting: Parting<'_>) -> Result {
         let late = if matches!(parting, Parting::Refused) { i64::MAX } else { self.at };
         let Self { tx, thread, conversation, .. } = self;
@@ -491,7 +491,10 @@ impl Locked<'_> {
         }
         let missed =
             "thread = $1 AND conversation = $2 AND author = 'customer' AND kind = 'text' AND sent_at >= $3
-            AND number > (SELECT MIN(number) FROM message WHERE thread = $1 AND conversation = $2)";
+            AND number > (
+                SELECT COALESCE(MAX(number) FILTER (WHERE author = 'agent' AND kind = 'text'), MIN(number))
+                FROM message WHERE thread = $1 AND conversation = $2
+            )";
         let last = tx
             .one::<Option<i64>>(
                 &format!("SELECT MAX(number) FROM message WHERE {missed}"),

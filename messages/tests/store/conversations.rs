@@ -70,6 +70,28 @@ async fn a_message_that_crosses_the_end_begins_the_next_conversation() {
 }
 
 #[tokio::test]
+async fn an_answered_message_stays_although_the_leaders_clock_is_behind() {
+    for shop in shops().await {
+        for (handle, last_words, moved) in [("served", None, 0), ("unanswered", Some("wait!"), 1)] {
+            let first = shop.assigned(handle, "hello").await;
+            shop.write(handle, draft("my parcel")).await;
+            change!(shop, agent::answer(&first.conversation, "ana", draft("on its way"))).unwrap();
+            if let Some(text) = last_words {
+                shop.write(handle, draft(text)).await;
+                change!(shop, agent::note(&first.conversation, "Ana", draft("no answer"))).unwrap();
+            }
+            let before = shop.rows("conversation").await;
+            shop.decide(&first, Change::ContactEnded, NOW - 60_000).await;
+            assert_eq!(shop.rows("conversation").await, before + moved, "{handle}");
+            if let Some(text) = last_words {
+                let next = threads::get(&shop.store, &first.id).await.unwrap();
+                assert_eq!(shop.texts(&next, View::Staff(&next.conversation)).await, [text]);
+            }
+        }
+    }
+}
+
+#[tokio::test]
 async fn a_pause_costs_two_calls_which_leave_in_order_and_to_one_taker() {
     for shop in shops().await {
         let thread = shop.assigned("one", "hello").await;
