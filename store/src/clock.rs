@@ -1,7 +1,7 @@
 //! The time of a store. Tests move it by hand, and wait for no time-out.
 
 use std::sync::Arc;
-use std::sync::atomic::{AtomicI64, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicI64, Ordering};
 use std::time::{Instant, UNIX_EPOCH};
 
 /// A day, in milliseconds.
@@ -21,6 +21,8 @@ pub struct Clock {
     began: Instant,
     /// The Unix time of `began`, by the last confirmed reading; 0 without one.
     began_ms: Arc<AtomicI64>,
+    /// The outcome of the last comparison, so that a difference is logged once.
+    agrees: Arc<AtomicBool>,
 }
 
 impl Clock {
@@ -38,14 +40,20 @@ impl Clock {
             ahead_ms: Arc::new(unix_ms.into()),
             began: Instant::now(),
             began_ms: Arc::default(),
+            agrees: Arc::new(true.into()),
         }
     }
 
     /// Unix time in milliseconds.
     #[must_use]
     pub fn now(&self) -> i64 {
-        self.ahead_ms.load(Ordering::Relaxed)
-            + if self.is_running { self.without_jump(system_ms()) } else { 0 }
+        self.ahead_ms.load(Ordering::Relaxed) + if self.is_running { self.real_ms() } else { 0 }
+    }
+
+    /// The same without [`Self::advance`], for times that another program checks by its own clock.
+    #[must_use]
+    pub fn real_ms(&self) -> i64 {
+        self.without_jump(system_ms())
     }
 
     fn without_jump(&self, system_ms: i64) -> i64 {
@@ -61,8 +69,14 @@ impl Clock {
     }
 
     fn confirm(&self, system_ms: i64, database_ms: i64) {
-        if (system_ms - database_ms).abs() <= DIFFERENCE_MAX_MS {
+        let ahead_ms = system_ms - database_ms;
+        let agrees = ahead_ms.abs() <= DIFFERENCE_MAX_MS;
+        if agrees {
             self.began_ms.store(system_ms - self.began.elapsed().as_millis() as i64, Ordering::Relaxed);
+        }
+        let has_agreed = self.agrees.swap(agrees, Ordering::Relaxed);
+        if has_agreed && !agrees {
+            tracing::warn!(ahead_ms, "this machine's clock differs from the database's: set the wrong one");
         }
     }
 

@@ -56,6 +56,12 @@ impl Db {
         self.clock.now()
     }
 
+    /// The source of [`Self::now`].
+    #[must_use]
+    pub fn clock(&self) -> &Clock {
+        &self.clock
+    }
+
     /// All rows of a statement.
     pub async fn all<T: FromRow>(&self, sql: &str, parameters: Vec<Value>) -> Result<Vec<T>> {
         let rows = self.query(sql, parameters).await?;

@@ -145,7 +145,7 @@ impl Web {
             access::http::Client::for_accounts(networks, config.webhook_proxy.as_ref(), time_max)
         };
         let tier = Arc::new(Tier {
-            cluster: Cluster::new(&config)?,
+            cluster: Cluster::new(&config, store.clock())?,
             outgoing: client(OUTGOING_MAX),
             to_providers: Arc::new(client(PROVIDER_MAX)),
             bots: bots::Bots::new(client(bots::TIME_MAX)),

@@ -9,6 +9,7 @@ pub(crate) use tokens::Actor;
 
 use crate::{Config, Problem, Result};
 use client::{Client, Credentials, Link, Times, Token};
+use messages::Clock;
 use prost_reflect::{DescriptorPool, DynamicMessage, MethodDescriptor};
 use proto::v1::SubmitRequest;
 use serde_json::Value;
@@ -61,12 +62,13 @@ impl Call {
 }
 
 impl Cluster {
-    pub(crate) fn new(config: &Config) -> Result<Self> {
+    pub(crate) fn new(config: &Config, clock: &Clock) -> Result<Self> {
         let times = Times { call: CALL_MAX, pause: Duration::from_millis(100), ..Times::default() };
         let credentials = Credentials { trust: config.trust.clone(), ..Credentials::default() };
+        let tokens = |signer| Arc::new(Tokens::new(signer, &config.cluster_name, clock.clone()));
         Ok(Self {
             client: Client::secured(&config.cluster, times, credentials).map_err(Problem::invalid)?,
-            tokens: config.signer.clone().map(|signer| Arc::new(Tokens::new(signer, &config.cluster_name))),
+            tokens: config.signer.clone().map(tokens),
         })
     }
 

@@ -1,6 +1,7 @@
 //! The short-lived tokens with which the tier acts. Each is bound to an account, so none can be an operator's.
 
 use access::token::{Claims, Role, Signer};
+use messages::Clock;
 use std::collections::HashMap;
 use std::ops::Range;
 use std::sync::{Mutex, PoisonError};
@@ -47,16 +48,18 @@ struct Signed {
 pub(super) struct Tokens {
     signer: Signer,
     cluster: String,
+    /// The store's, which does not follow a jump of this machine alone. The cluster would refuse such tokens.
+    clock: Clock,
     cached: Mutex<HashMap<Actor, Signed>>,
 }
 
 impl Tokens {
-    pub(super) fn new(signer: Signer, cluster: &str) -> Self {
-        Self { signer, cluster: cluster.to_owned(), cached: Mutex::default() }
+    pub(super) fn new(signer: Signer, cluster: &str, clock: Clock) -> Self {
+        Self { signer, cluster: cluster.to_owned(), clock, cached: Mutex::default() }
     }
 
     pub(super) fn of(&self, actor: &Actor) -> String {
-        let (key, now_s) = (self.signer.get(), access::now_s());
+        let (key, now_s) = (self.signer.get(), self.clock.real_ms().cast_unsigned() / 1_000);
         let id = key.id();
         let mut cached = self.cached.lock().unwrap_or_else(PoisonError::into_inner);
         if let Some(signed) =
@@ -65,6 +68,8 @@ impl Tokens {
             return signed.token.clone();
         }
         let claims = Claims {
+            iat: now_s,
+            exp: now_s + LIFE.as_secs(),
             account: Some(actor.account.clone()),
             domains: actor.domain.iter().cloned().collect(),
             queues: actor.queues.clone(),

@@ -85,7 +85,7 @@ impl<'a> Import<'a> {
                 name: ACTOR.to_owned(),
                 ..Actor::service(&domain.account)
             };
-            let cluster = Cluster::new(self.config)?.acting(actor);
+            let cluster = Cluster::new(self.config, store.clock())?.acting(actor);
             let user = User { account: domain.account.clone(), email: ACTOR.to_owned(), ..User::default() };
             let job = Job { store, cluster: &cluster, domain, user: &user, kind, options };
             let name = path.file_name().unwrap_or_default().to_string_lossy();
