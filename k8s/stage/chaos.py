@@ -4,11 +4,10 @@ import json
 import signal
 from pathlib import Path
 
-from .company import PUBLIC, STAFF
+from . import life
+from .company import PUBLIC
 from .control import GATEWAY, MACHINE, NAMESPACE
-from .database import Database
 from .kit import CALM, FAILED, PASSED, PROBES, REFUSED, Kit, fault
-from .life import CHART, TIER
 from .mesh import Mesh, objection
 from .shell import K8S, Json, run, say, until
 from .site import Site
@@ -67,14 +66,8 @@ def play(site: Site, crds: Path | None = None) -> None:
 def install(site: Site) -> None:
     for zone in "bc":
         site.control.add_machine(f"{MACHINE}-{zone}", zone)
-    database = Database(site.folder / "postgres")
-    site.set_secret("centralita-store", "url", database.create("first"))
-    site.set_secret("store-ca", "ca.crt", database.authority.read_text())
-    web = f"web.enabled=true,web.url={STAFF},web.publicUrl={PUBLIC},web.authoritySecret=store-ca"
     # The kit speaks for many customers, as a proxy does.
-    run("helm", "install", "centralita", CHART, "--set", f"{web},web.proxies={{{GATEWAY}/32}},backup.enabled=false")
-    site.await_nodes(3)
-    until("the web tier is available", lambda: site.settled(TIER))
+    life.install(site, f"web.proxies={{{GATEWAY}/32}},backup.enabled=false")
 
 
 def pods(site: Site) -> dict[str, Json]:
@@ -209,7 +202,7 @@ def play_resources(site: Site, mesh: Mesh) -> None:
 
 def begin_faults(site: Site, mesh: Mesh, name: str, settings: str = "") -> Kit:
     """A run with a cordon, and with resources if they are served, that would last for minutes."""
-    until("the web tier is available", lambda: site.settled(TIER))
+    until("the web tier is available", lambda: site.settled(life.TIER))
     forms, before = MESH_FAULTS if mesh.kinds else [], uids(site)
     kit = Kit(site, name, CALM + settings + fault("drain", "instance-1") + "".join(fault(**form) for form in forms))
     kit.reaches(

@@ -17,14 +17,20 @@ TIER = "deployments/centralita-web"
 LEAP_DAY = "0 0 29 2 *"
 
 
-def play(site: Site) -> None:
+def install(site: Site, values: str) -> Database:
+    """Installs the chart with the web tier on a new database, and with further values."""
     database = Database(site.folder / "postgres")
     site.set_secret("centralita-store", "url", database.create("first"))
     site.set_secret("store-ca", "ca.crt", database.authority.read_text())
     web = f"web.enabled=true,web.url={STAFF},web.publicUrl={PUBLIC},web.authoritySecret=store-ca"
-    run("helm", "install", "centralita", CHART, "--set", f"{web},backup.keep=1,backup.schedule={LEAP_DAY}")
+    run("helm", "install", "centralita", CHART, "--set", f"{web},{values}")
     site.await_nodes(3)
     until("nodes and web tier are available", lambda: site.settled() and site.settled(TIER))
+    return database
+
+
+def play(site: Site) -> None:
+    database = install(site, f"backup.keep=1,backup.schedule={LEAP_DAY}")
     company = Company(site)
 
     with calls(site, "closed", site.credentials), company.writing():
