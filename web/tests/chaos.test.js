@@ -69,7 +69,7 @@ describe("the chaos kit", () => {
   afterEach(cleanUp);
 
   it(
-    "loses nothing through a wrong clock, a slow disk, a partition, a freeze and a failover",
+    "loses nothing through wrong clocks, a slow disk, a partition, a freeze and a failover",
     needsPostgres,
     async () => {
       const faults = [
@@ -78,6 +78,7 @@ describe("the chaos kit", () => {
         fault(15, 6, { kind: "partition", target: "nodes", from: "callers" }),
         fault(22, 13, { kind: "freeze", target: "instance-1", alerts: ["CentralitaInstanceDown"] }),
         fault(36, 1, { kind: "failover" }),
+        fault(38, 10, { kind: "clock", target: "nodes", offset: "-50s" }),
       ];
       const run = kit("run", CENTRE + faults.join(""));
       const { status, verdict } = await run.result();
@@ -85,6 +86,9 @@ describe("the chaos kit", () => {
       assert.ok(verdict.calls_acknowledged > 0 && verdict.messages_acknowledged > 0);
       assert.ok(verdict.faults[2].without_offers_s >= 5, run.output);
       assert.ok(verdict.troubles.some(({ cause }) => cause === "not_whole"));
+      const instances = run.read("logs/instance-1.log") + run.read("logs/instance-2.log");
+      assert.match(instances, /clock differs from the database's/);
+      assert.doesNotMatch(instances, /the time of issue is in the future/);
       assert.match(run.read("logs/standby.log"), /selected new timeline/);
       if (onPath("prometheus"))
         assert.ok(
@@ -133,9 +137,11 @@ describe("the chaos kit", () => {
     node.child.kill("SIGSTOP");
     await sleep(6000);
     node.child.kill("SIGCONT");
+    await watch.says("the steady state holds again");
     watch.child.kill("SIGINT");
     const { status, verdict } = await watch.result();
     assert.equal(status, 0, watch.output);
+    assert.match(watch.output, /the steady state is lost: .*holds again/s);
     assert.ok(verdict.faults.some(({ without_offers_s }) => without_offers_s >= 5));
 
     const again = kit("watch", CALLS, ["--target", address, "--duration", "1s"]);

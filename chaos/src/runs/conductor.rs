@@ -16,7 +16,7 @@ use std::convert::Infallible;
 use std::ops::Range;
 use std::sync::Arc;
 use std::time::Duration;
-use tokio::time::{Instant, sleep, sleep_until};
+use tokio::time::{Instant, sleep, sleep_until, timeout};
 use tokio_util::sync::CancellationToken;
 
 const COLLECT_EVERY: Duration = Duration::from_millis(200);
@@ -111,7 +111,7 @@ impl<'a> Conductor<'a> {
         self.say("the steady state holds");
         let played = join_all(self.plan.faults.iter().map(|fault| self.play(fault, zero))).await;
         if let Some(duration) = watch {
-            self.stop.run_until_cancelled(sleep(duration)).await;
+            self.stop.run_until_cancelled(timeout(duration, self.tell_disturbances(zero))).await;
         }
         // Ctrl-C is the usual end of a watch.
         let is_over = watch.is_some() && self.state.halt.get().is_none();
@@ -122,6 +122,21 @@ impl<'a> Conductor<'a> {
         let interrupt = (self.stop.is_cancelled() && !is_over).then_some(Halt::Interrupted);
         let halt = self.state.halt.get().cloned().or(interrupt);
         Ok(Course { zero, played: played.into_iter().flatten().collect(), halt, unsteady })
+    }
+
+    /// Says when the steady state is lost, and when it is back.
+    async fn tell_disturbances(&self, zero: Instant) -> Infallible {
+        let (steady, mut was_steady) = (&self.plan.steady, true);
+        loop {
+            sleep(COLLECT_EVERY).await;
+            let is_steady = self.state.timeline.borrow().is_steady(steady, zero - steady.lasts.0);
+            match (was_steady, is_steady) {
+                (true, false) => self.say(&format!("the steady state is lost: {}", self.present_troubles())),
+                (false, true) => self.say("the steady state holds again"),
+                _ => {}
+            }
+            was_steady = is_steady;
+        }
     }
 
     /// Gives the troubles that remain, if it does not come in time.
