@@ -62,15 +62,23 @@ pub fn messages(centre: &Centre) -> Check {
         Some(Ok(outcome)) => outcome,
     };
     let Delivery { acknowledged, missing, repeated, out_of_order } = outcome.delivery;
-    let counts = [
-        (missing, "acknowledged messages that never arrived"),
-        (outcome.unstored as u64, "acknowledged messages that the store has lost"),
-        (repeated, "messages that were stored or sent twice"),
-        (out_of_order, "messages that arrived out of order"),
+    let examples = &outcome.examples;
+    let findings = [
+        counted("acknowledged messages that never arrived", missing, &examples.missing),
+        counted("acknowledged messages that the store has lost", outcome.unstored as u64, &examples.unstored),
+        counted("messages that were stored or sent twice", repeated, &examples.repeated),
+        counted("messages that arrived out of order", out_of_order, &examples.out_of_order),
     ];
-    let findings =
-        counts.iter().filter(|(count, _)| *count > 0).map(|(count, words)| format!("{words}: {count}"));
-    Check::of(NAME, format!("{acknowledged} acknowledged"), findings.collect())
+    Check::of(NAME, format!("{acknowledged} acknowledged"), findings.into_iter().flatten().collect())
+}
+
+/// The finding about a count of faults, unless that is 0.
+fn counted(words: &str, count: u64, examples: &[String]) -> Option<String> {
+    match examples {
+        _ if count == 0 => None,
+        [] => Some(format!("{words}: {count}")),
+        _ => Some(format!("{words}: {count}, such as {}", examples.join(", "))),
+    }
 }
 
 pub fn stuck(centre: &Centre) -> Check {
@@ -90,11 +98,7 @@ pub fn stuck(centre: &Centre) -> Check {
             "starting" => "stored, but never started at the cluster".to_owned(),
             _ => format!("in the stage {stage}"),
         };
-        findings.push(format!(
-            "{place}: {}, such as {}",
-            ids.len(),
-            ids[..ids.len().min(IDS_SHOWN)].join(", ")
-        ));
+        findings.extend(counted(&place, ids.len() as u64, &ids[..ids.len().min(IDS_SHOWN)]));
     }
     Check::of(NAME, "each must end, once no further customer comes", findings)
 }
@@ -217,6 +221,7 @@ pub fn alerts(impacts: &[Impact], read: Option<Result<(), &anyhow::Error>>) -> C
 mod tests {
     use super::*;
     use crate::reports::verdict::{Response, Status};
+    use simulator::centre::Examples;
 
     #[test]
     fn a_bound_holds_for_each_fault() {
@@ -257,12 +262,13 @@ mod tests {
         let delivery = Delivery { acknowledged: 9, repeated: 2, ..Delivery::default() };
         let live = [("flow".to_owned(), vec!["c1".to_owned()])].into();
         let failures = [("send".to_owned(), 1)].into();
-        let centre = Some(Ok(Outcome { delivery, unstored: 3, unfinished: 1, live, failures }));
+        let examples = Examples { repeated: vec!["[agent 1 0 bye]".to_owned()], ..Examples::default() };
+        let centre = Some(Ok(Outcome { delivery, unstored: 3, examples, unfinished: 1, live, failures }));
         assert_eq!(
             messages(&centre).findings,
             [
                 "acknowledged messages that the store has lost: 3",
-                "messages that were stored or sent twice: 2"
+                "messages that were stored or sent twice: 2, such as [agent 1 0 bye]"
             ]
         );
         assert_eq!(stuck(&centre).findings[1], "in a flow whose run was never resumed: 1, such as c1");

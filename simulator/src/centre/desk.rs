@@ -181,7 +181,7 @@ impl Desk {
         let (mut last, mut has_unseen) = (None, false);
         for message in &news.messages {
             if message.number <= watch.after {
-                scene.ledger.note_repetition();
+                scene.ledger.note_repetition(&message.text);
                 continue;
             }
             watch.after = message.number;

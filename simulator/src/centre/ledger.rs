@@ -9,6 +9,25 @@ use tokio::time::Instant;
 
 /// Conversations that are remembered after their end.
 const CLOSED_MAX: usize = 20_000;
+const EXAMPLES_MAX: usize = 3;
+
+/// The marks of the first messages with each fault. A message's text begins with its mark.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Examples {
+    /// They never arrived.
+    pub missing: Vec<String>,
+    /// The store lacks them.
+    pub unstored: Vec<String>,
+    /// They arrived twice.
+    pub repeated: Vec<String>,
+    /// A later one arrived before them.
+    pub out_of_order: Vec<String>,
+}
+
+fn keep_first(examples: &mut Vec<String>, marks: impl IntoIterator<Item = Mark>) {
+    let room = EXAMPLES_MAX - examples.len();
+    examples.extend(marks.into_iter().take(room).map(|mark| mark.to_string()));
+}
 
 /// The time that a message's arrival ends.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -28,6 +47,7 @@ pub(super) enum Heard {
 }
 
 struct Entry {
+    mark: Mark,
     timing: Option<Timing>,
     is_acknowledged: bool,
     arrival: Option<Place>,
@@ -44,12 +64,12 @@ struct Conversation {
 }
 
 impl Conversation {
-    fn outstanding(&self) -> usize {
-        self.messages
-            .iter()
-            .flatten()
-            .filter(|entry| entry.is_acknowledged && entry.arrival.is_none())
-            .count()
+    fn acknowledged(&self) -> impl Iterator<Item = &Entry> {
+        self.messages.iter().flatten().filter(|entry| entry.is_acknowledged)
+    }
+
+    fn outstanding(&self) -> impl Iterator<Item = Mark> {
+        self.acknowledged().filter(|entry| entry.arrival.is_none()).map(|entry| entry.mark)
     }
 
     fn is_over(&self) -> bool {
@@ -65,13 +85,28 @@ struct Books {
     closed: BTreeMap<Customer, Conversation>,
     last_customer: Customer,
     delivery: Delivery,
+    examples: Examples,
 }
 
 impl Books {
+    fn note_repetition(&mut self, mark: Option<Mark>) {
+        self.delivery.repeated += 1;
+        keep_first(&mut self.examples.repeated, mark);
+    }
+
+    fn missing(&self) -> impl Iterator<Item = Mark> {
+        self.open.values().flat_map(Conversation::outstanding)
+    }
+
+    fn unstored(&self) -> impl Iterator<Item = Mark> {
+        let entries = self.closed.values().chain(self.open.values()).flat_map(Conversation::acknowledged);
+        entries.filter(|entry| !entry.is_stored).map(|entry| entry.mark)
+    }
+
     fn change(&mut self, customer: Customer, change: impl FnOnce(&mut Conversation)) {
         let Some(conversation) = self.open.get_mut(&customer) else { return };
         change(conversation);
-        if conversation.is_over() && conversation.outstanding() == 0 {
+        if conversation.is_over() && conversation.outstanding().next().is_none() {
             self.closed.extend(self.open.remove_entry(&customer));
             if self.closed.len() > CLOSED_MAX {
                 self.closed.pop_first();
@@ -101,13 +136,13 @@ impl Ledger {
 
     /// The mark of a side's next message.
     pub(super) fn write(&self, customer: Customer, side: Side, cue: Cue, timing: Option<Timing>) -> Mark {
-        let mut index = 0;
+        let mut mark = Mark { side, customer, index: 0, cue };
         self.books().change(customer, |conversation| {
             let messages = &mut conversation.messages[side as usize];
-            index = messages.len();
-            messages.push(Entry { timing, is_acknowledged: false, arrival: None, is_stored: false });
+            mark.index = messages.len();
+            messages.push(Entry { mark, timing, is_acknowledged: false, arrival: None, is_stored: false });
         });
-        Mark { side, customer, index, cue }
+        mark
     }
 
     pub(super) fn acknowledge(&self, mark: Mark) {
@@ -123,19 +158,24 @@ impl Ledger {
     /// A desk that takes a conversation over reads it from its start, so the same place again is no repetition.
     pub(super) fn arrive(&self, mark: Mark, place: Place) -> Option<Timing> {
         let mut books = self.books();
-        let Books { open, closed, delivery, .. } = &mut *books;
+        let Books { open, closed, delivery, examples, .. } = &mut *books;
         let conversation = open.get_mut(&mark.customer).or_else(|| closed.get_mut(&mark.customer));
         let messages = conversation.map(|one| &mut one.messages[mark.side as usize]);
         let Some(messages) = messages.filter(|messages| mark.index < messages.len()) else {
-            delivery.repeated += 1;
+            books.note_repetition(Some(mark));
             return None;
         };
         if let Some(former) = messages[mark.index].arrival {
-            delivery.repeated += u64::from(place.is_none() || place != former);
+            if place.is_none() || place != former {
+                books.note_repetition(Some(mark));
+            }
             return None;
         }
         let is_overtaken = messages[mark.index..].iter().any(|later| later.arrival.is_some());
-        delivery.out_of_order += u64::from(is_overtaken);
+        if is_overtaken {
+            delivery.out_of_order += 1;
+            keep_first(&mut examples.out_of_order, [mark]);
+        }
         messages[mark.index].arrival = Some(place);
         let timing = messages[mark.index].timing;
         books.change(mark.customer, |conversation| {
@@ -147,8 +187,8 @@ impl Ledger {
     }
 
     /// Counts a message that one connection has brought twice.
-    pub(super) fn note_repetition(&self) {
-        self.books().delivery.repeated += 1;
+    pub(super) fn note_repetition(&self, text: &str) {
+        self.books().note_repetition(Mark::find(text));
     }
 
     pub(super) fn note_stored(&self, mark: Mark) {
@@ -163,10 +203,7 @@ impl Ledger {
 
     /// The count of acknowledged messages that were not found in the store, in the conversations that it remembers.
     pub(super) fn unstored_count(&self) -> usize {
-        let books = self.books();
-        let conversations = books.open.values().chain(books.closed.values());
-        let entries = conversations.flat_map(|conversation| conversation.messages.iter().flatten());
-        entries.filter(|entry| entry.is_acknowledged && !entry.is_stored).count()
+        self.books().unstored().count()
     }
 
     pub(super) fn note_question(&self, customer: Customer) {
@@ -180,7 +217,7 @@ impl Ledger {
         self.books().change(customer, |conversation| {
             conversation.ear = None;
             // No agent will see a conversation of which nothing was taken.
-            let is_empty = conversation.messages.iter().flatten().all(|entry| !entry.is_acknowledged);
+            let is_empty = conversation.acknowledged().next().is_none();
             conversation.is_completed |= is_empty;
         });
     }
@@ -202,8 +239,15 @@ impl Ledger {
     /// Messages that have not arrived so far count as missing.
     pub(super) fn delivery(&self) -> Delivery {
         let books = self.books();
-        let missing = books.open.values().map(Conversation::outstanding).sum::<usize>() as u64;
-        Delivery { missing, ..books.delivery }
+        Delivery { missing: books.missing().count() as u64, ..books.delivery }
+    }
+
+    pub(super) fn examples(&self) -> Examples {
+        let books = self.books();
+        let mut examples = books.examples.clone();
+        keep_first(&mut examples.missing, books.missing());
+        keep_first(&mut examples.unstored, books.unstored());
+        examples
     }
 }
 
@@ -237,6 +281,26 @@ mod tests {
         ] {
             assert_eq!(after(arrivals), faults, "{name}");
         }
+    }
+
+    #[test]
+    fn the_first_messages_with_each_fault_are_named() {
+        let ledger = Ledger::default();
+        let (customer, _heard) = ledger.begin();
+        let marks = [(); 7].map(|()| ledger.write(customer, Side::Agent, Cue::More, None));
+        marks.iter().for_each(|mark| ledger.acknowledge(*mark));
+        marks[1..].iter().for_each(|mark| ledger.note_stored(*mark));
+        for index in [0, 2, 2, 1] {
+            ledger.arrive(marks[index], None);
+        }
+        let named = |indexes: &[u8]| indexes.iter().map(|index| format!("[agent 1 {index} more]")).collect();
+        let expected = Examples {
+            missing: named(&[3, 4, 5]),
+            unstored: named(&[0]),
+            repeated: named(&[2]),
+            out_of_order: named(&[1]),
+        };
+        assert_eq!(ledger.examples(), expected);
     }
 
     #[test]

@@ -39,6 +39,7 @@ pub use account::SetupLink;
 pub use channels::sms::ProviderState;
 pub use figures::{Delivery, Report};
 pub use generators::Share;
+pub use ledger::Examples;
 pub use meter::{Timed, Trace};
 pub use options::Options;
 pub use page::page;

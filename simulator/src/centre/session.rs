@@ -4,6 +4,7 @@ use super::account::Account;
 use super::channels::sms::ProviderState;
 use super::figures::Delivery;
 use super::http::PAUSE;
+use super::ledger::Examples;
 use super::meter::Trace;
 use super::options::Options;
 use super::profile::Profile;
@@ -36,6 +37,8 @@ pub struct Outcome {
     pub delivery: Delivery,
     /// Acknowledged messages that the store lacks, in the last 20,000 conversations.
     pub unstored: usize,
+    /// Some of the messages that are counted as faults.
+    pub examples: Examples,
     /// Conversations whose customer or agent still waits.
     pub unfinished: usize,
     /// The ids of the conversations that the tier has not ended, by their stage.
@@ -97,7 +100,8 @@ impl Session {
         audit::read_back(&self.street, &self.account.admin).await?;
         let unstored = audit::count_unstored(&self.street, &self.account.admin).await?;
         let (delivery, stage) = (scene.ledger.delivery(), scene.meter.end_stage());
-        Ok(Outcome { delivery, unstored, unfinished, live, failures: stage.failures })
+        let examples = scene.ledger.examples();
+        Ok(Outcome { delivery, unstored, examples, unfinished, live, failures: stage.failures })
     }
 
     /// The conversations that the tier has not ended. Where nobody waits any more, it gets time to learn of the last ends.

@@ -119,7 +119,7 @@ impl Widget {
 
     fn show(&mut self, Message { number, author, text }: &Message) {
         if *number <= self.after {
-            return self.scene.ledger.note_repetition();
+            return self.scene.ledger.note_repetition(text);
         }
         self.after = *number;
         self.scene.hear(self.customer, text, Some(*number));
