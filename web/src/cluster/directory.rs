@@ -181,10 +181,15 @@ pub(crate) async fn sync_domains(tier: &Tier, account: &str) -> Result {
     for domain in cluster.client.call(account, list).await?.domains {
         let name = domain.settings.unwrap_or_default().name;
         if !known.iter().any(|known| known.id == domain.id && known.name == name) {
-            let tx = tier.store.begin().await?;
-            domains::add(&tx, &domain.id, account, &name).await?;
-            tx.commit().await?;
+            save_domain(tier, account, &domain.id, &name).await?;
         }
     }
     Ok(())
+}
+
+/// Stores one domain. A new one needs this: the node that [`sync_domains`] asks may not have heard of it yet.
+pub(crate) async fn save_domain(tier: &Tier, account: &str, id: &str, name: &str) -> Result {
+    let tx = tier.store.begin().await?;
+    domains::add(&tx, id, account, name).await?;
+    Ok(tx.commit().await?)
 }

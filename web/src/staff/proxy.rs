@@ -68,7 +68,12 @@ pub(super) async fn call(caller: &Caller, name: &str, input: Input) -> Result<Re
     if service == "Supervisor" {
         caller.tier.boards.nudge(&caller.domain.id);
     }
-    if matches!(method, "CreateDomain" | "ChangeDomain") {
+    if method == "CreateDomain" {
+        let text = |pointer| answer.pointer(pointer).and_then(serde_json::Value::as_str).unwrap_or_default();
+        directory::save_domain(&caller.tier, &caller.user.account, text("/id"), text("/settings/name"))
+            .await?;
+    }
+    if method == "ChangeDomain" {
         directory::sync_domains(&caller.tier, &caller.user.account).await?;
     }
     Ok(crate::http::reply(&answer))

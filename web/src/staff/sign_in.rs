@@ -241,11 +241,12 @@ pub(crate) async fn open_account(tier: &Tier, id: &str, name: &str, administrato
     directory::sync_domains(tier, &account).await?;
     if domains::list(&tier.store, &account).await?.is_empty() {
         let role = access::token::Role::Administrator;
-        tier.cluster
+        let domain = tier
+            .cluster
             .acting(Actor { role, name: administrator.to_owned(), ..Actor::service(&account) })
             .create("Admin/CreateDomain", json!({ "account": account, "settings": { "name": name } }))
             .await?;
-        directory::sync_domains(tier, &account).await?;
+        directory::save_domain(tier, &account, &domain, name).await?;
     }
     Ok(account)
 }
