@@ -61,6 +61,18 @@ const WRITTEN: &[&[(&str, &str)]] = &[
     &[("store", "postgres://centralita:secret@db.example.com:5433/messages")],
     &[("store", "postgresql://centralita@db.example.com/messages?sslmode=require")],
     &[("store_key_file", "/run/centralita/messages.key")],
+    &[("store_files", "s3://files/centralita")],
+    &[("web_limits", "bodies_mib=512")],
+    &[("oidc_client_auth", "client_secret_basic"), ISSUER, CLIENT],
+    &[("oidc_client_auth", "client_secret_post"), ISSUER, CLIENT],
+    &[("oidc_trust_email", "true"), ISSUER, CLIENT],
+    &[("webhook_proxy", "http://user:secret@proxy.example.com:3128")],
+    &[("smtp", "smtps://user:secret@mail.example.com?from=desk@example.com")],
+    &[("smtp", "smtp://mail.example.com?from=desk@example.com")],
+    &[("smtp", "smtp://mail.example.com:2525?from=desk@example.com&tls=off")],
+    &[("sip_listen", "10.0.0.1")],
+    &[("sip_address", "203.0.113.7")],
+    &[("otlp", "https://collector.example.com:4317")],
 ];
 const CERTIFICATE: (&str, &str) = ("tls_cert", "node.crt");
 const KEY: (&str, &str) = ("tls_key", "node.key");
@@ -127,6 +139,13 @@ fn means(key: &str, settings: &Settings) -> String {
             _ => "PostgreSQL".to_owned(),
         },
         "store_key_file" => tier.key_file(&settings.data).display().to_string(),
+        "store_files" => format!("{:?}", tier.store_files),
+        "oidc_client_auth" => format!("{:?}", tier.oidc_client_auth),
+        "oidc_trust_email" => format!("{:?}", tier.oidc_trust_email),
+        "webhook_proxy" => format!("{:?}", tier.webhook_proxy),
+        "smtp" => format!("{:?}", tier.smtp),
+        "sip_listen" => format!("{:?}", tier.sip_listen),
+        "sip_address" => format!("{:?}", tier.sip_address),
         later => panic!("{later}: say here what it means, and above what can be written"),
     }
 }
