@@ -2,18 +2,24 @@
 
 import assert from "node:assert/strict";
 import { after, before, describe, it } from "node:test";
-import { Webhook } from "standardwebhooks";
 import { post, signIn, user } from "./harness/company.js";
 import { cleanUp, needsPostgres, until } from "./harness/processes.js";
+import { channelsGoOn } from "./released/channel-checks.js";
+import { verified } from "./released/clients.js";
+import { needsFaketime } from "./released/clock.js";
 import { visit } from "./released/history.js";
 import { appOf, losses, readAll, visitorThread } from "./released/reading.js";
 import { releases } from "./released/releases.js";
 import { KINDS, openStore } from "./released/stores.js";
 
+/** This release had chats and apps alone. */
+const WITHOUT_CHANNELS = "126654f";
+
 function holdsTo(release, kind) {
+  const store = {};
   let web, hook, known, shown, admin;
   before(async () => {
-    ({ web, hook, known, shown } = await openStore(release, kind));
+    ({ web, hook, known, shown } = Object.assign(store, await openStore(release, kind)));
     admin = user({ web, cookie: known.cookie }, known.domain);
   });
   after(cleanUp);
@@ -24,7 +30,8 @@ function holdsTo(release, kind) {
   it("shows every setting, contact, text and file as the release did, to the old session, keys and secrets", async () => {
     const files = Object.values(shown.staff).flatMap(({ messages }) => messages.filter(({ sha256 }) => sha256));
     assert.ok(files.length >= 10 && Object.keys(shown.audit).length >= 20, "the recording is whole");
-    assert.deepEqual(losses(shown, await readAll(web, known)), []);
+    const { channels, ...firstDomain } = shown;
+    assert.deepEqual(losses(firstDomain, await readAll(web, known)), []);
     await assert.rejects(admin.call("contacts/get", { id: known.erased }), { status: 404 });
   });
 
@@ -55,7 +62,7 @@ function holdsTo(release, kind) {
   it("delivers the pending webhooks in order, signed with the old secret", async () => {
     const texts = () =>
       hook.accepted
-        .map(({ body, headers }) => new Webhook(known.app.secret).verify(body, headers).message)
+        .map(({ body, headers }) => verified(known.app.secret, body, headers).message)
         .filter(({ author }) => author === "agent")
         .map(({ text }) => text);
     await until(() => texts().length >= known.webhooks.length);
@@ -93,10 +100,12 @@ function holdsTo(release, kind) {
     await admin.call("Supervisor/ForceClose", { conversation: routing, reason: "Old" });
     await until(async () => !(await live(waiting)));
   });
+
+  if (release !== WITHOUT_CHANNELS) channelsGoOn(store);
 }
+
+const needs = (kind) => (kind === "postgres" && needsPostgres.skip ? needsPostgres : needsFaketime);
 
 for (const release of releases())
   for (const kind of KINDS)
-    describe(`the ${kind} store of release ${release}`, kind === "postgres" ? needsPostgres : {}, () =>
-      holdsTo(release, kind),
-    );
+    describe(`the ${kind} store of release ${release}`, needs(kind), () => holdsTo(release, kind));

@@ -2,26 +2,35 @@
 // and the widget's options. Never change a recorded list to make a test pass.
 
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { afterEach, it } from "node:test";
 import { closePages } from "./harness/browser.js";
-import { cleanUp } from "./harness/processes.js";
+import { cleanUp, run } from "./harness/processes.js";
 import { Facts } from "./released/facts.js";
+import { flowFiles, flowFolder } from "./released/flow-files.js";
 import { LISTS } from "./released/lists.js";
 import { losses } from "./released/reading.js";
-import { fileOf, releases } from "./released/releases.js";
+import { recordedFacts, releases } from "./released/releases.js";
 
 afterEach(() => closePages().finally(cleanUp));
 
 for (const [name, { note, needs = {} }] of Object.entries(LISTS))
   it(`every released fact of the list "${name}" holds`, needs, async () => {
-    const read = (release) => readFileSync(fileOf(release, `${name}.txt`), "utf8").match(/.+/g);
-    const released = [...new Set(releases().flatMap(read))];
+    const released = [...new Set(releases().flatMap((release) => recordedFacts(release, name)))];
     assert.ok(released.length > 40, "the list is whole");
     const facts = new Facts();
     await note(facts, () => facts.lack(released).length === 0);
     assert.deepEqual(facts.lack(released), []);
   });
+
+it("the flow files of each release pass their checks and cases", () => {
+  const withFlows = releases().filter((release) => existsSync(flowFolder(release)));
+  assert.ok(withFlows.length > 0, "flows are recorded");
+  for (const release of withFlows) {
+    const { status, stdout, stderr } = run("flow", "test", ...flowFiles(release));
+    assert.equal(status, 0, stdout + stderr);
+  }
+});
 
 it("an added field passes, and a removed, renamed or retyped one does not", () => {
   const factsOf = (answer) => {

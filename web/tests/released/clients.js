@@ -1,9 +1,11 @@
 // The other ends of the tier, as they were written against a release.
 
+import assert from "node:assert/strict";
 import { createHmac } from "node:crypto";
 import { once } from "node:events";
 import { createServer } from "node:http";
 import { text } from "node:stream/consumers";
+import { Webhook } from "standardwebhooks";
 import WebSocket from "ws";
 import { defer, listen, until } from "../harness/processes.js";
 
@@ -25,6 +27,13 @@ export async function receiver(status = 200) {
     response.writeHead(hook.status).end();
   });
   return Object.assign(hook, { url: `http://127.0.0.1:${await listen(server)}/hook` });
+}
+
+/** The JSON of a webhook, which must be signed with this secret. Its time may be that of a recording. */
+export function verified(secret, body, headers) {
+  const time = new Date(1000 * headers["webhook-timestamp"]);
+  assert.equal(headers["webhook-signature"], new Webhook(secret).sign(headers["webhook-id"], time, body));
+  return JSON.parse(body);
 }
 
 /** A socket that does not reconnect. `next` takes the first message of a type that fits, and drops the older ones of that type. */

@@ -8,6 +8,12 @@ const SETTINGS = /\.settings\./;
 const PASSING = /\.preview$/;
 /** The cluster's ids, which it may number otherwise. */
 const ID = /^[a-z]+(_\d+)+$/;
+/** A key that is made of ids, as in the tables of the live view. */
+const KEY_OF_IDS = /\b[a-z]+(_\d+){2}\b|^[a-z]+_\d+$|^[0-9a-f-]{32,36}\b/;
+/** Fields that are null or not by the timing of a run. Only their names are facts. */
+const SOMETIMES_NULL = /\.(attendance|retry_at)$/;
+/** Values that depend on the day of the run. */
+const DATE = /^\d{4}-\d\d-\d\d/;
 
 export class Facts {
   lines = new Set();
@@ -26,16 +32,17 @@ export class Facts {
   /** Every field of a JSON value, with its type unless it is null. */
   shape(label, value, path = "") {
     const place = `${label} ${path || "."}`;
-    if (value === null) return this.add(place);
+    if (value === null || SOMETIMES_NULL.test(path)) return this.add(place);
     this.add(`${place}: ${Array.isArray(value) ? "array" : typeof value}`);
     if (Array.isArray(value)) for (const one of value) this.shape(label, one, `${path}[]`);
     else if (typeof value === "object")
-      for (const [name, one] of Object.entries(value)) this.shape(label, one, `${path}.${ID.test(name) ? "ID" : name}`);
+      for (const [name, one] of Object.entries(value))
+        this.shape(label, one, `${path}.${KEY_OF_IDS.test(name) ? "ID" : name}`);
     else if (this.#isSteady(path, value)) this.add(`${place} = ${JSON.stringify(value)}`);
   }
 
   #isSteady(path, value) {
-    if (ID.test(value)) return false;
+    if (ID.test(value) || DATE.test(value)) return false;
     return NAMES.test(path) || SETTINGS.test(path) || (this.#sent.has(value) && !PASSING.test(path));
   }
 

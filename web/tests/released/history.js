@@ -1,7 +1,7 @@
 // A company's past, written by a release: the content of its recorded stores.
 
 import { createHash, randomUUID } from "node:crypto";
-import { company, PASSWORD, post, setUp } from "../harness/company.js";
+import { company, PASSWORD, post } from "../harness/company.js";
 import { until } from "../harness/processes.js";
 import { identity } from "./clients.js";
 
@@ -81,9 +81,8 @@ async function merge({ admin }, [first, second, third]) {
 }
 
 /** Returns all that a test must know: keys, secrets and ids. `stopNode` takes the cluster away for the last steps. */
-export async function writeHistory(tier, hook, stopNode) {
-  const { web } = tier;
-  const account = await setUp(web, await tier.link());
+export async function writeHistory(account, hook, stopNode) {
+  const { web } = account;
   const firm = await company(account);
   const { admin, domain } = firm;
   const ana = await firm.agent("Ana");

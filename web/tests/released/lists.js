@@ -4,8 +4,22 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { needsBrowser } from "../harness/browser.js";
 import { company, post, setUp } from "../harness/company.js";
-import { folder, freeAddress, python, serve, start, succeed, until } from "../harness/processes.js";
+import { needsMail } from "../harness/mail.js";
+import {
+  folder,
+  freeAddress,
+  needsPostgres,
+  postgres,
+  python,
+  serve,
+  start,
+  succeed,
+  until,
+} from "../harness/processes.js";
+import { startPeers } from "./peers.js";
 import { tour } from "./tour.js";
+import { tourFeatures } from "./tour-features.js";
+import { tourMail } from "./tour-mail.js";
 import { widget } from "./widget.js";
 
 const DESCRIBE_APPS = `
@@ -26,8 +40,15 @@ def describe(scope, messages):
 describe(file.package, file.message_type)
 print("end")`;
 
+const VIEW_COLUMNS = `
+SELECT format('%s column %s = %s: %s', table_name, ordinal_position, column_name, data_type)
+FROM information_schema.columns WHERE starts_with(table_name, 'bi_')`;
+const LOOPBACK = ["--webhook-networks", "127.0.0.1"];
+
 /** Labels whose values dashboards and alerts name. */
 const NAMED_VALUES = ["lane", "kind", "author", "outcome", "channel"];
+/** The metrics that appear only once their feature is used. */
+const FEATURE_METRICS = /centralita_(automation|bot|flow|live|messages|ratings|report|reporting|touchpoint|voice)_/;
 
 /** The gRPC API for apps, from this checkout's .proto file. */
 async function apps(facts) {
@@ -74,17 +95,40 @@ async function metrics(facts, isWhole) {
     await until(async () => (await fetch(`http://${health}${path}`)).ok);
     facts.add(`GET ${path} 200`);
   }
+  await scrape(health, facts, isWhole);
+}
+
+async function scrape(health, facts, isWhole, isWanted = () => true) {
   const scraped = async () => {
-    noteMetrics(await (await fetch(`http://${health}/metrics`)).text(), facts);
+    const lines = (await (await fetch(`http://${health}/metrics`)).text()).split("\n");
+    noteMetrics(lines.filter(isWanted).join("\n"), facts);
     return isWhole();
   };
   // The comparison names the facts that never came.
   await until(scraped).catch(() => {});
 }
 
+/** The second tour, and the metrics that it brings out. */
+async function features(facts, isWhole) {
+  const [peers, health] = [await startPeers(), await freeAddress()];
+  const server = await serve({ args: [...LOOPBACK, "--smtp", peers.postbox.url, "--health", health] });
+  await tourFeatures(server, peers, facts);
+  await scrape(health, facts, isWhole, (line) => FEATURE_METRICS.test(line));
+}
+
+/** The views for BI tools, with the place and type of each column. */
+async function views(facts) {
+  const database = await postgres();
+  await serve({ args: ["--store", database.url] });
+  for (const line of (await database.sql(VIEW_COLUMNS)).split("\n")) facts.add(line);
+}
+
 export const LISTS = {
-  routes: { note: async (facts) => tour(await serve({ args: ["--webhook-networks", "127.0.0.1"] }), facts) },
+  routes: { note: async (facts) => tour(await serve({ args: LOOPBACK }), facts) },
+  features: { note: features },
+  mail: { note: async (facts) => tourMail(await serve({ args: LOOPBACK }), facts), needs: needsMail },
+  views: { note: views, needs: needsPostgres },
   apps: { note: apps },
   metrics: { note: metrics },
-  widget: { note: async (facts) => widget(await serve(), facts), needs: needsBrowser },
+  widget: { note: async (facts) => widget(await serve({ args: LOOPBACK }), facts), needs: needsBrowser },
 };

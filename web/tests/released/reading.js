@@ -8,18 +8,19 @@ import { visit } from "./history.js";
 
 const digest = (bytes) => createHash("sha256").update(Buffer.from(bytes)).digest("hex");
 
-async function downloaded(response) {
+export async function downloaded(response) {
   assert.equal(response.status, 200);
   return digest(await response.arrayBuffer());
 }
 
 /** The messages, each file with the hash of its bytes. */
 async function withFiles(messages, hashOf) {
-  for (const message of messages.filter(({ file }) => file)) message.sha256 = await hashOf(message.number);
+  for (const message of messages.filter(({ file }) => file && !file.missing))
+    message.sha256 = await hashOf(message.number);
   return messages;
 }
 
-async function staffThreads(web, { domain, cookie }, admin, ids) {
+export async function staffThreads(web, { domain, cookie }, admin, ids) {
   const socket = await line(`${web}/api/socket?domain=${domain}`, { cookie });
   const threads = {};
   for (const [tag, conversation] of ids.entries()) {
@@ -55,12 +56,17 @@ async function appThread(app, thread) {
   return { messages: await withFiles(messages, hashOf) };
 }
 
-const byId = (rows, id = "id") => Object.fromEntries(rows.map((row) => [row[id], row]));
+export const byId = (rows, id = "id") => Object.fromEntries(rows.map((row) => [row[id], row]));
 
-async function mapValues(object, read) {
+export async function mapValues(object, read) {
   const all = {};
   for (const [name, value] of Object.entries(object)) all[name] = await read(value);
   return all;
+}
+
+async function auditLog(admin, before = "") {
+  const { rows, next } = await admin.call("audit", { before });
+  return next ? [...rows, ...(await auditLog(admin, next))] : rows;
 }
 
 /** `known` comes from `writeHistory`. */
@@ -74,9 +80,9 @@ export async function readAll(web, known) {
   for (const entrance of entrances) {
     delete entrance.last_position;
     delete entrance.settings.webhook;
+    entrance.hook_address = entrance.hook_address.replace(web, "");
   }
-  // The test moves the times of the audit log.
-  const audit = (await admin.call("audit")).rows.map(({ made_at, ...entry }) => entry);
+  const audit = await auditLog(admin);
   const found = await admin.call("contacts/search", { query: "carla" });
   return {
     domain: pageData(await page.text()).domain,

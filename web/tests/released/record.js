@@ -1,13 +1,15 @@
 // Records the tier of a release: CENTRALITA=BINARY node tests/released/record.js COMMIT. A file that exists stays as it is.
+// Names after COMMIT, such as `sqlite` or `routes`, record just those parts.
 
 import assert from "node:assert/strict";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { closePages } from "../harness/browser.js";
+import { closePages, needsBrowser } from "../harness/browser.js";
 import { cleanUp, ROOT } from "../harness/processes.js";
 import { Facts } from "./facts.js";
+import { flowFolder, recordFlows } from "./flow-files.js";
 import { LISTS } from "./lists.js";
-import { fileOf } from "./releases.js";
+import { fileOf, recordedFacts } from "./releases.js";
 import { archiveOf, KINDS, recordStore } from "./stores.js";
 
 /** A fact counts if every run has it, which leaves out random values. */
@@ -15,10 +17,12 @@ const RUNS = 3;
 /** Gauges are a few seconds old. */
 const SETTLE_MS = 15_000;
 
-const [release] = process.argv.slice(2);
+const [release, ...parts] = process.argv.slice(2);
 assert.ok(release && process.env.CENTRALITA, "usage: CENTRALITA=BINARY node tests/released/record.js COMMIT");
 
-async function steadyFacts(note) {
+const isWanted = (part, file) => (parts.length === 0 || parts.includes(part)) && !existsSync(file);
+
+async function steadyFacts({ note, needs }) {
   const runs = [];
   while (runs.length < RUNS) {
     const facts = new Facts();
@@ -27,7 +31,8 @@ async function steadyFacts(note) {
       since ??= Date.now();
       return Date.now() - since > SETTLE_MS;
     });
-    await closePages();
+    // The browser cannot be started a second time.
+    await (needs === needsBrowser ? closePages() : cleanUp());
     runs.push(facts.lines);
   }
   return [...runs[0]].filter((fact) => runs.every((run) => run.has(fact))).sort();
@@ -39,23 +44,24 @@ function assertEveryRoute(facts) {
   const routes = [...table.matchAll(/^\| `((?:GET|POST) \S+)`/gm)].map(([, route]) => route);
   const isToured = (route) => facts.some((fact) => fact.replace("SOCKET", "GET").startsWith(`${route} `));
   const missed = routes.filter((route) => !isToured(route) && route !== "POST /apps/v1/Watch");
-  assert.deepEqual(missed, [], "add these routes to tour.js");
+  assert.deepEqual(missed, [], "add these routes to a tour, delete its list, and record again");
 }
 
 mkdirSync(fileOf(release), { recursive: true });
 try {
-  for (const kind of KINDS.filter((kind) => !existsSync(archiveOf(release, kind)))) {
+  for (const kind of KINDS.filter((kind) => isWanted(kind, archiveOf(release, kind)))) {
     await recordStore(release, kind);
     await cleanUp();
   }
-  for (const [name, { note }] of Object.entries(LISTS)) {
+  for (const [name, list] of Object.entries(LISTS)) {
     const file = fileOf(release, `${name}.txt`);
-    if (existsSync(file)) continue;
-    const facts = await steadyFacts(note);
-    if (name === "routes") assertEveryRoute(facts);
+    if (!isWanted(name, file)) continue;
+    const facts = await steadyFacts(list);
     writeFileSync(file, `${facts.join("\n")}\n`);
     await cleanUp();
   }
+  if (isWanted("flows", flowFolder(release))) await recordFlows(release);
+  if (parts.length === 0) assertEveryRoute(Object.keys(LISTS).flatMap((name) => recordedFacts(release, name)));
 } finally {
   await cleanUp();
 }

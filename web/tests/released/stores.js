@@ -3,11 +3,18 @@
 
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
+import { once } from "node:events";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { setUp } from "../harness/company.js";
 import { folder, freeAddress, postgres, python, serve, start } from "../harness/processes.js";
+import { writeChannelHistory } from "./channel-history.js";
+import { readChannels } from "./channel-reading.js";
 import { receiver } from "./clients.js";
+import { clockAt } from "./clock.js";
 import { writeHistory } from "./history.js";
+import { jobControl } from "./jobs.js";
+import { replacePeers, startPeers } from "./peers.js";
 import { readAll } from "./reading.js";
 import { fileOf } from "./releases.js";
 
@@ -15,6 +22,30 @@ export const KINDS = ["sqlite", "postgres"];
 const LOOPBACK_WEBHOOKS = ["--webhook-networks", "127.0.0.1"];
 /** A node keeps its first address, and names it to clients as the leader's. No other program can ever have this one. */
 const NO_ADDRESS = ["--advertise", "127.0.0.1:0"];
+/** Longer than every lease of the instance that wrote the store. */
+const DOWNTIME_MS = 30_000;
+
+const RUN_SQLITE = `
+import sqlite3, sys
+store = sqlite3.connect(sys.argv[1], timeout=60, isolation_level=None)
+for statement in sys.argv[2:]:
+    for row in store.execute(statement):
+        print(*row, sep="|")
+store.close()`;
+
+async function runSqlite(data, statements) {
+  const script = python(RUN_SQLITE, [join(data, "messages.sqlite"), ...statements]);
+  assert.deepEqual(await once(script.child, "close"), [0, null], script.output);
+  return script.output;
+}
+
+/** `sql` runs statements, and gives a line for each row. */
+async function storeOf(kind, data) {
+  const database = kind === "postgres" && (await postgres());
+  const run = (statements) => (database ? database.sql(...statements) : runSqlite(data, statements));
+  const sql = async (...statements) => (await run(statements)).match(/.+/g) ?? [];
+  return { database, flags: database ? ["--store", database.url] : [], sql };
+}
 
 export const archiveOf = (release, kind) => fileOf(release, `${kind}.tar.gz`);
 
@@ -22,15 +53,21 @@ export async function recordStore(release, kind) {
   const place = folder();
   const data = join(place, "data");
   mkdirSync(data);
-  const database = kind === "postgres" && (await postgres());
-  const [address, hook] = [await freeAddress(), await receiver()];
+  const { database, flags, sql } = await storeOf(kind, data);
+  const [address, hook, peers] = [await freeAddress(), await receiver(), await startPeers()];
   const node = await start(["serve", "--data", data, "--shards", "1", "--listen", address, ...NO_ADDRESS]);
-  const own = ["--data", data, ...LOOPBACK_WEBHOOKS, ...(database ? ["--store", database.url] : [])];
+  const own = ["--data", data, ...LOOPBACK_WEBHOOKS, ...flags, "--smtp", peers.postbox.url];
   const tier = await start(["web", "--cluster", address, "--web", await freeAddress(), ...own]);
 
-  const known = await writeHistory(tier, hook, async () => assert.equal(await node.stop("SIGTERM"), 0));
-  const recorded = { at: Date.now(), known, shown: await readAll(tier.web, known) };
+  const account = await setUp(tier.web, await tier.link());
+  const jobs = jobControl(kind, sql);
+  const finishChannels = await writeChannelHistory(account, peers, jobs.of);
+  const stopNode = async () => assert.equal(await node.stop("SIGTERM"), 0);
+  const known = { ...(await writeHistory(account, hook, stopNode)), channels: await finishChannels() };
+  const shown = { ...(await readAll(tier.web, known)), channels: await readChannels(tier.web, known) };
   assert.equal(await tier.stop("SIGTERM"), 0);
+  await jobs.finish();
+  const recorded = { at: Date.now(), known, shown };
   writeFileSync(join(place, "recorded.json"), JSON.stringify(recorded, null, 1));
   if (database) {
     const dump = execFileSync("pg_dump", ["--no-owner", database.url], { encoding: "utf8" });
@@ -50,40 +87,35 @@ export async function recordStore(release, kind) {
 }
 
 /**
- * The only changes to a copy, in the release's own schema. Sessions and the audit log, which expire, keep the age that they
- * had; and the webhook leads to this test, since another program may have the recorded port.
+ * The only change to a copy, in the release's own schema: its addresses lead to this test, since another program may have
+ * the recorded ports. They go through markers, because a new port may equal another recorded one.
  */
-function adjustments({ at, known }, hook) {
-  const age = Date.now() - at;
-  return `
-    UPDATE audit SET made_at = made_at + ${age};
-    UPDATE session SET created_at = created_at + ${age}, expires_at = expires_at + ${age};
-    UPDATE entrance SET settings = REPLACE(settings, '${known.app.webhook}', '${hook.url}');`;
+function redirect(table, replacements) {
+  const replace = (from, to) => `UPDATE ${table} SET settings = REPLACE(settings, '${from}', '${to}')`;
+  return [
+    ...replacements.map(([recorded], index) => replace(recorded, `<address ${index}>`)),
+    ...replacements.map(([, present], index) => replace(`<address ${index}>`, present)),
+  ];
 }
 
-const RUN_SQLITE = `
-import sqlite3, sys
-store = sqlite3.connect(sys.argv[1])
-store.executescript(sys.argv[2])
-store.close()`;
-
-/** Starts today's build on a copy of a recorded store. */
+/** Starts today's build on a copy of a recorded store, shortly after the time of its recording. */
 export async function openStore(release, kind) {
   const place = folder();
   execFileSync("tar", ["--no-same-owner", "-xzf", archiveOf(release, kind), "-C", place]);
-  const recorded = JSON.parse(readFileSync(join(place, "recorded.json"), "utf8"));
-  const [data, hook, args] = [join(place, "data"), await receiver(), [...LOOPBACK_WEBHOOKS, ...NO_ADDRESS]];
-  const sql = adjustments(recorded, hook);
-  if (kind === "postgres") {
-    const { url } = await postgres();
-    const psql = (...what) => execFileSync("psql", ["-X", "-q", "-v", "ON_ERROR_STOP=1", ...what, url]);
-    psql("-1", "-f", join(place, "dump.sql"));
-    psql("-c", sql);
-    args.push("--store", url);
-  } else {
-    const script = python(RUN_SQLITE, [join(data, "messages.sqlite"), sql]);
-    assert.deepEqual(await script.ended, [0, null], script.output);
-  }
-  const { web } = await serve({ data, args });
-  return { ...recorded, web, hook };
+  const { at, known, shown } = JSON.parse(readFileSync(join(place, "recorded.json"), "utf8"));
+  const [data, hook, peers] = [join(place, "data"), await receiver(), await startPeers()];
+  const { database, flags, sql } = await storeOf(kind, data);
+  if (database) execFileSync("psql", ["-Xq1", "-vON_ERROR_STOP=1", "-f", join(place, "dump.sql"), database.url]);
+
+  const replacements = [[known.app.webhook, hook.url]];
+  if (known.channels) replacements.push(...(await replacePeers(known.channels.peers, peers)));
+  const tables = known.channels ? ["entrance", "connection", "bot"] : ["entrance"];
+  await sql(...tables.flatMap((table) => redirect(table, replacements)));
+  const jobs = known.channels && (await sql(`SELECT id FROM job WHERE domain = '${known.channels.domain}'`));
+
+  const clock = clockAt(at + DOWNTIME_MS);
+  known.visitors.signed.claims.exp = Math.floor(at / 1000) + 3600;
+  const args = [...flags, ...LOOPBACK_WEBHOOKS, ...NO_ADDRESS, "--smtp", peers.postbox.url];
+  const { web } = await serve({ data, args, store: [], env: clock.env });
+  return { known, shown, web, hook, peers, clock, sql, jobs };
 }

@@ -11,10 +11,17 @@ import { identity, line, pageData, receiver } from "./clients.js";
 const FILE = { name: "invoice.txt", data: btoa("Total: 12 EUR") };
 const HEADERS = ["content-type", "content-disposition"];
 
-/** Requests whose answers become facts. */
-function notingClient(web, facts) {
-  const label = (method, path) => `${method} ${path.split("?")[0].replace(/^\/chat\/[^/]+/, "/chat/KEY")}`;
+/** A request's name, without its query, keys and ids. */
+function label(method, path) {
+  const route = path
+    .split("?")[0]
+    .replace(/^\/(chat|hooks\/bots)\/[^/]+/, "/$1/KEY")
+    .replace(/\/([0-9a-f-]{32,36}|\d+)(?=\/|$)/g, "/ID");
+  return `${method} ${route}`;
+}
 
+/** Requests whose answers become facts. */
+export function notingClient(web, facts) {
   async function note(method, path, response, status = 200) {
     const [name, body] = [`${label(method, path)} ${response.status}`, await response.text()];
     assert.equal(response.status, status, `${name}: ${body}`);
@@ -22,7 +29,7 @@ function notingClient(web, facts) {
     for (const header of HEADERS.filter((header) => response.headers.has(header)))
       facts.add(`${name} ${header} ${response.headers.get(header).split(";")[0]}`);
     facts.add(name);
-    if (type.startsWith("text/html")) facts.shape(name, pageData(body));
+    if (type.startsWith("text/html") && !path.startsWith("/api/")) facts.shape(name, pageData(body));
     if (!type.startsWith("application/json")) return body;
     facts.shape(name, JSON.parse(body));
     return JSON.parse(body);
@@ -36,6 +43,8 @@ function notingClient(web, facts) {
       facts.sent(input);
       return note("POST", path, await request(web + path, input, headers), status);
     },
+    upload: async (path, body, headers) =>
+      note("POST", path, await fetch(web + path, { method: "POST", body, headers: { origin: web, ...headers } })),
     /** Waits for a state without noting the states before it. */
     settled: (path, input, headers, fits) => until(async () => fits(await post(web + path, input, headers))),
     async socket(path, headers) {
@@ -52,14 +61,22 @@ function notingClient(web, facts) {
   };
 }
 
-function staff(http, cookie, domain) {
+export function staff(http, cookie, domain) {
   const path = (name) => `/api/${name}?domain=${domain}`;
   return {
     cookie,
     call: (name, input = {}, status = 200) => http.post(path(name), input, { cookie }, status),
     settled: (name, input, fits) => http.settled(path(name), input, { cookie }, fits),
     download: (what, query) => http.get(`${path(`download/${what}`)}&${new URLSearchParams(query)}`, { cookie }),
+    get: (address, query) => http.get(`${address}?${new URLSearchParams({ domain, ...query })}`, { cookie }),
     socket: () => http.socket(path("socket"), { cookie }),
+    /** Notes a conversation's thread as it is now. */
+    async watch(conversation) {
+      const socket = await this.socket();
+      socket.send({ type: "watch", tag: 1, conversation, after: 0 });
+      await socket.note("thread");
+      socket.close();
+    },
   };
 }
 

@@ -1,7 +1,8 @@
 // The widget on a company's site: the effect of each attribute, option and call.
 
-import { editor, newPage, see, write } from "../harness/browser.js";
+import { button, editor, newPage, press, see, write } from "../harness/browser.js";
 import { company, setUp } from "../harness/company.js";
+import { messengerPage, whatsappLine } from "../harness/meta.js";
 import { until } from "../harness/processes.js";
 import { identity } from "./clients.js";
 
@@ -55,10 +56,9 @@ async function looks(chat, facts) {
 }
 
 /** A step that is not seen in time fails the test by itself. */
-async function calls(firm, chat, facts) {
+async function calls(firm, desk, chat, facts) {
   const named = (name) => until(async () => (await firm.live()).find((row) => row.name === name));
   const token = (name) => identity(chat, { sub: name, name });
-  const desk = await (await firm.agent("Ana")).desk();
   const hasData = (plan) => until(() => desk.threads.some(({ details }) => details?.data?.plan === plan));
 
   const frame = await chat.visit(attributes({ identity: token("Carla"), data: { plan: "gold" } }));
@@ -104,9 +104,75 @@ async function calls(firm, chat, facts) {
   }
 }
 
+/** Runs in the site's page and in the chat's frame, before their own scripts. */
+function observe(key) {
+  Object.assign(window, { CentralitaQueue: [[key, "open"]], heard: [], tones: 0 });
+  for (const type of ["centralita:ready", "centralita:unread"])
+    document.addEventListener(type, ({ detail }) => window.heard.push(`${type} ${JSON.stringify(detail)}`));
+  OscillatorNode.prototype.start = () => window.tones++;
+  OscillatorNode.prototype.stop = () => {};
+  Object.defineProperty(AudioContext.prototype, "state", { get: () => "running" });
+  addEventListener("message", ({ data }) => {
+    if (data.options) window.isOpen = data.open;
+  });
+}
+
+/** A site that has its own button, turns the notices off, and listens to the events. */
+async function ownButton(desk, chat, facts) {
+  const key = chat.public_key;
+  const page = await newPage();
+  await page.addInitScript(observe, key);
+  chat.shop.html = chat.line(attributes({ "hide-button": true, hours: false, sound: false, "tab-title": false }));
+  await page.goto(chat.shop.url);
+  const call = (name) => page.evaluate(([key, name]) => window.Centralita[key][name](), [key, name]);
+  const frame = page.frameLocator("iframe");
+  const inFrame = (read) => page.frames()[1].evaluate(read);
+  await editor(frame).waitFor();
+  facts.add("CentralitaQueue takes calls before the script has loaded");
+  facts.add(
+    `data-hours='false': the opening state is "${await frame.locator(".hours[data-state=open]").textContent()}"`,
+  );
+
+  await write(frame, "From a quiet site");
+  const { id } = await until(() => desk.work.find(({ preview }) => preview === "From a quiet site"));
+  await see(frame, "Ana joined");
+  await call("close");
+  await until(() => inFrame(() => window.isOpen === false));
+  facts.add(`data-hide-button='true': ${await page.getByRole("button").count()} buttons`);
+  await desk.say(id, "Out of view");
+  await call("showButton");
+  await button(page, /1 unread/).waitFor();
+  facts.add("showButton() shows the button");
+  facts.add(`data-tab-title='false': the title is ${await page.title()}`);
+  facts.add(`data-sound='false': ${await inFrame(() => window.tones)} tones`);
+  for (const event of await page.evaluate(() => window.heard)) facts.add(`the event ${event.replace(key, "KEY")}`);
+  await call("hideButton");
+  facts.add(`hideButton(): ${await page.getByRole("button").count()} buttons`);
+  await call("forget");
+  await until(() => desk.work.some((one) => one.id === id && one.stage === "wrapping"));
+  facts.add("forget() ends an anonymous chat");
+}
+
+/** The desk fills the placeholders of an answer's template. */
+async function templates(firm, facts) {
+  const { number } = await whatsappLine(firm, { name: "Sales" });
+  const { pageId } = await messengerPage(firm);
+  const names = ["{{contact}}", "{{agent}}", "{{whatsapp}}", "{{messenger}}", "{{link Sales}}"];
+  await firm.admin.call("templates/save", { template: { name: "Links", texts: [{ text: names.join("\n") }] } });
+  const page = await (await firm.agent("Ben", [firm.billing])).page();
+  await (await firm.app({}, { to_queue: { ...firm.offered.to_queue, queues: [firm.billing] } })).begin("Otto", "Hello");
+  for (const name of ["Accept", "Templates", /^Links/]) await press(page, name);
+  const text = await until(() => editor(page).inputValue());
+  const values = text.replaceAll(number.slice(1), "NUMBER").replace(pageId, "PAGE").split("\n");
+  for (const [index, name] of names.entries()) facts.add(`in a template, ${name} gives ${values[index]}`);
+}
+
 export async function widget(server, facts) {
   const firm = await company(await setUp(server.web, await server.link()));
   const chat = await firm.chat();
+  const desk = await (await firm.agent("Ana")).desk();
   await looks(chat, facts);
-  await calls(firm, chat, facts);
+  await calls(firm, desk, chat, facts);
+  await ownButton(desk, chat, facts);
+  await templates(firm, facts);
 }
