@@ -62,8 +62,8 @@ for (const store of ["SQLite", "PostgreSQL"]) {
     }
 
     before(async () => {
-      const args = store === "SQLite" ? [] : ["--store", (await postgres()).url];
-      firm = await companyWithClock([...LOOPBACK, ...args]);
+      const flags = store === "SQLite" ? [] : ["--store", (await postgres()).url];
+      firm = await companyWithClock(LOOPBACK, flags);
       chat = await firm.chat();
       ana = await firm.agent("Ana Ruiz");
       desk = await ana.desk();

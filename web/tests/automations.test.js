@@ -1,9 +1,7 @@
 // Rules: their triggers on every kind of conversation, conditions, order, trials, loops and erasure.
 
 import assert from "node:assert/strict";
-import { execFileSync } from "node:child_process";
 import { randomUUID } from "node:crypto";
-import { join } from "node:path";
 import { describe, it } from "node:test";
 import {
   action,
@@ -15,11 +13,12 @@ import {
   saveRule,
   settledRuns,
 } from "./harness/automations.js";
-import { postgresProgram, python, until } from "./harness/processes.js";
+import { python, until } from "./harness/processes.js";
 import { receiver } from "./harness/receiver.js";
 import { salesforce } from "./harness/salesforce.js";
 import { Answer } from "./harness/service.js";
 import { slack } from "./harness/slack.js";
+import { runSql } from "./harness/sql.js";
 import { newNumber } from "./harness/stand-in.js";
 import { sharedAccount } from "./harness/suite.js";
 import { smsLine } from "./harness/twilio.js";
@@ -27,7 +26,6 @@ import { zendesk } from "./harness/zendesk.js";
 
 /** The runs of one rule for one customer in an hour. */
 const PER_CUSTOMER_MAX = 60;
-const SELECT = "import sqlite3, sys; [print(row) for row in sqlite3.connect(sys.argv[1]).execute(sys.argv[2])]";
 const START_CALL = `
 import grpc, sys, time, uuid
 pb, services = grpc.protos_and_services("centralita/v1/routing.proto")
@@ -288,13 +286,8 @@ describe("a rule", { concurrency: 3 }, () => {
 
 /** The rows of the tables that hold work and its log, as text. */
 function stored() {
-  const [, url] = account.store;
-  const select = (sql) =>
-    url
-      ? execFileSync(postgresProgram("psql"), ["-XAtc", sql, url])
-      : execFileSync("python3", ["-c", SELECT, join(account.server.data, "messages.sqlite"), sql]);
   const tables = ["job", "failed_job", "firing", "deed", "outside_link", "automation_health"];
-  return Object.fromEntries(tables.map((table) => [table, `${select(`SELECT * FROM ${table}`)}`]));
+  return Object.fromEntries(tables.map((table) => [table, runSql(account.server, `SELECT * FROM ${table}`)]));
 }
 
 /** The tables that have any of these texts. */

@@ -1,18 +1,17 @@
 // What every connector with a provider gets, tried with the test channel.
 
 import assert from "node:assert/strict";
-import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { after, describe, it } from "node:test";
 import { closedCluster } from "./harness/closed.js";
 import { company, setUp } from "./harness/company.js";
 import { cleanUp, listen, needsPostgres, postgres, until } from "./harness/processes.js";
+import { runSql } from "./harness/sql.js";
 import { sharedAccount } from "./harness/suite.js";
 import { testChannel } from "./harness/test-provider.js";
 
 const LOOPBACK = ["--webhook-networks", "127.0.0.1/32"];
-const SQLITE = "import sqlite3, sys\nwith sqlite3.connect(sys.argv[1]) as store: store.execute(sys.argv[2])";
 const DAY_MS = 86_400_000;
 const range = (length) => [...Array(length).keys()];
 const address = () => `${crypto.randomUUID().slice(0, 8)}@example.com`;
@@ -325,9 +324,7 @@ describe("an instance that is killed during a send", () => {
           [true, false, false],
         );
         // Instead of a minute's wait for the end of the job's lease.
-        const expire = "UPDATE job SET due_at = 0 WHERE lane = 'provider'";
-        if (shared) await database.sql(expire);
-        else execFileSync("python3", ["-c", SQLITE, `${tier.data}/messages.sqlite`, expire]);
+        runSql(tier, "UPDATE job SET due_at = 0 WHERE lane = 'provider'");
         await tier.again();
         await reaches(cut.number, "perhaps_sent");
         await reaches(next.number, "sent");

@@ -11,7 +11,7 @@ import { chatter, flowOf, publish, step } from "./harness/flows.js";
 import { ANA, MODERN, mailServer, needsMail, SUPPORT } from "./harness/mail.js";
 import { mailSignIn } from "./harness/mail-sign-in.js";
 import { postbox } from "./harness/postbox.js";
-import { cleanUp, freeAddress, postgres, until } from "./harness/processes.js";
+import { cleanUp, freeAddress, until } from "./harness/processes.js";
 import { receiver } from "./harness/receiver.js";
 import { Answer } from "./harness/service.js";
 import { zendesk } from "./harness/zendesk.js";
@@ -22,8 +22,7 @@ const isSearch = ({ path }) => path.includes("users/search");
 describe("connections", () => {
   let account, warnings, health;
   before(async () => {
-    const store = process.env.STORE === "postgres" ? ["--store", (await postgres()).url] : [];
-    const cluster = await closedCluster({ store });
+    const cluster = await closedCluster();
     [warnings, health] = [await postbox(), await freeAddress()];
     const tier = await cluster.tier([...LOOPBACK, "--health", health], { CENTRALITA_SMTP: warnings.url });
     account = await setUp(tier.web, await cluster.link());

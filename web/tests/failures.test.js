@@ -11,6 +11,7 @@ import {
   folder,
   freeAddress,
   needsPostgres,
+  newStore,
   postgres,
   run,
   serve,
@@ -182,18 +183,23 @@ describe("failures", () => {
     succeed("ctl", "--target", server.address, "backup", join(backups, "cluster"));
     await app.begin("Diego", "In the store's backup alone");
     const before = await waiting(firm.admin, 2);
-    succeed("store", "backup", "--data", server.data, join(backups, "store"));
-    assert.match(run("store", "backup", "--data", server.data, join(backups, "store")).stderr, /give a new file/);
+    succeed("store", "backup", "--data", server.data, ...server.store, join(backups, "store"));
+    assert.match(
+      run("store", "backup", "--data", server.data, ...server.store, join(backups, "store")).stderr,
+      /give a new file/,
+    );
     await server.stop();
 
     succeed("restore", join(backups, "cluster"), "--data", data, "--advertise", server.address);
-    succeed("store", "restore", "--data", data, join(backups, "store"));
-    await assert.rejects(serve({ address: server.address, data }), /give the file that the store was made with/);
+    const store = await newStore();
+    succeed("store", "restore", "--data", data, ...store, join(backups, "store"));
+    await assert.rejects(serve({ address: server.address, data, store }), /give the file that the store was made with/);
     writeFileSync(join(data, "messages.key"), btoa("x".repeat(32)));
-    await assert.rejects(serve({ address: server.address, data }), /sealed with another key/);
+    await assert.rejects(serve({ address: server.address, data, store }), /sealed with another key/);
     const { web } = await serve({
       address: server.address,
       data,
+      store,
       args: ["--store-key-file", join(server.data, "messages.key")],
     });
     const admin = user({ ...account, web }, firm.domain);

@@ -175,8 +175,8 @@ describe("files in a bucket", { skip: !onPath("minio") && "MinIO is not installe
   it("uploads, an outage, backup, restore, offload, move, a new key and erasure", async () => {
     const bucket = await minio();
     const env = { ...bucket.env, CENTRALITA_STORE_FILES: "s3://files/one" };
-    const store = async (data, args, own = env) => {
-      const command = launch(BINARY, ["store", "--data", data, ...args], { env: own });
+    const store = async (args, own = env) => {
+      const command = launch(BINARY, ["store", "--data", server.data, ...args], { env: own });
       return [(await command.ended)[0], command.output];
     };
     const address = await freeAddress();
@@ -197,13 +197,13 @@ describe("files in a bucket", { skip: !onPath("minio") && "MinIO is not installe
     await bucket.start();
 
     const backup = () => join(folder(), "backup");
-    assert.match((await store(server.data, ["backup", backup()], {}))[1], /give --store-files/);
+    assert.match((await store([...server.store, "backup", backup()], {}))[1], /give --store-files/);
     const wrong = { ...env, AWS_SECRET_ACCESS_KEY: "wrong" };
-    assert.match((await store(server.data, ["backup", backup()], wrong))[1], /403 Forbidden SignatureDoesNotMatch/);
+    assert.match((await store([...server.store, "backup", backup()], wrong))[1], /403 Forbidden SignatureDoesNotMatch/);
     const elsewhere = { ...env, CENTRALITA_STORE_FILES: "s3://files/two" };
-    assert.match((await store(server.data, ["backup", backup()], elsewhere))[1], /lacks the object/);
+    assert.match((await store([...server.store, "backup", backup()], elsewhere))[1], /lacks the object/);
     const saved = backup();
-    assert.equal((await store(server.data, ["backup", saved]))[0], 0);
+    assert.equal((await store([...server.store, "backup", saved]))[0], 0);
     assert.match(await succeed("store", "--data", server.data, "restore", saved, "--dry-run"), /files: 1\n.*opens/s);
 
     const keyFile = ["--store-key-file", join(server.data, "messages.key")];
@@ -216,7 +216,7 @@ describe("files in a bucket", { skip: !onPath("minio") && "MinIO is not installe
     await succeed("store", "--store", restored, "restore", saved);
     const alone = await tier(restored);
     assert.ok(file.equals(await fetchAt(alone)), "a restored store needs no bucket");
-    assert.match((await store(server.data, ["--store", restored, "offload"], elsewhere))[1], /bucket: 1\./);
+    assert.match((await store(["--store", restored, "offload"], elsewhere))[1], /bucket: 1\./);
     assert.equal(bucket.objects().length, 6);
     allowError(/give --store-files/);
     assert.equal(await fetchAt(alone), 500);
@@ -228,7 +228,7 @@ describe("files in a bucket", { skip: !onPath("minio") && "MinIO is not installe
     await last.stop("SIGTERM");
 
     for (const step of [["add"], ["rewrap"], ["retire", backup()]])
-      await succeed("store", "--data", server.data, "key", ...step);
+      await succeed("store", "--data", server.data, ...server.store, "key", ...step);
     assert.ok(file.equals(await visitor.fetch(number)));
 
     const { routing, root } = await until(async () => (await firm.live()).find((one) => one.routing));

@@ -72,12 +72,14 @@ describe("in Firefox", needsFirefox, () => {
     await firm.agent("Ben");
     await (await firm.app()).begin("Carla", "Where is it?");
     const page = await signIn(firm, "admin@example.com");
+    // Firefox reports an error if the first screen is left while its socket is still connecting.
+    await see(page, "Carla", "main");
     for (const [link, text] of [
-      ["Live", "Carla"],
       ["History", "Nothing matches"],
       ["Administration", "Billing"],
       ["People", "Ben"],
       ["Settings", "Reply target"],
+      ["Live", "Carla"],
     ]) {
       await control(page, "link", link).click();
       await see(page, text, "main");

@@ -323,7 +323,7 @@ describe("the command", () => {
   it("finishes an import that was killed, and needs no server for contacts", async () => {
     const server = await serve();
     const { admin, domain } = await company(await setUp(server.web, await server.link()));
-    const place = ["--data", server.data, "--cluster", server.address, "--domain", domain];
+    const place = ["--data", server.data, ...server.store, "--cluster", server.address, "--domain", domain];
     const args = ["contacts", fileOf(manyContacts(1500, "killed")), ...place];
     const isBegun = async () => (await admin.call("contacts/search", { query: "killed" })).length;
     await importCommand(args, (running) => until(isBegun).then(() => running.stop()));

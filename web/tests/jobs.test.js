@@ -64,7 +64,7 @@ describe("jobs", () => {
   afterEach(closePages);
   after(cleanUp);
 
-  const command = (...args) => ["store", "--data", server.data, "failures", ...args];
+  const command = (...args) => ["store", "--data", server.data, ...server.store, "failures", ...args];
 
   it("a receiver that hangs with 300 threads holds only its own places", async () => {
     const attempts = [];

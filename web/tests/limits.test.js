@@ -14,7 +14,13 @@ function assertLimited(response) {
 
 describe("limits", () => {
   const account = sharedAccount({ args: ["--web-proxies", "127.0.0.1"] });
-  const limited = async (name, ...more) => (await account.cluster.tier(["--web-limits", `${name}=1`, ...more])).web;
+  let instance;
+  /** One instance at a time, since PostgreSQL's default connections suffice for five. */
+  async function limited(name, ...more) {
+    await instance?.stop("SIGTERM");
+    instance = await account.cluster.tier(["--web-limits", `${name}=1`, ...more]);
+    return instance.web;
+  }
 
   it("calls are limited for each user, app, account and forwarded address", async () => {
     const firm = await company(account);

@@ -48,7 +48,15 @@ async function measure(label, { app }, work, peak) {
 
 async function byCommand(count, content) {
   const centre = await newCentre();
-  const args = ["contacts", fileOf(content), "--data", centre.server.data, "--domain", centre.domain];
+  const args = [
+    "contacts",
+    fileOf(content),
+    "--data",
+    centre.server.data,
+    ...centre.server.store,
+    "--domain",
+    centre.domain,
+  ];
   for (const label of ["command", "command, again"]) {
     let [peak, timer] = [0];
     const watch = ({ child }) => {

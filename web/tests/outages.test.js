@@ -10,6 +10,7 @@ import {
   folder,
   freeAddress,
   needsPostgres,
+  newStore,
   postgres,
   serve,
   start,
@@ -30,8 +31,21 @@ async function apart() {
   const node = await start(["serve", "--data", folder(), "--shards", "1", "--listen", await freeAddress()]);
   const data = folder();
   const args = ["web", "--cluster", node.address, "--web", await freeAddress()];
-  const tier = await start([...args, "--data", data]);
-  return { node, tier, data, args, firm: await open(tier) };
+  const own = ["--data", data, ...(await newStore())];
+  const tier = await start([...args, ...own]);
+  const backup = join(folder(), "store");
+  return {
+    node,
+    tier,
+    firm: await open(tier),
+    backUp: () => succeed("store", "backup", ...own, backup),
+    /** Restores the backup into a new store, and starts the tier on it. */
+    async restore() {
+      const restored = ["--data", folder(), ...(await newStore())];
+      await succeed("store", "restore", ...restored, backup);
+      await start([...args, ...restored, "--store-key-file", join(data, "messages.key")]);
+    },
+  };
 }
 
 describe("outages", () => {
@@ -102,12 +116,11 @@ describe("outages", () => {
   });
 
   it("a store that is restored alone skips its lost cursors, marks the gap, and ends what it has lost", async () => {
-    const { tier, data, args, firm } = await apart();
+    const { tier, firm, backUp, restore } = await apart();
     const [desk, app] = [await (await firm.agent("Ana")).desk(), await firm.app({}, firm.offered)];
     const thread = await app.begin("Carla", "Before the backup");
     const kept = await until(() => desk.work[0]);
-    const backup = join(folder(), "store");
-    await succeed("store", "backup", "--data", data, backup);
+    await backUp();
     for (const text of ["Lost 1", "Lost 2", "Lost 3"]) await desk.say(kept.id, text);
     await app.begin("Diego", "After the backup");
     await until(() => desk.work.length === 2);
@@ -115,9 +128,7 @@ describe("outages", () => {
     const lastNumber = (await app.call("ListMessages", { thread })).messages.at(-1).number;
     await tier.stop();
 
-    const restored = folder();
-    await succeed("store", "restore", "--data", restored, backup);
-    await start([...args, "--data", restored, "--store-key-file", join(data, "messages.key")]);
+    await restore();
     const ghost = await until(async () =>
       (await firm.live()).find(({ id, stage }) => id !== kept.id && stage === "wrapping"),
     );
@@ -139,7 +150,7 @@ describe("outages", () => {
   });
 
   it("a restore keeps an ended call, and ends one that was live at the backup", async () => {
-    const { tier, data, args, firm } = await apart();
+    const { tier, firm, backUp, restore } = await apart();
     await simulatedLine(firm, firm.billing);
     const ana = await agentAt(firm, "Ana", "204", [firm.billing]);
     const desk = await silentDesk(ana);
@@ -148,12 +159,10 @@ describe("outages", () => {
     await hasCalls(firm, "busy by system");
     await dial("+34611000002");
     await hasCalls(firm, "busy by system", "talking");
-    const [backup, restored] = [join(folder(), "store"), folder()];
-    await succeed("store", "backup", "--data", data, backup);
+    await backUp();
     await tier.stop();
 
-    await succeed("store", "restore", "--data", restored, backup);
-    await start([...args, "--data", restored, "--store-key-file", join(data, "messages.key")]);
+    await restore();
     await hasCalls(firm, "busy by system", "interrupted by system");
     await nothingIsHeld(firm);
     assert.deepEqual(
@@ -163,15 +172,13 @@ describe("outages", () => {
   });
 
   it("both sides of a chat that a restore has lost are told", needsBrowser, async () => {
-    const { tier, data, args, firm } = await apart();
-    const [ana, chat, backup] = [await firm.agent("Ana"), await firm.chat(), join(folder(), "store")];
-    await succeed("store", "backup", "--data", data, backup);
+    const { tier, firm, backUp, restore } = await apart();
+    const [ana, chat] = [await firm.agent("Ana"), await firm.chat()];
+    await backUp();
     const [desk, visitor] = [await ana.page(), await chat.visit()];
     await meet(visitor, desk);
     await tier.stop();
-    const restored = folder();
-    await succeed("store", "restore", "--data", restored, backup);
-    await start([...args, "--data", restored, "--store-key-file", join(data, "messages.key")]);
+    await restore();
     await see(visitor, "This chat was interrupted");
     await see(desk, "This conversation is no longer stored");
     await write(visitor, "Again");

@@ -1,9 +1,7 @@
 // The rating after a conversation, on each channel.
 
 import assert from "node:assert/strict";
-import { execFileSync } from "node:child_process";
 import { randomUUID } from "node:crypto";
-import { join } from "node:path";
 import { it } from "node:test";
 import { assertAccessible, needsBrowser, press, see, write } from "./harness/browser.js";
 import { companyWithClock, HOUR_MS } from "./harness/clock.js";
@@ -11,12 +9,12 @@ import { company, setUp } from "./harness/company.js";
 import { ANA, mailServer, needsMail } from "./harness/mail.js";
 import { messengerPage, whatsappLine } from "./harness/meta.js";
 import { freeAddress, serve, until } from "./harness/processes.js";
+import { runSql } from "./harness/sql.js";
 import { digits, LOOPBACK, newNumber } from "./harness/stand-in.js";
 import { sharedAccount } from "./harness/suite.js";
 import { smsLine } from "./harness/twilio.js";
 
 const account = sharedAccount({ args: LOOPBACK });
-const SELECT = "import json, sqlite3, sys; print(json.dumps(list(sqlite3.connect(sys.argv[1]).execute(sys.argv[2]))))";
 
 /** Ana's desk. It serves one conversation after another; her role lets her read them after their end. */
 async function office(firm) {
@@ -116,11 +114,11 @@ it("an app's first rating stands; its score is a fact and a metric, and its comm
   assert.equal(events("ask_rating").length, 1);
 
   await firm.admin.call("contacts/erase", { id: summary.contact });
-  const rows = (sql) => JSON.parse(execFileSync("python3", ["-c", SELECT, join(server.data, "messages.sqlite"), sql]));
-  assert.deepEqual(rows("SELECT conversation, domain, agent, queue, touchpoint, channel, score FROM rating"), [
-    [id, firm.domain, ana.agent, firm.support, app.touchpoint, "digital_connect", 2],
-  ]);
-  assert.deepEqual(rows("SELECT thread FROM rating_request UNION ALL SELECT thread FROM message"), []);
+  assert.equal(
+    runSql(server, "SELECT conversation, domain, agent, queue, touchpoint, channel, score FROM rating"),
+    [id, firm.domain, ana.agent, firm.support, app.touchpoint, "digital_connect", 2].join("|"),
+  );
+  assert.equal(runSql(server, "SELECT thread FROM rating_request UNION ALL SELECT thread FROM message"), "");
 });
 
 for (const [name, connect, customer, hasButtons] of [

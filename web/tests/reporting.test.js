@@ -10,15 +10,8 @@ import { before, describe, it } from "node:test";
 import { assertAccessible, fill, needsBrowser, press, see, submit } from "./harness/browser.js";
 import { company } from "./harness/company.js";
 import { allowError, freeAddress, ROOT, until } from "./harness/processes.js";
-import {
-  byTitle,
-  changeStore,
-  exchanges,
-  faultsAgainst,
-  readCsv,
-  readWorkbook,
-  reportingClient,
-} from "./harness/reporting.js";
+import { byTitle, exchanges, faultsAgainst, readCsv, readWorkbook, reportingClient } from "./harness/reporting.js";
+import { runSql } from "./harness/sql.js";
 import { sharedAccount } from "./harness/suite.js";
 
 const ZONE = "Europe/Madrid";
@@ -64,8 +57,8 @@ describe("the reporting API and files", () => {
 
   /** A leg every 10 s from the beginning of the long day. */
   const addBulk = ({ domain, billing }) =>
-    changeStore(
-      account,
+    runSql(
+      account.server,
       `INSERT INTO leg (conversation, part, domain, queue, waiting_at, ended_at, outcome)
       WITH RECURSIVE n (i) AS (SELECT 0 UNION ALL SELECT i + 1 FROM n WHERE i + 1 < ${BULK})
       SELECT '${domain}-' || i, 1, '${domain}', '${billing}', ${LONG_DAY_BEGINS} + i * 10000,
@@ -306,9 +299,12 @@ describe("the reporting API and files", () => {
     const own = await served(["Carla"]);
     const { id } = own.ended[0];
     addBulk(own);
-    changeStore(account, `UPDATE leg SET waiting_at = ${LONG_DAY_BEGINS + BULK * 10_000} WHERE conversation = '${id}'`);
-    changeStore(
-      account,
+    runSql(
+      account.server,
+      `UPDATE leg SET waiting_at = ${LONG_DAY_BEGINS + BULK * 10_000} WHERE conversation = '${id}'`,
+    );
+    runSql(
+      account.server,
       `UPDATE message SET body = SUBSTR(body, 1, 40) WHERE conversation = '${id}' AND kind = 'note'`,
     );
     const { secret } = await keyOf(own, { access: "customers" });
@@ -398,7 +394,7 @@ describe("the reporting API and files", () => {
     const { id } = firm.ended[3];
     const at = Date.now() - 600_000;
     const times = `waiting_at = ${at}, answered_at = ${at + 12_400}, ended_at = ${at + 112_000}`;
-    changeStore(account, `UPDATE leg SET ${times} WHERE conversation = '${id}'`);
+    runSql(account.server, `UPDATE leg SET ${times} WHERE conversation = '${id}'`);
     const [titles, newest] = await readCsv(await firm.admin.download("history", { filter: "{}" }));
     assert.deepEqual([...titles.slice(-2), newest[0], ...newest.slice(-2)], ["wait_s", "handling_s", id, "12", "100"]);
   });

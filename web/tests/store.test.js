@@ -17,6 +17,7 @@ import {
   postgres,
   ROOT,
   run,
+  SQLITE,
   serve,
   start,
   succeed,
@@ -98,7 +99,7 @@ describe("the store", () => {
   });
 
   it("an erased name leaves SQLite's files while the server runs", async () => {
-    const server = await serve();
+    const server = await serve({ store: SQLITE });
     const found = () => filesWith("Etxeberria", server.data);
     await eraseCustomer(server, "Etxeberria", () => assert.match(found(), /messages.sqlite/));
     assert.equal(found(), "");
@@ -120,7 +121,7 @@ describe("the store", () => {
       kind === "SQLite" ? {} : needsPostgres,
       async () => {
         const store = kind === "SQLite" ? [] : ["--store", (await postgres()).url];
-        const server = await serve({ args: store });
+        const server = await serve({ store });
         const app = await (await company(await setUp(server.web, await server.link()))).app();
         const thread = await app.begin("Carla", "Before");
         const [own, elsewhere] = [["--data", server.data, ...store], folder()];
@@ -142,7 +143,7 @@ describe("the store", () => {
     );
 
   it("a dry run finds a backup sound, or names its damage", async () => {
-    const server = await serve();
+    const server = await serve({ store: SQLITE });
     const app = await (await company(await setUp(server.web, await server.link()))).app();
     const thread = await app.begin("Carla", "Hello");
     await app.call("Send", { thread, id: "f", file: { data: Buffer.alloc(1_000_000).toString("base64") } });

@@ -8,9 +8,9 @@ import { folder, serve, until } from "./processes.js";
 export const HOUR_MS = 3_600_000;
 
 /** A company on a server of its own. */
-export async function companyWithClock(args) {
+export async function companyWithClock(args, store) {
   const file = join(folder(), "clock");
-  const server = await serve({ args, env: { TEST_CLOCK_FILE: file } });
+  const server = await serve({ args, store, env: { TEST_CLOCK_FILE: file } });
   const account = await setUp(server.web, await server.link());
   const firm = await company(account);
   let aheadMs = 0;

@@ -3,10 +3,11 @@
 import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { folder, freeAddress, start, succeed } from "./processes.js";
+import { folder, freeAddress, newStore, start, succeed } from "./processes.js";
 
-/** `store` has the store's flags; `args` are further ones of the node. */
-export async function closedCluster({ store = [], args = [] } = {}) {
+/** `store` has the store's flags, by default those of a new one; `args` are further ones of the node. */
+export async function closedCluster({ store, args = [] } = {}) {
+  store ??= await newStore();
   const [dir, data, address] = [folder(), folder(), await freeAddress()];
   const file = (name) => join(dir, name);
   const keys = ["--keys", file("keys.json")];
@@ -32,6 +33,7 @@ export async function closedCluster({ store = [], args = [] } = {}) {
   const operate = (...words) => succeed("store", ...words, "--data", data, ...store);
   return {
     node,
+    store,
     file,
     newKey,
     certify,
@@ -40,7 +42,7 @@ export async function closedCluster({ store = [], args = [] } = {}) {
     operate,
     async tier(more = [], env = {}) {
       const tier = await start(["web", "--cluster", address, "--web", await freeAddress(), ...shared, ...more], env);
-      return Object.assign(tier, { data });
+      return Object.assign(tier, { data, store });
     },
     /** The setup link of a new account. */
     async link() {

@@ -9,6 +9,7 @@ import { delimiter, join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
+import { hangReport, watch } from "./hangs.js";
 
 export const ROOT = fileURLToPath(new URL("../../../", import.meta.url));
 export const BINARY =
@@ -39,7 +40,7 @@ export async function until(look, seconds = 60) {
     const seen = await look();
     if (seen) return seen;
   }
-  throw new Error(`never seen: ${look}`);
+  throw new Error(`never seen: ${look}\n${await hangReport()}`);
 }
 
 export async function listen(server) {
@@ -100,6 +101,7 @@ export function launch(program, args, options = {}) {
     stream.on("data", (text) => {
       running.output += text;
     });
+  if (program === BINARY || args.includes(BINARY)) watch(running);
   defer(() => running.stop(options.killSignal));
   return running;
 }
@@ -135,10 +137,21 @@ export async function start(args, env, wrapper = []) {
   return Object.assign(server, args[0] === "try" ? {} : JSON.parse(line), { link, again });
 }
 
-/** One node with the tier. */
-export async function serve({ address, data = folder(), args = [], env } = {}) {
+/** The flags of a store in the data folder. */
+export const SQLITE = [];
+
+/** The flags of an empty store: on PostgreSQL, unless it is not installed or STORE=sqlite is set. */
+export async function newStore() {
+  if (process.env.STORE === "sqlite" || needsPostgres.skip) return SQLITE;
+  return ["--store", (await postgres()).url];
+}
+
+/** One node with the tier. It gets a new store, unless `store` or `args` has the flags of one. */
+export async function serve({ address, data = folder(), store, args = [], env } = {}) {
+  store ??= args.includes("--store") ? [] : await newStore();
   const addresses = ["--listen", address ?? (await freeAddress()), "--web", await freeAddress()];
-  return Object.assign(await start(["serve", "--data", data, "--shards", "1", ...addresses, ...args], env), { data });
+  const server = await start(["serve", "--data", data, "--shards", "1", ...addresses, ...store, ...args], env);
+  return Object.assign(server, { data, store });
 }
 
 export const onPath = (name, more = []) =>

@@ -3,11 +3,9 @@
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { postgresProgram, ROOT } from "./processes.js";
+import { ROOT } from "./processes.js";
 
 const PYTHON = process.env.CENTRALITA_PYTHON ?? join(ROOT, ".venv/bin/python");
-const SQLITE =
-  "import sqlite3, sys\nwith sqlite3.connect(sys.argv[1], timeout=60) as store: store.execute(sys.argv[2])";
 const CSV = `import csv, io, json, sys
 json.dump(list(csv.reader(io.TextIOWrapper(sys.stdin.buffer, "utf-8-sig", newline=""), delimiter=sys.argv[1], strict=True)), sys.stdout)`;
 
@@ -21,12 +19,6 @@ export const byTitle = ([titles, ...rows], title = (cell) => cell) =>
 
 export const readCsv = async (response, separator = ",") => read(["-c", CSV, separator], await bytes(response));
 export const readWorkbook = async (response) => read([script("read_workbook.py")], await bytes(response));
-
-/** Runs a statement on the store of a shared account. */
-export function changeStore({ store, server }, sql) {
-  if (store.length) execFileSync(postgresProgram("psql"), ["-Xq", "-vON_ERROR_STOP=1", "-c", sql, store[1]]);
-  else execFileSync(PYTHON, ["-c", SQLITE, join(server.data, "messages.sqlite"), sql]);
-}
 
 /** Every request with a JSON answer that the clients of this process made. */
 export const exchanges = [];

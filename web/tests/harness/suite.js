@@ -2,16 +2,15 @@ import { after, afterEach, before } from "node:test";
 import { closePages } from "./browser.js";
 import { closedCluster } from "./closed.js";
 import { setUp } from "./company.js";
-import { cleanUp, postgres } from "./processes.js";
+import { cleanUp } from "./processes.js";
 
-/** A closed cluster, a tier and one account for a file's tests; each test makes its own domain. STORE=postgres runs them on PostgreSQL. */
+/** A closed cluster, a tier and one account for a file's tests; each test makes its own domain. */
 export function sharedAccount({ args = [], env } = {}) {
   const account = {};
   before(async () => {
-    const store = process.env.STORE === "postgres" ? ["--store", (await postgres()).url] : [];
-    const cluster = await closedCluster({ store });
+    const cluster = await closedCluster();
     const server = await cluster.tier(args, env);
-    Object.assign(account, { cluster, server, store }, await setUp(server.web, await cluster.link()));
+    Object.assign(account, { cluster, server, store: cluster.store }, await setUp(server.web, await cluster.link()));
   });
   afterEach(closePages);
   after(cleanUp);
