@@ -1,5 +1,6 @@
 //! Reads and checks a trace, line by line.
 
+use super::points::Points;
 use super::{LoggedCall, LoggedEnd, Trace};
 use crate::workload::span_of;
 use csv::StringRecord;
@@ -72,6 +73,7 @@ pub fn read_from(file: &str, input: impl Read) -> Result<Trace, TraceError> {
     let columns = Columns::find(&header).map_err(|reason| at(1, reason))?;
 
     let mut calls = Vec::new();
+    let mut points = Points::in_file_with(delimiter);
     let mut record = StringRecord::new();
     loop {
         let next_line = reader.position().line();
@@ -94,6 +96,15 @@ pub fn read_from(file: &str, input: impl Read) -> Result<Trace, TraceError> {
             return Err(at(line, format!("more than {CALLS_MAX} calls: split the file by date")));
         }
         calls.push(columns.call(&record).map_err(|reason| at(line, reason))?);
+        for text in columns.times(&record) {
+            points.note(line, text);
+        }
+    }
+    if let Points::Ambiguous { line, text } = points {
+        let whole = text.replace('.', "");
+        let reason =
+            format!("the point in '{text}' may separate thousands: write {whole}, or {text}0 for a fraction");
+        return Err(at(line, reason));
     }
     if calls.is_empty() {
         return Err(at(1, "no calls follow the header".to_owned()));
@@ -161,6 +172,12 @@ impl Columns {
             };
         }
         Ok(Self(places))
+    }
+
+    /// The fields that hold seconds.
+    fn times<'a>(&self, record: &'a StringRecord) -> [&'a str; 3] {
+        let [_, arrival, _, _, queue, _, service, _] = self.0;
+        [arrival, queue, service].map(|index| record.get(index).unwrap_or_default())
     }
 
     fn call(&self, record: &StringRecord) -> Result<LoggedCall, String> {
@@ -260,6 +277,24 @@ mod tests {
             format!("\u{feff}{}", clean.replace("date", "Date").replace("type", "TYPE")),
         ] {
             assert_eq!(read_from("t.csv", saved.as_bytes()).unwrap().calls, expected, "{saved}");
+        }
+    }
+
+    #[test]
+    fn a_point_that_may_separate_thousands_is_not_guessed() {
+        let arrival = |separator: &str, wait: &str| {
+            let text =
+                format!("{HEADER}1999-02-01,41.205,PS,0,,0,HANG,0,\n1999-02-02,5,PS,0,,{wait},HANG,0,\n");
+            let trace = read_from("t.csv", text.replace(',', separator).as_bytes());
+            trace.map(|trace| trace.calls[0].arrival).map_err(|error| error.to_string())
+        };
+        let refusal =
+            "t.csv:2: the point in '41.205' may separate thousands: write 41205, or 41.2050 for a fraction";
+        for (separator, wait) in [(";", "7"), ("\t", "7"), (";", "1.200")] {
+            assert_eq!(arrival(separator, wait), Err(refusal.to_owned()));
+        }
+        for (separator, wait) in [(",", "7"), (";", "7.5"), (";", "0.250"), ("\t", "1200.250")] {
+            assert_eq!(arrival(separator, wait), Ok(Span::millis(41_205)), "{wait}");
         }
     }
 
