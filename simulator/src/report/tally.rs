@@ -259,6 +259,12 @@ impl<'a> Tally<'a> {
     }
 }
 
+/// Cuts off the values that a figure cannot have. It is a time if its name ends in `_s`, and otherwise a share.
+fn possible_part(figure: &str, Interval { low, high }: Interval) -> Interval {
+    let highest = if figure.ends_with("_s") { f64::INFINITY } else { 1.0 };
+    Interval { low: low.clamp(0.0, highest), high: high.min(highest) }
+}
+
 /// The figures of batches that are taken to be independent, with their intervals at a confidence
 /// such as 0.99. What only some sources know is left empty.
 #[must_use]
@@ -269,7 +275,7 @@ pub fn report(source: &str, workload: &str, batches: &[Batch], threshold: Span, 
         let pairs: Vec<(f64, f64)> = batches.iter().map(|batch| (y(batch), x(batch))).collect();
         let estimate = ratio(&pairs, confidence);
         if let Some(interval) = estimate.interval {
-            intervals.insert(format!("{name}_ci"), interval);
+            intervals.insert(format!("{name}_ci"), possible_part(name, interval));
         }
         estimate.value
     };
@@ -330,7 +336,7 @@ pub fn queue_figures<'a>(
             };
             let estimate = ratio(&batches.iter().map(pair).collect::<Vec<_>>(), confidence);
             if let Some(interval) = estimate.interval {
-                intervals.insert(format!("{name}_ci"), interval);
+                intervals.insert(format!("{name}_ci"), possible_part(name, interval));
             }
             estimate.value
         };
@@ -388,6 +394,22 @@ mod tests {
 
     fn call(at: u64, wait: u64, end: CallEnd) -> CallRecord {
         CallRecord { at: s(at), late: Span::ZERO, queue: 0, wait: s(wait), waited: wait > 0, end }
+    }
+
+    #[test]
+    fn intervals_hold_only_possible_values() {
+        let workload = workload();
+        let mut tally = Tally::new(&workload, s(0), s(20), 2);
+        tally.add(&call(0, 0, served(30)));
+        tally.add(&call(60, 25, CallEnd::Abandoned));
+        let batches = tally.into_batches();
+        let whole = report("day", "w", &batches, s(20), 0.99);
+        let queues = queue_figures(["Sales"].into_iter(), &batches, 0.99);
+        for intervals in [&whole.intervals, &queues[0].intervals] {
+            assert_eq!(intervals["abandoned_share_ci"], Interval { low: 0.0, high: 1.0 });
+            let wait = intervals["wait_mean_s_ci"];
+            assert!(wait.low == 0.0 && wait.high > 25.0, "{wait:?}");
+        }
     }
 
     #[test]
