@@ -26,7 +26,7 @@ pub const HTTP_1: Protocols = &["http/1.1"];
 /// Both versions of HTTP.
 pub const HTTP: Protocols = &["h2", "http/1.1"];
 
-/// Named everywhere, since a build with object stores has a second provider.
+/// Named everywhere, since a program that uses the client may have a second provider.
 fn provider() -> Arc<CryptoProvider> {
     static RING: LazyLock<Arc<CryptoProvider>> = LazyLock::new(|| Arc::new(crypto::ring::default_provider()));
     Arc::clone(&RING)

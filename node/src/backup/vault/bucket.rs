@@ -69,6 +69,8 @@ impl Bucket {
         let unknown = || VaultError::new(format!("{place} is no place for a backup"), KINDS);
         let url: Url = place.parse().map_err(|_| unknown())?;
         let (scheme, prefix) = ObjectStoreScheme::parse(&url).map_err(|_| unknown())?;
+        // The HTTP client takes the process's provider. An error only says that it is installed already.
+        let _ = tokio_rustls::rustls::crypto::ring::default_provider().install_default();
         let store: object_store::Result<Arc<dyn ObjectStore>> = match scheme {
             ObjectStoreScheme::AmazonS3 => {
                 AmazonS3Builder::from_env().with_url(place).build().map(|store| Arc::new(store) as _)
