@@ -163,7 +163,7 @@ async fn a_cluster_of_two_releases_works_and_rises_when_all_have_the_next() {
 /// The steps of docs/operate/upgrade.md, with a call in hand and one that waits.
 #[tokio::test]
 #[ignore = "needs the binary of release 2d9a98c in RELEASED: ./test upgrade builds it"]
-async fn a_cluster_of_the_first_release_is_stopped_and_started_with_this_one() {
+async fn a_cluster_of_release_2d9a98c_is_stopped_and_started_with_this_one() {
     let released = PathBuf::from(std::env::var("RELEASED").expect("RELEASED"));
     let mut cluster = Cluster::start(&released).await;
     let tenant = Tenant::make(&cluster.client(0), 2).await;
@@ -220,11 +220,21 @@ async fn a_cluster_of_the_first_release_is_stopped_and_started_with_this_one() {
     assert!(refused.errors.contains("run the build that wrote it"), "{}", refused.errors);
 }
 
-/// The rolling upgrade of docs/operate/upgrade.md, with a call that waits throughout.
 #[tokio::test]
 #[ignore = "needs the binary of release 126654f in RELEASED_126654F: ./test upgrade builds it"]
-async fn a_cluster_of_the_second_release_is_upgraded_node_by_node() {
-    let released = PathBuf::from(std::env::var("RELEASED_126654F").expect("RELEASED_126654F"));
+async fn a_cluster_of_release_126654f_is_upgraded_node_by_node() {
+    upgrade_node_by_node("RELEASED_126654F").await;
+}
+
+#[tokio::test]
+#[ignore = "needs the binary of release 6142e26c in RELEASED_6142E26C: ./test upgrade builds it"]
+async fn a_cluster_of_release_6142e26c_is_upgraded_node_by_node() {
+    upgrade_node_by_node("RELEASED_6142E26C").await;
+}
+
+/// The rolling upgrade of docs/operate/upgrade.md, with a call that waits throughout. The variable names the old binary.
+async fn upgrade_node_by_node(variable: &str) {
+    let released = PathBuf::from(std::env::var(variable).expect(variable));
     let mut cluster = Cluster::start(&released).await;
     let busy = Tenant::make(&cluster.client(0), 1).await;
     let unstaffed = Tenant::make(&cluster.client(0), 1).await;

@@ -6,7 +6,7 @@ import signal
 import sys
 from typing import NoReturn
 
-from . import cache, checkout, console, system
+from . import cache, checkout, console, skips, system
 from .checkout import RECORDS, ROOT, TOOLS, Refusal
 from .parts import PARTS, Part
 from .phase import Phase, with_preparations
@@ -18,7 +18,7 @@ from .tool import Tool
 
 
 def parse() -> argparse.Namespace:
-    parts = "\n".join(f"  {name:10}{part.about}" for name, part in PARTS.items())
+    parts = "\n".join(f"  {name:13}{part.about}" for name, part in PARTS.items())
     parser = argparse.ArgumentParser(
         prog="./test",
         description=f"Sets up the tests' tools and runs the tests.\n\nparts:\n{parts}",
@@ -28,7 +28,7 @@ def parse() -> argparse.Namespace:
     parser.add_argument("part", nargs="?", default="change", choices=PARTS, metavar="PART")
     parser.add_argument("--again", action="store_true", help="run long suites in spite of their records")
     parser.add_argument("--set-up", action="store_true", help="only fetch the part's outside programs")
-    parser.add_argument("--strict", action="store_true", help="fail if an outside program stays missing")
+    parser.add_argument("--strict", action="store_true", help="fail if a program stays missing or a test is skipped")
     parser.add_argument("--in-cache", action="store_true", help="run in a mirror of the checkout, in the build cache")
     return parser.parse_args()
 
@@ -39,6 +39,7 @@ def run_in_cache(options: argparse.Namespace) -> NoReturn:
     own.refresh(ROOT)
     # The builds belong in the cache, under its lock and its limit.
     os.environ.pop("CARGO_TARGET_DIR", None)
+    os.environ["CENTRALITA_CLONE"] = str(ROOT)
     flags = {"--again": options.again, "--set-up": options.set_up, "--strict": options.strict}
     script = own.tree / "test"
     os.execv(script, [script, options.part, *(flag for flag, is_set in flags.items() if is_set)])
@@ -93,7 +94,8 @@ def main() -> int:
     tally = sum((result.tally for result in results), tally)
     failures = [result.phase.name for result in results if result.tally.failed]
     if options.strict:
-        tally += Tally(failed=len(missing))
+        failures += [f"skipped: {reason}" for reason in skips.forbidden(tally)]
+        tally = skips.strictly(tally) + Tally(failed=len(missing))
         failures += [f"{tool.name} is missing" for tool in missing]
     show_missing(missing)
     console.step("the end")

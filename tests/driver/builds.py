@@ -9,8 +9,9 @@ from .checkout import REPORTS, ROOT, VENV
 from .phase import Command, Lane, Phase, command, report_file
 from .tool import Tool
 
+OBJECT_STORE = "--features=centralita-node/object-store"
 # Benchmarks have no tests: the lints have seen that they are sound, and linking them takes its time.
-TESTED_PACKAGES = ["--workspace", "--exclude", "centralita-benches", "--locked"]
+TESTED_PACKAGES = ["--workspace", "--exclude", "centralita-benches", "--locked", OBJECT_STORE]
 BINARIES = REPORTS / "binaries.json"
 METADATA = REPORTS / "metadata.json"
 # With these nextest does not call cargo, so lints can hold the build folder while tests run.
@@ -35,6 +36,7 @@ def _install_node_modules() -> list[Command]:
 
 VENV_TOOLS = Phase("set-up: nextest, cargo-deny, gRPC", [*_make_venv(), pip("tests/requirements.txt")], count=None)
 PYTHON_TOOLS = Phase("set-up: ruff, mypy, pytest", [pip("k8s/requirements.txt")], after=[VENV_TOOLS], count=None)
+S3_SERVER = Phase("set-up: an S3 server", [pip("tests/s3/requirements.txt")], after=[VENV_TOOLS], count=None)
 NODE_MODULES = Phase("set-up: npm packages", _install_node_modules(), needs=[tools.NODE], count=None)
 
 BUILD = Phase(

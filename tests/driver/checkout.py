@@ -4,6 +4,8 @@ import os
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
+# The checkout with the history, which a mirror in the cache lacks.
+CLONE = Path(os.environ.get("CENTRALITA_CLONE") or ROOT)
 VENV = ROOT / ".venv"
 # Fetched programs: a folder each, and a link in `bin`.
 TOOLS = ROOT / "target/tools"
@@ -20,7 +22,7 @@ class Refusal(Exception):
 def enter() -> None:
     os.chdir(ROOT)
     # Tests run in the folders of their crates.
-    for name in ("CENTRALITA_DATA", "CARGO_TARGET_DIR", "RELEASED", "RELEASED_126654F"):
+    for name in ("CENTRALITA_DATA", "CARGO_TARGET_DIR", "RELEASED", "RELEASED_126654F", "RELEASED_6142E26C"):
         if value := os.environ.pop(name, ""):
             os.environ[name] = str(Path(value).resolve())
     # It would replace the flag that makes the simulator's runs repeat.

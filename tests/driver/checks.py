@@ -4,7 +4,7 @@ import sys
 from collections.abc import Sequence
 
 from . import runners, tools
-from .builds import BUILD, BUILT, NODE_MODULES, PYTHON_TOOLS, VENV_TOOLS, nextest, pytest
+from .builds import BUILD, BUILT, NODE_MODULES, OBJECT_STORE, PYTHON_TOOLS, S3_SERVER, VENV_TOOLS, nextest, pytest
 from .checkout import ROOT
 from .phase import Command, Lane, Phase, command
 from .suites import LONG_TESTS
@@ -18,16 +18,26 @@ LICENCES = Phase(
 )
 # After the build, whose macros and build scripts it shares.
 CLIPPY = Phase(
-    "lints", [command("cargo clippy --workspace --all-targets --locked -- -D warnings")], Lane.LINTS, [BUILD]
+    "lints",
+    [
+        command(f"cargo clippy --workspace --all-targets --locked {OBJECT_STORE} -- -D warnings"),
+        # The program without object stores, as `cargo run` builds it.
+        command("cargo clippy --locked -- -D warnings"),
+    ],
+    Lane.LINTS,
+    [BUILD],
 )
 
 RUST_TESTS = nextest(
     "Rust tests",
     f"not ({' + '.join(tests.filter for tests in LONG_TESTS)})",
     BUILT,
-    after=[BUILD],
+    after=[BUILD, S3_SERVER],
     uses=[tools.POSTGRESQL, tools.REDIS, tools.PROMETHEUS, tools.CURL, tools.OPENSSL, *tools.CLIENT_GENERATORS],
     counts_ignored=True,
+)
+STORES_TESTS = nextest(
+    "object stores: tests", "test(backup::) + test(object_store::)", BUILT, after=[BUILD, S3_SERVER], uses=[]
 )
 
 # Biome's settings in web/ reach no file outside it.

@@ -3,6 +3,7 @@
 import hashlib
 import json
 import os
+import re
 import shlex
 import subprocess
 from collections.abc import Iterator
@@ -16,6 +17,7 @@ EVERY_SUITES_FILES = [".cargo/config.toml", ".config/nextest.toml"]
 GENERATED_FOLDERS = {"target", "node_modules", "__pycache__"}
 # A crate's library is built without these.
 SIDE_FOLDERS = {"tests", "examples", "benches"}
+GATED_MODULE = re.compile(r'^#\[cfg\(feature = "([\w-]+)"\)\]\n(?:pub(?:\(crate\))? )?mod (\w+);', re.MULTILINE)
 VERSION_LIMIT_S = 60
 
 
@@ -49,9 +51,9 @@ class Coverage:
             files.update(_files(root / name))
         data = os.environ.get("CENTRALITA_DATA")
         facts = {
-            "commands": commands,
+            "commands": [[word.replace(str(ROOT), ".") for word in line] for line in commands],
             "compilations": sorted(unit.identity for unit in roots),
-            "files": {str(path): _digest(path) for path in files},
+            "files": {str(path.relative_to(root)): _digest(path) for path in files},
             "data": {name: data and _digest(Path(data, name)) for name in self.data},
             "versions": [_output(line, root) for line in ["rustc -vV", *self.versions]],
         }
@@ -59,14 +61,27 @@ class Coverage:
 
 
 def _sources(units: set[Unit]) -> set[Path]:
-    """All files of the checkout's crates among `units`, less the side folders that none of them is built from."""
+    """All files of the checkout's crates among `units`, less those that none of them is built from."""
     files: set[Path] = set()
     for crate in {unit.folder for unit in units if unit.folder}:
         for entry in crate.iterdir():
             is_unused = entry.name in SIDE_FOLDERS and not any(unit.source.is_relative_to(entry) for unit in units)
             if not is_unused:
                 files.update(_files(entry))
+        # All that it says about the build is in the identities of the compilations.
+        files.discard(crate / "Cargo.toml")
+        features = {feature for unit in units if unit.folder == crate for feature in unit.features}
+        files.difference_update(_disabled_modules(crate, features))
     return files
+
+
+def _disabled_modules(crate: Path, features: set[str]) -> Iterator[Path]:
+    """The files of modules that need a feature which the build lacks."""
+    for parent in [*crate.glob("src/lib.rs"), *crate.glob("src/**/mod.rs")]:
+        for feature, module in GATED_MODULE.findall(parent.read_text()):
+            if feature not in features:
+                yield parent.with_name(f"{module}.rs")
+                yield from _files(parent.with_name(module))
 
 
 def _files(path: Path) -> Iterator[Path]:

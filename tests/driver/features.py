@@ -7,6 +7,8 @@ from .builds import TESTED_PACKAGES
 from .units import Unit, closure, plan
 
 ALIGNER = "centralita-test-features"
+# The tests build it with object stores.
+PROGRAM = "centralita-node"
 TEST_ONLY = frozenset({"test-util", "seeded-bugs"})
 
 
@@ -16,7 +18,7 @@ def drift(plain: set[Unit], tests: set[Unit]) -> list[str]:
     faults = set()
     for unit in plain:
         is_lowest = all(below.identity in shared for below in unit.dependencies)
-        if unit.identity in shared or unit.package == ALIGNER or not is_lowest:
+        if unit.identity in shared or unit.package in (ALIGNER, PROGRAM) or not is_lowest:
             continue
         twins = [twin for twin in tests if twin.package_id == unit.package_id and twin.settings == unit.settings]
         missing = sorted({feature for twin in twins for feature in twin.features} - unit.features)
@@ -39,7 +41,7 @@ def leaks(program: set[Unit]) -> list[str]:
 def main() -> int:
     plain = closure(plan(["build", "--locked"]))
     tests = closure(plan(["test", *TESTED_PACKAGES]))
-    program = closure(plan(["build", "--locked", "--release", "-p", "centralita-node"]))
+    program = closure(plan(["build", "--locked", "--release", "-p", PROGRAM]))
     faults = drift(plain, tests) + leaks(program)
     for fault in faults:
         print(fault)

@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass, field
 
-from . import builds, checks, extras, simulator, suites
+from . import builds, checks, extras, simulator, suites, upgrades
 from .phase import Phase
 from .records import Suite
 
@@ -26,7 +26,11 @@ _CHANGE = [*_PACKAGES, *_BRIEF, checks.CLIPPY, *_TESTS]
 PARTS = {
     "change": Part("the checks of a change: format, lints, licences, tests (the default)", _CHANGE, [suites.CLUSTER]),
     "deep": Part("the long suites that have changed since they passed", [simulator.MANIFEST_CHECKS], suites.SUITES),
-    "all": Part("change and deep at once, as in CI", [simulator.MANIFEST_CHECKS, *_CHANGE], suites.SUITES),
+    "all": Part(
+        "change, deep and the upgrade from the last release, as in CI",
+        [simulator.MANIFEST_CHECKS, *_CHANGE, upgrades.FROM_LATEST],
+        suites.SUITES,
+    ),
     "quick": Part("the Rust tests", [checks.RUST_TESTS], [suites.CLUSTER]),
     "web": Part(
         "the web tier: lints and types of the pages, browsers, apps, kills", [checks.WEB_LINTS, checks.WEB_TESTS]
@@ -52,7 +56,7 @@ PARTS = {
     "sim": Part("the cluster simulator, changed or not", [simulator.MANIFEST_CHECKS], [suites.SIMULATOR], again=True),
     "brief": Part("the checks that compile nothing", [simulator.MANIFEST_CHECKS, *_BRIEF, checks.DRIVER_TESTS]),
     "features": Part("whether `cargo run` and the tests share their dependencies", [checks.FEATURES]),
-    "stores": Part("backups in object stores: another build, and an S3 server", extras.STORES),
+    "stores": Part("backups in object stores, against an S3 server; a part of change", [checks.STORES_TESTS]),
     "bots": Part("a conversation with a real llama.cpp server: downloads of 1.2 GB", [extras.BOTS]),
-    "upgrade": Part("upgrades from the releases, which are built from the history", [extras.UPGRADE]),
+    "upgrade": Part("upgrades from the releases, which are built from the history", upgrades.FROM_ALL),
 }

@@ -7,11 +7,15 @@ from dataclasses import asdict, dataclass
 from pathlib import Path
 
 from . import console
-from .checkout import Refusal
+from .checkout import ROOT, Refusal
 from .coverage import Coverage
 from .phase import Phase, slug
 from .schedule import Result
 from .tally import Tally, skipped
+
+# The keys with which the suites passed in the last release.
+RELEASED_KEYS = ROOT / "tests/released-suites.json"
+UNCHANGED = "is unchanged since it passed"
 
 
 @dataclass(frozen=True, eq=False)
@@ -20,10 +24,10 @@ class Suite:
     phases: list[Phase]
     covers: Coverage
 
-    def key(self) -> str | None:
+    def key(self, root: Path = ROOT) -> str | None:
         """Without a key, the suite runs and leaves no record."""
         try:
-            return self.covers.key([command.arguments for phase in self.phases for command in phase.commands])
+            return self.covers.key([command.arguments for phase in self.phases for command in phase.commands], root)
         except (Refusal, OSError, subprocess.TimeoutExpired) as error:
             console.show(f"{self.name}: its coverage is unknown: {error}")
             return None
@@ -35,9 +39,17 @@ class Record:
     passed: int
 
 
+@dataclass(frozen=True)
+class Released:
+    release: str
+    # By the suite's name.
+    keys: dict[str, str | None]
+
+
 class Records:
-    def __init__(self, folder: Path) -> None:
+    def __init__(self, folder: Path, released_keys: Path = RELEASED_KEYS) -> None:
         self._folder = folder
+        self._released = Released(**json.loads(released_keys.read_text()))
         self._running: dict[Suite, str | None] = {}
         self._lock = threading.Lock()
 
@@ -46,7 +58,9 @@ class Records:
         key = suite.key()
         record = self._read(suite)
         if record and record.key == key and not again:
-            return skipped(f"'{suite.name}' is unchanged since it passed", record.passed)
+            return skipped(f"'{suite.name}' {UNCHANGED}", record.passed)
+        if key and key == self._released.keys.get(suite.name) and not again:
+            return skipped(f"'{suite.name}' {UNCHANGED} in release {self._released.release}")
         self._file(suite).unlink(missing_ok=True)
         self._running[suite] = key
         return None

@@ -81,6 +81,11 @@ _DEEP_TESTS = [
 LONG_TESTS = [CLUSTER_TESTS, *_DEEP_TESTS]
 
 CLUSTER = CLUSTER_TESTS.suite()
-SIMULATOR = Suite("cluster simulator", simulator.PHASES, Coverage(["build", "--all-targets", *simulator.OPTIONS]))
+SIMULATOR = Suite(
+    "cluster simulator",
+    simulator.PHASES,
+    # The manifest has the settings of its lints.
+    Coverage(["build", "--all-targets", *simulator.OPTIONS], files=["simulator/cluster/Cargo.toml"]),
+)
 
 SUITES = [CLUSTER, *(tests.suite() for tests in _DEEP_TESTS), SIMULATOR]

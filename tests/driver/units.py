@@ -42,7 +42,9 @@ class Unit:
     def identity(self) -> str:
         """Two builds share a compilation exactly if this is equal."""
         below = sorted(unit.identity for unit in self.dependencies)
-        facts = [self.package_id, self.target, sorted(self.features), self.settings, below]
+        # A crate of the checkout counts by its name, so that the checkout may lie anywhere.
+        package = self.package if self.folder else self.package_id
+        facts = [package, self.target, sorted(self.features), self.settings, below]
         return hashlib.sha256(json.dumps(facts).encode()).hexdigest()
 
 

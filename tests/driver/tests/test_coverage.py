@@ -78,3 +78,19 @@ def test_commands_count_and_times_do_not(root: Path) -> None:
 def test_an_unknown_target_is_refused(root: Path) -> None:
     with pytest.raises(Refusal, match="correct it"):
         Coverage(BUILD, Target("app", "renamed")).key(COMMANDS, root)
+
+
+def test_the_place_of_the_checkout_does_not_count(root: Path, tmp_path_factory: pytest.TempPathFactory) -> None:
+    elsewhere = workspace.make(tmp_path_factory.mktemp("elsewhere"))
+    assert COVERAGE.key(COMMANDS, elsewhere) == COVERAGE.key(COMMANDS, root)
+
+
+@pytest.mark.parametrize("file", ["base/src/clock.rs", "base/src/clock/paused.rs"])
+@pytest.mark.parametrize("is_enabled", [False, True])
+def test_a_module_counts_only_with_its_feature(root: Path, file: str, is_enabled: bool) -> None:
+    append(root / "base/src/lib.rs", '#[cfg(feature = "test-util")]\npub mod clock;\n')
+    if is_enabled:
+        append(root / "base/Cargo.toml", 'default = ["test-util"]\n')
+    before = COVERAGE.key(COMMANDS, root)
+    append(root / file, "//")
+    assert (COVERAGE.key(COMMANDS, root) != before) == is_enabled

@@ -71,3 +71,13 @@ def test_a_torn_record_is_none(machine: Machine) -> None:
     [file] = machine.folder.iterdir()
     file.write_text(file.read_text()[:-5])
     assert machine.runs()
+
+
+def test_a_suite_with_the_key_of_the_release_does_not_run(machine: Machine, tmp_path: Path) -> None:
+    released = tmp_path / "released.json"
+    released.write_text('{"release": "abc", "keys": {"simulator": "first"}}')
+    records = Records(machine.folder, released)
+    assert records.begin(SUITE, again=False) == skipped("'simulator' is unchanged since it passed in release abc")
+    assert records.begin(SUITE, again=True) is None
+    machine.key = "second"
+    assert records.begin(SUITE, again=False) is None
