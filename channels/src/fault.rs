@@ -165,7 +165,7 @@ impl Cause {
             Self::Encryption => "check the server's name, port, kind of TLS and certificate",
             Self::FileGone => "ask the customer to send the file again",
             Self::TooLarge => "send smaller files",
-            Self::Blocked | Self::Ignored => "look in the mailbox, if the message is missed",
+            Self::Blocked | Self::Ignored => "open or release the message under History, Set aside",
             Self::Signature => "give the touchpoint the secret that the provider signs with",
             Self::Unreadable => "check the format and version that the provider is set to",
             Self::NoAnswer => "look in the provider's log whether it arrived",

@@ -8,8 +8,8 @@ use serde::{Deserialize, Serialize};
 pub enum Event {
     /// A customer has written.
     Message(Box<Message>),
-    /// Something was left alone on purpose. The touchpoint's log gets the reason.
-    Skipped(Fault),
+    /// A withheld message has arrived after all, so the placeholder with this id is no longer needed.
+    Recovered(String),
     /// An answer has come further, or has failed.
     Status(Report),
     /// All answers that had left for a customer by a time have come this far.
@@ -115,6 +115,8 @@ pub struct Message {
     pub marks: Vec<Mark>,
     /// Whether it only joins a known thread, and neither begins nor wakes a conversation.
     pub is_aside: bool,
+    /// The reason why it goes to the list of messages that were set aside, and not to a thread.
+    pub set_aside: Option<SetAsideReason>,
     /// The id of the connection that it seems to come from, or whose mail a program answers with it; optional.
     pub echo_of: String,
     /// Whether no program may answer it: it is a list's, a machine's, or older than its touchpoint.
@@ -129,6 +131,41 @@ pub struct Message {
     pub amendment: Option<Amendment>,
     /// The wish that it is as a whole.
     pub keyword: Option<Keyword>,
+}
+
+words! {
+    /// The reason why a message was offered to no agent.
+    #[derive(ts_rs::TS)]
+    pub enum SetAsideReason {
+        /// It is an absence note, a receipt or a report of a delay.
+        Automatic = "automatic",
+        Bounce = "bounce",
+        Blocked = "blocked",
+        /// It is our own mail, or a program's answer to the mail of a rule.
+        Loop = "loop",
+        /// It reacts to a message that is not stored.
+        Reaction = "reaction",
+        /// It is thanks or a rating, followed by what looks like a signature.
+        Thanks = "thanks",
+        /// The mail server does not hand over its content.
+        Withheld = "withheld",
+        /// It could not be read, or could not be stored in a conversation.
+        Unreadable = "unreadable",
+    }
+}
+
+impl SetAsideReason {
+    /// All reasons.
+    pub const ALL: [Self; 8] = [
+        Self::Automatic,
+        Self::Bounce,
+        Self::Blocked,
+        Self::Loop,
+        Self::Reaction,
+        Self::Thanks,
+        Self::Withheld,
+        Self::Unreadable,
+    ];
 }
 
 words! {
@@ -266,7 +303,8 @@ words! {
 }
 
 /// The sender of a message.
-#[derive(Debug, Clone, Default, PartialEq)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+#[serde(default)]
 pub struct Sender {
     /// The kind of the address.
     pub kind: AddressKind,
@@ -299,7 +337,7 @@ impl Sender {
 }
 
 /// The way to a message's thread.
-#[derive(Debug, Clone, Default, PartialEq)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub enum ThreadKey {
     /// A sender has one thread at a touchpoint.
     #[default]

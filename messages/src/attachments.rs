@@ -8,7 +8,7 @@ use crate::threads::Thread;
 use crate::{Db, Error, Result, ThreadId, Tx};
 
 /// A stored file or HTML that waits for its message.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, serde::Serialize, serde::Deserialize)]
 pub(crate) struct Part {
     /// A file's place in its message, from 0; or one of the constants.
     pub(crate) position: i64,
@@ -86,6 +86,10 @@ pub(crate) async fn open(
 }
 
 impl Content {
+    pub(crate) async fn of_blob(db: &Db, file: File, blob: Blob) -> Result<Self> {
+        Ok(Self { file, source: Source::Blob(Box::new(Reader::open(db, blob).await?)) })
+    }
+
     /// The most bytes that [`Self::next`] returns.
     #[must_use]
     pub fn part_bytes(&self) -> usize {

@@ -39,6 +39,7 @@ const TABLES: [(Link, &[&str]); 16] = [
             "failed_job",
             "unanswered",
             "mention",
+            "set_aside",
         ],
     ),
     (Link::Conversation, OF_CONVERSATION),
@@ -72,6 +73,7 @@ const TABLES: [(Link, &[&str]); 16] = [
 /// Erases a contact and all that are merged with it: rows, files and keys.
 pub async fn erase(tx: &mut Tx, contact: &ContactId) -> Result {
     tx.purges = true;
+    crate::set_aside::erase(tx, contact).await?;
     delete_contact(tx, contact).await
 }
 
@@ -135,7 +137,8 @@ async fn delete(tx: &mut Tx, id: &ConversationId) -> Result {
         "thread = $1 AND number IN (SELECT number FROM message WHERE thread = $1 AND conversation = $2)";
     attachments::delete(tx, own, args![thread.id, id]).await?;
     provider_ids::remember(tx, own, args![thread.id, id]).await?;
-    for table in ["file", "delivery", "provider_id", "feed", "unanswered", "mention", "message"] {
+    for table in ["file", "delivery", "provider_id", "feed", "unanswered", "mention", "set_aside", "message"]
+    {
         tx.run(&format!("DELETE FROM {table} WHERE {own}"), args![thread.id, id]).await?;
     }
     tx.run("DELETE FROM rating_request WHERE conversation = $1", args![id]).await?;

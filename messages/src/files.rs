@@ -150,9 +150,11 @@ impl Upload {
         receiver.finish().await
     }
 
-    /// Stores a part of a message itself, which a touchpoint's rules for files do not bind.
+    /// Stores a part of a message itself, which a touchpoint's rules for files do not bind. It succeeds while the bucket fails.
     pub(crate) async fn of_part(store: &Store, name: &str, bytes: &[u8]) -> Result<Self> {
-        Self::of(store, &Rules { bytes_max: bytes.len(), types: Vec::new() }, name, bytes).await
+        let media_type = media_type(&bytes[..bytes.len().min(HEAD_BYTES)]).to_owned();
+        let file = File { name: safe_name(name)?, media_type, size: bytes.len(), ..File::default() };
+        Ok(Self { file, blob: crate::blobs::write_whole(store, bytes).await? })
     }
 
     /// The same with the media type that its sender gives it. A malformed one is left out.

@@ -27,6 +27,7 @@ pub mod connections;
 pub mod consent;
 pub mod contacts;
 pub mod conversations;
+mod courtesy;
 pub mod credentials;
 pub mod customer;
 pub mod deliveries;
@@ -82,6 +83,7 @@ mod schema;
 mod senders;
 pub mod sending;
 pub mod sessions;
+pub mod set_aside;
 pub mod signals;
 pub mod signatures;
 pub mod signs;
@@ -113,5 +115,6 @@ pub async fn open(location: &Location, key_file: &std::path::Path, clock: Clock)
     message::start_counting();
     ratings::start_counting();
     runs::start_counting();
+    set_aside::start_counting();
     Store::open(&SCHEMA, location, key_file, clock).await
 }

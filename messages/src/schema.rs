@@ -123,6 +123,11 @@ pub static SCHEMA: Schema = Schema {
             backfills: &[],
             oldest_reader: 21,
         },
+        Migration {
+            scripts: &[Script::Both(include_str!("../migrations/0023-set-aside.sql"))],
+            backfills: &[],
+            oldest_reader: 22,
+        },
     ],
     wrapped: &[
         Wrapped { table: "contact", id: "id", column: "wrapped_key" },
@@ -131,6 +136,7 @@ pub static SCHEMA: Schema = Schema {
         Wrapped { table: "credential", id: "touchpoint", column: "sealed" },
         Wrapped { table: "bot_secret", id: "bot", column: "sealed" },
         Wrapped { table: "connection", id: "id", column: "credentials" },
+        Wrapped { table: "set_aside", id: "id", column: "content" },
     ],
     bulky_tables: &["file", "chunk"],
 };

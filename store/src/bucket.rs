@@ -4,6 +4,7 @@ use crate::{Error, Result};
 use access::http::Client;
 use hyper::{Method, Request, StatusCode};
 use rusty_s3::{Credentials, S3Action, UrlStyle};
+use std::sync::atomic::AtomicI64;
 use std::time::Duration;
 
 const REQUEST_MAX: Duration = Duration::from_secs(30);
@@ -46,6 +47,8 @@ pub struct Bucket {
     prefix: String,
     credentials: Credentials,
     client: Client,
+    /// After a failure, the time until which [`crate::blobs::write_whole`] does not try it.
+    pub(crate) skipped_until: AtomicI64,
 }
 
 fn variable(name: &str) -> Option<String> {
@@ -80,6 +83,7 @@ impl Bucket {
             prefix: name.prefix.clone(),
             credentials,
             client: Client::for_operators(REQUEST_MAX),
+            skipped_until: AtomicI64::new(0),
         })
     }
 

@@ -61,6 +61,11 @@ interface Calls {
   "agents/leave": { request: AgentAndQueues, answer: Nothing };
   "contacts/blocked": { request: Nothing, answer: Array<Blocked> };
   "contacts/unblock": { request: Id<ContactId>, answer: Nothing };
+  "set-aside": { request: SetAsideFilter, answer: SetAsidePage };
+  "set-aside/count": { request: Nothing, answer: SetAsideCount };
+  "set-aside/open": { request: Id<string>, answer: SetAsideMessage };
+  "set-aside/release": { request: Id<string>, answer: ReleasedMessage };
+  "set-aside/delete": { request: Id<string>, answer: Nothing };
   "conversations/leave-flow": { request: Id<ConversationId>, answer: Nothing };
   "conversations/history": { request: ListRequest, answer: Page };
   "contacts/erase": { request: Id<ContactId>, answer: Nothing };
@@ -402,6 +407,107 @@ by: string, at: number,
  * Without it, the block lasts until it is lifted.
  */
 until: number | null, };
+
+/**
+ * The sealed part of a message.
+ */
+type Body = {
+/**
+ * The text, or an event's detail.
+ */
+text: string,
+/**
+ * The rest of a customer's text, which repeats older messages.
+ */
+quote?: string,
+/**
+ * The author's name, or the name that an event is about.
+ */
+name?: string,
+/**
+ * An event's type, such as `joined`.
+ */
+event?: string,
+/**
+ * The number of the message that an event is about, or that this one quotes or amends.
+ */
+about?: number,
+/**
+ * The score of the event `rated`, from 1 to 5.
+ */
+rating?: number,
+/**
+ * Whether the notice `ended` is that of a Close. Its text is then the one for the customer.
+ */
+is_closed?: boolean,
+/**
+ * The first of `files`: release 126654f knew one.
+ */
+file?: MessageFile,
+/**
+ * The attached files.
+ */
+files?: Array<MessageFile>,
+/**
+ * The text as HTML. It is stored like a file, so lists and sockets do not carry it.
+ */
+html?: MessageFile,
+/**
+ * The message as it came, such as a mail with its headers. It is stored like a file.
+ */
+original?: MessageFile,
+/**
+ * Whether a letter passes on the message that it quotes, with its files.
+ */
+is_forward?: boolean,
+/**
+ * Its subject and recipients.
+ */
+envelope?: Envelope,
+/**
+ * The sender's own time.
+ */
+written_at?: number,
+/**
+ * The provider's name for a content that cannot be shown.
+ */
+unsupported?: string,
+/**
+ * Remarks for staff.
+ */
+marks?: Array<Mark>,
+/**
+ * Its contents that are neither text nor file.
+ */
+cards?: Array<MessageCard>,
+/**
+ * Its effect on the message that it is about.
+ */
+amendment?: Amendment,
+/**
+ * The beginning of that message, which may be in a former conversation.
+ */
+excerpt?: string,
+/**
+ * The provider's template that its text was made from.
+ */
+template?: FilledTemplate,
+/**
+ * The labels of its buttons. One that is pressed comes back as a text.
+ */
+buttons?: Array<string>,
+/**
+ * Whether no program may answer it, as for a mailing list's.
+ */
+takes_no_replies?: boolean,
+/**
+ * The name of the user who has removed some or all of its content.
+ */
+redacted_by?: string,
+/**
+ * The provider's id, where a receipt needs it.
+ */
+receipt_id?: string, };
 
 /**
  * A bot. A new one has no id and no revision.
@@ -3925,6 +4031,8 @@ about: string,
  */
 code: string, values: { [key in string]: string }, };
 
+type ReleasedMessage = { conversation: ConversationId, };
+
 type RenewSecrets = { touchpoint: string,
 /**
  * Whether the former secret signs webhooks too, for a day.
@@ -5265,6 +5373,86 @@ visitor: string,
 identity: string, };
 
 type Sessions = { current: string, sessions: Array<Session>, };
+
+type SetAsideCount = { count: number, };
+
+/**
+ * Selects entries of the list.
+ */
+type SetAsideFilter = {
+/**
+ * Only those with this reason; optional.
+ */
+reason: SetAsideReason | null,
+/**
+ * Only those from this e-mail address or phone number; optional.
+ */
+sender: string,
+/**
+ * The id of the last entry on the previous page; optional.
+ */
+before: string, };
+
+/**
+ * An entry with its whole message.
+ */
+type SetAsideMessage = {
+/**
+ * Its row in the list.
+ */
+row: SetAsideRow,
+/**
+ * Its content.
+ */
+body: Body, };
+
+type SetAsidePage = { rows: Array<SetAsideRow>, next: string | null, };
+
+/**
+ * The reason why a message was offered to no agent.
+ */
+type SetAsideReason = "automatic" | "bounce" | "blocked" | "loop" | "reaction" | "thanks" | "withheld" | "unreadable";
+
+/**
+ * A row of the list.
+ */
+type SetAsideRow = {
+/**
+ * The entry's id.
+ */
+id: string,
+/**
+ * The touchpoint that received the message.
+ */
+touchpoint: string,
+/**
+ * Why it was set aside.
+ */
+reason: SetAsideReason,
+/**
+ * When it was set aside.
+ */
+received_at: number,
+/**
+ * The sender's address.
+ */
+address: string,
+/**
+ * The name that the sender gave.
+ */
+name: string,
+/**
+ * The subject of an e-mail.
+ */
+subject: string,
+/**
+ * The beginning of its text.
+ */
+preview: string,
+/**
+ * The ended conversation that also shows it.
+ */
+conversation: ConversationId | null, };
 
 /**
  * Gives a value to a variable, or to a property of the contact.

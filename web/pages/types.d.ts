@@ -22,6 +22,7 @@ type TextKey =
   | keyof typeof import("./texts/records-en.js").staff
   | keyof typeof import("./texts/report-keys-en.js").staff
   | keyof typeof import("./texts/reports-en.js").staff
+  | keyof typeof import("./texts/set-aside-en.js").staff
   | keyof typeof import("./texts/screens-en.js").staff
   | keyof typeof import("./texts/sip-en.js").staff
   | keyof typeof import("./texts/settings-en.js").staff;

@@ -284,7 +284,7 @@ describe("e-mail", needsMail, () => {
     assert.deepEqual(await firm.live(), []);
   });
 
-  it("two help desks cannot loop, and a blocked sender stays in the mailbox", async () => {
+  it("two help desks cannot loop, and a blocked sender is set aside", async () => {
     const { mail, firm, box, all, shown, logged } = await office({ auto_reply: THANKS, blocked: ["@spam.test"] });
     // The other one answers each mail with a new one, without any mark.
     for (const round of range(5)) {

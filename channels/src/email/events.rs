@@ -4,7 +4,8 @@ use super::read::{self, Automatic, Bounce, Defect, Mail, Mailbox};
 use super::settings::{Settings, Trust};
 use super::token;
 use crate::incoming::{
-    AutoReply, Envelope, Event, Mark, Media, Message, Original, Sender, Source, Status, ThreadKey,
+    AutoReply, Envelope, Event, Mark, Media, Message, Original, Sender, SetAsideReason, Source, Status,
+    ThreadKey,
 };
 use crate::{AddressKind, Cause, html};
 use store::seal;
@@ -20,19 +21,25 @@ pub(super) struct Arrival {
 }
 
 pub(super) fn of(settings: &Settings, arrival: Arrival) -> Vec<Event> {
-    let mail = read::read(&arrival.raw);
+    let mut mail = read::read(&arrival.raw);
+    super::set_aside::doubt_bounce(&mut mail);
+    let is_reaction = super::set_aside::take_reaction(&mut mail);
+    let set_aside = reason_to_set_aside(settings, &mail);
+    let bounce = mail.bounce.as_ref().filter(|bounce| bounce.has_failed && set_aside.is_none());
+    let failure = bounce.and_then(|bounce| failure(&mail, bounce));
+    let mut message = Message { set_aside, ..message(settings, mail, arrival) };
+    message.is_aside |= is_reaction;
+    failure.into_iter().chain([Event::Message(Box::new(message))]).collect()
+}
+
+fn reason_to_set_aside(settings: &Settings, mail: &Mail) -> Option<SetAsideReason> {
     if mail.loop_marks.iter().any(|mark| mark.eq_ignore_ascii_case(&settings.address))
         && mail.bounce.is_none()
-        && is_from(&mail, &settings.address)
+        && is_from(mail, &settings.address)
     {
-        return vec![Event::Skipped(Cause::Ignored.with("our own mail has come back"))];
+        return Some(SetAsideReason::Loop);
     }
-    if mail.from.iter().any(|from| settings.blocks(&from.address)) {
-        return vec![Event::Skipped(Cause::Blocked.with(""))];
-    }
-    let failure =
-        mail.bounce.as_ref().filter(|bounce| bounce.has_failed).and_then(|bounce| failure(&mail, bounce));
-    failure.into_iter().chain([Event::Message(Box::new(message(settings, mail, arrival)))]).collect()
+    mail.from.iter().any(|from| settings.blocks(&from.address)).then_some(SetAsideReason::Blocked)
 }
 
 fn is_from(mail: &Mail, address: &str) -> bool {
@@ -115,6 +122,10 @@ fn marks(mail: &Mail, is_cut: bool) -> Vec<Mark> {
 }
 
 fn is_aside(mail: &Mail) -> bool {
+    // A mail that merely looks like an absence note is a request, unless it answers one of our mails.
+    if mail.automatic == Some(Automatic::Reply) && !mail.declares_automatic_reply {
+        return own_ids(mail).next().is_some();
+    }
     mail.bounce.is_some() || matches!(mail.automatic, Some(Automatic::Reply | Automatic::Report))
 }
 

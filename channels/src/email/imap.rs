@@ -154,6 +154,26 @@ impl Inbox {
         Ok(fetched)
     }
 
+    /// The headers of a mail whose content the server withholds, or its sender and subject in that form, or nothing.
+    pub(super) async fn headers(&mut self, uid: u32) -> Result<Vec<u8>, Fault> {
+        let fetched = self.fetch(&[uid], "(UID BODY.PEEK[HEADER])").await?;
+        if let Some(headers) = fetched.iter().find_map(Fetch::header).filter(|headers| !headers.is_empty()) {
+            return Ok(headers.to_vec());
+        }
+        let fetched = self.fetch(&[uid], "(UID ENVELOPE)").await?;
+        let Some(envelope) = fetched.iter().find_map(Fetch::envelope) else { return Ok(Vec::new()) };
+        let text = |bytes: Option<&[u8]>| {
+            String::from_utf8_lossy(bytes.unwrap_or_default()).replace(char::is_control, " ")
+        };
+        let from = envelope.from.iter().flatten().next().map(|from| {
+            let [name, mailbox, host] =
+                [&from.name, &from.mailbox, &from.host].map(|part| text(part.as_deref()));
+            format!("From: \"{name}\" <{mailbox}@{host}>\r\n")
+        });
+        let subject = text(envelope.subject.as_deref());
+        Ok(format!("{}Subject: {subject}\r\n\r\n", from.unwrap_or_default()).into_bytes())
+    }
+
     /// Whether the server has reported a change since the last call.
     pub(super) fn has_news(&self) -> bool {
         std::iter::from_fn(|| self.session.unsolicited_responses.try_recv().ok()).count() > 0

@@ -1,13 +1,17 @@
 //! The reading of new mails, from a cursor. A mail that is read twice is stored once.
+//!
+//! A mail that the server does not hand over is set aside and asked for again later, so it holds up no other.
 
 use super::events::{self, Arrival};
 use super::imap::Inbox;
+use super::set_aside;
 use super::settings::Settings;
+use crate::incoming::Event;
 use crate::{Cause, Fault, Sink};
 use serde::{Deserialize, Serialize};
 use std::convert::Infallible;
 use store::{Clock, DAY_MS};
-use tokio::sync::Semaphore;
+use tokio::sync::{Semaphore, SemaphorePermit};
 
 /// Mails whose sizes are asked for at once.
 const PAGE: usize = 200;
@@ -24,6 +28,15 @@ const DISORDER_MS: i64 = 600_000;
 /// The first connection follows the saving of its settings within this time. A mail from then is no backlog.
 const CONNECTING_MS: i64 = 30_000;
 
+/// A mail counts as withheld when the connection has broken this often while it was fetched.
+const BREAKS_MAX: u8 = 3;
+/// With this many withheld mails the fault is the server's, and reading waits for it.
+const WITHHELD_MAX: usize = 200;
+/// The pause before a withheld mail is asked for again doubles between these bounds.
+const RETRY_PAUSE_MIN_MS: i64 = 1_000;
+const RETRY_PAUSE_MAX_MS: i64 = 900_000;
+const RETRY_FOR_MS: i64 = DAY_MS;
+
 /// The place in a mailbox.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 #[serde(default)]
@@ -39,6 +52,19 @@ struct Cursor {
     /// A mail below this UID counts only if it arrived since `old_since`. Any later one counts: it may have been moved here.
     first_new_uid: u32,
     old_since: i64,
+    /// How often in a row the connection has broken while the next mail was fetched.
+    breaks: u8,
+    /// Mails up to this UID are fetched one by one, to find the one that breaks the connection.
+    singly_until: u32,
+    withheld: Vec<Withheld>,
+}
+
+/// A mail behind the cursor that is still asked for.
+#[derive(Debug, Clone, Copy, PartialEq, Serialize, Deserialize)]
+struct Withheld {
+    mail: Listed,
+    since: i64,
+    retry_at: i64,
 }
 
 impl Cursor {
@@ -52,7 +78,9 @@ impl Cursor {
         if is_new || self.validity != validity {
             let first_new_uid = if next_uid == 0 { u32::MAX } else { next_uid };
             let old_since = self.old_since.max(self.read_until - DISORDER_MS);
-            self = Self { validity, last_uid: 0, first_new_uid, old_since, ..self };
+            let Self { mailbox, began_at, read_until, .. } = self;
+            self =
+                Self { mailbox, began_at, read_until, validity, first_new_uid, old_since, ..Self::default() };
         }
         self
     }
@@ -69,17 +97,21 @@ impl Cursor {
         format!("UID {next}:* OR SINCE {day} UID {}:*", self.first_new_uid)
     }
 
+    fn placeholder_id(&self, uid: u32) -> String {
+        format!("withheld {} {} {uid}", self.mailbox, self.validity)
+    }
+
     fn text(&self) -> String {
         serde_json::to_string(self).expect("a plain structure")
     }
 }
 
 /// A mail before it is fetched.
-#[derive(Clone, Copy)]
+#[derive(Debug, Clone, Copy, PartialEq, Serialize, Deserialize)]
 struct Listed {
     uid: u32,
     bytes: u32,
-    arrived_at: i64,
+    arrived_at: Option<i64>,
 }
 
 pub(super) async fn run(
@@ -92,6 +124,7 @@ pub(super) async fn run(
     let cursor: Cursor = serde_json::from_str(cursor).unwrap_or_default();
     let mut cursor = cursor.resumed(mailbox, inbox.validity, inbox.next_uid, Clock::system().now());
     loop {
+        retry_withheld(&mut inbox, settings, &mut cursor, sink).await?;
         inbox.has_news();
         // `*` always matches the newest mail, also a known one.
         let mut uids = inbox.search(&cursor.query()).await?;
@@ -113,33 +146,109 @@ async fn read_page(
     cursor: &mut Cursor,
     sink: &dyn Sink,
 ) -> Result<(), Fault> {
-    let mut listed = Vec::new();
-    for one in inbox.fetch(uids, "(UID RFC822.SIZE INTERNALDATE)").await? {
-        if let (Some(uid), Some(bytes), Some(date)) = (one.uid, one.size, one.internal_date()) {
-            listed.push(Listed { uid, bytes, arrived_at: date.timestamp_millis() });
-        }
-    }
-    require_all(inbox, uids, |uid| listed.iter().any(|one| one.uid == uid)).await?;
-    listed.retain(|one| one.uid >= cursor.first_new_uid || one.arrived_at >= cursor.old_since);
+    let mut listed = list(inbox, uids).await?;
+    listed.retain(|one| {
+        one.uid >= cursor.first_new_uid || one.arrived_at.is_none_or(|at| at >= cursor.old_since)
+    });
 
     let mut rest = &listed[..];
     while !rest.is_empty() {
-        let (batch, later) = rest.split_at(batch_length(rest));
-        let mib = batch.iter().map(|one| one.bytes.min(MAIL_BYTES_MAX)).sum::<u32>().div_ceil(1 << 20);
-        let _room = READING_MIB.acquire_many(mib).await;
-        let (arrivals, settings) = (fetch(inbox, batch, cursor.began_at).await?, settings.clone());
-        let read = move || arrivals.into_iter().flat_map(|arrival| events::of(&settings, arrival)).collect();
-        let events =
-            tokio::task::spawn_blocking(read).await.map_err(|error| Cause::Unreadable.with(error))?;
+        if cursor.withheld.len() >= WITHHELD_MAX {
+            let detail = "the server withholds too many mails; History, Set aside lists them";
+            return Err(inbox.server.fault(Cause::ProviderDown, "reading", detail));
+        }
+        let length = if rest[0].uid <= cursor.singly_until { 1 } else { batch_length(rest) };
+        let (batch, later) = rest.split_at(length);
+        let _room = reserve_memory(batch).await;
+        let fetched = match fetch_batch(inbox, batch, cursor).await {
+            Ok(fetched) => fetched,
+            Err(fault) => {
+                cursor.breaks = cursor.breaks.saturating_add(1);
+                cursor.singly_until = cursor.singly_until.max(batch[length - 1].uid);
+                sink.take(Vec::new(), cursor.text()).await?;
+                return Err(fault);
+            }
+        };
+        let mut events = read(settings, fetched.arrivals).await?;
+        let now = Clock::system().now();
+        for (mail, headers) in fetched.withheld {
+            let id = cursor.placeholder_id(mail.uid);
+            events.push(set_aside::placeholder(settings, id, headers, mail.arrived_at.unwrap_or(now)));
+            cursor.withheld.push(Withheld { mail, since: now, retry_at: now + RETRY_PAUSE_MIN_MS });
+        }
+        cursor.breaks = 0;
         for one in batch {
             cursor.last_uid = one.uid;
-            cursor.read_until = cursor.read_until.max(one.arrived_at.min(Clock::system().now()));
+            cursor.read_until = cursor.read_until.max(one.arrived_at.unwrap_or(0).min(now));
         }
         sink.take(events, cursor.text()).await?;
         rest = later;
     }
     cursor.last_uid = uids[uids.len() - 1];
     Ok(())
+}
+
+/// Asks again for the withheld mails that are due. One that comes replaces its placeholder.
+async fn retry_withheld(
+    inbox: &mut Inbox,
+    settings: &Settings,
+    cursor: &mut Cursor,
+    sink: &dyn Sink,
+) -> Result<(), Fault> {
+    let now = Clock::system().now();
+    while let Some(due) = cursor.withheld.iter_mut().find(|one| one.retry_at <= now) {
+        let (mail, age) = (due.mail, now - due.since);
+        due.retry_at = now + age.clamp(RETRY_PAUSE_MIN_MS, RETRY_PAUSE_MAX_MS);
+        if age > RETRY_FOR_MS {
+            cursor.withheld.retain(|one| one.mail != mail);
+        }
+        let _room = reserve_memory(&[mail]).await;
+        match fetch(inbox, &[mail], cursor.began_at).await.map(|mut arrivals| arrivals.pop().flatten()) {
+            Ok(None) => {}
+            Ok(Some(arrival)) => {
+                sink.take(read(settings, vec![arrival]).await?, cursor.text()).await?;
+                cursor.withheld.retain(|one| one.mail != mail);
+                sink.take(vec![Event::Recovered(cursor.placeholder_id(mail.uid))], cursor.text()).await?;
+            }
+            Err(fault) => {
+                // The next connection must not begin with the mail that broke this one.
+                for one in cursor.withheld.iter_mut().filter(|one| one.mail == mail) {
+                    one.retry_at = now + RETRY_PAUSE_MAX_MS;
+                }
+                sink.take(Vec::new(), cursor.text()).await?;
+                return Err(fault);
+            }
+        }
+    }
+    Ok(())
+}
+
+/// The sizes and times of some mails. A mail without a size counts as the largest that is fetched whole.
+async fn list(inbox: &mut Inbox, uids: &[u32]) -> Result<Vec<Listed>, Fault> {
+    const ITEMS: &str = "(UID RFC822.SIZE INTERNALDATE)";
+    let mut fetched = inbox.fetch(uids, ITEMS).await?;
+    let mut listed = Vec::new();
+    for &uid in uids {
+        if !fetched.iter().any(|one| one.uid == Some(uid) && one.size.is_some()) {
+            fetched.extend(inbox.fetch(&[uid], ITEMS).await?);
+        }
+        let own = || fetched.iter().filter(|one| one.uid == Some(uid));
+        let bytes = own().find_map(|one| one.size).unwrap_or(MAIL_BYTES_MAX);
+        let arrived_at = own().find_map(|one| Some(one.internal_date()?.timestamp_millis()));
+        listed.push(Listed { uid, bytes, arrived_at });
+    }
+    Ok(listed)
+}
+
+async fn reserve_memory(batch: &[Listed]) -> Option<SemaphorePermit<'static>> {
+    let mib = batch.iter().map(|one| one.bytes.min(MAIL_BYTES_MAX)).sum::<u32>().div_ceil(1 << 20);
+    READING_MIB.acquire_many(mib).await.ok()
+}
+
+async fn read(settings: &Settings, arrivals: Vec<Arrival>) -> Result<Vec<Event>, Fault> {
+    let settings = settings.clone();
+    let read = move || arrivals.into_iter().flat_map(|arrival| events::of(&settings, arrival)).collect();
+    tokio::task::spawn_blocking(read).await.map_err(|error| Cause::Unreadable.with(error))
 }
 
 /// The number of mails from the start that are fetched together: at least one.
@@ -152,7 +261,39 @@ fn batch_length(mails: &[Listed]) -> usize {
     too_many.map_or(mails.len(), |count| count.max(1))
 }
 
-async fn fetch(inbox: &mut Inbox, batch: &[Listed], began_at: i64) -> Result<Vec<Arrival>, Fault> {
+#[derive(Default)]
+struct Fetched {
+    arrivals: Vec<Arrival>,
+    /// The mails that the server still has and did not hand over, with their headers as far as it gave them.
+    withheld: Vec<(Listed, Vec<u8>)>,
+}
+
+async fn fetch_batch(inbox: &mut Inbox, batch: &[Listed], cursor: &Cursor) -> Result<Fetched, Fault> {
+    let mut fetched = Fetched::default();
+    if let [mail] = batch
+        && cursor.breaks >= BREAKS_MAX
+    {
+        // One more break means that its headers cannot be fetched either.
+        let headers = if cursor.breaks == BREAKS_MAX { inbox.headers(mail.uid).await? } else { Vec::new() };
+        fetched.withheld.push((*mail, headers));
+        return Ok(fetched);
+    }
+    for (mail, mut arrival) in batch.iter().zip(fetch(inbox, batch, cursor.began_at).await?) {
+        // A server may end its answer at the first mail that it cannot read.
+        if arrival.is_none() {
+            arrival = fetch(inbox, &[*mail], cursor.began_at).await?.pop().flatten();
+        }
+        if let Some(arrival) = arrival {
+            fetched.arrivals.push(arrival);
+        } else if !inbox.search(&format!("UID {}", mail.uid)).await?.is_empty() {
+            fetched.withheld.push((*mail, inbox.headers(mail.uid).await?));
+        }
+    }
+    Ok(fetched)
+}
+
+/// The content of each mail, or `None` where the server gave none.
+async fn fetch(inbox: &mut Inbox, batch: &[Listed], began_at: i64) -> Result<Vec<Option<Arrival>>, Fault> {
     let is_cut = batch[0].bytes > MAIL_BYTES_MAX;
     let items = if is_cut {
         format!("(UID BODY.PEEK[]<0.{BEGINNING_BYTES}>)")
@@ -162,27 +303,13 @@ async fn fetch(inbox: &mut Inbox, batch: &[Listed], began_at: i64) -> Result<Vec
     let uids: Vec<u32> = batch.iter().map(|one| one.uid).collect();
     let fetched = inbox.fetch(&uids, &items).await?;
     let body = |uid| fetched.iter().filter(|one| one.uid == Some(uid)).find_map(|one| one.body());
-    let arrivals = batch.iter().filter_map(|one| {
-        let is_backlog = one.arrived_at < began_at - CONNECTING_MS;
-        Some(Arrival { raw: body(one.uid)?.to_vec(), arrived_at: one.arrived_at, is_cut, is_backlog })
+    let arrivals = batch.iter().map(|one| {
+        let raw = body(one.uid).filter(|raw| !raw.is_empty())?.to_vec();
+        let is_backlog = one.arrived_at.is_none_or(|at| at < began_at - CONNECTING_MS);
+        let arrived_at = one.arrived_at.unwrap_or_else(|| Clock::system().now());
+        Some(Arrival { raw, arrived_at, is_cut, is_backlog })
     });
-    let arrivals = arrivals.collect();
-    require_all(inbox, &uids, |uid| body(uid).is_some()).await?;
-    Ok(arrivals)
-}
-
-/// Fails if the server has left out a mail that it still has, so that the cursor does not pass it.
-async fn require_all(inbox: &mut Inbox, uids: &[u32], has_come: impl Fn(u32) -> bool) -> Result<(), Fault> {
-    let missing: Vec<u32> = uids.iter().copied().filter(|uid| !has_come(*uid)).collect();
-    for uid in missing {
-        if !inbox.search(&format!("UID {uid}")).await?.is_empty() {
-            let detail = format!(
-                "the server withholds the mail with the UID {uid}; if this lasts, move it out of the inbox"
-            );
-            return Err(inbox.server.fault(Cause::ProviderDown, "reading", detail));
-        }
-    }
-    Ok(())
+    Ok(arrivals.collect())
 }
 
 #[cfg(test)]

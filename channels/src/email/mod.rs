@@ -11,6 +11,7 @@ mod postbox;
 pub mod read;
 pub mod sender;
 mod server;
+mod set_aside;
 mod settings;
 pub mod simulated;
 mod smtp;

@@ -103,3 +103,8 @@ pub fn write(
     keep(&raw);
     Ok(events::of(&settings, Arrival { raw, arrived_at: now, is_cut: false, is_backlog: false }))
 }
+
+/// The events of a mail from any sender, as if a mailbox with these settings had just received it.
+pub fn receive(settings: &Values, raw: Vec<u8>, now: i64) -> store::Result<Vec<Event>> {
+    Ok(events::of(&form::read(settings)?, Arrival { raw, arrived_at: now, is_cut: false, is_backlog: false }))
+}

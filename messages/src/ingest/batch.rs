@@ -78,7 +78,7 @@ fn names(event: &Event) -> Vec<&String> {
             vec![&customer.address]
         }
         Event::NewAddress { former, new, .. } => vec![&former.user, &former.address, &new.user, &new.address],
-        Event::Skipped(_) | Event::Alert { .. } => Vec::new(),
+        Event::Recovered(_) | Event::Alert { .. } => Vec::new(),
     };
     names.retain(|name| !name.is_empty());
     names

@@ -7,7 +7,7 @@ use crate::entrances::Entrance;
 use crate::health::{self, Kind};
 use crate::message::{self, Draft};
 use crate::provider_ids::ProviderId;
-use crate::{Result, Store, Tx, consent, conversations, senders, threads};
+use crate::{Result, Store, Tx, consent, conversations, senders, set_aside, threads};
 use channels::incoming::Event;
 
 /// Stores an event.
@@ -19,7 +19,7 @@ pub async fn take(store: &Store, entrance: &Entrance, event: Event) -> Result {
         Event::Watermark { to, until, status } => {
             statuses::take_all_until(store, entrance, &to, until, &status).await
         }
-        Event::Skipped(reason) => written::skip(store.begin().await?, entrance, &reason).await,
+        Event::Recovered(id) => set_aside::remove_recovered(store, entrance, &id).await,
         Event::Consent { id, from, at, is_allowed } => {
             let customer = Customer::of(store, entrance, &from).await?;
             let mut tx = store.begin().await?;

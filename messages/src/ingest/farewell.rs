@@ -1,41 +1,19 @@
 //! A customer's "thanks, bye" right after the end, which needs no agent.
 
-use crate::contacts::search::fold::fold;
-use crate::conversations::{self, Conversation};
-use crate::message::Body;
+use crate::conversations::{self, Author, Conversation};
+use crate::courtesy::{self, Names, reaction};
+use crate::message::{self, Body, View};
 use crate::threads::Thread;
 use crate::{Db, Result, domains};
 
-/// A farewell has one of these, in the widget's languages.
-const THANKS_AND_GOODBYES: &str = "thanks thank thx ty cheers bye goodbye byebye gracias adios chao chau luego saludos \
-    merci revoir danke dank tschuss wiedersehen grazie arrivederci obrigado obrigada tchau adeus 👍 🙏 👋";
-/// It may have these too. Any other word could be a request.
-const COMPANIONS: &str = "you u a lot so very much many again for the your all help and too have nice good great day \
-    ok okay perfect vale muchas mil por la tu su ayuda todo y hasta perfecto genial buen dia igualmente \
-    beaucoup au et bonne journee vielen schon sehr auf und mille tante e ciao muito bom 😊 🙂 ❤";
-const WORDS_MAX: usize = 10;
-
-fn is_farewell(text: &str) -> bool {
-    let spaced: String = fold(text).chars().map(set_apart).collect();
-    let words: Vec<&str> = spaced.split_whitespace().collect();
-    let is_in = |list: &str, word: &str| list.split_whitespace().any(|listed| listed == word);
-    words.len() <= WORDS_MAX
-        && words.iter().any(|word| is_in(THANKS_AND_GOODBYES, word))
-        && words.iter().all(|word| is_in(THANKS_AND_GOODBYES, word) || is_in(COMPANIONS, word))
-}
-
-/// Any other sign, such as a question mark, becomes a word of its own.
-fn set_apart(letter: char) -> String {
-    match letter {
-        '.' | ',' | '!' | '¡' | ':' | ')' | '-' | '\u{1f3fb}'..='\u{1f3ff}' => " ".to_owned(),
-        _ if letter.is_alphanumeric() => letter.to_string(),
-        _ => format!(" {letter} "),
-    }
-}
+/// A reaction must quote one of this many last messages.
+const RECENT_MESSAGES: i64 = 30;
 
 /// The conversation that a message only takes leave of, if an agent's has ended within the domain's grace.
 pub(super) async fn answered(db: &Db, thread: &Thread, body: &Body) -> Result<Option<Conversation>> {
-    if !body.files.is_empty() || !body.cards.is_empty() || !is_farewell(&body.text) {
+    let approved = reaction::approved_text(&body.text);
+    let is_candidate = approved.is_some() || courtesy::may_be_thanks(&body.text);
+    if !is_candidate || courtesy::has_own_files(body) || !body.cards.is_empty() {
         return Ok(None);
     }
     let former = conversations::find(db, &thread.conversation).await?;
@@ -44,21 +22,41 @@ pub(super) async fn answered(db: &Db, thread: &Thread, body: &Body) -> Result<Op
     let sql = "SELECT sent_at FROM message
         WHERE thread = $1 AND conversation = $2 AND kind = 'notice' ORDER BY number DESC LIMIT 1";
     let ended_at: Option<i64> = db.one(sql, args![thread.id, former.id]).await?;
-    Ok(ended_at.is_some_and(|at| db.now() < at + grace_ms).then_some(former))
+    if ended_at.is_none_or(|at| db.now() >= at + grace_ms) {
+        return Ok(None);
+    }
+    let is_farewell = match approved {
+        Some(quotation) => is_ours(db, thread, quotation).await?,
+        None => courtesy::is_thanks(&body.text, &Names::of(db, &former, body).await?),
+    };
+    Ok(is_farewell.then_some(former))
+}
+
+async fn is_ours(db: &Db, thread: &Thread, quotation: &str) -> Result<bool> {
+    let recent = message::after(db, thread, View::Customer, thread.last_number - RECENT_MESSAGES).await?;
+    Ok(recent
+        .iter()
+        .any(|one| one.head.author != Author::Customer && reaction::is_quoted(&one.body.text, quotation)))
 }
 
 #[cfg(test)]
 mod tests {
+    use crate::courtesy::{Names, is_thanks, may_be_thanks};
+
+    fn is_farewell(text: &str) -> bool {
+        may_be_thanks(text) && is_thanks(text, &Names::new(&[]))
+    }
+
     #[test]
     fn only_thanks_and_goodbyes_are_farewells() {
         for text in ["Thanks, bye!", "thank you so much :)", "¡Muchas gracias, adiós!", "Tschüß", "ok 👍🏽"]
         {
-            assert!(super::is_farewell(text), "{text}");
+            assert!(is_farewell(text), "{text}");
         }
         for text in
             ["thanks, but it is still broken", "help", "ok", "thanks?", "thanks 58213", "no thanks", ""]
         {
-            assert!(!super::is_farewell(text), "{text}");
+            assert!(!is_farewell(text), "{text}");
         }
     }
 }

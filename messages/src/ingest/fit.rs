@@ -134,7 +134,7 @@ impl Fitted {
             Source::Bytes(bytes) if bytes.is_empty() => Missing::Empty,
             Source::Bytes(bytes) if bytes.len() > rules.bytes_max => Missing::TooLarge,
             Source::Bytes(bytes) => {
-                self.attach(Upload::of(store, rules, &name, &bytes).await?);
+                self.attach(Upload::of_part(store, &name, &bytes).await?);
                 return Ok(());
             }
             Source::Reference(reference) => {

@@ -9,8 +9,9 @@ use crate::threads::{self, Thread};
 use crate::{Db, Error, Result, ThreadId, Tx, conversations};
 
 /// A file of a message that is about to be stored.
-pub(super) struct Reference {
-    pub(super) position: usize,
+#[derive(Clone, serde::Serialize, serde::Deserialize)]
+pub(crate) struct Reference {
+    pub(crate) position: usize,
     pub(super) reference: String,
 }
 

@@ -1,7 +1,7 @@
 //! A message that a provider brings.
 
-use super::fit::{self, Fitted};
 use super::keywords::{self, Effect};
+use super::prepared::Prepared;
 use super::sender::Customer;
 use super::thread::{Slot, put_aside, write};
 use super::{auto_reply, media};
@@ -10,39 +10,57 @@ use crate::entrances::Entrance;
 use crate::message::{self, Body, Draft, Mark, View};
 use crate::outbox::{self, Task};
 use crate::provider_ids::{Place, ProviderId};
+use crate::set_aside::{self, Reason};
 use crate::threads::{self, Thread};
-use crate::{Result, Store, Tx, contacts, conversations, health, letters, new_id, ratings};
-use channels::incoming::{CardKind, Message, ThreadKey};
-use channels::{Cause, Fault};
-use std::mem::take as take_out;
+use crate::{ConversationId, Error, Result, Store, ThreadId, Tx};
+use crate::{blocks, contacts, conversations, letters, lifecycle, new_id, ratings};
+use channels::incoming::{AutoReply, CardKind, Keyword, Message, ThreadKey};
 
-/// References of a message that are looked up.
-const REFERENCES_MAX: usize = 100;
 /// Characters of a quoted message that are shown.
 const EXCERPT_MAX: usize = 200;
 
-pub(super) async fn skip(mut tx: Tx, entrance: &Entrance, reason: &Fault) -> Result {
-    health::record(&mut tx, entrance, health::Kind::Receive, Some(reason));
+/// What the provider says about the treatment of a message.
+struct Handling {
+    reply: Option<AutoReply>,
+    keyword: Option<Keyword>,
+    is_aside: bool,
+}
+
+/// Stores a message in a conversation, or in the list of messages that were set aside.
+pub(super) async fn take(store: &Store, entrance: &Entrance, mut message: Message) -> Result {
+    let is_loop = is_own_connection(store, entrance, &message.echo_of).await?;
+    let reason = message.set_aside.or(is_loop.then_some(Reason::Loop));
+    let handling = Handling {
+        reply: message.auto_reply.take(),
+        keyword: message.keyword.take(),
+        is_aside: message.is_aside,
+    };
+    let message = Prepared::of(store, entrance, message).await?;
+    let reason = match reason {
+        Some(reason) => reason,
+        None => match deliver(store, entrance, &message, handling).await {
+            // Another attempt would be refused too, and the messages behind this one would wait for ever.
+            Err(Error::Invalid(_) | Error::Conflict(_) | Error::Refused { .. }) => Reason::Unreadable,
+            outcome => return outcome,
+        },
+    };
+    let mut tx = store.begin().await?;
+    if !ProviderId::lock(&tx, &entrance.touchpoint, &message.id).await?.is_known(&tx).await? {
+        set_aside::add(&mut tx, entrance, reason, &message).await?;
+    }
     tx.commit().await
 }
 
-pub(super) async fn take(store: &Store, entrance: &Entrance, mut message: Message) -> Result {
-    if is_own_connection(store, entrance, &message.echo_of).await? {
-        let reason = Cause::Ignored.with("it comes from one of our rules, or is a program's answer to one");
-        return skip(store.begin().await?, entrance, &reason).await;
-    }
+async fn deliver(store: &Store, entrance: &Entrance, message: &Prepared, handling: Handling) -> Result {
+    let Handling { reply, keyword, is_aside } = handling;
     let customer = Customer::of(store, entrance, &message.from).await?;
-    let (key, alias, about) =
-        (take_out(&mut message.thread), take_out(&mut message.alias), take_out(&mut message.about));
-    let (reply, keyword, is_aside) = (message.auto_reply.take(), message.keyword.take(), message.is_aside);
-    let own_id = if message.id.is_empty() { new_id() } else { message.id.clone() };
-    let Fitted { mut draft, references } = fit::message(store, entrance, message).await?;
+    let (key, mut draft) = (message.key.clone(), message.draft());
     let envelope = draft.body.envelope.clone().unwrap_or_default();
     let written_at = draft.body.written_at.unwrap_or(store.now());
     let window_from = opens_window(&draft.body, is_aside).then_some(written_at);
 
     let mut tx = store.begin().await?;
-    let id = ProviderId::lock(&tx, &entrance.touchpoint, &own_id).await?;
+    let id = ProviderId::lock(&tx, &entrance.touchpoint, &message.id).await?;
     if id.is_known(&tx).await? {
         return Ok(());
     }
@@ -53,7 +71,10 @@ pub(super) async fn take(store: &Store, entrance: &Entrance, mut message: Messag
     };
     let slot = Slot::lock(&tx, &handle.unwrap_or_else(new_id)).await?;
     if is_aside && slot.known.is_none() {
-        return skip(tx, entrance, &Cause::Ignored.with("it answers none of our messages")).await;
+        if let Some(reason) = message.reason_without_thread() {
+            set_aside::add(&mut tx, entrance, reason, message).await?;
+        }
+        return tx.commit().await;
     }
     let effect = match keyword {
         Some(keyword) => keywords::apply(&mut tx, entrance, &customer.address, keyword, written_at).await?,
@@ -62,7 +83,9 @@ pub(super) async fn take(store: &Store, entrance: &Entrance, mut message: Messag
     draft.body.marks.extend(effect.mark);
     let is_aside = is_aside || effect.mark.is_some();
     let rating = ratings::in_reply(&tx, slot.known.as_ref().filter(|_| !is_aside), &draft).await?;
-    let is_aside = is_aside || rating.is_some();
+    // A reaction or a keyword is known to need no agent. For thanks and ratings that is a judgement.
+    let is_silent = is_aside;
+    let is_aside = is_aside || rating.as_ref().is_some_and(|reply| !reply.needs_agent);
     let begins = !is_aside && !slot.is_open() && !draft.body.marks.contains(&Mark::ThirdParty);
     let mut thread = match slot.known {
         Some(thread) if is_aside => thread,
@@ -71,15 +94,14 @@ pub(super) async fn take(store: &Store, entrance: &Entrance, mut message: Messag
     if key == ThreadKey::Sender {
         customer.bind(&mut tx, &mut thread).await?;
     }
-    quote(&tx, &thread, &about, &mut draft.body).await?;
+    quote(&tx, &thread, &message.about, &mut draft.body).await?;
+    let former = thread.conversation.clone();
     let number = if is_aside {
         put_aside(&mut tx, entrance, &mut thread, draft).await?
     } else {
         write(&mut tx, entrance, &mut thread, draft).await?
     };
-    if window_from > thread.customer_at {
-        tx.run("UPDATE thread SET customer_at = $2 WHERE id = $1", args![thread.id, window_from]).await?;
-    }
+    extend_window(&tx, &thread, window_from).await?;
     if begins {
         ask_name(&mut tx, entrance, &thread).await?;
     }
@@ -95,12 +117,76 @@ pub(super) async fn take(store: &Store, entrance: &Entrance, mut message: Messag
         let thread = threads::get(&tx, &thread.id).await?;
         ratings::take_reply(&mut tx, entrance, &thread, rating).await?;
     }
-    id.bind(&tx, &thread.id, number).await?;
-    if !alias.is_empty() {
-        ProviderId::new(&tx, &entrance.touchpoint, &alias).bind(&tx, &thread.id, number).await?;
+    if !thread.open {
+        let reason = match message.automatic_reason() {
+            None if is_silent => None,
+            None if blocks::of(&tx, &thread.contact).await?.is_some() => Some(Reason::Blocked),
+            None => (thread.conversation == former && message.has_signature()).then_some(Reason::Thanks),
+            automatic => automatic,
+        };
+        if let Some(reason) = reason {
+            let place = Place { thread: thread.id.clone(), number };
+            set_aside::add_link(&mut tx, entrance, reason, message, place).await?;
+        }
     }
-    media::queue(&mut tx, &thread, number, references).await?;
+    finish(&mut tx, message, &thread, number).await?;
     tx.commit().await
+}
+
+/// Stores a message that staff have released, in a transaction that the caller commits. It goes to an agent, past any
+/// block or flow, and gets no automatic reply. `thread` is given if an ended conversation has the message already.
+pub(crate) async fn deliver_released(
+    store: &Store,
+    entrance: &Entrance,
+    message: Prepared,
+    thread: Option<&ThreadId>,
+) -> Result<(Tx, ConversationId)> {
+    let customer = Customer::of(store, entrance, &message.from).await?;
+    let mut draft = message.draft();
+    let subject = draft.body.envelope.as_ref().map(|envelope| envelope.subject.clone()).unwrap_or_default();
+
+    let mut tx = store.begin().await?;
+    ProviderId::lock(&tx, &entrance.touchpoint, &message.id).await?;
+    let handle = match (thread, &message.key) {
+        (Some(thread), _) => Some(threads::get(&tx, thread).await?.handle),
+        (None, ThreadKey::Sender) => Some(customer.handle(&tx, entrance).await?),
+        (None, ThreadKey::References(ids)) => join(&tx, entrance, &customer, ids, &mut draft).await?,
+    };
+    let is_senders_thread = thread.is_none() && message.key == ThreadKey::Sender;
+    let slot = Slot::lock(&tx, &handle.unwrap_or_else(new_id)).await?;
+    let mut thread = match slot.known {
+        // The sender may be a mail server, whose address the thread's contact must not get.
+        Some(thread) => thread,
+        None => customer.enter(&mut tx, entrance, slot, subject).await?,
+    };
+    if is_senders_thread {
+        customer.bind(&mut tx, &mut thread).await?;
+    }
+    if !thread.open {
+        lifecycle::begin_again(&mut tx, entrance, &mut thread).await?;
+    }
+    quote(&tx, &thread, &message.about, &mut draft.body).await?;
+    let number = write(&mut tx, entrance, &mut thread, draft).await?;
+    extend_window(&tx, &thread, message.body.written_at.filter(|_| opens_window(&message.body, false)))
+        .await?;
+    finish(&mut tx, &message, &thread, number).await?;
+    Ok((tx, thread.conversation))
+}
+
+async fn extend_window(tx: &Tx, thread: &Thread, from: Option<i64>) -> Result {
+    if from > thread.customer_at {
+        tx.run("UPDATE thread SET customer_at = $2 WHERE id = $1", args![thread.id, from]).await?;
+    }
+    Ok(())
+}
+
+/// Records the provider's ids of a stored message, and queues the download of its files.
+async fn finish(tx: &mut Tx, message: &Prepared, thread: &Thread, number: i64) -> Result {
+    ProviderId::new(tx, &thread.touchpoint, &message.id).bind(tx, &thread.id, number).await?;
+    if !message.alias.is_empty() {
+        ProviderId::new(tx, &thread.touchpoint, &message.alias).bind(tx, &thread.id, number).await?;
+    }
+    media::queue(tx, thread, number, message.references.clone()).await
 }
 
 /// The rules of another company may write to us like anybody else.
@@ -118,7 +204,7 @@ fn opens_window(body: &Body, is_aside: bool) -> bool {
 
 /// The first known message among some ids.
 async fn referenced(tx: &Tx, touchpoint: &str, ids: &[String]) -> Result<Option<Place>> {
-    for id in ids.iter().take(REFERENCES_MAX) {
+    for id in ids {
         if let Some(place) = ProviderId::new(tx, touchpoint, id).find(tx).await? {
             return Ok(Some(place));
         }

@@ -3,6 +3,7 @@
 mod reply;
 
 use crate::conversations::{self, Author, Conversation, Origin};
+use crate::courtesy::{self, Names};
 use crate::entrances::{self, Entrance};
 use crate::limits::{self, VALUE_MAX};
 use crate::message::{self, Draft, Kind, Mark};
@@ -12,6 +13,7 @@ use crate::threads::Thread;
 use crate::{ConversationId, DAY_MS, Db, Error, Result, Tx, afterword, contacts, facts, triggers};
 use opentelemetry::KeyValue;
 use opentelemetry::metrics::Counter;
+use reply::Reply;
 use std::ops::RangeInclusive;
 use std::sync::LazyLock;
 
@@ -149,22 +151,24 @@ pub async fn give(tx: &mut Tx, thread: &Thread, Rating { score, comment }: Ratin
 }
 
 /// The rating in a message from a provider, if it answers the question.
-pub(crate) async fn in_reply(db: &Db, thread: Option<&Thread>, draft: &Draft) -> Result<Option<Rating>> {
+pub(crate) async fn in_reply(db: &Db, thread: Option<&Thread>, draft: &Draft) -> Result<Option<Reply>> {
     let body = &draft.body;
-    // The pictures of a mail's signature are no files of its writer.
-    let has_files =
-        body.files.iter().any(|file| body.html.is_none() || !file.media_type.starts_with("image/"));
-    let is_plain = !has_files && !body.marks.contains(&Mark::ThirdParty);
-    let rating = reply::read(&body.text).filter(|_| is_plain);
-    let Some((thread, rating)) = thread.zip(rating) else { return Ok(None) };
-    Ok(present_request(db, thread).await?.map(|_| rating))
+    let is_plain = !courtesy::has_own_files(body) && !body.marks.contains(&Mark::ThirdParty);
+    let Some(thread) = thread.filter(|_| is_plain && reply::begins_with_score(&body.text)) else {
+        return Ok(None);
+    };
+    let Some(request) = present_request(db, thread).await? else { return Ok(None) };
+    let conversation = conversations::get(db, &request.conversation).await?;
+    let reply = reply::read(&body.text, &Names::of(db, &conversation, body).await?);
+    // After the first answer any text is a message. A bare score is not: a button may be pressed twice.
+    Ok(reply.filter(|reply| !request.is_answered || reply.rating.comment.is_empty()))
 }
 
-/// Stores such a rating, and thanks for the first.
-pub(crate) async fn take_reply(tx: &mut Tx, entrance: &Entrance, thread: &Thread, rating: Rating) -> Result {
-    let is_first = give(tx, thread, rating).await?;
+/// Stores such a rating. The first one gets the touchpoint's thanks, unless an agent is going to answer it.
+pub(crate) async fn take_reply(tx: &mut Tx, entrance: &Entrance, thread: &Thread, reply: Reply) -> Result {
+    let is_first = give(tx, thread, reply.rating).await?;
     let thanks = entrance.settings.rating.as_ref().map_or("", |survey| &survey.thanks);
-    if is_first && !thanks.is_empty() {
+    if is_first && !reply.needs_agent && !thanks.is_empty() {
         let conversation = conversations::get(tx, &thread.conversation).await?;
         afterword::send(tx, entrance, thread, &conversation, thanks, Vec::new()).await?;
     }

@@ -21,4 +21,5 @@ mod providers;
 mod repair;
 mod runs;
 mod search;
+mod set_aside;
 mod transactions;

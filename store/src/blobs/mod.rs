@@ -6,9 +6,11 @@
 mod blob;
 mod read;
 mod upkeep;
+mod whole;
 mod write;
 
 pub use blob::{Blob, keep, release};
 pub use read::Reader;
 pub use upkeep::{offload, sweep};
+pub use whole::write_whole;
 pub use write::Writer;

@@ -6,6 +6,7 @@ import { h, patch } from "../lib/dom.js";
 import { coalesce } from "../lib/net.js";
 import { dateTime, number, span, t, word } from "../lib/text.js";
 import { attempt, button, iconButton, table } from "../lib/ui.js";
+import { addSetAsideLink } from "../set-aside/link.js";
 import { channel, nameOf } from "../shell/labels.js";
 import { call, directory, unlessPassing, url } from "../shell/session.js";
 import { showConversation } from "./conversation.js";
@@ -73,6 +74,7 @@ const download = () =>
 
 /** @type {View} */
 export async function view(element, [id], signal) {
+  if (id === "set-aside") return (await import("../set-aside/list.js")).showSetAside(element);
   if (id)
     return showConversation(element, id, { back: url("/history", inAddress()), words: inAddress().search }, signal);
   const results = h("div", { class: "stack", tabindex: -1 });
@@ -127,6 +129,7 @@ export async function view(element, [id], signal) {
     filters,
     results,
   );
+  addSetAsideLink(total);
   await turn(place.query === location.search ? place.pages : []);
   recount();
 }

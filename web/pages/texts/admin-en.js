@@ -412,7 +412,7 @@ export const staff = {
   "remedy.encryption":
     "Check the server’s certificate, and the port and encryption under “Settings”. A private authority goes there too.",
   "remedy.blocked": "To get this sender’s next mails, unblock it under “Settings”.",
-  "remedy.ignored": "If a mail matters, read it in the mailbox.",
+  "remedy.ignored": "Open or release it under “History → Set aside”.",
   "remedy.file_gone": "Ask the customer to send the file again.",
   "remedy.too_large": "Send smaller files, or raise the mail server’s limit.",
 

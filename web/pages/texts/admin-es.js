@@ -416,7 +416,7 @@ export const staff = {
   "remedy.encryption":
     "Comprueba el certificado del servidor, y el puerto y el cifrado en «Ajustes». Indica ahí también una autoridad privada.",
   "remedy.blocked": "Para recibir sus próximos correos, desbloquea al remitente en «Ajustes».",
-  "remedy.ignored": "Si un correo importa, léelo en el buzón.",
+  "remedy.ignored": "Ábrelo o pásalo a los agentes en «Historial → Apartados».",
   "remedy.file_gone": "Pide al cliente que envíe el archivo de nuevo.",
   "remedy.too_large": "Envía archivos más pequeños o sube el límite del servidor de correo.",
 

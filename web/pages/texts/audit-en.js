@@ -114,6 +114,10 @@ export const staff = {
   "act.contacts/merge": "Merged two contacts",
   "act.contacts/split": "Split a contact off",
   "act.contacts/erase": "Erased a contact",
+  "act.set-aside/open": "Opened a message that was set aside",
+  "act.set-aside/release": "Released a message that was set aside",
+  "act.set-aside/delete": "Deleted a message that was set aside",
+  "act.download/set-aside": "Downloaded a file of a message that was set aside",
   "act.contacts/unblock": "Unblocked a contact",
 
   // Files

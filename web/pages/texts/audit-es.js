@@ -114,6 +114,10 @@ export const staff = {
   "act.contacts/merge": "Fusionó dos contactos",
   "act.contacts/split": "Separó un contacto",
   "act.contacts/erase": "Borró un contacto",
+  "act.set-aside/open": "Abrió un mensaje apartado",
+  "act.set-aside/release": "Pasó a los agentes un mensaje apartado",
+  "act.set-aside/delete": "Eliminó un mensaje apartado",
+  "act.download/set-aside": "Descargó un archivo de un mensaje apartado",
   "act.contacts/unblock": "Desbloqueó un contacto",
 
   // Files

@@ -141,6 +141,7 @@ async fn expire(tier: Arc<Tier>) -> Result {
     sending::expire(&tier.store).await?;
     arrivals::expire(&tier.store).await?;
     pace::expire(&tier.store).await?;
+    messages::set_aside::expire(&tier.store).await?;
     automations::expire(&tier.store).await?;
     for (account, _) in domains::accounts(&tier.store).await? {
         for domain in domains::list(&tier.store, &account).await? {

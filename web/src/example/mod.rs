@@ -11,6 +11,7 @@ pub(crate) mod mailbox;
 mod past;
 pub(crate) mod phone;
 pub(crate) mod services;
+mod set_aside;
 
 use crate::http::page::Page;
 use crate::http::{Request, no_such_call};
@@ -53,6 +54,7 @@ pub(crate) async fn start(tier: &Arc<Tier>, customers: u32) -> Result<String> {
     phone::connect(tier).await?;
     if is_new {
         services::set_up(tier).await?;
+        set_aside::receive(tier).await?;
     } else {
         services::reconnect(tier).await?;
     }

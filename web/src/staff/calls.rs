@@ -3,7 +3,7 @@
 use super::{
     Caller, admin, approved, audit, claims, contacts, conversations, desk, entrances, failures, live,
 };
-use super::{acts, dialling, imports, mentions, report_keys, reports, rules, search};
+use super::{acts, dialling, imports, mentions, report_keys, reports, rules, search, set_aside};
 use super::{
     bots, connections, flows, outbound, passwords, people, people_in_bulk, profiles, rehearsals, users,
 };
@@ -107,6 +107,11 @@ pub(super) const CALLS: &[Call] = calls! {
         "agents/leave" => live::staffing::leave,
         "contacts/blocked" => acts::blocked,
         "contacts/unblock" => acts::unblock,
+        "set-aside" => set_aside::list,
+        "set-aside/count" => set_aside::count,
+        "set-aside/open" => set_aside::open,
+        "set-aside/release" => set_aside::release,
+        "set-aside/delete" => set_aside::delete,
         "conversations/leave-flow" => flows::leave,
         "conversations/history" => conversations::history;
     Administrator:

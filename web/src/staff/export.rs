@@ -45,6 +45,9 @@ async fn answer(request: &Request, caller: &Caller, what: &str) -> Result<Respon
     if let Some(kind) = what.strip_prefix("sample-").and_then(imports::Kind::from_word) {
         return Ok(table(export::sample(kind)));
     }
+    if what == "set-aside" {
+        return super::set_aside::download(request, caller).await;
+    }
     if what == "history" {
         caller.require(Role::Supervisor)?;
         let filter = serde_json::from_str(&request.query("filter"))

@@ -39,6 +39,7 @@ mod report_keys;
 mod reports;
 mod rules;
 mod search;
+mod set_aside;
 pub(crate) mod sign_in;
 pub(crate) mod socket;
 #[cfg(test)]

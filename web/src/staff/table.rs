@@ -14,7 +14,7 @@ const ROUTES: &[(&str, Role, bool)] = &[
     ("/api/oauth/start", Role::Administrator, false),
     ("/api/live/socket", Role::Supervisor, false),
     ("/api/download/transcript /api/reports/file", Role::Agent, true),
-    ("/api/download/history", Role::Supervisor, true),
+    ("/api/download/history /api/download/set-aside", Role::Supervisor, true),
 ];
 
 /// Without a role, the request is an app's.

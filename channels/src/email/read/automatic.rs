@@ -16,7 +16,7 @@ const REPLY_SUBJECTS: &[&str] = &[
     "respuesta automática:",
     "resposta automática:",
     "resposta automàtica:",
-    "réponse automatique",
+    "réponse automatique:",
     "automatische antwort:",
     "abwesenheitsnotiz:",
     "risposta automatica:",
@@ -34,7 +34,6 @@ const ABSENCE_WORDS: &[&str] = &[
     "out of office",
     "out of the office",
     "automatic response",
-    "auto:",
     "vacation",
     "fuera de la oficina",
     "ausente",
@@ -51,7 +50,7 @@ pub fn kind(root: &Part, mail: &Mail) -> Option<Automatic> {
     let report = root.content_type.word("report-type");
     if mail.bounce.is_some() || report.ends_with("delivery-status") {
         Some(Automatic::Report)
-    } else if report.ends_with("disposition-notification") || is_reply(&root.headers, &mail.subject) {
+    } else if mail.declares_automatic_reply || looks_like_reply(&root.headers, &mail.subject) {
         Some(Automatic::Reply)
     } else {
         is_generated(&root.headers).then_some(Automatic::Generated)
@@ -85,16 +84,37 @@ fn return_path(headers: &Headers) -> Option<String> {
     Some(bracketed.unwrap_or(&path).trim().to_owned())
 }
 
-fn is_reply(headers: &Headers, subject: &str) -> bool {
-    let subject = subject.to_lowercase();
-    headers.word("auto-submitted") == "auto-replied"
-        || headers.has_any(&["x-autoreply", "x-autorespond", "x-autoresponder"])
+/// Whether the headers state that a program wrote the mail in answer to another.
+pub fn declares_reply(root: &Part, mail: &Mail) -> bool {
+    let headers = &root.headers;
+    let is_answer =
+        !mail.in_reply_to.is_empty() || !mail.references.is_empty() || has_reply_prefix(&mail.subject);
+    root.content_type.word("report-type").ends_with("disposition-notification")
+        || headers.word("auto-submitted") == "auto-replied"
         || headers.word("precedence") == "auto_reply"
         || headers.word("x-apple-action") == "vacation"
-        || REPLY_SUBJECTS.iter().any(|start| subject.starts_with(start))
-        || (is_generated(headers)
-            && !headers.has_any(&LIST_FIELDS)
-            && ABSENCE_WORDS.iter().any(|words| subject.contains(words)))
+        || (has_responder_header(headers) && is_answer)
+}
+
+/// Web forms set these headers too, to keep automatic replies away.
+fn has_responder_header(headers: &Headers) -> bool {
+    let is_set = |name| headers.has(name) && !matches!(headers.word(name).as_str(), "no" | "false" | "0");
+    ["x-autoreply", "x-autorespond", "x-autoresponder"].into_iter().any(is_set)
+}
+
+fn has_reply_prefix(subject: &str) -> bool {
+    // French puts a space before a colon.
+    let subject = subject.to_lowercase().replace(['\u{a0}', '\u{202f}'], " ").replace(" :", ":");
+    REPLY_SUBJECTS.iter().any(|start| subject.starts_with(start))
+}
+
+fn looks_like_reply(headers: &Headers, subject: &str) -> bool {
+    let lower = subject.to_lowercase();
+    let mentions_absence =
+        lower.starts_with("auto:") || ABSENCE_WORDS.iter().any(|words| lower.contains(words));
+    has_responder_header(headers)
+        || has_reply_prefix(subject)
+        || (is_generated(headers) && !headers.has_any(&LIST_FIELDS) && mentions_absence)
 }
 
 /// People write to lists too, and a company's address may be one: only a list that takes no posts is a newsletter.

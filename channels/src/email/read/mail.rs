@@ -33,6 +33,8 @@ pub struct Mail {
     pub attachments: Vec<Attachment>,
     /// The kind of program that wrote it, if no person did.
     pub automatic: Option<Automatic>,
+    /// Whether its headers state that it is an automatic reply. Otherwise [`Automatic::Reply`] is a guess.
+    pub declares_automatic_reply: bool,
     /// The report in it, if it is about a mail that did not arrive.
     pub bounce: Option<Bounce>,
     /// The address for an automatic reply; `None` where RFC 3834 or custom forbids one.

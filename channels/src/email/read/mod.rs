@@ -34,6 +34,7 @@ pub fn read(raw: &[u8]) -> Mail {
     let mut content = Content::of(&root, &mut budget);
     mail.authentication = authentication::of(&root.headers, &mail.from);
     mail.bounce = bounce::of(&root, &mail, &content.body.text);
+    mail.declares_automatic_reply = automatic::declares_reply(&root, &mail);
     mail.automatic = automatic::kind(&root, &mail);
     mail.auto_reply_to = automatic::reply_address(&root.headers, &mail);
     let is_report = mail.automatic == Some(Automatic::Report);

@@ -1,0 +1,46 @@
+//! The mails that begin no conversation, and placeholders for those whose content is not available.
+
+use super::events::{self, Arrival};
+use super::read::{Automatic, Mail};
+use super::settings::Settings;
+use crate::AddressKind;
+use crate::incoming::{Event, Mark, Message, Sender, SetAsideReason, ThreadKey};
+
+const GMAIL_REACTION: &str = "text/vnd.google.email-reaction+json";
+
+/// Whether a mail is an emoji reaction from Gmail. Removes the part that says so, which is no file of its sender.
+pub(super) fn take_reaction(mail: &mut Mail) -> bool {
+    let is_reaction = !mail.in_reply_to.is_empty()
+        && matches!(&mail.attachments[..], [part] if part.media_type == GMAIL_REACTION);
+    if is_reaction {
+        mail.attachments.clear();
+    }
+    is_reaction
+}
+
+/// Treats a mail as a request if only its subject makes it a bounce, such as a web form's "Parcel not delivered".
+pub(super) fn doubt_bounce(mail: &mut Mail) {
+    let sender = mail.from.first().map(|from| from.address.to_lowercase()).unwrap_or_default();
+    let is_mail_system = matches!(sender.split('@').next(), Some("" | "mailer-daemon" | "postmaster"));
+    let has_no_evidence =
+        mail.bounce.as_ref().is_some_and(|bounce| bounce.status.is_empty() && bounce.message_id.is_empty());
+    if has_no_evidence && !is_mail_system && super::token::found_in(&mail.text).next().is_none() {
+        mail.bounce = None;
+        mail.automatic = Some(Automatic::Generated);
+    }
+}
+
+/// Stands for a mail that the server withholds, with the sender and subject from its `headers`, which may be empty.
+pub(super) fn placeholder(settings: &Settings, id: String, headers: Vec<u8>, arrived_at: i64) -> Event {
+    let arrival = Arrival { raw: headers, arrived_at, is_cut: true, is_backlog: true };
+    let known = match events::of(settings, arrival).pop() {
+        Some(Event::Message(message)) => *message,
+        _ => Message {
+            from: Sender { kind: AddressKind::Email, ..Sender::default() },
+            thread: ThreadKey::References(Vec::new()),
+            ..Message::default()
+        },
+    };
+    let set_aside = Some(SetAsideReason::Withheld);
+    Event::Message(Box::new(Message { id, marks: vec![Mark::Unreadable], set_aside, ..known }))
+}

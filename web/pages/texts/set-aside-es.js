@@ -1,0 +1,50 @@
+/** @type {typeof import("./set-aside-en.js").staff} */
+export const staff = {
+  set_aside: "Apartados",
+  set_aside_link: "Apartados ({count})",
+  set_aside_about: "Estos mensajes entrantes no se ofrecieron a ningún agente. Se guardan aquí hasta 30 días.",
+  set_aside_back: "Volver al historial",
+  set_aside_none: "No hay mensajes apartados.",
+  set_aside_sender: "Remitente",
+  set_aside_find: "Correo o teléfono completo del remitente",
+  set_aside_message: "Mensaje",
+  set_aside_received: "Recibido",
+  set_aside_written: "Enviado",
+  set_aside_reason: "Motivo",
+  set_aside_all_reasons: "Todos los motivos",
+  set_aside_unknown: "Remitente desconocido",
+  set_aside_no_text: "Este mensaje no tiene texto.",
+  set_aside_open: "Abrir",
+  set_aside_files: "Archivos",
+  set_aside_original: "Descargar el original",
+  set_aside_conversation: "Abrir la conversación",
+  set_aside_release: "Pasar a los agentes",
+  set_aside_released: "El mensaje se ha pasado a los agentes.",
+  set_aside_delete: "Eliminar",
+  set_aside_delete_text: "Se eliminarán el mensaje y sus archivos. No se puede deshacer.",
+  set_aside_unlist_text: "El mensaje saldrá de esta lista. Seguirá en su conversación finalizada.",
+  "set_aside_reason.automatic": "Respuesta automática",
+  "set_aside_reason.bounce": "Correo devuelto",
+  "set_aside_reason.blocked": "Remitente bloqueado",
+  "set_aside_reason.loop": "Bucle de correo",
+  "set_aside_reason.reaction": "Reacción",
+  "set_aside_reason.thanks": "Agradecimiento o valoración",
+  "set_aside_reason.withheld": "Retenido por el servidor",
+  "set_aside_reason.unreadable": "No se pudo procesar",
+  "set_aside_why.automatic": "Parece un aviso de ausencia o un acuse, y no pertenece a ninguna conversación abierta.",
+  "set_aside_why.bounce": "Informa de un correo no entregado, y no pertenece a ninguna conversación abierta.",
+  "set_aside_why.blocked": "Su remitente estaba bloqueado. Pasar este mensaje a los agentes no lo desbloquea.",
+  "set_aside_why.loop": "Es un correo nuestro, o la respuesta de un programa a un correo enviado por una regla.",
+  "set_aside_why.reaction": "Es una reacción a un mensaje que no está guardado aquí.",
+  "set_aside_why.thanks": "Llegó tras el final, y parece un agradecimiento o una valoración con una firma.",
+  "set_aside_why.withheld":
+    "El servidor de correo no entregó su contenido. Seguimos pidiéndolo durante un día. Puedes buscarlo en el buzón por su remitente y su fecha.",
+  "set_aside_why.unreadable":
+    "No se pudo añadir a una conversación. Al pasarlo a los agentes se intenta de nuevo y, si falla, se muestra el error.",
+};
+
+export const refusals = {
+  set_aside_gone: "Este mensaje ya se pasó a los agentes o se eliminó: vuelve a cargar la lista.",
+  set_aside_forbidden:
+    "Solo los administradores y los supervisores de todas las colas pueden ver los mensajes apartados.",
+};

@@ -1,0 +1,77 @@
+//! Calls about the incoming messages that were set aside.
+
+use super::{Caller, audit, done};
+use crate::api::{Id, Nothing, answers};
+use crate::http::{self, Client, Request};
+use crate::{Problem, Result};
+use axum::response::Response;
+use messages::set_aside::{self, Filter, Listed, Opened, PAGE};
+use messages::{ConversationId, wording};
+
+answers! {
+    pub(super) struct SetAsidePage {
+        rows: Vec<Listed>,
+        next: Option<String>,
+    }
+
+    pub(super) struct SetAsideCount {
+        count: i64,
+    }
+
+    pub(super) struct ReleasedMessage {
+        conversation: ConversationId,
+    }
+}
+
+/// These messages are in no queue, so a supervisor who is limited to some queues may not see them.
+fn check_access(caller: &Caller) -> Result {
+    if caller.supervises_all() {
+        return Ok(());
+    }
+    Err(Problem::forbidden(wording!(
+        "set_aside_forbidden",
+        "only administrators and supervisors of all queues can see the messages that were set aside"
+    )))
+}
+
+pub(super) async fn list(caller: &Caller, filter: Filter) -> Result<SetAsidePage> {
+    check_access(caller)?;
+    let rows = set_aside::page(caller.store(), &caller.domain, &filter).await?;
+    let next = rows.get(PAGE - 1).map(|last| last.id.clone());
+    Ok(SetAsidePage { rows, next })
+}
+
+pub(super) async fn count(caller: &Caller, _: Nothing) -> Result<SetAsideCount> {
+    check_access(caller)?;
+    Ok(SetAsideCount { count: set_aside::count(caller.store(), &caller.domain.id).await? })
+}
+
+pub(super) async fn open(caller: &Caller, Id { id }: Id) -> Result<Opened> {
+    check_access(caller)?;
+    Ok(set_aside::open(caller.store(), &caller.domain.id, &id).await?)
+}
+
+pub(super) async fn release(caller: &Caller, Id { id }: Id) -> Result<ReleasedMessage> {
+    check_access(caller)?;
+    Ok(ReleasedMessage { conversation: set_aside::release(caller.store(), &caller.domain.id, &id).await? })
+}
+
+pub(super) async fn delete(caller: &Caller, Id { id }: Id) -> Result<Nothing> {
+    check_access(caller)?;
+    let mut tx = caller.store().begin().await?;
+    set_aside::delete(&mut tx, &caller.domain.id, &id).await?;
+    done(tx).await
+}
+
+/// Downloads the file at the query's `position`, or without one the original e-mail.
+pub(super) async fn download(request: &Request, caller: &Caller) -> Result<Response> {
+    check_access(caller)?;
+    let id = request.query("id");
+    let position = request.query("position").parse().ok();
+    let answer = async {
+        let content = set_aside::file(caller.store(), &caller.domain.id, &id, position).await?;
+        http::download::file(&request.tier, &Client::User(caller.user.id.clone()), content).await
+    };
+    let subject = format!("{}, {id:.64}", caller.domain.id);
+    audit::record(caller.store(), &caller.user, "download/set-aside", &subject, answer).await
+}
