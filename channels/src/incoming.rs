@@ -233,6 +233,8 @@ pub struct Keyword {
     pub wish: Wish,
     /// Its answer; empty if the provider has sent its own.
     pub reply: String,
+    /// Whether it is only the company's word. Carriers and providers act on the others.
+    pub is_own: bool,
 }
 
 /// The meaning of a keyword.

@@ -12,6 +12,8 @@ pub type Variables = BTreeMap<String, Value>;
 /// The entry of a call's data that has its caller's number; empty if that is withheld.
 pub const CALLER: &str = "caller";
 const VOICE: &str = "voice";
+/// The channels with buttons, and the longest label of each in units of UTF-16.
+const BUTTON_LABELS_MAX: [(&str, usize); 3] = [("chat", 160), ("whatsapp", 20), ("messenger", 20)];
 
 /// The value of a variable.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ts_rs::TS)]
@@ -53,6 +55,10 @@ part! {
         page: String,
         /// The country of national phone numbers.
         country: String,
+        /// For a flow that asks for dates: the time, as in RFC 3339, from which "tomorrow" is counted.
+        #[serde(skip_serializing_if = "String::is_empty")]
+        #[ts(as = "Option<String>", optional)]
+        now: String,
         /// The customer.
         contact: Contact,
         /// The answers in the form before a chat.
@@ -108,6 +114,22 @@ part! {
 }
 
 impl Facts {
+    /// Sets the time to a whole hour, so that a run's facts seldom change.
+    pub fn set_now(&mut self, unix_ms: i64) {
+        let hour = jiff::Timestamp::from_millisecond(unix_ms - unix_ms % 3_600_000);
+        self.now = hour.map(|time| time.to_string()).unwrap_or_default();
+    }
+
+    pub(crate) fn has_buttons(&self) -> bool {
+        self.shows_buttons(&[])
+    }
+
+    /// Whether the customer sees these choices as buttons, and not as numbered lines.
+    pub(crate) fn shows_buttons(&self, labels: &[String]) -> bool {
+        let fit = |max: usize| labels.iter().all(|label| label.encode_utf16().count() <= max);
+        BUTTON_LABELS_MAX.iter().any(|(channel, max)| *channel == self.channel && fit(*max))
+    }
+
     /// Whether the customer is on the phone, and so reads and writes nothing.
     #[must_use]
     pub fn is_call(&self) -> bool {

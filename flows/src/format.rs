@@ -30,6 +30,11 @@ macro_rules! part {
 }
 pub(crate) use part;
 
+/// Leaves an unused setting out of a file, so that an older release can still read the flow.
+fn is_default<T: Default + PartialEq>(value: &T) -> bool {
+    *value == T::default()
+}
+
 /// One step.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ts_rs::TS)]
 #[ts(rename = "FlowStep")]
@@ -109,6 +114,14 @@ part! {
         min: Option<f64>,
         /// The greatest number.
         max: Option<f64>,
+        /// The dates that fit.
+        #[serde(skip_serializing_if = "is_default")]
+        #[ts(as = "Option<Dates>", optional)]
+        dates: Dates,
+        /// The language in which a doubtful answer is confirmed.
+        #[serde(skip_serializing_if = "is_default")]
+        #[ts(as = "Option<Confirm>", optional)]
+        confirm: Confirm,
         /// The variable that takes the answer; optional.
         variable: String,
         /// The text after an answer that does not fit; empty: the question again.
@@ -316,6 +329,40 @@ choice! {
         Email,
         /// A phone number.
         Phone,
+        /// A date. Its value is a text such as `2027-03-31`.
+        Date,
+    }
+
+    /// The dates that answer a question.
+    #[ts(rename = "FlowDates")]
+    pub enum Dates {
+        /// All.
+        Any,
+        /// Today and later.
+        Future,
+        /// Today and earlier.
+        Past,
+    }
+
+    /// The language of "Did you mean …?".
+    #[ts(rename = "FlowConfirm")]
+    pub enum Confirm {
+        /// That of the question's text.
+        Auto,
+        /// English.
+        En,
+        /// Spanish.
+        Es,
+        /// German.
+        De,
+        /// French.
+        Fr,
+        /// Italian.
+        It,
+        /// Portuguese.
+        Pt,
+        /// None: the question is asked again instead.
+        Never,
     }
 
     /// The thing that a step sets.

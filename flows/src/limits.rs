@@ -50,6 +50,10 @@ pub const RUN_ACTIONS_MAX: usize = 50;
 pub const UNANSWERED_MAX: usize = 30;
 /// Messages of a customer that are joined into one answer.
 pub const FRAGMENTS_MAX: usize = 10;
+/// Values that a customer is asked to confirm after one answer.
+pub const SUGGESTIONS_MAX: usize = 2;
+/// Times that a run repeats a question after a message that was not meant for it.
+pub const REPEATS_MAX: u32 = 5;
 /// Bytes of a run's variables.
 pub const VARIABLES_BYTES_MAX: usize = 32 << 10;
 /// Bytes of the inputs that a run keeps for replay.

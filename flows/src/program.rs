@@ -3,7 +3,7 @@
 use crate::answer::Addresses;
 use crate::check::uses::Uses;
 use crate::expression::Expression;
-use crate::format::Step;
+use crate::format::{Action, Expected, Step};
 use crate::run::Place;
 use crate::{Fault, Flow};
 use std::collections::BTreeMap;
@@ -18,6 +18,8 @@ pub struct Program {
     pub(crate) addresses: Addresses,
     /// Whether a step reads the contact, which a run must then keep up to date.
     pub reads_contact: bool,
+    /// Whether a question asks for a date, so that the facts need the time.
+    pub asks_dates: bool,
 }
 
 impl Program {
@@ -26,7 +28,10 @@ impl Program {
     pub fn new(main: Flow, sub_flows: BTreeMap<String, Flow>, addresses: Addresses) -> Self {
         let mut expressions = BTreeMap::new();
         let mut reads_contact = false;
+        let mut asks_dates = false;
         for step in sub_flows.values().chain([&main]).flat_map(|flow| &flow.steps) {
+            asks_dates |=
+                matches!(&step.action, Action::Question(question) if question.expects == Expected::Date);
             let uses = Uses::of(step);
             reads_contact |= uses.texts.iter().any(|text| text.contains("contact."));
             for source in uses.expressions {
@@ -34,7 +39,7 @@ impl Program {
                 reads_contact |= read.as_ref().is_ok_and(Expression::reads_contact);
             }
         }
-        Self { main, sub_flows, expressions, addresses, reads_contact }
+        Self { main, sub_flows, expressions, addresses, reads_contact, asks_dates }
     }
 
     /// The flow that runs begin in.

@@ -78,6 +78,8 @@ pub struct Draft {
     pub(crate) sender_id: String,
     pub(crate) body: Body,
     pub(crate) parts: Vec<Part>,
+    /// The number of the message that a mail replies to.
+    pub(crate) replies_to: Option<i64>,
 }
 
 impl Draft {
@@ -120,7 +122,7 @@ impl Draft {
         if !capabilities.sends_files_apart || self.body.template.is_some() || !self.body.buttons.is_empty() {
             return vec![self];
         }
-        let Self { author, kind, sender_id, body: Body { name, text, files, .. }, parts } = self;
+        let Self { author, kind, sender_id, body: Body { name, text, files, .. }, parts, .. } = self;
         let texts = channels::split(&text, capabilities.part_max).into_iter();
         let texts = texts.map(|text| (Body { text: text.to_owned(), ..Body::default() }, None));
         let files = files.into_iter().zip(parts).map(|(file, Part { blob, .. })| {
@@ -134,6 +136,7 @@ impl Draft {
             sender_id,
             body: Body { name: name.clone(), ..body },
             parts: Vec::from_iter(part),
+            replies_to: None,
         };
         texts.chain(files).zip(ids).map(draft).collect()
     }

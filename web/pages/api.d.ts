@@ -2094,6 +2094,11 @@ inputs: Array<FlowInput>,
  */
 expect: FlowExpectation, };
 
+/**
+ * The language of "Did you mean …?".
+ */
+type FlowConfirm = "auto" | "en" | "es" | "de" | "fr" | "it" | "pt" | "never";
+
 type FlowConnection = { name: string, service: Service, };
 
 /**
@@ -2125,6 +2130,11 @@ properties: { [key in string]: string }, };
  * The runs that have taken an exit; for the empty exit, those that have ended at the step.
  */
 type FlowCount = { step: string, exit: string, count: number, };
+
+/**
+ * The dates that answer a question.
+ */
+type FlowDates = "any" | "future" | "past";
 
 /**
  * A setting that differs; without a field, a whole step or case that only one version has.
@@ -2193,7 +2203,7 @@ variables: { [key in string]: FlowValue }, };
 /**
  * The kind of answer to a question.
  */
-type FlowExpected = "text" | "choice" | "number" | "code" | "email" | "phone";
+type FlowExpected = "text" | "choice" | "number" | "code" | "email" | "phone" | "date";
 
 /**
  * The facts about a conversation.
@@ -2219,6 +2229,10 @@ page: string,
  * The country of national phone numbers.
  */
 country: string,
+/**
+ * For a flow that asks for dates: the time, as in RFC 3339, from which "tomorrow" is counted.
+ */
+now?: string,
 /**
  * The customer.
  */
@@ -2312,6 +2326,19 @@ on_call: FlowOnCall, };
  * A step's behaviour on a call. Pages translate it.
  */
 type FlowOnCall = "skipped" | "fails" | "hangs_up";
+
+/**
+ * A label that is an opt-out word of SMS.
+ */
+type FlowOptOutLabel = {
+/**
+ * The step.
+ */
+step: string,
+/**
+ * The label.
+ */
+label: string, };
 
 /**
  * The end of a run.
@@ -2455,6 +2482,10 @@ problems: Array<FlowProblem>,
  * If it serves calls, the steps that differ there.
  */
 notes: Array<FlowNote>,
+/**
+ * The labels that would opt a customer out of SMS.
+ */
+opt_out_labels: Array<FlowOptOutLabel>,
 /**
  * Its cases.
  */
@@ -3976,6 +4007,14 @@ min: number | null,
  * The greatest number.
  */
 max: number | null,
+/**
+ * The dates that fit.
+ */
+dates?: FlowDates,
+/**
+ * The language in which a doubtful answer is confirmed.
+ */
+confirm?: FlowConfirm,
 /**
  * The variable that takes the answer; optional.
  */

@@ -87,7 +87,8 @@ impl Language {
         ];
         let has_text = |words: &str| words.split([',', ';']).any(|word| plain(word) == text);
         let (wish, _, reply) = meanings.into_iter().find(|(_, words, _)| has_text(words))?;
-        Some(Keyword { wish, reply: reply.clone() })
+        let is_own = ![STANDARD_STOP, STANDARD_START, STANDARD_HELP].into_iter().any(has_text);
+        Some(Keyword { wish, reply: reply.clone(), is_own })
     }
 }
 
@@ -107,7 +108,7 @@ pub(super) fn of(languages: &[Language], provider_answers: bool, update: &Update
         _ => Language::standard().find(&text).filter(|_| provider_answers).map(|keyword| keyword.wish),
     };
     if let Some(wish) = answered {
-        return Some(Keyword { wish, reply: String::new() });
+        return Some(Keyword { wish, reply: String::new(), is_own: false });
     }
     languages.iter().find_map(|language| language.find(&text)).or_else(|| Language::standard().find(&text))
 }

@@ -2,10 +2,12 @@
 
 mod calls;
 mod graph;
+mod keywords;
 pub(crate) mod settings;
 pub(crate) mod uses;
 
 pub use calls::{Note, OnCall, is_for_calls, notes};
+pub use keywords::{OptOutLabel, opt_out_labels};
 pub use uses::{CHAT, Kind, LINK, Reference, SMS};
 
 use crate::context::Event;

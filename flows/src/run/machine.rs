@@ -130,7 +130,8 @@ impl<'a> Machine<'a> {
     /// Notes a message. One that presses a button, or gives its number, becomes the button's label.
     fn hear(&mut self, text: String) {
         let labels: Vec<&str> = self.run.offered.iter().map(|choice| choice.label.as_str()).collect();
-        let pressed = crate::answer::chosen(&labels, &text).map(|index| self.run.offered[index].clone());
+        let pressed = crate::answer::chosen(&labels, &text, &self.run.facts)
+            .map(|index| self.run.offered[index].clone());
         if pressed.is_some() {
             self.run.offered.clear();
         }
@@ -206,6 +207,7 @@ impl<'a> Machine<'a> {
     }
 
     fn pass(&mut self, exit: &str, cause: String) {
+        self.run.doubt = None;
         let place = self.run.place.clone();
         self.run.path.push(Passage { place, exit: exit.to_owned(), cause, at: self.now });
     }

@@ -1,7 +1,7 @@
 //! The stored state of a run.
 
 use super::{Input, Recording, Request};
-use crate::facts::{Facts, Variables};
+use crate::facts::{Facts, Value, Variables};
 use crate::limits::OPENING_S;
 use crate::name::Scope;
 use crate::reply::Choice;
@@ -122,6 +122,18 @@ pub(super) enum Phase {
     Ended(Outcome),
 }
 
+/// A value that the customer is asked to confirm.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub(super) struct Doubt {
+    pub(super) value: Value,
+    /// The values to suggest after a no.
+    pub(super) alternatives: Vec<Value>,
+    /// The messages that it was read from.
+    pub(super) fragments: Vec<String>,
+    /// The number of the message that asks, once it is known.
+    pub(super) message: Option<i64>,
+}
+
 /// One conversation in its flow.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct Run {
@@ -153,6 +165,14 @@ pub struct Run {
     pub(super) payload: String,
     /// Our messages since the customer's last.
     pub(super) unanswered: usize,
+    #[serde(default)]
+    pub(super) doubt: Option<Doubt>,
+    /// The number of the message that first asked the open question, once it is known.
+    #[serde(default)]
+    pub(super) question_message: Option<i64>,
+    /// The questions repeated after messages that were not meant for them.
+    #[serde(default)]
+    pub(super) repeats: u32,
 }
 
 impl Run {
@@ -175,6 +195,9 @@ impl Run {
             offered: Vec::new(),
             payload: String::new(),
             unanswered: 0,
+            doubt: None,
+            question_message: None,
+            repeats: 0,
         }
     }
 

@@ -4,6 +4,7 @@ mod actions;
 mod calls;
 mod checks;
 mod graphs;
+mod questions;
 mod replays;
 mod rules;
 mod runs;

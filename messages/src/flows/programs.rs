@@ -4,7 +4,7 @@ use super::names::{self, Binding};
 use crate::address::{self, Address};
 use crate::sql::Json;
 use crate::{Db, Result};
-use flows::answer::Addresses;
+use flows::answer::{Addresses, Phone};
 use flows::check::{self, Kind};
 use flows::limits::SUB_FLOWS_MAX;
 use flows::{Flow, Program};
@@ -17,10 +17,18 @@ const CACHED_MAX: usize = 128;
 /// The readers of a customer's addresses.
 pub const ADDRESSES: Addresses = Addresses {
     email: |text| Address::read(address::Kind::Email, text, "").ok().map(|address| address.normal),
-    phone: |text, country| {
-        Address::read(address::Kind::Phone, text, country).ok().map(|address| address.normal)
-    },
+    phone: read_phone,
 };
+
+fn read_phone(typed: &str, country: &str) -> Option<Phone> {
+    let number = address::phone::read(typed, address::phone::region(country))?;
+    let normal = number.to_string();
+    // Without its leading 0, a German number could as well be that of an order.
+    let national = address::phone::national_digits(&normal)?;
+    let lacks_prefix =
+        !typed.contains('+') && national.starts_with('0') && !address::phone::digits(typed).starts_with('0');
+    Some(Phone { is_valid: number.is_valid() && !lacks_prefix, normal })
+}
 
 /// Versions never change, and their ids are unique over all stores.
 static CACHE: Mutex<BTreeMap<Edition, Arc<Compiled>>> = Mutex::new(BTreeMap::new());

@@ -7,7 +7,7 @@ use super::uses;
 use crate::sql::Json;
 use crate::{Db, Error, Result, Store, entrances, new_id};
 use flows::cases::Report;
-use flows::check::{self, Note, Reference};
+use flows::check::{self, Note, OptOutLabel, Reference};
 use flows::{Flow, Problem};
 use serde::Serialize;
 
@@ -36,6 +36,8 @@ pub struct Review {
     pub problems: Vec<Problem>,
     /// If it serves calls, the steps that differ there.
     pub notes: Vec<Note>,
+    /// The labels that would opt a customer out of SMS.
+    pub opt_out_labels: Vec<OptOutLabel>,
     /// Its cases.
     pub tests: Report,
     /// The faults and the failed cases in English, for a program to print.
@@ -73,6 +75,7 @@ pub async fn review(db: &Db, domain: &str, names: &Names, flow: Flow, bound: Vec
         check::is_for_calls(program.main()) || answers_calls(db, domain, program.main()).await?;
     Ok(Review {
         notes: if is_for_calls { check::notes(program.main()) } else { Vec::new() },
+        opt_out_labels: check::opt_out_labels(program.main()),
         sentences: problems.iter().map(Problem::to_string).chain(tests.failures()).collect(),
         problems,
         tests,

@@ -22,7 +22,7 @@ pub(super) async fn apply(
     keyword: Keyword,
     at: i64,
 ) -> Result<Effect> {
-    let Keyword { wish, reply } = keyword;
+    let Keyword { wish, reply, .. } = keyword;
     let key = consent::key(tx, entrance, address);
     tx.exclusively(&key).await?;
     let was_stopped = consent::forbids(tx, &key).await?;

@@ -74,7 +74,7 @@ pub async fn write(tx: &mut Tx, entrance: &Entrance, thread: &mut Thread, draft:
         (false, false) => lifecycle::begin_again(tx, entrance, thread).await?,
     };
     let heard =
-        (is_own && conversation.has_run && conversation.agent.is_empty()).then(|| draft.body.text.clone());
+        (is_own && conversation.has_run && conversation.agent.is_empty()).then(|| runs::Heard::of(&draft));
     let number = message::append(tx, thread, &conversation, draft).await?;
     // No agent owes an answer to a message that a flow takes.
     let waits_since =
@@ -88,9 +88,9 @@ pub async fn write(tx: &mut Tx, entrance: &Entrance, thread: &mut Thread, draft:
         outbox::push(tx, &conversation, Task::Wake).await?;
     }
     conversation.wake(tx);
-    if let Some(text) = heard {
+    if let Some(heard) = heard {
         conversation.last_text = number;
-        runs::hear(tx, thread, &mut conversation, text).await?;
+        runs::hear(tx, thread, &mut conversation, heard).await?;
     }
     Ok(number)
 }

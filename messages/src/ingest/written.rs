@@ -76,6 +76,7 @@ async fn deliver(store: &Store, entrance: &Entrance, message: &Prepared, handlin
         }
         return tx.commit().await;
     }
+    let keyword = crate::runs::unless_offered(&tx, slot.known.as_ref(), &draft.body.text, keyword).await?;
     let effect = match keyword {
         Some(keyword) => keywords::apply(&mut tx, entrance, &customer.address, keyword, written_at).await?,
         None => Effect::default(),
@@ -226,6 +227,7 @@ async fn join(
     if letters::is_with_others(&parent) && thread.details(tx)?.reply_to != from.address {
         draft.body.marks.push(Mark::ThirdParty);
     }
+    draft.replies_to = Some(place.number);
     Ok(Some(thread.handle))
 }
 

@@ -1,5 +1,6 @@
 //! The ways in which a run begins and gets its inputs.
 
+use super::answers::Heard;
 use super::facts;
 use super::live::{Live, Row};
 use crate::conversations::{self, Conversation, Stage};
@@ -65,16 +66,22 @@ pub(crate) async fn hear(
     tx: &mut Tx,
     thread: &mut Thread,
     conversation: &mut Conversation,
-    text: String,
+    heard: Heard,
 ) -> Result {
     let Some(mut live) = Live::of(tx, thread, conversation).await? else { return Ok(()) };
+    if live.pass_over(&heard).await? {
+        return Ok(());
+    }
     // The facts of a run without a step yet are fresh.
     let reads_contact = live.compiled.program.reads_contact && !live.run.place.step.is_empty();
-    let facts = facts::renewed(live.tx, live.thread, live.run.facts.clone(), reads_contact).await?;
+    let mut facts = facts::renewed(live.tx, live.thread, live.run.facts.clone(), reads_contact).await?;
+    if live.compiled.program.asks_dates {
+        facts.set_now(live.tx.now());
+    }
     if facts != live.run.facts {
         live.give(Input::Facts(Box::new(facts))).await?;
     }
-    live.give(Input::Says(text)).await.map(drop)
+    live.give(Input::Says(heard.text)).await.map(drop)
 }
 
 /// A moment of a conversation that may end its run.

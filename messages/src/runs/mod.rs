@@ -1,5 +1,6 @@
 //! Runs of flows. Each input is taken under its thread's lock, and its effects are rows of the same transaction.
 
+mod answers;
 mod call;
 mod census;
 mod effects;
@@ -10,6 +11,7 @@ mod live;
 mod reading;
 mod speech;
 
+pub(crate) use answers::{Heard, unless_offered};
 pub use census::{Census, census};
 pub use facts::contact;
 pub(crate) use inputs::{Moment, begin, former_start, hear, note, take_back};

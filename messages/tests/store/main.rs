@@ -4,6 +4,7 @@
 mod harness;
 
 mod addresses;
+mod answers;
 mod automations;
 mod bots;
 mod calls;

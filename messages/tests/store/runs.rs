@@ -2,13 +2,14 @@
 
 use crate::harness::{DOMAIN, Shop, draft, entrance, shops};
 use channels::Channel;
+use channels::incoming::{Amendment, Event, Message, Sender, ThreadKey};
 use flows::Flow;
 use messages::flows::{self as stored, Draft, Names};
 use messages::message::View;
 use messages::resources::{self, Resource};
 use messages::sql::Json;
 use messages::threads::Thread;
-use messages::{entrances, routing, runs};
+use messages::{entrances, ingest, routing, runs, sending, threads};
 
 const FLOW: &str = r#"{ "name": "Ask", "fallback_queue": "Support", "start": "ask", "steps": [
     { "name": "ask", "kind": "question", "text": "How many?", "expects": "number", "timeout_s": 60,
@@ -16,7 +17,11 @@ const FLOW: &str = r#"{ "name": "Ask", "fallback_queue": "Support", "start": "as
     { "name": "agent", "kind": "assign", "priority": 7 },
     { "name": "end", "kind": "close", "text": "Bye" }] }"#;
 
-async fn with_flow(mut shop: Shop) -> Shop {
+async fn with_flow(shop: Shop) -> Shop {
+    with_flow_of(shop, FLOW).await
+}
+
+async fn with_flow_of(mut shop: Shop, file: &str) -> Shop {
     let queue = Resource {
         id: "queue_1_1".into(),
         domain: DOMAIN.into(),
@@ -24,7 +29,7 @@ async fn with_flow(mut shop: Shop) -> Shop {
         ..Resource::default()
     };
     change!(shop, resources::save(&queue)).unwrap();
-    let draft = Draft { draft: Json(Flow::read(FLOW).unwrap()), ..Draft::default() };
+    let draft = Draft { draft: Json(Flow::read(file).unwrap()), ..Draft::default() };
     let id = change!(shop, stored::save(DOMAIN, "Ana", draft)).unwrap().id;
     let names = Names::of(&shop.store, DOMAIN, Vec::new()).await.unwrap();
     stored::publish(&shop.store, DOMAIN, &names, "Ana", &id, 1).await.unwrap();
@@ -81,6 +86,60 @@ async fn a_run_whose_state_or_version_is_gone_reaches_an_agent() {
             shop.lines("SELECT stage, kind FROM conversation, job").await,
             ["starting start"],
             "{damage}"
+        );
+    }
+}
+
+#[tokio::test]
+async fn only_a_message_that_follows_the_sent_question_answers_it() {
+    const TWO_QUESTIONS: &str = r#"{ "name": "Ask", "fallback_queue": "Support", "start": "a", "steps": [
+        { "name": "a", "kind": "question", "text": "Adults?", "expects": "number", "variable": "a", "tries": 1,
+          "exits": { "answered": "b", "invalid": "end", "timeout": "end" } },
+        { "name": "b", "kind": "question", "text": "Children?", "expects": "number", "variable": "b", "tries": 1,
+          "exits": { "answered": "end", "invalid": "end", "timeout": "end" } },
+        { "name": "end", "kind": "close", "text": "{vars.a}+{vars.b}" }] }"#;
+    for shop in shops().await {
+        let shop = with_flow_of(shop, TWO_QUESTIONS).await;
+        let mut change = entrance("touch_1_2", Channel::Email);
+        change.connector = "test".into();
+        change.settings.flow = shop.app.settings.flow.clone();
+        change.settings.own.insert("server".into(), "https://provider.test".into());
+        change.credentials.insert("token".into(), "SECRET".into());
+        let line = change!(shop, entrances::save(&shop.domain, change)).unwrap();
+        let write = async |text: &str, message: Message| {
+            shop.clock.advance(2_000);
+            let from = Sender { address: "eva".into(), is_proven: true, ..Sender::default() };
+            let message = Message {
+                id: text.into(),
+                text: text.into(),
+                from,
+                written_at: Some(shop.store.now()),
+                ..message
+            };
+            ingest::take(&shop.store, &line, Event::Message(Box::new(message))).await.unwrap();
+            threads::find(&shop.store, &threads::handle(&line.touchpoint, "sender", "eva"))
+                .await
+                .unwrap()
+                .unwrap()
+        };
+        let send_last = async |thread: Thread, id: &str| {
+            change!(shop, sending::depart(&thread, thread.last_number)).unwrap();
+            change!(shop, sending::accept(&thread, thread.last_number, &[id.to_owned()])).unwrap();
+        };
+
+        let asked = write("Hi", Message::default()).await;
+        write("9", Message::default()).await;
+        send_last(asked, "adults").await;
+        send_last(write("2", Message::default()).await, "children").await;
+        write("3", Message { about: "2".into(), amendment: Some(Amendment::Edit), ..Message::default() })
+            .await;
+        shop.clock.advance(10_000);
+        write("4", Message { thread: ThreadKey::References(vec!["adults".into()]), ..Message::default() })
+            .await;
+        let thread = write("1", Message::default()).await;
+        assert_eq!(
+            shop.texts(&thread, View::Customer).await,
+            ["Hi", "Adults?", "9", "2", "Children?", "3", "4", "Children?", "1", "2+1"]
         );
     }
 }

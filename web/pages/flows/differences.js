@@ -9,7 +9,7 @@ import { kindOf, summaryOf } from "./summary.js";
 import { t, word } from "./words.js";
 
 /** The settings whose values are words. */
-const WORDS = ["kind", "expects", "target", "method", "accept"];
+const WORDS = ["kind", "expects", "dates", "confirm", "target", "method", "accept"];
 /** The parts of a case's fields that say nothing to a reader. */
 const WRAPPERS = /^(facts|figures|expect)\./;
 

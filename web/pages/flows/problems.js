@@ -41,12 +41,16 @@ export function problemsPanel(editor) {
     );
   /** @param {Api.FlowNote} note */
   const noteItem = (note) => lead(note.step, noteText(note), () => editor.open(note.step, { takesFocus: true }));
+  /** @param {Api.FlowOptOutLabel} one */
+  const labelItem = (one) => lead(one.step, t("opt_out_label", one), () => editor.open(one.step, { takesFocus: true }));
   function refresh() {
     const { review } = editor.draft;
     if (!review) return patch(element, h("p", "none", t("not_checked")));
     patch(
       element,
       review.problems.length ? review.problems.map(item) : empty("check", t("no_problems")),
+      review.opt_out_labels.length > 0 && h("h3", {}, t("on_sms")),
+      review.opt_out_labels.map(labelItem),
       review.notes.length > 0 && h("h3", {}, t("on_calls")),
       review.notes.map(noteItem),
     );

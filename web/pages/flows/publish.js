@@ -48,8 +48,9 @@ export async function publish(editor) {
     return showRefusal(editor, review, t("refused_text"));
   /** @type {Api.Calls["flows/publish"]["answer"] | undefined} */
   let answer;
+  const warnings = new Set(review.opt_out_labels.map((one) => t("opt_out_label", one)));
   const asked = ask(t("publish"), {
-    text: t("publish_text", { cases: cases.length, untested: untested.length }),
+    text: [...warnings, t("publish_text", { cases: cases.length, untested: untested.length })].join(" "),
     verb: t("publish"),
     async action() {
       answer = await call("flows/publish", { id: draft.id, revision: draft.revision });

@@ -82,7 +82,7 @@ export const STEP_FIELDS = {
   ],
   question: (editor) => [
     field("text", withBlanks(editor)),
-    field("expects", select("expects", ["text", "choice", "number", "code", "email", "phone"])),
+    field("expects", select("expects", ["text", "choice", "number", "code", "email", "phone", "date"])),
     field("choices", {
       ...labels("choice", "add_choice", ["answered", "invalid", "timeout", "error"]),
       ...onlyIf("expects", "choice"),
@@ -90,8 +90,18 @@ export const STEP_FIELDS = {
     }),
     field("min", { ...fraction, ...onlyIf("expects", "number") }),
     field("max", { ...fraction, ...onlyIf("expects", "number") }),
+    field("dates", {
+      ...select("dates", ["any", "future", "past"]),
+      ...onlyIf("expects", "date"),
+      hint: t("dates_hint"),
+    }),
     field("variable", { hint: t("variable_hint") }),
     field("retry", { ...withBlanks(editor), hint: t("retry_hint") }),
+    field("confirm", {
+      ...select("confirm", ["auto", "en", "es", "de", "fr", "it", "pt", "never"]),
+      when: ({ expects }) => expects !== "text",
+      hint: t("confirm_hint"),
+    }),
     field("tries", whole(1, 10)),
     field("timeout_s", seconds),
     field("pause_s", { ...seconds, hint: t("pause_hint") }),

@@ -64,6 +64,9 @@ pub(super) async fn try_case(
 ) -> Result<TriedFlow> {
     let compiled = stored::compile(caller.store(), &caller.domain.id, flow, Vec::new()).await?;
     let asker = Asker { tier: &caller.tier, domain: &caller.domain.id, bindings: &compiled.bindings };
+    if compiled.program.asks_dates && case.facts.now.is_empty() {
+        case.facts.set_now(caller.store().now());
+    }
     let mut trial = cases::run(&compiled.program, &case);
     for _ in 0..REQUESTS_MAX {
         let has_stopped = trial.mismatches.iter().any(|mismatch| matches!(mismatch, Mismatch::Input { .. }));

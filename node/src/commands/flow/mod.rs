@@ -68,6 +68,7 @@ fn review(files: &[File], runs_cases: bool) -> Result<(), Failure> {
         if check::is_for_calls(&file.flow) {
             check::notes(&file.flow).iter().for_each(|note| file.print(&format!("note: {note}")));
         }
+        check::opt_out_labels(&file.flow).iter().for_each(|label| file.print(&format!("note: {label}")));
         match report {
             Some(report) => file.print(&summary(&report)),
             None if sentences.is_empty() => file.print("no faults"),

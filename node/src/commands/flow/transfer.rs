@@ -95,6 +95,9 @@ pub(super) async fn import(Import { files, publish, target }: Import) -> Result<
                     number: None,
                 },
             };
+            flows::check::opt_out_labels(&file.flow)
+                .iter()
+                .for_each(|label| file.print(&format!("note: {label}")));
             review.sentences.iter().for_each(|sentence| file.print(sentence));
             file.print(&number.map_or(saved.to_owned(), |number| format!("published as version {number}")));
             super::verdict(review.sentences.len())?;

@@ -1,0 +1,286 @@
+//! One of a question's choices, by its label, its number, or words of its label.
+
+use super::text::{has_digit, is_same_stem, normalize, own_words, words_and_numbers};
+use super::vocabulary::{COURTESY, FILLERS, NEGATIONS, VALUE_NAMES, Words};
+use super::{Language, Reader, Reading, number_words, only, yes_no};
+use crate::facts::Facts;
+use crate::limits::CHOICES_MAX;
+use crate::plain::{plain, words};
+
+/// Letters of a word that names a longer label by itself.
+const WORD_MIN: usize = 4;
+const OPTION: Words = Words("option choice opcion punkt auswahl choix opzione scelta opcao");
+const AROUND_CHOICES: Words = Words(
+    "still rather todavia aun mejor immer noch lieber toujours plutot ancora meglio dalle alle ainda melhor",
+);
+const ORDINALS: [Words; 5] = [
+    Words("first 1st primero primera erste ersten erstes premier premiere primo prima primeiro primeira"),
+    Words("second 2nd segundo segunda zweite zweiten zweites deuxieme seconde secondo seconda"),
+    Words("third 3rd tercero tercera dritte dritten drittes troisieme terzo terza terceiro terceira"),
+    Words("fourth 4th cuarto cuarta vierte vierten quatrieme quarto quarta"),
+    Words("fifth 5th quinto quinta funfte funften cinquieme"),
+];
+/// A label means the same without one of these at its beginning.
+const OPENERS: Words = Words(
+    "talk speak ask get see check something technical customer hablar ver consultar servicio \
+    frage technischer parler voir service parlare vedere servizio falar servico",
+);
+const LAST: Words = Words("last ultimo ultima letzte letzten dernier derniere");
+const DEFINITE_ARTICLES: Words = Words("the one el la lo der die das den le il o");
+/// A label with one of these does not mean the rest of its words: "Cancel my plan" is not "my plan".
+const REVERSALS: Words = Words(
+    "cancel stop end delete remove close under over than before after cancelar anular baja eliminar menos antes despues \
+    kundigen stornieren loschen unter uber als vor nach annuler resilier supprimer moins avant apres \
+    annulla annullare disdire disdici elimina meno oltre dopo excluir depois \
+    off out",
+);
+
+/// The suggested reply that a text is: by its label, or by a number that can only be its place in the list.
+pub(crate) fn chosen(labels: &[&str], typed: &str, facts: &Facts) -> Option<usize> {
+    if labels.is_empty() {
+        return None;
+    }
+    let labels: Vec<String> = labels.iter().map(|label| (*label).to_owned()).collect();
+    let text = own_words(typed, &labels);
+    exact(&labels, &text).or_else(|| {
+        let numbers = labels
+            .iter()
+            .map(|label| label_words(label).iter().filter_map(|word| word.parse().ok()).collect());
+        match by_number(
+            only(words(&text).iter())?.parse().ok()?,
+            &labels,
+            &numbers.collect::<Vec<_>>(),
+            facts,
+        ) {
+            Reading::Sure(index) => Some(index),
+            Reading::Unsure(_) => None,
+        }
+    })
+}
+
+pub(super) fn read(reader: &Reader<'_>, text: &str) -> Option<Reading<usize>> {
+    let labels = &reader.question.choices;
+    if let Some(index) = exact(labels, text).or_else(|| by_yes_or_no(reader, text)) {
+        return Some(Reading::Sure(index));
+    }
+    let typed = words(text);
+    let reading = numbered(reader, &typed).or_else(|| mentioned(reader, text)).or_else(|| {
+        let first_line = text.lines().next()?;
+        let index = chosen(&labels.iter().map(String::as_str).collect::<Vec<_>>(), first_line, reader.facts)?;
+        Some(Reading::new(index, false))
+    })?;
+    let reading = reading.filter_map(|index| (!splits_negation(labels.get(index)?, text)).then_some(index));
+    Some(reading.sure_only_if(!has_doubtful_sign(text)))
+}
+
+/// "No, funciona" has the words of "No funciona", and the opposite meaning.
+fn splits_negation(label: &str, text: &str) -> bool {
+    let clauses: Vec<Vec<String>> = text.split([',', '.', '!', ';', ':', '-', '\n']).map(words).collect();
+    let is_only_first =
+        clauses[0].len() == 1 && NEGATIONS.has_any(&clauses[0]) && !NEGATIONS.has_any(&clauses[1..].concat());
+    is_only_first && label_words(label).len() > 1 && yes_no::of_label(label).is_none()
+}
+
+fn has_doubtful_sign(text: &str) -> bool {
+    let is_negative = text.strip_prefix('-').is_some_and(|rest| rest.starts_with(char::is_numeric));
+    is_negative || text.contains(['?', '+', '<', '>', '👎', '❌', '🚫'])
+}
+
+/// "2.5" has the words of "2-5".
+fn has_fraction(text: &str) -> bool {
+    text.as_bytes().windows(3).any(|signs| matches!(signs, [b'0'..=b'9', b'.' | b',', b'0'..=b'9']))
+}
+
+fn label_words(label: &str) -> Vec<String> {
+    words(&normalize(label))
+}
+
+/// The label itself, or its line in a numbered list.
+fn exact(labels: &[String], text: &str) -> Option<usize> {
+    let (bare, typed) = (plain(text), words(text));
+    let has_same_words = |index: &usize| {
+        let label = label_words(&labels[*index]);
+        let Some((first, rest)) = typed.split_first() else { return false };
+        let is_line = *first == (index + 1).to_string() && rest == label && !rest.is_empty();
+        let signs_matter = has_doubtful_sign(text)
+            || labels[*index].contains(['<', '>'])
+            || splits_negation(&labels[*index], text)
+            || has_fraction(text) != has_fraction(&labels[*index]);
+        (typed == label || is_line) && !signs_matter
+    };
+    let same = labels.iter().position(|label| plain(&normalize(label)) == bare);
+    same.or_else(|| only((0..labels.len()).filter(has_same_words)))
+}
+
+fn by_yes_or_no(reader: &Reader<'_>, text: &str) -> Option<usize> {
+    let labels = &reader.question.choices;
+    // An explanation could name a third choice, or contradict the rest of a longer label.
+    let is_plain_pair = labels.len() == 2 && labels.iter().all(|label| yes_no::bare(label).is_some());
+    let is_yes = yes_no::bare(text).or_else(|| yes_no::explained(text, reader).filter(|_| is_plain_pair))?;
+    only((0..labels.len()).filter(|index| yes_no::of_label(&labels[*index]) == Some(is_yes)))
+}
+
+fn is_filler(word: &str) -> bool {
+    (COURTESY.has(word) || FILLERS.has(word) || OPTION.has(word) || AROUND_CHOICES.has(word))
+        && !NEGATIONS.has(word)
+}
+
+/// An answer such as "2", "option two" or "the second one".
+fn numbered(reader: &Reader<'_>, typed: &[String]) -> Option<Reading<usize>> {
+    let labels = &reader.question.choices;
+    let rest: Vec<&String> = typed.iter().filter(|word| !is_filler(word) && !VALUE_NAMES.has(word)).collect();
+    let word = match rest[..] {
+        [word] => word,
+        [word, one] if one == "one" => word,
+        _ => return None,
+    };
+    let is_bare = typed.iter().all(|other| {
+        other == word || [COURTESY, OPTION, VALUE_NAMES, DEFINITE_ARTICLES].iter().any(|list| list.has(other))
+    });
+    if let Some(index) = ORDINALS.iter().position(|ordinal| ordinal.has(word)) {
+        let is_in_label = labels.iter().any(|label| ORDINALS[index].has_any(&label_words(label)));
+        // "Just a second" asks for patience.
+        return (!is_in_label).then(|| Reading::new(index, is_bare));
+    }
+    if LAST.has(word) && !labels.iter().any(|label| LAST.has_any(&label_words(label))) {
+        return Some(Reading::new(labels.len().checked_sub(1)?, is_bare));
+    }
+    let value =
+        |word: &String| word.parse().ok().or_else(|| number_words::in_sentence(word, reader.language));
+    let number = value(word).filter(|_| rest.len() == 1)?;
+    if OPTION.has_any(typed) && !labels.iter().any(|label| OPTION.has_any(&label_words(label))) {
+        return Some(Reading::Sure(usize::try_from(number).ok()?.checked_sub(1)?));
+    }
+    let numbers: Vec<Vec<u64>> =
+        labels.iter().map(|label| label_words(label).iter().filter_map(value).collect()).collect();
+    let is_in_label = numbers.iter().any(|own| own.contains(&number));
+    Some(by_number(number, labels, &numbers, reader.facts).sure_only_if(is_bare || is_in_label))
+}
+
+/// A number may be in a label, or be a place in the list. `numbers` has those of each label.
+fn by_number(number: u64, labels: &[String], numbers: &[Vec<u64>], facts: &Facts) -> Reading<usize> {
+    let place = (1..).zip(0..labels.len()).find(|(place, _)| *place == number).map(|(_, index)| index);
+    let mut named: Vec<usize> = (0..labels.len()).filter(|index| numbers[*index].contains(&number)).collect();
+    let shows_places = !facts.shows_buttons(labels);
+    match (&named[..], place) {
+        ([], Some(place)) => {
+            let has_counts = labels.iter().zip(numbers).any(|(label, own)| {
+                let is_ordinal = label.contains(['ª', 'º']);
+                !is_ordinal && own.iter().any(|count| (1..=CHOICES_MAX as u64).contains(count))
+            });
+            Reading::new(place, shows_places || !has_counts)
+        }
+        (&[index], Some(place)) if index == place && shows_places => Reading::Sure(index),
+        (&[index], _) if place.is_none() || !shows_places => {
+            Reading::new(index, !excludes_its_number(&labels[index]))
+        }
+        _ => {
+            named.extend(place.filter(|place| shows_places && !named.contains(place)));
+            Reading::Unsure(named)
+        }
+    }
+}
+
+/// Whether a label is like "Under 18" or "Más de 5".
+fn excludes_its_number(label: &str) -> bool {
+    let own = label_words(label);
+    let begins_with_more = own.first().is_some_and(|word| Words("mas plus piu mais").has(word));
+    begins_with_more || REVERSALS.has_any(&own) || NEGATIONS.has_any(&own) || label.contains(['<', '>'])
+}
+
+/// How well an answer names a label. A later variant is better.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Mention {
+    /// It has a word of the label, perhaps misspelt, among others.
+    Word,
+    /// It has the label among other words.
+    InSentence,
+    /// It is a part of the label that keeps its meaning.
+    Part,
+    /// It is the label with nothing but courtesy around it.
+    Whole,
+}
+
+/// The words of a text, in one spelling for "three" and "3", or for "ü" and "ue".
+fn comparable(text: &str, language: Language) -> Vec<String> {
+    let text = normalize(text).to_lowercase().replace("n't", " not").replace("dont ", "do not ");
+    let own = number_words::in_digits(&words_and_numbers(&text), language);
+    let respell = |word: String| match language {
+        Language::German => word.replace("ae", "a").replace("oe", "o").replace("ue", "u").replace('ß', "ss"),
+        Language::French if word == "pas" => "non".to_owned(),
+        Language::Portuguese if word == "n" => "nao".to_owned(),
+        _ => word,
+    };
+    // In Portuguese, "no" means "in the".
+    own.into_iter().filter(|word| word != "no" || language != Language::Portuguese).map(respell).collect()
+}
+
+fn mentioned(reader: &Reader<'_>, text: &str) -> Option<Reading<usize>> {
+    let typed = &comparable(text, reader.language);
+    let labels: Vec<Vec<String>> =
+        reader.question.choices.iter().map(|label| comparable(label, reader.language)).collect();
+    let is_common = |word: &String| {
+        reader.is_in_question(word) || labels.iter().filter(|label| label.contains(word)).count() > 1
+    };
+    let mentions: Vec<Option<Mention>> =
+        labels.iter().map(|label| mention(label, typed, &is_common)).collect();
+    let best = mentions.iter().copied().max()??;
+    let index = only((0..labels.len()).filter(|index| mentions[*index] == Some(best)))?;
+    let is_in_both = |other: &Vec<String>| typed.iter().all(|word| is_filler(word) || other.contains(word));
+    let is_shared = labels.iter().filter(|label| is_in_both(label)).count() > 1;
+    // "Leeds to York" is not "York to Leeds".
+    let places = labels[index]
+        .iter()
+        .filter(|word| !is_filler(word))
+        .filter_map(|word| typed.iter().position(|own| own == word));
+    let is_named = best == Mention::Whole || best == Mention::Part && !is_shared;
+    Some(Reading::new(
+        index,
+        is_named && places.is_sorted() && has_fraction(text) == has_fraction(&reader.question.choices[index]),
+    ))
+}
+
+/// A common word is in the question or in several labels.
+fn mention(label: &[String], typed: &[String], is_common: &dyn Fn(&String) -> bool) -> Option<Mention> {
+    if label.is_empty() || NEGATIONS.has_any(label) != NEGATIONS.has_any(typed) {
+        return None;
+    }
+    let is_in = |list: &[String], word: &str| list.iter().any(|other| is_same_stem(other, word));
+    let is_telling = |word: &&String| word.len() >= WORD_MIN && !is_filler(word) && !NEGATIONS.has(word);
+    let missing: Vec<&String> = label.iter().filter(|word| !is_in(typed, word)).collect();
+    let negations = |list: &[String]| list.iter().filter(|word| NEGATIONS.has(word)).count();
+    let mut others = typed.iter().filter(|word| !is_in(label, word));
+    // A label as short as "Yes" or "No" changes its meaning with any word around it.
+    let is_bare = match label.iter().all(|word| is_filler(word) || NEGATIONS.has(word)) {
+        true => others.all(|word| is_thanks(word)),
+        false => negations(label) == negations(typed) && others.all(|word| is_filler(word)),
+    };
+    if missing.is_empty() {
+        return Some(if is_bare { Mention::Whole } else { Mention::InSentence });
+    }
+    let keeps_meaning =
+        missing.iter().all(|word| !REVERSALS.has(word) && !NEGATIONS.has(word) && !has_digit(word));
+    // The first word carries the meaning: "working" is not "Stopped working".
+    let has_beginning = label
+        .iter()
+        .find(|word| !is_filler(word) && (!OPENERS.has(word) || is_in(typed, word)))
+        .is_some_and(|word| is_in(typed, word) || is_common(word));
+    if is_bare
+        && keeps_meaning
+        && has_beginning
+        && label.iter().filter(is_telling).any(|word| is_in(typed, word))
+    {
+        return Some(Mention::Part);
+    }
+    let is_typed = |word: &String| typed.iter().filter(is_telling).any(|other| is_alike(word, other));
+    label.iter().filter(is_telling).any(is_typed).then_some(Mention::Word)
+}
+
+fn is_thanks(word: &str) -> bool {
+    COURTESY.has(word) && yes_no::bare(word).is_none()
+}
+
+fn is_alike(one: &str, other: &str) -> bool {
+    let errors_max = if one.len() >= 8 { 2 } else { 1 };
+    one.starts_with(other) || other.starts_with(one) || strsim::osa_distance(one, other) <= errors_max
+}

@@ -1,0 +1,75 @@
+//! The words that several readers know.
+
+/// Words in lower case and without accents, divided by spaces. An apostrophe divides a word: "don't" is "don" and "t".
+#[derive(Debug, Clone, Copy)]
+pub(super) struct Words(pub(super) &'static str);
+
+impl Words {
+    pub(super) fn has(self, word: &str) -> bool {
+        self.0.split(' ').any(|known| known == word)
+    }
+
+    pub(super) fn has_any(self, words: &[String]) -> bool {
+        words.iter().any(|word| self.has(word))
+    }
+}
+
+pub(super) const COURTESY: Words = Words(
+    "please pls plz thanks thank thx ty cheers you hi hello hey well ok okay sure yes yeah yep sorry oh ah hmm \
+    por favor porfa porfavor gracias muchas hola buenas vale claro pues bueno si perdon \
+    bitte danke dank vielen hallo moin ja gern gerne klar also \
+    merci beaucoup svp stp vous plait bonjour bonsoir salut oui alors voila euh \
+    per favore piacere grazie ciao salve buongiorno buonasera certo allora \
+    obrigado obrigada obg pf pfv ola oi sim entao \
+    unfortunately leider bjr malheureusement purtroppo infelizmente \
+    hiya moin gruezi servus",
+);
+
+/// Articles, pronouns and verbs that introduce an answer.
+pub(super) const FILLERS: Words = Words(
+    "it its s is was are am be the a an my our i im we us me m re d ll ve want need like would will take choose pick \
+    prefer go have got that thats this here there about regarding for of on at to in with just use \
+    es son era fue seria somos seremos soy el la los las lo un una mi mis yo quiero quisiera queria necesito prefiero \
+    gustaria elijo tengo sobre para de del al en con este esta aqui que solo \
+    ist sind war ware waren bin lautet der die das den dem ein eine einen mein meine meinen meiner ich wir mir mich \
+    mochte hatte brauche nehme habe hab geht um wegen fur zum zur mit hier nur \
+    c est etait sont sommes serons sera suis ce ca le les l une mon ma mes je j nous moi il veux voudrais souhaite \
+    prefere prends choisis ai pour du des au avec voici concerne \
+    e sono siamo saremo gli mio mia io vorrei voglio preferisco scelgo ho di della dell ecco questo questa \
+    sao foi sou o os as uma meu minha eu quero gostaria preciso prefiro tenho pra do da no na em com segue \
+    were them fueron serian nehm eccolo eccola pro foram pode ser \
+    can sie agit direi dovrebbe essere simply simplemente einfach simplement semplicemente simplesmente",
+);
+
+/// Words that name a value without saying which.
+pub(super) const VALUE_NAMES: Words =
+    Words("number num nr n code ref reference id numero nro codigo referencia nummer codice riferimento");
+
+pub(super) const NEGATIONS: Words = Words(
+    "no not t dont doesnt didnt isnt wasnt cant cannot wont havent never neither nor none nothing without except \
+    ni nunca ningun ninguno ninguna nada sin tampoco excepto salvo \
+    nicht nein kein keine keinen keiner nie nichts ohne weder außer ausser \
+    non ne pas jamais aucun aucune rien sans sauf \
+    nessun nessuno nessuna niente senza tranne \
+    nao nem nenhum nenhuma sem exceto",
+);
+
+/// Words of uncertainty, of alternatives, and of values that no longer hold.
+pub(super) const HEDGES: Words = Words(
+    "or but maybe perhaps if unless either instead wrong former previous lost forgot wait ends ending starts \
+    pero quiza quizas depende antiguo antigua viejo anterior equivocado incorrecto perdi espera termina acaba empieza \
+    oder aber vielleicht eventuell wenn falls statt alte alten fruher falsch falsche verloren vergessen endet beginnt \
+    ou mais peut ancien ancienne faux mauvais perdu oublie finit termine commence \
+    oppure forse dipende vecchio vecchia sbagliato sbagliata perso finisce inizia \
+    mas talvez antigo antiga errado errada esqueci comeca",
+);
+
+/// Words near a phone number or an e-mail address that may not be the one asked for.
+pub(super) const OTHER_ADDRESS: Words = Words(
+    "old was used your from wrote called tried order invoice account fax \
+    era vuestro escribi llame pedido factura cuenta dni \
+    war ihre eure geschrieben angerufen bestellung bestellnummer rechnung kundennummer \
+    etait votre ecrit appele commande facture \
+    vostro vostra scritto chiamato ordine fattura \
+    vosso escrevi liguei encomenda fatura nif cpf",
+);

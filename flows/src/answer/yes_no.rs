@@ -1,0 +1,116 @@
+//! The ways to say yes and no.
+
+use super::text::{clauses, normalize};
+use super::vocabulary::{COURTESY, HEDGES, NEGATIONS, Words};
+use super::{Language, Reader};
+use crate::plain::words;
+
+const YES: Words = Words("yes yeah yep yup yea si sip ja jawohl jep jo oui ouais sim");
+const NO: Words = Words("no nope nah nop nein nee non nan nao");
+/// These agree when they stand alone. Before other words they may only begin a sentence.
+const AGREEMENT: Words = Words(
+    "y ok okay sure correct right exactly absolutely definitely course s vale claro correcto exacto dale supuesto acuerdo \
+    j klar genau richtig stimmt gerne gern naturlich accord exact exactement volontiers absolument \
+    certo certamente esatto giusto isso correto exato certeza",
+);
+const THANKS: Words = Words("thanks thank gracias danke merci grazie obrigado obrigada");
+const WITH_AGREEMENT: Words =
+    Words("of that thats it is eso es que de das d c est ca il bien sur va bene com mesmo");
+const DECISIONS: Words = Words(
+    "keep leave cancel stop mantener dejalo cancelar cancela behalten stornieren kundigen \
+    garder gardez annuler annulez mantenere annulla annullare manter",
+);
+const RESERVATIONS: Words = Words(
+    "idea know sure actually only first later yet se solo luego ahnung weiß weiss doch nur erst sais idee seulement ma so sei",
+);
+
+/// The meaning of a text that says nothing but yes or no.
+pub(super) fn bare(text: &str) -> Option<bool> {
+    let typed: Vec<String> = words(text).iter().map(|word| without_drawl(word)).collect();
+    let phrase = typed.join(" ");
+    if [
+        "not yet",
+        "todavia no",
+        "aun no",
+        "noch nicht",
+        "pas encore",
+        "non ancora",
+        "ainda nao",
+        "leider nicht",
+        "not really",
+        "afraid not",
+        "pas du tout",
+        "para nada",
+        "per niente",
+    ]
+    .contains(&phrase.as_str())
+    {
+        return Some(false);
+    }
+    // These decline as often as they agree.
+    if ["it is ok", "it s ok", "that s ok", "thats ok", "it s okay", "that s okay"]
+        .iter()
+        .any(|start| phrase.starts_with(start))
+    {
+        return None;
+    }
+    let is_yes = YES.has_any(&typed)
+        || AGREEMENT.has_any(&typed)
+            && (typed.len() == 1 || typed.iter().any(|word| word.len() > 1 && AGREEMENT.has(word)))
+        || ["bien sur", "va bene", "c est ca", "eso es"].contains(&phrase.as_str())
+        || text.contains(['👍', '👌', '✅', '✔']);
+    let is_no = NO.has_any(&typed) || phrase == "n" || text.contains(['👎', '❌']);
+    let is_known = |word: &String| {
+        let is_agreement = [YES, AGREEMENT, WITH_AGREEMENT].iter().any(|list| list.has(word));
+        COURTESY.has(word) || if is_yes { is_agreement } else { NO.has(word) || word == "n" }
+    };
+    (is_yes != is_no && typed.iter().all(is_known) && !text.contains('?')).then_some(is_yes)
+}
+
+/// The meaning of a yes or no with an explanation, such as "No, it is still broken".
+pub(super) fn explained(text: &str, reader: &Reader<'_>) -> Option<bool> {
+    let typed = words(text);
+    let first_clause = *clauses(text).first()?;
+    let echoes_question = |word: &String| {
+        reader.question_words.iter().any(|asked| asked.len() > 4 && strsim::osa_distance(asked, word) <= 1)
+    };
+    let (is_yes, length) = match (bare(first_clause), &typed[..]) {
+        // "OK, …" may only acknowledge the question.
+        (Some(_), [first, ..]) if Words("ok okay right vale").has(first) => return None,
+        (Some(is_yes), _) => (is_yes, words(first_clause).len()),
+        // "Si" also means "if", and the Portuguese "já" means "already".
+        (None, [first, rest @ ..]) if YES.has(first) => {
+            let has_other_meaning = first == "si" || first == "ja" && reader.language != Language::German;
+            (!has_other_meaning || rest.iter().all(echoes_question)).then_some((true, 1))?
+        }
+        (None, [first, second, ..]) if NO.has(first) && THANKS.has(second) => (false, 2),
+        // Portuguese repeats the verb: "sou sim".
+        (None, [_, last]) if last == "sim" => (true, 0),
+        _ => return None,
+    };
+    let rest = typed.get(length..)?;
+    let opposite = if is_yes { NEGATIONS } else { YES };
+    let has_reservation = [opposite, HEDGES, RESERVATIONS].iter().any(|list| list.has_any(rest));
+    // To "Cancel it?", both "yes, keep it" and "no, cancel it" contradict themselves.
+    let contradicts = match is_yes {
+        true => rest.iter().any(|word| DECISIONS.has(word) && !echoes_question(word)),
+        false => !NEGATIONS.has_any(rest) && rest.iter().any(echoes_question),
+    };
+    (!has_reservation && !contradicts && !text.contains('?')).then_some(is_yes)
+}
+
+/// The meaning of a label such as "Yes" or "No, keep it". "No signal" has none.
+pub(super) fn of_label(label: &str) -> Option<bool> {
+    let label = normalize(label);
+    let first = label.split([',', '-', ':', '(']).next()?;
+    let first_words = words(first);
+    bare(first).filter(|_| first_words.is_empty() || YES.has_any(&first_words) || NO.has_any(&first_words))
+}
+
+/// "Yesss" and "nooo" without their repeated letters.
+fn without_drawl(word: &str) -> String {
+    let mut letters: Vec<char> = word.chars().collect();
+    letters.dedup();
+    let short: String = letters.into_iter().collect();
+    if YES.has(&short) || short == "no" { short } else { word.to_owned() }
+}

@@ -1,0 +1,91 @@
+//! The message that an answer must follow. Only the caller knows when a message was sent and what a reply refers to.
+
+use super::machine::Machine;
+use super::state::Phase;
+use super::{Effect, Run};
+use crate::answer::confirmation::agreement;
+use crate::format::{Action, Expected, Question};
+use crate::limits::{FRAGMENTS_MAX, REPEATS_MAX, TEXT_MAX};
+use crate::plain::{cut, words};
+use crate::{Program, person};
+
+/// The question or confirmation that a customer's message would answer.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Prompt {
+    /// The number of its message, once the caller has [noted](Run::note_prompt) it.
+    pub message: Option<i64>,
+    /// Our earlier messages from this time on introduce the question, so a reply to one of them answers it too.
+    pub introduced_at: Option<i64>,
+}
+
+impl Run {
+    fn question<'a>(&self, program: &'a Program) -> Option<&'a Question> {
+        match (&self.phase, &program.step(&self.place)?.action) {
+            (Phase::Asking { .. }, Action::Question(question)) => Some(question),
+            _ => None,
+        }
+    }
+
+    /// None if the run asks nothing, or the text is a wish for a person, which counts at any time.
+    #[must_use]
+    pub fn prompt(&self, program: &Program, text: &str) -> Option<Prompt> {
+        if self.question(program)?.expects != Expected::Text && person::is_wished(text) {
+            return None;
+        }
+        if let Some(doubt) = self.doubt.as_ref().filter(|_| agreement(text).is_some()) {
+            return Some(Prompt { message: doubt.message, introduced_at: None });
+        }
+        let former = self.path.iter().rev().find(|passage| {
+            program
+                .step(&passage.place)
+                .is_some_and(|step| matches!(step.action, Action::Question(_) | Action::Bot(_)))
+        });
+        Some(Prompt {
+            message: self.question_message,
+            introduced_at: Some(former.map_or(self.began_at, |passage| passage.at)),
+        })
+    }
+
+    /// Notes the number of the run's latest message, for a prompt that has none yet.
+    pub fn note_prompt(&mut self, number: i64) {
+        self.question_message.get_or_insert(number);
+        if let Some(doubt) = &mut self.doubt {
+            doubt.message.get_or_insert(number);
+        }
+    }
+
+    /// Whether a text is the label of a choice that the customer has now.
+    #[must_use]
+    pub fn offers(&self, program: &Program, text: &str) -> bool {
+        let choice = self.question(program).filter(|question| question.expects == Expected::Choice);
+        let own = choice.into_iter().flat_map(|question| &question.choices);
+        let suggested = self
+            .offered
+            .iter()
+            .filter(|_| matches!(self.phase, Phase::Asking { .. } | Phase::Listening { .. }));
+        own.chain(suggested.map(|choice| &choice.label)).any(|label| words(label) == words(text))
+    }
+
+    /// Keeps a message that was written before the question, for a later virtual agent.
+    pub fn keep_early(&mut self, text: &str) {
+        if self.unheard.len() < FRAGMENTS_MAX {
+            self.unheard.push(cut(text, TEXT_MAX));
+        }
+    }
+
+    /// Says the open question or confirmation again. That costs no try, and moves no deadline.
+    pub fn repeat_prompt(&mut self, program: &Program, now: i64) -> Vec<Effect> {
+        let Some(question) = self.question(program).filter(|_| self.repeats < REPEATS_MAX) else {
+            return Vec::new();
+        };
+        self.repeats += 1;
+        let suggestion = self.doubt.as_ref().map(|doubt| doubt.value.clone());
+        let mut machine = Machine { program, run: self, now, effects: Vec::new() };
+        match suggestion {
+            Some(value) => machine.say_confirmation(question, &value),
+            // Its text has been said before, so it has no fault.
+            None => machine.say_question(question, &question.text).unwrap_or_default(),
+        }
+        machine.effects
+    }
+}
