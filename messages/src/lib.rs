@@ -106,7 +106,7 @@ pub use schema::SCHEMA;
 pub use store::{
     Bucket, BucketName, Clock, DAY_MS, Db, Error, Location, Result, Store, Tx, Wording, args, new_id, wording,
 };
-pub use store::{attendance, blobs, copy, jobs, leases, master, rotation, seal, sql};
+pub use store::{attendance, blobs, copy, jobs, leases, master, pool, rotation, seal, sql};
 
 /// Opens and migrates a store. A new store gets a new key file, unless there is one.
 pub async fn open(location: &Location, key_file: &std::path::Path, clock: Clock) -> Result<Store> {

@@ -19,6 +19,7 @@ mod keys;
 pub mod leases;
 mod location;
 pub mod master;
+pub mod pool;
 pub mod rotation;
 pub mod schema;
 pub mod seal;
