@@ -20,6 +20,7 @@ pub mod http;
 pub mod incoming;
 mod line;
 pub mod media_types;
+pub mod memory;
 pub mod messenger;
 mod meta;
 pub mod oauth;

@@ -84,6 +84,9 @@ pub type Departure<'a> = BoxFuture<'a, Result<Vec<String>, Fault>>;
 /// Takes what a listener has read.
 #[async_trait]
 pub trait Sink: Send + Sync {
+    /// The id of the account whose share of memory the listener uses.
+    fn account(&self) -> &str;
+
     /// Stores events, and then the cursor after them. Without events it notes that the source answers.
     async fn take(&self, events: Vec<Event>, cursor: String) -> Result<(), Fault>;
 }

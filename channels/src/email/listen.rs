@@ -7,11 +7,11 @@ use super::imap::Inbox;
 use super::set_aside;
 use super::settings::Settings;
 use crate::incoming::Event;
-use crate::{Cause, Fault, Sink};
+use crate::{Cause, Fault, Sink, memory};
 use serde::{Deserialize, Serialize};
 use std::convert::Infallible;
+use store::pool::Pool;
 use store::{Clock, DAY_MS};
-use tokio::sync::{Semaphore, SemaphorePermit};
 
 /// Mails whose sizes are asked for at once.
 const PAGE: usize = 200;
@@ -21,7 +21,7 @@ const BATCH_BYTES_MAX: u32 = 4 << 20;
 const MAIL_BYTES_MAX: u32 = 50 << 20;
 const BEGINNING_BYTES: u32 = 256 << 10;
 /// The mails that an instance reads at once, over all mailboxes. Each is in memory about three times.
-static READING_MIB: Semaphore = Semaphore::const_new(64);
+static READING_MIB: Pool = Pool::new(memory::SHARES);
 /// Mails do not get their UIDs in the exact order of their arrival.
 const DISORDER_MS: i64 = 600_000;
 
@@ -159,7 +159,7 @@ async fn read_page(
         }
         let length = if rest[0].uid <= cursor.singly_until { 1 } else { batch_length(rest) };
         let (batch, later) = rest.split_at(length);
-        let _room = reserve_memory(batch).await;
+        let _room = READING_MIB.take(sink.account(), &cursor.mailbox, mib_of(batch)).await;
         let fetched = match fetch_batch(inbox, batch, cursor).await {
             Ok(fetched) => fetched,
             Err(fault) => {
@@ -202,7 +202,7 @@ async fn retry_withheld(
         if age > RETRY_FOR_MS {
             cursor.withheld.retain(|one| one.mail != mail);
         }
-        let _room = reserve_memory(&[mail]).await;
+        let _room = READING_MIB.take(sink.account(), &cursor.mailbox, mib_of(&[mail])).await;
         match fetch(inbox, &[mail], cursor.began_at).await.map(|mut arrivals| arrivals.pop().flatten()) {
             Ok(None) => {}
             Ok(Some(arrival)) => {
@@ -240,9 +240,8 @@ async fn list(inbox: &mut Inbox, uids: &[u32]) -> Result<Vec<Listed>, Fault> {
     Ok(listed)
 }
 
-async fn reserve_memory(batch: &[Listed]) -> Option<SemaphorePermit<'static>> {
-    let mib = batch.iter().map(|one| one.bytes.min(MAIL_BYTES_MAX)).sum::<u32>().div_ceil(1 << 20);
-    READING_MIB.acquire_many(mib).await.ok()
+fn mib_of(batch: &[Listed]) -> usize {
+    memory::mib(batch.iter().map(|one| one.bytes.min(MAIL_BYTES_MAX) as usize).sum())
 }
 
 async fn read(settings: &Settings, arrivals: Vec<Arrival>) -> Result<Vec<Event>, Fault> {

@@ -16,23 +16,22 @@ use crate::{Language, Period, Question, Rights, pace};
 use figures::{Evaluation, Figures};
 use fold::Fold;
 use messages::facts::Fact;
+use messages::pool::{Pool, Shares};
 use messages::{Db, Result, Store};
 use plan::Read;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
-use tokio::sync::Semaphore;
 
 /// Rows of an answer: a year of quarter-hours fits.
 pub const ROWS_MAX: usize = 40_000;
-/// Questions that a process holds in memory. Others wait.
-const QUESTIONS_MAX: usize = 16;
 /// The sums that are read at once are about this large,
 const PIECE_BYTES: usize = 1 << 20;
 /// and between so many rows.
 const PIECE_ROWS_MIN: usize = 32;
 const PIECE_ROWS_MAX: usize = 2_048;
 
-static QUESTIONS: Semaphore = Semaphore::const_new(QUESTIONS_MAX);
+/// Questions that a process holds in memory, by account and domain. Others wait.
+static QUESTIONS: Pool = Pool::new(Shares { total: 24, per_account: 12, per_destination: 12 });
 
 /// Answers a question within a reader's rights. Keys are named in the language.
 pub async fn answer(
@@ -53,7 +52,9 @@ pub async fn answer_within(
     rows_max: usize,
 ) -> Result<Answer> {
     question.check()?;
-    let _place = QUESTIONS.acquire().await.expect("the semaphore is never closed");
+    let sql = "SELECT account FROM domain WHERE id = $1";
+    let account: String = store.one(sql, messages::args![rights.domain]).await?.unwrap_or_default();
+    let _place = QUESTIONS.take(&account, &rights.domain, 1).await;
     let inquiry = Inquiry::prepare(store, rights, question, language, rows_max).await?;
     let former_period = question.compares.then(|| question.period.former());
     let time =

@@ -31,7 +31,7 @@ fn limits(lane: Lane) -> Limits {
         Lane::Provider => (512, 256, 32),
         // A bot may think for minutes.
         Lane::Flow => (1_024, 512, 256),
-        Lane::Notice => (8, 8, 8),
+        Lane::Notice => (12, 8, 6),
         Lane::Rule => (8, 6, 4),
         // Services limit their rates, and the requests under way at a 429 are refused too.
         Lane::Automation => (256, 64, 8),

@@ -141,6 +141,10 @@ struct Intake<'a> {
 
 #[async_trait]
 impl Sink for Intake<'_> {
+    fn account(&self) -> &str {
+        &self.entrance.account
+    }
+
     async fn take(&self, events: Vec<Event>, cursor: String) -> std::result::Result<(), Fault> {
         let Self { listener, entrance } = self;
         ingest::take_all(&listener.tier.store, entrance, events).await.map_err(store_fault)?;

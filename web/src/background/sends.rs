@@ -3,7 +3,7 @@
 use super::retry;
 use crate::provider::Opened;
 use crate::{Result, Tier, file_links};
-use channels::{Capabilities, Cause, Fault};
+use channels::{Capabilities, Cause, Fault, memory};
 use messages::deliveries::{Delivery, State};
 use messages::entrances::{self, Entrance};
 use messages::health::{self, Kind};
@@ -11,18 +11,17 @@ use messages::jobs::{self, failures};
 use messages::message::Mark;
 use messages::outbox::Job;
 use messages::pace::{self, Turn};
+use messages::pool::Pool;
 use messages::sending::{self, Answer};
 use messages::threads::{self, Thread};
 use messages::{DAY_MS, Tx};
 use std::time::Duration;
-use tokio::sync::Semaphore;
 
 /// Age at which an answer is given up.
 const PATIENCE_MS: i64 = DAY_MS;
 const PAUSE_MAX_MS: i64 = 300_000;
-/// The files that an instance has in memory for sends. A larger message takes all of it.
-const FILES_MIB_MAX: usize = 64;
-static FILES_MIB: Semaphore = Semaphore::const_new(FILES_MIB_MAX);
+/// The files that an instance has in memory for sends.
+static FILES_MIB: Pool = Pool::new(memory::SHARES);
 
 type Outcome = std::result::Result<Vec<String>, Fault>;
 
@@ -96,8 +95,8 @@ async fn attempt(
     answer: Answer,
 ) -> Result<Outcome> {
     let opened = Opened::of(tier, entrance).await?;
-    let mib = answer.file_bytes().div_ceil(1 << 20).min(FILES_MIB_MAX);
-    let _room = FILES_MIB.acquire_many(mib as u32).await;
+    let mib = memory::mib(answer.file_bytes());
+    let _room = FILES_MIB.take(&entrance.account, &entrance.touchpoint, mib).await;
     let mut outgoing = answer.load(&tier.store, thread).await?;
     for file in &mut outgoing.files {
         file.link = file_links::address(tier, &thread.id, number, file);

@@ -38,6 +38,11 @@ pub(crate) enum Client {
 }
 
 impl Client {
+    pub(super) fn key(&self) -> &str {
+        let (Self::Address(key) | Self::App(key) | Self::User(key)) = self;
+        key
+    }
+
     pub(super) fn values_max(&self) -> usize {
         if matches!(self, Self::User(_)) { STAFF_VALUES_MAX } else { VALUES_MAX }
     }

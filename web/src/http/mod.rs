@@ -20,7 +20,7 @@ pub(crate) use incoming::{Framing, Incoming, Whole, too_slow};
 pub(crate) use input::{Input, mistyped};
 pub(crate) use limiter::{Limiter, Rate};
 pub(crate) use paced::paced;
-pub(crate) use request::{Port, Request, apart};
+pub(crate) use request::{Port, Request, apart, apart_for};
 pub(crate) use server::serve;
 
 use crate::{Problem, Result, Tier};

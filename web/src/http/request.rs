@@ -7,14 +7,16 @@ use access::tls::Peer;
 use axum::extract::FromRequest;
 use axum::http::request::Parts;
 use axum::http::uri::Authority;
+use messages::pool::{Pool, Shares};
 use serde::de::DeserializeOwned;
 use std::convert::Infallible;
 use std::net::IpAddr;
 use std::sync::Arc;
-use tokio::sync::Semaphore;
 
 /// Large bodies that are parsed at once. Each is in memory up to four times meanwhile.
-static PARSERS: Semaphore = Semaphore::const_new(2);
+static PARSERS: Pool = Pool::new(Shares { total: 3, per_account: 2, per_destination: 1 });
+/// The share of the parsers for the bodies of requests, which may come before any account is known.
+const NO_ACCOUNT: &str = "";
 
 /// The audience of a port.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -182,15 +184,25 @@ impl Request {
             let tree_room = tier.bodies.take(&sender, tree_bytes)?;
             Result::Ok((convert(input)?, room.into_iter().chain([tree_room]).collect()))
         };
-        let (input, rooms) = if is_small { parse() } else { apart(parse).await? }?;
+        let (input, rooms) =
+            if is_small { parse() } else { apart_for(NO_ACCOUNT, self.sender.key(), parse).await? }?;
         self.rooms = rooms;
         Ok(input)
     }
 }
 
-/// Runs a parser on another thread than those that serve requests.
+/// Runs a parser on another thread than those that serve requests. All unknown senders share one turn.
 pub(crate) async fn apart<T: Send + 'static>(parse: impl FnOnce() -> T + Send + 'static) -> Result<T> {
-    let permit = PARSERS.acquire().await.map_err(Problem::unavailable)?;
+    apart_for(NO_ACCOUNT, "", parse).await
+}
+
+/// The same within the share of an account, and of one of its users or apps.
+pub(crate) async fn apart_for<T: Send + 'static>(
+    account: &str,
+    client: &str,
+    parse: impl FnOnce() -> T + Send + 'static,
+) -> Result<T> {
+    let permit = PARSERS.take(account, client, 1).await;
     let parsed = tokio::task::spawn_blocking(move || {
         let _permit = permit;
         parse()

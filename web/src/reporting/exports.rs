@@ -7,6 +7,7 @@ use axum::body::{Body, Bytes};
 use axum::http::header;
 use axum::response::Response;
 use futures::stream::{self, BoxStream, StreamExt, TryStreamExt};
+use messages::pool::{Permit, Pool, Shares};
 use opentelemetry::KeyValue;
 use opentelemetry::metrics::Counter;
 use reports::exports::{ListFile, Listing};
@@ -14,14 +15,13 @@ use reports::sheets::{self, Style, Titled};
 use reports::{Answer, Period};
 use std::sync::Arc;
 use std::time::Duration;
-use tokio::sync::{OwnedSemaphorePermit, Semaphore, mpsc};
+use tokio::sync::mpsc;
 use tokio::time::timeout;
 
 /// Exports at once at an instance.
-const AT_ONCE_MAX: usize = 4;
+static TURNS: Pool = Pool::new(Shares { total: 6, per_account: 4, per_destination: OWN_MAX as usize });
 /// Those of one user or key, waiting ones included.
 const OWN_MAX: u32 = 2;
-const _: () = assert!((OWN_MAX as usize) < AT_ONCE_MAX, "one client cannot take all turns");
 
 /// A browser does not retry a download, so it waits for its turn.
 const WAIT_MAX: Duration = Duration::from_secs(30);
@@ -33,9 +33,8 @@ const EXPORT_MAX: Duration = Duration::from_secs(2 * 3_600);
 /// Time for the mark of a failure to leave, before the connection is broken.
 const LAST_WORDS: Duration = Duration::from_millis(200);
 
-/// The turns of an instance.
+/// The count of an instance's exports.
 pub(crate) struct Exports {
-    turns: Arc<Semaphore>,
     ended: Counter<u64>,
 }
 
@@ -44,7 +43,7 @@ impl Default for Exports {
         let meter = opentelemetry::global::meter("centralita");
         let about = "Files of reports, by outcome.";
         let ended = meter.u64_counter("centralita.reporting.exports").with_description(about).build();
-        let exports = Self { turns: Arc::new(Semaphore::new(AT_ONCE_MAX)), ended };
+        let exports = Self { ended };
         // A rate misses the first increase of a series that did not exist.
         for outcome in [Outcome::Done, Outcome::Failed, Outcome::Left] {
             exports.count(outcome, 0);
@@ -76,7 +75,7 @@ impl Exports {
 pub(crate) struct Turn {
     tier: Arc<Tier>,
     _own: Slot,
-    _turn: OwnedSemaphorePermit,
+    _turn: Permit,
 }
 
 type Parts = BoxStream<'static, Result<Vec<u8>>>;
@@ -88,11 +87,10 @@ impl Turn {
     pub(crate) const ANSWER_ROWS_MAX: usize = 100_000;
 
     /// `client` is the id of a user or a key.
-    pub(crate) async fn take(tier: &Arc<Tier>, client: &str) -> Result<Self> {
+    pub(crate) async fn take(tier: &Arc<Tier>, account: &str, client: &str) -> Result<Self> {
         let own = tier.limiter.hold(OWN_MAX, "exports of this client at once", client)?;
-        let turn = timeout(WAIT_MAX, Arc::clone(&tier.exports.turns).acquire_owned()).await;
-        let turn =
-            turn.map_err(|_| Problem::too_many("exports at once", RETRY))?.map_err(Problem::unavailable)?;
+        let turn = timeout(WAIT_MAX, TURNS.take(account, client, 1)).await;
+        let turn = turn.map_err(|_| Problem::too_many("exports at once", RETRY))?;
         Ok(Self { tier: Arc::clone(tier), _own: own, _turn: turn })
     }
 

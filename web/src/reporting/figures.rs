@@ -35,7 +35,7 @@ async fn respond(
     let Some(style) = file else {
         return client.reply(sheets::json(name, &answer(client, report, view, ROWS_MAX).await?)?).await;
     };
-    let turn = Turn::take(&client.tier, &client.key.id).await?;
+    let turn = Turn::take(&client.tier, &client.domain.account, &client.key.id).await?;
     let answer = answer(client, report, view, Turn::ANSWER_ROWS_MAX).await?;
     turn.send_answer(name, answer, style).await
 }

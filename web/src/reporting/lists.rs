@@ -120,6 +120,8 @@ pub(super) async fn file(
         title: name.to_owned(),
         origin: client.tier.url.clone(),
     };
-    let send = async { Turn::take(&client.tier, &client.key.id).await?.send_list(listing).await };
+    let send = async {
+        Turn::take(&client.tier, &client.domain.account, &client.key.id).await?.send_list(listing).await
+    };
     client.audited("reporting/file", &subject, send).await
 }

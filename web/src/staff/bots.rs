@@ -122,7 +122,9 @@ pub(super) async fn import(
         BASE64_STANDARD.decode(file.data).map_err(|_| Problem::invalid("the file's data is not base64"))?;
     // UTF-16 takes twice the room.
     limits::count("bytes of answers and examples", bytes.len(), 2 * ::bots::limits::KNOWLEDGE_BYTES_MAX)?;
-    let rows = crate::http::apart(move || sheet::read(&bytes)).await?.map_err(unreadable)?;
+    let rows = crate::http::apart_for(&caller.user.account, &caller.user.id, move || sheet::read(&bytes))
+        .await?
+        .map_err(unreadable)?;
     limits::count("examples", rows.len(), ::bots::limits::EXAMPLES_MAX)?;
     let mut tx = caller.store().begin().await?;
     let mut bot = stored::lock(&tx, &caller.domain.id, &id).await?;

@@ -34,7 +34,7 @@ pub(crate) async fn show(request: Request) -> Result<Response> {
         let html = String::from_utf8_lossy(&bytes);
         if has_quote { channels::html::clean_folded(&html, label) } else { channels::html::clean(&html) }
     };
-    let cleaned = http::apart(clean).await?;
+    let cleaned = http::apart_for(&caller.user.account, &caller.user.id, clean).await?;
     // A message's own pictures come from its files.
     let files = format!("{}/api/download/file", request.own_origin().unwrap_or_default());
     let own = format!(

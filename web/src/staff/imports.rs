@@ -91,12 +91,12 @@ impl From<Part> for ImportPart {
 }
 
 impl ImportSlice {
-    async fn read(&mut self) -> Result<Slice> {
+    async fn read(&mut self, caller: &Caller) -> Result<Slice> {
         let sheet = Sheet::new(self.kind, self.options, self.size)?;
         let bytes =
             BASE64_STANDARD.decode(&self.data).map_err(|_| Problem::invalid("the data is not base64"))?;
         let cursor = self.cursor.take();
-        http::apart(move || sheet.read(&bytes, cursor)).await?
+        http::apart_for(&caller.user.account, &caller.user.id, move || sheet.read(&bytes, cursor)).await?
     }
 
     fn seen(&self) -> Seen {
@@ -110,7 +110,7 @@ impl ImportSlice {
 }
 
 pub(super) async fn preview(caller: &Caller, mut request: ImportSlice) -> Result<ImportPart> {
-    let slice = request.read().await?;
+    let slice = request.read(caller).await?;
     if request.count_only {
         return Ok(Part {
             rows: Vec::new(),
@@ -125,7 +125,7 @@ pub(super) async fn preview(caller: &Caller, mut request: ImportSlice) -> Result
 }
 
 pub(super) async fn apply(caller: &Caller, mut request: ImportSlice) -> Result<ImportPart> {
-    let slice = request.read().await?;
+    let slice = request.read(caller).await?;
     let cluster = caller.cluster(Role::Administrator)?;
     let job = request.job(caller, &cluster);
     let entry = job.audit_entry(&request.entry, &request.name).await?;

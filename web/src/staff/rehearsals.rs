@@ -92,7 +92,7 @@ pub(super) async fn replay(caller: &Caller, Id { id }: Id) -> Result<FlowReplay>
     while report.runs < REPLAYED_MAX {
         let (mut page, compiled) = (runs::recent(store, &id, last.as_ref()).await?, Arc::clone(&compiled));
         page.truncate(REPLAYED_MAX - report.runs);
-        (report, last) = http::apart(move || {
+        (report, last) = http::apart_for(&caller.user.account, &caller.user.id, move || {
             page.iter()
                 .for_each(|one| report.add(one, replay::replay(&compiled.program, &one.run.recording)));
             (report, page.pop())

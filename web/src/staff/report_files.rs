@@ -60,7 +60,7 @@ async fn file(caller: &Caller, wanted: Wanted, style: Style, title: &str) -> Res
         Wanted::Legs(query) => (List::Legs, query, reports::DataSet::Legs),
         Wanted::Traffic(query) => (List::Traffic, query, reports::DataSet::Traffic),
         Wanted::Question(question) => {
-            let turn = Turn::take(&caller.tier, &caller.user.id).await?;
+            let turn = Turn::take(&caller.tier, &caller.user.account, &caller.user.id).await?;
             let answer =
                 reports::answer_within(caller.store(), &rights, &question, language, Turn::ANSWER_ROWS_MAX)
                     .await?;
@@ -70,5 +70,5 @@ async fn file(caller: &Caller, wanted: Wanted, style: Style, title: &str) -> Res
     caller.check_may_list_rows()?;
     let title = title_or(data_set.title(language));
     let listing = Listing { list, query, rights, style, title, origin: caller.tier.url.clone() };
-    Turn::take(&caller.tier, &caller.user.id).await?.send_list(listing).await
+    Turn::take(&caller.tier, &caller.user.account, &caller.user.id).await?.send_list(listing).await
 }

@@ -28,7 +28,8 @@ use tokio::sync::Semaphore;
 use tokio::time::{Instant, sleep_until};
 use tracing::{Instrument, Span};
 
-const WINDOWS_MAX: usize = 20_000;
+/// More than the default of `account_streams`, so that one account cannot take all.
+const WINDOWS_MAX: usize = 30_000;
 static WINDOWS: Semaphore = Semaphore::const_new(WINDOWS_MAX);
 const WATCHES_MAX: usize = 32;
 /// Pings in a row that a page's script may leave unanswered.

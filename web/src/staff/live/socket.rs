@@ -16,7 +16,8 @@ use messages::users::Role;
 use serde::{Deserialize, Serialize};
 use tokio::sync::Semaphore;
 
-const WATCHERS_MAX: usize = 2_000;
+const WATCHERS_MAX: usize = 3_000;
+const WATCHERS_PER_ACCOUNT: u32 = 2_000;
 static WATCHERS: Semaphore = Semaphore::const_new(WATCHERS_MAX);
 
 /// A message of the page.
@@ -58,6 +59,7 @@ pub(crate) async fn open(request: Request) -> Result<Response> {
         let limits = tier.config.limits;
         slots.push(tier.limiter.hold(limits.client_streams, "live views of this user", &user.id)?);
         slots.push(tier.limiter.hold(limits.account_streams, "windows of this account", &user.account)?);
+        slots.push(tier.limiter.hold(WATCHERS_PER_ACCOUNT, "live views of this account", &user.account)?);
     }
     socket::upgrade(request, "live", slots, &WATCHERS, |socket| serve(socket, caller).boxed()).await
 }
