@@ -165,6 +165,14 @@ groups:
         annotations:
           summary: "The app or provider of {{ $labels.touchpoint }} keeps failing"
           runbook: docs/operate/alerts/CentralitaTouchpointFailing.md
+      - alert: CentralitaDailyLimitReached
+        expr: max by (namespace, job, subject) (centralita_daily_limit_reached) > 0
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.subject }} has reached a daily limit"
+          runbook: docs/operate/alerts/CentralitaDailyLimitReached.md
       - alert: CentralitaExchangeUnreachable
         expr: centralita_voice_unreachable > 0
         for: 2m

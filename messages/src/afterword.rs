@@ -29,6 +29,10 @@ pub(crate) async fn send(
     if sending::barrier(tx, entrance, thread, &body).await?.is_some() {
         return Ok(false);
     }
+    let address = thread.details(tx)?.reply_to;
+    if !crate::daily_limits::admit_automatic(tx, entrance, &address, 1).await? {
+        return Ok(false);
+    }
     message::append(tx, thread, conversation, Draft { body, ..Draft::default() }).await.map(|_| true)
 }
 

@@ -79,7 +79,7 @@ pub async fn dispose(tx: &mut Tx, id: &ConversationId, agent: &str, disposition:
 }
 
 /// The messages that an answer leaves as. It refuses one that its channel cannot carry, or must not.
-async fn fit_channel(tx: &Tx, thread: &Thread, draft: Draft) -> Result<Vec<Draft>> {
+async fn fit_channel(tx: &mut Tx, thread: &Thread, draft: Draft) -> Result<Vec<Draft>> {
     let connector =
         entrances::connector(tx, &thread.touchpoint).await?.ok_or(Error::Unknown("touchpoint"))?;
     let capabilities = &connector.capabilities;
@@ -92,7 +92,11 @@ async fn fit_channel(tx: &Tx, thread: &Thread, draft: Draft) -> Result<Vec<Draft
     let entrance = entrances::get(tx, &thread.touchpoint).await?.ok_or(Error::Unknown("touchpoint"))?;
     match sending::barrier(tx, &entrance, thread, &draft.body).await? {
         Some(cause) => Err(refusals::barred(cause)),
-        None => Ok(draft.into_parts(capabilities)),
+        None => {
+            let parts = draft.into_parts(capabilities);
+            crate::daily_limits::require_agent_messages(tx, &entrance, thread, parts.len()).await?;
+            Ok(parts)
+        }
     }
 }
 

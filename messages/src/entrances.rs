@@ -34,6 +34,8 @@ record! {
         pub connected_by: String,
         pub connected_at: Option<i64>,
         #[serde(skip)]
+        pub limits_agents: bool,
+        #[serde(skip)]
         secret: Vec<u8>,
     }
 }

@@ -63,11 +63,11 @@ const TABLES: [(Link, &[&str]); 16] = [
         Link::None,
         &["flow", "flow_version", "connection", "automation_health", "line", "pace", "bot", "bot_secret"],
     ),
-    (Link::None, &["rule", "rule_hour", "queue_alarm"]),
+    (Link::None, &["rule", "rule_hour", "queue_alarm", "daily_limit"]),
     // A webhook belongs to no contact yet, and goes once its job has run.
     (Link::None, &["arrival"]),
     // These have fingerprints alone. An opt-out must outlast its contact.
-    (Link::None, &["consent", "early_status", "auto_reply", "past_id"]),
+    (Link::None, &["consent", "early_status", "auto_reply", "past_id", "daily_customer_use"]),
 ];
 
 /// Erases a contact and all that are merged with it: rows, files and keys.

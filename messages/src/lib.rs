@@ -30,6 +30,7 @@ pub mod conversations;
 mod courtesy;
 pub mod credentials;
 pub mod customer;
+pub mod daily_limits;
 pub mod deliveries;
 pub mod desks;
 mod details;
@@ -111,6 +112,7 @@ pub use store::{attendance, blobs, copy, jobs, leases, master, pool, rotation, s
 /// Opens and migrates a store. A new store gets a new key file, unless there is one.
 pub async fn open(location: &Location, key_file: &std::path::Path, clock: Clock) -> Result<Store> {
     automations::start_counting();
+    daily_limits::start_counting();
     firings::start_counting();
     message::start_counting();
     ratings::start_counting();

@@ -6,6 +6,7 @@ words! {
         /// The condition cannot be evaluated.
         Condition = "condition",
         TooOften = "too_often",
+        DailyLimit = "daily_limit",
         /// The rule was disabled or deleted while the deed waited.
         RuleOff = "rule_off",
         ConnectionGone = "connection_gone",

@@ -110,6 +110,7 @@ pub async fn incomplete(db: &Db, domain: &str) -> Result<Vec<String>> {
 /// Marks a resource as deleted. Its entrance goes, and its user has no desk any more.
 pub async fn delete(tx: &mut Tx, domain: &str, id: &str) -> Result {
     tx.wake(Topic::Directory(domain));
+    tx.run("DELETE FROM daily_limit WHERE subject = $1", args![id]).await?;
     for table in ["entrance", "former_secret", "credential", "feed", "health", "exchange", "line"] {
         tx.run(&format!("DELETE FROM {table} WHERE touchpoint = $1"), args![id]).await?;
     }

@@ -128,6 +128,11 @@ pub static SCHEMA: Schema = Schema {
             backfills: &[],
             oldest_reader: 22,
         },
+        Migration {
+            scripts: &[Script::Both(include_str!("../migrations/0025-daily-limits.sql"))],
+            backfills: &[],
+            oldest_reader: 23,
+        },
     ],
     wrapped: &[
         Wrapped { table: "contact", id: "id", column: "wrapped_key" },

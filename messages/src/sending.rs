@@ -214,6 +214,7 @@ pub async fn settle(tx: &mut Tx, thread: &Thread, number: i64, outcome: &Deliver
 /// Deletes the statuses that have found no message, old ids, and the counts of old automatic replies.
 pub async fn expire(store: &Store) -> Result {
     provider_ids::expire(store).await?;
+    crate::daily_limits::expire(store).await?;
     store.write("DELETE FROM auto_reply WHERE sent_at < $1", args![store.now() - DAY_MS]).await?;
     store
         .write("DELETE FROM early_status WHERE came_at < $1", args![store.now() - EARLY_STATUS_KEPT_MS])

@@ -107,7 +107,11 @@ async fn warn(tx: &mut Tx, thread: &Thread, conversation: &Conversation, text: &
     // A provider carries no notices. A letter needs no warning, since a late reply finds its thread.
     let body = Body { text: text.to_owned(), marks: vec![Mark::Automatic], ..Body::default() };
     let is_carried = !text.is_empty() && !connector.capabilities.has_letters;
-    if is_carried && sending::barrier(tx, &entrance, thread, &body).await?.is_none() {
+    let address = thread.details(tx)?.reply_to;
+    if is_carried
+        && sending::barrier(tx, &entrance, thread, &body).await?.is_none()
+        && crate::daily_limits::admit_automatic(tx, &entrance, &address, 1).await?
+    {
         for part in (Draft { body, ..Draft::default() }).into_parts(&connector.capabilities) {
             message::append(tx, thread, conversation, part).await?;
         }

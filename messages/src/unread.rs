@@ -44,7 +44,7 @@ pub async fn claim(tx: &Tx, entrance: &Entrance, thread: &ThreadId, first: i64) 
 }
 
 /// The same for the spellings that many providers deliver to one person: with dots, or with a tag after `+`.
-fn mailbox(address: &str) -> String {
+pub(crate) fn mailbox(address: &str) -> String {
     let (name, domain) = address.rsplit_once('@').unwrap_or_default();
     format!("{}@{domain}", name.split('+').next().unwrap_or_default().replace('.', ""))
 }

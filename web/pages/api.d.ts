@@ -144,6 +144,8 @@ interface Calls {
   "connections/test": { request: Id<string>, answer: ConnectionTest };
   "connections/renew": { request: Id<string>, answer: SigningSecret };
   "connections/resume": { request: Id<string>, answer: Nothing };
+  "daily-limits": { request: Nothing, answer: Array<DailyLimitEntry> };
+  "daily-limits/save": { request: SaveDailyLimit, answer: Nothing };
   "report-keys": { request: Nothing, answer: Array<ReportingKey> };
   "report-keys/create": { request: ReportingKeySettings, answer: NewReportingKey };
   "report-keys/change": { request: ReportingKeyChange, answer: Nothing };
@@ -1622,6 +1624,10 @@ type Direction = "in" | "out" | "standing";
 /**
  * The facts that all screens use.
  */
+type DailyLimit = { total: number | null, per_customer: number | null, };
+type DailyLimitEntry = { id: string, name: string, kind: DailyLimitKind, limit: DailyLimit, default: DailyLimit, used: number, is_reached: boolean, };
+type DailyLimitKind = "automatic_sms" | "automatic_messages" | "agent_messages" | "calls" | "uploads" | "bot_turns" | "mails" | "requests";
+type SaveDailyLimit = { id: string, kind: DailyLimitKind, limit: DailyLimit, };
 type Directory = { user: User,
 /**
  * The user's signature for letters, as HTML.
@@ -1663,6 +1669,7 @@ notices: Array<Health>,
  * The same of connections and rules.
  */
 automation_notices: Array<AutomationNotice>,
+daily_limit_until: number | null,
 /**
  * The connections whose records stand beside a conversation.
  */

@@ -20,6 +20,7 @@ type TextKey =
   | keyof typeof import("./texts/load-en.js").staff
   | keyof typeof import("./texts/overview-en.js").staff
   | keyof typeof import("./texts/records-en.js").staff
+  | keyof typeof import("./texts/daily-limits-en.js").staff
   | keyof typeof import("./texts/report-keys-en.js").staff
   | keyof typeof import("./texts/reports-en.js").staff
   | keyof typeof import("./texts/set-aside-en.js").staff

@@ -43,7 +43,7 @@ requests! {
     pub(crate) struct InlineFile {
         name: String,
         /// In base64.
-        data: Option<String>,
+        pub(crate) data: Option<String>,
     }
 }
 

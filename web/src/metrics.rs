@@ -23,6 +23,7 @@ pub(crate) struct Metrics {
     troubled: Mutex<BTreeSet<(String, String)>>,
     failing_touchpoints: Flags,
     failing_connections: Flags,
+    reached_limits: Flags,
     lag: Gauge<f64>,
     writable: Gauge<i64>,
     size: Gauge<i64>,
@@ -92,6 +93,11 @@ impl Metrics {
                 "centralita.connection.failing",
                 "connection",
                 "1 while a connection has a lasting failure.",
+            ),
+            reached_limits: Flags::new(
+                "centralita.daily_limit.reached",
+                "subject",
+                "1 while a touchpoint, bot or connection has reached a daily limit.",
             ),
             lag: age("centralita.follower.lag", "Delay of the store behind the cluster's events."),
             writable: meter
@@ -169,6 +175,7 @@ impl Metrics {
         let notices = connections::health::lasting(store, None).await?.into_iter();
         let failing = notices.filter(|notice| notice.kind == connections::health::Kind::Connection);
         self.failing_connections.set(failing.map(|notice| notice.id).collect());
+        self.reached_limits.set(messages::daily_limits::reached(store).await?.into_iter().collect());
         Ok(())
     }
 

@@ -36,6 +36,9 @@ impl<'a> Chat<'a> {
         let entrance =
             json!({ "touchpoint": created["id"], "channel": "chat", "settings": { "file_mib": 25 } });
         let saved = admin.post("/api/entrances/save", entrance).await?;
+        // All visitors come from one address.
+        let limit = json!({ "id": created["id"], "kind": "uploads", "limit": { "per_customer": 10_000 } });
+        admin.post("/api/daily-limits/save", limit).await?;
         Ok(Self { site, path: format!("/chat/{}", text(&saved["public_key"])?) })
     }
 

@@ -16,6 +16,8 @@ pub(super) const PROVIDER_ANSWERS_FIELD: Field =
     Field::new("provider_answers", "sms.provider_answers", Control::Checkbox)
         .hint("sms.provider_answers_hint")
         .advanced();
+pub(super) const COUNTRIES_FIELD: Field =
+    Field::new("allowed_countries", "sms.countries", Control::Lines).hint("sms.countries_hint");
 pub(super) const MMS_FIELD: Field =
     Field::new("mms_countries", "sms.mms", Control::Lines).hint("sms.mms_hint").advanced();
 
@@ -26,6 +28,8 @@ pub(super) struct Settings {
     pub(super) languages: Vec<Language>,
     /// Whether the provider answers the standard words without saying so.
     pub(super) provider_answers: bool,
+    /// The countries that it sends to; empty: all.
+    allowed_countries: Vec<String>,
     mms_countries: Vec<String>,
     per_second: u16,
     silence_hours: u16,
@@ -37,6 +41,7 @@ impl Default for Settings {
             number: String::new(),
             languages: Language::presets(),
             provider_answers: false,
+            allowed_countries: Vec::new(),
             mms_countries: vec!["US".to_owned(), "CA".to_owned()],
             per_second: 10,
             silence_hours: 72,
@@ -53,18 +58,23 @@ impl Settings {
     pub(super) fn checked(values: &Values) -> Result<Self> {
         let given: Self = form::read(values)?;
         limits::count("languages", given.languages.len(), limits::FIELDS_MAX)?;
-        let mut mms_countries: Vec<String> =
-            phone::entries(&given.mms_countries).map(country).collect::<Result<_>>()?;
-        mms_countries.sort();
-        mms_countries.dedup();
         let typed = given.number.trim();
         Ok(Self {
             number: if phone::is_short_code(typed) { typed.to_owned() } else { phone::international(typed)? },
             languages: given.languages.iter().map(Language::checked).collect::<Result<_>>()?,
-            mms_countries,
+            allowed_countries: countries(&given.allowed_countries)?,
+            mms_countries: countries(&given.mms_countries)?,
             ..given
         })
     }
+}
+
+fn countries(lines: &[String]) -> Result<Vec<String>> {
+    let mut countries: Vec<String> =
+        phone::entries(lines).flat_map(str::split_whitespace).map(country).collect::<Result<_>>()?;
+    countries.sort();
+    countries.dedup();
+    Ok(countries)
 }
 
 fn country(typed: &str) -> Result<String> {
@@ -90,8 +100,13 @@ pub(super) fn line(values: &Values) -> Line {
 }
 
 pub(super) fn refusals(values: &Values, address: &str) -> Refusals {
-    let Settings { number, mms_countries, .. } = form::stored(values);
+    let Settings { number, allowed_countries, mms_countries, .. } = form::stored(values);
     let has_mms = |number: &str| mms_countries.iter().any(|country| phone::is_in(number, country));
     let both_have_mms = (has_mms(&number) || phone::is_short_code(&number)) && has_mms(address);
-    Refusals { messages: None, files: (!both_have_mms).then_some(Cause::NoMms) }
+    let is_allowed = allowed_countries.is_empty()
+        || allowed_countries.iter().any(|country| phone::is_in(address, country));
+    Refusals {
+        messages: (!is_allowed).then_some(Cause::BlockedCountry),
+        files: (!both_have_mms).then_some(Cause::NoMms),
+    }
 }

@@ -31,6 +31,7 @@ const FORM: &[Field] = &[
     Field::new("account_sid", "twilio.account_sid", Control::Text).required(),
     Field::new("token", "twilio.token", Control::Secret).hint("twilio.token_hint").required(),
     Field::new("service_sid", "twilio.service_sid", Control::Text).hint("twilio.service_sid_hint"),
+    settings::COUNTRIES_FIELD,
     settings::LANGUAGES_FIELD,
     settings::PROVIDER_ANSWERS_FIELD,
     settings::MMS_FIELD,

@@ -6,6 +6,7 @@
 use super::progress::{End, Progress};
 use super::{links, metrics, requests};
 use crate::connections::{self, Connection, health};
+use crate::daily_limits::{self, Spending};
 use crate::firings::{Deed, Obstacle, State};
 use crate::jobs::{self, Setback};
 use crate::outbox::Job;
@@ -109,6 +110,9 @@ impl Try<'_> {
         if let Some(pause_ms) = connection.pause_ms(self.progress.tx.now()) {
             return self.put_back(deed, &wordless(Cause::ProviderBusy), pause_ms).await.map(|()| None);
         }
+        if !deed.has_request() && !self.is_within_daily_limit(&deed, &connection).await? {
+            return self.end(deed, Obstacle::DailyLimit.into()).await.map(|()| None);
+        }
         let links = links::of_deed(self.progress.tx, &deed).await?;
         let is_repeat = deed.tries > 0 || deed.has_request() || self.job.may_be_sent;
         let request = match self.request(&mut deed, &connection).await? {
@@ -119,6 +123,15 @@ impl Try<'_> {
         deed.save(self.progress.tx).await?;
         let (is_unrepeatable, tries) = (deed.is_announcement(), deed.tries.min(self.job.attempts));
         Ok(Some(Departure { connection, request, links, is_repeat, is_unrepeatable, tries }))
+    }
+
+    /// An action counts once, however often it is tried.
+    async fn is_within_daily_limit(&mut self, deed: &Deed, connection: &Connection) -> Result<bool> {
+        let flows::action::Action::Mail(mail) = &*deed.action else {
+            return daily_limits::spend(self.progress.tx, Spending::request(connection)).await;
+        };
+        let context = self.progress.context(&deed.action).await?;
+        daily_limits::admit_mail(self.progress.tx, connection, &mail.to, &context).await
     }
 
     /// The stored request, or else a new one. It is built under the thread's lock, so no redaction passes it.

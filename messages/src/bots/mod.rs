@@ -169,6 +169,7 @@ pub async fn delete(tx: &mut Tx, domain: &str, id: &str) -> Result {
     crate::flows::check_unused(tx, domain, id).await?;
     tx.run("DELETE FROM unanswered WHERE bot = $1", args![id]).await?;
     secrets::set(tx, id, "").await?;
+    tx.run("DELETE FROM daily_limit WHERE subject = $1", args![id]).await?;
     tx.run("DELETE FROM bot WHERE id = $1", args![id]).await
 }
 

@@ -60,7 +60,7 @@ pub(crate) async fn send(
 }
 
 /// Without one, the text is counted.
-async fn obstacle(tx: &Tx, Link { sender, number, .. }: &Link<'_>) -> Result<Option<&'static str>> {
+async fn obstacle(tx: &mut Tx, Link { sender, number, .. }: &Link<'_>) -> Result<Option<&'static str>> {
     let is_mobile = phone::read(number, None)
         .is_some_and(|number| matches!(number.get_type(), Mobile | FixedLineOrMobile));
     Ok(if !is_mobile {
@@ -71,6 +71,8 @@ async fn obstacle(tx: &Tx, Link { sender, number, .. }: &Link<'_>) -> Result<Opt
         Some("the hourly or daily limit of links to this number is reached")
     } else if !reply_counts::admit(tx, sender, &sender.touchpoint, &TEXTS_OF_SENDER).await? {
         Some("the hourly or daily limit of links from this SMS touchpoint is reached")
+    } else if !crate::daily_limits::admit_automatic(tx, sender, number, 1).await? {
+        Some("the SMS touchpoint has reached a daily limit, or does not send to this country")
     } else {
         None
     })

@@ -153,6 +153,7 @@ pub async fn begin_outbound(tx: &mut Tx, entrance: &Entrance, outgoing: Outgoing
             "you are on a call: hang up before you make another"
         )));
     }
+    crate::daily_limits::require_call(tx, entrance, &number).await?;
     let mut details = Details { reply_to: number, ..Details::default() };
     // A visitor stays listed under the name of the form.
     if let Some(former) = &continues {

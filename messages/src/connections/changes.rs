@@ -145,6 +145,7 @@ pub async fn replace_credential(
 pub async fn delete(tx: &mut Tx, Connection { id, domain, .. }: &Connection) -> Result {
     lock(tx, domain).await?;
     uses::check_unused(tx, domain, id).await?;
+    tx.run("DELETE FROM daily_limit WHERE subject = $1", args![id]).await?;
     tx.run("DELETE FROM connection WHERE id = $1", args![id]).await?;
     health::forget(tx, domain, id).await
 }

@@ -17,7 +17,9 @@ pub(super) async fn send(
     parent: &Envelope,
     reply: AutoReply,
 ) -> Result {
-    if !reply_counts::admit(tx, entrance, &reply.to, &LIMIT).await? {
+    if !reply_counts::admit(tx, entrance, &reply.to, &LIMIT).await?
+        || !crate::daily_limits::admit_automatic(tx, entrance, &reply.to, 1).await?
+    {
         return Ok(());
     }
     let envelope = Envelope {

@@ -1,10 +1,16 @@
 //! The effects of STOP, START and HELP.
 
+use crate::daily_limits::{self, Kind, Spending};
 use crate::entrances::Entrance;
 use crate::message::{self, Body, Draft, Mark};
+use crate::reply_counts::{self, Limit};
 use crate::threads::Thread;
 use crate::{Result, Tx, consent, conversations};
 use channels::incoming::{Keyword, Wish};
+
+const HELP_ANSWERS: Limit = Limit { of: "help ", hour_max: 3, day_max: 5 };
+const START_ANSWERS: Limit = Limit { of: "start ", ..HELP_ANSWERS };
+const STOP_ANSWERS: Limit = Limit { of: "stop ", ..HELP_ANSWERS };
 
 /// What a keyword has done.
 #[derive(Default)]
@@ -14,8 +20,35 @@ pub(super) struct Effect {
     reply: String,
 }
 
-/// Stores an address's wish. A second STOP gets no second confirmation.
+/// Stores an address's wish. The wish always holds, even if a limit stops its answer.
 pub(super) async fn apply(
+    tx: &mut Tx,
+    entrance: &Entrance,
+    address: &str,
+    keyword: Keyword,
+    at: i64,
+) -> Result<Effect> {
+    let limit = match keyword.wish {
+        Wish::Help => &HELP_ANSWERS,
+        Wish::Start => &START_ANSWERS,
+        Wish::Stop => &STOP_ANSWERS,
+    };
+    let mut effect = store_wish(tx, entrance, address, keyword, at).await?;
+    if !effect.reply.is_empty() && !admit_answer(tx, entrance, address, limit).await? {
+        effect.reply.clear();
+    }
+    Ok(effect)
+}
+
+/// Carriers require these answers, so the customer's other automatic messages do not count against them.
+async fn admit_answer(tx: &mut Tx, entrance: &Entrance, address: &str, limit: &Limit) -> Result<bool> {
+    Ok(entrance.refusals(address).messages.is_none()
+        && reply_counts::admit(tx, entrance, address, limit).await?
+        && daily_limits::spend(tx, Spending::at(entrance, Kind::automatic(entrance), &[], 1)).await?)
+}
+
+/// A second STOP gets no second confirmation.
+async fn store_wish(
     tx: &mut Tx,
     entrance: &Entrance,
     address: &str,

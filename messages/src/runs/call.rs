@@ -4,6 +4,7 @@ use super::live::Live;
 use crate::address::phone;
 use crate::call::{self, End, Outcome};
 use crate::call_links::{self, Link};
+use crate::daily_limits::{self, Spending};
 use crate::entrances::{self, Entrance};
 use crate::outbox::{self, Task};
 use crate::{Result, reply_counts};
@@ -51,7 +52,7 @@ impl Live<'_> {
     }
 
     /// The task at the end of a wait for agents. A call that is to become a callback stays in its line.
-    pub(super) async fn task_after_wait(&self) -> Result<Task> {
+    pub(super) async fn task_after_wait(&mut self) -> Result<Task> {
         let stays = self.keeps_place() && self.admit_callback().await?.is_none();
         Ok(if stays { Task::CallBack(self.run.turn) } else { Task::TakeBack(self.run.turn) })
     }
@@ -75,10 +76,15 @@ impl Live<'_> {
     }
 
     /// Counts a callback, or gives the cause against it.
-    async fn admit_callback(&self) -> Result<Option<&'static str>> {
+    async fn admit_callback(&mut self) -> Result<Option<&'static str>> {
         let Some((line, number)) = self.allowed_caller().await? else { return Ok(Some(FORBIDDEN)) };
-        let is_admitted = reply_counts::admit(self.tx, &line, &number, &CALLBACKS_OF_NUMBER).await?;
-        Ok((!is_admitted).then_some("the hourly or daily limit of callbacks to this number is reached"))
+        if !reply_counts::admit(self.tx, &line, &number, &CALLBACKS_OF_NUMBER).await? {
+            return Ok(Some("the hourly or daily limit of callbacks to this number is reached"));
+        }
+        let is_admitted =
+            daily_limits::spend(self.tx, Spending::at(&line, daily_limits::Kind::Calls, &[&number], 1))
+                .await?;
+        Ok((!is_admitted).then_some("the touchpoint's daily limit of calls is reached"))
     }
 
     /// The call's touchpoint with the caller's number, if that may be called or texted.

@@ -5,7 +5,7 @@ use super::speech;
 use crate::conversations::{self, Ending, Stage};
 use crate::entrances::Route;
 use crate::outbox::{self, Start, Task};
-use crate::{Error, Result, contacts, endings, firings, limits};
+use crate::{Error, Result, contacts, daily_limits, endings, firings, limits};
 use channels::Channel;
 use flows::check::Kind;
 use flows::format::{Accept, Assign};
@@ -19,6 +19,16 @@ impl Live<'_> {
             match effect {
                 Effect::Say(speech) => speeches.push(speech),
                 other => others.push(other),
+            }
+        }
+        let channel = self.conversation.channel;
+        let is_admitted =
+            daily_limits::admit_flow_messages(self.tx, self.thread, channel, speeches.len()).await?;
+        if !is_admitted {
+            speeches.clear();
+            // The customer has not got the flow's answer, so a person must give one.
+            for effect in others.iter_mut().filter(|effect| matches!(effect, Effect::Close(_))) {
+                *effect = Effect::Fallback;
             }
         }
         let is_said = speech::say(self.tx, self.thread, self.conversation, speeches).await?;
@@ -47,6 +57,10 @@ impl Live<'_> {
                 }
                 Effect::Say(_) => {}
             }
+        }
+        if !is_admitted && self.run.awaited().is_some_and(|awaited| awaited != Awaited::Agent) {
+            let cause = "the touchpoint has reached a daily limit, or does not send to this country";
+            return Ok(Some(Input::Interrupted(cause.to_owned())));
         }
         let waits_in_vain = !is_said && self.run.awaited() == Some(Awaited::Customer);
         Ok(waits_in_vain.then(|| Input::Interrupted("this sender takes no automatic replies".to_owned())))

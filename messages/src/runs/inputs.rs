@@ -213,7 +213,7 @@ async fn wake(store: &Store, id: ConversationId) -> Result {
     let live = Live::of(&mut tx, &mut thread, &mut conversation).await?;
     match live.filter(|live| live.row.due_at.is_some_and(|due_at| due_at <= now)) {
         // An agent may be accepting it, and the cluster decides that race.
-        Some(live) if live.run.awaited() == Some(Awaited::Agent) => {
+        Some(mut live) if live.run.awaited() == Some(Awaited::Agent) => {
             let task = live.task_after_wait().await?;
             outbox::push(live.tx, live.conversation, task).await?;
             live.tx.run("UPDATE run SET due_at = NULL WHERE conversation = $1", args![id]).await?;

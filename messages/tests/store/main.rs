@@ -11,6 +11,7 @@ mod calls;
 mod connections;
 mod contacts;
 mod conversations;
+mod daily_limits;
 mod data;
 mod facts;
 mod files;

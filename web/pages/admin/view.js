@@ -4,6 +4,7 @@ import { h } from "../lib/dom.js";
 import { addTexts, word } from "../lib/text.js";
 import { audit } from "./audit.js";
 import { bots } from "./bots.js";
+import { dailyLimits } from "./daily-limits.js";
 import { settings, weights } from "./domain.js";
 import { failures } from "./failures.js";
 import { firstSteps } from "./first-steps.js";
@@ -14,7 +15,7 @@ import { queues } from "./queues.js";
 import { templates } from "./templates.js";
 import { touchpoints } from "./touchpoints.js";
 
-await addTexts("report-keys", "sip");
+await addTexts("daily-limits", "report-keys", "sip");
 
 /** @typedef {(element: HTMLElement, id: string, signal: AbortSignal) => unknown} Section the id is the rest of the address */
 
@@ -28,7 +29,7 @@ const GROUPS = {
     import: async (element, kind) => (await import("./import.js")).imports(element, kind),
     "report-keys": async (element) => (await import("./report-keys.js")).reportKeys(element),
   },
-  general: { settings, failures, audit },
+  general: { settings, "daily-limits": dailyLimits, failures, audit },
 };
 const SECTIONS = Object.fromEntries(Object.values(GROUPS).flatMap(Object.entries));
 /** The addresses of earlier releases. @type {Fields} */

@@ -31,5 +31,10 @@ function failingAutomations() {
   return late?.automationNotice();
 }
 
+function reachedLimit() {
+  if ((directory.daily_limit_until ?? 0) < Date.now()) return null;
+  return h("p", "notice", t("daily_limit_notice"), h("a", { href: url("/admin/daily-limits") }, t("daily-limits")));
+}
+
 /** The frame draws them again each second. */
-export const notices = () => [failingTouchpoints(), failingAutomations()];
+export const notices = () => [failingTouchpoints(), failingAutomations(), reachedLimit()];

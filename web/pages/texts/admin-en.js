@@ -462,6 +462,9 @@ export const staff = {
   "sms.help_reply": "Answer to a request for help",
   "sms.provider_answers": "The provider answers the standard English words itself",
   "sms.provider_answers_hint": "Choose this if customers get two answers to START or HELP.",
+  "sms.countries": "Allowed countries",
+  "sms.countries_hint":
+    "Codes such as ES or US. No SMS is sent to other countries, which guards against toll fraud. If empty, all are allowed.",
   "sms.mms": "Countries with MMS",
   "sms.mms_hint": "Files are sent if both numbers are in these, such as US or CA.",
   "twilio.account_sid": "Account SID",

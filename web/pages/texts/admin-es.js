@@ -466,6 +466,9 @@ export const staff = {
   "sms.help_reply": "Respuesta a una petición de ayuda",
   "sms.provider_answers": "El proveedor responde por sí mismo a las palabras inglesas estándar",
   "sms.provider_answers_hint": "Elígelo si los clientes reciben dos respuestas a START o HELP.",
+  "sms.countries": "Países permitidos",
+  "sms.countries_hint":
+    "Códigos como ES o US. No se envían SMS a otros países, lo que protege del fraude telefónico. Si se deja vacío, se permiten todos.",
   "sms.mms": "Países con MMS",
   "sms.mms_hint": "Se envían archivos si ambos números son de estos, como US o CA.",
   "twilio.account_sid": "Account SID",

@@ -98,6 +98,7 @@ export const staff = {
   "act.reports/send-now": "Had a report mailed",
   "act.reports/mail": "Mailed a report’s rows",
   "act.reports/file": "Exported a report",
+  "act.daily-limits/save": "Changed a daily limit",
   "act.report-keys/create": "Made a reporting key",
   "act.report-keys/change": "Changed a reporting key",
   "act.report-keys/revoke": "Revoked a reporting key",

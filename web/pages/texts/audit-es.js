@@ -98,6 +98,7 @@ export const staff = {
   "act.reports/send-now": "Pidió el envío de un informe",
   "act.reports/mail": "Envió por correo las filas de un informe",
   "act.reports/file": "Exportó un informe",
+  "act.daily-limits/save": "Cambió un límite diario",
   "act.report-keys/create": "Creó una clave de informes",
   "act.report-keys/change": "Cambió una clave de informes",
   "act.report-keys/revoke": "Revocó una clave de informes",

@@ -386,6 +386,8 @@ export const staff = {
   title: "Title",
   label: "Label",
   touchpoint_failing: "{name} is failing: {cause}.",
+  "daily-limits": "Daily limits",
+  daily_limit_notice: "A daily limit is reached.",
   touchpoints_failing: "{count} touchpoints are failing.",
   "cause.encryption": "No encrypted connection can be made",
   "cause.blocked": "A blocked sender’s mail was set aside",

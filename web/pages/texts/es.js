@@ -389,6 +389,8 @@ export const staff = {
   title: "Título",
   label: "Etiqueta",
   touchpoint_failing: "{name} está fallando: {cause}.",
+  "daily-limits": "Límites diarios",
+  daily_limit_notice: "Se ha alcanzado un límite diario.",
   touchpoints_failing: "{count} puntos de contacto están fallando.",
   "cause.encryption": "No se puede establecer una conexión cifrada",
   "cause.blocked": "El correo de un remitente bloqueado se apartó",

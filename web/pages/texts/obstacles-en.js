@@ -2,6 +2,8 @@
 export const staff = {
   "cause.condition": "The rule’s condition could not be tested",
   "remedy.condition": "Correct the condition. “Try” in the rule shows whether it works.",
+  "cause.daily_limit": "A daily limit of the connection or of a recipient is reached",
+  "remedy.daily_limit": "If the traffic is genuine, raise it under “Daily limits”, and retry.",
   "cause.too_often": "The rule has run too often for this conversation or customer",
   "remedy.too_often": "Check whether its actions set it off again, or narrow its condition.",
   "cause.rule_off": "The rule was turned off or deleted before this was done",

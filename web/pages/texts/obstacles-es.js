@@ -2,6 +2,8 @@
 export const staff = {
   "cause.condition": "No se ha podido comprobar la condición de la regla",
   "remedy.condition": "Corrige la condición. «Probar», en la regla, muestra si funciona.",
+  "cause.daily_limit": "Se ha alcanzado un límite diario de la conexión o de un destinatario",
+  "remedy.daily_limit": "Si el tráfico es legítimo, súbelo en «Límites diarios» y reintenta.",
   "cause.too_often": "La regla se ha ejecutado demasiadas veces para esta conversación o este cliente",
   "remedy.too_often": "Comprueba si sus acciones la desencadenan de nuevo, o restringe su condición.",
   "cause.rule_off": "La regla se desactivó o se eliminó antes de hacer esto",

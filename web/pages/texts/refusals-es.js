@@ -57,6 +57,7 @@ export const refusals = {
   too_long: "{what}: tiene {count} caracteres, y el límite es {max}.",
   too_many: "{what}: hay {count}, y el límite es {max}.",
   unknown: "{what}: no existe, o se ha borrado.",
+  daily_limit: "Este punto de contacto ha alcanzado un límite diario. Pide a un administrador que lo suba.",
   upload_gone: "Este archivo ha caducado o ya se envió. Adjúntalo de nuevo.",
   wrong_current_password: "La contraseña actual es incorrecta.",
 };

@@ -36,6 +36,7 @@ export const widget = {
   reconnecting: "Verbindung wird hergestellt… Ihre Nachrichten bleiben erhalten.",
   slow_down: "Zu viele Nachrichten auf einmal. Ihre wird gleich gesendet.",
   too_long: "Eine Nachricht darf {count} Zeichen haben.",
+  upload_limit: "Heute können wir keine Dateien mehr annehmen. Bitte senden Sie Ihre Nachricht ohne Dateien.",
   too_large: "Eine Datei darf {size} MB groß sein.",
   empty_file: "Diese Datei ist leer.",
   file_lost: "Die Seite wurde neu geladen, bevor {name} gesendet war. Hängen Sie die Datei erneut an.",

@@ -31,6 +31,7 @@ export const widget = {
   reconnecting: "Reconnecting… Your messages are kept.",
   slow_down: "Too many messages at once. Yours will be sent in a moment.",
   too_long: "A message may have {count} characters.",
+  upload_limit: "We cannot take more files today. Please send your message without them.",
   too_large: "A file may have {size} MB.",
   empty_file: "This file is empty.",
   file_lost: "The page was reloaded before {name} was sent. Attach it again.",

@@ -33,6 +33,7 @@ export const widget = {
   reconnecting: "Reconectando… Tus mensajes se conservan.",
   slow_down: "Demasiados mensajes a la vez. El tuyo se enviará en un momento.",
   too_long: "Un mensaje admite {count} caracteres.",
+  upload_limit: "Hoy no podemos recibir más archivos. Envía tu mensaje sin ellos.",
   too_large: "Un archivo admite {size} MB.",
   empty_file: "Este archivo está vacío.",
   file_lost: "La página se recargó antes de enviar {name}. Adjúntalo de nuevo.",

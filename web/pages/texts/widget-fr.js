@@ -35,6 +35,7 @@ export const widget = {
   reconnecting: "Reconnexion… Vos messages sont conservés.",
   slow_down: "Trop de messages à la fois. Le vôtre sera envoyé dans un instant.",
   too_long: "Un message peut contenir {count} caractères.",
+  upload_limit: "Nous ne pouvons plus recevoir de fichiers aujourd’hui. Envoyez votre message sans fichier.",
   too_large: "Un fichier peut faire {size} Mo.",
   empty_file: "Ce fichier est vide.",
   file_lost: "La page a été rechargée avant l’envoi de {name}. Joignez-le de nouveau.",

@@ -35,6 +35,7 @@ export const widget = {
   reconnecting: "Riconnessione… I tuoi messaggi sono conservati.",
   slow_down: "Troppi messaggi insieme. Il tuo sarà inviato tra un momento.",
   too_long: "Un messaggio può avere {count} caratteri.",
+  upload_limit: "Oggi non possiamo ricevere altri file. Invia il messaggio senza file.",
   too_large: "Un file può avere {size} MB.",
   empty_file: "Questo file è vuoto.",
   file_lost: "La pagina è stata ricaricata prima dell’invio di {name}. Allegalo di nuovo.",

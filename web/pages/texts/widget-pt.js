@@ -35,6 +35,7 @@ export const widget = {
   reconnecting: "A restabelecer a ligação… As suas mensagens ficam guardadas.",
   slow_down: "Demasiadas mensagens de uma vez. A sua será enviada em instantes.",
   too_long: "Uma mensagem pode ter {count} caracteres.",
+  upload_limit: "Hoje não podemos receber mais ficheiros. Envie a mensagem sem ficheiros.",
   too_large: "Um ficheiro pode ter {size} MB.",
   empty_file: "Este ficheiro está vazio.",
   file_lost: "A página foi recarregada antes do envio de {name}. Anexe-o de novo.",

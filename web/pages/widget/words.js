@@ -18,6 +18,7 @@ export function noticeOf({ event = "", name, text: own, is_closed }) {
 /** Why a message was not sent. @param {import("../lib/net.js").Problem} problem */
 export function refusalOf({ reason, about, message }) {
   if (reason === "FILE_LOST") return text("file_lost", { name: about });
+  if (reason === "UPLOAD_LIMIT") return text("upload_limit");
   return reason === "CONTACT_BLOCKED" ? text("blocked") : `${text("failed")}: ${message}`;
 }
 

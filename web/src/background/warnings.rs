@@ -1,4 +1,5 @@
-//! The jobs that tell administrators by mail of a touchpoint, connection or rule that keeps failing.
+//! The jobs that tell administrators by mail of a touchpoint, connection or rule that keeps failing, and of a daily
+//! limit that is reached.
 
 use super::retry;
 use crate::{Result, Tier};
@@ -8,32 +9,34 @@ use messages::health::{self, Health};
 use messages::jobs::{Place, failures};
 use messages::outbox::Job;
 use messages::users::{self, Role};
-use messages::{DAY_MS, connections, resources};
+use messages::{DAY_MS, connections, daily_limits, resources};
 
 const PATIENCE_MS: i64 = DAY_MS;
 const PAUSE_MAX_MS: i64 = 300_000;
 
 struct Warning {
-    /// The name of the thing that fails.
-    name: String,
+    subject: String,
     text: String,
 }
 
 /// Sends the mails while the failure lasts. After a setback, those who have theirs get it again.
 pub(super) async fn send(tier: &Tier, job: &Job) -> Result {
     let (store, place) = (&tier.store, &job.place);
-    let warning = match about_touchpoint(tier, place).await? {
-        None => about_automation(tier, place).await?,
-        found => found,
+    let warning = match daily_limits::Kind::from_word(&place.subject) {
+        Some(kind) => about_daily_limit(tier, place, kind).await?,
+        None => match about_touchpoint(tier, place).await? {
+            None => about_automation(tier, place).await?,
+            found => found,
+        },
     };
-    let Some((postbox, Warning { name, text })) = tier.config.smtp.as_ref().zip(warning) else {
+    let Some((postbox, Warning { subject, text })) = tier.config.smtp.as_ref().zip(warning) else {
         return retry::never(store, job).await;
     };
     for user in users::list(store, &place.account).await? {
         if user.role != Role::Administrator || user.disabled {
             continue;
         }
-        let fault = match postbox.send(&user.email, &format!("{name} is failing"), &text).await {
+        let fault = match postbox.send(&user.email, &subject, &text).await {
             Err(fault) if fault.cause.class() != Class::Message => fault,
             _ => continue,
         };
@@ -48,6 +51,20 @@ pub(super) async fn send(tier: &Tier, job: &Job) -> Result {
     retry::never(store, job).await
 }
 
+async fn about_daily_limit(tier: &Tier, place: &Place, kind: daily_limits::Kind) -> Result<Option<Warning>> {
+    let limits = daily_limits::list(&tier.store, &place.domain).await?;
+    let reached =
+        limits.into_iter().find(|one| one.id == place.destination && one.kind == kind && one.is_reached);
+    let Some(daily_limits::Entry { name, .. }) = reached else { return Ok(None) };
+    let counted = kind.word().replace('_', " ").replace("sms", "SMS");
+    let link = format!("{}/admin/daily-limits?domain={}", tier.url, place.domain);
+    let text = format!(
+        "{name} has reached its daily limit of {counted}. They are stopped until midnight UTC.\n\n\
+         Check that today's traffic is genuine. If it is, raise the limit:\n\n{link}\n"
+    );
+    Ok(Some(Warning { subject: format!("{name} has reached a daily limit"), text }))
+}
+
 async fn about_touchpoint(tier: &Tier, place: &Place) -> Result<Option<Warning>> {
     let lasting = health::lasting(&tier.store, Some(&place.domain)).await?;
     let failures = lasting.into_iter().filter(|one| one.touchpoint == place.destination);
@@ -60,7 +77,7 @@ async fn about_touchpoint(tier: &Tier, place: &Place) -> Result<Option<Warning>>
     let text = format!(
         "The touchpoint {name} keeps failing, so messages may not leave or arrive.\n\nCause: {detail}\nRemedy: {remedy}\n\n{link}\n"
     );
-    Ok(Some(Warning { name, text }))
+    Ok(Some(Warning { subject: format!("{name} is failing"), text }))
 }
 
 async fn about_automation(tier: &Tier, Place { domain, destination, .. }: &Place) -> Result<Option<Warning>> {
@@ -87,5 +104,5 @@ async fn about_automation(tier: &Tier, Place { domain, destination, .. }: &Place
     let text = format!(
         "The {kind} {name} keeps failing, {effect}.\n\nCause: {cause}\nRemedy: {remedy}\n\n{url}/admin/{page}\n"
     );
-    Ok(Some(Warning { name, text }))
+    Ok(Some(Warning { subject: format!("{name} is failing"), text }))
 }

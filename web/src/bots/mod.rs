@@ -1,6 +1,7 @@
 //! The turns of virtual agents: from a bot's id and a customer's words to a checked reply.
 
 mod cache;
+mod daily_limit;
 mod learning;
 mod loaded;
 mod metrics;
@@ -67,6 +68,9 @@ pub(crate) async fn ask(tier: &Tier, bot_id: &str, turn: &Turn) -> Result<Asked>
     let Some(bot) = find(tier, bot_id).await? else {
         return Ok(Asked::Failed("the bot was deleted".to_owned()));
     };
+    if !daily_limit::admit(tier, &bot, turn).await? {
+        return Ok(Asked::Failed("the bot has reached a daily limit".to_owned()));
+    }
     Ok(match take_turn(tier, &bot, turn).await {
         Outcome::Replied { reply, is_unanswered, .. } => Asked::Replied { reply, is_unanswered },
         Outcome::Later { within_ms } => Asked::Later { within_ms },

@@ -26,7 +26,7 @@ use messages::limits::Fields;
 use messages::message::{self, View};
 use messages::ratings::{self, Rating};
 use messages::threads::{self, Details, Thread};
-use messages::{Db, Tx, customer};
+use messages::{Db, Tx, customer, daily_limits};
 use serde_json::json;
 use ticket::Ticket;
 
@@ -250,6 +250,9 @@ async fn write(
     let VisitorMessage { id, text, file, uploads, form, page, data, language, call } = message;
     let tier = &request.tier;
     tier.limiter.take(MESSAGES, &ticket.handle)?;
+    if let Some(InlineFile { data: Some(base64), .. }) = &file {
+        daily_limits::require_upload(&tier.store, entrance, &request.client(), base64.len() / 4 * 3).await?;
+    }
     let draft = Written { id, text, file, uploads }.draft(&tier.store, entrance).await?;
     let Admitted { mut tx, locked: slot, place: _place } =
         admission::enter(tier, entrance, &ticket.handle).await?;

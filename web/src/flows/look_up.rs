@@ -12,6 +12,7 @@ use flows::check::Kind;
 use flows::format::Method;
 use flows::limits::RESPONSE_BYTES_MAX;
 use flows::run::{Input, LookUpRequest, Response};
+use messages::daily_limits::{self, Spending};
 use messages::{Clock, connections};
 use serde_json::Value;
 use std::fmt::Display;
@@ -35,6 +36,9 @@ pub(super) async fn make(asker: &Asker<'_>, look_up: &LookUpRequest, id: &str) -
     let connection = connections::get(&tier.store, &connection).await?;
     if connection.pause_ms(tier.store.now()).is_some() {
         return Ok(Input::Failure(format!("the connection '{name}' is paused, as its server has asked")));
+    }
+    if !daily_limits::spend_now(&tier.store, Spending::request(&connection)).await? {
+        return Ok(Input::Failure(format!("the connection '{name}' has reached its daily limit")));
     }
     let opened = Opened::of(tier, &connection)?;
     let outcome = in_time(look_up, through(&opened, look_up, id)).await;

@@ -1,9 +1,10 @@
 //! Uploads: a request whose body is a file, stored as it comes.
 
-use super::{Request, reply};
+use super::{Client, Request, reply};
 use crate::Result;
 use crate::api::Uploaded;
 use axum::response::Response;
+use messages::daily_limits;
 use messages::entrances::Entrance;
 use messages::files::Receiver;
 use std::time::Duration;
@@ -14,9 +15,14 @@ pub(super) const UPLOAD_MAX: Duration = Duration::from_secs(900);
 /// Stores the body as the file `name` of the query. Its name and its announced size are checked before the first byte.
 pub(crate) async fn receive(request: &mut Request, entrance: &Entrance) -> Result<Response> {
     let (tier, rules) = (std::sync::Arc::clone(&request.tier), entrance.settings.file_rules());
-    rules.check_size(request.body().announced_bytes())?;
+    let announced_bytes = request.body().announced_bytes();
+    rules.check_size(announced_bytes)?;
+    let bytes_max = if announced_bytes == 0 { rules.bytes_max } else { announced_bytes };
     let mut receiver = Receiver::new(&tier.store, rules, &request.query("name"))?;
     let _room = tier.bodies.take(&request.sender, receiver.memory_bytes())?;
+    if let Client::Address(visitor) = &request.sender {
+        daily_limits::require_upload(&tier.store, entrance, visitor, bytes_max).await?;
+    }
     while let Some(bytes) = request.body().next().await? {
         receiver.write(&bytes).await?;
     }

@@ -21,7 +21,7 @@ const EXEMPT: &str = "agents templates users entrances audit failures live live/
     conversations/own-history conversations/tag conversations/snooze conversations/dispose \
     calls/hold calls/get colleagues mentions mentions/see contacts/blocked search/settings \
     live/layout live/save-layout agents/load conversations/total set-aside set-aside/count \
-    reports/library reports/choices reports/ask reports/schedules report-keys \
+    reports/library reports/choices reports/ask reports/schedules report-keys daily-limits \
     contacts/search contacts/get contacts/create me/hand-back \
     conversations/inbox conversations/send conversations/history Supervisor/ExplainWait";
 const EXEMPT_PREFIXES: [&str; 3] = ["AgentDesk/", "Admin/List", "Admin/Get"];

@@ -3,7 +3,7 @@
 use super::{
     Caller, admin, approved, audit, claims, contacts, conversations, desk, entrances, failures, live,
 };
-use super::{acts, dialling, imports, mentions, report_keys, reports, rules, search, set_aside};
+use super::{acts, daily_limits, dialling, imports, mentions, report_keys, reports, rules, search, set_aside};
 use super::{
     bots, connections, flows, outbound, passwords, people, people_in_bulk, profiles, rehearsals, users,
 };
@@ -191,6 +191,8 @@ pub(super) const CALLS: &[Call] = calls! {
         "connections/test" => connections::test,
         "connections/renew" => connections::renew,
         "connections/resume" => connections::resume,
+        "daily-limits" => daily_limits::list,
+        "daily-limits/save" => daily_limits::save,
         "report-keys" => report_keys::list,
         "report-keys/create" => report_keys::create,
         "report-keys/change" => report_keys::change,

@@ -12,6 +12,7 @@ mod connect_time;
 mod connections;
 mod contacts;
 mod conversations;
+mod daily_limits;
 mod desk;
 mod dialling;
 mod entrances;
@@ -90,6 +91,8 @@ answers! {
         notices: Vec<Health>,
         /// The same of connections and rules.
         automation_notices: Vec<Notice>,
+        /// For administrators: the end of the day, while a daily limit is reached.
+        daily_limit_until: Option<i64>,
         /// The connections whose records stand beside a conversation.
         crms: Vec<connections::Crm>,
         /// Whether a search finds the words of messages.
@@ -218,6 +221,11 @@ async fn directory(caller: &Caller) -> Result<Directory> {
             messages::connections::health::lasting(store, Some(domain)).await?
         } else {
             Vec::new()
+        },
+        daily_limit_until: if is_administrator {
+            messages::daily_limits::reached_until(store, domain).await?
+        } else {
+            None
         },
         crms: connections::crms(caller).await?,
         searches_messages: messages::word_index::setting(store, &caller.user.account).await?.is_enabled,

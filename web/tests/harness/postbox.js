@@ -32,6 +32,8 @@ export async function postbox() {
         .on("line", (line) => {
           if (lines && line !== ".") return lines.push(line);
           if (lines) mails.push(parsed(to.splice(0), lines));
+          if (line.startsWith("EHLO")) return reply("250-hello\r\n250 AUTH PLAIN");
+          if (line.startsWith("AUTH")) return reply("235 ok");
           if (line.startsWith("RCPT")) to.push(line.match(/<(.*)>/)[1]);
           lines = line === "DATA" ? [] : undefined;
           reply(lines ? "354 go on" : "250 ok");

@@ -1,0 +1,17 @@
+//! Daily limits on what costs money or reputation, for each touchpoint, bot and connection. A day is one of UTC.
+//!
+//! A limit stops only what the company sends or asks for. It never stops a customer's text or call from coming in.
+
+mod counting;
+mod kind;
+mod settings;
+mod uses;
+
+pub(crate) use counting::start_counting;
+pub use counting::{Spending, expire, spend, spend_now};
+pub use kind::{Kind, Limit};
+pub use settings::{Change, Entry, list, reached, reached_until, save};
+pub use uses::require_upload;
+pub(crate) use uses::{
+    admit_automatic, admit_flow_messages, admit_mail, require_agent_messages, require_call,
+};
