@@ -11,7 +11,7 @@ fn a_mail_is_shown_as_it_is_read() {
     let path = file.to_string_lossy();
     assert_eq!(run(&["inspect", "mail", &path]).status.code(), Some(2));
 
-    std::fs::write(&file, "From: Ana <ana@a.test>\nTo: desk@b.test\nSubject: a\u{202e}b\n\nYes\n> Well?")
+    std::fs::write(&file, "From: Ana <ana@a.test>\nTo: desk@b.test\nIn-Reply-To: <1@b.test>\nSubject: a\u{202e}b\n\nYes\n> Well?")
         .expect("a file");
     let shown = String::from_utf8_lossy(&run(&["inspect", "mail", &path]).stdout).into_owned();
     assert!(shown.ends_with("subject    a\\u202eb\n\nYes\n\n[folded]\n> Well?\n"), "{shown}");

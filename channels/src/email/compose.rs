@@ -1,7 +1,7 @@
 //! An answer as a mail. Users' texts stay texts: none makes a header or markup.
 
 use super::settings::Settings;
-use super::{file_types, token};
+use super::{file_types, header_text, token};
 use crate::incoming::Envelope;
 use crate::{Outgoing, OutgoingFile, Quoted, html};
 use mail_builder::MessageBuilder;
@@ -53,7 +53,7 @@ impl Content {
                 html = html.replace(&reference, &format!("\"cid:{id}\""));
                 self.pictures.push(part.inline().cid(id));
             } else {
-                self.attachments.push(part.attachment(line(&name)));
+                self.attachments.push(part.attachment(header_text::name(&name)));
             }
         }
         self.html += &html;
@@ -140,11 +140,11 @@ pub(super) fn letter(settings: &Settings, message: Outgoing) -> Letter {
 }
 
 fn heading(settings: &Settings, envelope: &Envelope) -> MessageBuilder<'static> {
-    let name = Some(line(&settings.name)).filter(|name| !name.is_empty());
+    let name = Some(header_text::name(&settings.name)).filter(|name| !name.is_empty());
     let mut mail = MessageBuilder::new()
         .from(Address::new_address(name, settings.address.clone()))
         .to(addresses(&envelope.to))
-        .subject(line(&envelope.subject))
+        .header("Subject", header_text::subject(&envelope.subject))
         .header("X-Loop", Raw::new(settings.address.clone()));
     if !envelope.cc.is_empty() {
         mail = mail.cc(addresses(&envelope.cc));

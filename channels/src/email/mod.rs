@@ -5,6 +5,7 @@ mod compose;
 mod events;
 mod file_types;
 mod form;
+mod header_text;
 mod imap;
 mod listen;
 mod postbox;

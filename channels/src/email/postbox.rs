@@ -1,6 +1,7 @@
 //! The SMTP account by which the product sends its own mails.
 
 use super::compose::Letter;
+use super::header_text;
 use super::server::{Login, STEP_MAX, Secret, Security, Server};
 use super::smtp::Session;
 use crate::Fault;
@@ -82,20 +83,19 @@ impl Postbox {
         let mut built =
             self.begin("Centralita", to, &mail.subject).text_body(&mail.text).html_body(&mail.html);
         for file in &mail.files {
-            built =
-                built.attachment(file.media_type, file.name.replace(char::is_control, " "), &file.bytes[..]);
+            built = built.attachment(file.media_type, header_text::name(&file.name), &file.bytes[..]);
         }
         self.announce_built(to, built).await
     }
 
     fn begin<'a>(&'a self, name: &str, to: &'a str, subject: &str) -> MessageBuilder<'a> {
-        let name = format!("{:.100}", name.replace(char::is_control, " "));
+        let name = format!("{:.100}", header_text::name(name));
         let domain = self.from.rsplit('@').next().unwrap_or_default();
         MessageBuilder::new()
             .from((name, self.from.clone()))
             .to(to)
             .message_id(format!("{}@{domain}", store::new_id()))
-            .subject(subject.replace(char::is_control, " "))
+            .header("Subject", header_text::subject(subject))
             .header("Auto-Submitted", Raw::new("auto-generated"))
     }
 

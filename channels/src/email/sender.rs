@@ -5,7 +5,7 @@ pub use super::form::SENDER_FORM as FORM;
 use super::account::Account;
 use super::compose::{self, Letter};
 use super::settings::{self, Settings};
-use super::{Announced, token};
+use super::{Announced, header_text, token};
 use crate::form::{self, Credentials, Values};
 use crate::{Fault, Vault, oauth};
 use access::http::Client;
@@ -86,11 +86,11 @@ impl<'a> Sender<'a> {
     /// A notice as it is sent.
     #[must_use]
     pub fn compose(&self, notice: &Notice) -> Vec<u8> {
-        let name = Some(compose::line(&self.settings.name)).filter(|name| !name.is_empty());
+        let name = Some(header_text::name(&self.settings.name)).filter(|name| !name.is_empty());
         let mut mail = MessageBuilder::new()
             .from(Address::new_address(name, self.address()))
             .to(compose::addresses(&notice.to))
-            .subject(compose::line(&notice.subject))
+            .header("Subject", header_text::subject(&notice.subject))
             .message_id(compose::line(&notice.id))
             // Some servers replace the id.
             .header("X-Loop", Raw::new(token::mark(self.connection)));

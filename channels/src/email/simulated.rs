@@ -1,6 +1,7 @@
 //! A mailbox without servers, for the example company. Its mails are real MIME, written and read as any others.
 
 use super::events::{self, Arrival};
+use super::header_text;
 use super::read::{self, Mail};
 use super::settings::{self, Settings};
 use super::{CAPABILITIES, compose, file_types};
@@ -93,7 +94,7 @@ pub fn write(
         .from((CUSTOMER_NAME, CUSTOMER))
         .to(settings.address.as_str())
         .message_id(format!("{}@customer.example", store::new_id()))
-        .subject(subject.replace(char::is_control, " "))
+        .header("Subject", header_text::subject(subject))
         .text_body(text);
     if let Some(parent) = mails().into_iter().find(|mail| mail.message_id == answers) {
         let references = [parent.references, vec![parent.message_id.clone()]].concat();

@@ -52,3 +52,36 @@ fn the_quote_of_a_mail_with_only_html_is_folded() {
         received("Content-Type: text/html\n\nYes<div>On 3 May, Bea wrote:</div><blockquote>a</blockquote>");
     assert_eq!(mail.reply_text(), "Yes");
 }
+
+#[test]
+fn the_request_in_a_first_mail_is_not_folded() {
+    for header in ["Subject: Bikes: contact form", "Subject: Help", "From: ana@a.test"] {
+        for text in [
+            "A visitor wrote.\n\nFrom: Bea <bea@b.test>\nSubject: Bell\nDate: 3 May\n\nMy bell is broken",
+            "Bea Gil\n--\nMy bell is broken and I need another",
+            "Name: Beatriz Gil\nE-mail: beatriz.gil@b.test\n--\ncall me",
+            "A visitor has sent this through the form on your site\n--\nWhere is my bell?",
+            "The display says\n> E42 motor blocked",
+            "The display of my new bike says\n> E42\n-- \nBea",
+        ] {
+            assert_eq!(received(&format!("{header}\n\n{text}")).reply_text(), text);
+        }
+        let html =
+            received(&format!("{header}\nContent-Type: text/html\n\nIt says<blockquote>E42</blockquote>"));
+        assert_eq!(html.fold_at, html.text.len());
+    }
+}
+
+#[test]
+fn a_short_signature_and_the_quote_of_any_reply_are_folded() {
+    for (header, folded) in [
+        ("Subject: Bell", "-- \nBea Gil\nGil Ltd."),
+        ("Subject: Bell", "Sent from my iPhone"),
+        ("Subject: [External] AW: Bell", "> a"),
+        ("Subject: Re[2]: Bell", "> a"),
+        ("Subject: Bikes: bell\nIn-Reply-To: <1@a.test>", OUTLOOK),
+    ] {
+        let mail = received(&format!("{header}\n\nMy new bell is broken\n{folded}"));
+        assert_eq!(&mail.text[mail.fold_at..], folded, "{header}");
+    }
+}

@@ -7,6 +7,7 @@ mod folding;
 mod headers;
 mod html;
 mod limits;
+mod older_programs;
 mod texts;
 
 use channels::email::read::{Mail, read};

@@ -3,6 +3,23 @@
 use super::mime::charset;
 use crate::html;
 
+const PLACEHOLDER_BYTES_MAX: usize = 600;
+/// The words by which a plain part refers its reader to the HTML. Most languages use the first.
+const PLACEHOLDER_WORDS: [&str; 12] = [
+    "html",
+    "mime",
+    "plain text",
+    "text version",
+    "mail client",
+    "mail reader",
+    "browser",
+    "navegador",
+    "navigateur",
+    "cliente de correo",
+    "texto plano",
+    "mail-programm",
+];
+
 #[derive(Default)]
 pub struct Body {
     pub text: String,
@@ -50,7 +67,12 @@ impl Body {
 
     /// Takes what it lacks from another form of the same.
     pub fn complete(&mut self, other: Self) {
-        if self.text.is_empty() || (other.has_plain && !self.has_plain) {
+        let is_better = match (self.has_plain, other.has_plain) {
+            (false, true) => !is_placeholder(&other.text, &self.text),
+            (true, false) => is_placeholder(&self.text, &other.text),
+            _ => false,
+        };
+        if self.text.is_empty() || is_better {
             self.text = other.text;
             self.has_plain = other.has_plain;
         }
@@ -58,6 +80,18 @@ impl Body {
             self.html = other.html;
         }
     }
+}
+
+/// Whether a plain part only says something like "This message is in HTML format", which the HTML does not say.
+fn is_placeholder(plain: &str, text_of_html: &str) -> bool {
+    if plain.len() > PLACEHOLDER_BYTES_MAX || text_of_html.is_empty() {
+        return false;
+    }
+    let letters = |text: &str| text.to_lowercase().replace(|letter: char| !letter.is_alphanumeric(), "");
+    let without_links: Vec<&str> = plain.split_whitespace().filter(|word| !word.contains("://")).collect();
+    let said = without_links.join(" ").to_lowercase();
+    let refers_to_html = PLACEHOLDER_WORDS.iter().any(|words| said.contains(words));
+    refers_to_html && !letters(text_of_html).contains(&letters(&said))
 }
 
 /// Without control characters, and without empty lines around it.

@@ -9,6 +9,12 @@ const RETURNED: [&str; 6] =
     ["received:", "return-path:", "x-received:", "dkim-signature:", "message-id:", "mime-version:"];
 /// The beginnings of lines that describe that mail, and name no failure.
 const DESCRIPTIONS: [&str; 5] = ["to:", "from:", "cc:", "subject:", "sender:"];
+/// Headings that have no colon or other mark.
+const HEADINGS: [&str; 6] =
+    ["reason", "error", "details", "error details", "technical details", "diagnostic information"];
+/// The words of a heading above the reason, and of one above the returned mail.
+const REASON_WORDS: [&str; 4] = ["response was", "reason", "technical details", "error was"];
+const COPY_WORDS: [&str; 2] = ["original message", "copy of"];
 const DELAYS: &[&str] = &[
     "has been delayed",
     "delivery is delayed",
@@ -69,19 +75,61 @@ fn named_recipients(lines: &[&str], mail: &Mail) -> Vec<String> {
     recipients
 }
 
-/// The line with a server's answer, or else the lines after the first recipient, or else the first.
+/// The line with a server's answer, or else an announced reason, the words after the first recipient, or the first words.
 fn reason(lines: &[&str], recipients: &[String]) -> String {
-    let answer = lines.iter().position(|line| has_reply_code(line));
-    let recipient = recipients.first().and_then(|first| lines.iter().position(|line| line.contains(first)));
-    let below = recipient.map(|at| at + 1).filter(|at| lines[*at..].iter().any(|line| !line.is_empty()));
-    let rest = &lines[answer.or(below).unwrap_or(0)..];
-    let paragraph = rest.iter().skip_while(|line| line.is_empty()).take_while(|line| !line.is_empty());
-    paragraph.take(REASON_LINES_MAX).copied().collect::<Vec<_>>().join(" ")
+    if let Some(answer) = lines.iter().position(|line| has_reply_code(line)) {
+        return paragraphs(&lines[answer..]).next().map(joined).unwrap_or_default();
+    }
+    let copy = lines.iter().position(|line| is_heading(&[line]) && has_any(line, &COPY_WORDS));
+    let lines = &lines[..copy.unwrap_or(lines.len())];
+    let announcement = lines.iter().position(|line| line.ends_with(':') && has_any(line, &REASON_WORDS));
+    let announced = announcement.and_then(|at| first_statement(&lines[at + 1..]));
+    let after_recipient = recipients.first().and_then(|recipient| {
+        let at = lines.iter().position(|line| line.contains(recipient))?;
+        let (_, beside) = lines[at].rsplit_once(recipient)?;
+        let has_reason_beside =
+            beside.split_whitespace().filter(|word| word.contains(char::is_alphabetic)).count() > 1;
+        first_statement(&lines[if has_reason_beside { at } else { at + 1 }..])
+    });
+    let statement = announced.or(after_recipient).or_else(|| first_statement(lines));
+    statement.or_else(|| paragraphs(lines).next().map(joined)).unwrap_or_default()
+}
+
+/// The first paragraph that is more than a heading.
+fn first_statement(lines: &[&str]) -> Option<String> {
+    paragraphs(lines).find(|paragraph| !is_heading(paragraph)).map(joined)
+}
+
+fn is_heading(paragraph: &[&str]) -> bool {
+    let is_decorated = |line: &str| begins_with_any(line, &["--", "==", "**", "__", "|-"]);
+    match paragraph {
+        [line] => {
+            line.ends_with([':', '：'])
+                || is_decorated(line)
+                || has_any(line, &["automatically generated", "created automatically"])
+                || HEADINGS.iter().any(|heading| line.eq_ignore_ascii_case(heading))
+        }
+        [_, underline] => !underline.contains(char::is_alphanumeric),
+        _ => false,
+    }
+}
+
+fn paragraphs<'a, 'b>(lines: &'a [&'b str]) -> impl Iterator<Item = &'a [&'b str]> {
+    lines.split(|line| line.is_empty()).filter(|paragraph| !paragraph.is_empty())
+}
+
+fn joined(paragraph: &[&str]) -> String {
+    paragraph[..paragraph.len().min(REASON_LINES_MAX)].join(" ")
 }
 
 fn has_reply_code(line: &str) -> bool {
     let is_code = |word: &str| matches!(word.as_bytes(), [b'4' | b'5', b'0'..=b'5', b'0'..=b'9']);
     line.split([' ', '\'', '-', '#']).any(is_code)
+}
+
+fn has_any(line: &str, phrases: &[&str]) -> bool {
+    let line = line.to_lowercase();
+    phrases.iter().any(|phrase| line.contains(phrase))
 }
 
 fn begins_with_any(line: &str, starts: &[&str]) -> bool {

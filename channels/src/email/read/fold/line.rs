@@ -5,6 +5,8 @@ use super::words;
 /// No program's own line is longer.
 const MARK_BYTES_MAX: usize = 400;
 const DEVICE_LINE_BYTES_MAX: usize = 100;
+/// A company's name has fewer words, and may also end in a full stop.
+const SENTENCE_WORDS_MIN: usize = 4;
 
 pub struct Line<'a> {
     /// The byte of the text at which it begins.
@@ -38,6 +40,15 @@ impl<'a> Line<'a> {
     /// Whether it is blank or a rule.
     pub fn is_filler(&self) -> bool {
         self.text.chars().all(|letter| "-_=*~+#ᐧ ".contains(letter))
+    }
+
+    pub fn letters(&self) -> usize {
+        self.text.chars().filter(|letter| letter.is_alphanumeric()).count()
+    }
+
+    pub fn is_sentence(&self) -> bool {
+        self.text.ends_with(['?', '!', '？', '。'])
+            || self.text.ends_with('.') && self.text.split_whitespace().count() >= SENTENCE_WORDS_MIN
     }
 
     pub fn is_signature_mark(&self) -> bool {

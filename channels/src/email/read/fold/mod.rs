@@ -7,6 +7,7 @@ mod words;
 pub use line::announces_forward;
 
 use super::Mail;
+use crate::email::token;
 use line::Line;
 
 /// A longer text is folded only at older mail that begins within these.
@@ -20,18 +21,41 @@ pub fn at(mail: &Mail) -> usize {
     let older = unquoted_older_mail(&lines);
     let own = &lines[..older.unwrap_or(lines.len())];
     let is_too_long = older.is_none() && lines.len() == LINES_MAX;
-    let is_forward = has_forward_subject(mail) || forwards(own) || (older.is_some() && begins_thread(mail));
+    let is_forward = has_prefix(mail, words::FORWARD_PREFIXES) || forwards(own);
     if is_too_long || is_forward || !has_own_words(own) {
         return text.len();
     }
-    let mut kept = own;
+    let kept = if begins_thread(mail) {
+        // A quotation in a mail that answers none was put there to be read.
+        let has_quote =
+            older.is_some() || own.iter().any(Line::is_quoted) || mail.html.contains("<blockquote");
+        if has_quote { &lines[..] } else { without_obvious_signature(own) }
+    } else {
+        without_quote_and_signature(own)
+    };
+    lines[kept.len()..].iter().find(|line| !line.is_blank()).map_or(text.len(), |line| line.at)
+}
+
+fn without_quote_and_signature<'a, 'b>(lines: &'a [Line<'b>]) -> &'a [Line<'b>] {
+    let mut kept = lines;
     for cut in [without_signature, without_quote, without_signature] {
         let shorter = cut(kept);
         if has_own_words(shorter) {
             kept = shorter;
         }
     }
-    lines[kept.len()..].iter().find(|line| !line.is_blank()).map_or(text.len(), |line| line.at)
+    kept
+}
+
+/// Web forms also write `--`, between their fields and the request.
+fn without_obvious_signature<'a, 'b>(lines: &'a [Line<'b>]) -> &'a [Line<'b>] {
+    let (above, signature) = lines.split_at(without_signature(lines).len());
+    let letters =
+        |lines: &[Line]| lines.iter().filter(|line| !line.names_device()).map(Line::letters).sum::<usize>();
+    let follows_field =
+        above.iter().rfind(|line| !line.is_filler()).is_some_and(|line| line.label().is_some());
+    let may_be_request = follows_field || signature.iter().any(Line::is_sentence);
+    if letters(signature) < letters(above) && !may_be_request { above } else { lines }
 }
 
 fn lines(text: &str) -> Vec<Line<'_>> {
@@ -43,17 +67,20 @@ fn lines(text: &str) -> Vec<Line<'_>> {
     placed.take(LINES_MAX).collect()
 }
 
-fn has_forward_subject(mail: &Mail) -> bool {
+fn has_prefix(mail: &Mail, prefixes: &[&str]) -> bool {
     let after_tag = mail.subject.strip_prefix('[').and_then(|tagged| tagged.split_once(']'));
     let subject = after_tag.map_or(mail.subject.as_str(), |(_, rest)| rest);
     let prefix = subject.split_once([':', '：']).map(|(prefix, _)| prefix.trim().to_lowercase());
-    prefix.is_some_and(|prefix| words::FORWARD_PREFIXES.contains(&prefix.as_str()))
+    // Some programs count the replies, as in `Re[2]:`.
+    prefix.is_some_and(|prefix| prefixes.contains(&prefix.split(['[', '(', '^']).next().unwrap_or_default()))
 }
 
-/// Older mail in a mail that answers none was put there to be read.
+/// Whether nothing shows that the mail answers another. Of a text without headers that cannot be known.
 fn begins_thread(mail: &Mail) -> bool {
-    let has_own_subject = !mail.subject.is_empty() && !mail.subject.contains([':', '：']);
-    has_own_subject && mail.in_reply_to.is_empty() && mail.references.is_empty()
+    let has_headers = !mail.subject.is_empty() || !mail.from.is_empty();
+    let names_mail = !mail.in_reply_to.is_empty() || !mail.references.is_empty();
+    let quotes_our_mail = || token::found_in(&mail.text).next().is_some();
+    has_headers && !names_mail && !has_prefix(mail, words::REPLY_PREFIXES) && !quotes_our_mail()
 }
 
 /// Whether the writer forwards a mail. A forward deep in a quote is older mail.

@@ -14,6 +14,13 @@ pub const FORWARDS: &[&str] = &[
 pub const FORWARD_PREFIXES: &[&str] =
     &["fw", "fwd", "rv", "reenviar", "tr", "wg", "enc", "i", "doorst", "pd", "vb", "vl", "转发", "転送"];
 
+/// The same of a reply's subject.
+#[rustfmt::skip]
+pub const REPLY_PREFIXES: &[&str] = &[
+    "re", "aw", "antw", "antwort", "res", "r", "sv", "vs", "odp", "ynt", "vá", "απ", "отв", "ответ", "回复", "回覆",
+    "答复", "返信", "회신", "رد", "השב",
+];
+
 /// Between dashes, above older mail.
 #[rustfmt::skip]
 pub const ORIGINALS: &[&str] = &[

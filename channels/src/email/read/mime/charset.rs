@@ -1,5 +1,6 @@
 //! Bytes as text, also under a wrong character set.
 
+use super::detection;
 use mail_parser::decoders::charsets::DecoderFnc;
 use mail_parser::decoders::charsets::map::charset_decoder;
 
@@ -50,7 +51,8 @@ fn real<'a>(bytes: &[u8], declared: &'a str) -> &'a str {
         _ if is_definite(declared) => declared,
         Ok(_) => "utf-8",
         Err(_) if is_mostly_utf8(bytes) => "utf-8",
-        Err(_) => WESTERN,
+        Err(_) if matches!(declared, "iso-8859-1" | "latin1") => WESTERN,
+        Err(_) => detection::charset_of(bytes).unwrap_or(WESTERN),
     }
 }
 
@@ -88,12 +90,19 @@ fn decode_as(bytes: &[u8], name: &str) -> String {
 }
 
 fn decoder(name: &str) -> Option<DecoderFnc> {
-    let known_as = match name {
-        "cp932" | "windows-932" => "shift_jis",
-        "windows-936" => "gbk",
-        "cp949" => "euc-kr",
-        "cp950" | "windows-950" => "big5",
-        _ => name,
-    };
-    charset_decoder(known_as.as_bytes())
+    charset_decoder(name.as_bytes()).or_else(|| charset_decoder(code_page(name)?.as_bytes()))
+}
+
+/// The registered name of a code page that is written as `cp-850`, `win1251` or the like.
+fn code_page(name: &str) -> Option<String> {
+    let (maker, number) = name.split_at(name.find(|letter: char| letter.is_ascii_digit())?);
+    let maker = maker.trim_start_matches("x-").trim_end_matches(['-', '_']);
+    matches!(maker, "" | "cp" | "ibm" | "dos" | "ms" | "win" | "windows").then(|| match number {
+        "874" => "windows-874".to_owned(),
+        "932" => "shift_jis".to_owned(),
+        "936" => "gbk".to_owned(),
+        "949" => "euc-kr".to_owned(),
+        "950" => "big5".to_owned(),
+        _ => format!("cp{number}"),
+    })
 }

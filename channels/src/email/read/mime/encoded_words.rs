@@ -1,6 +1,7 @@
 //! The `=?utf-8?Q?…?=` of RFC 2047.
 
 use super::{charset, transfer};
+use base64::prelude::{BASE64_STANDARD, Engine};
 
 #[derive(Default)]
 struct Word {
@@ -8,26 +9,39 @@ struct Word {
     bytes: Vec<u8>,
 }
 
-/// A header's text on one line. Neighbouring words are joined first, since a character may span two.
-pub fn decode(mut rest: &str) -> String {
+/// A header's text on one line.
+pub fn decode(header: &str) -> String {
+    one_line(&replace_words(header, |text| text))
+}
+
+/// The header with each run of encoded words as one word in UTF-8, for a parser that decodes word by word.
+pub fn joined(header: &str) -> String {
+    replace_words(header, |text| match text.is_empty() {
+        true => text,
+        false => format!("=?utf-8?B?{}?=", BASE64_STANDARD.encode(text)),
+    })
+}
+
+/// Neighbouring words are joined before they are decoded, since a character may span two.
+fn replace_words(mut rest: &str, write: fn(String) -> String) -> String {
     let mut text = String::new();
     let mut open = Word::default();
     while let Some((before, candidate)) = rest.split_once("=?") {
         rest = candidate;
         let Some(word) = take_word(&mut rest) else {
-            text.extend([&open.finish(), before, "=?"]);
+            text.extend([&write(open.finish()), before, "=?"]);
             continue;
         };
         if open.charset.is_empty() || !before.trim().is_empty() {
-            text.extend([&open.finish(), before]);
-        } else if open.charset != word.charset || word.charset.starts_with("iso-2022") {
-            text.push_str(&open.finish());
+            text.extend([&write(open.finish()), before]);
+        } else if open.charset != word.charset || word.begins_with_escape() {
+            text.push_str(&write(open.finish()));
         }
         open.charset = word.charset;
         open.bytes.extend(word.bytes);
     }
-    text.extend([&open.finish(), rest]);
-    one_line(&text)
+    text.extend([&write(open.finish()), rest]);
+    text
 }
 
 pub fn one_line(text: &str) -> String {
@@ -50,6 +64,11 @@ fn take_word(rest: &mut &str) -> Option<Word> {
 }
 
 impl Word {
+    /// Such a word needs nothing of the one before it, and the decoder refuses two escape sequences in a row.
+    fn begins_with_escape(&self) -> bool {
+        self.charset.contains("2022") && self.bytes.starts_with(b"\x1b")
+    }
+
     fn finish(&mut self) -> String {
         let word = std::mem::take(self);
         charset::decode(&word.bytes, &word.charset)

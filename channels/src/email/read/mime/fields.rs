@@ -47,7 +47,7 @@ impl Headers<'_> {
 }
 
 fn mailboxes(value: &str) -> Vec<Mailbox> {
-    let line = format!("{value}\n");
+    let line = format!("{}\n", encoded_words::joined(value));
     let parsed = MessageStream::new(line.as_bytes()).parse_address();
     parsed.as_address().map(|list| list.iter().filter_map(mailbox).collect()).unwrap_or_default()
 }

@@ -4,6 +4,7 @@
 //! and trusts a declared character set, so the parts are split here.
 
 pub mod charset;
+mod detection;
 mod encoded_words;
 mod fields;
 mod headers;

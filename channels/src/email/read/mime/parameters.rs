@@ -31,9 +31,15 @@ impl Parameters {
         self.values.get(name).map_or("", String::as_str)
     }
 
+    /// A value for programs, which may also be written in the forms of RFC 2231; empty without one.
+    pub fn value(&self, name: &str) -> String {
+        self.values.get(name).cloned().or_else(|| self.extended(name)).unwrap_or_default()
+    }
+
     /// A value that is a single word, in lower case.
     pub fn word(&self, name: &str) -> String {
-        let word = self.get(name).split_whitespace().next().unwrap_or_default();
+        let value = self.value(name);
+        let word = value.split_whitespace().next().unwrap_or_default();
         word.trim_matches(['\'', '"', ',']).to_ascii_lowercase()
     }
 
@@ -44,6 +50,7 @@ impl Parameters {
     }
 
     fn extended(&self, name: &str) -> Option<String> {
+        self.values.keys().find(|key| key.starts_with(name))?;
         let mut declared = String::new();
         let mut bytes = Vec::new();
         let numbered = (0..self.values.len() + 1).map(|number| format!("{name}*{number}"));

@@ -70,7 +70,7 @@ impl<'a> Part<'a> {
     fn split(&mut self, depth: usize, budget: &mut Budget) -> Option<()> {
         let default_type =
             if self.media_type() == "multipart/digest" { "message/rfc822" } else { "text/plain" };
-        let delimiter = format!("--{}", self.content_type.get("boundary").trim_end());
+        let delimiter = format!("--{}", self.content_type.value("boundary").trim_end());
         let mut rest = self.encoded;
         let mut piece = take_piece(&mut rest, &delimiter, &mut budget.searched_bytes)?;
         if piece.is_last || delimiter == "--" {
