@@ -44,6 +44,7 @@ pub mod figures;
 pub mod files;
 pub mod firings;
 pub mod flows;
+mod folding;
 pub mod guesses;
 pub mod health;
 mod ids;

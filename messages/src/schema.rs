@@ -133,6 +133,11 @@ pub static SCHEMA: Schema = Schema {
             backfills: &[],
             oldest_reader: 23,
         },
+        Migration {
+            scripts: &[Script::Both(include_str!("../migrations/0026-spellings.sql"))],
+            backfills: &[],
+            oldest_reader: 24,
+        },
     ],
     wrapped: &[
         Wrapped { table: "contact", id: "id", column: "wrapped_key" },

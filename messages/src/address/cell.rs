@@ -6,6 +6,8 @@ use rlibphonenumber::PhoneNumber;
 
 /// Without a country, a shorter number is more likely a national one than one that lost its plus.
 const INTERNATIONAL_DIGITS_MIN: usize = 11;
+/// Google Contacts writes this between the values of one cell.
+const GOOGLE_SEPARATOR: &str = " ::: ";
 
 /// An address of a cell.
 #[derive(Debug)]
@@ -20,15 +22,13 @@ pub struct Reading {
 pub fn read(kind: Kind, cell: &str, country: &str) -> Result<Vec<Reading>> {
     let plain = |address| Reading { address, has_lost_plus: false };
     let mut readings = Vec::new();
-    for line in cell.lines().map(str::trim).filter(|line| !line.is_empty()) {
-        if is_rounded(line) {
-            let typed = format!("{line:.40}");
-            return Err(Error::invalid(wording!(
-                "import_rounded",
-                "'{typed}' has lost digits in a spreadsheet: format the column as text, and fill it again",
-                typed
-            )));
-        }
+    for line in cell
+        .lines()
+        .flat_map(|line| line.split(GOOGLE_SEPARATOR))
+        .map(str::trim)
+        .filter(|line| !line.is_empty())
+    {
+        check_not_rounded(line)?;
         if kind == Kind::Phone {
             for text in parts(without_decimals(line)) {
                 readings.push(number(text.trim_start_matches('\''), country)?);
@@ -45,6 +45,39 @@ pub fn read(kind: Kind, cell: &str, country: &str) -> Result<Vec<Reading>> {
         }
     }
     Ok(readings)
+}
+
+/// The extension or number in a cell, without what a spreadsheet added to it.
+pub fn extension(cell: &str) -> Result<&str> {
+    check_not_rounded(cell)?;
+    let text = without_decimals(cell.trim_start_matches('\''));
+    match text.split_once(['.', ',']) {
+        Some((whole, fraction))
+            if is_digits(whole)
+                && is_digits(fraction)
+                && (fraction.len() < 3 || fraction.starts_with("000")) =>
+        {
+            let typed = format!("{text:.40}");
+            Err(Error::invalid(wording!(
+                "import_decimals",
+                "'{typed}' looks like a number with decimals: write only the digits that are dialled",
+                typed
+            )))
+        }
+        _ => Ok(text),
+    }
+}
+
+fn check_not_rounded(text: &str) -> Result {
+    if !is_rounded(text) {
+        return Ok(());
+    }
+    let typed = format!("{text:.40}");
+    Err(Error::invalid(wording!(
+        "import_rounded",
+        "'{typed}' has lost digits in a spreadsheet: format the column as text, and fill it again",
+        typed
+    )))
 }
 
 fn parts(line: &str) -> impl Iterator<Item = &str> {
@@ -67,9 +100,12 @@ fn is_rounded(text: &str) -> bool {
 }
 
 /// `34600111222.0` without its end, which would read as one more digit.
-fn without_decimals(text: &str) -> &str {
+#[must_use]
+pub fn without_decimals(text: &str) -> &str {
     match text.split_once(['.', ',']) {
-        Some((whole, "0" | "00")) if is_digits(whole) => whole,
+        // Three zeros may be the last group of a short number.
+        Some((whole, "000")) if whole.len() <= 3 => text,
+        Some((whole, "0" | "00" | "000" | "000000")) if is_digits(whole.trim_start_matches('+')) => whole,
         _ => text,
     }
 }

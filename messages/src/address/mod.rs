@@ -48,6 +48,21 @@ impl Address {
         Ok(Self { kind, normal, typed })
     }
 
+    /// The second normal form of a phone number that has two; of any other address, its only one.
+    ///
+    /// Neither replaces the other, since a provider must be answered at the form that it gave.
+    #[must_use]
+    pub fn other_form(&self) -> String {
+        let other = phone::other_form(&self.normal).filter(|_| self.kind == Kind::Phone);
+        other.unwrap_or_else(|| self.normal.clone())
+    }
+
+    /// Whether both are forms of one address.
+    #[must_use]
+    pub fn is_same(&self, other: &Self) -> bool {
+        self.kind == other.kind && (self.normal == other.normal || self.other_form() == other.normal)
+    }
+
     /// Reads an address of unknown kind. A number with letters around it, such as `C-612345678`, is an id.
     #[must_use]
     pub fn guess(text: &str, country: &str) -> Option<Self> {

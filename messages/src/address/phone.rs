@@ -7,6 +7,9 @@ use unicode_normalization::UnicodeNormalization;
 
 const PUNCTUATION: &str = " ()[]./-\u{ad}\u{2010}\u{2012}\u{2013}\u{2014}\u{2015}\u{2060}\u{2212}\u{30fc}";
 
+/// The calling codes after which a zero is a part of the number, such as Italy's.
+const CODES_WITH_ZERO: [i32; 6] = [39, 225, 229, 241, 242, 378];
+
 /// The numbering plan of a country code such as `ES`.
 pub(crate) fn region(country: &str) -> Option<Region> {
     country.parse().ok().filter(|region| PHONE_NUMBER_UTIL.get_country_code_for_region(*region).is_some())
@@ -24,7 +27,7 @@ pub(crate) fn read(typed: &str, region: Option<Region>) -> Option<PhoneNumber> {
     let normal = number.to_string();
     // With two trunk prefixes the normal form would itself read as another number.
     let is_settled = parse(&normal, None).is_some_and(|again| again.to_string() == normal);
-    (is_settled && letters_belong(written, region, &number)).then_some(number)
+    (is_settled && !has_stray_zero(&number) && letters_belong(written, region, &number)).then_some(number)
 }
 
 /// The number of a text that may be something else: it has only digits and their punctuation.
@@ -38,6 +41,25 @@ pub(crate) fn guess(typed: &str, region: Option<Region>) -> Option<PhoneNumber> 
 fn parse(written: &str, region: Option<Region>) -> Option<PhoneNumber> {
     let number = PhoneNumber::parse(written, region).ok()?;
     (number.is_possible_with_reason() == Ok(NumberLengthType::IsPossible)).then_some(number)
+}
+
+/// Where a digit is missing, the library counts the trunk zero to reach a possible length.
+fn has_stray_zero(number: &PhoneNumber) -> bool {
+    let code = number.country_code;
+    number.to_string().starts_with(&format!("+{code}0"))
+        && !CODES_WITH_ZERO.contains(&code)
+        && !number.is_valid()
+}
+
+/// The other normal form of the same phone. Brazil put a 9 before its mobile numbers, and WhatsApp still names
+/// older accounts without it. Fixed lines begin with 2 to 5.
+pub(crate) fn other_form(normal: &str) -> Option<String> {
+    let (area, local) = normal.strip_prefix("+55")?.split_at_checked(2)?;
+    match (local.len(), local.as_bytes()) {
+        (8, [b'6'..=b'9', ..]) => Some(format!("+55{area}9{local}")),
+        (9, [b'9', b'6'..=b'9', ..]) => Some(format!("+55{area}{}", &local[1..])),
+        _ => None,
+    }
 }
 
 /// The library dials letters, so `030 123456 home` would gain four digits. They belong to an extension or to a

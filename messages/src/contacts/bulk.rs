@@ -59,8 +59,8 @@ pub async fn root(db: &Db, account: &str, id: &str) -> Result<Option<ContactId>>
 /// The root of the contact that has an address.
 pub async fn holder(db: &Db, account: &str, address: &Address) -> Result<Option<ContactId>> {
     let sql = "SELECT c.root FROM address a JOIN contact c ON c.id = a.contact
-        WHERE a.account = $1 AND a.kind = $2 AND a.normal = $3";
-    db.one(sql, args![account, address.kind, address.normal]).await
+        WHERE a.account = $1 AND a.kind = $2 AND a.normal IN ($3, $4) ORDER BY a.normal <> $3 LIMIT 1";
+    db.one(sql, args![account, address.kind, address.normal, address.other_form()]).await
 }
 
 /// Makes contacts from values within the limits. It takes a fifth of the statements that single changes would.

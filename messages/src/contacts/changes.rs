@@ -62,8 +62,9 @@ pub(crate) async fn refresh(tx: &mut Tx, id: &ContactId, identity: &Identity) ->
 pub(crate) async fn note_address(tx: &Tx, thread: &ThreadId, account: &str, identity: &Identity) -> Result {
     let Some(address) = identity.addresses.first() else { return Ok(()) };
     let sql = "UPDATE thread SET agent_address = $2 WHERE id = $1 AND EXISTS
-        (SELECT 1 FROM address WHERE account = $3 AND kind = $4 AND normal = $5 AND attached_by = 'agent')";
-    tx.run(sql, args![thread, seal::hash(&address.normal), account, address.kind, address.normal]).await
+        (SELECT 1 FROM address WHERE account = $3 AND kind = $4 AND normal IN ($5, $6) AND attached_by = 'agent')";
+    let hash = seal::hash(&address.normal);
+    tx.run(sql, args![thread, hash, account, address.kind, address.normal, address.other_form()]).await
 }
 
 /// Makes a visitor findable by the answers of its form. They name no contact.

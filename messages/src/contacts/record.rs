@@ -129,8 +129,9 @@ pub async fn addresses(db: &Db, root: &ContactId) -> Result<Vec<Address>> {
 }
 
 pub(crate) async fn holder(db: &Db, account: &str, address: &Address) -> Result<Option<ContactId>> {
-    let sql = "SELECT contact FROM address WHERE account = $1 AND kind = $2 AND normal = $3";
-    db.one(sql, args![account, address.kind, address.normal]).await
+    let sql = "SELECT contact FROM address WHERE account = $1 AND kind = $2 AND normal IN ($3, $4)
+        ORDER BY normal <> $3 LIMIT 1";
+    db.one(sql, args![account, address.kind, address.normal, address.other_form()]).await
 }
 
 /// A contact's root, read while no other transaction changes the account's contacts.

@@ -1,5 +1,6 @@
 //! The writing of the index.
 
+use super::spellings;
 use super::words::{self, Part};
 use crate::conversations::{self, Conversation};
 use crate::details::Details;
@@ -72,7 +73,7 @@ async fn index(tx: &Tx, id: &ConversationId) -> Result {
         forget(tx, id).await?;
     }
     let details: Details = thread.key(tx)?.open_json(&thread.id, conversation.details.clone())?;
-    insert(tx, &progress.account, id, Part::Subject, words::of(&details.subject)).await?;
+    insert(tx, &progress.account, id, Part::Subject, spellings::of_text(&details.subject)).await?;
     let mut number = thread.last_number;
     if progress.searches_messages {
         let mut found = BTreeSet::new();
@@ -93,7 +94,7 @@ async fn gather(
 ) -> Result<i64> {
     let messages = message::after(tx, thread, View::Staff(&conversation.id), after).await?;
     for (count, message) in (1..).zip(&messages) {
-        found.extend(texts(message).flat_map(|text| words::of(&format!("{text:.TEXT_MAX$}"))));
+        found.extend(texts(message).flat_map(|text| spellings::of_text(&format!("{text:.TEXT_MAX$}"))));
         if count == PAGE || found.len() >= WORDS_PER_TRANSACTION {
             return Ok(message.head.number);
         }
@@ -101,10 +102,13 @@ async fn gather(
     Ok(thread.last_number)
 }
 
-/// A message's own text, and the names of its files.
+/// A message's text, and the names of its files. The folded part counts too, since people answer within a quote.
 fn texts(Message { head, body, .. }: &Message) -> impl Iterator<Item = &String> {
     let is_written = !matches!(head.kind, Kind::Notice | Kind::Event);
-    [&body.text].into_iter().chain(body.files.iter().map(|file| &file.name)).filter(move |_| is_written)
+    [&body.text, &body.quote]
+        .into_iter()
+        .chain(body.files.iter().map(|file| &file.name))
+        .filter(move |_| is_written)
 }
 
 async fn insert(tx: &Tx, account: &str, id: &ConversationId, part: Part, found: BTreeSet<String>) -> Result {

@@ -6,6 +6,7 @@
 mod indexing;
 mod query;
 mod setting;
+mod spellings;
 mod words;
 
 pub use indexing::index_due;

@@ -1,12 +1,15 @@
 //! The conversations that have all words of a query.
 
+use super::spellings;
 use super::words::{self, Part};
 use crate::sql::Statement;
 use crate::{Result, Store, limits};
+use std::collections::{BTreeMap, BTreeSet};
 
 const WORDS_MAX: usize = 16;
 
 /// A word's hashes. Where messages are not searched, both are that of the subject.
+#[derive(Clone, Copy)]
 struct Word {
     in_subject: i64,
     in_messages: i64,
@@ -14,8 +17,8 @@ struct Word {
     count: i64,
 }
 
-/// The words of a query, the rarest first.
-pub(crate) struct Query(Vec<Word>);
+/// The spellings of a query that may match. Each has at least one word, the rarest first.
+pub(crate) struct Query(Vec<Vec<Word>>);
 
 impl Query {
     /// Reads a query, and counts each word's conversations up to a bound.
@@ -26,41 +29,55 @@ impl Query {
         in_messages: bool,
         bound: i64,
     ) -> Result<Self> {
-        let typed = words::of(text);
-        limits::count("words", typed.len(), WORDS_MAX)?;
-        let mut all = Vec::new();
-        for word in typed {
-            let hash = |part| words::hash(&store.fingerprint(&words::name(account, part, &word)));
+        limits::count("words", words::of(text).len(), WORDS_MAX)?;
+        let mut spellings = spellings::of_query(text);
+        spellings.retain(|spelling| spelling.len() <= WORDS_MAX);
+        let distinct: BTreeSet<&String> = spellings.iter().flatten().collect();
+        let mut counted = BTreeMap::new();
+        for word in distinct {
+            let hash = |part| words::hash(&store.fingerprint(&words::name(account, part, word)));
             let in_subject = hash(Part::Subject);
             let in_messages = if in_messages { hash(Part::Messages) } else { in_subject };
             let sql = "SELECT COUNT(*) FROM (SELECT 1 FROM word WHERE hash IN ($1, $2) LIMIT $3) found";
             let count = store.one(sql, args![in_subject, in_messages, bound]).await?.unwrap_or(0);
-            all.push(Word { in_subject, in_messages, count });
+            counted.insert(word, Word { in_subject, in_messages, count });
         }
-        all.sort_by_key(|word| word.count);
-        Ok(Self(all))
+        let mut possible = Vec::new();
+        for spelling in &spellings {
+            let mut words: Vec<Word> = spelling.iter().map(|word| counted[word]).collect();
+            words.sort_by_key(|word| word.count);
+            if words.first().is_some_and(|rarest| rarest.count > 0) {
+                possible.push(words);
+            }
+        }
+        Ok(Self(possible))
     }
 
-    /// The conversations of its rarest word, up to the bound.
+    /// The conversations of each spelling's rarest word, each up to the bound.
     pub(crate) fn candidates(&self) -> i64 {
-        self.0.first().map_or(0, |word| word.count)
+        self.0.iter().map(|words| words[0].count).sum()
     }
 
     /// Appends a statement that lists those conversations.
     pub(crate) fn push_candidates(&self, select: &mut Statement) {
         select.push("SELECT conversation FROM word WHERE", args![]);
-        match self.0.first() {
-            Some(word) => select.push("hash IN (?, ?)", args![word.in_subject, word.in_messages]),
-            None => select.push("FALSE", args![]),
+        if self.0.is_empty() {
+            return select.push("FALSE", args![]);
         }
+        let hashes = self.0.iter().flat_map(|words| args![words[0].in_subject, words[0].in_messages]);
+        select.push(&format!("hash IN ({})", vec!["?, ?"; self.0.len()].join(", ")), hashes.collect());
     }
 
-    /// Appends the condition that the conversation `c` has all words.
+    /// Appends the condition that the conversation `c` has all words of a spelling.
     pub(crate) fn push_condition(&self, select: &mut Statement) {
-        select.push(if self.candidates() > 0 { "TRUE" } else { "FALSE" }, args![]);
-        for word in &self.0 {
-            let sql = "AND EXISTS (SELECT 1 FROM word WHERE hash IN (?, ?) AND conversation = c.id)";
-            select.push(sql, args![word.in_subject, word.in_messages]);
+        select.push("(FALSE", args![]);
+        for words in &self.0 {
+            select.push("OR TRUE", args![]);
+            for word in words {
+                let sql = "AND EXISTS (SELECT 1 FROM word WHERE hash IN (?, ?) AND conversation = c.id)";
+                select.push(sql, args![word.in_subject, word.in_messages]);
+            }
         }
+        select.push(")", args![]);
     }
 }

@@ -24,4 +24,5 @@ mod repair;
 mod runs;
 mod search;
 mod set_aside;
+mod spellings;
 mod transactions;

@@ -81,6 +81,9 @@ fn as_number(query: &str) -> Vec<String> {
     starts.push(significant(&digits));
     starts.push(significant(&phone::digits(&query.replace("(0)", ""))));
     starts.push(from_the_end(&digits));
+    let in_brazil = phone::read(query, phone::region("BR"));
+    let other_form = in_brazil.and_then(|number| phone::other_form(&number.to_string()));
+    starts.extend(other_form.as_deref().map(significant));
     if !query.contains('+') && digits.len() > NUMBER_DIGITS_MIN {
         let abroad = EXIT_DIGITS.filter_map(|exit| phone::read(&format!("+{}", &digits[exit..]), None));
         starts
