@@ -73,6 +73,12 @@ describe("automations in a browser", needsBrowser, () => {
     await page.keyboard.press("Escape");
     assert.deepEqual(service.writes(), []);
 
+    // A rule can get a problem between its check and its trial.
+    await page.route("**/rules/try?*", (route) => route.fulfill({ json: { problems: [{ field: "connection" }] } }));
+    await press(page, "Try");
+    await dialog(page).getByText("1 problem", { exact: true }).waitFor();
+    await page.keyboard.press("Escape");
+
     await press(page, "Save");
     await see(page, "Create or update the ticket in Zendesk");
     await app.begin("Ben", "Hello");

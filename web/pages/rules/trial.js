@@ -49,7 +49,8 @@ const triedAction = (action, tried) =>
 
 /** @param {Api.Rule} rule @param {Api.RuleTrial} trial */
 function outcome(rule, trial) {
-  if (trial.problems.length) return h("p", "bad", t("some_problems", { count: trial.problems.length }));
+  const count = trial.problems.length;
+  if (count) return h("p", "bad", t(count > 1 ? "some_problems" : "one_problem", { count }));
   const actions = trial.actions.map((tried, at) => triedAction(rule.actions[at], tried));
   return [h("div", { role: "status" }, verdict(rule, trial)), h("ol", "rule-actions", actions)];
 }

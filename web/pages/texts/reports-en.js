@@ -60,7 +60,7 @@ export const staff = {
   reports_unfiltered: "These filters do not apply here: {names}.",
   reports_cut:
     "There are more rows than can be shown, though the totals are whole. Choose a shorter period or a filter.",
-  reports_left_out: "{count} more are left out.",
+  reports_left_out: "Rows left out: {count}.",
   reports_chart_cut: "The chart shows {shown} of {all}.",
   reports_others: "{count} others",
   reports_before: "from {value}",

@@ -63,7 +63,7 @@ export const staff = {
   reports_unfiltered: "Estos filtros no se aplican aquí: {names}.",
   reports_cut:
     "Hay más filas de las que caben, aunque los totales están completos. Elige un periodo más corto o un filtro.",
-  reports_left_out: "Se omiten {count} más.",
+  reports_left_out: "Filas omitidas: {count}.",
   reports_chart_cut: "El gráfico muestra {shown} de {all}.",
   reports_others: "Otros {count}",
   reports_before: "antes {value}",
