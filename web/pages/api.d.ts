@@ -2825,6 +2825,12 @@ lines: number,
  */
 rows: number, encoding: ImportEncoding, delimiter: ImportDelimiter, titles: Array<string>, };
 
+type ImportAssignment = { title: string, column: ImportColumn | null, };
+
+type ImportColumn = "name" | "first_name" | "last_name" | "email" | "role" | "queues" | "phone" | "id" | "contact" | "link" | { "field": string } | "collection" | "channel" | "language" | "text";
+
+type ImportHeading = { title: string, example: string, column: ImportColumn | null, };
+
 type ImportDelimiter = "comma" | "semicolon" | "tab" | "bar";
 
 type ImportEncoding = "bytes" | "utf16_le" | "utf16_be";
@@ -2856,7 +2862,7 @@ keep_columns: boolean, };
 
 type ImportOutcome = "new" | "changed" | "unchanged" | "bad";
 
-type ImportPart = { rows: Array<ImportRow>, notes: Array<Refusal>,
+type ImportPart = { headings: Array<ImportHeading>, rows: Array<ImportRow>, notes: Array<Refusal>,
 /**
  * The queues that rows name and the domain lacked.
  */
@@ -2870,9 +2876,9 @@ type ImportRow = { line: number, name: string, outcome: ImportOutcome, changes: 
 /**
  * Hashes of what names its record.
  */
-keys: Array<ImportKey>, };
+keys: Array<ImportKey>, notes: Array<Refusal>, shared_keys: Array<ImportKey>, };
 
-type ImportSlice = { kind: ImportKind, options: ImportOptions,
+type ImportSlice = { headings_only: boolean, assigned: Array<ImportAssignment>, kind: ImportKind, options: ImportOptions,
 /**
  * The name of the file, for the audit log.
  */

@@ -148,7 +148,10 @@ impl Tally {
         }
     }
 
-    fn count(&mut self, Row { line, name, outcome, .. }: &Row) {
+    fn count(&mut self, Row { line, name, outcome, notes, .. }: &Row) {
+        for note in notes {
+            eprintln!("note: {}", terminal::line(&format!("line {line} ({name}): {note}")));
+        }
         let (count, word, changes) = match outcome {
             Outcome::New(changes) => (&mut self.new, "new", changes),
             Outcome::Changed(changes) => (&mut self.changed, "changed", changes),

@@ -19,6 +19,8 @@ export class Report {
   counts = { new: 0, changed: 0, unchanged: 0, bad: 0 };
   /** @type {Record<Outcome, Api.ImportRow[]>} */
   rows = { new: [], changed: [], unchanged: [], bad: [] };
+  /** The rows that are imported without one of their values. @type {Api.ImportRow[]} */
+  noted = [];
   /** The first note of each kind. @type {Map<string, Api.Refusal>} */
   notes = new Map();
   /** By their names in lower case. @type {Map<string, string>} */
@@ -29,6 +31,7 @@ export class Report {
     for (const row of rows) {
       const count = ++this.counts[row.outcome];
       if (count <= KEPT_MAX || row.outcome === "bad") this.rows[row.outcome].push(row);
+      if (row.notes.length) this.noted.push(row);
     }
     for (const note of notes) if (!this.notes.has(note.code)) this.notes.set(note.code, note);
     for (const name of missing_queues) this.missingQueues.set(name.toLowerCase(), name);
@@ -39,17 +42,36 @@ export class Report {
 export class FileImport {
   /** The rows of the file, once they are counted. */
   total = 0;
+  /** @type {Api.ImportHeading[]} */
+  headings = [];
   /** For each slice, by its offset: its keys that earlier slices had. @type {Map<number, Api.EarlierKey[]>} */
   #earlier = new Map();
   #isStopped = false;
   /** Gets the rows of the present pass so far. @type {(rows: number) => void} */
   onProgress = () => {};
 
-  /** @param {File} file @param {Api.ImportKind} kind @param {Api.ImportOptions} options */
-  constructor(file, kind, options) {
+  /**
+   * @param {File} file @param {Api.ImportKind} kind @param {Api.ImportOptions} options
+   * @param {Api.ImportAssignment[]} assigned
+   */
+  constructor(file, kind, options, assigned) {
     this.file = file;
     this.kind = kind;
     this.options = options;
+    this.assigned = assigned;
+  }
+
+  /** Reads the file's columns, also if their titles are unknown. */
+  async readHeadings() {
+    const part = await send("imports/preview", { ...(await this.#slice(null)), headings_only: true });
+    this.headings = part.headings;
+  }
+
+  /** @param {Api.ImportCursor | null} cursor @returns {Promise<Partial<Api.ImportSlice>>} */
+  async #slice(cursor) {
+    const { file, kind, options, assigned } = this;
+    const data = await read(file, cursor?.offset ?? 0);
+    return { kind, options, assigned, name: file.name, size: file.size, cursor, data };
   }
 
   /** Ends the present pass after its slice. */
@@ -72,7 +94,7 @@ export class FileImport {
     const lines = new Map();
     return this.#pass(async (slice, offset) => {
       let part = await send("imports/preview", slice);
-      const earlier = part.rows.flatMap((row) => firstRepeat(row, lines));
+      const earlier = part.rows.flatMap((row) => repeatedKeys(row, lines));
       if (earlier.length) {
         this.#earlier.set(offset, earlier);
         part = await send("imports/preview", { ...slice, earlier });
@@ -99,25 +121,29 @@ export class FileImport {
    * @returns {Promise<boolean>} whether it reached the file's end
    */
   async #pass(step) {
-    const { file, kind, options } = this;
     /** @type {Api.ImportCursor | null} */
     let cursor = null;
     while (!this.#isStopped) {
       /** @type {number} */
       const offset = cursor?.offset ?? 0;
-      const data = await read(file, offset);
-      ({ next: cursor } = await step({ kind, options, name: file.name, size: file.size, cursor, data }, offset));
+      ({ next: cursor } = await step(await this.#slice(cursor), offset));
       this.onProgress(cursor.rows);
-      if (cursor.offset >= file.size) return true;
+      if (cursor.offset >= this.file.size) return true;
     }
     return false;
   }
 }
 
-/** @param {Api.ImportRow} row @param {Map<number, number>} lines @returns {Api.EarlierKey[]} one at most */
-function firstRepeat(row, lines) {
+/**
+ * One key is enough to refuse a row as a repeat. Without such a key, the server needs all that the row shares.
+ * @param {Api.ImportRow} row @param {Map<number, number>} lines @returns {Api.EarlierKey[]}
+ */
+function repeatedKeys(row, lines) {
   const repeats = row.keys.filter((key) => lines.has(key)).map((key) => ({ key, line: lines.get(key) ?? 0 }));
-  return repeats.sort((one, other) => one.line - other.line).slice(0, 1);
+  const decisive = repeats
+    .sort((one, other) => one.line - other.line)
+    .find(({ key }) => !row.shared_keys.includes(key));
+  return decisive ? [decisive] : repeats;
 }
 
 /** A browser refuses to read a file that was saved again after its choice. @param {File} file @param {number} offset */

@@ -8,10 +8,10 @@ import { button, explain, table } from "../lib/ui.js";
 const PAGE = 50;
 const FIELD = "field:";
 
-/** @typedef {import("./import-file.js").Outcome} Outcome */
+/** @typedef {import("./import-file.js").Outcome | "noted"} Outcome */
 
 /** In the order in which they need attention. @type {Outcome[]} */
-const OUTCOMES = ["bad", "changed", "new", "unchanged"];
+const OUTCOMES = ["bad", "noted", "changed", "new", "unchanged"];
 
 /** @param {Api.Refusal} refusal */
 export const sentence = (refusal) => explain(new Problem(refusal));
@@ -33,14 +33,20 @@ function change({ column, before, after }) {
 }
 
 /** @param {Api.ImportRow} row */
-function details({ cause, changes, outcome }) {
+function details({ cause, changes, outcome, notes }) {
   if (cause) return sentence(cause);
   const news = changes.filter(({ column }) => outcome === "changed" || column !== "name");
-  return h("ul", `import-changes is-${outcome}`, news.map(change));
+  return [
+    h("ul", `import-changes is-${outcome}`, news.map(change)),
+    notes.map((note) => h("p", "import-row-note", sentence(note))),
+  ];
 }
 
 /** @param {import("./import-file.js").Report} report */
-export function rowsOf({ counts, rows }) {
+export function rowsOf(report) {
+  const counts = { ...report.counts, noted: report.noted.length };
+  const rows = { ...report.rows, noted: report.noted };
+  const offered = OUTCOMES.filter((outcome) => outcome !== "noted" || counts.noted);
   const element = h("div", { class: "stack import-rows", tabindex: -1 });
   let chosen = OUTCOMES.find((outcome) => counts[outcome]) ?? "new";
   let limit = PAGE;
@@ -68,7 +74,7 @@ export function rowsOf({ counts, rows }) {
       columns.push([t(chosen === "bad" ? "import_cause" : "import_values"), details, "prose"]);
     patch(
       element,
-      h("div", { class: "segments", role: "group", "aria-label": t("import_rows") }, OUTCOMES.map(tab)),
+      h("div", { class: "segments", role: "group", "aria-label": t("import_rows") }, offered.map(tab)),
       table(word("import_outcome", chosen), listed, columns, t("import_no_such_rows")),
       listed.length < counts[chosen] &&
         h(

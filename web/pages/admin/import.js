@@ -4,6 +4,7 @@ import { h, patch } from "../lib/dom.js";
 import { number, t, word } from "../lib/text.js";
 import { button, explain, toast } from "../lib/ui.js";
 import { navigate, url } from "../shell/session.js";
+import { columnChooser } from "./import-columns.js";
 import { FileImport, Report } from "./import-file.js";
 import { rowsOf, sentence } from "./import-report.js";
 
@@ -70,23 +71,30 @@ class Screen {
     this.show(title, line);
   }
 
-  /** @param {File | undefined} file */
-  async choose(file) {
+  /** @param {File | undefined} file @param {Api.ImportAssignment[]} assigned */
+  async choose(file, assigned = []) {
     if (!file) return;
     if (this.isStoring) return toast(t("import_busy"));
     this.job?.stop();
-    const job = new FileImport(file, this.kind, { ...this.options });
+    const job = new FileImport(file, this.kind, { ...this.options }, assigned);
     const report = new Report();
     this.job = job;
     try {
       this.showProgress(t("import_checking", { name: file.name }), job);
+      await job.readHeadings();
       const isWhole = (await job.count()) && (await job.preview(report));
       if (job !== this.job) return;
       if (isWhole) this.showPreview(job, report);
       else this.show(t("import_not_stored"));
     } catch (error) {
-      if (job === this.job) this.show(t("import_refused", { name: file.name }), trouble(error));
+      if (job === this.job)
+        this.show(t("import_refused", { name: file.name }), trouble(error), this.columns(job, !job.total));
     }
+  }
+
+  /** @param {FileImport} job @param {boolean} isOpen */
+  columns(job, isOpen) {
+    return job.headings.length > 0 && columnChooser(job, isOpen, (assigned) => this.choose(job.file, assigned));
   }
 
   /** @param {FileImport} job @param {Report} report */
@@ -98,6 +106,7 @@ class Screen {
     this.show(
       t("import_preview", { name: job.file.name }),
       notes(report),
+      this.columns(job, false),
       report.missingQueues.size > 0 && this.option("create_queues", queuesToCreate(report), job.file),
       this.kind === "contacts" && hasChoice && this.option("keep_columns", t("import_keep_columns"), job.file),
       h(
@@ -120,7 +129,7 @@ class Screen {
   option(name, label, file) {
     const onchange = () => {
       this.options[name] = !this.options[name];
-      this.choose(file);
+      this.choose(file, this.job?.assigned);
     };
     return h(
       "label",
@@ -133,7 +142,7 @@ class Screen {
   /** @param {FileImport} job */
   async store(job) {
     const report = new Report();
-    const again = button(t("import_go_on"), () => this.choose(job.file), { look: "primary" });
+    const again = button(t("import_go_on"), () => this.choose(job.file, job.assigned), { look: "primary" });
     const showStopped = (/** @type {Child} */ cause) =>
       this.show(
         t("import_stopped"),

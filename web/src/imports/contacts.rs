@@ -1,8 +1,9 @@
-//! Rows of contacts. Any address names a contact. A row adds addresses and sets values; it removes nothing.
+//! Rows of contacts. A row adds addresses and sets values; it removes nothing.
 
 use super::report::Changes;
+use super::shared_addresses::{self, Holder};
 use super::sheet::{Column, FIELD_PREFIX, Record, tidy};
-use super::{Job, Key, Part, Row, Seen, Step};
+use super::{Job, Part, Row, Seen, Step};
 use crate::{Problem, Result};
 use messages::address::{Address, Kind, cell};
 use messages::contacts::bulk::{self, Values};
@@ -76,11 +77,13 @@ async fn judge(
     notes: &mut Vec<Problem>,
 ) -> Result<Write> {
     record.check()?;
-    let given = read(record, &job.domain.settings.country, notes)?;
-    let contact = find(job, record, &given).await?;
-    let keys = given.addresses.iter().map(|address| Key::of(&[address.kind.word(), &address.normal]));
-    let keys = keys.chain(contact.iter().map(|id| Key::of(&[id]))).collect();
-    row.claim(keys, seen)?;
+    let mut given = read(record, &job.domain.settings.country, notes)?;
+    restore_ids(job, &mut given).await?;
+    shared_addresses::leave_to_earlier_rows(&mut given, record, row, seen)?;
+    let mut holders = holders(job, record, &given).await?;
+    shared_addresses::leave_to_other_contacts(job.store, &mut given, &mut holders, row).await?;
+    let contact = only_contact(holders, &given)?;
+    shared_addresses::claim(&given, contact.as_ref(), row, seen)?;
     let present = match &contact {
         Some(contact) => bulk::values(job.store, contact).await?,
         None => Values::default(),
@@ -133,33 +136,58 @@ fn note_lost_plus(notes: &mut Vec<Problem>, line: u32, number: &str) {
 }
 
 fn has(addresses: &[Address], wanted: &Address) -> bool {
-    addresses.iter().any(|address| address.kind == wanted.kind && address.normal == wanted.normal)
+    addresses.iter().any(|address| address.is_same(wanted))
 }
 
-/// The root of the one contact that a row names; `None` for a new one. Our id may be of another installation.
-async fn find(job: &Job<'_>, record: &Record, given: &Values) -> Result<Option<ContactId>> {
-    let own_id = record.get(Column::Contact);
-    let mut found = bulk::root(job.store, &job.domain.account, own_id).await?.map(|root| (root, own_id));
-    for address in &given.addresses {
-        let Some(root) = bulk::holder(job.store, &job.domain.account, address).await? else { continue };
-        let (first_root, first) = found.get_or_insert((root.clone(), &address.typed));
-        if *first_root != root {
-            let second = &address.typed;
-            return Err(Problem::wrong(wording!(
-                "import_two_contacts",
-                "'{first}' and '{second}' belong to two contacts: merge those, or mend the row",
-                first,
-                second
-            )));
+/// Takes the decimals off an id such as `1001.0`, unless a contact has the id in that very form.
+async fn restore_ids(job: &Job<'_>, given: &mut Values) -> Result {
+    for address in std::mem::take(&mut given.addresses) {
+        let whole = cell::without_decimals(&address.normal);
+        let has_gained_decimals = address.kind == Kind::Id
+            && whole != address.normal
+            && bulk::holder(job.store, &job.domain.account, &address).await?.is_none();
+        let address = if has_gained_decimals { Address::read(Kind::Id, whole, "")? } else { address };
+        if !has(&given.addresses, &address) {
+            given.addresses.push(address);
         }
     }
+    Ok(())
+}
+
+/// The contacts that have any of a row's addresses. Our id may be of another installation.
+async fn holders(job: &Job<'_>, record: &Record, given: &Values) -> Result<Vec<Holder>> {
+    let named = bulk::root(job.store, &job.domain.account, record.get(Column::Contact)).await?;
+    let mut holders =
+        Vec::from_iter(named.map(|root| Holder { root, is_named: true, addresses: Vec::new() }));
+    for address in &given.addresses {
+        let Some(root) = bulk::holder(job.store, &job.domain.account, address).await? else { continue };
+        match holders.iter_mut().find(|holder| holder.root == root) {
+            Some(holder) => holder.addresses.push(address.clone()),
+            None => holders.push(Holder { root, is_named: false, addresses: vec![address.clone()] }),
+        }
+    }
+    Ok(holders)
+}
+
+/// The root of the one contact that a row names; `None` for a new one.
+fn only_contact(mut holders: Vec<Holder>, given: &Values) -> Result<Option<ContactId>> {
+    if let [first, second, ..] = &holders[..] {
+        let (first, second) = (first.found_by(), second.found_by());
+        return Err(Problem::wrong(wording!(
+            "import_two_contacts",
+            "'{first}' and '{second}' belong to two contacts: merge those, or mend the row",
+            first,
+            second
+        )));
+    }
+    let found = holders.pop();
     if found.is_none() && given.addresses.is_empty() {
         return Err(Problem::wrong(wording!(
             "import_no_address",
             "a contact needs an e-mail address, a phone number or an id"
         )));
     }
-    Ok(found.map(|(root, _)| root))
+    Ok(found.map(|holder| holder.root))
 }
 
 /// Two customers may share a phone, and an id may have lost its zeros. A second id would open one's past to the other.

@@ -8,6 +8,7 @@ mod contacts;
 pub(crate) mod export;
 pub(crate) mod people;
 mod report;
+mod shared_addresses;
 pub(crate) mod sheet;
 mod templates;
 
@@ -20,7 +21,7 @@ use crate::cluster::Cluster;
 use crate::{Problem, Result};
 use messages::domains::Domain;
 use messages::users::User;
-use messages::{Store, audit, limits};
+use messages::{Store, audit, limits, wording};
 use serde::Deserialize;
 
 /// The content of a file.
@@ -107,6 +108,13 @@ impl Job<'_> {
             Kind::People => people::run(self, &records, seen, step, &mut part).await?,
             Kind::Contacts => contacts::run(self, &records, seen, step, &mut part).await?,
             Kind::Templates => templates::run(self, &records, seen, step, &mut part).await?,
+        }
+        if let Some(Row { line, .. }) = part.rows.iter().find(|row| !row.notes.is_empty()) {
+            part.notes.push(Problem::wrong(wording!(
+                "import_values_left_out",
+                "some rows are imported without one of their values: see their notes, as in line {line}",
+                line
+            )));
         }
         Ok(part)
     }

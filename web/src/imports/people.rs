@@ -6,7 +6,7 @@ use super::{Job, Key, Part, Row, Seen, Step};
 use crate::people::{Member, Office};
 use crate::{Problem, Result};
 use futures::future::join_all;
-use messages::address::{Address, Kind};
+use messages::address::{Address, Kind, cell};
 use messages::people::fold;
 use messages::phones::{self, Phone};
 use messages::resources::Resource;
@@ -185,6 +185,7 @@ impl Judge<'_> {
         if present.is_some() && !is_member {
             changes.compare("domain", "", &self.job.domain.name);
         }
+        row.notes.extend(further_phones(record));
         row.outcome = changes.outcome(present.is_none());
         Ok(wanted)
     }
@@ -218,7 +219,7 @@ impl Judge<'_> {
             member.role = role(typed)?;
         }
         if let Some(typed) = record.all(Column::Phone).next() {
-            let phone = Phone::read(typed, &self.job.domain.settings.country)?;
+            let phone = Phone::read(cell::extension(typed)?, &self.job.domain.settings.country)?;
             if phone.normal != member.phone.normal {
                 member.phone = phone;
             }
@@ -256,6 +257,20 @@ impl Judge<'_> {
         changes.compare("phone", present.map_or("", |present| &present.phone.normal), &member.phone.normal);
         changes
     }
+}
+
+/// A note for each phone of a row after its first.
+fn further_phones(record: &Record) -> impl Iterator<Item = Problem> {
+    let first = record.get(Column::Phone);
+    record.all(Column::Phone).filter(move |other| *other != first).map(move |other| {
+        let (first, other) = (shown(first), shown(other));
+        Problem::wrong(wording!(
+            "import_second_phone",
+            "'{other}' is left out, since a person is rung at one phone and '{first}' comes first",
+            other,
+            first
+        ))
+    })
 }
 
 fn add_name(names: &mut Vec<String>, name: &str) {

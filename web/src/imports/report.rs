@@ -18,7 +18,11 @@ pub struct Row {
     pub name: String,
     /// Its effect.
     pub outcome: Outcome,
+    /// The values of the row that are left out, each with its reason.
+    pub notes: Vec<Problem>,
     pub(crate) keys: Vec<Key>,
+    /// Those of its keys that another person's row may have too.
+    pub(crate) shared_keys: Vec<Key>,
 }
 
 /// The effect of a row.
@@ -79,7 +83,9 @@ impl Row {
             line: record.line,
             name: shown(&record.label()),
             outcome: Outcome::Unchanged,
+            notes: Vec::new(),
             keys: Vec::new(),
+            shared_keys: Vec::new(),
         }
     }
 
@@ -103,6 +109,7 @@ impl Row {
         if problem.is_passing() {
             return Err(problem);
         }
+        self.notes.clear();
         self.outcome = Outcome::Bad(problem);
         Ok(())
     }

@@ -3,7 +3,7 @@
 use super::Caller;
 use crate::api::{answers, requests};
 use crate::cluster::Cluster;
-use crate::imports::sheet::{Cursor, Sheet, Slice};
+use crate::imports::sheet::{Column, Cursor, Heading, Sheet, Slice};
 use crate::imports::{Change, Job, Key, Kind, Options, Outcome, Part, Row, Seen, Step};
 use crate::problem::Refusal;
 use crate::{Problem, Result, http};
@@ -26,8 +26,17 @@ requests! {
         earlier: Vec<EarlierKey>,
         /// For a preview: only `next` is wanted.
         count_only: bool,
+        /// For a preview: only `headings` is wanted.
+        headings_only: bool,
+        /// The columns that the user has assigned by hand.
+        assigned: Vec<ImportAssignment>,
         /// `entry` of the former slice that was stored.
         entry: String,
+    }
+
+    pub(super) struct ImportAssignment {
+        title: String,
+        column: Option<Column>,
     }
 
     pub(super) struct EarlierKey {
@@ -38,6 +47,7 @@ requests! {
 
 answers! {
     pub(super) struct ImportPart {
+        headings: Vec<Heading>,
         rows: Vec<ImportRow>,
         notes: Vec<Refusal>,
         /// The queues that rows name and the domain lacked.
@@ -53,8 +63,11 @@ answers! {
         outcome: ImportOutcome,
         changes: Vec<Change>,
         cause: Option<Refusal>,
+        notes: Vec<Refusal>,
         /// Hashes of what names its record.
         keys: Vec<Key>,
+        /// Those of them that another person's row may have too.
+        shared_keys: Vec<Key>,
     }
 
     #[serde(rename_all = "lowercase")]
@@ -67,20 +80,22 @@ answers! {
 }
 
 impl From<Row> for ImportRow {
-    fn from(Row { line, name, outcome, keys }: Row) -> Self {
+    fn from(Row { line, name, outcome, notes, keys, shared_keys }: Row) -> Self {
         let (outcome, changes, cause) = match outcome {
             Outcome::New(changes) => (ImportOutcome::New, changes, None),
             Outcome::Changed(changes) => (ImportOutcome::Changed, changes, None),
             Outcome::Unchanged => (ImportOutcome::Unchanged, Vec::new(), None),
             Outcome::Bad(problem) => (ImportOutcome::Bad, Vec::new(), Some(problem.refusal())),
         };
-        Self { line, name, outcome, changes, cause, keys }
+        let notes = notes.iter().map(Problem::refusal).collect();
+        Self { line, name, outcome, changes, cause, notes, keys, shared_keys }
     }
 }
 
 impl From<Part> for ImportPart {
     fn from(Part { rows, notes, missing_queues, next }: Part) -> Self {
         Self {
+            headings: Vec::new(),
             rows: rows.into_iter().map(ImportRow::from).collect(),
             notes: notes.iter().map(Problem::refusal).collect(),
             missing_queues,
@@ -90,11 +105,23 @@ impl From<Part> for ImportPart {
     }
 }
 
+impl ImportPart {
+    fn without_rows(next: Cursor) -> Self {
+        Part { rows: Vec::new(), notes: Vec::new(), missing_queues: Vec::new(), next }.into()
+    }
+}
+
 impl ImportSlice {
-    async fn read(&mut self, caller: &Caller) -> Result<Slice> {
-        let sheet = Sheet::new(self.kind, self.options, self.size)?;
+    fn open(&self) -> Result<(Sheet, Vec<u8>)> {
+        let assigned = self.assigned.iter().map(|one| (one.title.clone(), one.column.clone())).collect();
+        let sheet = Sheet::new(self.kind, self.options, self.size)?.with_columns(assigned);
         let bytes =
             BASE64_STANDARD.decode(&self.data).map_err(|_| Problem::invalid("the data is not base64"))?;
+        Ok((sheet, bytes))
+    }
+
+    async fn read(&mut self, caller: &Caller) -> Result<Slice> {
+        let (sheet, bytes) = self.open()?;
         let cursor = self.cursor.take();
         http::apart_for(&caller.user.account, &caller.user.id, move || sheet.read(&bytes, cursor)).await?
     }
@@ -110,15 +137,15 @@ impl ImportSlice {
 }
 
 pub(super) async fn preview(caller: &Caller, mut request: ImportSlice) -> Result<ImportPart> {
+    if request.headings_only {
+        let (sheet, bytes) = request.open()?;
+        let (headings, next) =
+            http::apart_for(&caller.user.account, &caller.user.id, move || sheet.headings(&bytes)).await??;
+        return Ok(ImportPart { headings, ..ImportPart::without_rows(next) });
+    }
     let slice = request.read(caller).await?;
     if request.count_only {
-        return Ok(Part {
-            rows: Vec::new(),
-            notes: Vec::new(),
-            missing_queues: Vec::new(),
-            next: slice.next,
-        }
-        .into());
+        return Ok(ImportPart::without_rows(slice.next));
     }
     let cluster = caller.cluster(Role::Administrator)?;
     Ok(request.job(caller, &cluster).run(slice, &mut request.seen(), Step::Preview).await?.into())

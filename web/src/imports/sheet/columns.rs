@@ -3,13 +3,17 @@
 use super::faults;
 use crate::Result;
 use crate::imports::{Kind, Options};
-use unicode_normalization::UnicodeNormalization;
+use messages::people::fold;
+use serde::{Deserialize, Serialize};
+use std::collections::{HashMap, HashSet};
 
 /// Before the name of a contact's field in a title.
 pub(in crate::imports) const FIELD_PREFIX: &str = "field:";
 
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub(in crate::imports) enum Column {
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize, ts_rs::TS)]
+#[serde(rename_all = "snake_case")]
+#[ts(rename = "ImportColumn")]
+pub(crate) enum Column {
     Name,
     FirstName,
     LastName,
@@ -29,6 +33,9 @@ pub(in crate::imports) enum Column {
     Text,
 }
 
+/// The columns that the user has chosen, by their titles. `None` leaves one out.
+pub(crate) type Assigned = HashMap<String, Option<Column>>;
+
 /// Columns with their titles, as [`word_of`] gives them.
 type Titles = &'static [(Column, &'static str)];
 
@@ -41,18 +48,19 @@ const OF_ANYONE: Titles = &[
     (Column::LastName, "lastname surname familyname apellido apellidos primerapellido segundoapellido"),
     (
         Column::Email,
-        "email emails mail emailaddress workemail correo correos correoelectronico direcciondecorreo direcciondecorreoelectronico",
+        "email emails mail emailaddress emailvalue email1value workemail \
+         correo correos correoelectronico direcciondecorreo direcciondecorreoelectronico",
     ),
 ];
 const OF_PEOPLE: Titles = &[
     (Column::Role, "role rol perfil"),
     (Column::Queues, "queues queue colas cola"),
-    (Column::Phone, "phone extension ext telefono"),
+    (Column::Phone, "phone phonenumber phonevalue telephone extension ext telefono"),
 ];
 const OF_CONTACTS: Titles = &[
     (
         Column::Phone,
-        "phone phones phonenumber telephone tel mobile mobilephone mobilenumber cellphone homephone workphone \
+        "phone phones phonevalue phonenumber telephone tel mobile mobilephone mobilenumber cellphone homephone workphone \
          businessphone telefono telefonos numerodetelefono movil telefonomovil celular",
     ),
     (
@@ -83,9 +91,10 @@ impl Column {
             return (kind == Kind::Contacts && !name.is_empty()).then(|| Self::Field(name.trim().to_owned()));
         }
         let word = word_of(title);
-        let unnumbered = word.trim_end_matches(|c: char| c.is_ascii_digit());
+        // The number may stand within the title, as in `Phone 1 - Value` and `E-mail 2 Address`.
+        let unnumbered = word.replace(|c: char| c.is_ascii_digit(), "");
         let (column, _) = tables.iter().copied().flatten().find(|(column, titles)| {
-            let wanted = if column.may_repeat(kind) { unnumbered } else { &word };
+            let wanted = if column.may_repeat(kind) { &unnumbered } else { &word };
             titles.split(' ').any(|title| title == wanted)
         })?;
         Some(column.clone())
@@ -99,12 +108,13 @@ impl Column {
 
 /// A title or a choice without its case, accents, blanks and punctuation.
 pub(in crate::imports) fn word_of(text: &str) -> String {
-    text.nfkd().filter(|c| c.is_alphanumeric()).flat_map(char::to_lowercase).collect()
+    fold(text).replace(|c: char| !c.is_alphanumeric(), "")
 }
 
-/// The number of known titles; 0 unless those that the kind needs are among them.
-pub(super) fn count_known(kind: Kind, titles: &[String]) -> usize {
-    let known: Vec<Column> = titles.iter().filter_map(|title| Column::of(kind, title)).collect();
+/// The number of different known columns; 0 unless those that the kind needs are among them.
+pub(super) fn count_known(kind: Kind, assigned: &Assigned, titles: &[String]) -> usize {
+    let column = |title: &String| assigned.get(title).cloned().unwrap_or_else(|| Column::of(kind, title));
+    let known: HashSet<Column> = titles.iter().filter_map(column).collect();
     let has = |column: Column| known.contains(&column);
     let suffices = match kind {
         Kind::People => has(Column::Email),
@@ -114,12 +124,25 @@ pub(super) fn count_known(kind: Kind, titles: &[String]) -> usize {
     if suffices { known.len() } else { 0 }
 }
 
-/// The column of each title; `None` for one that is left out.
-pub(super) fn named(kind: Kind, options: Options, titles: &[String]) -> Result<Vec<Option<Column>>> {
+/// The column of a title; `None` for one that is left out.
+pub(super) fn of_title(kind: Kind, options: Options, assigned: &Assigned, title: &str) -> Option<Column> {
+    if let Some(chosen) = assigned.get(title) {
+        return chosen.clone();
+    }
+    let is_kept = kind == Kind::Contacts && options.keep_columns && !title.is_empty();
+    Column::of(kind, title).or_else(|| is_kept.then(|| Column::Field(title.to_owned())))
+}
+
+/// The column of each title. Refuses two titles of a column that cannot repeat.
+pub(super) fn named(
+    kind: Kind,
+    options: Options,
+    assigned: &Assigned,
+    titles: &[String],
+) -> Result<Vec<Option<Column>>> {
     let mut columns: Vec<Option<Column>> = Vec::new();
     for title in titles {
-        let is_kept = kind == Kind::Contacts && options.keep_columns && !title.is_empty();
-        let column = Column::of(kind, title).or_else(|| is_kept.then(|| Column::Field(title.clone())));
+        let column = of_title(kind, options, assigned, title);
         if column.as_ref().is_some_and(|column| !column.may_repeat(kind))
             && let Some(first) = columns.iter().position(|other| *other == column)
         {

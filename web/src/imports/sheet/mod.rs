@@ -2,11 +2,14 @@
 
 mod columns;
 mod faults;
+mod header;
 mod record;
 mod split;
 mod text;
 
-pub(super) use columns::{Column, FIELD_PREFIX, word_of};
+pub(crate) use columns::{Assigned, Column};
+pub(super) use columns::{FIELD_PREFIX, word_of};
+pub(crate) use header::Heading;
 pub(super) use record::Record;
 pub(super) use text::tidy;
 
@@ -21,8 +24,6 @@ const FILE_BYTES_MAX: u32 = 100_000_000;
 /// Bytes of a slice, and so of a row. In base64 they fit a call.
 pub(super) const SLICE_BYTES: usize = 128_000;
 pub(super) const COLUMNS_MAX: usize = 500;
-/// The lines that are not empty, among which the header is sought.
-const HEADER_LINES_MAX: usize = 30;
 
 /// A place between two rows, with all that is needed to read on from it.
 #[derive(Debug, Clone, Serialize, Deserialize, ts_rs::TS)]
@@ -47,25 +48,30 @@ pub(crate) struct Slice {
 }
 
 /// A file of some kind and size.
-#[derive(Clone, Copy)]
 pub(crate) struct Sheet {
     kind: Kind,
     options: Options,
+    assigned: Assigned,
     size: u32,
 }
 
 impl Sheet {
     pub(crate) fn new(kind: Kind, options: Options, size: u64) -> Result<Self> {
         let size = u32::try_from(size).ok().filter(|size| *size <= FILE_BYTES_MAX);
-        Ok(Self { kind, options, size: size.ok_or_else(|| faults::too_large(FILE_BYTES_MAX / 1_000_000))? })
+        let size = size.ok_or_else(|| faults::too_large(FILE_BYTES_MAX / 1_000_000))?;
+        Ok(Self { kind, options, assigned: Assigned::new(), size })
     }
 
-    pub(super) fn ends_at(self, cursor: &Cursor) -> bool {
+    pub(crate) fn with_columns(self, assigned: Assigned) -> Self {
+        Self { assigned, ..self }
+    }
+
+    pub(super) fn ends_at(&self, cursor: &Cursor) -> bool {
         cursor.offset >= self.size
     }
 
     /// Reads the first whole rows of `bytes`, which begin at the cursor. Without one, it reads up to the header's end.
-    pub(crate) fn read(self, bytes: &[u8], cursor: Option<Cursor>) -> Result<Slice> {
+    pub(crate) fn read(&self, bytes: &[u8], cursor: Option<Cursor>) -> Result<Slice> {
         let slice = match cursor {
             Some(cursor) => self.rows(bytes, cursor)?,
             None => self.header(bytes)?,
@@ -79,42 +85,12 @@ impl Sheet {
         Ok(slice)
     }
 
-    /// The header is the first line with the most known titles, under any delimiter. A title may stand above it.
-    fn header(self, bytes: &[u8]) -> Result<Slice> {
-        let encoding = Encoding::of(bytes)?;
-        let text = encoding.whole_lines(bytes, bytes.len() >= self.size as usize);
-        let mut best: Option<Cursor> = None;
-        let mut most_known = 0;
-        let lines =
-            split::lines(&text).zip(0..).filter(|(line, _)| !text[line.clone()].trim_ascii().is_empty());
-        for (line, lines_before) in lines.take(HEADER_LINES_MAX) {
-            for delimiter in Delimiter::ALL {
-                let Ok(row) = split::row(&text[line.start..], delimiter) else { continue };
-                let titles = texts(&row);
-                let known = columns::count_known(self.kind, &titles);
-                if known > most_known {
-                    let offset = encoding.length_of(&text[..line.start + row.length]);
-                    let lines = lines_before + row.lines;
-                    best = Some(Cursor { offset, lines, rows: 0, encoding, delimiter, titles });
-                    most_known = known;
-                }
-            }
-        }
-        let next = best.ok_or_else(|| faults::no_header(self.kind))?;
-        let columns = self.columns(&next)?;
-        let unknown = next.titles.iter().zip(&columns).filter(|(_, column)| column.is_none());
-        let unknown: Vec<&str> =
-            unknown.map(|(title, _)| title.as_str()).filter(|title| !title.is_empty()).collect();
-        let notes = (!unknown.is_empty()).then(|| faults::columns_left_out(&unknown)).into_iter().collect();
-        Ok(Slice { records: Vec::new(), notes, next })
-    }
-
-    fn columns(self, cursor: &Cursor) -> Result<Vec<Option<Column>>> {
+    fn columns(&self, cursor: &Cursor) -> Result<Vec<Option<Column>>> {
         limits::count("columns", cursor.titles.len(), COLUMNS_MAX)?;
-        columns::named(self.kind, self.options, &cursor.titles)
+        columns::named(self.kind, self.options, &self.assigned, &cursor.titles)
     }
 
-    fn rows(self, bytes: &[u8], mut cursor: Cursor) -> Result<Slice> {
+    fn rows(&self, bytes: &[u8], mut cursor: Cursor) -> Result<Slice> {
         let columns = self.columns(&cursor)?;
         let is_last = cursor.offset as usize + bytes.len() >= self.size as usize;
         let text = cursor.encoding.whole_lines(bytes, is_last);
