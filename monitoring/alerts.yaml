@@ -207,6 +207,14 @@ groups:
         annotations:
           summary: "The figures of reports are over a minute old"
           runbook: docs/operate/alerts/CentralitaReportsStale.md
+      - alert: CentralitaUpkeepFailing
+        expr: min by (namespace, job, task) (centralita_upkeep_success_age_seconds) > 1200
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The periodic task '{{ $labels.task }}' has not succeeded for half an hour"
+          runbook: docs/operate/alerts/CentralitaUpkeepFailing.md
       - alert: CentralitaTierUnavailable
         expr: sum by (namespace, job) (rate(centralita_web_refusals_total{reason="UNAVAILABLE"}[2m])) > 0
         for: 5m

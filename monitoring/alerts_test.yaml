@@ -131,6 +131,23 @@ tests:
       - expr: count(ALERTS{alertname="CentralitaReportsStale", alertstate="firing"})
         eval_time: 50m
         exp_samples: [{ labels: "{}", value: 1 }]
+  - name: a task fails at all instances, and another at only one
+    interval: 1m
+    input_series:
+      - *scraped
+      - series: centralita_upkeep_success_age_seconds{task="retention", instance="1"}
+        values: 0+60x50
+      - series: centralita_upkeep_success_age_seconds{task="retention", instance="2"}
+        values: 0+60x50
+      - series: centralita_upkeep_success_age_seconds{task="files", instance="1"}
+        values: 0+60x50
+      - series: centralita_upkeep_success_age_seconds{task="files", instance="2"}
+        values: 5x50
+    promql_expr_test:
+      - { expr: ALERTS, eval_time: 20m, exp_samples: [] }
+      - expr: count by (task) (ALERTS{alertname="CentralitaUpkeepFailing", alertstate="firing"})
+        eval_time: 35m
+        exp_samples: [{ labels: '{task="retention"}', value: 1 }]
   - name: all pods of one tier vanish
     interval: 1m
     input_series:

@@ -1,11 +1,14 @@
 //! The causes for which an exchange with the outside fails.
 
 use crate::form::Credentials;
+use base64::prelude::{BASE64_STANDARD, Engine};
 use store::jobs::Setback;
 
 const DETAIL_MAX: usize = 300;
 /// A word with so many digits may be a phone number.
 const DIGITS_OF_NUMBER: usize = 7;
+/// So many bytes of a secret are enough to recognise it in base64.
+const RECOGNISED_BYTES: usize = 9;
 
 words! {
     /// The cause of a failed attempt. Pages have its texts as `cause.WORD` and `remedy.WORD`.
@@ -96,6 +99,8 @@ words! {
         PortTaken = "port_taken",
         /// An agent has no phone, or one that the touchpoint may not dial.
         NoPhone = "no_phone",
+        /// It may have left before the store was restored, so only staff send it again.
+        Restored = "restored",
     }
 }
 
@@ -135,13 +140,22 @@ impl Cause {
             Self::NotAllowed | Self::OtherService | Self::ExchangeRefuses => Class::Setup,
             Self::NotMyDomain | Self::NoRunAsUser | Self::NoExternalId => Class::Setup,
             Self::UnknownField | Self::SeveralCases | Self::NoChannel => Class::Message,
-            Self::Declined | Self::Unsendable => Class::Message,
+            Self::Declined | Self::Unsendable | Self::Restored => Class::Message,
             Self::Unregistered | Self::Restricted => Class::Standing,
             Self::Filtered | Self::BlockedCountry | Self::NoMms => Class::Message,
             Self::TooLarge | Self::FileGone | Self::Blocked | Self::Ignored | Self::NoPhone => Class::Message,
             Self::Rejected | Self::NoRecipient | Self::OptedOut | Self::WindowClosed => Class::Message,
             _ => Class::Passing,
         }
+    }
+
+    /// Whether its details are always our own words, and never quote an outside party.
+    fn has_own_words(self) -> bool {
+        let is_internal = matches!(self, Self::Cluster | Self::NotRouted | Self::Store);
+        let is_of_connection = matches!(self, Self::Unreachable | Self::PrivateAddress | Self::Encryption);
+        let is_of_app =
+            matches!(self, Self::AppFailed | Self::Throttled | Self::Refused | Self::Gone | Self::Redirected);
+        is_internal || is_of_connection || is_of_app
     }
 
     /// The remedy in English.
@@ -169,6 +183,7 @@ impl Cause {
             Self::Signature => "give the touchpoint the secret that the provider signs with",
             Self::Unreadable => "check the format and version that the provider is set to",
             Self::NoAnswer => "look in the provider's log whether it arrived",
+            Self::Restored => "check whether it arrived before the restore, and dismiss it if it did",
             Self::Rejected => "change the message, and send it again",
             Self::NoRecipient => "check the recipients, or reach the customer in another way",
             Self::OptedOut => "wait until the customer allows messages again",
@@ -246,7 +261,9 @@ impl Fault {
             self.detail = self.detail.replace(secret, "…");
         }
         // The detail may have been cut within a secret.
-        let beginnings: Vec<String> = credentials.values().map(|secret| format!("{secret:.12}")).collect();
+        let mut beginnings: Vec<String> =
+            credentials.values().map(|secret| format!("{secret:.12}")).collect();
+        beginnings.extend(credentials.values().flat_map(|secret| base64_beginnings(secret)));
         self.without(|word| beginnings.iter().any(|beginning| word.contains(beginning)))
     }
 
@@ -260,11 +277,46 @@ impl Fault {
         self.clone().without(|word| word.contains('@') || is_number(word))
     }
 
+    /// The same with only the codes of an outside party's answer. Its words may quote a customer's name or message.
+    #[must_use]
+    pub fn codes_only(&self) -> Self {
+        if self.cause.has_own_words() {
+            return self.anonymous();
+        }
+        Self { detail: codes(&self.detail).join(" "), ..*self }
+    }
+
     fn without(mut self, is_private: impl Fn(&str) -> bool) -> Self {
         let words = self.detail.split_whitespace().map(|word| if is_private(word) { "…" } else { word });
         self.detail = words.collect::<Vec<_>>().join(" ");
         self
     }
+}
+
+/// How a secret begins within a base64 text, as in Basic authentication and SASL. There are three forms, depending on
+/// the length of the user name before it.
+fn base64_beginnings(secret: &str) -> impl Iterator<Item = String> {
+    (0..3).filter_map(move |skipped| {
+        let rest = secret.as_bytes().get(skipped..)?;
+        let length = rest.len().min(RECOGNISED_BYTES) / 3 * 3;
+        (length > 0).then(|| BASE64_STANDARD.encode(&rest[..length]))
+    })
+}
+
+/// A leading HTTP status or provider's code, an SMTP reply code, and an enhanced mail status such as 5.1.1.
+fn codes(detail: &str) -> Vec<&str> {
+    let is_code = |word: &&str| {
+        (1..DIGITS_OF_NUMBER).contains(&word.len()) && word.bytes().all(|byte| byte.is_ascii_digit())
+    };
+    let is_mail_status = |word: &&str| {
+        let parts: Vec<&str> = word.split('.').collect();
+        matches!(parts[..], ["4" | "5", subject, item] if subject.len() == 1 && item.len() <= 3)
+            && parts.iter().all(is_code)
+    };
+    let leading = detail.split([' ', ':']).next().filter(is_code);
+    let reply = detail.split_once(" error (").and_then(|(_, rest)| rest.split(')').next()).filter(is_code);
+    let mail_status = detail.split(' ').find(is_mail_status);
+    [leading.or(reply), mail_status].into_iter().flatten().collect()
 }
 
 #[cfg(test)]

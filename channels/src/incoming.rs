@@ -97,6 +97,8 @@ pub struct Message {
     pub thread: ThreadKey,
     /// The sender's time.
     pub written_at: Option<i64>,
+    /// The time at which a mailbox received it. Unlike a mail's date, the sender cannot choose it.
+    pub received_at: Option<i64>,
     /// Its subject and recipients.
     pub envelope: Envelope,
     /// Its plain text.

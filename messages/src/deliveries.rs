@@ -3,7 +3,7 @@
 use crate::facts::traffic;
 use crate::limits::PAGE;
 use crate::threads::Thread;
-use crate::{Db, Error, Result, Tx, triggers};
+use crate::{Db, Error, Result, Tx, error_texts, triggers};
 use channels::Fault;
 use channels::incoming::Status;
 use std::collections::BTreeMap;
@@ -99,7 +99,8 @@ pub(crate) async fn record(
     let sql =
         "INSERT INTO delivery (thread, number, change, state, cause, detail) VALUES ($1, $2, $3, $4, $5, $6)
         ON CONFLICT (thread, number) DO UPDATE SET change = $3, state = $4, cause = $5, detail = $6";
-    tx.run(sql, args![thread.id, number, change, new.state, new.cause, new.detail]).await.map(|()| true)
+    let detail = error_texts::encrypt(&thread.key(tx)?, &thread.id, &new.detail);
+    tx.run(sql, args![thread.id, number, change, new.state, new.cause, detail]).await.map(|()| true)
 }
 
 /// Counts a change of a locked thread, and wakes its readers.
@@ -127,7 +128,11 @@ pub(crate) async fn between(
 ) -> Result<BTreeMap<i64, Delivery>> {
     let sql =
         "SELECT number, state, cause, detail FROM delivery WHERE thread = $1 AND number BETWEEN $2 AND $3";
-    Ok(db.all::<(i64, Delivery)>(sql, args![thread.id, first, last]).await?.into_iter().collect())
+    let mut rows: Vec<(i64, Delivery)> = db.all(sql, args![thread.id, first, last]).await?;
+    for (_, delivery) in rows.iter_mut().filter(|(_, delivery)| !delivery.detail.is_empty()) {
+        delivery.detail = error_texts::decrypt(&thread.key(db)?, &delivery.detail);
+    }
+    Ok(rows.into_iter().collect())
 }
 
 record! {

@@ -15,6 +15,10 @@ pub(crate) fn add(tx: &mut Tx, conversation: &Conversation, number: i64) {
 }
 
 async fn insert(tx: &mut Tx, conversation: Conversation, number: i64) -> Result {
+    // It would get a new cursor, so the app could not recognise it as a repeat.
+    if tx.replay().is_some() {
+        return outbox::push(tx, &conversation, Task::Publish(number)).await;
+    }
     let touchpoint = &conversation.touchpoint;
     let sql = "UPDATE entrance SET last_position = last_position + 1
         WHERE touchpoint = $1 RETURNING last_position, settings";

@@ -116,7 +116,8 @@ static EXCHANGES: LazyLock<Counter<u64>> = LazyLock::new(|| {
 
 /// Records an exchange at the commit. Its fault must be without credentials.
 pub fn record(tx: &mut Tx, entrance: &Entrance, kind: Kind, fault: Option<&Fault>) {
-    let fault = fault.map(Fault::anonymous);
+    let is_about_message = matches!(kind, Kind::Send | Kind::Fetch);
+    let fault = fault.map(if is_about_message { Fault::codes_only } else { Fault::anonymous });
     let outcome = fault.as_ref().map_or("ok", |fault| fault.cause.word());
     let labels = [("channel", entrance.channel.word()), ("kind", kind.word()), ("outcome", outcome)];
     tx.after_commit(move || EXCHANGES.add(1, &labels.map(|(name, value)| KeyValue::new(name, value))));

@@ -38,6 +38,7 @@ pub mod domains;
 mod endings;
 pub mod entrances;
 pub mod erasure;
+mod error_texts;
 pub mod facts;
 mod feed;
 pub mod figures;
@@ -47,10 +48,12 @@ pub mod flows;
 mod folding;
 pub mod guesses;
 pub mod health;
+pub mod held;
 mod ids;
 pub mod imports;
 mod inbox;
 pub mod ingest;
+pub mod jobs;
 pub mod letters;
 mod lifecycle;
 pub mod limits;
@@ -68,6 +71,7 @@ pub mod outbound;
 pub mod outbox;
 mod outlet;
 pub mod pace;
+mod passages;
 pub mod people;
 pub mod phones;
 mod provider_ids;
@@ -76,6 +80,7 @@ pub mod reach;
 pub mod redaction;
 pub mod refusals;
 pub mod repair;
+mod replays;
 mod reply_counts;
 pub mod resources;
 pub mod restored;
@@ -108,7 +113,7 @@ pub use schema::SCHEMA;
 pub use store::{
     Bucket, BucketName, Clock, DAY_MS, Db, Error, Location, Result, Store, Tx, Wording, args, new_id, wording,
 };
-pub use store::{attendance, blobs, copy, jobs, leases, master, pool, rotation, seal, sql};
+pub use store::{attendance, blobs, copy, leases, master, pool, rotation, seal, sql};
 
 /// Opens and migrates a store. A new store gets a new key file, unless there is one.
 pub async fn open(location: &Location, key_file: &std::path::Path, clock: Clock) -> Result<Store> {
@@ -119,5 +124,7 @@ pub async fn open(location: &Location, key_file: &std::path::Path, clock: Clock)
     ratings::start_counting();
     runs::start_counting();
     set_aside::start_counting();
-    Store::open(&SCHEMA, location, key_file, clock).await
+    let store = Store::open(&SCHEMA, location, key_file, clock).await?;
+    let restored_at = restored::last_at(&store).await?;
+    Ok(store.with_restore(restored_at))
 }

@@ -40,7 +40,9 @@ pub(crate) async fn close(
         && !for_customer.is_empty()
         && conversation.is_written()
     {
+        let former = crate::replays::enter_ending(tx, &conversation.id).await?;
         afterword::send(tx, &entrance, thread, conversation, for_customer, Vec::new()).await?;
+        tx.set_replay(former);
     }
     Ok(())
 }

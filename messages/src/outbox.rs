@@ -6,7 +6,7 @@ use crate::conversations::Conversation;
 use crate::entrances::{Entrance, Route};
 use crate::jobs::{self, Place, Setback};
 use crate::occasion::Occasion;
-use crate::{Result, Tx};
+use crate::{Result, Tx, replays};
 use flows::format::{Accept, Assign};
 use serde::{Deserialize, Serialize};
 
@@ -92,6 +92,8 @@ pub enum Task {
     Deliver(i64),
     /// The same, after a report to staff of its delay or failure.
     Redeliver(i64),
+    /// The message with this number, which was held after a restore, enters its app's feed.
+    Publish(i64),
     /// The provider gets the answer with this number.
     Send(i64),
     /// A customer's file is downloaded.
@@ -134,7 +136,7 @@ impl Task {
             Self::Decide(_) | Self::Act(_) => Lane::Rule,
             Self::Perform(_) => Lane::Automation,
             Self::Request(_) => Lane::Flow,
-            Self::Deliver(_) | Self::Redeliver(_) => Lane::Webhook,
+            Self::Deliver(_) | Self::Redeliver(_) | Self::Publish(_) => Lane::Webhook,
             Self::Send(_) => Lane::Provider,
             Self::Read(_) => Lane::Intake,
             Self::Fetch(_) | Self::Receipt(_) | Self::Name | Self::Check => Lane::Media,
@@ -175,6 +177,7 @@ impl jobs::Task for Task {
             Self::Wake => "wake",
             Self::Leave => "leave",
             Self::Deliver(_) | Self::Redeliver(_) => "deliver",
+            Self::Publish(_) => "publish",
             Self::Send(_) => "send",
             Self::Fetch(_) => "fetch",
             Self::Warn => "warn",
@@ -205,6 +208,9 @@ pub type Job = jobs::Job<Task>;
 
 /// Queues a task of a conversation whose thread is locked.
 pub(crate) async fn push(tx: &mut Tx, conversation: &Conversation, task: Task) -> Result {
+    if tx.replay().is_some() && matches!(task, Task::Start(_) | Task::Leave) {
+        replays::mark_conversation(tx, &conversation.id).await?;
+    }
     let place = place(tx, conversation, &task).await?;
     jobs::push(tx, &place, &task, None).await
 }

@@ -2,7 +2,7 @@
 
 use crate::deliveries::Delivery;
 use crate::sql::Value;
-use crate::{DAY_MS, Result, Store, ThreadId, Tx};
+use crate::{DAY_MS, Result, Store, ThreadId, Tx, error_texts};
 
 /// Meta repeats a webhook for seven days.
 const PAST_KEPT_MS: i64 = 14 * DAY_MS;
@@ -59,11 +59,17 @@ impl ProviderId {
     pub(crate) async fn keep_early(&self, tx: &Tx, status: &Delivery) -> Result {
         let sql = "INSERT INTO early_status (id, state, cause, detail, came_at) VALUES ($1, $2, $3, $4, $5)
             ON CONFLICT DO NOTHING";
-        tx.run(sql, args![self.0, status.state, status.cause, status.detail, tx.now()]).await
+        let detail = error_texts::encrypt(&tx.key_for(&self.0), "", &status.detail);
+        tx.run(sql, args![self.0, status.state, status.cause, detail, tx.now()]).await
     }
 
     pub(crate) async fn take_early(&self, tx: &Tx) -> Result<Vec<Delivery>> {
-        tx.all("DELETE FROM early_status WHERE id = $1 RETURNING state, cause, detail", args![self.0]).await
+        let sql = "DELETE FROM early_status WHERE id = $1 RETURNING state, cause, detail";
+        let mut statuses: Vec<Delivery> = tx.all(sql, args![self.0]).await?;
+        for status in &mut statuses {
+            status.detail = error_texts::decrypt(&tx.key_for(&self.0), &status.detail);
+        }
+        Ok(statuses)
     }
 }
 

@@ -5,7 +5,7 @@ use crate::facts::legs;
 use crate::message::{self, Draft, Kind};
 use crate::outbox::{self, Lane, Task};
 use crate::sql::Purpose;
-use crate::{Clock, ConversationId, Db, Location, Result, SCHEMA, Tx, entrances};
+use crate::{Clock, ConversationId, Db, Location, Result, SCHEMA, Tx, entrances, replays};
 
 const MARK: &str = "restore";
 /// Cursors go on from the clock, so they pass all that any copy of the store has given. They stay exact in JavaScript.
@@ -35,6 +35,10 @@ pub async fn mark(location: &Location) -> Result {
     // An answer or a request that was queued then has probably left since.
     let sql = "UPDATE job SET may_be_sent = 1 WHERE lane IN ($1, $2)";
     tx.query(sql, args![Lane::Provider, Lane::Automation]).await?;
+    // Only the mails about unread answers are queued for a later time. The first of a thread covers the others.
+    let sql = "UPDATE job SET original_at = COALESCE(original_at, created_at)
+        WHERE kind <> 'mail' OR thread IN (SELECT thread FROM job WHERE kind = 'mail' AND created_at < $1)";
+    tx.query(sql, args![at]).await?;
     tx.query("DELETE FROM mark WHERE name LIKE $1 || '%'", args![MARK]).await?;
     let sql = "INSERT INTO mark (name, made_at) SELECT $1 || ' ' || id, CAST($2 AS BIGINT) FROM domain
         UNION ALL SELECT $1, CAST($2 AS BIGINT)";
@@ -65,6 +69,18 @@ pub async fn mark_gap(tx: &mut Tx, id: &ConversationId) -> Result {
 /// Notes that a domain's conversations have their gap marks.
 pub async fn finish(tx: &Tx, domain: &str) -> Result {
     tx.run("DELETE FROM mark WHERE name = $1", args![format!("{MARK} {domain}")]).await
+}
+
+/// Notes that the cluster cannot tell what became of a domain's conversations after the backup, as when it was restored
+/// too. Each of them may have been assigned and ended already.
+pub async fn note_lost_events(tx: &Tx, domain: &str) -> Result {
+    let Some(restored_at) = tx.restored_at() else { return Ok(()) };
+    let sql = "SELECT id FROM conversation WHERE domain = $1 AND ended_at IS NULL AND started_at < $2 AND stage <> 'flow'";
+    for id in tx.all::<ConversationId>(sql, args![domain, restored_at]).await? {
+        conversations::lock(tx, &id).await?;
+        replays::mark_conversation(tx, &id).await?;
+    }
+    Ok(())
 }
 
 /// Whether a conversation that the store does not know began here, between the backup and its restore.

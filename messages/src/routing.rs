@@ -514,7 +514,9 @@ impl Locked<'_> {
             traffic::follow_move(tx, conversation, &next).await?;
             tx.run("UPDATE conversation SET last_text = $2 WHERE id = $1", args![next.id, last]).await?;
         } else if matches!(parting, Parting::Served) {
+            let former = crate::replays::enter_ending(tx, &conversation.id).await?;
             ratings::ask(tx, thread, conversation).await?;
+            tx.set_replay(former);
         }
         Ok(())
     }
@@ -582,7 +584,10 @@ pub async fn lose(tx: &mut Tx, id: &ConversationId, at: i64) -> Result {
         && !thread.open
         && let Some(entrance) = entrances::get(tx, &thread.touchpoint).await?
     {
+        // The rules have seen this request start before.
+        tx.set_cause_time(conversation.started_at);
         lifecycle::begin_again(tx, &entrance, &mut thread).await?;
+        tx.set_replay(None);
     }
     Ok(())
 }

@@ -28,15 +28,17 @@ impl Rule<'_> {
 
 /// Warns and ends a page of conversations for each limit.
 pub async fn enforce(store: &Store) -> Result {
+    let mut outcome = Ok(());
     for domain in domains::with_time_outs(store).await? {
         for (channel, minutes) in &domain.settings.silence_minutes {
             let rule =
                 Rule { domain: &domain, channel: *channel, silence_ms: i64::from(*minutes) * MINUTE_MS };
-            end_silent(store, &rule).await?;
-            end_deserted(store, &rule).await?;
+            // A failure in one domain must not stop the others.
+            outcome = outcome.and(end_silent(store, &rule).await);
+            outcome = outcome.and(end_deserted(store, &rule).await);
         }
     }
-    Ok(())
+    outcome
 }
 
 async fn end_silent(store: &Store, rule: &Rule<'_>) -> Result {
@@ -49,10 +51,14 @@ async fn end_silent(store: &Store, rule: &Rule<'_>) -> Result {
     for id in store.all::<ConversationId>(&sql, values.clone()).await? {
         let mut tx = store.begin().await?;
         let (mut thread, conversation) = conversations::lock(&tx, &id).await?;
-        let sql = format!("SELECT warned_at FROM conversation WHERE {due} AND id = $5");
-        match tx.one::<Option<i64>>(&sql, [values.clone(), args![id]].concat()).await? {
-            Some(Some(_)) => end(&mut tx, &mut thread, conversation).await?,
-            Some(None) => {
+        let sql = format!("SELECT answered_at, warned_at FROM conversation WHERE {due} AND id = $5");
+        match tx.one::<(i64, Option<i64>)>(&sql, [values.clone(), args![id]].concat()).await? {
+            Some((answered_at, Some(_))) => {
+                tx.set_cause_time(answered_at + rule.silence_ms);
+                end(&mut tx, &mut thread, conversation).await?
+            }
+            Some((answered_at, None)) => {
+                tx.set_cause_time(answered_at + rule.silence_ms - rule.warned_ms());
                 warn(&mut tx, &thread, &conversation, &rule.domain.settings.silence_warning).await?
             }
             // The customer has written meanwhile.

@@ -2,7 +2,7 @@
 
 use crate::keys::Keys;
 use crate::sql::{Connection, Dialect, FromRow, Value};
-use crate::{Bucket, Clock, Error, Result};
+use crate::{Bucket, Clock, Error, Replay, Result};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
@@ -17,13 +17,24 @@ pub struct Db {
     pub(crate) clock: Clock,
     pub(crate) bucket: Option<Arc<Bucket>>,
     has_failed: Arc<AtomicBool>,
+    pub(crate) restored_at: Option<i64>,
+    pub(crate) replay: Option<Replay>,
 }
 
 impl Db {
     /// Reads through a connection.
     #[must_use]
     pub fn new(connection: Arc<dyn Connection>, dialect: Dialect, keys: Keys, clock: Clock) -> Self {
-        Self { connection, dialect, keys, clock, bucket: None, has_failed: Arc::default() }
+        Self {
+            connection,
+            dialect,
+            keys,
+            clock,
+            bucket: None,
+            has_failed: Arc::default(),
+            restored_at: None,
+            replay: None,
+        }
     }
 
     /// The same through another connection.

@@ -19,7 +19,7 @@ const ROOM_BYTES: usize = 256 << 10;
 /// An open store. Cheap to clone.
 #[derive(Clone)]
 pub struct Store {
-    db: Db,
+    pub(crate) db: Db,
     database: Arc<dyn Database>,
     signals: Signals,
     /// Chunks take turns, so that a shared commit carries one at most and messages do not wait for ten.

@@ -3,7 +3,7 @@
 use crate::seal::Key;
 use crate::signals::{Signals, Topic};
 use crate::sql::{Database, Dialect, Transaction, Value};
-use crate::{Db, Error, Result};
+use crate::{Db, Error, Replay, Result};
 use futures::future::BoxFuture;
 use std::collections::BTreeSet;
 use std::ops::Deref;
@@ -15,11 +15,12 @@ type Write = Box<dyn for<'a> FnOnce(&'a mut Tx) -> BoxFuture<'a, Result> + Send 
 struct LastWrite {
     row: String,
     write: Write,
+    replay: Option<Replay>,
 }
 
 /// A transaction. It rolls back when it is dropped.
 pub struct Tx {
-    db: Db,
+    pub(crate) db: Db,
     transaction: Arc<dyn Transaction>,
     topics: BTreeSet<String>,
     last_writes: Vec<LastWrite>,
@@ -64,6 +65,13 @@ impl Tx {
         self.fingerprints.fingerprint(text)
     }
 
+    /// A key for short-lived values that belong to no contact. It outlasts a change of the master key.
+    #[must_use]
+    pub fn key_for(&self, purpose: &str) -> Key {
+        // Fingerprints are stored, so a key must not equal one.
+        self.fingerprints.derive("\0keys").derive(purpose)
+    }
+
     /// Takes turns with other transactions that name the same, where no row exists to lock.
     pub async fn exclusively(&self, name: &str) -> Result {
         match self.dialect {
@@ -86,7 +94,7 @@ impl Tx {
         row: String,
         write: impl for<'a> FnOnce(&'a mut Self) -> BoxFuture<'a, Result> + Send + Sync + 'static,
     ) {
-        self.last_writes.push(LastWrite { row, write: Box::new(write) });
+        self.last_writes.push(LastWrite { row, write: Box::new(write), replay: self.db.replay });
     }
 
     /// Runs a function if the commit succeeds.
@@ -98,7 +106,8 @@ impl Tx {
     pub async fn commit(mut self) -> Result {
         let mut last_writes = std::mem::take(&mut self.last_writes);
         last_writes.sort_by(|one, other| one.row.cmp(&other.row));
-        for LastWrite { write, .. } in last_writes {
+        for LastWrite { write, replay, .. } in last_writes {
+            self.set_replay(replay);
             write(&mut self).await?;
         }
         assert!(self.last_writes.is_empty(), "a last write has put off another");

@@ -1156,7 +1156,7 @@ fields: { [key in string]: string }, };
 /**
  * The cause of a failed attempt. Pages have its texts as `cause.WORD` and `remedy.WORD`.
  */
-type Cause = "cluster" | "not_routed" | "store" | "unreachable" | "app_failed" | "throttled" | "refused" | "gone" | "redirected" | "private_address" | "bad_address" | "provider_down" | "provider_busy" | "credentials" | "encryption" | "signature" | "unreadable" | "no_answer" | "rejected" | "too_large" | "file_gone" | "blocked" | "ignored" | "no_recipient" | "opted_out" | "window_closed" | "filtered" | "blocked_country" | "no_mms" | "unregistered" | "restricted" | "silent" | "not_allowed" | "other_service" | "not_my_domain" | "no_run_as_user" | "no_external_id" | "unknown_field" | "several_cases" | "record_busy" | "quota_used" | "no_channel" | "declined" | "unsendable" | "exchange_down" | "exchange_refuses" | "port_taken" | "no_phone";
+type Cause = "cluster" | "not_routed" | "store" | "unreachable" | "app_failed" | "throttled" | "refused" | "gone" | "redirected" | "private_address" | "bad_address" | "provider_down" | "provider_busy" | "credentials" | "encryption" | "signature" | "unreadable" | "no_answer" | "rejected" | "too_large" | "file_gone" | "blocked" | "ignored" | "no_recipient" | "opted_out" | "window_closed" | "filtered" | "blocked_country" | "no_mms" | "unregistered" | "restricted" | "silent" | "not_allowed" | "other_service" | "not_my_domain" | "no_run_as_user" | "no_external_id" | "unknown_field" | "several_cases" | "record_busy" | "quota_used" | "no_channel" | "declined" | "unsendable" | "exchange_down" | "exchange_refuses" | "port_taken" | "no_phone" | "restored";
 
 type ChangePassword = { current: string, password: string, };
 

@@ -34,6 +34,7 @@ mod staff;
 mod typescript;
 
 pub use access::Network;
+pub use background::Diagnostics;
 pub use channels::email::Postbox;
 pub use config::{ClientAuth, Config, Origin};
 pub use limits::Limits;
@@ -82,6 +83,7 @@ struct Tier {
     metrics: metrics::Metrics,
     calls: calls::Metrics,
     store_answers: AtomicBool,
+    activity: background::Activity,
     /// The staff's address.
     url: String,
     /// The customers' address, if they have their own.
@@ -152,6 +154,7 @@ impl Web {
             metrics: metrics::Metrics::new(),
             calls: calls::Metrics::new(),
             store_answers: AtomicBool::new(true),
+            activity: background::Activity::default(),
             bodies: http::Bodies::new(config.limits.bodies_mib),
             url,
             public_url,

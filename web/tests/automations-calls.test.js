@@ -110,9 +110,9 @@ describe("the calls about rules", () => {
     const [run] = await settledRuns(firm);
     for (const [at, standIn] of [desk, team].entries()) {
       const [{ method, address, headers, body }, [sent]] = [trial.actions[at].request, standIn.writes()];
-      // A ticket's request carries the id of its deed, which a trial makes up.
+      // A ticket's request carries its idempotency key, which a trial makes up.
       const madeUp = JSON.parse(body).ticket?.metadata.centralita_deed;
-      const real = (text) => (madeUp ? text.replace(madeUp, run.deeds[at].id) : text);
+      const real = (text) => (madeUp ? text.replace(madeUp, sent.headers["idempotency-key"]) : text);
       assert.deepEqual([method, address, real(body)], [sent.method, standIn.url + sent.url, sent.text]);
       for (const [name, value] of Object.entries(headers).filter(([, value]) => !value.includes("…")))
         assert.equal(real(value), sent.headers[name.toLowerCase()], name);

@@ -209,7 +209,7 @@ describe("a provider's channel", () => {
     await desk.say(conversation, "unseen");
     await until(async () => (await firm.admin.call("failures")).rows[0]?.cause === "rejected");
     const log = await firm.admin.call("entrances/log", channel);
-    assert.ok(log.some(({ detail }) => detail === "400 Bad Request to …"));
+    assert.ok(log.some(({ detail }) => detail === "400"));
   });
 
   it("takes answers within its window and its limits, and notes always", async () => {

@@ -165,6 +165,7 @@ fn message(settings: &Settings, mut mail: Mail, arrival: Arrival) -> Message {
         alias: if mail.message_id.is_empty() { String::new() } else { alias(&from, &mail.message_id) },
         thread: ThreadKey::References(references),
         written_at: Some(mail.date.map_or(arrival.arrived_at, |date| date.min(arrival.arrived_at))),
+        received_at: Some(arrival.arrived_at),
         envelope: envelope(&mail, &from),
         text: text.to_owned(),
         quote: quote.to_owned(),

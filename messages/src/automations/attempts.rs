@@ -94,8 +94,11 @@ struct Try<'a> {
 
 impl Try<'_> {
     async fn begin(mut self, mut deed: Deed) -> Result<Option<Departure>> {
+        if self.job.replay.is_some() {
+            return self.hold_after_restore(deed).await.map(|()| None);
+        }
         if self.job.may_be_sent && deed.is_announcement() {
-            let fault = Cause::NoAnswer.with("the try was cut short, or the store was restored");
+            let fault = Cause::NoAnswer.with("the try was cut short");
             return self.end(deed, End::Unclear(fault.setback())).await.map(|()| None);
         }
         if self.progress.is_called_off().await? {
@@ -132,6 +135,17 @@ impl Try<'_> {
         };
         let context = self.progress.context(&deed.action).await?;
         daily_limits::admit_mail(self.progress.tx, connection, &mail.to, &context).await
+    }
+
+    /// Leaves the request to staff. One that a service can recognise as a repeat counts as failed, so that many can be
+    /// retried at once.
+    async fn hold_after_restore(&mut self, mut deed: Deed) -> Result {
+        self.progress.tx.set_replay(self.job.replay);
+        // A retry must look for the work of the attempt that the store has lost.
+        deed.tries = deed.tries.max(1);
+        let setback = wordless(Cause::Restored).setback();
+        let end = if deed.is_announcement() { End::Unclear(setback) } else { End::Failed(setback) };
+        self.end(deed, end).await
     }
 
     /// The stored request, or else a new one. It is built under the thread's lock, so no redaction passes it.

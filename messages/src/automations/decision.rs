@@ -8,7 +8,7 @@ use crate::connections::health;
 use crate::firings::{Firing, Obstacle, State};
 use crate::occasion::Occasion;
 use crate::outbox::Job;
-use crate::{Result, Store, Tx, jobs, threads};
+use crate::{Result, Store, Tx, jobs, replays, threads};
 use flows::rule::Needs;
 
 /// Tests the rules that an occasion sets off, in their order, and fires those whose condition holds. All conditions see
@@ -19,6 +19,8 @@ pub async fn decide(store: &Store, job: &Job, occasion: &Occasion, base_url: &st
     if !jobs::is_own(&tx, job).await? {
         return Ok(());
     }
+    let replay = replays::of_event(&tx, occasion).await?;
+    tx.set_replay(job.replay.or(replay));
     let rules = Armed::set_off_by(&tx, occasion, job.created_at).await?;
     let holdings = test(&tx, occasion, &rules, base_url).await?;
     for (rule, holds) in rules.iter().zip(&holdings).filter(|(rule, _)| !rule.content.condition.is_empty()) {
@@ -79,6 +81,7 @@ pub(super) async fn test(
 /// Does the deed with an id, which is a flow's tag, priority or note.
 pub async fn act(store: &Store, job: &Job, deed: &str, base_url: &str) -> Result {
     let mut tx = store.begin().await?;
+    tx.set_replay(job.replay);
     if let Some((mut progress, deed)) = Progress::of_deed(&mut tx, deed, base_url).await?
         && deed.state == State::Waiting
     {

@@ -4,10 +4,10 @@ use super::armed::Armed;
 use super::local::{self, Refusal};
 use super::{context, metrics};
 use crate::connections::health;
-use crate::firings::{Deed, Firing, Obstacle, Seal, State};
+use crate::firings::{Deed, Firing, Obstacle, RequestKeys, Seal, State};
 use crate::jobs::{self, Setback};
 use crate::threads::{self, Thread};
-use crate::{Result, Tx, deliveries, restored, runs};
+use crate::{Result, Tx, deliveries, runs};
 use flows::action::Action;
 use flows::rule::Context;
 use std::collections::VecDeque;
@@ -61,18 +61,14 @@ impl<'a> Progress<'a> {
     /// Stores a new firing with a deed for each action, and starts the first.
     pub(super) async fn begin(&mut self, actions: &[Action]) -> Result {
         self.firing.insert(self.tx).await?;
+        let keys = RequestKeys::of_rule(self.tx, &self.firing, actions).await?;
         let mut deeds: Vec<Deed> = Vec::new();
         for (position, action) in (0..).zip(actions) {
             let mut deed = Deed::new(&self.firing, position);
+            deed.request_key = keys.key(self.tx, position, action);
             let before = deeds.last().map_or("", |before| &before.id);
             deed.queue(self.tx, &self.firing, action.clone(), before).await?;
             deeds.push(deed);
-        }
-        // A restored store follows the cluster's events again, and may have done all this before.
-        if restored::last_at(self.tx).await?.is_some_and(|restored_at| self.firing.occasion.at < restored_at)
-        {
-            let sql = "UPDATE job SET may_be_sent = 1 WHERE id IN (SELECT job FROM deed WHERE firing = $1)";
-            self.tx.run(sql, args![self.firing.id]).await?;
         }
         deeds.truncate(1);
         self.start(deeds).await

@@ -8,15 +8,16 @@ use crate::occasion::Event;
 use crate::{Result, Store};
 use std::collections::BTreeMap;
 
-/// Fires for the waits and the queues that have passed a threshold.
+/// Fires for the waits and the queues that have passed a threshold. A failure in one domain does not stop the others.
 pub async fn look(store: &Store) -> Result {
+    let mut outcome = Ok(());
     for (domain, rules) in by_domain(Armed::all(store, Event::Overdue).await?) {
-        overdue::watch(store, &domain, &rules).await?;
+        outcome = outcome.and(overdue::watch(store, &domain, &rules).await);
     }
     for (domain, rules) in by_domain(Armed::all(store, Event::Queue).await?) {
-        alarms::watch(store, &domain, &rules).await?;
+        outcome = outcome.and(alarms::watch(store, &domain, &rules).await);
     }
-    Ok(())
+    outcome
 }
 
 fn by_domain(rules: Vec<Armed>) -> BTreeMap<String, Vec<Armed>> {

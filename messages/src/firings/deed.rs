@@ -32,6 +32,7 @@ record! {
         pub job: String,
         pub waits_for: String,
         pub(crate) edition: i64,
+        pub(crate) request_key: String,
         pub tries: i64,
         pub queued_at: i64,
         pub ended_at: Option<i64>,
@@ -95,9 +96,10 @@ impl Deed {
 
     /// The id by which a service knows a repeat. A changed action is no repeat.
     pub(crate) fn request_id(&self) -> String {
+        let key = if self.request_key.is_empty() { &self.id } else { &self.request_key };
         match self.edition {
-            0 => self.id.clone(),
-            edition => format!("{}-{edition}", self.id),
+            0 => key.clone(),
+            edition => format!("{key}-{edition}"),
         }
     }
 
@@ -150,8 +152,8 @@ impl Deed {
     pub(crate) async fn save(&self, tx: &Tx) -> Result {
         let sql =
             "INSERT INTO deed (id, firing, position, domain, rule, conversation, connection, kind, action,
-                state, cause, job, waits_for, tries, queued_at, ended_at, detail, request, exchanges, edition)
-            VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19, $20)
+                state, cause, job, waits_for, tries, queued_at, ended_at, detail, request, exchanges, edition, request_key)
+            VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19, $20, $21)
             ON CONFLICT (id) DO UPDATE SET connection = $7, kind = $8, action = $9, state = $10, cause = $11,
                 job = $12, waits_for = $13, tries = $14, queued_at = $15, ended_at = $16,
                 detail = $17, request = $18, exchanges = $19, edition = $20";
@@ -159,6 +161,6 @@ impl Deed {
         let work = args![self.connection, self.kind, self.action, self.state, self.cause];
         let progress = args![self.job, self.waits_for, self.tries, self.queued_at, self.ended_at];
         let sealed = args![self.detail, self.request, self.exchanges];
-        tx.run(sql, [place, work, progress, sealed, args![self.edition]].concat()).await
+        tx.run(sql, [place, work, progress, sealed, args![self.edition, self.request_key]].concat()).await
     }
 }

@@ -4,6 +4,7 @@
 
 mod deed;
 mod firing;
+mod request_keys;
 mod seal;
 mod state;
 mod step;
@@ -12,6 +13,7 @@ pub use crate::obstacle::Obstacle;
 pub use deed::Deed;
 pub use firing::Firing;
 pub(crate) use firing::start_counting;
+pub(crate) use request_keys::RequestKeys;
 pub use seal::Seal;
 pub(crate) use seal::forget_texts;
 pub use state::State;

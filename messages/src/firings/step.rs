@@ -2,6 +2,7 @@
 
 use super::deed::Deed;
 use super::firing::Firing;
+use super::request_keys::RequestKeys;
 use super::seal::Seal;
 use crate::conversations::Conversation;
 use crate::occasion::{Event, Occasion};
@@ -38,6 +39,9 @@ pub async fn queue_for_flow(
     firing.insert(tx).await?;
 
     let mut deed = Deed::new(&firing, 0);
+    if step.action.connection().is_some() {
+        deed.request_key = RequestKeys::of_flow(tx, &firing, step.variables).await?.key(tx, 0, &step.action);
+    }
     deed.queue(tx, &firing, step.action, "").await?;
     if deed.is_local() {
         let task = Task::Act(deed.id);

@@ -12,6 +12,9 @@ use channels::incoming::Event;
 
 /// Stores an event.
 pub async fn take(store: &Store, entrance: &Entrance, event: Event) -> Result {
+    let came_at =
+        if let Event::Message(message) = &event { message.received_at.or(message.written_at) } else { None };
+    let store = &store.replaying(came_at.and_then(|at| store.replay_of(at)));
     let touchpoint = &entrance.touchpoint;
     match event {
         Event::Message(message) => written::take(store, entrance, *message).await,

@@ -126,6 +126,7 @@ pub(crate) async fn note(
 pub(crate) async fn take_back(tx: &mut Tx, thread: &mut Thread, conversation: &mut Conversation) -> Result {
     conversation.stage = Stage::Flow;
     if let Some(mut live) = Live::of(tx, thread, conversation).await? {
+        live.resume_replay();
         return live.give(Input::Timeout).await.map(drop);
     }
     // An agent has had it, and given it back, since the wait ran out.
@@ -143,7 +144,10 @@ pub(crate) async fn former_start(db: &Db, conversation: &ConversationId) -> Resu
 pub async fn answer(tx: &mut Tx, id: &ConversationId, turn: i64, result: Input) -> Result<bool> {
     let (mut thread, mut conversation) = conversations::lock(tx, id).await?;
     match Live::of(tx, &mut thread, &mut conversation).await? {
-        Some(mut live) if live.run.turn == turn => live.give(result).await,
+        Some(mut live) if live.run.turn == turn => {
+            live.resume_replay();
+            live.give(result).await
+        }
         _ => Ok(false),
     }
 }
@@ -210,13 +214,17 @@ async fn wake(store: &Store, id: ConversationId) -> Result {
     let mut tx = store.begin().await?;
     let (mut thread, mut conversation) = conversations::lock(&tx, &id).await?;
     let now = tx.now();
-    let live = Live::of(&mut tx, &mut thread, &mut conversation).await?;
+    let mut live = Live::of(&mut tx, &mut thread, &mut conversation).await?;
+    if let Some(Live { tx, row, .. }) = &mut live {
+        tx.set_cause_time(row.due_at.unwrap_or(now) - row.replay_lag_ms);
+    }
     match live.filter(|live| live.row.due_at.is_some_and(|due_at| due_at <= now)) {
         // An agent may be accepting it, and the cluster decides that race.
         Some(mut live) if live.run.awaited() == Some(Awaited::Agent) => {
             let task = live.task_after_wait().await?;
             outbox::push(live.tx, live.conversation, task).await?;
-            live.tx.run("UPDATE run SET due_at = NULL WHERE conversation = $1", args![id]).await?;
+            let sql = "UPDATE run SET due_at = NULL, replay_lag_ms = $2 WHERE conversation = $1";
+            live.tx.run(sql, args![id, live.replay_lag_ms()]).await?;
         }
         Some(mut live) => {
             if let Some(Request::Bot { bot, .. }) = live.run.request()

@@ -51,6 +51,7 @@ record! {
         pub due_at: Option<i64>,
         pub ended_at: Option<i64>,
         pub state: Vec<u8>,
+        pub replay_lag_ms: i64,
     }
 }
 
@@ -170,12 +171,26 @@ impl<'a> Live<'a> {
         Ok(())
     }
 
+    /// How much earlier the present step may first have been taken, before a restore.
+    pub(super) fn replay_lag_ms(&self) -> i64 {
+        self.tx.replay().map_or(0, |replay| self.tx.now() - replay.original_at)
+    }
+
+    /// Treats the result of a wait that began in a replay as a part of that replay.
+    pub(super) fn resume_replay(&mut self) {
+        if self.row.replay_lag_ms > 0 && self.tx.replay().is_none() {
+            self.tx.set_cause_time(self.tx.now() - self.row.replay_lag_ms);
+        }
+    }
+
     pub(super) async fn save(&mut self) -> Result {
+        let lag_ms = self.replay_lag_ms();
         let Self { tx, thread, row, run, .. } = self;
         thread.wake(tx);
         let state = thread.key(tx)?.seal_json(&row.place(), run);
-        let sql = "UPDATE run SET turn = $2, start = $3, due_at = $4, ended_at = $5, state = $6 WHERE conversation = $1";
+        let sql = "UPDATE run SET turn = $2, start = $3, due_at = $4, ended_at = $5, state = $6,
+            replay_lag_ms = CASE WHEN due_at = $4 THEN replay_lag_ms ELSE $7 END WHERE conversation = $1";
         let ended_at = run.outcome().map(|_| tx.now());
-        tx.run(sql, args![row.conversation, run.turn, row.start, run.due_at, ended_at, state]).await
+        tx.run(sql, args![row.conversation, run.turn, row.start, run.due_at, ended_at, state, lag_ms]).await
     }
 }

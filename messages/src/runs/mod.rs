@@ -9,6 +9,7 @@ mod inputs;
 mod journey;
 mod live;
 mod reading;
+mod redaction;
 mod speech;
 
 pub(crate) use answers::{Heard, unless_offered};
@@ -18,3 +19,4 @@ pub(crate) use inputs::{Moment, begin, former_start, hear, note, take_back};
 pub use inputs::{TAKE_BACK_REASON, acted, answer, interrupt, postpone, refuse, wake_due};
 pub(crate) use live::start_counting;
 pub use reading::{Pending, Replayed, View, is_at_turn, pending, recent, variables, view};
+pub(crate) use redaction::redact;

@@ -221,7 +221,7 @@ async fn a_frozen_instance_neither_sends_nor_overwrites_and_a_restore_repeats_no
         for job in shop.requests().await {
             assert!(shop.depart(&job).await.is_none());
         }
-        assert_eq!(shop.deeds().await[1..], ["slack unclear no_answer 0"; 2]);
+        assert_eq!(shop.deeds().await[1..], ["slack unclear restored 1"; 2]);
     }
 }
 

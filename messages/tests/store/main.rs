@@ -13,6 +13,7 @@ mod contacts;
 mod conversations;
 mod daily_limits;
 mod data;
+mod error_texts;
 mod facts;
 mod files;
 mod imports;

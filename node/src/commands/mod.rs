@@ -5,6 +5,7 @@ pub mod certs;
 pub mod config;
 pub mod ctl;
 pub mod demo;
+mod diagnostics;
 pub mod doctor;
 pub mod flow;
 pub mod import;

@@ -1,6 +1,7 @@
 //! `web`: the web tier without a node; and its start, which `serve` and `try` share.
 
 use super::serve::{self, Signals};
+use crate::commands::diagnostics;
 use crate::config::{SecurityLayer, Settings, WebLayer};
 use crate::failure::{Failure, Kind};
 use access::Mode;
@@ -53,6 +54,7 @@ pub async fn run(Args { cluster, config, data, security, tier, health, log }: Ar
         serve::Args { config, data, security, tier, health, log, ..Default::default() }.settings()?;
     let mut telemetry = serve::start_telemetry(&settings)?;
     let mut signals = Signals::listen(None)?;
+    diagnostics::listen()?;
     let security = crate::security::Security::load(&settings)?;
     if settings.health.is_some() && settings.tier.token_signing_key.is_some() && security.tokens == Mode::Off
     {
@@ -65,6 +67,7 @@ pub async fn run(Args { cluster, config, data, security, tier, health, log }: Ar
     crate::metrics::process::observe(settings.data.clone(), security.clone());
     let web = start(&settings, cluster).await?;
     say_setup_link(&web).await?;
+    diagnostics::enter("serving");
     println!(
         "{}",
         serde_json::json!({ "ready": true, "web": web.url(), "version": env!("CARGO_PKG_VERSION") })
@@ -73,6 +76,7 @@ pub async fn run(Args { cluster, config, data, security, tier, health, log }: Ar
     let signal = signals.next().await;
     readiness.set(false);
     tracing::info!(signal, "stopping");
+    diagnostics::enter("stopping");
     web.stop().await;
     telemetry.stop();
     Ok(())
@@ -189,11 +193,14 @@ async fn launch(Settings { tier, data, .. }: &Settings, config: Config) -> Resul
         std::fs::create_dir_all(data)
             .map_err(|error| Failure::new(Kind::Data, format!("{}: {error}", data.display())))?;
     }
+    diagnostics::enter("starting: opening and migrating the store");
     let bucket = tier.bucket()?;
     let store = messages::open(&tier.store(data), &tier.key_file(data), clock()).await?.with_bucket(bucket);
     let web =
         Web::start(config, store, listener, public).map_err(|problem| Failure::new(Kind::Config, problem))?;
     crate::health::include(&web);
+    diagnostics::include(&web);
+    diagnostics::enter("starting: preparing the first sign-in");
     if let Location::File(file) = tier.store(data)
         && crate::telemetry::is_measured()
     {

@@ -33,6 +33,7 @@ pub async fn add<T: Task>(tx: &Tx, place: Place, task: T, setback: &Setback) -> 
         created_at: tx.now(),
         attempts: 1,
         may_be_sent: false,
+        replay: None,
     };
     insert(tx, &job, setback).await
 }

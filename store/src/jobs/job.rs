@@ -1,7 +1,7 @@
 //! A job and its parts.
 
-use crate::Result;
 use crate::sql::{FromRow, Json, Row};
+use crate::{Replay, Result};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
@@ -49,11 +49,16 @@ pub struct Job<T> {
     pub attempts: i64,
     /// Set by [`super::mark_sending`]. The sender clears it once it knows that nothing went out.
     pub may_be_sent: bool,
+    /// Set if its work may have been done before a restore.
+    pub replay: Option<Replay>,
 }
 
 impl<T> Job<T> {
     pub(super) fn columns() -> String {
-        format!("job.id, {}, task, request_id, created_at, attempts, may_be_sent", Place::columns("job"))
+        format!(
+            "job.id, {}, task, request_id, created_at, attempts, may_be_sent, original_at",
+            Place::columns("job")
+        )
     }
 }
 
@@ -67,6 +72,7 @@ impl<T: Task> FromRow for Job<T> {
             created_at: FromRow::from_row(row)?,
             attempts: FromRow::from_row(row)?,
             may_be_sent: FromRow::from_row(row)?,
+            replay: Option::<i64>::from_row(row)?.map(|original_at| Replay { original_at }),
         })
     }
 }

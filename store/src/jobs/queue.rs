@@ -51,11 +51,12 @@ pub(super) async fn insert(tx: &mut Tx, id: &str, place: &Place, task: &Stored, 
     let Place { lane, account, domain, destination, thread, subject } = place;
     tx.wake(Queued(lane));
     let sql = "INSERT INTO job (id, lane, account, domain, destination, thread, subject,
-            kind, task, request_id, created_at, due_at, yields_at, is_quiet, position)
-        SELECT $1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, COALESCE(MAX(position), 0) + 1
+            kind, task, request_id, created_at, due_at, yields_at, is_quiet, original_at, position)
+        SELECT $1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, COALESCE(MAX(position), 0) + 1
         FROM job WHERE thread = $6 AND lane = $2";
     let place = args![id, lane, account, domain, destination, thread, subject];
-    let times = args![timing.created_at, timing.due_at, timing.yields_at, timing.is_quiet];
+    let original_at = tx.replay().map(|replay| replay.original_at);
+    let times = args![timing.created_at, timing.due_at, timing.yields_at, timing.is_quiet, original_at];
     tx.run(sql, [place, args![task.kind, task.task, task.request_id], times].concat()).await
 }
 

@@ -579,6 +579,7 @@ export const staff = {
   "remedy.signature": "Enter the secret that the provider signs with under “Settings”.",
   "remedy.unreadable": "Check the format and version that the provider is set to.",
   "remedy.no_answer": "Look in the provider’s log whether the request arrived.",
+  "remedy.restored": "It may have been sent before the backup was restored. Retry it only if it did not arrive.",
   "remedy.rejected": "Look in the provider’s log for the reason.",
   "remedy.no_recipient": "Check the addresses, or reach the customer in another way.",
   "remedy.opted_out": "Wait until the customer allows messages again.",

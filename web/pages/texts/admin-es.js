@@ -586,6 +586,7 @@ export const staff = {
   "remedy.signature": "Introduce en «Ajustes» el secreto con el que firma el proveedor.",
   "remedy.unreadable": "Comprueba el formato y la versión configurados en el proveedor.",
   "remedy.no_answer": "Mira en el registro del proveedor si llegó la petición.",
+  "remedy.restored": "Puede que se enviara antes de restaurar la copia. Reinténtalo solo si no llegó.",
   "remedy.rejected": "Busca el motivo en el registro del proveedor.",
   "remedy.no_recipient": "Revisa las direcciones o contacta con el cliente por otra vía.",
   "remedy.opted_out": "Espera a que el cliente vuelva a permitirlos.",

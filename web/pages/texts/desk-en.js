@@ -74,7 +74,7 @@ export const staff = {
   redact_for_good: "Redact for good",
   passage: "Passage",
   passage_hint:
-    "Empty removes the whole message with its files. What a provider has delivered stays on the customer’s device.",
+    "Empty removes the whole message with its files. Copies in this conversation go too. What a provider has delivered stays on the customer’s device.",
   passage_missing: "The message does not contain this passage. Copy it exactly.",
   block_customer: "Block the customer",
   block_text: "This ends the conversation, and {name} can begin no other. A supervisor can lift the block.",

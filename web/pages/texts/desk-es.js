@@ -76,7 +76,7 @@ export const staff = {
   redact_for_good: "Suprimir para siempre",
   passage: "Fragmento",
   passage_hint:
-    "Si lo dejas vacío, se suprime todo el mensaje con sus archivos. Lo que un proveedor ya entregó sigue en el dispositivo del cliente.",
+    "Si lo dejas vacío, se suprime todo el mensaje con sus archivos. También se suprimen las copias en esta conversación. Lo que un proveedor ya entregó sigue en el dispositivo del cliente.",
   passage_missing: "El mensaje no contiene este fragmento. Cópialo tal cual.",
   block_customer: "Bloquear al cliente",
   block_text: "La conversación termina y {name} no podrá iniciar otra. Un supervisor puede levantar el bloqueo.",

@@ -413,6 +413,7 @@ export const staff = {
   "cause.signature": "A webhook has a wrong signature",
   "cause.unreadable": "A webhook cannot be read",
   "cause.no_answer": "The provider did not answer",
+  "cause.restored": "Held after a restore",
   "cause.rejected": "The provider refuses this message",
   "cause.no_recipient": "A recipient cannot be reached",
   "cause.opted_out": "The customer has asked for no more messages",

@@ -416,6 +416,7 @@ export const staff = {
   "cause.signature": "Un webhook tiene una firma incorrecta",
   "cause.unreadable": "No se puede leer un webhook",
   "cause.no_answer": "El proveedor no respondió",
+  "cause.restored": "Retenido tras una restauración",
   "cause.rejected": "El proveedor rechaza este mensaje",
   "cause.no_recipient": "No se puede llegar a un destinatario",
   "cause.opted_out": "El cliente ha pedido no recibir más mensajes",

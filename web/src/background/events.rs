@@ -51,6 +51,7 @@ pub(super) use arrival;
 
 pub(super) async fn apply(tx: &mut Tx, domain: &Domain, event: Event) -> Result {
     let (at, subject) = (event.wall_ms.cast_signed(), &event.subject);
+    tx.set_cause_time(at);
     let Some(kind) = event.kind else { return Ok(()) };
     if let Some(decision) = about_call(&kind) {
         calls::follow(tx, &event.conversation, decision).await?;

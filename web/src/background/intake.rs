@@ -53,9 +53,10 @@ async fn take_in(tier: &Tier, entrance: &Entrance, arrival: &Arrival, may_wait: 
             *fault = opened.redact(fault.clone());
         }
     }
+    let store = tier.store.replaying(tier.store.replay_of(arrival.came_at));
     if may_wait {
-        return Ok(ingest::take_all_in_order(&tier.store, entrance, events).await?);
+        return Ok(ingest::take_all_in_order(&store, entrance, events).await?);
     }
-    ingest::take_all(&tier.store, entrance, events).await?;
+    ingest::take_all(&store, entrance, events).await?;
     Ok(true)
 }

@@ -4,9 +4,9 @@ use super::{calls, deeds, errands, intake, media, requests, retry, sends, unread
 use crate::{Problem, Tier};
 use channels::Cause;
 use futures::FutureExt;
-use messages::automations;
 use messages::jobs::{self, Limits, Place, Queued};
 use messages::outbox::{Job, Lane, Task};
+use messages::{automations, held};
 use std::collections::HashMap;
 use std::sync::Arc;
 use std::time::Duration;
@@ -80,7 +80,16 @@ pub(super) async fn work(tier: Arc<Tier>, lane: Lane) {
 }
 
 async fn attempt(tier: Arc<Tier>, mut job: Job) {
+    let _listed = tier.activity.begin_job(&job);
     let (outcome, cause) = match job.task.clone() {
+        Task::Send(_) | Task::Mail(_) | Task::Publish(_) if job.replay.is_some() => {
+            (held::hold(&tier.store, &job).await.map_err(Problem::from), Cause::Store)
+        }
+        // Administrators still have the notice on their pages.
+        Task::Warn if job.replay.is_some() => (retry::never(&tier.store, &job).await, Cause::Store),
+        Task::Publish(number) => {
+            (held::publish(&tier.store, &job, number).await.map_err(Problem::from), Cause::Store)
+        }
         Task::Deliver(position) | Task::Redeliver(position) => {
             (webhooks::deliver(&tier, &mut job, position).await, Cause::Store)
         }

@@ -1,8 +1,10 @@
 //! The work that instances share: following the cluster's events, jobs, upkeep.
 
+mod activity;
 mod assignments;
 mod calls;
 mod deeds;
+mod diagnostics;
 mod errands;
 mod events;
 mod follower;
@@ -16,11 +18,18 @@ mod retry;
 mod sends;
 mod sums;
 mod unread;
+mod upkeep;
 mod warnings;
 mod webhooks;
 
+pub(crate) use activity::Activity;
+pub use diagnostics::Diagnostics;
+
 use crate::cluster::directory;
 use crate::{Result, Tier};
+use futures::FutureExt;
+use messages::Store;
+use messages::domains::Domain;
 use messages::jobs::failures;
 use messages::outbox::Lane;
 use messages::{
@@ -29,8 +38,10 @@ use messages::{
 };
 use std::sync::Arc;
 use std::time::Duration;
+use upkeep::{clean_up, clean_up_domains, repeat};
 
 pub(crate) fn start(tier: &Arc<Tier>) {
+    tier.activity.export();
     tier.spawn(crate::health::watch(Arc::clone(tier)));
     tier.spawn(crate::calls::take_over(Arc::clone(tier)));
     for lane in Lane::ALL {
@@ -48,28 +59,13 @@ pub(crate) fn start(tier: &Arc<Tier>) {
     repeat(tier, "time-outs", Duration::from_secs(5), time_out);
     repeat(tier, "thresholds", Duration::from_secs(2), watch_thresholds);
     repeat(tier, "words", Duration::from_secs(2), index_words);
+    tier.activity.mark_continuous("sums");
     repeat(tier, "sums", Duration::from_secs(2), sums::keep);
     repeat(tier, "report mails", Duration::from_secs(5), crate::report_mails::mail_due);
     repeat(tier, "lines", Duration::from_secs(10), watch_lines);
+    repeat(tier, "checks", Duration::from_secs(10), queue_checks);
     repeat(tier, "domains", Duration::from_secs(30), find_domains);
-    repeat(tier, "retention", Duration::from_secs(600), expire);
-}
-
-fn repeat<F: Future<Output = Result> + Send + 'static>(
-    tier: &Arc<Tier>,
-    task: &'static str,
-    pause: Duration,
-    work: fn(Arc<Tier>) -> F,
-) {
-    let own = Arc::clone(tier);
-    tier.spawn(async move {
-        loop {
-            if let Err(problem) = work(Arc::clone(&own)).await {
-                tracing::warn!(task, %problem, "upkeep failed, and will be retried");
-            }
-            tokio::time::sleep(pause).await;
-        }
-    });
+    expire(tier);
 }
 
 async fn sample(tier: Arc<Tier>) -> Result {
@@ -123,37 +119,51 @@ async fn wake_runs(tier: Arc<Tier>) -> Result {
 }
 
 async fn watch_lines(tier: Arc<Tier>) -> Result {
-    silence::report(&tier.store).await?;
+    Ok(silence::report(&tier.store).await?)
+}
+
+async fn queue_checks(tier: Arc<Tier>) -> Result {
     Ok(silence::queue_checks(&tier.store).await?)
 }
 
+/// A failure in one account does not stop the others.
 async fn find_domains(tier: Arc<Tier>) -> Result {
+    let mut outcome = Ok(());
     for (account, _) in domains::accounts(&tier.store).await? {
-        directory::sync_domains(&tier, &account).await?;
+        outcome = outcome.and(directory::sync_domains(&tier, &account).await.map(drop));
+    }
+    outcome
+}
+
+/// Starts the clean-ups, each as a task of its own.
+fn expire(tier: &Arc<Tier>) {
+    clean_up(tier, "old audit entries", |store| audit::expire(store).boxed());
+    clean_up(tier, "old sign-in attempts", |store| guesses::expire(store).boxed());
+    clean_up(tier, "old failures", |store| failures::expire(store).boxed());
+    clean_up(tier, "old statuses", |store| sending::expire(store).boxed());
+    clean_up(tier, "old webhooks", |store| arrivals::expire(store).boxed());
+    clean_up(tier, "old send rates", |store| pace::expire(store).boxed());
+    clean_up(tier, "old messages set aside", |store| messages::set_aside::expire(store).boxed());
+    clean_up(tier, "old rule runs", |store| automations::expire(store).boxed());
+    clean_up_domains(tier, "retention", expire_conversations);
+    clean_up_domains(tier, "retention of facts", expire_facts);
+}
+
+/// The time before which data is deleted. With 0 days it is kept.
+fn cut_off(store: &Store, days: u16) -> Option<i64> {
+    (days > 0).then(|| store.now() - i64::from(days) * DAY_MS)
+}
+
+async fn expire_conversations(store: Store, domain: Domain) -> Result {
+    if let Some(before) = cut_off(&store, domain.settings.retention_days) {
+        while erasure::expire(&store, &domain.id, before).await? {}
     }
     Ok(())
 }
 
-async fn expire(tier: Arc<Tier>) -> Result {
-    audit::expire(&tier.store).await?;
-    guesses::expire(&tier.store).await?;
-    failures::expire(&tier.store).await?;
-    sending::expire(&tier.store).await?;
-    arrivals::expire(&tier.store).await?;
-    pace::expire(&tier.store).await?;
-    messages::set_aside::expire(&tier.store).await?;
-    automations::expire(&tier.store).await?;
-    for (account, _) in domains::accounts(&tier.store).await? {
-        for domain in domains::list(&tier.store, &account).await? {
-            let (store, settings) = (&tier.store, &domain.settings);
-            let before = |days: u16| (days > 0).then(|| store.now() - i64::from(days) * DAY_MS);
-            if let Some(before) = before(settings.retention_days) {
-                while erasure::expire(store, &domain.id, before).await? {}
-            }
-            if let Some(before) = before(settings.facts_retention_days) {
-                while facts::expire(store, &domain.id, before).await? {}
-            }
-        }
+async fn expire_facts(store: Store, domain: Domain) -> Result {
+    if let Some(before) = cut_off(&store, domain.settings.facts_retention_days) {
+        while facts::expire(&store, &domain.id, before).await? {}
     }
     Ok(())
 }

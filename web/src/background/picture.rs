@@ -15,6 +15,8 @@ use std::collections::{HashMap, HashSet};
 
 pub(super) async fn apply(tx: &mut Tx, domain: &Domain, picture: Picture) -> Result {
     let at = tx.now();
+    tx.set_replay(None);
+    messages::restored::note_lost_events(tx, &domain.id).await?;
     facts::mark_gap(tx, &domain.id, at).await?;
     for queue in &picture.queues {
         let is_open = queue.hours.as_ref().is_none_or(|hours| is_in_hours(hours.state()));

@@ -3,6 +3,8 @@
 use super::retry;
 use crate::flows::{Answer, Asker, turns};
 use crate::{Result, Tier};
+use flows::format::Method;
+use flows::run::{Input, Request};
 use messages::outbox::Job;
 use messages::{ConversationId, bots, jobs, runs};
 
@@ -15,11 +17,19 @@ pub(super) async fn make(tier: &Tier, job: &Job, turn: i64) -> Result {
     else {
         return retry::never(&tier.store, job).await;
     };
-    let real = turns::of_run(tier, pending, job.attempts > 1).await?;
+    let real = turns::of_run(tier, pending, job.attempts > 1 || job.replay.is_some()).await?;
     let asker = Asker { tier, domain: &pending.conversation.domain, bindings: &pending.compiled.bindings };
-    let answer = asker.ask(request, &real.turn).await?;
+    // A POST's key has the conversation's id, which is new if its mail was read again after a restore.
+    let has_new_key = job.replay.is_some() && tier.store.replay_of(pending.conversation.started_at).is_none();
+    let answer = match request {
+        Request::LookUp(look_up) if has_new_key && look_up.method == Method::Post => Answer::Now(
+            Input::Interrupted("this request may have been made before the store was restored".to_owned()),
+        ),
+        _ => asker.ask(request, &real.turn).await?,
+    };
 
     let mut tx = tier.store.begin().await?;
+    tx.set_replay(job.replay);
     match answer {
         Answer::Now(input) => drop(runs::answer(&mut tx, id, turn, input).await?),
         Answer::Unanswered(input, bot) => {

@@ -33,7 +33,8 @@ pub(super) async fn later(tx: &Tx, job: &Job, fault: &Fault, pause_ms: i64) -> R
             touchpoint = job.place.destination,
             conversation = job.place.subject,
             waited_ms = tx.now() - job.created_at,
-            problem = fault.anonymous().detail,
+            cause = fault.cause.word(),
+            problem = fault.codes_only().detail,
             "a call keeps failing"
         );
     }

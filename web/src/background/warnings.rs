@@ -73,9 +73,10 @@ async fn about_touchpoint(tier: &Tier, place: &Place) -> Result<Option<Warning>>
     };
     let name = resources::name(&tier.store, &place.destination).await?;
     let remedy = Cause::from_word(&cause).unwrap_or_default().remedy();
+    let cause = cause.replace('_', " ");
     let link = format!("{}/admin/touchpoints?domain={}", tier.url, place.domain);
     let text = format!(
-        "The touchpoint {name} keeps failing, so messages may not leave or arrive.\n\nCause: {detail}\nRemedy: {remedy}\n\n{link}\n"
+        "The touchpoint {name} keeps failing, so messages may not leave or arrive.\n\nCause: {cause} {detail}\nRemedy: {remedy}\n\n{link}\n"
     );
     Ok(Some(Warning { subject: format!("{name} is failing"), text }))
 }

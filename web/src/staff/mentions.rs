@@ -34,18 +34,18 @@ answers! {
 }
 
 fn is_colleague(caller: &Caller, user: &User) -> bool {
-    !user.disabled && access::has_domain(user, &caller.domain)
+    user.id != caller.user.id && !user.disabled && access::has_domain(user, &caller.domain)
 }
 
 pub(super) async fn colleagues(caller: &Caller, request: ColleagueSearch) -> Result<Vec<Colleague>> {
     let query = limits::name("search", &request.query)?;
     let all = users::list(caller.store(), &caller.user.account).await?.into_iter();
-    let others = all.filter(|user| user.id != caller.user.id && is_colleague(caller, user));
+    let others = all.filter(|user| is_colleague(caller, user));
     let found = others.filter(|user| mentions::is_named(user, &query)).take(COLLEAGUES_MAX);
     Ok(found.map(|user| Colleague { id: user.id, name: user.name }).collect())
 }
 
-/// Refuses users that a note cannot name.
+/// Refuses users that a note cannot name. Its author is one of them, since a mention gives access to the conversation.
 pub(super) async fn check(caller: &Caller, ids: &[String]) -> Result {
     limits::count("mentions", ids.len(), mentions::USERS_MAX)?;
     for id in ids {

@@ -14,6 +14,7 @@ pub(in crate::commands) use birth::{Restored, UNFINISHED};
 pub(in crate::commands) use signals::Signals;
 
 use super::trial::Example;
+use crate::commands::diagnostics;
 use crate::config::Settings;
 use crate::failure::{Failure, Kind};
 use crate::metrics;
@@ -44,6 +45,7 @@ pub fn run(args: Args) -> Result<(), Failure> {
     crate::runtime::run(settings.threads, async {
         let mut telemetry = start_telemetry(&settings)?;
         let done = serve(&settings, &faults, parent, None, &mut telemetry).await;
+        diagnostics::enter("stopping: waiting for the last tasks");
         // It blocks until tasks of this runtime have sent the last export.
         let _ = tokio::task::spawn_blocking(|| telemetry.stop()).await;
         done
@@ -70,6 +72,7 @@ async fn serve(
     example: Option<Example>,
     telemetry: &mut Telemetry,
 ) -> Result<(), Failure> {
+    diagnostics::listen()?;
     let security = Security::load(settings)?;
     let mut signals = Signals::listen(parent)?;
     let listener = serving::listen(&settings.listen).await?;
@@ -79,6 +82,7 @@ async fn serve(
     security.check_node(settings.members.get(&settings.node).unwrap_or(&reached))?;
     security.warn_if_open(address);
     let health = crate::health::start(settings, &security).await?;
+    diagnostics::enter("starting: finding the cluster");
     let belongs = tokio::select! {
         belongs = birth::settle(settings, &security, &listener, &reached, faults.level()) => belongs?,
         signal = signals.next() => {
@@ -89,6 +93,7 @@ async fn serve(
     let config = configure(settings, belongs, reached);
     let node = config.node;
     telemetry.export_as(&instance(&config.cluster_id, node));
+    diagnostics::enter("starting: opening the replicas");
     let engine = start(settings, &security, faults, config, address).await?;
     let stopping = CancellationToken::new();
     health.engine.get_or_init(|| engine.clone());
@@ -114,11 +119,13 @@ async fn serve(
     let web = match announced {
         Ok(web) => web,
         Err(failure) => {
+            diagnostics::enter("stopping the replicas after a failed start");
             engine.stop().await;
             return Err(failure);
         }
     };
 
+    diagnostics::enter("serving");
     let mut failure = engine.failure();
     let reason = tokio::select! {
         signal = signals.next() => {
@@ -131,6 +138,7 @@ async fn serve(
         }
         ended = serving.ended() => Some(ended),
     };
+    diagnostics::enter("stopping");
     let stop = async {
         if let Some(web) = web {
             web.stop().await;
