@@ -53,6 +53,8 @@ fn called<S: Serializer>(presets: &fn() -> Values, serializer: S) -> std::result
 pub struct Letterhead {
     /// Its own address.
     pub address: String,
+    /// Other addresses that lead to it.
+    pub aliases: Vec<String>,
     /// Its signature, as HTML.
     pub signature: String,
 }

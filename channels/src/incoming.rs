@@ -316,7 +316,7 @@ pub struct Sender {
     pub address: String,
     /// An optional name.
     pub name: String,
-    /// Whether the channel proves the address. Only then does it name a contact.
+    /// Whether the channel proves the address. Only then do flows and rules see its contact.
     pub is_proven: bool,
     /// Beside a number, the sender's address of the kind [`AddressKind::User`]; optional.
     pub user: String,

@@ -1,8 +1,9 @@
 //! An unproven sender, and an agent's confirmation of it.
 
 use crate::address::Address;
-use crate::contacts::{self, Authority, Contact};
-use crate::threads::Thread;
+use crate::contacts::{self, Authority, Contact, Identity};
+use crate::details::SenderCheck;
+use crate::threads::{self, Details, Thread};
 use crate::{Db, Result, Tx};
 
 /// The address that an unproven sender gives.
@@ -14,10 +15,16 @@ pub struct Claim {
     pub holder: Option<Contact>,
 }
 
-/// A thread's claim, until its contact has that address.
+/// A thread's claim, until staff have confirmed it.
 pub async fn of(db: &Db, thread: &Thread) -> Result<Option<Claim>> {
-    let Some(address) = Address::guess(&thread.details(db)?.reply_to, "") else { return Ok(None) };
+    let details = thread.details(db)?;
+    let Some(address) = Address::guess(&details.reply_to, "") else { return Ok(None) };
     let own = contacts::whole(db, &thread.contact).await?;
+    if details.sender_check.is_some() {
+        return Ok(details
+            .is_sender_unverified()
+            .then_some(Claim { address: address.normal, holder: Some(own) }));
+    }
     let holder = match contacts::holder(db, &own.account, &address).await? {
         Some(id) => Some(contacts::whole(db, &id).await?),
         None => None,
@@ -26,8 +33,30 @@ pub async fn of(db: &Db, thread: &Thread) -> Result<Option<Claim>> {
     Ok(is_open.then_some(Claim { address: address.normal, holder }))
 }
 
-/// Merges a thread's contact into the one with its address. Without such a one, it gets the address and the claimed name.
+/// Records that a thread's sender is who they claim to be.
 pub async fn confirm(tx: &mut Tx, thread: &Thread, by: Authority) -> Result {
+    let mut thread = threads::lock(tx, &thread.id).await?;
+    let details = thread.details(tx)?;
+    let check = match (details.sender_check, by) {
+        (None, _) => return join_holder(tx, &thread, by).await,
+        (Some(SenderCheck::Confirmed), _) => return Ok(()),
+        (Some(_), Authority::Agent) => SenderCheck::ConfirmedByAgent,
+        (Some(_), Authority::Company) => SenderCheck::Confirmed,
+    };
+    let root = contacts::lock_root(tx, &thread.contact).await?;
+    tx.run("UPDATE contact SET is_provisional = 0 WHERE id = $1", args![root.id]).await?;
+    if check == SenderCheck::Confirmed && root.id == thread.contact {
+        // The thread now opens as much of the contact as a verified one would.
+        let addresses = Vec::from_iter(Address::guess(&details.reply_to, ""));
+        tx.run("UPDATE thread SET agent_address = '' WHERE id = $1", args![thread.id]).await?;
+        contacts::note_address(tx, &thread.id, &root.account, &Identity { addresses, ..Identity::default() })
+            .await?;
+    }
+    thread.set_details(tx, &Details { sender_check: Some(check), ..details }).await
+}
+
+/// Merges a thread's contact into the one with its address. Without such a one, it gets the address and the claimed name.
+async fn join_holder(tx: &mut Tx, thread: &Thread, by: Authority) -> Result {
     let own = contacts::lock_root(tx, &thread.contact).await?;
     let Some(Claim { address, holder }) = of(tx, thread).await? else { return Ok(()) };
     if let Some(holder) = holder {

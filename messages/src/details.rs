@@ -5,6 +5,22 @@ use crate::limits::{self, Fields, NAME_MAX, VALUE_MAX};
 use crate::seal::Key;
 use serde::{Deserialize, Serialize};
 
+/// The field of [`Details::data`] with the address that the customer wrote to, at a mailbox with aliases.
+pub(crate) const MAILBOX: &str = "mailbox";
+
+words! {
+    /// What staff have said about the sender of an e-mail that the mail server did not verify.
+    #[derive(ts_rs::TS)]
+    pub enum SenderCheck {
+        /// Flows and rules see nothing of the contact, and no CRM is searched.
+        Unverified = "unverified",
+        /// Flows and rules see the contact, but no CRM is searched.
+        ConfirmedByAgent = "confirmed_by_agent",
+        /// A user who may read every conversation has confirmed it, so it counts as verified.
+        Confirmed = "confirmed",
+    }
+}
+
 /// The context that an agent sees. A visitor's is unproven.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ts_rs::TS)]
 #[serde(default)]
@@ -31,9 +47,21 @@ pub struct Details {
     pub form: Fields,
     /// Data of the site or app.
     pub data: Fields,
+    /// Present if an unverified e-mail address led to the contact.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub sender_check: Option<SenderCheck>,
+    /// The properties that flows set while the sender was unverified. They do not change the contact.
+    #[serde(skip_serializing_if = "Fields::is_empty")]
+    #[ts(as = "Option<Fields>", optional)]
+    pub properties: Fields,
 }
 
 impl Details {
+    pub(crate) fn is_sender_unverified(&self) -> bool {
+        self.sender_check == Some(SenderCheck::Unverified)
+    }
+
     /// The name in the visitor's form, on one line.
     #[must_use]
     pub fn unverified_name(&self) -> String {
@@ -53,6 +81,7 @@ impl Details {
         limits::length("page", &self.page, VALUE_MAX)?;
         limits::fields(&self.form)?;
         limits::fields(&self.data)?;
+        limits::fields(&self.properties)?;
         Ok(key.seal_json(thread, self))
     }
 }

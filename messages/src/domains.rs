@@ -80,6 +80,8 @@ pub struct Settings {
     pub retention_days: u16,
     /// The same for the facts of reports, which stay at least as long as conversations.
     pub facts_retention_days: u16,
+    /// Days that a contact without a stored conversation is kept; 0 keeps it for ever.
+    pub contact_retention_days: u16,
 }
 
 impl Default for Settings {
@@ -101,6 +103,7 @@ impl Default for Settings {
             reject_reasons: Vec::new(),
             retention_days: 0,
             facts_retention_days: 0,
+            contact_retention_days: 0,
         }
     }
 }

@@ -77,7 +77,7 @@ pub async fn erase(tx: &mut Tx, contact: &ContactId) -> Result {
     delete_contact(tx, contact).await
 }
 
-async fn delete_contact(tx: &mut Tx, contact: &ContactId) -> Result {
+pub(crate) async fn delete_contact(tx: &mut Tx, contact: &ContactId) -> Result {
     let root = contacts::lock_root(tx, contact).await?.id;
     let family = "SELECT id FROM contact WHERE root = $1";
     let threads = format!("SELECT id FROM thread WHERE contact IN ({family})");
@@ -155,14 +155,26 @@ async fn delete(tx: &mut Tx, id: &ConversationId) -> Result {
     if tx.any(sql, args![thread.id, thread.contact]).await? {
         tx.run("DELETE FROM provider_id WHERE thread = $1", args![thread.id]).await?;
     }
-    let root = contacts::lock_root(tx, &thread.contact).await?;
-    let used = tx
-        .any(
-            "SELECT id FROM thread WHERE contact IN (SELECT id FROM contact WHERE root = $1) LIMIT 1",
-            args![root.id],
-        )
+    delete_if_anonymous(tx, &thread.contact).await
+}
+
+/// For a contact that has just lost a conversation. It is deleted if it has no thread left and is anonymous, or known
+/// only from unverified e-mails. Otherwise its retention period begins again.
+pub(crate) async fn delete_if_anonymous(tx: &mut Tx, contact: &ContactId) -> Result {
+    let root = contacts::lock_root(tx, contact).await?;
+    tx.run("UPDATE contact SET retained_since = 0 WHERE id = $1 AND retained_since <> 0", args![root.id])
         .await?;
-    if !used && root.name.is_empty() && contacts::addresses(tx, &root.id).await?.is_empty() {
+    let sql = "SELECT id FROM thread WHERE contact IN (SELECT id FROM contact WHERE root = $1) LIMIT 1";
+    if tx.any(sql, args![root.id]).await? {
+        return Ok(());
+    }
+    let addresses = contacts::addresses(tx, &root.id).await?;
+    let is_anonymous = root.name.is_empty() && addresses.is_empty();
+    let is_provisional = root.is_provisional
+        && addresses.len() <= 1
+        && contacts::family(tx, &root.id).await?.iter().skip(1).all(|merged| merged.name.is_empty())
+        && crate::blocks::of(tx, &root.id).await?.is_none();
+    if is_anonymous || is_provisional {
         delete_contact(tx, &root.id).await?;
     }
     Ok(())

@@ -2,11 +2,12 @@
 //!
 //! A conversation that the customer began opens the past of that *person*: the contacts that the company's word joins. An
 //! agent's own acts (starting, merging, attaching an address) prove nothing, and open only the agent's own queues. Nor does a
-//! caller's number, which anybody can show: a call opens only a contact that it has made.
+//! caller's number, which anybody can show: a call opens only a contact that it has made. An unverified e-mail
+//! opens the other unverified e-mails from its address.
 
 use crate::contacts::{self, Contact, proved_contact};
 use crate::conversations::Conversation;
-use crate::{ContactId, Db, Result, ThreadId};
+use crate::{ContactId, Db, Result, ThreadId, seal};
 use std::collections::HashMap;
 
 /// A customer, as far as the company's word proves it.
@@ -61,8 +62,9 @@ impl Reach {
         for person in reach.proved.iter().filter(|person| person.contact == *root) {
             // Through an agent's address, only a contact that no other customer has used, such as one made by hand.
             let sql = "SELECT id FROM thread WHERE contact = $1 AND agent_address <> $2 LIMIT 1";
-            reach.may_change |=
-                person.agent_address.is_empty() || !db.any(sql, args![root, person.agent_address]).await?;
+            reach.may_change |= person.agent_address.is_empty()
+                || !db.any(sql, args![root, person.agent_address]).await?
+                    && !is_company_address(db, root, &person.agent_address).await?;
         }
         Ok(reach)
     }
@@ -108,4 +110,11 @@ impl Reach {
         };
         self.family.iter().filter(|contact| self.may_change || is_proved(contact)).cloned().collect()
     }
+}
+
+/// Whether the company gave a contact the address with this hash. A thread has such a hash only if it is unverified.
+async fn is_company_address(db: &Db, contact: &ContactId, hash: &str) -> Result<bool> {
+    let sql = "SELECT normal FROM address WHERE contact = $1 AND attached_by = 'company'";
+    let addresses: Vec<String> = db.all(sql, args![contact]).await?;
+    Ok(addresses.iter().any(|address| seal::hash(address) == hash))
 }

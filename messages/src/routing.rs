@@ -139,7 +139,9 @@ pub async fn arrive(
     at: i64,
 ) -> Result<Option<ConversationId>> {
     let own = match conversations::find(tx, &arrival.reference).await? {
-        Some(own) if *own.contact == arrival.customer => Some(conversations::lock(tx, &own.id).await?),
+        Some(own) if contacts::customer_change::is_customer(tx, &own, &arrival.customer).await? => {
+            Some(conversations::lock(tx, &own.id).await?)
+        }
         _ => None,
     };
     let is_next = |own: &Conversation| {

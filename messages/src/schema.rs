@@ -124,24 +124,29 @@ pub static SCHEMA: Schema = Schema {
             oldest_reader: 21,
         },
         Migration {
-            scripts: &[Script::Both(include_str!("../migrations/0023-set-aside.sql"))],
+            scripts: &[Script::Both(include_str!("../migrations/0022-identity.sql"))],
             backfills: &[],
             oldest_reader: 22,
         },
         Migration {
+            scripts: &[Script::Both(include_str!("../migrations/0023-set-aside.sql"))],
+            backfills: &[],
+            oldest_reader: 23,
+        },
+        Migration {
             scripts: &[Script::Both(include_str!("../migrations/0024-replays.sql"))],
             backfills: crate::error_texts::BACKFILLS,
-            oldest_reader: 23,
+            oldest_reader: 24,
         },
         Migration {
             scripts: &[Script::Both(include_str!("../migrations/0025-daily-limits.sql"))],
             backfills: &[],
-            oldest_reader: 24,
+            oldest_reader: 25,
         },
         Migration {
             scripts: &[Script::Both(include_str!("../migrations/0026-spellings.sql"))],
             backfills: &[],
-            oldest_reader: 25,
+            oldest_reader: 26,
         },
     ],
     wrapped: &[

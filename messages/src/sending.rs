@@ -72,12 +72,15 @@ impl Answer {
         let (html, files) = (html(db, thread, &message).await?, files(db, thread, &message).await?);
         let Message { head, body, .. } = message;
         let details = thread.details(db)?;
-        let envelope = body.envelope.unwrap_or_else(|| Envelope {
+        let mut envelope = body.envelope.unwrap_or_else(|| Envelope {
             id: message::place(&thread.id, head.number),
             to: vec![details.reply_to],
             subject: details.subject,
             ..Envelope::default()
         });
+        if let Some(alias) = details.data.get(crate::details::MAILBOX) {
+            envelope.from.clone_from(alias);
+        }
         let quoted = match quoted {
             Some(quoted) => Some(quote(db, thread, quoted, body.is_forward).await?),
             None => None,

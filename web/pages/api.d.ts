@@ -12,6 +12,7 @@ interface Calls {
   "conversations/start": { request: Outbound, answer: Id<ConversationId> };
   "conversations/claim": { request: OfConversation, answer: Claim | null };
   "conversations/confirm": { request: OfConversation, answer: Nothing };
+  "conversations/change-customer": { request: ChangeCustomer, answer: Nothing };
   "conversations/run": { request: Id<ConversationId>, answer: FlowRun };
   "conversations/records": { request: FindRecord, answer: CrmFinding };
   "conversations/own-history": { request: ListRequest, answer: Page };
@@ -68,7 +69,8 @@ interface Calls {
   "set-aside/delete": { request: Id<string>, answer: Nothing };
   "conversations/leave-flow": { request: Id<ConversationId>, answer: Nothing };
   "conversations/history": { request: ListRequest, answer: Page };
-  "contacts/erase": { request: Id<ContactId>, answer: Nothing };
+  "contacts/erase": { request: ContactsOfPerson, answer: Nothing };
+  "contacts/related": { request: Id<ContactId>, answer: RelatedContacts };
   "audit": { request: AuditRequest, answer: AuditPage };
   "failures": { request: Jobs, answer: Failures };
   "failures/retry": { request: Jobs, answer: Count };
@@ -1115,6 +1117,7 @@ repeats_are_safe: boolean,
  * Its own address.
  */
 address: string,
+aliases: Array<string>,
 /**
  * Its signature, as HTML.
  */
@@ -1570,7 +1573,7 @@ type Detach = { id: ContactId, kind: AddressKind, normal: string, typed: string,
 /**
  * The context that an agent sees. A visitor's is unproven.
  */
-type Details = {
+type Details = { sender_check?: SenderCheck, properties?: { [key in string]: string },
 /**
  * The subject.
  */
@@ -1765,7 +1768,13 @@ retention_days: number,
 /**
  * The same for the facts of reports, which stay at least as long as conversations.
  */
-facts_retention_days: number, };
+facts_retention_days: number,
+contact_retention_days: number, };
+type ChangeCustomer = { conversation: ConversationId, email: string, name: string, };
+type ContactsOfPerson = { id: ContactId, also: Array<ContactId>, };
+type RelatedContact = { contact: Contact, address: string, is_unverified: boolean, conversations: number, };
+type RelatedContacts = { rows: Array<RelatedContact>, more: boolean, };
+type SenderCheck = "unverified" | "confirmed_by_agent" | "confirmed";
 
 type EarlierKey = { key: ImportKey, line: number, };
 

@@ -180,7 +180,7 @@ describe("e-mail", needsMail, () => {
     assert.equal((await shown("Again")).thread.summary.continues, question.conversation);
   });
 
-  it("From names a contact only when it is proven or confirmed, and no subject or guess joins a thread", async () => {
+  it("a sender is flagged until it is verified or confirmed, and no subject or guess joins a thread", async () => {
     const { mail, firm, shown } = await office({ trust: "header", checker: "MX.centre.test" });
     const [first] = await mail.send({ text: "Proven", headers: PROVEN });
     const proven = await shown("Proven");
@@ -195,7 +195,7 @@ describe("e-mail", needsMail, () => {
     assert.deepEqual(
       [forged, same, next].map((one) => [one.conversation === proven.conversation, one.thread.summary.name]),
       [
-        [false, ""],
+        [false, "Ana Ruiz"],
         [false, "Ana Ruiz"],
         [true, "Ana Ruiz"],
       ],

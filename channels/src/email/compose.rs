@@ -142,7 +142,7 @@ pub(super) fn letter(settings: &Settings, message: Outgoing) -> Letter {
 fn heading(settings: &Settings, envelope: &Envelope) -> MessageBuilder<'static> {
     let name = Some(header_text::name(&settings.name)).filter(|name| !name.is_empty());
     let mut mail = MessageBuilder::new()
-        .from(Address::new_address(name, settings.address.clone()))
+        .from(Address::new_address(name, settings.sending_address(&envelope.from)))
         .to(addresses(&envelope.to))
         .header("Subject", header_text::subject(&envelope.subject))
         .header("X-Loop", Raw::new(settings.address.clone()));

@@ -2,7 +2,7 @@
 
 use super::read::{self, Automatic, Bounce, Defect, Mail, Mailbox};
 use super::settings::{Settings, Trust};
-use super::token;
+use super::{relayed, token};
 use crate::incoming::{
     AutoReply, Envelope, Event, Mark, Media, Message, Original, Sender, SetAsideReason, Source, Status,
     ThreadKey,
@@ -35,15 +35,16 @@ pub(super) fn of(settings: &Settings, arrival: Arrival) -> Vec<Event> {
 fn reason_to_set_aside(settings: &Settings, mail: &Mail) -> Option<SetAsideReason> {
     if mail.loop_marks.iter().any(|mark| mark.eq_ignore_ascii_case(&settings.address))
         && mail.bounce.is_none()
-        && is_from(mail, &settings.address)
+        && mail.from.iter().any(|from| settings.is_own(&from.address))
     {
         return Some(SetAsideReason::Loop);
     }
-    mail.from.iter().any(|from| settings.blocks(&from.address)).then_some(SetAsideReason::Blocked)
+    is_blocked(settings, mail).then_some(SetAsideReason::Blocked)
 }
 
-fn is_from(mail: &Mail, address: &str) -> bool {
-    mail.from.iter().any(|from| from.address.eq_ignore_ascii_case(address))
+fn is_blocked(settings: &Settings, mail: &Mail) -> bool {
+    let writer = relayed::writer(settings, mail);
+    mail.from.iter().chain(&writer).any(|sender| settings.blocks(&sender.address))
 }
 
 /// The ids that a mail refers to, the nearest first.
@@ -75,6 +76,10 @@ fn failure(mail: &Mail, Bounce { recipients, status, reason, .. }: &Bounce) -> O
 }
 
 fn sender(settings: &Settings, mail: &Mail) -> Sender {
+    if let Some(Mailbox { name, address }) = relayed::writer(settings, mail) {
+        // The receiving server checks only `From`.
+        return Sender { kind: AddressKind::Email, address, name, ..Sender::default() };
+    }
     let is_proven = match settings.trust {
         Trust::Never => false,
         Trust::Header => mail
@@ -87,7 +92,7 @@ fn sender(settings: &Settings, mail: &Mail) -> Sender {
     Sender { kind: AddressKind::Email, address, name, is_proven, ..Sender::default() }
 }
 
-/// Others' ids may be guessed. So an unproven mail finds, and is found by, only unproven ones with the same `From`.
+/// Others' ids may be guessed. So an unverified mail finds, and is found by, only unverified ones of the same customer.
 fn alias(from: &Sender, id: &str) -> String {
     if from.is_proven {
         format!("proven {id}")
@@ -131,17 +136,25 @@ fn is_aside(mail: &Mail) -> bool {
 
 /// The address that a program may answer at.
 fn reply_address(settings: &Settings, mail: &Mail) -> Option<String> {
-    let to = mail.auto_reply_to.clone().filter(|to| !to.eq_ignore_ascii_case(&settings.address));
-    to.filter(|_| mail.loop_marks.is_empty())
+    let to = match relayed::writer(settings, mail) {
+        Some(writer) => {
+            Some(writer.address).filter(|to| mail.automatic.is_none() && mail.relay.allows_reply_to(to))
+        }
+        None => mail.auto_reply_to.clone(),
+    };
+    to.filter(|to| !settings.is_own(to) && mail.loop_marks.is_empty())
 }
 
-fn envelope(mail: &Mail, from: &Sender) -> Envelope {
+fn envelope(mail: &Mail, customer: &Sender) -> Envelope {
+    let from = mail.from.first().cloned().unwrap_or_default();
+    let names_customer = mail.from.iter().chain(&mail.reply_to).any(|one| one.address == customer.address);
+    let is_rewritten = !names_customer && !customer.address.is_empty();
     let addresses = |list: &[Mailbox]| list.iter().map(|one| one.address.clone()).collect();
     Envelope {
         subject: mail.subject.clone(),
-        from: from.address.clone(),
-        from_name: from.name.clone(),
-        reply_to: addresses(&mail.reply_to),
+        from: from.address,
+        from_name: from.name,
+        reply_to: if is_rewritten { vec![customer.address.clone()] } else { addresses(&mail.reply_to) },
         to: addresses(&mail.to),
         cc: addresses(&mail.cc),
         bcc: Vec::new(),

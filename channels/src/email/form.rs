@@ -151,6 +151,7 @@ pub(super) const FORM: &[Field] = &[
     SCOPE,
     REFRESH_TOKEN,
     AUTHORITY,
+    Field::new("aliases", "mail.aliases", Control::Lines).hint("mail.aliases_hint"),
     Field::new("trust", "mail.trust", TRUST).hint("mail.trust_hint"),
     Field::new("checker", "mail.checker", Control::Text).hint("mail.checker_hint").when("trust", &["header"]),
     Field::new("signature", "mail.signature", Control::Rich),

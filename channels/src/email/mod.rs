@@ -10,6 +10,7 @@ mod imap;
 mod listen;
 mod postbox;
 pub mod read;
+mod relayed;
 pub mod sender;
 mod server;
 mod set_aside;

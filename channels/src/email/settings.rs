@@ -9,6 +9,7 @@ use store::input::{self as limits, VALUE_MAX};
 use store::{Error, Result};
 
 const BLOCKED_MAX: usize = 1_000;
+const ALIASES_MAX: usize = 50;
 
 words! {
     /// The company that runs the mailbox.
@@ -21,7 +22,7 @@ words! {
 }
 
 words! {
-    /// When `From` names a contact.
+    /// When `From` counts as verified.
     pub enum Trust {
         Never = "none",
         /// When the receiving server's `Authentication-Results` proves it.
@@ -37,6 +38,9 @@ pub(super) struct Settings {
     /// An account that only sends calls it `from`.
     #[serde(alias = "from")]
     pub(super) address: String,
+    /// Other addresses that are delivered to this mailbox, and that it may send from.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    aliases: Vec<String>,
     pub(super) name: String,
     user: String,
     imap_host: String,
@@ -64,6 +68,16 @@ pub(super) struct Settings {
 impl Settings {
     pub(super) fn user(&self) -> &str {
         if self.user.is_empty() { &self.address } else { &self.user }
+    }
+
+    /// Whether an address is the mailbox's own, or one of its aliases.
+    pub(super) fn is_own(&self, address: &str) -> bool {
+        self.aliases.iter().chain([&self.address]).any(|own| own.eq_ignore_ascii_case(address))
+    }
+
+    /// The `From` of an answer: the wanted address while that is still an alias, or else the mailbox's own.
+    pub(super) fn sending_address(&self, wanted: &str) -> String {
+        self.aliases.iter().find(|alias| *alias == wanted).unwrap_or(&self.address).clone()
     }
 
     pub(super) fn imap(&self) -> Server {
@@ -111,21 +125,26 @@ impl Settings {
     /// The checks of the parts that need no server.
     pub(super) fn checked_letters(mut self) -> Result<Self> {
         self.address = address(&self.address)?;
+        self.aliases = entries(&self.aliases).map(address).collect::<Result<_>>()?;
+        limits::count("addresses", self.aliases.len(), ALIASES_MAX)?;
         self.name = limits::name("name", &self.name)?;
         self.checker = limits::name("name", &self.checker)?.to_lowercase();
         self.signature = form::formatted("signature", &self.signature)?;
         self.auto_reply = form::formatted("automatic reply", &self.auto_reply)?;
-        let entries =
-            self.blocked.iter().flat_map(|line| line.split([',', ';'])).filter(|one| !one.trim().is_empty());
-        self.blocked = entries.map(blocked).collect::<Result<_>>()?;
+        self.blocked = entries(&self.blocked).map(blocked).collect::<Result<_>>()?;
         limits::count("blocked senders", self.blocked.len(), BLOCKED_MAX)?;
         Ok(self)
     }
 }
 
+/// The entries of a list. A line may hold several.
+fn entries(lines: &[String]) -> impl Iterator<Item = &str> {
+    lines.iter().flat_map(|line| line.split([',', ';'])).filter(|one| !one.trim().is_empty())
+}
+
 pub(super) fn letterhead(values: &Values) -> Letterhead {
-    let Settings { address, signature, .. } = form::read(values).unwrap_or_default();
-    Letterhead { address, signature }
+    let Settings { address, aliases, signature, .. } = form::read(values).unwrap_or_default();
+    Letterhead { address, aliases, signature }
 }
 
 pub(super) fn check(values: &Values) -> Result<Values> {

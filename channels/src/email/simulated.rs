@@ -88,11 +88,11 @@ pub fn write(
     answers: &str,
     now: i64,
 ) -> store::Result<Vec<Event>> {
-    let settings: Settings = form::read(settings)?;
+    let Settings { address, .. } = form::read(settings)?;
     let mut mail = MessageBuilder::new()
         .header("Return-Path", mail_builder::headers::raw::Raw::new(format!("<{CUSTOMER}>")))
         .from((CUSTOMER_NAME, CUSTOMER))
-        .to(settings.address.as_str())
+        .to(address)
         .message_id(format!("{}@customer.example", store::new_id()))
         .header("Subject", header_text::subject(subject))
         .text_body(text);
@@ -102,7 +102,7 @@ pub fn write(
     }
     let raw = mail.write_to_vec().expect("memory does not fail");
     keep(&raw);
-    Ok(events::of(&settings, Arrival { raw, arrived_at: now, is_cut: false, is_backlog: false }))
+    receive(settings, raw, now)
 }
 
 /// The events of a mail from any sender, as if a mailbox with these settings had just received it.

@@ -19,7 +19,7 @@ pub async fn resolve(tx: &mut Tx, account: &str, identity: &Identity) -> Result<
     tx.exclusively(account).await?;
     let id = match find(tx, account, identity).await? {
         Some(id) => id,
-        None => create(tx, account).await?,
+        None => create(tx, account, None).await?,
     };
     let contact = get(tx, &id).await?;
     vouching::apply(tx, &contact, identity).await?;
@@ -80,11 +80,18 @@ pub(crate) async fn note_unverified(
     changed(tx, &root.id).await
 }
 
-async fn create(tx: &Tx, account: &str) -> Result<ContactId> {
+/// Creates an empty contact. It gets a new key, or a copy of another contact's.
+pub(super) async fn create(tx: &Tx, account: &str, key_of: Option<&Contact>) -> Result<ContactId> {
     let sql = "UPDATE account SET last_visitor = last_visitor + 1 WHERE id = $1 RETURNING last_visitor";
     let visitor: i64 = tx.one(sql, args![account]).await?.ok_or(Error::Unknown("account"))?;
     let id = ContactId::from(new_id());
-    let wrapped = crate::master::sealing(tx).await?.wrap_new(&id);
+    let master = crate::master::sealing(tx).await?;
+    let wrapped = match key_of {
+        Some(other) => {
+            master.seal(&id, &tx.keys.with_any(|key| key.open(&other.id, other.wrapped_key.clone()))?)
+        }
+        None => master.wrap_new(&id),
+    };
     let properties = tx.keys.unwrap_key(&id, &wrapped)?.seal_json("properties", &Fields::new());
     let sql = "INSERT INTO contact (id, root, account, visitor, name, properties, wrapped_key)
         VALUES ($1, $1, $2, $3, '', $4, $5)";
@@ -137,7 +144,7 @@ pub(crate) async fn set_property(tx: &mut Tx, id: &ContactId, name: &str, value:
 
 async fn save(tx: &Tx, contact: &Contact, name: &str, link: &str, properties: &Fields) -> Result {
     let sealed = contact.key(tx)?.seal_json("properties", properties);
-    let sql = "UPDATE contact SET name = $2, link = $3, properties = $4 WHERE id = $1";
+    let sql = "UPDATE contact SET name = $2, link = $3, properties = $4, is_provisional = 0, retained_since = 0 WHERE id = $1";
     tx.run(sql, args![contact.id, name, link, sealed]).await
 }
 
@@ -184,7 +191,8 @@ pub async fn merge(tx: &mut Tx, id: &ContactId, target: &ContactId, by: Authorit
     let parent = if by == Authority::Company { target } else { &into.id };
     let sql = "UPDATE contact SET merged_into = $2, merged_by = $3 WHERE id = $1";
     tx.run(sql, args![from.id, parent, by]).await?;
-    tx.run("UPDATE contact SET root = $2 WHERE root = $1", args![from.id, into.id]).await?;
+    let sql = "UPDATE contact SET root = $2, retained_since = 0 WHERE root = $1 OR id = $2";
+    tx.run(sql, args![from.id, into.id]).await?;
     changed(tx, &into.id).await
 }
 
@@ -202,7 +210,7 @@ pub async fn split(tx: &mut Tx, id: &ContactId) -> Result {
     changed(tx, id).await
 }
 
-async fn changed(tx: &mut Tx, root: &ContactId) -> Result {
+pub(super) async fn changed(tx: &mut Tx, root: &ContactId) -> Result {
     for owner in owners(tx, root).await? {
         tx.wake(Topic::Work(&owner));
     }

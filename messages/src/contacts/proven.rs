@@ -6,7 +6,8 @@
 use super::record::{self, Authority, Contact};
 use super::vouching;
 use crate::address::Address;
-use crate::{ContactId, Db, Result, ThreadId, seal};
+use crate::details::SenderCheck;
+use crate::{ContactId, Db, Result, ThreadId, seal, threads};
 
 /// The last contact of a chain of the company's merges within a family.
 pub(crate) fn proved_contact<'a>(family: &'a [Contact], mut id: &'a ContactId) -> &'a ContactId {
@@ -21,6 +22,10 @@ pub(crate) fn proved_contact<'a>(family: &'a [Contact], mut id: &'a ContactId) -
 
 /// The proven addresses of a thread's customer. Those that were last given for its own contact come first.
 pub async fn proven_addresses(db: &Db, contact: &ContactId, thread: &ThreadId) -> Result<Vec<Address>> {
+    let check = threads::get(db, thread).await?.details(db)?.sender_check;
+    if check.is_some_and(|check| check != SenderCheck::Confirmed) {
+        return Ok(Vec::new());
+    }
     let own = record::get(db, contact).await?;
     let sql = "SELECT agent_address FROM thread WHERE id = $1";
     let agent_address: String = db.one(sql, args![thread]).await?.unwrap_or_default();

@@ -45,9 +45,11 @@ record! {
         #[serde(skip)]
         pub(crate) vouched: Json<Vouched>,
         #[serde(skip)]
+        pub(crate) is_provisional: bool,
+        #[serde(skip)]
         properties: Vec<u8>,
         #[serde(skip)]
-        wrapped_key: Vec<u8>,
+        pub(super) wrapped_key: Vec<u8>,
     }
 }
 

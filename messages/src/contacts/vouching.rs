@@ -70,7 +70,7 @@ pub(crate) async fn apply(tx: &Tx, contact: &Contact, identity: &Identity) -> Re
         vouched.addresses.insert(0, hash);
     }
     vouched.addresses.truncate(ADDRESSES_MAX);
-    let sql = "UPDATE contact SET name = $2, vouched = $3 WHERE id = $1";
+    let sql = "UPDATE contact SET name = $2, vouched = $3, is_provisional = 0 WHERE id = $1";
     tx.run(sql, args![contact.id, name, Json(vouched)]).await
 }
 

@@ -3,11 +3,13 @@
 use super::fit;
 use super::thread::Slot;
 use crate::address::{Address, Kind};
-use crate::contacts::{self, Identity, vouching};
+use crate::contacts::{self, Identity, unverified, vouching};
+use crate::details::{MAILBOX, SenderCheck};
 use crate::entrances::Entrance;
 use crate::threads::{self, Details, Thread};
 use crate::{Db, Result, Store, Tx, consent, conversations, customer, senders};
-use channels::incoming::Sender;
+use channels::Letterhead;
+use channels::incoming::{Envelope, Sender};
 
 pub(super) struct Customer {
     /// The address that answers go to; in its normal form, if it has one.
@@ -16,6 +18,8 @@ pub(super) struct Customer {
     user: String,
     pub(super) is_proven: bool,
     identity: Identity,
+    /// The address of an unverified e-mail, which chooses the contact without changing it.
+    unverified_address: Option<Address>,
     /// Of an unproven sender: its claims, which become suggestions for the contact as a visitor's form does.
     details: Details,
 }
@@ -31,11 +35,12 @@ impl Customer {
         let mut customer = Self {
             details: Details { reply_to: address.clone(), ..Details::default() },
             identity: Identity::default(),
+            unverified_address: None,
             is_proven: sender.is_proven,
             user: user.as_ref().map(|user| user.normal.clone()).unwrap_or_default(),
             address,
         };
-        let addresses: Vec<Address> = user.into_iter().chain(read).collect();
+        let addresses: Vec<Address> = user.into_iter().chain(read.clone()).collect();
         if sender.is_proven && !addresses.is_empty() {
             customer.identity = identity(store, &entrance.account, name, addresses).await?;
         } else {
@@ -43,8 +48,27 @@ impl Customer {
             let field = if sender.kind == Kind::Id { "address" } else { sender.kind.word() };
             let claims = [("name".to_owned(), name), (field.to_owned(), customer.address.clone())];
             customer.details.form.extend(claims.into_iter().filter(|(_, claim)| !claim.is_empty()));
+            // A web form may send all its customers' requests from the mailbox's own address.
+            if entrance.connector()?.capabilities.has_letters
+                && !own_addresses(entrance)?.contains(&customer.address)
+            {
+                customer.details.sender_check = read.is_some().then_some(SenderCheck::Unverified);
+                customer.unverified_address = read;
+            }
         }
         Ok(customer)
+    }
+
+    /// Records which address the customer wrote to, if the mailbox has aliases.
+    pub(super) fn writing_to(mut self, entrance: &Entrance, envelope: Option<&Envelope>) -> Result<Self> {
+        let Some(envelope) = envelope else { return Ok(self) };
+        let own = own_addresses(entrance)?;
+        if let [main, _, ..] = &own[..] {
+            let mut recipients = envelope.to.iter().chain(&envelope.cc);
+            let used = recipients.find_map(|to| own.iter().find(|own| own.eq_ignore_ascii_case(to)));
+            self.details.data.insert(MAILBOX.to_owned(), used.unwrap_or(main).clone());
+        }
+        Ok(self)
     }
 
     /// The addresses that lead to its thread, the most lasting first.
@@ -68,6 +92,16 @@ impl Customer {
         subject: String,
     ) -> Result<Thread> {
         let is_new = slot.known.is_none();
+        if is_new && let Some(address) = &self.unverified_address {
+            let details = Details { subject, ..self.details.clone() };
+            let contact =
+                unverified::contact(tx, &entrance.account, address, &details.unverified_name()).await?;
+            let mut thread =
+                threads::create(tx, &slot.handle, &entrance.touchpoint, &contact, &details).await?;
+            unverified::limit_reach(tx, &thread.id, address).await?;
+            consent::bind(tx, entrance, &mut thread, &self.address).await?;
+            return Ok(thread);
+        }
         let mut thread = slot.enter(tx, entrance, &self.identity, &Details::default()).await?;
         if is_new {
             consent::bind(tx, entrance, &mut thread, &self.address).await?;
@@ -98,14 +132,22 @@ impl Customer {
     }
 }
 
+/// A mailbox's address, followed by its aliases.
+fn own_addresses(entrance: &Entrance) -> Result<Vec<String>> {
+    let Letterhead { address, aliases, .. } = (entrance.connector()?.letterhead)(&entrance.settings.own);
+    Ok([address].into_iter().chain(aliases).collect())
+}
+
 /// An address that a contact has comes first, and so names it. People choose their names at a provider as they like, so
 /// one replaces no other name; without one, a new contact is named after its number or e-mail address.
 async fn identity(db: &Db, account: &str, name: String, mut addresses: Vec<Address>) -> Result<Identity> {
     for at in 0..addresses.len() {
         let Some(holder) = contacts::holder(db, account, &addresses[at]).await? else { continue };
         addresses.swap(0, at);
-        let known = contacts::whole(db, &holder).await?.name;
-        let is_nameless = known.is_empty() || addresses.iter().any(|address| address.normal == known);
+        let known = contacts::whole(db, &holder).await?;
+        let is_nameless = known.is_provisional
+            || known.name.is_empty()
+            || addresses.iter().any(|address| address.normal == known.name);
         return Ok(Identity { name: if is_nameless { name } else { String::new() }, addresses });
     }
     let readable = addresses.iter().find(|address| address.kind != Kind::User).filter(|_| name.is_empty());

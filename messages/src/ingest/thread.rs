@@ -11,7 +11,7 @@ use crate::{Result, Tx, blocks, conversations, lifecycle, runs};
 
 /// The locked place of a thread, which may not exist yet.
 pub struct Slot {
-    handle: String,
+    pub(super) handle: String,
     /// The thread, if the customer has been here.
     pub known: Option<Thread>,
 }

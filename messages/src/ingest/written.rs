@@ -54,6 +54,7 @@ pub(super) async fn take(store: &Store, entrance: &Entrance, mut message: Messag
 async fn deliver(store: &Store, entrance: &Entrance, message: &Prepared, handling: Handling) -> Result {
     let Handling { reply, keyword, is_aside } = handling;
     let customer = Customer::of(store, entrance, &message.from).await?;
+    let customer = customer.writing_to(entrance, message.body.envelope.as_ref())?;
     let (key, mut draft) = (message.key.clone(), message.draft());
     let envelope = draft.body.envelope.clone().unwrap_or_default();
     let written_at = draft.body.written_at.unwrap_or(store.now());
@@ -143,6 +144,7 @@ pub(crate) async fn deliver_released(
     thread: Option<&ThreadId>,
 ) -> Result<(Tx, ConversationId)> {
     let customer = Customer::of(store, entrance, &message.from).await?;
+    let customer = customer.writing_to(entrance, message.body.envelope.as_ref())?;
     let mut draft = message.draft();
     let subject = draft.body.envelope.as_ref().map(|envelope| envelope.subject.clone()).unwrap_or_default();
 

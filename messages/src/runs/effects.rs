@@ -82,7 +82,7 @@ impl Live<'_> {
 
     /// A contact without room for a further property must not stop its customer.
     async fn set_property(&mut self, name: &str, value: &str) -> Result {
-        match contacts::set_property(self.tx, &self.thread.contact, name, value).await {
+        match contacts::unverified::set_property(self.tx, self.thread, name, value).await {
             Err(Error::Invalid(cause)) => {
                 tracing::warn!(conversation = %self.conversation.id, %cause, "a flow's property is not set");
                 Ok(())

@@ -36,8 +36,12 @@ pub(super) async fn renewed(
     Ok(Facts { subject, page, form, data, ..facts })
 }
 
-/// A thread's customer.
+/// A thread's customer. An unverified sender may be a forger, and so learns nothing about the contact.
 pub async fn contact(db: &Db, thread: &Thread) -> Result<Contact> {
+    let details = thread.details(db)?;
+    if details.is_sender_unverified() {
+        return Ok(Contact { properties: details.properties, ..Contact::default() });
+    }
     let root = contacts::get(db, &thread.contact).await?.root;
     let family = contacts::family(db, &root).await?;
     let addresses = contacts::addresses(db, &root).await?;
@@ -52,6 +56,6 @@ pub async fn contact(db: &Db, thread: &Thread) -> Result<Contact> {
         id: first(Kind::Id),
         email: first(Kind::Email),
         phone: first(Kind::Phone),
-        properties: contacts::properties(db, &family)?,
+        properties: details.properties.into_iter().chain(contacts::properties(db, &family)?).collect(),
     })
 }

@@ -16,6 +16,7 @@ mod data;
 mod error_texts;
 mod facts;
 mod files;
+mod identity;
 mod imports;
 mod inbox;
 mod jobs;

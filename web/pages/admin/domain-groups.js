@@ -81,7 +81,11 @@ export const settingGroups = () => [
   },
   {
     title: t("stored_data"),
-    fields: [days("retention_days", "retention_hint"), days("facts_retention_days", "facts_retention_hint")],
+    fields: [
+      days("retention_days", "retention_hint"),
+      days("contact_retention_days", "contact_retention_hint"),
+      days("facts_retention_days", "facts_retention_hint"),
+    ],
   },
 ];
 

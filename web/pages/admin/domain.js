@@ -44,7 +44,7 @@ const addDomain = () =>
       location.assign(url("/admin", { domain: (await call("Admin/CreateDomain", { settings })).id })),
   });
 
-/** Asks before a retention gets shorter. @param {"retention" | "facts_retention"} kind @param {Json} settings */
+/** Asks before a retention gets shorter. @param {"retention" | "contact_retention" | "facts_retention"} kind @param {Json} settings */
 async function mayDelete(kind, settings) {
   const days = settings[`${kind}_days`];
   const before = directory.domain.settings[`${kind}_days`] || Number.POSITIVE_INFINITY;
@@ -103,6 +103,7 @@ export async function settings(element) {
     const wanted = { ...edited, ...changes(saved, values) };
     const { name, ...settings } = { ...stored(), ...wanted };
     if (!(await mayDelete("retention", settings)) || !(await mayDelete("facts_retention", settings))) return;
+    if (!(await mayDelete("contact_retention", settings))) return;
     if (name !== directory.domain.name) await call("Admin/ChangeDomain", { settings: { name }, mask: ["name"] });
     await saveCallValues(savedCalls, calls);
     savedCalls = calls;

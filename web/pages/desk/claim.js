@@ -1,48 +1,59 @@
-// The sender whom a mail names and no server vouches for, until an agent confirms it.
+// The notice above an e-mail conversation whose sender is not verified, or that was forwarded for another person.
 
+import "./late.js";
+import { ask } from "../lib/dialog.js";
 import { h, patch } from "../lib/dom.js";
+import { field } from "../lib/form.js";
 import { coalesce } from "../lib/net.js";
-import { t } from "../lib/text.js";
+import { isolated, t, word } from "../lib/text.js";
 import { attempt, button } from "../lib/ui.js";
 import { nameOf } from "../shell/labels.js";
 import { call, directory, unlessPassing } from "../shell/session.js";
-import { hasLetters } from "./letters.js";
+import { forwardedWriter } from "./forwarded.js";
 
 /** Shows above the thread. @param {string} conversation @param {import("./reader.js").Reader} reader */
 export function claimNotice(conversation, reader) {
   const element = h("div", { role: "status" });
   let loadedFor = "";
-  let mayConfirm = false;
+  let isMine = false;
+  /** @type {import("./forwarded.js").Writer | undefined} */
+  let writer;
 
   async function confirm() {
     await call("conversations/confirm", { conversation });
     await Promise.all([load(), reader.reloadContact()]);
   }
 
+  const changeCustomer = () =>
+    ask(t("change_customer"), {
+      text: t("change_customer_text"),
+      fields: [{ name: "email", label: word("address", "email"), required: true }, field("name")],
+      values: writer,
+      action: (values) => call("conversations/change-customer", { ...values, conversation }),
+    });
+
+  /** @param {Api.Claim} claim */
+  const warning = ({ holder, address }) => [
+    holder && holder.name !== address && [h("strong", {}, h("bdi", {}, nameOf(holder))), " · "],
+    `${address}: ${t("sender_unverified")}`,
+  ];
+
   const load = coalesce(async () => {
     const claim = await call("conversations/claim", { conversation });
-    const who = claim && [claim.holder && [h("strong", {}, h("bdi", {}, nameOf(claim.holder))), " · "], claim.address];
-    patch(
-      element,
-      who &&
-        h(
-          "p",
-          "notice claim",
-          h("span", {}, who, `: ${t("sender_unverified")}`),
-          mayConfirm && button(t("confirm_sender"), confirm),
-        ),
-    );
+    const text = claim ? warning(claim) : writer && t("forwarded_for", { address: isolated(writer.email) });
+    const actions = [claim && button(t("confirm_sender"), confirm), button(t("change_customer"), changeCustomer)];
+    patch(element, text && h("p", "notice claim", h("span", {}, text), isMine && actions));
   });
 
   reader.thread.element.before(element);
   return {
-    refresh() {
-      const one = reader.problem ? undefined : reader.news?.summary;
-      const isMine = one?.owner === directory.agent;
-      const state = one && hasLetters(one.touchpoint) ? `${one.root} ${one.name} ${isMine}` : "";
-      mayConfirm = isMine;
-      element.hidden = !state;
-      if (state && state !== loadedFor) attempt(() => load().catch(unlessPassing));
+    /** @param {Summary} summary @param {Details} details */
+    show({ owner, root, name }, { sender_check, reply_to }) {
+      isMine = Boolean(owner) && owner === directory.agent;
+      const found = isMine ? forwardedWriter(reader.mails[0]) : undefined;
+      writer = found?.email === reply_to ? undefined : found;
+      const state = `${root} ${name} ${isMine} ${sender_check} ${reply_to} ${writer?.email}`;
+      if (state !== loadedFor) attempt(() => load().catch(unlessPassing));
       loadedFor = state;
     },
   };

@@ -67,6 +67,7 @@ const conversationFacts = ({ summary, details }) =>
     [t("disposition"), summary.disposition],
     [t("tags"), summary.tags?.length > 0 && h("div", "tags", tagMarks(summary))],
     [t("reply_to"), !summary.call && details.reply_to && shownAddress(details.reply_to)],
+    ...Object.entries(details.properties ?? {}),
     [t("source_app"), details.source_app],
     [t("interaction"), details.interaction_id],
     [t("page"), webLink(details.page)],
@@ -179,6 +180,7 @@ export function contactCard(
     const isFromNetwork = context?.summary.call && context.summary.call.direction !== "outbound";
     // A mail's sender is confirmed above its thread.
     const typed = hasLetters(context?.summary.touchpoint) ? {} : context?.details.form;
+    const dataTitle = hasLetters(context?.summary.touchpoint) ? "mail_data" : "site_data";
     const former = held?.former.filter((one) => one.id !== context?.summary.id) ?? [];
     patch(
       element,
@@ -237,7 +239,7 @@ export function contactCard(
       context && automations?.(known, context),
       runSection?.(),
       context && section("conversation", [conversationFacts(context)]),
-      data.length > 0 && section(isFromNetwork ? "exchange_data" : "site_data", [facts(data)]),
+      data.length > 0 && section(isFromNetwork ? "exchange_data" : dataTitle, [facts(data)]),
       section(
         "notes",
         (context?.notes ?? []).map((note) => entry(noteHeading(note), note.text || note.file?.name || "████")),

@@ -115,8 +115,6 @@ export function editor(conversation, reader, signal) {
   }
   /** @type {ReturnType<typeof import("./letter-editor.js").letterEditor> | undefined} */
   let letter;
-  /** @type {ReturnType<typeof import("./claim.js").claimNotice> | undefined} */
-  let claim;
   const element = h("div", { hidden: true });
   const box = composer({
     text: t,
@@ -217,8 +215,6 @@ export function editor(conversation, reader, signal) {
       if (modes[0].hidden && !note) switchTo(true);
       if (isLetter !== wantsLetter()) showMode(note);
       else if (isLetter) letter?.refresh();
-      claim ??= mailModule?.claimNotice(conversation, reader);
-      claim?.refresh();
       element.hidden = !mayWrite && !hasDrafts();
       reader.middle.classList.toggle("answerable", mayWrite && hasLetters(reader.news?.summary.touchpoint));
       showWindow();

@@ -14,7 +14,6 @@ import { dropLetter, knownPicture, loadLetter, saveLetter, showPicture, toMessag
 import { answerTo, isWithThirdParty, usualHeading } from "./letters.js";
 import { BLANK } from "./templates.js";
 
-export { claimNotice } from "./claim.js";
 export { restoreLetter } from "./letter-draft.js";
 
 const LINES = /** @type {const} */ (["to", "cc", "bcc", "subject"]);

@@ -35,7 +35,14 @@ export const bare = (address) => (address.match(/<([^<>]*)>\s*$/)?.[1] ?? addres
 const mailbox = (address) => bare(address).replace(/\+[^@]*@/, "@");
 
 /** @param {string} address */
-const isOurs = (address) => Object.values(directory.carriage).some((one) => mailbox(one.address) === mailbox(address));
+const isOurs = (address) =>
+  Object.values(directory.carriage)
+    .flatMap((one) => [one.address, ...one.aliases])
+    .some((own) => mailbox(own) === mailbox(address));
+
+/** Whether a mail names the conversation's customer as its writer. @param {Message} message @param {Details} details */
+export const isFromCustomer = ({ envelope }, { reply_to }) =>
+  [envelope?.from ?? "", ...(envelope?.reply_to ?? [])].some((one) => bare(one) === reply_to);
 
 /** @param {Message} message @param {Api.Mark[]} some */
 const isMarked = ({ marks = [] }, ...some) => some.some((mark) => marks.includes(mark));
@@ -69,9 +76,12 @@ export function answerTo({ number: about, author, envelope }, way) {
 
 /** Always to the customer, whoever wrote last. @param {Message[]} mails @param {Details | undefined} details @returns {Heading} */
 export function usualHeading(mails, details) {
-  const last = mails.findLast(
+  // An unverified mail shows a contact's name, so it must not be able to send the answer to another address.
+  const isFixed = details?.sender_check !== undefined;
+  const candidates = isFixed ? mails.filter((one) => isFromCustomer(one, details)) : mails;
+  const last = candidates.findLast(
     (one) => one.author === "customer" && !isMarked(one, "third_party", "automatic", "bounce"),
   );
   const heading = last ? answerTo(last, "reply") : { ...BLANK, subject: details?.subject ?? "" };
-  return { ...heading, to: heading.to || (details?.reply_to ?? "") };
+  return { ...heading, to: (!isFixed && heading.to) || (details?.reply_to ?? "") };
 }

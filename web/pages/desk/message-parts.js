@@ -5,7 +5,7 @@ import { icon } from "../lib/icons.js";
 import { isolated, t, word } from "../lib/text.js";
 import { button, once } from "../lib/ui.js";
 import { url } from "../shell/session.js";
-import { bare, waysOf } from "./letters.js";
+import { bare, isFromCustomer, waysOf } from "./letters.js";
 
 /** @typedef {ReturnType<typeof messageParts>} Parts */
 
@@ -27,8 +27,10 @@ const sender = ({ from, from_name }) => (from_name && from ? `${from_name} <${fr
 /** Lets the thread know that its reader is about to make it longer. @param {Element} source */
 const unfolding = (source) => source.dispatchEvent(new Event("unfold", { bubbles: true }));
 
-/** @param {Message} message */
-function heading({ envelope, marks = [], template, amendment, excerpt, redacted_by }) {
+/** @param {Message} message @param {Details} [details] */
+function heading(message, details) {
+  const { envelope, marks = [], template, amendment, excerpt, redacted_by } = message;
+  const isFlaggedAbove = details?.sender_check && isFromCustomer(message, details);
   const line = (/** @type {TextKey} */ label, /** @type {string[]} */ addresses = []) =>
     addresses.length > 0 && h("div", {}, `${t(label)}: `, h("bdi", {}, addresses.join(", ")));
   return [
@@ -43,7 +45,7 @@ function heading({ envelope, marks = [], template, amendment, excerpt, redacted_
         line("cc", envelope.cc),
         line("bcc", envelope.bcc),
       ),
-    marks.map(remark),
+    marks.filter((mark) => mark !== "unverified" || !isFlaggedAbove).map(remark),
     redacted_by && h("p", "warning calm", icon("bin"), t("redacted_by", { name: isolated(redacted_by) })),
     template && h("p", "warning calm", icon("template"), template.name),
     amendment === "edit" && h("p", "warning calm", icon("edit"), t(excerpt ? "edited_from" : "edited")),
@@ -185,9 +187,10 @@ function state({ state, cause, detail }) {
   ];
 }
 
-/** @param {string} conversation @param {(mail: Message, way: import("./letters.js").Way) => void} answer */
-export const messageParts = (conversation, answer) => ({
-  heading,
+/** @param {string} conversation @param {(mail: Message, way: import("./letters.js").Way) => void} answer @param {() => Details | undefined} details */
+export const messageParts = (conversation, answer, details) => ({
+  /** @param {Message} message */
+  heading: (message) => heading(message, details()),
   state,
   amended,
   enlarger,

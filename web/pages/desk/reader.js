@@ -58,6 +58,8 @@ export class Reader {
   #aside = h("section", { class: "contact", "aria-label": t("contact"), tabindex: 0 });
   /** It loads with the first conversation. @type {ReturnType<typeof import("./contact.js").contactCard> | undefined} */
   #card;
+  /** @type {ReturnType<typeof import("./claim.js").claimNotice> | undefined} */
+  #claim;
   #typing = h("small", { class: "typing", hidden: true }, t("customer_typing"));
   #typingTimer = 0;
   /** @type {Summary | undefined} */
@@ -67,7 +69,11 @@ export class Reader {
   constructor(id, signal) {
     this.thread = new Thread({
       isCustomer: false,
-      parts: messageParts(id, (mail, way) => this.onanswer(mail, way)),
+      parts: messageParts(
+        id,
+        (mail, way) => this.onanswer(mail, way),
+        () => this.news?.details,
+      ),
       label: t("messages"),
       author: ({ name, author, kind, marks }) =>
         [
@@ -155,6 +161,14 @@ export class Reader {
     this.showTitle(summary);
     const { details } = this.news;
     if (this.element.isConnected) attempt(() => this.#showCard(summary, details));
+    if (hasLetters(summary.touchpoint)) attempt(() => this.#showClaim(summary, details));
+  }
+
+  /** @param {Summary} summary @param {Details} details */
+  async #showClaim(summary, details) {
+    const { claimNotice } = await import("./claim.js");
+    this.#claim ??= claimNotice(summary.id, this);
+    this.#claim.show(summary, details);
   }
 
   /** @param {Summary} summary @param {Details} details */

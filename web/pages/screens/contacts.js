@@ -12,6 +12,7 @@ import { attempt, button, iconButton, table } from "../lib/ui.js";
 import { nameOf } from "../shell/labels.js";
 import { call, directory, navigate, url } from "../shell/session.js";
 import { showBlocked } from "./blocked.js";
+import { erasePerson, exportPerson } from "./personal-data.js";
 import { addScreenStyles } from "./styles.js";
 
 await addScreenStyles();
@@ -31,20 +32,16 @@ const create = () =>
 function showOne(element, id) {
   const card = contactCard(readInDialog);
   const dial = async () => (await import("../calls/dial.js")).callCustomer({ contact: id });
-  const erase = () =>
-    ask(t("erase"), {
-      text: t("erase_text"),
-      verb: t("erase"),
-      danger: true,
-      action: () => call("contacts/erase", { id }).then(toList),
-    });
   element.append(
     h(
       "div",
       "bar heading",
       iconButton("back", t("back"), toList),
       h("h1", "grow", t("contact")),
-      directory.user.role === "administrator" && button(t("erase"), erase),
+      directory.user.role === "administrator" && [
+        button(t("export_person"), () => exportPerson(id)),
+        button(t("erase"), () => erasePerson(id, toList)),
+      ],
       directory.agent && directory.lines.length > 0 && button(t("call"), dial, { icon: "phone", keys: "Alt+C" }),
       directory.agent &&
         directory.apps.length > 0 &&

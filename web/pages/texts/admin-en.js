@@ -392,8 +392,11 @@ export const staff = {
   "mail.refresh_token_hint": "Leave it empty: signing in fills it, after you have saved.",
   "mail.authority": "Certificate authority",
   "mail.authority_hint": "Only for servers with a private authority: its certificate, as PEM.",
+  "mail.aliases": "Aliases",
+  "mail.aliases_hint":
+    "Other addresses of this mailbox, one on each line. Answers come from the address that the customer wrote to.",
   "mail.trust": "Trust the sender’s address",
-  "mail.trust_hint": "When “From” names a contact. Otherwise an agent confirms the sender.",
+  "mail.trust_hint": "Flows, rules and CRM look-ups use a contact’s data only for a trusted sender.",
   "mail.trust_none": "Never",
   "mail.trust_header": "When the receiving server vouches for it",
   "mail.trust_all": "Always: the server refuses forged senders itself",
@@ -596,6 +599,11 @@ export const staff = {
   "remedy.bad_address": "Correct the address. It must begin with https://.",
   retention_days: "Retention, in days",
   retention_hint: "Ended conversations are deleted after this time. 0 keeps them.",
+  contact_retention_days: "Retention of contacts, in days",
+  contact_retention_hint:
+    "A contact is deleted after this time without a stored conversation. 0 keeps it. Domains share their contacts, so the longest setting counts.",
+  contact_retention_text:
+    "Contacts without a stored conversation for {days} days will be deleted for good, including imported ones.",
   facts_retention_days: "Retention of facts, in days",
   facts_retention_hint: "The times and counts behind reports, without customers' data. 0 keeps them.",
   facts_retention_text: "Facts that are more than {days} days old will be deleted for good.",

@@ -396,8 +396,12 @@ export const staff = {
   "mail.refresh_token_hint": "Déjalo vacío: se rellena al iniciar sesión, después de guardar.",
   "mail.authority": "Autoridad de certificación",
   "mail.authority_hint": "Solo para servidores con una autoridad privada: su certificado, en PEM.",
+  "mail.aliases": "Alias",
+  "mail.aliases_hint":
+    "Otras direcciones de este buzón, una por línea. Las respuestas salen de la dirección a la que escribió el cliente.",
   "mail.trust": "Confiar en la dirección del remitente",
-  "mail.trust_hint": "Cuándo «De» identifica a un contacto. Si no, un agente confirma el remitente.",
+  "mail.trust_hint":
+    "Los flujos, las reglas y las búsquedas en el CRM solo usan los datos del contacto si el remitente es de confianza.",
   "mail.trust_none": "Nunca",
   "mail.trust_header": "Cuando el servidor receptor la avala",
   "mail.trust_all": "Siempre: el servidor ya rechaza remitentes falsos",
@@ -603,6 +607,11 @@ export const staff = {
   "remedy.bad_address": "Corrige la dirección. Debe empezar por https://.",
   retention_days: "Conservación, en días",
   retention_hint: "Las conversaciones terminadas se eliminan tras este plazo. 0 las conserva.",
+  contact_retention_days: "Conservación de contactos, en días",
+  contact_retention_hint:
+    "Un contacto se elimina tras este plazo sin conversaciones guardadas. 0 lo conserva. Los dominios comparten sus contactos, así que rige el plazo más largo.",
+  contact_retention_text:
+    "Se eliminarán definitivamente los contactos que lleven {days} días sin conversaciones guardadas, también los importados.",
   facts_retention_days: "Conservación de métricas, en días",
   facts_retention_hint: "Los tiempos y recuentos de los informes, sin datos de clientes. 0 los conserva.",
   facts_retention_text: "Se eliminarán definitivamente las métricas de hace más de {days} días.",

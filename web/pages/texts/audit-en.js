@@ -114,6 +114,8 @@ export const staff = {
   "act.contacts/detach": "Removed an address from a contact",
   "act.contacts/merge": "Merged two contacts",
   "act.contacts/split": "Split a contact off",
+  "act.conversations/change-customer": "Changed the customer of a conversation",
+  "act.download/person": "Exported a person’s data",
   "act.contacts/erase": "Erased a contact",
   "act.set-aside/open": "Opened a message that was set aside",
   "act.set-aside/release": "Released a message that was set aside",

@@ -114,6 +114,8 @@ export const staff = {
   "act.contacts/detach": "Quitó una dirección de un contacto",
   "act.contacts/merge": "Fusionó dos contactos",
   "act.contacts/split": "Separó un contacto",
+  "act.conversations/change-customer": "Cambió el cliente de una conversación",
+  "act.download/person": "Exportó los datos de una persona",
   "act.contacts/erase": "Borró un contacto",
   "act.set-aside/open": "Abrió un mensaje apartado",
   "act.set-aside/release": "Pasó a los agentes un mensaje apartado",

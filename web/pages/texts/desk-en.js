@@ -154,6 +154,11 @@ export const staff = {
   numbers: "Numbered list",
   unlink_hint: "Empty removes the link.",
   sender_unverified: "sender not verified",
+  change_customer: "Change customer",
+  change_customer_text:
+    "The conversation moves to the contact with this address, and answers go to it. The name is used only for a new contact.",
+  forwarded_for: "This looks like a forwarded mail from {address}.",
+  mail_data: "From the e-mail",
   confirm_sender: "Confirm sender",
 
   // The contact card

@@ -157,6 +157,11 @@ export const staff = {
   numbers: "Lista numerada",
   unlink_hint: "Déjala vacía para quitar el enlace.",
   sender_unverified: "remitente no verificado",
+  change_customer: "Cambiar cliente",
+  change_customer_text:
+    "La conversación pasa al contacto con esta dirección, y las respuestas se envían a ella. El nombre solo se usa si el contacto es nuevo.",
+  forwarded_for: "Parece un correo reenviado de {address}.",
+  mail_data: "Del correo",
   confirm_sender: "Confirmar remitente",
 
   // The contact card

@@ -249,6 +249,7 @@ export const staff = {
   redacted_by: "Redacted by {name}",
   "event.snoozed": "{name} snoozed it until {time}",
   "event.snooze_ended": "The snooze ended",
+  "event.customer_changed": "{name} changed the customer to {text}",
   "event.blocked": "{name} blocked the customer",
   "event.silence": "The customer was warned that silence ends the conversation",
   "event.timed_out": "Ended after the customer’s silence",

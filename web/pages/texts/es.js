@@ -252,6 +252,7 @@ export const staff = {
   redacted_by: "Suprimido por {name}",
   "event.snoozed": "{name} la pospuso hasta el {time}",
   "event.snooze_ended": "Ya no está pospuesta",
+  "event.customer_changed": "{name} cambió el cliente a {text}",
   "event.blocked": "{name} bloqueó al cliente",
   "event.silence": "Se avisó al cliente de que el silencio termina la conversación",
   "event.timed_out": "Terminada por el silencio del cliente",

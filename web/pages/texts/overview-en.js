@@ -29,9 +29,18 @@ export const staff = {
   "stage.assigned": "In progress",
   "stage.transferring": "Transferring",
   new_contact: "New contact",
+  export_person: "Export data",
+  export_person_text:
+    "This downloads a ZIP file with the contact and all its conversations, notes and files. Review it before you pass it on: it may mention other people.",
+  export_related: "Also export these contacts with the same address or number",
+  erase_related: "Also erase these contacts with the same address or number",
+  related_hint: "Select only those that are the same person.",
+  related_more_hint: "Select only those that are the same person. There are more: search for the address afterwards.",
+  related_conversation: "{count} conversation",
+  related_conversations: "{count} conversations",
   erase: "Erase contact",
   erase_text:
-    "This erases the contact, all contacts merged with it, and their messages, notes and files. It cannot be undone.",
+    "This erases the contact, all contacts merged with it, and their messages, notes and files. It cannot be undone. Your mailbox keeps its own copies of e-mails.",
   previous_page: "Previous page",
   more_rows: "{count} more: search to find them.",
 

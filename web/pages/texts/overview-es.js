@@ -29,9 +29,18 @@ export const staff = {
   "stage.assigned": "En curso",
   "stage.transferring": "En transferencia",
   new_contact: "Nuevo contacto",
+  export_person: "Exportar datos",
+  export_person_text:
+    "Se descargará un archivo ZIP con el contacto y todas sus conversaciones, notas y archivos. Revísalo antes de entregarlo: puede mencionar a otras personas.",
+  export_related: "Exportar también estos contactos con la misma dirección o número",
+  erase_related: "Borrar también estos contactos con la misma dirección o número",
+  related_hint: "Selecciona solo los que sean la misma persona.",
+  related_more_hint: "Selecciona solo los que sean la misma persona. Hay más: busca después la dirección.",
+  related_conversation: "{count} conversación",
+  related_conversations: "{count} conversaciones",
   erase: "Borrar contacto",
   erase_text:
-    "Se borrarán el contacto, los contactos fusionados y sus mensajes, notas y archivos. No se puede deshacer.",
+    "Se borrarán el contacto, los contactos fusionados y sus mensajes, notas y archivos. No se puede deshacer. Tu buzón conserva sus propias copias de los correos.",
   previous_page: "Página anterior",
   more_rows: "{count} más: usa la búsqueda.",
 

@@ -38,7 +38,7 @@ use messages::{
 };
 use std::sync::Arc;
 use std::time::Duration;
-use upkeep::{clean_up, clean_up_domains, repeat};
+use upkeep::{clean_up, clean_up_accounts, clean_up_domains, repeat};
 
 pub(crate) fn start(tier: &Arc<Tier>) {
     tier.activity.export();
@@ -147,6 +147,7 @@ fn expire(tier: &Arc<Tier>) {
     clean_up(tier, "old rule runs", |store| automations::expire(store).boxed());
     clean_up_domains(tier, "retention", expire_conversations);
     clean_up_domains(tier, "retention of facts", expire_facts);
+    clean_up_accounts(tier, "retention of contacts", expire_contacts);
 }
 
 /// The time before which data is deleted. With 0 days it is kept.
@@ -158,6 +159,11 @@ async fn expire_conversations(store: Store, domain: Domain) -> Result {
     if let Some(before) = cut_off(&store, domain.settings.retention_days) {
         while erasure::expire(&store, &domain.id, before).await? {}
     }
+    Ok(())
+}
+
+async fn expire_contacts(store: Store, account: String) -> Result {
+    while messages::contacts::retention::expire(&store, &account).await? {}
     Ok(())
 }
 

@@ -116,8 +116,18 @@ impl Turn {
         Ok(self.send(&name, style, stream::iter([Ok(first)]).chain(rest).boxed()))
     }
 
-    /// A task feeds the body, because the server does not poll one whose reader has stalled.
     fn send(self, name: &str, style: Style, parts: Parts) -> Response {
+        self.send_file(name, style.media_type(), style.mark_of_failure(), parts)
+    }
+
+    /// A task feeds the body, because the server does not poll one whose reader has stalled.
+    pub(crate) fn send_file(
+        self,
+        name: &str,
+        media_type: &str,
+        mark_of_failure: &'static [u8],
+        parts: Parts,
+    ) -> Response {
         let (feed, fed) = mpsc::channel(1);
         Arc::clone(&self.tier).spawn(async move {
             let late = |_| Err(Problem::unavailable("it took too long"));
@@ -125,7 +135,7 @@ impl Turn {
                 Ok(outcome) => outcome,
                 Err(problem) => {
                     tracing::warn!(%problem, "an export was given up midway");
-                    let _ = feed.send_timeout(Some(style.mark_of_failure().into()), PIECE_MAX).await;
+                    let _ = feed.send_timeout(Some(mark_of_failure.into()), PIECE_MAX).await;
                     tokio::time::sleep(LAST_WORDS).await;
                     Outcome::Failed
                 }
@@ -141,7 +151,7 @@ impl Turn {
             let piece = fed.recv().await.ok_or_else(|| Problem::unavailable("the export was given up"))?;
             Result::Ok(piece.map(|piece| (piece, fed)))
         });
-        download::attachment(name, style.media_type(), Body::from_stream(body))
+        download::attachment(name, media_type, Body::from_stream(body))
     }
 }
 

@@ -22,7 +22,7 @@ const EXEMPT: &str = "agents templates users entrances audit failures live live/
     calls/hold calls/get colleagues mentions mentions/see contacts/blocked search/settings \
     live/layout live/save-layout agents/load conversations/total set-aside set-aside/count \
     reports/library reports/choices reports/ask reports/schedules report-keys daily-limits \
-    contacts/search contacts/get contacts/create me/hand-back \
+    contacts/search contacts/get contacts/related contacts/create me/hand-back \
     conversations/inbox conversations/send conversations/history Supervisor/ExplainWait";
 const EXEMPT_PREFIXES: [&str; 3] = ["AgentDesk/", "Admin/List", "Admin/Get"];
 /// The fields that name an act's subject. None holds a secret or a customer's data.
@@ -33,6 +33,7 @@ const OWN_SUBJECTS: &[(&str, &str)] = &[
     ("people/", "/role"),
     ("people/", "/queues"),
     ("people/", "/people"),
+    ("contacts/erase", "/also"),
     ("queues/add", "/names"),
     ("Admin/SetSchedule", "/name"),
     ("connections/save", "/name"),

@@ -1,9 +1,12 @@
 //! The table of the staff's calls.
 
+use super::personal_data;
 use super::{
     Caller, admin, approved, audit, claims, contacts, conversations, desk, entrances, failures, live,
 };
-use super::{acts, daily_limits, dialling, imports, mentions, report_keys, reports, rules, search, set_aside};
+use super::{
+    acts, daily_limits, dialling, imports, mentions, report_keys, reports, rules, search, set_aside,
+};
 use super::{
     bots, connections, flows, outbound, passwords, people, people_in_bulk, profiles, rehearsals, users,
 };
@@ -57,6 +60,7 @@ pub(super) const CALLS: &[Call] = calls! {
         "conversations/start" => outbound::start,
         "conversations/claim" => claims::get,
         "conversations/confirm" => claims::confirm,
+        "conversations/change-customer" => claims::change_customer,
         "conversations/run" => flows::run,
         "conversations/records" => connections::record,
         "conversations/own-history" => conversations::own_history,
@@ -115,7 +119,8 @@ pub(super) const CALLS: &[Call] = calls! {
         "conversations/leave-flow" => flows::leave,
         "conversations/history" => conversations::history;
     Administrator:
-        "contacts/erase" => contacts::erase,
+        "contacts/erase" => personal_data::erase,
+        "contacts/related" => personal_data::related,
         "audit" => audit::list,
         "failures" => failures::list,
         "failures/retry" => failures::retry,

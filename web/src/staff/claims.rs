@@ -1,15 +1,24 @@
-//! Calls about an unproven sender.
+//! Calls about who the sender of an e-mail is.
 
 use super::{Caller, contacts, done};
-use crate::Result;
 use crate::api::{Nothing, requests};
-use messages::ConversationId;
+use crate::{Problem, Result};
+use messages::address::{Address, Kind};
 use messages::claims::{self, Claim};
+use messages::contacts::customer_change;
 use messages::threads::{self, Thread};
+use messages::{ConversationId, Tx, wording};
 
 requests! {
     pub(super) struct OfConversation {
         conversation: ConversationId,
+    }
+
+    pub(super) struct ChangeCustomer {
+        conversation: ConversationId,
+        email: String,
+        /// The name for a new contact. A known contact keeps its own.
+        name: String,
     }
 }
 
@@ -24,7 +33,30 @@ pub(super) async fn get(caller: &Caller, request: OfConversation) -> Result<Opti
 
 pub(super) async fn confirm(caller: &Caller, request: OfConversation) -> Result<Nothing> {
     let thread = thread(caller, &request).await?;
-    let mut tx = contacts::change(caller, &thread.contact).await?;
+    let mut tx = match thread.details(caller.store())?.sender_check {
+        Some(_) => begin_as_owner(caller, &request.conversation).await?,
+        None => contacts::change(caller, &thread.contact).await?,
+    };
     claims::confirm(&mut tx, &thread, caller.authority()).await?;
     done(tx).await
+}
+
+pub(super) async fn change_customer(caller: &Caller, request: ChangeCustomer) -> Result<Nothing> {
+    let mut tx = begin_as_owner(caller, &request.conversation).await?;
+    let address = Address::read(Kind::Email, &request.email, "")?;
+    customer_change::apply(&mut tx, &request.conversation, &address, &request.name, &caller.user.name)
+        .await?;
+    done(tx).await
+}
+
+/// Begins a change that is for the conversation's owner, or for a supervisor of all queues.
+async fn begin_as_owner(caller: &Caller, id: &ConversationId) -> Result<Tx> {
+    let conversation = caller.readable(id).await?.conversation;
+    if !caller.supervises_all() && !caller.is(&conversation.owner) {
+        return Err(Problem::forbidden(wording!(
+            "contact_not_held",
+            "you can change a contact while you own a conversation that it began"
+        )));
+    }
+    Ok(caller.store().begin().await?)
 }

@@ -10,7 +10,7 @@ use messages::contacts::vouching::{self, Unattached};
 use messages::contacts::{self, Contact, Identity};
 use messages::lists::{self, Filter, Scope, Summary};
 use messages::reach::Reach;
-use messages::{ContactId, Tx, erasure, limits, wording};
+use messages::{ContactId, Tx, limits, wording};
 
 /// Pages of a contact's past that are searched for the conversations that the caller may read.
 const PAST_PAGES_MAX: usize = 10;
@@ -218,12 +218,4 @@ pub(super) async fn split(caller: &Caller, request: Id<ContactId>) -> Result<Not
     let mut tx = begin(caller, &request.id, |reach| reach.may_split(&request.id)).await?;
     contacts::split(&mut tx, &request.id).await?;
     done(tx).await
-}
-
-pub(super) async fn erase(caller: &Caller, request: Id<ContactId>) -> Result<Nothing> {
-    let mut tx = change(caller, &request.id).await?;
-    erasure::erase(&mut tx, &request.id).await?;
-    tx.commit().await?;
-    tracing::info!(contact = %request.id, user = caller.user.id, "erased a contact");
-    Ok(Nothing {})
 }

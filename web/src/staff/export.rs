@@ -19,6 +19,9 @@ use reports::exports::times::{self, Times};
 pub(crate) async fn download(Path(what): Path<String>, request: Request) -> Result<Response> {
     let what = what.as_str();
     let caller = Caller::of(&request).await?;
+    if what == "person" {
+        return super::personal_data::download(&caller, &request).await;
+    }
     let answer = answer(&request, &caller, what);
     if !matches!(what, "history" | "transcript") && imports::Kind::from_word(what).is_none() {
         return answer.await;
@@ -155,7 +158,7 @@ fn seconds(ms: Option<i64>) -> String {
     ms.map(|ms| ((ms.max(0) + 500) / 1_000).to_string()).unwrap_or_default()
 }
 
-fn transcript(store: Store, thread: Thread, summary: Summary) -> Body {
+pub(super) fn transcript(store: Store, thread: Thread, summary: Summary) -> Body {
     let pages = stream::try_unfold(
         (store, thread, summary.conversation.id.clone(), 0),
         |(store, thread, id, after)| async move {

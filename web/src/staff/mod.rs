@@ -32,6 +32,7 @@ mod paced;
 mod passwords;
 mod people;
 mod people_in_bulk;
+mod personal_data;
 mod profiles;
 mod proxy;
 mod rehearsals;

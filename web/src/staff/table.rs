@@ -15,6 +15,7 @@ const ROUTES: &[(&str, Role, bool)] = &[
     ("/api/live/socket", Role::Supervisor, false),
     ("/api/download/transcript /api/reports/file", Role::Agent, true),
     ("/api/download/history /api/download/set-aside", Role::Supervisor, true),
+    ("/api/download/person", Role::Administrator, true),
 ];
 
 /// Without a role, the request is an app's.

@@ -126,7 +126,7 @@ fn is_generated(headers: &Headers) -> bool {
         || (is_bulk && !headers.has("list-post"))
 }
 
-fn is_deaf(address: &str) -> bool {
+pub fn is_deaf(address: &str) -> bool {
     let name = local_part(address);
     let letters = name.replace(['-', '_', '.'], "");
     name.starts_with("owner-")

@@ -15,6 +15,8 @@ pub struct Mail {
     pub from: Vec<Mailbox>,
     /// `Reply-To`.
     pub reply_to: Vec<Mailbox>,
+    /// What its headers say about a form or a group that passed it on.
+    pub relay: super::Relay,
     /// `To`.
     pub to: Vec<Mailbox>,
     /// `Cc`.

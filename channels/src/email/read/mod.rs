@@ -14,10 +14,12 @@ mod fold;
 mod mail;
 mod mime;
 mod pictures;
+mod relay;
 mod tnef;
 
 pub(crate) use fold::announces_forward;
 pub use mail::*;
+pub use relay::Relay;
 
 use body::Body;
 use budget::Budget;
@@ -57,6 +59,7 @@ fn of_headers(root: &Part) -> Mail {
         references: headers.ids("references"),
         from: headers.mailboxes("from"),
         reply_to: headers.mailboxes("reply-to"),
+        relay: Relay::of(headers),
         to: headers.mailboxes("to"),
         cc: headers.mailboxes("cc"),
         subject: headers.text("subject"),
