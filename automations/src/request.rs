@@ -31,6 +31,7 @@ pub fn prepare(
     context: &Context,
     subject: Subject<'_>,
 ) -> Result<Request, Fault> {
+    context.check_size(action).map_err(|cause| Cause::Unsendable.with(cause))?;
     let has_conversation = !subject.conversation.is_empty();
     Ok(Request(match (action, connection.service) {
         (Action::Ticket(ticket), Service::Zendesk) if has_conversation => {

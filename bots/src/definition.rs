@@ -1,5 +1,6 @@
 //! The parts of a bot that its administrators write.
 
+use crate::limits::SMALL_BOT_EXAMPLES;
 use flows::reply::Next;
 use serde::{Deserialize, Serialize};
 use std::collections::HashSet;
@@ -59,6 +60,10 @@ pub struct Settings {
     pub phrases: Phrases,
     /// Built in: the certainty that an answer needs.
     pub strictness: Strictness,
+    /// Built in: when it asks the customer before it answers.
+    pub confirmation: Confirmation,
+    /// Built in: words and phrases that hand over at once. A `*` at either end stands for any letters.
+    pub hand_over_words: Vec<String>,
     /// Language model: its task.
     pub instructions: String,
     /// Language model: characters of answers that one request holds.
@@ -81,6 +86,8 @@ impl Default for Settings {
             queues: Vec::new(),
             phrases: Phrases::default(),
             strictness: Strictness::default(),
+            confirmation: Confirmation::default(),
+            hand_over_words: Vec::new(),
             instructions: String::new(),
             knowledge_max: 6_000,
             tokens_max: 1_000,
@@ -115,6 +122,17 @@ pub struct Phrases {
     pub none_of_these: String,
     /// The words before a hand-over; optional.
     pub hand_over: String,
+    /// The question before an answer, with `{answer}` for its name. If this phrase or one of the following is empty,
+    /// the bot uses a standard one in the language of the phrases above.
+    pub confirm: String,
+    /// The choice that confirms.
+    pub yes: String,
+    /// The choice that does not confirm, and hands over.
+    pub no: String,
+    /// The reply to a greeting without a question.
+    pub greeting: String,
+    /// The reply to thanks or a goodbye.
+    pub thanks: String,
 }
 
 impl Default for Phrases {
@@ -123,6 +141,37 @@ impl Default for Phrases {
             unsure: "Did you mean one of these?".to_owned(),
             none_of_these: "None of these".to_owned(),
             hand_over: "I am passing you to a person.".to_owned(),
+            confirm: String::new(),
+            yes: String::new(),
+            no: String::new(),
+            greeting: String::new(),
+            thanks: String::new(),
+        }
+    }
+}
+
+/// When the built-in bot asks the customer before it answers.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ts_rs::TS)]
+#[serde(rename_all = "snake_case")]
+#[ts(rename = "BotConfirmation")]
+pub enum Confirmation {
+    /// As long as it has few examples. One shared word is enough for a high score in such a bot.
+    #[default]
+    WhileSmall,
+    /// At any size.
+    Always,
+    /// Only when the scores leave a doubt.
+    WhenUnsure,
+}
+
+impl Confirmation {
+    /// Whether a bot with these examples confirms even an answer with a high score.
+    #[must_use]
+    pub fn applies_to(self, knowledge: &Knowledge) -> bool {
+        match self {
+            Self::WhileSmall => knowledge.examples().count() < SMALL_BOT_EXAMPLES,
+            Self::Always => true,
+            Self::WhenUnsure => false,
         }
     }
 }
@@ -223,5 +272,5 @@ impl Knowledge {
 /// A text with single spaces between its words.
 pub(crate) fn one_line(text: &str) -> String {
     let words = text.split(|c: char| c.is_whitespace() || c.is_control());
-    words.filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ")
+    words.filter(|word| !word.is_empty()).flat_map(|word| [" ", word]).skip(1).collect()
 }

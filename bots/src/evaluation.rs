@@ -2,7 +2,7 @@
 
 use crate::learn::{Decision, Letters};
 use crate::sheet::Row;
-use crate::{Knowledge, OUT_OF_SCOPE, Strictness};
+use crate::{Confirmation, Knowledge, OUT_OF_SCOPE, Strictness};
 use serde::Serialize;
 use std::time::Instant;
 
@@ -13,6 +13,8 @@ pub struct Figures {
     pub answers: usize,
     /// Examples that were learned.
     pub examples: usize,
+    /// Whether a bot of this size, by default, asks the customer before it gives the answers that are counted here.
+    pub confirms_first: bool,
     /// Questions that have an answer.
     pub in_scope: usize,
     /// Questions that have none.
@@ -68,7 +70,7 @@ impl Trial {
     }
 }
 
-/// Learns, and decides each question as a bot in a flow does.
+/// Learns, and decides each question by its scores.
 pub fn evaluate(
     knowledge: &Knowledge,
     questions: &[Row],
@@ -96,6 +98,7 @@ pub fn evaluate(
     Ok(Figures {
         answers: knowledge.answers.len(),
         examples: knowledge.examples().count(),
+        confirms_first: Confirmation::default().applies_to(knowledge),
         in_scope: inside.len(),
         out_of_scope: outside.len(),
         best_guess: share(&inside, |trial| trial.best == trial.expected),

@@ -11,6 +11,8 @@ pub mod remote;
 pub mod sheet;
 mod turn;
 
-pub use definition::{Answer, Kind, Knowledge, LengthField, OUT_OF_SCOPE, Phrases, Settings, Strictness};
+pub use definition::{
+    Answer, Confirmation, Kind, Knowledge, LengthField, OUT_OF_SCOPE, Phrases, Settings, Strictness,
+};
 pub use failure::{Cause, Failure};
 pub use turn::{Line, Turn};

@@ -14,3 +14,7 @@ pub const INSTRUCTIONS_MAX: usize = 20_000;
 pub const QUEUES_MAX: usize = 50;
 /// Seconds for one turn.
 pub const TIME_LIMIT_S_MAX: u32 = 120;
+/// Words and phrases that hand over at once.
+pub const HAND_OVER_WORDS_MAX: usize = 200;
+/// By default, a bot with fewer examples confirms before it answers. The page of a bot has the same number.
+pub const SMALL_BOT_EXAMPLES: usize = 1_000;

@@ -1,6 +1,7 @@
 //! Questions with their answers' names, from CSV as spreadsheets save it.
 
 use crate::definition::one_line;
+use crate::learn::plain;
 use crate::{Answer, Knowledge, OUT_OF_SCOPE};
 use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1252};
 use flows::limits::NAME_MAX;
@@ -10,13 +11,22 @@ use unicode_normalization::UnicodeNormalization;
 const DELIMITERS: [u8; 4] = *b"|\t;,";
 /// The rows that tell the delimiter, and among which the header is sought.
 const FIRST_ROWS: usize = 20;
+/// The cells of a row that are read.
+const COLUMNS_MAX: usize = 256;
+/// The delimiters that a file may have for each row that it may have. The CSV reader takes memory for each.
+const DELIMITERS_PER_ROW: usize = 50;
 
-/// The titles of each column, the likeliest first.
-const QUESTION_TITLES: &str = "question questions example examples utterance query sentence phrase text \
-    pregunta preguntas ejemplo ejemplos frase texto";
-const NAME_TITLES: &str = "intent name answer_name answer's_name intent_name label category topic class answer \
-    intención intencion nombre categoría categoria tema respuesta";
-const TEXT_TITLES: &str = "reply response answer_text answer respuesta text texto";
+/// The titles of each column without their accents, the likeliest first.
+const QUESTION_TITLES: &str = "question questions example examples utterance utterances training_phrase query sentence \
+    pregunta preguntas ejemplo ejemplos frage fragen beispiel beispiele exemple exemples \
+    domanda domande esempio esempi pergunta perguntas questao exemplo exemplos phrase frase text texto texte testo";
+const NAME_TITLES: &str = "intent name answer_name answer_s_name intent_name label category topic class \
+    intencion nombre categoria tema absicht kategorie thema intention nom categorie sujet theme \
+    intento nome argomento intencao assunto \
+    answer answers respuesta respuestas antwort antworten reponse reponses risposta risposte resposta respostas \
+    reply response";
+const TEXT_TITLES: &str = "reply response answer_text answer answers respuesta respuestas antworttext antwort antworten \
+    reponse reponses risposta risposte resposta respostas text texto texte testo";
 
 /// A question with the name of its answer.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -47,6 +57,12 @@ pub enum Unreadable {
     Surplus { line: u64 },
     #[error("line {line} opens quotes that are never closed: close them, or double a quote within a text")]
     OpenQuote { line: u64 },
+    #[error("line {line} may be a header: begin the file with a header whose titles are question and name")]
+    UnclearHeader { line: u64 },
+    #[error(
+        "the file has more than {max} rows, or too many cells: remove the rows and columns that the bot does not need"
+    )]
+    TooLarge { max: usize },
 }
 
 /// The cells of a row that is not blank, without empty ones at its end.
@@ -68,8 +84,7 @@ impl Columns {
 
     /// `None` unless the record is a header.
     fn named_by(record: &Record) -> Option<Self> {
-        let titles: Vec<String> =
-            record.cells.iter().map(|cell| one_line(cell).to_lowercase().replace(' ', "_")).collect();
+        let titles: Vec<String> = record.cells.iter().map(|cell| as_title(cell)).collect();
         let find = |known: &str, taken: &[usize]| {
             let place = |title| (0..titles.len()).find(|at| titles[*at] == title && !taken.contains(at));
             known.split(' ').find_map(place)
@@ -99,28 +114,65 @@ impl Columns {
 
 /// Reads a file of two columns, question and name; or one whose header names its columns.
 pub fn read(bytes: &[u8]) -> Result<Vec<Row>, Unreadable> {
-    let text = decode(bytes)?.replace("\r\n", "\n").replace('\r', "\n");
+    read_at_most(bytes, usize::MAX)
+}
+
+/// The same for an upload: it stops at the first row beyond the limit.
+pub fn read_at_most(bytes: &[u8], rows_max: usize) -> Result<Vec<Row>, Unreadable> {
+    let mut text = decode(bytes)?;
+    for line_end in ["\r\n", "\r"] {
+        text = text.replace(line_end, "\n");
+    }
+    let delimiters = text.bytes().filter(|byte| DELIMITERS.contains(byte)).count();
+    if delimiters / DELIMITERS_PER_ROW > rows_max {
+        return Err(Unreadable::TooLarge { max: rows_max });
+    }
+    let delimiter = delimiter_of(&text);
+
+    // A title may stand above the header.
+    let header =
+        records(&text, delimiter).take(FIRST_ROWS).find(|record| Columns::named_by(record).is_some());
+    let columns = header.as_ref().and_then(Columns::named_by).unwrap_or(Columns::WITHOUT_HEADER);
+    let mut records = records(&text, delimiter).peekable();
+    let mut rows = Vec::new();
+    while let Some(record) = records.next() {
+        if records.peek().is_none() && has_open_quote(&text, &record) {
+            return Err(Unreadable::OpenQuote { line: record.line });
+        }
+        // Files that were joined repeat their header.
+        if header.as_ref().is_some_and(|header| record.line < header.line || record.cells == header.cells) {
+            continue;
+        }
+        if rows.len() == rows_max {
+            return Err(Unreadable::TooLarge { max: rows_max });
+        }
+        rows.push(columns.row(&record)?);
+    }
+    let (first, others) = rows.split_first().ok_or(Unreadable::Empty)?;
+    if header.is_none() && may_be_header(first, others) {
+        return Err(Unreadable::UnclearHeader { line: first.line });
+    }
+    Ok(rows)
+}
+
+fn delimiter_of(text: &str) -> u8 {
     let fit = |delimiter: &u8| {
-        let first: Vec<Record> = records(&text, *delimiter).take(FIRST_ROWS).collect();
+        let first: Vec<Record> = records(text, *delimiter).take(FIRST_ROWS).collect();
         let has_header = first.iter().any(|record| Columns::named_by(record).is_some());
         (has_header, first.iter().filter(|record| record.cells.len() == 2).count())
     };
-    let delimiter = DELIMITERS.into_iter().max_by_key(fit).unwrap_or(b',');
-    let records: Vec<Record> = records(&text, delimiter).collect();
+    DELIMITERS.into_iter().max_by_key(fit).unwrap_or(b',')
+}
 
-    // A title may stand above the header.
-    let mut first = records.iter().take(FIRST_ROWS).enumerate();
-    let header = first.find_map(|(at, record)| Some((at + 1, Columns::named_by(record)?)));
-    let (skipped, columns) = header.unwrap_or((0, Columns::WITHOUT_HEADER));
-    if let Some(last) = records.last().filter(|last| has_open_quote(&text, last)) {
-        return Err(Unreadable::OpenQuote { line: last.line });
-    }
-    // Files that were joined repeat their header.
-    let is_header = |record: &Record| skipped > 0 && record.cells == records[skipped - 1].cells;
-    let rows =
-        records[skipped..].iter().filter(|record| !is_header(record)).map(|record| columns.row(record));
-    let rows = rows.collect::<Result<Vec<Row>, _>>()?;
-    if rows.is_empty() { Err(Unreadable::Empty) } else { Ok(rows) }
+fn as_title(cell: &str) -> String {
+    plain(cell).replace(' ', "_")
+}
+
+/// Whether the first row has one known title, and names an answer that no other row has.
+fn may_be_header(first: &Row, others: &[Row]) -> bool {
+    let is_in = |titles: &str, cell: &str| titles.split(' ').any(|title| title == as_title(cell));
+    let has_title = is_in(QUESTION_TITLES, &first.question) || is_in(NAME_TITLES, &first.name);
+    has_title && !others.is_empty() && others.iter().all(|row| row.name != first.name)
 }
 
 /// Adds rows as examples. A new name makes an answer, and a row's text replaces its answer's.
@@ -169,8 +221,9 @@ fn records(text: &str, delimiter: u8) -> impl Iterator<Item = Record> {
         .from_reader(text.as_bytes());
     // Reading a text from memory, with any number of columns, cannot fail.
     reader.into_records().flatten().filter_map(|record| {
-        let mut cells: Vec<String> = record.iter().map(|cell| cell.trim().to_owned()).collect();
-        cells.truncate(cells.iter().rposition(|cell| !cell.is_empty())? + 1);
+        let last = (0..record.len()).rfind(|at| !record[*at].trim().is_empty())?;
+        let cells = record.iter().take(COLUMNS_MAX.min(last + 1));
+        let cells: Vec<String> = cells.map(|cell| cell.trim().to_owned()).collect();
         // The reader's position is before the empty lines that it has passed.
         let position = record.position()?;
         let empty_lines =

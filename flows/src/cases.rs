@@ -9,7 +9,7 @@ use crate::name::Scope;
 use crate::run::{
     self, Awaited, Effect, Ending, Errand, Input, Outcome, Passage, Place, Request, Run, Speech,
 };
-use crate::template::Template;
+use crate::template::{Budget, Template, TooLong};
 use serde::Serialize;
 use std::collections::BTreeSet;
 
@@ -155,8 +155,10 @@ fn lines_of(effects: Vec<Effect>, run: &Run) -> impl Iterator<Item = Line> {
 
 fn filled(Errand { mut action, variables, .. }: Errand, run: &Run) -> Action {
     let scope = Scope { variables: &variables, ..run.scope() };
+    // A trial keeps all its actions in memory, so it shows only the beginning of a very long one.
+    let budget = &mut Budget::of_step();
     for (_, text) in action.texts_mut() {
-        *text = Template::lenient(text).text(scope);
+        *text = Template::lenient(text).text(scope, budget).unwrap_or_else(TooLong::into_beginning);
     }
     action
 }

@@ -28,6 +28,10 @@ pub const LINK_TEXT_MAX: usize = 600;
 pub const PAGE_MAX: usize = 300;
 /// Bytes of a CEL expression.
 pub const EXPRESSION_BYTES_MAX: usize = 1 << 10;
+/// Bytes of a step's text with its placeholders filled; also of a look-up's address, headers and body together.
+pub const STEP_BYTES_MAX: usize = 64 << 10;
+/// Bytes of all texts of an action with their placeholders filled. A transcript and the notes fit twice in any script.
+pub const ACTION_BYTES_MAX: usize = 512 << 10;
 /// Bytes of a look-up's response.
 pub const RESPONSE_BYTES_MAX: usize = 64 << 10;
 

@@ -582,6 +582,11 @@ label: string,
 payload: string, };
 
 /**
+ * When the built-in bot asks the customer before it answers.
+ */
+type BotConfirmation = "while_small" | "always" | "when_unsure";
+
+/**
  * A turn without a reply.
  */
 type BotFailure = {
@@ -650,7 +655,28 @@ none_of_these: string,
 /**
  * The words before a hand-over; optional.
  */
-hand_over: string, };
+hand_over: string,
+/**
+ * The question before an answer, with `{answer}` for its name. If this phrase or one of the following is empty,
+ * the bot uses a standard one in the language of the phrases above.
+ */
+confirm: string,
+/**
+ * The choice that confirms.
+ */
+yes: string,
+/**
+ * The choice that does not confirm, and hands over.
+ */
+no: string,
+/**
+ * The reply to a greeting without a question.
+ */
+greeting: string,
+/**
+ * The reply to thanks or a goodbye.
+ */
+thanks: string, };
 
 /**
  * A virtual agent's answer to one turn.
@@ -703,6 +729,14 @@ phrases: BotPhrases,
  * Built in: the certainty that an answer needs.
  */
 strictness: BotStrictness,
+/**
+ * Built in: when it asks the customer before it answers.
+ */
+confirmation: BotConfirmation,
+/**
+ * Built in: words and phrases that hand over at once. A `*` at either end stands for any letters.
+ */
+hand_over_words: Array<string>,
 /**
  * Language model: its task.
  */
@@ -1204,6 +1238,10 @@ hours: ChatHours | null,
  * Absent unless the visitor waits, and the touchpoint shows that.
  */
 place: ChatPlace | null,
+/**
+ * Whether a flow may queue the visitor at any moment, and the place would then be shown.
+ */
+awaits_place: boolean,
 /**
  * Whether the last conversation can be rated.
  */

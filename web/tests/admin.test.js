@@ -250,7 +250,7 @@ describe("administrators and supervisors", needsBrowser, () => {
     await write(chat, "When are you open?");
     await see(chat, "Monday to Saturday");
     await write(chat, "thanks, that is all wrong and broken");
-    await see(chat, "None of these");
+    await see(chat, "Is your question about “Thanks”?");
     await press(chat, "Talk to a person");
     await press(desk, "Accept");
     await see(desk, "Spoke · Bot");

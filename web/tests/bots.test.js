@@ -31,7 +31,8 @@ describe("the built-in bot", () => {
     const firm = await company(account);
     const bot = await newBot(firm, {}, { answers: ANSWERS });
     const visitor = await chatter(await chatWith(firm, bot));
-    assert.equal(await visitor.ask("What are your opening times?"), "From 9 to 19.");
+    assert.equal(await visitor.ask("What are your opening times?"), "Is your question about “Hours”?");
+    assert.equal(await visitor.ask("Yes"), "From 9 to 19.");
     await visitor.write("It does not fit!");
     const { text, buttons } = await visitor.hear();
     assert.equal(text, "Did you mean one of these?");
@@ -44,7 +45,7 @@ describe("the built-in bot", () => {
 
   it("lists a question that it hands over, until it is an example or its customer is erased", async () => {
     const firm = await company(account);
-    const { id, ...bot } = await newBot(firm, {}, { answers: ANSWERS });
+    const { id, ...bot } = await newBot(firm, { confirmation: "when_unsure" }, { answers: ANSWERS });
     const [chat, unanswered] = [await chatWith(firm, bot), () => firm.admin.call("bots/unanswered", { id })];
     const [eva, ben] = [await chatter(chat), await chatter(chat)];
     assert.equal(await eva.ask("Eva here, my chain squeaks"), "I am passing you to a person.");
@@ -89,7 +90,11 @@ describe("the built-in bot", () => {
     const embed = (text) => [...topics.map((topic) => +topic.test(text)), +!topics.some((topic) => topic.test(text))];
     const server = await botServer(() => refusal(401));
     const answers = ANSWERS.map((answer) => ({ ...answer, examples: answer.examples.slice(0, 2) }));
-    const bot = await newBot(firm, { address: `${server.url}/v1`, model: "small" }, { answers });
+    const bot = await newBot(
+      firm,
+      { address: `${server.url}/v1`, model: "small", confirmation: "when_unsure" },
+      { answers },
+    );
     assert.equal((await bot.ask("your schedule")).failure.cause, "wrong_key");
 
     server.answer = ({ input }) => ({ data: input.map((text, index) => ({ index, embedding: embed(text) })) });
@@ -293,6 +298,7 @@ describe("the page of bots", needsBrowser, () => {
     await press(page, "Try it");
     await page.getByLabel("Question", { exact: true }).fill("my chain is squeaking");
     await page.keyboard.press("Enter");
+    await press(page, "Yes");
     await see(page.getByRole("dialog"), "Bring it in.");
     await see(page, /Scores: Repairs/);
     await assertAccessible(page);

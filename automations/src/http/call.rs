@@ -33,7 +33,8 @@ pub struct Call {
 
 pub(crate) fn prepare(action: &action::Call, context: &Context, subject: Subject<'_>) -> Result<Call, Fault> {
     let path = context.address(&action.path);
-    let path = path.ok_or_else(|| Cause::Unsendable.with("a part of the path is . or .."))?;
+    let path =
+        path.ok_or_else(|| Cause::Unsendable.with("the path is too long, or a part of it is . or .."))?;
     if path.len() > PATH_BYTES_MAX {
         let detail =
             format!("the path has more than {PATH_BYTES_MAX} characters: put long texts into the body");

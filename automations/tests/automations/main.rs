@@ -6,6 +6,7 @@ mod escaping;
 mod mail;
 mod server;
 mod settings;
+mod sizes;
 mod tokens;
 
 use automations::{

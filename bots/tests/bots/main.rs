@@ -2,6 +2,7 @@
 
 mod check;
 mod clinc;
+mod dialogues;
 mod letters;
 mod meanings;
 mod sheet;

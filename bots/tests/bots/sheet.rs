@@ -69,3 +69,22 @@ fn a_list_of_frequent_questions_keeps_its_answers_as_texts() {
     let rows = bots::sheet::read(b"Question,Answer\nWhen?,We open at nine.\nWhere?,Our address\n").unwrap();
     assert_eq!(rows.iter().map(|row| row.text.as_str()).collect::<Vec<_>>(), ["We open at nine.", ""]);
 }
+
+#[test]
+fn a_header_in_another_language_does_not_become_an_answer() {
+    for header in
+        ["Fragen;Antworten", "Question :;Réponse", "DOMANDA;Risposta", "Pergunta;Intenção", "Beispiel;Thema"]
+    {
+        assert_eq!(read(format!("{header}\nwann;Zeiten").as_bytes()).unwrap(), ["wann → Zeiten"], "{header}");
+    }
+    assert_eq!(read(b"Kundenanliegen;Antwort\nwann;Zeiten"), Err(Unreadable::UnclearHeader { line: 1 }));
+    assert_eq!(read(b"who are you,name\nwhat are you called,name").unwrap().len(), 2);
+}
+
+#[test]
+fn reading_stops_at_the_limit() {
+    let count = |text: &str| sheet::read_at_most(text.as_bytes(), 2).map(|rows| rows.len());
+    assert_eq!(count("text,intent\na,b\n,\nc,d"), Ok(2));
+    assert_eq!(count("a,b\nc,d\ne,f\nincomplete"), Err(Unreadable::TooLarge { max: 2 }));
+    assert_eq!(count(&"a,".repeat(200)), Err(Unreadable::TooLarge { max: 2 }));
+}

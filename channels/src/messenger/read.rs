@@ -1,6 +1,7 @@
 //! Messenger's webhooks.
 
 use crate::incoming::{Card, CardKind, Sender};
+use crate::meta::Step::{EachItem, Field};
 use crate::meta::{self, Lenient};
 use crate::update::{self, File, Kind, Update};
 use crate::{Cause, Fault};
@@ -25,7 +26,7 @@ pub(super) fn metadata(own_id: &str) -> String {
 }
 
 pub(super) fn recipients(body: &[u8]) -> Result<Vec<String>, Fault> {
-    Ok(meta::parse::<Value>(body)?["entry"].list().iter().map(|entry| entry["id"].text()).collect())
+    meta::ids_at(body, &[Field("entry"), EachItem, Field("id")])
 }
 
 /// The updates of a webhook's body. Those of a thread that another app holds are not ours to answer.

@@ -45,13 +45,19 @@ impl Lenient for Value {
     }
 }
 
-/// Reads a webhook's body. The parser's own words would quote the customer's.
+/// Reads a webhook's body.
 pub(crate) fn parse<T: DeserializeOwned>(body: &[u8]) -> Result<T, Fault> {
+    super::scan::check_size(body)?;
     let text = String::from_utf8_lossy(body);
     let text = text.trim_start_matches('\u{feff}');
     serde_json::from_str(text)
         .or_else(|_| serde_json::from_str(&without_lone_surrogates(text)))
-        .map_err(|error| Cause::Unreadable.with(format!("no JSON of Meta, at column {}", error.column())))
+        .map_err(|error| unreadable(&error))
+}
+
+/// The parser's own words would quote the customer's.
+pub(super) fn unreadable(error: &serde_json::Error) -> Fault {
+    Cause::Unreadable.with(format!("no JSON of Meta, at column {}", error.column()))
 }
 
 /// A name or a text that was cut within an emoji leaves half of its escaped pair.

@@ -3,10 +3,12 @@
 mod errors;
 mod graph;
 mod json;
+mod scan;
 
 pub(crate) use errors::fault_of;
 pub(crate) use graph::{Api, Graph, message_id};
 pub(crate) use json::{Lenient, parse};
+pub(crate) use scan::{Step, ids_at};
 
 use crate::form::{Control, Field};
 use crate::hook::parameter;

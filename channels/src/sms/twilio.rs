@@ -21,6 +21,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 const ANSWER_BYTES_MAX: usize = 256 << 10;
+/// Twilio's forms have a few dozen fields, and a text of up to 1,600 characters.
+const FORM_FIELDS_MAX: usize = 1_000;
+const FORM_BYTES_MAX: usize = 512 << 10;
 /// Without these options Twilio does not repeat a webhook after our failure.
 const RETRIES: &str = "#rc=5&rp=5xx,ct,rt";
 /// The parameter of a status callback that has our id.
@@ -105,6 +108,17 @@ fn open(mut setup: Setup) -> store::Result<Box<dyn Provider>> {
         &setup.settings,
         Twilio { account, token, hook_address: setup.hook_address, client: setup.http },
     )
+}
+
+/// A form has to be parsed and sorted to verify its signature, so its size is checked first.
+fn check_size(body: &[u8]) -> Result<(), Fault> {
+    if body.len() > FORM_BYTES_MAX || body.split(|byte| *byte == b'&').count() > FORM_FIELDS_MAX {
+        let kib = FORM_BYTES_MAX >> 10;
+        return Err(
+            Cause::Unreadable.with(format!("the form has more than {FORM_FIELDS_MAX} fields or {kib} KiB"))
+        );
+    }
+    Ok(())
 }
 
 /// The text that Twilio signs: the address, then each distinct field and value, sorted.
@@ -251,6 +265,7 @@ impl Twilio {
 #[async_trait]
 impl Gateway for Twilio {
     fn verify(&self, webhook: &Webhook<'_>) -> Result<(), Fault> {
+        check_size(webhook.body)?;
         let signature = webhook.head.headers.get("x-twilio-signature");
         let signature = signature.and_then(|value| BASE64_STANDARD.decode(value).ok()).unwrap_or_default();
         let query = webhook.head.uri.query().map(|query| format!("?{query}")).unwrap_or_default();

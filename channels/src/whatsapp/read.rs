@@ -2,6 +2,7 @@
 
 use super::content;
 use super::customer::Customer;
+use crate::meta::Step::{EachItem, Field};
 use crate::meta::{self, Lenient};
 use crate::update::{self, Kind, Update};
 use crate::{Cause, Fault};
@@ -22,7 +23,12 @@ fn line(change: &Value) -> String {
 }
 
 pub(super) fn recipients(body: &[u8]) -> Result<Vec<String>, Fault> {
-    Ok(changes(&meta::parse(body)?).map(line).collect())
+    let change = [Field("entry"), EachItem, Field("changes"), EachItem, Field("value")];
+    let in_changes = |path: &[meta::Step]| meta::ids_at(body, &[&change, path].concat());
+    let mut recipients = in_changes(&[Field("metadata"), Field("phone_number_id")])?;
+    let numbers = in_changes(&[Field("phone_number")])?;
+    recipients.extend(numbers.into_iter().map(|number| Customer::among([number]).number));
+    Ok(recipients)
 }
 
 /// The updates of a webhook's body.

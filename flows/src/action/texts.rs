@@ -1,6 +1,8 @@
 //! The texts of an action that may have blanks, each with the name of its field.
 
 use super::{Action, Call, Case, Mail, Note, Slack, Tag, Ticket};
+use crate::name::Scope;
+use crate::template::{Budget, Template, TooLong};
 
 /// One list for both kinds of borrowing.
 macro_rules! texts {
@@ -42,6 +44,15 @@ fn named<T>(
 }
 
 impl Action {
+    /// Fails if its texts together are too long once they are filled.
+    pub(crate) fn check_size(&self, scope: Scope<'_>) -> Result<(), TooLong> {
+        let budget = &mut Budget::of_action();
+        for (_, text) in self.texts() {
+            Template::lenient(text).text(scope, budget)?;
+        }
+        Ok(())
+    }
+
     pub(crate) fn texts(&self) -> Vec<(&'static str, &String)> {
         texts!(self, values)
     }

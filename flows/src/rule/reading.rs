@@ -1,10 +1,11 @@
 //! Conditions and texts, read in a context. A text that the check would refuse stands as it is written.
 
+use crate::action::Action;
 use crate::context::Context;
 use crate::expression::Expression;
 use crate::facts::Value;
 use crate::name::Scope;
-use crate::template::Template;
+use crate::template::{Budget, Template, TooLong};
 
 impl Context {
     pub(super) fn scope(&self) -> Scope<'_> {
@@ -29,27 +30,38 @@ impl Context {
         }
     }
 
-    /// A text with its blanks filled.
+    /// Checks that an action's texts, once they are filled, fit [`ACTION_BYTES_MAX`](crate::limits::ACTION_BYTES_MAX).
+    ///
+    /// # Errors
+    /// The cause with which the action fails.
+    pub fn check_size(&self, action: &Action) -> Result<(), String> {
+        Ok(action.check_size(self.scope())?)
+    }
+
+    /// A text with its placeholders filled. It is cut at the limit of [`Self::check_size`].
     #[must_use]
     pub fn text(&self, template: &str) -> String {
-        Template::lenient(template).text(self.scope())
+        self.escaped(template, str::to_owned)
     }
 
     /// The same with each value escaped. The author's words, a blank's default too, are not.
     #[must_use]
     pub fn escaped(&self, template: &str, escape: impl Fn(&str) -> String) -> String {
-        Template::lenient(template).escaped(self.scope(), escape)
+        let filled = Template::lenient(template).escaped(self.scope(), &mut Budget::of_action(), escape);
+        filled.unwrap_or_else(TooLong::into_beginning)
     }
 
     /// The same for JSON: a lone blank keeps the type of its value.
     #[must_use]
     pub fn value(&self, template: &str) -> Value {
-        Template::lenient(template).value(self.scope())
+        let filled = Template::lenient(template).value(self.scope(), &mut Budget::of_action());
+        filled.unwrap_or_else(|too_long| Value::Text(too_long.into_beginning()))
     }
 
-    /// The same for a URL: a value stays within its segment or parameter. `None` if one would climb the path.
+    /// The same for a URL: a value stays within its segment or parameter. `None` if one would climb the path,
+    /// or if the URL is too long.
     #[must_use]
     pub fn address(&self, template: &str) -> Option<String> {
-        Template::lenient(template).address(self.scope())
+        Template::lenient(template).address(self.scope(), &mut Budget::of_action()).ok()?
     }
 }

@@ -8,6 +8,7 @@ use crate::expression::Expression;
 use crate::facts::{Figures, QueueFigures, Value};
 use crate::format::{Accept, Action, Assign, Condition, Set, Split, Step, Target};
 use crate::plain::cut;
+use crate::template::Budget;
 use std::collections::BTreeSet;
 use twox_hash::XxHash3_64;
 
@@ -120,7 +121,7 @@ impl<'a> Machine<'a> {
     fn set_field(&mut self, set: &Set, figures: &Figures) -> Course {
         let value = match set.is_expression {
             true => self.expression(&set.value)?.value(self.run.scope(), figures)?,
-            false => read_template(&set.value)?.value(self.run.scope()),
+            false => read_template(&set.value)?.value(self.run.scope(), &mut Budget::of_step())?,
         };
         if set.target == Target::Variable {
             return self.set(&set.field, value).and_then(|()| exit(NEXT));

@@ -5,17 +5,19 @@ use super::{LookUpRequest, Request, Response};
 use crate::exits::{FOUND, REFUSED};
 use crate::facts::{Fields, Value, Variables};
 use crate::format::LookUp;
+use crate::template::Budget;
 use serde_json::Value as Json;
 
 impl Machine<'_> {
     pub(super) fn look_up(&mut self, look_up: &LookUp) -> Course {
         let scope = self.run.scope();
+        let budget = &mut Budget::of_step();
         let address = read_template(&look_up.address)?
-            .address(scope)
+            .address(scope, budget)?
             .ok_or("a value would leave the address's path")?;
         let mut headers = Fields::new();
         for (name, template) in &look_up.headers {
-            let value = self.fill(template)?;
+            let value = read_template(template)?.text(scope, budget)?.trim().to_owned();
             if value.contains(char::is_control) {
                 return Err(format!("the header '{name}' would have a line break"));
             }
@@ -23,7 +25,7 @@ impl Machine<'_> {
         }
         let mut body = Variables::new();
         for (name, template) in &look_up.body {
-            body.insert(name.clone(), read_template(template)?.value(scope));
+            body.insert(name.clone(), read_template(template)?.value(scope, budget)?);
         }
         let LookUp { connection, method, timeout_s, .. } = look_up.clone();
         self.request(

@@ -11,7 +11,7 @@ use crate::limits::{
 };
 use crate::plain::cut;
 use crate::reply::Choice;
-use crate::template::Template;
+use crate::template::{Budget, Template};
 
 /// An input that the run does not wait for. It changes nothing.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -247,7 +247,7 @@ impl<'a> Machine<'a> {
     }
 
     pub(super) fn fill(&self, template: &str) -> Result<String, String> {
-        Ok(cut(read_template(template)?.text(self.run.scope()).trim(), TEXT_MAX))
+        Ok(cut(read_template(template)?.text(self.run.scope(), &mut Budget::of_step())?.trim(), TEXT_MAX))
     }
 
     /// Says a text, unless it is empty or for a caller. Channels show the buttons of their last message alone, so a text

@@ -8,6 +8,7 @@ mod questions;
 mod replays;
 mod rules;
 mod runs;
+mod sizes;
 
 use flows::answer::Addresses;
 use flows::facts::Facts;

@@ -9,6 +9,7 @@ use crate::outbox::{self, Task};
 use crate::{ConversationId, Result, Tx, domains, tags};
 use channels::Cause;
 use flows::action::{Note, Tag};
+use flows::limits::NAME_MAX;
 use flows::rule::Context;
 use std::collections::BTreeSet;
 
@@ -28,7 +29,7 @@ pub(super) async fn tag(tx: &mut Tx, id: &ConversationId, tag: &Tag, context: &C
     let domain = conversations::get(tx, id).await?.domain;
     let listed = domains::get(tx, &domain).await?.settings.0.tags;
     if let Some(unknown) = add.iter().find(|name| !listed.contains(name)) {
-        return Ok(Some(setback(Obstacle::UnknownTag, unknown)));
+        return Ok(Some(setback(Obstacle::UnknownTag, &format!("{unknown:.NAME_MAX$}"))));
     }
     let kept = context.conversation.tags.iter().filter(|name| !remove.contains(name));
     if kept.chain(&add).collect::<BTreeSet<_>>().len().max(add.len()).max(remove.len()) > TAGS_MAX {

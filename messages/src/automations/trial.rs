@@ -1,6 +1,7 @@
 //! A rule tried on a real conversation or queue, by the code of real attempts. Nothing is sent or stored.
 
 use super::{context, links, requests};
+use crate::limits::TEXT_MAX;
 use crate::occasion::Occasion;
 use crate::{ConversationId, Db, Result, connections, new_id};
 use automations::{Connection, Request, Shown};
@@ -58,7 +59,7 @@ async fn try_action(
 ) -> Result<Tried> {
     let mut tried = Tried { kind: action.kind(), ..Tried::default() };
     if let Action::Note(note) = action {
-        tried.text = context.text(&note.text);
+        tried.text = format!("{:.TEXT_MAX$}", context.text(&note.text));
     }
     let Some(id) = action.connection() else { return Ok(tried) };
     let stored = connections::get(db, id).await?;

@@ -4,8 +4,8 @@ use super::Bot;
 use crate::limits::{self, VALUE_MAX};
 use crate::{Error, Result};
 use ::bots::limits::{
-    ANSWERS_MAX, EXAMPLE_MAX, EXAMPLES_MAX, INSTRUCTIONS_MAX, KNOWLEDGE_BYTES_MAX, QUEUES_MAX,
-    TIME_LIMIT_S_MAX,
+    ANSWERS_MAX, EXAMPLE_MAX, EXAMPLES_MAX, HAND_OVER_WORDS_MAX, INSTRUCTIONS_MAX, KNOWLEDGE_BYTES_MAX,
+    QUEUES_MAX, TIME_LIMIT_S_MAX,
 };
 use ::bots::{Kind, Knowledge, OUT_OF_SCOPE, Phrases, Settings};
 use ::flows::limits::{NAME_MAX, TEXT_MAX};
@@ -20,6 +20,7 @@ pub(super) fn checked(mut bot: Bot) -> Result<Bot> {
     numbers(&bot.settings)?;
     queues(&mut bot.settings.queues)?;
     phrases(&mut bot.settings.phrases)?;
+    hand_over_words(&mut bot.settings.hand_over_words)?;
     knowledge(&mut bot.knowledge)?;
     Ok(bot)
 }
@@ -70,9 +71,24 @@ fn queues(queues: &mut Vec<String>) -> Result {
     Ok(())
 }
 
-fn phrases(Phrases { unsure, none_of_these, hand_over }: &mut Phrases) -> Result {
-    *hand_over = hand_over.trim().to_owned();
-    limits::length("phrase", hand_over, TEXT_MAX)?;
+fn hand_over_words(words: &mut Vec<String>) -> Result {
+    words.retain(|word| !word.trim().is_empty());
+    limits::count("phrases", words.len(), HAND_OVER_WORDS_MAX)?;
+    for word in words {
+        *word = limits::name("phrase", word)?;
+    }
+    Ok(())
+}
+
+fn phrases(phrases: &mut Phrases) -> Result {
+    let Phrases { unsure, none_of_these, hand_over, confirm, yes, no, greeting, thanks } = phrases;
+    for phrase in [hand_over, greeting, thanks] {
+        *phrase = phrase.trim().to_owned();
+        limits::length("phrase", phrase, TEXT_MAX)?;
+    }
+    for phrase in [confirm, yes, no] {
+        *phrase = limits::name("phrase", phrase)?;
+    }
     for phrase in [unsure, none_of_these] {
         *phrase = limits::required("phrase", phrase)?;
     }

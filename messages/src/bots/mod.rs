@@ -51,7 +51,7 @@ record! {
 
 record! {
     /// The part of a bot that each turn reads anew.
-    pub struct State { pub domain: String, pub revision: String, pub is_failing: bool }
+    pub struct State { pub account: String, pub domain: String, pub revision: String, pub is_failing: bool }
 }
 
 /// A bot that was stored.
@@ -83,7 +83,9 @@ pub async fn list(db: &Db, domain: &str) -> Result<Vec<Summary>> {
 
 /// A bot's state; `None` if it was deleted.
 pub async fn state(db: &Db, id: &str) -> Result<Option<State>> {
-    db.one(&format!("SELECT {} FROM bot WHERE id = $1", State::columns("bot")), args![id]).await
+    let sql = "SELECT domain.account, bot.domain, bot.revision, bot.is_failing
+        FROM bot JOIN domain ON domain.id = bot.domain WHERE bot.id = $1";
+    db.one(sql, args![id]).await
 }
 
 record! {

@@ -83,6 +83,9 @@ fn print(figures: &Figures) {
         "{} answers, {} examples: learned in {:.2} s",
         figures.answers, figures.examples, figures.learning_s
     );
+    if figures.confirms_first {
+        println!("By default, a bot of this size asks the customer to confirm before it gives an answer.");
+    }
     println!("{} questions in scope", figures.in_scope);
     share("best_guess", figures.best_guess, "the best answer is theirs, whatever its score");
     share("right", figures.right, "given their answer");

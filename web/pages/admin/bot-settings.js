@@ -8,11 +8,14 @@ import { call, directory } from "../shell/session.js";
 import { snippet } from "./install.js";
 
 const PHRASES = ["unsure", "none_of_these", "hand_over"];
+/** The server has a standard wording for these. */
+const OPTIONAL_PHRASES = ["confirm", "yes", "no", "greeting", "thanks"];
 
 /** A new bot's settings. Its phrases are in the administrator's language. */
 const defaults = () => ({
   kind: "built_in",
   strictness: "normal",
+  confirmation: "while_small",
   time_limit_s: 30,
   knowledge_max: 6000,
   tokens_max: 1000,
@@ -44,12 +47,15 @@ function mainFields(bot) {
     remark: (values) => word("bot_about", values.kind),
   });
   const strictness = choices("bot_strictness", ["loosest", "loose", "normal", "strict", "strictest"]);
+  const confirmation = choices("bot_confirmation", ["while_small", "always", "when_unsure"]);
   /** @type {Choice[]} */
   const queues = named(directory.queues).map(([, name]) => [name, name]);
   return [
     botField("name", { required: true }),
     ...(bot ? [] : [kind]),
     botField("strictness", { type: "select", choices: strictness, when: is("built_in") }),
+    botField("confirmation", { type: "select", choices: confirmation, when: is("built_in") }),
+    botField("hand_over_words", { type: "lines", when: is("built_in") }),
     botField("has_embeddings", { type: "checkbox", when: is("built_in") }),
     botField("address", { required: true, placeholder: "https://", when: hasServer }),
     botField("model", { required: true, when: hasModel }),
@@ -73,6 +79,7 @@ function furtherFields() {
     botField("unsure", { required: true, when: is("built_in") }),
     botField("none_of_these", { required: true, when: is("built_in") }),
     botField("hand_over", { when: is("built_in", "openai") }),
+    ...OPTIONAL_PHRASES.map((name) => botField(name, { placeholder: t("bot_standard_phrase"), when: is("built_in") })),
     botField("time_limit_s", { type: "number", required: true, min: 1, max: 120 }),
     botField("knowledge_max", { type: "number", required: true, min: 500, max: 400_000, when: is("openai") }),
     botField("tokens_max", { type: "number", required: true, min: 16, max: 32_000, when: is("openai") }),
@@ -90,7 +97,7 @@ function stored({ key: _, ...values }) {
   return {
     ...values,
     address: hasServer(values) ? values.address : "",
-    phrases: Object.fromEntries(PHRASES.map((name) => [name, values[name]])),
+    phrases: Object.fromEntries([...PHRASES, ...OPTIONAL_PHRASES].map((name) => [name, values[name]])),
     // What is no number goes as typed, and is refused.
     temperature: values.temperature === "" ? null : Number.isNaN(temperature) ? values.temperature : temperature,
   };

@@ -11,6 +11,9 @@ import { described, tryBot } from "./bot-trial.js";
 import { showUnanswered } from "./bot-unanswered.js";
 import { collection } from "./collection.js";
 
+/** As in bots/src/limits.rs. */
+const SMALL_BOT_EXAMPLES = 1000;
+
 /** @param {Api.BotSummary | Json} bot */
 const hasAnswers = ({ settings }) => settings.kind === "built_in" || settings.kind === "openai";
 
@@ -46,6 +49,21 @@ const lastFailure = ({ failure, failed_at, is_failing }) =>
     described(failure),
   );
 
+/** What keeps a built-in bot from giving a wrong answer. @param {Api.BotSummary} bot */
+function safeguards({ settings, example_count }) {
+  const isSmall = example_count < SMALL_BOT_EXAMPLES;
+  const confirmation = {
+    while_small: isSmall ? t("bot_confirms_small", { count: number(SMALL_BOT_EXAMPLES) }) : t("bot_answers_at_once"),
+    always: t("bot_confirms_always"),
+    when_unsure: t("bot_answers_at_once"),
+  }[settings.confirmation];
+  const words = settings.hand_over_words.join(", ");
+  return [
+    h("p", isSmall && settings.confirmation === "when_unsure" ? "notice" : "muted", confirmation),
+    h("p", "muted", words ? t("bot_hands_over_words", { words }) : t("bot_hands_over_protest")),
+  ];
+}
+
 /** @param {HTMLElement} element @param {string} id */
 async function page(element, id) {
   const bot = (await call("bots")).find((one) => one.id === id);
@@ -77,6 +95,7 @@ async function page(element, id) {
     "stack",
     h("div", "bar", h("h2", "grow", bot.name), h("a", { href: url("/admin/bots") }, t("bot_all"))),
     h("p", "muted", `${word("bot_kind", kind)}. ${word("bot_about", kind)}`),
+    kind === "built_in" && safeguards(bot),
     lastFailure(bot),
     h("div", "tags", controls),
   );

@@ -111,6 +111,29 @@ export const staff = {
   "bot_strictness.normal": "Normal",
   "bot_strictness.strict": "Strict",
   "bot_strictness.strictest": "Strictest",
+  "bot_field.confirmation": "Confirm before answering",
+  "bot_confirmation.while_small": "While the bot has few examples",
+  "bot_confirmation.always": "Always",
+  "bot_confirmation.when_unsure": "Only when it is unsure",
+  "bot_field.hand_over_words": "Words that hand over at once",
+  "bot_hint.hand_over_words":
+    "One word or phrase in each line, such as emergency or smell gas. Complain* also finds complaint.",
+  "bot_field.confirm": "Question before an answer",
+  "bot_hint.confirm": "For example: Is your question about “{answer}”?",
+  "bot_field.yes": "Choice for yes",
+  "bot_field.no": "Choice for no",
+  "bot_field.greeting": "Reply to a greeting",
+  "bot_field.thanks": "Reply to thanks",
+  bot_standard_phrase: "Standard, in the language of the phrases above",
+  bot_confirms_small:
+    "With fewer than {count} examples, one shared word can look like a match. So this bot asks the customer to confirm before it answers, unless the question is one of its examples.",
+  bot_confirms_always:
+    "This bot asks the customer to confirm before it answers, unless the question is one of its examples.",
+  bot_answers_at_once:
+    "This bot answers without confirming. A question that only shares words with your examples can get a wrong answer.",
+  bot_hands_over_words: "It hands over when a customer protests, or writes one of these words: {words}",
+  bot_hands_over_protest:
+    "It hands over when a customer protests. Under Settings, list the words that must always reach a person, such as those of an emergency.",
   "bot_phrase.unsure": "Did you mean one of these?",
   "bot_phrase.none_of_these": "None of these",
   "bot_phrase.hand_over": "I am passing you to a person.",
@@ -124,7 +147,7 @@ export const staff = {
   bot_answers: "Answers",
   bot_examples: "Examples",
   bot_new_answer: "New answer",
-  bot_answer_hint: "Customers see it as a choice when the bot is unsure.",
+  bot_answer_hint: "Customers see it when the bot confirms, or offers choices.",
   bot_no_text: "No text: hands over",
   bot_import: "Import CSV",
   bot_imported: "New answers: {answers}. New examples: {examples}.",

@@ -113,6 +113,28 @@ export const staff = {
   "bot_strictness.normal": "Normal",
   "bot_strictness.strict": "Alta",
   "bot_strictness.strictest": "Máxima",
+  "bot_field.confirmation": "Confirmar antes de responder",
+  "bot_confirmation.while_small": "Mientras el bot tenga pocos ejemplos",
+  "bot_confirmation.always": "Siempre",
+  "bot_confirmation.when_unsure": "Solo cuando dude",
+  "bot_field.hand_over_words": "Palabras que derivan de inmediato",
+  "bot_hint.hand_over_words":
+    "Una palabra o frase por línea, como emergencia o huele a gas. Reclam* también encuentra reclamación.",
+  "bot_field.confirm": "Pregunta antes de una respuesta",
+  "bot_hint.confirm": "Por ejemplo: ¿Tu pregunta es sobre «{answer}»?",
+  "bot_field.yes": "Opción para el sí",
+  "bot_field.no": "Opción para el no",
+  "bot_field.greeting": "Respuesta a un saludo",
+  "bot_field.thanks": "Respuesta a un agradecimiento",
+  bot_standard_phrase: "La habitual, en el idioma de las frases de arriba",
+  bot_confirms_small:
+    "Con menos de {count} ejemplos, una palabra en común puede parecer una coincidencia. Por eso este bot pide confirmación antes de responder, salvo que la pregunta sea uno de sus ejemplos.",
+  bot_confirms_always: "Este bot pide confirmación antes de responder, salvo que la pregunta sea uno de sus ejemplos.",
+  bot_answers_at_once:
+    "Este bot responde sin confirmar. Una pregunta que solo comparta palabras con tus ejemplos puede recibir una respuesta equivocada.",
+  bot_hands_over_words: "Deriva cuando un cliente protesta o escribe una de estas palabras: {words}",
+  bot_hands_over_protest:
+    "Deriva cuando un cliente protesta. En Ajustes, indica las palabras que siempre deben llegar a una persona, como las de una emergencia.",
   "bot_phrase.unsure": "¿Te refieres a alguna de estas?",
   "bot_phrase.none_of_these": "Ninguna de estas",
   "bot_phrase.hand_over": "Te paso con una persona.",
@@ -126,7 +148,7 @@ export const staff = {
   bot_answers: "Respuestas",
   bot_examples: "Ejemplos",
   bot_new_answer: "Nueva respuesta",
-  bot_answer_hint: "Los clientes lo ven como opción cuando el bot duda.",
+  bot_answer_hint: "Los clientes lo ven cuando el bot pide confirmación u ofrece opciones.",
   bot_no_text: "Sin texto: deriva",
   bot_import: "Importar CSV",
   bot_imported: "Respuestas nuevas: {answers}. Ejemplos nuevos: {examples}.",
@@ -667,6 +689,10 @@ export const refusals = {
     "La línea {line} abre unas comillas que no se cierran: ciérralas, o duplica las que van dentro de un texto.",
   sheet_surplus:
     "La línea {line} tiene demasiadas columnas: pon entre comillas el texto con comas, o nombra las columnas en una cabecera.",
+  sheet_too_large:
+    "El archivo tiene más de {max} filas, o demasiadas celdas: quita las filas y columnas que el bot no necesite.",
+  sheet_unclear_header:
+    "La línea {line} podría ser una cabecera: empieza el archivo con una cuyos títulos sean pregunta y nombre.",
   template_taken: "Esta colección ya tiene una plantilla con este nombre. Elige otro.",
   unknown_placeholder: "El enlace del contacto tiene «{unknown}», que no se puede rellenar. Usa {known}.",
   used_by_flow: "El flujo publicado «{name}» usa esto. Cambia primero ese flujo.",

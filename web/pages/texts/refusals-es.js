@@ -148,6 +148,7 @@ export const nouns = {
   phone: "Teléfono",
   "phone number id": "Id del número de teléfono",
   phrase: "Frase",
+  phrases: "Frases",
   prefixes: "Prefijos",
   question: "Pregunta",
   queue: "Cola",

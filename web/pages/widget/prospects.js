@@ -10,6 +10,8 @@ import { standingLines } from "./standing.js";
 const RETRY_MS = 10_000;
 /** Another visitor's call may still be fetching the hours, so the first answer can lack them. */
 const SECOND_LOOK_MS = 3000;
+/** The time that a conversation usually needs from its flow into a queue. */
+const QUEUEING_MS = 500;
 
 export function prospects() {
   const lines = standingLines();
@@ -21,9 +23,12 @@ export function prospects() {
   let timer = 0;
   let isDue = true;
   let isFirst = true;
+  let awaitsPlace = false;
+  let hasNews = false;
 
   /** @returns {Promise<number>} the time until the next look */
   async function read() {
+    hasNews = false;
     /** @type {Api.ChatStanding} */
     const standing = await call("standing");
     lines.show(standing);
@@ -31,6 +36,10 @@ export function prospects() {
     address.show(standing.asks_address);
     const looksAgain = isFirst && !standing.hours;
     isFirst = false;
+    // The flow may have ended during this call, or so shortly before it that there is no place yet.
+    const mayBeQueueing = standing.awaits_place ? hasNews : awaitsPlace && !standing.place;
+    awaitsPlace = standing.awaits_place;
+    if (mayBeQueueing) return QUEUEING_MS;
     return looksAgain ? SECOND_LOOK_MS : standing.again_ms;
   }
 
@@ -59,8 +68,9 @@ export function prospects() {
       if (hasBegun) rating.reset();
       rating.hear(messages);
       if (messages.length) address.settle();
-      // A flow's last words come with its hand-over to a queue.
-      if (hasBegun || messages.some(({ event, author }) => event || author === "bot")) renew();
+      hasNews = true;
+      // A flow can hand over to a queue with last words or without any.
+      if (hasBegun || awaitsPlace || messages.some(({ event, author }) => event || author === "bot")) renew();
     },
   };
 }

@@ -6,7 +6,7 @@ use std::collections::HashMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Instant;
 
-/// Memory of all. Beyond it the longest unused go, whenever another is loaded.
+/// Memory of all. Beyond it, loading a bot evicts others.
 const BYTES_MAX: usize = 256 << 20;
 
 struct Entry {
@@ -30,16 +30,15 @@ impl Cache {
     }
 
     /// Keeps a bot in place of its former revision. Of two turns that have read the same one, both get the first's.
-    pub(super) fn insert(&self, bot: Bot, secret: String) -> Arc<Loaded> {
+    pub(super) fn insert(&self, bot: Bot, account: &str, secret: String) -> Arc<Loaded> {
         let mut entries = self.entries();
         let loaded = match entries.remove(&bot.id).map(|entry| entry.loaded) {
             Some(same) if same.bot.revision == bot.revision => same,
-            former => Arc::new(Loaded::new(bot, secret, former.as_deref())),
+            former => Arc::new(Loaded::new(bot, account, secret, former.as_deref())),
         };
         let mut bytes = loaded.bytes() + entries.values().map(|entry| entry.loaded.bytes()).sum::<usize>();
         while bytes > BYTES_MAX {
-            let oldest = entries.iter().min_by_key(|(_, entry)| entry.used_at).map(|(id, _)| id.clone());
-            let Some(entry) = oldest.and_then(|id| entries.remove(&id)) else { break };
+            let Some(entry) = next_to_evict(&entries).and_then(|id| entries.remove(&id)) else { break };
             bytes = bytes.saturating_sub(entry.loaded.bytes());
         }
         entries.insert(loaded.bot.id.clone(), Entry { loaded: Arc::clone(&loaded), used_at: Instant::now() });
@@ -49,4 +48,15 @@ impl Cache {
     pub(super) fn remove(&self, id: &str) {
         self.entries().remove(id);
     }
+}
+
+/// The longest unused bot of the account that takes the most memory, so that one account cannot evict the others' bots.
+fn next_to_evict(entries: &HashMap<String, Entry>) -> Option<String> {
+    let mut bytes: HashMap<&str, usize> = HashMap::new();
+    for Entry { loaded, .. } in entries.values() {
+        *bytes.entry(&loaded.account).or_default() += loaded.bytes();
+    }
+    let (largest, _) = bytes.into_iter().max_by_key(|(_, bytes)| *bytes)?;
+    let own = entries.iter().filter(|(_, entry)| entry.loaded.account == largest);
+    own.min_by_key(|(_, entry)| entry.used_at).map(|(id, _)| id.clone())
 }

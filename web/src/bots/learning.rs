@@ -8,14 +8,20 @@ use futures::FutureExt;
 use futures::future::{BoxFuture, Shared};
 use messages::Clock;
 use messages::bots::Bot;
+use messages::pool::{Pool, Shares};
 use std::collections::{BTreeSet, HashMap};
 use std::sync::Arc;
-use tokio::sync::{Mutex, Semaphore};
+use tokio::sync::Mutex;
 use tokio::time::Instant;
 use tokio_util::task::AbortOnDropHandle;
 
 /// Models that are computed at once.
-static LEARNERS: Semaphore = Semaphore::const_new(2);
+static LEARNERS: Pool = Pool::new(SHARES);
+/// The same for bots that are learned in a moment, so that they never wait for a large one.
+static QUICK_LEARNERS: Pool = Pool::new(SHARES);
+const SHARES: Shares = Shares { total: 2, per_account: 1, per_destination: 1 };
+/// The texts and examples of such a bot.
+const QUICK_BYTES_MAX: usize = 16 << 10;
 
 /// The embeddings of a bot's examples, by text. Its next revision takes them over.
 pub(super) type Embeddings = Arc<Mutex<HashMap<String, Embedding>>>;
@@ -40,6 +46,7 @@ impl Model {
 /// All that learning needs.
 pub(super) struct Lesson {
     pub(super) bot: Arc<Bot>,
+    pub(super) account: String,
     pub(super) secret: String,
     pub(super) client: Arc<Client>,
     pub(super) embeddings: Embeddings,
@@ -57,7 +64,7 @@ impl Lesson {
             let mut known = Arc::clone(&self.embeddings).lock_owned().await;
             self.complete(&mut known).await?;
             let embeddings_bytes = known.iter().map(|(text, one)| text.len() + one.dimensions()).sum();
-            let meanings = compute(move || {
+            let meanings = self.compute(move || {
                 // Embeddings that do not fit each other are fetched anew.
                 Meanings::learn(&bot.knowledge, &known).inspect_err(|_| known.clear())
             });
@@ -65,7 +72,20 @@ impl Lesson {
         }
         let learn =
             if bot.settings.kind == Kind::Openai { Letters::learn_with_texts } else { Letters::learn };
-        compute(move || Model::Letters(learn(&bot.knowledge))).await
+        self.compute(move || Model::Letters(learn(&bot.knowledge))).await
+    }
+
+    async fn compute<T: Send + 'static>(
+        &self,
+        work: impl FnOnce() -> T + Send + 'static,
+    ) -> Result<T, Failure> {
+        let pool = if self.bot.knowledge.bytes() <= QUICK_BYTES_MAX { &QUICK_LEARNERS } else { &LEARNERS };
+        let permit = pool.take(&self.account, &self.bot.id, 1).await;
+        let computed = tokio::task::spawn_blocking(move || {
+            let _permit = permit;
+            work()
+        });
+        computed.await.map_err(stopped)
     }
 
     /// Fetches the embeddings that are missing, and drops those of former examples.
@@ -86,15 +106,6 @@ impl Lesson {
         }
         Ok(())
     }
-}
-
-async fn compute<T: Send + 'static>(work: impl FnOnce() -> T + Send + 'static) -> Result<T, Failure> {
-    let permit = LEARNERS.acquire().await.map_err(stopped)?;
-    let computed = tokio::task::spawn_blocking(move || {
-        let _permit = permit;
-        work()
-    });
-    computed.await.map_err(stopped)
 }
 
 fn stopped(_: impl std::error::Error) -> Failure {

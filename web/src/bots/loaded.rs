@@ -3,9 +3,10 @@
 use super::Outcome;
 use super::learning::{Embeddings, Learning, Lesson, Model};
 use crate::Tier;
-use ::bots::learn::{Decision, Ranking};
+use ::bots::built_in::Dialogue;
+use ::bots::learn::Ranking;
 use ::bots::remote::{Server, embeddings, openai, rasa, webhook};
-use ::bots::{Answer, Cause, Failure, Kind, Turn, built_in, check};
+use ::bots::{Answer, Cause, Failure, Kind, Turn, check};
 use ::flows::reply::Reply;
 use futures::FutureExt;
 use messages::bots::Bot;
@@ -17,6 +18,7 @@ const BYTES_MIN: usize = 64 << 10;
 
 pub(crate) struct Loaded {
     pub(crate) bot: Arc<Bot>,
+    pub(super) account: String,
     secret: String,
     text_bytes: usize,
     embeddings: Embeddings,
@@ -24,7 +26,7 @@ pub(crate) struct Loaded {
 }
 
 impl Loaded {
-    pub(super) fn new(bot: Bot, secret: String, former: Option<&Self>) -> Self {
+    pub(super) fn new(bot: Bot, account: &str, secret: String, former: Option<&Self>) -> Self {
         let has_same_model = |former: &&Self| {
             former.bot.settings.address == bot.settings.address
                 && former.bot.settings.model == bot.settings.model
@@ -33,6 +35,7 @@ impl Loaded {
         Self {
             text_bytes: bot.knowledge.bytes(),
             bot: Arc::new(bot),
+            account: account.to_owned(),
             secret,
             embeddings: embeddings.unwrap_or_default(),
             learning: Mutex::default(),
@@ -82,15 +85,16 @@ impl Loaded {
     /// The turn of the built-in bot.
     async fn choose(&self, tier: &Tier, server: Server<'_>, turn: &Turn) -> Result<Outcome, Failure> {
         let Bot { settings, knowledge, .. } = &*self.bot;
-        let (decision, ranking) = match built_in::pressed(&turn.payload, knowledge) {
-            Some(decision) => (decision, None),
+        let dialogue = Dialogue::new(settings, knowledge, turn);
+        let (course, ranking) = match dialogue.without_scores() {
+            Some(course) => (course, None),
             None => {
                 let ranking = self.rank(tier, server, &turn.text).await?;
-                (built_in::guarded(ranking.decide(settings.strictness), &turn.text, knowledge), Some(ranking))
+                (dialogue.with_scores(&ranking), Some(ranking))
             }
         };
-        let reply = self.checked(built_in::reply(&decision, knowledge, &settings.phrases))?;
-        let is_unanswered = ranking.is_some() && !matches!(decision, Decision::Answer(_));
+        let reply = self.checked(dialogue.reply(&course))?;
+        let is_unanswered = ranking.is_some() && course.is_unanswered();
         Ok(Outcome::Replied { reply, is_unanswered, ranking })
     }
 
@@ -122,6 +126,7 @@ impl Loaded {
         let begin = || {
             let lesson = Lesson {
                 bot: Arc::clone(&self.bot),
+                account: self.account.clone(),
                 secret: self.secret.clone(),
                 client: Arc::clone(&tier.bots.client),
                 embeddings: Arc::clone(&self.embeddings),

@@ -98,7 +98,8 @@ pub(crate) async fn find(tier: &Tier, id: &str) -> Result<Option<Present>> {
             bot => bot?,
         };
         if let Some(secret) = stored::secrets::get(&tier.store, id, &bot.revision).await? {
-            return Ok(Some(Present { state, loaded: tier.bots.cache.insert(bot, secret) }));
+            let loaded = tier.bots.cache.insert(bot, &state.account, secret);
+            return Ok(Some(Present { state, loaded }));
         }
     }
     tier.bots.cache.remove(id);

@@ -30,6 +30,8 @@ answers! {
         hours: Option<ChatHours>,
         /// Absent unless the visitor waits, and the touchpoint shows that.
         place: Option<ChatPlace>,
+        /// Whether a flow may queue the visitor at any moment, and the place would then be shown.
+        awaits_place: bool,
         /// Whether the last conversation can be rated.
         asks_rating: bool,
         /// Whether unread answers are mailed, but the visitor has left no address.
@@ -73,6 +75,7 @@ pub(super) async fn read(tier: &Tier, entrance: &Entrance, thread: Option<&Threa
     let mut standing = ChatStanding {
         hours: None,
         place: None,
+        awaits_place: false,
         asks_rating: false,
         asks_address: false,
         again_ms: AGAIN_MS_MAX as u32,
@@ -87,6 +90,8 @@ pub(super) async fn read(tier: &Tier, entrance: &Entrance, thread: Option<&Threa
     if conversation.as_ref().is_none_or(|conversation| conversation.owner.is_empty()) {
         standing.hours = tier.standings.hours.get(&entrance.touchpoint, || true, hours(tier, entrance)).await;
     }
+    let is_in_flow = conversation.as_ref().is_some_and(|one| one.stage == Stage::Flow);
+    standing.awaits_place = is_in_flow && settings.shows_wait != WaitShown::Nothing;
     let waiting =
         conversation.filter(|one| matches!(one.stage, Stage::Starting | Stage::Queued | Stage::Offered));
     if let Some(waiting) = waiting.filter(|_| settings.shows_wait != WaitShown::Nothing) {

@@ -5,6 +5,7 @@ use crate::api::{Id, Nothing, answers, requests};
 use crate::bots::{Line, Outcome, Turn};
 use crate::{Problem, Result};
 use ::bots::learn::Ranking;
+use ::bots::limits::EXAMPLES_MAX;
 use ::bots::sheet::{self, Unreadable};
 use ::bots::{Failure, Kind};
 use ::flows::reply::Reply;
@@ -122,10 +123,11 @@ pub(super) async fn import(
         BASE64_STANDARD.decode(file.data).map_err(|_| Problem::invalid("the file's data is not base64"))?;
     // UTF-16 takes twice the room.
     limits::count("bytes of answers and examples", bytes.len(), 2 * ::bots::limits::KNOWLEDGE_BYTES_MAX)?;
-    let rows = crate::http::apart_for(&caller.user.account, &caller.user.id, move || sheet::read(&bytes))
-        .await?
-        .map_err(unreadable)?;
-    limits::count("examples", rows.len(), ::bots::limits::EXAMPLES_MAX)?;
+    let rows = crate::http::apart_for(&caller.user.account, &caller.user.id, move || {
+        sheet::read_at_most(&bytes, EXAMPLES_MAX)
+    })
+    .await?
+    .map_err(unreadable)?;
     let mut tx = caller.store().begin().await?;
     let mut bot = stored::lock(&tx, &caller.domain.id, &id).await?;
     let (answers, examples) = (bot.knowledge.answers.len(), bot.knowledge.examples().count());
@@ -145,6 +147,8 @@ fn unreadable(fault: Unreadable) -> Problem {
         Unreadable::Empty => wording!("sheet_empty", "{fault}"),
         Unreadable::Incomplete { line } => wording!("sheet_incomplete", "{fault}", line),
         Unreadable::Surplus { line } => wording!("sheet_surplus", "{fault}", line),
+        Unreadable::UnclearHeader { line } => wording!("sheet_unclear_header", "{fault}", line),
+        Unreadable::TooLarge { max } => wording!("sheet_too_large", "{fault}", max),
         Unreadable::OpenQuote { line } => wording!("sheet_open_quote", "{fault}", line),
     })
 }

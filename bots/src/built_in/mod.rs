@@ -1,5 +1,11 @@
 //! The replies of the built-in bot.
 
+mod course;
+mod phrases;
+mod words;
+
+pub use course::{Course, Dialogue};
+
 use crate::learn::{Decision, plain};
 use crate::{Answer, Knowledge, Phrases};
 use flows::reply::{Choice, Next, Reply, Said};
