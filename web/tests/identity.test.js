@@ -85,6 +85,7 @@ describe("the customer of an e-mail", needsMail, () => {
     await mail.send(
       { from: email, text: "First mail", files: { "a.pdf": "%PDF of Ida" } },
       { from: email, text: "Second mail" },
+      { from: email, text: "Back in June", headers: { "Auto-Submitted": "auto-replied" } },
     );
     const chat = await firm.chat();
     for (const form of [
@@ -94,6 +95,7 @@ describe("the customer of an e-mail", needsMail, () => {
     ])
       await (await chatter(chat)).write(`Chat of ${form.name}`, { form });
     const live = await queued(5);
+    await until(async () => (await firm.admin.call("set-aside/count")).count);
     assert.equal(live.filter(({ root }) => root === id).length, 2);
     const { rows } = await firm.admin.call("contacts/related", { id });
     assert.deepEqual(
@@ -108,6 +110,7 @@ describe("the customer of an e-mail", needsMail, () => {
     const exported = execFileSync("python3", ["-c", UNZIP, await download.path()]).toString();
     for (const part of ["+34600555111", "First mail", "Second mail", "%PDF of Ida", "Return-Path", "Chat of Ida"])
       assert.ok(exported.includes(part), part);
+    assert.match(exported, /Auto-Submitted: auto-replied.*Back in June/s);
     assert.doesNotMatch(exported, /Flatmate|Stranger/);
 
     for (const { routing } of live)

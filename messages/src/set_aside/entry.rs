@@ -11,6 +11,7 @@ use std::collections::BTreeSet;
 record! {
     pub struct Entry {
         pub(super) id: String,
+        pub(super) domain: String,
         pub(super) touchpoint: String,
         pub(super) reason: Reason,
         pub(super) received_at: i64,

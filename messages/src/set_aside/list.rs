@@ -56,6 +56,9 @@ pub struct Listed {
 #[derive(Debug, Serialize, ts_rs::TS)]
 #[ts(rename = "SetAsideMessage")]
 pub struct Opened {
+    /// The domain whose list has it.
+    #[serde(skip)]
+    pub domain: String,
     /// Its row in the list.
     pub row: Listed,
     /// Its content.
@@ -75,7 +78,7 @@ async fn opened(db: &Db, entry: Entry) -> Result<Opened> {
         preview: format!("{:.PREVIEW_MAX$}", message.body.gist()),
         conversation,
     };
-    Ok(Opened { row, body: message.body })
+    Ok(Opened { domain: entry.domain, row, body: message.body })
 }
 
 /// The number of a domain's entries.

@@ -13,7 +13,7 @@ use messages::limits::Fields;
 use messages::lists::{self, Summary};
 use messages::message::{self, Message, View};
 use messages::threads::{self, Details, Thread};
-use messages::{ContactId, ConversationId, Store, automations, consent, runs};
+use messages::{ContactId, ConversationId, Store, automations, consent, runs, set_aside};
 use serde::Serialize;
 
 #[derive(Serialize)]
@@ -52,6 +52,9 @@ pub(super) async fn write(mut archive: Archive, store: Store, roots: Vec<Contact
                 add_conversation(&mut archive, &store, &format!("{folder}/{id}"), id).await?;
             }
             page = related::conversations(&store, root, last).await?;
+        }
+        for entry in set_aside::of_contact(&store, root).await? {
+            add_set_aside(&mut archive, &store, &folder, &entry).await?;
         }
     }
     archive.finish().await
@@ -133,6 +136,26 @@ async fn add_message(
             message::original(store, thread, View::All, number).await?,
         )
         .await?;
+    }
+    Ok(())
+}
+
+async fn add_set_aside(
+    archive: &mut Archive,
+    store: &Store,
+    folder: &str,
+    entry: &set_aside::Opened,
+) -> Result {
+    let path = format!("{folder}/set-aside/{}", entry.row.id);
+    archive.add_json(&format!("{path}.json"), entry).await?;
+    let read = |position| set_aside::file(store, &entry.domain, &entry.row.id, position);
+    for (position, file) in (0..=u16::MAX).zip(&entry.body.files) {
+        if file.missing.is_none() {
+            add_file(archive, &format!("{path}-{position}"), read(Some(position)).await?).await?;
+        }
+    }
+    if entry.body.original.is_some() {
+        add_file(archive, &format!("{path}-original"), read(None).await?).await?;
     }
     Ok(())
 }
