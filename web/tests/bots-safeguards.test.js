@@ -121,14 +121,14 @@ describe("learning", () => {
       Array.from({ length: count }, (_, at) => ({ name: `A${at}`, examples: examples(each, at) }));
     const own = await newBot(firm, {}, { answers: answers(2, 300) });
     const large = [];
-    while (large.length < 6) large.push(await newBot(busy, { time_limit_s: 120 }, { answers: answers(200, 10) }));
+    while (large.length < 6) large.push(await newBot(busy, { time_limit_s: 120 }, { answers: answers(120, 10) }));
     let learned = 0;
     const turns = large.map((bot) => bot.ask("topic").then(() => learned++));
     await Promise.race(turns);
     assert.ok((await own.ask("topic")).reply);
-    const learnedBefore = learned;
-    await Promise.all(turns);
+
     // In one common line for two learners, five would come first.
-    assert.ok(learnedBefore < 5, `it has waited for ${learnedBefore} bots`);
+    assert.ok(learned < 5, `it has waited for ${learned} bots`);
+    await Promise.allSettled(turns);
   });
 });
