@@ -2,7 +2,7 @@
 
 use super::text::{has_digit, is_same_stem, normalize, own_words, words_and_numbers};
 use super::vocabulary::{COURTESY, FILLERS, NEGATIONS, VALUE_NAMES, Words};
-use super::{Language, Reader, Reading, number_words, only, yes_no};
+use super::{Language, Reader, Reading, number, number_words, only, yes_no};
 use crate::facts::Facts;
 use crate::limits::CHOICES_MAX;
 use crate::plain::{plain, words};
@@ -11,7 +11,8 @@ use crate::plain::{plain, words};
 const WORD_MIN: usize = 4;
 const OPTION: Words = Words("option choice opcion punkt auswahl choix opzione scelta opcao");
 const AROUND_CHOICES: Words = Words(
-    "still rather todavia aun mejor immer noch lieber toujours plutot ancora meglio dalle alle ainda melhor",
+    "still rather todavia aun mejor immer noch lieber toujours plutot ancora meglio dalle alle ainda melhor \
+    quella quello celle celui ese esa esse essa liebsten by par pelo pela",
 );
 const ORDINALS: [Words; 5] = [
     Words("first 1st primero primera erste ersten erstes premier premiere primo prima primeiro primeira"),
@@ -64,11 +65,15 @@ pub(super) fn read(reader: &Reader<'_>, text: &str) -> Option<Reading<usize>> {
         return Some(Reading::Sure(index));
     }
     let typed = words(text);
-    let reading = numbered(reader, &typed).or_else(|| mentioned(reader, text)).or_else(|| {
-        let first_line = text.lines().next()?;
-        let index = chosen(&labels.iter().map(String::as_str).collect::<Vec<_>>(), first_line, reader.facts)?;
-        Some(Reading::new(index, false))
-    })?;
+    let reading = numbered(reader, &typed)
+        .or_else(|| by_quantity(reader, text))
+        .or_else(|| mentioned(reader, text))
+        .or_else(|| {
+            let first_line = text.lines().next()?;
+            let index =
+                chosen(&labels.iter().map(String::as_str).collect::<Vec<_>>(), first_line, reader.facts)?;
+            Some(Reading::new(index, false))
+        })?;
     let reading = reading.filter_map(|index| (!splits_negation(labels.get(index)?, text)).then_some(index));
     Some(reading.sure_only_if(!has_doubtful_sign(text)))
 }
@@ -155,6 +160,27 @@ fn numbered(reader: &Reader<'_>, typed: &[String]) -> Option<Reading<usize>> {
         labels.iter().map(|label| label_words(label).iter().filter_map(value).collect()).collect();
     let is_in_label = numbers.iter().any(|own| own.contains(&number));
     Some(by_number(number, labels, &numbers, reader.facts).sure_only_if(is_bare || is_in_label))
+}
+
+/// An answer with all numbers of one label, such as "12 to 16" for "12-16 h" or "3x" for "3 times".
+fn by_quantity(reader: &Reader<'_>, text: &str) -> Option<Reading<usize>> {
+    let typed = comparable(text, reader.language);
+    let numbers = |own: &[String]| own.iter().filter(|word| has_digit(word)).cloned().collect::<Vec<_>>();
+    let typed_numbers = numbers(&typed);
+    let labels = reader.question.choices.iter().map(|label| comparable(label, reader.language));
+    let (index, own) = only(labels.enumerate().filter(|(_, own)| numbers(own) == typed_numbers))?;
+    let label = &reader.question.choices[index];
+
+    let is_range = typed_numbers.len() == 2;
+    let is_unit = |word: &String| own.iter().any(|other| number::is_same_unit(word, other));
+    let fits = |word: &String| {
+        let is_joint = is_range && Words("from von bis h uhr").has(word);
+        // "O" also means "or".
+        own.contains(word) || is_unit(word) || is_joint || is_filler(word) && word != "o"
+    };
+    let is_named = is_range || typed_numbers.len() == 1 && typed.iter().any(is_unit);
+    let is_same = typed.iter().all(fits) && has_fraction(text) == has_fraction(label);
+    (is_named && is_same && !excludes_its_number(label)).then_some(Reading::Sure(index))
 }
 
 /// A number may be in a label, or be a place in the list. `numbers` has those of each label.

@@ -1,6 +1,6 @@
 //! A code, such as an order's number. It keeps its letters, zeros and spaces.
 
-use super::text::{clauses, has_digit, words_and_numbers};
+use super::text::{clauses, has_digit, is_abbreviation, words_and_numbers};
 use super::vocabulary::{COURTESY, FILLERS, VALUE_NAMES, Words};
 use super::{Reader, Reading, number, only};
 use crate::plain::words;
@@ -27,6 +27,7 @@ struct Found {
 }
 
 pub(super) fn read(reader: &Reader<'_>, text: &str) -> Option<Reading<String>> {
+    let text = &without_abbreviation(reader, text);
     let clauses = clauses(without_remark(reader, text));
     let with_digits: Vec<&str> = clauses.iter().copied().filter(|clause| has_digit(clause)).collect();
     let typed = words(text);
@@ -52,6 +53,23 @@ pub(super) fn read(reader: &Reader<'_>, text: &str) -> Option<Reading<String>> {
     let mut suggestions = vec![code.whole, code.core];
     suggestions.dedup();
     Some(Reading::Unsure(suggestions))
+}
+
+/// Leaves out a word such as "Kdnr." or "cod.", which abbreviates a word of the question. Capitals may be a part of
+/// the code.
+fn without_abbreviation(reader: &Reader<'_>, text: &str) -> String {
+    let abbreviates = |piece: &&str| {
+        let short = words(piece).concat();
+        piece.trim_end().ends_with(['.', ':'])
+            && piece.contains(char::is_lowercase)
+            && short.len() >= 3
+            && !is_harmless(reader, &short)
+            && !reader.raises_doubt(&short)
+            && reader.question_words.iter().any(|asked| {
+                asked.starts_with(&short) || short.ends_with("nr") && is_abbreviation(&short, asked)
+            })
+    };
+    text.split_inclusive(char::is_whitespace).filter(|piece| !abbreviates(piece)).collect()
 }
 
 /// Cuts off the remark after a code that the customer names as the one asked for, as in "order 70411 of 3 March".

@@ -18,7 +18,11 @@ pub(super) fn split(text: &str) -> Option<(&str, &str)> {
         end += piece.len();
         let is_anzi_no =
             follows_marker && words(&text[..end]).ends_with(&["anzi".to_owned(), "no".to_owned()]);
-        if own.len() == 1 && MARKERS.has_any(&own) || is_anzi_no {
+        let is_interruption = Words("wait espera warte attends aspetta").has_any(&own)
+            && words(&text[..end - piece.len()])
+                .last()
+                .is_some_and(|word| Words("no nein non nao").has(word));
+        if own.len() == 1 && (MARKERS.has_any(&own) || is_interruption) || is_anzi_no {
             marker_end = Some(end);
         }
     }

@@ -2,7 +2,7 @@
 
 use super::language::Language;
 use super::text::words_and_numbers;
-use super::vocabulary::Words;
+use super::vocabulary::{GRAMMAR, Words};
 use super::{Reader, Reading, number, number_words, only, today};
 use crate::format::Dates;
 use crate::plain::{plain, words};
@@ -24,7 +24,7 @@ const RELATIVE_DAYS: [(&str, i64); 5] = [
         0,
     ),
     ("yesterday,last night,ayer,anoche,gestern morgen,gestern,hier,ieri,ontem", -1),
-    ("tomorrow,tmrw,manana,morgen,demain,domani,amanha", 1),
+    ("tomorrow,tmrw,tmr,manana,mnn,morgen,demain,domani,amanha", 1),
 ];
 /// These have a word of a date or of doubt, and mean neither.
 const IGNORED_PHRASES: [&str; 13] = [
@@ -42,9 +42,12 @@ const IGNORED_PHRASES: [&str; 13] = [
     "bom dia",
     "apres midi",
 ];
-const NEXT: Words =
-    Words("next coming proximo proxima viene nachsten nachster kommenden prochain prossimo prossima vem");
-const LAST: Words = Words("last pasado letzten letzter vergangenen dernier scorso scorsa passado passada");
+const NEXT: Words = Words(
+    "next coming proximo proxima viene nachste nachsten nachster kommende kommenden prochaine prochain prossimo prossima vem",
+);
+const LAST: Words = Words(
+    "last pasado pasada derniere letzte letzten letzter vergangenen dernier scorso scorsa passado passada",
+);
 const AHEAD: Words = Words("in en dentro dans tra fra daqui em");
 const AGO: Words = Words("ago hace vor y fa ha faz atras");
 const DAYS: Words = Words("day days dia dias tag tagen jour jours giorno giorni");
@@ -90,9 +93,19 @@ pub(super) fn read(reader: &Reader<'_>, text: &str) -> Option<Reading<String>> {
         dates.dedup();
         reading = Reading::Unsure(dates);
     }
-    let is_alone =
-        rest.iter().all(|word| AROUND_DATES.has(word) || reader.is_harmless(word) && !number::is_unit(word));
+    let is_alone = rest.iter().all(|word| {
+        let is_neutral = GRAMMAR.has(word) || reader.is_harmless(word) || reader.echoes_question(word);
+        AROUND_DATES.has(word)
+            || is_neutral && !number::is_unit(word)
+            || parts.names_week() && WEEKS.has(word)
+    });
     Some(reading.sure_only_if(is_alone).filter_map(|date| Some(date.to_string())))
+}
+
+/// Whether a text leaves its month open, as the correction in "25 April, sorry, the 26th" does.
+pub(super) fn is_only_day(text: &str, language: Language) -> bool {
+    let parts = Parts::of(text, language);
+    parts.numbers.len() == 1 && parts.months.is_empty() && parts.direction.is_none()
 }
 
 impl Parts {
@@ -122,6 +135,15 @@ impl Parts {
             parts.add(word, language);
         }
         parts
+    }
+
+    /// Whether the answer is like "Tuesday next week".
+    fn names_week(&self) -> bool {
+        self.direction.is_some()
+            && WEEKS.has_any(&self.rest)
+            && self.numbers.is_empty()
+            && self.offsets.is_empty()
+            && !Words("a una une eine einer uma").has_any(&self.rest)
     }
 
     fn add(&mut self, word: String, language: Language) {
@@ -223,6 +245,12 @@ fn by_weekday(reader: &Reader<'_>, parts: &Parts, today: Date) -> Option<Reading
     let within_week = i64::from(parts.weekdays.first()? - weekday(today));
     let next = add_days(today, if within_week > 0 { within_week } else { within_week + 7 })?;
     let last = add_days(today, if within_week < 0 { within_week } else { within_week - 7 })?;
+    if parts.names_week() {
+        let shift = if parts.direction == Some(Dates::Future) { 7 } else { -7 };
+        // People disagree about the week to which a Sunday belongs.
+        let has_sunday = weekday(today) == 7 || parts.weekdays.contains(&7);
+        return Some(Reading::new(add_days(today, within_week + shift)?, !has_sunday));
+    }
     Some(match (parts.direction, reader.tense()) {
         // On a Wednesday, people disagree about "next Friday" and "last Monday".
         (Some(Dates::Future), _) if within_week > 0 => Reading::Unsure(vec![next, add_days(next, 7)?]),
@@ -316,13 +344,19 @@ fn with_year(reader: &Reader<'_>, parts: &Parts, month: i8, day: i8, today: Date
     Some(Reading::new(date, is_fixed && date == nearest))
 }
 
-/// A day without a month is the nearest one. That is a guess, unless a weekday agrees.
+/// A day without a month is the nearest one. That is a guess, unless a weekday agrees or the tense puts it in this
+/// month.
 fn with_month(reader: &Reader<'_>, parts: &Parts, day: i8, today: Date) -> Option<Reading<Date>> {
     let near = (-31..=31).filter_map(|days| add_days(today, days));
     let fitting = near.filter(|date| date.day() == day && lies_in(reader.tense(), *date, today));
     let date = fitting.min_by_key(|date| date.duration_since(today).abs())?;
+    let is_this_month = reader.tense() != Dates::Any
+        && date.month() == today.month()
+        && date != today
+        && parts.direction.is_none()
+        && Words("st nd rd th el dia le il").has_any(&parts.rest);
     (!reader.asks_for_birth())
-        .then(|| Reading::new(date, !parts.weekdays.is_empty() || !parts.offsets.is_empty()))
+        .then(|| Reading::new(date, is_this_month || !parts.weekdays.is_empty() || !parts.offsets.is_empty()))
 }
 
 fn lies_in(dates: Dates, date: Date, today: Date) -> bool {

@@ -6,7 +6,7 @@ use crate::plain::words;
 
 const BEFORE_ADDRESSES: Words = Words(
     "email mail mailto address try correo direccion adresse unter courriel sur indirizzo endereco \
-    usa use utilise utilisez",
+    usa use utilise utilisez under via mails emails auf chez",
 );
 const SPELLED_SIGNS: [(Words, &str); 2] = [
     (Words("at (at) [at] arroba arobase chiocciola"), "@"),
@@ -77,7 +77,8 @@ fn lost_beginning(reader: &Reader<'_>, before: &str) -> Option<String> {
 /// The ". uk" of "ana@example.co. uk".
 fn lost_end(reader: &Reader<'_>, after: &str) -> Option<String> {
     let line = after.lines().next()?;
-    let word = only(words(line).into_iter().filter(|word| !COURTESY.has(word)))?;
+    let word =
+        only(words(line).into_iter().filter(|word| !COURTESY.has(word) && !Words("lg mfg cdt").has(word)))?;
     let gap = line.split(char::is_alphanumeric).next()?.trim();
     let is_part = word.len() <= 2 || word.len() == 3 && !reader.is_harmless(&word);
     (is_part && ["", ".", ","].contains(&gap)).then(|| format!("{}{word}", gap.replace(',', ".")))

@@ -13,6 +13,7 @@ mod language;
 mod number;
 mod number_words;
 mod phone;
+mod remark;
 mod tense;
 mod text;
 mod today;
@@ -103,13 +104,27 @@ impl<'a> Reader<'a> {
 
     pub(crate) fn read(&self, typed: &str) -> Reading {
         let whole = self.read_whole(typed);
-        if matches!(whole, Reading::Sure(_)) || self.question.expects == Expected::Choice {
+        if matches!(whole, Reading::Sure(_)) {
             return whole;
         }
-        let text = text::own_words(typed, &[]);
+        let text = text::own_words(typed, &self.question.choices);
+        if text.chars().count() > ANSWER_MAX {
+            return whole;
+        }
+        if let Some(value) = remark::stated_value(self, &text) {
+            return Reading::Sure(value);
+        }
+        if self.question.expects == Expected::Choice {
+            return whole;
+        }
         let Some((former, corrected)) = correction::split(&text) else { return whole };
-        let is_complete =
-            self.question.expects != Expected::Code || correction::is_complete(former, corrected);
+        let is_complete = match self.question.expects {
+            Expected::Code => correction::is_complete(former, corrected),
+            Expected::Date => {
+                !date::is_only_day(corrected, self.language) || date::is_only_day(former, self.language)
+            }
+            _ => true,
+        };
         match self.read_whole(corrected) {
             Reading::Sure(value) => Reading::new(value, is_complete),
             Reading::Unsure(_) => whole,
@@ -151,6 +166,11 @@ impl<'a> Reader<'a> {
     /// Whether the question has this word, perhaps with another ending.
     fn is_in_question(&self, word: &str) -> bool {
         self.question_words.iter().any(|asked| text::is_same_stem(asked, word))
+    }
+
+    /// Whether a word is another form of one in the question, as "cobrado" is of "cobraron".
+    fn echoes_question(&self, word: &str) -> bool {
+        !self.raises_doubt(word) && self.question_words.iter().any(|asked| text::shares_root(asked, word))
     }
 
     /// Whether a word leaves the meaning of a value beside it as it is.

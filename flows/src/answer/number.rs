@@ -2,7 +2,7 @@
 
 use super::language::Language;
 use super::text::has_digit;
-use super::vocabulary::{COURTESY, Words};
+use super::vocabulary::{AMOUNT_VERBS, COURTESY, GRAMMAR, Words};
 use super::{Reader, Reading, number_words};
 use crate::facts::Value;
 use crate::plain::{plain, words};
@@ -91,6 +91,8 @@ pub(super) fn read(reader: &Reader<'_>, text: &str) -> Option<Reading> {
     let is_other_number = before.contains('#')
         || words_before.last().is_some_and(|word| BEFORE_OTHER_NUMBERS.has(word))
         || next == "am";
+    // After a number, a short word such as "ha" is a unit.
+    let is_scale_clear = is_scale_clear && !(next.len() == 2 && GRAMMAR.has(&next));
     let mut around = [words_before, words_after].concat();
     let currencies = [('€', "eur"), ('$', "usd"), ('£', "gbp")];
     around.extend(
@@ -184,7 +186,9 @@ fn decimal(digits: &str, decimal_sign: char) -> Option<Reading<String>> {
     };
     let (last_group, other_groups) = groups.split_last()?;
     let whole = is_grouped(&groups, &signs).then(|| groups.concat());
-    let has_fraction = ".,".contains(*last_sign)
+    // Spain also writes cents after an apostrophe.
+    let has_cents = *last_sign == '\'' && decimal_sign == ',' && last_group.len() == 2;
+    let has_fraction = (".,".contains(*last_sign) || has_cents)
         && !other_signs.contains(last_sign)
         && is_grouped(other_groups, other_signs);
     let fraction = has_fraction.then(|| format!("0{}.{last_group}", other_groups.concat()));
@@ -210,6 +214,17 @@ pub(super) fn is_unit(word: &str) -> bool {
     units().any(|unit| unit.has(word))
 }
 
+/// Whether a word after a number says what it counts or measures.
+pub(super) fn names_quantity(reader: &Reader<'_>, word: &str) -> bool {
+    is_unit(word) || word.len() > 3 && (AROUND_NUMBERS.has(word) || reader.is_in_question(word))
+}
+
+/// Whether two words name one unit.
+pub(super) fn is_same_unit(one: &str, other: &str) -> bool {
+    let data = [Words("gb go giga gigas gig gigs"), Words("mb mo mega megas mbit mbps")];
+    units().chain(data).any(|unit| unit.has(one) && unit.has(other))
+}
+
 /// Whether the number is still the answer with this word beside it.
 fn leaves_number(reader: &Reader<'_>, word: &str) -> bool {
     let asked = &reader.question_words;
@@ -222,7 +237,13 @@ fn leaves_number(reader: &Reader<'_>, word: &str) -> bool {
             false
         }
         Some(_) => COMMON_UNITS.iter().any(|unit| unit.has(word)),
-        None => AROUND_NUMBERS.has(word) || reader.is_harmless(word),
+        None => {
+            AROUND_NUMBERS.has(word)
+                || GRAMMAR.has(word)
+                || AMOUNT_VERBS.has_form(word) && !HOW_MANY.has_any(asked)
+                || reader.is_harmless(word)
+                || reader.echoes_question(word)
+        }
     }
 }
 

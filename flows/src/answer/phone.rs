@@ -23,8 +23,9 @@ pub(super) fn read(reader: &Reader<'_>, text: &str) -> Option<Reading<String>> {
     let (before, after) = text.split_once(run)?;
 
     let has_doubt = words(text).iter().any(|word| reader.raises_doubt(word));
-    let has_extension =
-        words(after).iter().any(|word| EXTENSIONS.has(word.trim_end_matches(char::is_numeric)));
+    // Without digits, an "x" is a kiss.
+    let has_extension = words(after) != ["x"]
+        && words(after).iter().any(|word| EXTENSIONS.has(word.trim_end_matches(char::is_numeric)));
     let introduction = words(before.rsplit(char::is_numeric).next()?);
     let is_attached =
         before.trim_end_matches('-').ends_with(char::is_alphabetic) || after.starts_with(char::is_alphabetic);

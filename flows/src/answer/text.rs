@@ -77,6 +77,13 @@ fn is_salutation(line: &[String]) -> bool {
 
 fn is_closing(line: &str) -> bool {
     let (closing, name) = line.split_once(',').unwrap_or((line, ""));
+    // The name may follow without a comma, as in "MfG Ute Lang".
+    let mut divisions = line.match_indices(' ').take(3).map(|(at, _)| line.split_at(at));
+    is_closing_with_name(closing, name)
+        || divisions.any(|(closing, name)| is_closing_with_name(closing, name))
+}
+
+fn is_closing_with_name(closing: &str, name: &str) -> bool {
     let closing = words(closing);
     let is_formula = CLOSINGS.has_any(&closing)
         && closing.iter().all(|word| CLOSINGS.has(word) || WITH_CLOSINGS.has(word));
@@ -150,6 +157,26 @@ pub(super) fn is_same_stem(one: &str, other: &str) -> bool {
     let (short, long) = if one.len() < other.len() { (one, other) } else { (other, one) };
     let is_plural = long.strip_prefix(short).is_some_and(|ending| Words("s es e n en").has(ending));
     one == other || short.len() >= 3 && is_plural
+}
+
+/// Whether two words differ only in their grammatical endings.
+pub(super) fn shares_root(one: &str, other: &str) -> bool {
+    const ROOT_MIN: usize = 4;
+    const ENDINGS: Words = Words(
+        "a e i o s t d ed es en et er ez ee ar ir ei ou ing ado ada ido ida ato ata ati are ons amos emos iamo aron aram",
+    );
+    let is_ending = |rest: &str| rest.is_empty() || ENDINGS.has(rest);
+    (ROOT_MIN..=one.len())
+        .filter_map(|length| one.split_at_checked(length))
+        .any(|(root, ending)| other.strip_prefix(root).is_some_and(is_ending) && is_ending(ending))
+}
+
+/// Whether `short` is a word with letters left out, as "kdnr" is of "kundennummer".
+pub(super) fn is_abbreviation(short: &str, word: &str) -> bool {
+    let mut letters = word.chars();
+    short.len() >= 2
+        && short.chars().next() == word.chars().next()
+        && short.chars().all(|letter| letters.any(|own| own == letter))
 }
 
 /// The parts of a text between its line breaks and punctuation. A sign within a word divides nothing.

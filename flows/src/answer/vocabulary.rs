@@ -9,6 +9,16 @@ impl Words {
         self.0.split(' ').any(|known| known == word)
     }
 
+    /// Whether a word is a form of one of these.
+    pub(super) fn has_form(self, word: &str) -> bool {
+        self.0.split(' ').any(|known| known == word || super::text::shares_root(known, word))
+    }
+
+    /// Whether one of these is a part of a word, such as a compound.
+    pub(super) fn has_part_of(self, word: &str) -> bool {
+        self.0.split(' ').any(|part| word.contains(part))
+    }
+
     pub(super) fn has_any(self, words: &[String]) -> bool {
         words.iter().any(|word| self.has(word))
     }
@@ -22,7 +32,7 @@ pub(super) const COURTESY: Words = Words(
     per favore piacere grazie ciao salve buongiorno buonasera certo allora \
     obrigado obrigada obg pf pfv ola oi sim entao \
     unfortunately leider bjr malheureusement purtroppo infelizmente \
-    hiya moin gruezi servus",
+    hiya gruezi servus sff pfvr xfa saludos saluti cordialement",
 );
 
 /// Articles, pronouns and verbs that introduce an answer.
@@ -39,6 +49,20 @@ pub(super) const FILLERS: Words = Words(
     sao foi sou o os as uma meu minha eu quero gostaria preciso prefiro tenho pra do da no na em com segue \
     were them fueron serian nehm eccolo eccola pro foram pode ser \
     can sie agit direi dovrebbe essere simply simplemente einfach simplement semplicemente simplesmente",
+);
+
+/// Auxiliary verbs, pronouns and articles that carry no meaning beside a number or a date. They do matter beside an
+/// e-mail address or a code, where they could be a part of it.
+pub(super) const GRAMMAR: Words = Words(
+    "has had been do did they he ha han hemos habeis sido nos se les estan tenemos seran puedo \
+    hat haben wurde wurden werden sein uns einem einer im kann ont avons avez ete serait fait peux \
+    hanno abbiamo avete stato stata stati erano sarebbe ci nel posso tem temos seremos sao",
+);
+
+/// Verbs of paying, charging and showing, which state an amount in any of their forms.
+pub(super) const AMOUNT_VERBS: Words = Words(
+    "pay charge billed spent cost pagar cobrar cargar costar zahlen gezahlt berechnet kosten betragt \
+    payer prelever debiter couter pagare addebitare speso custar",
 );
 
 /// Words that name a value without saying which.

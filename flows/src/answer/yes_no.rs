@@ -5,7 +5,7 @@ use super::vocabulary::{COURTESY, HEDGES, NEGATIONS, Words};
 use super::{Language, Reader};
 use crate::plain::words;
 
-const YES: Words = Words("yes yeah yep yup yea si sip ja jawohl jep jo oui ouais sim");
+const YES: Words = Words("yes yeah yep yup yea si sip ja jawohl jep jap jup jo oui ouais sim");
 const NO: Words = Words("no nope nah nop nein nee non nan nao");
 /// These agree when they stand alone. Before other words they may only begin a sentence.
 const AGREEMENT: Words = Words(
@@ -28,22 +28,8 @@ const RESERVATIONS: Words = Words(
 pub(super) fn bare(text: &str) -> Option<bool> {
     let typed: Vec<String> = words(text).iter().map(|word| without_drawl(word)).collect();
     let phrase = typed.join(" ");
-    if [
-        "not yet",
-        "todavia no",
-        "aun no",
-        "noch nicht",
-        "pas encore",
-        "non ancora",
-        "ainda nao",
-        "leider nicht",
-        "not really",
-        "afraid not",
-        "pas du tout",
-        "para nada",
-        "per niente",
-    ]
-    .contains(&phrase.as_str())
+    if is_denial(&typed) && !text.contains(['?', '👍', '👌', '✅', '✔'])
+        || ["not really", "afraid not", "pas du tout", "para nada", "per niente"].contains(&phrase.as_str())
     {
         return Some(false);
     }
@@ -67,9 +53,26 @@ pub(super) fn bare(text: &str) -> Option<bool> {
     (is_yes != is_no && typed.iter().all(is_known) && !text.contains('?')).then_some(is_yes)
 }
 
+/// Whether the words are only negations with "yet", "still" or "sadly", in any order.
+fn is_denial(typed: &[String]) -> bool {
+    const ADVERBS: Words = Words(
+        "yet still sadly unfortunately todavia aun noch immer leider encore toujours malheureusement \
+        ancora purtroppo ainda infelizmente",
+    );
+    let denies = |word: &String| NO.has(word) || Words("not nicht pas").has(word);
+    // "Nicht immer" and "pas toujours" mean "not always".
+    let is_partial = typed
+        .windows(2)
+        .any(|pair| Words("nicht pas").has(&pair[0]) && Words("immer toujours").has(&pair[1]));
+    ADVERBS.has_any(typed)
+        && typed.iter().any(denies)
+        && typed.iter().all(|word| denies(word) || ADVERBS.has(word))
+        && !is_partial
+}
+
 /// The meaning of a yes or no with an explanation, such as "No, it is still broken".
 pub(super) fn explained(text: &str, reader: &Reader<'_>) -> Option<bool> {
-    let typed = words(text);
+    let typed: Vec<String> = words(text).iter().map(|word| without_drawl(word)).collect();
     let first_clause = *clauses(text).first()?;
     let echoes_question = |word: &String| {
         reader.question_words.iter().any(|asked| asked.len() > 4 && strsim::osa_distance(asked, word) <= 1)
@@ -84,6 +87,8 @@ pub(super) fn explained(text: &str, reader: &Reader<'_>) -> Option<bool> {
             (!has_other_meaning || rest.iter().all(echoes_question)).then_some((true, 1))?
         }
         (None, [first, second, ..]) if NO.has(first) && THANKS.has(second) => (false, 2),
+        // Unlike "no", these words cannot negate the next one.
+        (None, [first, ..]) if Words("nope nah nein nee").has(first) => (false, 1),
         // Portuguese repeats the verb: "sou sim".
         (None, [_, last]) if last == "sim" => (true, 0),
         _ => return None,
@@ -112,5 +117,6 @@ fn without_drawl(word: &str) -> String {
     let mut letters: Vec<char> = word.chars().collect();
     letters.dedup();
     let short: String = letters.into_iter().collect();
+    let short = if short == "sisi" { "si".to_owned() } else { short };
     if YES.has(&short) || short == "no" { short } else { word.to_owned() }
 }

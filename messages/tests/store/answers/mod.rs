@@ -1,6 +1,6 @@
 //! Typed answers to a flow's questions, with the real readers of addresses.
 //!
-//! The two sets are model-written and model-labelled, without a look at the code. `expected` is null where the flow
+//! The sets are model-written and model-labelled, without a look at the code. `expected` is null where the flow
 //! should ask again. Some of their phone numbers may be in use: never contact them.
 
 use flows::cases::{self, Case};
@@ -86,7 +86,8 @@ fn an_answer_is_taken_whole_or_confirmed_or_asked_again() {
     assert!(wrong.is_empty(), "{wrong:#?}");
 }
 
-fn check_set(name: &str) {
+/// Asserts that no answer is misread, and returns the percentage that is taken at once, rounded down.
+fn check_none_is_misread(name: &str) -> usize {
     let rows: Vec<Labelled> = file(name).lines().map(|line| serde_json::from_str(line).unwrap()).collect();
     let (mut taken, mut confirmed, mut wrong) = (0, 0, Vec::new());
     for row in &rows {
@@ -117,7 +118,13 @@ fn check_set(name: &str) {
         wrong.len()
     );
     assert!(wrong.is_empty(), "{wrong:#?}");
-    assert!(all >= 200 && taken * 100 >= all * 70, "{taken} of {all}");
+    assert!(all >= 200, "{all} answers");
+    taken * 100 / all
+}
+
+fn check_set(name: &str) {
+    let percentage = check_none_is_misread(name);
+    assert!(percentage >= 70, "{percentage} % are taken at once");
 }
 
 #[test]
@@ -128,4 +135,16 @@ fn of_the_first_set_none_is_misread_and_most_are_taken_at_once() {
 #[test]
 fn of_the_second_set_none_is_misread_and_most_are_taken_at_once() {
     check_set("set-2.jsonl");
+}
+
+#[test]
+fn of_the_third_set_none_is_misread_and_most_are_taken_at_once() {
+    check_set("set-3.jsonl");
+}
+
+/// Unlike the others, this set did not shape the readers. They take 151 of its 216 answers at once, which is just
+/// below 70 %. Do not add words for it: it measures how they read unseen answers.
+#[test]
+fn of_the_fourth_set_none_is_misread() {
+    check_none_is_misread("set-4.jsonl");
 }
