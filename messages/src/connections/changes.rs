@@ -70,7 +70,7 @@ pub async fn save(tx: &mut Tx, domain: &str, change: Change) -> Result<Saved> {
     tx.run(sql, args![id, domain, name, service, Json(&settings), sealed, shows_records]).await?;
     if former.is_some_and(|former| *former.settings != settings || stored != credentials) {
         resume(tx, &id).await?;
-        health::forget(tx, domain, &id).await?;
+        health::clear(tx, domain, &id).await?;
     }
     tx.wake(Topic::Directory(domain));
     Ok(Saved { id, signing_secret })

@@ -141,7 +141,16 @@ pub(crate) fn record_obstacle(tx: &mut Tx, rule: &str, position: i64, obstacle: 
     Subject { kind: Kind::Rule, id: rule.to_owned(), position }.record(tx, Some(sign));
 }
 
-/// Forgets the health of a connection or rule that was changed or deleted.
+/// Clears the health of a changed connection. The time of the last warning stays: a request that is still under way
+/// with the former credentials must not cause a second one.
+pub async fn clear(tx: &mut Tx, domain: &str, id: &str) -> Result {
+    tx.wake(Topic::Directory(domain));
+    let sql = "UPDATE automation_health SET succeeded_at = NULL, failing_since = NULL, failures_in_a_row = 0,
+        is_lasting = 0, cause = '', detail = '' WHERE subject = $1";
+    tx.run(sql, args![id]).await
+}
+
+/// Forgets the health of a deleted connection, or of a rule that was changed or deleted.
 pub async fn forget(tx: &mut Tx, domain: &str, id: &str) -> Result {
     tx.wake(Topic::Directory(domain));
     tx.run("DELETE FROM automation_health WHERE subject = $1", args![id]).await

@@ -59,6 +59,11 @@ async fn health_seldom_writes_and_warns_once_a_day() {
             writes(&shop, &id, &comes_and_goes, HOUR_MS).await;
             assert_eq!(shop.rows("job").await, mails);
         }
+
+        save(&shop, &id, "https://shop.test", "two").await.unwrap();
+        assert!(health::lasting(&shop.store, Some(DOMAIN)).await.unwrap().is_empty());
+        health::note(&shop.store, &id, Some(&wrong)).await.unwrap();
+        assert_eq!(shop.rows("job").await, 2, "a late failure of the former credentials");
     }
 }
 

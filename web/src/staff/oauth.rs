@@ -194,7 +194,7 @@ async fn keep_at_connection(
         Ok(token) => {
             connections::replace_credential(&tx, connection, name, None, token).await?;
             connections::resume(&tx, &connection.id).await?;
-            connections::health::forget(&mut tx, &connection.domain, &connection.id).await?;
+            connections::health::clear(&mut tx, &connection.domain, &connection.id).await?;
         }
         Err(fault) => connections::health::record_test(&mut tx, &connection.id, Some(fault)),
     }
