@@ -1151,6 +1151,9 @@ repeats_are_safe: boolean,
  * Its own address.
  */
 address: string,
+/**
+ * Other addresses that lead to it.
+ */
 aliases: Array<string>,
 /**
  * Its signature, as HTML.
@@ -1194,6 +1197,12 @@ fields: { [key in string]: string }, };
  * The cause of a failed attempt. Pages have its texts as `cause.WORD` and `remedy.WORD`.
  */
 type Cause = "cluster" | "not_routed" | "store" | "unreachable" | "app_failed" | "throttled" | "refused" | "gone" | "redirected" | "private_address" | "bad_address" | "provider_down" | "provider_busy" | "credentials" | "encryption" | "signature" | "unreadable" | "no_answer" | "rejected" | "too_large" | "file_gone" | "blocked" | "ignored" | "no_recipient" | "opted_out" | "window_closed" | "filtered" | "blocked_country" | "no_mms" | "unregistered" | "restricted" | "silent" | "not_allowed" | "other_service" | "not_my_domain" | "no_run_as_user" | "no_external_id" | "unknown_field" | "several_cases" | "record_busy" | "quota_used" | "no_channel" | "declined" | "unsendable" | "exchange_down" | "exchange_refuses" | "port_taken" | "no_phone" | "restored";
+
+type ChangeCustomer = { conversation: ConversationId, email: string,
+/**
+ * The name for a new contact. A known contact keeps its own.
+ */
+name: string, };
 
 type ChangePassword = { current: string, password: string, };
 
@@ -1452,6 +1461,12 @@ type Contact = { id: ContactId, visitor: number, name: string, link: string, mer
  */
 type ContactId = string;
 
+type ContactsOfPerson = { id: ContactId,
+/**
+ * Other contacts that are the same person.
+ */
+also: Array<ContactId>, };
+
 /**
  * The parts of a chat's context that the widget knows.
  */
@@ -1545,6 +1560,57 @@ fields: Array<CrmField>,
 open: Array<CrmOpenItem>, };
 
 /**
+ * The most that may be used in a day.
+ */
+type DailyLimit = {
+/**
+ * For all customers together.
+ */
+total: number | null,
+/**
+ * For one customer.
+ */
+per_customer: number | null, };
+
+/**
+ * One limit of a touchpoint, bot or connection.
+ */
+type DailyLimitEntry = {
+/**
+ * The id of the touchpoint, bot or connection.
+ */
+id: string,
+/**
+ * Its name.
+ */
+name: string,
+/**
+ * What is counted.
+ */
+kind: DailyLimitKind,
+/**
+ * The numbers that an administrator has set.
+ */
+limit: DailyLimit,
+/**
+ * The numbers that apply otherwise. An absent one means no limit.
+ */
+default: DailyLimit,
+/**
+ * Today's use, rounded up.
+ */
+used: number,
+/**
+ * Whether the total is used up.
+ */
+is_reached: boolean, };
+
+/**
+ * What a daily limit counts.
+ */
+type DailyLimitKind = "automatic_sms" | "automatic_messages" | "agent_messages" | "calls" | "uploads" | "bot_turns" | "mails" | "requests";
+
+/**
  * A ticket or a case.
  */
 type DeedLink = { id: string, url: string, };
@@ -1611,7 +1677,7 @@ type Detach = { id: ContactId, kind: AddressKind, normal: string, typed: string,
 /**
  * The context that an agent sees. A visitor's is unproven.
  */
-type Details = { sender_check?: SenderCheck, properties?: { [key in string]: string },
+type Details = {
 /**
  * The subject.
  */
@@ -1655,7 +1721,15 @@ form: { [key in string]: string },
 /**
  * Data of the site or app.
  */
-data: { [key in string]: string }, };
+data: { [key in string]: string },
+/**
+ * Present if an unverified e-mail address led to the contact.
+ */
+sender_check?: SenderCheck,
+/**
+ * The properties that flows set while the sender was unverified. They do not change the contact.
+ */
+properties?: { [key in string]: string }, };
 
 /**
  * The side that begins an exchange.
@@ -1665,10 +1739,6 @@ type Direction = "in" | "out" | "standing";
 /**
  * The facts that all screens use.
  */
-type DailyLimit = { total: number | null, per_customer: number | null, };
-type DailyLimitEntry = { id: string, name: string, kind: DailyLimitKind, limit: DailyLimit, default: DailyLimit, used: number, is_reached: boolean, };
-type DailyLimitKind = "automatic_sms" | "automatic_messages" | "agent_messages" | "calls" | "uploads" | "bot_turns" | "mails" | "requests";
-type SaveDailyLimit = { id: string, kind: DailyLimitKind, limit: DailyLimit, };
 type Directory = { user: User,
 /**
  * The user's signature for letters, as HTML.
@@ -1710,6 +1780,9 @@ notices: Array<Health>,
  * The same of connections and rules.
  */
 automation_notices: Array<AutomationNotice>,
+/**
+ * For administrators: the end of the day, while a daily limit is reached.
+ */
 daily_limit_until: number | null,
 /**
  * The connections whose records stand beside a conversation.
@@ -1807,12 +1880,10 @@ retention_days: number,
  * The same for the facts of reports, which stay at least as long as conversations.
  */
 facts_retention_days: number,
+/**
+ * Days that a contact without a stored conversation is kept; 0 keeps it for ever.
+ */
 contact_retention_days: number, };
-type ChangeCustomer = { conversation: ConversationId, email: string, name: string, };
-type ContactsOfPerson = { id: ContactId, also: Array<ContactId>, };
-type RelatedContact = { contact: Contact, address: string, is_unverified: boolean, conversations: number, };
-type RelatedContacts = { rows: Array<RelatedContact>, more: boolean, };
-type SenderCheck = "unverified" | "confirmed_by_agent" | "confirmed";
 
 type EarlierKey = { key: ImportKey, line: number, };
 
@@ -2838,6 +2909,8 @@ queue: string, };
  */
 type Id<T = string> = { id: T, };
 
+type ImportAssignment = { title: string, column: ImportColumn | null, };
+
 /**
  * A value that a row sets.
  */
@@ -2854,6 +2927,8 @@ before: string,
  * The new value.
  */
 after: string, };
+
+type ImportColumn = "name" | "first_name" | "last_name" | "email" | "role" | "queues" | "phone" | "id" | "contact" | "link" | { "field": string } | "collection" | "channel" | "language" | "text";
 
 /**
  * A place between two rows, with all that is needed to read on from it.
@@ -2872,17 +2947,20 @@ lines: number,
  */
 rows: number, encoding: ImportEncoding, delimiter: ImportDelimiter, titles: Array<string>, };
 
-type ImportAssignment = { title: string, column: ImportColumn | null, };
-
-type ImportColumn = "name" | "first_name" | "last_name" | "email" | "role" | "queues" | "phone" | "id" | "contact" | "link" | { "field": string } | "collection" | "channel" | "language" | "text";
-
-type ImportHeading = { title: string, example: string, column: ImportColumn | null, };
-
 type ImportDelimiter = "comma" | "semicolon" | "tab" | "bar";
 
 type ImportEncoding = "bytes" | "utf16_le" | "utf16_be";
 
 type ImportExamples = { id: string, file: ExamplesFile, };
+
+/**
+ * A column of the file, as the user sees it when assigning columns.
+ */
+type ImportHeading = { title: string,
+/**
+ * One of its first values.
+ */
+example: string, column: ImportColumn | null, };
 
 /**
  * A hash of something that names a record, such as an e-mail address. It fits a number of JavaScript.
@@ -2919,13 +2997,17 @@ missing_queues: Array<string>, next: ImportCursor,
  */
 entry: string, };
 
-type ImportRow = { line: number, name: string, outcome: ImportOutcome, changes: Array<ImportChange>, cause: Refusal | null,
+type ImportRow = { line: number, name: string, outcome: ImportOutcome, changes: Array<ImportChange>, cause: Refusal | null, notes: Array<Refusal>,
 /**
  * Hashes of what names its record.
  */
-keys: Array<ImportKey>, notes: Array<Refusal>, shared_keys: Array<ImportKey>, };
+keys: Array<ImportKey>,
+/**
+ * Those of them that another person's row may have too.
+ */
+shared_keys: Array<ImportKey>, };
 
-type ImportSlice = { headings_only: boolean, assigned: Array<ImportAssignment>, kind: ImportKind, options: ImportOptions,
+type ImportSlice = { kind: ImportKind, options: ImportOptions,
 /**
  * The name of the file, for the audit log.
  */
@@ -2950,6 +3032,14 @@ earlier: Array<EarlierKey>,
  * For a preview: only `next` is wanted.
  */
 count_only: boolean,
+/**
+ * For a preview: only `headings` is wanted.
+ */
+headings_only: boolean,
+/**
+ * The columns that the user has assigned by hand.
+ */
+assigned: Array<ImportAssignment>,
 /**
  * `entry` of the former slice that was stored.
  */
@@ -4130,6 +4220,40 @@ about: string,
  */
 code: string, values: { [key in string]: string }, };
 
+/**
+ * A contact that shares an e-mail address or a phone number with another.
+ */
+type RelatedContact = {
+/**
+ * A root contact.
+ */
+contact: Contact,
+/**
+ * The shared address or number.
+ */
+address: string,
+/**
+ * Whether it has no address of its own, and only gave this one in a form or an e-mail.
+ */
+is_unverified: boolean,
+/**
+ * The number of its stored conversations.
+ */
+conversations: number, };
+
+/**
+ * The contacts that are related to one.
+ */
+type RelatedContacts = {
+/**
+ * The first of them, oldest first.
+ */
+rows: Array<RelatedContact>,
+/**
+ * Whether there are more.
+ */
+more: boolean, };
+
 type ReleasedMessage = { conversation: ConversationId, };
 
 type RenewSecrets = { touchpoint: string,
@@ -5123,6 +5247,23 @@ credentials: { [key in string]: string },
 shows_records: boolean, };
 
 /**
+ * New numbers for a limit.
+ */
+type SaveDailyLimit = {
+/**
+ * The id of the touchpoint, bot or connection.
+ */
+id: string,
+/**
+ * What is counted.
+ */
+kind: DailyLimitKind,
+/**
+ * An absent number stands for the default.
+ */
+limit: DailyLimit, };
+
+/**
  * The settings that an administrator gives a touchpoint.
  */
 type SaveEntrance = {
@@ -5401,6 +5542,11 @@ id: string,
  * Otherwise it goes to the caller alone.
  */
 to_all: boolean, };
+
+/**
+ * What staff have said about the sender of an e-mail that the mail server did not verify.
+ */
+type SenderCheck = "unverified" | "confirmed_by_agent" | "confirmed";
 
 /**
  * A stored message.
