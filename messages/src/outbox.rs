@@ -10,37 +10,7 @@ use crate::{Result, Tx, replays};
 use flows::format::{Accept, Assign};
 use serde::{Deserialize, Serialize};
 
-words! {
-    /// A part of the queue with its own workers: a slow webhook holds up no routing.
-    pub enum Lane {
-        Cluster = "cluster",
-        Webhook = "webhook",
-        Intake = "intake",
-        Provider = "provider",
-        Media = "media",
-        Notice = "notice",
-        Flow = "flow",
-        /// The work of rules that needs the store alone.
-        Rule = "rule",
-        /// Their requests to connections.
-        Automation = "automation",
-    }
-}
-
-impl Lane {
-    /// All lanes.
-    pub const ALL: [Self; 9] = [
-        Self::Cluster,
-        Self::Webhook,
-        Self::Intake,
-        Self::Provider,
-        Self::Media,
-        Self::Notice,
-        Self::Flow,
-        Self::Rule,
-        Self::Automation,
-    ];
-}
+pub use crate::jobs::Lane;
 
 /// A file that is still at its provider.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]

@@ -17,8 +17,8 @@ use crate::runs::{self, Moment};
 use crate::signals::Topic;
 use crate::threads::{self, Details, Thread};
 use crate::{
-    ConversationId, Db, Result, Tx, calls, endings, entrances, lifecycle, new_id, ratings, resources,
-    restored, triggers, word_index,
+    ConversationId, Db, Result, Tx, calls, customer_change, endings, entrances, lifecycle, new_id, ratings,
+    resources, restored, triggers, word_index,
 };
 use channels::{Channel, Connector};
 
@@ -139,7 +139,7 @@ pub async fn arrive(
     at: i64,
 ) -> Result<Option<ConversationId>> {
     let own = match conversations::find(tx, &arrival.reference).await? {
-        Some(own) if contacts::customer_change::is_customer(tx, &own, &arrival.customer).await? => {
+        Some(own) if customer_change::is_customer(tx, &own, &arrival.customer).await? => {
             Some(conversations::lock(tx, &own.id).await?)
         }
         _ => None,

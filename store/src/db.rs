@@ -89,4 +89,22 @@ impl Db {
     pub async fn any(&self, sql: &str, parameters: Vec<Value>) -> Result<bool> {
         Ok(!self.query(sql, parameters).await?.is_empty())
     }
+
+    /// The time of the last restore before this instance started.
+    #[must_use]
+    pub fn restored_at(&self) -> Option<i64> {
+        self.restored_at
+    }
+
+    /// Set while the present work is a replay.
+    #[must_use]
+    pub fn replay(&self) -> Option<Replay> {
+        self.replay
+    }
+
+    /// The replay for a cause at this time, if that was before the last restore.
+    #[must_use]
+    pub fn replay_of(&self, original_at: i64) -> Option<Replay> {
+        (original_at < self.restored_at?).then_some(Replay { original_at })
+    }
 }

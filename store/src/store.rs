@@ -7,7 +7,7 @@ use crate::schema::Schema;
 use crate::seal::{self, Key};
 use crate::signals::{Signals, Signs, Subscription, Topic};
 use crate::sql::{Database, Dialect, Purpose, Value};
-use crate::{Bucket, Clock, Db, Error, Location, Result, Tx, copy};
+use crate::{Bucket, Clock, Db, Error, Location, Replay, Result, Tx, copy};
 use std::ops::Deref;
 use std::path::Path;
 use std::sync::Arc;
@@ -140,6 +140,21 @@ impl Store {
     #[must_use]
     pub fn subscribe(&self, topic: impl Topic) -> Subscription {
         self.signals.subscribe(topic.name())
+    }
+
+    /// The same store, aware of its last restore.
+    #[must_use]
+    pub fn with_restore(mut self, restored_at: Option<i64>) -> Self {
+        self.db.restored_at = restored_at;
+        self
+    }
+
+    /// A handle whose transactions all belong to this replay, if one is given.
+    #[must_use]
+    pub fn replaying(&self, replay: Option<Replay>) -> Self {
+        let mut store = self.clone();
+        store.db.replay = replay.or(self.replay);
+        store
     }
 }
 

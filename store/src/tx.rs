@@ -127,6 +127,16 @@ impl Tx {
         self.database.announce(self.topics.into_iter().collect());
         Ok(())
     }
+
+    /// Sets the replay that the following writes belong to.
+    pub fn set_replay(&mut self, replay: Option<Replay>) {
+        self.db.replay = replay;
+    }
+
+    /// Gives the time of the cause of the following writes. They are a replay if it was before the last restore.
+    pub fn set_cause_time(&mut self, at: i64) {
+        self.set_replay(self.replay_of(at));
+    }
 }
 
 impl Deref for Tx {

@@ -2,7 +2,7 @@
 
 use crate::address::{Address, Kind};
 use crate::conversations::{Conversation, Origin};
-use crate::{Db, Result, contacts};
+use crate::{Db, Result, contacts, threads};
 use automations::Proven;
 
 /// [`contacts::proven_addresses`], by kind. An agent can write to anybody, so an outbound conversation has none until its
@@ -17,8 +17,9 @@ pub async fn proven(db: &Db, conversation: &Conversation) -> Result<Proven> {
     {
         return Ok(proven);
     }
+    let details = threads::get(db, &conversation.thread).await?.details(db)?;
     for Address { kind, normal, .. } in
-        contacts::proven_addresses(db, &conversation.contact, &conversation.thread).await?
+        contacts::proven_addresses(db, &conversation.contact, &conversation.thread, &details).await?
     {
         match kind {
             Kind::Id => proven.ids.push(normal),

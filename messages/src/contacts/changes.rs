@@ -81,7 +81,7 @@ pub(crate) async fn note_unverified(
 }
 
 /// Creates an empty contact. It gets a new key, or a copy of another contact's.
-pub(super) async fn create(tx: &Tx, account: &str, key_of: Option<&Contact>) -> Result<ContactId> {
+pub(crate) async fn create(tx: &Tx, account: &str, key_of: Option<&Contact>) -> Result<ContactId> {
     let sql = "UPDATE account SET last_visitor = last_visitor + 1 WHERE id = $1 RETURNING last_visitor";
     let visitor: i64 = tx.one(sql, args![account]).await?.ok_or(Error::Unknown("account"))?;
     let id = ContactId::from(new_id());

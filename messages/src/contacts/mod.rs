@@ -2,11 +2,9 @@
 
 pub mod bulk;
 mod changes;
-pub mod customer_change;
 mod proven;
 mod record;
 pub mod related;
-pub mod retention;
 pub mod search;
 pub(crate) mod unverified;
 pub mod vouching;

@@ -6,8 +6,8 @@
 use super::record::{self, Authority, Contact};
 use super::vouching;
 use crate::address::Address;
-use crate::details::SenderCheck;
-use crate::{ContactId, Db, Result, ThreadId, seal, threads};
+use crate::details::{Details, SenderCheck};
+use crate::{ContactId, Db, Result, ThreadId, seal};
 
 /// The last contact of a chain of the company's merges within a family.
 pub(crate) fn proved_contact<'a>(family: &'a [Contact], mut id: &'a ContactId) -> &'a ContactId {
@@ -21,9 +21,13 @@ pub(crate) fn proved_contact<'a>(family: &'a [Contact], mut id: &'a ContactId) -
 }
 
 /// The proven addresses of a thread's customer. Those that were last given for its own contact come first.
-pub async fn proven_addresses(db: &Db, contact: &ContactId, thread: &ThreadId) -> Result<Vec<Address>> {
-    let check = threads::get(db, thread).await?.details(db)?.sender_check;
-    if check.is_some_and(|check| check != SenderCheck::Confirmed) {
+pub async fn proven_addresses(
+    db: &Db,
+    contact: &ContactId,
+    thread: &ThreadId,
+    details: &Details,
+) -> Result<Vec<Address>> {
+    if details.sender_check.is_some_and(|check| check != SenderCheck::Confirmed) {
         return Ok(Vec::new());
     }
     let own = record::get(db, contact).await?;

@@ -1,10 +1,9 @@
 //! The contact of an e-mail whose sender is not verified. Staff see it, but the e-mail can neither read nor change it.
 
-use super::changes::{self, changed, create};
+use super::changes::{changed, create};
 use super::record::{self, Authority, Vouched};
 use crate::address::Address;
 use crate::sql::Json;
-use crate::threads::Thread;
 use crate::{ContactId, Result, ThreadId, Tx, seal};
 
 /// The contact that has an address. If there is none, a provisional one is created with this name.
@@ -37,16 +36,4 @@ async fn set_provisional_name(tx: &Tx, id: &ContactId, name: &str) -> Result {
 pub(crate) async fn limit_reach(tx: &Tx, thread: &ThreadId, address: &Address) -> Result {
     tx.run("UPDATE thread SET agent_address = $2 WHERE id = $1", args![thread, seal::hash(&address.normal)])
         .await
-}
-
-/// Sets a property for a flow. While the sender is unverified, the thread keeps it instead of the contact.
-pub(crate) async fn set_property(tx: &mut Tx, thread: &mut Thread, name: &str, value: &str) -> Result {
-    let mut details = thread.details(tx)?;
-    details.properties.remove(name);
-    if !details.is_sender_unverified() {
-        changes::set_property(tx, &thread.contact, name, value).await?;
-    } else if !value.is_empty() {
-        details.properties.insert(name.to_owned(), value.to_owned());
-    }
-    thread.set_details(tx, &details).await
 }

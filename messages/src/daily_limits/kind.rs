@@ -39,6 +39,21 @@ pub struct Limit {
 }
 
 impl Kind {
+    /// What is counted, in the words of an e-mail to administrators.
+    #[must_use]
+    pub fn label(self) -> &'static str {
+        match self {
+            Self::AutomaticSms => "automatic SMS",
+            Self::AutomaticMessages => "automatic messages",
+            Self::AgentMessages => "agents' messages",
+            Self::Calls => "calls",
+            Self::Uploads => "uploads",
+            Self::BotTurns => "bot turns",
+            Self::Mails => "e-mails",
+            Self::Requests => "requests",
+        }
+    }
+
     /// The limit until an administrator sets another. An absent number means no limit.
     #[must_use]
     pub fn default_limit(self) -> Limit {

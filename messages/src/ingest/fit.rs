@@ -1,11 +1,11 @@
 //! A provider's message, fitted to the store's limits. What does not fit is attached or marked.
 
-use super::media::Reference;
 use crate::attachments::Part;
 use crate::entrances::Entrance;
 use crate::files::{self, File, Missing, Rules, Upload};
 use crate::limits::{self, NAME_MAX, TEXT_MAX};
 use crate::message::{Draft, Mark};
+use crate::prepared::Reference;
 use crate::{Result, Store, letters};
 use channels::incoming::{Card, Envelope, Media, Message, Original, Source};
 

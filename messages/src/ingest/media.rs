@@ -5,15 +5,9 @@ use crate::deliveries::{self, Delivery, Source, State};
 use crate::files::{File, Missing, Upload};
 use crate::message::{self, View};
 use crate::outbox::{self, Fetch, Task};
+use crate::prepared::Reference;
 use crate::threads::{self, Thread};
 use crate::{Db, Error, Result, ThreadId, Tx, conversations};
-
-/// A file of a message that is about to be stored.
-#[derive(Clone, serde::Serialize, serde::Deserialize)]
-pub(crate) struct Reference {
-    pub(crate) position: usize,
-    pub(super) reference: String,
-}
 
 fn place(thread: &Thread, number: i64) -> String {
     format!("{}/reference", message::place(&thread.id, number))

@@ -7,7 +7,7 @@ mod farewell;
 mod fit;
 mod keywords;
 pub mod media;
-mod prepared;
+mod release;
 mod sender;
 mod statuses;
 mod thread;
@@ -15,8 +15,6 @@ mod written;
 
 pub use batch::{only_customer, take_all, take_all_in_order};
 pub use events::take;
+pub use release::release;
 pub use sender::name_sender;
 pub use thread::{Slot, write};
-
-pub(crate) use prepared::Prepared;
-pub(crate) use written::deliver_released;

@@ -1,7 +1,7 @@
 //! A message that a provider brings.
 
+use super::fit::{self, Fitted};
 use super::keywords::{self, Effect};
-use super::prepared::Prepared;
 use super::sender::Customer;
 use super::thread::{Slot, put_aside, write};
 use super::{auto_reply, media};
@@ -9,13 +9,17 @@ use crate::call_links::{self, Clue};
 use crate::entrances::Entrance;
 use crate::message::{self, Body, Draft, Mark, View};
 use crate::outbox::{self, Task};
+use crate::prepared::Prepared;
 use crate::provider_ids::{Place, ProviderId};
 use crate::set_aside::{self, Reason};
 use crate::threads::{self, Thread};
 use crate::{ConversationId, Error, Result, Store, ThreadId, Tx};
 use crate::{blocks, contacts, conversations, letters, lifecycle, new_id, ratings};
-use channels::incoming::{AutoReply, CardKind, Keyword, Message, ThreadKey};
+use channels::incoming::{AutoReply, CardKind, Keyword, Message, Sender, ThreadKey};
+use std::mem;
 
+/// References of a message that are looked up.
+const REFERENCES_MAX: usize = 100;
 /// Characters of a quoted message that are shown.
 const EXCERPT_MAX: usize = 200;
 
@@ -35,7 +39,7 @@ pub(super) async fn take(store: &Store, entrance: &Entrance, mut message: Messag
         keyword: message.keyword.take(),
         is_aside: message.is_aside,
     };
-    let message = Prepared::of(store, entrance, message).await?;
+    let message = prepare(store, entrance, message).await?;
     let reason = match reason {
         Some(reason) => reason,
         None => match deliver(store, entrance, &message, handling).await {
@@ -49,6 +53,19 @@ pub(super) async fn take(store: &Store, entrance: &Entrance, mut message: Messag
         set_aside::add(&mut tx, entrance, reason, &message).await?;
     }
     tx.commit().await
+}
+
+/// Stores the files that came along, so call it outside any transaction.
+async fn prepare(store: &Store, entrance: &Entrance, mut message: Message) -> Result<Prepared> {
+    let id = if message.id.is_empty() { new_id() } else { message.id.clone() };
+    let (alias, about) = (mem::take(&mut message.alias), mem::take(&mut message.about));
+    let mut key = mem::take(&mut message.thread);
+    if let ThreadKey::References(ids) = &mut key {
+        ids.truncate(REFERENCES_MAX);
+    }
+    let from = Sender { name: fit::line(&message.from.name), ..message.from.clone() };
+    let Fitted { draft, references } = fit::message(store, entrance, message).await?;
+    Ok(Prepared { id, alias, about, from, key, body: draft.body, parts: draft.parts, references })
 }
 
 async fn deliver(store: &Store, entrance: &Entrance, message: &Prepared, handling: Handling) -> Result {
@@ -137,7 +154,7 @@ async fn deliver(store: &Store, entrance: &Entrance, message: &Prepared, handlin
 
 /// Stores a message that staff have released, in a transaction that the caller commits. It goes to an agent, past any
 /// block or flow, and gets no automatic reply. `thread` is given if an ended conversation has the message already.
-pub(crate) async fn deliver_released(
+pub(super) async fn deliver_released(
     store: &Store,
     entrance: &Entrance,
     message: Prepared,

@@ -1,11 +1,12 @@
 //! The store's jobs. The functions that write or read an error text are replaced by ones that encrypt it.
 
 pub mod failures;
+mod lane;
 pub mod overview;
 
+pub use lane::Lane;
 pub use store::jobs::*;
 
-use crate::outbox::Lane;
 use crate::{Db, Result, Tx, error_texts};
 
 /// As [`store::jobs::retry`].

@@ -5,7 +5,8 @@ use super::speech;
 use crate::conversations::{self, Ending, Stage};
 use crate::entrances::Route;
 use crate::outbox::{self, Start, Task};
-use crate::{Error, Result, contacts, daily_limits, endings, firings, limits};
+use crate::threads::Thread;
+use crate::{Error, Result, Tx, contacts, daily_limits, endings, firings, limits};
 use channels::Channel;
 use flows::check::Kind;
 use flows::format::{Accept, Assign};
@@ -82,7 +83,7 @@ impl Live<'_> {
 
     /// A contact without room for a further property must not stop its customer.
     async fn set_property(&mut self, name: &str, value: &str) -> Result {
-        match contacts::unverified::set_property(self.tx, self.thread, name, value).await {
+        match set_property(self.tx, self.thread, name, value).await {
             Err(Error::Invalid(cause)) => {
                 tracing::warn!(conversation = %self.conversation.id, %cause, "a flow's property is not set");
                 Ok(())
@@ -130,4 +131,16 @@ impl Live<'_> {
         self.conversation.save(self.tx).await?;
         outbox::push_start(self.tx, self.conversation, start).await
     }
+}
+
+/// Sets a property for a flow. While the sender is unverified, the thread keeps it instead of the contact.
+async fn set_property(tx: &mut Tx, thread: &mut Thread, name: &str, value: &str) -> Result {
+    let mut details = thread.details(tx)?;
+    details.properties.remove(name);
+    if !details.is_sender_unverified() {
+        contacts::set_property(tx, &thread.contact, name, value).await?;
+    } else if !value.is_empty() {
+        details.properties.insert(name.to_owned(), value.to_owned());
+    }
+    thread.set_details(tx, &details).await
 }

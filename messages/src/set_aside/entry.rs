@@ -2,8 +2,8 @@
 
 use super::Reason;
 use crate::attachments::{self, Part};
-use crate::ingest::Prepared;
 use crate::message::{self, View};
+use crate::prepared::Prepared;
 use crate::sql::Json;
 use crate::{ContactId, ConversationId, Db, Error, Result, ThreadId, contacts, threads};
 use std::collections::BTreeSet;
@@ -12,10 +12,10 @@ record! {
     pub struct Entry {
         pub(super) id: String,
         pub(super) domain: String,
-        pub(super) touchpoint: String,
+        pub(crate) touchpoint: String,
         pub(super) reason: Reason,
         pub(super) received_at: i64,
-        pub(super) thread: ThreadId,
+        pub(crate) thread: ThreadId,
         number: i64,
         content: Vec<u8>,
     }
@@ -26,12 +26,12 @@ impl Entry {
         format!("SELECT {} FROM set_aside WHERE {condition}", Self::columns("set_aside"))
     }
 
-    pub(super) async fn get(db: &Db, domain: &str, id: &str) -> Result<Self> {
+    pub(crate) async fn get(db: &Db, domain: &str, id: &str) -> Result<Self> {
         db.one(&Self::select("domain = $1 AND id = $2"), args![domain, id]).await?.ok_or_else(gone)
     }
 
     /// Decrypts its message. Also returns the ended conversation that holds the message, if one does.
-    pub(super) async fn read(&self, db: &Db) -> Result<(Prepared, Option<ConversationId>)> {
+    pub(crate) async fn read(&self, db: &Db) -> Result<(Prepared, Option<ConversationId>)> {
         let mut prepared: Prepared = db.keys.with_any(|key| key.open_json(&self.id, self.content.clone()))?;
         if self.thread.is_empty() {
             return Ok((prepared, None));

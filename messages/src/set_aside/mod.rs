@@ -7,14 +7,13 @@ mod add;
 mod entry;
 mod list;
 mod metrics;
-mod release;
 mod remove;
 
 pub use channels::incoming::SetAsideReason as Reason;
 pub use list::{Filter, Listed, Opened, PAGE, count, file, of_contact, open, page};
-pub use release::release;
 pub use remove::{delete, expire};
 
 pub(crate) use add::{add, add_link};
-pub(crate) use metrics::start_counting;
-pub(crate) use remove::{erase, remove_recovered};
+pub(crate) use entry::Entry;
+pub(crate) use metrics::{Action, start_counting};
+pub(crate) use remove::{erase, remove_one, remove_recovered};

@@ -26,7 +26,7 @@ async fn remove(tx: &mut Tx, condition: &str, parameters: Vec<Value>, action: Ac
     Ok(removed.len())
 }
 
-pub(super) async fn remove_one(tx: &mut Tx, domain: &str, id: &str, action: Action) -> Result {
+pub(crate) async fn remove_one(tx: &mut Tx, domain: &str, id: &str, action: Action) -> Result {
     match remove(tx, "domain = $1 AND id = $2", args![domain, id], action).await? {
         0 => Err(gone()),
         _ => Ok(()),

@@ -94,7 +94,9 @@ async fn thread_of(shop: &Shop, addresses: &[&str]) -> Thread {
 }
 
 async fn proven(shop: &Shop, thread: &Thread) -> String {
-    let addresses = contacts::proven_addresses(&shop.store, &thread.contact, &thread.id).await.unwrap();
+    let details = thread.details(&shop.store).unwrap();
+    let addresses =
+        contacts::proven_addresses(&shop.store, &thread.contact, &thread.id, &details).await.unwrap();
     addresses.into_iter().map(|address| address.normal).collect::<Vec<_>>().join(" ")
 }
 

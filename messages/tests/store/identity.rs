@@ -4,7 +4,7 @@ use crate::harness::{ACCOUNT, DOMAIN, Shop, entrance, identity, shops};
 use channels::Channel;
 use channels::email::simulated;
 use messages::address::Address;
-use messages::contacts::{self, Authority, customer_change, retention};
+use messages::contacts::{self, Authority};
 use messages::conversations::Ending;
 use messages::entrances::{self, Entrance};
 use messages::message::View;
@@ -12,6 +12,7 @@ use messages::reach::Reach;
 use messages::routing::{self, Arrival, Change, End};
 use messages::threads::{self, Thread};
 use messages::{DAY_MS, ThreadId, claims, conversations, domains, erasure, ingest, runs};
+use messages::{contact_retention, customer_change};
 
 async fn mailbox(shop: &Shop, trust: &str) -> Entrance {
     let mut change = entrance("touch_1_2", Channel::Email);
@@ -87,7 +88,8 @@ async fn an_unverified_mail_unlocks_nothing_until_it_is_confirmed() {
         let unlocked = async || {
             let thread = threads::get(store, &second.id).await.unwrap();
             let id_in_flows = runs::contact(store, &thread).await.unwrap().id;
-            let for_crm = contacts::proven_addresses(store, &ida, &thread.id).await.unwrap();
+            let details = threads::get(store, &thread.id).await.unwrap().details(store).unwrap();
+            let for_crm = contacts::proven_addresses(store, &ida, &thread.id, &details).await.unwrap();
             (id_in_flows, for_crm.len(), Reach::of(store, "ana", &ida).await.unwrap().may_change())
         };
         assert_eq!(unlocked().await, (String::new(), 0, false));
@@ -136,7 +138,7 @@ async fn a_contact_is_deleted_after_its_days_without_a_conversation() {
         };
         let names_after = async |days: i64| {
             shop.clock.advance(days * DAY_MS);
-            while retention::expire(&shop.store, ACCOUNT).await.unwrap() {}
+            while contact_retention::expire(&shop.store, ACCOUNT).await.unwrap() {}
             shop.lines("SELECT name FROM contact ORDER BY name").await.join(" ")
         };
         let thread = receive(&shop, &mailbox(&shop, "all").await, "From: Ida <ida@a.test>").await;

@@ -163,7 +163,7 @@ async fn expire_conversations(store: Store, domain: Domain) -> Result {
 }
 
 async fn expire_contacts(store: Store, account: String) -> Result {
-    while messages::contacts::retention::expire(&store, &account).await? {}
+    while messages::contact_retention::expire(&store, &account).await? {}
     Ok(())
 }
 

@@ -56,7 +56,7 @@ async fn about_daily_limit(tier: &Tier, place: &Place, kind: daily_limits::Kind)
     let reached =
         limits.into_iter().find(|one| one.id == place.destination && one.kind == kind && one.is_reached);
     let Some(daily_limits::Entry { name, .. }) = reached else { return Ok(None) };
-    let counted = kind.word().replace('_', " ").replace("sms", "SMS");
+    let counted = kind.label();
     let link = format!("{}/admin/daily-limits?domain={}", tier.url, place.domain);
     let text = format!(
         "{name} has reached its daily limit of {counted}. They are stopped until midnight UTC.\n\n\

@@ -5,7 +5,7 @@ use crate::api::{Nothing, requests};
 use crate::{Problem, Result};
 use messages::address::{Address, Kind};
 use messages::claims::{self, Claim};
-use messages::contacts::customer_change;
+use messages::customer_change;
 use messages::threads::{self, Thread};
 use messages::{ConversationId, Tx, wording};
 

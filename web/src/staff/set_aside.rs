@@ -6,7 +6,7 @@ use crate::http::{self, Client, Request};
 use crate::{Problem, Result};
 use axum::response::Response;
 use messages::set_aside::{self, Filter, Listed, Opened, PAGE};
-use messages::{ConversationId, wording};
+use messages::{ConversationId, ingest, wording};
 
 answers! {
     pub(super) struct SetAsidePage {
@@ -53,7 +53,7 @@ pub(super) async fn open(caller: &Caller, Id { id }: Id) -> Result<Opened> {
 
 pub(super) async fn release(caller: &Caller, Id { id }: Id) -> Result<ReleasedMessage> {
     check_access(caller)?;
-    Ok(ReleasedMessage { conversation: set_aside::release(caller.store(), &caller.domain.id, &id).await? })
+    Ok(ReleasedMessage { conversation: ingest::release(caller.store(), &caller.domain.id, &id).await? })
 }
 
 pub(super) async fn delete(caller: &Caller, Id { id }: Id) -> Result<Nothing> {

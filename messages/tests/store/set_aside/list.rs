@@ -58,9 +58,11 @@ async fn a_message_is_released_once_and_keeps_its_files() {
         let (store, mailbox) = (&shop.store, connect(&shop, Channel::Email).await);
         mail(&shop, &mailbox, SPAM).await;
         let id = listed(&shop).await.remove(0).id;
-        assert!(set_aside::release(store, "dom_2", &id).await.is_err());
-        let (first, second) =
-            tokio::join!(set_aside::release(store, DOMAIN, &id), set_aside::release(store, DOMAIN, &id));
+        assert!(messages::ingest::release(store, "dom_2", &id).await.is_err());
+        let (first, second) = tokio::join!(
+            messages::ingest::release(store, DOMAIN, &id),
+            messages::ingest::release(store, DOMAIN, &id)
+        );
         assert_ne!(first.is_ok(), second.is_ok());
         mail(&shop, &mailbox, SPAM).await;
         assert_eq!((shop.rows("conversation").await, shop.rows("set_aside").await), (1, 0));
@@ -76,7 +78,7 @@ async fn a_message_is_released_once_and_keeps_its_files() {
         receive(&shop, &line, Message { media, ..text_message(1, "Sorry") }).await;
         let row = listed(&shop).await.remove(0);
         assert_eq!((row.reason, row.conversation), (Reason::Blocked, Some(ended)));
-        let released = set_aside::release(store, DOMAIN, &row.id).await.unwrap();
+        let released = messages::ingest::release(store, DOMAIN, &row.id).await.unwrap();
         let thread = newest_thread(&shop).await;
         assert!(thread.is_open_for(&released));
         let file =

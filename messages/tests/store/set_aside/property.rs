@@ -181,7 +181,7 @@ async fn every_accepted_message_can_be_reached_by_staff() {
         );
 
         for row in rows {
-            set_aside::release(&shop.store, DOMAIN, &row.id).await.unwrap();
+            ingest::release(&shop.store, DOMAIN, &row.id).await.unwrap();
         }
         let stored = in_conversations(&shop).await;
         for request in accepted.into_iter().filter(|text| text.contains('#')) {

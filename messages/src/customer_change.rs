@@ -1,9 +1,7 @@
 //! Giving an e-mail thread to another customer, such as the writer of a mail that a colleague has forwarded.
 
-use super::changes::{create, merge};
-use super::record::{self, Authority};
-use super::unverified;
 use crate::address::Address;
+use crate::contacts::{self, Authority, unverified};
 use crate::conversations::{self, Conversation};
 use crate::details::SenderCheck;
 use crate::entrances::{self, Entrance};
@@ -50,8 +48,8 @@ async fn mailbox(db: &Db, thread: &Thread) -> Result<Entrance> {
 /// A thread is encrypted with its contact's key. So it moves to a new contact with a copy of that key, and that contact
 /// is merged into the customer.
 async fn move_thread(tx: &mut Tx, thread: &Thread, customer: &ContactId, name: &str) -> Result<Thread> {
-    let former = record::get(tx, &thread.contact).await?;
-    let contact = create(tx, &former.account, Some(&former)).await?;
+    let former = contacts::get(tx, &thread.contact).await?;
+    let contact = contacts::create(tx, &former.account, Some(&former)).await?;
     tx.run("UPDATE contact SET unverified_name = $2 WHERE id = $1", args![contact, name]).await?;
     tx.run("UPDATE thread SET contact = $2 WHERE id = $1", args![thread.id, contact]).await?;
     let sql =
@@ -60,7 +58,7 @@ async fn move_thread(tx: &mut Tx, thread: &Thread, customer: &ContactId, name: &
     tx.run(sql, args![former.id, thread.id, contact]).await?;
     let sql = "UPDATE rating_request SET contact = $3 WHERE contact = $1 AND thread = $2";
     tx.run(sql, args![former.id, thread.id, contact]).await?;
-    merge(tx, &contact, customer, Authority::Agent).await?;
+    contacts::merge(tx, &contact, customer, Authority::Agent).await?;
     threads::get(tx, &thread.id).await
 }
 

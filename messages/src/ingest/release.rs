@@ -1,12 +1,11 @@
-//! Passes a message from the list to the agents.
+//! Passes a message that was set aside to the agents.
 
-use super::entry::Entry;
-use super::metrics::Action;
-use super::remove::remove_one;
+use super::written::deliver_released;
 use crate::blobs::{Blob, Reader, Writer};
 use crate::files::Missing;
 use crate::message::Mark;
-use crate::{ConversationId, Error, Result, Store, entrances, ingest};
+use crate::set_aside::{Action, Entry, remove_one};
+use crate::{ConversationId, Error, Result, Store, entrances};
 
 /// Moves a message into its thread's open conversation, or into a new one, and returns that conversation.
 pub async fn release(store: &Store, domain: &str, id: &str) -> Result<ConversationId> {
@@ -25,7 +24,7 @@ pub async fn release(store: &Store, domain: &str, id: &str) -> Result<Conversati
     body.amendment = None;
 
     let thread = Some(&entry.thread).filter(|thread| !thread.is_empty());
-    let (mut tx, conversation) = ingest::deliver_released(store, &entrance, message, thread).await?;
+    let (mut tx, conversation) = deliver_released(store, &entrance, message, thread).await?;
     // If a colleague released it at the same time, this fails and the whole transaction is rolled back.
     remove_one(&mut tx, domain, id, Action::Released).await?;
     tx.commit().await?;
