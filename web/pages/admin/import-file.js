@@ -1,9 +1,12 @@
 // A file's way through the server, slice by slice. The server keeps nothing between slices.
 
 import { toBase64 } from "../lib/base64.js";
-import { backOff, Problem, sleep } from "../lib/net.js";
+import { backOff, Problem, post, sleep } from "../lib/net.js";
 import { t } from "../lib/text.js";
-import { call } from "../shell/session.js";
+import { url } from "../shell/session.js";
+
+/** A busy database may need longer for a slice than for an ordinary call. */
+const SLICE_TIMEOUT_MS = 90_000;
 
 /** As the server's `SLICE_BYTES`. */
 const SLICE_BYTES = 128_000;
@@ -159,11 +162,12 @@ async function read(file, offset) {
 /**
  * A slice can be repeated: its stored rows are then unchanged.
  * @param {"imports/preview" | "imports/apply"} name @param {Partial<Api.ImportSlice>} slice
+ * @returns {Promise<Api.ImportPart>}
  */
 async function send(name, slice) {
   for (let attempt = 1; ; attempt++) {
     try {
-      return await call(name, slice);
+      return await post(url(`/api/${name}`), slice, {}, SLICE_TIMEOUT_MS);
     } catch (error) {
       const { passing, waitMs } = Problem.of(error);
       if (!passing || attempt === ATTEMPTS_MAX) throw error;
