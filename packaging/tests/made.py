@@ -32,6 +32,6 @@ def stand_ins(folder: Path, version: str = VERSION) -> Path:
     return folder
 
 
-def make(programs: Path, output: Path, time: str = str(TIME_S)) -> Made:
-    run(ROOT / "package", "--programs", programs, "--output", output, env={"SOURCE_DATE_EPOCH": time})
+def make(programs: Path, output: Path, time: str = str(TIME_S), flags: tuple[str, ...] = ()) -> Made:
+    run(ROOT / "package", "--programs", programs, "--output", output, *flags, env={"SOURCE_DATE_EPOCH": time})
     return Made(output)

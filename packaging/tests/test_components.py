@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from made import DEBUG_PROGRAM, Made
+from made import DEBUG_PROGRAM, Made, make
 from packer.shell import ROOT
 
 Json = dict[str, Any]
@@ -39,7 +39,9 @@ def test_it_has_what_is_linked_and_not_what_only_builds_or_tests(listing: Json) 
     assert names.isdisjoint({"serde_derive", "cc", "protox", "proptest", "object_store", "windows-sys"})
 
 
-def test_it_has_the_crates_whose_source_paths_the_program_holds(listing: Json) -> None:
+def test_it_has_the_crates_whose_source_paths_the_program_holds(programs: Path, tmp_path: Path) -> None:
+    # The tests' program is built with this feature.
+    listing = json.loads(make(programs, tmp_path, flags=("--object-store",)).file(".cdx.json").read_text())
     paths = re.findall(rb"/registry/src/[^/]+/([\w.+-]+)/src/", DEBUG_PROGRAM.read_bytes())
     held = {path.decode() for path in paths}
     listed = {f"{component['name']}-{component['version']}" for component in listing["components"]}
