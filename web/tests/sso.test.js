@@ -72,6 +72,7 @@ describe("single sign-on", () => {
     assert.equal(await entra.signIn(token(600, { xms_edov: true })), email);
     assert.equal(await entra.signIn(token(650, { xms_edov: true })), null);
     await entra.tier.printed(/leave out groups/);
+    await entra.tier.stop("SIGTERM");
   });
 
   it("tokens in the shapes of Cognito and Okta sign a user in", async () => {
@@ -129,6 +130,7 @@ describe("single sign-on", () => {
       assert.equal(await trusted.signIn({ email: ana.email, email_verified: false }), null);
       assert.equal(await trusted.signIn({ email: ana.email, userInfo: null }), ana.email);
       assert.equal(await trusted.signIn({ userInfo: { email: ben.email } }), ben.email);
+      await trusted.tier.stop("SIGTERM");
     }
   });
 
@@ -137,8 +139,11 @@ describe("single sign-on", () => {
     for (const options of [
       { offers: [takes] },
       { offers: ["client_secret_basic", takes], args: ["--oidc-client-auth", takes] },
-    ])
-      assert.equal(await (await mockProvider(account, { takes, ...options })).signIn(verified(email)), email);
+    ]) {
+      const own = await mockProvider(account, { takes, ...options });
+      assert.equal(await own.signIn(verified(email)), email);
+      await own.tier.stop("SIGTERM");
+    }
   });
 
   it("a user stays with the first person, until an administrator resets that", async () => {
