@@ -39,7 +39,7 @@ def run_in_cache(options: argparse.Namespace) -> NoReturn:
     own.refresh(ROOT)
     # The builds belong in the cache, under its lock and its limit.
     os.environ.pop("CARGO_TARGET_DIR", None)
-    os.environ["CENTRALITA_CLONE"] = str(ROOT)
+    os.environ["TEST_CLONE"] = str(ROOT)
     flags = {"--again": options.again, "--set-up": options.set_up, "--strict": options.strict}
     script = own.tree / "test"
     os.execv(script, [script, options.part, *(flag for flag, is_set in flags.items() if is_set)])

@@ -5,7 +5,7 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
 # The checkout with the history, which a mirror in the cache lacks.
-CLONE = Path(os.environ.get("CENTRALITA_CLONE") or ROOT)
+CLONE = Path(os.environ.get("TEST_CLONE") or ROOT)
 VENV = ROOT / ".venv"
 # Fetched programs: a folder each, and a link in `bin`.
 TOOLS = ROOT / "target/tools"
