@@ -10,6 +10,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { hangReport, watch } from "./hangs.js";
+import { initialise } from "./postgres-template.js";
 
 export const ROOT = fileURLToPath(new URL("../../../", import.meta.url));
 export const BINARY =
@@ -173,7 +174,7 @@ export async function postgres({ tls = false, standbyOf } = {}) {
   if (user.uid) chownSync(data, user.uid, user.gid);
   const tool = async (name, ...args) => (await promisify(execFile)(postgresProgram(name), args, user)).stdout.trim();
   if (standbyOf) await tool("pg_basebackup", "-D", data, "-d", standbyOf.url, "-R", "-c", "fast", "--no-sync");
-  else await tool("initdb", "-D", data, "-U", "centralita", "-A", "trust", "-E", "UTF8", "--no-locale", "--no-sync");
+  else await initialise(postgresProgram("initdb"), data, user);
   const address = await freeAddress();
   const args = ["-D", data, "-h", "127.0.0.1", "-p", address.split(":")[1], "-k", "", ...(tls ? ["-l"] : [])];
   let server;
