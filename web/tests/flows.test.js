@@ -248,12 +248,13 @@ describe("flows", () => {
     await pulled.begin("c", "skill");
     await pulled.begin("d", "ben");
     await until(() => bens.work.length);
-    const waiting = await until(async () => (await firm.live()).find(({ stage }) => stage === "queued"));
-    assert.deepEqual([anas.work.length, bens.work.map(({ name }) => name), waiting.name], [0, ["d"], "c"]);
+    await until(async () => (await firm.live()).some(({ name, stage }) => name === "c" && stage === "queued"));
+    assert.deepEqual([anas.work.length, bens.work.map(({ name }) => name)], [0, ["d"]]);
     for (const { routing } of rows) await anas.command("Assign", { conversation: routing });
     await until(() => anas.work.length === 2);
-    const [figures] = await firm.admin.call("live/figures");
-    assert.equal(figures.arrived, 4);
+    const arrived = async () => (await firm.admin.call("live/figures"))[0]?.arrived;
+    await until(async () => (await arrived()) >= 4);
+    assert.equal(await arrived(), 4);
   });
 
   it("an assignment that cannot be made takes its exit error, and at last the fallback queue", async () => {
