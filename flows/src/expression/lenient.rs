@@ -1,7 +1,7 @@
 //! An expression as a rule reads it. A flow has the exit `error` for a value that is missing or of another type; a rule
 //! has none, and meets every kind of conversation.
 
-use super::{DEPTH_MAX, Expression, path};
+use super::{DEPTH_MAX, Expression, joins, path};
 use crate::facts::{Figures, Value};
 use crate::name::{Name, Scope};
 use crate::terms::TAGS;
@@ -14,6 +14,7 @@ const EQUALITIES: [&str; 2] = [operators::EQUALS, operators::NOT_EQUALS];
 impl Expression {
     /// Its value by the terms of [`Context::holds`](crate::rule::Context::holds).
     pub(crate) fn lenient_value(&self, scope: Scope<'_>) -> Result<Value, String> {
+        joins::check(&self.tree, scope)?;
         let mut tree = self.tree.clone();
         put_values(&mut tree, scope);
         self.resolve(&tree, scope, &Figures::default())

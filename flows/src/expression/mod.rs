@@ -1,10 +1,12 @@
-//! CEL without macros. It has no loops, so an expression's length bounds its cost.
+//! CEL without macros. It has no loops, and its joined texts and its patterns have limits, so its cost is bounded.
 
+mod joins;
 mod lenient;
+mod pattern;
 
 use crate::Fault;
 use crate::facts::{Figures, Value};
-use crate::limits::EXPRESSION_BYTES_MAX;
+use crate::limits::{EXPRESSION_BYTES_MAX, PATTERNS_SIZE_MAX};
 use crate::name::{CONTACT_FIELDS, MAPS, Name, QUEUE_FIELDS, Scope, TEXTS};
 use crate::plain::{cut, plain};
 use crate::terms::Term;
@@ -46,6 +48,7 @@ pub(crate) struct Expression {
     roots: BTreeSet<String>,
     names: BTreeSet<String>,
     pub(crate) queues: BTreeSet<String>,
+    patterns_size: usize,
 }
 
 impl Expression {
@@ -70,29 +73,39 @@ impl Expression {
         if let Some(path) = path(node, DEPTH_MAX) {
             return self.note(&path);
         }
-        let children: Vec<&IdedExpr> = match &node.expr {
-            Expr::Call(call) => {
-                check_call(call)?;
-                call.target.as_deref().into_iter().chain(&call.args).collect()
-            }
-            Expr::List(list) => list.elements.iter().collect(),
-            Expr::Map(map) => (map.entries.iter())
-                .flat_map(|entry| match &entry.expr {
-                    EntryExpr::MapEntry(entry) => vec![&entry.key, &entry.value],
-                    EntryExpr::StructField(field) => vec![&field.value],
-                })
-                .collect(),
+        match &node.expr {
+            Expr::Call(call) => self.check_call(call)?,
             Expr::Select(select) if select.test => {
                 return Err(Fault::UnknownName { name: "has()".to_owned() });
             }
-            Expr::Select(select) => vec![&select.operand],
-            Expr::Literal(_) | Expr::Ident(_) => Vec::new(),
             Expr::Struct(object) => return Err(Fault::UnknownName { name: object.type_name.clone() }),
             Expr::Comprehension(_) | Expr::Unspecified => {
                 return Err(Fault::UnknownName { name: "all(), exists(), filter() or map()".to_owned() });
             }
-        };
-        children.into_iter().try_for_each(|child| self.visit(child, depth + 1))
+            Expr::List(_) | Expr::Map(_) | Expr::Select(_) | Expr::Literal(_) | Expr::Ident(_) => {}
+        }
+        children(node).into_iter().try_for_each(|child| self.visit(child, depth + 1))
+    }
+
+    fn check_call(&mut self, call: &CallExpr) -> Result<(), Fault> {
+        let name = &call.func_name;
+        let is_operator = !name.starts_with(|first: char| first.is_ascii_alphabetic());
+        if !is_operator && !FUNCTIONS.contains(&name.as_str()) {
+            return Err(Fault::UnknownName { name: format!("{name}()") });
+        }
+        if name != "matches" {
+            return Ok(());
+        }
+        // A customer's text must not become a pattern.
+        let pattern = call.args.last().and_then(literal);
+        let pattern = pattern.ok_or_else(|| malformed("the pattern of matches() must be in quotes"))?;
+        self.patterns_size = self.patterns_size.saturating_add(pattern::size(pattern).map_err(malformed)?);
+        if self.patterns_size > PATTERNS_SIZE_MAX {
+            return Err(malformed(
+                "its patterns are too large: write + instead of a count such as {1,500}, or [a-z0-9] instead of \\w",
+            ));
+        }
+        Ok(())
     }
 
     fn note(&mut self, path: &[&str]) -> Result<(), Fault> {
@@ -126,6 +139,7 @@ impl Expression {
 
     /// Its value. An error is never false.
     pub(crate) fn value(&self, scope: Scope<'_>, figures: &Figures) -> Result<Value, String> {
+        joins::check(&self.tree, scope)?;
         self.resolve(&self.tree, scope, figures)
     }
 
@@ -183,23 +197,17 @@ fn literal(node: &IdedExpr) -> Option<&str> {
     }
 }
 
-fn check_call(call: &CallExpr) -> Result<(), Fault> {
-    let name = &call.func_name;
-    let is_operator = !name.starts_with(|first: char| first.is_ascii_alphabetic());
-    if !is_operator && !FUNCTIONS.contains(&name.as_str()) {
-        return Err(Fault::UnknownName { name: format!("{name}()") });
+fn children(node: &IdedExpr) -> Vec<&IdedExpr> {
+    match &node.expr {
+        Expr::Call(call) => call.target.as_deref().into_iter().chain(&call.args).collect(),
+        Expr::List(list) => list.elements.iter().collect(),
+        Expr::Map(map) => (map.entries.iter())
+            .flat_map(|entry| match &entry.expr {
+                EntryExpr::MapEntry(entry) => vec![&entry.key, &entry.value],
+                EntryExpr::StructField(field) => vec![&field.value],
+            })
+            .collect(),
+        Expr::Select(select) => vec![&select.operand],
+        _ => Vec::new(),
     }
-    if name == "matches" {
-        // A customer's text must not become a pattern.
-        let pattern = call.args.last().filter(|pattern| literal(pattern).is_some());
-        let pattern = pattern.ok_or_else(|| malformed("the pattern of matches() must be in quotes"))?;
-        let trial = CallExpr {
-            func_name: name.clone(),
-            target: Some(Box::new(pattern.clone())),
-            args: vec![pattern.clone()],
-        };
-        let trial = IdedExpr { id: 0, expr: Expr::Call(trial) };
-        Context::with_env(Arc::clone(&ENV)).resolve(&trial).map_err(malformed)?;
-    }
-    Ok(())
 }

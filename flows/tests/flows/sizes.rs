@@ -1,4 +1,4 @@
-//! Texts that are within their limits until their placeholders are filled.
+//! Texts and conditions that are within their limits until they are filled or evaluated.
 
 use crate::{play, program, says, way};
 use flows::limits::ACTION_BYTES_MAX;
@@ -36,4 +36,43 @@ fn a_rule_stops_filling_at_the_limit_and_between_characters() {
     assert_eq!(context.text(&template).len(), ACTION_BYTES_MAX / 3 * 3);
     assert_eq!(context.value(&template).to_string().len(), ACTION_BYTES_MAX / 3 * 3);
     assert!(context.address(&template).is_none());
+}
+
+#[test]
+fn an_expression_fails_before_it_joins_too_much_text() {
+    let sum = |count: usize| format!("({})", vec!["message"; count].join("+"));
+    let step = |groups: usize| {
+        let value = format!("size({})", vec![sum(10); groups].join("+"));
+        json!({ "kind": "set", "field": "v", "value": value, "is_expression": true })
+    };
+    assert!(!fails(step(8)));
+    assert!(fails(step(9)));
+
+    let context =
+        Context { transcript: "語".repeat(30_000), notes: "ﷺ".repeat(30_000), ..Context::default() };
+    let six = ["transcript"; 6];
+    for joined in [six.join("+"), format!("[{}]", six.join(",")), "notes.plain() + 'a'".to_owned()] {
+        let cause = context.holds(&format!("size({joined}) > 0")).unwrap_err();
+        assert_eq!(cause, "it joins more than 512 KiB of text: test each value by itself");
+    }
+    assert_eq!(context.holds("(transcript + ' ' + notes).contains('語 ')"), Ok(true));
+    assert_eq!(context.holds(&["transcript.contains('refund')"; 25].join(" || ")), Ok(false));
+    assert_eq!(context.holds(&format!("{} > 0", ["size(transcript)"; 10].join("+"))), Ok(true));
+}
+
+#[test]
+fn the_patterns_of_an_expression_share_one_limit() {
+    let holds = |patterns: &[&str]| {
+        let calls: Vec<String> =
+            patterns.iter().map(|pattern| format!("message.matches(r'{pattern}')")).collect();
+        Context { message: "ana@example.com".into(), ..Context::default() }.holds(&calls.join(" || "))
+    };
+    assert_eq!(
+        holds(&[r"^\+?\d{9,15}$", r"(?i)\b(refund|invoice)\b", r"^[\w.+-]{1,64}@[\w-]+\.\w{2,10}$"]),
+        Ok(true)
+    );
+    assert_eq!(holds(&["^.{1,4000}$"]), Ok(true));
+    for patterns in [&[r"\w{150}"][..], &["(a{100}){100}"], &["a{3000}", "b{3000}"]] {
+        assert!(holds(patterns).unwrap_err().contains("its patterns are too large: write +"), "{patterns:?}");
+    }
 }
