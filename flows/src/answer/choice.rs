@@ -1,9 +1,10 @@
 //! One of a question's choices, by its label, its number, or words of its label.
 
 use super::text::{has_digit, is_same_stem, normalize, own_words, words_and_numbers};
-use super::vocabulary::{COURTESY, FILLERS, NEGATIONS, VALUE_NAMES, Words};
-use super::{Language, Reader, Reading, number, number_words, only, yes_no};
+use super::vocabulary::{COURTESY, FILLERS, NEGATIONS, REFUSING_SIGNS, VALUE_NAMES, Words};
+use super::{Language, Reader, Reading, number, number_words, only, range, yes_no};
 use crate::facts::Facts;
+use crate::format::Dates;
 use crate::limits::CHOICES_MAX;
 use crate::plain::{plain, words};
 
@@ -12,7 +13,8 @@ const WORD_MIN: usize = 4;
 const OPTION: Words = Words("option choice opcion punkt auswahl choix opzione scelta opcao");
 const AROUND_CHOICES: Words = Words(
     "still rather todavia aun mejor immer noch lieber toujours plutot ancora meglio dalle alle ainda melhor \
-    quella quello celle celui ese esa esse essa liebsten by par pelo pela",
+    get some quella quello celle celui ese esa esse essa liebsten by par pelo pela auf via \
+    benissimo surtout definitely great ideally",
 );
 const ORDINALS: [Words; 5] = [
     Words("first 1st primero primera erste ersten erstes premier premiere primo prima primeiro primeira"),
@@ -26,6 +28,20 @@ const OPENERS: Words = Words(
     "talk speak ask get see check something technical customer hablar ver consultar servicio \
     frage technischer parler voir service parlare vedere servizio falar servico",
 );
+/// These tell how things are or were. Where a wish is asked for, "I got the refund" is none.
+const STATES: Words =
+    Words("got have was were am tengo era fue soy habe hab war bin ai etait suis ho sono tenho foi sou");
+const WISHES: Words = Words(
+    "want need like prefer shall quiere quieres desea prefiere necesita mochten mochtest wollen brauchen sollen \
+    souhaitez voulez preferez vuole vuoi desidera preferisce quer deseja prefere precisa",
+);
+/// "No necesito factura" has the meaning of "Sin factura".
+const PLAIN_NEGATIONS: Words =
+    Words("no not without sin nicht nix kein keine keinen ohne non sans senza nao sem");
+/// Letters of a word in which one slip leaves no doubt.
+const MISSPELT_MIN: usize = 6;
+/// Common words that are one letter away from a common label.
+const NO_SLIPS: Words = Words("contact contract contato contrato contacto contatto contratto contrat");
 const LAST: Words = Words("last ultimo ultima letzte letzten dernier derniere");
 const DEFINITE_ARTICLES: Words = Words("the one el la lo der die das den le il o");
 /// A label with one of these does not mean the rest of its words: "Cancel my plan" is not "my plan".
@@ -64,6 +80,7 @@ pub(super) fn read(reader: &Reader<'_>, text: &str) -> Option<Reading<usize>> {
     if let Some(index) = exact(labels, text).or_else(|| by_yes_or_no(reader, text)) {
         return Some(Reading::Sure(index));
     }
+    let text = without_leading_no(text);
     let typed = words(text);
     let reading = numbered(reader, &typed)
         .or_else(|| by_quantity(reader, text))
@@ -75,7 +92,22 @@ pub(super) fn read(reader: &Reader<'_>, text: &str) -> Option<Reading<usize>> {
             Some(Reading::new(index, false))
         })?;
     let reading = reading.filter_map(|index| (!splits_negation(labels.get(index)?, text)).then_some(index));
-    Some(reading.sure_only_if(!has_doubtful_sign(text)))
+    let all_labels = labels.join(" ");
+    let has_own_sign = text.contains(|sign| "€$£%".contains(sign) && !all_labels.contains(sign));
+    let tells_past = Words("was era war etait").has_any(&typed) && reader.tense() != Dates::Past;
+    let is_statement = (WISHES.has_any(&reader.question_words) || tells_past)
+        && typed.iter().any(|word| STATES.has(word) && !words(&all_labels).contains(word))
+        && !WISHES.has_any(&typed)
+        && !Words("please ll liebsten besoin").has_any(&typed);
+    Some(reading.sure_only_if(!has_doubtful_sign(text) && !has_own_sign && !is_statement))
+}
+
+/// The rest of "no, I do not agree", which says the same.
+fn without_leading_no(text: &str) -> &str {
+    match text.split_once(',') {
+        Some((first, rest)) if yes_no::bare(first) == Some(false) && NEGATIONS.has_any(&words(rest)) => rest,
+        _ => text,
+    }
 }
 
 /// "No, funciona" has the words of "No funciona", and the opposite meaning.
@@ -83,17 +115,24 @@ fn splits_negation(label: &str, text: &str) -> bool {
     let clauses: Vec<Vec<String>> = text.split([',', '.', '!', ';', ':', '-', '\n']).map(words).collect();
     let is_only_first =
         clauses[0].len() == 1 && NEGATIONS.has_any(&clauses[0]) && !NEGATIONS.has_any(&clauses[1..].concat());
-    is_only_first && label_words(label).len() > 1 && yes_no::of_label(label).is_none()
+    let typed = words(text);
+    let goes_on_as_sentence = matches!(&typed[..], [first, second, rest @ ..]
+        if NEGATIONS.has(first) && is_thanks(second) && second != "por" && !NEGATIONS.has_any(rest));
+    (is_only_first || goes_on_as_sentence)
+        && label_words(label).len() > 1
+        && yes_no::of_label(label).is_none()
 }
 
 fn has_doubtful_sign(text: &str) -> bool {
     let is_negative = text.strip_prefix('-').is_some_and(|rest| rest.starts_with(char::is_numeric));
-    is_negative || text.contains(['?', '+', '<', '>', '👎', '❌', '🚫'])
+    is_negative || text.contains(['?', '+', '<', '>']) || text.contains(REFUSING_SIGNS)
 }
 
-/// "2.5" has the words of "2-5".
+/// "2.5" and "2/5" have the words of "2-5".
 fn has_fraction(text: &str) -> bool {
-    text.as_bytes().windows(3).any(|signs| matches!(signs, [b'0'..=b'9', b'.' | b',', b'0'..=b'9']))
+    text.as_bytes()
+        .windows(3)
+        .any(|signs| matches!(signs, [b'0'..=b'9', b'.' | b',' | b'/' | b':', b'0'..=b'9']))
 }
 
 fn label_words(label: &str) -> Vec<String> {
@@ -142,6 +181,8 @@ fn numbered(reader: &Reader<'_>, typed: &[String]) -> Option<Reading<usize>> {
     let is_bare = typed.iter().all(|other| {
         other == word || [COURTESY, OPTION, VALUE_NAMES, DEFINITE_ARTICLES].iter().any(|list| list.has(other))
     });
+    // "The one" points at something, and "you first" at somebody.
+    let is_bare = is_bare && typed != ["the", "one"] && typed[0] != "you";
     if let Some(index) = ORDINALS.iter().position(|ordinal| ordinal.has(word)) {
         let is_in_label = labels.iter().any(|label| ORDINALS[index].has_any(&label_words(label)));
         // "Just a second" asks for patience.
@@ -159,6 +200,15 @@ fn numbered(reader: &Reader<'_>, typed: &[String]) -> Option<Reading<usize>> {
     let numbers: Vec<Vec<u64>> =
         labels.iter().map(|label| label_words(label).iter().filter_map(value).collect()).collect();
     let is_in_label = numbers.iter().any(|own| own.contains(&number));
+    if !is_in_label && number > labels.len() as u64 {
+        let index =
+            only((0..labels.len()).filter(|at| range::includes(&labels[*at], &numbers[*at], number)))?;
+        let says_age = Words("m am tengo bin ai ho tenho").has_any(typed);
+        return Some(Reading::new(index, (is_bare || says_age) && !DEFINITE_ARTICLES.has_any(typed)));
+    }
+    let is_bound =
+        typed.windows(2).any(|pair| pair[1] == *word && range::is_bound(&pair[0], reader.language));
+    let is_in_label = is_in_label && !is_bound && !range::is_open(&typed.join(" "));
     Some(by_number(number, labels, &numbers, reader.facts).sure_only_if(is_bare || is_in_label))
 }
 
@@ -241,10 +291,49 @@ fn comparable(text: &str, language: Language) -> Vec<String> {
     own.into_iter().filter(|word| word != "no" || language != Language::Portuguese).map(respell).collect()
 }
 
+/// The same words with one word for all plain negations. A negation alone is a no, and stays.
+fn with_one_negation(own: Vec<String>, language: Language) -> Vec<String> {
+    let has_subject = own.iter().any(|word| !is_filler(word) && !NEGATIONS.has(word));
+    let unify = |word: String| match word.as_str() {
+        // The English "no" cannot negate a verb: "no I want to renew" means "renew".
+        "no" | "without" if has_subject && language == Language::English => "no".to_owned(),
+        _ if has_subject && PLAIN_NEGATIONS.has(&word) => "not".to_owned(),
+        _ => word,
+    };
+    own.into_iter().map(unify).collect()
+}
+
+/// The same words without "question about", which only leads to a subject.
+fn without_opening(mut own: Vec<String>) -> Vec<String> {
+    let is_opening = |pair: &[String]| {
+        Words("question pregunta duda consulta frage domanda duvida").has(&pair[0])
+            && Words("about regarding sobre zu zur zum sur su sulla sul").has(&pair[1])
+    };
+    if let Some(at) = own.windows(2).position(is_opening) {
+        own.drain(at..at + 2);
+    }
+    own
+}
+
+/// The word of a label that a word misspells. A slip at either end could be a prefix or an ending of its own.
+fn respelled(word: String, labels: &[Vec<String>]) -> String {
+    let ends = |word: &str| (word.chars().next(), word.chars().next_back());
+    let is_near = |own: &&String| {
+        own.len() >= MISSPELT_MIN && ends(own) == ends(&word) && strsim::osa_distance(own, &word) <= 1
+    };
+    let mut near: Vec<&String> = labels.iter().flatten().filter(is_near).collect();
+    near.dedup();
+    match near[..] {
+        [own] if !has_digit(&word) && !NO_SLIPS.has(&word) && !is_filler(&word) => own.clone(),
+        _ => word,
+    }
+}
+
 fn mentioned(reader: &Reader<'_>, text: &str) -> Option<Reading<usize>> {
-    let typed = &comparable(text, reader.language);
-    let labels: Vec<Vec<String>> =
-        reader.question.choices.iter().map(|label| comparable(label, reader.language)).collect();
+    let prepared =
+        |text: &str| with_one_negation(without_opening(comparable(text, reader.language)), reader.language);
+    let labels: Vec<Vec<String>> = reader.question.choices.iter().map(|label| prepared(label)).collect();
+    let typed: &Vec<String> = &prepared(text).into_iter().map(|word| respelled(word, &labels)).collect();
     let is_common = |word: &String| {
         reader.is_in_question(word) || labels.iter().filter(|label| label.contains(word)).count() > 1
     };
@@ -259,7 +348,13 @@ fn mentioned(reader: &Reader<'_>, text: &str) -> Option<Reading<usize>> {
         .iter()
         .filter(|word| !is_filler(word))
         .filter_map(|word| typed.iter().position(|own| own == word));
-    let is_named = best == Mention::Whole || best == Mention::Part && !is_shared;
+    // "6 more" is not "6 or more".
+    let lacks_or = labels[index].iter().any(|word| Words("or o oder ou").has(word) && !typed.contains(word))
+        && typed.iter().any(|word| has_digit(word));
+    // "No con factura" is not "Sin factura".
+    let adds_with = NEGATIONS.has_any(&labels[index])
+        && typed.iter().any(|word| Words("with con mit avec com").has(word) && !labels[index].contains(word));
+    let is_named = (best == Mention::Whole || best == Mention::Part && !is_shared && !lacks_or) && !adds_with;
     Some(Reading::new(
         index,
         is_named && places.is_sorted() && has_fraction(text) == has_fraction(&reader.question.choices[index]),

@@ -1,7 +1,7 @@
 //! A code, such as an order's number. It keeps its letters, zeros and spaces.
 
 use super::text::{clauses, has_digit, is_abbreviation, words_and_numbers};
-use super::vocabulary::{COURTESY, FILLERS, VALUE_NAMES, Words};
+use super::vocabulary::{COURTESY, FILLERS, RETRACTIONS, VALUE_NAMES, Words};
 use super::{Reader, Reading, number, only};
 use crate::plain::words;
 
@@ -14,8 +14,12 @@ const COPULAS: Words = Words("is s its es el la ist lautet est le e il o");
 const AROUND_CODES: Words = Words(
     "order booking says found think should pedido reserva pone creo bestellung bestellnummer steht \
     commande reservation ordine prenotazione encomenda \
-    vom",
+    vom mail email confirmation receipt confirmacion bestatigung conferma confirmacao",
 );
+/// In capitals between two codes, these look like a part of one.
+const CONJUNCTIONS: Words = Words("and or to y o und oder bis et ou e");
+/// With these endings, a few digits are a time, a day or a word.
+const NO_CODE_ENDINGS: Words = Words("am pm h st nd rd th sec secs min mins day nite moro");
 
 /// A code in its clause.
 struct Found {
@@ -32,10 +36,17 @@ pub(super) fn read(reader: &Reader<'_>, text: &str) -> Option<Reading<String>> {
     let with_digits: Vec<&str> = clauses.iter().copied().filter(|clause| has_digit(clause)).collect();
     let typed = words(text);
     let has_doubt = typed.iter().any(|word| reader.raises_doubt(word) && !is_part_of_code(word, text));
+    // "Sorry for the delay" takes nothing back.
+    let remark: Vec<String> = typed.iter().skip_while(|word| !has_digit(word)).cloned().collect();
+    let is_apology = remark
+        .windows(2)
+        .any(|pair| RETRACTIONS.has(&pair[0]) && Words("for por per pour pela").has(&pair[1]));
+    let has_doubt = has_doubt || RETRACTIONS.has_any(&remark) && !is_apology;
     let found = with_digits.iter().filter_map(|clause| find(reader, clause));
     let is_alone = with_digits.len() == 1
         && !has_doubt
         && !text.contains("..")
+        && !has_loose_dash(text)
         && !text.contains(['+', '*', '?', '€', '$', '£']);
     let code = only(found.filter(|code| code.whole.len() >= LENGTH_MIN || code.is_sure && is_alone))?;
     // In "12345678, Z" the punctuation has cut off a part.
@@ -94,6 +105,15 @@ fn without_remark<'a>(reader: &Reader<'_>, text: &'a str) -> &'a str {
     }
 }
 
+/// Whether a dash hangs on one side of a piece, as in "ORD-4521-", where a part may be missing.
+fn has_loose_dash(text: &str) -> bool {
+    text.split_whitespace().any(|piece| {
+        piece.len() > 1
+            && (piece.ends_with('-') || piece.starts_with('-'))
+            && (has_digit(piece) || !piece.contains(char::is_lowercase))
+    })
+}
+
 /// The "T" of "T-1000" is not that of "don't".
 fn is_part_of_code(word: &str, text: &str) -> bool {
     let pieces = text.split_whitespace().filter(|piece| words(piece).iter().any(|own| own == word));
@@ -106,6 +126,11 @@ fn is_letters(part: &str) -> bool {
 
 fn is_capitals(part: &str) -> bool {
     is_letters(part) && !part.contains(char::is_lowercase)
+}
+
+/// "HELP" may be a word, but the "BCD" of a number plate is none.
+fn may_be_word(capitals: &str) -> bool {
+    capitals.len() > 2 && capitals.contains(['A', 'E', 'I', 'O', 'U'])
 }
 
 /// The words of a clause. A label such as "Order#" or "Nr." is divided from the code that follows it.
@@ -190,8 +215,9 @@ fn find(reader: &Reader<'_>, clause: &str) -> Option<Found> {
     end -= parts[last + 1..end].iter().rev().take_while(|part| is_joint(part)).count();
 
     let is_prefix_clear = parts[start..first].iter().all(|part| is_capitals(part) && !is_word(part));
-    let is_suffix_clear =
-        parts[last + 1..end].iter().all(|part| is_capitals(part) && (part.len() == 1 || !is_word(part)));
+    let is_suffix_clear = parts[last + 1..end]
+        .iter()
+        .all(|part| is_capitals(part) && (part.len() == 1 || !is_word(part) && !may_be_word(part)));
     let is_introduced = parts[..start].iter().chain(&parts[end..]).all(|part| is_word(part));
     let is_stated = |word: &String| COPULAS.has(word) || COURTESY.has(word) || is_name(reader, word);
     let ends_clause = words(&parts[last + 1..].join(" ")).iter().all(|word| COURTESY.has(word));
@@ -202,15 +228,39 @@ fn find(reader: &Reader<'_>, clause: &str) -> Option<Found> {
     Some(Found { whole: parts[start..end].join(" "), core: core.join(" "), is_sure })
 }
 
-/// False for two codes, a date, an amount, or a word that runs into the code.
+/// False for two codes, a date, a time, an amount, a code with hidden digits, or a word that runs into the code.
 fn has_usual_shape(reader: &Reader<'_>, core: &[&str]) -> bool {
     let text = core.join(" ");
     let lengths: Vec<usize> = text.split(['/', '.', '-']).map(str::len).collect();
     let is_numeric = !text.contains(char::is_alphabetic);
-    let is_date = is_numeric && matches!(lengths[..], [1..=2, 1..=2, 4] | [4, 2, 2]);
-    let is_pair = core.iter().filter(|part| part.len() > LETTERS_MAX).count() > 1;
+    let is_date = is_numeric
+        && match lengths[..] {
+            [1..=2, 1..=2, 4] | [4, 2, 2] => true,
+            [1..=2, 1..=2] | [1..=2, 1..=2, 2] => !text.contains('-'),
+            _ => false,
+        };
+    let is_amount = is_numeric && text.contains('.') && matches!(lengths[..], [1..=4, 2]);
+    let lower = text.to_lowercase();
+    let ending = lower.trim_start_matches(char::is_numeric);
+    let is_time = NO_CODE_ENDINGS.has(ending) && lower.len() <= ending.len() + 2;
+    let is_masked =
+        lower.starts_with("xxx") || lower.ends_with("xxx") || text.starts_with("xx") || text.ends_with("xx");
+    let is_neighbour = |(one, other): (&str, &str)| {
+        one.len() > LETTERS_MAX && one.len() == other.len() && one.get(..3) == other.get(..3)
+    };
+    let is_pair = core.iter().filter(|part| part.len() > LETTERS_MAX).count() > 1
+        || text.split_once(['/', '-']).is_some_and(is_neighbour)
+        || matches!(core, [one, joint, other] if one.len() == other.len() && CONJUNCTIONS.has(&joint.to_lowercase()));
     let has_word =
         words_and_numbers(&text).iter().any(|word| word.len() >= LETTERS_MAX && is_harmless(reader, word));
-    let has_odd_sign = text.contains(|sign: char| !sign.is_alphanumeric() && !" -/._".contains(sign));
-    !(is_date || is_pair || has_word || has_odd_sign)
+    let has_odd_sign =
+        text.contains(|sign: char| !sign.is_ascii_alphanumeric() && !" -/._ÄÖÜÑ".contains(sign));
+    !(is_date
+        || is_amount
+        || is_time
+        || is_masked
+        || is_pair
+        || has_word
+        || has_odd_sign
+        || lower.starts_with("www."))
 }

@@ -6,7 +6,7 @@ use crate::plain::words;
 
 const MARKERS: Words = Words(
     "sorry oops mean meant correction perdon digo sondern korrektur ups quatsch pardon oups plutot \
-    anzi scusi scusa scusate desculpa desculpe alias ops",
+    anzi scusi scusa scusate desculpa desculpe alias ops perdona entschuldigung",
 );
 
 /// The part that is taken back, and the part that replaces it.

@@ -1,9 +1,8 @@
 //! A date: in digits, with its month's name, as a weekday, or counted from today.
 
 use super::language::Language;
-use super::text::words_and_numbers;
 use super::vocabulary::{GRAMMAR, Words};
-use super::{Reader, Reading, number, number_words, only, today};
+use super::{Reader, Reading, number, number_words, only, range, time_of_day, today};
 use crate::format::Dates;
 use crate::plain::{plain, words};
 use jiff::Span;
@@ -20,15 +19,29 @@ const RELATIVE_DAYS: [(&str, i64); 5] = [
         -2,
     ),
     (
-        "today,tonight,this morning,esta manana,hoy,heute morgen,heute,aujourd hui,ce matin,ce soir,oggi,stamattina,hoje,hj",
+        "today,tonight,this morning,esta manana,hoy,heute morgen,heute,aujourd hui,ce matin,ce soir,oggi,stamattina,stamani,stasera,esta tarde,esta noche,this afternoon,this evening,hoje,hj",
         0,
     ),
     ("yesterday,last night,ayer,anoche,gestern morgen,gestern,hier,ieri,ontem", -1),
-    ("tomorrow,tmrw,tmr,manana,mnn,morgen,demain,domani,amanha", 1),
+    ("tomorrow,tmrw,tmr,manana,mnn,morgen,demain,domani,domattina,amanha", 1),
 ];
 /// These have a word of a date or of doubt, and mean neither.
-const IGNORED_PHRASES: [&str; 13] = [
+const IGNORED_PHRASES: [&str; 27] = [
     "if possible",
+    "if you can",
+    "first thing",
+    "si es posible",
+    "si puede ser",
+    "de manana",
+    "una manana",
+    "mi manana",
+    "a primera hora",
+    "a ultima hora",
+    "falls moglich",
+    "fin de journee",
+    "fin de matinee",
+    "se puder",
+    "se der",
     "si se puede",
     "wenn moglich",
     "si possible",
@@ -57,8 +70,13 @@ const AROUND_DATES: Words = Words(
     diesen geboren fruh vormittag nachmittag abend passt er matin soir giorno nato nata mattina pomeriggio sera va bene \
     feira nasci manha pode ser \
     great perfect suits bought ordered compre gekauft bestellt gut vers achete comprato comprei \
-    night noche hice pague paid arrive llegamos arriviamo chegamos mismo mesmo",
+    night noche hice pague paid arrive llegamos arriviamo chegamos mismo mesmo \
+    early late anytime ideally best temprano perfecto mejor vormittags nachmittags abends mittags morgens ginge besten \
+    matinee soiree parfait convient mattinata presto benissimo perfetto cedo noite otimo fica",
 );
+
+/// Few customers name a later hour of the day.
+const LATEST_HOUR: i8 = 21;
 
 /// The parts of an answer.
 #[derive(Default)]
@@ -93,13 +111,46 @@ pub(super) fn read(reader: &Reader<'_>, text: &str) -> Option<Reading<String>> {
         dates.dedup();
         reading = Reading::Unsure(dates);
     }
-    let is_alone = rest.iter().all(|word| {
-        let is_neutral = GRAMMAR.has(word) || reader.is_harmless(word) || reader.echoes_question(word);
-        AROUND_DATES.has(word)
-            || is_neutral && !number::is_unit(word)
-            || parts.names_week() && WEEKS.has(word)
-    });
-    Some(reading.sure_only_if(is_alone).filter_map(|date| Some(date.to_string())))
+    let is_alone = !is_limited(reader, &parts, text)
+        && rest.iter().all(|word| {
+            let is_neutral = GRAMMAR.has(word) || reader.is_harmless(word) || reader.echoes_question(word);
+            AROUND_DATES.has(word)
+                || is_neutral && !number::is_unit(word)
+                || parts.names_week() && WEEKS.has(word)
+        });
+    // "Yesterday" is no answer to "When shall we come?"
+    let is_in_tense = match (&reading, days.first()) {
+        (Reading::Sure(date), Some(today)) if parts.numbers.is_empty() => {
+            lies_in(reader.tense(), *date, *today)
+        }
+        _ => true,
+    };
+    Some(reading.sure_only_if(is_alone && is_in_tense).filter_map(|date| Some(date.to_string())))
+}
+
+/// Whether a date is an end of a range or an estimate, or only looks like a date.
+fn is_limited(reader: &Reader<'_>, parts: &Parts, text: &str) -> bool {
+    let typed = time_of_day::words_without_times(text, reader.language);
+    // To "Since when?" and "To which day shall we move it?", such a word belongs to the answer.
+    let is_bound = typed
+        .first()
+        .is_some_and(|word| range::is_bound(word, reader.language) && !reader.is_in_question(word));
+    let is_estimate =
+        parts.offsets.iter().any(|days| days.abs() > 2) && Words("about sobre vers").has_any(&typed);
+    let has_pair = |firsts, seconds| {
+        typed.windows(2).any(|pair| Words(firsts).has(&pair[0]) && Words(seconds).has(&pair[1]))
+    };
+    let is_other_word = has_pair("i we you it", "may")
+        || has_pair("may", "i we be")
+        || has_pair("is am m es ist e", "early late tarde temprano fruh presto cedo")
+        || has_pair("good", "friday")
+        || has_pair("soy sou", "domingo julio abril")
+        || has_pair("monday tuesday wednesday thursday friday saturday sunday", "week");
+    is_bound
+        || is_estimate
+        || is_other_word
+        || range::is_open(text)
+        || text.contains(['<', '>', '€', '$', '£', '%'])
 }
 
 /// Whether a text leaves its month open, as the correction in "25 April, sorry, the 26th" does.
@@ -111,9 +162,18 @@ pub(super) fn is_only_day(text: &str, language: Language) -> bool {
 impl Parts {
     fn of(text: &str, language: Language) -> Self {
         let mut parts = Self::default();
-        let mut line = format!(" {} ", tokens(text).join(" "));
+        let typed = time_of_day::words_without_times(text, language);
+        // Austria has its own name for January.
+        let mut line = format!(" {} ", typed.join(" ")).replace("janner", "januar");
+        for whole_day in [" dia de manana ", " tarde de manana "] {
+            line = line.replace(whole_day, " manana ");
+        }
         for phrase in IGNORED_PHRASES {
             line = line.replace(&format!(" {phrase} "), " ");
+        }
+        // After a weekday, "Morgen" is its morning.
+        if language == Language::German {
+            line = line.replace("tag morgen ", "tag ").replace("woch morgen ", "woch ");
         }
         for (phrases, offset) in RELATIVE_DAYS {
             // In German, "hier" means "here".
@@ -161,25 +221,6 @@ impl Parts {
             self.rest.push(word);
         }
     }
-}
-
-/// The words and numbers of a text, without times of day.
-fn tokens(text: &str) -> Vec<String> {
-    // Austria has its own name for January.
-    let text = plain(text).replace("janner", "januar");
-    let pieces: Vec<&str> = text.split(' ').map(|piece| piece.trim_end_matches([',', '.'])).collect();
-    let is_hour_word = |piece: &str| Words("pm uhr h heures horas").has(piece);
-    let mut tokens = Vec::new();
-    for (index, piece) in pieces.iter().enumerate() {
-        let is_time = piece.starts_with(char::is_numeric)
-            && (Words(": :am :pm am pm h").has(&piece.replace(char::is_numeric, ""))
-                || pieces.get(index + 1).is_some_and(|next| is_hour_word(next))
-                || pieces[..index].last().is_some_and(|former| Words("at las um alle ore as").has(former)));
-        if !is_time && !is_hour_word(piece) {
-            tokens.extend(words_and_numbers(piece));
-        }
-    }
-    tokens
 }
 
 /// The number of a month or a weekday: by its name in any language, or by its abbreviation in this one.
@@ -355,8 +396,13 @@ fn with_month(reader: &Reader<'_>, parts: &Parts, day: i8, today: Date) -> Optio
         && date != today
         && parts.direction.is_none()
         && Words("st nd rd th el dia le il").has_any(&parts.rest);
+    // In "Friday 10", a Friday weeks away is less likely than the hour.
+    let may_be_hour = day <= LATEST_HOUR
+        && date.duration_since(today).abs().as_hours() > 14 * 24
+        && !Words("st nd rd th dia den").has_any(&parts.rest);
+    let has_weekday = !parts.weekdays.is_empty() && !may_be_hour;
     (!reader.asks_for_birth())
-        .then(|| Reading::new(date, is_this_month || !parts.weekdays.is_empty() || !parts.offsets.is_empty()))
+        .then(|| Reading::new(date, is_this_month || has_weekday || !parts.offsets.is_empty()))
 }
 
 fn lies_in(dates: Dates, date: Date, today: Date) -> bool {

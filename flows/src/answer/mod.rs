@@ -6,16 +6,21 @@
 mod choice;
 mod code;
 pub(crate) mod confirmation;
+mod contrast;
 mod correction;
 mod date;
 mod email;
+mod explanation;
 mod language;
 mod number;
 mod number_words;
 mod phone;
+mod range;
 mod remark;
+mod surroundings;
 mod tense;
 mod text;
+mod time_of_day;
 mod today;
 mod vocabulary;
 mod yes_no;
@@ -26,7 +31,7 @@ pub(crate) use language::Language;
 use crate::facts::{Facts, Value};
 use crate::format::{Expected, Question};
 use crate::plain::words;
-use vocabulary::{COURTESY, FILLERS, HEDGES, NEGATIONS, VALUE_NAMES};
+use vocabulary::{COURTESY, FILLERS, HEDGES, NEGATIONS, REFUSING_SIGNS, VALUE_NAMES};
 
 /// Characters of an answer without its signature. A longer one is a story, not a value.
 const ANSWER_MAX: usize = 1_000;
@@ -111,7 +116,9 @@ impl<'a> Reader<'a> {
         if text.chars().count() > ANSWER_MAX {
             return whole;
         }
-        if let Some(value) = remark::stated_value(self, &text) {
+        if let Some(value) =
+            remark::stated_value(self, &text).or_else(|| contrast::preferred_value(self, &text))
+        {
             return Reading::Sure(value);
         }
         if self.question.expects == Expected::Choice {
@@ -150,7 +157,8 @@ impl<'a> Reader<'a> {
             Expected::Phone => phone::read(self, &text).map(as_text),
             Expected::Date => date::read(self, &text).map(as_text),
         };
-        reading.unwrap_or(Reading::NOTHING)
+        let is_value = !matches!(self.question.expects, Expected::Text | Expected::Choice);
+        reading.unwrap_or(Reading::NOTHING).sure_only_if(!(is_value && text.contains(REFUSING_SIGNS)))
     }
 
     fn is_negation(&self, word: &str) -> bool {

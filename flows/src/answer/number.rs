@@ -3,7 +3,7 @@
 use super::language::Language;
 use super::text::has_digit;
 use super::vocabulary::{AMOUNT_VERBS, COURTESY, GRAMMAR, Words};
-use super::{Reader, Reading, number_words};
+use super::{Reader, Reading, number_words, range};
 use crate::facts::Value;
 use crate::plain::{plain, words};
 
@@ -14,7 +14,17 @@ const MILLION: Words = Words("million millions millon millones millionen mio mil
 const MINUS: Words = Words("minus negative menos moins meno");
 /// These begin a time, a day or an id.
 const BEFORE_OTHER_NUMBERS: Words =
-    Words("at the order las el pedido um bestellung le commande alle il ordine as encomenda");
+    Words("at the on in order las el pedido um am der bestellung le commande alle il ordine as encomenda");
+/// These change what a number measures, unless the question has them too.
+const UNIT_SIGNS: [char; 8] = ['%', '‰', '°', '¢', '¥', '₹', '₽', '*'];
+const PERCENT: Words =
+    Words("percent percentage porcentaje prozent pourcentage percentuale percentagem porcentagem");
+const MONEY: Words = Words(
+    "pay paid amount price charge charged importe precio pago betrag preis bezahlt montant prix paye importo prezzo \
+    pagato valor preco pagou",
+);
+/// With a leading zero, this many digits are a phone number or a code.
+const PHONE_DIGITS_MIN: usize = 9;
 const HOW_MANY: Words = Words("many cuantos cuantas viele quanti quante quantos quantas");
 const AROUND_NUMBERS: Words = Words(
     "around approx approximately roughly exactly only think total old people persons adults guests items pieces pcs units \
@@ -23,7 +33,8 @@ const AROUND_NUMBERS: Words = Words(
     environ exactement tout personnes adultes totale tutto persone adulti pezzi uns umas cerca apenas pessoas \
     paid charged cost give pague cobraron doy bezahlt abgebucht gebe paye pris mets donne pagato ben paguei \
     cobraram dou \
-    reads shows earn marca gano zeigt verdiene indique gagne contatore segna guadagno ganho",
+    reads shows earn marca gano zeigt verdiene indique gagne contatore segna guadagno ganho \
+    about ish altogether came comes vamos ser piezas stk pz pieces unita unidade itens",
 );
 /// Each entry has the names of one unit. Any of them can answer a question that names no unit.
 const COMMON_UNITS: [Words; 11] = [
@@ -46,7 +57,7 @@ const OTHER_UNITS: [Words; 11] = [
     Words("day days dia dias tag tage tagen jour jours giorno giorni"),
     Words("night nights noche noches nacht nachte nuit nuits notte notti noite noites"),
     Words("week weeks semana semanas woche wochen semaine semaines settimana settimane"),
-    Words("month months meses monat monate monaten mois mese mesi"),
+    Words("month months mes meses monat monate monaten mois mese mesi"),
     Words("h hour hours hora horas stunde stunden heure heures ore"),
     Words("min minute minutes minutos minuten minuti"),
     Words("g grams gramos gramm grammes grammi gramas"),
@@ -57,6 +68,7 @@ const OTHER_UNITS: [Words; 11] = [
 ];
 
 pub(super) fn read(reader: &Reader<'_>, text: &str) -> Option<Reading> {
+    let has_plain_signs = !has_odd_sign(reader, text);
     let text = prepare(text, reader.language)?;
     let text = with_cents(&without_scale(reader, text));
     let (before, digits, after) = split(&text)?;
@@ -86,11 +98,28 @@ pub(super) fn read(reader: &Reader<'_>, text: &str) -> Option<Reading> {
         return None;
     }
     let is_scale_clear = !(next.len() == 1 && exponent == 0 && words_after.len() == 1 && !is_unit(&next)
+        || exponent > 0
+            && words_after
+                .first()
+                .is_some_and(|word| word.len() == 1 || Words("gracias grazie mercis").has(word))
         || next == "mil" && reader.language == Language::English);
 
+    let asked = &reader.question_words;
+    let counts_things =
+        HOW_MANY.has_any(asked) && !asked.iter().any(|word| is_unit(word) || word.starts_with("lit"));
     let is_other_number = before.contains('#')
         || words_before.last().is_some_and(|word| BEFORE_OTHER_NUMBERS.has(word))
-        || next == "am";
+        || next == "am"
+        || digits.starts_with('0') && digits.len() >= PHONE_DIGITS_MIN
+        || counts_things && exponent == 0 && matches!(digits.rsplit_once(['.', ',']), Some((_, end)) if end.len() == 2)
+        // "3.4." is a day in German.
+        || digits.len() <= 5 && digits.find('.').is_some_and(|at| digits.len() <= at + 3) && after.starts_with('.') && reader.language == Language::German;
+    let is_bound = words_before.last().is_some_and(|word| {
+        range::is_bound(word, reader.language) || word == "je" && reader.language == Language::German
+    });
+    // "Me with 2" may be three.
+    let has_companion = words_before.last().is_some_and(|word| Words("with con mit avec com").has(word))
+        && HOW_MANY.has_any(&reader.question_words);
     // After a number, a short word such as "ha" is a unit.
     let is_scale_clear = is_scale_clear && !(next.len() == 2 && GRAMMAR.has(&next));
     let mut around = [words_before, words_after].concat();
@@ -101,8 +130,9 @@ pub(super) fn read(reader: &Reader<'_>, text: &str) -> Option<Reading> {
     if around.iter().any(|word| reader.is_negation(word)) {
         return None;
     }
-    let is_limit = text.contains(['<', '>', '≤', '≥']) || after.contains('+');
-    let adds_more = Words("and y und et e plus").has_any(&words(after));
+    let is_limit =
+        is_bound || text.contains(['<', '>', '≤', '≥']) || after.contains('+') || range::is_open(after);
+    let adds_more = has_companion || Words("and y und et e plus").has_any(&words(after));
     let is_alone =
         !is_other_number && !is_limit && !adds_more && around.iter().all(|word| leaves_number(reader, word));
 
@@ -110,7 +140,28 @@ pub(super) fn read(reader: &Reader<'_>, text: &str) -> Option<Reading> {
     let reading = decimal(digits, reader.language.decimal_sign(&reader.facts.country))?;
     let reading = reading
         .filter_map(|digits| within_limits(reader, format!("{minus}{digits}e{exponent}").parse().ok()?));
-    Some(reading.sure_only_if(is_alone && is_sign_clear && is_scale_clear))
+    Some(reading.sure_only_if(is_alone && is_sign_clear && is_scale_clear && has_plain_signs))
+}
+
+/// Whether a sign gives the number a unit that was not asked for, or makes a question of it.
+fn has_odd_sign(reader: &Reader<'_>, text: &str) -> bool {
+    let is_asked = |sign: char| {
+        reader.question.text.contains(sign)
+            || sign == '%' && PERCENT.has_any(&reader.question_words)
+            || sign == '°' && reader.question_words.iter().any(|word| word.starts_with("temp"))
+    };
+    text.contains(|sign| sign == '?' || UNIT_SIGNS.contains(&sign) && !is_asked(sign))
+}
+
+/// Whether a number's word has its other meaning, as in "that one", "c'est neuf" and "ci sei".
+fn is_no_number(typed: &[String]) -> bool {
+    typed.windows(2).any(|pair| match pair[1].as_str() {
+        "one" => Words("this that which").has(&pair[0]),
+        "dank" | "thanks" | "gracias" | "grazie" => Words("tausend thousand mil mille").has(&pair[0]),
+        "neuf" => pair[0] == "est",
+        "sei" => Words("ci tu nao eu").has(&pair[0]),
+        _ => false,
+    })
 }
 
 /// A plain text with its number in digits. None if it has a power, a fraction's sign or a second number in words.
@@ -125,6 +176,9 @@ fn prepare(text: &str, language: Language) -> Option<String> {
         _ => text,
     };
     let typed = words(&text);
+    if is_no_number(&typed) {
+        return None;
+    }
     let converted = number_words::in_digits(&typed, language);
     if has_digit(&text) {
         return (converted == typed).then_some(text);
@@ -135,7 +189,7 @@ fn prepare(text: &str, language: Language) -> Option<String> {
         .filter(|word| !COURTESY.has(word) && !Words("only solo sola nur seul seule so").has(word))
         .map(String::as_str)
         .collect();
-    let is_false_friend = Words("once due sei um cent").has(&joined);
+    let is_false_friend = Words("once due sei um cent cents mil mila").has(&joined);
     let others = Language::ALL.into_iter().filter(|_| !is_false_friend);
     let alone =
         [language].into_iter().chain(others).find_map(|language| number_words::value(&joined, language));
@@ -153,8 +207,16 @@ fn without_scale(reader: &Reader<'_>, text: String) -> String {
     score.unwrap_or(&text).to_owned()
 }
 
-/// "39€90" is 39.90 euros.
+/// "39€90" and "39 euros 90" are 39.90 euros.
 fn with_cents(text: &str) -> String {
+    let text = &[" euros ", " euro ", " € "].iter().fold(text.to_owned(), |text, name| {
+        match text.split_once(name) {
+            Some((euros, cents)) if cents.len() == 2 && cents.parse::<u8>().is_ok() => {
+                format!("{euros}€{cents}")
+            }
+            _ => text,
+        }
+    });
     match text.split_once('€') {
         Some((euros, cents))
             if euros.ends_with(char::is_numeric)
@@ -230,11 +292,9 @@ fn leaves_number(reader: &Reader<'_>, word: &str) -> bool {
     let asked = &reader.question_words;
     match units().find(|unit| unit.has(word)) {
         Some(unit) if units().any(|any| any.has_any(asked)) => unit.has_any(asked),
-        Some(unit)
-            if HOW_MANY.has_any(asked)
-                && ["eur", "usd", "gbp", "chf", "year"].iter().any(|name| unit.has(name)) =>
-        {
-            false
+        Some(_) if HOW_MANY.has_any(asked) => word == "x",
+        Some(unit) if MONEY.has_any(asked) && word != "x" => {
+            ["eur", "usd", "gbp", "chf"].iter().any(|name| unit.has(name))
         }
         Some(_) => COMMON_UNITS.iter().any(|unit| unit.has(word)),
         None => {

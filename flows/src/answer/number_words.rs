@@ -1,4 +1,4 @@
-//! Numbers up to a hundred, written in words.
+//! Numbers below a million, written in words.
 
 use super::language::Language;
 use super::vocabulary::Words;
@@ -47,8 +47,77 @@ fn forms(names: &'static str) -> impl Iterator<Item = (u64, &'static str)> {
     (0..).zip(names.split(' ')).flat_map(|(index, forms)| forms.split('/').map(move |form| (index, form)))
 }
 
+/// The words for a hundred and for a thousand as parts of a number, and the word for "and".
+fn scales(language: Language) -> (&'static str, &'static str, &'static str) {
+    match language {
+        Language::English => ("hundred", "thousand", "and"),
+        Language::Spanish => ("cientos cientas ciento", "mil", ""),
+        Language::German => ("hundert", "tausend", "und"),
+        Language::French => ("cents cent", "mille", ""),
+        Language::Italian => ("cento", "mila mille", ""),
+        Language::Portuguese => ("centos centas cento", "mil", "e"),
+    }
+}
+
+/// Hundreds whose first part is not the name of their digit.
+const IRREGULAR_HUNDREDS: [(&str, u64); 7] = [
+    ("quinient", 500),
+    ("setecient", 700),
+    ("novecient", 900),
+    ("duzent", 200),
+    ("trezent", 300),
+    ("quinhent", 500),
+    ("docient", 200),
+];
+
 /// The value of a number's plain words, joined without spaces.
 pub(super) fn value(joined: &str, language: Language) -> Option<u64> {
+    let (_, thousands, _) = scales(language);
+    below_thousand(joined, language).or_else(|| {
+        let (count, rest) = thousands.split(' ').find_map(|name| joined.split_once(name))?;
+        let count = if count.is_empty() { 1 } else { below_thousand(count, language)? };
+        Some(count * 1_000 + remainder(rest, language, below_thousand)?)
+    })
+}
+
+fn below_thousand(joined: &str, language: Language) -> Option<u64> {
+    let (hundreds, ..) = scales(language);
+    let irregular = |(stem, value): (&str, u64)| {
+        let rest = joined.strip_prefix(stem)?;
+        Some((value, rest.strip_prefix("os").or_else(|| rest.strip_prefix("as"))?))
+    };
+    let regular = |name: &str| {
+        let (count, rest) = joined.split_once(name)?;
+        let count = match count {
+            // "Cientos" by itself means "hundreds".
+            "" if !name.ends_with('s') => 1,
+            _ => {
+                up_to_hundred(count, language).filter(|count| *count < 10 || language == Language::English)?
+            }
+        };
+
+        Some((count * 100, rest))
+    };
+    up_to_hundred(joined, language).or_else(|| {
+        let mut readings = IRREGULAR_HUNDREDS
+            .into_iter()
+            .filter_map(irregular)
+            .chain(hundreds.split(' ').filter_map(regular));
+        readings.find_map(|(value, rest)| Some(value + remainder(rest, language, up_to_hundred)?))
+    })
+}
+
+/// The value of what follows a hundred or a thousand.
+fn remainder(rest: &str, language: Language, read: fn(&str, Language) -> Option<u64>) -> Option<u64> {
+    let (.., and) = scales(language);
+    if rest.is_empty() {
+        Some(0)
+    } else {
+        read(rest, language).or_else(|| read(rest.strip_prefix(and)?, language))
+    }
+}
+
+fn up_to_hundred(joined: &str, language: Language) -> Option<u64> {
     let (small_names, ten_names) = names(language);
     let small = |word: &str| forms(small_names).find(|(_, form)| *form == word).map(|(value, _)| value);
     let with_ten = |(index, name): (u64, &str)| {
@@ -70,13 +139,15 @@ pub(super) fn value(joined: &str, language: Language) -> Option<u64> {
 
 /// The value of one word among others.
 pub(super) fn in_sentence(word: &str, language: Language) -> Option<u64> {
-    value(word, language).filter(|_| !ARTICLES.has(word))
+    // By itself, a thousand multiplies the digits before it.
+    let (_, thousands, _) = scales(language);
+    value(word, language).filter(|_| !ARTICLES.has(word) && !Words(thousands).has(word))
 }
 
 /// The same words, with each number in digits.
 pub(super) fn in_digits(mut words: &[String], language: Language) -> Vec<String> {
-    /// As in "quatre-vingt-dix-neuf".
-    const WORDS_MAX: usize = 4;
+    /// As in "two thousand five hundred and fifty".
+    const WORDS_MAX: usize = 6;
     let mut result = Vec::new();
     while let Some(first) = words.first() {
         let number =

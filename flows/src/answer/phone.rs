@@ -1,10 +1,12 @@
 //! A phone number among other words and numbers.
 
 use super::vocabulary::{COURTESY, OTHER_ADDRESS, Words};
-use super::{Phone, Reader, Reading, only};
+use super::{Phone, Reader, Reading, only, surroundings};
 use crate::plain::words;
 
 const DIGITS_MIN: usize = 6;
+/// Some countries allow shorter numbers, but most such answers are only a part of one.
+const SURE_DIGITS_MIN: usize = 8;
 /// After this many digits, a bracket or a dash between spaces begins a remark.
 const COMPLETE_DIGITS: usize = 9;
 const EXTENSIONS: Words = Words("x ext extension durchwahl dw poste interno int ramal");
@@ -30,7 +32,11 @@ pub(super) fn read(reader: &Reader<'_>, text: &str) -> Option<Reading<String>> {
     let is_attached =
         before.trim_end_matches('-').ends_with(char::is_alphabetic) || after.starts_with(char::is_alphabetic);
     let is_clear = !(has_doubt || has_extension || is_attached || OTHER_ADDRESS.has_any(&introduction));
-    let is_whole = !has_unclear_end(run, after) && !before.contains('+');
+    let may_be_foreign = !run.contains('+') && !run.starts_with("00") && surroundings::names_country(text);
+    let is_clear =
+        is_clear && !may_be_foreign && !is_date(run) && surroundings::are_clear(reader, before, after);
+    let is_whole =
+        !has_unclear_end(run, after) && !before.contains('+') && digits(run).len() >= SURE_DIGITS_MIN;
     Some(Reading::new(
         phone.normal.clone(),
         phone.is_valid
@@ -45,6 +51,11 @@ fn is_named_otherwise(text: &str, run: &str) -> bool {
     text.split_once(run)
         .and_then(|(before, _)| words(before).pop())
         .is_some_and(|word| OTHER_ADDRESS.has(&word))
+}
+
+fn is_date(run: &str) -> bool {
+    let groups: Vec<&str> = run.split(['.', '/', '-']).collect();
+    matches!(groups[..], [day, month, year] if day.len() <= 2 && month.len() <= 2 && year.len() == 4)
 }
 
 fn digits(text: &str) -> Vec<char> {

@@ -4,7 +4,8 @@
 //! value, and it must have none of the words that deny, limit or add to a statement.
 
 use super::text::{has_digit, shares_root};
-use super::vocabulary::{FILLERS, OTHER_ADDRESS, Words};
+use super::time_of_day::is_hour_word;
+use super::vocabulary::{FILLERS, OTHER_ADDRESS, REFUSING_SIGNS, RETRACTIONS, Words};
 use super::{Reader, Reading, correction, number, number_words};
 use crate::facts::Value;
 use crate::format::Expected;
@@ -28,7 +29,7 @@ const INSTEAD: Words = Words("not nicht pas");
 
 /// The value of a clear statement whose remark leaves it as it is.
 pub(super) fn stated_value(reader: &Reader<'_>, text: &str) -> Option<Value> {
-    if text.contains(['?', '+', '*', '👎', '❌', '🚫']) || correction::split(text).is_some() {
+    if text.contains(['?', '+', '*']) || text.contains(REFUSING_SIGNS) || correction::split(text).is_some() {
         return None;
     }
     text.match_indices([' ', '\n']).take(DIVISIONS_MAX).find_map(|(at, _)| {
@@ -49,7 +50,9 @@ fn is_separate(reader: &Reader<'_>, statement: &str, remark: &str) -> bool {
         return true;
     }
     let rest = number_words::in_digits(&words_without_times(remark), reader.language);
-    let qualifies = |word: &String| has_digit(word) || reader.raises_doubt(word) || QUALIFIERS.has(word);
+    let qualifies = |word: &String| {
+        has_digit(word) || reader.raises_doubt(word) || QUALIFIERS.has(word) || RETRACTIONS.has(word)
+    };
     if rest.iter().any(qualifies) {
         return false;
     }
@@ -107,7 +110,7 @@ fn words_without_times(remark: &str) -> Vec<String> {
         let is_introduced = kept.last().is_some_and(|word| BEFORE_DAYS.has(word) || BEFORE_TIMES.has(word));
         if is_short && is_introduced && !shape.contains(['€', '$', '£', ',']) {
             kept.pop();
-        } else if !(is_short && Words("st nd rd th h am pm : // ..").has(&shape)) {
+        } else if !(is_short && Words("st nd rd th h am pm : // ..").has(&shape) || is_hour_word(piece)) {
             kept.extend(words(piece));
         }
     }

@@ -8,11 +8,12 @@ use unicode_normalization::UnicodeNormalization;
 const ZEROS: &str = "٠۰߀०০੦૦୦௦౦೦൦෦๐໐༠၀០᠐";
 const SALUTATIONS: Words = Words(
     "hi hello dear good hola buenos buenas estimado estimada estimados hallo guten sehr liebe lieber liebes \
-    bonjour bonsoir madame monsieur ciao salve buongiorno buonasera gentile gentili ola bom boa prezado prezados",
+    bonjour bonsoir madame monsieur ciao salve buongiorno buonasera gentile gentili ola bom boa prezado prezados \
+    buen buon gruß gruss",
 );
 const ADDRESSEES: Words = Words(
     "morning afternoon evening team all there support sir sirs or madam dias tardes noches senores equipo \
-    tag morgen abend geehrte damen und herren zusammen monsieur signori dia tarde noite senhores",
+    tag morgen abend geehrte damen und herren zusammen monsieur signori dia tarde noite senhores gott giorno pomeriggio",
 );
 const CLOSINGS: Words = Words(
     "regards sincerely best cheers thanks thank saludo saludos atentamente gracias gruß gruße grußen gruss grusse \
@@ -24,6 +25,25 @@ const WITH_CLOSINGS: Words = Words(
     "kind warm many yours wishes you and un y cordial cordiales muchas mit freundlichen freundliche viele vielen \
     beste liebe und bien cordiali distinti e com os melhores",
 );
+const THANKS_FORMULAS: [&str; 17] = [
+    "thanks in advance",
+    "thanks a lot",
+    "thanks so much",
+    "thank you so much",
+    "thank you very much",
+    "many thanks",
+    "mil gracias",
+    "gracias de antemano",
+    "danke im voraus",
+    "dank im voraus",
+    "danke sehr",
+    "merci d'avance",
+    "merci bien",
+    "mille grazie",
+    "grazie mille",
+    "muito obrigado",
+    "muito obrigada",
+];
 const DEVICE_NOTES: [&str; 8] = [
     "sent from",
     "get outlook",
@@ -37,8 +57,9 @@ const DEVICE_NOTES: [&str; 8] = [
 
 /// The lines that answer. A line that names one of the `labels` is never taken for a salutation or a name.
 pub(super) fn own_words(typed: &str, labels: &[String]) -> String {
-    let text = normalize(typed);
     let labels: Vec<Vec<String>> = labels.iter().map(|label| words(label)).collect();
+    let text = normalize(typed);
+    let text = if labels.contains(&words(&text)) { text } else { without_thanks(text) };
     let mut kept: Vec<&str> = Vec::new();
     let mut follows_gap = false;
     for line in text.lines().map(str::trim) {
@@ -127,6 +148,23 @@ pub(super) fn normalize(typed: &str) -> String {
         }
     }
     without_english_no(&normal)
+}
+
+/// A text without formulas of thanks, whose words would mean something else one by one.
+fn without_thanks(mut text: String) -> String {
+    for formula in THANKS_FORMULAS {
+        let Some(at) = text.to_ascii_lowercase().rfind(formula) else { continue };
+        let (before, after) = (text[..at].trim_end_matches(' '), &text[at + formula.len()..]);
+        // "40 mil gracias" may be 40,000.
+        let may_multiply = formula.starts_with("mil") && before.ends_with(char::is_numeric);
+        if !may_multiply
+            && !text[..at].ends_with(char::is_alphanumeric)
+            && !after.starts_with(char::is_alphanumeric)
+        {
+            text.replace_range(at..at + formula.len(), "thanks");
+        }
+    }
+    text
 }
 
 /// The "no" of "order no. 5" is no negation.

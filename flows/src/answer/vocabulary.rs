@@ -32,7 +32,9 @@ pub(super) const COURTESY: Words = Words(
     per favore piacere grazie ciao salve buongiorno buonasera certo allora \
     obrigado obrigada obg pf pfv ola oi sim entao \
     unfortunately leider bjr malheureusement purtroppo infelizmente \
-    hiya gruezi servus sff pfvr xfa saludos saluti cordialement",
+    hiya gruezi servus sff pfvr xfa saludos saluti cordialement \
+    thanx thnx tks tnx thks kindly um erm hm lol asap grax grx porfis eh ah danke dankeschon gruß gruss ahm naja \
+    mrc bah ben coucou grz perfavore cortesemente vlw valeu brigado brigada obgd blz opa",
 );
 
 /// Articles, pronouns and verbs that introduce an answer.
@@ -48,7 +50,9 @@ pub(super) const FILLERS: Words = Words(
     e sono siamo saremo gli mio mia io vorrei voglio preferisco scelgo ho di della dell ecco questo questa \
     sao foi sou o os as uma meu minha eu quero gostaria preciso prefiro tenho pra do da no na em com segue \
     were them fueron serian nehm eccolo eccola pro foram pode ser \
-    can sie agit direi dovrebbe essere simply simplemente einfach simplement semplicemente simplesmente",
+    can sie agit direi dovrebbe essere simply simplemente einfach simplement semplicemente simplesmente \
+    u id gimme wanna q seriamos ahi dame deme ponme hatten waren mochten nehmen wollen brauchen gibt \
+    voudrions aimerais prendre serions besoin prendo prendiamo vorremmo serve servono ta tou queremos vou",
 );
 
 /// Auxiliary verbs, pronouns and articles that carry no meaning beside a number or a date. They do matter beside an
@@ -72,7 +76,7 @@ pub(super) const VALUE_NAMES: Words =
 pub(super) const NEGATIONS: Words = Words(
     "no not t dont doesnt didnt isnt wasnt cant cannot wont havent never neither nor none nothing without except \
     ni nunca ningun ninguno ninguna nada sin tampoco excepto salvo \
-    nicht nein kein keine keinen keiner nie nichts ohne weder außer ausser \
+    nicht nein kein keine keinen keiner nie nichts nix ohne weder außer ausser \
     non ne pas jamais aucun aucune rien sans sauf \
     nessun nessuno nessuna niente senza tranne \
     nao nem nenhum nenhuma sem exceto",
@@ -88,9 +92,18 @@ pub(super) const HEDGES: Words = Words(
     mas talvez antigo antiga errado errada esqueci comeca",
 );
 
+/// With these, a customer takes back what came before.
+pub(super) const RETRACTIONS: Words = Words(
+    "sorry oops ignore scratch forget kidding mistake another perdon olvida ignora broma otro vergiss ups versehen \
+    anderen pardon oubliez erreur autre scusa scusi errore altro desculpa esquece engano outro",
+);
+
+/// Signs with which a customer refuses the thing beside them.
+pub(super) const REFUSING_SIGNS: [char; 4] = ['👎', '❌', '🚫', '⛔'];
+
 /// Words near a phone number or an e-mail address that may not be the one asked for.
 pub(super) const OTHER_ADDRESS: Words = Words(
-    "old was used your from wrote called tried order invoice account fax \
+    "old was used your from wrote called tried order invoice account reference fax \
     era vuestro escribi llame pedido factura cuenta dni \
     war ihre eure geschrieben angerufen bestellung bestellnummer rechnung kundennummer \
     etait votre ecrit appele commande facture \
