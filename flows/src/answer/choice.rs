@@ -2,7 +2,7 @@
 
 use super::text::{has_digit, is_same_stem, normalize, own_words, words_and_numbers};
 use super::vocabulary::{COURTESY, FILLERS, NEGATIONS, REFUSING_SIGNS, VALUE_NAMES, Words};
-use super::{Language, Reader, Reading, number, number_words, only, range, yes_no};
+use super::{Language, Reader, Reading, number, number_words, only, range, wish, yes_no};
 use crate::facts::Facts;
 use crate::format::Dates;
 use crate::limits::CHOICES_MAX;
@@ -27,13 +27,6 @@ const ORDINALS: [Words; 5] = [
 const OPENERS: Words = Words(
     "talk speak ask get see check something technical customer hablar ver consultar servicio \
     frage technischer parler voir service parlare vedere servizio falar servico",
-);
-/// These tell how things are or were. Where a wish is asked for, "I got the refund" is none.
-const STATES: Words =
-    Words("got have was were am tengo era fue soy habe hab war bin ai etait suis ho sono tenho foi sou");
-const WISHES: Words = Words(
-    "want need like prefer shall quiere quieres desea prefiere necesita mochten mochtest wollen brauchen sollen \
-    souhaitez voulez preferez vuole vuoi desidera preferisce quer deseja prefere precisa",
 );
 /// "No necesito factura" has the meaning of "Sin factura".
 const PLAIN_NEGATIONS: Words =
@@ -94,11 +87,10 @@ pub(super) fn read(reader: &Reader<'_>, text: &str) -> Option<Reading<usize>> {
     let reading = reading.filter_map(|index| (!splits_negation(labels.get(index)?, text)).then_some(index));
     let all_labels = labels.join(" ");
     let has_own_sign = text.contains(|sign| "€$£%".contains(sign) && !all_labels.contains(sign));
-    let tells_past = Words("was era war etait").has_any(&typed) && reader.tense() != Dates::Past;
-    let is_statement = (WISHES.has_any(&reader.question_words) || tells_past)
-        && typed.iter().any(|word| STATES.has(word) && !words(&all_labels).contains(word))
-        && !WISHES.has_any(&typed)
-        && !Words("please ll liebsten besoin").has_any(&typed);
+    let label_words = words(&all_labels);
+    let added: Vec<String> = typed.into_iter().filter(|word| !label_words.contains(word)).collect();
+    let tells_past = Words("was era war etait").has_any(&added) && reader.tense() != Dates::Past;
+    let is_statement = tells_past || wish::is_evaded(reader, &added);
     Some(reading.sure_only_if(!has_doubtful_sign(text) && !has_own_sign && !is_statement))
 }
 
@@ -116,8 +108,10 @@ fn splits_negation(label: &str, text: &str) -> bool {
     let is_only_first =
         clauses[0].len() == 1 && NEGATIONS.has_any(&clauses[0]) && !NEGATIONS.has_any(&clauses[1..].concat());
     let typed = words(text);
+    // The same without a comma: "no please renew", "no I want to renew".
+    let begins_sentence = |word: &str| is_thanks(word) && word != "por" || Words("i we").has(word);
     let goes_on_as_sentence = matches!(&typed[..], [first, second, rest @ ..]
-        if NEGATIONS.has(first) && is_thanks(second) && second != "por" && !NEGATIONS.has_any(rest));
+        if NEGATIONS.has(first) && begins_sentence(second) && !NEGATIONS.has_any(rest));
     (is_only_first || goes_on_as_sentence)
         && label_words(label).len() > 1
         && yes_no::of_label(label).is_none()
@@ -150,7 +144,8 @@ fn exact(labels: &[String], text: &str) -> Option<usize> {
             || labels[*index].contains(['<', '>'])
             || splits_negation(&labels[*index], text)
             || has_fraction(text) != has_fraction(&labels[*index]);
-        (typed == label || is_line) && !signs_matter
+        let is_joined = !has_digit(first) && rest.is_empty() && *first == label.concat();
+        (typed == label || is_line || is_joined) && !signs_matter
     };
     let same = labels.iter().position(|label| plain(&normalize(label)) == bare);
     same.or_else(|| only((0..labels.len()).filter(has_same_words)))

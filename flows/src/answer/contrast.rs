@@ -15,7 +15,8 @@ const PREFERENCES: Words = Words(
 const COMPARATIVES: Words = Words("rather mejor sino lieber sondern plutot meglio melhor");
 /// With these, the first value is doubted or added to, and not rejected.
 const NO_REJECTION: Words = Words(
-    "sure know mind importa only just se seguro solo sicher weiß weiss nur sais sur seulement so sicuro sei certeza apenas",
+    "sure know mind importa only just se seguro solo sicher weiß weiss nur \
+    sais sur seulement so sicuro sei certeza apenas",
 );
 
 /// The second value, if the first is clearly rejected.

@@ -1,6 +1,7 @@
 //! A date: in digits, with its month's name, as a weekday, or counted from today.
 
 use super::language::Language;
+use super::tense::BIRTH;
 use super::vocabulary::{GRAMMAR, Words};
 use super::{Reader, Reading, number, number_words, only, range, time_of_day, today};
 use crate::format::Dates;
@@ -19,7 +20,8 @@ const RELATIVE_DAYS: [(&str, i64); 5] = [
         -2,
     ),
     (
-        "today,tonight,this morning,esta manana,hoy,heute morgen,heute,aujourd hui,ce matin,ce soir,oggi,stamattina,stamani,stasera,esta tarde,esta noche,this afternoon,this evening,hoje,hj",
+        "today,tonight,this morning,esta manana,hoy,heute morgen,heute,aujourd hui,ce matin,ce soir,\
+        oggi,stamattina,stamani,stasera,esta tarde,esta noche,this afternoon,this evening,hoje,hj",
         0,
     ),
     ("yesterday,last night,ayer,anoche,gestern morgen,gestern,hier,ieri,ontem", -1),
@@ -115,6 +117,7 @@ pub(super) fn read(reader: &Reader<'_>, text: &str) -> Option<Reading<String>> {
         && rest.iter().all(|word| {
             let is_neutral = GRAMMAR.has(word) || reader.is_harmless(word) || reader.echoes_question(word);
             AROUND_DATES.has(word)
+                || BIRTH.has(word) && reader.asks_for_birth()
                 || is_neutral && !number::is_unit(word)
                 || parts.names_week() && WEEKS.has(word)
         });

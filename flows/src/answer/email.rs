@@ -110,7 +110,7 @@ fn lost_beginning(reader: &Reader<'_>, before: &str) -> Option<String> {
     let word = words(piece).pop()?;
     let has_joint = piece.ends_with(['.', '_', '-', '+']) || before.ends_with([',', '/', '#', '!', '$']);
     // At the beginning, an initial or "Will" is more likely a name than a word.
-    let is_initial = piece.len() == 1 && !NAME_JOINTS.has(&word);
+    let is_initial = piece.len() == 1 && (!NAME_JOINTS.has(&word) || reader.language == Language::English);
     // "A ana@example.com" repeats the first word of "¿A qué correo?"
     let is_echo = reader.question_words.first() == Some(&word) && reader.language != Language::English;
     let may_be_name = is_initial

@@ -23,6 +23,7 @@ mod text;
 mod time_of_day;
 mod today;
 mod vocabulary;
+mod wish;
 mod yes_no;
 
 pub(crate) use choice::chosen;

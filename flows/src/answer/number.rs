@@ -3,7 +3,7 @@
 use super::language::Language;
 use super::text::has_digit;
 use super::vocabulary::{AMOUNT_VERBS, COURTESY, GRAMMAR, Words};
-use super::{Reader, Reading, number_words, range};
+use super::{Reader, Reading, number_words, range, wish};
 use crate::facts::Value;
 use crate::plain::{plain, words};
 
@@ -104,16 +104,12 @@ pub(super) fn read(reader: &Reader<'_>, text: &str) -> Option<Reading> {
                 .is_some_and(|word| word.len() == 1 || Words("gracias grazie mercis").has(word))
         || next == "mil" && reader.language == Language::English);
 
-    let asked = &reader.question_words;
-    let counts_things =
-        HOW_MANY.has_any(asked) && !asked.iter().any(|word| is_unit(word) || word.starts_with("lit"));
+    // "Siamo in 4" means "there are 4 of us".
+    let is_group = |word: &str| word == "in" && reader.language == Language::Italian;
     let is_other_number = before.contains('#')
-        || words_before.last().is_some_and(|word| BEFORE_OTHER_NUMBERS.has(word))
+        || words_before.last().is_some_and(|word| BEFORE_OTHER_NUMBERS.has(word) && !is_group(word))
         || next == "am"
-        || digits.starts_with('0') && digits.len() >= PHONE_DIGITS_MIN
-        || counts_things && exponent == 0 && matches!(digits.rsplit_once(['.', ',']), Some((_, end)) if end.len() == 2)
-        // "3.4." is a day in German.
-        || digits.len() <= 5 && digits.find('.').is_some_and(|at| digits.len() <= at + 3) && after.starts_with('.') && reader.language == Language::German;
+        || exponent == 0 && has_other_shape(reader, digits, after);
     let is_bound = words_before.last().is_some_and(|word| {
         range::is_bound(word, reader.language) || word == "je" && reader.language == Language::German
     });
@@ -135,12 +131,27 @@ pub(super) fn read(reader: &Reader<'_>, text: &str) -> Option<Reading> {
     let adds_more = has_companion || Words("and y und et e plus").has_any(&words(after));
     let is_alone =
         !is_other_number && !is_limit && !adds_more && around.iter().all(|word| leaves_number(reader, word));
+    let is_alone = is_alone && !wish::is_evaded(reader, &around);
 
     let minus = if has_minus_word || has_dash { "-" } else { "" };
     let reading = decimal(digits, reader.language.decimal_sign(&reader.facts.country))?;
     let reading = reading
         .filter_map(|digits| within_limits(reader, format!("{minus}{digits}e{exponent}").parse().ok()?));
     Some(reading.sure_only_if(is_alone && is_sign_clear && is_scale_clear && has_plain_signs))
+}
+
+/// Whether digits look like a phone number, a day, or a time where things are counted.
+fn has_other_shape(reader: &Reader<'_>, digits: &str, after: &str) -> bool {
+    let asked = &reader.question_words;
+    let names_unit = asked.iter().any(|word| is_unit(word) || word.starts_with("lit"));
+    let lengths: Vec<usize> = digits.split(['.', ',']).map(str::len).collect();
+    let is_time = HOW_MANY.has_any(asked) && !names_unit && matches!(lengths[..], [_, 2]);
+    // "3.4." is a day in German.
+    let is_day = reader.language == Language::German
+        && matches!(lengths[..], [1..=2, 1..=2])
+        && digits.contains('.')
+        && after.starts_with('.');
+    is_time || is_day || digits.starts_with('0') && digits.len() >= PHONE_DIGITS_MIN
 }
 
 /// Whether a sign gives the number a unit that was not asked for, or makes a question of it.

@@ -37,9 +37,9 @@ pub(super) fn are_clear(reader: &Reader<'_>, before: &str, after: &str) -> bool 
         DESCRIPTIONS.has(word) || (reader.is_harmless(word) || GRAMMAR.has(word)) && !OTHER_ADDRESS.has(word)
     };
     let is_statement = own_clause.first().is_some_and(|word| COPULAS.has(word));
-    // "Until 5" names an hour, but "until 2020" and "until May" name an end.
+    // "Until 5" names an hour, but "until 2020" and "from next month" limit its life.
     let ends = own_clause.last().is_some_and(|word| word.len() > 2)
-        && following.iter().any(|word| Words("until till hasta bis jusqu fino ate").has(word));
+        && following.iter().any(|word| Words("until till from hasta desde bis jusqu fino ate").has(word));
     let is_amended = following.iter().any(|word| AMENDMENTS.has(word))
         && !following.starts_with(&["sorry".to_owned(), "for".to_owned()])
         && (following.len() > 2 || following.iter().any(|word| has_digit(word) || !is_described(word)));

@@ -26,8 +26,8 @@ const MAY_BE_PAST: Words = Words(
     "have has had last previous missed ha han hemos era tuvo tenia ultima ultimo anterior hat haben hatten letzte \
     letzter letzten avez avons aviez dernier derniere hai abbiamo aveva teve tinha",
 );
-const BIRTH: Words = Words(
-    "birth born birthday dob nacimiento nacio naciste geboren geburtsdatum geburtstag naissance ne nee \
+pub(super) const BIRTH: Words = Words(
+    "birth born birthday dob geb nacimiento nacio naciste geboren geburtsdatum geburtstag naissance ne nee \
     nascita nato nata nascimento nasceu",
 );
 

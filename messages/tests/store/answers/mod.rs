@@ -142,3 +142,9 @@ fn of_the_third_set_none_is_misread_and_most_are_taken_at_once() {
 fn of_the_fourth_set_none_is_misread_and_most_are_taken_at_once() {
     check_set("set-4.jsonl");
 }
+
+/// Before this set shaped the readers, they took 185 of its 240 answers at once and misread none.
+#[test]
+fn of_the_fifth_set_none_is_misread_and_most_are_taken_at_once() {
+    check_set("set-5.jsonl");
+}
