@@ -1,4 +1,4 @@
-//! One cap on the bytes of all bodies in flight, of which each client gets a share.
+//! One cap on the bytes of all bodies in flight, of which each client and each account gets a share.
 //!
 //! Large bodies leave a part of the cap to small ones, and a client's large ones do not count against its small ones.
 
@@ -30,7 +30,8 @@ struct Ledger {
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 struct Share {
-    client: u64,
+    /// The hash of a client or an account.
+    holder: u64,
     is_large: bool,
 }
 
@@ -39,6 +40,7 @@ struct Share {
 pub struct Room {
     budget: Budget,
     share: Share,
+    account_share: Option<Share>,
     bytes: usize,
 }
 
@@ -64,27 +66,41 @@ impl Budget {
     /// Room for a body, unless the cap or the client's share is used up.
     #[must_use]
     pub fn take(&self, client: impl Hash, bytes: usize) -> Option<Room> {
+        self.take_within(None, client, bytes)
+    }
+
+    /// The same within the share of the client's account, if one is given.
+    #[must_use]
+    pub fn take_within(&self, account: Option<&str>, client: impl Hash, bytes: usize) -> Option<Room> {
         let cap = self.0.cap_bytes;
         let is_large = bytes > SMALL_BYTES_MAX;
         let all_max = if is_large { cap - cap / 4 } else { cap };
         let share_max = if is_large { Self::large_share(cap) } else { cap / 32 };
+        let account_max = if is_large { cap / 2 } else { cap / 8 };
 
         let mut ledger = lock(&self.0.ledger);
-        let share = Share { client: ledger.shares.hasher().hash_one(client), is_large };
-        let own = ledger.shares.get(&share).copied().unwrap_or(0);
-        if bytes > all_max.saturating_sub(ledger.bytes) || bytes > share_max - own {
+        let hasher = ledger.shares.hasher();
+        let share = Share { holder: hasher.hash_one(("client", client)), is_large };
+        let account_share = account.map(|id| Share { holder: hasher.hash_one(("account", id)), is_large });
+        let held = |share: Share| ledger.shares.get(&share).copied().unwrap_or(0);
+        if bytes > all_max.saturating_sub(ledger.bytes)
+            || bytes > share_max - held(share)
+            || account_share.is_some_and(|share| bytes > account_max - held(share))
+        {
             return None;
         }
         ledger.bytes += bytes;
-        ledger.shares.insert(share, own + bytes);
-        Some(Room { budget: self.clone(), share, bytes })
+        for share in account_share.into_iter().chain([share]) {
+            *ledger.shares.entry(share).or_default() += bytes;
+        }
+        Some(Room { budget: self.clone(), share, account_share, bytes })
     }
 
-    /// As [`Self::take`], but waits for large bodies to end. The caller sets the deadline.
-    pub async fn wait(&self, client: impl Hash, bytes: usize) -> Room {
+    /// As [`Self::take_within`], but waits for large bodies to end. The caller sets the deadline.
+    pub async fn wait(&self, account: Option<&str>, client: impl Hash, bytes: usize) -> Room {
         loop {
             let freed = self.0.large_freed.notified();
-            if let Some(room) = self.take(&client, bytes) {
+            if let Some(room) = self.take_within(account, &client, bytes) {
                 return room;
             }
             freed.await;
@@ -105,9 +121,11 @@ impl Room {
         self.bytes -= freed;
         let mut ledger = lock(&self.budget.0.ledger);
         ledger.bytes -= freed;
-        let own = ledger.shares.remove(&self.share).unwrap_or(0) - freed;
-        if own > 0 {
-            ledger.shares.insert(self.share, own);
+        for share in self.account_share.into_iter().chain([self.share]) {
+            let held = ledger.shares.remove(&share).unwrap_or(0) - freed;
+            if held > 0 {
+                ledger.shares.insert(share, held);
+            }
         }
         drop(ledger);
         if self.share.is_large {

@@ -22,6 +22,14 @@ impl Limiter {
         self.take_at(key, count, period, Instant::now())
     }
 
+    /// The time until a key has its whole allowance again. It takes nothing.
+    #[must_use]
+    pub fn recovery(&self, key: impl Hash) -> Duration {
+        let whole_at = lock(&self.0);
+        let at = whole_at.get(&whole_at.hasher().hash_one(key));
+        at.map_or(Duration::ZERO, |at| at.saturating_duration_since(Instant::now()))
+    }
+
     fn take_at(&self, key: impl Hash, count: u32, period: Duration, now: Instant) -> Result<(), Duration> {
         let mut whole_at = lock(&self.0);
         if whole_at.len() >= KEYS_MAX {

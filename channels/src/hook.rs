@@ -15,6 +15,9 @@ pub struct Hook {
     pub recipient: fn(&[u8]) -> Option<String>,
     /// Options for the provider, at the end of the address that it is given; optional.
     pub fragment: &'static str,
+    /// The header without which no webhook is genuine; optional.
+    #[serde(skip)]
+    pub signature_header: Option<&'static str>,
     /// The type of the answer.
     #[serde(skip)]
     pub reply_type: &'static str,
@@ -25,8 +28,14 @@ pub struct Hook {
 
 impl Hook {
     /// The values that a connector begins with.
-    pub const PLAIN: Self =
-        Self { shared: None, recipient: |_| None, fragment: "", reply_type: "text/plain", reply: "" };
+    pub const PLAIN: Self = Self {
+        shared: None,
+        recipient: |_| None,
+        fragment: "",
+        signature_header: None,
+        reply_type: "text/plain",
+        reply: "",
+    };
 }
 
 fn is_some<S: serde::Serializer>(shared: &Option<SharedHook>, serializer: S) -> Result<S::Ok, S::Error> {

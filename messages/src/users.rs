@@ -1,5 +1,6 @@
 //! Users of the pages, and their passwords.
 
+use crate::pool::{Pool, Shares};
 use crate::signals::Topic;
 use crate::sql::Json;
 use crate::{Db, Error, Result, Store, Tx, limits, new_id, repair, seal, subjects};
@@ -13,6 +14,8 @@ pub(crate) const PASSWORD_LINK: &str = "password:";
 const PASSWORD_MIN: usize = 10;
 /// Hashes at once: each takes a core and 19 MiB.
 static HASHING: Semaphore = Semaphore::const_new(2);
+/// Each account or network address has one place in the line for [`HASHING`], so they take turns.
+static HASHING_LINE: Pool = Pool::new(Shares { total: 64, per_account: 1, per_destination: 1 });
 
 words! {
     /// A user's role. Each includes those before it.
@@ -140,22 +143,26 @@ pub async fn check(store: &Store, user: &User) -> Result {
 }
 
 async fn hashing<T: Send + 'static>(
+    asker: &str,
     password: &str,
     work: impl FnOnce(&[u8]) -> T + Send + 'static,
 ) -> Result<T> {
     limits::length("password", password, limits::NAME_MAX)?;
     // Keyboards compose accents in different ways.
     let password: String = password.nfkc().collect();
+    let place = HASHING_LINE.take(asker, "", 1).await;
     let permit = HASHING.acquire().await;
     let work = move || {
-        let _permit = permit;
+        let _held = (place, permit);
         work(password.as_bytes())
     };
     tokio::task::spawn_blocking(work).await.map_err(Error::database)
 }
 
 /// The argon2id hash of a new password. It takes time: call it before the transaction.
-pub async fn hash_password(password: &str) -> Result<String> {
+///
+/// `asker` is the account of a signed-in user, or else the client's network address.
+pub async fn hash_password(asker: &str, password: &str) -> Result<String> {
     if password.chars().count() < PASSWORD_MIN {
         return Err(Error::invalid(wording!(
             "short_password",
@@ -163,9 +170,11 @@ pub async fn hash_password(password: &str) -> Result<String> {
             PASSWORD_MIN
         )));
     }
-    hashing(password, |password| Argon2::default().hash_password(password).map(|hash| hash.to_string()))
-        .await?
-        .map_err(Error::database)
+    hashing(asker, password, |password| {
+        Argon2::default().hash_password(password).map(|hash| hash.to_string())
+    })
+    .await?
+    .map_err(Error::database)
 }
 
 /// Ends a user's links for choosing a password, and so the invitation.
@@ -188,12 +197,14 @@ pub async fn password_stamp(db: &Db, email: &str) -> Result<String> {
 }
 
 /// The id of the user with these credentials. An unknown address takes as long as a wrong password.
-pub async fn verify(db: &Db, email: &str, password: &str) -> Result<Option<String>> {
+///
+/// `asker` is as for [`hash_password`].
+pub async fn verify(db: &Db, asker: &str, email: &str, password: &str) -> Result<Option<String>> {
     let email = repair::stored_email(db, email).await?;
     let row =
         db.one("SELECT id, password_hash FROM staff WHERE email = $1 AND disabled = 0", args![email]).await?;
     let (id, hash): (String, String) = row.unwrap_or_default();
-    hashing(password, move |password| match PasswordHash::new(&hash) {
+    hashing(asker, password, move |password| match PasswordHash::new(&hash) {
         Ok(hash) => Argon2::default().verify_password(password, &hash).ok().map(|()| id),
         Err(_) => std::hint::black_box(Argon2::default().hash_password(password)).ok().and(None),
     })

@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { describe, it } from "node:test";
 import { gzipSync } from "node:zlib";
-import { company, post, request } from "./harness/company.js";
+import { company, post, request, setUp } from "./harness/company.js";
 import { folder, freeAddress, listen, python, serve, start, until } from "./harness/processes.js";
 import { sharedAccount } from "./harness/suite.js";
 import { field, grpc, http2, rawPost, repeated } from "./harness/wire.js";
@@ -20,7 +20,7 @@ const keyOf = (app) => ({ authorization: `Bearer ${app.api_key}` });
 describe("bodies", () => {
   const account = sharedAccount();
 
-  /** An instance with the least cap: 16 MiB for a client's large bodies, 48 MiB for all. */
+  /** An instance with the least cap: 16 MiB for a client's large bodies, 32 MiB for an account's, 48 MiB for all. */
   async function smallTier() {
     const health = await freeAddress();
     const { web } = await account.cluster.tier(["--web-limits", "bodies_mib=64", "--health", health]);
@@ -83,9 +83,11 @@ describe("bodies", () => {
     assert.ok((await app.call("GetFile", { thread, number })).data === data.toString("base64"));
   });
 
-  it("stalled bodies fill their client's share and the cap, starve no small request, and are dropped", async () => {
+  it("stalled bodies fill the shares of their client and account, and the cap, starve no small request, and are dropped", async () => {
     const firm = await company(account);
-    const apps = [await firm.app(), await firm.app(), await firm.app(), await firm.app()];
+    const neighbour = await company(await setUp(account.web, await account.cluster.link(), "neighbour@example.com"));
+    const apps = [await firm.app(), await firm.app(), await neighbour.app(), await neighbour.app()];
+    const thirdApp = await firm.app();
     const { web, held } = await smallTier();
     const earlier = Array(30).fill({ author: "bot", text: "😀".repeat(10_000) });
     const large = (app) => request(`${web}/apps/v1/Start`, { customer: { id: "c" }, earlier }, keyOf(app));
@@ -104,6 +106,11 @@ describe("bodies", () => {
     assert.equal((await large(apps[1])).status, 200);
 
     await stall(apps[1]);
+    const beyondAccount = rawPost(`${web}/apps/v1/Send`, keyOf(thirdApp), 4 * MIB);
+    assert.match(await until(() => beyondAccount.answer), /^HTTP\/1.1 429/);
+    assert.equal((await large(apps[2])).status, 200);
+    await until(async () => (await held()) === stalled.length * 15.9e6);
+
     await stall(apps[2]);
     const last = rawPost(`${web}/apps/v1/Send`, keyOf(apps[3]), 4 * MIB);
     assert.match(await until(() => last.answer), /^HTTP\/1.1 429/);

@@ -4,8 +4,11 @@ import { connect } from "node:net";
 import { describe, it } from "node:test";
 import WebSocket from "ws";
 import { company, PASSWORD, request } from "./harness/company.js";
+import { whatsappLine } from "./harness/meta.js";
 import { defer, until } from "./harness/processes.js";
+import { LOOPBACK, newNumber } from "./harness/stand-in.js";
 import { sharedAccount } from "./harness/suite.js";
+import { smsLine } from "./harness/twilio.js";
 
 function assertLimited(response) {
   assert.equal(response.status, 429);
@@ -13,7 +16,7 @@ function assertLimited(response) {
 }
 
 describe("limits", () => {
-  const account = sharedAccount({ args: ["--web-proxies", "127.0.0.1"] });
+  const account = sharedAccount({ args: ["--web-proxies", "127.0.0.1", ...LOOPBACK] });
   let instance;
   /** One instance at a time, since PostgreSQL's default connections suffice for five. */
   async function limited(name, ...more) {
@@ -60,6 +63,25 @@ describe("limits", () => {
     for (let count = 0; count < 5; count++) assert.equal((await attempt("wrong", "192.0.2.1")).status, 401);
     assertLimited(await attempt(PASSWORD, "192.0.2.1"));
     assert.equal((await attempt(PASSWORD, "192.0.2.2")).status, 200);
+  });
+
+  it("an address's webhooks without a valid signature are limited, and its valid ones never", async () => {
+    const firm = await company(account);
+    const [sms, whatsapp] = [await smsLine(firm), await whatsappLine(firm)];
+    const genuine = [sms.message(newNumber(), "Hello"), whatsapp.message({ number: newNumber() }, "Hello")];
+    const forged = genuine.map((one) => ({ ...one, body: one.body.replace("Hello", "Forged") }));
+    const unsigned = genuine.map((one) => ({ ...one, headers: {} }));
+    const unclaimed = { ...genuine[1], body: '{"entry":[]}' };
+    const send = ({ url, body, headers }, from = "192.0.2.10") =>
+      fetch(url, { method: "POST", body, headers: { ...headers, "x-forwarded-for": from } });
+    // One more is allowed every two seconds, so several are sent.
+    const isLimited = async (webhook, count = 5) =>
+      (await Promise.all(Array.from({ length: count }, () => send(webhook)))).some(({ status }) => status === 429);
+
+    assert.equal(await isLimited(forged[0], 30), false);
+    for (const webhook of [...forged, ...unsigned, unclaimed]) assert.ok(await isLimited(webhook), webhook.body);
+    for (const webhook of [...genuine, unclaimed]) assert.equal((await send(webhook)).status, 200);
+    assert.equal((await send(forged[0], "192.0.2.11")).status, 401);
   });
 
   it("a proxy that is not listed gets one warning", async () => {

@@ -161,6 +161,18 @@ proptest! {
     }
 
     #[test]
+    fn an_account_with_any_number_of_clients_leaves_room_for_another(
+        sizes in vec(prop_oneof![1..=SMALL_BYTES_MAX, SMALL_BYTES_MAX..16 << 20], 0..60),
+    ) {
+        let budget = Budget::new(160 << 20);
+        let sizes = sizes.into_iter().chain(std::iter::repeat_n(SMALL_BYTES_MAX, 1_000)).enumerate();
+        let rooms: Vec<Room> = sizes.filter_map(|(client, bytes)| budget.take_within(Some("a"), client, bytes)).collect();
+        prop_assert!(budget.take_within(Some("b"), "other", 16 << 20).is_some());
+        drop(rooms);
+        prop_assert!(budget.take_within(Some("a"), "own", 40 << 20).is_some());
+    }
+
+    #[test]
     fn a_cookie_is_found_by_its_whole_name(jar in btree_map("[ab_]{1,3}", "[ab_=]{0,5}", 0..8), name in "[ab_]{1,3}") {
         let pairs: Vec<String> = jar.iter().map(|(name, value)| format!("{name}={value}")).collect();
         let lines: Vec<String> = pairs.chunks(3).map(|line| line.join("; ")).collect();

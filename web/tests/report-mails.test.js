@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { before, describe, it } from "node:test";
 import { assertAccessible, needsBrowser, newPage } from "./harness/browser.js";
 import { HOUR_MS } from "./harness/clock.js";
+import { company, setUp } from "./harness/company.js";
 import { folder, until } from "./harness/processes.js";
 import { reportPostbox } from "./harness/report-postbox.js";
 import { companyAtWork, NOON_ZONE } from "./harness/report-work.js";
@@ -124,5 +125,19 @@ describe("scheduled reports", () => {
     await reaches(schedules.uneven, "unclear interrupted", "sent", "failed address");
     const counts = ["busy@x.test", "good@x.test", "wrong@x.test", "boss@x.test", firm.sara.email].map(postbox.count);
     assert.deepEqual(counts, [1, 1, 0, 1, 1]);
+  });
+
+  it("an account whose mails hang does not delay another's", async () => {
+    const neighbour = await company(await setUp(account.web, await account.cluster.link(), "neighbour@example.com"));
+    postbox.silent.clear();
+    postbox.silent.add("hanging@x.test");
+    for (let count = 0; count < 9; count++)
+      await schedule(neighbour.admin, "queues", { hour: 18, addresses: ["hanging@x.test"] });
+    await schedule(firm.admin, "queues", { hour: 20, addresses: ["waiting@x.test"] });
+    // It is about 14:00 in the schedules' zone.
+    advance(5 * HOUR_MS);
+    await postbox.mail("hanging@x.test");
+    advance(2 * HOUR_MS);
+    await postbox.mail("waiting@x.test");
   });
 });

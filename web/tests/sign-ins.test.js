@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 import { before, describe, it } from "node:test";
 import { company, PASSWORD, request } from "./harness/company.js";
+import { until } from "./harness/processes.js";
 import { sharedAccount } from "./harness/suite.js";
 
 describe("sign-ins", () => {
@@ -56,6 +57,18 @@ describe("sign-ins", () => {
       "sign-in/password 198.51.100.10, further failures are left out for up to an hour WRONG_PASSWORD",
       "sign-in/password 192.0.2.1 OK",
     ]);
+  });
+
+  it("many guesses from one address do not hold up a sign-in from another", async () => {
+    const { email } = await newUser();
+    let answered = 0;
+    const guess = () => attempt("password", { email: `${randomUUID()}@example.com`, password: "wrong" }, "203.0.113.1");
+    const guesses = Array.from({ length: 40 }, () => guess().then(() => answered++));
+    await until(() => answered >= 4);
+    const earlier = answered;
+    assert.equal(await attempt("password", { email, password: PASSWORD }), 200);
+    assert.ok(answered - earlier < 16 && answered < 36, `it waited from guess ${earlier} to guess ${answered}`);
+    await Promise.all(guesses);
   });
 
   it("a new password from an administrator ends the wait, and another change does not", async () => {

@@ -53,6 +53,7 @@ pub static CONNECTOR: Connector = Connector {
     transport: Transport::Provider(open),
     hook: Some(Hook {
         shared: Some(SharedHook { recipients: read::recipients, handshake: meta::handshake }),
+        signature_header: Some(meta::SIGNATURE_HEADER),
         ..Hook::PLAIN
     }),
     presets: || form::write(&Settings::default()),

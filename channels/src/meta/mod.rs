@@ -20,6 +20,7 @@ use ring::hmac;
 pub(crate) const APP_SECRET: &str = "app_secret";
 /// The name of the credential for requests.
 pub(crate) const TOKEN: &str = "token";
+pub(crate) const SIGNATURE_HEADER: &str = "x-hub-signature-256";
 
 pub(crate) const APP_ID_FIELD: Field = Field::new("app_id", "meta.app_id", Control::Text).required();
 pub(crate) const APP_SECRET_FIELD: Field =
@@ -27,7 +28,7 @@ pub(crate) const APP_SECRET_FIELD: Field =
 
 /// Checks the HMAC-SHA256 of a webhook's bytes.
 pub(crate) fn verify(app_secret: &str, webhook: &Webhook<'_>) -> Result<(), Fault> {
-    let header = webhook.head.headers.get("x-hub-signature-256").and_then(|value| value.to_str().ok());
+    let header = webhook.head.headers.get(SIGNATURE_HEADER).and_then(|value| value.to_str().ok());
     let signature = header.and_then(|header| from_hex(header.strip_prefix("sha256=")?)).unwrap_or_default();
     hmac::verify(&hmac::Key::new(hmac::HMAC_SHA256, app_secret.as_bytes()), webhook.body, &signature)
         .map_err(|_| Cause::Signature.with("X-Hub-Signature-256 is missing, or not made with the app secret"))

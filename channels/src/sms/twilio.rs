@@ -26,6 +26,7 @@ const FORM_FIELDS_MAX: usize = 1_000;
 const FORM_BYTES_MAX: usize = 512 << 10;
 /// Without these options Twilio does not repeat a webhook after our failure.
 const RETRIES: &str = "#rc=5&rp=5xx,ct,rt";
+const SIGNATURE_HEADER: &str = "x-twilio-signature";
 /// The parameter of a status callback that has our id.
 const OWN_ID: &str = "message";
 
@@ -54,6 +55,7 @@ pub static CONNECTOR: Connector = Connector {
         // The numbers of a Messaging Service share one address.
         recipient: |body| read(body).ok()?.pop().map(|update| update.line),
         fragment: RETRIES,
+        signature_header: Some(SIGNATURE_HEADER),
         reply_type: "text/xml",
         reply: "<Response></Response>",
     }),
@@ -266,7 +268,7 @@ impl Twilio {
 impl Gateway for Twilio {
     fn verify(&self, webhook: &Webhook<'_>) -> Result<(), Fault> {
         check_size(webhook.body)?;
-        let signature = webhook.head.headers.get("x-twilio-signature");
+        let signature = webhook.head.headers.get(SIGNATURE_HEADER);
         let signature = signature.and_then(|value| BASE64_STANDARD.decode(value).ok()).unwrap_or_default();
         let query = webhook.head.uri.query().map(|query| format!("?{query}")).unwrap_or_default();
         let key = hmac::Key::new(hmac::HMAC_SHA1_FOR_LEGACY_USE_ONLY, self.token.as_bytes());

@@ -13,6 +13,10 @@ const FIRST_PAUSE_MS: i64 = 60_000;
 const ATTEMPTS_MAX: i64 = 11;
 /// Characters of a setback's detail.
 const DETAIL_MAX: usize = 300;
+/// The mailings that are due at the time `$1`, with their domains.
+const DUE: &str =
+    "report_mailing m JOIN report_schedule s ON s.id = m.schedule JOIN domain d ON d.id = s.domain
+    WHERE m.due_at <= $1";
 
 // The last attempt comes before the next daily mail.
 const _: () = assert!(FIRST_PAUSE_MS << (ATTEMPTS_MAX - 1) < messages::DAY_MS);
@@ -61,11 +65,18 @@ pub struct Attempt {
 }
 
 impl Attempt {
-    /// Takes the mailing that has been due for longest; trials come first, since a user waits for them.
-    pub async fn take(store: &Store) -> Result<Option<Self>> {
-        let due = "SELECT schedule, occasion FROM report_mailing WHERE due_at <= $1
-            ORDER BY is_trial DESC, due_at LIMIT 1";
-        let Some((schedule, occasion)): Option<(String, String)> = store.one(due, args![store.now()]).await?
+    /// The accounts that have a mailing to take.
+    pub async fn due_accounts(store: &Store) -> Result<Vec<String>> {
+        store.all(&format!("SELECT DISTINCT d.account FROM {DUE}"), args![store.now()]).await
+    }
+
+    /// Takes an account's mailing that has been due for longest; trials come first, since a user waits for them.
+    pub async fn take(store: &Store, account: &str) -> Result<Option<Self>> {
+        let due = format!(
+            "SELECT m.schedule, m.occasion FROM {DUE} AND d.account = $2 ORDER BY m.is_trial DESC, m.due_at LIMIT 1"
+        );
+        let Some((schedule, occasion)): Option<(String, String)> =
+            store.one(&due, args![store.now(), account]).await?
         else {
             return Ok(None);
         };

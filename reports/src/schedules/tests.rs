@@ -100,7 +100,7 @@ impl Office {
     }
 
     async fn take(&self) -> Option<Attempt> {
-        Attempt::take(&self.store).await.unwrap()
+        Attempt::take(&self.store, "acct_1").await.unwrap()
     }
 
     async fn replan(&mut self, plan: Plan) {

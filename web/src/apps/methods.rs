@@ -48,7 +48,7 @@ impl App {
     }
 
     pub(super) fn client(&self) -> Client {
-        Client::App(self.entrance.touchpoint.clone())
+        Client::app(&self.entrance.account, &self.entrance.touchpoint)
     }
 
     fn own(&self, thread: Thread) -> Result<Thread> {

@@ -144,10 +144,12 @@ struct Visitor {
 }
 
 impl Visitor {
-    async fn of(request: &Request, key: &str) -> Result<Self> {
+    /// From here on the request's body counts for the chat's account too.
+    async fn of(request: &mut Request, key: &str) -> Result<Self> {
         let entrance = admit(request, key).await?;
         let ticket =
             Ticket::read(&request.tier.store, &entrance, http::bearer(request.header("authorization")))?;
+        request.sender.account.clone_from(&entrance.account);
         Ok(Self { entrance, ticket })
     }
 
@@ -170,21 +172,21 @@ async fn done(tx: Tx) -> Result<Response> {
 }
 
 pub(crate) async fn send(Path(key): Path<String>, mut request: Request) -> Result<Response> {
-    let visitor = Visitor::of(&request, &key).await?;
+    let visitor = Visitor::of(&mut request, &key).await?;
     let message = request.read(BODY_MAX).await?;
     write(&request, &visitor, message).await
 }
 
 /// A file by itself, ahead of its message.
 pub(crate) async fn stream(Path(key): Path<String>, mut request: Request) -> Result<Response> {
-    let visitor = Visitor::of(&request, &key).await?;
+    let visitor = Visitor::of(&mut request, &key).await?;
     visitor.count_file(&request)?;
     http::upload::receive(&mut request, &visitor.entrance).await
 }
 
 /// A message with its file in base64.
 pub(crate) async fn upload(Path(key): Path<String>, mut request: Request) -> Result<Response> {
-    let visitor = Visitor::of(&request, &key).await?;
+    let visitor = Visitor::of(&mut request, &key).await?;
     // First, so that an upload that must come again does not use up the rates.
     request.reserve(FILE_BODY_MAX)?;
     visitor.count_file(&request)?;
@@ -193,7 +195,7 @@ pub(crate) async fn upload(Path(key): Path<String>, mut request: Request) -> Res
 }
 
 pub(crate) async fn file(Path(key): Path<String>, mut request: Request) -> Result<Response> {
-    let visitor = Visitor::of(&request, &key).await?;
+    let visitor = Visitor::of(&mut request, &key).await?;
     let FileRequest { number, position } = request.read(BODY_MAX).await?;
     let thread = threads::find(&request.tier.store, &visitor.ticket.handle).await?;
     let thread = thread.ok_or_else(|| Problem::unknown("file"))?;
@@ -202,7 +204,7 @@ pub(crate) async fn file(Path(key): Path<String>, mut request: Request) -> Resul
 }
 
 pub(crate) async fn context(Path(key): Path<String>, mut request: Request) -> Result<Response> {
-    let visitor = Visitor::of(&request, &key).await?;
+    let visitor = Visitor::of(&mut request, &key).await?;
     let context: Context = request.read(BODY_MAX).await?;
     let (mut tx, mut thread) = visitor.lock(&request).await?;
     let details = context.over(thread.details(&tx)?, &request);
@@ -211,7 +213,7 @@ pub(crate) async fn context(Path(key): Path<String>, mut request: Request) -> Re
 }
 
 pub(crate) async fn received(Path(key): Path<String>, mut request: Request) -> Result<Response> {
-    let visitor = Visitor::of(&request, &key).await?;
+    let visitor = Visitor::of(&mut request, &key).await?;
     let Receipt { number, read } = request.read(BODY_MAX).await?;
     let (mut tx, thread) = visitor.lock(&request).await?;
     threads::acknowledge(&mut tx, &thread, number, read).await?;
@@ -219,14 +221,14 @@ pub(crate) async fn received(Path(key): Path<String>, mut request: Request) -> R
 }
 
 pub(crate) async fn standing(Path(key): Path<String>, mut request: Request) -> Result<Response> {
-    let visitor = Visitor::of(&request, &key).await?;
+    let visitor = Visitor::of(&mut request, &key).await?;
     let Nothing {} = request.read(BODY_MAX).await?;
     let thread = threads::find(&request.tier.store, &visitor.ticket.handle).await?;
     Ok(http::reply(&standing::read(&request.tier, &visitor.entrance, thread.as_ref()).await?))
 }
 
 pub(crate) async fn rate(Path(key): Path<String>, mut request: Request) -> Result<Response> {
-    let visitor = Visitor::of(&request, &key).await?;
+    let visitor = Visitor::of(&mut request, &key).await?;
     let VisitorRating { score, comment } = request.read(BODY_MAX).await?;
     let rating = Rating::new(score, &comment)?;
     let (mut tx, thread) = visitor.lock(&request).await?;
@@ -235,7 +237,7 @@ pub(crate) async fn rate(Path(key): Path<String>, mut request: Request) -> Resul
 }
 
 pub(crate) async fn end(Path(key): Path<String>, mut request: Request) -> Result<Response> {
-    let visitor = Visitor::of(&request, &key).await?;
+    let visitor = Visitor::of(&mut request, &key).await?;
     let Nothing {} = request.read(BODY_MAX).await?;
     let (mut tx, mut thread) = visitor.lock(&request).await?;
     customer::leave(&mut tx, &mut thread).await?;

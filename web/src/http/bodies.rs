@@ -1,8 +1,9 @@
 //! The cap on all bodies in flight, in both directions, and the clients who share it.
 
 use crate::{Problem, Result};
-use access::budget::{Budget, Room};
+use access::budget::{Budget, Room, SMALL_BYTES_MAX};
 use messages::limits::FILE_BYTES_MAX;
+use messages::users::User;
 use std::time::Duration;
 
 pub(crate) const BODY_MAX: usize = 256 << 10;
@@ -27,24 +28,47 @@ const RETRY: Duration = Duration::from_secs(1);
 const DOWNLOAD_WAIT_MAX: Duration = Duration::from_secs(10);
 
 /// The holder of a share of the cap.
-#[derive(Debug, Clone, Hash)]
-pub(crate) enum Client {
-    /// A visitor or a stranger. Tickets cost nothing, so the address counts.
-    Address(String),
-    /// An app or a provider, by its touchpoint.
-    App(String),
-    /// A signed-in user, by id.
-    User(String),
+#[derive(Debug, Clone)]
+pub(crate) struct Client {
+    /// Empty until the request is known to be for an account. All such requests have one account's share.
+    pub(crate) account: String,
+    kind: Kind,
+    pub(super) key: String,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+enum Kind {
+    Address,
+    App,
+    User,
 }
 
 impl Client {
-    pub(super) fn key(&self) -> &str {
-        let (Self::Address(key) | Self::App(key) | Self::User(key)) = self;
-        key
+    /// A visitor, a provider or a stranger. Tickets cost nothing, so the address counts.
+    pub(super) fn address(address: String) -> Self {
+        Self { account: String::new(), kind: Kind::Address, key: address }
+    }
+
+    /// An app by its touchpoint, or a reporting key by its id.
+    pub(crate) fn app(account: &str, id: &str) -> Self {
+        Self { account: account.to_owned(), kind: Kind::App, key: id.to_owned() }
+    }
+
+    pub(crate) fn user(user: &User) -> Self {
+        Self { account: user.account.clone(), kind: Kind::User, key: user.id.clone() }
+    }
+
+    pub(super) fn is_address(&self) -> bool {
+        self.kind == Kind::Address
     }
 
     pub(super) fn values_max(&self) -> usize {
-        if matches!(self, Self::User(_)) { STAFF_VALUES_MAX } else { VALUES_MAX }
+        if self.kind == Kind::User { STAFF_VALUES_MAX } else { VALUES_MAX }
+    }
+
+    /// The small bodies of an address count for no account, so that a few strangers cannot shut its staff out.
+    fn account_for(&self, bytes: usize) -> Option<&str> {
+        (bytes > SMALL_BYTES_MAX || !self.is_address()).then_some(self.account.as_str())
     }
 }
 
@@ -69,11 +93,12 @@ impl Bodies {
 
     /// A request never waits: over HTTP/2 its unread bytes would block the others of its connection.
     pub(crate) fn take(&self, client: &Client, bytes: usize) -> Result<Room> {
-        self.0.take(client, bytes).ok_or_else(full)
+        self.0.take_within(client.account_for(bytes), (client.kind, &client.key), bytes).ok_or_else(full)
     }
 
     /// Room for a file that is about to be read from the store.
     pub(crate) async fn wait(&self, client: &Client, bytes: usize) -> Result<Room> {
-        tokio::time::timeout(DOWNLOAD_WAIT_MAX, self.0.wait(client, bytes)).await.map_err(|_| full())
+        let room = self.0.wait(client.account_for(bytes), (client.kind, &client.key), bytes);
+        tokio::time::timeout(DOWNLOAD_WAIT_MAX, room).await.map_err(|_| full())
     }
 }

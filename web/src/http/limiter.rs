@@ -22,6 +22,21 @@ impl Limiter {
         self.rates.take((what, key), count, MINUTE).map_err(|wait| Problem::too_many(what, wait))
     }
 
+    /// Refuses as [`Self::take`] would, and takes nothing.
+    pub(crate) fn check(&self, Rate(count, what): Rate, key: &str) -> Result {
+        let wait = (self.rates.recovery((what, key)) + MINUTE / count).saturating_sub(MINUTE);
+        if wait.is_zero() { Ok(()) } else { Err(Problem::too_many(what, wait)) }
+    }
+
+    /// Makes [`Self::remembers`] true for between one and two periods from now.
+    pub(crate) fn remember(&self, what: &str, key: &str, period: Duration) {
+        let _ = self.rates.take((what, key), 2, 2 * period);
+    }
+
+    pub(crate) fn remembers(&self, what: &str, key: &str) -> bool {
+        !self.rates.recovery((what, key)).is_zero()
+    }
+
     /// True once in a period, for a warning that any request can cause.
     pub(crate) fn is_due(&self, what: &str, period: Duration) -> bool {
         self.rates.take(what, 1, period).is_ok()

@@ -15,8 +15,6 @@ use std::sync::Arc;
 
 /// Large bodies that are parsed at once. Each is in memory up to four times meanwhile.
 static PARSERS: Pool = Pool::new(Shares { total: 3, per_account: 2, per_destination: 1 });
-/// The share of the parsers for the bodies of requests, which may come before any account is known.
-const NO_ACCOUNT: &str = "";
 
 /// The audience of a port.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -69,7 +67,7 @@ impl Request {
     pub(super) fn new(tier: Arc<Tier>, peer: Peer, port: Port, request: axum::extract::Request) -> Self {
         let (head, body) = request.into_parts();
         let body = Incoming::new(&head, body).into();
-        let sender = Client::Address(address(&tier, &peer, &head));
+        let sender = Client::address(address(&tier, &peer, &head));
         Self { tier, head, peer, port, sender, rooms: Vec::new(), body }
     }
 
@@ -184,16 +182,18 @@ impl Request {
             let tree_room = tier.bodies.take(&sender, tree_bytes)?;
             Result::Ok((convert(input)?, room.into_iter().chain([tree_room]).collect()))
         };
-        let (input, rooms) =
-            if is_small { parse() } else { apart_for(NO_ACCOUNT, self.sender.key(), parse).await? }?;
+        let (input, rooms) = if is_small { parse() } else { apart(&self.sender, parse).await? }?;
         self.rooms = rooms;
         Ok(input)
     }
 }
 
-/// Runs a parser on another thread than those that serve requests. All unknown senders share one turn.
-pub(crate) async fn apart<T: Send + 'static>(parse: impl FnOnce() -> T + Send + 'static) -> Result<T> {
-    apart_for(NO_ACCOUNT, "", parse).await
+/// Runs a parser on another thread than those that serve requests, within the shares of a body's sender.
+pub(crate) async fn apart<T: Send + 'static>(
+    sender: &Client,
+    parse: impl FnOnce() -> T + Send + 'static,
+) -> Result<T> {
+    apart_for(&sender.account, &sender.key, parse).await
 }
 
 /// The same within the share of an account, and of one of its users or apps.

@@ -1,6 +1,6 @@
 //! Uploads: a request whose body is a file, stored as it comes.
 
-use super::{Client, Request, reply};
+use super::{Request, reply};
 use crate::Result;
 use crate::api::Uploaded;
 use axum::response::Response;
@@ -20,8 +20,8 @@ pub(crate) async fn receive(request: &mut Request, entrance: &Entrance) -> Resul
     let bytes_max = if announced_bytes == 0 { rules.bytes_max } else { announced_bytes };
     let mut receiver = Receiver::new(&tier.store, rules, &request.query("name"))?;
     let _room = tier.bodies.take(&request.sender, receiver.memory_bytes())?;
-    if let Client::Address(visitor) = &request.sender {
-        daily_limits::require_upload(&tier.store, entrance, visitor, bytes_max).await?;
+    if request.sender.is_address() {
+        daily_limits::require_upload(&tier.store, entrance, &request.sender.key, bytes_max).await?;
     }
     while let Some(bytes) = request.body().next().await? {
         receiver.write(&bytes).await?;

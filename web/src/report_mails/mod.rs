@@ -4,8 +4,10 @@ mod catching_up;
 
 use crate::staff::access::has_domain;
 use crate::{Problem, Result, Tier};
+use access::limit::Slot;
 use channels::{Cause, Fault};
 use messages::domains::{self, Domain};
+use messages::pool::{Pool, Shares};
 use messages::users::{self, Role, User};
 use messages::{audit, people};
 use reports::library::Reader;
@@ -14,6 +16,11 @@ use std::sync::Arc;
 
 /// The audit log's name for the mailing of rows that name customers.
 const MAILED_ROWS: &str = "reports/mail";
+/// An account's mailings that are under way at once at an instance.
+const WORKERS_PER_ACCOUNT: usize = 2;
+/// Mailings under way. A mail server may take minutes over each copy.
+static MAILINGS: Pool =
+    Pool::new(Shares { total: 8, per_account: WORKERS_PER_ACCOUNT, per_destination: WORKERS_PER_ACCOUNT });
 
 /// Whether a schedule's owner may have a report mailed to a user.
 pub(crate) fn may_receive(owner: Reader<'_>, user: &User) -> bool {
@@ -23,7 +30,10 @@ pub(crate) fn may_receive(owner: Reader<'_>, user: &User) -> bool {
 
 /// Begins the work at once, for a user who waits.
 pub(crate) fn hurry(tier: &Arc<Tier>) {
-    let work = mail_due(Arc::clone(tier));
+    spawn(tier, mail_due(Arc::clone(tier)));
+}
+
+fn spawn(tier: &Tier, work: impl Future<Output = Result> + Send + 'static) {
     tier.spawn(async {
         if let Err(problem) = work.await {
             tracing::warn!(%problem, "mailing a report failed, and will be retried");
@@ -31,14 +41,26 @@ pub(crate) fn hurry(tier: &Arc<Tier>) {
     });
 }
 
+/// Starts a worker for each account that has due mailings and room for one more. It does not wait for them.
 pub(crate) async fn mail_due(tier: Arc<Tier>) -> Result {
     while schedules::queue_due(&tier.store).await? {}
-    while let Some(attempt) = Attempt::take(&tier.store).await? {
+    for account in Attempt::due_accounts(&tier.store).await? {
+        if let Ok(slot) = tier.limiter.hold(WORKERS_PER_ACCOUNT as u32, "report mails", &account) {
+            spawn(&tier, mail_for_account(Arc::clone(&tier), account, slot));
+        }
+    }
+    Ok(())
+}
+
+async fn mail_for_account(tier: Arc<Tier>, account: String, _slot: Slot) -> Result {
+    loop {
+        // Taken anew for each mailing, so that accounts take turns.
+        let _permit = MAILINGS.take(&account, "", 1).await;
+        let Some(attempt) = Attempt::take(&tier.store, &account).await? else { return Ok(()) };
         let domain = domains::get(&tier.store, &attempt.schedule.domain).await?;
         let owner = users::get(&tier.store, &domain.account, &attempt.schedule.owner).await?;
         Errand { tier: &tier, domain, owner, attempt }.run().await?;
     }
-    Ok(())
 }
 
 /// An attempt, with its owner's present rights.

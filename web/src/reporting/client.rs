@@ -69,7 +69,7 @@ impl Client {
 
     /// Its share of the memory for bodies.
     pub(super) fn sender(&self) -> http::Client {
-        http::Client::App(self.key.id.clone())
+        http::Client::app(&self.domain.account, &self.key.id)
     }
 
     /// An answer that may be large.

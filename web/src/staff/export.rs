@@ -70,7 +70,7 @@ async fn answer(request: &Request, caller: &Caller, what: &str) -> Result<Respon
     match what {
         "file" | "original" => {
             let number = request.query("number").parse().unwrap_or(0);
-            let reader = crate::http::Client::User(caller.user.id.clone());
+            let reader = crate::http::Client::user(&caller.user);
             let position = request.query("position").parse().unwrap_or(0);
             let content = match what {
                 "file" => message::file(&store, &thread, View::Staff(&id), number, position).await?,

@@ -25,7 +25,7 @@ pub(crate) async fn show(request: Request) -> Result<Response> {
     let number = request.query("number").parse().unwrap_or(0);
     let view = View::Staff(&conversation.id);
     let content = message::html(caller.store(), &thread, view, number).await?;
-    let _room = request.tier.bodies.wait(&Client::User(caller.user.id.clone()), content.file.size).await?;
+    let _room = request.tier.bodies.wait(&Client::user(&caller.user), content.file.size).await?;
     let bytes = content.whole().await?;
     let label = if http::page::language(&request) == "es" { "Texto citado" } else { "Quoted text" };
     // Its HTML alone does not tell a forward from a quote.

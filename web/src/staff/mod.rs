@@ -135,7 +135,7 @@ pub(crate) async fn call(Path(name): Path<String>, mut request: Request) -> Resu
     let caller = Caller::of(&request).await?;
     let own = CALLS.iter().find(|call| call.name == name);
     caller.require(own.map_or_else(|| proxy::role(&name), |call| Ok(call.role))?)?;
-    request.sender = http::Client::User(caller.user.id.clone());
+    request.sender = http::Client::user(&caller.user);
     let is_large = matches!(
         name.as_str(),
         "conversations/send"
@@ -162,7 +162,7 @@ pub(crate) async fn call(Path(name): Path<String>, mut request: Request) -> Resu
 pub(crate) async fn upload(mut request: Request) -> Result<Response> {
     request.check_origin()?;
     let caller = Caller::of(&request).await?;
-    request.sender = http::Client::User(caller.user.id.clone());
+    request.sender = http::Client::user(&caller.user);
     let entrance = conversations::entrance_for_files(&caller, &request.query("conversation").into()).await?;
     http::upload::receive(&mut request, &entrance).await
 }

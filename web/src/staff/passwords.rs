@@ -160,7 +160,7 @@ pub(super) async fn choose(request: &Request, given: NewPassword) -> Result<SetC
     let user = links::user(store, &given.link).await?;
     request.tier.limiter.take(sign_in::PER_USER, &user.email)?;
     let is_invited = people::profile(store, &user.id).await?.signed_in_at.is_none();
-    let hash = users::hash_password(&given.password).await?;
+    let hash = users::hash_password(&request.client(), &given.password).await?;
     let mut tx = store.begin().await?;
     links::spend(&tx, &given.link).await?;
     users::set_password(&tx, &user.id, &hash).await?;

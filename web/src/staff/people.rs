@@ -161,7 +161,11 @@ pub(super) async fn save(caller: &Caller, request: SavePerson) -> Result<Id> {
     let mut user = user_calls::within_account(caller, User { agent, ..user }).await?;
     users::check(caller.store(), &user).await?;
     let phone = phone.map(|typed| Phone::read(&typed, &caller.domain.settings.country)).transpose()?;
-    let password_hash = if password.is_empty() { None } else { Some(users::hash_password(&password).await?) };
+    let password_hash = if password.is_empty() {
+        None
+    } else {
+        Some(users::hash_password(&caller.user.account, &password).await?)
+    };
 
     if desk.is_some() || domain_of(&user.agent) == caller.domain.id {
         user.agent = set_desk(&office, &user.agent, desk).await?;

@@ -70,7 +70,7 @@ pub(super) async fn download(request: &Request, caller: &Caller) -> Result<Respo
     let position = request.query("position").parse().ok();
     let answer = async {
         let content = set_aside::file(caller.store(), &caller.domain.id, &id, position).await?;
-        http::download::file(&request.tier, &Client::User(caller.user.id.clone()), content).await
+        http::download::file(&request.tier, &Client::user(&caller.user), content).await
     };
     let subject = format!("{}, {id:.64}", caller.domain.id);
     audit::record(caller.store(), &caller.user, "download/set-aside", &subject, answer).await

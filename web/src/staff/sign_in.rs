@@ -89,7 +89,7 @@ pub(crate) async fn call(Path(way): Path<String>, mut request: Request) -> Resul
         "password-link" => return Ok(http::reply(&passwords::holder(tier, input.read()?).await?)),
         "new-password" => passwords::choose(&request, input.read()?).await?,
         "setup" => {
-            let user = set_up(tier, input.read()?).await?;
+            let user = set_up(&request, input.read()?).await?;
             begin_session(&request, tier.store.begin().await?, &user, Way::Link).await?
         }
         "link" => {
@@ -148,7 +148,7 @@ async fn by_password(request: &Request, given: Credentials) -> Result<SetCookie>
     }
     limiter.take(PER_USER, &guesser)?;
     limiter.take(PER_USER_ANYWHERE, &target)?;
-    let verified = users::verify(store, &email, &given.password).await?;
+    let verified = users::verify(store, &request.client(), &email, &given.password).await?;
     let user = users::find(store, &email).await?;
 
     // One commit in every case, so that its time does not show which addresses have a user.
@@ -205,7 +205,8 @@ async fn choices(tier: &Tier, account: &str) -> Result<Value> {
 }
 
 /// Makes an administrator for a new account, or for one that the cluster has.
-async fn set_up(tier: &Tier, given: Setup) -> Result<User> {
+async fn set_up(request: &Request, given: Setup) -> Result<User> {
+    let tier = &*request.tier;
     let bound = account_to_set_up(tier, &given.link).await?;
     check_bound(tier, &bound)?;
     // Input is checked first: the cluster cannot delete an account.
@@ -214,7 +215,7 @@ async fn set_up(tier: &Tier, given: Setup) -> Result<User> {
     if users::find(&tier.store, &given.email).await?.is_some() {
         return Err(Problem::wrong(wording!("email_taken", "another user has this e-mail address")));
     }
-    let hash = users::hash_password(&given.password).await?;
+    let hash = users::hash_password(&request.client(), &given.password).await?;
     let email = Address::read(Kind::Email, &given.email, "")?.normal;
     let wanted = if bound.is_empty() { &given.account } else { &bound };
     let account = open_account(tier, wanted, &company, &email).await?;

@@ -53,7 +53,7 @@ pub(super) async fn save(caller: &Caller, request: SaveUser) -> Result<Id> {
     let user = within_account(caller, request.user).await?;
     let password_hash = match request.password.as_str() {
         "" if !user.id.is_empty() => None,
-        password => Some(users::hash_password(password).await?),
+        password => Some(users::hash_password(&caller.user.account, password).await?),
     };
     let id =
         store(caller, &user, Extras { password_hash, reset_sso: request.reset_sso, ..Extras::default() })
@@ -143,10 +143,13 @@ pub(super) async fn sign_out(caller: &Caller, request: Id) -> Result<Nothing> {
 
 pub(super) async fn change_password(caller: &Caller, request: ChangePassword) -> Result<Nothing> {
     caller.tier.limiter.take(sign_in::PER_USER, &caller.user.email)?;
-    if users::verify(caller.store(), &caller.user.email, &request.current).await?.is_none() {
+    if users::verify(caller.store(), &caller.user.account, &caller.user.email, &request.current)
+        .await?
+        .is_none()
+    {
         return Err(Problem::wrong(wording!("wrong_current_password", "the current password is wrong")));
     }
-    let hash = users::hash_password(&request.password).await?;
+    let hash = users::hash_password(&caller.user.account, &request.password).await?;
     let mut tx = caller.store().begin().await?;
     users::set_password(&tx, &caller.user.id, &hash).await?;
     sessions::end_others(&mut tx, &caller.user.id, &caller.session).await?;

@@ -1,6 +1,8 @@
 //! Providers' webhooks. One is checked, stored and answered; a job then works on it.
 
-use crate::http::{Client, Request, apart};
+mod unverified;
+
+use crate::http::{Request, apart};
 use crate::provider::Opened;
 use crate::{Problem, Result, Tier};
 use access::budget::SMALL_BYTES_MAX;
@@ -35,11 +37,21 @@ pub(crate) async fn receive(Path(key): Path<String>, request: Request) -> Result
 
 async fn receive_own(mut request: Request, key: &str) -> Result<Response> {
     let entrance = entrances::by_public_key(&request.tier.store, key).await?;
-    let entrance = entrance.ok_or_else(|| Problem::unknown("touchpoint"))?;
+    let Some(entrance) = entrance else {
+        return unverified::count(&request).and(Err(Problem::unknown("touchpoint")));
+    };
+    unverified::screen(&request, entrance.connector()?)?;
     let opened = Opened::of(&request.tier, &entrance).await?;
-    request.sender = Client::App(entrance.touchpoint.clone());
+    request.sender.account.clone_from(&entrance.account);
     let arrival = arrival(&mut request).await?;
-    let events = check(&request, &entrance, &opened, &arrival).await?;
+    let verified = verify(&request, &opened, &arrival);
+    if verified.is_err() {
+        unverified::count(&request)?;
+    }
+    let events = match verified.and_then(|()| events(&opened, &arrival)) {
+        Ok(events) => events,
+        Err(fault) => return Err(refuse(&request.tier, &entrance, &opened.redact(fault)).await),
+    };
     let recipient = sibling(&request.tier, &entrance, &arrival).await?.unwrap_or(entrance);
     keep(&request.tier, &recipient, &arrival, &events).await?;
     Ok(reply(recipient.connector()?))
@@ -74,24 +86,40 @@ async fn shake_hands(request: &Request, connector: &Connector, shared: SharedHoo
 /// Each touchpoint checks the signature with its own secret. What is for none is answered all the same: after too many
 /// refusals the provider would stop calling for the others.
 async fn receive_shared(mut request: Request, connector: &Connector, shared: SharedHook) -> Result<Response> {
+    unverified::screen(&request, connector)?;
     let arrival = arrival(&mut request).await?;
     let is_small = arrival.body.len() <= SMALL_BYTES_MAX;
-    let read = move || ((shared.recipients)(&arrival.body), arrival);
-    let (recipients, arrival) = if is_small { read() } else { apart(read).await? };
-    let recipients = BTreeSet::from_iter(recipients.map_err(|fault| Problem::invalid(fault.detail))?);
-    limits::count("recipients", recipients.len(), RECIPIENTS_MAX)?;
-    let (tier, mut refusal, mut is_kept) = (&request.tier, None, false);
+    let read = move || (recipients(shared, &arrival), arrival);
+    let (recipients, arrival) = if is_small { read() } else { apart(&request.sender, read).await? };
+    let recipients =
+        recipients.or_else(|problem| unverified::count_unclaimed(&request, connector).and(Err(problem)))?;
+    let (tier, mut refusal, mut is_kept, mut is_verified) = (&request.tier, None, false, false);
     for address in recipients {
         let Some(entrance) = by_address(tier, connector.channel, &address).await? else { continue };
-        match check(&request, &entrance, &Opened::of(tier, &entrance).await?, &arrival).await {
+        let opened = Opened::of(tier, &entrance).await?;
+        let verified = verify(&request, &opened, &arrival);
+        is_verified |= verified.is_ok();
+        match verified.and_then(|()| events(&opened, &arrival)) {
             Ok(events) => {
                 keep(tier, &entrance, &arrival, &events).await?;
                 is_kept = true;
             }
-            Err(problem) => refusal = Some(problem),
+            Err(fault) => refusal = Some(refuse(tier, &entrance, &opened.redact(fault)).await),
         }
     }
+    match &refusal {
+        _ if is_verified => {}
+        Some(_) => unverified::count(&request)?,
+        None => unverified::count_unclaimed(&request, connector)?,
+    }
     refusal.filter(|_| !is_kept).map_or_else(|| Ok(reply(connector)), Err)
+}
+
+fn recipients(shared: SharedHook, arrival: &Arrival) -> Result<BTreeSet<String>> {
+    let named = (shared.recipients)(&arrival.body).map_err(|fault| Problem::invalid(fault.detail))?;
+    let recipients = BTreeSet::from_iter(named);
+    limits::count("recipients", recipients.len(), RECIPIENTS_MAX)?;
+    Ok(recipients)
 }
 
 async fn arrival(request: &mut Request) -> Result<Arrival> {
@@ -99,19 +127,15 @@ async fn arrival(request: &mut Request) -> Result<Arrival> {
     Ok(Arrival { query, body: request.bytes(BYTES_MAX).await?, came_at: request.tier.store.now() })
 }
 
-/// Returns its events, unless it is a batch: that is of many customers, and is read by its job alone.
-async fn check(
-    request: &Request,
-    entrance: &Entrance,
-    opened: &Opened,
-    arrival: &Arrival,
-) -> Result<Vec<Event>> {
-    let verified = opened.provider.verify(&Webhook { head: &request.head, body: &arrival.body });
-    let is_batch = arrival.body.len() > SMALL_BYTES_MAX;
-    match verified.and_then(|()| if is_batch { Ok(Vec::new()) } else { opened.provider.read(arrival) }) {
-        Ok(events) => Ok(events),
-        Err(fault) => Err(refuse(&request.tier, entrance, &opened.redact(fault)).await),
-    }
+fn verify(request: &Request, opened: &Opened, arrival: &Arrival) -> std::result::Result<(), Fault> {
+    opened.provider.verify(&Webhook { head: &request.head, body: &arrival.body })?;
+    unverified::note_provider(request);
+    Ok(())
+}
+
+/// A batch gives none: it is of many customers, and is read by its job alone.
+fn events(opened: &Opened, arrival: &Arrival) -> std::result::Result<Vec<Event>, Fault> {
+    if arrival.body.len() > SMALL_BYTES_MAX { Ok(Vec::new()) } else { opened.provider.read(arrival) }
 }
 
 async fn keep(tier: &Tier, entrance: &Entrance, arrival: &Arrival, events: &[Event]) -> Result {
