@@ -37,6 +37,8 @@ pub enum Cause {
     CutOff,
     #[error("the turn was interrupted, and Rasa cannot be asked twice")]
     Interrupted,
+    #[error("the bot has reached a daily limit: an administrator can raise it")]
+    DailyLimit,
 }
 
 impl Cause {

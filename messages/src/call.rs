@@ -235,8 +235,8 @@ pub(crate) async fn conclude(tx: &Tx, id: &ConversationId, End { outcome, by, at
     tx.run(sql, args![id, outcome, by, at]).await
 }
 
-/// Ends a call with its contact, and returns the event that tells staff how.
-pub(crate) async fn close(tx: &mut Tx, conversation: &Conversation) -> Result<Draft> {
+/// Ends a call with its contact.
+pub(crate) async fn close(tx: &mut Tx, conversation: &Conversation) -> Result<Call> {
     let mut call = get(tx, &conversation.id).await?;
     if call.outcome == Outcome::Live {
         call.outcome = call.plain_outcome(conversation);
@@ -250,5 +250,5 @@ pub(crate) async fn close(tx: &mut Tx, conversation: &Conversation) -> Result<Dr
     if let Some(former) = conversations::find(tx, &conversation.continues).await? {
         tx.wake(Topic::Thread(&former.thread));
     }
-    Ok(call.ending())
+    Ok(call)
 }

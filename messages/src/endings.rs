@@ -23,12 +23,20 @@ pub(crate) async fn end_contact_with(
     conversation: &Conversation,
     notice: Draft,
 ) -> Result {
-    thread.open = false;
+    let was_open = std::mem::take(&mut thread.open);
     tx.run("UPDATE thread SET open = 0 WHERE id = $1", args![thread.id]).await?;
     let sql =
         "UPDATE conversation SET waits_since = NULL, answered_at = NULL, snoozed_until = NULL WHERE id = $1";
     tx.run(sql, args![conversation.id]).await?;
-    let notice = if conversation.is_call { call::close(tx, conversation).await? } else { notice };
+    let notice = if conversation.is_call {
+        let call = call::close(tx, conversation).await?;
+        if was_open {
+            crate::daily_limits::count_call_minutes(tx, &call).await?;
+        }
+        call.ending()
+    } else {
+        notice
+    };
     message::append(tx, thread, conversation, notice).await.map(drop)
 }
 

@@ -566,7 +566,7 @@ then: BotNext, };
 /**
  * The kind of a failure, which pages put into their own words.
  */
-type BotCause = "late" | "unreachable" | "private_address" | "bad_address" | "wrong_key" | "no_quota" | "busy" | "too_long" | "refused" | "broken" | "invented" | "empty" | "cut_off" | "interrupted";
+type BotCause = "late" | "unreachable" | "private_address" | "bad_address" | "wrong_key" | "no_quota" | "busy" | "too_long" | "refused" | "broken" | "invented" | "empty" | "cut_off" | "interrupted" | "daily_limit";
 
 /**
  * A button.
@@ -1515,7 +1515,7 @@ value: string, };
 /**
  * The result of a look for a contact's record.
  */
-type CrmFinding = { "kind": "one", record: CrmRecord, } | { "kind": "none" } | { "kind": "several" } | { "kind": "unproven" } | { "kind": "paused" } | { "kind": "slow" } | { "kind": "failed", cause: Cause, };
+type CrmFinding = { "kind": "one", record: CrmRecord, } | { "kind": "none" } | { "kind": "several" } | { "kind": "unproven" } | { "kind": "paused" } | { "kind": "daily_limit" } | { "kind": "slow" } | { "kind": "failed", cause: Cause, };
 
 /**
  * An open ticket or case.
@@ -1573,11 +1573,11 @@ total: number | null,
 per_customer: number | null, };
 
 /**
- * One limit of a touchpoint, bot or connection.
+ * One limit of a touchpoint, bot, connection or domain.
  */
 type DailyLimitEntry = {
 /**
- * The id of the touchpoint, bot or connection.
+ * The id of the touchpoint, bot, connection or domain.
  */
 id: string,
 /**
@@ -1608,7 +1608,7 @@ is_reached: boolean, };
 /**
  * What a daily limit counts.
  */
-type DailyLimitKind = "automatic_sms" | "automatic_messages" | "agent_messages" | "calls" | "uploads" | "bot_turns" | "mails" | "requests";
+type DailyLimitKind = "automatic_sms" | "automatic_messages" | "agent_messages" | "calls" | "call_minutes" | "uploads" | "bot_turns" | "embeddings" | "mails" | "requests" | "look_ups";
 
 /**
  * A ticket or a case.
@@ -5251,7 +5251,7 @@ shows_records: boolean, };
  */
 type SaveDailyLimit = {
 /**
- * The id of the touchpoint, bot or connection.
+ * The id of the touchpoint, bot, connection or domain.
  */
 id: string,
 /**

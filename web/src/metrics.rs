@@ -97,7 +97,7 @@ impl Metrics {
             reached_limits: Flags::new(
                 "centralita.daily_limit.reached",
                 "subject",
-                "1 while a touchpoint, bot or connection has reached a daily limit.",
+                "1 while a touchpoint, bot, connection or domain has reached a daily limit.",
             ),
             lag: age("centralita.follower.lag", "Delay of the store behind the cluster's events."),
             writable: meter

@@ -261,6 +261,15 @@ describe("connections", () => {
     assert.equal((await found(carla)).kind, "one");
   });
 
+  it("a CRM is not searched beyond its connection's daily limit", async () => {
+    const { firm, crm, email, visit, found } = await desks();
+    await firm.admin.call("daily-limits/save", { id: crm.id, kind: "requests", limit: { total: 1 } });
+    assert.equal((await found(await visit(email))).kind, "one");
+    const asked = crm.requests.length;
+    assert.deepEqual(await found(await visit(`other-${email}`)), { kind: "daily_limit" });
+    assert.equal(crm.requests.length, asked);
+  });
+
   it("the record of an erased contact is not kept for anybody", async () => {
     const { firm, crm, email, visit, found } = await desks();
     const first = await visit(email);

@@ -125,7 +125,40 @@ describe("daily limits", { concurrency: 3 }, () => {
       await visitor.write("One more");
       assert.match(way(await endedRun(firm, await visitor.conversation())), /bot>error rescue$/);
     }
+    assert.equal((await bot.ask("A trial")).failure?.cause, "daily_limit");
     assert.equal(server.requests.length, 3);
+  });
+
+  it("a bot fetches no embeddings beyond its total, and goes on when that is raised", async () => {
+    const firm = await company(account);
+    const server = await botServer(({ input }) => ({
+      data: input.map((text, index) => ({ index, embedding: [1, text.length] })),
+    }));
+    const examples = Array.from({ length: 40 }, (_, at) => `question ${at}`);
+    const answers = [{ name: "Hours", text: "From 9 to 19.", examples }];
+    const bot = await newBot(firm, { address: `${server.url}/v1`, model: "small" }, { answers });
+    await setLimit(firm, bot.id, "embeddings", { total: 10 });
+    assert.equal((await bot.ask("When do you open?")).failure?.cause, "daily_limit");
+    assert.equal(server.requests.length, 1);
+    await setLimit(firm, bot.id, "embeddings", {});
+    assert.ok((await bot.ask("When do you open?")).reply);
+  });
+
+  it("a domain's total stops look-ups that use no connection", async () => {
+    const firm = await company(account);
+    const server = await botServer(() => ({}));
+    await setLimit(firm, firm.domain, "look_ups", { total: 1 });
+    const request = { method: "post", address: server.url };
+    const steps = [
+      step("first", "look_up", request, { found: "second", refused: "end", error: "end" }),
+      step("second", "look_up", request, { found: "end", refused: "end", error: "end" }),
+      step("end", "close"),
+    ];
+    const visitor = await chatter(await firm.chat({ flow: await publish(firm, flowOf(steps)) }));
+    await visitor.write("Hello");
+    assert.equal(way(await endedRun(firm, await visitor.conversation())), "first>found second>error end");
+    assert.equal(server.requests.length, 1);
+    await until(() => box.mails.some(({ text }) => text.includes("daily limit of look-ups without a connection")));
   });
 
   it("a rule sends ten mails to an address that customers give, and any number to a fixed one", async () => {

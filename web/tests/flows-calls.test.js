@@ -235,6 +235,30 @@ describe("flows on calls", () => {
     assert.deepEqual(ways, ["back", "back", "back", "back>error bye"]);
   });
 
+  it("a callback counts once towards the daily limit, whether a flow or a queue's rule books it", async () => {
+    await setCallbacks(CALLBACKS);
+    const { id: queue } = await admin.call("Admin/CreateQueue", { settings: { name: "Later" } });
+    await admin.call("Supervisor/SetPolicy", { queue, policy: { rules: [{ after_ms: 0, call_back: true }] } });
+    await until(async () => JSON.stringify(await admin.call("flows/names")).includes('"Later"'));
+    const setLimit = (limit) => admin.call("daily-limits/save", { id: line.touchpoint, kind: "calls", limit });
+    await setLimit({ per_customer: 2 });
+    const number = newMobile();
+    async function outcomeOfCall() {
+      const { id } = await ring(number);
+      const { call } = await until(() =>
+        conversation((one) => one.id === id && (one.call.direction === "callback" || one.ended_at)),
+      );
+      await phoneIs(number, "idle");
+      return call.outcome || "booked";
+    }
+    await useFlow([step("back", "callback", { queue: "Nobody" })]);
+    const byFlow = await outcomeOfCall();
+    await useFlow([assign("wait", "Later")]);
+    const outcomes = [byFlow, await outcomeOfCall(), await outcomeOfCall()];
+    await setLimit({});
+    assert.deepEqual(outcomes, ["booked", "booked", "refused"]);
+  });
+
   it(
     "the flow to start from is tried with a call, tells of its silent steps, and is published",
     needsBrowser,

@@ -1,11 +1,12 @@
 //! The cluster's decisions that matter to calls alone: the steps of an offer, and callbacks.
 
-use crate::call::{self, Call, Direction, Side, State};
+use super::progress;
+use crate::call::{self, Call, Direction, End, Outcome, Side, State};
 use crate::conversations::{self, Conversation};
 use crate::message::{self, Draft, Kind};
 use crate::runs::{self, Moment};
 use crate::threads::{Details, Thread};
-use crate::{ConversationId, Result, Tx, phones};
+use crate::{ConversationId, Result, Tx, daily_limits, entrances, phones};
 
 /// A decision of the cluster about a call.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -44,11 +45,45 @@ pub async fn follow(tx: &mut Tx, routing: &str, decision: Decision) -> Result {
         Decision::OfferEnded(id) => call.offers.0.retain(|offer| *offer != id),
         Decision::Offers(offers) => call.offers.0 = offers,
         Decision::Booked(_) if call.is_booked => {}
-        Decision::Booked(number) => book(tx, &mut thread, &conversation, &mut call, &number).await?,
+        Decision::Booked(number) => {
+            if !admit_callback(tx, &mut thread, &conversation, &number).await? {
+                return refuse_callback(tx, &thread, &conversation, call).await;
+            }
+            book(tx, &mut thread, &conversation, &mut call, &number).await?;
+        }
         Decision::Tried(attempts) => call.attempts = attempts,
         Decision::EndedBy(side) => call.ended_by = side,
     }
     call.save(tx, &conversation).await
+}
+
+/// Counts a callback that a queue's rule or a client of the cluster has booked. A flow counts its own beforehand.
+async fn admit_callback(
+    tx: &mut Tx,
+    thread: &mut Thread,
+    conversation: &Conversation,
+    number: &str,
+) -> Result<bool> {
+    if runs::has_asked_for_callback(tx, thread, &mut conversation.clone()).await? {
+        return Ok(true);
+    }
+    let Some(line) = entrances::get(tx, &conversation.touchpoint).await? else { return Ok(true) };
+    let own_number = thread.details(tx)?.reply_to;
+    let number = phones::number(number, "").unwrap_or(own_number);
+    daily_limits::admit_call(tx, &line, &number).await
+}
+
+/// The cluster cannot turn a callback into a waiting call again, so the call ends, and its job cancels the callback.
+async fn refuse_callback(
+    tx: &mut Tx,
+    thread: &Thread,
+    conversation: &Conversation,
+    mut call: Call,
+) -> Result {
+    call.is_booked = true;
+    call.save(tx, conversation).await?;
+    message::append(tx, thread, conversation, Draft::event(Kind::Event, "callback_limit", "", "")).await?;
+    progress::end(tx, &conversation.id, End::by_system(Outcome::Refused, tx.now())).await
 }
 
 async fn book(

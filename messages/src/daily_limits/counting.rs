@@ -75,7 +75,7 @@ pub(super) fn today(db: &Db) -> i64 {
 /// Something that is about to be sent, stored or asked for.
 #[derive(Debug, Clone, Copy)]
 pub struct Spending<'a> {
-    /// The id of the touchpoint, bot or connection.
+    /// The id of the touchpoint, bot, connection or domain.
     pub subject: &'a str,
     /// The subject's domain.
     pub domain: &'a str,
@@ -88,10 +88,16 @@ pub struct Spending<'a> {
 }
 
 impl<'a> Spending<'a> {
-    /// One action or look-up at a connection.
+    /// One action, look-up or search at a connection.
     #[must_use]
     pub fn request(Connection { id, domain, .. }: &'a Connection) -> Self {
         Self { subject: id, domain, kind: Kind::Requests, customers: &[], amount: 1 }
+    }
+
+    /// One look-up that uses no connection.
+    #[must_use]
+    pub fn look_up(domain: &'a str) -> Self {
+        Self { subject: domain, domain, kind: Kind::LookUps, customers: &[], amount: 1 }
     }
 
     pub(crate) fn at(entrance: &'a Entrance, kind: Kind, customers: &'a [&'a str], amount: usize) -> Self {
@@ -103,13 +109,17 @@ impl<'a> Spending<'a> {
             amount: amount as i64,
         }
     }
+
+    fn counter_name(&self) -> String {
+        format!("daily limit {} {}", self.subject, self.kind.word())
+    }
 }
 
 /// Counts a spending, or returns false if a limit is reached. The spending that reaches a limit is admitted whole.
 pub async fn spend(tx: &mut Tx, spending: Spending<'_>) -> Result<bool> {
-    let Spending { subject, domain, kind, customers, amount } = spending;
+    let Spending { subject, kind, customers, amount, .. } = spending;
     let day = today(tx);
-    let name = format!("daily limit {subject} {}", kind.word());
+    let name = spending.counter_name();
     let mut row = Row::get(tx, subject, kind).await?;
     if (1..NEARLY_REACHED * kind.unit()).contains(&row.left_on(day)) {
         tx.exclusively(&name).await?;
@@ -131,13 +141,29 @@ pub async fn spend(tx: &mut Tx, spending: Spending<'_>) -> Result<bool> {
             }
         }
     }
-    // All conversations of the subject write this row, so it is locked as late as possible.
-    let increase = Increase { subject: subject.to_owned(), domain: domain.to_owned(), kind, day, amount };
-    tx.write_last(name, move |tx| Box::pin(increase.write(tx)));
+    add_to_total(tx, spending);
     Ok(true)
 }
 
-/// The same in a transaction of its own.
+/// Counts a spending towards its total, even beyond the limit.
+pub(super) fn add_to_total(tx: &mut Tx, spending: Spending<'_>) {
+    let Spending { subject, domain, kind, amount, .. } = spending;
+    let day = today(tx);
+    // All conversations of the subject write this row, so it is locked as late as possible.
+    let increase = Increase { subject: subject.to_owned(), domain: domain.to_owned(), kind, day, amount };
+    tx.write_last(spending.counter_name(), move |tx| Box::pin(increase.write(tx)));
+}
+
+/// Whether something whose amount is known only afterwards may begin.
+pub(super) async fn has_room(db: &Db, subject: &str, kind: Kind) -> Result<bool> {
+    let has_room = Row::get(db, subject, kind).await?.left_on(today(db)) > 0;
+    if !has_room {
+        count_refusals(kind, TOTAL, 1);
+    }
+    Ok(has_room)
+}
+
+/// As [`spend`], in a transaction of its own.
 pub async fn spend_now(store: &Store, spending: Spending<'_>) -> Result<bool> {
     let mut tx = store.begin().await?;
     let is_admitted = spend(&mut tx, spending).await?;

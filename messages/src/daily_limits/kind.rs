@@ -14,16 +14,22 @@ words! {
         /// The same through any other provider.
         AutomaticMessages = "automatic_messages",
         AgentMessages = "agent_messages",
-        /// Calls that agents dial, and callbacks that flows book.
+        /// Calls that agents dial, and callbacks.
         Calls = "calls",
+        /// The minutes of those calls, counted when each ends.
+        CallMinutes = "call_minutes",
         /// The files of a chat's visitors. The limit is in MiB, and the use in bytes.
         Uploads = "uploads",
-        /// The turns of a bot that has a server.
+        /// The turns of a bot that has a server, with its trials.
         BotTurns = "bot_turns",
+        /// The examples that a built-in bot sends to its server for their embeddings.
+        Embeddings = "embeddings",
         /// The e-mails of rules and flows.
         Mails = "mails",
-        /// Their other actions and look-ups at a connection.
+        /// Their other actions and look-ups at a connection, and the desks' searches there.
         Requests = "requests",
+        /// A domain's look-ups that use no connection.
+        LookUps = "look_ups",
     }
 }
 
@@ -47,10 +53,13 @@ impl Kind {
             Self::AutomaticMessages => "automatic messages",
             Self::AgentMessages => "agents' messages",
             Self::Calls => "calls",
+            Self::CallMinutes => "minutes of outgoing calls",
             Self::Uploads => "uploads",
             Self::BotTurns => "bot turns",
+            Self::Embeddings => "embeddings of examples",
             Self::Mails => "e-mails",
             Self::Requests => "requests",
+            Self::LookUps => "look-ups without a connection",
         }
     }
 
@@ -62,12 +71,17 @@ impl Kind {
             Self::AutomaticMessages => (Some(1_000_000), Some(100)),
             Self::AgentMessages => (None, None),
             Self::Calls => (Some(250_000), None),
+            Self::CallMinutes | Self::Embeddings => (Some(1_000_000), None),
             Self::Uploads => (Some(50_000), Some(250)),
             Self::BotTurns => (Some(500_000), Some(50)),
             Self::Mails => (Some(500_000), Some(10)),
-            Self::Requests => (Some(2_000_000), None),
+            Self::Requests | Self::LookUps => (Some(2_000_000), None),
         };
         Limit { total, per_customer }
+    }
+
+    pub(super) fn is_counted_by_customer(self) -> bool {
+        !matches!(self, Self::CallMinutes | Self::Embeddings | Self::Requests | Self::LookUps)
     }
 
     /// The counted amount that makes one unit of the limit.
@@ -84,7 +98,7 @@ impl Kind {
     pub(super) fn of_touchpoint(entrance: &Entrance) -> Vec<Self> {
         match entrance.connector().map(|connector| connector.transport) {
             Ok(Transport::Provider(_)) => vec![Self::automatic(entrance), Self::AgentMessages],
-            Ok(Transport::Calls(_)) => vec![Self::Calls],
+            Ok(Transport::Calls(_)) => vec![Self::Calls, Self::CallMinutes],
             Ok(Transport::Widget) => vec![Self::Uploads],
             Ok(Transport::Feed) | Err(_) => Vec::new(),
         }

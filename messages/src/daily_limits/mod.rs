@@ -1,4 +1,4 @@
-//! Daily limits on what costs money or reputation, for each touchpoint, bot and connection. A day is one of UTC.
+//! Daily limits on what costs money or reputation, for each touchpoint, bot, connection and domain. A day is one of UTC.
 //!
 //! A limit stops only what the company sends or asks for. It never stops a customer's text or call from coming in.
 
@@ -13,5 +13,6 @@ pub use kind::{Kind, Limit};
 pub use settings::{Change, Entry, list, reached, reached_until, save};
 pub use uses::require_upload;
 pub(crate) use uses::{
-    admit_automatic, admit_flow_messages, admit_mail, require_agent_messages, require_call,
+    admit_automatic, admit_call, admit_flow_messages, admit_mail, count_call_minutes, require_agent_messages,
+    require_call,
 };

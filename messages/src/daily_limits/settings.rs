@@ -3,17 +3,17 @@
 use super::counting::{Row, today};
 use super::{Kind, Limit};
 use crate::signals::Topic;
-use crate::{DAY_MS, Db, Error, Result, Tx, connections, entrances, resources};
+use crate::{DAY_MS, Db, Error, Result, Tx, connections, domains, entrances, resources};
 use automations::Service;
 use serde::{Deserialize, Serialize};
 
 const LIMIT_MAX: i64 = 1_000_000_000;
 
-/// One limit of a touchpoint, bot or connection.
+/// One limit of a touchpoint, bot, connection or domain.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, ts_rs::TS)]
 #[ts(rename = "DailyLimitEntry")]
 pub struct Entry {
-    /// The id of the touchpoint, bot or connection.
+    /// The id of the touchpoint, bot, connection or domain.
     pub id: String,
     /// Its name.
     pub name: String,
@@ -34,7 +34,7 @@ pub struct Entry {
 #[serde(default)]
 #[ts(rename = "SaveDailyLimit")]
 pub struct Change {
-    /// The id of the touchpoint, bot or connection.
+    /// The id of the touchpoint, bot, connection or domain.
     pub id: String,
     /// What is counted.
     pub kind: Kind,
@@ -51,7 +51,7 @@ async fn defaults(db: &Db, domain: &str) -> Result<Vec<Entry>> {
         default: kind.default_limit(),
         ..Entry::default()
     };
-    let mut entries = Vec::new();
+    let mut entries = vec![entry(domain, &domains::get(db, domain).await?.name, Kind::LookUps)];
     let touchpoints = resources::list(db, domain, resources::Kind::Touchpoint).await?;
     for entrance in entrances::list(db, domain).await? {
         let id = &entrance.touchpoint;
@@ -62,6 +62,9 @@ async fn defaults(db: &Db, domain: &str) -> Result<Vec<Entry>> {
     for bot in crate::bots::list(db, domain).await? {
         if !bot.settings.address.is_empty() {
             entries.push(entry(&bot.id, &bot.name, Kind::BotTurns));
+        }
+        if bot.settings.has_embeddings() {
+            entries.push(entry(&bot.id, &bot.name, Kind::Embeddings));
         }
     }
     for connection in connections::list(db, domain).await? {
@@ -97,7 +100,7 @@ pub async fn reached_until(db: &Db, domain: &str) -> Result<Option<i64>> {
     Ok(is_reached.then_some((day + 1) * DAY_MS))
 }
 
-/// The ids of all touchpoints, bots and connections that have reached a limit.
+/// The ids of all touchpoints, bots, connections and domains that have reached a limit.
 pub async fn reached(db: &Db) -> Result<Vec<String>> {
     let day = today(db);
     let sql = format!("SELECT {} FROM daily_limit d WHERE day >= $1", Row::columns("d"));
@@ -116,8 +119,11 @@ pub async fn save(tx: &mut Tx, domain: &str, Change { id, kind, limit }: Change)
             "a daily limit must be from 1 to 1,000,000,000, or empty for the default"
         )));
     }
-    if kind == Kind::Requests && limit.per_customer.is_some() {
-        return Err(Error::invalid("requests are not counted by customer: give only a total"));
+    if !kind.is_counted_by_customer() && limit.per_customer.is_some() {
+        return Err(Error::invalid(format!(
+            "{} are not counted by customer: give only a total",
+            kind.label()
+        )));
     }
     if kind == Kind::AgentMessages {
         let sql = "UPDATE entrance SET limits_agents = $2 WHERE touchpoint = $1";

@@ -1,6 +1,8 @@
 //! How messages, calls, uploads and actions count. `admit_…` returns false at a limit, and `require_…` a refusal.
 
+use super::counting::{add_to_total, has_room};
 use super::{Kind, Spending, spend, spend_now};
+use crate::call::{Call, Direction};
 use crate::connections::Connection;
 use crate::entrances::{self, Entrance};
 use crate::threads::Thread;
@@ -11,6 +13,7 @@ use flows::rule::Context;
 
 /// The only placeholder for an address that a customer cannot choose.
 const AGENTS_ADDRESS: &str = "{agent.email}";
+const MINUTE_MS: usize = 60_000;
 
 /// One key for all spellings of an address.
 fn recipient(address: &str) -> String {
@@ -61,16 +64,34 @@ pub(crate) async fn require_agent_messages(
         return Ok(());
     }
     let customer = recipient(&thread.details(tx)?.reply_to);
-    require(tx, Spending::at(entrance, Kind::AgentMessages, &[&customer], count)).await
+    require(spend(tx, Spending::at(entrance, Kind::AgentMessages, &[&customer], count)).await?)
+}
+
+/// Counts an outgoing call or a callback, unless the day's calls or their minutes are used up.
+pub(crate) async fn admit_call(tx: &mut Tx, entrance: &Entrance, number: &str) -> Result<bool> {
+    Ok(has_room(tx, &entrance.touchpoint, Kind::CallMinutes).await?
+        && spend(tx, Spending::at(entrance, Kind::Calls, &[number], 1)).await?)
+}
+
+/// Counts the minutes of an outgoing call or a callback that has ended. As on a bill, a minute that has begun counts.
+pub(crate) async fn count_call_minutes(tx: &mut Tx, call: &Call) -> Result {
+    let Some((answered_at, ended_at)) = call.answered_at.zip(call.ended_at) else { return Ok(()) };
+    if call.direction != Direction::Inbound
+        && let Some(entrance) = entrances::get(tx, &call.touchpoint).await?
+    {
+        let minutes = ((ended_at - answered_at).max(1) as usize).div_ceil(MINUTE_MS);
+        add_to_total(tx, Spending::at(&entrance, Kind::CallMinutes, &[], minutes));
+    }
+    Ok(())
 }
 
 /// Counts an agent's call.
 pub(crate) async fn require_call(tx: &mut Tx, entrance: &Entrance, number: &str) -> Result {
-    require(tx, Spending::at(entrance, Kind::Calls, &[number], 1)).await
+    require(admit_call(tx, entrance, number).await?)
 }
 
-async fn require(tx: &mut Tx, spending: Spending<'_>) -> Result {
-    if spend(tx, spending).await? {
+fn require(is_admitted: bool) -> Result {
+    if is_admitted {
         return Ok(());
     }
     Err(Error::conflict(wording!(

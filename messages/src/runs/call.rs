@@ -4,10 +4,9 @@ use super::live::Live;
 use crate::address::phone;
 use crate::call::{self, End, Outcome};
 use crate::call_links::{self, Link};
-use crate::daily_limits::{self, Spending};
 use crate::entrances::{self, Entrance};
 use crate::outbox::{self, Task};
-use crate::{Result, reply_counts};
+use crate::{Result, daily_limits, reply_counts};
 use channels::voice::Settings;
 use flows::check::Kind;
 use flows::facts::Figures;
@@ -61,6 +60,11 @@ impl Live<'_> {
         run::keeps_place(&self.compiled.program, &self.run)
     }
 
+    /// Whether the run has asked for a callback, and so has counted it.
+    pub(super) fn has_asked_for_callback(&self) -> bool {
+        self.run.awaited() == Some(Awaited::Callback) || self.row.due_at.is_none() && self.keeps_place()
+    }
+
     /// Ends the run of a call that the cluster has made a callback.
     pub(super) async fn note_booked(&mut self) -> Result {
         let done = Input::Done(String::new());
@@ -81,10 +85,8 @@ impl Live<'_> {
         if !reply_counts::admit(self.tx, &line, &number, &CALLBACKS_OF_NUMBER).await? {
             return Ok(Some("the hourly or daily limit of callbacks to this number is reached"));
         }
-        let is_admitted =
-            daily_limits::spend(self.tx, Spending::at(&line, daily_limits::Kind::Calls, &[&number], 1))
-                .await?;
-        Ok((!is_admitted).then_some("the touchpoint's daily limit of calls is reached"))
+        let is_admitted = daily_limits::admit_call(self.tx, &line, &number).await?;
+        Ok((!is_admitted).then_some("the touchpoint's daily limit of calls or of their minutes is reached"))
     }
 
     /// The call's touchpoint with the caller's number, if that may be called or texted.

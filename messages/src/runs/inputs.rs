@@ -97,6 +97,15 @@ pub(crate) enum Moment {
     Left,
 }
 
+/// Whether a call's run has asked for a callback, and so has counted it towards the daily limit.
+pub(crate) async fn has_asked_for_callback(
+    tx: &mut Tx,
+    thread: &mut Thread,
+    conversation: &mut Conversation,
+) -> Result<bool> {
+    Ok(Live::of(tx, thread, conversation).await?.is_some_and(|live| live.has_asked_for_callback()))
+}
+
 /// Tells a conversation's run, if it has a live one.
 pub(crate) async fn note(
     tx: &mut Tx,

@@ -2,6 +2,7 @@ use crate::harness::{NOW, Shop, draft, entrance, shops};
 use channels::Channel;
 use messages::calls::{self, Decision, End, Incoming, Outcome, Outgoing, Progress, Side, State};
 use messages::conversations::{self, Conversation, Ending};
+use messages::daily_limits::{self, Kind, Limit};
 use messages::entrances::{self, Entrance};
 use messages::message::{self, View};
 use messages::reach::Reach;
@@ -208,5 +209,42 @@ async fn a_call_ends_with_its_switchboard_and_a_callback_outlives_it() {
         save_line(&shop, false).await;
         assert_eq!(calls::interrupt_deserted(&shop.store).await, Ok(1));
         assert_eq!(calls::get(&shop.store, &booked.id).await.unwrap().outcome, Outcome::Failed);
+    }
+}
+
+fn total_of(kind: Kind, total: i64) -> daily_limits::Change {
+    daily_limits::Change { id: LINE.into(), kind, limit: Limit { total: Some(total), per_customer: None } }
+}
+
+#[tokio::test]
+async fn outgoing_minutes_count_at_the_end_of_a_call_and_stop_the_next() {
+    for shop in shops().await {
+        let line = line(&shop).await;
+        change!(shop, daily_limits::save(&shop.domain.id, total_of(Kind::CallMinutes, 2))).unwrap();
+        let inbound = waiting(&shop, &line, "a").await;
+        let by = |agent: &str| Outgoing {
+            contact: inbound.contact.clone(),
+            number: NUMBER.into(),
+            desk: (agent.into(), 1),
+            continues: None,
+        };
+        let outbound = change!(shop, calls::begin_outbound(&line, by("ana"))).unwrap().conversation;
+        route(&shop, &outbound).await;
+        for (call, agent) in [(&outbound, "ana"), (&inbound, "ben")] {
+            decide(&shop, call, Change::Assigned(agent.into())).await;
+            report_at(&shop, 10, call, Progress::Talking(agent.into())).await;
+        }
+        for call in [&outbound, &inbound] {
+            let end = End { outcome: Outcome::Completed, by: Side::Customer, at: NOW + 131_000 };
+            change!(shop, calls::end(&call.id, end)).unwrap();
+            complete(&shop, call).await;
+        }
+        assert_eq!(shop.lines("SELECT used FROM daily_limit WHERE kind = 'call_minutes'").await, ["3"]);
+        assert_eq!(daily_limits::reached(&shop.store).await.unwrap(), [LINE]);
+        assert!(change!(shop, calls::begin_outbound(&line, by("eva"))).is_err());
+        waiting(&shop, &line, "b").await;
+
+        change!(shop, daily_limits::save(&shop.domain.id, total_of(Kind::CallMinutes, 4))).unwrap();
+        change!(shop, calls::begin_outbound(&line, by("eva"))).unwrap();
     }
 }

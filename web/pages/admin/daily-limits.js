@@ -1,4 +1,4 @@
-// The daily limits of touchpoints, bots and connections, with today's use.
+// The daily limits of touchpoints, bots, connections and the domain, with today's use.
 
 import { ask } from "../lib/dialog.js";
 import { h, patch } from "../lib/dom.js";
@@ -9,6 +9,8 @@ import { call } from "../shell/session.js";
 const LIMIT_MAX = 1_000_000_000;
 /** From this part of its total on, a limit is marked. */
 const NEARLY_REACHED = 0.8;
+/** The kinds that are not counted by customer. */
+const TOTAL_ONLY = ["call_minutes", "embeddings", "requests", "look_ups"];
 
 /** @typedef {Api.DailyLimitEntry} Entry */
 /** @typedef {keyof Api.DailyLimit} Scope */
@@ -33,7 +35,7 @@ function usedToday(entry) {
 function edit(entry) {
   const { id, name, kind } = entry;
   /** @type {Scope[]} */
-  const scopes = kind === "requests" ? ["total"] : ["total", "per_customer"];
+  const scopes = TOTAL_ONLY.includes(kind) ? ["total"] : ["total", "per_customer"];
   return ask(`${name}: ${word("daily_limit_kind", kind)}`, {
     text: word("daily_limit_effect", kind),
     values: entry.limit,

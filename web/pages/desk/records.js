@@ -81,7 +81,7 @@ export function recordSection(conversation, { id, name, service }) {
   function content(found) {
     if (found.kind === "one") return shown(found.record, service);
     const line = h("p", "muted grow", fill(word("record", found.kind), { name: isolated(name) }));
-    if (!["slow", "paused", "failed"].includes(found.kind)) return line;
+    if (!["slow", "paused", "daily_limit", "failed"].includes(found.kind)) return line;
     const mayMend = found.kind === "failed" && directory.user.role === "administrator";
     const health = mayMend && h("a", { href: url("/admin/connections") }, t("record_connection"));
     return [h("div", "bar", line, button(t("retry"), again)), health];

@@ -181,6 +181,7 @@ export const staff = {
   "bot_cause.invented": "The bot named something that does not exist.",
   "bot_cause.empty": "The bot said nothing.",
   "bot_cause.cut_off": "The model’s answer was cut off: allow more tokens.",
+  "bot_cause.daily_limit": "The bot has reached a daily limit: raise it under Daily limits.",
   "bot_cause.interrupted": "The turn was interrupted, and Rasa cannot be asked twice.",
 
   // Lists

@@ -183,6 +183,7 @@ export const staff = {
   "bot_cause.invented": "El bot nombró algo que no existe.",
   "bot_cause.empty": "El bot no dijo nada.",
   "bot_cause.cut_off": "La respuesta del modelo quedó cortada: permite más tokens.",
+  "bot_cause.daily_limit": "El bot ha alcanzado un límite diario: súbelo en Límites diarios.",
   "bot_cause.interrupted": "El turno se interrumpió, y a Rasa no se le puede preguntar dos veces.",
 
   // Lists

@@ -21,17 +21,25 @@ export const staff = {
     "At the limit, agents cannot answer through this touchpoint. Their messages are counted only while a limit is set.",
   "daily_limit_kind.calls": "Outgoing calls",
   "daily_limit_effect.calls":
-    "At the limit, agents cannot dial and flows book no callbacks. Incoming calls are still answered.",
+    "At the limit, agents cannot dial and no callbacks are booked. Incoming calls are still answered.",
+  "daily_limit_kind.call_minutes": "Minutes of outgoing calls",
+  "daily_limit_effect.call_minutes":
+    "At the limit, agents cannot dial and no callbacks are booked. A call counts when it ends, and is never cut off.",
   "daily_limit_kind.uploads": "Visitors’ files (MB)",
   "daily_limit_effect.uploads":
     "At the limit, visitors can write but cannot attach files. Visitors who share a network address count as one customer.",
   "daily_limit_kind.bot_turns": "Bot turns",
   "daily_limit_effect.bot_turns":
-    "At the limit, the bot is not asked. The flow takes the step’s error exit, or else its fallback queue.",
+    "At the limit, the bot is not asked. The flow takes the step’s error exit, or else its fallback queue. Trials count too.",
+  "daily_limit_kind.embeddings": "Embeddings of examples",
+  "daily_limit_effect.embeddings":
+    "At the limit, the bot cannot learn its examples, and its turns fail until it has. Each instance fetches them anew after a restart.",
   "daily_limit_kind.mails": "E-mails of rules and flows",
   "daily_limit_effect.mails":
     "At the limit, the action fails and can be retried from the log. The limit per customer applies to recipients that come from a placeholder.",
-  "daily_limit_kind.requests": "Actions and look-ups",
+  "daily_limit_kind.requests": "Actions, look-ups and searches",
   "daily_limit_effect.requests":
-    "At the limit, an action fails and can be retried from the log, and a look-up takes its error exit.",
+    "At the limit, an action fails and can be retried from the log, a look-up takes its error exit, and desks show no records.",
+  "daily_limit_kind.look_ups": "Look-ups without a connection",
+  "daily_limit_effect.look_ups": "At the limit, these look-ups take their error exit in all flows of the domain.",
 };

@@ -22,19 +22,28 @@ export const staff = {
     "Al llegar al límite, los agentes no pueden responder por este punto de contacto. Sus mensajes solo se cuentan mientras haya un límite.",
   "daily_limit_kind.calls": "Llamadas salientes",
   "daily_limit_effect.calls":
-    "Al llegar al límite, los agentes no pueden llamar y los flujos no programan devoluciones de llamada. Las llamadas entrantes se siguen atendiendo.",
+    "Al llegar al límite, los agentes no pueden llamar y no se programan devoluciones de llamada. Las llamadas entrantes se siguen atendiendo.",
+  "daily_limit_kind.call_minutes": "Minutos de llamadas salientes",
+  "daily_limit_effect.call_minutes":
+    "Al llegar al límite, los agentes no pueden llamar y no se programan devoluciones de llamada. Una llamada cuenta al terminar y nunca se corta.",
   "daily_limit_kind.uploads": "Archivos de visitantes (MB)",
   "daily_limit_effect.uploads":
     "Al llegar al límite, los visitantes pueden escribir, pero no adjuntar archivos. Quienes comparten una dirección de red cuentan como un solo cliente.",
   "daily_limit_kind.bot_turns": "Turnos del bot",
   "daily_limit_effect.bot_turns":
-    "Al llegar al límite, no se consulta al bot. El flujo sigue por la salida de error del paso o, si no la hay, por su cola de reserva.",
+    "Al llegar al límite, no se consulta al bot. El flujo sigue por la salida de error del paso o, si no la hay, por su cola de reserva. Las pruebas también cuentan.",
+  "daily_limit_kind.embeddings": "Embeddings de ejemplos",
+  "daily_limit_effect.embeddings":
+    "Al llegar al límite, el bot no puede aprender sus ejemplos y sus turnos fallan hasta que lo haga. Cada instancia los pide de nuevo tras reiniciarse.",
   "daily_limit_kind.mails": "Correos de reglas y flujos",
   "daily_limit_effect.mails":
     "Al llegar al límite, la acción falla y se puede reintentar desde el registro. El límite por cliente se aplica a los destinatarios que vienen de un marcador.",
-  "daily_limit_kind.requests": "Acciones y consultas",
+  "daily_limit_kind.requests": "Acciones, consultas y búsquedas",
   "daily_limit_effect.requests":
-    "Al llegar al límite, una acción falla y se puede reintentar desde el registro, y una consulta sigue por su salida de error.",
+    "Al llegar al límite, una acción falla y se puede reintentar desde el registro, una consulta sigue por su salida de error y los puestos no muestran fichas.",
+  "daily_limit_kind.look_ups": "Consultas sin conexión",
+  "daily_limit_effect.look_ups":
+    "Al llegar al límite, estas consultas siguen por su salida de error en todos los flujos del dominio.",
 };
 
 export const refusals = {

@@ -357,6 +357,7 @@ export const staff = {
   "event.call_held": "{name} put the customer on hold",
   "event.call_resumed": "{name} resumed the call",
   "event.call_booked": "A callback was booked",
+  "event.callback_limit": "No callback was booked: a daily limit of outgoing calls is reached",
   "event.call_tried": "The callback did not reach the customer: {text}",
   "event.call_ended": "The call ended: {text}",
   "event.call_texted": "The caller was sent an SMS with a link to {name}",

@@ -5,6 +5,7 @@ export const staff = {
   "record.unproven": "Not looked up: this customer has proven no e-mail address or phone number.",
   "record.slow": "{name} is slow to answer.",
   "record.paused": "{name} has asked for a pause.",
+  "record.daily_limit": "{name} has reached its daily limit. An administrator can raise it.",
   "record.failed": "{name} cannot be read just now.",
   record_open: "Open the record",
   record_connection: "See the cause",

@@ -6,6 +6,7 @@ export const staff = {
   "record.unproven": "No se ha buscado: este cliente no ha acreditado ningún correo ni teléfono.",
   "record.slow": "{name} tarda en responder.",
   "record.paused": "{name} ha pedido una pausa.",
+  "record.daily_limit": "{name} ha alcanzado su límite diario. Un administrador puede subirlo.",
   "record.failed": "Ahora no se puede consultar {name}.",
   record_open: "Abrir la ficha",
   record_connection: "Ver la causa",

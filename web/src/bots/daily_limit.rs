@@ -1,7 +1,9 @@
-//! The daily limit on a bot's turns.
+//! The daily limits on a bot's turns and embeddings.
 
 use super::{Present, Turn};
 use crate::{Result, Tier};
+use ::bots::{Cause, Failure};
+use messages::Store;
 use messages::daily_limits::{self, Kind, Spending};
 
 /// Counts a turn, or returns false at a limit. A bot without a server costs nothing.
@@ -18,4 +20,21 @@ pub(super) async fn admit(tier: &Tier, present: &Present, turn: &Turn) -> Result
         amount: 1,
     };
     Ok(daily_limits::spend_now(&tier.store, spending).await?)
+}
+
+/// Counts examples whose embeddings are about to be fetched.
+pub(super) async fn require_embeddings(
+    store: &Store,
+    bot: &str,
+    count: usize,
+) -> std::result::Result<(), Failure> {
+    let unreadable = |_: messages::Error| Cause::Broken.with("its daily limit cannot be read from the store");
+    let state = messages::bots::state(store, bot).await.map_err(unreadable)?;
+    let domain = &state.ok_or_else(|| Cause::Broken.with("it was deleted"))?.domain;
+    let spending =
+        Spending { subject: bot, domain, kind: Kind::Embeddings, customers: &[], amount: count as i64 };
+    if daily_limits::spend_now(store, spending).await.map_err(unreadable)? {
+        return Ok(());
+    }
+    Err(Cause::DailyLimit.with("embeddings of examples"))
 }

@@ -1,14 +1,15 @@
 //! The learning of a bot's model: once for all turns, and apart from the threads that serve requests.
 
+use super::daily_limit;
 use ::bots::learn::{Embedding, Letters, Meanings};
 use ::bots::remote::{Server, embeddings};
 use ::bots::{Cause, Failure, Kind};
 use access::http::Client;
 use futures::FutureExt;
 use futures::future::{BoxFuture, Shared};
-use messages::Clock;
 use messages::bots::Bot;
 use messages::pool::{Pool, Shares};
+use messages::{Clock, Store};
 use std::collections::{BTreeSet, HashMap};
 use std::sync::Arc;
 use tokio::sync::Mutex;
@@ -48,6 +49,7 @@ pub(super) struct Lesson {
     pub(super) bot: Arc<Bot>,
     pub(super) account: String,
     pub(super) secret: String,
+    pub(super) store: Store,
     pub(super) client: Arc<Client>,
     pub(super) embeddings: Embeddings,
 }
@@ -94,6 +96,7 @@ impl Lesson {
         known.retain(|text, _| wanted.contains(text.as_str()));
         let missing: Vec<&str> = wanted.into_iter().filter(|text| !known.contains_key(*text)).collect();
         for texts in missing.chunks(embeddings::BATCH_MAX) {
+            daily_limit::require_embeddings(&self.store, &self.bot.id, texts.len()).await?;
             let server = Server {
                 client: &self.client,
                 settings: &self.bot.settings,

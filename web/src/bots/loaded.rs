@@ -128,6 +128,7 @@ impl Loaded {
                 bot: Arc::clone(&self.bot),
                 account: self.account.clone(),
                 secret: self.secret.clone(),
+                store: tier.store.clone(),
                 client: Arc::clone(&tier.bots.client),
                 embeddings: Arc::clone(&self.embeddings),
             };

@@ -15,7 +15,7 @@ use crate::{Problem, Result, Tier};
 use ::bots::learn::Ranking;
 use ::bots::limits::TIME_LIMIT_S_MAX;
 use ::bots::remote::webhook;
-use ::bots::{Failure, check};
+use ::bots::{Cause, Failure, check};
 use ::flows::reply::Reply;
 use access::http::Client;
 use messages::bots::{self as stored, State};
@@ -68,10 +68,7 @@ pub(crate) async fn ask(tier: &Tier, bot_id: &str, turn: &Turn) -> Result<Asked>
     let Some(bot) = find(tier, bot_id).await? else {
         return Ok(Asked::Failed("the bot was deleted".to_owned()));
     };
-    if !daily_limit::admit(tier, &bot, turn).await? {
-        return Ok(Asked::Failed("the bot has reached a daily limit".to_owned()));
-    }
-    Ok(match take_turn(tier, &bot, turn).await {
+    Ok(match take_turn(tier, &bot, turn).await? {
         Outcome::Replied { reply, is_unanswered, .. } => Asked::Replied { reply, is_unanswered },
         Outcome::Later { within_ms } => Asked::Later { within_ms },
         Outcome::Failed(failure) => Asked::Failed(failure.to_string()),
@@ -106,8 +103,11 @@ pub(crate) async fn find(tier: &Tier, id: &str) -> Result<Option<Present>> {
     Ok(None)
 }
 
-/// Asks a bot, and notes how it went.
-pub(crate) async fn take_turn(tier: &Tier, bot: &Present, turn: &Turn) -> Outcome {
+/// Asks a bot within its daily limits, and notes how it went. `Err` only when the store fails.
+pub(crate) async fn take_turn(tier: &Tier, bot: &Present, turn: &Turn) -> Result<Outcome> {
+    if !daily_limit::admit(tier, bot, turn).await? {
+        return Ok(Outcome::Failed(Cause::DailyLimit.into()));
+    }
     let began = Instant::now();
     let outcome = Box::pin(bot.loaded.answer(tier, turn)).await.unwrap_or_else(Outcome::Failed);
     tier.bots.metrics.count(bot.loaded.bot.settings.kind, &outcome, began.elapsed());
@@ -116,7 +116,7 @@ pub(crate) async fn take_turn(tier: &Tier, bot: &Present, turn: &Turn) -> Outcom
         Outcome::Failed(failure) => note_health(tier, bot, Some(failure)).await,
         Outcome::Later { .. } => {}
     }
-    outcome
+    Ok(outcome)
 }
 
 /// A turn's outcome stands even if this note cannot be stored: a repeat would ask the bot twice.

@@ -7,6 +7,7 @@ use automations::{Found, Outcome, Proven, Record};
 use channels::Cause;
 use messages::connections::{self, Connection};
 use messages::conversations::Conversation;
+use messages::daily_limits::{self, Spending};
 use messages::{ContactId, seal};
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
@@ -37,6 +38,8 @@ answers! {
         Unproven,
         /// The CRM has asked for a rest.
         Paused,
+        /// The connection has reached its daily limit.
+        DailyLimit,
         /// No answer has come yet. Another look may find it.
         Slow,
         Failed { cause: Cause },
@@ -128,6 +131,9 @@ async fn ask(tier: &Tier, connection: &str, proven: &Proven) -> Result<Finding> 
     let stored = connections::get(&tier.store, connection).await?;
     if stored.pause_ms(tier.store.now()).is_some() {
         return Ok(Finding::Paused);
+    }
+    if !daily_limits::spend_now(&tier.store, Spending::request(&stored)).await? {
+        return Ok(Finding::DailyLimit);
     }
     let opened = Opened::of(tier, &stored)?;
     let found =

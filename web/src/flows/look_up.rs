@@ -28,6 +28,11 @@ pub(super) async fn make(asker: &Asker<'_>, look_up: &LookUpRequest, id: &str) -
     let input = |outcome: Outcome| outcome.map_or_else(|fault| Input::Failure(fault.detail), Input::Response);
     let (tier, name) = (asker.tier, &look_up.connection);
     if name.is_empty() {
+        if !daily_limits::spend_now(&tier.store, Spending::look_up(asker.domain)).await? {
+            return Ok(Input::Failure(
+                "the daily limit of look-ups without a connection is reached".to_owned(),
+            ));
+        }
         return Ok(input(in_time(look_up, exchange(tier.to_providers(), look_up, id)).await));
     }
     let Some(connection) = asker.find(Kind::Connection, name).await? else {

@@ -168,7 +168,7 @@ pub(super) async fn ask(caller: &Caller, request: AskBot) -> Result<BotTrial> {
         history,
         ..Turn::default()
     };
-    Ok(match crate::bots::take_turn(&caller.tier, &bot, &turn).await {
+    Ok(match crate::bots::take_turn(&caller.tier, &bot, &turn).await? {
         Outcome::Replied { reply, ranking, .. } => BotTrial {
             reply: Some(reply),
             failure: None,
