@@ -238,7 +238,8 @@ describe("flows on calls", () => {
   it("a callback counts once towards the daily limit, whether a flow or a queue's rule books it", async () => {
     await setCallbacks(CALLBACKS);
     const { id: queue } = await admin.call("Admin/CreateQueue", { settings: { name: "Later" } });
-    await admin.call("Supervisor/SetPolicy", { queue, policy: { rules: [{ after_ms: 0, call_back: true }] } });
+    const policy = { rules: [{ after_ms: 0, call_back: true }] };
+    await admin.call("Admin/ChangeQueue", { queue, settings: {}, policy, mask: ["policy"] });
     await until(async () => JSON.stringify(await admin.call("flows/names")).includes('"Later"'));
     const setLimit = (limit) => admin.call("daily-limits/save", { id: line.touchpoint, kind: "calls", limit });
     await setLimit({ per_customer: 2 });

@@ -21,7 +21,7 @@ const NAME = '<img src=x> =1+1 "Ñu"';
 describe("scheduled reports", () => {
   const account = sharedAccount({ args, env });
   const schedules = {};
-  let [firm, second, aheadMs] = [undefined, undefined, 0];
+  let [firm, neighbour, second, aheadMs] = [undefined, undefined, undefined, 0];
 
   function advance(ms) {
     aheadMs += ms;
@@ -37,6 +37,7 @@ describe("scheduled reports", () => {
 
   before(async () => {
     firm = await companyAtWork(account);
+    neighbour = await company(await setUp(account.web, await account.cluster.link(), "neighbour@example.com"));
     second = await account.cluster.tier(args, env);
     const { admin } = firm;
     const lola = await firm.person("Lola", { role: "supervisor" });
@@ -128,16 +129,16 @@ describe("scheduled reports", () => {
   });
 
   it("an account whose mails hang does not delay another's", async () => {
-    const neighbour = await company(await setUp(account.web, await account.cluster.link(), "neighbour@example.com"));
+    const hourIn = (hours) => (new Date().getUTCHours() + aheadMs / HOUR_MS + hours) % 24;
+    const daily = (who, hours, address) =>
+      schedule(who.admin, "queues", { hour: hourIn(hours), zone: "UTC", addresses: [address] });
     postbox.silent.clear();
     postbox.silent.add("hanging@x.test");
-    for (let count = 0; count < 9; count++)
-      await schedule(neighbour.admin, "queues", { hour: 18, addresses: ["hanging@x.test"] });
-    await schedule(firm.admin, "queues", { hour: 20, addresses: ["waiting@x.test"] });
-    // It is about 14:00 in the schedules' zone.
-    advance(5 * HOUR_MS);
+    for (let count = 0; count < 9; count++) await daily(neighbour, 2, "hanging@x.test");
+    await daily(firm, 5, "waiting@x.test");
+    advance(3 * HOUR_MS);
     await postbox.mail("hanging@x.test");
-    advance(2 * HOUR_MS);
+    advance(3 * HOUR_MS);
     await postbox.mail("waiting@x.test");
   });
 });
