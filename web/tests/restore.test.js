@@ -2,7 +2,9 @@
 
 import assert from "node:assert/strict";
 import { createServer } from "node:http";
+import { createServer as createTlsServer } from "node:https";
 import { join } from "node:path";
+import { json } from "node:stream/consumers";
 import { after, before, describe, it } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
 import { action, connect, runsOf, saveRule } from "./harness/automations.js";
@@ -11,6 +13,7 @@ import { flowOf, publish, say, step } from "./harness/flows.js";
 import { ANA, BEN, mailServer, needsMail } from "./harness/mail.js";
 import { mailAccount } from "./harness/mail-relay.js";
 import {
+  certificate,
   cleanUp,
   folder,
   freeAddress,
@@ -30,12 +33,12 @@ const skip = needsMail.skip || needsPostgres.skip;
 const keyOf = ({ headers }) => headers["idempotency-key"];
 
 /** A server that comes back at the same addresses after a restore. */
-async function installation() {
+async function installation(env) {
   const [database, address, web, backups] = [await postgres(), await freeAddress(), await freeAddress(), folder()];
   let data = folder();
   const store = ["--store", database.url, "--store-key-file", join(backups, "key")];
   const serve = () =>
-    start(["serve", "--data", data, "--shards", "1", "--listen", address, "--web", web, ...store, ...LOOPBACK]);
+    start(["serve", "--data", data, "--shards", "1", "--listen", address, "--web", web, ...store, ...LOOPBACK], env);
   const server = await serve();
   return {
     account: await setUp(server.web, await server.link()),
@@ -63,7 +66,7 @@ async function installation() {
   };
 }
 
-/** Rules that post, mail and call; a mailbox that replies; a line that asks for ratings; a flow on a line and an app. */
+/** Rules that post, mail and call; a mailbox that replies; a line that asks for ratings; flows on a line and two apps. */
 async function office(account, mail) {
   const firm = await company(account);
   const [team, hook] = [await connect(firm, await slack()), await connect(firm, await receiver())];
@@ -74,10 +77,10 @@ async function office(account, mail) {
       action("mail", sender, { to: [BEN], subject: text, text }),
       action("call", hook),
     ]);
-  const bookings = new Set();
+  let bookings = 0;
   const port = await listen(
-    createServer((request, response) => {
-      bookings.add(keyOf(request));
+    createServer((_, response) => {
+      bookings += 1;
       response.end("{}");
     }),
   );
@@ -85,13 +88,19 @@ async function office(account, mail) {
   const flow = await publish(
     firm,
     flowOf([
-      step("first", "wait", { wait_s: 600 }, { next: "book" }),
-      step("book", "look_up", booking, { found: "booked", refused: "bye" }),
-      say("booked", "Your repair is booked", "second"),
+      step("first", "wait", { wait_s: 600 }, { next: "news" }),
+      say("news", "Your repair is booked", "second"),
       step("second", "wait", { wait_s: 1 }, { next: "bye" }),
       step("bye", "close", { text: "See you" }),
     ]),
   );
+  const bookingSteps = [
+    step("first", "wait", { wait_s: 600 }, { next: "book" }),
+    step("book", "look_up", booking, { found: "bye", refused: "bye" }),
+    step("bye", "close", { text: "Booked" }),
+  ];
+  const bookingFlow = await publish(firm, flowOf(bookingSteps));
+  const bookingApp = await firm.app({ flow: bookingFlow }, firm.offered);
   await mail.touchpoint(firm, { auto_reply: "We have your mail", mode: { simplified: { queues: [firm.billing] } } });
   const [served, automatic] = [await smsLine(firm, { rating: {} }), await smsLine(firm, { flow })];
   const app = await firm.app({ flow }, firm.offered);
@@ -107,10 +116,10 @@ async function office(account, mail) {
       posts: team.posts.length,
       mails: (await mail.read(BEN)).length,
       calls: hook.requests.length,
-      bookings: bookings.size,
+      bookings,
     };
   }
-  return { firm, hook, served, automatic, app, sent };
+  return { firm, hook, served, automatic, app, bookingApp, sent };
 }
 
 describe("nothing leaves twice unless staff send it again", { skip, concurrency: 2 }, () => {
@@ -122,15 +131,16 @@ describe("nothing leaves twice unless staff send it again", { skip, concurrency:
     it(`after a restore of the store ${withCluster ? "and the cluster" : "alone"}`, async () => {
       const site = await installation();
       const mail = mailServers.pop();
-      const { firm, hook, served, automatic, app, sent } = await office(site.account, mail);
+      const { firm, hook, served, automatic, app, bookingApp, sent } = await office(site.account, mail);
       const desk = await (await firm.agent("Eva")).desk();
       const runs = (count) => `(SELECT count(*) FROM firing) = ${count}`;
       await served.write(newNumber(), "My brakes squeak");
       await automatic.write(newNumber(), "A repair, please");
       await app.begin("Carla", "For me too");
+      await bookingApp.begin("Diego", "Tomorrow, please");
       const { id, summary } = await until(() => desk.threads[0]?.summary?.owner && desk.threads[0]);
       await desk.say(id, "Clean the rims");
-      await site.settles(runs(3));
+      await site.settles(runs(4));
       await site.backUp();
 
       // In place of ten minutes' wait, both copies of the store get the same earlier deadline.
@@ -143,9 +153,9 @@ describe("nothing leaves twice unless staff send it again", { skip, concurrency:
       };
       await end();
       await mail.send({ subject: "Opening hours" });
-      await site.settles(runs(7));
+      await site.settles(runs(9));
       const once = await sent();
-      assert.deepEqual(once, { texts: 4, replies: 1, updates: 3, posts: 7, mails: 7, calls: 7, bookings: 2 });
+      assert.deepEqual(once, { texts: 4, replies: 1, updates: 3, posts: 9, mails: 9, calls: 9, bookings: 1 });
 
       await site.restore(withCluster);
       await site.sql(endWaits);
@@ -154,8 +164,9 @@ describe("nothing leaves twice unless staff send it again", { skip, concurrency:
         await site.settles("EXISTS (SELECT 1 FROM conversation WHERE stage = 'inbox')");
         await end();
       }
+      // The booking is not repeated, so its conversation goes to an agent and does not end.
       // A cluster that went on also ends the mail's first conversation, which the store has lost.
-      await site.settles(runs(withCluster ? 7 : 8));
+      await site.settles(runs(withCluster ? 8 : 9));
       assert.deepEqual(await sent(), once);
       const { rows } = await persist(() => firm.admin.call("failures"));
       assert.deepEqual(
@@ -167,18 +178,49 @@ describe("nothing leaves twice unless staff send it again", { skip, concurrency:
       const lost = await site.sql(
         "SELECT f.id FROM firing f JOIN conversation c ON c.id = f.conversation WHERE origin = 'external'",
       );
-      for (const { deeds } of (await runsOf(firm)).slice(3).filter((run) => run.id !== lost))
+      for (const { deeds } of (await runsOf(firm)).slice(4).filter((run) => run.id !== lost))
         await firm.admin.call("rules/retry", { deed: deeds[2].id });
       await site.settles();
-      const retried = { ...once, texts: 7, replies: 2, updates: 6, calls: 11 };
+      const retried = { ...once, texts: 7, replies: 2, updates: 6, calls: 13 };
       assert.deepEqual(await sent(), retried);
-      assert.equal(new Set(hook.requests.map(keyOf)).size, 7, "a retried call has its original key");
+      assert.equal(new Set(hook.requests.map(keyOf)).size, 9, "a retried call has its original key");
 
       // New work is not held, even if its sender's clock is wrong.
       await mail.send({
         raw: `From: ${ANA}\r\nTo: support@centre.test\r\nDate: Mon, 1 Jan 2024 10:00:00 +0000\r\nSubject: New\r\n\r\nHello\r\n`,
       });
-      await site.settles(runs(withCluster ? 8 : 9));
-      assert.deepEqual(await sent(), { ...retried, replies: 3, posts: 8, mails: 8, calls: 12 });
+      await site.settles(runs(withCluster ? 9 : 10));
+      assert.deepEqual(await sent(), { ...retried, replies: 3, posts: 10, mails: 10, calls: 14 });
     });
+
+  it("after a restore with an app's webhook in the queue", async () => {
+    const tls = certificate();
+    const site = await installation(tls.trust);
+    const [firm, accepted] = [await company(site.account), []];
+    let isUp = true;
+    const port = await listen(
+      createTlsServer(tls, async (request, response) => {
+        const { message } = await json(request);
+        if (isUp && message.text) accepted.push(message.text);
+        response.writeHead(isUp ? 200 : 503).end();
+      }),
+    );
+    const app = await firm.app({ webhook: `https://127.0.0.1:${port}/hook` }, firm.offered);
+    const desk = await (await firm.agent("Eva")).desk();
+    await app.begin("Carla", "Hello");
+    const { id } = await until(() => desk.threads[0]?.summary?.owner && desk.threads[0]);
+    await site.settles();
+    isUp = false;
+    await desk.say(id, "Your refund is on its way");
+    await site.backUp();
+    isUp = true;
+    await site.settles();
+
+    await site.restore(false);
+    await site.serve();
+    await site.settles();
+    assert.deepEqual(accepted, ["Your refund is on its way"]);
+    await persist(() => firm.admin.call("failures/retry"));
+    await until(() => accepted.length === 2);
+  });
 });

@@ -82,7 +82,9 @@ pub(super) async fn work(tier: Arc<Tier>, lane: Lane) {
 async fn attempt(tier: Arc<Tier>, mut job: Job) {
     let _listed = tier.activity.begin_job(&job);
     let (outcome, cause) = match job.task.clone() {
-        Task::Send(_) | Task::Mail(_) | Task::Publish(_) if job.replay.is_some() => {
+        Task::Send(_) | Task::Mail(_) | Task::Publish(_) | Task::Deliver(_) | Task::Redeliver(_)
+            if job.replay.is_some() =>
+        {
             (held::hold(&tier.store, &job).await.map_err(Problem::from), Cause::Store)
         }
         // Administrators still have the notice on their pages.

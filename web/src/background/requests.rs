@@ -17,15 +17,13 @@ pub(super) async fn make(tier: &Tier, job: &Job, turn: i64) -> Result {
     else {
         return retry::never(&tier.store, job).await;
     };
-    let real = turns::of_run(tier, pending, job.attempts > 1 || job.replay.is_some()).await?;
+    let real = turns::of_run(tier, pending, job.attempts > 1).await?;
     let asker = Asker { tier, domain: &pending.conversation.domain, bindings: &pending.compiled.bindings };
-    // A POST's key has the conversation's id, which is new if its mail was read again after a restore.
-    let has_new_key = job.replay.is_some() && tier.store.replay_of(pending.conversation.started_at).is_none();
-    let answer = match request {
-        Request::LookUp(look_up) if has_new_key && look_up.method == Method::Post => Answer::Now(
-            Input::Interrupted("this request may have been made before the store was restored".to_owned()),
-        ),
-        _ => asker.ask(request, &real.turn).await?,
+    let answer = if job.replay.is_some() && may_change_something(request) {
+        let cause = "this request may have been made before the store was restored";
+        Answer::Now(Input::Interrupted(cause.to_owned()))
+    } else {
+        asker.ask(request, &real.turn).await?
     };
 
     let mut tx = tier.store.begin().await?;
@@ -41,4 +39,13 @@ pub(super) async fn make(tier: &Tier, job: &Job, turn: i64) -> Result {
     }
     jobs::finish(&tx, job).await?;
     Ok(tx.commit().await?)
+}
+
+/// Such a request is not repeated after a restore, since not every service recognises a repeat by its key.
+fn may_change_something(request: &Request) -> bool {
+    match request {
+        Request::LookUp(look_up) => look_up.method == Method::Post,
+        Request::Bot { .. } => true,
+        Request::Figures { .. } | Request::Callbacks => false,
+    }
 }
