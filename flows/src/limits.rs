@@ -31,7 +31,8 @@ pub const EXPRESSION_BYTES_MAX: usize = 1 << 10;
 /// Bytes of the values that an expression joins into one text, list or map. A transcript and the notes fit twice.
 pub const JOINED_BYTES_MAX: usize = 512 << 10;
 /// Characters of an expression's patterns with their repeats written out. A large class counts as several.
-pub const PATTERNS_SIZE_MAX: usize = 5_000;
+/// Together they may be about as large as the largest single pattern that the library compiles.
+pub const PATTERNS_SIZE_MAX: usize = 12_000;
 /// Bytes of a step's text with its placeholders filled; also of a look-up's address, headers and body together.
 pub const STEP_BYTES_MAX: usize = 64 << 10;
 /// Bytes of all texts of an action with their placeholders filled. A transcript and the notes fit twice in any script.

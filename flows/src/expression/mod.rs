@@ -97,15 +97,20 @@ impl Expression {
             return Ok(());
         }
         // A customer's text must not become a pattern.
-        let pattern = call.args.last().and_then(literal);
-        let pattern = pattern.ok_or_else(|| malformed("the pattern of matches() must be in quotes"))?;
+        let Some((argument, pattern)) = call.args.last().and_then(|last| Some((last, literal(last)?))) else {
+            return Err(malformed("the pattern of matches() must be in quotes"));
+        };
         self.patterns_size = self.patterns_size.saturating_add(pattern::size(pattern).map_err(malformed)?);
         if self.patterns_size > PATTERNS_SIZE_MAX {
             return Err(malformed(
                 "its patterns are too large: write + instead of a count such as {1,500}, or [a-z0-9] instead of \\w",
             ));
         }
-        Ok(())
+        // The library has a limit of its own for one pattern.
+        let target = Some(Box::new(argument.clone()));
+        let trial = CallExpr { func_name: name.clone(), target, args: vec![argument.clone()] };
+        let trial = IdedExpr { id: 0, expr: Expr::Call(trial) };
+        Context::with_env(Arc::clone(&ENV)).resolve(&trial).map(drop).map_err(malformed)
     }
 
     fn note(&mut self, path: &[&str]) -> Result<(), Fault> {

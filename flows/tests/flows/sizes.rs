@@ -72,7 +72,8 @@ fn the_patterns_of_an_expression_share_one_limit() {
         Ok(true)
     );
     assert_eq!(holds(&["^.{1,4000}$"]), Ok(true));
-    for patterns in [&[r"\w{150}"][..], &["(a{100}){100}"], &["a{3000}", "b{3000}"]] {
+    assert_eq!(holds(&[r"^\w{1,150}@"]), Ok(true));
+    for patterns in [&[r"\w{300}"][..], &["(a{150}){100}"], &["a{7000}", "b{7000}"]] {
         assert!(holds(patterns).unwrap_err().contains("its patterns are too large: write +"), "{patterns:?}");
     }
 }
