@@ -148,3 +148,9 @@ fn of_the_fourth_set_none_is_misread_and_most_are_taken_at_once() {
 fn of_the_fifth_set_none_is_misread_and_most_are_taken_at_once() {
     check_set("set-5.jsonl");
 }
+
+/// This set did not shape the readers. Do not add words for it: it measures how they read unseen answers.
+#[test]
+fn of_the_sixth_set_none_is_misread_and_most_are_taken_at_once() {
+    check_set("set-6.jsonl");
+}
