@@ -14,7 +14,7 @@ BUBBLEWRAP = Tool("bubblewrap", ["bwrap"], apt="bubblewrap", dnf="bubblewrap")
 BUSYBOX = Tool("BusyBox", ["busybox"], apt="busybox", dnf="busybox")
 DPKG = Tool("dpkg's tools", ["dpkg-deb", "dpkg-shlibdeps"], apt="dpkg-dev")
 SKOPEO = Tool("skopeo", ["skopeo"], apt="skopeo", dnf="skopeo")
-CHROMIUM = Tool("Chromium", ["chromium"], apt="chromium fonts-inter", variable="CHROMIUM")
+CHROMIUM = Tool("Chromium", ["chromium-headless-shell"], apt="chromium-headless-shell fonts-inter", variable="CHROMIUM")
 FIREFOX = Tool("Firefox", ["firefox"], apt="firefox-esr", dnf="firefox", variable="FIREFOX")
 
 NODE = Tool(

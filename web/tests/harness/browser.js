@@ -1,12 +1,13 @@
 // Chromium. A script error or a breach of a page's policy fails the test.
 
 import assert from "node:assert/strict";
-import axe from "axe-core";
-import { chromium } from "playwright-core";
+import { readFileSync } from "node:fs";
 import { addLag } from "./lag.js";
 import { defer, onPath } from "./processes.js";
 
-const executablePath = process.env.CHROMIUM ?? onPath("chromium") ?? onPath("google-chrome");
+/** The headless shell takes less processor time than the whole browser. */
+const PROGRAMS = ["chromium-headless-shell", "chromium", "google-chrome"];
+const executablePath = process.env.CHROMIUM ?? PROGRAMS.map((name) => onPath(name)).find(Boolean);
 /** The address bar loads these pages for each profile, which takes four times the processor time of the profile itself. */
 const ADDRESS_BAR = ["WebUIOmniboxPopup", "WebUIOmniboxAimPopup", "WebUIOmniboxFullPopup"];
 /** Chromium heeds only the last list of disabled features, so ours repeats Playwright's. */
@@ -22,6 +23,11 @@ const args = [
   "--no-proxy-server",
   `--disable-features=${[...ADDRESS_BAR, ...OF_PLAYWRIGHT]}`,
 ];
+const AXE = new URL("../../node_modules/axe-core/axe.min.js", import.meta.url);
+/** The only rules of axe whose results depend on the colour scheme. */
+const COLOUR_RULES = ["color-contrast", "link-in-text-block"];
+/** Without a graphics card, an endless animation keeps a processor busy. */
+const PROFILE = { viewport: { width: 1440, height: 860 }, locale: "en-GB", reducedMotion: "reduce" };
 const errors = [];
 let browser;
 
@@ -30,10 +36,12 @@ export const needsBrowser = { skip: !executablePath && "Chromium is not installe
 /** A page in a browser profile of its own. */
 export async function newPage(options = {}) {
   if (!browser) {
+    // It takes a second to load, and half of the files need no browser.
+    const { chromium } = await import("playwright-core");
     browser = await chromium.launch({ executablePath, args });
     defer(() => browser.close());
   }
-  const context = await browser.newContext({ viewport: { width: 1440, height: 860 }, locale: "en-GB", ...options });
+  const context = await browser.newContext({ ...PROFILE, ...options });
   context.setDefaultTimeout(Number(process.env.PATIENCE_MS ?? 45_000));
   if (process.env.LAG_MS) await context.addInitScript(addLag, Number(process.env.LAG_MS));
   context.on("weberror", (error) => errors.push(error.error().stack));
@@ -96,10 +104,11 @@ export async function submit(page, values = {}, verb = "Save") {
 /** No serious or critical finding of axe, in light and in dark; and nothing wider than the window. */
 export async function assertAccessible(scope) {
   const page = scope.page?.() ?? scope;
-  await scope.evaluate(axe.source);
-  for (const colorScheme of ["dark", "light"]) {
+  if (!(await scope.evaluate(() => "axe" in window))) await scope.evaluate(readFileSync(AXE, "utf8"));
+  for (const [colorScheme, runOnly] of [["dark", COLOUR_RULES], ["light"]]) {
     await page.emulateMedia({ colorScheme });
-    const { violations } = await scope.evaluate(() => window.axe.run({ iframes: false }));
+    const options = { iframes: false, resultTypes: ["violations"], runOnly };
+    const violations = await scope.evaluate(async (options) => (await window.axe.run(options)).violations, options);
     const serious = violations.filter(({ impact }) => impact === "serious" || impact === "critical");
     assert.deepEqual(
       serious.flatMap(({ id, nodes }) =>

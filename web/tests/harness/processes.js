@@ -37,7 +37,10 @@ export function folder() {
 
 /** The first truthy result. The limit only ends a test that would hang. */
 export async function until(look, seconds = 60) {
-  for (const end = Date.now() + seconds * 1000; Date.now() < end; await sleep(50)) {
+  const began = Date.now();
+  // Each look may cost the server some milliseconds, so a long wait looks less often.
+  const pause = () => sleep(Math.min(250, 50 + (Date.now() - began) / 10));
+  for (const end = began + seconds * 1000; Date.now() < end; await pause()) {
     const seen = await look();
     if (seen) return seen;
   }
