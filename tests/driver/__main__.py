@@ -58,7 +58,7 @@ def show_missing(tools: list[Tool]) -> None:
 
 
 def run_phases(phases: list[Phase], records: Records) -> list[Result]:
-    schedule = Schedule(with_preparations(phases), records.note)
+    schedule = Schedule(with_preparations(sorted(phases, key=lambda phase: phase.is_late)), records.note)
     for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
         signal.signal(number, lambda *_: schedule.stop())
     results = schedule.run()

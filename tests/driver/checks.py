@@ -59,6 +59,7 @@ WEB_TESTS = Phase(
         *(tools.OPENSSL, tools.CURL, tools.PROCPS, tools.FAKETIME, tools.PHONES, tools.IPROUTE),
     ],
     count=runners.node,
+    is_late=True,
 )
 _MAIL_FILES = sorted((ROOT / "web/tests").glob("mail*.test.js"))
 MAIL_TESTS = Phase(

@@ -59,6 +59,8 @@ class Phase:
     report: Path | None = None
     # Files to write before the first command.
     files: dict[Path, str] = field(default_factory=dict)
+    # It runs after the other phases of its lane, whose idle time the yielding lanes can use meanwhile.
+    is_late: bool = False
 
     @property
     def log(self) -> Path:

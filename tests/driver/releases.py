@@ -20,6 +20,7 @@ from .records import RELEASED_KEYS
 from .suites import SUITES
 
 FOLDER = ROOT / "target/released"
+FEATURES = "tests/features/Cargo.toml"
 
 
 def program(commit: str) -> Path:
@@ -37,24 +38,47 @@ def _sources(commit: str) -> Iterator[Path]:
         yield Path(folder)
 
 
-def _copy_dependencies(target: Path) -> None:
-    """Cargo reuses each compiled dependency that the release shares with the checkout."""
+def _changed_folders(commit: str) -> set[str]:
+    """The top folders in which the checkout differs from the release."""
+    line = ["git", "diff", "--name-only", "--no-renames", "-z", commit]
+    names = subprocess.run(line, cwd=CLONE, capture_output=True, text=True, check=True).stdout
+    return {name.partition("/")[0] for name in names.split("\0") if "/" in name}
+
+
+def _copy_build(target: Path, changed_crates: list[str]) -> None:
+    """Cargo reuses each compiled crate that the release shares with the checkout."""
     built = Path(os.environ.get("CARGO_TARGET_DIR") or ROOT / "target") / "debug"
-    # Without their fingerprints, the workspace's own crates are always compiled from the release's sources.
+    # Without its fingerprint, a crate is compiled from the release's sources.
+    changed = shutil.ignore_patterns(*(f"{crate}-*" for crate in changed_crates))
     for name in (".fingerprint", "build"):
-        shutil.copytree(built / name, target / "debug" / name, ignore=shutil.ignore_patterns("centralita-*"))
+        shutil.copytree(built / name, target / "debug" / name, ignore=changed)
     libraries = target / "debug/deps"
     libraries.mkdir()
     for library in (built / "deps").glob("lib*"):
         shutil.copy2(library, libraries)
 
 
+def _share_settings(sources: Path) -> None:
+    """Gives the release the checkout's profiles and features of dependencies, so that the two builds share crates."""
+    manifest = (ROOT / "Cargo.toml").read_text()
+    with (sources / ".cargo/config.toml").open("a") as config:
+        config.write(f"\n{manifest[manifest.index('[profile.dev]') :]}")
+    if (sources / FEATURES).exists():
+        shutil.copy(ROOT / FEATURES, sources / FEATURES)
+
+
 def build(commit: str) -> None:
     if program(commit).exists():
         return
     with _sources(commit) as sources:
-        _copy_dependencies(sources / "target")
-        subprocess.run(["cargo", "build", "--locked", "--target-dir", "target"], cwd=sources, check=True)
+        folders = [folder for folder in sorted(_changed_folders(commit)) if (sources / folder / "Cargo.toml").exists()]
+        changed_crates = [f"centralita-{folder}" for folder in folders]
+        _copy_build(sources / "target", changed_crates)
+        _share_settings(sources)
+        # These are compiled for one short test, which needs no speed.
+        unoptimised = [f"--config=profile.dev.package.{crate}.opt-level=0" for crate in changed_crates]
+        # Not `--locked`: the features may add edges to the lock file. Its versions stay.
+        subprocess.run(["cargo", "build", "--target-dir", "target", *unoptimised], cwd=sources, check=True)
         (sources / "target/debug/centralita").rename(program(commit))
 
 

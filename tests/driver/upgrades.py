@@ -2,6 +2,7 @@
 
 import os
 import sys
+from dataclasses import replace
 
 from . import releases
 from .builds import BUILD, BUILT, nextest
@@ -18,7 +19,8 @@ def _upgrade_from(commit: str, variable: str) -> Phase:
         after.append(Phase(f"release {commit}: build", [build], Lane.LINTS, [BUILD], count=None))
     env = {} if os.environ.get(variable) else {variable: str(releases.program(commit))}
     tests = f"test(/^upgrade::.*_{commit}_/)"
-    return nextest(f"upgrade from {commit}", tests, [*BUILT, "--run-ignored", "only"], after=after, uses=[], env=env)
+    phase = nextest(f"upgrade from {commit}", tests, [*BUILT, "--run-ignored", "only"], after=after, uses=[], env=env)
+    return replace(phase, is_late=True)
 
 
 FROM_LATEST = _upgrade_from("6142e26c", "RELEASED_6142E26C")
