@@ -1,0 +1,1 @@
+"""The runner of the fuzzer's targets: docs/contribute/fuzzing.md."""

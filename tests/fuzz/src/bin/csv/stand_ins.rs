@@ -1,0 +1,49 @@
+//! The little that the readers of imports need from the rest of the tier.
+
+#[path = "../../../../../messages/src/address/email.rs"]
+mod email;
+#[path = "../../../../../messages/src/folding.rs"]
+mod folding;
+#[path = "../../../../../reports/src/sheets/formula.rs"]
+pub mod formula;
+
+pub type Result<T = ()> = std::result::Result<T, Problem>;
+
+#[derive(Clone)]
+pub struct Problem;
+
+impl Problem {
+    pub fn wrong(_: store::Wording) -> Self {
+        Self
+    }
+}
+
+impl From<store::Error> for Problem {
+    fn from(_: store::Error) -> Self {
+        Self
+    }
+}
+
+pub mod address {
+    pub enum Kind {
+        Email,
+    }
+
+    pub struct Address;
+
+    impl Address {
+        pub fn read(_: Kind, text: &str, _country: &str) -> super::Result<Self> {
+            super::email::normal(text).map(|_| Self).ok_or(super::Problem)
+        }
+    }
+}
+
+pub mod people {
+    pub fn fold(name: &str) -> String {
+        super::folding::fold(name.trim())
+    }
+}
+
+pub mod sheets {
+    pub use super::formula;
+}

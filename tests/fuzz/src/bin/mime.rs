@@ -1,0 +1,7 @@
+//! A whole mail: headers, parts, character sets, invitations, bounces and attached mails.
+
+#![no_main]
+
+libfuzzer_sys::fuzz_target!(|raw: &[u8]| {
+    centralita_fuzz::mail::receive(raw);
+});

@@ -1,0 +1,14 @@
+//! What an exchange sends: SIP as a datagram and as a stream, and the SDP in it. No socket is opened.
+
+#![no_main]
+
+#[allow(dead_code)]
+mod sip;
+
+use voice::{Arrival, Caller, Header, Name, Number, Party, Prefixes};
+
+libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
+    sip::read_stream(bytes);
+    sip::read_message(bytes);
+    sip::negotiate(bytes);
+});

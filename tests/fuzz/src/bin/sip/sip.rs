@@ -1,0 +1,96 @@
+//! Stands in for `voice::sip`, whose parsers are private.
+
+#[path = "../../../../../voice/src/sip/account.rs"]
+mod account;
+#[path = "../../../../../voice/src/sip/address.rs"]
+mod address;
+#[path = "../../../../../voice/src/sip/dialog.rs"]
+mod dialog;
+#[path = "../../../../../voice/src/sip/digest.rs"]
+mod digest;
+#[path = "../../../../../voice/src/sip/identity.rs"]
+mod identity;
+#[path = "../../../../../voice/src/sip/link.rs"]
+mod link;
+#[path = "../../../../../voice/src/sip/sdp.rs"]
+mod sdp;
+#[path = "../../../../../voice/src/sip/session.rs"]
+mod session;
+#[path = "../../../../../voice/src/sip/wire.rs"]
+mod wire;
+
+use account::{Account, Transport};
+use rsipstack::sip::{Method, SipMessage};
+use sdp::{Description, Origin};
+use session::{Hearing, Session};
+use std::net::Ipv4Addr;
+use std::sync::{Arc, LazyLock};
+use voice::{Number, Party, Prefixes};
+
+static ACCOUNT: LazyLock<Account> = LazyLock::new(|| Account {
+    servers: Vec::new(),
+    domain: "pbx".to_owned(),
+    user: Number::new("centre").unwrap(),
+    auth_user: None,
+    password: "secret".to_owned(),
+    transport: Transport::Udp,
+    registers: true,
+    other_peers: Vec::new(),
+    listen: (Ipv4Addr::LOCALHOST, 0).into(),
+    advertised: None,
+    number: None,
+    prefixes: Prefixes::new(["+"]),
+    written: Arc::new(Number::clone),
+});
+
+pub fn read_stream(bytes: &[u8]) {
+    let mut buffer = bytes.to_vec();
+    while let Ok(Some(frame)) = wire::take_frame(&mut buffer) {
+        assert!((1..=wire::MESSAGE_BYTES_MAX).contains(&frame.len()));
+    }
+}
+
+pub fn read_message(bytes: &[u8]) {
+    let headers = match wire::parse(bytes) {
+        None => return,
+        Some(SipMessage::Request(request)) => {
+            let arrival = identity::arrival(Party(1), &request, &ACCOUNT.user);
+            arrival.caller.name.iter().for_each(|name| assert_one_line(name.as_str()));
+            arrival.headers.iter().for_each(|header| assert_one_line(&header.value));
+            wire::sequence(&request);
+            request.headers
+        }
+        Some(SipMessage::Response(response)) => {
+            let mut credentials = digest::Credentials::default();
+            credentials.answer(&ACCOUNT, Method::Invite, "sip:1@pbx", &response);
+            credentials.headers().iter().for_each(|header| assert_one_line(header.value()));
+            response.headers
+        }
+    };
+    // Their parts are written into our own messages.
+    for header in headers.iter() {
+        assert_one_line(header.value());
+        address::list(header.value()).into_iter().for_each(|one| _ = address::tag(one));
+    }
+    let mut dialog = dialog::Dialog::outgoing("<sip:centre@pbx>", "sip:1@pbx", "sip:1@pbx".to_owned());
+    dialog.retarget(&headers);
+    assert_one_line(&dialog.draft(Method::Bye).request(String::new()).uri.to_string());
+}
+
+/// Takes a description as an offer, and passes its sound on to a partner.
+pub fn negotiate(bytes: &[u8]) {
+    let Some(offer) = Description::parse(bytes) else { return };
+    let [mut party, mut partner] = [1, 2].map(|id| Session::new(Origin::new(id, Ipv4Addr::LOCALHOST.into())));
+    party.take_offer(offer);
+    let heard = party.said.heard();
+    for written in [party.answer(Hearing::SILENCE), Some(partner.offer(&heard))].into_iter().flatten() {
+        centralita_fuzz::assert_bounded(written.len(), bytes, 4);
+        let text = String::from_utf8(written).expect("we write UTF-8");
+        text.split("\r\n").for_each(assert_one_line);
+    }
+}
+
+#[track_caller]
+fn assert_one_line(text: &str) {
+    assert!(!text.contains(['\r', '\n']), "a line break in {text:?}");
+}
