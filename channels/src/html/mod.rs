@@ -1,6 +1,7 @@
 //! The HTML of messages: cleaned for a frame, whose sandbox is the second guard, or turned into text.
 
 mod clean;
+mod effort;
 mod fold;
 mod limits;
 mod sheet;

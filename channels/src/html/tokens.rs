@@ -46,6 +46,13 @@ pub(crate) fn tokens(html: &str) -> impl Iterator<Item = Placed<'_>> {
     })
 }
 
+/// The tag that a text begins with, whatever stands before it.
+pub(super) fn tag_at(mut text: &str) -> Option<Tag<'_>> {
+    let opening = if text.starts_with("</") { "</" } else { "<" };
+    let is_tag = text.strip_prefix(opening)?.starts_with(|letter: char| letter.is_ascii_alphabetic());
+    is_tag.then(|| take_tag(&mut text, opening))
+}
+
 impl<'a> Tag<'a> {
     pub fn is(&self, name: &str) -> bool {
         self.name.eq_ignore_ascii_case(name)
@@ -108,7 +115,10 @@ fn take_attribute<'a>(rest: &mut &'a str) -> Option<Attribute<'a>> {
     if rest.is_empty() || rest.starts_with('>') {
         return None;
     }
-    let name = take_until(rest, |letter| letter.is_ascii_whitespace() || matches!(letter, '/' | '>' | '='));
+    // An equals sign at the beginning of a name is a part of it.
+    let sign = usize::from(rest.starts_with('='));
+    let ends_name = |letter: char| letter.is_ascii_whitespace() || matches!(letter, '/' | '>' | '=');
+    let name = take(rest, rest[sign..].find(ends_name).map_or(rest.len(), |length| sign + length));
     let Some(after_sign) = rest.trim_ascii_start().strip_prefix('=') else {
         return Some(Attribute { name, value: "" });
     };

@@ -46,6 +46,40 @@ fn what_would_slow_the_cleaner_does_not_fit() {
 }
 
 #[test]
+fn open_formatting_with_many_attributes_does_not_fit() {
+    let attributes: String = (0..190).map(|number| format!(" a{number}")).collect();
+    let elements =
+        |end: &str| (0..200).map(|number| format!("<b{attributes} id={number}>{end}")).collect::<String>();
+    assert!(fits(&elements("</b>")));
+    assert!(!fits(&elements("")));
+    assert!(fits(&"<font face=a size=2 color=red>a".repeat(1000)));
+}
+
+#[test]
+fn closing_tags_have_limits_too() {
+    assert!(fits(&"</p>".repeat(10_000)));
+    assert!(!fits(&"</p>".repeat(10_001)));
+    assert!(!fits(&format!("{}{}", "<span>".repeat(3000), "</a1>".repeat(10_000))));
+    // Each text opens all that were left open again.
+    let left_open: String = (0..200).map(|number| format!("<b id={number}>")).collect();
+    assert!(!fits(&format!("{}{left_open}{}", "<div>".repeat(2000), "</div>a".repeat(2000))));
+}
+
+#[test]
+fn the_limits_hold_for_the_tags_that_the_cleaner_sees() {
+    let attributes: String = (0..1000).map(|number| format!(" a{number}")).collect();
+    let left_open: String = (0..1000).map(|number| format!("<b id={number}>")).collect();
+    for hiding in ["<!-- --!>", "<svg><style><p>", "<textarea><!--</textarea>"] {
+        assert!(fits(&format!("{hiding}<p>a")));
+        assert!(!fits(&format!("{hiding}<p{attributes}>")), "{hiding}");
+        assert!(!fits(&format!("{hiding}<p>{left_open}{}", "<p>a".repeat(1000))), "{hiding}");
+    }
+    assert!(!fits(&format!("<p ='{attributes}'>")));
+    let not_closed: String = (0..1000).map(|number| format!("<b id={number}><xmp></b></xmp>")).collect();
+    assert!(!fits(&format!("<div>{not_closed}</div>{}", "<p>a".repeat(1000))));
+}
+
+#[test]
 fn an_answer_keeps_only_what_the_editor_offers() {
     for (html, expected) in [
         (r#"<p style="color:red" class="a" title="t"><b>a</b><span>b</span></p>"#, "<p><b>a</b>b</p>"),
