@@ -8,7 +8,11 @@ use crate::incoming::{
     ThreadKey,
 };
 use crate::{AddressKind, Cause, html};
+use std::panic::{AssertUnwindSafe, catch_unwind};
 use store::seal;
+
+/// The ids by which a mail's thread is sought. Each may repeat its sender's address.
+const REFERENCES_MAX: usize = 100;
 
 /// A mail that has come.
 pub(super) struct Arrival {
@@ -21,7 +25,28 @@ pub(super) struct Arrival {
 }
 
 pub(super) fn of(settings: &Settings, arrival: Arrival) -> Vec<Event> {
-    let mut mail = read::read(&arrival.raw);
+    with_reader(settings, arrival, read::read)
+}
+
+/// A mail at which the reader panics is set aside. Otherwise every later attempt would end at it too.
+fn with_reader(settings: &Settings, arrival: Arrival, read: fn(&[u8]) -> Mail) -> Vec<Event> {
+    let attempt = |raw| catch_unwind(AssertUnwindSafe(|| meaning(settings, read(raw), &arrival))).ok();
+    let (failure, mut message) = attempt(&arrival.raw).unwrap_or_else(|| {
+        let of_header = attempt(header(&arrival.raw)).map(|(_, message)| message);
+        (None, super::set_aside::unreadable(&arrival, of_header))
+    });
+    message.original = (!arrival.is_cut).then_some(Original { name: "message.eml", bytes: arrival.raw });
+    failure.into_iter().chain([Event::Message(Box::new(message))]).collect()
+}
+
+/// The lines above the first empty one.
+fn header(raw: &[u8]) -> &[u8] {
+    let lines = raw.split_inclusive(|byte| *byte == b'\n').take_while(|line| !line.trim_ascii().is_empty());
+    &raw[..lines.map(<[u8]>::len).sum()]
+}
+
+/// The failure of one of our mails that a mail reports, and the mail as a message.
+fn meaning(settings: &Settings, mut mail: Mail, arrival: &Arrival) -> (Option<Event>, Message) {
     super::set_aside::doubt_bounce(&mut mail);
     let is_reaction = super::set_aside::take_reaction(&mut mail);
     let set_aside = reason_to_set_aside(settings, &mail);
@@ -29,7 +54,7 @@ pub(super) fn of(settings: &Settings, arrival: Arrival) -> Vec<Event> {
     let failure = bounce.and_then(|bounce| failure(&mail, bounce));
     let mut message = Message { set_aside, ..message(settings, mail, arrival) };
     message.is_aside |= is_reaction;
-    failure.into_iter().chain([Event::Message(Box::new(message))]).collect()
+    (failure, message)
 }
 
 fn reason_to_set_aside(settings: &Settings, mail: &Mail) -> Option<SetAsideReason> {
@@ -163,14 +188,15 @@ fn envelope(mail: &Mail, customer: &Sender) -> Envelope {
     }
 }
 
-fn message(settings: &Settings, mut mail: Mail, arrival: Arrival) -> Message {
+fn message(settings: &Settings, mut mail: Mail, arrival: &Arrival) -> Message {
     let from = sender(settings, &mail);
     let id = identity(&mail, &arrival.raw);
     if arrival.is_cut {
         // The last file is incomplete.
         mail.attachments.pop();
     }
-    let references = own_ids(&mail).chain(referred(&mail).map(|id| alias(&from, id))).collect();
+    let aliases = referred(&mail).map(|id| alias(&from, id));
+    let references = own_ids(&mail).chain(aliases).take(REFERENCES_MAX).collect();
     let (text, quote) = mail.text.split_at_checked(mail.fold_at).unwrap_or((&mail.text, ""));
     let reply_to = reply_address(settings, &mail).filter(|_| !arrival.is_backlog);
     Message {
@@ -188,7 +214,6 @@ fn message(settings: &Settings, mut mail: Mail, arrival: Arrival) -> Message {
         takes_no_replies: reply_to.is_none(),
         auto_reply: (reply_to.filter(|_| !settings.auto_reply.is_empty()))
             .map(|to| AutoReply { to, text: html::to_text(&settings.auto_reply) }),
-        original: (!arrival.is_cut).then_some(Original { name: "message.eml", bytes: arrival.raw }),
         media: mail
             .attachments
             .into_iter()
@@ -197,5 +222,39 @@ fn message(settings: &Settings, mut mail: Mail, arrival: Arrival) -> Message {
         html: mail.html,
         from,
         ..Message::default()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// The message of a mail, by a reader that panics at a word.
+    fn message_of(raw: &str) -> Message {
+        let arrival = Arrival { raw: raw.into(), arrived_at: 7, is_cut: false, is_backlog: false };
+        let events = with_reader(&Settings::default(), arrival, |raw| {
+            assert!(!String::from_utf8_lossy(raw).contains("boom"));
+            read::read(raw)
+        });
+        let [Event::Message(message)] = &events[..] else { panic!("{events:?}") };
+        (**message).clone()
+    }
+
+    #[test]
+    fn a_mail_at_which_the_reader_panics_is_set_aside_with_its_bytes() {
+        let mut ids = std::collections::BTreeSet::new();
+        for (raw, sender) in [
+            ("From: ana@a.test\r\nMessage-ID: <1>\r\n\r\nboom", "ana@a.test"),
+            ("From: ana@a.test\r\nMessage-ID: <1>\r\n\r\nboom again", "ana@a.test"),
+            ("From: ana@a.test\r\nSubject: boom\r\n\r\nHello", ""),
+        ] {
+            let message = message_of(raw);
+            assert_eq!(message.set_aside, Some(SetAsideReason::Unreadable));
+            assert_eq!((message.from.address.as_str(), message.received_at), (sender, Some(7)));
+            assert_eq!(message.original.unwrap().bytes, raw.as_bytes());
+            assert_eq!(message.id, message_of(raw).id);
+            assert!(ids.insert(message.id));
+        }
+        assert_eq!(message_of("From: ana@a.test\r\n\r\nHello").set_aside, None);
     }
 }

@@ -5,6 +5,7 @@ use super::read::{Automatic, Mail};
 use super::settings::Settings;
 use crate::AddressKind;
 use crate::incoming::{Event, Mark, Message, Sender, SetAsideReason, ThreadKey};
+use store::seal;
 
 const GMAIL_REACTION: &str = "text/vnd.google.email-reaction+json";
 
@@ -35,12 +36,27 @@ pub(super) fn placeholder(settings: &Settings, id: String, headers: Vec<u8>, arr
     let arrival = Arrival { raw: headers, arrived_at, is_cut: true, is_backlog: true };
     let known = match events::of(settings, arrival).pop() {
         Some(Event::Message(message)) => *message,
-        _ => Message {
-            from: Sender { kind: AddressKind::Email, ..Sender::default() },
-            thread: ThreadKey::References(Vec::new()),
-            ..Message::default()
-        },
+        _ => from_nobody(),
     };
     let set_aside = Some(SetAsideReason::Withheld);
     Event::Message(Box::new(Message { id, marks: vec![Mark::Unreadable], set_aside, ..known }))
+}
+
+/// Stands for a mail that could not be read, with the sender and subject if its header could.
+pub(super) fn unreadable(arrival: &Arrival, of_header: Option<Message>) -> Message {
+    Message {
+        id: seal::hash(&arrival.raw),
+        received_at: Some(arrival.arrived_at),
+        marks: vec![Mark::Unreadable],
+        set_aside: Some(SetAsideReason::Unreadable),
+        ..of_header.unwrap_or_else(from_nobody)
+    }
+}
+
+fn from_nobody() -> Message {
+    Message {
+        from: Sender { kind: AddressKind::Email, ..Sender::default() },
+        thread: ThreadKey::References(Vec::new()),
+        ..Message::default()
+    }
 }

@@ -1,6 +1,7 @@
 use crate::{files, multipart};
 use channels::email::read::{Defect, Mail, read};
 use channels::html;
+use channels::incoming::{Event, ThreadKey};
 use std::time::{Duration, Instant};
 
 /// Far above the time of an unoptimised build on a busy machine, and far below that of a quadratic step.
@@ -49,6 +50,28 @@ fn repetition_takes_linear_time() {
     ] {
         read_in_bounds(&format!("{start}{}", repeated.repeat(50_000)));
     }
+}
+
+#[test]
+fn many_short_texts_are_not_each_compared_with_a_long_one() {
+    let html = format!("Content-Type: text/html\n\n{}", "é ".repeat(1 << 20));
+    let parts: Vec<&str> = [html.as_str()].into_iter().chain(["\nSee the HTML"; 990]).collect();
+    assert!(read_in_bounds(&multipart("alternative", &parts)).text.starts_with("é é"));
+}
+
+#[test]
+fn the_texts_of_a_winmail_count_as_parts() {
+    let text = b"\x01\x0c\x80\x02\0\x04\0\0\0html\0\0";
+    let mail = read(&[files::winmail(), text.repeat(1000)].concat());
+    assert_eq!(mail.attachments[0].file_name(), "winmail.dat");
+}
+
+#[test]
+fn a_long_address_is_not_copied_for_each_of_many_references() {
+    let raw = format!("From: {}@a.test\nReferences: {}\n\nHello", "a".repeat(1000), "<1>".repeat(1000));
+    let events = channels::email::simulated::receive(&Default::default(), raw.into(), 0).unwrap();
+    let [Event::Message(message)] = &events[..] else { panic!("{events:?}") };
+    assert!(matches!(&message.thread, ThreadKey::References(ids) if ids.len() == 100));
 }
 
 #[test]

@@ -4,6 +4,8 @@ use super::mime::charset;
 use crate::html;
 
 const PLACEHOLDER_BYTES_MAX: usize = 600;
+/// The beginning of the HTML's text that each such part is compared with.
+const COMPARED_BYTES_MAX: usize = 8 << 10;
 /// The words by which a plain part refers its reader to the HTML. Most languages use the first.
 const PLACEHOLDER_WORDS: [&str; 12] = [
     "html",
@@ -91,7 +93,8 @@ fn is_placeholder(plain: &str, text_of_html: &str) -> bool {
     let without_links: Vec<&str> = plain.split_whitespace().filter(|word| !word.contains("://")).collect();
     let said = without_links.join(" ").to_lowercase();
     let refers_to_html = PLACEHOLDER_WORDS.iter().any(|words| said.contains(words));
-    refers_to_html && !letters(text_of_html).contains(&letters(&said))
+    let compared = &text_of_html[..text_of_html.floor_char_boundary(COMPARED_BYTES_MAX)];
+    refers_to_html && !letters(compared).contains(&letters(&said))
 }
 
 /// Without control characters, and without empty lines around it.

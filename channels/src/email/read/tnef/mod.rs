@@ -86,8 +86,9 @@ impl Opened {
 
     fn add_mail_property(&mut self, property: &Property, budget: &mut Budget) -> Option<()> {
         self.has_rich_text |= property.id == property::RICH_TEXT;
+        let mut is_allowed = || budget.parts.take(1) && budget.text_bytes.take(property.value.len());
         let body = match property.id {
-            property::TEXT | property::HTML if !budget.text_bytes.take(property.value.len()) => return None,
+            property::TEXT | property::HTML if !is_allowed() => return None,
             property::TEXT => Body::of_text(&property.text(&self.charset)),
             property::HTML => Body::of_html(&charset::decode_html(property.value, "")),
             _ => return Some(()),
