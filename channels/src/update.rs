@@ -1,16 +1,21 @@
 //! One entry of a messaging provider's webhook, as it is read and as `centralita inspect webhook` prints it.
 
-use crate::incoming::{Amendment, Card, Event, Mark, Media, Message, Report, Sender, Source, Status};
+use crate::incoming::{
+    Amendment, Card, Event, Mark, Media, Message, Report, Sender, SetAsideReason, Source, Status, ThreadKey,
+};
 use crate::{Cause, Fault, media_types};
 use serde::Serialize;
 use serde_json::Value;
 use std::collections::BTreeSet;
 use store::seal;
 
+/// Meta sends up to 1,000 at once. An entry of two bytes becomes an update of a thousand.
+const UPDATES_MAX: usize = 10_000;
+
 words! {
     /// The kind of an update. Those from `Text` to `Unsupported` are a customer's message.
     pub enum Kind {
-        /// Nothing of it is kept.
+        /// Nothing of it reaches a conversation.
         Other = "other",
         Text = "text",
         Image = "image",
@@ -39,6 +44,24 @@ words! {
         Echo = "echo",
         /// Trouble with the account.
         Alert = "alert",
+    }
+}
+
+impl Kind {
+    /// Whether a customer has written something that an agent should read.
+    fn needs_agent(self) -> bool {
+        !matches!(
+            self,
+            Self::Other
+                | Self::Reaction
+                | Self::Delete
+                | Self::Status
+                | Self::Call
+                | Self::NewAddress
+                | Self::Referral
+                | Self::Echo
+                | Self::Alert
+        )
     }
 }
 
@@ -85,6 +108,9 @@ pub struct Update {
     /// The meaning of `error`.
     #[serde(skip)]
     pub(crate) fault: Option<Fault>,
+    /// Of the kind `Other`: a message that names no sender, and is set aside.
+    #[serde(skip)]
+    pub(crate) unreadable: Option<Box<Update>>,
 }
 
 /// A file that is still at its provider.
@@ -115,11 +141,15 @@ impl File {
     }
 }
 
-/// Leaves out the repeats of a message within one body.
-pub(crate) fn distinct(mut updates: Vec<Update>) -> Vec<Update> {
+/// The updates of one body, without the repeats of a message. Refuses a body with too many.
+pub(crate) fn distinct(updates: impl Iterator<Item = Update>) -> Result<Vec<Update>, Fault> {
+    let mut updates: Vec<Update> = updates.take(UPDATES_MAX + 1).collect();
+    if updates.len() > UPDATES_MAX {
+        return Err(Cause::Unreadable.with(format!("the body has more than {UPDATES_MAX} updates")));
+    }
     let mut seen = BTreeSet::new();
     updates.retain(|update| update.id.is_empty() || seen.insert((update.line.clone(), update.id.clone())));
-    updates
+    Ok(updates)
 }
 
 /// The events of the updates that are for one of these addresses.
@@ -154,7 +184,8 @@ impl Update {
     pub(crate) fn events(self, came_at: i64) -> Vec<Event> {
         let id = self.own_id();
         match self.kind {
-            Kind::Other | Kind::Call => Vec::new(),
+            Kind::Other => self.unreadable.map(|update| update.set_aside(came_at)).into_iter().collect(),
+            Kind::Call => Vec::new(),
             Kind::Status => self.status_events(came_at),
             Kind::Alert => {
                 let id = if self.time_ms.is_some() { id } else { String::new() };
@@ -172,6 +203,21 @@ impl Update {
             }
             _ => vec![Event::Message(Box::new(self.into_message(id, came_at)))],
         }
+    }
+
+    /// What is kept of an update that names no customer.
+    pub(crate) fn without_customer(self) -> Self {
+        Self { unreadable: self.kind.needs_agent().then(|| Box::new(self)), ..Self::default() }
+    }
+
+    fn set_aside(self, came_at: i64) -> Event {
+        let id = self.own_id();
+        Event::Message(Box::new(Message {
+            set_aside: Some(SetAsideReason::Unreadable),
+            // Two such messages may be from two customers, so they must not share a thread when they are released.
+            thread: ThreadKey::References(Vec::new()),
+            ..self.into_message(id, came_at)
+        }))
     }
 
     /// The provider's id; without one, a hash that a repeat shares.
@@ -230,7 +276,7 @@ impl Update {
             about: if amendment.is_some() { self.about } else { self.reply_to },
             amendment,
             marks,
-            is_aside: matches!(kind, Kind::Reaction | Kind::Delete | Kind::Referral | Kind::Echo),
+            is_aside: !kind.needs_agent(),
             ..Message::default()
         }
     }

@@ -6,6 +6,7 @@ use crate::meta::{self, Lenient};
 use crate::update::{self, File, Kind, Update};
 use crate::{Cause, Fault};
 use serde_json::Value;
+use std::collections::BTreeSet;
 
 /// It tells the echoes of our own messages from those of other programs.
 const METADATA_PREFIX: &str = "centralita:";
@@ -31,60 +32,65 @@ pub(super) fn recipients(body: &[u8]) -> Result<Vec<String>, Fault> {
 
 /// The updates of a webhook's body. Those of a thread that another app holds are not ours to answer.
 pub fn read(body: &[u8]) -> Result<Vec<Update>, Fault> {
-    let mut all = Vec::new();
-    for entry in meta::parse::<Value>(body)?["entry"].list() {
-        let page = entry["id"].text();
-        let mut own: Vec<Update> =
-            entry["messaging"].list().iter().flat_map(|event| updates(&page, event)).collect();
-        if own.is_empty() {
-            own.push(Update::default());
-        }
-        all.extend(own.into_iter().map(|update| Update { line: page.clone(), ..update }));
-    }
-    Ok(update::distinct(all))
+    update::distinct(meta::parse::<Value>(body)?["entry"].list().iter().flat_map(of_entry))
+}
+
+/// They are made one by one, so that a body with too many is refused before they take memory.
+fn of_entry(entry: &Value) -> impl Iterator<Item = Update> {
+    let events = entry["messaging"].list();
+    let updates = events.iter().flat_map(|event| updates(&entry["id"], event));
+    let page = entry["id"].short_text();
+    updates
+        .chain(events.is_empty().then(Update::default))
+        .map(move |update| Update { line: page.clone(), ..update })
 }
 
 fn kind(kind: Kind) -> Update {
     Update { kind, ..Update::default() }
 }
 
-fn updates(page: &str, event: &Value) -> Vec<Update> {
-    let time_ms = event["timestamp"].time_ms();
-    if let Some(policy) = event.get("policy-enforcement").or(event.get("policy_enforcement")) {
-        let fault =
-            Cause::Restricted.with(format!("{}: {}", policy["action"].text(), policy["reason"].text()));
-        let fault = Some(fault).filter(|_| policy["action"] != "unblock");
-        return vec![Update { time_ms, text: policy["reason"].text(), fault, ..kind(Kind::Alert) }];
-    }
+fn updates<'a>(page: &Value, event: &'a Value) -> impl Iterator<Item = Update> + use<'a> {
+    let (page, time_ms) = (page.short_text(), event["timestamp"].time_ms());
     let is_echo = event["message"]["is_echo"] == true;
-    let user = event[if is_echo { "recipient" } else { "sender" }]["id"].text();
-    if user.is_empty() {
-        return vec![Update::default()];
-    }
-    let named = |update: Update| {
-        let update = Update { customer: customer(page, &user), time_ms, ..update };
+    let user = event[if is_echo { "recipient" } else { "sender" }]["id"].short_text();
+    let updates: Box<dyn Iterator<Item = Update>> = match (alert(event), statuses(event)) {
+        (None, Some(statuses)) => Box::new(statuses),
+        (alert, _) => Box::new(std::iter::once(alert.unwrap_or_else(|| act(event)))),
+    };
+    updates.map(move |update| {
+        let update = Update { time_ms, ..update };
+        let named = |update| Update { customer: customer(&page, &user), ..update };
         match update.kind {
             Kind::Other => Update::default(),
-            Kind::Status | Kind::Echo => Update { recipient: user.clone(), ..update },
-            _ => Update { sender: user.clone(), ..update },
+            Kind::Alert => update,
+            _ if user.is_empty() => update.without_customer(),
+            Kind::Status | Kind::Echo => Update { recipient: user.clone(), ..named(update) },
+            _ => Update { sender: user.clone(), ..named(update) },
         }
-    };
-    statuses(event).unwrap_or_else(|| vec![act(event)]).into_iter().map(named).collect()
+    })
 }
 
-fn statuses(event: &Value) -> Option<Vec<Update>> {
+fn alert(event: &Value) -> Option<Update> {
+    let policy = event.get("policy-enforcement").or(event.get("policy_enforcement"))?;
+    let fault = Cause::Restricted.with(format!("{}: {}", policy["action"].text(), policy["reason"].text()));
+    let fault = Some(fault).filter(|_| policy["action"] != "unblock");
+    Some(Update { text: policy["reason"].text(), fault, ..kind(Kind::Alert) })
+}
+
+fn statuses(event: &Value) -> Option<impl Iterator<Item = Update>> {
     let delivered = event.get("delivery").map(|report| ("delivered", report));
     let (word, report) = delivered.or(event.get("read").map(|report| ("read", report)))?;
-    let status = |about| Update {
-        about,
-        status: word.to_owned(),
-        until_ms: report["watermark"].time_ms(),
-        ..kind(Kind::Status)
+    let until_ms = report["watermark"].time_ms();
+    let ids = match report["mids"].list() {
+        [] => std::slice::from_ref(&report["mid"]),
+        ids => ids,
     };
-    Some(match report["mids"].list() {
-        [] => vec![status(report["mid"].text())],
-        ids => ids.iter().map(|id| status(id.text())).collect(),
-    })
+    Some(ids.iter().map(move |id| Update {
+        about: id.text(),
+        status: word.to_owned(),
+        until_ms,
+        ..kind(Kind::Status)
+    }))
 }
 
 fn act(event: &Value) -> Update {
@@ -132,6 +138,9 @@ fn message(message: &Value) -> Update {
         ..Update::default()
     };
     let kinds: Vec<Kind> = message["attachments"].list().iter().map(|one| attach(&mut update, one)).collect();
+    // For a while Meta sent each sticker twice: as that, and as an image.
+    let mut urls = BTreeSet::new();
+    update.media.retain(|file| urls.insert(file.url.clone()));
     update.kind = match kinds.first() {
         None | Some(Kind::Link) if !update.text.is_empty() => Kind::Text,
         Some(first) => *first,
@@ -183,8 +192,6 @@ fn attach(update: &mut Update, attachment: &Value) -> Kind {
             update.unsupported = if name.is_empty() { "unknown".to_owned() } else { name };
             return Kind::Unsupported;
         }
-        // For a while Meta sent each sticker twice: as that, and as an image.
-        _ if update.media.iter().any(|file| file.url == url) => {}
         _ => update.media.push(File { url, ..File::default() }),
     }
     kind

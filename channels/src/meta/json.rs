@@ -3,6 +3,7 @@
 use crate::{Cause, Fault};
 use serde::de::DeserializeOwned;
 use serde_json::Value;
+use store::input::NAME_MAX;
 
 /// A time below this is in seconds.
 const FIRST_MS: f64 = 1e11;
@@ -11,9 +12,11 @@ const FIRST_MS: f64 = 1e11;
 pub(crate) trait Lenient {
     /// A text, or a number's digits.
     fn text(&self) -> String;
+    /// As much of that as the tier keeps of a name or an id. It is for a value that many updates may share.
+    fn short_text(&self) -> String;
     /// A number, also within a text.
     fn number<T: std::str::FromStr>(&self) -> Option<T> {
-        self.text().parse().ok()
+        self.short_text().parse().ok()
     }
     /// A time in seconds or milliseconds.
     fn time_ms(&self) -> Option<i64> {
@@ -33,6 +36,13 @@ impl Lenient for Value {
             Self::String(text) => text.replace('\0', ""),
             Self::Number(number) => number.to_string(),
             _ => String::new(),
+        }
+    }
+
+    fn short_text(&self) -> String {
+        match self {
+            Self::String(text) => text.chars().take(NAME_MAX).filter(|letter| *letter != '\0').collect(),
+            _ => self.text(),
         }
     }
 

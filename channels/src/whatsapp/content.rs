@@ -1,7 +1,7 @@
 //! The content of a WhatsApp message, by its type.
 
 use crate::incoming::{Card, CardKind};
-use crate::meta::Lenient;
+use crate::meta::{self, Lenient};
 use crate::update::{File, Kind, Update};
 use serde_json::Value;
 
@@ -102,7 +102,7 @@ fn interactive(content: &Value) -> Option<Update> {
     }
     let reply = content.get("nfm_reply")?;
     let answers: serde_json::Map<String, Value> =
-        serde_json::from_str(&reply["response_json"].text()).unwrap_or_default();
+        meta::parse(reply["response_json"].text().as_bytes()).unwrap_or_default();
     let line = |(field, answer): (String, Value)| match answer {
         Value::String(answer) => format!("{field}: {answer}"),
         other => format!("{field}: {other}"),

@@ -9,6 +9,9 @@ use crate::{Cause, Fault};
 use serde_json::Value;
 use std::collections::BTreeMap;
 
+/// The lists of a change that have an update in each entry.
+const LISTS: [&str; 4] = ["messages", "message_echoes", "statuses", "user_id_update"];
+
 /// The values of a body's changes.
 fn changes(body: &Value) -> impl Iterator<Item = &Value> {
     body["entry"].list().iter().flat_map(|entry| entry["changes"].list()).map(|change| &change["value"])
@@ -16,8 +19,8 @@ fn changes(body: &Value) -> impl Iterator<Item = &Value> {
 
 /// News of an account may name the number itself.
 fn line(change: &Value) -> String {
-    match change["metadata"]["phone_number_id"].text() {
-        id if id.is_empty() => Customer::among([change["phone_number"].text()]).number,
+    match change["metadata"]["phone_number_id"].short_text() {
+        id if id.is_empty() => Customer::among([change["phone_number"].short_text()]).number,
         id => id,
     }
 }
@@ -33,26 +36,26 @@ pub(super) fn recipients(body: &[u8]) -> Result<Vec<String>, Fault> {
 
 /// The updates of a webhook's body.
 pub fn read(body: &[u8]) -> Result<Vec<Update>, Fault> {
-    Ok(update::distinct(changes(&meta::parse(body)?).flat_map(updates).collect()))
+    update::distinct(changes(&meta::parse(body)?).flat_map(updates))
 }
 
-fn updates(change: &Value) -> Vec<Update> {
-    let contacts = Contacts::of(change);
+/// They are made one by one, so that a body with too many is refused before they take memory.
+fn updates(change: &Value) -> impl Iterator<Item = Update> {
+    let (contacts, line) = (Contacts::of(change), line(change));
     let errors = change["errors"].list();
-    let mut updates: Vec<Update> = Vec::new();
-    updates.extend(change["messages"].list().iter().map(|one| message(one, &contacts, errors.first())));
-    updates.extend(change["message_echoes"].list().iter().map(echo));
-    updates.extend(change["statuses"].list().iter().map(|one| status(one, &contacts)));
-    updates.extend(change["user_id_update"].list().iter().map(new_user_id));
-    if updates.is_empty() {
-        updates.extend(
-            errors.iter().map(|error| with_error(Update { kind: Kind::Alert, ..Update::default() }, error)),
-        );
-    }
-    if updates.is_empty() {
-        updates.push(restriction(change).unwrap_or_default());
-    }
-    updates.into_iter().map(|update| Update { line: line(change), ..update }).collect()
+    let entries =
+        LISTS.into_iter().flat_map(|list| change[list].list().iter().map(move |entry| (list, entry)));
+    let has_entries = entries.clone().next().is_some();
+    let of_entries = entries.map(move |(list, entry)| match list {
+        "messages" => message(entry, &contacts, errors.first()),
+        "message_echoes" => echo(entry),
+        "statuses" => status(entry, &contacts),
+        _ => new_user_id(entry),
+    });
+    let alert = |error| with_error(Update { kind: Kind::Alert, ..Update::default() }, error);
+    let alerts = errors.iter().filter(move |_| !has_entries).map(alert);
+    let news = (!has_entries && errors.is_empty()).then(|| restriction(change).unwrap_or_default());
+    of_entries.chain(alerts).chain(news).map(move |update| Update { line: line.clone(), ..update })
 }
 
 /// The profiles that come with a change.
@@ -77,10 +80,12 @@ impl<'a> Contacts<'a> {
             fields.iter().map(|field| entry[field].text()).filter(|one| !one.is_empty()).collect();
         let known = named.iter().find_map(|address| self.by_address.get(address).copied());
         let contact = known.or(self.only.filter(|_| named.is_empty())).unwrap_or(&Value::Null);
-        let customer =
-            Customer::among(named.into_iter().chain([contact["wa_id"].text(), contact["user_id"].text()]));
+        let customer = Customer::among(
+            named.into_iter().chain(["wa_id", "user_id"].map(|field| contact[field].short_text())),
+        );
         let profile = &known.or(self.only).unwrap_or(&Value::Null)["profile"];
-        (customer, profile.first_of(&["name", "username"]))
+        let names = ["name", "username"].map(|field| profile[field].short_text());
+        (customer, names.into_iter().find(|name| !name.is_empty()).unwrap_or_default())
     }
 }
 
@@ -127,12 +132,12 @@ fn message(message: &Value, contacts: &Contacts<'_>, error: Option<&Value>) -> U
     if let Some(update) = new_address(message, &customer) {
         return update;
     }
-    if customer.is_nobody() {
-        return Update::default();
-    }
     let mut update = Update { name, ..written(message) };
     if update.kind == Kind::Unsupported {
         update.error = message["errors"].list().first().or(error).and_then(|error| error["code"].number());
+    }
+    if customer.is_nobody() {
+        return if message.is_object() { update.without_customer() } else { Update::default() };
     }
     sent_by(customer, update)
 }

@@ -1,6 +1,7 @@
 //! The formats of SMS, WhatsApp and Messenger. `web/tests/messaging*.test.js` have their requests and the tier's part.
 
 mod corpus;
+mod limits;
 mod settings;
 mod voice;
 mod webhooks;

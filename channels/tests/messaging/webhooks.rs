@@ -2,7 +2,7 @@
 
 use crate::{is_signed, provider};
 use channels::Arrival;
-use channels::incoming::Event;
+use channels::incoming::{Event, SetAsideReason, ThreadKey};
 use serde_json::{Value, json};
 
 #[test]
@@ -81,6 +81,41 @@ fn an_odd_entry_does_not_lose_its_neighbour() {
                     "{body}"
                 );
             }
+        }
+    }
+}
+
+#[test]
+fn a_message_without_a_sender_is_set_aside() {
+    let messages = json!([
+        { "id": "a", "type": "text", "text": { "body": "Hi" } },
+        { "id": "b", "from": "", "type": "text", "text": { "body": "Hi" } },
+        { "id": "c", "type": "reaction", "reaction": { "message_id": "a", "emoji": "👍" } },
+        null,
+    ]);
+    let change = json!({ "metadata": { "phone_number_id": "1" }, "messages": messages });
+    let events = json!([
+        { "message": { "mid": "a", "text": "Hi" } },
+        { "sender": {}, "postback": { "mid": "b", "title": "Hi" } },
+        { "sender": { "id": "1" }, "message": { "mid": "c", "text": "Hi", "is_echo": true } },
+        { "reaction": { "mid": "a", "emoji": "👍" } },
+        { "delivery": { "mids": ["a"] } },
+        null,
+    ]);
+    for (connector, entry) in [
+        ("whatsapp", json!({ "changes": [{ "value": change }] })),
+        ("messenger", json!({ "id": "1", "messaging": events })),
+    ] {
+        let provider = provider(connector, &json!({ "number_id": "1", "page_id": "1" }), "", "");
+        let body = json!({ "entry": [entry] }).to_string().into();
+        let events = provider.read(&Arrival { body, ..Arrival::default() }).unwrap();
+        assert_eq!(events.len(), 2, "{connector}");
+        for (event, id) in events.iter().zip(["a", "b"]) {
+            let Event::Message(message) = event else { panic!("{event:?}") };
+            assert_eq!((message.id.as_str(), message.text.as_str()), (id, "Hi"));
+            assert_eq!(message.set_aside, Some(SetAsideReason::Unreadable));
+            assert_eq!(message.thread, ThreadKey::References(Vec::new()));
+            assert!(!message.from.is_proven);
         }
     }
 }
