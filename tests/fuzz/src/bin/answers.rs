@@ -32,7 +32,8 @@ const ADDRESSES: Addresses = Addresses {
 };
 
 static FLOW: LazyLock<Flow> = LazyLock::new(|| {
-    let question = json!({ "name": "ask", "kind": "question", "exits": { "answered": "end", "invalid": "end" } });
+    let question =
+        json!({ "name": "ask", "kind": "question", "exits": { "answered": "end", "invalid": "end" } });
     let steps = json!([question, { "name": "end", "kind": "close" }]);
     Flow::read(&json!({ "start": "ask", "steps": steps }).to_string()).expect("it is a flow")
 });

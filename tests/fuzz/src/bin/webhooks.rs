@@ -4,14 +4,15 @@
 
 use async_trait::async_trait;
 use centralita_fuzz::assert_bounded;
+use channels::incoming::{Event, Message};
 use channels::{Arrival, Connector, Fault, Provider, Setup, Transport, Vault, Webhook, registry};
 use hyper::{Request, StatusCode};
 use serde_json::json;
 use std::sync::{Arc, LazyLock};
 use std::time::Duration;
 
-/// The shortest entry has two bytes, and becomes an event with all its fields.
-const GROWTH_MAX: usize = 1_000;
+/// A card has fixed words, and a number such as `1e300` is written out.
+const GROWTH_MAX: usize = 64;
 
 static PROVIDERS: LazyLock<[(&Connector, Box<dyn Provider>); 3]> =
     LazyLock::new(|| ["whatsapp", "messenger", "twilio"].map(open));
@@ -25,11 +26,28 @@ libfuzzer_sys::fuzz_target!(|body: &[u8]| {
         hook.shared.map(|shared| (shared.recipients)(body));
         assert!(provider.verify(&Webhook { head: &head, body }).is_err(), "it has no signature");
         let events = provider.read(&arrival).unwrap_or_default();
-        assert_bounded(format!("{events:?}").len(), body, GROWTH_MAX);
+        let messages = events.iter().filter_map(|event| match event {
+            Event::Message(message) => Some(&**message),
+            _ => None,
+        });
+        messages.clone().for_each(assert_has_place);
+        assert_bounded(messages.map(content_bytes).sum(), body, GROWTH_MAX);
     }
     let _ = channels::whatsapp::read_reply(StatusCode::OK, body);
     let _ = channels::sms::twilio::read_reply(StatusCode::OK, body);
 });
+
+fn assert_has_place(message: &Message) {
+    assert!(!message.id.is_empty(), "a repeat could not be told");
+    assert_eq!(message.from.address.is_empty(), message.set_aside.is_some());
+    assert!(message.from.name.chars().count() <= store::input::NAME_MAX);
+}
+
+fn content_bytes(message: &Message) -> usize {
+    let of_cards = message.cards.iter().flat_map(|card| card.lines.iter().chain([&card.title, &card.link]));
+    let names = message.media.iter().map(|file| &file.name);
+    of_cards.chain(names).chain([&message.text]).map(String::len).sum()
+}
 
 fn open(name: &str) -> (&'static Connector, Box<dyn Provider>) {
     let connector = registry::named(name).expect("it is registered");

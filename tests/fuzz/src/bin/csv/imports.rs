@@ -52,7 +52,12 @@ pub fn read(file: &[u8]) {
 }
 
 /// The line and the name of each row; `None` if the file is refused.
-fn names(sheet: &Sheet, file: &[u8], mut cursor: sheet::Cursor, slice_bytes: usize) -> Option<Vec<(u32, String)>> {
+fn names(
+    sheet: &Sheet,
+    file: &[u8],
+    mut cursor: sheet::Cursor,
+    slice_bytes: usize,
+) -> Option<Vec<(u32, String)>> {
     let mut names = Vec::new();
     while !sheet.ends_at(&cursor) {
         let start = cursor.offset as usize;
