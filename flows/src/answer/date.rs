@@ -100,7 +100,7 @@ pub(super) fn read(reader: &Reader<'_>, text: &str) -> Option<Reading<String>> {
         [parts.months.len(), parts.weekdays.len(), parts.offsets.len()].iter().any(|count| *count > 1);
     // "Né le" has the letters of the French negation.
     let rest: Vec<&String> = parts.rest.iter().filter(|word| !Words("ne nee").has(word)).collect();
-    if has_several || rest.iter().any(|word| reader.is_negation(word)) {
+    if has_several || parts.has_unread_distance() || rest.iter().any(|word| reader.is_negation(word)) {
         return None;
     }
     let days = today::possible_days(reader.facts);
@@ -207,6 +207,14 @@ impl Parts {
             && self.numbers.is_empty()
             && self.offsets.is_empty()
             && !Words("a una une eine einer uma").has_any(&self.rest)
+    }
+
+    /// Whether the answer is like "a week on Friday" or "the day before 5 May", which mean another day than they name.
+    fn has_unread_distance(&self) -> bool {
+        let is_this_week = Words("this esta diese dieser cette questa desta").has_any(&self.rest);
+        let is_relative = Words("before after antes despues vor nach avant apres prima dopo depois");
+        WEEKS.has_any(&self.rest) && !self.names_week() && !is_this_week
+            || DAYS.has_any(&self.rest) && is_relative.has_any(&self.rest)
     }
 
     fn add(&mut self, word: String, language: Language) {

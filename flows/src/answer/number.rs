@@ -11,6 +11,7 @@ use crate::plain::{plain, words};
 const EXACT_MAX: f64 = 1e15;
 const THOUSAND: Words = Words("k thousand grand mil tausend tsd mille mila");
 const MILLION: Words = Words("million millions millon millones millionen mio milione milioni milhao milhoes");
+const FRACTIONS: Words = Words("half medio media halb halbe einhalb demi demie mezzo mezza meio meia");
 const MINUS: Words = Words("minus negative menos moins meno");
 /// These begin a time, a day or an id.
 const BEFORE_OTHER_NUMBERS: Words =
@@ -123,7 +124,7 @@ pub(super) fn read(reader: &Reader<'_>, text: &str) -> Option<Reading> {
     around.extend(
         currencies.iter().filter(|(sign, _)| text.contains(*sign)).map(|(_, name)| (*name).to_owned()),
     );
-    if around.iter().any(|word| reader.is_negation(word)) {
+    if around.iter().any(|word| reader.is_negation(word) || is_hidden_by_confirmation(reader, word)) {
         return None;
     }
     let is_limit =
@@ -138,6 +139,13 @@ pub(super) fn read(reader: &Reader<'_>, text: &str) -> Option<Reading> {
     let reading = reading
         .filter_map(|digits| within_limits(reader, format!("{minus}{digits}e{exponent}").parse().ok()?));
     Some(reading.sure_only_if(is_alone && is_sign_clear && is_scale_clear && has_plain_signs))
+}
+
+/// Whether a word changes the value, which "Did you mean 2?" would not show: as "weeks" does after a question for days.
+fn is_hidden_by_confirmation(reader: &Reader<'_>, word: &str) -> bool {
+    let asked = &reader.question_words;
+    let asks_for_unit = units().any(|unit| unit.has_any(asked));
+    FRACTIONS.has(word) || asks_for_unit && units().any(|unit| unit.has(word) && !unit.has_any(asked))
 }
 
 /// Whether digits look like a phone number, a day, or a time where things are counted.
