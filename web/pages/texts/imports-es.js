@@ -106,7 +106,8 @@ export const refusals = {
   import_read_as_windows:
     "El archivo no está en UTF-8, y se lee como Windows-1252: revisa los acentos, por ejemplo en la línea {line}.",
   import_no_line_end: "El archivo termina sin salto de línea: comprueba que la línea {line} está completa.",
-  import_repeat: "Repite la línea {line}: une las dos filas, o quita una.",
+  import_repeat:
+    "Repite la línea {line}: une las dos filas, o quita una. Si no son lo mismo, da a cada una su nombre y su dirección.",
   import_queue_twice: "Varias colas se llaman «{name}»: cambia el nombre de una.",
   import_unknown_queue:
     "Ninguna cola se llama «{names}»: corrige el nombre, o deja que la importación cree las colas que faltan.",

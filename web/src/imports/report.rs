@@ -97,7 +97,7 @@ impl Row {
         match first {
             Some(line) => Err(Problem::wrong(wording!(
                 "import_repeat",
-                "it repeats line {line}: join the two rows, or remove one",
+                "it repeats line {line}: join the two rows, or remove one; if they are not the same, give each its own name and address",
                 line
             ))),
             None => Ok(()),
