@@ -90,7 +90,7 @@ pub(crate) async fn delete_contact(tx: &mut Tx, contact: &ContactId) -> Result {
     if !contacts::owners(tx, &root).await?.is_empty() {
         return Err(Error::conflict(wording!(
             "contact_is_live",
-            "this contact has a live conversation: close it, then erase the contact"
+            "this contact, or one that is erased with it, has a live conversation: close it, then erase again"
         )));
     }
     attachments::delete(tx, &format!("thread IN ({threads})"), args![root]).await?;

@@ -106,6 +106,12 @@ describe("the customer of an e-mail", needsMail, () => {
 
     const page = await firm.admin.page(`/contacts/${id}`);
     await press(page, "Export data");
+    const selectChat = async () => {
+      await see(page, "Select only those");
+      assert.equal(await page.getByRole("checkbox", { checked: true }).count(), 0);
+      await page.getByRole("checkbox", { name: /ida@customer\.test/ }).check();
+    };
+    await selectChat();
     const [download] = await Promise.all([page.waitForEvent("download"), submit(page, {}, "Export data")]);
     const exported = execFileSync("python3", ["-c", UNZIP, await download.path()]).toString();
     for (const part of ["+34600555111", "First mail", "Second mail", "%PDF of Ida", "Return-Path", "Chat of Ida"])
@@ -118,6 +124,7 @@ describe("the customer of an e-mail", needsMail, () => {
     await queued(0);
     await press(page, "Erase contact");
     await see(page, "Also erase these contacts");
+    await selectChat();
     await assertAccessible(page);
     await submit(page, {}, "Erase contact");
     const history = await firm.admin.call("conversations/history");

@@ -13,7 +13,7 @@ import { someTags } from "./some-tags.js";
 const STORED_ID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
 const CLUSTER_ID = /^[a-z]+(_\d+)+$/;
 const ABOUT_CONVERSATION =
-  /^(conversations\/|download\/|html$|reporting\/conversation$|rules\/(try|firing)$|Supervisor\/)/;
+  /^(conversations\/|download\/(?!set-aside$)|html$|reporting\/conversation$|rules\/(try|firing)$|Supervisor\/)/;
 
 /** @param {Api.AuditEntry} entry */
 function result({ outcome }) {
@@ -27,7 +27,8 @@ function result({ outcome }) {
 
 /** The log holds no customer's name: a link leads to the record while it exists. @param {string} action @param {string} id @param {string} domain */
 function reference(action, id, domain) {
-  if (action.startsWith("contacts/")) return h("a", { href: url(`/contacts/${id}`) }, t("contact"));
+  const isAboutContact = action.startsWith("contacts/") || action === "download/person";
+  if (isAboutContact) return h("a", { href: url(`/contacts/${id}`) }, t("contact"));
   if (!ABOUT_CONVERSATION.test(action)) return null;
   // Another domain needs a page of its own.
   const target = domain === directory.domain.id ? null : "_self";

@@ -19,11 +19,10 @@ function choice({ contact, address, conversations: count }) {
 async function relatedContacts(id, label) {
   const { rows, more } = await call("contacts/related", { id });
   const hint = t(more ? "related_more_hint" : "related_hint");
-  // Households and offices share phone numbers, so only a shared e-mail address is selected in advance.
-  const likely = rows.filter(({ is_unverified, address }) => is_unverified && address.includes("@"));
   return {
     fields: rows.length ? [{ name: "also", type: "several", label: t(label), hint, choices: rows.map(choice) }] : [],
-    values: { also: likely.map(({ contact }) => contact.id) },
+    // None is selected in advance: households share numbers, and a visitor can type anybody's address.
+    values: { also: [] },
   };
 }
 

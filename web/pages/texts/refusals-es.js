@@ -15,7 +15,8 @@ export const refusals = {
   call_to_inbox: "Una llamada no puede esperar en una bandeja. Elige una cola o un agente.",
   carried_elsewhere: "Otro servicio lleva esta conversación. Responde allí o escribe una nota.",
   cluster_away: "El enrutamiento no responde. Vuelve a intentarlo.",
-  contact_is_live: "Este contacto tiene una conversación en curso. Ciérrala y borra después el contacto.",
+  contact_is_live:
+    "Este contacto, u otro que se borra con él, tiene una conversación en curso. Ciérrala y vuelve a borrar.",
   contact_not_held: "Puedes cambiar un contacto mientras llevas una conversación que él inició.",
   empty_blank: "El hueco «{key}» está vacío. Rellénalo.",
   empty_file: "El archivo está vacío.",

@@ -88,6 +88,24 @@ async fn a_message_is_released_once_and_keeps_its_files() {
 }
 
 #[tokio::test]
+async fn an_entry_belongs_to_the_writer_of_its_address_and_not_to_who_typed_it() {
+    for shop in shops().await {
+        let (store, mailbox) = (&shop.store, connect(&shop, Channel::Email).await);
+        mail(&shop, &mailbox, ABSENT).await;
+        mail(&shop, &mailbox, "From: ines@home.test\nSubject: Bell\n\nIt is broken").await;
+        let writer = newest_thread(&shop).await.contact;
+        let visitor =
+            change!(shop, contacts::resolve(ACCOUNT, &identity("Eve", &["eve@else.test"]))).unwrap();
+        let sql = "UPDATE contact SET unverified_addresses = $1 WHERE id = $2";
+        store.write(sql, args![r#"["ines@home.test"]"#, visitor]).await.unwrap();
+
+        assert!(set_aside::of_contact(store, &visitor).await.unwrap().is_empty());
+        change!(shop, erasure::erase(&visitor)).unwrap();
+        assert_eq!(set_aside::of_contact(store, &writer).await.unwrap()[0].body.text, "Back in June");
+    }
+}
+
+#[tokio::test]
 async fn entries_are_encrypted_backed_up_erased_limited_and_expired() {
     for shop in shops().await {
         let (store, mailbox) = (&shop.store, connect(&shop, Channel::Email).await);
