@@ -57,6 +57,11 @@ def processor_seconds() -> float:
     return usage.ru_utime + usage.ru_stime
 
 
+def limit_allocations() -> None:
+    """Without a sanitizer libFuzzer does not see allocations, so the kernel refuses those above the limit."""
+    resource.setrlimit(resource.RLIMIT_DATA, (MEMORY_MIB_MAX << 20, MEMORY_MIB_MAX << 20))
+
+
 def fuzz(program: Path, seconds: int) -> bool:
     """Whether the target has used its time without a finding."""
     folder = prepare(program.name)
@@ -64,7 +69,6 @@ def fuzz(program: Path, seconds: int) -> bool:
         "max_total_time": seconds,
         "max_len": TARGETS[program.name].input_bytes_max,
         "rss_limit_mb": MEMORY_MIB_MAX,
-        "malloc_limit_mb": MEMORY_MIB_MAX,
         "timeout": INPUT_SECONDS_MAX,
         "artifact_prefix": "findings/",
         "print_final_stats": 1,
@@ -74,7 +78,8 @@ def fuzz(program: Path, seconds: int) -> bool:
     command = [str(program), *(f"-{name}={value}" for name, value in options.items()), "corpus"]
     started, used = time.monotonic(), processor_seconds()
     with (folder / "log").open("wb") as log:
-        has_passed = subprocess.run(command, cwd=folder, stdout=log, stderr=log).returncode == 0
+        run = subprocess.run(command, cwd=folder, stdout=log, stderr=log, preexec_fn=limit_allocations)
+    has_passed = run.returncode == 0
     executions = re.search(rb"number_of_executed_units: (\d+)", (folder / "log").read_bytes())
     print(
         f"{program.name}: {time.monotonic() - started:.0f} s, {processor_seconds() - used:.0f} s of processor time,",
