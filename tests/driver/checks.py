@@ -9,7 +9,9 @@ from .checkout import ROOT
 from .phase import Command, Lane, Phase, command
 from .suites import LONG_TESTS
 
-FORMAT = Phase("format", [command("cargo fmt --all --check")])
+FORMAT = Phase(
+    "format", [command("cargo fmt --all --check"), command("cargo fmt --check --manifest-path tests/fuzz/Cargo.toml")]
+)
 FEATURES = Phase("shared features", [Command([sys.executable, "-m", "driver.features"], ROOT / "tests")])
 LICENCES = Phase(
     "licences and banned crates",
