@@ -8,7 +8,8 @@ import { hangingAccount, workingAccount } from "./harness/neighbours.js";
 import { cleanUp } from "./harness/processes.js";
 import { LOOPBACK } from "./harness/stand-in.js";
 
-const ROUNDS = 21;
+/** Each round puts a mail on the desk, which watches 32 conversations at most. */
+const ROUNDS = 13;
 /** The neighbour's conversations that wait for its bot. The default is more than a touchpoint may run at once. */
 const conversations = Number(process.argv[2] ?? 300);
 
