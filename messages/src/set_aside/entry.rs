@@ -4,9 +4,7 @@ use super::Reason;
 use crate::attachments::{self, Part};
 use crate::message::{self, View};
 use crate::prepared::Prepared;
-use crate::sql::Json;
 use crate::{ContactId, ConversationId, Db, Error, Result, ThreadId, contacts, threads};
-use channels::Channel;
 use std::collections::BTreeSet;
 
 record! {
@@ -68,13 +66,10 @@ pub(super) fn source_key(touchpoint: &str, id: &str) -> String {
     format!("set aside {touchpoint} {id}")
 }
 
-/// A contact's account, and the addresses of all contacts that are merged with it. An unverified address counts only
-/// for a contact that wrote an e-mail: a visitor can type anybody's address into a form.
+/// A contact's account, and the addresses of all contacts that are merged with it. Those that were only typed into a
+/// form do not count: a visitor can type anybody's address.
 pub(super) async fn addresses_of(db: &Db, contact: &ContactId) -> Result<(String, BTreeSet<String>)> {
     let root = contacts::whole(db, contact).await?;
-    let verified = contacts::addresses(db, &root.id).await?.into_iter().map(|address| address.normal);
-    let sql = "SELECT unverified_addresses FROM contact
-        WHERE root = $1 AND EXISTS (SELECT 1 FROM conversation WHERE contact = contact.id AND channel = $2)";
-    let unverified: Vec<Json<Vec<String>>> = db.all(sql, args![root.id, Channel::Email]).await?;
-    Ok((root.account, verified.chain(unverified.into_iter().flat_map(|list| list.0)).collect()))
+    let addresses = contacts::addresses(db, &root.id).await?;
+    Ok((root.account, addresses.into_iter().map(|address| address.normal).collect()))
 }
