@@ -16,9 +16,9 @@ const { values: options } = parseArgs({
 });
 // The harness reads it as it loads.
 process.env.CENTRALITA = resolve(options.binary);
-const { company, setUp, socket } = await import("../web/tests/harness/company.js");
-const { flowOf, publish, step } = await import("../web/tests/harness/flows.js");
-const { cleanUp, postgres, serve, until } = await import("../web/tests/harness/processes.js");
+const { company, setUp, socket } = await import("../tier/tests/harness/company.js");
+const { flowOf, publish, step } = await import("../tier/tests/harness/flows.js");
+const { cleanUp, postgres, serve, until } = await import("../tier/tests/harness/processes.js");
 
 /** Of each visitor; the first begins its conversation. */
 const MESSAGES = 5;

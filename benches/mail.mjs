@@ -19,9 +19,9 @@ const { values: options } = parseArgs({
 // The harness reads these as it loads.
 process.env.CENTRALITA = resolve(options.binary);
 process.env.PATH += delimiter + inCheckout("target/tools/bin");
-const { company, relay, setUp } = await import("../web/tests/harness/company.js");
-const { LOOPBACK, mailServer, needsMail, SALES, SUPPORT } = await import("../web/tests/harness/mail.js");
-const { cleanUp, defer, postgres, serve, until } = await import("../web/tests/harness/processes.js");
+const { company, relay, setUp } = await import("../tier/tests/harness/company.js");
+const { LOOPBACK, mailServer, needsMail, SALES, SUPPORT } = await import("../tier/tests/harness/mail.js");
+const { cleanUp, defer, postgres, serve, until } = await import("../tier/tests/harness/processes.js");
 
 const MAILS = Number(options.mails);
 const SENDERS = 4;

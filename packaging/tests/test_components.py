@@ -84,7 +84,7 @@ def test_every_crate_has_a_licence_and_its_text(made: Made, listing: Json) -> No
 
 def test_the_pages_bundle_no_third_party_code() -> None:
     remedy = "list it in packer/components.py, and its licence in packer/licences.py"
-    assert "dependencies" not in json.loads((ROOT / "web/package.json").read_text()), remedy
+    assert "dependencies" not in json.loads((ROOT / "tier/package.json").read_text()), remedy
     foreign = re.compile(r"copyright|@license|SPDX-License|sourceMappingURL", re.IGNORECASE)
-    files = filter(Path.is_file, ROOT.glob("web/pages/**/*"))
+    files = filter(Path.is_file, ROOT.glob("tier/pages/**/*"))
     assert [file.name for file in files if foreign.search(file.read_text(errors="replace"))] == [], remedy

@@ -29,9 +29,9 @@ def _make_venv() -> list[Command]:
 
 def _install_node_modules() -> list[Command]:
     # npm writes this file last.
-    installed = ROOT / "web/node_modules/.package-lock.json"
-    is_current = installed.exists() and installed.stat().st_mtime > (ROOT / "web/package-lock.json").stat().st_mtime
-    return [] if is_current else [command("npm --prefix web ci --no-audit --no-fund --loglevel=error")]
+    installed = ROOT / "tier/node_modules/.package-lock.json"
+    is_current = installed.exists() and installed.stat().st_mtime > (ROOT / "tier/package-lock.json").stat().st_mtime
+    return [] if is_current else [command("npm --prefix tier ci --no-audit --no-fund --loglevel=error")]
 
 
 VENV_TOOLS = Phase("set-up: nextest, cargo-deny, gRPC", [*_make_venv(), pip("tests/requirements.txt")], count=None)

@@ -42,19 +42,19 @@ STORES_TESTS = nextest(
     "object stores: tests", "test(backup::) + test(object_store::)", BUILT, after=[BUILD, S3_SERVER], uses=[]
 )
 
-# Biome's settings in web/ reach no file outside it.
-_BIOME = "../web/node_modules/.bin/biome ci --error-on-warnings --indent-style=space --line-width=120"
+# Biome's settings in tier/ reach no file outside it.
+_BIOME = "../tier/node_modules/.bin/biome ci --error-on-warnings --indent-style=space --line-width=120"
 WEB_LINTS = Phase(
     "web: lints and types",
     [
-        command("npm --prefix web run --silent check"),
+        command("npm --prefix tier run --silent check"),
         command(_BIOME, "mail.mjs", "webhooks.mjs", "flows.mjs", folder=ROOT / "benches"),
     ],
     after=[NODE_MODULES],
 )
 WEB_TESTS = Phase(
     "web: tests",
-    [command("npm --prefix web test --silent")],
+    [command("npm --prefix tier test --silent")],
     after=[NODE_MODULES, BUILD],
     tools=[
         *(tools.CHROMIUM, tools.FIREFOX, tools.POSTGRESQL, tools.PGBOUNCER, tools.MINIO, tools.MAIL_SERVER),
@@ -63,31 +63,31 @@ WEB_TESTS = Phase(
     count=runners.node,
     is_late=True,
 )
-_MAIL_FILES = sorted((ROOT / "web/tests").glob("mail*.test.js"))
+_MAIL_FILES = sorted((ROOT / "tier/tests").glob("mail*.test.js"))
 MAIL_TESTS = Phase(
     "mail: tests",
-    [command("node --test --test-concurrency=2 --test-reporter=spec", *_MAIL_FILES, folder=ROOT / "web")],
+    [command("node --test --test-concurrency=2 --test-reporter=spec", *_MAIL_FILES, folder=ROOT / "tier")],
     after=[NODE_MODULES, BUILD],
     tools=[tools.MAIL_SERVER, tools.CHROMIUM, tools.POSTGRESQL, tools.OPENSSL, tools.PROCPS],
     count=runners.node,
 )
-_MESSAGING_FILES = sorted((ROOT / "web/tests").glob("messaging*.test.js"))
+_MESSAGING_FILES = sorted((ROOT / "tier/tests").glob("messaging*.test.js"))
 MESSAGING_FORMATS = nextest("messaging: formats", "binary(messaging)", BUILT, after=[BUILD], uses=[])
 MESSAGING_TESTS = Phase(
     "messaging: tests",
-    [command("node --test --test-concurrency=2 --test-reporter=spec", *_MESSAGING_FILES, folder=ROOT / "web")],
+    [command("node --test --test-concurrency=2 --test-reporter=spec", *_MESSAGING_FILES, folder=ROOT / "tier")],
     after=[NODE_MODULES, BUILD],
     tools=[tools.MAIL_SERVER, tools.CHROMIUM, tools.POSTGRESQL, tools.OPENSSL, tools.PROCPS],
     count=runners.node,
 )
-_FLOWS_FILES = sorted((ROOT / "web/tests").glob("flows*.test.js"))
+_FLOWS_FILES = sorted((ROOT / "tier/tests").glob("flows*.test.js"))
 FLOWS_CORE = nextest("flows: checks and runs", "package(centralita-flows)", BUILT, after=[BUILD], uses=[])
 FLOWS_TESTS = Phase(
     "flows: tests",
     [
         Command(
             ["node", "--test", "--test-reporter=spec", *map(str, _FLOWS_FILES)],
-            ROOT / "web",
+            ROOT / "tier",
             {"CONVERSATIONS": "10000"},
         )
     ],
@@ -95,14 +95,14 @@ FLOWS_TESTS = Phase(
     tools=[tools.CHROMIUM, tools.POSTGRESQL, tools.OPENSSL, tools.PROCPS],
     count=runners.node,
 )
-_AUTOMATIONS_FILES = sorted((ROOT / "web/tests").glob("automations*.test.js"))
+_AUTOMATIONS_FILES = sorted((ROOT / "tier/tests").glob("automations*.test.js"))
 AUTOMATIONS_CORE = nextest("automations: requests", "package(centralita-automations)", BUILT, after=[BUILD], uses=[])
 AUTOMATIONS_TESTS = Phase(
     "automations: tests",
     [
         Command(
             ["node", "--test", "--test-reporter=spec", *map(str, _AUTOMATIONS_FILES)],
-            ROOT / "web",
+            ROOT / "tier",
             {"CONVERSATIONS": "2000"},
         )
     ],
@@ -112,18 +112,18 @@ AUTOMATIONS_TESTS = Phase(
 )
 RATE_LIMITS_TESTS = Phase(
     "rate limits: tests",
-    [command("node --test --test-reporter=spec tests/rate-limits.test.js", folder=ROOT / "web", BACKLOG="2000")],
+    [command("node --test --test-reporter=spec tests/rate-limits.test.js", folder=ROOT / "tier", BACKLOG="2000")],
     after=[NODE_MODULES, BUILD],
     tools=[tools.POSTGRESQL, tools.PROCPS],
     count=runners.node,
 )
-_VOICE_FILES = sorted((ROOT / "web/tests").glob("voice*.test.js"))
+_VOICE_FILES = sorted((ROOT / "tier/tests").glob("voice*.test.js"))
 VOICE_CORE = nextest("voice: SIP", "package(centralita-voice)", BUILT, after=[BUILD], uses=[])
 VOICE_TESTS = Phase(
     "voice: tests",
     [
         command(
-            "node --test --test-concurrency=1 --test-reporter=spec", *_VOICE_FILES, folder=ROOT / "web", CALLS="1000"
+            "node --test --test-concurrency=1 --test-reporter=spec", *_VOICE_FILES, folder=ROOT / "tier", CALLS="1000"
         )
     ],
     after=[NODE_MODULES, BUILD],
@@ -159,6 +159,6 @@ PACKAGING_TESTS = pytest(
     ],
 )
 
-_HARNESS = [f"../web/tests/harness/{file.name}" for file in sorted((ROOT / "web/tests/harness").glob("*.py"))]
+_HARNESS = [f"../tier/tests/harness/{file.name}" for file in sorted((ROOT / "tier/tests/harness").glob("*.py"))]
 DRIVER_LINTS = _python_lints("driver: lints and types", "tests", untyped=_HARNESS)
 DRIVER_TESTS = pytest("driver: tests", "tests", after=[], uses=[])

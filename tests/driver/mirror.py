@@ -8,7 +8,7 @@ from pathlib import Path
 from .checkout import Refusal
 
 # The copy's own builds and packages.
-KEPT = {Path("target"), Path(".venv"), Path("web/node_modules")}
+KEPT = {Path("target"), Path(".venv"), Path("tier/node_modules")}
 LIST_LIMIT_S = 60
 
 

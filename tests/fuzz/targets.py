@@ -73,35 +73,35 @@ def answers(file: Path) -> Iterator[bytes]:
                 yield written(channel, country, json.loads(settings), line.split(" => ")[0].replace("\\n", "\n"))
 
 
-MAIL = "channels/src/email/read"
+MAIL = "tier/channels/src/email/read"
 TARGETS = {
     "mime": Target(
-        ["channels/tests/mail/*.rs", "web/tests/mail.test.js", "web/tests/set-aside.test.js"],
+        ["tier/channels/tests/mail/*.rs", "tier/tests/mail.test.js", "tier/tests/set-aside.test.js"],
         [f"{MAIL}/*.rs", f"{MAIL}/mime/*.rs", f"{MAIL}/bounce/*.rs"],
         texts_with(b": "),
     ),
-    "html": Target(["channels/tests/mail/*.rs"], ["channels/src/html/*.rs"], texts_with(b"<")),
+    "html": Target(["tier/channels/tests/mail/*.rs"], ["tier/channels/src/html/*.rs"], texts_with(b"<")),
     "tnef": Target([], [], texts),
-    "quotes": Target(["channels/tests/mail/folding.rs"], [f"{MAIL}/fold/*.rs"], texts),
-    "sip": Target(["voice/src/sip/tests.rs", "voice/tests/sip/*.rs"], ["voice/src/sip/*.rs"], sip_messages),
+    "quotes": Target(["tier/channels/tests/mail/folding.rs"], [f"{MAIL}/fold/*.rs"], texts),
+    "sip": Target(["tier/voice/src/sip/tests.rs", "tier/voice/tests/sip/*.rs"], ["tier/voice/src/sip/*.rs"], sip_messages),
     "csv": Target(
-        ["web/src/imports/samples/*.csv", "web/tests/imports*.test.js", "bots/tests/bots/sheet.rs"],
-        ["web/src/imports/sheet/*.rs", "bots/src/sheet.rs"],
+        ["tier/web/src/imports/samples/*.csv", "tier/tests/imports*.test.js", "tier/bots/tests/bots/sheet.rs"],
+        ["tier/web/src/imports/sheet/*.rs", "tier/bots/src/sheet.rs"],
         texts_with(b"\n"),
     ),
     "webhooks": Target(
-        ["channels/tests/messaging/webhooks.rs", "channels/src/meta/json.rs"],
-        ["channels/src/whatsapp/*.rs", "channels/src/messenger/read.rs", "channels/src/sms/*.rs"],
+        ["tier/channels/tests/messaging/webhooks.rs", "tier/channels/src/meta/json.rs"],
+        ["tier/channels/src/whatsapp/*.rs", "tier/channels/src/messenger/read.rs", "tier/channels/src/sms/*.rs"],
         texts_with(b"{", b"[", b"&"),
     ),
     "templates": Target(
-        ["flows/src/template.rs", "flows/tests/flows/*.rs", "channels/src/whatsapp/templates.rs"],
-        ["flows/src/name.rs", "flows/src/terms.rs"],
+        ["tier/flows/src/template.rs", "tier/flows/tests/flows/*.rs", "tier/channels/src/whatsapp/templates.rs"],
+        ["tier/flows/src/name.rs", "tier/flows/src/terms.rs"],
         texts_with(b"{"),
     ),
     "answers": Target(
-        ["messages/tests/store/answers/*.jsonl", "messages/tests/store/answers/examples.txt"],
-        ["flows/src/answer/**/*.rs"],
+        ["tier/messages/tests/store/answers/*.jsonl", "tier/messages/tests/store/answers/examples.txt"],
+        ["tier/flows/src/answer/**/*.rs"],
         answers,
         input_bytes_max=2 << 10,
     ),

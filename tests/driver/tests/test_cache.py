@@ -28,7 +28,7 @@ def cache(tmp_path: Path, clone: Path) -> Cache:
     cache = Cache(tmp_path / "cache")
     cache.refresh(clone)
     write(cache.tree / "target/debug/program", "built")
-    write(cache.tree / "web/node_modules/package.js", "installed")
+    write(cache.tree / "tier/node_modules/package.js", "installed")
     return cache
 
 
@@ -51,7 +51,7 @@ def test_files_that_are_gone_or_ignored_go_and_builds_stay(cache: Cache, clone: 
     cache.refresh(clone)
     files = {str(path.relative_to(cache.tree)) for path in cache.tree.rglob("*") if path.is_file()}
     sources = {".gitignore", "same.rs", "edited.rs", "script", "web/page.js"}
-    assert files == sources | {"target/debug/program", "web/node_modules/package.js"}
+    assert files == sources | {"target/debug/program", "tier/node_modules/package.js"}
     assert not (cache.tree / "gone").exists()
 
 

@@ -1,10 +1,10 @@
 //! The little that the readers of imports need from the rest of the tier.
 
-#[path = "../../../../../messages/src/address/email.rs"]
+#[path = "../../../../../tier/messages/src/address/email.rs"]
 mod email;
-#[path = "../../../../../messages/src/folding.rs"]
+#[path = "../../../../../tier/messages/src/folding.rs"]
 mod folding;
-#[path = "../../../../../reports/src/sheets/formula.rs"]
+#[path = "../../../../../tier/reports/src/sheets/formula.rs"]
 pub mod formula;
 
 pub type Result<T = ()> = std::result::Result<T, Problem>;

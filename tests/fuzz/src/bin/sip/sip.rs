@@ -1,24 +1,24 @@
 //! Stands in for `voice::sip`, whose parsers are private.
 
-#[path = "../../../../../voice/src/sip/account.rs"]
+#[path = "../../../../../tier/voice/src/sip/account.rs"]
 mod account;
-#[path = "../../../../../voice/src/sip/address.rs"]
+#[path = "../../../../../tier/voice/src/sip/address.rs"]
 mod address;
-#[path = "../../../../../voice/src/sip/dialog.rs"]
+#[path = "../../../../../tier/voice/src/sip/dialog.rs"]
 mod dialog;
-#[path = "../../../../../voice/src/sip/digest.rs"]
+#[path = "../../../../../tier/voice/src/sip/digest.rs"]
 mod digest;
-#[path = "../../../../../voice/src/sip/identity.rs"]
+#[path = "../../../../../tier/voice/src/sip/identity.rs"]
 mod identity;
-#[path = "../../../../../voice/src/sip/link.rs"]
+#[path = "../../../../../tier/voice/src/sip/link.rs"]
 mod link;
-#[path = "../../../../../voice/src/sip/response.rs"]
+#[path = "../../../../../tier/voice/src/sip/response.rs"]
 mod response;
-#[path = "../../../../../voice/src/sip/sdp.rs"]
+#[path = "../../../../../tier/voice/src/sip/sdp.rs"]
 mod sdp;
-#[path = "../../../../../voice/src/sip/session.rs"]
+#[path = "../../../../../tier/voice/src/sip/session.rs"]
 mod session;
-#[path = "../../../../../voice/src/sip/wire.rs"]
+#[path = "../../../../../tier/voice/src/sip/wire.rs"]
 mod wire;
 
 use account::{Account, Transport};

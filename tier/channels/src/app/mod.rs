@@ -1,0 +1,40 @@
+//! A company's own app. Its API is in `tier/web/src/apps/`.
+
+pub mod webhook;
+
+use crate::form::{self, Control, Field, Values};
+use crate::{Capabilities, Channel, Connector, FILE_BYTES_MAX, Transport};
+use serde::{Deserialize, Serialize};
+use store::Result;
+
+/// The app.
+pub static CONNECTOR: Connector = Connector {
+    name: "digital_connect",
+    channel: Channel::App,
+    capabilities: Capabilities {
+        // The API has one file a message, and gives it within one answer.
+        files_max: 1,
+        sends_files_apart: true,
+        file_bytes_max: FILE_BYTES_MAX,
+        agent_may_begin: true,
+        repeats_are_safe: true,
+        ..Capabilities::PLAIN
+    },
+    form: &[Field::new("webhook", "webhook", Control::Text).hint("webhook_hint")],
+    transport: Transport::Feed,
+    check,
+    ..Connector::PLAIN
+};
+
+/// The settings of an app.
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+#[serde(default)]
+pub struct Settings {
+    /// Its address for webhooks; optional.
+    pub webhook: String,
+}
+
+fn check(values: &Values) -> Result<Values> {
+    let Settings { webhook } = form::read(values)?;
+    Ok(form::write(&Settings { webhook: form::request_address("webhook", &webhook)? }))
+}

@@ -1,0 +1,116 @@
+//! A made-up service with HTML, a reply window and delivery states: the model for a new connector, in debug builds alone.
+//! `tier/tests/harness/test-provider.js` plays its other side.
+
+mod receive;
+
+use crate::form::{self, Control, Field, Values};
+use crate::http::{self, Multipart};
+use crate::incoming::Event;
+use crate::{Arrival, Checklist, Setup, Transport, Webhook};
+use crate::{Capabilities, Cause, Channel, Connector, Download, Fault, Outgoing, Provider};
+use access::http::Client;
+use async_trait::async_trait;
+use hyper::header::CONTENT_TYPE;
+use hyper::{HeaderMap, Request, Uri};
+use serde::{Deserialize, Serialize};
+use std::sync::Arc;
+use store::DAY_MS;
+
+const RECEIPT_BYTES_MAX: usize = 4 << 10;
+
+pub(crate) static CONNECTOR: Connector = Connector {
+    name: "test",
+    channel: Channel::Email,
+    capabilities: Capabilities {
+        text_max: 2_000,
+        files_max: 2,
+        reply_window_ms: Some(DAY_MS),
+        ..Capabilities::PLAIN
+    },
+    form: &[
+        Field::new("server", "test.server", Control::Server).required(),
+        Field::new("token", "test.token", Control::Secret).hint("test.token_hint").required(),
+    ],
+    transport: Transport::Provider(open),
+    check,
+    ..Connector::PLAIN
+};
+
+#[derive(Default, Serialize, Deserialize)]
+#[serde(default)]
+struct Settings {
+    server: String,
+}
+
+fn check(values: &Values) -> store::Result<Values> {
+    let Settings { server } = form::read(values)?;
+    Ok(form::write(&Settings { server: form::server(&server)? }))
+}
+
+struct Service {
+    settings: Settings,
+    token: String,
+    client: Arc<Client>,
+}
+
+fn open(mut setup: Setup) -> store::Result<Box<dyn Provider>> {
+    let token = setup.credentials.remove("token").unwrap_or_default();
+    Ok(Box::new(Service { settings: form::read(&setup.settings)?, token, client: setup.http }))
+}
+
+/// The answer to a send.
+#[derive(Deserialize)]
+struct Receipt {
+    id: String,
+}
+
+impl Service {
+    fn address(&self, path: &str) -> Result<Uri, Fault> {
+        http::target(&format!("{}/{path}", self.settings.server))
+    }
+
+    fn headers(&self) -> Result<HeaderMap, Fault> {
+        http::authorization("Bearer", &self.token)
+    }
+
+    async fn get(&self, path: &str) -> Result<access::http::Answer, Fault> {
+        http::successful(self.client.download(self.address(path)?, self.headers()?).await?).await
+    }
+}
+
+#[async_trait]
+impl Provider for Service {
+    fn verify(&self, webhook: &Webhook<'_>) -> Result<(), Fault> {
+        receive::verify(&self.token, webhook)
+    }
+
+    fn read(&self, arrival: &Arrival) -> Result<Vec<Event>, Fault> {
+        receive::events(&arrival.body)
+    }
+
+    async fn fetch(&self, reference: &str) -> Result<Download, Fault> {
+        self.get(&format!("media/{reference}")).await.map(http::download)
+    }
+
+    async fn send(&self, message: Outgoing) -> Result<Vec<String>, Fault> {
+        let mut body = Multipart::default();
+        body.text("to", &message.envelope.to.join(", "));
+        body.text("subject", &message.envelope.subject);
+        body.text("text", &message.text);
+        message.files.into_iter().for_each(|file| body.file("file", &file));
+        let request = Request::post(self.address("messages")?).header(CONTENT_TYPE, body.content_type());
+        let mut request = request.body(body.finish()).expect("a boundary fits a header");
+        request.headers_mut().extend(self.headers()?);
+
+        let answer = http::successful(self.client.send(request).await?).await?;
+        let receipt = serde_json::from_slice(&answer.body(RECEIPT_BYTES_MAX).await?);
+        let Receipt { id } = receipt.map_err(|error| Cause::NoAnswer.with(error))?;
+        Ok(vec![id])
+    }
+
+    async fn check(&self, checklist: &mut Checklist) -> Result<(), Fault> {
+        checklist.verify("test.token", self.get("account").await)?;
+        checklist.not_verified("test.webhook");
+        Ok(())
+    }
+}
