@@ -299,7 +299,7 @@ async fn who_calls_again_reaches_the_last_agent_or_after_a_time_anybody() {
     node.assert_no_errors();
 }
 
-/// docs/guide/explain.md goes through it: why this agent, and why a queue's agents get nothing.
+/// docs/integrate/explain.md goes through it: why this agent, and why a queue's agents get nothing.
 #[tokio::test]
 async fn an_offer_says_why_its_agent_and_a_queue_why_nobody() {
     let folder = TempDir::new().expect("a folder");

@@ -1,5 +1,5 @@
 //! How contacts are handled once an agent has said yes: connected first, resting while the customer is
-//! waited for, wrapped up for longer (docs/guide/conversations.md).
+//! waited for, wrapped up for longer (docs/integrate/conversations.md).
 
 use crate::{Channel, Points, Span};
 use serde::{Deserialize, Serialize};

@@ -1,4 +1,4 @@
-//! When queues are open: schedules, and how queues keep to them (docs/guide/hours.md).
+//! When queues are open: schedules, and how queues keep to them (docs/integrate/hours.md).
 //!
 //! The core knows no time zones: a schedule carries the offsets of its zone. It knows no clock either: an entry's
 //! wall time is what it goes by, since log time stands still while a cluster is down.

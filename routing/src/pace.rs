@@ -1,4 +1,4 @@
-//! How many conversations an agent is offered within a time, at most (docs/guide/who-is-next.md).
+//! How many conversations an agent is offered within a time, at most (docs/integrate/who-is-next.md).
 
 use crate::Span;
 use serde::{Deserialize, Serialize};

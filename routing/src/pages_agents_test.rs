@@ -1,4 +1,4 @@
-//! Worked examples of pages in `docs/guide`, with the same people and numbers: what agents do, and what they miss.
+//! Worked examples of pages in `docs/integrate`, with the same people and numbers: what agents do, and what they miss.
 
 use crate::command::{By, Decline, Desk, Intent};
 use crate::decline::DeclineReason;
@@ -29,7 +29,7 @@ fn rings_at_the_first(s: &mut Scene) {
     assert_eq!(s.rings(s.id), Some(s.a.agent));
 }
 
-/// docs/guide/conversations.md goes through it.
+/// docs/integrate/conversations.md goes through it.
 #[test]
 fn a_call_is_an_agents_once_it_is_connected() {
     let mut s = scene();
@@ -80,7 +80,7 @@ fn a_call_is_an_agents_once_it_is_connected() {
     assert_eq!(agent(&s, ana).misses, 0);
 }
 
-/// docs/guide/conversations.md goes through it.
+/// docs/integrate/conversations.md goes through it.
 #[test]
 fn a_wrap_up_takes_longer_as_far_as_the_domain_lets_it() {
     let mut s = scene();
@@ -111,7 +111,7 @@ fn a_wrap_up_takes_longer_as_far_as_the_domain_lets_it() {
     assert_eq!(seen(&s, conversation).stage, Stage::Ended(Ending::Completed { disposition: None }));
 }
 
-/// docs/guide/agents.md goes through it.
+/// docs/integrate/agents.md goes through it.
 #[test]
 fn who_drains_finishes_what_is_in_hand() {
     let mut s = scene();
@@ -137,7 +137,7 @@ fn who_drains_finishes_what_is_in_hand() {
     assert_eq!(s.world.stage(second), "queued");
 }
 
-/// docs/guide/agents.md goes through it.
+/// docs/integrate/agents.md goes through it.
 #[test]
 fn an_agent_is_held_to_a_coaching() {
     let mut s = scene();
@@ -177,7 +177,7 @@ fn an_agent_is_held_to_a_coaching() {
     assert_eq!(agent(&s, ana).intent, unavailable("lunch"));
 }
 
-/// docs/guide/who-is-next.md goes through it.
+/// docs/integrate/who-is-next.md goes through it.
 #[test]
 fn who_declined_or_missed_is_asked_again_in_time() {
     let mut s = scene();

@@ -1,4 +1,4 @@
-//! Worked examples of pages in `docs/guide`, with the same people and numbers.
+//! Worked examples of pages in `docs/integrate`, with the same people and numbers.
 
 use crate::command::{By, Decline, Desk, Intent, TransferFallback, TransferTarget};
 use crate::criteria::Criteria;
@@ -136,7 +136,7 @@ fn whereabouts(s: &Scene) -> String {
     place + &rings.unwrap_or_default()
 }
 
-/// docs/guide/transfers.md goes through it.
+/// docs/integrate/transfers.md goes through it.
 #[test]
 fn a_transfer_arrives_or_falls_back_at_its_age() {
     type Row = (&'static str, fn(&mut Scene), &'static str);
@@ -231,7 +231,7 @@ fn a_transfer_arrives_or_falls_back_at_its_age() {
     }
 }
 
-/// docs/guide/conversations.md goes through it.
+/// docs/integrate/conversations.md goes through it.
 #[test]
 fn a_wrap_up_takes_its_room_and_its_time() {
     // Ana's load at 9:00:00, 9:03:00, 9:03:15, 9:06:00 and 9:06:30.
@@ -302,7 +302,7 @@ fn a_wrap_up_takes_its_room_and_its_time() {
     }
 }
 
-/// docs/guide/capacity.md goes through it.
+/// docs/integrate/capacity.md goes through it.
 #[test]
 fn points_are_taken_held_overdrawn_and_given_back() {
     let mut s = scene();
@@ -388,7 +388,7 @@ fn order_of_three(rank: RankPolicy) -> Vec<&'static str> {
     (0..3).map(next).collect()
 }
 
-/// docs/guide/who-is-next.md goes through it.
+/// docs/integrate/who-is-next.md goes through it.
 #[test]
 fn who_is_next_by_each_rule() {
     assert_eq!(order_of_three(RankPolicy::Priority), ["9:01", "9:02", "9:00"]);

@@ -1,4 +1,4 @@
-//! Worked examples of pages in `docs/guide`, with the same people and numbers: what becomes of those who wait.
+//! Worked examples of pages in `docs/integrate`, with the same people and numbers: what becomes of those who wait.
 
 use crate::command::{Arrival, Desk, Intent};
 use crate::criteria::{Criteria, LAST_AGENT, Skill, Step};
@@ -22,7 +22,7 @@ fn moves(after: u64, to: QueueId) -> Vec<Rule> {
     vec![Rule { after: Span::seconds(after), when: Vec::new(), then: Action::MoveTo(to) }]
 }
 
-/// docs/guide/who-is-next.md goes through it.
+/// docs/integrate/who-is-next.md goes through it.
 #[test]
 fn who_knows_the_customer_has_the_call_for_a_time() {
     let mut s = scene();
@@ -84,7 +84,7 @@ fn who_knows_the_customer_has_the_call_for_a_time() {
     assert_eq!(s.rings(s.id), Some(ana.agent));
 }
 
-/// docs/guide/waiting.md goes through it.
+/// docs/integrate/waiting.md goes through it.
 #[test]
 fn who_waits_keeps_the_rules_that_it_began_with() {
     let mut s = scene();
@@ -115,7 +115,7 @@ fn who_waits_keeps_the_rules_that_it_began_with() {
     assert_eq!((seen(&s, first).queues, older(&s)), (vec![nights], vec![]));
 }
 
-/// docs/guide/waiting.md goes through it.
+/// docs/integrate/waiting.md goes through it.
 #[test]
 fn five_calls_and_what_the_figures_say_of_them() {
     // When it comes, after how long what becomes of it, and then: in time, answered, abandoned, overflowed, and percent.
@@ -156,7 +156,7 @@ fn five_calls_and_what_the_figures_say_of_them() {
     assert_eq!(last_quarter(&s).mean_wait(), Some(Span::seconds(20)));
 }
 
-/// docs/guide/explain.md goes through it.
+/// docs/integrate/explain.md goes through it.
 #[test]
 fn six_agents_and_why_none_of_them_has_the_call() {
     let mut s = scene();
@@ -191,7 +191,7 @@ fn six_agents_and_why_none_of_them_has_the_call() {
     assert_eq!(s.rings(call), Some(dan.agent));
 }
 
-/// docs/guide/waiting.md goes through it.
+/// docs/integrate/waiting.md goes through it.
 #[test]
 fn a_pause_a_full_queue_and_the_longest_wait() {
     let mut s = scene();

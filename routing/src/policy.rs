@@ -1,4 +1,4 @@
-//! What a queue does with those that wait too long, and what it wants to be measured by (docs/guide/waiting.md).
+//! What a queue does with those that wait too long, and what it wants to be measured by (docs/integrate/waiting.md).
 
 use crate::criteria::Criteria;
 use crate::{LogTime, Priority, QueueId, Span, TouchpointId};

@@ -1,4 +1,4 @@
-//! When an agent is taken for gone, and what a supervisor holds an agent to (docs/guide/agents.md).
+//! When an agent is taken for gone, and what a supervisor holds an agent to (docs/integrate/agents.md).
 
 use crate::command::{By, Intent};
 use serde::{Deserialize, Serialize};

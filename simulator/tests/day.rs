@@ -283,7 +283,7 @@ fn the_real_fortnight_comes_out_near_its_log() {
     near(total.simulated.waited_share, total.logged.waited_share, 0.10);
     near(total.simulated.wait_mean_s, total.logged.wait_mean_s, 10.0);
     near(total.simulated.service_mean_s, total.logged.service_mean_s, 3.0);
-    // As docs/guide/waiting.md has them.
+    // As docs/integrate/waiting.md has them.
     let expected = report.expected_wait.unwrap();
     assert_eq!((expected.answered, expected.abandoned, expected.unknown), (6_286, 2_494, 1_030));
     for (way, waits, absolute_mean_s, root_mean_square_s, bias_s) in [

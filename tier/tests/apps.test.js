@@ -24,7 +24,7 @@ describe("the API for apps", () => {
 
   it("the manual's client holds a conversation", async () => {
     const { ana, app } = await staffed();
-    const [, source] = readFileSync(join(ROOT, "docs/guide/apps.md"), "utf8").match(/```python\n(.*?)```/s);
+    const [, source] = readFileSync(join(ROOT, "docs/integrate/apps.md"), "utf8").match(/```python\n(.*?)```/s);
     assert.ok(source.split("\n").length < 60);
     const client = python(source, [account.web], { API_KEY: app.api_key });
     const thread = await until(() => ana.threads[0]);

@@ -137,7 +137,7 @@ describe("the reporting API and files", () => {
       [rows.length, rows[2].hour, rows[3].hour],
       [25, "2025-10-26T02:00:00+02:00", "2025-10-26T02:00:00+01:00"],
     );
-    const [example] = readFileSync(join(ROOT, "docs/guide/reporting-api.md"), "utf8").match(/\{\n {2}"data_set"[^`]*/);
+    const [example] = readFileSync(join(ROOT, "docs/integrate/reporting-api.md"), "utf8").match(/\{\n {2}"data_set"[^`]*/);
     const { former, period } = await api.post("questions", { ...JSON.parse(example), compares: true });
     assert.ok(former.period.to < period.from);
   });

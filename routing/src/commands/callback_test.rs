@@ -1,4 +1,4 @@
-//! Callbacks and resumed places (docs/guide/callbacks.md).
+//! Callbacks and resumed places (docs/integrate/callbacks.md).
 
 use crate::callback::{CallbackSettings, EXPIRED, NOT_REACHED};
 use crate::command::{Arrival, By, Decline, Desk, Intent, TransferFallback, TransferTarget};
@@ -264,7 +264,7 @@ fn requests() {
     play(rows);
 }
 
-/// A table of docs/guide/callbacks.md.
+/// A table of docs/integrate/callbacks.md.
 #[test]
 fn a_caller_who_hangs_up() {
     let mut s = Scene::new();
@@ -512,7 +512,7 @@ fn a_supervisor_may_have_it_called_before() {
     assert_eq!(s.rings(s.id), None, "it rests again");
 }
 
-/// The table on resuming in docs/guide/callbacks.md.
+/// The table on resuming in docs/integrate/callbacks.md.
 #[test]
 fn who_was_cut_off_has_the_place_again() {
     let mut s = Scene::new();

@@ -327,7 +327,7 @@ fn once_it_is_accepted() {
     play(rows);
 }
 
-/// An example of docs/guide/transfers.md.
+/// An example of docs/integrate/transfers.md.
 #[test]
 fn ana_asks_ben_before_she_hands_over() {
     let mut s = Scene::new();

@@ -113,7 +113,7 @@ fn each_device_acts_and_leaves_alone() {
     play(rows);
 }
 
-/// One worked example: docs/guide/agents.md goes through it with the same numbers.
+/// One worked example: docs/integrate/agents.md goes through it with the same numbers.
 #[test]
 fn a_browser_and_a_telephone() {
     let mut s = Scene::new();

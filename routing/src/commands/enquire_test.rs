@@ -239,7 +239,7 @@ fn its_end() {
     play(rows);
 }
 
-/// An example of docs/guide/transfers.md.
+/// An example of docs/integrate/transfers.md.
 #[test]
 fn ana_asks_the_experts() {
     let mut s = Scene::new();

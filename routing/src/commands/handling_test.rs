@@ -522,7 +522,7 @@ fn while_the_customer_is_waited_for() {
     play(rows);
 }
 
-/// One worked example: docs/guide/conversations.md goes through it with the same numbers.
+/// One worked example: docs/integrate/conversations.md goes through it with the same numbers.
 #[test]
 fn room_while_the_customer_thinks() {
     let mut s = Scene::new();

@@ -492,7 +492,7 @@ fn a_deleted_queue_leaves_nothing_of_its_hours() {
     assert!(level::RELEASED <= s.world.shard.level());
 }
 
-/// The worked example of docs/guide/hours.md.
+/// The worked example of docs/integrate/hours.md.
 #[test]
 fn a_desk_in_madrid_over_a_weekend_of_summer_time() {
     let mut s = raised();

@@ -57,7 +57,7 @@ fn close(s: &mut Scene, conversation: ConversationId) {
     s.world.ok(Command::ForceClose { conversation, reason: "r".into(), by: supervisor() });
 }
 
-/// One worked example: docs/guide/capacity.md goes through it with the same numbers.
+/// One worked example: docs/integrate/capacity.md goes through it with the same numbers.
 #[test]
 fn letters_and_a_call() {
     let mut s = Scene::new();

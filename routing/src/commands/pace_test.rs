@@ -85,7 +85,7 @@ impl Morning {
     }
 }
 
-/// One worked example: docs/guide/who-is-next.md goes through it with the same numbers.
+/// One worked example: docs/integrate/who-is-next.md goes through it with the same numbers.
 #[test]
 fn the_first_in_the_morning() {
     let mut m = backlog(12);

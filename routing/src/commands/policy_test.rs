@@ -232,7 +232,7 @@ fn rules_that_move_round_are_refused_and_long_ways_too() {
     s.world.ok(set(queues[MOVES_MAX], only(rule(1, Action::MoveTo(queues[0])))));
 }
 
-/// An example of docs/guide/waiting.md.
+/// An example of docs/integrate/waiting.md.
 #[test]
 fn a_line_that_overflows() {
     let mut s = Scene::new();

@@ -147,7 +147,7 @@ fn table_of_forced_presence() {
     play(rows);
 }
 
-/// One worked example: docs/guide/agents.md goes through it with the same numbers.
+/// One worked example: docs/integrate/agents.md goes through it with the same numbers.
 #[test]
 fn nobody_is_there() {
     let mut s = Scene::new();

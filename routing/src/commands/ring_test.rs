@@ -98,7 +98,7 @@ impl Ring {
     }
 }
 
-/// An example of docs/guide/who-is-next.md.
+/// An example of docs/integrate/who-is-next.md.
 #[test]
 fn the_first_who_accepts_has_it() {
     let mut r = ring(3, 4);

@@ -186,7 +186,7 @@ fn load(s: &Scene, desk: Desk) -> u32 {
     s.world.load(desk)
 }
 
-/// One worked example: docs/guide/capacity.md goes through it with the same numbers.
+/// One worked example: docs/integrate/capacity.md goes through it with the same numbers.
 #[test]
 fn a_contract_and_some_questions() {
     let mut s = Scene::new();

@@ -33,7 +33,7 @@ fn idle(at: u64) -> Option<Order> {
     Some(Order::IdleSince(LogTime(at)))
 }
 
-/// One worked example: docs/guide/explain.md goes through it with the same numbers.
+/// One worked example: docs/integrate/explain.md goes through it with the same numbers.
 #[test]
 fn why_pau_and_not_lola() {
     let mut s = raised(PickPolicy::LongestIdle);
