@@ -2,12 +2,22 @@
 
 import sys
 from collections.abc import Sequence
+from pathlib import Path
 
 from . import runners, tools
 from .builds import BUILD, BUILT, NODE_MODULES, OBJECT_STORE, PYTHON_TOOLS, S3_SERVER, VENV_TOOLS, nextest, pytest
 from .checkout import ROOT
 from .phase import Command, Lane, Phase, command
 from .suites import LONG_TESTS
+
+
+def _tier_files(pattern: str) -> list[Path]:
+    """Files under tier/tests. No match is an error, because `node --test` would then choose its own files."""
+    files = sorted((ROOT / "tier/tests").glob(pattern))
+    if not files:
+        raise FileNotFoundError(f"nothing matches tier/tests/{pattern}: correct the pattern in {__file__}")
+    return files
+
 
 FORMAT = Phase(
     "format", [command("cargo fmt --all --check"), command("cargo fmt --check --manifest-path tests/fuzz/Cargo.toml")]
@@ -63,7 +73,7 @@ WEB_TESTS = Phase(
     count=runners.node,
     is_late=True,
 )
-_MAIL_FILES = sorted((ROOT / "tier/tests").glob("mail*.test.js"))
+_MAIL_FILES = _tier_files("mail/*.test.js")
 MAIL_TESTS = Phase(
     "mail: tests",
     [command("node --test --test-concurrency=2 --test-reporter=spec", *_MAIL_FILES, folder=ROOT / "tier")],
@@ -71,7 +81,7 @@ MAIL_TESTS = Phase(
     tools=[tools.MAIL_SERVER, tools.CHROMIUM, tools.POSTGRESQL, tools.OPENSSL, tools.PROCPS],
     count=runners.node,
 )
-_MESSAGING_FILES = sorted((ROOT / "tier/tests").glob("messaging*.test.js"))
+_MESSAGING_FILES = _tier_files("messaging/*.test.js")
 MESSAGING_FORMATS = nextest("messaging: formats", "binary(messaging)", BUILT, after=[BUILD], uses=[])
 MESSAGING_TESTS = Phase(
     "messaging: tests",
@@ -80,7 +90,7 @@ MESSAGING_TESTS = Phase(
     tools=[tools.MAIL_SERVER, tools.CHROMIUM, tools.POSTGRESQL, tools.OPENSSL, tools.PROCPS],
     count=runners.node,
 )
-_FLOWS_FILES = sorted((ROOT / "tier/tests").glob("flows*.test.js"))
+_FLOWS_FILES = _tier_files("flows/*.test.js")
 FLOWS_CORE = nextest("flows: checks and runs", "package(centralita-flows)", BUILT, after=[BUILD], uses=[])
 FLOWS_TESTS = Phase(
     "flows: tests",
@@ -95,7 +105,7 @@ FLOWS_TESTS = Phase(
     tools=[tools.CHROMIUM, tools.POSTGRESQL, tools.OPENSSL, tools.PROCPS],
     count=runners.node,
 )
-_AUTOMATIONS_FILES = sorted((ROOT / "tier/tests").glob("automations*.test.js"))
+_AUTOMATIONS_FILES = _tier_files("automations/*.test.js")
 AUTOMATIONS_CORE = nextest("automations: requests", "package(centralita-automations)", BUILT, after=[BUILD], uses=[])
 AUTOMATIONS_TESTS = Phase(
     "automations: tests",
@@ -112,12 +122,16 @@ AUTOMATIONS_TESTS = Phase(
 )
 RATE_LIMITS_TESTS = Phase(
     "rate limits: tests",
-    [command("node --test --test-reporter=spec tests/rate-limits.test.js", folder=ROOT / "tier", BACKLOG="2000")],
+    [
+        command(
+            "node --test --test-reporter=spec tests/limits/rate-limits.test.js", folder=ROOT / "tier", BACKLOG="2000"
+        )
+    ],
     after=[NODE_MODULES, BUILD],
     tools=[tools.POSTGRESQL, tools.PROCPS],
     count=runners.node,
 )
-_VOICE_FILES = sorted((ROOT / "tier/tests").glob("voice*.test.js"))
+_VOICE_FILES = _tier_files("voice/*.test.js")
 VOICE_CORE = nextest("voice: SIP", "package(centralita-voice)", BUILT, after=[BUILD], uses=[])
 VOICE_TESTS = Phase(
     "voice: tests",
@@ -159,6 +173,6 @@ PACKAGING_TESTS = pytest(
     ],
 )
 
-_HARNESS = [f"../tier/tests/harness/{file.name}" for file in sorted((ROOT / "tier/tests/harness").glob("*.py"))]
+_HARNESS = [f"../{file.relative_to(ROOT)}" for file in _tier_files("harness/*/*.py")]
 DRIVER_LINTS = _python_lints("driver: lints and types", "tests", untyped=_HARNESS)
 DRIVER_TESTS = pytest("driver: tests", "tests", after=[], uses=[])

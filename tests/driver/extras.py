@@ -18,7 +18,9 @@ BOTS = Phase(
     "bots: a real language model",
     [
         command(
-            "node --test --test-reporter=spec tests/peers/llama.test.js", folder=ROOT / "tier", MODEL=str(_MODEL_FILE)
+            "node --test --test-reporter=spec tests/bots/real-model/llama.test.js",
+            folder=ROOT / "tier",
+            MODEL=str(_MODEL_FILE),
         )
     ],
     after=[NODE_MODULES, BUILD, _MODEL],

@@ -76,16 +76,18 @@ def answers(file: Path) -> Iterator[bytes]:
 MAIL = "tier/channels/src/email/read"
 TARGETS = {
     "mime": Target(
-        ["tier/channels/tests/mail/*.rs", "tier/tests/mail.test.js", "tier/tests/set-aside.test.js"],
+        ["tier/channels/tests/mail/*.rs", "tier/tests/mail/mail.test.js", "tier/tests/channels/set-aside.test.js"],
         [f"{MAIL}/*.rs", f"{MAIL}/mime/*.rs", f"{MAIL}/bounce/*.rs"],
         texts_with(b": "),
     ),
     "html": Target(["tier/channels/tests/mail/*.rs"], ["tier/channels/src/html/*.rs"], texts_with(b"<")),
     "tnef": Target([], [], texts),
     "quotes": Target(["tier/channels/tests/mail/folding.rs"], [f"{MAIL}/fold/*.rs"], texts),
-    "sip": Target(["tier/voice/src/sip/tests.rs", "tier/voice/tests/sip/*.rs"], ["tier/voice/src/sip/*.rs"], sip_messages),
+    "sip": Target(
+        ["tier/voice/src/sip/tests.rs", "tier/voice/tests/sip/*.rs"], ["tier/voice/src/sip/*.rs"], sip_messages
+    ),
     "csv": Target(
-        ["tier/web/src/imports/samples/*.csv", "tier/tests/imports*.test.js", "tier/bots/tests/bots/sheet.rs"],
+        ["tier/web/src/imports/samples/*.csv", "tier/tests/admin/imports*.test.js", "tier/bots/tests/bots/sheet.rs"],
         ["tier/web/src/imports/sheet/*.rs", "tier/bots/src/sheet.rs"],
         texts_with(b"\n"),
     ),

@@ -68,7 +68,7 @@ interface Outgoing {
   id: string;
   text: string;
   files?: File[];
-  upload?: import("./lib/upload.js").Upload;
+  upload?: import("./lib/messages/upload.js").Upload;
   /** Its files, from before a reload. Without tokens they are lost. */
   former?: { names: string; tokens: string[] };
   conversation?: string;

@@ -5,8 +5,8 @@ import { h, patch } from "../lib/dom.js";
 import { addTexts, dateTime, t, word } from "../lib/text.js";
 import { attempt, button, iconButton, table } from "../lib/ui.js";
 import { call, directory, url } from "../shell/session.js";
-import { ROLES } from "./person.js";
-import { someTags } from "./some-tags.js";
+import { someTags } from "./components/some-tags.js";
+import { ROLES } from "./people/person.js";
 
 /** @typedef {Api.AuditPage["names"]} Names */
 

@@ -5,10 +5,10 @@ import { h } from "../lib/dom.js";
 import { field } from "../lib/form.js";
 import { choices, dateTime, moment, t, word } from "../lib/text.js";
 import { call, directory } from "../shell/session.js";
-import { compare } from "./chooser.js";
-import { collection } from "./collection.js";
-import { snippet } from "./install.js";
-import { someTags } from "./some-tags.js";
+import { compare } from "./components/chooser.js";
+import { collection } from "./components/collection.js";
+import { someTags } from "./components/some-tags.js";
+import { snippet } from "./touchpoints/install.js";
 
 const API = `${location.origin}/reporting/v1`;
 

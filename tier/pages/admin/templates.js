@@ -1,11 +1,11 @@
 import { h } from "../lib/dom.js";
 import { field } from "../lib/form.js";
-import { fromPlain, toPlain } from "../lib/markup.js";
-import { richControl } from "../lib/rich-text.js";
+import { fromPlain, toPlain } from "../lib/messages/markup.js";
+import { richControl } from "../lib/messages/rich-text.js";
 import { choices, t } from "../lib/text.js";
 import { anyOf, CHANNELS } from "../shell/labels.js";
 import { call, navigate, url } from "../shell/session.js";
-import { collection } from "./collection.js";
+import { collection } from "./components/collection.js";
 
 /** @param {Template | undefined} template @param {(text: Json) => boolean} isRich @returns {import("../lib/dialog.js").Question} */
 function edit(template, isRich) {

@@ -3,17 +3,17 @@
 import { h } from "../lib/dom.js";
 import { addTexts, word } from "../lib/text.js";
 import { audit } from "./audit.js";
-import { bots } from "./bots.js";
-import { dailyLimits } from "./daily-limits.js";
-import { settings, weights } from "./domain.js";
-import { failures } from "./failures.js";
+import { bots } from "./bots/bots.js";
 import { firstSteps } from "./first-steps.js";
-import { hours } from "./hours.js";
+import { failures } from "./health/failures.js";
 import { navigation, titleOf } from "./navigation.js";
-import { people } from "./people.js";
-import { queues } from "./queues.js";
+import { people } from "./people/people.js";
+import { hours } from "./queues/hours.js";
+import { queues } from "./queues/queues.js";
+import { dailyLimits } from "./settings/daily-limits.js";
+import { settings, weights } from "./settings/domain.js";
 import { templates } from "./templates.js";
-import { touchpoints } from "./touchpoints.js";
+import { touchpoints } from "./touchpoints/touchpoints.js";
 
 await addTexts("daily-limits", "report-keys", "sip");
 
@@ -25,8 +25,9 @@ const GROUPS = {
   integrations: {
     rules: async (element, id, signal) => (await import("../rules/view.js")).rules(element, id, signal),
     runs: async (element, id, signal) => (await import("../rules/view.js")).runs(element, id, signal),
-    connections: async (element, _, signal) => (await import("./connections.js")).connections(element, signal),
-    import: async (element, kind) => (await import("./import.js")).imports(element, kind),
+    connections: async (element, _, signal) =>
+      (await import("./connections/connections.js")).connections(element, signal),
+    import: async (element, kind) => (await import("./imports/import.js")).imports(element, kind),
     "report-keys": async (element) => (await import("./report-keys.js")).reportKeys(element),
   },
   general: { settings, "daily-limits": dailyLimits, failures, audit },

@@ -2,8 +2,8 @@
 
 import "./late.js";
 import "./callbacks.js";
-import { simulatedMark } from "../desk/call-marks.js";
-import { transfer } from "../desk/transfer.js";
+import { transfer } from "../desk/actions/transfer.js";
+import { simulatedMark } from "../desk/lists/call-marks.js";
 import { focus, h, patch } from "../lib/dom.js";
 import { icon } from "../lib/icons.js";
 import { inTab } from "../lib/storage.js";

@@ -3,4 +3,4 @@
 import { addStyles } from "../desk/late.js";
 import { addTexts } from "../lib/text.js";
 
-await Promise.all([addTexts("calls", "call-refusals"), addStyles("calls")]);
+await Promise.all([addTexts("calls", "call-refusals"), addStyles("desk/calls")]);

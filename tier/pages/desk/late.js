@@ -10,4 +10,4 @@ export const addStyles = (name) =>
     document.head.append(h("link", { rel: "stylesheet", href, onload, onerror }));
   });
 
-await Promise.all([addTexts("causes", "desk"), addStyles("desk-dialogs"), addStyles("letters")]);
+await Promise.all([addTexts("causes", "desk"), addStyles("desk/desk-dialogs"), addStyles("desk/letters")]);

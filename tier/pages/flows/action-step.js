@@ -1,6 +1,6 @@
 // The step with an action: its form, and its line in the test chat. Rules have the same actions.
 
-import { addConnection } from "../admin/connection-dialog.js";
+import { addConnection } from "../admin/connections/connection-dialog.js";
 import { h } from "../lib/dom.js";
 import { fields } from "../lib/form.js";
 import { facts } from "../lib/ui.js";

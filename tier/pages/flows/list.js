@@ -2,9 +2,9 @@
 
 import { ask } from "../lib/dialog.js";
 import { h, patch } from "../lib/dom.js";
+import { addScreenStyles } from "../lib/styles.js";
 import { fold, moment } from "../lib/text.js";
 import { button, iconButton, table, toast } from "../lib/ui.js";
-import { addScreenStyles } from "../screens/styles.js";
 import { call, directory, url } from "../shell/session.js";
 import { single } from "./controls.js";
 import { createFlow, exportFlow, importFlow } from "./files.js";

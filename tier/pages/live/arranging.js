@@ -1,6 +1,6 @@
 // The controls that add, remove, order and size widgets.
 
-import { openMenu } from "../desk/menu.js";
+import { openMenu } from "../desk/actions/menu.js";
 import { ask } from "../lib/dialog.js";
 import { focus, h } from "../lib/dom.js";
 import { icon } from "../lib/icons.js";

@@ -1,12 +1,12 @@
 // The live view: a supervisor's widgets under one filter.
 
 import { addStyles } from "../desk/late.js";
+import { showConversation } from "../history/conversation.js";
 import { h, patch } from "../lib/dom.js";
 import { icon } from "../lib/icons.js";
+import { addScreenStyles } from "../lib/styles.js";
 import { addTexts, t } from "../lib/text.js";
 import { button } from "../lib/ui.js";
-import { showConversation } from "../screens/conversation.js";
-import { addScreenStyles } from "../screens/styles.js";
 import { call, on } from "../shell/session.js";
 import { Arranger } from "./arranging.js";
 import { Feed } from "./feed.js";

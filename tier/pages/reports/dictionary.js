@@ -1,13 +1,13 @@
 // The data dictionary: every measure, grouping and column with its meaning.
 
-import { matcher } from "../admin/chooser.js";
+import { matcher } from "../admin/components/chooser.js";
 import { h, patch } from "../lib/dom.js";
 import { fold, t, word } from "../lib/text.js";
 import { table } from "../lib/ui.js";
 import { linkTo } from "./address.js";
+import { columnsOf } from "./drill-down/rows.js";
 import { heading } from "./heading.js";
 import { dimensionOf, library, measureOf } from "./library.js";
-import { columnsOf } from "./rows.js";
 
 /** @param {{id: string, title: string}} entry */
 const named = ({ id, title }) => h("div", "about", title, h("small", "identifier", id));

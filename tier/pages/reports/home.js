@@ -5,8 +5,8 @@ import { t, word } from "../lib/text.js";
 import { button } from "../lib/ui.js";
 import { directory, navigate } from "../shell/session.js";
 import { linkTo } from "./address.js";
-import { historyNote } from "./answers.js";
 import { entries, library } from "./library.js";
+import { historyNote } from "./results/answers.js";
 import { scheduleList } from "./schedules.js";
 import { sign } from "./signs.js";
 

@@ -1,20 +1,20 @@
 // A dashboard, a report or a list, below the bar.
 
-import { openMenu } from "../desk/menu.js";
+import { openMenu } from "../desk/actions/menu.js";
 import { ask } from "../lib/dialog.js";
 import { h, patch } from "../lib/dom.js";
 import { t } from "../lib/text.js";
 import { button, copy, iconButton } from "../lib/ui.js";
 import { call, navigate } from "../shell/session.js";
 import { linkTo, selection } from "./address.js";
-import { Answers } from "./answers.js";
-import { bar } from "./bar.js";
-import { filterText } from "./filters.js";
+import { rowList } from "./drill-down/rows.js";
 import { heading } from "./heading.js";
 import { dimensionsOf, library, measureOf, tilesOf } from "./library.js";
-import { rowList } from "./rows.js";
+import { Answers } from "./results/answers.js";
+import { tileView } from "./results/tile.js";
 import { scheduleList } from "./schedules.js";
-import { tileView } from "./tile.js";
+import { bar } from "./toolbar/bar.js";
+import { filterText } from "./toolbar/filters.js";
 
 /** @param {ReportEntry} entry */
 async function remove({ id, name }) {

@@ -1,7 +1,7 @@
 // Reports by mail: their schedules, each with its last outcome.
 
-import { searchable } from "../admin/chooser.js";
-import { openMenu } from "../desk/menu.js";
+import { searchable } from "../admin/components/chooser.js";
+import { openMenu } from "../desk/actions/menu.js";
 import { ask, dialog } from "../lib/dialog.js";
 import { h, patch } from "../lib/dom.js";
 import { dateTime, number, t, word, choices as words } from "../lib/text.js";
@@ -9,10 +9,10 @@ import { attempt, iconButton, once, table, toast } from "../lib/ui.js";
 import { call, directory, unlessPassing } from "../shell/session.js";
 import { linkTo, selection } from "./address.js";
 import { separatorField, USUAL_SEPARATOR } from "./download.js";
-import { filterText } from "./filters.js";
 import { choices, entryOf, library } from "./library.js";
 import { HOURS, periodText } from "./times.js";
-import { zoneName, zones } from "./zones.js";
+import { filterText } from "./toolbar/filters.js";
+import { zoneName, zones } from "./toolbar/zones.js";
 
 const REFRESH_MS = 2000;
 const FIRST_HOUR = 7;

@@ -4,8 +4,8 @@ import { h } from "../lib/dom.js";
 import { t } from "../lib/text.js";
 import { empty } from "../lib/ui.js";
 import { figureInAddress, keepPlace, linkTo, withQuery } from "./address.js";
-import { showBehind } from "./behind.js";
 import { showDictionary } from "./dictionary.js";
+import { showBehind } from "./drill-down/behind.js";
 import { showHome } from "./home.js";
 import { entryOf, library, loadLibrary } from "./library.js";
 import { showReport } from "./report.js";
@@ -30,7 +30,7 @@ async function show(element, path, signal) {
   if (id === "dictionary") return showDictionary(element);
   if (path.at(-1) === "behind" && figure) return showBehind(element, figure, linkTo(pathOf(path.slice(0, -1))), signal);
   if (entry && !act) return showReport(element, entry, signal);
-  const { showEditor, draftFor } = await import("./editor.js");
+  const { showEditor, draftFor } = await import("./editor/editor.js");
   const draft = draftFor(entry, act ?? id);
   if (draft) return signal.aborted ? undefined : showEditor(element, draft, signal);
   element.append(h("h1", "unseen", t("reports")), missing());
@@ -40,7 +40,7 @@ async function show(element, path, signal) {
 export async function view(element, steps, signal) {
   const path = steps.filter(Boolean);
   if (path.at(-2) === "conversation") {
-    const { showConversation } = await import("../screens/conversation.js");
+    const { showConversation } = await import("../history/conversation.js");
     const back = withQuery(`/reports${pathOf(path.slice(0, -2))}`);
     return showConversation(element, path[path.length - 1], { back }, signal);
   }

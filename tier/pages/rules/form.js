@@ -1,6 +1,6 @@
 // The form of a rule: when, if, and then.
 
-import { addConnection } from "../admin/connection-dialog.js";
+import { addConnection } from "../admin/connections/connection-dialog.js";
 import { conditionIn } from "../flows/condition.js";
 import { h } from "../lib/dom.js";
 import { actionList } from "./action-list.js";

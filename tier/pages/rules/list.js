@@ -1,6 +1,6 @@
 // The list of rules, as sentences; and the recipes.
 
-import { matcher } from "../admin/chooser.js";
+import { matcher } from "../admin/components/chooser.js";
 import { signButton } from "../flows/controls.js";
 import { sign } from "../flows/drawing.js";
 import { describeCondition } from "../flows/rows.js";

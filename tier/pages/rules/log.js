@@ -1,6 +1,6 @@
 // The log of runs. Its filters live in the address, so a link or a reload keeps them.
 
-import { causeOf } from "../admin/connection-words.js";
+import { causeOf } from "../admin/connections/connection-words.js";
 import { ask, pick } from "../lib/dialog.js";
 import { h, patch } from "../lib/dom.js";
 import { coalesce } from "../lib/net.js";

@@ -1,6 +1,6 @@
 // The names that rules can read, as blanks and as the fields of a condition's rows.
 
-import { compare } from "../admin/chooser.js";
+import { compare } from "../admin/components/chooser.js";
 import { readRows } from "../flows/rows.js";
 import { CHANNELS } from "../shell/labels.js";
 import { directory } from "../shell/session.js";

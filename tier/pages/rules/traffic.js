@@ -1,6 +1,6 @@
 // Requests, answers and causes, as text.
 
-import { causeOf, remedyOf } from "../admin/connection-words.js";
+import { causeOf, remedyOf } from "../admin/connections/connection-words.js";
 import { h } from "../lib/dom.js";
 import { t } from "./words.js";
 

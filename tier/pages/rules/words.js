@@ -5,7 +5,7 @@ import * as ofFlows from "../flows/words.js";
 import { fill, language } from "../lib/text.js";
 
 /** @type {[typeof import("../texts/rules-en.js"), unknown]} */
-const [{ rules }] = await Promise.all([import(`../texts/rules-${language}.js`), addStyles("rules")]);
+const [{ rules }] = await Promise.all([import(`../texts/rules-${language}.js`), addStyles("admin/rules")]);
 
 /** @typedef {FlowTextKey | keyof typeof rules} Key */
 

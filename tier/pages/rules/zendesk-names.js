@@ -1,6 +1,6 @@
 // The field for a Zendesk agent, group, brand or form: a name that is typed, or chosen from Zendesk's own list.
 
-import { causeOf, remedyOf } from "../admin/connection-words.js";
+import { causeOf, remedyOf } from "../admin/connections/connection-words.js";
 import { announce, single } from "../flows/controls.js";
 import { pick } from "../lib/dialog.js";
 import { h } from "../lib/dom.js";

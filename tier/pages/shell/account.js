@@ -1,11 +1,11 @@
 // The user's own settings, password and sessions.
 
 import "../desk/late.js";
-import { listMentions } from "../desk/mentions.js";
+import { listMentions } from "../desk/lists/mentions.js";
 import { ask, dialog, form } from "../lib/dialog.js";
 import { h, patch } from "../lib/dom.js";
 import { field } from "../lib/form.js";
-import { richControl } from "../lib/rich-text.js";
+import { richControl } from "../lib/messages/rich-text.js";
 import { inBrowser } from "../lib/storage.js";
 import { choices, dateTime, language, t } from "../lib/text.js";
 import { button } from "../lib/ui.js";

@@ -49,13 +49,13 @@ const SCREENS = [
     name: "history",
     sign: "history",
     isAllowed: () => role !== "agent" || (Boolean(directory.agent) && directory.domain.settings.own_history),
-    load: () => addScreenParts().then(() => import("../screens/history.js")),
+    load: () => addScreenParts().then(() => import("../history/history.js")),
   },
   {
     name: "contacts",
     sign: "person",
     isAllowed: () => true,
-    load: () => addScreenParts().then(() => import("../screens/contacts.js")),
+    load: () => addScreenParts().then(() => import("../contacts/contacts.js")),
   },
   {
     name: "flows",
@@ -79,7 +79,7 @@ let [current] = allowedScreens();
 let leaving = new AbortController();
 
 const openAccount = async () => (await import("./account.js")).openAccount();
-const listMentions = async () => (await import("../desk/mentions.js")).listMentions();
+const listMentions = async () => (await import("../desk/lists/mentions.js")).listMentions();
 const listKeys = async () => (await import("./keys.js")).listKeys();
 
 /** The shortcuts that need no control on the screen. @type {Record<string, () => unknown>} */

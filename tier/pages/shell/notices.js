@@ -27,13 +27,13 @@ function failingTouchpoints() {
   return h("p", "notice", text, h("a", { href: url("/admin/touchpoints") }, t("touchpoints")));
 }
 
-/** Few windows ever need it. @type {typeof import("../admin/automation-notice.js") | undefined} */
+/** Few windows ever need it. @type {typeof import("../admin/connections/automation-notice.js") | undefined} */
 let late;
 
 function failingAutomations() {
   if (!directory.automation_notices.length) return null;
   if (!late)
-    import("../admin/automation-notice.js").then(
+    import("../admin/connections/automation-notice.js").then(
       (module) => {
         late = module;
       },

@@ -16,7 +16,7 @@ const shown = new Map();
 /** An offer rings on every screen, so its window is enough. @param {Alert} alert */
 async function open({ kind, about }) {
   window.focus();
-  if (kind === "mention") await (await import("../desk/mentions.js")).listMentions();
+  if (kind === "mention") await (await import("../desk/lists/mentions.js")).listMentions();
   else if (about && kind !== "offer") navigate(url(`/desk/${about.id}`));
 }
 

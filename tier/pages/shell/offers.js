@@ -1,6 +1,6 @@
 // Offers ring on every screen, in a corner of their own: they move nothing.
 
-import { callerMarks, numberOf, simulatedMark } from "../desk/call-marks.js";
+import { callerMarks, numberOf, simulatedMark } from "../desk/lists/call-marks.js";
 import { h, patch } from "../lib/dom.js";
 import { icon } from "../lib/icons.js";
 import { span, t } from "../lib/text.js";

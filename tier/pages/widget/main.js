@@ -1,12 +1,12 @@
 // The chat, within its frame.
 
-import { composer, PLAIN_RULES, restoreDraft } from "../lib/composer.js";
 import { h, pageData } from "../lib/dom.js";
 import { icon } from "../lib/icons.js";
+import { composer, PLAIN_RULES, restoreDraft } from "../lib/messages/composer.js";
+import { outbox } from "../lib/messages/outbox.js";
+import { Thread } from "../lib/messages/thread.js";
 import { coalesce, connect, Problem } from "../lib/net.js";
-import { outbox } from "../lib/outbox.js";
 import { inTab } from "../lib/storage.js";
-import { Thread } from "../lib/thread.js";
 import { dropUnsent, forget, forgetControls, forgetIfEnded, isForgetting } from "./forget.js";
 import { base, context, hasLoader, host, tellHost, text } from "./host.js";
 import { applyLook, greeting, showButton } from "./look.js";

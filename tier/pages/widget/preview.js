@@ -1,7 +1,7 @@
 // The chat's look under settings that are not saved yet. It calls no server.
 
-import { composer, PLAIN_RULES } from "../lib/composer.js";
 import { h, pageData } from "../lib/dom.js";
+import { composer, PLAIN_RULES } from "../lib/messages/composer.js";
 import { text } from "./host.js";
 import { applyLook, greeting } from "./look.js";
 import { questionnaire } from "./questions.js";

@@ -40,7 +40,7 @@ export async function renew() {
 export const call = (name, input) =>
   withTicket((headers) => post(`${base}/${name}`, input ?? {}, headers, name === "file" ? DOWNLOAD_MS : undefined));
 
-/** @param {import("../lib/upload.js").Upload} transfer @param {File} file */
+/** @param {import("../lib/messages/upload.js").Upload} transfer @param {File} file */
 export const upload = (transfer, file) =>
   withTicket((headers) => transfer.send(`${base}/uploads?${new URLSearchParams({ name: file.name })}`, file, headers));
 

@@ -28,7 +28,7 @@ export function withRemoval(message) {
   return isRemoved ? { ...message, text: text("removed") } : message;
 }
 
-/** @type {Omit<import("../lib/thread.js").Side, "fileUrl" | "label">} */
+/** @type {Omit<import("../lib/messages/thread.js").Side, "fileUrl" | "label">} */
 export const SIDE = {
   isCustomer: true,
   author: authorOf,

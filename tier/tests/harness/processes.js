@@ -10,7 +10,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { hangReport, watch } from "./hangs.js";
-import { initialise } from "./postgres-template.js";
+import { initialise } from "./store/postgres-template.js";
 
 export const ROOT = fileURLToPath(new URL("../../../", import.meta.url));
 export const BINARY =

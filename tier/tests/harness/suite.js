@@ -1,6 +1,6 @@
 import { after, afterEach, before } from "node:test";
-import { closePages } from "./browser.js";
-import { closedCluster } from "./closed.js";
+import { closedCluster } from "./auth/closed.js";
+import { closePages } from "./browser/browser.js";
 import { setUp } from "./company.js";
 import { cleanUp } from "./processes.js";
 

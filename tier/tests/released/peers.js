@@ -1,12 +1,12 @@
 // The stand-ins for everything outside that a recorded store names: providers, mail servers, a bot and a company's servers.
 
 import { createServer } from "node:net";
-import { botServer } from "../harness/bots.js";
-import { messenger, whatsapp } from "../harness/meta.js";
-import { postbox } from "../harness/postbox.js";
+import { service } from "../harness/automations/service.js";
+import { botServer } from "../harness/bots/bots.js";
+import { postbox } from "../harness/mail/postbox.js";
+import { messenger, whatsapp } from "../harness/messaging/meta.js";
+import { twilio } from "../harness/messaging/twilio.js";
 import { listen } from "../harness/processes.js";
-import { service } from "../harness/service.js";
-import { twilio } from "../harness/twilio.js";
 import { receiver } from "./clients.js";
 
 const HTTP_PEERS = ["sms", "whatsapp", "messenger", "service", "bot", "app"];

@@ -1,13 +1,13 @@
 // The list of conversations, with its selection.
 
-import { Selection } from "../../desk/bulk.js";
-import { callMark, directionMark, numberOf } from "../../desk/call-marks.js";
-import { attendanceMark, isOverdue, tagMarks, waitMark } from "../../desk/marks.js";
+import { Selection } from "../../desk/lists/bulk.js";
+import { callMark, directionMark, numberOf } from "../../desk/lists/call-marks.js";
+import { attendanceMark, isOverdue, tagMarks, waitMark } from "../../desk/lists/marks.js";
+import { actsOnMany, interventions } from "../../history/interventions.js";
 import { h, patch } from "../../lib/dom.js";
 import { Problem } from "../../lib/net.js";
 import { number, span, t, word } from "../../lib/text.js";
 import { button, explain } from "../../lib/ui.js";
-import { actsOnMany, interventions } from "../../screens/interventions.js";
 import { channel, nameOf, priority, routeTags } from "../../shell/labels.js";
 import { now } from "../../shell/session.js";
 import { address } from "../filter.js";

@@ -1,6 +1,6 @@
 // The queues, worst first.
 
-import { openMenu } from "../../desk/menu.js";
+import { openMenu } from "../../desk/actions/menu.js";
 import { ask } from "../../lib/dialog.js";
 import { h, patch } from "../../lib/dom.js";
 import { number, span, t, word } from "../../lib/text.js";

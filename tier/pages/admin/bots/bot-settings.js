@@ -1,0 +1,167 @@
+// The form of a bot's settings, and its signing secret.
+
+import { ask, dialog } from "../../lib/dialog.js";
+import { h } from "../../lib/dom.js";
+import { choices, t, word } from "../../lib/text.js";
+import { named } from "../../shell/labels.js";
+import { call, directory } from "../../shell/session.js";
+import { snippet } from "../touchpoints/install.js";
+
+const PHRASES = ["unsure", "none_of_these", "hand_over"];
+/** The server has a standard wording for these. */
+const OPTIONAL_PHRASES = ["confirm", "yes", "no", "greeting", "thanks"];
+const EXTRA_FIELDS_EXAMPLE = '{"reasoning_effort": "none"}';
+
+/** A new bot's settings. Its phrases are in the administrator's language. */
+const defaults = () => ({
+  kind: "built_in",
+  strictness: "normal",
+  confirmation: "while_small",
+  time_limit_s: 30,
+  knowledge_max: 6000,
+  tokens_max: 1000,
+  phrases: Object.fromEntries(choices("bot_phrase", PHRASES)),
+});
+
+/** @param {string} name @param {Partial<Field>} [more] @returns {Field} */
+export const botField = (name, more) => ({
+  name,
+  label: word("bot_field", name),
+  hint: word("bot_hint", name, ""),
+  ...more,
+});
+
+/** @param {Api.BotKind[]} kinds @returns {(values: Json) => boolean} */
+const is =
+  (...kinds) =>
+  ({ kind }) =>
+    kinds.includes(kind);
+const hasServer = (/** @type {Json} */ values) => values.kind !== "built_in" || values.has_embeddings;
+const hasModel = (/** @type {Json} */ values) => hasServer(values) && is("built_in", "openai")(values);
+const hasKey = (/** @type {Json} */ values) => hasServer(values) && values.kind !== "webhook";
+
+/** @param {Api.BotSummary | undefined} bot @returns {Field[]} */
+function mainFields(bot) {
+  const kind = botField("kind", {
+    type: "select",
+    choices: choices("bot_kind", ["built_in", "openai", "webhook", "rasa"]),
+    remark: (values) => word("bot_about", values.kind),
+  });
+  const strictness = choices("bot_strictness", ["loosest", "loose", "normal", "strict", "strictest"]);
+  const confirmation = choices("bot_confirmation", ["while_small", "always", "when_unsure"]);
+  /** @type {Choice[]} */
+  const queues = named(directory.queues).map(([, name]) => [name, name]);
+  return [
+    botField("name", { required: true }),
+    ...(bot ? [] : [kind]),
+    botField("strictness", { type: "select", choices: strictness, when: is("built_in") }),
+    botField("confirmation", { type: "select", choices: confirmation, when: is("built_in") }),
+    botField("hand_over_words", { type: "lines", when: is("built_in") }),
+    botField("has_embeddings", { type: "checkbox", when: is("built_in") }),
+    botField("address", { required: true, placeholder: "https://", when: hasServer }),
+    botField("model", { required: true, when: hasModel }),
+    botField("key", {
+      type: "password",
+      autocomplete: "new-password",
+      hint: t(bot?.has_secret ? "bot_key_kept" : "bot_key_none"),
+      when: hasKey,
+    }),
+    botField("drops_key", { type: "checkbox", when: (values) => hasKey(values) && Boolean(bot?.has_secret) }),
+    botField("instructions", { type: "textarea", when: is("openai") }),
+    botField("queues", { type: "several", choices: queues, when: is("openai", "webhook", "rasa") }),
+  ];
+}
+
+/** @returns {Field[]} */
+function furtherFields() {
+  /** @type {Choice[]} */
+  const lengthFields = ["max_completion_tokens", "max_tokens"].map((name) => [name, name]);
+  const further = [
+    botField("unsure", { required: true, when: is("built_in") }),
+    botField("none_of_these", { required: true, when: is("built_in") }),
+    botField("hand_over", { when: is("built_in", "openai") }),
+    ...OPTIONAL_PHRASES.map((name) => botField(name, { placeholder: t("bot_standard_phrase"), when: is("built_in") })),
+    botField("time_limit_s", { type: "number", required: true, min: 1, max: 120 }),
+    botField("turns_per_minute", { type: "number", min: 1, max: 1_000_000, when: hasServer }),
+    botField("knowledge_max", { type: "number", required: true, min: 500, max: 400_000, when: is("openai") }),
+    botField("tokens_max", { type: "number", required: true, min: 16, max: 32_000, when: is("openai") }),
+    botField("length_field", { type: "select", choices: lengthFields, when: is("openai") }),
+    botField("temperature", { when: is("openai") }),
+    botField("extra_fields", { type: "textarea", placeholder: EXTRA_FIELDS_EXAMPLE, when: is("openai") }),
+  ];
+  /** @param {Field} field @returns {Field} */
+  const folded = (field) => ({ ...field, when: (values) => values.shows_more && field.when?.(values) !== false });
+  return [botField("shows_more", { type: "checkbox" }), ...further.map(folded)];
+}
+
+/** @param {string} text @returns {Record<string, unknown>} */
+function parseExtraFields(text) {
+  const refusal = new Error(t("bot_bad_extra_fields", { example: EXTRA_FIELDS_EXAMPLE }));
+  if (!text.trim()) return {};
+  if (!text.trim().startsWith("{")) throw refusal;
+  try {
+    return JSON.parse(text);
+  } catch {
+    throw refusal;
+  }
+}
+
+/** @param {Record<string, unknown>} fields */
+const writeExtraFields = (fields = {}) => (Object.keys(fields).length ? JSON.stringify(fields, null, 2) : "");
+
+/** The settings among a form's values. The server ignores the others. @param {Json} values @returns {Api.BotSettings} */
+function stored({ key: _, ...values }) {
+  const temperature = Number(values.temperature.replace(",", "."));
+  return {
+    ...values,
+    address: hasServer(values) ? values.address : "",
+    phrases: Object.fromEntries([...PHRASES, ...OPTIONAL_PHRASES].map((name) => [name, values[name]])),
+    extra_fields: values.kind === "openai" ? parseExtraFields(values.extra_fields) : {},
+    // What is no number goes as typed, and is refused.
+    temperature: values.temperature === "" ? null : Number.isNaN(temperature) ? values.temperature : temperature,
+  };
+}
+
+/**
+ * @param {Json} row a bot's summary, or nothing for a new one
+ * @param {(id: string) => void} [afterwards]
+ * @returns {import("../../lib/dialog.js").Question}
+ */
+export function settingsOf(row, afterwards) {
+  const settings = row?.settings ?? defaults();
+  return {
+    fields: [...mainFields(row), ...furtherFields()],
+    values: {
+      ...settings,
+      ...settings.phrases,
+      name: row?.name,
+      has_embeddings: Boolean(settings.address),
+      extra_fields: writeExtraFields(settings.extra_fields),
+    },
+    async action(values) {
+      const former = row && { ...(await call("bots/get", { id: row.id })), revision: row.revision };
+      const key = values.drops_key ? "" : (hasKey(values) && values.key) || null;
+      const saved = await call("bots/save", { bot: { ...former, name: values.name, settings: stored(values) }, key });
+      await showSecret(saved);
+      afterwards?.(saved.id);
+    },
+  };
+}
+
+/** Resolves when the dialog closes. @param {Api.SavedBot} saved */
+async function showSecret({ secret }) {
+  if (!secret) return;
+  const content = h("div", "stack", h("p", "notice", t("shown_once")), snippet("signing_secret", secret));
+  await closed(dialog(t("signing_secret"), content));
+}
+
+/** @param {HTMLDialogElement} element */
+export const closed = (element) => new Promise((resolve) => element.addEventListener("close", resolve));
+
+/** @param {string} id */
+export const renewSecret = (id) =>
+  ask(t("bot_new_secret"), {
+    text: t("bot_new_secret_text"),
+    verb: t("create"),
+    action: async () => showSecret(await call("bots/renew", { id })),
+  });

@@ -1,0 +1,84 @@
+// A queue's service target, and its rules for conversations that wait.
+
+import { ask } from "../../lib/dialog.js";
+import { field } from "../../lib/form.js";
+import { joinReason, splitReason } from "../../lib/messages/closing.js";
+import { choices, t } from "../../lib/text.js";
+import { named } from "../../shell/labels.js";
+import { call } from "../../shell/session.js";
+import { listAll, optional, unchanged } from "../components/collection.js";
+
+const ACTIONS = ["prioritise", "add_queue", "move_to", "to_inbox", "close"];
+/** Rules with these actions come through the API, and are kept as they are. */
+const OTHER_ACTIONS = ["send_to", "call_back", "ask"];
+const MEASURES = ["AVAILABLE", "SIGNED_ON", "WAITING", "POSITION", "SERVICE_LEVEL", "OPEN", "FREE"].map(
+  (name) => `MEASURE_${name}`,
+);
+
+/** @param {Json} rule */
+const toRow = (rule) => ({
+  ...rule,
+  ...splitReason(rule.close ?? ""),
+  action: [...ACTIONS, ...OTHER_ACTIONS].find((action) => action in rule),
+  when: rule.when.map((/** @type {Json} */ one) => ({
+    ...one,
+    comparison: "below" in one ? "below" : "at_least",
+    value: one.below ?? one.at_least,
+  })),
+});
+
+/** @param {Json} row */
+const toRule = (row) => ({
+  after_ms: row.after_ms,
+  when: row.when.map((/** @type {Json} */ { of, measure, comparison, value }) => ({
+    of,
+    measure,
+    [comparison]: value,
+  })),
+  [row.action]: row.action === "close" ? joinReason(row.reason, row.told) : (row[row.action] ?? true),
+});
+
+/** @param {Json} queue */
+export async function editPolicy(queue) {
+  const others = named(await listAll("Queues")).filter(([id]) => id !== queue.id);
+  const argument = (/** @type {string} */ name) => ({
+    name,
+    required: true,
+    when: (/** @type {Json} */ row) => row.action === name,
+  });
+  const condition = [
+    field("measure", { type: "select", choices: choices("measure", MEASURES) }),
+    field("of", optional(others, queue.name)),
+    field("comparison", { type: "select", choices: choices("comparison", ["below", "at_least"]) }),
+    field("value", { type: "number", min: 0, required: true }),
+  ];
+  const rule = [
+    field("after", { name: "after_ms", type: "duration" }),
+    field("action", { type: "select", choices: choices("action", ACTIONS) }),
+    field("priority", { ...argument("prioritise"), type: "number", min: 0, max: 255 }),
+    ...["add_queue", "move_to"].map((name) => field("queue", { ...argument(name), type: "select", choices: others })),
+    field("reason", { ...argument("close"), name: "reason" }),
+    field("policy_told", { name: "told", type: "textarea", hint: t("policy_told_hint"), when: argument("close").when }),
+    field("when", { type: "rows", fields: condition }),
+  ];
+  const { rules = [], target } = queue.policy?.policy ?? {};
+  await ask(`${t("policy")}: ${queue.name}`, {
+    fields: [
+      field("percent", { type: "number", min: 1, max: 100, required: true }),
+      field("within", { name: "within_ms", type: "duration", hint: t("target_hint") }),
+      field("rules", { type: "rows", fields: rule }),
+    ],
+    values: { percent: 80, ...target, rules: rules.map(toRow) },
+    action({ percent, within_ms, rules: rows }) {
+      const ordered = Array.from(rows, toRule).sort((one, other) => one.after_ms - other.after_ms);
+      const policy = { rules: ordered, target: within_ms ? { percent, within_ms } : undefined };
+      return call("Admin/ChangeQueue", {
+        mutation: unchanged(queue),
+        queue: queue.id,
+        settings: {},
+        policy,
+        mask: ["policy"],
+      });
+    },
+  });
+}

@@ -1,0 +1,130 @@
+// What a company gives to its site, its app or its provider.
+
+import { ask, dialog } from "../../lib/dialog.js";
+import { h, patch } from "../../lib/dom.js";
+import { field } from "../../lib/form.js";
+import { moment, t, word } from "../../lib/text.js";
+import { attempt, button, copy, facts, iconButton } from "../../lib/ui.js";
+import { call, directory } from "../../shell/session.js";
+import { signIn } from "../components/sign-in.js";
+import { touchpointWords } from "../health/failure-words.js";
+import { connection } from "../health/health.js";
+import { roundTripButton } from "../health/round-trip.js";
+import { reportArea } from "../health/test-report.js";
+import { testTouchpoint } from "../health/touchpoint-test.js";
+import { entranceOf } from "./connector.js";
+import { lineSetUp } from "./phone-line.js";
+
+const LOOK_MS = 2000;
+
+/** A connector with these has a guided set-up. @param {string} connector */
+export const stepsOf = (connector) => word("steps", connector, "").split("\n").filter(Boolean);
+
+/** @param {TextKey} label @param {string} text */
+export const snippet = (label, text) =>
+  h(
+    "div",
+    { role: "group", "aria-label": t(label) },
+    h("h3", {}, t(label)),
+    h(
+      "div",
+      "bar",
+      h("code", "grow", text),
+      iconButton("copy", t("copy"), () => copy(text)),
+    ),
+  );
+
+/** @param {Api.Entrance} entrance @param {boolean} hasApiKey */
+function secrets({ touchpoint, settings }, hasApiKey) {
+  const shown = h("div", "stack");
+  const renew = () =>
+    ask(t("new_secrets"), {
+      text: t("new_secrets_text"),
+      verb: t("create"),
+      fields: /** @type {Json} */ (settings).webhook ? [field("overlap", { type: "checkbox" })] : [],
+      async action({ overlap }) {
+        const { api_key, secret } = await call("entrances/renew", { touchpoint, overlap });
+        patch(
+          shown,
+          h("p", "notice", t("shown_once")),
+          hasApiKey && snippet("api_key", api_key),
+          snippet("signing_secret", secret),
+        );
+      },
+    });
+  return [shown, h("div", "buttons", button(t("new_secrets"), renew))];
+}
+
+/** Tests the credentials at once, and watches for the first webhook while it is shown. @param {Api.Entrance} entrance @param {Api.Connector} connector */
+function progress(entrance, connector) {
+  const { touchpoint, needs_sign_in } = entrance;
+  const words = touchpointWords(entrance);
+  const report = reportArea(needs_sign_in && t("not_signed_in"));
+  const heard = h("span", { role: "status" }, t("none_yet"));
+  async function look() {
+    const health = (await call("entrances/health")).find(
+      (one) => one.touchpoint === touchpoint && one.direction === "in",
+    );
+    if (health?.cause) patch(heard, h("span", "bad", `${words.cause(health.cause)}. ${words.remedy(health.cause)}`));
+    else if (health?.succeeded_at) patch(heard, moment(health.succeeded_at));
+    setTimeout(() => heard.isConnected && attempt(look), LOOK_MS);
+  }
+  attempt(look);
+  if (!needs_sign_in) attempt(() => testTouchpoint(entrance, report));
+  const [label, leave] = signIn(entrance);
+  return [
+    report,
+    facts([connection(entrance), [t("last_webhook"), heard]]),
+    h(
+      "div",
+      "buttons",
+      button(t("test"), () => testTouchpoint(entrance, report)),
+      !needs_sign_in && roundTripButton(entrance, connector),
+      entrance.signs_in && button(t(label), leave, { look: "primary" }),
+    ),
+  ];
+}
+
+/** @param {Api.Entrance} entrance @param {Api.Connector} connector */
+function atProvider(entrance, connector) {
+  const { name, hook } = connector;
+  const address = snippet("hook_address", entrance.hook_address + hook?.fragment);
+  const steps = stepsOf(name).map((step) => h("li", {}, step));
+  if (!steps.length) return address;
+  return [
+    !entrance.hook_address.startsWith("https://") && h("p", "notice", t("hook_not_public")),
+    h("ol", "steps", steps),
+    address,
+    hook?.is_shared && snippet("verify_token", entrance.public_key),
+    entrance.signs_in && snippet("redirect_address", `${location.origin}/api/oauth/callback`),
+    progress(entrance, connector),
+  ];
+}
+
+/** @type {Record<Api.Connector["transport"], (entrance: Api.Entrance, origin: string, connector: Api.Connector) => Child>} */
+const INSTRUCTIONS = {
+  widget(entrance, origin) {
+    const frame = `${origin}/chat/${entrance.public_key}`;
+    return [
+      /** @type {Json} */ (entrance.settings).sites.length === 0 && h("p", "notice", t("chat_without_sites")),
+      snippet("as_script", `<script src="${origin}/widget.js" data-chat="${entrance.public_key}" async></script>`),
+      snippet("as_frame", `<iframe src="${frame}" title="Chat" width="380" height="600"></iframe>`),
+      h("a", { href: frame, target: "_blank" }, t("try_chat")),
+      secrets(entrance, false),
+    ];
+  },
+  feed: (entrance, origin) => [snippet("api_address", `${origin}/apps/v1/`), secrets(entrance, true)],
+  provider: (entrance, _, connector) => atProvider(entrance, connector),
+  calls: lineSetUp,
+};
+
+/** An entrance that needs no settings is made at its first use. @param {Json} touchpoint @param {Api.Connector[]} candidates */
+export async function install(touchpoint, candidates) {
+  const entrance =
+    (await entranceOf(touchpoint)) ??
+    (await call("entrances/save", { touchpoint: touchpoint.id, channel: candidates[0].channel }));
+  const connector = candidates.find(({ name }) => name === entrance.connector) ?? candidates[0];
+  const instructions = INSTRUCTIONS[connector.transport](entrance, directory.public_url ?? location.origin, connector);
+  const element = dialog(`${t("install")}: ${touchpoint.name}`, h("div", "stack", instructions), "wide");
+  await new Promise((closed) => element.addEventListener("close", closed));
+}

@@ -1,0 +1,108 @@
+// A voice touchpoint: the state of its registration, and the second step of its set-up.
+
+import { h, patch } from "../../lib/dom.js";
+import { moment, span, t } from "../../lib/text.js";
+import { attempt, button, facts } from "../../lib/ui.js";
+import { call, unlessPassing, url } from "../../shell/session.js";
+import { touchpointWords } from "../health/failure-words.js";
+import { testCallButton } from "../health/test-call.js";
+import { reportArea } from "../health/test-report.js";
+import { testTouchpoint } from "../health/touchpoint-test.js";
+import { connectTime } from "../settings/domain-calls.js";
+
+const LOOK_MS = 2000;
+
+/** @param {Api.Entrance} entrance @returns {{is_enabled: boolean, registers: boolean, prefixes: string[]}} */
+const settingsOf = (entrance) => /** @type {Json} */ (entrance.settings);
+
+/** @param {Api.Health[]} health @param {string} touchpoint */
+const registrationOf = (health, touchpoint) =>
+  health.find((one) => one.touchpoint === touchpoint && one.direction === "in");
+
+/** @param {Api.Entrance} entrance @param {Api.Health[]} health */
+export function lineTag(entrance, health) {
+  const { is_enabled, registers } = settingsOf(entrance);
+  const { cause, succeeded_at } = registrationOf(health, entrance.touchpoint) ?? {};
+  if (!is_enabled) return h("span", "tag", t("sip.is_disabled"));
+  if (entrance.connector === "simulated_phone") return h("span", "tag warm", t("sip.is_simulated"));
+  if (cause) return h("span", "tag bad", t(registers ? "sip.is_unregistered" : "sip.is_unreached"));
+  if (succeeded_at) return h("span", "tag good", t(registers ? "sip.is_registered" : "sip.is_reached"));
+  return h("span", "tag warm", t("sip.is_connecting"));
+}
+
+/**
+ * Warns of an agent's phone that no enabled line may dial. A hint alone: the server has the whole rule, and completes
+ * national numbers.
+ * @param {Api.Entrance[]} entrances @param {string} phone as typed
+ */
+export function phoneWarning(entrances, phone) {
+  const lines = entrances
+    .filter(({ channel }) => channel === "voice")
+    .map(settingsOf)
+    .filter(({ is_enabled }) => is_enabled);
+  const signs = phone.replace(/[\s().-]/g, "");
+  if (!lines.length || !/^(\+\d+|\d{1,6})$/.test(signs)) return "";
+  const isAllowed = lines.some(({ prefixes }) =>
+    prefixes.length ? prefixes.some((prefix) => signs.startsWith(prefix)) : !signs.startsWith("+"),
+  );
+  return isAllowed ? "" : t("sip.phone_forbidden", { phone });
+}
+
+/** A link that closes its dialog. @param {string} path @param {string} label */
+function linkOut(path, label) {
+  const link = h("a", { href: url(path) }, label);
+  link.addEventListener("click", () => link.closest("dialog")?.close());
+  return link;
+}
+
+/** Follows the registration while it is shown. @param {Api.Entrance} entrance */
+function registration(entrance) {
+  const element = h("div", { role: "status" });
+  const { is_enabled } = settingsOf(entrance);
+  const words = touchpointWords(entrance);
+  async function look() {
+    setTimeout(() => element.isConnected && attempt(() => look().catch(unlessPassing)), LOOK_MS);
+    const health = await call("entrances/health");
+    const { cause, succeeded_at } = (is_enabled && registrationOf(health, entrance.touchpoint)) || {};
+    const said = cause ? `${words.cause(cause)}. ${words.remedy(cause)}` : succeeded_at && moment(succeeded_at);
+    patch(element, lineTag(entrance, health), " ", is_enabled ? said : t("sip.enable_first"));
+  }
+  attempt(look);
+  return element;
+}
+
+function connecting() {
+  const element = h("div");
+  attempt(async () => {
+    const ms = connectTime((await call("Admin/GetDomain")).handling);
+    const link = linkOut("/admin/settings", t("sip.change_connect"));
+    patch(element, ms ? t("sip.connect_is", { time: span(ms) }) : t("sip.connect_is_none"), " ", link);
+  });
+  return element;
+}
+
+/** Tests the account at once. @param {Api.Entrance} entrance @returns {Child} */
+export function lineSetUp(entrance) {
+  if (entrance.connector === "simulated_phone") return h("p", {}, t("about_connector.simulated_phone"));
+  const { is_enabled, prefixes } = settingsOf(entrance);
+  const report = reportArea();
+  const retest = () => testTouchpoint(entrance, report);
+  attempt(retest);
+  return [
+    h("p", {}, t("sip.second_step")),
+    h(
+      "ol",
+      "steps",
+      h("li", {}, t("sip.step_route")),
+      h("li", {}, t("sip.step_phones"), " ", linkOut("/admin/people", t("people"))),
+      h("li", {}, t("sip.step_call")),
+    ),
+    facts([
+      [t("sip.registration"), registration(entrance)],
+      [t("sip.prefixes"), prefixes.join(", ") || t("sip.extensions_only")],
+      [t("connect_time"), is_enabled && connecting()],
+    ]),
+    report,
+    h("div", "buttons", testCallButton(entrance), button(t("test"), retest)),
+  ];
+}

@@ -1,0 +1,52 @@
+// Running a rule by hand. Its result comes as a notice, also when the agent has gone on to another conversation.
+
+import { pick } from "../../lib/dialog.js";
+import { backOff, sleep } from "../../lib/net.js";
+import { addTexts, fill, fold, isolated, t, word } from "../../lib/text.js";
+import { toast } from "../../lib/ui.js";
+import { call } from "../../shell/session.js";
+import { setbacks } from "../contact/runs.js";
+
+await addTexts("rule-refusals");
+
+/** About two minutes. Later news are on the contact card alone. */
+const LOOKS_MAX = 40;
+/** About five seconds. */
+const LOOKS_UNTIL_LATE = 5;
+
+/** @param {import("../contact/runs.js").Run} run */
+const report = (run) =>
+  toast([fill(word("by_hand", run.state), { name: isolated(run.name) }), ...setbacks(run)].join(" "));
+
+/** Says once that it waits, and then how it has ended. @param {string} conversation @param {string} id */
+async function follow(conversation, id) {
+  let isWaitTold = false;
+  for (let look = 0; look < LOOKS_MAX; look++) {
+    await sleep(backOff(look));
+    const found = await call("conversations/automations", { conversation }).catch(() => undefined);
+    const run = found?.runs.find((one) => one.id === id);
+    if (!run) continue;
+    if (run.state !== "waiting") return report(run);
+    if (isWaitTold || (look < LOOKS_UNTIL_LATE && !setbacks(run).length)) continue;
+    report(run);
+    isWaitTold = true;
+  }
+}
+
+/** @param {string} conversation */
+export async function runRule(conversation) {
+  const { rules } = await call("conversations/automations", { conversation });
+  if (!rules.length) return toast(t("by_hand_none"));
+  const choices = rules.map((rule) => ({
+    label: rule.name,
+    detail: [...new Set(rule.actions)].map((kind) => word("deed_kind", kind)).join(" · "),
+    value: rule,
+  }));
+  const rule = await pick(t("run_rule"), async (query) =>
+    choices.filter(({ label }) => fold(label).includes(fold(query))),
+  );
+  if (!rule) return;
+  const { id } = await call("conversations/run-rule", { conversation, rule: rule.id });
+  toast(t("by_hand_begun", { name: isolated(rule.name) }));
+  follow(conversation, id);
+}

@@ -1,0 +1,247 @@
+// Replies and notes. Each conversation keeps its mode and a draft of each kind; only the agent switches to Reply.
+
+import { h } from "../../lib/dom.js";
+import { composer, hasDraft, PLAIN_RULES, restoreDraft } from "../../lib/messages/composer.js";
+import { outbox } from "../../lib/messages/outbox.js";
+import { Problem, sleep } from "../../lib/net.js";
+import { inTab } from "../../lib/storage.js";
+import { t, word } from "../../lib/text.js";
+import { attempt, button, explain, iconButton, toast } from "../../lib/ui.js";
+import { call, desk, directory, emit, on, url } from "../../shell/session.js";
+import { hasLetter, hasLetters } from "../email/letters.js";
+import { replyWindow } from "./reply-window.js";
+
+const FLUSH_MS = 10_000;
+
+/** Only a desk with mail loads its editor. @type {typeof import("../email/letter-editor.js") | undefined} */
+let mailModule;
+const loadMail = async () => (mailModule ??= await import("../email/letter-editor.js"));
+if (Object.keys(directory.carriage).some(hasLetters)) attempt(loadMail);
+
+/** @param {{conversation?: string, note?: boolean}} message */
+export const draftKey = ({ conversation, note }) => `${note ? "note" : "draft"}.${directory.user.id}.${conversation}`;
+
+/** @param {string | undefined} conversation */
+const modeKey = (conversation) => `mode.${directory.user.id}.${conversation}`;
+
+/** @param {string | undefined} conversation */
+const hasReply = (conversation) => hasDraft(draftKey({ conversation })) || hasLetter(conversation);
+
+/** Without a stored mode, the draft of a note decides. @param {string} conversation */
+function isInNoteMode(conversation) {
+  const mode = inTab.get(modeKey(conversation));
+  return mode ? mode === "note" : hasDraft(draftKey({ conversation, note: true }));
+}
+
+/** @param {Outgoing} message @param {Problem} problem */
+const refusal = ({ note }, problem) => `${t(note ? "note_not_saved" : "not_sent")} ${explain(problem)}`;
+
+/** Makes a message a draft again, and keeps what is already written. @param {Outgoing} message */
+async function restore(message) {
+  if (message.letter) (await loadMail()).restoreLetter(message, message.letter);
+  else if (!message.template) restoreDraft(draftKey(message), message);
+}
+
+export const sending = outbox(`outbox.${directory.user.id}.${directory.domain.id}`, {
+  upload: (upload, file, { conversation = "" }) =>
+    upload.send(url("/api/uploads", { conversation, name: file.name }), file),
+  send: (message) => call("conversations/send", message),
+  async refused(message, problem) {
+    const { conversation, note } = message;
+    await restore(message);
+    if (note && !hasReply(conversation)) inTab.set(modeKey(conversation), "note");
+    emit("refused", { message, problem });
+    const path = `/desk/${conversation}`;
+    // Right after a reload no editor listens yet.
+    if (location.pathname !== path || message.former)
+      toast(`${refusal(message, problem)} `, h("a", { href: url(path) }, t("open")));
+  },
+});
+
+/** @param {string} conversation @param {import("../conversation/reader.js").Reader} reader @param {AbortSignal} signal */
+export function editor(conversation, reader, signal) {
+  let note = false;
+  let isLetter = false;
+  /** @type {typeof import("../actions/acts.js") | undefined} */
+  let aids;
+  /** @type {ReturnType<typeof import("./length.js").lengthLine> | undefined} */
+  let length;
+  /** A draft shows even if the conversation can no longer be read. */
+  const wantsLetter = () => !note && (hasLetters(reader.news?.summary.touchpoint) || hasLetter(conversation));
+  const holdsDraft = (/** @type {boolean} */ isNote) =>
+    isNote ? hasDraft(draftKey({ conversation, note: true })) : hasReply(conversation);
+  const hasDrafts = () => holdsDraft(false) || holdsDraft(true);
+  const waiting = () =>
+    sending.waiting.filter((message) => message.conversation === conversation && !message.upload?.isCancelled);
+  const modes = [false, true].map((isNote) =>
+    button(
+      t(isNote ? "note" : "reply"),
+      () => {
+        switchTo(isNote);
+        focus();
+      },
+      { keys: isNote ? "Alt+O" : "Alt+M" },
+    ),
+  );
+
+  function focus() {
+    if (isLetter) letter?.enter();
+    else box.field.focus();
+  }
+
+  async function insertTemplate() {
+    const one = desk.work.find(({ id }) => id === conversation);
+    if (!one || !reader.news) return;
+    const template = await aids?.chooseTemplate(one, reader.news.details);
+    if (isLetter) letter?.insert(template);
+    else box.insert(template?.text ?? "");
+  }
+
+  async function sendApproved() {
+    const content = await (await import("./approved.js")).fillApproved(reader.news?.summary.touchpoint ?? "");
+    if (content) send(content);
+  }
+
+  const carriage = () => directory.carriage[reader.news?.summary.touchpoint ?? ""];
+
+  /** A note is bound by its touchpoint's rules for files alone. */
+  function rules() {
+    const own = carriage() ?? PLAIN_RULES;
+    return note ? { ...PLAIN_RULES, files: own.files } : own;
+  }
+
+  const timeLeft = h("small", "time-left");
+  const showLength = (/** @type {string} */ text) => length?.show(text, note ? undefined : carriage());
+  // Within an element of its own, so that a locked editor keeps it.
+  const approved = h("span", { class: "approved", hidden: true }, button(t("approved"), sendApproved));
+  const insertEmoji = async () => box.insert((await (await import("./emoji.js")).pickEmoji()) ?? "");
+  const emoji = button(t("emoji"), insertEmoji, { icon: "emoji", look: "icon add-emoji", keys: "Alt+Y" });
+  const segments = h("div", "segments", modes);
+  /** @param {Omit<Outgoing, "id">} content @returns {undefined} */
+  function send(content) {
+    const mentions = note ? aids?.mentionedIn(content.text) : [];
+    reader.thread.expect(sending.add({ ...content, conversation, note, mentions }));
+  }
+  /** @type {ReturnType<typeof import("../email/letter-editor.js").letterEditor> | undefined} */
+  let letter;
+  const element = h("div", { hidden: true });
+  const box = composer({
+    text: t,
+    rules,
+    tools: [timeLeft, approved, emoji, iconButton("template", t("templates"), insertTemplate, "Alt+P")],
+    send,
+    onchange: showLength,
+  });
+
+  function showWindow() {
+    const { isClosed, text, takesTemplates } = replyWindow(note ? undefined : reader.news);
+    const fileRefusal = note ? null : reader.news?.file_refusal;
+    box.lock(isClosed ? text : "");
+    box.explainFiles(fileRefusal ? word("problem", fileRefusal.toUpperCase()) : "");
+    timeLeft.textContent = isClosed ? "" : text;
+    approved.hidden = !takesTemplates;
+    approved.firstElementChild?.classList.toggle("primary", isClosed);
+    showLength(box.field.value);
+  }
+
+  /** @param {boolean} isNote */
+  function switchTo(isNote) {
+    inTab.set(modeKey(conversation), isNote ? "note" : "reply");
+    showMode(isNote);
+  }
+
+  /** @param {boolean} isNote */
+  function showMode(isNote, problem = "") {
+    note = isNote;
+    for (const [at, mode] of modes.entries()) {
+      const isShown = Boolean(at) === note;
+      const hidesDraft = !isShown && holdsDraft(!note);
+      mode.ariaPressed = String(isShown);
+      mode.ariaDescription = hidesDraft ? t("has_draft") : null;
+      mode.classList.toggle("drafted", hidesDraft);
+    }
+    isLetter = wantsLetter();
+    if (isLetter) return showLetter(problem);
+    if (!element.contains(box.element)) {
+      timeLeft.before(segments);
+      element.replaceChildren(box.element);
+    }
+    box.element.classList.toggle("note", note);
+    box.load(draftKey({ conversation, note }), t(note ? "write_note" : "write_reply"), problem);
+    showWindow();
+  }
+
+  /** @param {string} problem */
+  function showLetter(problem) {
+    if (!mailModule) {
+      element.replaceChildren();
+      attempt(() => loadMail().then(() => isLetter && showLetter(problem)));
+      return;
+    }
+    letter ??= mailModule.letterEditor(conversation, reader, { send, template: insertTemplate });
+    if (!element.contains(letter.element)) {
+      letter.modes.append(segments);
+      element.replaceChildren(letter.element);
+    }
+    letter.load(problem);
+  }
+
+  box.field.addEventListener("keydown", (event) => {
+    if (event.key !== "/" || box.field.value) return;
+    event.preventDefault();
+    attempt(insertTemplate);
+  });
+  on(
+    ["refused"],
+    ({ message, problem }) => {
+      if (message.conversation !== conversation) return;
+      reader.thread.forget(message.id);
+      showMode(inTab.get(modeKey(conversation)) === "note" || note, refusal(message, problem));
+    },
+    signal,
+  );
+  for (const message of waiting()) reader.thread.expect(message);
+  showMode(isInNoteMode(conversation));
+  reader.onanswer = (mail, way) => {
+    if (note) switchTo(false);
+    letter?.answer(mail, way);
+  };
+  reader.oneditagain = async (message) => {
+    const { copyOf } = await import("./edit-again.js");
+    const copy = await copyOf(conversation, message, hasLetters(reader.news?.summary.touchpoint));
+    await restore(copy);
+    switchTo(false);
+    focus();
+  };
+
+  return {
+    element,
+    /** Adds the parts that load late. @param {typeof import("../actions/acts.js")} loaded */
+    equip(loaded) {
+      aids = loaded;
+      length = aids.lengthLine();
+      timeLeft.after(length.element);
+      aids.addTypingAids(conversation, box, { isNote: () => note, isFormatted: () => note || reader.isFormatted });
+    },
+    isUnsent: () => hasDrafts() || waiting().length > 0,
+    /** A draft stays visible after the right to send it has gone. @param {boolean} mayWrite */
+    show(mayWrite) {
+      const one = reader.news?.summary;
+      modes[0].hidden = one?.origin === "external" || Boolean(one?.call);
+      if (modes[0].hidden && !note) switchTo(true);
+      if (isLetter !== wantsLetter()) showMode(note);
+      else if (isLetter) letter?.refresh();
+      element.hidden = !mayWrite && !hasDrafts();
+      reader.middle.classList.toggle("writable", mayWrite);
+      reader.middle.classList.toggle("answerable", mayWrite && hasLetters(reader.news?.summary.touchpoint));
+      showWindow();
+    },
+    /** A last message must arrive before the conversation ends or moves. */
+    async flushed() {
+      for (const until = Date.now() + FLUSH_MS; waiting().length; await sleep(20)) {
+        if (Date.now() <= until) continue;
+        throw new Problem({ reason: waiting().some(({ upload }) => upload?.share) ? "UPLOADING" : "OFFLINE" });
+      }
+    },
+  };
+}

@@ -1,0 +1,125 @@
+// The bar that takes the search's place while conversations are selected, and its acts.
+
+import "../late.js";
+import { ask } from "../../lib/dialog.js";
+import { h, patch } from "../../lib/dom.js";
+import { Problem, sleep } from "../../lib/net.js";
+import { t } from "../../lib/text.js";
+import { button, iconButton } from "../../lib/ui.js";
+import { command, desk, directory } from "../../shell/session.js";
+import { openMenu } from "../actions/menu.js";
+import { askSnooze, snooze } from "../actions/snooze.js";
+import { askTags, changeTags } from "../actions/tags.js";
+import { askTransfer, sendNote } from "../actions/transfer.js";
+import { dispositionField, saveDisposition } from "../actions/wrap-up.js";
+import { actOnMany, Selection } from "./bulk.js";
+
+/** The desk's list follows a command by the follower's lag. */
+const LAG_MS = 10_000;
+const POLL_MS = 50;
+
+/** @typedef {(one: Summary) => Promise<unknown>} Act */
+
+/** @param {Summary} one */
+const stageAtDesk = (one) => desk.work.find(({ id }) => id === one.id)?.stage;
+
+/** @param {() => unknown} isShown */
+async function awaitDesk(isShown) {
+  for (const until = Date.now() + LAG_MS; !isShown(); await sleep(POLL_MS)) {
+    if (Date.now() > until) throw new Problem({ reason: "OFFLINE" });
+  }
+}
+
+/** Only its owner acts on a conversation, so one from the inbox is assigned first. @type {Act} */
+async function take(one) {
+  if (stageAtDesk(one)) return;
+  await command("Assign", { conversation: one.routing });
+  await awaitDesk(() => stageAtDesk(one));
+}
+
+/** Ends it, and its wrap-up too. @param {Summary} one @param {string} chosen the disposition of those that have none */
+async function close(one, chosen) {
+  const about = { conversation: one.routing };
+  const disposition = one.disposition || chosen || undefined;
+  await take(one);
+  if (stageAtDesk(one) === "assigned") {
+    if (chosen && !one.disposition) await saveDisposition(one, chosen);
+    await command("EndContact", about);
+    await awaitDesk(() => stageAtDesk(one) !== "assigned");
+  }
+  if (stageAtDesk(one) === "wrapping") await command("Complete", { ...about, disposition });
+}
+
+/** Each asks what it needs to know, and gives the act; or nothing if the agent cancels. @type {Record<string, (rows: Summary[]) => Promise<Act | undefined>>} */
+const PLANS = {
+  assign: async () => take,
+  async transfer(rows) {
+    const chosen = await askTransfer(rows, directory.agent);
+    if (!chosen) return;
+    return async (one) => {
+      await take(one);
+      await sendNote(one, chosen.note);
+      await command("Transfer", { conversation: one.routing, target: chosen.target });
+    };
+  },
+  async tag(rows) {
+    const change = await askTags(rows);
+    return change && ((one) => changeTags(one, change));
+  },
+  async snooze() {
+    const until = await askSnooze();
+    return until ? (one) => take(one).then(() => snooze(one, until)) : undefined;
+  },
+  async close(rows) {
+    const values = await ask(t("end_many"), {
+      text: t("end_many_text", { count: rows.length }),
+      fields: [dispositionField(rows.filter(({ disposition }) => !disposition))],
+      verb: t("end_many"),
+      danger: true,
+      action() {},
+    });
+    return values && ((one) => close(one, values.disposition));
+  },
+};
+
+/** @param {() => Summary[]} listed @param {() => void} onchange */
+export function bulkBar(listed, onchange) {
+  const selection = new Selection(listed, onchange);
+  const element = h("div", { class: "bar bulk", role: "group", "aria-label": t("selection") });
+
+  /** Rows that failed join the present selection. @param {(typeof PLANS)[string]} plan */
+  const run = (plan) => async () => {
+    const { rows } = selection;
+    const act = await plan(rows);
+    if (!act) return;
+    selection.set([]);
+    const failed = await actOnMany(rows, act);
+    selection.set([...selection.rows, ...failed]);
+  };
+
+  function showActs() {
+    const hasInbox = selection.rows.some((one) => !stageAtDesk(one));
+    openMenu(element.lastElementChild ?? element, [
+      hasInbox && { label: t("assign"), icon: "person", act: run(PLANS.assign) },
+      { label: t("transfer"), icon: "transfer", act: run(PLANS.transfer) },
+      { label: t("tags"), icon: "tag", act: run(PLANS.tag) },
+      { label: t("snooze"), icon: "history", act: run(PLANS.snooze) },
+      { label: t("end_many"), icon: "check", act: run(PLANS.close) },
+    ]);
+  }
+
+  function show() {
+    const count = selection.rows.length;
+    element.hidden = !count;
+    patch(
+      element,
+      count > 0 && [
+        iconButton("close", t("clear_selection"), () => selection.set([])),
+        h("strong", { class: "grow clip", role: "status" }, t("selected_count", { count })),
+        Object.assign(button(t("actions"), showActs, { look: "primary", keys: "Alt+X" }), { ariaHasPopup: "menu" }),
+      ],
+    );
+  }
+
+  return { element, selection, show };
+}

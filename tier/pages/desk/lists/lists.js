@@ -1,0 +1,238 @@
+// "Assigned to you" and the inbox, with search, filters, order and selection.
+
+import { arrows, h, patch } from "../../lib/dom.js";
+import { icon } from "../../lib/icons.js";
+import { coalesce } from "../../lib/net.js";
+import { t } from "../../lib/text.js";
+import { attempt, button, iconButton } from "../../lib/ui.js";
+import { arrivals, inboxList, noteInbox } from "../../shell/alerts.js";
+import { avatar, channel, clippedName, period, priority, routeTags } from "../../shell/labels.js";
+import { call, desk, directory, on, QUIET, unlessPassing } from "../../shell/session.js";
+import { callMark, numberOf } from "./call-marks.js";
+import { byWait, leftMark, tagMarks, timeMark } from "./marks.js";
+
+/** The inbox as last read. @type {Page & {count: number, mine: string[], queues: string[]}} */
+export let inbox = { rows: [], next: null, count: 0, mine: [], queues: [] };
+/** The filters stay while the agent visits other screens. @type {Json} */
+let chosen = {};
+
+const isFiltered = () => Object.values(chosen).some(Boolean);
+
+/** @param {string} look @param {string} label @param {Child} content */
+const badge = (look, label, content) =>
+  h("b", { class: look, role: "img", "aria-label": label, title: label }, content);
+
+/** @param {Summary} one */
+function describe(one) {
+  const { unread, unread_notes: notes } = one;
+  return [
+    h("span", "selector", avatar(one), icon("check")),
+    h(
+      "span",
+      "about",
+      h("span", "bar", h("strong", "clip grow", clippedName(one)), timeMark(one)),
+      h(
+        "span",
+        "bar",
+        h("span", { class: "clip grow muted", dir: "auto" }, one.preview || one.subject || numberOf(one)),
+        notes > 0 && badge("count notes", t("unread_notes", { count: notes }), icon("edit")),
+        unread > 0
+          ? badge("count", t("unread", { count: unread }), unread)
+          : arrivals.has(one.id) && h("b", "count", t("new_in_inbox")),
+      ),
+      h(
+        "span",
+        "tags",
+        channel(one.channel),
+        routeTags(one),
+        priority(one.priority),
+        one.stage === "wrapping"
+          ? h("span", "tag warm", t("stage.wrapping"))
+          : (callMark(one) ?? leftMark(one) ?? (one.idle && !one.snoozed_until && h("span", "tag", t("awaiting")))),
+        tagMarks(one, 1),
+      ),
+    ),
+  ];
+}
+
+/** Rows keep their former order, and new ones follow. @param {Summary[]} rows @param {Summary[]} former */
+function inFormerOrder(rows, former) {
+  const places = new Map(former.map(({ id }, at) => [id, at]));
+  const place = (/** @type {Summary} */ { id }) => places.get(id) ?? former.length;
+  return rows.toSorted((one, other) => place(one) - place(other));
+}
+
+/** @param {() => string} selected @param {(id: string) => void} open @param {AbortSignal} signal */
+export function lists(selected, open, signal) {
+  /** @type {Page["next"]} */
+  let after = null;
+  /** The rows of both lists, as they stand on the screen. @type {Summary[]} */
+  let shown = [];
+  let isPointedAt = false;
+  /** @type {ReturnType<typeof import("./filters.js").filterFields> | undefined} */
+  let filters;
+  /** @type {ReturnType<typeof import("./bulk-bar.js").bulkBar> | undefined} */
+  let bulk;
+  const search = h("input", {
+    type: "search",
+    value: chosen.search,
+    placeholder: t("search"),
+    "aria-label": t("search_contacts"),
+    "aria-keyshortcuts": "Alt+K",
+  });
+  const toggle = iconButton("filter", t("filters"), () => unfold(toggle.ariaExpanded !== "true"));
+  const begin = iconButton("edit", t("new_conversation"), async () =>
+    (await import("../actions/outbound.js")).reachOut(),
+  );
+  const bar = h("div", "bar", search, toggle, begin);
+  const both = h("div", "scroll");
+
+  /** @param {boolean} isShown */
+  async function unfold(isShown) {
+    toggle.ariaExpanded = String(isShown);
+    if (isShown) {
+      const { filterFields } = await import("./filters.js");
+      filters ??= filterFields(chosen);
+      bar.after(filters.element);
+    } else filters?.element.remove();
+  }
+
+  /** @param {(selection: import("./bulk.js").Selection) => void} change */
+  const select = (change) =>
+    attempt(async () => {
+      const { bulkBar } = await import("./bulk-bar.js");
+      bulk ??= bulkBar(() => shown, show);
+      bar.before(bulk.element);
+      change(bulk.selection);
+    });
+
+  /** @param {MouseEvent} event @param {string} id */
+  function click({ target, ctrlKey, metaKey, shiftKey }, id) {
+    const isOnSelector = target instanceof Element && target.closest(".selector");
+    if (isOnSelector || ctrlKey || metaKey || shiftKey) select((selection) => selection.toggle(id, shiftKey));
+    else open(id);
+  }
+
+  /** @param {KeyboardEvent} event @param {string} id @param {Summary[]} rows of its list */
+  function press(event, id, rows) {
+    const key = `${event.ctrlKey || event.metaKey ? "Control+" : ""}${event.key.toLowerCase()}`;
+    if (event.altKey) return;
+    if (key === "enter" || key === " ") open(id);
+    else if (key === "x") select((selection) => selection.toggle(id, event.shiftKey));
+    else if (key === "Control+a") select((selection) => selection.set(rows));
+    else if (key === "escape") bulk?.selection.set([]);
+    else return;
+    event.preventDefault();
+  }
+
+  /** @param {TextKey} name @param {Summary[]} rows @param {number} count @param {string} keys @param {string} none */
+  function section(name, rows, count, keys, none) {
+    const focused = document.activeElement?.getAttribute("data-item");
+    const stop = rows.find(({ id }) => id === focused) ?? rows.find(({ id }) => id === selected()) ?? rows[0];
+    const item = (/** @type {Summary} */ one) =>
+      h(
+        "div",
+        {
+          role: "option",
+          key: one.id,
+          class: `item ${one.unread || arrivals.has(one.id) ? "unread" : ""} ${one.snoozed_until ? "snoozed" : ""}`,
+          "data-item": one.id,
+          "aria-selected": one.id === selected(),
+          "aria-checked": bar.hidden ? bulk?.selection.has(one.id) : null,
+          tabindex: one === stop ? 0 : -1,
+          "aria-keyshortcuts": (one === stop && keys) || null,
+          onclick: (event) => click(event, one.id),
+          onfocus: () => queueMicrotask(show),
+          onkeydown: (event) => press(event, one.id, rows),
+        },
+        describe(one),
+      );
+    return h(
+      "section",
+      { key: name },
+      h("h2", {}, t(name), " ", h("span", "tag", count)),
+      rows.length
+        ? h("div", { role: "listbox", "aria-label": t(name), onkeydown: arrows }, rows.map(item))
+        : h("p", "none", isFiltered() ? t("no_match") : none),
+    );
+  }
+
+  /** No row moves under the pointer or the keys. @param {Summary[]} rows */
+  function arranged(rows) {
+    const sorted = chosen.order ? rows : byWait(rows);
+    return isPointedAt || both.contains(document.activeElement) ? inFormerOrder(sorted, shown) : sorted;
+  }
+
+  function show() {
+    const mine = arranged(
+      isFiltered() ? inbox.mine.flatMap((id) => desk.work.filter((one) => one.id === id)) : desk.work,
+    );
+    const waiting = arranged(inbox.rows.filter((one) => !desk.work.some(({ id }) => id === one.id)));
+    const isElsewhere = QUIET.includes(desk.status) && inbox.mine.length > 0;
+    const noWork = isElsewhere ? t("work_elsewhere") : desk.at ? t("no_work") : "";
+    shown = [...mine, ...waiting];
+    arrivals.delete(selected());
+    bulk?.show();
+    bar.hidden = Boolean(bulk?.selection.rows.length);
+    toggle.classList.toggle("active", isFiltered());
+    patch(
+      both,
+      section("assigned_to_you", mine, isElsewhere ? inbox.mine.length : desk.work.length, "Alt+J", noWork),
+      section("inbox", waiting, inbox.count, "Alt+B", t("inbox_empty")),
+      h(
+        "div",
+        "buttons",
+        after && button(t("first_page"), () => turn(null)),
+        inbox.next && button(t("next_page"), () => turn(inbox.next)),
+      ),
+    );
+  }
+
+  const load = coalesce(async () => {
+    const isPart = isFiltered() || after;
+    inbox = await call("conversations/inbox", {
+      filter: { ...chosen, ...period(chosen), newest_first: chosen.order === "newest", after },
+    });
+    if (signal.aborted) return;
+    inboxList.isWhole = !isPart && !inbox.next;
+    if (inboxList.isWhole) noteInbox(inbox);
+    show();
+  });
+  const refresh = () => attempt(() => load().catch(unlessPassing));
+
+  /** @param {Page["next"]} position */
+  function turn(position) {
+    after = position;
+    chosen = { ...chosen, ...filters?.read(), search: search.value.trim() };
+    return refresh();
+  }
+
+  function showDirectory() {
+    filters?.refresh();
+    begin.hidden = directory.apps.length === 0;
+  }
+
+  /** @param {Event} event */
+  function followPointer({ type, target }) {
+    isPointedAt = type === "pointermove" && both.contains(/** @type {Node} */ (target));
+  }
+
+  showDirectory();
+  on(["directory"], showDirectory, signal);
+  on(["inbox", "directory"], refresh, signal);
+  on(["desk"], () => (isFiltered() || QUIET.includes(desk.status)) && refresh(), signal);
+  on(["desk", "second", "arrivals"], show, signal);
+  // A pointer that rests on the list while the agent types holds nothing.
+  for (const sign of ["pointermove", "keydown"]) addEventListener(sign, followPointer, { signal });
+  both.onpointerleave = followPointer;
+  signal.addEventListener("abort", () => {
+    inboxList.isWhole = false;
+  });
+  attempt(() => unfold(isFiltered()));
+  refresh();
+  const tools = h("div", { class: "finder", oninput: () => turn(null) }, bar);
+  return {
+    element: h("section", { class: "lists", tabindex: -1, "aria-label": t("conversations") }, tools, both),
+    show,
+  };
+}

@@ -1,0 +1,76 @@
+// One conversation away from the desk: live or ended, under a link that stays valid.
+
+import { block } from "../desk/actions/block.js";
+import { openMenu } from "../desk/actions/menu.js";
+import { redact, selectedPassage } from "../desk/actions/redact.js";
+import { editTags } from "../desk/actions/tags.js";
+import { Reader } from "../desk/conversation/reader.js";
+import { mentionedIn, offerColleagues } from "../desk/editor/typing-aids.js";
+import { ask } from "../lib/dialog.js";
+import { h, patch } from "../lib/dom.js";
+import { field } from "../lib/form.js";
+import { randomId } from "../lib/net.js";
+import { t } from "../lib/text.js";
+import { iconButton } from "../lib/ui.js";
+import { call, directory, navigate, url } from "../shell/session.js";
+import { markWords } from "./found.js";
+import { changePriority, interventions, isRouted } from "./interventions.js";
+
+/** @param {string} conversation */
+function addNote(conversation) {
+  const id = randomId();
+  const asked = ask(t("note"), {
+    fields: [field("text", { type: "textarea", required: true, hint: t("note_mentions_hint") })],
+    action: ({ text }) =>
+      call("conversations/send", { conversation, id, text, note: true, mentions: mentionedIn(text) }),
+  });
+  if (document.activeElement instanceof HTMLTextAreaElement) offerColleagues(document.activeElement);
+  return asked;
+}
+
+/** A supervisor's rarer acts. @param {Element} anchor @param {Summary} one @param {Reader} reader */
+function showMore(anchor, one, reader) {
+  const passage = selectedPassage(reader);
+  openMenu(anchor, [
+    { label: t("tags"), icon: "tag", act: () => editTags(one) },
+    isRouted(one) && !one.owner && { label: t("priority"), icon: "flag", act: () => changePriority(one) },
+    directory.has_manual_rules && { label: t("run_rule"), icon: "next", act: () => reader.runRule() },
+    { label: t(passage ? "redact_selection" : "redact_message"), icon: "bin", act: () => redact(reader, passage) },
+    { label: t("block_customer"), icon: "block", act: () => block(one) },
+  ]);
+}
+
+/**
+ * @param {HTMLElement} element @param {string} conversation
+ * @param {{back: string, words?: string}} list the address of the way back, and the words that were searched there
+ * @param {AbortSignal} signal
+ */
+export function showConversation(element, conversation, { back, words = "" }, signal) {
+  const reader = new Reader(conversation, signal);
+  const mark = markWords(reader.thread, words, signal);
+  const supervises = directory.user.role !== "agent";
+  const download = () => h("a", { href: url("/api/download/transcript", { conversation }), download: true }).click();
+
+  /** @param {Summary} one */
+  function actions(one) {
+    const transcript = iconButton("download", t("download"), download);
+    if (!supervises) return [iconButton("tag", t("tags"), () => editTags(one)), transcript];
+    const more = iconButton(
+      "more",
+      t("more_acts"),
+      () => showMore(reader.actions.lastElementChild ?? element, one, reader),
+      "Alt+X",
+    );
+    more.ariaHasPopup = "menu";
+    const note = iconButton("edit", t("note"), () => addNote(conversation), "Alt+O");
+    return [interventions(one, "shrinks"), note, transcript, more];
+  }
+
+  reader.onchange = () => {
+    patch(reader.actions, reader.news && actions(reader.news.summary));
+    mark(reader.news?.messages ?? []);
+  };
+  reader.before.append(iconButton("back", t("back"), () => navigate(back)));
+  element.className = "stage";
+  element.append(h("h1", "unseen", t("conversation")), reader.element);
+}

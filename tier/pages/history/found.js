@@ -1,0 +1,41 @@
+// Marks the words of a search in a thread, without changing its elements.
+
+import { fold } from "../lib/text.js";
+
+const WORD = /[\p{L}\p{N}\p{M}]+/gu;
+
+/** @param {string} text */
+const wordsOf = (text) => (text.match(WORD) ?? []).map(fold);
+
+/** @param {Element} bubble @param {Set<string>} wanted */
+function* rangesIn(bubble, wanted) {
+  const texts = document.createTreeWalker(bubble, NodeFilter.SHOW_TEXT);
+  for (let node = texts.nextNode(); node; node = texts.nextNode()) {
+    for (const { 0: word, index } of node.nodeValue?.matchAll(WORD) ?? []) {
+      if (!wanted.has(fold(word))) continue;
+      const range = new Range();
+      range.setStart(node, index);
+      range.setEnd(node, index + word.length);
+      yield range;
+    }
+  }
+}
+
+/**
+ * Gives the function to call with each news. The thread opens at the first message that has one of the words.
+ * @param {import("../lib/messages/thread.js").Thread} thread @param {string} search @param {AbortSignal} signal
+ */
+export function markWords(thread, search, signal) {
+  const wanted = new Set(wordsOf(search));
+  let isPlaced = false;
+  signal.addEventListener("abort", () => CSS.highlights?.delete("found"));
+  return (/** @type {Message[]} */ messages) => {
+    if (!wanted.size) return;
+    const ranges = [...thread.log.querySelectorAll(".bubble")].flatMap((bubble) => [...rangesIn(bubble, wanted)]);
+    CSS.highlights?.set("found", new Highlight(...ranges));
+    const first = messages.find(({ event, text }) => !event && wordsOf(text).some((word) => wanted.has(word)));
+    if (!first || isPlaced) return;
+    isPlaced = true;
+    thread.beginAt(first.number);
+  };
+}

@@ -1,0 +1,22 @@
+// The link from History to the messages that were set aside.
+
+import { h } from "../../lib/dom.js";
+import { addTexts, number, t } from "../../lib/text.js";
+import { attempt } from "../../lib/ui.js";
+import { call, directory, unlessPassing, url } from "../../shell/session.js";
+
+/** Adds the link after an element, if the user may see the list and it is not empty. @param {HTMLElement} element */
+export function addSetAsideLink(element) {
+  const { role, queues } = directory.user;
+  if (role === "agent" || queues.length > 0) return;
+
+  async function add() {
+    const { count } = await call("set-aside/count");
+    if (count === 0) return;
+    await addTexts("set-aside");
+    const label = t("set_aside_link", { count: number(count) });
+    element.after(h("a", { class: "button", href: url("/history/set-aside") }, label));
+  }
+
+  attempt(() => add().catch(unlessPassing));
+}

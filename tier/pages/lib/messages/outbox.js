@@ -1,0 +1,69 @@
+// Messages on their way: sent one by one with their ids until the server has them. Texts survive a reload, and a lost file
+// is named.
+
+import { backOff, coalesce, Problem, randomId, sleep } from "../net.js";
+import { inTab } from "../storage.js";
+import { namesOf, Upload } from "./upload.js";
+
+/** A file cannot be stored in the tab. Its name can, and its token once the server has it. @param {Outgoing} message */
+const storable = ({ files, upload, ...message }) =>
+  upload ? { ...message, former: { names: namesOf(upload.files), tokens: upload.next ? [] : upload.tokens } } : message;
+
+/**
+ * @param {string} key its name in the storage
+ * @param {object} on
+ * @param {(upload: Upload, file: File, message: Outgoing) => Promise<void>} on.upload
+ * @param {(message: Omit<Outgoing, "files" | "upload" | "former"> & {uploads: string[]}) => Promise<unknown>} on.send
+ * @param {(message: Outgoing, problem: Problem) => void} on.refused
+ * @param {(problem: Problem) => void} [on.delayed]
+ */
+export function outbox(key, on) {
+  /** @type {Outgoing[]} */
+  const waiting = inTab.get(key) ?? [];
+  const save = () =>
+    inTab.set(key, waiting.length && waiting.filter(({ upload }) => !upload?.isCancelled).map(storable));
+
+  /** @param {Outgoing} message */
+  async function deliver({ files, upload, former, ...message }) {
+    if (former && !former.tokens.length) throw new Problem({ reason: "FILE_LOST", about: former.names }, 400);
+    for (let attempt = 0; !upload?.isCancelled; attempt++) {
+      try {
+        while (upload?.next) await on.upload(upload, upload.next, message).then(save);
+        return await on.send({ ...message, uploads: (upload ?? former)?.tokens ?? [] });
+      } catch (error) {
+        if (upload?.isCancelled) break;
+        const problem = Problem.of(error);
+        if (!problem.passing) throw problem;
+        on.delayed?.(problem);
+        await sleep(problem.waitMs || backOff(attempt));
+      }
+    }
+    // Its text goes back into the draft.
+    if (message.text) throw new Problem({ reason: "CANCELLED" }, 400);
+  }
+
+  const drain = coalesce(async () => {
+    while (waiting.length) {
+      await deliver(waiting[0]).catch((error) => on.refused(waiting[0], Problem.of(error)));
+      waiting.shift();
+      save();
+    }
+  });
+  queueMicrotask(drain);
+
+  return {
+    waiting,
+    /** @param {Omit<Outgoing, "id">} content */
+    add(content) {
+      const message = {
+        ...content,
+        id: randomId(),
+        upload: content.files?.length ? new Upload(content.files) : undefined,
+      };
+      waiting.push(message);
+      save();
+      drain();
+      return message;
+    },
+  };
+}

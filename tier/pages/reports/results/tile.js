@@ -1,0 +1,89 @@
+// One report within a dashboard, or alone: its figures, chart or table, and what must be said about them.
+
+import { dialog } from "../../lib/dialog.js";
+import { h } from "../../lib/dom.js";
+import { Problem } from "../../lib/net.js";
+import { number, t } from "../../lib/text.js";
+import { button, explain, iconButton, once } from "../../lib/ui.js";
+import { download } from "../download.js";
+import { dimensionOf, measureOf } from "../library.js";
+import { filterText } from "../toolbar/filters.js";
+import { formula, isEmpty, keyFigures } from "./figures.js";
+import { plots } from "./plots.js";
+import { answerTable } from "./table.js";
+
+const TILE = { rows: 10, heightPx: 210 };
+const ALONE = { rows: 50, heightPx: 320 };
+
+/** @param {string} title @param {Api.ReportQuestion} question */
+function showFormulas(title, { measures, time }) {
+  const pairs = measures.map((one) => [h("dt", {}, measureOf(one).title), h("dd", {}, formula(one, time))]);
+  dialog(t("reports_formulas_of", { name: title }), h("dl", { class: "formulas", tabindex: 0 }, pairs), "wide");
+}
+
+/** @param {ReportTile} tile @param {AnsweredReport} result @param {boolean} isAlone */
+function figures({ title, report }, result, isAlone) {
+  const { answer } = result;
+  const { rows, heightPx } = isAlone ? ALONE : TILE;
+  if (report.chart === "figures" || !answer.groupings.length) return keyFigures(result);
+  if (isEmpty(answer) || !answer.rows.length) return h("p", "none", t("reports_empty"));
+  if (report.chart === "table") return answerTable(title, result, rows);
+  return [plots(title, report.chart, result, heightPx), isAlone && answerTable(title, result, rows)];
+}
+
+/** @param {OneReport} report @param {AnsweredReport} result */
+function remarks(report, { answer, unfiltered, rows_left_out }) {
+  const names = unfiltered.map((one) => dimensionOf(one).title).join(", ");
+  return [
+    report.filters.length > 0 &&
+      h(
+        "p",
+        "tags",
+        report.filters.map((one) => h("span", "tag", h("span", "clip", filterText(one, answer.period.zone)))),
+      ),
+    names && h("small", "remark", t("reports_unfiltered", { names })),
+    rows_left_out > 0 && h("small", {}, t("reports_left_out", { count: number(rows_left_out) })),
+    answer.is_cut && h("small", "remark", t("reports_cut")),
+  ];
+}
+
+/** @param {string} title @param {ReportResult | undefined} result @param {boolean} isAlone */
+function usualTools(title, result, isAlone) {
+  if (!result || "refusal" in result) return null;
+  const { question, answer } = result;
+  const save = () => download(title, { question }, answer.former?.period);
+  if (isAlone)
+    return [
+      button(t("reports_formulas"), () => showFormulas(title, question)),
+      button(t("download"), save, { icon: "download" }),
+    ];
+  const label = t("reports_formulas_of", { name: title });
+  const formulas = {
+    type: "button",
+    class: "icon sign",
+    title: label,
+    onclick: once(() => showFormulas(title, question)),
+  };
+  return [
+    h("button", formulas, h("span", {}, label)),
+    iconButton("download", t("reports_download_name", { name: title }), save),
+  ];
+}
+
+/**
+ * @param {ReportTile} tile @param {ReportResult | undefined} result none while it is asked
+ * @param {{isAlone?: boolean, tools?: Child, attributes?: object}} options an editor has tools and attributes of its own
+ */
+export function tileView(tile, result, { isAlone = false, tools, attributes }) {
+  const { title, report, width } = tile;
+  let body;
+  if (!result) body = h("div", "awaited");
+  else if ("refusal" in result) body = h("p", "none bad", explain(new Problem(result.refusal)));
+  else body = [figures(tile, result, isAlone), remarks(report, result)];
+  return h(
+    "section",
+    { ...attributes, class: `card report-tile ${width} shows-${report.chart}`, "aria-label": title },
+    h("div", "bar", h("h2", isAlone ? "unseen" : "grow", title), tools ?? usualTools(title, result, isAlone)),
+    body,
+  );
+}

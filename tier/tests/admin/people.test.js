@@ -1,0 +1,344 @@
+// People, queues' members, long lists, the first steps and the audit log.
+
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { describe, it } from "node:test";
+import { staff as sentences } from "../../pages/texts/audit-en.js";
+import {
+  assertAccessible,
+  button,
+  fill,
+  needsBrowser,
+  newPage,
+  press,
+  see,
+  submit,
+} from "../harness/browser/browser.js";
+import { company, PASSWORD, request, setUp, signIn, user } from "../harness/company.js";
+import { addPeople, addQueues } from "../harness/people.js";
+import { ROOT, until } from "../harness/processes.js";
+import { sharedAccount } from "../harness/suite.js";
+
+const row = (page, name) => page.getByRole("row", { name });
+const go = (page, name) => page.getByRole("link", { name, exact: true }).click();
+const names = (page) => page.locator("td.tick + td").evaluateAll((all) => all.map((one) => one.firstChild.textContent));
+const shows = (page, wanted) => until(async () => String(await names(page)) === String(wanted));
+const agentsOf = async ({ admin }) => (await admin.call("Admin/ListAgents", { limit: 1000 })).agents;
+const address = (name) => `${name}@${crypto.randomUUID().slice(0, 8)}.example`;
+
+it("each audited call has its sentence", () => {
+  const table = readFileSync(`${ROOT}docs/reference/access.md`, "utf8");
+  const actions = [...table.matchAll(/^\| `(?:GET|POST) \/api\/(\S+)` \|.* yes \|$/gm)].map(([, action]) => action);
+  assert.ok(actions.length > 50);
+  assert.deepEqual(
+    actions.filter((action) => !sentences[`act.${action}`]),
+    [],
+  );
+});
+
+describe("people", () => {
+  const account = sharedAccount();
+
+  it("one form makes a person, who chooses a password by the link and has a desk", needsBrowser, async () => {
+    const [firm, email] = [await company(account), address("nuria")];
+    const page = await firm.admin.page("/admin/users");
+    const dialog = page.getByRole("dialog");
+    await button(page, "New person").waitFor();
+    await page.keyboard.press("Alt+N");
+    await press(dialog, "Add");
+    await fill(dialog, { Name: "Nuria Gil", "E-mail": email, Billing: true, Skill: "es", "Level, 1 to 100": "80" });
+    await fill(dialog, { "Language of mails": "Español", "Show name for customers, capacity and channels": true });
+    await fill(dialog, { "Name for customers": "Nuria" });
+    await assertAccessible(page);
+    await press(dialog, "Save");
+    const field = page.getByRole("textbox", { name: "Nuria Gil" });
+    const link = await field.inputValue();
+    await assertAccessible(page);
+    assert.equal(await field.evaluate((input) => input.scrollLeft), 0, "the link's beginning shows");
+    await press(dialog, "Close");
+    await row(page, /Nuria Gil.*Agent Billing Invited/).waitFor();
+    const [{ settings, skills }, ...others] = await agentsOf(firm);
+    assert.deepEqual(
+      [settings.name, settings.queues, skills, others],
+      ["Nuria", [firm.billing], [{ name: "es", level: 80 }], []],
+    );
+
+    const nuria = await newPage();
+    await nuria.goto(link);
+    await see(nuria, "Te damos la bienvenida, Nuria Gil");
+    await assertAccessible(nuria);
+    await nuria.keyboard.type(`${PASSWORD}\n`);
+    await nuria.getByLabel("Presencia").waitFor();
+    await nuria.goto(link);
+    await see(nuria, "ya se usó o ha caducado");
+    await press(nuria, "¿Has olvidado tu contraseña?");
+    await see(nuria, "Pide a un administrador");
+    assert.equal((await firm.admin.call("people", { filter: { search: email } })).rows[0].state, "active");
+  });
+
+  it("a half-done save is mended by the next, and a refused one leaves nothing", async () => {
+    const [firm, email] = [await company(account), address("ana")];
+    const save = (more, desk) =>
+      firm.admin.call("people/save", {
+        user: { name: "Ana", email },
+        desk: { name: "Ana", queues: [firm.support], ...desk },
+        ...more,
+      });
+    await assert.rejects(save({ password: "short" }), { code: "short_password" });
+    await assert.rejects(save({ user: { name: "Ana", email: "admin@example.com" } }), { code: "email_taken" });
+    assert.deepEqual(await agentsOf(firm), []);
+    await assert.rejects(save({}, { skills: [{ name: "es", level: 0 }] }), { status: 400 });
+    const [half] = await agentsOf(firm);
+    const { id } = await save();
+    await assert.rejects(save(), { code: "email_taken" });
+    assert.equal((await firm.admin.call("people/get", { id })).user.agent, half.id);
+    assert.equal((await agentsOf(firm)).length, 1);
+    await save({ user: { name: "Ana", email: address("namesake") } });
+    assert.equal((await agentsOf(firm)).length, 2);
+    await save({ user: { id, name: "Ana", email, role: "supervisor" }, desk: null });
+    assert.ok((await agentsOf(firm)).every((agent) => agent.id !== half.id));
+  });
+
+  it("an agent of another service is listed, keeps its other settings, and gets a sign-in", needsBrowser, async () => {
+    const [firm, email] = [await company(account), address("remote")];
+    const caps = [{ channel: "CHANNEL_CHAT", conversations: 2 }];
+    await firm.admin.call("Admin/CreateAgent", { settings: { name: "Remote", caps, channels: ["CHANNEL_CHAT"] } });
+    await firm.admin.call("Admin/CreateAgent", { settings: { name: "Spare" } });
+    await until(async () => (await firm.admin.call("agents")).length === 2);
+    const page = await firm.admin.page("/admin/agents");
+    await press(row(page, "Spare"), "Delete");
+    await submit(page, {}, "Delete");
+    await press(row(page, /Remote.*No sign-in/), "Edit");
+    await submit(page, { Support: true });
+    await press(row(page, /Remote Support No sign-in/), "Edit");
+    await page.getByRole("textbox", { name: "E-mail" }).fill(email);
+    await page.keyboard.press("Tab");
+    await submit(page, { Password: PASSWORD });
+    await row(page, /Remote .* Agent Support Never signed in/).waitFor();
+    const [{ settings }, ...others] = await agentsOf(firm);
+    assert.deepEqual([settings.caps, settings.channels, others], [caps, ["CHANNEL_CHAT"], []]);
+    await signIn(account.web, "password", { email, password: PASSWORD });
+  });
+
+  it("the list pages, sorts, searches and filters, and changes all that it finds", needsBrowser, async () => {
+    const firm = await company(account);
+    const queues = await addQueues(firm.admin, 58);
+    const people = await addPeople(firm.admin, 60, (at) => (at < 2 ? [queues.get("Rentals 3")] : []));
+    const page = await firm.admin.page("/admin/people");
+    const [search, dialog] = [page.getByRole("searchbox", { name: "Search", exact: true }), page.getByRole("dialog")];
+    await see(page, "1–50 of 61");
+    await press(page, "Next page");
+    await see(page, "51–61 of 61");
+    await press(page, "Sort by Name");
+    await until(async () => (await names(page))[0].startsWith("Tere"));
+    await press(page, "Sort by Name");
+    for (const [typed, found] of [
+      [people[41].email, [people[41].name]],
+      ["rentals", [people[0].name, people[1].name]],
+      ["EMILE rossi", ["Émile Rossi 5"]],
+    ]) {
+      await search.fill(typed);
+      await shows(page, found);
+    }
+    await page.reload();
+    await shows(page, ["Émile Rossi 5"]);
+
+    await search.fill("");
+    await see(page, "1–50 of 61");
+    await fill(page, { "Filter by sign-in": "Never signed in" });
+    await see(page, "1–50 of 60");
+    await page.getByLabel("Select this page").check();
+    await press(page, "Select all 60");
+    await see(page, "Selected: 60");
+    await assertAccessible(page);
+    await press(page, "Add to queues");
+    const offered = await dialog.locator(".choices label").allTextContents();
+    assert.deepEqual([offered.length, ...offered.slice(0, 3)], [60, "Billing", "Invoices 1", "Invoices 2"]);
+    await page.keyboard.type("orders 1\ntrade 2\n");
+    await assertAccessible(page);
+    await page.keyboard.press("Enter");
+    await see(page, "Done: 60.");
+    const wanted = [queues.get("Orders 1"), queues.get("Trade 2")];
+    assert.ok((await agentsOf(firm)).every(({ settings }) => wanted.every((id) => settings.queues.includes(id))));
+
+    await page.locator(".selection").waitFor({ state: "detached" });
+    await page.getByLabel("Select this page").check();
+    await press(page.locator(".selection"), "Invite");
+    await button(dialog, "Copy all, with the addresses").waitFor();
+    await press(dialog, "Close");
+    await see(page, "1–10 of 10");
+
+    await fill(page, { "Filter by sign-in": "Any sign-in", "Filter by queue": "Rentals 3" });
+    await shows(page, [people[0].name, people[1].name]);
+    await search.focus();
+    for (const key of ["ArrowDown", "Space", "ArrowDown", "Space"]) await page.keyboard.press(key);
+    await press(page, "Set role");
+    await submit(page, { Role: "Supervisor" });
+    await row(page, /Ben Okafor 2.*Supervisor/).waitFor();
+    await page.getByLabel("Ben Okafor 2: select").check();
+    await press(page, "Disable");
+    await submit(page, {}, "Disable");
+    await row(page, /Ben Okafor 2.*Disabled/).waitFor();
+    await page.getByLabel("Ana Ruiz 1: select").press("Enter");
+    await page.getByRole("dialog", { name: "Ana Ruiz 1" }).waitFor();
+    await page.keyboard.press("Escape");
+    await page.setViewportSize({ width: 390, height: 800 });
+    await assertAccessible(page);
+  });
+
+  it("a change in bulk names whom it leaves out, and never locks its administrator out", async () => {
+    const firm = await company(account);
+    const { id: agent } = await firm.admin.call("Admin/CreateAgent", { settings: { name: "Remote" } });
+    const [{ id }] = await addPeople(firm.admin, 1);
+    const all = await until(async () => {
+      const found = await firm.admin.call("people/names");
+      return found.length === 3 && found.map((one) => one.id);
+    });
+    const leftOut = await firm.admin.call("people/disable", { people: all });
+    assert.deepEqual(leftOut.map(({ name, refusal }) => `${name} ${refusal.code}`).sort(), [
+      "Admin own_user",
+      "Remote no_sign_in",
+    ]);
+    assert.equal((await firm.admin.call("people/invite", { people: [id] }))[0].refusal.code, "person_disabled");
+    assert.deepEqual(await firm.admin.call("people/enable", { people: [id] }), []);
+    const tooMany = Array.from({ length: 51 }, (_, at) => `${at}`);
+    await assert.rejects(firm.admin.call("people/enable", { people: tooMany }), { code: "too_many" });
+
+    const stranger = await company(await setUp(account.web, await account.cluster.link(), address("stranger")));
+    for (const call of ["people/disable", "people/reset", "people/join"]) {
+      await assert.rejects(stranger.admin.call(call, { people: [id] }), { reason: "UNKNOWN" });
+      await assert.rejects(stranger.admin.call(call, { people: [agent] }), { reason: "FORBIDDEN" });
+    }
+    const { names } = await stranger.admin.call("audit");
+    assert.deepEqual([names[id], names[agent]], [undefined, undefined]);
+  });
+
+  it("a queue lists its members and takes many at once", needsBrowser, async () => {
+    const firm = await company(account);
+    await addPeople(firm.admin, 40);
+    const page = await firm.admin.page("/admin/queues");
+    await go(row(page, "Billing"), "0 members");
+    await see(page, "no members yet");
+    await press(page, "Add people");
+    await page.getByRole("dialog").waitFor();
+    await page.keyboard.type("admin@\n.example");
+    await press(page, "Select all 40");
+    await assertAccessible(page);
+    // The administrator gains a desk, so the page loads anew.
+    await Promise.all([page.waitForEvent("load"), press(page.getByRole("dialog"), "Add")]);
+    await see(page, "1–41 of 41");
+    await page.getByLabel("Admin: select").check();
+    await press(page, "Remove from this queue");
+    await see(page, "1–40 of 40");
+    await assertAccessible(page);
+    await go(page, "All queues");
+    await row(page, /Billing 40 members/).waitFor();
+  });
+
+  it("queues are made many at once, told apart, and shown under their schedule", needsBrowser, async () => {
+    const firm = await company(account);
+    await firm.admin.call("Admin/CreateQueue", { settings: { name: "Billing" } });
+    const page = await firm.admin.page("/admin/hours");
+    await press(page, "New schedule");
+    await submit(page, { Name: "Office", "Search: Time zone": "madr" });
+    await see(row(page, "Office Europe/Madrid"), "No queue yet");
+    await go(page, "Queues");
+    await press(page, "New queue");
+    await fill(page.getByRole("dialog"), { Name: "SUPPORT" });
+    await press(page, "Save");
+    await see(page, "This name is in use");
+    await press(page, "Cancel");
+    await press(page, "Several queues");
+    await submit(page, { Names: "Zone 10\n\n Zone 9 \nsupport\nzone 9" }, "Create");
+    await see(page, "New queues: 2. Existing already: 2.");
+    await shows(page, ["Billing #2", "Billing #3", "Support", "Zone 9", "Zone 10"]);
+    await press(page, "Sort by Wrap-up time");
+    await shows(page, ["Billing #2", "Billing #3", "Zone 9", "Zone 10", "Support"]);
+    await page.getByLabel("Zone 9: select").check();
+    await page.getByLabel("Support: select").click({ modifiers: ["Shift"] });
+    await press(page, "Opening hours");
+    await submit(page, { "Opening hours": "Office" });
+    await see(page, "Done: 3.");
+    await page.getByRole("searchbox").fill("office zone");
+    await shows(page, ["Zone 9", "Zone 10"]);
+    await assertAccessible(page);
+    await go(page, "Opening hours");
+    await row(page, /Office.*Support Zone 9 Zone 10/).waitFor();
+    await go(page, "Queues");
+    await page.getByRole("searchbox").fill("zone");
+    await shows(page, ["Zone 9", "Zone 10"]);
+    await page.getByLabel("Select this page").check();
+    await press(page.locator(".selection"), "Delete");
+    await press(page.getByRole("dialog"), "Delete");
+    await see(page, "Nothing matches.");
+    await go(page, "People");
+    await fill(page, { "Filter by queue": "Billing #3" });
+  });
+
+  it("an empty domain shows the next step until its first conversation", needsBrowser, async () => {
+    const { id: domain } = await user(account, "").call("Admin/CreateDomain", { settings: { name: "Empty" } });
+    const admin = user(account, domain);
+    const page = await admin.page("/");
+    const next = (step) => page.locator("[aria-current=step]").getByText(step).waitFor();
+    await next("Make a queue");
+    await assertAccessible(page);
+    await press(page, "New queue");
+    await submit(page, { Name: "Sales" });
+    await go(page, "Put people in it");
+    await press(page, "New person");
+    await submit(page, { Name: "Eva", "E-mail": address("eva"), Password: PASSWORD, Sales: true });
+    await next("Open a way to reach you");
+
+    const firm = await company(account);
+    await addPeople(firm.admin, 1, () => [firm.support]);
+    const app = await firm.app();
+    const other = await firm.admin.page("/admin/touchpoints");
+    await other.getByRole("link", { name: "Have a first chat" }).waitFor();
+    await app.begin("Carla", "Hello");
+    await other.getByRole("region", { name: "First steps" }).waitFor({ state: "detached" });
+  });
+
+  it("the audit log links a close to its conversation", needsBrowser, async () => {
+    const firm = await company(account);
+    await (await firm.app()).begin("Carla", "Hello");
+    const routed = async () => (await firm.admin.call("live")).conversations.rows.find(({ routing }) => routing);
+    await firm.admin.call("Supervisor/ForceClose", { conversation: (await until(routed)).routing, reason: "spam" });
+    const page = await firm.admin.page("/admin/audit");
+    await go(row(page, /Closed a conversation/), "Conversation");
+    await see(page.getByRole("log"), "Hello");
+  });
+
+  it("the audit log speaks in names, also of deleted things, and filters", needsBrowser, async () => {
+    const firm = await company(account);
+    const { admin } = firm;
+    const { touchpoint } = await firm.app();
+    const [{ settings }] = (await admin.call("Admin/ListTouchpoints")).touchpoints;
+    const bea = await firm.agent("Bea Audit");
+    await admin.call("templates/save", { template: { name: "Farewell", texts: [{ text: "Bye" }] } });
+    await admin.call("templates/delete", (await admin.call("templates"))[0]);
+    await admin.call("Admin/DeleteQueue", { id: firm.billing });
+    const contact = await admin.call("contacts/create", { name: "Xenia Private" });
+    await admin.call("contacts/erase", contact);
+    await request(`${account.web}/sign-in/password`, { email: bea.email, password: "not the password" });
+    await bea.call("me/end-session");
+
+    const page = await admin.page("/admin/audit");
+    for (const entry of [
+      `Changed a touchpoint’s settings ${settings.address} Admin`,
+      "Deleted a template Farewell Admin",
+      "Deleted a queue Billing Admin",
+      "Erased a contact Contact Admin",
+    ])
+      await row(page, entry).waitFor();
+    assert.doesNotMatch(await page.getByRole("table").innerText(), new RegExp(`${touchpoint}|dom_|entrances/|Xenia`));
+    await assertAccessible(page);
+    await press(page, "By person");
+    await page.keyboard.type("bea audit\n");
+    const actions = () => page.locator("td:first-child").allTextContents();
+    await until(async () => String(await actions()) === "Signed out,Sign-in with a password,Sign-in with a password");
+    await row(page, /Bea Audit.*Wrong password/).waitFor();
+    await fill(page, { "Kind of entries": "All but sign-ins" });
+    await see(page, "Nothing matches.");
+    await see(await admin.page("/admin/audit", { locale: "es" }), "Eliminó una plantilla");
+  });
+});

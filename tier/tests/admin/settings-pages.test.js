@@ -1,0 +1,160 @@
+import assert from "node:assert/strict";
+import { describe, it } from "node:test";
+import { assertAccessible, button, fill, needsBrowser, press, see, submit } from "../harness/browser/browser.js";
+import { company } from "../harness/company.js";
+import { until } from "../harness/processes.js";
+import { sharedAccount } from "../harness/suite.js";
+
+/** Gives the pitches that the page has played since the last look. */
+async function listenTo(page) {
+  await page.evaluate(() => {
+    window.tones = [];
+    OscillatorNode.prototype.stop = function () {
+      window.tones.push(this.frequency.value);
+    };
+  });
+  return () => until(() => page.evaluate(() => window.tones.splice(0).join()));
+}
+
+/** The settings that have reached a page through its socket. */
+const knownTo = (page) =>
+  page.evaluate(async () => {
+    const { href } = document.querySelector("link[href$='/shell/session.js']");
+    return (await import(href)).directory.domain.settings;
+  });
+
+const group = (page, name) => page.getByRole("group", { name });
+const shape = (sign) => sign.locator("path").getAttribute("d");
+
+describe("the domain's settings", needsBrowser, () => {
+  const account = sharedAccount();
+
+  async function stored({ domain }) {
+    const page = await fetch(`${account.web}/?domain=${domain}`, { headers: { cookie: account.cookie } });
+    return JSON.parse((await page.text()).match(/id="data">(.*?)<\/script>/)[1]).domain.settings;
+  }
+
+  async function save(page) {
+    const answer = page.waitForResponse(/settings\/save/);
+    await press(page, "Save");
+    assert.equal((await answer).status(), 200);
+  }
+
+  it("each tune has a preview of its own, and an open desk plays the chosen one", async () => {
+    const firm = await company(account);
+    const app = await firm.app({}, firm.offered);
+    const ana = await (await firm.agent("Ana")).page();
+    await ana.getByRole("link", { name: "Desk" }).click();
+    const atDesk = await listenTo(ana);
+    const page = await firm.admin.page("/admin/settings");
+    const inPreview = await listenTo(page);
+    // A tune is dropped if sound takes two seconds to start.
+    await page.clock.setFixedTime(Date.now());
+    await press(page, "Listen: Offer");
+    const heard = new Set([await inPreview()]);
+    for (const tune of ["Rise", "Swing", "Ping", "Doorbell", "Knock", "Alarm", "Harp"]) {
+      await fill(page, { Offer: tune });
+      heard.add(await inPreview());
+    }
+    assert.equal(heard.size, 8);
+    await fill(page, { "New message": "No sound" });
+    await save(page);
+    const sounds = { offered: "harp", assigned: "rise", transferred: "swing", answer: "silent" };
+    assert.deepEqual((await stored(firm)).sounds, sounds);
+    await until(async () => (await knownTo(ana)).sounds.offered === "harp");
+    await app.begin("Carla", "Hello");
+    // An offer rings again and again.
+    const harp = [...heard].at(-1);
+    assert.match(await atDesk(), new RegExp(`^${harp}(,${harp})*$`));
+  });
+
+  it("priorities show the icons of the preview, or numbers", async () => {
+    const firm = await company(account);
+    const routes = [2, 6, 9].map((priority) => ({ field: "plan", value: `${priority}`, priority }));
+    const app = await firm.app({ routes });
+    for (const { value } of routes) await app.begin(`Plan ${value}`, "Hello", { data: { plan: value } });
+    const page = await firm.admin.page("/admin/settings");
+    for (const [level, icon] of [
+      ["9", "The number"],
+      ["5", "Star"],
+    ]) {
+      await press(group(page, "Icons by level"), "Add");
+      await fill(page, { "From level": level, Icon: icon });
+    }
+    const preview = page.getByRole("list", { name: "Signs on the desks" });
+    assert.deepEqual(await preview.getByRole("listitem").allTextContents(), ["1–4", "5–8", "99–255"]);
+    const [flag, star] = await Promise.all([1, 5].map((level) => shape(preview.getByLabel(`Priority ${level}`))));
+    assert.notEqual(flag, star);
+    await assertAccessible(page);
+    await save(page);
+
+    const live = await firm.admin.page("/live");
+    assert.equal(await shape(live.getByLabel("Priority 2")), flag);
+    assert.equal(await shape(live.getByLabel("Priority 6")), star);
+    assert.equal(await live.getByLabel("Priority 9").textContent(), "9");
+    await fill(page, { "Show priorities as numbers": true });
+    await save(page);
+    await see(live.getByLabel("Priority 6"), "6");
+    assert.equal((await stored(firm)).priority_signs.length, 2);
+  });
+
+  it("saves tags, targets and endings, and keeps what it does not show or a colleague has changed", async () => {
+    const firm = await company(account);
+    await firm.admin.call("settings/save", { settings: { reply_target_minutes: { chat: 2, voice: 7 } } });
+    const page = await firm.admin.page("/admin/settings");
+    await fill(page, {
+      "Tags for conversations": "Refund\n\n VIP \nRefund",
+      "Agents see their own ended conversations in History": false,
+      "Warning before that end": "Still there?",
+      "Grace for “thanks, bye”, in seconds": "30",
+    });
+    await fill(group(page, "Reply target"), { Chat: "", "E-mail": "240" });
+    await fill(group(page, "End after silence"), { Chat: "1" });
+    await press(page, "Save");
+    assert.equal(await page.locator("input:invalid").inputValue(), "1");
+    await fill(group(page, "End after silence"), { Chat: "10" });
+
+    await firm.admin.call("settings/save", { settings: { ...(await stored(firm)), country: "PT" } });
+    await until(async () => (await knownTo(page)).country === "PT");
+    const before = await stored(firm);
+    await save(page);
+    assert.deepEqual(await stored(firm), {
+      ...before,
+      tags: ["Refund", "VIP"],
+      own_history: false,
+      reply_target_minutes: { voice: 7, email: 240 },
+      silence_minutes: { chat: 10 },
+      silence_warning: "Still there?",
+      farewell_seconds: 30,
+    });
+    await page.reload();
+    assert.equal(await group(page, "Reply target").getByLabel("E-mail").inputValue(), "240");
+  });
+
+  it("asks before unsaved changes are left behind", async () => {
+    const page = await (await company(account)).admin.page("/admin/settings");
+    await page.getByRole("textbox", { name: "Name", exact: true }).fill("Changed");
+    await page.getByRole("link", { name: "History" }).click();
+    await press(page.getByRole("dialog"), "Leave without saving");
+    await page.waitForURL("**/history?*");
+  });
+
+  it("search in messages says what its index reveals, and is turned on and off", async () => {
+    const firm = await company(account);
+    const page = await firm.admin.page("/admin/settings");
+    await press(page, "Turn on");
+    await see(page.getByRole("dialog"), "which words are equal and how often they occur, but not the words");
+    await submit(page, {}, "Turn on");
+    await button(page, "Turn off").waitFor();
+    assert.equal((await firm.admin.call("search/settings")).is_enabled, true);
+    await page.getByText("being indexed").waitFor({ state: "detached" });
+    await press(page, "Turn off");
+    await submit(page, {}, "Turn off");
+    await button(page, "Turn on").waitFor();
+    assert.equal((await firm.admin.call("search/settings")).is_enabled, false);
+
+    const phone = await firm.admin.page("/admin/settings", { locale: "es", viewport: { width: 390, height: 800 } });
+    await see(phone, "Búsqueda en los mensajes");
+    await assertAccessible(phone);
+  });
+});

@@ -1,0 +1,149 @@
+// The administration of calls: a voice touchpoint's set-up, and the domain's settings.
+
+import assert from "node:assert/strict";
+import { createSocket } from "node:dgram";
+import { once } from "node:events";
+import { describe, it } from "node:test";
+import { assertAccessible, button, fill, needsBrowser, press, see, submit } from "../harness/browser/browser.js";
+import { company, user } from "../harness/company.js";
+import { defer, until } from "../harness/processes.js";
+import { sharedAccount } from "../harness/suite.js";
+
+const SIMULATED = { channel: "voice", connector: "simulated_phone" };
+
+/** An exchange on loopback that gives every request the answer `status`. */
+async function registrar() {
+  const socket = createSocket("udp4").bind(0, "127.0.0.1");
+  await once(socket, "listening");
+  defer(() => socket.close());
+  const exchange = { status: "200 OK", address: `127.0.0.1:${socket.address().port}` };
+  socket.on("message", (request, { port, address }) => {
+    const echoed = `${request}`.split("\r\n").filter((line) => /^(Via|From|To|Call-ID|CSeq|Contact):/.test(line));
+    socket.send([`SIP/2.0 ${exchange.status}`, ...echoed, "Content-Length: 0", "", ""].join("\r\n"), port, address);
+  });
+  return exchange;
+}
+
+/** Tests again after another verdict: a stalled machine makes the exchange late. */
+const tested = (steps, verdict) =>
+  until(async () => {
+    const said = await steps
+      .getByText(/^The test has/)
+      .first()
+      .textContent();
+    if (said.includes(verdict)) return true;
+    await press(steps, "Test");
+  });
+
+async function voiceTouchpoint({ admin, offered }, address) {
+  const { id } = await admin.call("Admin/CreateTouchpoint", {
+    settings: { address, channel: "CHANNEL_VOICE", ...offered },
+  });
+  return id;
+}
+
+describe("the administration of calls", () => {
+  const account = sharedAccount({ args: ["--webhook-networks", "127.0.0.1/32"] });
+  const handlingOf = async ({ admin }) => (await admin.call("Admin/GetDomain")).handling;
+  const enable = ({ admin }, touchpoint, is_enabled = true) =>
+    admin.call("entrances/save", { touchpoint, ...SIMULATED, settings: { is_enabled } });
+
+  it("enabling gives the domain a connect time, beside its other handling", async () => {
+    const firm = await company(account, { handling: { extend_max_ms: 60_000 } });
+    const touchpoint = await voiceTouchpoint(firm, "Line");
+    await enable(firm, touchpoint, false);
+    assert.deepEqual((await handlingOf(firm)).channels, []);
+    await enable(firm, touchpoint);
+    assert.deepEqual(await handlingOf(firm), {
+      channels: [{ channel: "CHANNEL_VOICE", connect_ms: 30_000 }],
+      extend_max_ms: 60_000,
+    });
+  });
+
+  it("a connect time of the domain's own stays, and a domain with external calls gets none", async () => {
+    const channels = [{ channel: "CHANNEL_VOICE", connect_ms: 9000 }];
+    const [own, mixed] = [await company(account, { handling: { channels } }), await company(account)];
+    await voiceTouchpoint(mixed, "External");
+    for (const firm of [own, mixed]) await enable(firm, await voiceTouchpoint(firm, "Line"));
+    assert.deepEqual((await handlingOf(own)).channels, channels);
+    assert.ok(!(await handlingOf(mixed)));
+  });
+
+  it("an exchange at a private address that the operator has not listed is not contacted", async () => {
+    const [firm, exchange] = [await company(account), await registrar()];
+    const strict = await account.cluster.tier();
+    const touchpoint = await voiceTouchpoint(firm, "Line");
+    const settings = { server: exchange.address, user: "100" };
+    await firm.admin.call("entrances/save", { touchpoint, channel: "voice", settings });
+    const { failure } = await user({ ...account, web: strict.web }, firm.domain).call("entrances/test", { touchpoint });
+    assert.equal(failure.cause, "private_address");
+    await strict.stop();
+  });
+
+  it("an administrator connects an exchange, and sees its registration", needsBrowser, async () => {
+    const [firm, exchange] = [await company(account), await registrar()];
+    const page = await firm.admin.page("/admin/touchpoints");
+    await press(page, "New touchpoint");
+    await submit(page, { Name: "Main line", Channel: "Voice", Support: true });
+    await see(page, "No exchange");
+    assert.equal(await button(page, "Install").count(), 0);
+
+    exchange.status = "404 Not Found";
+    await press(page, "Settings");
+    const typed = { Server: ` sip:${exchange.address};transport=udp`, User: "100", "Allowed prefixes": "0034 6, 2xx" };
+    await fill(page.getByRole("dialog"), { ...typed, Password: "secret", "Make and take calls": true });
+    await assertAccessible(page);
+    await press(page, "Save");
+    const steps = page.getByRole("dialog", { name: "Install: Main line" });
+    await tested(steps, "failed: The exchange refuses");
+    for (const text of ["Not registered", "+346, 2", "has 30 s"]) await see(steps, text);
+    await assertAccessible(page);
+    await page.keyboard.press("Escape");
+
+    exchange.status = "200 OK";
+    await press(page, "Settings");
+    await fill(page.getByRole("dialog"), { User: "101" });
+    await press(page, "Save");
+    await tested(steps, "passed");
+    await see(steps, /^Registered$/);
+    await page.keyboard.press("Escape");
+
+    await press(page, "Settings");
+    await fill(page.getByRole("dialog"), { Server: (await registrar()).address });
+    await press(page, "Save");
+    await press(page.getByRole("dialog", { name: "Password" }), "Cancel");
+    await see(page.getByRole("dialog").getByRole("alert"), "The stored password is deleted");
+    await press(page, "Save");
+    await press(page, "Save without a password");
+    await steps.getByRole("link", { name: "People" }).click();
+    await steps.waitFor({ state: "detached" });
+    await page.waitForURL(/admin\/people/);
+  });
+
+  it("the settings have the connect time and callbacks, and a person has a phone", needsBrowser, async () => {
+    const firm = await company(account, { handling: { extend_max_ms: 60_000 } });
+    await enable(firm, await voiceTouchpoint(firm, "Line"));
+    await firm.agent("Ana");
+    const page = await firm.admin.page("/admin/settings");
+    await fill(page, { "Time to connect": "45", "Call customers back": true, Attempts: "2" });
+    await press(page, "Save");
+    const { handling, callback } = await until(async () => {
+      const domain = await firm.admin.call("Admin/GetDomain");
+      return domain.callback?.attempts === 2 && domain.handling.channels[0].connect_ms === 45_000 && domain;
+    });
+    assert.deepEqual(
+      [handling.channels[0].connect_ms, handling.extend_max_ms, callback.attempts, callback.dial_ms],
+      [45_000, 60_000, 2, 60_000],
+    );
+
+    await page.getByRole("link", { name: "People", exact: true }).click();
+    await press(page.getByRole("row", { name: /Ana/ }), "Edit");
+    await fill(page.getByRole("dialog"), { Phone: "+34 600 111 222" });
+    const warning = page.getByText("No line may dial +34 600 111 222");
+    await warning.waitFor();
+    await fill(page.getByRole("dialog"), { Phone: " 201 " });
+    await warning.waitFor({ state: "detached" });
+    await submit(page);
+    await see(page.getByRole("row", { name: /Ana/ }), /^201$/);
+  });
+});

@@ -1,0 +1,160 @@
+// baresip phones at the exchange. Each sends a tone of its own, and records what it hears.
+
+import assert from "node:assert/strict";
+import { once } from "node:events";
+import { readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { connect } from "node:net";
+import { join } from "node:path";
+import { defer, folder, until } from "../processes.js";
+import { EXCHANGE } from "./exchange.js";
+import { launchPeer, librariesOf, ownPorts } from "./namespace.js";
+import { framesIn, PITCHES, pitchesIn, tone } from "./tones.js";
+
+/** A phone hangs up at the end of its tone. */
+const TONE_S = 300;
+/** Half a second. */
+const FRAMES_HEARD = 25;
+const SOUND_PORTS = 20;
+let phones = 0;
+
+const configuration = (home, port) => `
+module_path ${librariesOf("baresip")}/baresip/modules
+net_interface 127.0.0.1
+dns_server 127.0.0.1:${port + 3}
+sip_listen 127.0.0.1:${port}
+ctrl_tcp_listen 127.0.0.1:${port + 2}
+rtp_ports ${port + 4}-${port + 3 + SOUND_PORTS}
+audio_source aufile,${home}/tone.wav
+audio_player aubridge,nowhere
+audio_alert aubridge,bell
+snd_path ${home}
+module g711.so
+module aufile.so
+module aubridge.so
+module sndfile.so
+module_tmp account.so
+module_app menu.so
+module_app ctrl_tcp.so
+`;
+
+/** The control port, which speaks JSON in netstrings. It returns a function that sends a command. */
+async function control(port, hear) {
+  const socket = await until(() => {
+    const attempt = connect(port, "127.0.0.1");
+    return once(attempt, "connect").then(
+      () => attempt,
+      () => null,
+    );
+  });
+  defer(() => socket.destroy());
+  let rest = Buffer.alloc(0);
+  socket.on("error", () => {});
+  socket.on("data", (bytes) => {
+    rest = Buffer.concat([rest, bytes]);
+    for (let colon = rest.indexOf(":"); colon > 0; colon = rest.indexOf(":")) {
+      const end = colon + 1 + Number(rest.subarray(0, colon));
+      if (rest.length <= end) break;
+      hear(JSON.parse(rest.subarray(colon + 1, end)));
+      rest = rest.subarray(end + 1);
+    }
+  });
+  return (command, params = "") => {
+    const text = JSON.stringify({ command, params });
+    socket.write(`${Buffer.byteLength(text)}:${text},`);
+  };
+}
+
+/** A function that gives the tones which a phone has recorded from now on, one a frame. */
+function record(home) {
+  const files = () => readdirSync(home).filter((name) => name.endsWith("-dec.wav"));
+  const read = new Map(files().map((name) => [name, framesIn(statSync(join(home, name)).size)]));
+  const tones = [];
+  return () => {
+    for (const name of files().sort()) {
+      // A file is named after its second, so the next call may write it anew.
+      const frames = framesIn(statSync(join(home, name)).size);
+      const first = frames < read.get(name) ? 0 : (read.get(name) ?? 0);
+      if (frames === first) continue;
+      const found = pitchesIn(readFileSync(join(home, name)), first);
+      read.set(name, first + found.length);
+      tones.push(...found.filter((pitch) => pitch !== "silence"));
+    }
+    return tones;
+  };
+}
+
+/** A registered phone. With `answers` it does so at once; `name` is shown to those whom it calls. */
+export async function phone(number, { answers = false, name = "" } = {}) {
+  const [home, port, pitch] = [folder(), ownPorts(4 + SOUND_PORTS), PITCHES[phones++ % PITCHES.length]];
+  const account = `<sip:${number}@${EXCHANGE.address}>;auth_pass=${EXCHANGE.password};regint=3600`;
+  writeFileSync(
+    join(home, "accounts"),
+    `${name && `"${name}" `}${account};answermode=${answers ? "auto" : "manual"}\n`,
+  );
+  writeFileSync(join(home, "config"), configuration(home, port));
+  writeFileSync(join(home, "tone.wav"), tone(pitch, TONE_S));
+  const program = launchPeer("baresip", ["-4", "-s", "-f", home]);
+  /** Its calls, oldest first. `state` is calling, ringing, talking or ended; `end` is baresip's reason. */
+  const calls = [];
+  const STATES = {
+    CALL_INCOMING: "ringing",
+    CALL_RINGING: "calling",
+    CALL_ESTABLISHED: "talking",
+    CALL_CLOSED: "ended",
+  };
+  const command = await control(port + 2, ({ type, id, peeruri, peerdisplayname, param }) => {
+    if (!STATES[type]) return;
+    if (!calls.some((call) => call.id === id)) calls.push({ id, peer: peeruri, name: peerdisplayname });
+    const call = calls.find((one) => one.id === id);
+    Object.assign(call, { state: STATES[type], end: type === "CALL_CLOSED" ? param : undefined });
+  });
+  const fail = (what) => assert.fail(`${number} ${what}: ${JSON.stringify(calls)}\n${program.output.slice(-6000)}`);
+  const reaches = (state) =>
+    until(() => calls.findLast((call) => call.state === state)).catch(() => fail(`has no call that is ${state}`));
+
+  const own = {
+    number,
+    port,
+    pitch,
+    calls,
+    command,
+    /** All SIP that it has sent and received. */
+    trace: () => program.output,
+    dial: (other) => command("dial", `sip:${other}@${EXCHANGE.address}`),
+    /** Each of these three waits for a call in that state, and returns it. */
+    rings: () => reaches("ringing"),
+    hearsRinging: () => reaches("calling"),
+    talks: () => reaches("talking"),
+    async answer() {
+      await own.rings();
+      command("accept");
+      return own.talks();
+    },
+    /** While it rings, it answers *busy*; while it calls, it cancels. */
+    hangUp() {
+      command("hangup");
+      return own.isIdle();
+    },
+    /** Waits until all its calls have ended, and returns the last. */
+    isIdle: () =>
+      until(() => calls.every(({ state }) => state === "ended")).then(
+        () => calls.at(-1),
+        () => fail("stays in a call"),
+      ),
+    record: () => record(home),
+    /** Waits for half a second of fresh sound that is the other phone's tone and nothing else. */
+    async hears(other) {
+      const tones = record(home);
+      const isPure = (last) => last.length === FRAMES_HEARD && last.every((one) => one === other.pitch);
+      await until(() => isPure(tones().slice(-FRAMES_HEARD))).catch(() =>
+        fail(`does not hear ${other.pitch} Hz of ${other.number} but [${tones().slice(-FRAMES_HEARD)}]`),
+      );
+    },
+    stop: () => program.stop(),
+  };
+  await program.printed(/200 OK .*\[\d+ bindings?\]/);
+  return own;
+}
+
+/** Each hears the other's tone alone. */
+export const hearEachOther = (one, other) => Promise.all([one.hears(other), other.hears(one)]);

@@ -1,0 +1,107 @@
+// Beyond its limit the tier refuses new conversations, and serves those under way.
+
+import assert from "node:assert/strict";
+import { randomUUID } from "node:crypto";
+import { after, before, describe, it } from "node:test";
+import { setTimeout as sleep } from "node:timers/promises";
+import { closedCluster } from "../harness/auth/closed.js";
+import { company, request, setUp } from "../harness/company.js";
+import { cleanUp, launch, needsPostgres, postgres, postgresProgram, until } from "../harness/processes.js";
+
+describe("too many new conversations", needsPostgres, () => {
+  let database;
+  let cluster;
+  let server;
+  let account;
+  before(async () => {
+    database = await postgres();
+    cluster = await closedCluster({ store: ["--store", database.url] });
+    server = await cluster.tier();
+    account = await setUp(server.web, await cluster.link());
+  });
+  after(cleanUp);
+
+  /** One attempt, without the harness's repeats. */
+  async function attempt(url, input, secret) {
+    const response = await request(url, input, { authorization: `Bearer ${secret}` });
+    const { reason } = await response.json();
+    return reason ? `${response.status} ${reason} ${response.headers.get("retry-after")}` : "taken";
+  }
+  const atApp = (app, method, input) => attempt(`${server.web}/apps/v1/${method}`, input, app.api_key);
+  const begin = (app) => atApp(app, "Start", { customer: { id: randomUUID() } });
+  const send = (app, thread) => atApp(app, "Send", { thread, id: randomUUID(), text: "Hello" });
+  const REFUSED = "503 BUSY 2";
+
+  /** Runs statements in a session of their own, until the returned function ends it. */
+  function keep(...statements) {
+    const options = [...statements, "SELECT pg_sleep(120)"].flatMap((one) => ["-c", one]);
+    const session = launch(postgresProgram("psql"), ["-X", `${database.url}?application_name=kept`, ...options]);
+    return async () => {
+      await database.sql(
+        "SELECT pg_terminate_backend(pid, 30000) FROM pg_stat_activity WHERE application_name = 'kept'",
+      );
+      await session.stop();
+    };
+  }
+  const count = async (rows) => Number(await database.sql(`SELECT COUNT(*) FROM ${rows}`));
+
+  it("those that wait leave room for messages, and for other accounts", async () => {
+    const app = await (await company(account)).app();
+    const thread = await app.begin("Ana", "Hello");
+    const stranger = await setUp(server.web, await cluster.link(), "stranger@example.com");
+    const strangersApp = await (await company(stranger)).app();
+    // New contacts of an account take turns, under this lock.
+    const release = keep("SELECT pg_advisory_lock(hashtextextended(id, 0)) FROM account WHERE id = 'acct_1'");
+    const locks = (state) => count(`pg_locks WHERE locktype = 'advisory' AND ${state}`);
+    await until(() => locks("granted"));
+
+    const starts = Promise.all(Array.from({ length: 40 }, () => begin(app)));
+    await until(() => locks("NOT granted"));
+    assert.ok((await locks("NOT granted")) <= 4);
+    assert.deepEqual(await Promise.all([send(app, thread), begin(strangersApp)]), ["taken", "taken"]);
+    const outcomes = await starts;
+    assert.ok(outcomes.includes(REFUSED) && !outcomes.includes("taken"), `${outcomes}`);
+
+    await release();
+    assert.equal(await begin(app), "taken");
+  });
+
+  it("none begins in a domain whose events wait for their follower", async () => {
+    const [firm, other] = [await company(account), await company(account)];
+    const [app, otherApp, chat] = [await firm.app(), await other.app(), await firm.chat()];
+    const [open, ended] = [await app.begin("Ana", "Hello"), await app.begin("Ben", "Hello")];
+    await app.call("Close", { thread: ended });
+    const [talking, newcomer] = [await chat.visitor(), await chat.visitor()];
+    const write = ({ ticket }) => attempt(`${chat.url}/send`, { id: randomUUID(), text: "Hello" }, ticket);
+    assert.equal(await write(talking), "taken");
+
+    // The follower's word, kept fresh.
+    const mark = `'backlog ${firm.domain}'`;
+    const repeat = `INSERT INTO mark (name, made_at) VALUES (${mark}, extract(epoch FROM clock_timestamp()) * 1000 + 1500)
+      ON CONFLICT (name) DO UPDATE SET made_at = excluded.made_at; COMMIT; PERFORM pg_sleep(0.1);`;
+    const fallSilent = keep(`DO $$ BEGIN FOR turn IN 1..1200 LOOP ${repeat} END LOOP; END $$`);
+    await until(() => count(`mark WHERE name = ${mark}`));
+    assert.deepEqual([await begin(app), await send(app, ended), await write(newcomer)], Array(3).fill(REFUSED));
+    assert.deepEqual([await send(app, open), await write(talking), await begin(otherApp)], Array(3).fill("taken"));
+
+    await fallSilent();
+    await until(async () => (await begin(app)) === "taken");
+    assert.deepEqual([await send(app, ended), await write(newcomer)], ["taken", "taken"]);
+  });
+
+  it("a follower says so when it is far behind", async () => {
+    const firm = await company(account);
+    const app = await firm.app();
+    const marks = () => count(`mark WHERE name = 'backlog ${firm.domain}'`);
+    await app.begin("Ana", "Hello");
+    assert.equal(await marks(), 0);
+
+    const release = keep("BEGIN", `SELECT 1 FROM lease WHERE subject = '${firm.domain}' FOR UPDATE`);
+    await until(() => count("pg_stat_activity WHERE wait_event = 'PgSleep'"));
+    for (let number = 0; number < 140; number++)
+      await firm.admin.call("Admin/CreateQueue", { settings: { name: `Queue ${number}` } });
+    await sleep(3000);
+    await release();
+    await until(marks);
+  });
+});

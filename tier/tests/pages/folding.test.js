@@ -1,0 +1,13 @@
+// The pages fold text for searches as the server does. The store's tests read the same table.
+
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { it } from "node:test";
+
+it("the pages fold text like the server", async () => {
+  globalThis.document = { documentElement: { lang: "en", dataset: {} } };
+  globalThis.navigator ??= { languages: [] };
+  const { fold } = await import("../../pages/lib/text.js");
+  const table = JSON.parse(readFileSync(new URL("../../messages/tests/store/folded.json", import.meta.url)));
+  assert.deepEqual(Object.keys(table).map(fold), Object.values(table));
+});

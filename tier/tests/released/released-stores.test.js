@@ -1,0 +1,111 @@
+// Today's build on the stores that each release wrote. The tests of a store go on from each other.
+
+import assert from "node:assert/strict";
+import { after, before, describe, it } from "node:test";
+import { post, signIn, user } from "../harness/company.js";
+import { cleanUp, needsPostgres, until } from "../harness/processes.js";
+import { channelsGoOn } from "./channel-checks.js";
+import { verified } from "./clients.js";
+import { needsFaketime } from "./clock.js";
+import { visit } from "./history.js";
+import { appOf, losses, readAll, visitorThread } from "./reading.js";
+import { releases } from "./releases.js";
+import { KINDS, openStore } from "./stores.js";
+
+/** This release had chats and apps alone. */
+const WITHOUT_CHANNELS = "126654f";
+
+function holdsTo(release, kind) {
+  const store = {};
+  let web, hook, known, shown, admin;
+  before(async () => {
+    ({ web, hook, known, shown } = Object.assign(store, await openStore(release, kind)));
+    admin = user({ web, cookie: known.cookie }, known.domain);
+  });
+  after(cleanUp);
+
+  const live = async (id) => (await admin.call("live")).conversations.rows.find((row) => row.id === id);
+  const signedIn = (email) => signIn(web, "password", { email, password: known.passwords[email] });
+
+  it("shows every setting, contact, text and file as the release did, to the old session, keys and secrets", async () => {
+    const files = Object.values(shown.staff).flatMap(({ messages }) => messages.filter(({ sha256 }) => sha256));
+    assert.ok(files.length >= 10 && Object.keys(shown.audit).length >= 20, "the recording is whole");
+    const { channels, ...firstDomain } = shown;
+    assert.deepEqual(losses(firstDomain, await readAll(web, known)), []);
+    await assert.rejects(admin.call("contacts/get", { id: known.erased }), { status: 404 });
+  });
+
+  it("takes the old passwords, but not that of a disabled user", async () => {
+    for (const email of Object.keys(known.passwords)) await signedIn(email);
+    await assert.rejects(post(`${web}/sign-in/password`, known.disabled), { status: 401 });
+  });
+
+  it("shows the typed text of each address that was stored in a wrong form", async () => {
+    assert.ok(known.misread.length > 0);
+    for (const { id, typed } of known.misread) {
+      const { addresses, unattached = [] } = await admin.call("contacts/get", { id });
+      assert.ok(
+        [...addresses, ...unattached].some((address) => address.typed === typed),
+        typed,
+      );
+    }
+  });
+
+  it("restores the merged contacts by splits", async () => {
+    for (const { id, cards } of known.splits) {
+      await admin.call("contacts/split", { id });
+      for (const card of cards)
+        assert.deepEqual(losses(card, await admin.call("contacts/get", { id: card.contact.id })), []);
+    }
+  });
+
+  it("delivers the pending webhooks in order, signed with the old secret", async () => {
+    const texts = () =>
+      hook.accepted
+        .map(({ body, headers }) => verified(known.app.secret, body, headers).message)
+        .filter(({ author }) => author === "agent")
+        .map(({ text }) => text);
+    await until(() => texts().length >= known.webhooks.length);
+    assert.deepEqual(texts(), known.webhooks);
+  });
+
+  it("makes the pending calls: a start that the cluster has not seen, and a customer's leaving", async () => {
+    const { unseen, left } = known.conversations;
+    await until(async () => (await live(unseen)).routing);
+    await until(async () => ["wrapping", undefined].includes((await live(left))?.stage));
+  });
+
+  it("goes on with the open conversations", async () => {
+    const { openChat, openApp, unseen, waiting } = known.conversations;
+    const ana = user({ web, cookie: await signedIn(known.ana.email) }, known.domain);
+    const desk = await ana.desk();
+    await desk.command("SetPresence", { intent: { available: {} } });
+    const owns = (id) => desk.work.some((one) => one.id === id && one.stage === "assigned");
+    const reads = (id, text) =>
+      desk.threads.find((one) => one.id === id)?.messages.some((message) => message.text === text);
+    await until(() => [openChat, openApp, unseen].every(owns));
+
+    await (await visit(web, known.chat, known.visitors.open)).say("Any news?");
+    await until(() => reads(openChat, "Any news?"));
+    await desk.say(openChat, "It is on its way");
+    const { messages } = await visitorThread(web, known.chat, known.visitors.open);
+    assert.equal(messages.at(-1).text, "It is on its way");
+
+    await appOf(web, known.app)("Send", { thread: known.threads.open, id: "later", text: "Thank you" });
+    await until(() => reads(openApp, "Thank you"));
+    await desk.say(openApp, "You are welcome");
+    await until(() => hook.accepted.some(({ body }) => body.includes("You are welcome")));
+
+    const { routing } = await live(waiting);
+    await admin.call("Supervisor/ForceClose", { conversation: routing, reason: "Old" });
+    await until(async () => !(await live(waiting)));
+  });
+
+  if (release !== WITHOUT_CHANNELS) channelsGoOn(store);
+}
+
+const needs = (kind) => (kind === "postgres" && needsPostgres.skip ? needsPostgres : needsFaketime);
+
+for (const release of releases())
+  for (const kind of KINDS)
+    describe(`the ${kind} store of release ${release}`, needs(kind), () => holdsTo(release, kind));
