@@ -20,7 +20,7 @@ const { values: options } = parseArgs({
 process.env.CENTRALITA = resolve(options.binary);
 process.env.PATH += delimiter + inCheckout("target/tools/bin");
 const { company, relay, setUp } = await import("../tier/tests/harness/company.js");
-const { LOOPBACK, mailServer, needsMail, SALES, SUPPORT } = await import("../tier/tests/harness/mail/mail.js");
+const { LOOPBACK, mailServer, needsMail, SALES, SUPPORT } = await import("../tier/tests/harness/mail/servers.js");
 const { cleanUp, defer, postgres, serve, until } = await import("../tier/tests/harness/processes.js");
 
 const MAILS = Number(options.mails);

@@ -20,7 +20,7 @@ process.env.CENTRALITA = resolve(options.binary);
 const { company, setUp } = await import("../tier/tests/harness/company.js");
 const { whatsappLine } = await import("../tier/tests/harness/messaging/meta.js");
 const { cleanUp, postgres, serve, until } = await import("../tier/tests/harness/processes.js");
-const { digits, LOOPBACK, newNumber } = await import("../tier/tests/harness/messaging/stand-in.js");
+const { digits, LOOPBACK, newNumber } = await import("../tier/tests/harness/messaging/mock-provider.js");
 
 const CUSTOMERS = 1000;
 const BATCHES = 20;

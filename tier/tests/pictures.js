@@ -13,7 +13,7 @@ import {
   see,
   submit,
   write,
-} from "./harness/browser/browser.js";
+} from "./harness/browser/chromium.js";
 import { cleanUp, folder, freeAddress, ROOT, start, until } from "./harness/processes.js";
 
 const target = process.argv[2] ?? join(ROOT, "docs/pictures");

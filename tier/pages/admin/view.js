@@ -2,18 +2,18 @@
 
 import { h } from "../lib/dom.js";
 import { addTexts, word } from "../lib/text.js";
-import { audit } from "./audit.js";
-import { bots } from "./bots/bots.js";
-import { firstSteps } from "./first-steps.js";
-import { failures } from "./health/failures.js";
+import { audit } from "./audit-log.js";
+import { bots } from "./bots/list.js";
+import { firstSteps } from "./getting-started.js";
+import { failures } from "./health/failed-jobs.js";
 import { navigation, titleOf } from "./navigation.js";
-import { people } from "./people/people.js";
-import { hours } from "./queues/hours.js";
-import { queues } from "./queues/queues.js";
+import { people } from "./people/list.js";
+import { queues } from "./queues/list.js";
+import { hours } from "./queues/opening-hours.js";
+import { templates } from "./reply-templates.js";
 import { dailyLimits } from "./settings/daily-limits.js";
-import { settings, weights } from "./settings/domain.js";
-import { templates } from "./templates.js";
-import { touchpoints } from "./touchpoints/touchpoints.js";
+import { settings, weights } from "./settings/screen.js";
+import { touchpoints } from "./touchpoints/list.js";
 
 await addTexts("daily-limits", "report-keys", "sip");
 
@@ -25,10 +25,9 @@ const GROUPS = {
   integrations: {
     rules: async (element, id, signal) => (await import("../rules/view.js")).rules(element, id, signal),
     runs: async (element, id, signal) => (await import("../rules/view.js")).runs(element, id, signal),
-    connections: async (element, _, signal) =>
-      (await import("./connections/connections.js")).connections(element, signal),
-    import: async (element, kind) => (await import("./imports/import.js")).imports(element, kind),
-    "report-keys": async (element) => (await import("./report-keys.js")).reportKeys(element),
+    connections: async (element, _, signal) => (await import("./connections/list.js")).connections(element, signal),
+    import: async (element, kind) => (await import("./imports/screen.js")).imports(element, kind),
+    "report-keys": async (element) => (await import("./reporting-api-keys.js")).reportKeys(element),
   },
   general: { settings, "daily-limits": dailyLimits, failures, audit },
 };

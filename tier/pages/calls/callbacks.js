@@ -1,11 +1,11 @@
 // A callback is an offer until its customer answers, so one that fails never reaches the agent's list.
 
-import "./late.js";
+import "./load-styles.js";
 import { isolated, t } from "../lib/text.js";
 import { toast } from "../lib/ui.js";
 import { nameOf } from "../shell/labels.js";
 import { desk, line, on } from "../shell/session.js";
-import { followed } from "./followed.js";
+import { followed } from "./call-tracker.js";
 
 /** The list follows an offer's end by the follower's lag. */
 const LAG_MS = 3000;

@@ -1,13 +1,13 @@
 // Calls that an agent begins. The screen stays as it is: the bar shows the rest.
 
-import "./late.js";
+import "./load-styles.js";
 import { ask } from "../lib/dialog.js";
 import { field } from "../lib/form.js";
 import { isolated, t } from "../lib/text.js";
 import { nameOf } from "../shell/labels.js";
 import { call, desk, directory } from "../shell/session.js";
-import { follow } from "./followed.js";
-import { askPhone } from "./phone.js";
+import { askPhone } from "./agent-phone.js";
+import { follow } from "./call-tracker.js";
 
 /**
  * @typedef {object} Callee

@@ -1,6 +1,6 @@
 // A chart: its drawing at the present width, legend, tooltip and table. It follows pointer and keyboard.
 
-import { addStyles } from "../desk/late.js";
+import { addStyles } from "../desk/load-styles.js";
 import { h, patch } from "../lib/dom.js";
 import { addTexts, t } from "../lib/text.js";
 import { attempt } from "../lib/ui.js";
@@ -8,7 +8,7 @@ import { bars } from "./bars.js";
 import { heatLegend, heatMap } from "./heat-map.js";
 import { lines } from "./lines.js";
 import { svg, tone } from "./svg.js";
-import { formerName, opens, tooltip, valueTable } from "./words.js";
+import { formerName, opens, tooltip, valueTable } from "./tooltip-and-table.js";
 
 await Promise.all([addTexts("charts"), addStyles("charts")]);
 

@@ -4,9 +4,9 @@ import { h, patch } from "../lib/dom.js";
 import { t } from "../lib/text.js";
 import { button, empty } from "../lib/ui.js";
 import { command, desk, on, QUIET, url } from "../shell/session.js";
-import { workspace } from "./conversation/workspace.js";
+import { workspace } from "./conversation/panel.js";
+import { byWait } from "./lists/badges.js";
 import { lists } from "./lists/lists.js";
-import { byWait } from "./lists/marks.js";
 
 /** @type {View} */
 export function view(element, [first = ""], signal) {

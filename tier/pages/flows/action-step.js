@@ -1,12 +1,12 @@
 // The step with an action: its form, and its line in the test chat. Rules have the same actions.
 
-import { addConnection } from "../admin/connections/connection-dialog.js";
+import { addConnection } from "../admin/connections/dialog.js";
 import { h } from "../lib/dom.js";
 import { fields } from "../lib/form.js";
 import { facts } from "../lib/ui.js";
 import { actionFields } from "../rules/action-fields.js";
 import { actionName, actionSign } from "../rules/actions.js";
-import { blanksFor, namesAt } from "../rules/names.js";
+import { blanksFor, namesAt } from "../rules/variables.js";
 import { seconds } from "./controls.js";
 import { variablesOf } from "./kinds.js";
 import { field, t, word } from "./words.js";

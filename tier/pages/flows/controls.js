@@ -1,6 +1,6 @@
 // The controls that the editor's forms need beyond those of lib/form.js.
 
-import { addStyles } from "../desk/late.js";
+import { addStyles } from "../desk/load-styles.js";
 import { focus, h } from "../lib/dom.js";
 import { fields } from "../lib/form.js";
 import { icon } from "../lib/icons.js";

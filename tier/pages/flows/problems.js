@@ -4,7 +4,7 @@ import { h, patch } from "../lib/dom.js";
 import { fill } from "../lib/text.js";
 import { empty } from "../lib/ui.js";
 import { problemText as ruleProblemText } from "../rules/problems.js";
-import { t as ruleText } from "../rules/words.js";
+import { t as ruleText } from "../rules/texts.js";
 import { noteText } from "./call-steps.js";
 import { exitLabel, stepOf } from "./kinds.js";
 import { labelOf, t, word } from "./words.js";
@@ -13,7 +13,7 @@ import { labelOf, t, word } from "./words.js";
 export const settingLabel = (name) => (name === "save" ? t("save_values") : labelOf(name));
 
 /** The same for a setting of an action. @param {string} name */
-export const actionLabel = (name) => ruleText(/** @type {import("../rules/words.js").Key} */ (name));
+export const actionLabel = (name) => ruleText(/** @type {import("../rules/texts.js").Key} */ (name));
 
 /** @param {Api.FlowProblem} problem @param {Flow} flow */
 export function problemText(problem, flow) {

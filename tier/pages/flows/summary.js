@@ -2,7 +2,7 @@
 
 import { span } from "../lib/text.js";
 import { actionName, actionSign, describeAction } from "../rules/actions.js";
-import { word as ruleWord } from "../rules/words.js";
+import { word as ruleWord } from "../rules/texts.js";
 import { sign } from "./drawing.js";
 import { describeCondition } from "./rows.js";
 import { t, word } from "./words.js";

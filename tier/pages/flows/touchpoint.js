@@ -1,6 +1,6 @@
 // The choice of a flow in a touchpoint's dialog. The touchpoint's entrance keeps it.
 
-import { connectorsOf, entranceOf } from "../admin/touchpoints/connector.js";
+import { connectorsOf, entranceOf } from "../admin/touchpoints/provider-settings.js";
 import { h } from "../lib/dom.js";
 import { call, url } from "../shell/session.js";
 import { field, t } from "./words.js";

@@ -1,11 +1,11 @@
 // One conversation away from the desk: live or ended, under a link that stays valid.
 
-import { block } from "../desk/actions/block.js";
+import { block } from "../desk/actions/block-customer.js";
 import { openMenu } from "../desk/actions/menu.js";
 import { redact, selectedPassage } from "../desk/actions/redact.js";
 import { editTags } from "../desk/actions/tags.js";
 import { Reader } from "../desk/conversation/reader.js";
-import { mentionedIn, offerColleagues } from "../desk/editor/typing-aids.js";
+import { mentionedIn, offerColleagues } from "../desk/editor/key-handlers.js";
 import { ask } from "../lib/dialog.js";
 import { h, patch } from "../lib/dom.js";
 import { field } from "../lib/form.js";
@@ -13,8 +13,8 @@ import { randomId } from "../lib/net.js";
 import { t } from "../lib/text.js";
 import { iconButton } from "../lib/ui.js";
 import { call, directory, navigate, url } from "../shell/session.js";
-import { markWords } from "./found.js";
-import { changePriority, interventions, isRouted } from "./interventions.js";
+import { markWords } from "./search-highlights.js";
+import { changePriority, interventions, isRouted } from "./supervisor-actions.js";
 
 /** @param {string} conversation */
 function addNote(conversation) {

@@ -2,7 +2,7 @@
 
 import { focus, h, patch } from "./dom.js";
 import { parseDuration, writeDuration } from "./duration.js";
-import { emailInput } from "./email.js";
+import { emailInput } from "./email-input.js";
 import { t } from "./text.js";
 import { button, iconButton } from "./ui.js";
 

@@ -2,8 +2,8 @@
 
 import { focus, h, patch } from "../lib/dom.js";
 import { t } from "../lib/text.js";
-import { Steady } from "./steady.js";
-import { WIDGETS } from "./widgets/all.js";
+import { Steady } from "./stable-row-order.js";
+import { WIDGETS } from "./widgets/index.js";
 
 class Frame {
   /** For the controls that arrange it. */

@@ -1,8 +1,8 @@
 // Each queue's figures under the filter, and their levels.
 
+import { busiestChannel, freePlaces, grouped, isAvailable, mean, serviceLevel, sum, totalLoad } from "./aggregates.js";
+import { levelOf, worst } from "./alert-levels.js";
 import { allows } from "./filter.js";
-import { levelOf, worst } from "./levels.js";
-import { busiestChannel, freePlaces, grouped, isAvailable, mean, serviceLevel, sum, totalLoad } from "./sums.js";
 
 /** @param {Api.LiveQueueTally[]} tallies */
 function totalTally(tallies) {

@@ -6,8 +6,8 @@ import { fold, t } from "../lib/text.js";
 import { toast } from "../lib/ui.js";
 import { presenceName } from "../shell/labels.js";
 import { call } from "../shell/session.js";
+import { isAvailable } from "./aggregates.js";
 import { byName } from "./queue-state.js";
-import { isAvailable } from "./sums.js";
 
 /** With more queues, their list has a search. */
 const UNSEARCHED_MAX = 12;

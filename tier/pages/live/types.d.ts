@@ -44,7 +44,7 @@ interface LiveSlot {
   /** Beside its heading. */
   tools: HTMLElement;
   body: HTMLElement;
-  steady: import("./steady.js").Steady;
+  steady: import("./stable-row-order.js").Steady;
   controls?: LiveControls;
   /** Shows the widget anew, after a change of its own. */
   redraw(): void;

@@ -1,6 +1,6 @@
 // The live view: a supervisor's widgets under one filter.
 
-import { addStyles } from "../desk/late.js";
+import { addStyles } from "../desk/load-styles.js";
 import { showConversation } from "../history/conversation.js";
 import { h, patch } from "../lib/dom.js";
 import { icon } from "../lib/icons.js";
@@ -8,13 +8,13 @@ import { addScreenStyles } from "../lib/styles.js";
 import { addTexts, t } from "../lib/text.js";
 import { button } from "../lib/ui.js";
 import { call, on } from "../shell/session.js";
-import { Arranger } from "./arranging.js";
-import { Feed } from "./feed.js";
 import { address, chosenFilter, filterBar, filterCount, periodOf } from "./filter.js";
 import { Grid } from "./grid.js";
+import { Arranger } from "./layout-editor.js";
 import { queueStates } from "./queue-state.js";
-import { delayTags, staleNotice } from "./status.js";
-import { openWall, showWall } from "./wall.js";
+import { Feed } from "./snapshot-feed.js";
+import { delayTags, staleNotice } from "./stale-notice.js";
+import { openWall, showWall } from "./wallboard.js";
 
 await Promise.all([addTexts("live", "load"), addScreenStyles(), addStyles("live")]);
 

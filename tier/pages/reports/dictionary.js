@@ -1,13 +1,13 @@
 // The data dictionary: every measure, grouping and column with its meaning.
 
-import { matcher } from "../admin/components/chooser.js";
+import { matcher } from "../admin/components/searchable-choices.js";
 import { h, patch } from "../lib/dom.js";
 import { fold, t, word } from "../lib/text.js";
 import { table } from "../lib/ui.js";
-import { linkTo } from "./address.js";
-import { columnsOf } from "./drill-down/rows.js";
+import { columnsOf } from "./drill-down/row-list.js";
 import { heading } from "./heading.js";
 import { dimensionOf, library, measureOf } from "./library.js";
+import { linkTo } from "./url-state.js";
 
 /** @param {{id: string, title: string}} entry */
 const named = ({ id, title }) => h("div", "about", title, h("small", "identifier", id));

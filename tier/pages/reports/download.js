@@ -7,7 +7,7 @@ import { inBrowser } from "../lib/storage.js";
 import { choices, language, t } from "../lib/text.js";
 import { toast } from "../lib/ui.js";
 import { url } from "../shell/session.js";
-import { periodText } from "./times.js";
+import { periodText } from "./time-labels.js";
 
 /** Browsers read a file's address some time after the click. */
 const KEPT_MS = 60_000;

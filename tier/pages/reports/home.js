@@ -4,11 +4,11 @@ import { h } from "../lib/dom.js";
 import { t, word } from "../lib/text.js";
 import { button } from "../lib/ui.js";
 import { directory, navigate } from "../shell/session.js";
-import { linkTo } from "./address.js";
+import { sign } from "./icons.js";
 import { entries, library } from "./library.js";
-import { historyNote } from "./results/answers.js";
+import { historyNote } from "./results/loader.js";
 import { scheduleList } from "./schedules.js";
-import { sign } from "./signs.js";
+import { linkTo } from "./url-state.js";
 
 /** @param {ReportEntry} entry */
 function about({ about, saved, content }) {

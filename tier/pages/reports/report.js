@@ -6,15 +6,15 @@ import { h, patch } from "../lib/dom.js";
 import { t } from "../lib/text.js";
 import { button, copy, iconButton } from "../lib/ui.js";
 import { call, navigate } from "../shell/session.js";
-import { linkTo, selection } from "./address.js";
-import { rowList } from "./drill-down/rows.js";
+import { rowList } from "./drill-down/row-list.js";
 import { heading } from "./heading.js";
 import { dimensionsOf, library, measureOf, tilesOf } from "./library.js";
-import { Answers } from "./results/answers.js";
+import { Answers } from "./results/loader.js";
 import { tileView } from "./results/tile.js";
 import { scheduleList } from "./schedules.js";
-import { bar } from "./toolbar/bar.js";
 import { filterText } from "./toolbar/filters.js";
+import { bar } from "./toolbar/toolbar.js";
+import { linkTo, selection } from "./url-state.js";
 
 /** @param {ReportEntry} entry */
 async function remove({ id, name }) {

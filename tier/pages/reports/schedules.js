@@ -1,18 +1,18 @@
 // Reports by mail: their schedules, each with its last outcome.
 
-import { searchable } from "../admin/components/chooser.js";
+import { searchable } from "../admin/components/searchable-choices.js";
 import { openMenu } from "../desk/actions/menu.js";
 import { ask, dialog } from "../lib/dialog.js";
 import { h, patch } from "../lib/dom.js";
 import { dateTime, number, t, word, choices as words } from "../lib/text.js";
 import { attempt, iconButton, once, table, toast } from "../lib/ui.js";
 import { call, directory, unlessPassing } from "../shell/session.js";
-import { linkTo, selection } from "./address.js";
 import { separatorField, USUAL_SEPARATOR } from "./download.js";
 import { choices, entryOf, library } from "./library.js";
-import { HOURS, periodText } from "./times.js";
+import { HOURS, periodText } from "./time-labels.js";
 import { filterText } from "./toolbar/filters.js";
-import { zoneName, zones } from "./toolbar/zones.js";
+import { zoneName, zones } from "./toolbar/time-zones.js";
+import { linkTo, selection } from "./url-state.js";
 
 const REFRESH_MS = 2000;
 const FIRST_HOUR = 7;

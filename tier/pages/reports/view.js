@@ -3,12 +3,12 @@
 import { h } from "../lib/dom.js";
 import { t } from "../lib/text.js";
 import { empty } from "../lib/ui.js";
-import { figureInAddress, keepPlace, linkTo, withQuery } from "./address.js";
 import { showDictionary } from "./dictionary.js";
-import { showBehind } from "./drill-down/behind.js";
+import { showBehind } from "./drill-down/screen.js";
 import { showHome } from "./home.js";
 import { entryOf, library, loadLibrary } from "./library.js";
 import { showReport } from "./report.js";
+import { figureInAddress, keepPlace, linkTo, withQuery } from "./url-state.js";
 
 /** @param {string[]} path */
 const pathOf = (path) => path.map((step) => `/${step}`).join("");

@@ -10,7 +10,7 @@ import { fold } from "../lib/text.js";
 import { button } from "../lib/ui.js";
 import { call, directory } from "../shell/session.js";
 import { SERVICES } from "./actions.js";
-import { choices, field, t, word } from "./words.js";
+import { choices, field, t, word } from "./texts.js";
 import { zendeskName } from "./zendesk-names.js";
 
 /**

@@ -10,7 +10,7 @@ import { button } from "../lib/ui.js";
 import { actionFields } from "./action-fields.js";
 import { actionName, actionSign, newAction, SERVICES } from "./actions.js";
 import { controlIn, placedFields } from "./problems.js";
-import { t, word } from "./words.js";
+import { t, word } from "./texts.js";
 
 /** @typedef {import("./actions.js").Kind} Kind */
 

@@ -2,7 +2,7 @@
 
 import { icon } from "../lib/icons.js";
 import { fill } from "../lib/text.js";
-import { t, word } from "./words.js";
+import { t, word } from "./texts.js";
 
 /** @typedef {Api.RuleAction["kind"]} Kind */
 

@@ -11,8 +11,8 @@ import { drafts, isNew, keepDraft } from "./drafts.js";
 import { ruleForm } from "./form.js";
 import { controlIn } from "./problems.js";
 import { fromRecipe } from "./recipes.js";
-import { showTrial } from "./trial.js";
-import { t } from "./words.js";
+import { showTrial } from "./test-dialog.js";
+import { t } from "./texts.js";
 
 /** @typedef {import("./drafts.js").Draft} Draft */
 

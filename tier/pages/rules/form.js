@@ -1,14 +1,14 @@
 // The form of a rule: when, if, and then.
 
-import { addConnection } from "../admin/connections/connection-dialog.js";
+import { addConnection } from "../admin/connections/dialog.js";
 import { conditionIn } from "../flows/condition.js";
 import { h } from "../lib/dom.js";
 import { actionList } from "./action-list.js";
 import { ACTION_KINDS } from "./actions.js";
-import { blanksFor, namesAt, termsFor } from "./names.js";
 import { mark, placedFields, problemText } from "./problems.js";
+import { field, t } from "./texts.js";
 import { triggerForm } from "./triggers.js";
-import { field, t } from "./words.js";
+import { blanksFor, namesAt, termsFor } from "./variables.js";
 
 /** @typedef {import("./drafts.js").Draft} Draft */
 

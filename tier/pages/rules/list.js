@@ -1,6 +1,6 @@
 // The list of rules, as sentences; and the recipes.
 
-import { matcher } from "../admin/components/chooser.js";
+import { matcher } from "../admin/components/searchable-choices.js";
 import { signButton } from "../flows/controls.js";
 import { sign } from "../flows/drawing.js";
 import { describeCondition } from "../flows/rows.js";
@@ -13,10 +13,10 @@ import { attempt, button, iconButton, once, toast } from "../lib/ui.js";
 import { call, navigate, unlessPassing, url } from "../shell/session.js";
 import { actionSign, describeAction } from "./actions.js";
 import { drafts, keepDraft, newRuleAddress } from "./drafts.js";
-import { goneValues, OF_RULES } from "./names.js";
 import { fromRecipe, RECIPE_NAMES } from "./recipes.js";
+import { field, t, word } from "./texts.js";
 import { describeTrigger } from "./triggers.js";
-import { field, t, word } from "./words.js";
+import { goneValues, OF_RULES } from "./variables.js";
 
 const REFRESH_MS = 15_000;
 /** The server counts up to this. */

@@ -1,6 +1,6 @@
 // The log of runs. Its filters live in the address, so a link or a reload keeps them.
 
-import { causeOf } from "../admin/connections/connection-words.js";
+import { causeOf } from "../admin/connections/error-texts.js";
 import { ask, pick } from "../lib/dialog.js";
 import { h, patch } from "../lib/dom.js";
 import { coalesce } from "../lib/net.js";
@@ -9,9 +9,9 @@ import { attempt, button, iconButton, once, table, toast } from "../lib/ui.js";
 import { nameOf } from "../shell/labels.js";
 import { call, unlessPassing, url } from "../shell/session.js";
 import { actionName, actionSign } from "./actions.js";
-import { linkOf, occasionOf, openRun, stateTag, subjectOf, WAITING_REFRESH_MS } from "./run.js";
-import { sampleText } from "./trial.js";
-import { choices, t } from "./words.js";
+import { linkOf, occasionOf, openRun, stateTag, subjectOf, WAITING_REFRESH_MS } from "./run-details.js";
+import { sampleText } from "./test-dialog.js";
+import { choices, t } from "./texts.js";
 
 const STATES = ["waiting", "done", "failed", "unclear", "stopped"];
 const REFRESH_MS = 10_000;

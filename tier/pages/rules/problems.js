@@ -3,7 +3,7 @@
 import { h } from "../lib/dom.js";
 import { fields } from "../lib/form.js";
 import { fill } from "../lib/text.js";
-import { t, word } from "./words.js";
+import { t, word } from "./texts.js";
 
 /** @typedef {{element: HTMLElement, label: string}} Place the element gets the sentence at its end */
 

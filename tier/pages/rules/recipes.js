@@ -3,8 +3,8 @@
 import { writeRows } from "../flows/rows.js";
 import { directory } from "../shell/session.js";
 import { newAction } from "./actions.js";
-import { OF_RULES } from "./names.js";
-import { t, word } from "./words.js";
+import { t, word } from "./texts.js";
+import { OF_RULES } from "./variables.js";
 
 /** @param {string} field @param {string} operator */
 const only = (field, operator, value = "", key = "") =>

@@ -7,7 +7,7 @@ import { fill, number, span } from "../lib/text.js";
 import { named } from "../shell/labels.js";
 import { directory } from "../shell/session.js";
 import { placedFields } from "./problems.js";
-import { choices, field, t, word } from "./words.js";
+import { choices, field, t, word } from "./texts.js";
 
 const KINDS = ["started", "assigned", "transferred", "ended", "rated", "overdue", "delivery_failed", "queue", "manual"];
 const QUEUES_NAMED_MAX = 3;

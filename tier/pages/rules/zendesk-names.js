@@ -1,13 +1,13 @@
 // The field for a Zendesk agent, group, brand or form: a name that is typed, or chosen from Zendesk's own list.
 
-import { causeOf, remedyOf } from "../admin/connections/connection-words.js";
+import { causeOf, remedyOf } from "../admin/connections/error-texts.js";
 import { announce, single } from "../flows/controls.js";
 import { pick } from "../lib/dialog.js";
 import { h } from "../lib/dom.js";
 import { fold } from "../lib/text.js";
 import { button } from "../lib/ui.js";
 import { call } from "../shell/session.js";
-import { t } from "./words.js";
+import { t } from "./texts.js";
 
 /** @typedef {import("./action-fields.js").Offer} Offer */
 /** @typedef {import("../flows/blanks.js").Blank} Entry */

@@ -1,6 +1,6 @@
 // The user's own settings, password and sessions.
 
-import "../desk/late.js";
+import "../desk/load-styles.js";
 import { listMentions } from "../desk/lists/mentions.js";
 import { ask, dialog, form } from "../lib/dialog.js";
 import { h, patch } from "../lib/dom.js";
@@ -9,8 +9,8 @@ import { richControl } from "../lib/messages/rich-text.js";
 import { inBrowser } from "../lib/storage.js";
 import { choices, dateTime, language, t } from "../lib/text.js";
 import { button } from "../lib/ui.js";
-import { listKeys } from "./keys.js";
 import { call, command, desk, directory, socket, url } from "./session.js";
+import { listKeys } from "./shortcuts.js";
 import { enabledSounds, TUNES } from "./sounds.js";
 
 /** Open conversations would wait for the grace time before others get them. */
@@ -91,7 +91,7 @@ async function allowNotifications() {
 }
 
 export async function openAccount() {
-  const phone = directory.agent && directory.lines.length ? await import("../calls/phone.js") : undefined;
+  const phone = directory.agent && directory.lines.length ? await import("../calls/agent-phone.js") : undefined;
   const sessions = h("div", "stack");
   const preferences = form(
     {

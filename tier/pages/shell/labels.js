@@ -6,7 +6,7 @@ import { t, word } from "../lib/text.js";
 import { attempt } from "../lib/ui.js";
 import { directory } from "./session.js";
 
-export { priority } from "./priority.js";
+export { priority } from "./priority-icon.js";
 
 export const CHANNELS = ["chat", "digital_connect", "voice", "sms", "email", "whatsapp", "messenger"];
 const PRESENCES = [

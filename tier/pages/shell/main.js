@@ -7,16 +7,16 @@ import { inBrowser } from "../lib/storage.js";
 import { addAdminTexts, addTexts, t, word } from "../lib/text.js";
 import { attempt, button, empty, explain, iconButton, once } from "../lib/ui.js";
 import { arrivals } from "./alerts.js";
+import { notices } from "./failure-banners.js";
 import { avatar, presenceSelect } from "./labels.js";
-import { notices } from "./notices.js";
 import { offers } from "./offers.js";
+import { reloadWhenOutdated } from "./reload-on-upgrade.js";
 import { claimDesk, command, desk, directory, emit, line, mentions, navigate, on, QUIET, url } from "./session.js";
 import { maySound, play, startAudioAtGestures } from "./sounds.js";
-import { reloadWhenOutdated } from "./upgrade.js";
 
 const { role } = directory.user;
 
-const addScreenParts = () => import("./screen-parts.js");
+const addScreenParts = () => import("./load-screen-assets.js");
 const addAdminParts = () => Promise.all([addScreenParts(), addAdminTexts()]);
 
 /** @type {View} */
@@ -49,13 +49,13 @@ const SCREENS = [
     name: "history",
     sign: "history",
     isAllowed: () => role !== "agent" || (Boolean(directory.agent) && directory.domain.settings.own_history),
-    load: () => addScreenParts().then(() => import("../history/history.js")),
+    load: () => addScreenParts().then(() => import("../history/view.js")),
   },
   {
     name: "contacts",
     sign: "person",
     isAllowed: () => true,
-    load: () => addScreenParts().then(() => import("../contacts/contacts.js")),
+    load: () => addScreenParts().then(() => import("../contacts/view.js")),
   },
   {
     name: "flows",
@@ -80,7 +80,7 @@ let leaving = new AbortController();
 
 const openAccount = async () => (await import("./account.js")).openAccount();
 const listMentions = async () => (await import("../desk/lists/mentions.js")).listMentions();
-const listKeys = async () => (await import("./keys.js")).listKeys();
+const listKeys = async () => (await import("./shortcuts.js")).listKeys();
 
 /** The shortcuts that need no control on the screen. @type {Record<string, () => unknown>} */
 const ANYWHERE = { H: listKeys, Q: listMentions, V: () => emit("rule") };
@@ -166,7 +166,7 @@ function addCallBar() {
   const hasCall = desk.offers.some(({ is_call }) => is_call) || desk.work.some(({ call }) => call);
   if (hasCallBar || !(hasCall || directory.lines.length)) return;
   hasCallBar = true;
-  attempt(() => import("../calls/bar.js"));
+  attempt(() => import("../calls/call-bar.js"));
 }
 
 on(["desk", "directory", "second", "arrivals", "mentions"], showFrame);

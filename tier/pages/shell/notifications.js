@@ -1,6 +1,6 @@
 // Desktop notifications, while the window is hidden or another has the focus. Only a user who asked for them loads this.
 
-import "../desk/late.js";
+import "../desk/load-styles.js";
 import { t, word } from "../lib/text.js";
 import { attempt } from "../lib/ui.js";
 import { nameOf } from "./labels.js";

@@ -1,6 +1,6 @@
 // Offers ring on every screen, in a corner of their own: they move nothing.
 
-import { callerMarks, numberOf, simulatedMark } from "../desk/lists/call-marks.js";
+import { callerMarks, numberOf, simulatedMark } from "../desk/lists/call-badges.js";
 import { h, patch } from "../lib/dom.js";
 import { icon } from "../lib/icons.js";
 import { span, t } from "../lib/text.js";
@@ -38,7 +38,7 @@ async function accept({ id, routing, automatic, is_call }) {
 const awaitsPhone = ({ id, is_call, is_accepted }) => is_call && (is_accepted || id === answered);
 
 /** @param {Offer} offer */
-const reject = async (offer) => (await import("./reject.js")).reject(offer);
+const reject = async (offer) => (await import("./reject-offer.js")).reject(offer);
 
 /** @param {Offer} offer @param {number} at @param {Offer[]} all */
 function card(offer, at, all) {

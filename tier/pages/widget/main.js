@@ -7,16 +7,16 @@ import { outbox } from "../lib/messages/outbox.js";
 import { Thread } from "../lib/messages/thread.js";
 import { coalesce, connect, Problem } from "../lib/net.js";
 import { inTab } from "../lib/storage.js";
+import { prospects } from "./availability.js";
 import { dropUnsent, forget, forgetControls, forgetIfEnded, isForgetting } from "./forget.js";
 import { base, context, hasLoader, host, tellHost, text } from "./host.js";
-import { applyLook, greeting, showButton } from "./look.js";
-import { prospects } from "./prospects.js";
-import { questionnaire } from "./questions.js";
+import { refusalOf, SIDE, withRemoval } from "./message-labels.js";
+import { questionnaire } from "./pre-chat-form.js";
 import { call, renew, session, upload } from "./session.js";
-import { chime, prepareChime, typingSigns } from "./signs.js";
+import { applyLook, greeting, showButton } from "./theme.js";
 import { downloadTranscript } from "./transcript.js";
+import { chime, prepareChime, typingSigns } from "./typing-and-sound.js";
 import { isOutdated, onForgotten, rememberVisitor } from "./visitor.js";
-import { refusalOf, SIDE, withRemoval } from "./words.js";
 
 const state = { thread: "", open: false, isLost: false, read: 0, delivered: 0, identity: host.identity, context: "" };
 /** The numbers of the agents' and the bots' messages. @type {number[]} */

@@ -3,10 +3,10 @@
 import { h, pageData } from "../lib/dom.js";
 import { composer, PLAIN_RULES } from "../lib/messages/composer.js";
 import { text } from "./host.js";
-import { applyLook, greeting } from "./look.js";
-import { questionnaire } from "./questions.js";
+import { questionnaire } from "./pre-chat-form.js";
+import { standingLines } from "./queue-status.js";
 import { ratingForm } from "./rating.js";
-import { standingLines } from "./standing.js";
+import { applyLook, greeting } from "./theme.js";
 
 /**
  * @typedef {object} Preview

@@ -2,7 +2,7 @@
 
 import { h } from "../lib/dom.js";
 import { text } from "./host.js";
-import { noticeOf } from "./words.js";
+import { noticeOf } from "./message-labels.js";
 
 const SCORES = [1, 2, 3, 4, 5];
 const COMMENT_MAX = 2000;

@@ -3,7 +3,7 @@
 import { h } from "../lib/dom.js";
 import { dateTime } from "../lib/text.js";
 import { text } from "./host.js";
-import { authorOf, noticeOf } from "./words.js";
+import { authorOf, noticeOf } from "./message-labels.js";
 
 /** Older editors on Windows need it to read UTF-8. */
 const BYTE_ORDER_MARK = "\ufeff";

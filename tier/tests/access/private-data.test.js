@@ -2,10 +2,10 @@
 
 import assert from "node:assert/strict";
 import { after, before, describe, it } from "node:test";
-import { saveRule, settledRuns } from "../harness/automations/automations.js";
+import { saveRule, settledRuns } from "../harness/automations/rules.js";
 import { company, setUp } from "../harness/company.js";
 import { assign, flowOf, publish, say, step } from "../harness/flows.js";
-import { LOOPBACK, newNumber } from "../harness/messaging/stand-in.js";
+import { LOOPBACK, newNumber } from "../harness/messaging/mock-provider.js";
 import { smsLine } from "../harness/messaging/twilio.js";
 import { cleanUp, needsPostgres, postgres, serve, until } from "../harness/processes.js";
 

@@ -3,7 +3,7 @@ import { randomUUID } from "node:crypto";
 import { before, describe, it } from "node:test";
 import { company, PASSWORD, request } from "../harness/company.js";
 import { until } from "../harness/processes.js";
-import { sharedAccount } from "../harness/suite.js";
+import { sharedAccount } from "../harness/shared-account.js";
 
 describe("sign-ins", () => {
   const account = sharedAccount({ args: ["--web-proxies", "127.0.0.1"] });

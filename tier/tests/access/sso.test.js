@@ -2,10 +2,10 @@ import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 import { before, describe, it } from "node:test";
 import Provider from "oidc-provider";
-import { mockProvider, newKey, register, SECRET } from "../harness/auth/provider.js";
-import { assertAccessible, button, needsBrowser, newPage, press, see } from "../harness/browser/browser.js";
+import { mockProvider, newKey, register, SECRET } from "../harness/auth/oidc-provider.js";
+import { assertAccessible, button, needsBrowser, newPage, press, see } from "../harness/browser/chromium.js";
 import { company, PASSWORD } from "../harness/company.js";
-import { sharedAccount } from "../harness/suite.js";
+import { sharedAccount } from "../harness/shared-account.js";
 
 describe("single sign-on", () => {
   const account = sharedAccount();

@@ -3,8 +3,8 @@ import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { get } from "node:https";
 import { after, afterEach, before, describe, it } from "node:test";
-import { closedCluster } from "../harness/auth/closed.js";
-import { closePages, fill, needsBrowser, newPage, press, see } from "../harness/browser/browser.js";
+import { closedCluster } from "../harness/auth/secured-cluster.js";
+import { closePages, fill, needsBrowser, newPage, press, see } from "../harness/browser/chromium.js";
 import { company, meet, PASSWORD, relay, setUp } from "../harness/company.js";
 import { cleanUp, freeAddress, until } from "../harness/processes.js";
 

@@ -2,11 +2,11 @@
 
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { assertAccessible, button, needsBrowser, press, see } from "../harness/browser/browser.js";
+import { assertAccessible, button, needsBrowser, press, see } from "../harness/browser/chromium.js";
 import { company, setUp, user } from "../harness/company.js";
 import { fileOf, importCommand, manyContacts, parts } from "../harness/imports.js";
 import { serve, until } from "../harness/processes.js";
-import { sharedAccount } from "../harness/suite.js";
+import { sharedAccount } from "../harness/shared-account.js";
 
 const account = sharedAccount();
 

@@ -13,10 +13,10 @@ import {
   newPage,
   press,
   see,
-} from "../harness/browser/browser.js";
+} from "../harness/browser/chromium.js";
 import { HOUR_MS } from "../harness/clock.js";
 import { company, PASSWORD, post, request, setUp, signIn, user } from "../harness/company.js";
-import { ANA, BEN, mailServer, needsMail, SALES, SUPPORT } from "../harness/mail/mail.js";
+import { ANA, BEN, mailServer, needsMail, SALES, SUPPORT } from "../harness/mail/servers.js";
 import { cleanUp, folder, serve, until } from "../harness/processes.js";
 
 const linkIn = ({ text }) => text.match(/http\S+/)[0];

@@ -13,11 +13,11 @@ import {
   press,
   see,
   submit,
-} from "../harness/browser/browser.js";
+} from "../harness/browser/chromium.js";
 import { company, PASSWORD, request, setUp, signIn, user } from "../harness/company.js";
 import { addPeople, addQueues } from "../harness/people.js";
 import { ROOT, until } from "../harness/processes.js";
-import { sharedAccount } from "../harness/suite.js";
+import { sharedAccount } from "../harness/shared-account.js";
 
 const row = (page, name) => page.getByRole("row", { name });
 const go = (page, name) => page.getByRole("link", { name, exact: true }).click();

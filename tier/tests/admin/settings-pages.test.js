@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { assertAccessible, button, fill, needsBrowser, press, see, submit } from "../harness/browser/browser.js";
+import { assertAccessible, button, fill, needsBrowser, press, see, submit } from "../harness/browser/chromium.js";
 import { company } from "../harness/company.js";
 import { until } from "../harness/processes.js";
-import { sharedAccount } from "../harness/suite.js";
+import { sharedAccount } from "../harness/shared-account.js";
 
 /** Gives the pitches that the page has played since the last look. */
 async function listenTo(page) {

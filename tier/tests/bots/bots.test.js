@@ -6,12 +6,12 @@ import { join } from "node:path";
 import { describe, it } from "node:test";
 import { Webhook } from "standardwebhooks";
 import { ANSWERS, botServer, chatWith, newBot } from "../harness/bots/bots.js";
-import { assertAccessible, fill, needsBrowser, press, see, submit } from "../harness/browser/browser.js";
+import { assertAccessible, fill, needsBrowser, press, see, submit } from "../harness/browser/chromium.js";
 import { company, request } from "../harness/company.js";
 import { chatter, endedRun, way } from "../harness/flows.js";
-import { LOOPBACK } from "../harness/messaging/stand-in.js";
+import { LOOPBACK } from "../harness/messaging/mock-provider.js";
 import { folder, freeAddress, python, ROOT, run, until } from "../harness/processes.js";
-import { sharedAccount } from "../harness/suite.js";
+import { sharedAccount } from "../harness/shared-account.js";
 
 const account = sharedAccount({ args: LOOPBACK });
 

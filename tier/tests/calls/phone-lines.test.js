@@ -4,10 +4,10 @@ import assert from "node:assert/strict";
 import { createSocket } from "node:dgram";
 import { once } from "node:events";
 import { describe, it } from "node:test";
-import { assertAccessible, button, fill, needsBrowser, press, see, submit } from "../harness/browser/browser.js";
+import { assertAccessible, button, fill, needsBrowser, press, see, submit } from "../harness/browser/chromium.js";
 import { company, user } from "../harness/company.js";
 import { defer, until } from "../harness/processes.js";
-import { sharedAccount } from "../harness/suite.js";
+import { sharedAccount } from "../harness/shared-account.js";
 
 const SIMULATED = { channel: "voice", connector: "simulated_phone" };
 

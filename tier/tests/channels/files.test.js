@@ -14,7 +14,7 @@ import {
   press,
   see,
   write,
-} from "../harness/browser/browser.js";
+} from "../harness/browser/chromium.js";
 import { company, meet, setUp } from "../harness/company.js";
 import {
   allowError,
@@ -28,10 +28,10 @@ import {
   succeed,
   until,
 } from "../harness/processes.js";
+import { rawPost } from "../harness/raw-requests.js";
+import { sharedAccount } from "../harness/shared-account.js";
 import { minio, needsMinio } from "../harness/store/minio.js";
-import { sharedAccount } from "../harness/suite.js";
 import { upload, visitorOf } from "../harness/uploads.js";
-import { rawPost } from "../harness/wire.js";
 
 const MIB = 1 << 20;
 

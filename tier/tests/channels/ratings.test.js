@@ -3,16 +3,16 @@
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 import { it } from "node:test";
-import { assertAccessible, needsBrowser, press, see, write } from "../harness/browser/browser.js";
+import { assertAccessible, needsBrowser, press, see, write } from "../harness/browser/chromium.js";
 import { companyWithClock, HOUR_MS } from "../harness/clock.js";
 import { company, setUp } from "../harness/company.js";
-import { ANA, mailServer, needsMail } from "../harness/mail/mail.js";
+import { ANA, mailServer, needsMail } from "../harness/mail/servers.js";
 import { messengerPage, whatsappLine } from "../harness/messaging/meta.js";
-import { digits, LOOPBACK, newNumber } from "../harness/messaging/stand-in.js";
+import { digits, LOOPBACK, newNumber } from "../harness/messaging/mock-provider.js";
 import { smsLine } from "../harness/messaging/twilio.js";
 import { freeAddress, serve, until } from "../harness/processes.js";
+import { sharedAccount } from "../harness/shared-account.js";
 import { runSql } from "../harness/store/sql.js";
-import { sharedAccount } from "../harness/suite.js";
 
 const account = sharedAccount({ args: LOOPBACK });
 

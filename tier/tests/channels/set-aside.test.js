@@ -3,13 +3,13 @@
 import assert from "node:assert/strict";
 import { createServer } from "node:http";
 import { it } from "node:test";
-import { closedCluster } from "../harness/auth/closed.js";
-import { assertAccessible, needsBrowser, press, see } from "../harness/browser/browser.js";
+import { closedCluster } from "../harness/auth/secured-cluster.js";
+import { assertAccessible, needsBrowser, press, see } from "../harness/browser/chromium.js";
 import { company, setUp } from "../harness/company.js";
 import { faultyMailbox } from "../harness/mail/faulty-imap.js";
-import { LOOPBACK } from "../harness/mail/mail.js";
+import { LOOPBACK } from "../harness/mail/servers.js";
 import { freeAddress, listen, until } from "../harness/processes.js";
-import { sharedAccount } from "../harness/suite.js";
+import { sharedAccount } from "../harness/shared-account.js";
 
 const health = await freeAddress();
 const account = sharedAccount({ args: [...LOOPBACK, "--health", health] });

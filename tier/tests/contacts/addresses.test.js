@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { company, PASSWORD, signIn } from "../harness/company.js";
-import { sharedAccount } from "../harness/suite.js";
+import { sharedAccount } from "../harness/shared-account.js";
 
 describe("addresses and search", () => {
   const account = sharedAccount();

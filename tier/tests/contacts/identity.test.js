@@ -3,12 +3,12 @@
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { afterEach, describe, it } from "node:test";
-import { assertAccessible, needsBrowser, press, see, submit } from "../harness/browser/browser.js";
+import { assertAccessible, needsBrowser, press, see, submit } from "../harness/browser/chromium.js";
 import { company } from "../harness/company.js";
 import { assign, chatter, flowOf, publish, say, step } from "../harness/flows.js";
-import { ANA, BEN, LOOPBACK, mailServer, needsMail, SALES, SUPPORT } from "../harness/mail/mail.js";
+import { ANA, BEN, LOOPBACK, mailServer, needsMail, SALES, SUPPORT } from "../harness/mail/servers.js";
 import { until } from "../harness/processes.js";
-import { sharedAccount } from "../harness/suite.js";
+import { sharedAccount } from "../harness/shared-account.js";
 
 const UNZIP =
   "import sys, zipfile; z = zipfile.ZipFile(sys.argv[1]); sys.stdout.buffer.writelines(map(z.read, z.namelist()))";

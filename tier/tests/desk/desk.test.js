@@ -13,11 +13,11 @@ import {
   see,
   submit,
   write,
-} from "../harness/browser/browser.js";
+} from "../harness/browser/chromium.js";
 import { item } from "../harness/browser/desk.js";
 import { company, meet, relay } from "../harness/company.js";
 import { python, until } from "../harness/processes.js";
-import { sharedAccount } from "../harness/suite.js";
+import { sharedAccount } from "../harness/shared-account.js";
 
 describe("the desk", needsBrowser, () => {
   const account = sharedAccount();

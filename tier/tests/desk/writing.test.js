@@ -15,10 +15,10 @@ import {
   see,
   submit,
   write,
-} from "../harness/browser/browser.js";
+} from "../harness/browser/chromium.js";
 import { company, meet, PASSWORD } from "../harness/company.js";
 import { until } from "../harness/processes.js";
-import { sharedAccount } from "../harness/suite.js";
+import { sharedAccount } from "../harness/shared-account.js";
 
 const row = (page, name) => page.getByRole("option", { name });
 const mode = (page) => page.locator(".segments [aria-pressed=true]").textContent();

@@ -5,14 +5,14 @@ import { randomUUID } from "node:crypto";
 import { createServer } from "node:http";
 import { text as textOf } from "node:stream/consumers";
 import { describe, it } from "node:test";
-import { assertAccessible, bubbles, button, needsBrowser, press, see, write } from "../harness/browser/browser.js";
+import { assertAccessible, bubbles, button, needsBrowser, press, see, write } from "../harness/browser/chromium.js";
 import { company } from "../harness/company.js";
 import { assign, chatter, endedRun, flowOf, publish, say, step, way } from "../harness/flows.js";
 import { messengerPage, whatsappLine } from "../harness/messaging/meta.js";
-import { digits, LOOPBACK, newNumber } from "../harness/messaging/stand-in.js";
+import { digits, LOOPBACK, newNumber } from "../harness/messaging/mock-provider.js";
 import { smsLine } from "../harness/messaging/twilio.js";
 import { listen, until } from "../harness/processes.js";
-import { sharedAccount } from "../harness/suite.js";
+import { sharedAccount } from "../harness/shared-account.js";
 
 const menu = (choices = ["Bill", "Other"]) => [
   step(

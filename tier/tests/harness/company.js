@@ -6,7 +6,7 @@ import { createServer } from "node:http";
 import { connect, createServer as createRelay } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
 import WebSocket from "ws";
-import { button, editor, newPage, press, write } from "./browser/browser.js";
+import { button, editor, newPage, press, write } from "./browser/chromium.js";
 import { defer, listen, until } from "./processes.js";
 
 const WATCHES_MAX = 32;

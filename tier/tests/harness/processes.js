@@ -9,7 +9,7 @@ import { delimiter, join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
-import { hangReport, watch } from "./hangs.js";
+import { hangReport, watch } from "./hang-report.js";
 import { initialise } from "./store/postgres-template.js";
 
 export const ROOT = fileURLToPath(new URL("../../../", import.meta.url));

@@ -7,7 +7,7 @@ import { describe, it } from "node:test";
 import { Webhook } from "standardwebhooks";
 import { company } from "../harness/company.js";
 import { certificate, listen, python, ROOT, until } from "../harness/processes.js";
-import { sharedAccount } from "../harness/suite.js";
+import { sharedAccount } from "../harness/shared-account.js";
 
 const said = (thread, wanted) =>
   until(() => thread.messages.find((one) => one.text === wanted || one.event === wanted));

@@ -4,23 +4,16 @@ import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 import { before, describe, it } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
-import {
-  action,
-  companyWithApp,
-  connect,
-  outcomes,
-  saveRule,
-  settledRuns,
-} from "../harness/automations/automations.js";
+import { action, companyWithApp, connect, outcomes, saveRule, settledRuns } from "../harness/automations/rules.js";
 import { botServer, chatWith, newBot } from "../harness/bots/bots.js";
-import { assertAccessible, needsBrowser, press, see, submit } from "../harness/browser/browser.js";
+import { assertAccessible, needsBrowser, press, see, submit } from "../harness/browser/chromium.js";
 import { company } from "../harness/company.js";
 import { assign, chatter, endedRun, flowOf, publish, say, step, way } from "../harness/flows.js";
-import { postbox } from "../harness/mail/postbox.js";
-import { LOOPBACK, newNumber } from "../harness/messaging/stand-in.js";
+import { postbox } from "../harness/mail/smtp-sink.js";
+import { LOOPBACK, newNumber } from "../harness/messaging/mock-provider.js";
 import { smsLine } from "../harness/messaging/twilio.js";
 import { freeAddress, until } from "../harness/processes.js";
-import { sharedAccount } from "../harness/suite.js";
+import { sharedAccount } from "../harness/shared-account.js";
 
 const MIB = 1 << 20;
 const [box, health] = [await postbox(), await freeAddress()];

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 import { after, before, describe, it } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
-import { closedCluster } from "../harness/auth/closed.js";
+import { closedCluster } from "../harness/auth/secured-cluster.js";
 import { company, request, setUp } from "../harness/company.js";
 import { cleanUp, launch, needsPostgres, postgres, postgresProgram, until } from "../harness/processes.js";
 

@@ -6,13 +6,13 @@ import { existsSync, readdirSync, utimesSync } from "node:fs";
 import { createServer as createTcpServer } from "node:net";
 import { join } from "node:path";
 import { after, afterEach, describe, it } from "node:test";
-import { closedCluster } from "../harness/auth/closed.js";
+import { closedCluster } from "../harness/auth/secured-cluster.js";
 import { company, setUp } from "../harness/company.js";
 import { assign, flowOf, publish, say, step } from "../harness/flows.js";
-import { ANA, BEN, LOOPBACK, MODERN, mailServer, needsMail, SALES, SUPPORT } from "../harness/mail/mail.js";
-import { mailSignIn } from "../harness/mail/mail-sign-in.js";
+import { mailSignIn } from "../harness/mail/oauth.js";
+import { ANA, BEN, LOOPBACK, MODERN, mailServer, needsMail, SALES, SUPPORT } from "../harness/mail/servers.js";
 import { cleanUp, freeAddress, listen, until } from "../harness/processes.js";
-import { sharedAccount } from "../harness/suite.js";
+import { sharedAccount } from "../harness/shared-account.js";
 
 const range = (length) => [...Array(length).keys()];
 const THANKS = '<p>Thank <b>you</b>. See <a href="https://shop.test/help">our help</a>.</p><script>f()</script>';

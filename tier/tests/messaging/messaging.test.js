@@ -5,16 +5,16 @@ import { randomUUID } from "node:crypto";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, it } from "node:test";
-import { countSegments } from "../../pages/lib/messages/segments.js";
+import { countSegments } from "../../pages/lib/messages/sms-segments.js";
 import { companyWithClock, HOUR_MS } from "../harness/clock.js";
 import { company, setUp } from "../harness/company.js";
-import { mailServer, needsMail, SALES, SUPPORT } from "../harness/mail/mail.js";
+import { mailServer, needsMail, SALES, SUPPORT } from "../harness/mail/servers.js";
 import { messengerPage, whatsappLine } from "../harness/messaging/meta.js";
+import { deliver, digits, LOOPBACK, newNumber } from "../harness/messaging/mock-provider.js";
 import { assertSpecified, faultsOf, needsPayloads, payload, requests } from "../harness/messaging/specifications.js";
-import { deliver, digits, LOOPBACK, newNumber } from "../harness/messaging/stand-in.js";
 import { smsLine } from "../harness/messaging/twilio.js";
 import { folder, serve, succeed, until } from "../harness/processes.js";
-import { sharedAccount } from "../harness/suite.js";
+import { sharedAccount } from "../harness/shared-account.js";
 
 const account = sharedAccount({ args: LOOPBACK });
 const CHANNELS = {

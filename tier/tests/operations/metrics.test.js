@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { createServer } from "node:http2";
 import { join } from "node:path";
 import { after, it } from "node:test";
-import { closedCluster } from "../harness/auth/closed.js";
+import { closedCluster } from "../harness/auth/secured-cluster.js";
 import { company, setUp } from "../harness/company.js";
 import { cleanUp, defer, freeAddress, ROOT, until } from "../harness/processes.js";
 

@@ -3,7 +3,7 @@ import { randomUUID } from "node:crypto";
 import { join } from "node:path";
 import { afterEach, describe, it } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
-import { closePages, needsBrowser, see, write } from "../harness/browser/browser.js";
+import { closePages, needsBrowser, see, write } from "../harness/browser/chromium.js";
 import { company, meet, persist, relay, setUp, socket } from "../harness/company.js";
 import {
   cleanUp,
@@ -17,7 +17,7 @@ import {
   succeed,
   until,
 } from "../harness/processes.js";
-import { agentAt, callsOf, hasCalls, nothingIsHeld, silentDesk, simulatedLine } from "../harness/voice/voice.js";
+import { agentAt, callsOf, hasCalls, nothingIsHeld, silentDesk, simulatedLine } from "../harness/voice/company.js";
 
 const events = ({ messages }) => messages.map(({ event }) => event).filter(Boolean);
 const transcript = async (firm, { id }) => (await firm.admin.download("transcript", { conversation: id })).text();

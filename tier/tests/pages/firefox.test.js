@@ -15,7 +15,7 @@ import {
 import { holdTimers, UNDO_MS } from "../harness/browser/timers.js";
 import { company, PASSWORD } from "../harness/company.js";
 import { until } from "../harness/processes.js";
-import { sharedAccount } from "../harness/suite.js";
+import { sharedAccount } from "../harness/shared-account.js";
 
 const EDITOR = ".composer textarea";
 

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { it } from "node:test";
-import { splitFormats } from "../../pages/lib/messages/formats.js";
+import { splitFormats } from "../../pages/lib/messages/inline-formatting.js";
 import { splitLinks } from "../../pages/lib/messages/links.js";
 
 const SEED = Number(process.env.SEED ?? 1);

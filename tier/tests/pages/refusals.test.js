@@ -4,10 +4,10 @@ import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, it } from "node:test";
-import { fill, needsBrowser, press, see } from "../harness/browser/browser.js";
+import { fill, needsBrowser, press, see } from "../harness/browser/chromium.js";
 import { company } from "../harness/company.js";
 import { ROOT } from "../harness/processes.js";
-import { sharedAccount } from "../harness/suite.js";
+import { sharedAccount } from "../harness/shared-account.js";
 
 const SPANISH = readdirSync(join(ROOT, "tier/pages/texts")).filter((name) => name.endsWith("-es.js"));
 const files = await Promise.all(SPANISH.map((name) => import(`../../pages/texts/${name}`)));

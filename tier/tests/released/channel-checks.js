@@ -2,10 +2,10 @@
 
 import assert from "node:assert/strict";
 import { it } from "node:test";
-import { outcomes, settledRuns } from "../harness/automations/automations.js";
+import { outcomes, settledRuns } from "../harness/automations/rules.js";
 import { user } from "../harness/company.js";
 import { until } from "../harness/processes.js";
-import { settles } from "../harness/voice/voice.js";
+import { settles } from "../harness/voice/company.js";
 import { DUE_AFTER_S } from "./channel-history.js";
 import { readChannels } from "./channel-reading.js";
 import { verified } from "./clients.js";

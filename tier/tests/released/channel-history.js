@@ -1,12 +1,12 @@
 // The second domain of a recorded store: providers, mail, flows, bots, rules and ratings, with work that is not finished.
 
-import { action, connect, saveRule, settledRuns } from "../harness/automations/automations.js";
-import { Answer } from "../harness/automations/service.js";
+import { Answer } from "../harness/automations/mock-service.js";
+import { action, connect, saveRule, settledRuns } from "../harness/automations/rules.js";
 import { ANSWERS, newBot } from "../harness/bots/bots.js";
 import { company } from "../harness/company.js";
 import { assign, flowOf, publish, step } from "../harness/flows.js";
-import { mailServer } from "../harness/mail/mail.js";
-import { connect as connectLine } from "../harness/messaging/stand-in.js";
+import { mailServer } from "../harness/mail/servers.js";
+import { connect as connectLine } from "../harness/messaging/mock-provider.js";
 import { until } from "../harness/processes.js";
 import { visit } from "./history.js";
 import { describePeers, LIGHT_WEIGHTS } from "./peers.js";

@@ -1,7 +1,7 @@
 // All that the public routes show of a recorded store's second domain.
 
 import { user } from "../harness/company.js";
-import { reportingClient } from "../harness/reports/reporting.js";
+import { reportingClient } from "../harness/reports/api-client.js";
 import { byId, downloaded, mapValues, staffThreads } from "./reading.js";
 
 /** The hashes of a mail's original and of each of its files. */

@@ -2,9 +2,9 @@
 
 import assert from "node:assert/strict";
 import { join } from "node:path";
-import { needsBrowser } from "../harness/browser/browser.js";
+import { needsBrowser } from "../harness/browser/chromium.js";
 import { company, post, setUp } from "../harness/company.js";
-import { needsMail } from "../harness/mail/mail.js";
+import { needsMail } from "../harness/mail/servers.js";
 import {
   folder,
   freeAddress,
@@ -17,9 +17,9 @@ import {
   until,
 } from "../harness/processes.js";
 import { startPeers } from "./peers.js";
+import { tourFeatures } from "./tour/features.js";
+import { tourMail } from "./tour/mail.js";
 import { tour } from "./tour/tour.js";
-import { tourFeatures } from "./tour/tour-features.js";
-import { tourMail } from "./tour/tour-mail.js";
 import { widget } from "./widget.js";
 
 const DESCRIBE_APPS = `

@@ -1,9 +1,9 @@
 // The stand-ins for everything outside that a recorded store names: providers, mail servers, a bot and a company's servers.
 
 import { createServer } from "node:net";
-import { service } from "../harness/automations/service.js";
+import { service } from "../harness/automations/mock-service.js";
 import { botServer } from "../harness/bots/bots.js";
-import { postbox } from "../harness/mail/postbox.js";
+import { postbox } from "../harness/mail/smtp-sink.js";
 import { messenger, whatsapp } from "../harness/messaging/meta.js";
 import { twilio } from "../harness/messaging/twilio.js";
 import { listen } from "../harness/processes.js";

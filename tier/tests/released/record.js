@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { closePages, needsBrowser } from "../harness/browser/browser.js";
+import { closePages, needsBrowser } from "../harness/browser/chromium.js";
 import { cleanUp, ROOT } from "../harness/processes.js";
 import { Facts } from "./facts.js";
 import { flowFolder, recordFlows } from "./flow-files.js";

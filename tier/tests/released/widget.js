@@ -1,6 +1,6 @@
 // The widget on a company's site: the effect of each attribute, option and call.
 
-import { button, editor, newPage, press, see, write } from "../harness/browser/browser.js";
+import { button, editor, newPage, press, see, write } from "../harness/browser/chromium.js";
 import { company, setUp } from "../harness/company.js";
 import { messengerPage, whatsappLine } from "../harness/messaging/meta.js";
 import { until } from "../harness/processes.js";

@@ -3,14 +3,14 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { ANSWERS, botServer, chatWith, newBot } from "../harness/bots/bots.js";
-import { button, fill, needsBrowser, press, see, submit } from "../harness/browser/browser.js";
+import { button, fill, needsBrowser, press, see, submit } from "../harness/browser/chromium.js";
 import { assertUsable, focused } from "../harness/browser/desk.js";
 import { company } from "../harness/company.js";
 import { chatter } from "../harness/flows.js";
 import { addQueues, eachOf } from "../harness/people.js";
 import { until } from "../harness/processes.js";
 import { setTarget, watcher } from "../harness/reports/live.js";
-import { sharedAccount } from "../harness/suite.js";
+import { sharedAccount } from "../harness/shared-account.js";
 
 const account = sharedAccount();
 const watch = (firm, user = firm.admin, wish = undefined) => watcher(account.web, firm.domain, user, wish);

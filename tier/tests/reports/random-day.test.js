@@ -51,7 +51,7 @@ describe(`a random day, SEED=${SEED}`, needsPostgres, () => {
 
   it("every measure agrees with the count, in total and by each dimension", async (t) => {
     const names = reports.dictionary.measures.map(({ id }) => id);
-    assert.deepEqual(names.toSorted(), [...MEASURES.keys()].sort(), "day/measures.js must count each measure");
+    assert.deepEqual(names.toSorted(), [...MEASURES.keys()].sort(), "random-day/measures.js must count each measure");
     const results = await figures();
     assert.deepEqual(differences(results), []);
 

@@ -4,8 +4,8 @@ import assert from "node:assert/strict";
 import { before, describe, it } from "node:test";
 import { company } from "../harness/company.js";
 import { until } from "../harness/processes.js";
-import { companyAtWork, NOON_ZONE } from "../harness/reports/report-work.js";
-import { sharedAccount } from "../harness/suite.js";
+import { companyAtWork, NOON_ZONE } from "../harness/reports/company.js";
+import { sharedAccount } from "../harness/shared-account.js";
 
 const BY_QUEUE = { data_set: "legs", measures: ["handled"], groupings: ["queue"] };
 const ask = (who, reports, more) => who.call("reports/ask", { reports, span: "today", zone: NOON_ZONE, ...more });

@@ -16,7 +16,7 @@ import {
   succeed,
   until,
 } from "../harness/processes.js";
-import { switchboard } from "../harness/store/switchboard.js";
+import { switchboard } from "../harness/store/database-proxy.js";
 
 const RECOVERY_MAX_S = 15;
 const WRITERS = 8;

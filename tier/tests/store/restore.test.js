@@ -7,14 +7,14 @@ import { join } from "node:path";
 import { json } from "node:stream/consumers";
 import { after, before, describe, it } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
-import { action, connect, runsOf, saveRule } from "../harness/automations/automations.js";
-import { receiver } from "../harness/automations/receiver.js";
+import { action, connect, runsOf, saveRule } from "../harness/automations/rules.js";
 import { slack } from "../harness/automations/slack.js";
+import { receiver } from "../harness/automations/webhook-receiver.js";
 import { company, persist, setUp } from "../harness/company.js";
 import { flowOf, publish, say, step } from "../harness/flows.js";
-import { ANA, BEN, mailServer, needsMail } from "../harness/mail/mail.js";
-import { mailAccount } from "../harness/mail/mail-relay.js";
-import { LOOPBACK, newNumber } from "../harness/messaging/stand-in.js";
+import { mailAccount } from "../harness/mail/relay.js";
+import { ANA, BEN, mailServer, needsMail } from "../harness/mail/servers.js";
+import { LOOPBACK, newNumber } from "../harness/messaging/mock-provider.js";
 import { smsLine } from "../harness/messaging/twilio.js";
 import {
   certificate,

@@ -3,15 +3,15 @@
 
 import assert from "node:assert/strict";
 import { after, before, describe, it } from "node:test";
-import { action, connect, outcomes, saveRule, settledRuns } from "../harness/automations/automations.js";
-import { receiver } from "../harness/automations/receiver.js";
+import { action, connect, outcomes, saveRule, settledRuns } from "../harness/automations/rules.js";
+import { receiver } from "../harness/automations/webhook-receiver.js";
 import { botServer, chatWith, newBot } from "../harness/bots/bots.js";
 import { company, setUp } from "../harness/company.js";
 import { assign, chatter, endedRun, flowOf, publish, step, way } from "../harness/flows.js";
 import { fileOf, importCommand, manyContacts } from "../harness/imports.js";
-import { ANA, mailServer, needsMail } from "../harness/mail/mail.js";
+import { ANA, mailServer, needsMail } from "../harness/mail/servers.js";
 import { messengerPage, whatsappLine } from "../harness/messaging/meta.js";
-import { digits, LOOPBACK, newNumber } from "../harness/messaging/stand-in.js";
+import { digits, LOOPBACK, newNumber } from "../harness/messaging/mock-provider.js";
 import { smsLine } from "../harness/messaging/twilio.js";
 import { cleanUp, SQLITE, serve, until } from "../harness/processes.js";
 

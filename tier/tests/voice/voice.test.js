@@ -12,14 +12,11 @@ import {
   press,
   see,
   write,
-} from "../harness/browser/browser.js";
+} from "../harness/browser/chromium.js";
 import { company } from "../harness/company.js";
 import { flowOf, publish, step } from "../harness/flows.js";
 import { until } from "../harness/processes.js";
-import { sharedAccount } from "../harness/suite.js";
-import { exchange } from "../harness/voice/exchange.js";
-import { needsPhones } from "../harness/voice/namespace.js";
-import { hearEachOther, phone } from "../harness/voice/phones.js";
+import { sharedAccount } from "../harness/shared-account.js";
 import {
   AT_LOOPBACK,
   agentAt,
@@ -32,7 +29,10 @@ import {
   ringing,
   settles,
   silentDesk,
-} from "../harness/voice/voice.js";
+} from "../harness/voice/company.js";
+import { needsPhones } from "../harness/voice/namespace.js";
+import { exchange } from "../harness/voice/pbx.js";
+import { hearEachOther, phone } from "../harness/voice/phones.js";
 
 const ROSA = "+34600111222";
 const bar = (page) => page.getByRole("region", { name: "Call", exact: true });

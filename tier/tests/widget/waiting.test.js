@@ -17,14 +17,14 @@ import {
   see,
   submit,
   write,
-} from "../harness/browser/browser.js";
+} from "../harness/browser/chromium.js";
 import { holdTimers, TYPING_MS } from "../harness/browser/timers.js";
 import { company, setUp } from "../harness/company.js";
-import { postbox } from "../harness/mail/postbox.js";
-import { LOOPBACK, newNumber } from "../harness/messaging/stand-in.js";
+import { postbox } from "../harness/mail/smtp-sink.js";
+import { LOOPBACK, newNumber } from "../harness/messaging/mock-provider.js";
 import { smsLine } from "../harness/messaging/twilio.js";
 import { folder, serve, until } from "../harness/processes.js";
-import { sharedAccount } from "../harness/suite.js";
+import { sharedAccount } from "../harness/shared-account.js";
 
 const account = sharedAccount({ args: ["--web-proxies", "127.0.0.1", ...LOOPBACK] });
 const DAY_MS = 86_400_000;

@@ -14,10 +14,10 @@ import {
   see,
   submit,
   write,
-} from "../harness/browser/browser.js";
+} from "../harness/browser/chromium.js";
 import { company, meet } from "../harness/company.js";
 import { until } from "../harness/processes.js";
-import { sharedAccount } from "../harness/suite.js";
+import { sharedAccount } from "../harness/shared-account.js";
 
 describe("the chat widget", needsBrowser, () => {
   const account = sharedAccount({ args: ["--web-proxies", "127.0.0.1"] });

@@ -4,7 +4,7 @@ import { h } from "../../lib/dom.js";
 import { addTexts, moment, t } from "../../lib/text.js";
 import { table } from "../../lib/ui.js";
 import { call, url } from "../../shell/session.js";
-import { causeOf, remedyOf } from "./connection-words.js";
+import { causeOf, remedyOf } from "./error-texts.js";
 
 await addTexts("obstacles", "failing-connections");
 

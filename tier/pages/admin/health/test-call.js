@@ -7,7 +7,7 @@ import { post } from "../../lib/net.js";
 import { t } from "../../lib/text.js";
 import { button } from "../../lib/ui.js";
 import { url } from "../../shell/session.js";
-import { touchpointWords } from "./failure-words.js";
+import { touchpointWords } from "./error-texts.js";
 import { reportArea, testReport } from "./test-report.js";
 
 /** The server answers when the phone is picked up, or has rung for 25 s. */

@@ -1,12 +1,12 @@
 // The report of a test, for touchpoints, phone lines and connections alike.
 
-import { addStyles } from "../../desk/late.js";
+import { addStyles } from "../../desk/load-styles.js";
 import { h } from "../../lib/dom.js";
 import { addTexts, t, word } from "../../lib/text.js";
 
 await Promise.all([addTexts("health", "mailbox"), addStyles("admin/health")]);
 
-/** @typedef {import("./failure-words.js").FailureWords} FailureWords */
+/** @typedef {import("./error-texts.js").FailureWords} FailureWords */
 /** @typedef {Omit<Api.TestResult, "unresolved"> & {unresolved?: Api.Setback[]}} Outcome */
 
 /** @type {Record<Api.CheckResult, string>} */

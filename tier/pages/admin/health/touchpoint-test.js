@@ -4,7 +4,7 @@ import { patch } from "../../lib/dom.js";
 import { t } from "../../lib/text.js";
 import { button } from "../../lib/ui.js";
 import { call } from "../../shell/session.js";
-import { touchpointWords } from "./failure-words.js";
+import { touchpointWords } from "./error-texts.js";
 import { testReport } from "./test-report.js";
 
 /**

@@ -5,7 +5,7 @@ import { h } from "../../lib/dom.js";
 import { language, number, t } from "../../lib/text.js";
 import { button, copy, iconButton, toast } from "../../lib/ui.js";
 import { call } from "../../shell/session.js";
-import { byCause, causeOf, inParts } from "../components/bulk.js";
+import { byCause, causeOf, inParts } from "../components/bulk-changes.js";
 
 /** The server's limit. */
 const PEOPLE_PER_CALL = 10;

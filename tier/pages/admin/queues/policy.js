@@ -2,11 +2,11 @@
 
 import { ask } from "../../lib/dialog.js";
 import { field } from "../../lib/form.js";
-import { joinReason, splitReason } from "../../lib/messages/closing.js";
+import { joinReason, splitReason } from "../../lib/messages/close-reason.js";
 import { choices, t } from "../../lib/text.js";
 import { named } from "../../shell/labels.js";
 import { call } from "../../shell/session.js";
-import { listAll, optional, unchanged } from "../components/collection.js";
+import { listAll, optional, unchanged } from "../components/editable-table.js";
 
 const ACTIONS = ["prioritise", "add_queue", "move_to", "to_inbox", "close"];
 /** Rules with these actions come through the API, and are kept as they are. */

@@ -6,14 +6,14 @@ import { field } from "../../lib/form.js";
 import { moment, t, word } from "../../lib/text.js";
 import { attempt, button, copy, facts, iconButton } from "../../lib/ui.js";
 import { call, directory } from "../../shell/session.js";
-import { signIn } from "../components/sign-in.js";
-import { touchpointWords } from "../health/failure-words.js";
-import { connection } from "../health/health.js";
-import { roundTripButton } from "../health/round-trip.js";
+import { signIn } from "../components/oauth-sign-in.js";
+import { touchpointWords } from "../health/error-texts.js";
+import { roundTripButton } from "../health/round-trip-test.js";
 import { reportArea } from "../health/test-report.js";
+import { connection } from "../health/touchpoint-health.js";
 import { testTouchpoint } from "../health/touchpoint-test.js";
-import { entranceOf } from "./connector.js";
 import { lineSetUp } from "./phone-line.js";
+import { entranceOf } from "./provider-settings.js";
 
 const LOOK_MS = 2000;
 

@@ -4,11 +4,11 @@ import { h, patch } from "../../lib/dom.js";
 import { moment, span, t } from "../../lib/text.js";
 import { attempt, button, facts } from "../../lib/ui.js";
 import { call, unlessPassing, url } from "../../shell/session.js";
-import { touchpointWords } from "../health/failure-words.js";
+import { touchpointWords } from "../health/error-texts.js";
 import { testCallButton } from "../health/test-call.js";
 import { reportArea } from "../health/test-report.js";
 import { testTouchpoint } from "../health/touchpoint-test.js";
-import { connectTime } from "../settings/domain-calls.js";
+import { connectTime } from "../settings/calls.js";
 
 const LOOK_MS = 2000;
 

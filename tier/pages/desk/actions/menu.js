@@ -1,6 +1,6 @@
 // A menu below its button. Arrows and first letters move in it.
 
-import "../late.js";
+import "../load-styles.js";
 import { arrows, focus, h } from "../../lib/dom.js";
 import { icon } from "../../lib/icons.js";
 import { fold } from "../../lib/text.js";

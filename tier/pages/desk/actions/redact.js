@@ -1,6 +1,6 @@
 // Removing a message, or a passage of it, for good.
 
-import "../late.js";
+import "../load-styles.js";
 import { ask, pick } from "../../lib/dialog.js";
 import { field } from "../../lib/form.js";
 import { fold, moment, t } from "../../lib/text.js";

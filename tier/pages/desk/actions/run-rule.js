@@ -5,7 +5,7 @@ import { backOff, sleep } from "../../lib/net.js";
 import { addTexts, fill, fold, isolated, t, word } from "../../lib/text.js";
 import { toast } from "../../lib/ui.js";
 import { call } from "../../shell/session.js";
-import { setbacks } from "../contact/runs.js";
+import { setbacks } from "../contact/rule-runs.js";
 
 await addTexts("rule-refusals");
 
@@ -14,7 +14,7 @@ const LOOKS_MAX = 40;
 /** About five seconds. */
 const LOOKS_UNTIL_LATE = 5;
 
-/** @param {import("../contact/runs.js").Run} run */
+/** @param {import("../contact/rule-runs.js").Run} run */
 const report = (run) =>
   toast([fill(word("by_hand", run.state), { name: isolated(run.name) }), ...setbacks(run)].join(" "));
 

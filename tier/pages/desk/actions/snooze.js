@@ -1,6 +1,6 @@
 // Putting a conversation off. It stays the agent's, at the end of the list, until its time or the customer's next message.
 
-import "../late.js";
+import "../load-styles.js";
 import { ask, pick } from "../../lib/dialog.js";
 import { parseDuration } from "../../lib/duration.js";
 import { field } from "../../lib/form.js";

@@ -1,13 +1,13 @@
 // The dialog that changes the tags of one conversation, or of many.
 
-import "../late.js";
+import "../load-styles.js";
 import { dialog } from "../../lib/dialog.js";
 import { arrows, h } from "../../lib/dom.js";
 import { fold, t } from "../../lib/text.js";
 import { button } from "../../lib/ui.js";
 import { call, directory } from "../../shell/session.js";
 
-export { tagMarks } from "../lists/marks.js";
+export { tagMarks } from "../lists/badges.js";
 
 /** @typedef {{add: string[], remove: string[]}} TagChange */
 

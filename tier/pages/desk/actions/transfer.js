@@ -1,6 +1,6 @@
 // A transfer to an agent, a queue or an inbox, with a note for whoever takes over.
 
-import "../late.js";
+import "../load-styles.js";
 import { pick } from "../../lib/dialog.js";
 import { h } from "../../lib/dom.js";
 import { randomId } from "../../lib/net.js";

@@ -1,6 +1,6 @@
 // The disposition and the closing note.
 
-import "../late.js";
+import "../load-styles.js";
 import { ask, form } from "../../lib/dialog.js";
 import { h } from "../../lib/dom.js";
 import { field } from "../../lib/form.js";

@@ -1,10 +1,10 @@
 // The part of a contact card that other services fill: the rules' tickets and runs, and the contact's records.
 
 import { directory } from "../../shell/session.js";
-import { recordSection } from "./records.js";
-import { runsSection } from "./runs.js";
+import { recordSection } from "./crm-records.js";
+import { runsSection } from "./rule-runs.js";
 
-/** @typedef {import("./contact.js").Context} Context */
+/** @typedef {import("./card.js").Context} Context */
 
 /** Each section reads and draws by itself, so the card waits for none. @param {string} conversation */
 export function automationSections(conversation) {

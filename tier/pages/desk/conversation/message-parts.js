@@ -5,7 +5,7 @@ import { icon } from "../../lib/icons.js";
 import { isolated, t, word } from "../../lib/text.js";
 import { button, once } from "../../lib/ui.js";
 import { url } from "../../shell/session.js";
-import { bare, isFromCustomer, waysOf } from "../email/letters.js";
+import { bare, isFromCustomer, waysOf } from "../email/reply-headers.js";
 
 /** @typedef {ReturnType<typeof messageParts>} Parts */
 
@@ -82,7 +82,7 @@ function enlarger({ name }) {
       name: one.getAttribute("name") ?? "",
       source: one.querySelector("img")?.src ?? "",
     }));
-    (await import("./viewer.js")).viewPictures(pictures, all.indexOf(element));
+    (await import("./image-viewer.js")).viewPictures(pictures, all.indexOf(element));
   }
   const label = t("enlarge", { name });
   const element = h("button", {
@@ -193,7 +193,7 @@ const canBeEdited = ({ author, delivery, template, redacted_by }) =>
 
 /**
  * @param {string} conversation
- * @param {(mail: Message, way: import("../email/letters.js").Way) => void} answer
+ * @param {(mail: Message, way: import("../email/reply-headers.js").Way) => void} answer
  * @param {() => Details | undefined} details
  * @param {(message: Message) => Promise<void>} editAgain
  */

@@ -8,9 +8,9 @@ import { addTexts, dateTime, fill, moment, t, word } from "../../lib/text.js";
 import { attempt, button, explain, once } from "../../lib/ui.js";
 import { avatar, channel, clippedName, priority, routeTags } from "../../shell/labels.js";
 import { desk, directory, navigate, on, url, watch } from "../../shell/session.js";
-import { hasLetters } from "../email/letters.js";
-import { callerMarks, callMark, numberOf, simulatedMark } from "../lists/call-marks.js";
-import { attendanceMark, tagMarks } from "../lists/marks.js";
+import { hasLetters } from "../email/reply-headers.js";
+import { attendanceMark, tagMarks } from "../lists/badges.js";
+import { callerMarks, callMark, numberOf, simulatedMark } from "../lists/call-badges.js";
 import { messageParts } from "./message-parts.js";
 
 const TYPING_MS = 6000;
@@ -58,9 +58,9 @@ export class Reader {
   notice = h("div", { role: "status" });
   foot = h("div", "foot");
   #aside = h("section", { class: "contact", "aria-label": t("contact"), tabindex: 0 });
-  /** It loads with the first conversation. @type {ReturnType<typeof import("../contact/contact.js").contactCard> | undefined} */
+  /** It loads with the first conversation. @type {ReturnType<typeof import("../contact/card.js").contactCard> | undefined} */
   #card;
-  /** @type {ReturnType<typeof import("../email/claim.js").claimNotice> | undefined} */
+  /** @type {ReturnType<typeof import("../email/unverified-sender.js").claimNotice> | undefined} */
   #claim;
   #typing = h("small", { class: "typing", hidden: true }, t("customer_typing"));
   #typingTimer = 0;
@@ -168,14 +168,14 @@ export class Reader {
 
   /** @param {Summary} summary @param {Details} details */
   async #showClaim(summary, details) {
-    const { claimNotice } = await import("../email/claim.js");
+    const { claimNotice } = await import("../email/unverified-sender.js");
     this.#claim ??= claimNotice(summary.id, this);
     this.#claim.show(summary, details);
   }
 
   /** @param {Summary} summary @param {Details} details */
   async #showCard(summary, details) {
-    const { contactCard } = await import("../contact/contact.js");
+    const { contactCard } = await import("../contact/card.js");
     const notes = [...this.messages.values()].filter(({ kind }) => kind === "note");
     this.#card ??= contactCard(readInDialog, this.#aside);
     this.#card.show(summary.root, { summary, details, notes, change: this.news?.change });

@@ -8,14 +8,14 @@ import { inTab } from "../../lib/storage.js";
 import { t, word } from "../../lib/text.js";
 import { attempt, button, explain, iconButton, toast } from "../../lib/ui.js";
 import { call, desk, directory, emit, on, url } from "../../shell/session.js";
-import { hasLetter, hasLetters } from "../email/letters.js";
+import { hasLetter, hasLetters } from "../email/reply-headers.js";
 import { replyWindow } from "./reply-window.js";
 
 const FLUSH_MS = 10_000;
 
-/** Only a desk with mail loads its editor. @type {typeof import("../email/letter-editor.js") | undefined} */
+/** Only a desk with mail loads its editor. @type {typeof import("../email/editor.js") | undefined} */
 let mailModule;
-const loadMail = async () => (mailModule ??= await import("../email/letter-editor.js"));
+const loadMail = async () => (mailModule ??= await import("../email/editor.js"));
 if (Object.keys(directory.carriage).some(hasLetters)) attempt(loadMail);
 
 /** @param {{conversation?: string, note?: boolean}} message */
@@ -62,9 +62,9 @@ export const sending = outbox(`outbox.${directory.user.id}.${directory.domain.id
 export function editor(conversation, reader, signal) {
   let note = false;
   let isLetter = false;
-  /** @type {typeof import("../actions/acts.js") | undefined} */
+  /** @type {typeof import("../actions/index.js") | undefined} */
   let aids;
-  /** @type {ReturnType<typeof import("./length.js").lengthLine> | undefined} */
+  /** @type {ReturnType<typeof import("./length-counter.js").lengthLine> | undefined} */
   let length;
   /** A draft shows even if the conversation can no longer be read. */
   const wantsLetter = () => !note && (hasLetters(reader.news?.summary.touchpoint) || hasLetter(conversation));
@@ -98,7 +98,7 @@ export function editor(conversation, reader, signal) {
   }
 
   async function sendApproved() {
-    const content = await (await import("./approved.js")).fillApproved(reader.news?.summary.touchpoint ?? "");
+    const content = await (await import("./approved-templates.js")).fillApproved(reader.news?.summary.touchpoint ?? "");
     if (content) send(content);
   }
 
@@ -114,7 +114,7 @@ export function editor(conversation, reader, signal) {
   const showLength = (/** @type {string} */ text) => length?.show(text, note ? undefined : carriage());
   // Within an element of its own, so that a locked editor keeps it.
   const approved = h("span", { class: "approved", hidden: true }, button(t("approved"), sendApproved));
-  const insertEmoji = async () => box.insert((await (await import("./emoji.js")).pickEmoji()) ?? "");
+  const insertEmoji = async () => box.insert((await (await import("./emoji-picker.js")).pickEmoji()) ?? "");
   const emoji = button(t("emoji"), insertEmoji, { icon: "emoji", look: "icon add-emoji", keys: "Alt+Y" });
   const segments = h("div", "segments", modes);
   /** @param {Omit<Outgoing, "id">} content @returns {undefined} */
@@ -122,7 +122,7 @@ export function editor(conversation, reader, signal) {
     const mentions = note ? aids?.mentionedIn(content.text) : [];
     reader.thread.expect(sending.add({ ...content, conversation, note, mentions }));
   }
-  /** @type {ReturnType<typeof import("../email/letter-editor.js").letterEditor> | undefined} */
+  /** @type {ReturnType<typeof import("../email/editor.js").letterEditor> | undefined} */
   let letter;
   const element = h("div", { hidden: true });
   const box = composer({
@@ -207,7 +207,7 @@ export function editor(conversation, reader, signal) {
     letter?.answer(mail, way);
   };
   reader.oneditagain = async (message) => {
-    const { copyOf } = await import("./edit-again.js");
+    const { copyOf } = await import("./edit-failed-message.js");
     const copy = await copyOf(conversation, message, hasLetters(reader.news?.summary.touchpoint));
     await restore(copy);
     switchTo(false);
@@ -216,7 +216,7 @@ export function editor(conversation, reader, signal) {
 
   return {
     element,
-    /** Adds the parts that load late. @param {typeof import("../actions/acts.js")} loaded */
+    /** Adds the parts that load late. @param {typeof import("../actions/index.js")} loaded */
     equip(loaded) {
       aids = loaded;
       length = aids.lengthLine();

@@ -1,6 +1,6 @@
 // The bar that takes the search's place while conversations are selected, and its acts.
 
-import "../late.js";
+import "../load-styles.js";
 import { ask } from "../../lib/dialog.js";
 import { h, patch } from "../../lib/dom.js";
 import { Problem, sleep } from "../../lib/net.js";
@@ -12,7 +12,7 @@ import { askSnooze, snooze } from "../actions/snooze.js";
 import { askTags, changeTags } from "../actions/tags.js";
 import { askTransfer, sendNote } from "../actions/transfer.js";
 import { dispositionField, saveDisposition } from "../actions/wrap-up.js";
-import { actOnMany, Selection } from "./bulk.js";
+import { actOnMany, Selection } from "./selection.js";
 
 /** The desk's list follows a command by the follower's lag. */
 const LAG_MS = 10_000;

@@ -1,6 +1,6 @@
 // The filters of the desk's lists.
 
-import "../late.js";
+import "../load-styles.js";
 import { field, fields } from "../../lib/form.js";
 import { choices } from "../../lib/text.js";
 import { anyCurrent, anyOf, CHANNELS, named } from "../../shell/labels.js";

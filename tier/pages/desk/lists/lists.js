@@ -8,8 +8,8 @@ import { attempt, button, iconButton } from "../../lib/ui.js";
 import { arrivals, inboxList, noteInbox } from "../../shell/alerts.js";
 import { avatar, channel, clippedName, period, priority, routeTags } from "../../shell/labels.js";
 import { call, desk, directory, on, QUIET, unlessPassing } from "../../shell/session.js";
-import { callMark, numberOf } from "./call-marks.js";
-import { byWait, leftMark, tagMarks, timeMark } from "./marks.js";
+import { byWait, leftMark, tagMarks, timeMark } from "./badges.js";
+import { callMark, numberOf } from "./call-badges.js";
 
 /** The inbox as last read. @type {Page & {count: number, mine: string[], queues: string[]}} */
 export let inbox = { rows: [], next: null, count: 0, mine: [], queues: [] };
@@ -82,7 +82,7 @@ export function lists(selected, open, signal) {
   });
   const toggle = iconButton("filter", t("filters"), () => unfold(toggle.ariaExpanded !== "true"));
   const begin = iconButton("edit", t("new_conversation"), async () =>
-    (await import("../actions/outbound.js")).reachOut(),
+    (await import("../actions/start-conversation.js")).reachOut(),
   );
   const bar = h("div", "bar", search, toggle, begin);
   const both = h("div", "scroll");
@@ -97,7 +97,7 @@ export function lists(selected, open, signal) {
     } else filters?.element.remove();
   }
 
-  /** @param {(selection: import("./bulk.js").Selection) => void} change */
+  /** @param {(selection: import("./selection.js").Selection) => void} change */
   const select = (change) =>
     attempt(async () => {
       const { bulkBar } = await import("./bulk-bar.js");

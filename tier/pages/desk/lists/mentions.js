@@ -1,6 +1,6 @@
 // The notes in which colleagues have named the user.
 
-import "../late.js";
+import "../load-styles.js";
 import { dialog, form } from "../../lib/dialog.js";
 import { arrows, focus, h, patch } from "../../lib/dom.js";
 import { field } from "../../lib/form.js";
@@ -10,7 +10,7 @@ import { once } from "../../lib/ui.js";
 import { nameOf } from "../../shell/labels.js";
 import { call, desk, navigate, url } from "../../shell/session.js";
 import { Reader } from "../conversation/reader.js";
-import { mentionedIn, offerColleagues } from "../editor/typing-aids.js";
+import { mentionedIn, offerColleagues } from "../editor/key-handlers.js";
 
 /** @typedef {Api.Calls["mentions"]["answer"][number]} Mention */
 

@@ -2,11 +2,11 @@
 
 import { ask } from "../dialog.js";
 import { focus, h } from "../dom.js";
-import { isEmail } from "../email.js";
+import { isEmail } from "../email-input.js";
 import { field as formField } from "../form.js";
 import { icon } from "../icons.js";
 import { t } from "../text.js";
-import { escaped, isLink, parse, reduce, toPlain } from "./markup.js";
+import { escaped, isLink, parse, reduce, toPlain } from "./html-sanitizer.js";
 
 /** Each with its command, and its key beside Ctrl. @type {[TextKey & import("../icons.js").Icon, string, string][]} */
 const TOOLS = [

@@ -3,7 +3,7 @@
 import { h } from "../dom.js";
 import { icon } from "../icons.js";
 import { moment, size } from "../text.js";
-import { splitFormats } from "./formats.js";
+import { splitFormats } from "./inline-formatting.js";
 import { splitLinks } from "./links.js";
 import { namesOf } from "./upload.js";
 

@@ -5,13 +5,13 @@ import { fold, number, span, t } from "../../lib/text.js";
 import { button, iconButton } from "../../lib/ui.js";
 import { presenceName, presenceSelect, queueTags } from "../../shell/labels.js";
 import { call } from "../../shell/session.js";
+import { grouped, isAvailable, longest, mean, sum } from "../aggregates.js";
+import { LOOKS, levelOf, levelTag, marked } from "../alert-levels.js";
 import { allows } from "../filter.js";
-import { LOOKS, levelOf, levelTag, marked } from "../levels.js";
-import { annotated, none, pressable, segments } from "../parts.js";
 import { byName, loadsWithin, mainChannel } from "../queue-state.js";
 import { SortedTable } from "../sorted-table.js";
 import { changeQueues } from "../staffing.js";
-import { grouped, isAvailable, longest, mean, sum } from "../sums.js";
+import { annotated, none, pressable, segments } from "../widget-parts.js";
 
 const ROWS_AT_ONCE = 50;
 const QUEUES_SHOWN = 2;

@@ -1,9 +1,9 @@
 // The list of conversations, with its selection.
 
-import { Selection } from "../../desk/lists/bulk.js";
-import { callMark, directionMark, numberOf } from "../../desk/lists/call-marks.js";
-import { attendanceMark, isOverdue, tagMarks, waitMark } from "../../desk/lists/marks.js";
-import { actsOnMany, interventions } from "../../history/interventions.js";
+import { attendanceMark, isOverdue, tagMarks, waitMark } from "../../desk/lists/badges.js";
+import { callMark, directionMark, numberOf } from "../../desk/lists/call-badges.js";
+import { Selection } from "../../desk/lists/selection.js";
+import { actsOnMany, interventions } from "../../history/supervisor-actions.js";
 import { h, patch } from "../../lib/dom.js";
 import { Problem } from "../../lib/net.js";
 import { number, span, t, word } from "../../lib/text.js";
@@ -11,8 +11,8 @@ import { button, explain } from "../../lib/ui.js";
 import { channel, nameOf, priority, routeTags } from "../../shell/labels.js";
 import { now } from "../../shell/session.js";
 import { address } from "../filter.js";
-import { none } from "../parts.js";
 import { SortedTable } from "../sorted-table.js";
+import { none } from "../widget-parts.js";
 
 const TAGS_SHOWN = 2;
 

@@ -6,12 +6,12 @@ import { h, patch } from "../../lib/dom.js";
 import { number, span, t, word } from "../../lib/text.js";
 import { button, iconButton } from "../../lib/ui.js";
 import { call, navigate, url } from "../../shell/session.js";
+import { LOOKS, levelTag, marked, worst } from "../alert-levels.js";
 import { PERIODS, periodOf } from "../filter.js";
-import { LOOKS, levelTag, marked, worst } from "../levels.js";
-import { annotated, none, percent, pressable, segments, targetOf } from "../parts.js";
 import { SortedTable } from "../sorted-table.js";
 import { addAgent } from "../staffing.js";
 import { editOwnThresholds } from "../thresholds.js";
+import { annotated, none, percent, pressable, segments, targetOf } from "../widget-parts.js";
 
 /** So few queues are never folded. */
 const UNFOLDED_MAX = 6;

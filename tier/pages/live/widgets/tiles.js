@@ -2,11 +2,11 @@
 
 import { h, patch } from "../../lib/dom.js";
 import { number, span, t, word } from "../../lib/text.js";
+import { busiestChannel, freePlaces, isAvailable, serviceLevel, totalLoad } from "../aggregates.js";
+import { LOOKS, levelTag, worst } from "../alert-levels.js";
 import { allows, NO_FILTER } from "../filter.js";
-import { LOOKS, levelTag, worst } from "../levels.js";
-import { percent, pressable, targetOf } from "../parts.js";
 import { loadsWithin, mainChannel } from "../queue-state.js";
-import { busiestChannel, freePlaces, isAvailable, serviceLevel, totalLoad } from "../sums.js";
+import { percent, pressable, targetOf } from "../widget-parts.js";
 
 /** @typedef {{figure: Child, level?: LiveLevel, remarks: Child[]}} Tile */
 

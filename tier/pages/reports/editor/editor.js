@@ -7,18 +7,18 @@ import { inTab } from "../../lib/storage.js";
 import { t } from "../../lib/text.js";
 import { button, empty, toast } from "../../lib/ui.js";
 import { call, directory, navigate, url } from "../../shell/session.js";
-import { linkTo, selection } from "../address.js";
-import { rowList } from "../drill-down/rows.js";
+import { rowList } from "../drill-down/row-list.js";
 import { heading } from "../heading.js";
 import { dataSetOf, dimensionsOf, library, tilesOf } from "../library.js";
-import { Answers } from "../results/answers.js";
+import { Answers } from "../results/loader.js";
 import { tileView } from "../results/tile.js";
-import { bar } from "../toolbar/bar.js";
 import { withFilter } from "../toolbar/filters.js";
-import { zoneName, zones } from "../toolbar/zones.js";
-import { arrangedTiles, pickTile, TILES_MAX } from "./arranging.js";
-import { builder, describe, filterGroup } from "./builder.js";
-import { FIRST_REPORT } from "./fitting.js";
+import { zoneName, zones } from "../toolbar/time-zones.js";
+import { bar } from "../toolbar/toolbar.js";
+import { linkTo, selection } from "../url-state.js";
+import { arrangedTiles, pickTile, TILES_MAX } from "./dashboard-layout.js";
+import { builder, describe, filterGroup } from "./report-form.js";
+import { FIRST_REPORT } from "./valid-options.js";
 
 /** @typedef {Api.ReportDraft & {back: string, tile: number | null}} Draft with the path it came from, and the tile that is being built */
 

@@ -1,14 +1,14 @@
 // An answer as a table that sorts, searches and turns pages. Its values are one stop of the Tab key.
 
-import { compare, matcher } from "../../admin/components/chooser.js";
+import { compare, matcher } from "../../admin/components/searchable-choices.js";
 import { written } from "../../charts/units.js";
 import { focus, h, patch } from "../../lib/dom.js";
 import { icon } from "../../lib/icons.js";
 import { fold, number, t } from "../../lib/text.js";
-import { place } from "../address.js";
 import { dimensionOf, library, measureOf } from "../library.js";
-import { isStep, keyText } from "../times.js";
-import { behind, change, formula } from "./figures.js";
+import { isStep, keyText } from "../time-labels.js";
+import { place } from "../url-state.js";
+import { behind, change, formula } from "./key-figures.js";
 
 /** @param {KeyboardEvent} event */
 function moveAmongCells(event) {

@@ -8,8 +8,8 @@ import { button, explain, iconButton, once } from "../../lib/ui.js";
 import { download } from "../download.js";
 import { dimensionOf, measureOf } from "../library.js";
 import { filterText } from "../toolbar/filters.js";
-import { formula, isEmpty, keyFigures } from "./figures.js";
-import { plots } from "./plots.js";
+import { plots } from "./charts.js";
+import { formula, isEmpty, keyFigures } from "./key-figures.js";
 import { answerTable } from "./table.js";
 
 const TILE = { rows: 10, heightPx: 210 };

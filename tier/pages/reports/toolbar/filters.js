@@ -1,6 +1,6 @@
 // Filters as buttons, each with its dialog of values.
 
-import { searchable } from "../../admin/components/chooser.js";
+import { searchable } from "../../admin/components/searchable-choices.js";
 import { openMenu } from "../../desk/actions/menu.js";
 import { ask } from "../../lib/dialog.js";
 import { h } from "../../lib/dom.js";
@@ -8,7 +8,7 @@ import { icon } from "../../lib/icons.js";
 import { number, t } from "../../lib/text.js";
 import { once } from "../../lib/ui.js";
 import { dimensionOf, library, valuesOf } from "../library.js";
-import { HOURS, isStep, keyText } from "../times.js";
+import { HOURS, isStep, keyText } from "../time-labels.js";
 
 const NAMES_SHOWN = 2;
 

@@ -6,9 +6,9 @@ import { before, describe, it } from "node:test";
 import { ANSWERS, chatWith, newBot } from "../../harness/bots/bots.js";
 import { company } from "../../harness/company.js";
 import { chatter, endedRun, way } from "../../harness/flows.js";
-import { LOOPBACK } from "../../harness/messaging/stand-in.js";
+import { LOOPBACK } from "../../harness/messaging/mock-provider.js";
 import { freeAddress, launch, ROOT, until } from "../../harness/processes.js";
-import { sharedAccount } from "../../harness/suite.js";
+import { sharedAccount } from "../../harness/shared-account.js";
 
 const KEY = "a-test-key";
 

@@ -1,6 +1,6 @@
 // The objects and records of the stand-in for Salesforce.
 
-import { Answer } from "./service.js";
+import { Answer } from "./mock-service.js";
 
 export const EXTERNAL_ID = "Centralita_Id__c";
 /** The owner that the assignment rule gives a case. */

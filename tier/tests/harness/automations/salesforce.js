@@ -1,8 +1,8 @@
 // A stand-in for Salesforce's REST API, with one org and one external client app.
 
 import { randomUUID } from "node:crypto";
+import { Answer, route, service, tokens } from "./mock-service.js";
 import { EXTERNAL_ID, NOT_FOUND, refusal, salesforceOrg, TRIAGE } from "./salesforce-org.js";
-import { Answer, route, service, tokens } from "./service.js";
 import { parseSoql } from "./soql.js";
 
 export { EXTERNAL_ID, refusal, TRIAGE };

@@ -1,7 +1,7 @@
 // A stand-in for a Slack workspace, with a bot and an incoming webhook.
 
 import { randomUUID } from "node:crypto";
-import { Answer, service } from "./service.js";
+import { Answer, service } from "./mock-service.js";
 
 const TEXT_MAX = 40_000;
 const ENTITIES = { "&amp;": "&", "&lt;": "<", "&gt;": ">" };

@@ -1,6 +1,6 @@
 // The users and tickets of the stand-in for Zendesk, and the rules that a change must keep.
 
-import { Answer } from "./service.js";
+import { Answer } from "./mock-service.js";
 import { rendered } from "./zendesk-comments.js";
 
 const STATUSES = ["new", "open", "pending", "hold", "solved", "closed"];

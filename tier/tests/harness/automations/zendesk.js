@@ -1,7 +1,7 @@
 // A stand-in for Zendesk's ticketing API, with one account and one confidential OAuth client.
 
 import { randomUUID } from "node:crypto";
-import { Answer, route, service, tokens } from "./service.js";
+import { Answer, route, service, tokens } from "./mock-service.js";
 import { NOT_FOUND, zendeskAccount } from "./zendesk-account.js";
 
 const KEY_LIFE_MS = 2 * 3_600_000;

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { until } from "../processes.js";
-import { assertAccessible, button, editor, press, see } from "./browser.js";
+import { assertAccessible, button, editor, press, see } from "./chromium.js";
 
 export const MINE = "Assigned to you";
 

@@ -2,7 +2,7 @@
 
 import { createHmac, randomUUID } from "node:crypto";
 import { APP_ID, APP_SECRET, answerForApp, newApp, rateLimit, refusal } from "./meta-app.js";
-import { connect, deliver, digits, newNumber, standIn } from "./stand-in.js";
+import { connect, deliver, digits, newNumber, standIn } from "./mock-provider.js";
 
 export { APP_SECRET };
 

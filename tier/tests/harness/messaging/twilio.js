@@ -1,7 +1,7 @@
 // A stand-in for Twilio, with one number.
 
 import { createHmac, randomUUID } from "node:crypto";
-import { connect, deliver, newNumber, standIn } from "./stand-in.js";
+import { connect, deliver, newNumber, standIn } from "./mock-provider.js";
 
 const refusal = (status, code, message) => [status, { code, message, status }, { "twilio-request-id": `RQ${code}` }];
 

@@ -6,8 +6,8 @@ import { readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { connect } from "node:net";
 import { join } from "node:path";
 import { defer, folder, until } from "../processes.js";
-import { EXCHANGE } from "./exchange.js";
 import { launchPeer, librariesOf, ownPorts } from "./namespace.js";
+import { EXCHANGE } from "./pbx.js";
 import { framesIn, PITCHES, pitchesIn, tone } from "./tones.js";
 
 /** A phone hangs up at the end of its tone. */

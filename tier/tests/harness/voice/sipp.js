@@ -4,8 +4,8 @@ import assert from "node:assert/strict";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { folder, ROOT } from "../processes.js";
-import { EXCHANGE } from "./exchange.js";
 import { launchPeer, ownPorts } from "./namespace.js";
+import { EXCHANGE } from "./pbx.js";
 
 /** The digit of a caller's number by which an agent's phone knows what to do; see tests/peers/agent.xml. */
 export const AGENT = { answers: 1, hangsUp: 2, ringsOn: 3 };

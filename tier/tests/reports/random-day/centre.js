@@ -4,7 +4,7 @@ import { createInterface } from "node:readline";
 import { botServer, newBot } from "../../harness/bots/bots.js";
 import { company, PASSWORD, persist, post, setUp, signIn, socket } from "../../harness/company.js";
 import { assign, flowOf, publish, say, step } from "../../harness/flows.js";
-import { LOOPBACK } from "../../harness/messaging/stand-in.js";
+import { LOOPBACK } from "../../harness/messaging/mock-provider.js";
 import { testChannel } from "../../harness/messaging/test-provider.js";
 import { BINARY, folder, freeAddress, launch, postgres, start, succeed, until } from "../../harness/processes.js";
 

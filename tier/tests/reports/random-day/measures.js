@@ -96,7 +96,7 @@ const LEGS = {
   handling_p90_ms: percentileOf(handlings, 90),
   shared_handling_mean_ms: (legs, reading) => mean(legs.filter(isHandled).map((leg) => sharedHandling(leg, reading))),
   wrap_up_mean_ms: meanOf(lengths(isHandled, (leg) => leg.contactEndedAt ?? leg.endedAt, ended)),
-  // The day's calls are those of another service. calls.test.js counts carried ones.
+  // The day's calls are those of another service. calls/api.test.js counts carried ones.
   calls: counting(() => false),
   talk_ms: (legs) => (legs.length ? null : 0),
   talk_mean_ms: () => null,

@@ -1,7 +1,7 @@
 // A day: stories in a random order and several at once, among breaks and an instance's death.
 
-import { LAST_STORIES, outsideHours, STORIES, takeBreak } from "./stories.js";
-import { Visit } from "./visit.js";
+import { Visit } from "./conversation.js";
+import { LAST_STORIES, outsideHours, STORIES, takeBreak } from "./scenarios.js";
 
 const MORE_STORIES = 24;
 const AT_ONCE = 8;

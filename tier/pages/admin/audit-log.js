@@ -1,0 +1,120 @@
+// The audit log of the account, in sentences and names.
+
+import { pick } from "../lib/dialog.js";
+import { h, patch } from "../lib/dom.js";
+import { addTexts, dateTime, t, word } from "../lib/text.js";
+import { attempt, button, iconButton, table } from "../lib/ui.js";
+import { call, directory, url } from "../shell/session.js";
+import { someTags } from "./components/truncated-tags.js";
+import { ROLES } from "./people/form.js";
+
+/** @typedef {Api.AuditPage["names"]} Names */
+
+const STORED_ID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
+const CLUSTER_ID = /^[a-z]+(_\d+)+$/;
+const ABOUT_CONVERSATION =
+  /^(conversations\/|download\/(?!set-aside$)|html$|reporting\/conversation$|rules\/(try|firing)$|Supervisor\/)/;
+
+/** @param {Api.AuditEntry} entry */
+function result({ outcome }) {
+  if (outcome === "OK") return h("span", "tag good", t("succeeded"));
+  return h(
+    "span",
+    { class: "tag warm", title: outcome },
+    outcome ? word("refusal", outcome, t("act_refused")) : t("not_known"),
+  );
+}
+
+/** The log holds no customer's name: a link leads to the record while it exists. @param {string} action @param {string} id @param {string} domain */
+function reference(action, id, domain) {
+  const isAboutContact = action.startsWith("contacts/") || action === "download/person";
+  if (isAboutContact) return h("a", { href: url(`/contacts/${id}`) }, t("contact"));
+  if (!ABOUT_CONVERSATION.test(action)) return null;
+  // Another domain needs a page of its own.
+  const target = domain === directory.domain.id ? null : "_self";
+  return h("a", { href: url(`/history/${id}`, { domain }), target }, t("conversation"));
+}
+
+/** @param {Api.AuditEntry} entry @param {Names} names */
+function target({ action, subject }, names) {
+  const parts = subject.split(", ").filter(Boolean);
+  const domain = parts[0]?.startsWith("dom_") ? String(parts.shift()) : directory.domain.id;
+  const isNameless = (/** @type {string} */ part) => !names[part] && (STORED_ID.test(part) || CLUSTER_ID.test(part));
+  /** @param {string} part */
+  const nameOf = (part) => names[part] ?? (ROLES.includes(part) ? word("role", part) : word("subject", part));
+  const things = new Set(parts.filter((part) => !isNameless(part)).map(nameOf));
+  const records = parts.filter((part) => isNameless(part) && STORED_ID.test(part));
+  return [
+    things.size > 0 && someTags([...things]),
+    records.map((id) => [reference(action, id, domain), " "]),
+    domain !== directory.domain.id && h("small", {}, t("in_domain", { name: names[domain] ?? domain })),
+  ];
+}
+
+/** @param {string} email @param {Names} names */
+const actor = (email, names) =>
+  names[email] ? [h("div", {}, names[email]), h("small", {}, email)] : word("subject", email);
+
+/** @param {string} search */
+async function findUsers(search) {
+  const { rows } = await call("people", { filter: { search } });
+  return rows.filter(({ email }) => email).map((one) => ({ label: one.name, detail: one.email, value: one }));
+}
+
+/** @param {HTMLElement} element */
+export async function audit(element) {
+  const who = h("div", { class: "bar", tabindex: -1 });
+  const results = h("div", { class: "stack audit", tabindex: -1 });
+  const kinds = ["", "sign_ins", "acts"].map((value) => h("option", { value }, word("entries", value)));
+  const kind = h("select", { "aria-label": t("entries"), onchange: () => attempt(() => turn([])) }, kinds);
+  /** @type {Api.ListedPerson | undefined} */
+  let person;
+
+  /** @param {Api.ListedPerson | undefined} chosen */
+  function filterBy(chosen) {
+    person = chosen;
+    return turn([]);
+  }
+
+  async function choose() {
+    const chosen = await pick(t("by_person"), findUsers);
+    if (chosen) await filterBy(chosen);
+  }
+
+  /** @param {string[]} trail the ends of the pages before this one */
+  async function turn(trail) {
+    const filter = {
+      before: trail.at(-1),
+      actor: person?.email,
+      sign_ins: kind.value ? kind.value === "sign_ins" : null,
+    };
+    const [{ rows, next, names }] = await Promise.all([call("audit", filter), addTexts("audit")]);
+    patch(
+      who,
+      button(person?.name ?? t("by_person"), choose, { icon: "person", look: person && "active" }),
+      person && iconButton("close", t("everybody"), () => filterBy(undefined)),
+    );
+    /** @type {Parameters<typeof table<Api.AuditEntry>>[2]} */
+    const columns = [
+      [t("action"), (one) => word("act", one.action)],
+      [t("target"), (one) => target(one, names), "prose"],
+      [t("actor"), (one) => actor(one.actor, names), "prose"],
+      [t("made_at"), (one) => dateTime(one.made_at), "unbroken"],
+      [t("outcome"), result, "unbroken"],
+    ];
+    patch(
+      results,
+      table(t("audit"), rows, columns, t(person || kind.value ? "no_match" : "nothing_yet")),
+      h(
+        "div",
+        "buttons",
+        trail.length > 1 && button(t("first_page"), () => turn([])),
+        trail.length > 0 && button(t("previous_page"), () => turn(trail.slice(0, -1))),
+        next && button(t("next_page"), () => turn([...trail, next]).then(() => element.scrollIntoView())),
+      ),
+    );
+  }
+
+  await turn([]);
+  element.append(h("div", "list-filters", kind, who), results);
+}

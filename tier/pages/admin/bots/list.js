@@ -1,0 +1,104 @@
+// The list of bots, and the page of one.
+
+import { ask } from "../../lib/dialog.js";
+import { h } from "../../lib/dom.js";
+import { moment, number, t, word } from "../../lib/text.js";
+import { button } from "../../lib/ui.js";
+import { call, navigate, url } from "../../shell/session.js";
+import { collection } from "../components/editable-table.js";
+import { answers, editOutOfScope, importExamples } from "./answers.js";
+import { renewSecret, settingsOf } from "./settings.js";
+import { described, tryBot } from "./test-chat.js";
+import { showUnanswered } from "./unanswered.js";
+
+/** As in tier/bots/src/limits.rs. */
+const SMALL_BOT_EXAMPLES = 1000;
+
+/** @param {Api.BotSummary | Json} bot */
+const hasAnswers = ({ settings }) => settings.kind === "built_in" || settings.kind === "openai";
+
+/** @param {string} id */
+const open = (id) => navigate(url(`/admin/bots/${id}`));
+
+/** @param {HTMLElement} element @param {string} [id] */
+export async function bots(element, id) {
+  if (id) return page(element.appendChild(h("div", "stack")), id);
+  await collection(element, {
+    add: "new_bot",
+    load: () => call("bots"),
+    columns: [
+      [t("kind"), (row) => word("bot_kind", row.settings.kind)],
+      [t("bot_answers"), (row) => hasAnswers(row) && number(row.answer_count), "figure"],
+      [t("bot_unanswered"), (row) => row.settings.kind === "built_in" && number(row.unanswered_count), "figure"],
+      [t("health"), (row) => row.is_failing && h("span", "tag bad", t("failing"))],
+    ],
+    actions: (row) => [["bot_open", () => open(row.id)]],
+    edit: (row) => settingsOf(row, row ? undefined : open),
+    remove: (row) => call("bots/delete", { id: row.id }),
+  });
+}
+
+/** @param {Api.BotSummary} bot */
+const lastFailure = ({ failure, failed_at, is_failing }) =>
+  failure &&
+  h(
+    "p",
+    is_failing ? "notice" : "muted",
+    t("bot_last_failure", { time: moment(failed_at ?? 0) }),
+    " ",
+    described(failure),
+  );
+
+/** What keeps a built-in bot from giving a wrong answer. @param {Api.BotSummary} bot */
+function safeguards({ settings, example_count }) {
+  const isSmall = example_count < SMALL_BOT_EXAMPLES;
+  const confirmation = {
+    while_small: isSmall ? t("bot_confirms_small", { count: number(SMALL_BOT_EXAMPLES) }) : t("bot_answers_at_once"),
+    always: t("bot_confirms_always"),
+    when_unsure: t("bot_answers_at_once"),
+  }[settings.confirmation];
+  const words = settings.hand_over_words.join(", ");
+  return [
+    h("p", isSmall && settings.confirmation === "when_unsure" ? "notice" : "muted", confirmation),
+    h("p", "muted", words ? t("bot_hands_over_words", { words }) : t("bot_hands_over_protest")),
+  ];
+}
+
+/** @param {HTMLElement} element @param {string} id */
+async function page(element, id) {
+  const bot = (await call("bots")).find((one) => one.id === id);
+  if (!bot) return navigate(url("/admin/bots"));
+  const { kind } = bot.settings;
+
+  /** Any dialog may change the bot or its health. @param {string} label @param {() => unknown} action */
+  const control = (label, action) =>
+    button(label, async () => {
+      await action();
+      const at = controls.indexOf(/** @type {HTMLButtonElement} */ (document.activeElement));
+      await page(element, id);
+      /** @type {HTMLElement | undefined} */ (element.querySelector(".tags")?.children[at])?.focus();
+    });
+  const controls = [
+    control(t("bot_try"), () => tryBot(bot)),
+    kind === "built_in" &&
+      control(`${t("bot_unanswered")} (${number(bot.unanswered_count)})`, () => showUnanswered(id)),
+    kind === "built_in" && control(word("bot_field", "out_of_scope"), () => editOutOfScope(id)),
+    hasAnswers(bot) && control(t("bot_import"), () => importExamples(id)),
+    kind === "webhook" && control(t("bot_new_secret"), () => renewSecret(id)),
+    control(t("settings"), async () =>
+      ask(bot.name, settingsOf((await call("bots")).find((one) => one.id === id) ?? bot)),
+    ),
+  ].filter((one) => one !== false);
+
+  const content = h(
+    "div",
+    "stack",
+    h("div", "bar", h("h2", "grow", bot.name), h("a", { href: url("/admin/bots") }, t("bot_all"))),
+    h("p", "muted", `${word("bot_kind", kind)}. ${word("bot_about", kind)}`),
+    kind === "built_in" && safeguards(bot),
+    lastFailure(bot),
+    h("div", "tags", controls),
+  );
+  if (hasAnswers(bot)) await answers(content, id);
+  element.replaceChildren(content);
+}

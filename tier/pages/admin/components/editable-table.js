@@ -1,0 +1,180 @@
+// A table whose rows can be added, edited and deleted; and helpers for the cluster's lists.
+
+import { ask } from "../../lib/dialog.js";
+import { h } from "../../lib/dom.js";
+import { fold, number, t, word } from "../../lib/text.js";
+import { button, explain, iconButton } from "../../lib/ui.js";
+import { CHANNELS } from "../../shell/labels.js";
+import { call } from "../../shell/session.js";
+import { changeAll } from "./bulk-changes.js";
+import { listing, PAGE } from "./paged-table.js";
+import { compare, matcher, searchable } from "./searchable-choices.js";
+
+/** @typedef {import("../../lib/dialog.js").Question} Question */
+
+/**
+ * All rows of a list, each with a `name`, and sorted by it.
+ * @param {"Queues" | "Agents" | "Touchpoints" | "Schedules"} kind @returns {Promise<Json[]>}
+ */
+export async function listAll(kind) {
+  // Agents may be thousands, and their names are enough: the store's copy is much smaller than the cluster's list.
+  const rows = kind === "Agents" ? (await call("agents")).filter(({ deleted }) => !deleted) : await fromCluster(kind);
+  return (kind === "Queues" ? toldApart(rows) : rows).sort((one, other) => compare(one.name, other.name));
+}
+
+/** @param {string} kind @returns {Promise<Json[]>} */
+async function fromCluster(kind) {
+  const rows = [];
+  let after = "";
+  do {
+    const page = await call(`Admin/List${kind}`, {
+      after,
+      limit: 1000,
+      follows_next: kind === "Schedules" ? undefined : true,
+    });
+    rows.push(...page[kind.toLowerCase()]);
+    after = page.next;
+  } while (after);
+  return rows.map((row) => ({ id: row.name, name: row.settings?.name ?? row.settings?.address, ...row }));
+}
+
+/** Queues that share a name get their number, as in the directory. @param {Json[]} rows */
+function toldApart(rows) {
+  /** @type {Map<string, number>} */
+  const counts = new Map();
+  for (const { name } of rows) counts.set(fold(name), (counts.get(fold(name)) ?? 0) + 1);
+  const isShared = (/** @type {Json} */ row) => counts.get(fold(row.name)) !== 1;
+  return rows.map((row) => (isShared(row) ? { ...row, name: `${row.name} #${row.id.split("_").at(-1)}` } : row));
+}
+
+/** As `ask`, with a search in each long list of choices. @param {string} title @param {Question} question */
+export const askAmongMany = (title, question) => ask(title, { ...question, fields: question.fields?.map(searchable) });
+
+/** Refuses a change if another administrator was first. @param {Json} row */
+export const unchanged = (row) => ({ expected_version: row.version });
+
+/** @param {string} channel as the cluster's API names it */
+export const shortChannel = (channel) => channel.replace("CHANNEL_", "").toLowerCase();
+
+/** @type {Choice[]} */
+export const channelChoices = CHANNELS.map((name) => [`CHANNEL_${name.toUpperCase()}`, word("channel", name)]);
+
+/** @param {Choice[]} choices @returns {Partial<Field>} */
+export const optional = (choices, none = "–") => ({ type: "select", choices: [["", none], ...choices] });
+
+/** @typedef {[label: string, cell: (row: Json) => Child, look?: string, rank?: (row: Json) => number]} Column without a rank it sorts by its text */
+/** @typedef {(title: string, change: (row: Json) => Promise<unknown>) => Promise<void>} ChangeSelected */
+
+/** The words that a cell shows. @param {Child} child @returns {string} */
+function textOf(child) {
+  if (Array.isArray(child)) return child.map(textOf).join(" ");
+  if (child instanceof Element) return textOf([...child.childNodes]);
+  return child instanceof Node ? (child.textContent ?? "") : String(child || (child === 0 ? 0 : ""));
+}
+
+/** The rows that a query finds, in its order. @param {Json[]} rows @param {Column[]} columns @param {import("./paged-table.js").Query} query */
+function arranged(rows, columns, { search, order, descending }) {
+  const fits = matcher(search);
+  const found = search ? rows.filter((row) => fits(fold(textOf(columns.map(([, cell]) => cell(row)))))) : rows;
+  const [, cell, , rank] = columns.find(([label]) => label === order) ?? [];
+  if (!cell) return found;
+  const keyed = found.map((row) => ({ row, rank: rank?.(row) ?? 0, text: textOf(cell(row)) }));
+  keyed.sort((one, other) => one.rank - other.rank || compare(one.text, other.text));
+  return (descending ? keyed.reverse() : keyed).map(({ row }) => row);
+}
+
+/**
+ * @param {HTMLElement} element
+ * @param {object} kind
+ * @param {TextKey} kind.add the label of the button that adds a row
+ * @param {() => Promise<Json[]>} kind.load
+ * @param {Column[]} kind.columns those after the name
+ * @param {(row?: Json) => Question} kind.edit
+ * @param {(row: Json) => Promise<unknown>} [kind.remove]
+ * @param {(row: Json) => [TextKey, () => unknown][]} [kind.actions]
+ * @param {[TextKey, () => unknown][]} [kind.tools] further buttons above the list
+ * @param {[TextKey, (changeSelected: ChangeSelected) => unknown][]} [kind.inBulk] further buttons for a selection
+ */
+export async function collection(element, { add, load, columns, edit, remove, actions, tools = [], inBulk = [] }) {
+  let rows = await load();
+  /** @type {Column[]} */
+  const shown = [[t("name"), (row) => row.name], ...columns];
+
+  /** @param {() => unknown} change */
+  const changing = (change) => async () => {
+    await change();
+    rows = await load();
+    await list.refresh();
+  };
+
+  const open = (/** @type {Json} */ row) => changing(() => askAmongMany(row.name, edit(row)))();
+
+  /** @param {string} text @param {() => unknown} action */
+  const askToDelete = (text, action) => ask(t("delete"), { text, verb: t("delete"), danger: true, action });
+
+  /** @param {Json} row */
+  const controls = (row) => [
+    actions?.(row).map(([label, action]) => button(t(label), changing(action))),
+    button(t("edit"), () => open(row)),
+    remove &&
+      iconButton(
+        "bin",
+        t("delete"),
+        changing(() => askToDelete(t("delete_text", row), () => remove(row))),
+      ),
+  ];
+
+  /** Rows are read again after each change: one change may move or outdate the others. @param {string[]} ids @returns {ChangeSelected} */
+  const changerOf = (ids) => async (title, change) => {
+    await changeAll(title, ids, 1, async ([id]) => {
+      const row = rows.find((one) => one.id === id);
+      if (!row) return [];
+      const leftOut = await change(row).then(
+        () => [],
+        (error) => [{ name: row.name, cause: explain(error) }],
+      );
+      rows = await load();
+      return leftOut;
+    });
+    await list.settle();
+  };
+
+  /** @param {string[]} ids @param {(row: Json) => Promise<unknown>} remove */
+  async function removeAll(ids, remove) {
+    const isSure = await askToDelete(t("delete_selected", { count: number(ids.length) }), () => {});
+    if (isSure) await changerOf(ids)(t("delete"), remove);
+  }
+
+  /** @param {string[]} ids */
+  const forSelection = (ids) => [
+    inBulk.map(([label, action]) => button(t(label), () => action(changerOf(ids)))),
+    remove && button(t("delete"), () => removeAll(ids, remove)),
+  ];
+
+  const list = listing({
+    title: element.querySelector("h1, h2")?.textContent ?? "",
+    columns: [
+      ...shown.map(([label, cell, look]) => ({ label, cell, look, order: label })),
+      { label: t("actions"), cell: controls, look: "controls" },
+    ],
+    async find(query) {
+      const found = arranged(rows, shown, query);
+      const page = Math.max(0, Math.min(query.page, Math.ceil(found.length / PAGE) - 1));
+      return { rows: found.slice(page * PAGE, (page + 1) * PAGE), total: found.length, page };
+    },
+    findIds: async (query) => arranged(rows, shown, query).map(({ id }) => id),
+    open,
+    inBulk: remove || inBulk.length ? forSelection : undefined,
+  });
+
+  const buttons = [
+    tools.map(([label, action]) => button(t(label), changing(action))),
+    button(
+      t(add),
+      changing(() => askAmongMany(t(add), edit())),
+      { icon: "plus", look: "primary", keys: "Alt+N" },
+    ),
+  ];
+  await list.refresh();
+  element.append(h("div", "bar toolbar", list.search, h("div", "buttons", buttons)), list.element);
+}

@@ -1,0 +1,25 @@
+// The names of services, and a connection's failures in words.
+
+import { h } from "../../lib/dom.js";
+import { addTexts, word } from "../../lib/text.js";
+
+await addTexts("causes", "remedies", "connections", "services", "obstacles");
+
+/** @param {string} service */
+export const serviceName = (service) => word("service", service);
+
+/** Some causes are a touchpoint's too, and have other words there. @param {string} cause */
+export const causeOf = (cause) => word("connection_cause", cause, word("cause", cause));
+
+/** A service's own wording comes first. @param {string} cause @param {string} service */
+export const remedyOf = (cause, service = "") =>
+  word(`remedy.${service}`, cause, word("connection_remedy", cause, word("remedy", cause, "")));
+
+/** @param {string} service @returns {import("../health/error-texts.js").FailureWords} */
+export const connectionWords = (service) => ({ cause: causeOf, remedy: (cause) => remedyOf(cause, service) });
+
+/** Our words for a failure, its remedy, and the service's own words. @param {Api.Setback} failure @param {string} service */
+export const explained = ({ cause, detail }, service) => [
+  h("div", {}, `${causeOf(cause)}. ${remedyOf(cause, service)}`),
+  detail && h("small", { lang: "en" }, detail),
+];

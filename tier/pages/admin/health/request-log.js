@@ -1,0 +1,58 @@
+// The last exchanges of a touchpoint or connection, and the download of its diagnostics.
+
+import { h } from "../../lib/dom.js";
+import { locale, number, t, word } from "../../lib/text.js";
+import { button, table } from "../../lib/ui.js";
+import { codesOf } from "./test-report.js";
+
+const DOWNLOAD_MS = 60_000;
+
+/** With seconds, for comparing with the provider's own log. */
+const exactTime = new Intl.DateTimeFormat(locale, { dateStyle: "short", timeStyle: "medium" }).format;
+
+/** @param {Api.Exchange} exchange */
+const identifiers = ({ trace }) => [h("div", {}, codesOf(trace) || "–"), h("small", {}, trace?.request_id)];
+
+/** @param {Api.Exchange[]} log newest first @param {import("./error-texts.js").FailureWords} words */
+export function exchangeLog(log, words) {
+  const rows = log.map((one, at) => ({ ...one, id: `${at}` }));
+
+  /** Only the newest failure of each cause has the remedy. @param {Api.Exchange} exchange */
+  function outcome(exchange) {
+    const { cause, detail } = exchange;
+    if (!cause) return t("succeeded");
+    const isNewest = rows.find((one) => one.cause === cause) === exchange;
+    return [
+      h("div", {}, words.cause(cause)),
+      !codesOf(exchange.trace).includes(detail) && h("small", { lang: "en" }, detail),
+      isNewest && h("small", {}, words.remedy(cause)),
+    ];
+  }
+
+  return h(
+    "section",
+    "stack exchange-log",
+    h("h3", {}, t("exchanges")),
+    table(t("exchanges"), rows, [
+      [t("made_at"), (one) => exactTime(one.made_at)],
+      [t("action"), (one) => word("exchange", one.kind)],
+      [t("outcome"), outcome, "prose"],
+      [t("provider_code"), identifiers, "identifiers"],
+      [t("exchange_duration"), (one) => (one.duration_ms == null ? "–" : `${number(one.duration_ms)} ms`), "unbroken"],
+    ]),
+  );
+}
+
+/** @param {() => Promise<Api.ProviderDiagnostics>} load */
+export const diagnosticsButton = (load) =>
+  button(t("download_diagnostics"), async () => {
+    const diagnostics = await load();
+    const file = new Blob([`${JSON.stringify(diagnostics, withReadableTimes, 2)}\n`], { type: "application/json" });
+    const href = URL.createObjectURL(file);
+    h("a", { href, download: `centralita-diagnostics-${diagnostics.provider}.json` }).click();
+    setTimeout(() => URL.revokeObjectURL(href), DOWNLOAD_MS);
+  });
+
+/** @param {string} key @param {unknown} value */
+const withReadableTimes = (key, value) =>
+  typeof value === "number" && /_(at|since|until)$/.test(key) ? new Date(value).toISOString() : value;

@@ -1,0 +1,127 @@
+import { ask } from "../../lib/dialog.js";
+import { h } from "../../lib/dom.js";
+import { field } from "../../lib/form.js";
+import { choices, fold, number, span, t, word } from "../../lib/text.js";
+import { toast } from "../../lib/ui.js";
+import { named } from "../../shell/labels.js";
+import { call, navigate, url } from "../../shell/session.js";
+import { collection, listAll, optional, unchanged } from "../components/editable-table.js";
+import { members } from "../people/list.js";
+import { editPolicy } from "./policy.js";
+
+const PICKS = ["LONGEST_IDLE", "LEAST_LOADED", "ROUND_ROBIN", "LEAST_FLEXIBLE", "MOST_PROFICIENT"].map(
+  (name) => `PICK_POLICY_${name}`,
+);
+const MASK = ["name", "pick", "wrap_up_max", "dispositions", "disposition_required", "hours"];
+
+/** @param {Choice[]} schedules */
+const hoursFields = (schedules) => [
+  field("hours", { name: "schedule", ...optional(schedules, t("always_open")) }),
+  field("closing", {
+    type: "select",
+    choices: choices("closing", ["CLOSING_HOLD", "CLOSING_SERVE_OUT"]),
+    when: ({ schedule }) => Boolean(schedule),
+  }),
+];
+
+/** @param {string} name @param {string | undefined} own the id of the queue that gets the name */
+async function checkFree(name, own) {
+  const others = (await listAll("Queues")).filter(({ id }) => id !== own);
+  if (others.some(({ settings }) => fold(settings.name) === fold(name))) throw new Error(t("name_taken"));
+}
+
+/** @param {Json} row @param {Choice[]} schedules @returns {import("../../lib/dialog.js").Question} */
+function edit(row, schedules) {
+  let queue = row?.id;
+  const wraps = (/** @type {Json} */ values) => values.wrap_up_max_ms > 0;
+  return {
+    fields: [
+      field("name", { required: true }),
+      field("pick", { type: "select", choices: choices("pick", PICKS) }),
+      field("wrap_up_time", { name: "wrap_up_max_ms", type: "duration", hint: t("wrap_up_hint") }),
+      field("dispositions", { type: "lines", when: wraps }),
+      field("disposition_required", { type: "checkbox", when: wraps }),
+      ...hoursFields(schedules),
+    ],
+    values: { wrap_up_max_ms: 120_000, ...row?.settings, ...row?.hours?.hours },
+    async action({ schedule, closing, ...settings }) {
+      if (settings.name !== row?.settings.name) await checkFree(settings.name, queue);
+      queue ??= (await call("Admin/CreateQueue", { settings })).id;
+      await call("Admin/ChangeQueue", {
+        mutation: row && unchanged(row),
+        queue,
+        settings,
+        hours: schedule ? { schedule, closing } : undefined,
+        mask: MASK,
+      });
+    },
+  };
+}
+
+async function addSeveral() {
+  let added = 0;
+  const given = await ask(t("several_queues"), {
+    fields: [field("queue_names", { name: "names", type: "lines", required: true, hint: t("queue_names_hint") })],
+    verb: t("create"),
+    async action({ names }) {
+      ({ added } = await call("queues/add", { names }));
+    },
+  });
+  if (given) toast(t("queues_added", { added: number(added), known: number(given.names.length - added) }));
+}
+
+/** @param {import("../components/editable-table.js").ChangeSelected} changeSelected @param {Choice[]} schedules */
+async function setHours(changeSelected, schedules) {
+  const given = await ask(t("hours"), { fields: hoursFields(schedules), action() {} });
+  if (!given) return;
+  const hours = given.schedule ? given : undefined;
+  await changeSelected(t("hours"), ({ id }) => call("Admin/ChangeQueue", { queue: id, hours, mask: ["hours"] }));
+}
+
+/** @param {boolean} paused */
+const pausing = (paused) => (/** @type {Json} */ row) => call("Supervisor/PauseQueue", { queue: row.id, paused });
+
+/** @param {Json} row */
+const membersLink = ({ id, agents }) =>
+  h(
+    "a",
+    { href: url(`/admin/queues/${id}`) },
+    t(agents === 1 ? "one_member" : "member_count", { count: number(agents) }),
+  );
+
+/** @param {HTMLElement} element @param {string} [id] */
+export async function queues(element, id) {
+  if (id) {
+    const queue = (await listAll("Queues")).find((one) => one.id === id);
+    return queue ? members(element, queue) : navigate(url("/admin/queues"));
+  }
+  const schedules = named(await listAll("Schedules"));
+  await collection(element, {
+    add: "new_queue",
+    load: () => listAll("Queues"),
+    columns: [
+      [t("members"), membersLink, "unbroken", (row) => row.agents],
+      [t("pick"), (row) => word("pick", row.settings.pick)],
+      [
+        t("wrap_up_time"),
+        (row) => span(row.settings.wrap_up_max_ms || null, true),
+        "",
+        (row) => row.settings.wrap_up_max_ms,
+      ],
+      [t("hours"), (row) => row.hours?.hours.schedule ?? t("always_open")],
+      [t("rules"), (row) => row.policy?.policy.rules.length ?? 0],
+    ],
+    edit: (row) => edit(row, schedules),
+    remove: ({ id }) => call("Admin/DeleteQueue", { id }),
+    actions: (row) => [
+      [row.paused ? "resume" : "pause", () => pausing(!row.paused)(row)],
+      ["policy", () => editPolicy(row)],
+    ],
+    tools: [["several_queues", addSeveral]],
+    inBulk: [
+      ["hours", (changeSelected) => setHours(changeSelected, schedules)],
+      ["pause", (changeSelected) => changeSelected(t("pause"), pausing(true))],
+      ["resume", (changeSelected) => changeSelected(t("resume"), pausing(false))],
+    ],
+  });
+}

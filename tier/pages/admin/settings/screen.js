@@ -1,0 +1,129 @@
+// The domain's own settings.
+
+import { ask, form } from "../../lib/dialog.js";
+import { h } from "../../lib/dom.js";
+import { field, fields } from "../../lib/form.js";
+import { addScreenStyles } from "../../lib/styles.js";
+import { t } from "../../lib/text.js";
+import { attempt, button, toast } from "../../lib/ui.js";
+import { call, directory, navigate, url } from "../../shell/session.js";
+import { channelChoices } from "../components/editable-table.js";
+import { callGroups, callValues, saveCallValues } from "./calls.js";
+import { settingGroups, settingsCard } from "./field-groups.js";
+import { showSearchSetting } from "./message-search.js";
+
+/** @param {HTMLElement} element */
+export async function weights(element) {
+  /** @type {{channel: string, points: number}[]} */
+  const present = (await call("Admin/GetDomain")).settings.weights;
+  const channels = channelChoices.filter(([name]) => name !== "CHANNEL_VOICE");
+  element.append(
+    h(
+      "div",
+      "card padded narrow",
+      form({
+        fields: channels.map(([name, label]) => ({ name, label, type: "number", min: 1, max: 100, required: true })),
+        values: Object.fromEntries(present.map(({ channel, points }) => [channel, points])),
+        async action(values) {
+          await call("Admin/ChangeDomain", {
+            settings: { weights: channels.map(([channel]) => ({ channel, points: values[channel] })) },
+            mask: ["weights"],
+          });
+          toast(t("saved"));
+        },
+      }),
+    ),
+  );
+}
+
+const addDomain = () =>
+  ask(t("new_domain"), {
+    text: t("new_domain_text"),
+    fields: [field("name", { required: true })],
+    action: async (settings) =>
+      location.assign(url("/admin", { domain: (await call("Admin/CreateDomain", { settings })).id })),
+  });
+
+/** Asks before a retention gets shorter. @param {"retention" | "contact_retention" | "facts_retention"} kind @param {Json} settings */
+async function mayDelete(kind, settings) {
+  const days = settings[`${kind}_days`];
+  const before = directory.domain.settings[`${kind}_days`] || Number.POSITIVE_INFINITY;
+  const warning = { text: t(`${kind}_text`, { days }), verb: t("delete"), danger: true, action() {} };
+  return days === 0 || days >= before || (await ask(t(`${kind}_days`), warning));
+}
+
+/** A form also passes the values through that it has no field for. @param {{fields: Field[], read(): Json}} group */
+function ownValues(group) {
+  const values = group.read();
+  return group.fields.map(({ name }) => [name, values[name]]);
+}
+
+/** @param {Json} before @param {Json} after */
+const changes = (before, after) =>
+  Object.fromEntries(Object.entries(after).filter(([name, value]) => !isSame(value, before[name])));
+
+/** @param {unknown} one @param {unknown} other */
+const isSame = (one, other) => JSON.stringify(one) === JSON.stringify(other);
+
+/**
+ * Asks before a link leads away from a form with changes. A save that is under way is awaited.
+ * @param {HTMLElement} page @param {() => boolean} hasChanges @param {() => Promise<unknown>} lastSave
+ */
+function guardLeaving(page, hasChanges, lastSave) {
+  /** @param {MouseEvent} event */
+  async function onclick(event) {
+    if (!page.isConnected) return removeEventListener("click", onclick, true);
+    const link = event.target instanceof Element && event.target.closest("a[href^='/']:not([download], [target])");
+    if (!link || !hasChanges()) return;
+    event.preventDefault();
+    event.stopPropagation();
+    const action = () => navigate(link.getAttribute("href") ?? "/");
+    await Promise.allSettled([lastSave()]);
+    if (!hasChanges()) return action();
+    ask(t("unsaved_settings"), { text: t("unsaved_settings_text"), verb: t("leave_settings"), danger: true, action });
+  }
+  addEventListener("click", onclick, true);
+}
+
+/** @param {HTMLElement} element */
+export async function settings(element) {
+  await addScreenStyles();
+  const stored = () => ({ name: directory.domain.name, ...directory.domain.settings });
+  const groups = settingGroups().map((group) => ({ ...group, ...fields(group.fields, stored()) }));
+  const ofCalls = await callValues();
+  const groupsOfCalls = callGroups().map((group) => ({ ...group, ...fields(group.fields, ofCalls) }));
+  const read = () => Object.fromEntries(groups.flatMap(ownValues));
+  const readCalls = () => Object.fromEntries(groupsOfCalls.flatMap(ownValues));
+  let [saved, savedCalls] = [read(), readCalls()];
+  /** Only these replace stored values: the others may be unknown here, or a colleague may have changed them. */
+  let edited = {};
+
+  async function save() {
+    const [values, calls] = [read(), readCalls()];
+    const wanted = { ...edited, ...changes(saved, values) };
+    const { name, ...settings } = { ...stored(), ...wanted };
+    if (!(await mayDelete("retention", settings)) || !(await mayDelete("facts_retention", settings))) return;
+    if (!(await mayDelete("contact_retention", settings))) return;
+    if (name !== directory.domain.name) await call("Admin/ChangeDomain", { settings: { name }, mask: ["name"] });
+    await saveCallValues(savedCalls, calls);
+    savedCalls = calls;
+    await call("settings/save", { settings });
+    [saved, edited] = [values, wanted];
+    toast(t("saved"));
+  }
+
+  let lastSave = Promise.resolve();
+  function action() {
+    lastSave = save();
+    return lastSave;
+  }
+
+  const page = form({ action }, button(t("new_domain"), addDomain));
+  page.classList.add("settings");
+  page.prepend(...[...groups, ...groupsOfCalls].map(({ title, element }) => settingsCard(title, element)));
+  const search = h("div", "settings");
+  element.append(page, search);
+  const hasChanges = () => !isSame([saved, savedCalls], [read(), readCalls()]);
+  guardLeaving(page, hasChanges, () => lastSave);
+  await attempt(() => showSearchSetting(search));
+}

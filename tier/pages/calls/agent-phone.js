@@ -1,0 +1,24 @@
+// The agent's own phone: the one that rings for her calls.
+
+import "./load-styles.js";
+import { ask } from "../lib/dialog.js";
+import { field } from "../lib/form.js";
+import { t } from "../lib/text.js";
+import { call, directory } from "../shell/session.js";
+
+export const phoneField = () => field("own_phone", { name: "phone", autocomplete: "tel", hint: t("own_phone_hint") });
+
+/** @param {string} phone empty removes it */
+export const savePhone = (phone) => call("phones/save", { phone });
+
+/** True once it is saved. @param {TextKey} verb */
+export async function askPhone(verb) {
+  const saved = await ask(t("own_phone"), {
+    text: t("own_phone_text"),
+    fields: [{ ...phoneField(), required: true }],
+    values: { phone: directory.phone },
+    verb: t(verb),
+    action: ({ phone }) => savePhone(phone),
+  });
+  return Boolean(saved);
+}

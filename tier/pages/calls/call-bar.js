@@ -1,0 +1,151 @@
+// The bar of the agent's calls, below the top bar of every screen.
+
+import "./load-styles.js";
+import "./callbacks.js";
+import { transfer } from "../desk/actions/transfer.js";
+import { simulatedMark } from "../desk/lists/call-badges.js";
+import { focus, h, patch } from "../lib/dom.js";
+import { icon } from "../lib/icons.js";
+import { inTab } from "../lib/storage.js";
+import { fill, isolated, t, word } from "../lib/text.js";
+import { button, iconButton, once } from "../lib/ui.js";
+import { call, command, desk, directory, navigate, now, on, QUIET, url } from "../shell/session.js";
+import { askPhone } from "./agent-phone.js";
+import { followed } from "./call-tracker.js";
+import { callCustomer, dial } from "./dial.js";
+
+/** @typedef {import("./call-tracker.js").FollowedCall} FollowedCall */
+
+const bar = h("section", { class: "calls", tabindex: -1, "aria-label": t("call_bar"), "aria-live": "polite" });
+
+/** As a phone shows it: 4:07, or 1:04:07. @param {number} ms */
+function clock(ms) {
+  const s = Math.max(0, Math.floor(ms / 1000));
+  const [hours, minutes, seconds] = [Math.floor(s / 3600), Math.floor(s / 60) % 60, s % 60];
+  const padded = (/** @type {number} */ count) => String(count).padStart(2, "0");
+  return hours ? `${hours}:${padded(minutes)}:${padded(seconds)}` : `${minutes}:${padded(seconds)}`;
+}
+
+/** The time since the two were joined. @param {FollowedCall} one */
+function timer({ call }) {
+  if (!call?.answered_at) return null;
+  const text = clock((call.ended_at ?? now()) - call.answered_at);
+  return h("span", { key: "timer", role: "timer", "aria-live": "off", title: t("call_length") }, text);
+}
+
+/** The call's state, and advice for the agent. @param {FollowedCall} one */
+function words({ call, name, transfer, summary, isHeldAtPhone }) {
+  const state = call?.outcome || (isHeldAtPhone ? "held_at_phone" : call?.state) || "waiting";
+  const values = { name: isolated(name), phone: directory.phone };
+  const advice =
+    transfer && !call?.outcome
+      ? fill(word("call_event", transfer.event ?? ""), { name: isolated(transfer.name ?? "") })
+      : fill(word("call_advice", state, ""), values);
+  const number = summary?.number !== name && summary?.number;
+  return h(
+    "div",
+    "words",
+    h("strong", {}, fill(word("call_says", state, t("call_says.completed")), values)),
+    h("span", {}, advice || (number && h("bdi", { dir: "ltr" }, number))),
+  );
+}
+
+/** One element for both ways, so that it keeps the focus. @param {string} conversation @param {boolean} isHeld */
+function holdButton(conversation, isHeld) {
+  const label = t(isHeld ? "call_resume" : "call_hold");
+  const onclick = once(() => call("calls/hold", { conversation, is_held: !isHeld }));
+  const look = isHeld ? "primary" : null;
+  return h(
+    "button",
+    { type: "button", key: "hold", class: look, title: `${label} (Alt+L)`, "aria-keyshortcuts": "Alt+L", onclick },
+    icon(isHeld ? "play" : "pause"),
+    h("span", {}, label),
+  );
+}
+
+/** @param {string} id */
+const isOpen = (id) => location.pathname === `/desk/${id}`;
+
+/** @param {string} id */
+const open = (id) => navigate(url(`/desk/${id}`));
+
+/** @param {Summary} summary @param {Api.Call} call @param {boolean} isHeldAtPhone */
+function liveControls(summary, { state, is_held }, isHeldAtPhone) {
+  const { id, routing: conversation } = summary;
+  const handOver = () => transfer(summary, (target) => command("Transfer", { conversation, target }));
+  const hangUp = () => command("EndContact", { conversation });
+  return [
+    (state === "talking" || state === "held") && [
+      !isHeldAtPhone && holdButton(id, is_held),
+      button(t("call_transfer"), handOver, { icon: "transfer", keys: "Alt+S" }),
+    ],
+    !isOpen(id) && button(t("call_notes"), () => open(id), { icon: "edit" }),
+    button(t("call_hang_up"), hangUp, { icon: "hang_up", look: "danger", keys: "Alt+G" }),
+  ];
+}
+
+/** A wrong number is not dialled again unseen. @param {FollowedCall} one @param {Summary} summary */
+function callAgain({ name, call }, { root, continues, number, touchpoint }) {
+  const callee = { contact: root, continues };
+  return call?.outcome === "wrong_number" ? callCustomer(callee, true) : dial(callee, name, { number, touchpoint });
+}
+
+/** A wrap-up holds the call's points, so it comes before another try. @param {FollowedCall} one */
+function controls(one) {
+  const { id, summary, call, stage } = one;
+  if (stage === "wrapping") return !isOpen(id) && button(t("call_wrap_up"), () => open(id), { look: "primary" });
+  if (stage) return summary && call && !call.outcome && liveControls(summary, call, one.isHeldAtPhone);
+  if (!call?.outcome) return null;
+  return [
+    call.outcome === "agent_unreached" && button(t("own_phone_change"), () => askPhone("save")),
+    one.hasFailed && summary?.number && button(t("call_again"), () => callAgain(one, summary)),
+    iconButton("close", t("call_dismiss"), () => one.dismiss()),
+  ];
+}
+
+/** @param {FollowedCall} one */
+function row(one) {
+  const look = one.hasFailed ? "failed" : (one.call?.state ?? "waiting");
+  return h(
+    "div",
+    { class: `call-row ${look}`, key: one.id },
+    h("span", "sign", icon(one.hasFailed ? "warning" : "phone")),
+    words(one),
+    one.summary && simulatedMark(one.summary),
+    timer(one),
+    h("div", "controls", controls(one)),
+  );
+}
+
+/** An agent without a phone that a line may ring gets no calls, and nothing else would tell her. */
+function phoneReminder() {
+  const { phone, lines } = directory;
+  const isReachable = phone && lines.some(({ may_ring_own }) => may_ring_own);
+  if (isReachable || !lines.length || inTab.get("needs_no_phone")) return null;
+  const putOff = () => {
+    inTab.set("needs_no_phone", true);
+    show();
+  };
+  const choices = [
+    button(t(phone ? "own_phone_change" : "own_phone_set"), () => askPhone("save")),
+    iconButton("close", t("own_phone_later"), putOff),
+  ];
+  return h(
+    "div",
+    { class: "call-row failed", key: "phone" },
+    h("span", "sign", icon("warning")),
+    h("div", "words", phone ? t("own_phone_forbidden", { phone: isolated(phone) }) : t("own_phone_missing")),
+    h("div", "controls", choices),
+  );
+}
+
+function show() {
+  const hadFocus = bar.contains(document.activeElement);
+  const shown = [...followed.values()].filter(({ isGone }) => !isGone);
+  patch(bar, !QUIET.includes(desk.status) && [phoneReminder(), shown.map(row)]);
+  if (hadFocus && !bar.childElementCount) focus(document.querySelector("main"));
+}
+
+document.querySelector("main")?.before(bar);
+on(["desk", "directory", "second", "calls"], show);
+show();

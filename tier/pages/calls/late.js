@@ -1,6 +1,0 @@
-// The texts and styles of calls. Each module of this folder imports this one.
-
-import { addStyles } from "../desk/late.js";
-import { addTexts } from "../lib/text.js";
-
-await Promise.all([addTexts("calls", "call-refusals"), addStyles("desk/calls")]);

@@ -1,0 +1,115 @@
+// Finding, making and erasing contacts.
+
+import { reachOut } from "../desk/actions/start-conversation.js";
+import { contactCard } from "../desk/contact/card.js";
+import { readInDialog } from "../desk/conversation/reader.js";
+import { ask } from "../lib/dialog.js";
+import { h, patch } from "../lib/dom.js";
+import { field } from "../lib/form.js";
+import { coalesce } from "../lib/net.js";
+import { addScreenStyles } from "../lib/styles.js";
+import { t, word } from "../lib/text.js";
+import { attempt, button, iconButton, table } from "../lib/ui.js";
+import { nameOf } from "../shell/labels.js";
+import { call, directory, navigate, url } from "../shell/session.js";
+import { showBlocked } from "./blocked.js";
+import { erasePerson, exportPerson } from "./personal-data.js";
+
+await addScreenStyles();
+
+const KINDS = ["email", "phone", "id"];
+let query = "";
+
+const toList = () => navigate(url("/contacts"));
+
+const create = () =>
+  ask(t("new_contact"), {
+    fields: [field("name", { required: true }), ...KINDS.map((name) => ({ name, label: word("address", name) }))],
+    action: async (values) => navigate(url(`/contacts/${(await call("contacts/create", values)).id}`)),
+  });
+
+/** @param {HTMLElement} element @param {string} id */
+function showOne(element, id) {
+  const card = contactCard(readInDialog);
+  const dial = async () => (await import("../calls/dial.js")).callCustomer({ contact: id });
+  element.append(
+    h(
+      "div",
+      "bar heading",
+      iconButton("back", t("back"), toList),
+      h("h1", "grow", t("contact")),
+      directory.user.role === "administrator" && [
+        button(t("export_person"), () => exportPerson(id)),
+        button(t("erase"), () => erasePerson(id, toList)),
+      ],
+      directory.agent && directory.lines.length > 0 && button(t("call"), dial, { icon: "phone", keys: "Alt+C" }),
+      directory.agent &&
+        directory.apps.length > 0 &&
+        button(t("new_conversation"), () => reachOut(id), { look: "primary" }),
+    ),
+    h("div", "card narrow", card.element),
+  );
+  card.show(id);
+}
+
+/** @param {HTMLElement} element */
+function blockedPage(element) {
+  const list = h("div", { tabindex: -1 });
+  element.append(
+    h("div", "bar heading", iconButton("back", t("back"), toList), h("h1", "grow", t("blocked_contacts"))),
+    list,
+  );
+  return showBlocked(list);
+}
+
+/** @param {string} path @param {TextKey} label */
+const link = (path, label) => h("a", { class: "button", href: url(path) }, t(label));
+
+/** @type {View} */
+export function view(element, [id]) {
+  const { role } = directory.user;
+  if (id === "blocked") return blockedPage(element);
+  if (id) return showOne(element, id);
+  const input = h("input", {
+    type: "search",
+    class: "narrow",
+    value: query,
+    placeholder: t("search_contacts"),
+    "aria-label": t("search_contacts"),
+    oninput: () => attempt(search),
+  });
+  const results = h("div", "stack");
+  const search = coalesce(async () => {
+    query = input.value;
+    /** @type {Match[]} */
+    const found = await call("contacts/search", { query });
+    const rows = found.map(({ contact, addresses }) => ({ ...contact, addresses }));
+    patch(
+      results,
+      table(
+        t("contacts"),
+        rows,
+        [
+          [t("name"), (row) => h("a", { href: url(`/contacts/${row.id}`) }, nameOf(row))],
+          [t("address"), (row) => row.addresses.map(({ typed }) => typed).join(" · ")],
+        ],
+        t(query ? "no_match" : "type_to_search"),
+      ),
+      found.at(-1)?.more && h("p", "muted", t("more_matches")),
+    );
+  });
+  element.append(
+    h(
+      "div",
+      "bar heading",
+      h("h1", "grow", t("contacts")),
+      role !== "agent" && link("/contacts/blocked", "blocked_contacts"),
+      role === "administrator" && link("/admin/import/contacts", "contacts_import_export"),
+      button(t("new_contact"), create, { icon: "plus", look: "primary" }),
+    ),
+    input,
+    results,
+  );
+  input.focus();
+  return search();
+}

@@ -1,0 +1,54 @@
+// The dialogs and aids of an open conversation, and its menu. The desk fetches them when its first conversation opens.
+
+import "../load-styles.js";
+import { t } from "../../lib/text.js";
+import { directory } from "../../shell/session.js";
+import { listKeys } from "../../shell/shortcuts.js";
+import { block } from "./block-customer.js";
+import { openMenu } from "./menu.js";
+import { redact, selectedPassage } from "./redact.js";
+import { askSnooze, snooze } from "./snooze.js";
+import { editTags } from "./tags.js";
+import { dispose } from "./wrap-up.js";
+
+export { addTypingAids, mentionedIn } from "../editor/key-handlers.js";
+export { lengthLine } from "../editor/length-counter.js";
+export { chooseTemplate } from "../editor/reply-templates.js";
+export { endSoon } from "./end-with-undo.js";
+export { transfer } from "./transfer.js";
+export { wrapUp } from "./wrap-up.js";
+
+/** @param {Summary} one @param {import("../conversation/reader.js").Reader} reader */
+export async function callFrom(one, reader, wantsOther = false) {
+  const { callCustomer } = await import("../../calls/dial.js");
+  await callCustomer({ contact: one.root, continues: one.id, suggested: reader.news?.details.form.phone }, wantsOther);
+}
+
+/** @param {Element} anchor @param {Summary} one @param {import("../conversation/reader.js").Reader} reader @param {() => void} next */
+export function showMore(anchor, one, reader, next) {
+  const isLive = one.stage === "assigned";
+  const passage = selectedPassage(reader);
+
+  async function putOff() {
+    const until = await askSnooze();
+    if (!until) return;
+    await snooze(one, until);
+    next();
+  }
+
+  const continueElsewhere = async () => (await import("./start-conversation.js")).continueElsewhere(one);
+  const hasOtherChannel = directory.apps.some((touchpoint) => touchpoint !== one.touchpoint);
+  const mayCall = directory.lines.length > 0 && one.channel !== "voice";
+  openMenu(anchor, [
+    { label: t("tags"), icon: "tag", act: () => editTags(one) },
+    isLive && !one.call && !one.snoozed_until && { label: t("snooze"), icon: "history", act: putOff },
+    Boolean(one.snoozed_until) && { label: t("end_snooze"), icon: "history", act: () => snooze(one, null) },
+    isLive && { label: t("disposition"), icon: "check", act: () => dispose(one) },
+    directory.has_manual_rules && { label: t("run_rule"), icon: "next", act: () => reader.runRule() },
+    isLive && hasOtherChannel && { label: t("other_channel"), icon: "forward", act: continueElsewhere },
+    isLive && mayCall && { label: t("call_other"), icon: "phone", act: () => callFrom(one, reader, true) },
+    { label: t(passage ? "redact_selection" : "redact_message"), icon: "bin", act: () => redact(reader, passage) },
+    isLive && { label: t("block_customer"), icon: "block", act: () => block(one) },
+    { label: t("shortcuts"), icon: "keys", act: listKeys },
+  ]);
+}

@@ -1,0 +1,171 @@
+// The open conversation at a desk, with the actions of its stage.
+
+import { focus, h, patch } from "../../lib/dom.js";
+import { Problem } from "../../lib/net.js";
+import { t } from "../../lib/text.js";
+import { attempt, button, explain } from "../../lib/ui.js";
+import { command, desk, directory, on, socket } from "../../shell/session.js";
+import { play } from "../../shell/sounds.js";
+import { editor } from "../editor/editor.js";
+import { inbox } from "../lists/lists.js";
+import { Reader } from "./reader.js";
+
+/** @type {typeof import("../actions/index.js") | undefined} */
+let acts;
+
+/** A browser remembers that a module has failed to load, so the page begins anew when its line is back. */
+async function loadActs() {
+  try {
+    acts ??= await import("../actions/index.js");
+    return acts;
+  } catch {
+    on(["ping"], () => location.reload());
+    throw new Problem({ reason: "OFFLINE" });
+  }
+}
+
+/** The conversations whose end can still be undone. @type {Map<string, import("../actions/end-with-undo.js").Ending>} */
+const endings = new Map();
+
+/** @param {string} id @param {{back(): void, next(): void}} go @param {AbortSignal} signal */
+export function workspace(id, go, signal) {
+  const reader = new Reader(id, signal);
+  const writing = editor(id, reader, signal);
+  /** @type {HTMLElement | undefined} */
+  let wrapping;
+  /** The command by which the agent has just given the conversation up. */
+  let leftBy = "";
+  let seen = 0;
+  let shown = "";
+
+  /** @param {string} method @param {Json} input */
+  async function leave(method, input = {}) {
+    await writing.flushed();
+    const receipt = await command(method, { conversation: reader.news?.summary.routing, ...input });
+    leftBy = input.target?.agent ? "" : method;
+    if (!signal.aborted) show();
+    return receipt;
+  }
+
+  /** Of several inboxes, to one of the agent's own. @param {Summary} one */
+  async function sendBack(one) {
+    const own = one.queues.find((queue) => inbox.queues.includes(queue)) ?? one.queue;
+    await leave("Transfer", { target: { inbox: own } });
+  }
+
+  /** @param {Summary} one */
+  function more(one) {
+    const open = async () =>
+      (await loadActs()).showMore(reader.actions.firstElementChild ?? reader.actions, one, reader, go.next);
+    const element = button(t("more_acts"), open, { icon: "more", look: "icon more", keys: "Alt+X" });
+    element.ariaHasPopup = "menu";
+    return element;
+  }
+
+  /** @param {Summary} one */
+  const transfer = async (one) => (await loadActs()).transfer(one, (target) => leave("Transfer", { target }));
+
+  /** @param {Summary} one */
+  const end = async (one) => (await loadActs()).endSoon(one, () => leave("EndContact"), endings);
+
+  /** @param {Summary} one */
+  const dial = async (one) => (await loadActs()).callFrom(one, reader);
+
+  /** A call's actions are in its bar. @param {Summary} one */
+  const actions = (one) =>
+    !one.call && [
+      directory.lines.length > 0 &&
+        one.channel !== "voice" &&
+        button(t("call"), () => dial(one), { icon: "phone", look: "shrinks", keys: "Alt+C" }),
+      one.queue &&
+        directory.inbox_channels.includes(one.channel) &&
+        button(t("send_back"), () => sendBack(one), { icon: "inbox", look: "shrinks" }),
+      button(t("transfer"), () => transfer(one), { icon: "transfer", look: "shrinks", keys: "Alt+T" }),
+      button(t("end"), () => end(one), { icon: "check", keys: "Alt+W" }),
+    ];
+
+  /** The stage of a conversation that is not the agent's. @param {Summary | undefined} one */
+  function standing(one) {
+    if (one?.stage === "inbox") {
+      const assign = button(t("assign"), () => command("Assign", { conversation: one.routing }), { look: "primary" });
+      return h("p", "notice calm", t(reader.problem ? "assign_to_read" : "previewing"), assign);
+    }
+    const problem =
+      reader.problem ??
+      new Problem({ reason: one?.stage === "ended" ? "ENDED" : "NOT_OWNER", about: one?.owner && one.agent_name });
+    const cause = problem.reason === "UNKNOWN" ? t("conversation_gone") : explain(problem);
+    return h("p", "notice", cause, writing.isUnsent() && ` ${t("draft_kept")}`, button(t("next"), go.next));
+  }
+
+  function show() {
+    if (!acts || (!reader.news && !reader.problem)) return;
+    const listed = reader.problem?.about ? undefined : inbox.rows.find((row) => row.id === id);
+    const one = reader.problem ? listed : reader.news?.summary;
+    const mine = one?.owner === directory.agent ? one : undefined;
+    // The next one opens only at the agent's own act. Later, when a colleague accepts or the wrap-up's time runs out,
+    // keys meant for this customer would reach another.
+    const leaving = wrapping ? leftBy === "Complete" : leftBy;
+    if (!mine && leaving && !writing.isUnsent()) return go.next();
+    const hadFocus = reader.element.parentElement?.contains(document.activeElement);
+    const here = desk.status === "here" || desk.status === "connecting";
+    if (one && reader.problem) reader.showTitle(one);
+    const ending = mine?.stage === "assigned" ? endings.get(id) : undefined;
+    const isLive = here && mine?.stage === "assigned" && !ending;
+    patch(reader.actions, here && mine && !ending && [more(mine), isLive && actions(mine)]);
+    patch(reader.notice, mine ? ending?.notice() : standing(one));
+    writing.show(isLive);
+    if (mine?.stage === "wrapping")
+      wrapping ??= reader.foot.appendChild(
+        acts.wrapUp(
+          mine,
+          () => reader.news?.summary.wrap_up_until,
+          (input) => leave("Complete", input),
+          signal,
+        ),
+      );
+    if (wrapping) wrapping.hidden = !mine || !here;
+    const stage = `${one?.stage} ${Boolean(mine)} ${Boolean(ending)}`;
+    const typing =
+      document.activeElement?.matches("textarea, .letter :is(input, .rich)") &&
+      document.activeElement.checkVisibility();
+    if (hadFocus && stage !== shown && !typing) {
+      // Never a button but Assign: a space that is being typed would press it.
+      const controls = reader.middle.querySelectorAll(".notice .primary, .foot select, .foot textarea, .foot .rich");
+      focus([...controls].find((control) => control.checkVisibility()) ?? reader.element.parentElement);
+    }
+    shown = stage;
+    if (mine && here && !document.hidden && reader.thread.seen > seen) {
+      seen = reader.thread.seen;
+      socket.send({ type: "seen", conversation: id, number: seen });
+    }
+  }
+
+  reader.thread.onseen = show;
+  reader.onchange = (fresh) => {
+    if (desk.status === "here" && fresh.some(({ author }) => author === "customer")) play("answer");
+    show();
+  };
+  on(
+    ["desk"],
+    () => {
+      const one = desk.work.find((other) => other.id === id);
+      if (one) reader.showSummary(one);
+    },
+    signal,
+  );
+  on(["desk", "refused", "second", "ending"], show, signal);
+  attempt(async () => {
+    writing.equip(await loadActs());
+    if (!signal.aborted) show();
+  });
+  on(
+    ["directory"],
+    () => {
+      seen = 0;
+    },
+    signal,
+  );
+  reader.before.append(button(t("back"), go.back, { icon: "back", look: "icon" }));
+  reader.foot.append(writing.element);
+  return reader.element;
+}

@@ -1,0 +1,74 @@
+// The templates that a provider has approved: the choice of one, its blanks and its preview.
+
+import "../load-styles.js";
+import { ask, pick } from "../../lib/dialog.js";
+import { h } from "../../lib/dom.js";
+import { field } from "../../lib/form.js";
+import { objection } from "../../lib/messages/composer.js";
+import { fill, fold, t, word } from "../../lib/text.js";
+import { call, directory } from "../../shell/session.js";
+import { BLANK } from "./reply-templates.js";
+
+/** A key is a blank's name, after the part that it is in. @param {string} key */
+function label(key) {
+  const [name, part = ""] = key.split(" ").reverse();
+  if (!part && Number.isNaN(Number(name))) return name.replaceAll("_", " ");
+  return fill(word("blank", part, t("blank")), { name });
+}
+
+/** @param {string} touchpoint @returns {Promise<Api.ApprovedTemplate | undefined>} */
+async function choose(touchpoint) {
+  const all = await call("templates/approved", { touchpoint });
+  if (!all.length) throw new Error(t("no_approved"));
+  const picks = all.map((value) => ({
+    label: [value.name, value.language, value.category].join(" · "),
+    detail: value.text,
+    value,
+  }));
+  return pick(t("approved"), async (query) =>
+    picks.filter((one) => fold(`${one.label} ${one.detail}`).includes(fold(query))),
+  );
+}
+
+/** Nothing if the agent cancels. @param {string} touchpoint @returns {Promise<Omit<Outgoing, "id"> | undefined>} */
+export async function fillApproved(touchpoint) {
+  const template = await choose(touchpoint);
+  if (!template) return;
+  const { name, language, blanks, file_types } = template;
+  const preview = h("div", { class: "bubble", dir: "auto" }, template.text);
+  const element = h("div", "template-preview", h("strong", {}, t("template_preview")), preview);
+  /** @param {string[]} typed */
+  const filled = (typed) => Object.fromEntries(blanks.map(({ key }, at) => [key, typed[at].trim()]));
+  /** @param {Fields} values */
+  const textWith = (values) => template.text.replace(BLANK, (blank, key) => values[key] || blank);
+  const asked = ask(name, {
+    fields: [
+      ...blanks.map(({ key, example }, at) => ({
+        name: `${at}`,
+        label: label(key),
+        placeholder: example,
+        required: true,
+      })),
+      ...(file_types.length ? [field("template_file", { type: "file", endings: file_types, required: true })] : []),
+      field("template_preview", { control: () => ({ element, read() {} }) }),
+    ],
+    verb: t("send"),
+    action({ template_file: file }) {
+      const carriage = directory.carriage[touchpoint];
+      const against = file && objection(file, { ...carriage, files: { ...carriage.files, types: file_types } }, t);
+      if (against) throw new Error(against);
+    },
+  });
+  const form = element.closest("form");
+  form?.addEventListener("input", () => {
+    preview.textContent = textWith(filled([...form.querySelectorAll("input")].map(({ value }) => value)));
+  });
+  const given = await asked;
+  if (!given) return;
+  const values = filled(given);
+  return {
+    text: textWith(values),
+    files: given.template_file && [given.template_file],
+    template: { name, language, values },
+  };
+}

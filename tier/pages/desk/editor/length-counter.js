@@ -1,0 +1,39 @@
+// The line that tells how an answer will leave: in segments, or as several messages.
+
+import "../load-styles.js";
+import { h, patch } from "../../lib/dom.js";
+import { isolated, t } from "../../lib/text.js";
+import { attempt } from "../../lib/ui.js";
+
+const CHARACTERS_SHOWN = 3;
+
+/** Only a desk with SMS loads it. @type {typeof import("../../lib/messages/sms-segments.js") | undefined} */
+let counter;
+
+/** One that cannot be seen goes by its code. @param {string} character */
+function shown(character) {
+  const code = character.codePointAt(0)?.toString(16).toUpperCase().padStart(4, "0");
+  return /^[\s\p{C}]+$/u.test(character) ? `U+${code}` : `“${isolated(character)}”`;
+}
+
+export function lengthLine() {
+  const element = h("small", "time-left");
+  /** @param {string} typed @param {Api.Carriage | undefined} carriage */
+  async function show(typed, carriage) {
+    const text = typed.trim();
+    if (carriage?.has_segments) counter ??= await import("../../lib/messages/sms-segments.js");
+    const count = text && carriage?.has_segments ? counter?.countSegments(text) : undefined;
+    const characters = count?.notGsm.slice(0, CHARACTERS_SHOWN).map(shown).join(" ");
+    const parts = [
+      count && t(count.segments > 1 ? "segments" : "segment", count),
+      characters && t("short_segments", { characters }),
+      carriage && text.length > carriage.part_max && t("leaves_in_parts"),
+    ];
+    patch(element, parts.filter(Boolean).join(" · "));
+  }
+  return {
+    element,
+    /** @param {string} text @param {Api.Carriage | undefined} carriage */
+    show: (text, carriage) => attempt(() => show(text, carriage)),
+  };
+}

@@ -1,0 +1,60 @@
+// The notice above an e-mail conversation whose sender is not verified, or that was forwarded for another person.
+
+import "../load-styles.js";
+import { ask } from "../../lib/dialog.js";
+import { h, patch } from "../../lib/dom.js";
+import { field } from "../../lib/form.js";
+import { coalesce } from "../../lib/net.js";
+import { isolated, t, word } from "../../lib/text.js";
+import { attempt, button } from "../../lib/ui.js";
+import { nameOf } from "../../shell/labels.js";
+import { call, directory, unlessPassing } from "../../shell/session.js";
+import { forwardedWriter } from "./forwarded-sender.js";
+
+/** Shows above the thread. @param {string} conversation @param {import("../conversation/reader.js").Reader} reader */
+export function claimNotice(conversation, reader) {
+  const element = h("div", { role: "status" });
+  let loadedFor = "";
+  let isMine = false;
+  /** @type {import("./forwarded-sender.js").Writer | undefined} */
+  let writer;
+
+  async function confirm() {
+    await call("conversations/confirm", { conversation });
+    await Promise.all([load(), reader.reloadContact()]);
+  }
+
+  const changeCustomer = () =>
+    ask(t("change_customer"), {
+      text: t("change_customer_text"),
+      fields: [{ name: "email", label: word("address", "email"), required: true }, field("name")],
+      values: writer,
+      action: (values) => call("conversations/change-customer", { ...values, conversation }),
+    });
+
+  /** @param {Api.Claim} claim */
+  const warning = ({ holder, address }) => [
+    holder && holder.name !== address && [h("strong", {}, h("bdi", {}, nameOf(holder))), " · "],
+    `${address}: ${t("sender_unverified")}`,
+  ];
+
+  const load = coalesce(async () => {
+    const claim = await call("conversations/claim", { conversation });
+    const text = claim ? warning(claim) : writer && t("forwarded_for", { address: isolated(writer.email) });
+    const actions = [claim && button(t("confirm_sender"), confirm), button(t("change_customer"), changeCustomer)];
+    patch(element, text && h("p", "notice claim", h("span", {}, text), isMine && actions));
+  });
+
+  reader.thread.element.before(element);
+  return {
+    /** @param {Summary} summary @param {Details} details */
+    show({ owner, root, name }, { sender_check, reply_to }) {
+      isMine = Boolean(owner) && owner === directory.agent;
+      const found = isMine ? forwardedWriter(reader.mails[0]) : undefined;
+      writer = found?.email === reply_to ? undefined : found;
+      const state = `${root} ${name} ${isMine} ${sender_check} ${reply_to} ${writer?.email}`;
+      if (state !== loadedFor) attempt(() => load().catch(unlessPassing));
+      loadedFor = state;
+    },
+  };
+}

@@ -1,0 +1,116 @@
+// A supervisor's acts on one conversation, or on many.
+
+import { askTags, changeTags } from "../desk/actions/tags.js";
+import { askTransfer, sendNote, transfer } from "../desk/actions/transfer.js";
+import { actOnMany } from "../desk/lists/selection.js";
+import { ask } from "../lib/dialog.js";
+import { h } from "../lib/dom.js";
+import { field } from "../lib/form.js";
+import { joinReason } from "../lib/messages/close-reason.js";
+import { dateTime, t, word } from "../lib/text.js";
+import { button, copy } from "../lib/ui.js";
+import { nameOf } from "../shell/labels.js";
+import { call, url } from "../shell/session.js";
+
+const PRIORITY_MAX = 255;
+
+/** @param {Summary} one */
+export const isRouted = ({ stage }) => !["starting", "flow", "ended"].includes(stage);
+
+/** @param {Summary} one @param {"Transfer" | "ForceClose" | "Reprioritise"} method @param {object} input */
+async function supervise(one, method, input) {
+  if (!isRouted(one)) throw new Error(t("not_routed_yet"));
+  return call(`Supervisor/${method}`, { conversation: one.routing, ...input });
+}
+
+/** @param {Summary} one */
+function details(one) {
+  return [
+    [t("contact"), nameOf(one)],
+    [t("conversation"), one.routing],
+    [t("channel"), word("channel", one.channel)],
+    [t("touchpoint"), one.touchpoint_name],
+    [t("queue"), one.queue_name],
+    [t("agent"), one.agent_name],
+    [t("started"), dateTime(one.started_at)],
+    [t("link"), location.origin + url(`/history/${one.id}`)],
+  ]
+    .filter(([, value]) => value)
+    .map((pair) => pair.join(": "))
+    .join("\n");
+}
+
+/** @param {string} title @param {(values: Json) => unknown} action */
+const askClose = (title, action = () => {}) =>
+  ask(title, {
+    fields: [
+      field("reason", { required: true, hint: t("reason_hint") }),
+      field("close_told", { name: "told", type: "textarea", hint: t("close_told_hint") }),
+    ],
+    verb: title,
+    danger: true,
+    action,
+  });
+
+/** @param {Summary} one @param {{reason: string, told: string}} values */
+const close = (one, { reason, told }) => supervise(one, "ForceClose", { reason: joinReason(reason, told) });
+
+/** @param {number} priority the present one @param {(values: Json) => unknown} action */
+const askPriority = (priority, action = () => {}) =>
+  ask(t("priority"), {
+    fields: [
+      field("priority", { type: "number", min: 0, max: PRIORITY_MAX, required: true, hint: t("priority_range") }),
+    ],
+    values: { priority },
+    action,
+  });
+
+/** @param {Summary} one */
+export const changePriority = (one) => askPriority(one.priority, (values) => supervise(one, "Reprioritise", values));
+
+/** @param {Summary} one @param {string} look */
+export function interventions(one, look) {
+  const move = () => transfer(one, (target) => supervise(one, "Transfer", { target }));
+  const end = () => askClose(t("close_conversation"), (values) => close(one, values));
+  return [
+    one.stage === "flow" &&
+      button(t("leave_flow"), () => call("conversations/leave-flow", { id: one.id }), { icon: "person", look }),
+    isRouted(one) && one.stage !== "wrapping" && button(t("transfer"), move, { icon: "transfer", look }),
+    isRouted(one) && button(t("close_conversation"), end, { icon: "close", look }),
+    button(t("copy_details"), () => copy(details(one)), { icon: "copy", look }),
+  ];
+}
+
+/** @param {Summary[]} rows @param {(failed: Summary[]) => unknown} finish */
+export function actsOnMany(rows, finish) {
+  /**
+   * One question, and then its answer for each conversation.
+   * @template Answer
+   * @param {() => Promise<Answer | undefined>} question @param {(one: Summary, answer: Answer) => Promise<unknown>} act
+   */
+  const forAll = (question, act) => async () => {
+    const answer = await question();
+    if (answer) await finish(await actOnMany(rows, (one) => act(one, answer)));
+  };
+  const move = forAll(
+    () => askTransfer(rows),
+    async (one, { target, note }) => {
+      await sendNote(one, note);
+      await supervise(one, "Transfer", { target });
+    },
+  );
+  const prioritise = forAll(
+    () => askPriority(rows[0].priority),
+    (one, values) => supervise(one, "Reprioritise", values),
+  );
+  const retag = forAll(() => askTags(rows), changeTags);
+  const end = forAll(() => askClose(t("close_selected", { count: rows.length })), close);
+  return h(
+    "div",
+    { class: "buttons", role: "group", "aria-label": t("selection_acts") },
+    button(t("transfer"), move, { icon: "transfer", keys: "Alt+T" }),
+    button(t("priority"), prioritise, { icon: "flag" }),
+    button(t("tags"), retag, { icon: "tag" }),
+    button(t("close"), end, { icon: "close", keys: "Alt+W" }),
+  );
+}

@@ -1,0 +1,25 @@
+// The kinds of widgets.
+
+import { agents } from "./agents.js";
+import { conversations } from "./conversations.js";
+import { flows, touchpoints } from "./flows-and-touchpoints.js";
+import { queues } from "./queues.js";
+import { places, service, unanswered, waiting } from "./tiles.js";
+import { today } from "./today.js";
+
+/**
+ * A tile has one figure, and no height to choose. The width is that of a widget that is added.
+ * @type {Record<Api.LiveWidgetKind, {make: LiveWidgetMaker, width: Api.LiveWidth, isTile?: boolean}>}
+ */
+export const WIDGETS = {
+  waiting: { make: waiting, width: "quarter", isTile: true },
+  service_level: { make: service, width: "quarter", isTile: true },
+  places: { make: places, width: "quarter", isTile: true },
+  unanswered: { make: unanswered, width: "quarter", isTile: true },
+  queues: { make: queues, width: "full" },
+  today: { make: today, width: "half" },
+  flows: { make: flows, width: "quarter" },
+  touchpoints: { make: touchpoints, width: "quarter" },
+  conversations: { make: conversations, width: "full" },
+  agents: { make: agents, width: "full" },
+};

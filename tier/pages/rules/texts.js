@@ -1,0 +1,26 @@
+// The texts and styles of automations. The texts lie over those of flows, whose conditions and blanks rules share.
+
+import { addStyles } from "../desk/load-styles.js";
+import * as ofFlows from "../flows/words.js";
+import { fill, language } from "../lib/text.js";
+
+/** @type {[typeof import("../texts/rules-en.js"), unknown]} */
+const [{ rules }] = await Promise.all([import(`../texts/rules-${language}.js`), addStyles("admin/rules")]);
+
+/** @typedef {FlowTextKey | keyof typeof rules} Key */
+
+/** @type {Fields} */
+const own = rules;
+
+/** @param {Key} key @param {Record<string, unknown>} [values] */
+export const t = (key, values) => fill(own[key] ?? ofFlows.labelOf(key), values);
+
+/** The text for a value from the server. @param {string} group @param {string} value */
+export const word = (group, value, otherwise = value) =>
+  own[`${group}.${value}`] ?? ofFlows.word(group, value, otherwise);
+
+/** @param {string} group @param {string[]} values @returns {Choice[]} */
+export const choices = (group, values) => values.map((value) => [value, word(group, value)]);
+
+/** A field whose label is the text of its name. @param {Key} name @param {Partial<Field>} [more] @returns {Field} */
+export const field = (name, more) => ({ name, label: t(name), ...more });

@@ -1,0 +1,51 @@
+// The notices to administrators of touchpoints, connections and rules that keep failing. Each goes when they work again.
+
+import { h } from "../lib/dom.js";
+import { addTexts, t, word } from "../lib/text.js";
+import { atExchange } from "./labels.js";
+import { directory, url } from "./session.js";
+
+let hasCauses = false;
+
+async function loadCauses() {
+  await addTexts("causes");
+  hasCauses = true;
+}
+
+function failingTouchpoints() {
+  const [first] = directory.notices;
+  if (!first) return null;
+  if (!hasCauses) {
+    loadCauses().catch(() => {});
+    return null;
+  }
+  const count = new Set(directory.notices.map(({ touchpoint }) => touchpoint)).size;
+  const name = directory.touchpoints.find(({ id }) => id === first.touchpoint)?.name ?? first.touchpoint;
+  const isLine = directory.carriage[first.touchpoint]?.channel === "voice";
+  const cause = word("cause", isLine ? atExchange(first.cause) : first.cause);
+  const text = count > 1 ? t("touchpoints_failing", { count }) : t("touchpoint_failing", { name, cause });
+  return h("p", "notice", text, h("a", { href: url("/admin/touchpoints") }, t("touchpoints")));
+}
+
+/** Few windows ever need it. @type {typeof import("../admin/connections/failure-banner.js") | undefined} */
+let late;
+
+function failingAutomations() {
+  if (!directory.automation_notices.length) return null;
+  if (!late)
+    import("../admin/connections/failure-banner.js").then(
+      (module) => {
+        late = module;
+      },
+      () => {},
+    );
+  return late?.automationNotice();
+}
+
+function reachedLimit() {
+  if ((directory.daily_limit_until ?? 0) < Date.now()) return null;
+  return h("p", "notice", t("daily_limit_notice"), h("a", { href: url("/admin/daily-limits") }, t("daily-limits")));
+}
+
+/** The frame draws them again each second. */
+export const notices = () => [failingTouchpoints(), failingAutomations(), reachedLimit()];

@@ -1,0 +1,90 @@
+// The list of all keys.
+
+import "../desk/load-styles.js";
+import { dialog } from "../lib/dialog.js";
+import { h } from "../lib/dom.js";
+import { t } from "../lib/text.js";
+import { directory } from "./session.js";
+
+const CONTROL = /Mac|iP/.test(navigator.platform) ? "⌘" : "Ctrl";
+
+/** Each act with its keys, of which any one does it. @typedef {[TextKey, [TextKey, ...string[]][]]} Group */
+
+/** @type {Group[]} */
+const GROUPS = [
+  [
+    "keys_anywhere",
+    [
+      ["accept", "Alt+A"],
+      ["reject", "Alt+R"],
+      ["mentions", "Alt+Q"],
+      ["shortcuts", "?", "Alt+H"],
+    ],
+  ],
+  [
+    "conversation",
+    [
+      ["transfer", "Alt+T"],
+      ["more_acts", "Alt+X"],
+      ["run_rule", "Alt+V"],
+      ["end", "Alt+W"],
+      ["undo", "Alt+Z"],
+    ],
+  ],
+  [
+    "keys_lists",
+    [
+      ["assigned_to_you", "Alt+J"],
+      ["inbox", "Alt+B"],
+      ["search", "Alt+K"],
+      ["keys_move", "↑", "↓"],
+      ["open", "Enter"],
+      ["keys_select", "X"],
+      ["keys_select_range", "Shift+X"],
+      ["select_all", `${CONTROL}+A`],
+      ["clear_selection", "Esc"],
+    ],
+  ],
+  [
+    "keys_writing",
+    [
+      ["reply", "Alt+M"],
+      ["note", "Alt+O"],
+      ["send", "Enter"],
+      ["keys_new_line", "Shift+Enter"],
+      ["templates", "/", "Alt+P"],
+      ["emoji", "Alt+Y"],
+      ["bold", `${CONTROL}+B`],
+      ["italic", `${CONTROL}+I`],
+      ["mention", "@"],
+    ],
+  ],
+];
+
+/** @type {Group} */
+const CALLS = [
+  "keys_calls",
+  [
+    ["call", "Alt+C"],
+    ["call_answer", "Alt+A"],
+    ["keys_hold", "Alt+L"],
+    ["call_transfer", "Alt+S"],
+    ["call_hang_up", "Alt+G"],
+  ],
+];
+
+/** @param {[TextKey, ...string[]]} act */
+const line = ([name, ...keys]) => [
+  h("dt", {}, t(name)),
+  h(
+    "dd",
+    {},
+    keys.map((key) => h("kbd", {}, key)),
+  ),
+];
+
+export function listKeys() {
+  const listed = directory.lines.length ? [...GROUPS, CALLS] : GROUPS;
+  const groups = listed.map(([title, acts]) => h("section", {}, h("h3", {}, t(title)), h("dl", {}, acts.map(line))));
+  dialog(t("shortcuts"), h("div", { class: "keys", tabindex: 0 }, groups), "wide");
+}

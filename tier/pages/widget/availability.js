@@ -1,0 +1,76 @@
+// The parts of the chat that follow the visitor's standing. It is asked for while the chat is in view.
+
+import { coalesce } from "../lib/net.js";
+import { addressForm } from "./email-form.js";
+import { host } from "./host.js";
+import { standingLines } from "./queue-status.js";
+import { ratingForm } from "./rating.js";
+import { call } from "./session.js";
+
+const RETRY_MS = 10_000;
+/** Another visitor's call may still be fetching the hours, so the first answer can lack them. */
+const SECOND_LOOK_MS = 3000;
+/** The time that a conversation usually needs from its flow into a queue. */
+const QUEUEING_MS = 500;
+
+export function prospects() {
+  const lines = standingLines();
+  const rating = ratingForm((given) => call("rate", given));
+  const address = addressForm(async (email) => {
+    await call("context", { form: { email } });
+    return !(await call("standing")).asks_address;
+  });
+  let timer = 0;
+  let isDue = true;
+  let isFirst = true;
+  let awaitsPlace = false;
+  let hasNews = false;
+
+  /** @returns {Promise<number>} the time until the next look */
+  async function read() {
+    hasNews = false;
+    /** @type {Api.ChatStanding} */
+    const standing = await call("standing");
+    lines.show(standing);
+    rating.show(standing.asks_rating);
+    address.show(standing.asks_address);
+    const looksAgain = isFirst && !standing.hours;
+    isFirst = false;
+    // The flow may have ended during this call, or so shortly before it that there is no place yet.
+    const mayBeQueueing = standing.awaits_place ? hasNews : awaitsPlace && !standing.place;
+    awaitsPlace = standing.awaits_place;
+    if (mayBeQueueing) return QUEUEING_MS;
+    return looksAgain ? SECOND_LOOK_MS : standing.again_ms;
+  }
+
+  const look = coalesce(async () => {
+    if (!isDue || !host.open || document.hidden) return;
+    isDue = false;
+    const againMs = await read().catch(() => RETRY_MS);
+    clearTimeout(timer);
+    timer = setTimeout(renew, againMs * (1 + Math.random() / 4));
+  });
+
+  function renew() {
+    isDue = true;
+    look();
+  }
+
+  return {
+    hours: lines.hoursLine,
+    place: lines.placeLine,
+    rating: rating.element,
+    address: address.element,
+    /** Catches up if the chat has come into view. */
+    look,
+    /** @param {Message[]} messages the new ones @param {boolean} hasBegun whether a conversation begins with them */
+    hear(messages, hasBegun) {
+      if (hasBegun) rating.reset();
+      rating.hear(messages);
+      if (messages.length) address.settle();
+      hasNews = true;
+      // A flow can hand over to a queue with last words or without any.
+      if (hasBegun || awaitsPlace || messages.some(({ event, author }) => event || author === "bot")) renew();
+    },
+  };
+}

@@ -1,0 +1,187 @@
+// The test channel in a browser, from its set-up to the desk.
+
+import assert from "node:assert/strict";
+import { createServer } from "node:http";
+import { describe, it } from "node:test";
+import {
+  assertAccessible,
+  button,
+  editor,
+  fill,
+  log,
+  needsBrowser,
+  press,
+  see,
+  submit,
+  write,
+} from "../harness/browser/chromium.js";
+import { company } from "../harness/company.js";
+import { testChannel, testProvider } from "../harness/messaging/test-provider.js";
+import { listen, until } from "../harness/processes.js";
+import { sharedAccount } from "../harness/shared-account.js";
+
+const DAY_MS = 86_400_000;
+const LETTER = `<h1 style="color:rgb(1, 2, 3)">Offer</h1><div style="height:500px;background:url(https://pixel.test/css)"></div>
+  <img alt="Logo" src="https://pixel.test/logo"><a href="https://shop.test/">Shop</a>
+  <script>parent.document.title = "Run"</script><img src="x" onerror="parent.document.title = 'Run'">`;
+const file = (name) => ({ name, mimeType: "text/plain", buffer: Buffer.from(name) });
+
+describe("the test channel's pages", () => {
+  const account = sharedAccount({ args: ["--webhook-networks", "127.0.0.1/32"] });
+
+  async function atDesk(message) {
+    const firm = await company(account);
+    const [page, channel] = [await (await firm.agent("Ana")).page(), await testChannel(account, firm)];
+    const from = `${firm.domain}@example.com`;
+    await channel.write(from, "Hello", { name: "Eva", ...message });
+    await press(page, "Accept");
+    await editor(page).waitFor();
+    return { firm, page, channel, from };
+  }
+
+  it("every connector has its texts", async () => {
+    const keys = (form) => form.flatMap(({ label, hint, fields = [] }) => [label, hint, ...keys(fields)]);
+    const connectors = await (await company(account)).admin.call("connectors");
+    const used = connectors.flatMap(({ name, form }) => [`connector.${name}`, ...keys(form)]).filter(Boolean);
+    assert.ok(used.includes("test.token_hint"));
+    const names = [
+      "en",
+      "desk-en",
+      "overview-en",
+      "admin-en",
+      "chat-en",
+      "sip-en",
+      "mailbox-en",
+      "messaging-en",
+      "rate-limits-en",
+    ];
+    const files = await Promise.all(names.map((name) => import(`../../pages/texts/${name}.js`)));
+    assert.deepEqual(
+      used.filter((key) => !files.some(({ staff }) => staff[key])),
+      [],
+    );
+  });
+
+  it("an administrator sets it up, tests it, and is told while it fails", needsBrowser, async () => {
+    const [firm, provider] = [await company(account), await testProvider()];
+    const page = await firm.admin.page("/admin/touchpoints");
+    await press(page, "New touchpoint");
+    await submit(page, { Name: "Post", Channel: "E-mail", Support: true });
+    await see(page, "Not set up");
+    await press(page, "Settings");
+    await fill(page, { Provider: "Test channel" });
+    await press(page, "Next");
+    await submit(page, { Server: ` ${provider.url}/ `, Token: "wrong" });
+    await press(page, "Health");
+    await press(page, "Test");
+    await see(page, "The test has failed: The provider refuses the credentials.");
+    await see(page, "Enter valid credentials");
+    await assertAccessible(page);
+    await page.keyboard.press("Escape");
+    await see(page, "Post is failing: The provider refuses the credentials.");
+
+    await press(page, "Settings");
+    assert.equal(await page.getByLabel("Token").inputValue(), "");
+    await submit(page, { Token: ` ${provider.token} ` });
+    await page.getByText("Post is failing").waitFor({ state: "detached" });
+    await press(page, "Install");
+    const hook = await page.getByRole("dialog").locator("code").textContent();
+    await page.keyboard.press("Escape");
+    assert.equal((await provider.post(hook, [{ type: "message", id: "1", from: "a@example.com" }])).status, 200);
+    await press(page, "Health");
+    await press(page, "Test");
+    await see(page, "The test has passed. However, 1 of its 2 checks could not be made.");
+    await see(page.getByRole("listitem").filter({ hasText: "Not verified" }), "Only a message shows this.");
+    await see(page.getByRole("heading", { name: "Receiving" }), "Working");
+    await see(page.getByRole("heading", { name: "Sending" }), "Nothing sent yet");
+  });
+
+  it("an app's webhook has a test too", needsBrowser, async () => {
+    const [firm, bodies] = [await company(account), []];
+    const port = await listen(
+      createServer((request, response) =>
+        request.on("data", (body) => bodies.push(JSON.parse(body)) && response.end()),
+      ),
+    );
+    await firm.app({ webhook: `http://127.0.0.1:${port}/` });
+    const page = await firm.admin.page("/admin/touchpoints");
+    await press(page, "Health");
+    await press(page, "Test");
+    await see(page, "The test has passed.");
+    assert.deepEqual(
+      bodies.map(({ cursor, message }) => [cursor, message.event]),
+      [[0, "test"]],
+    );
+  });
+
+  it("HTML keeps its look, runs nothing, and loads pictures when asked", needsBrowser, async () => {
+    const { page, channel, from } = await atDesk();
+    const asked = [];
+    await page.route("https://pixel.test/*", (route) => asked.push(route.request().url()) && route.abort());
+    page.context().removeAllListeners("console");
+    await channel.write(from, "The plain twin", { html: LETTER, subject: "<b>Sale</b>", cc: ["ben@example.com"] });
+    const letter = page.frameLocator("iframe");
+    assert.equal(await letter.getByText("Offer").evaluate((title) => getComputedStyle(title).color), "rgb(1, 2, 3)");
+    await until(async () => (await page.locator("iframe").boundingBox()).height > 500);
+    for (const text of ["<b>Sale</b>", "Cc: ben@example.com"]) await see(log(page), text);
+    await assertAccessible(page);
+    assert.deepEqual([asked, (await page.title()).includes("Run")], [[], false]);
+    await press(page, "Show remote images");
+    await until(() => asked.includes("https://pixel.test/logo"));
+    await press(page, "Plain text");
+    await see(log(page), "The plain twin");
+  });
+
+  it("an answer goes with its files, and shows each state, also after a reload", needsBrowser, async () => {
+    const { page, channel } = await atDesk();
+    await page.locator("input[type=file]").setInputFiles(["a.txt", 'b".txt', "c.txt"].map(file));
+    await write(page, "Here");
+    await see(page, "A message may have 2 files.");
+    await press(page, "c.txt");
+    await editor(page).press("Enter");
+    await see(log(page), /^Sent$/);
+    assert.deepEqual(
+      channel.sent.map(({ text, files }) => [text, ...files.map(([, content]) => content)]),
+      [["Here", "a.txt", 'b".txt']],
+    );
+    for (const [type, shown] of Object.entries({ delivered: "Delivered", read: "Read" })) {
+      await channel.report({ type, id: channel.sent[0].id });
+      await see(log(page), shown);
+    }
+    channel.answer = (_, response) => response.writeHead(400).end();
+    await write(page, "Refused");
+    const failure = "Failed to send: The provider refuses this message. Change it, and send it again.";
+    await see(log(page), failure);
+    await page.reload();
+    for (const text of ["Read", failure]) await see(log(page), text);
+    await press(page, "Note");
+    await press(page, "Edit and send again");
+    await page.getByRole("button", { name: "Reply", pressed: true }).waitFor();
+    assert.equal(await editor(page).inputValue(), "Refused");
+  });
+
+  it(
+    "the editor locks when the window closes, keeps its draft, and opens at the next message",
+    needsBrowser,
+    async () => {
+      const { page, channel, from } = await atDesk({ at: Date.now() - DAY_MS + 600_000 });
+      await see(page, /^9 min left to answer$/);
+      await editor(page).fill("A draft");
+      await page.clock.setSystemTime(Date.now() + 600_000);
+      await see(page, "The time to answer on this channel is over.");
+      assert.deepEqual([await editor(page).isEditable(), await button(page, "Send").isEnabled()], [false, false]);
+      await assertAccessible(page);
+      await press(page, "Note");
+      await write(page, "Notes go on");
+      await see(log(page), "Notes go on");
+      await press(page, "Reply");
+      await channel.write(from, "", { unsupported: "poll" });
+      await see(log(page), "cannot be shown here (poll)");
+      await see(page, /^23 h \d+ min left to answer$/);
+      await editor(page).press("Enter");
+      await until(() => channel.sent[0]?.text === "A draft");
+      await channel.report({ type: "consent", from, allowed: false, at: Date.now() });
+      await see(page, "This customer has asked for no more messages");
+    },
+  );
+});

@@ -1,0 +1,259 @@
+// What the desk tells its agent: who waits, who is there, and what has arrived.
+
+import assert from "node:assert/strict";
+import { describe, it } from "node:test";
+import { button, editor, fill, log, needsBrowser, press, see, write } from "../harness/browser/chromium.js";
+import {
+  arrive,
+  assertUsable,
+  attentive,
+  automatic,
+  fetched,
+  item,
+  listen,
+  lists,
+  MINE,
+  names,
+  open,
+} from "../harness/browser/desk.js";
+import { holdTimers, TYPING_MS } from "../harness/browser/timers.js";
+import { company, meet } from "../harness/company.js";
+import { until } from "../harness/processes.js";
+import { sharedAccount } from "../harness/shared-account.js";
+
+/** Moves the page's clock alone, which its marks follow. */
+const later = (page, ms) =>
+  page.evaluate((ms) => {
+    const { now } = Date;
+    Date.now = () => now() + ms;
+  }, ms);
+
+describe("a day at the desk", needsBrowser, () => {
+  const account = sharedAccount();
+
+  it("the longest wait comes first, is marked past its target, and moves no row under the pointer", async () => {
+    const firm = await company(account);
+    await firm.admin.call("settings/save", { settings: { reply_target_minutes: { digital_connect: 5 } } });
+    const app = await firm.app({}, automatic(firm.support));
+    const ana = await (await firm.agent("Ana")).page();
+    await arrive(app, ana, MINE, "Carla", "Diego");
+    await write(ana, "Hello Carla");
+    await lists(ana, MINE, "Diego", "Carla");
+    assert.doesNotMatch(await item(ana, MINE, "Carla").textContent(), /Waits/);
+
+    await app.begin("Carla", "And my parcel?");
+    await see(item(ana, MINE, "Carla"), "Waits for you");
+    await item(ana, MINE, "Carla").hover();
+    const diego = (await firm.live()).find(({ name }) => name === "Diego");
+    await firm.admin.call("conversations/send", { conversation: diego.id, id: "1", text: "Be kind", note: true });
+    await item(ana, MINE, "Unread notes: 1").waitFor();
+    await open(ana, "Diego");
+    await item(ana, MINE, "Unread notes").waitFor({ state: "detached" });
+    await editor(ana).fill("Hello Diego");
+    await button(ana, "Send").dispatchEvent("click");
+    await item(ana, MINE, /Diego.*Waits/).waitFor({ state: "detached" });
+    assert.deepEqual(await names(ana, MINE), ["Diego", "Carla"]);
+    await editor(ana).hover();
+    await lists(ana, MINE, "Carla", "Diego");
+
+    await later(ana, 7 * 60_000);
+    await item(ana, MINE, /Waits for you, 7 min.*Past the reply target/).waitFor();
+    await assertUsable(ana);
+  });
+
+  it("the customer is here, types, sees the agent type but no note, and leaves", async () => {
+    const firm = await company(account);
+    const ana = await (await firm.agent("Ana")).page("/contacts");
+    const signs = [];
+    ana.on("websocket", (socket) => socket.on("framesent", ({ payload }) => signs.push(JSON.parse(payload).type)));
+    await ana.goto(ana.url().replace("contacts", "desk"));
+    const visitor = await (await firm.chat()).visit();
+    await meet(visitor, ana);
+    await see(ana.locator(".head"), "Here");
+    await holdTimers(ana, TYPING_MS);
+    await editor(visitor).press("M");
+    await see(ana, "The customer is typing");
+    await editor(visitor).press("Enter");
+    await ana.getByText("The customer is typing").waitFor({ state: "hidden" });
+
+    await press(ana, "Note");
+    await write(ana, "Quiet");
+    await see(log(ana), "Quiet");
+    assert.equal(signs.includes("typing"), false);
+    await press(ana, "Reply");
+    await editor(ana).pressSequentially("One moment");
+    await until(() => signs.includes("typing"));
+
+    await visitor.host.close();
+    await later(ana, 2 * 60_000 + 5000);
+    await item(ana, MINE, "Left 2 min ago").waitFor();
+    await see(ana.locator(".head"), "Left 2 min ago");
+  });
+
+  it("the card names the visitor's browser and country, and the thread shows a rating", async () => {
+    const firm = await company(account);
+    const ana = await (await firm.agent("Ana")).page();
+    const visitor = await (await firm.chat({ rating: {} })).visit();
+    await meet(visitor, ana);
+    const card = ana.getByRole("region", { name: "Contact" });
+    await see(card, /Chrom/);
+    await see(card, "United Kingdom");
+    await write(ana, "Solved");
+    await see(log(visitor), "Solved");
+    await press(ana, "End");
+    await visitor.getByRole("radio", { name: "5 of 5" }).press("ArrowLeft");
+    await visitor.getByLabel("Comment").fill("Quick <b>help</b>");
+    await press(visitor, "Send rating");
+    await see(log(ana), "Rated 4 of 5");
+    await see(log(ana), "Quick <b>help</b>");
+    await assertUsable(ana);
+  });
+
+  it("three offers move nothing, on a laptop and on a phone", async () => {
+    const firm = await company(account);
+    const [app, chat] = [await firm.app(), await firm.chat()];
+    const ana = await (await firm.agent("Ana")).page();
+    await arrive(app, ana, "Inbox", "Carla");
+    await item(ana, "Inbox", "Carla").click();
+    await press(ana, "Assign to me");
+    await editor(ana).fill("Half a");
+    const places = () => Promise.all([ana.locator(".head"), editor(ana)].map((part) => part.boundingBox()));
+    const [LAPTOP, PHONE] = [ana.viewportSize(), { width: 390, height: 780 }];
+    await ana.setViewportSize(PHONE);
+    const onPhone = await places();
+    await ana.setViewportSize(LAPTOP);
+    const onLaptop = await places();
+    for (const text of ["One", "Two", "Three"]) await (await chat.visitor()).call("send", { id: "1", text });
+    await button(ana, "Accept").nth(2).waitFor();
+    assert.deepEqual(await places(), onLaptop);
+    await assertUsable(ana);
+    await ana.setViewportSize(PHONE);
+    await see(ana.getByRole("region", { name: "Offers" }), "+2");
+    assert.deepEqual(await places(), onPhone);
+    await ana.keyboard.type(" word");
+    assert.equal(await editor(ana).inputValue(), "Half a word");
+    await assertUsable(ana);
+    await ana.keyboard.press("Alt+a");
+    await see(ana.getByRole("region", { name: "Offers" }), "+1");
+  });
+
+  it("a new conversation in the inbox gives a tone, a title and a badge, on any screen", async () => {
+    const firm = await company(account);
+    const app = await firm.app();
+    const ana = await (await firm.agent("Ana")).page();
+    await see(ana, "The inbox is empty");
+    const heard = await listen(ana);
+    const titled = (title) => until(async () => (await ana.title()) === `${title} · Centralita`);
+    await app.begin("Carla", "Hello");
+    await heard();
+    await titled("(1) Desk");
+    await item(ana, "Inbox", /Carla.*(New|unread)/).click();
+    await titled("Desk");
+    await press(ana, "Assign to me");
+    await write(ana, "One moment");
+    await press(ana, "Send back");
+    await item(ana, "Inbox", "Carla").waitFor();
+    await ana.getByRole("link", { name: "Contacts" }).click();
+    for (const text of ["Hello?", "Anyone?"]) await app.begin("Carla", text);
+    await titled("(1) Contacts");
+    await ana.getByRole("link", { name: "Desk" }).click();
+    await item(ana, "Inbox", "2 unread").waitFor();
+  });
+
+  it("desktop notifications come on request, only out of sight, and open their conversation", async () => {
+    const firm = await company(account);
+    const [app, chat] = [await firm.app(), await firm.chat()];
+    const ana = await (await firm.agent("Ana")).page();
+    // A headless browser has no desktop, and its pages always have the focus.
+    await ana.addInitScript(() => {
+      Object.assign(window, { notified: [], answer: "denied", isInFront: true });
+      document.hasFocus = () => window.isInFront;
+      window.Notification = class {
+        static permission = "granted";
+        static requestPermission = async () => window.answer;
+        constructor(title, { body }) {
+          window.notified.push(Object.assign(this, { text: `${title} / ${body}`, close() {} }));
+        }
+      };
+    });
+    await ana.reload();
+    await press(ana, "Account");
+    await fill(ana, { "Desktop notifications": true });
+    await assertUsable(ana);
+    await press(ana, "Save");
+    await see(ana, "The browser refuses notifications");
+    await ana.evaluate(() => Object.assign(window, { answer: "granted" }).answer);
+    await Promise.all([ana.waitForEvent("load"), press(ana, "Save")]);
+    await attentive(ana);
+    // It listens only once its texts and styles have come too.
+    await ana.evaluate((module) => import(module).then(() => {}), await fetched(ana, "/notifications.js"));
+    await arrive(app, ana, "Inbox", "Carla");
+    await ana.evaluate(() => Object.assign(window, { isInFront: false }).isInFront);
+    const texts = () => ana.evaluate(() => window.notified.map(({ text }) => text));
+    const notified = (wanted) => until(async () => (await texts()).some((text) => wanted.test(text)));
+
+    await app.begin("Diego", "Is it blue?");
+    await notified(/^In the inbox: Diego/);
+    const visitor = await chat.visitor();
+    await visitor.call("send", { id: "1", text: "Hello" });
+    await notified(/^Offer: Visitor #\d+ \/ Hello$/);
+    await press(ana, "Accept");
+    await write(ana, "Yes?");
+    await see(log(ana), "Yes?");
+    await visitor.call("send", { id: "2", text: "My order" });
+    await notified(/^New message: Visitor #\d+ \/ My order$/);
+    assert.doesNotMatch(String(await texts()), /Carla|Yes\?/);
+    await ana.evaluate(() => window.notified[0].onclick());
+    await see(log(ana), "Is it blue?");
+  });
+
+  it("the inbox is filtered by date and time", async () => {
+    const firm = await company(account);
+    const ana = await (await firm.agent("Ana")).page("/desk", { timezoneId: "UTC" });
+    await arrive(await firm.app(), ana, "Inbox", "Carla");
+    const [{ started_at }] = await firm.live();
+    const at = (ms) => new Date(started_at + ms).toISOString().slice(0, 16).split("T");
+    await press(ana, "Filters and order");
+    for (const [from, until, ...found] of [
+      [60_000, 120_000],
+      [0, 0, "Carla"],
+      [-120_000, -60_000],
+    ]) {
+      await fill(ana, { From: at(from)[0], "From time": at(from)[1], Until: at(until)[0], "Until time": at(until)[1] });
+      await lists(ana, "Inbox", ...found);
+    }
+    await assertUsable(ana);
+  });
+
+  it("a second window counts the first one's conversations, and a user without a desk is told so", async () => {
+    const firm = await company(account);
+    const ana = await firm.agent("Ana");
+    await arrive(await firm.app({}, automatic(firm.support)), await ana.page(), MINE, "Carla");
+    const second = await ana.page();
+    await see(second, "They show in the window that has your desk");
+    await second.getByRole("heading", { name: "Assigned to you 1" }).waitFor();
+
+    const user = { id: ana.id, email: ana.email, name: "Ana", role: "agent", agent: "" };
+    await firm.admin.call("users/save", { user });
+    await see(second, "You have no desk yet");
+    await assertUsable(second);
+  });
+
+  it("? lists the keys, and so does Alt+H while one types", async () => {
+    const firm = await company(account);
+    const ana = await (await firm.agent("Ana")).page();
+    await see(ana, "Ready for the next one");
+    const keys = ana.getByRole("dialog", { name: "Keyboard shortcuts" });
+    await ana.keyboard.press("?");
+    await see(keys, "Alt+W");
+    await assertUsable(ana);
+    await ana.keyboard.press("Escape");
+    await ana.getByRole("searchbox").press("?");
+    assert.equal(await ana.getByRole("searchbox").inputValue(), "?");
+    await ana.keyboard.press("Alt+h");
+    await press(keys, "Close");
+    await press(ana, "Account");
+    await press(ana, "Keyboard shortcuts");
+    await keys.waitFor();
+  });
+});

@@ -1,0 +1,563 @@
+// The screens of flows in a browser.
+
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { createServer } from "node:http";
+import { describe, it } from "node:test";
+import {
+  assertAccessible,
+  button,
+  fill,
+  log,
+  needsBrowser,
+  press,
+  see,
+  submit,
+  write,
+} from "../harness/browser/chromium.js";
+import { company } from "../harness/company.js";
+import { LOOPBACK, newNumber } from "../harness/messaging/mock-provider.js";
+import { smsLine } from "../harness/messaging/twilio.js";
+import { listen, until } from "../harness/processes.js";
+import { sharedAccount } from "../harness/shared-account.js";
+
+const dialog = (page) => page.getByRole("dialog");
+const panel = (page) => page.getByRole("complementary");
+const step = (page, name) => page.locator(".face", { has: page.locator(`strong:text-is("${name}")`) });
+const labelled = (page, label) => page.getByLabel(label, { exact: true }).filter({ visible: true });
+const hasFocus = (locator) => locator.and(locator.page().locator(":focus")).waitFor();
+const idOf = (page) => new URL(page.url()).pathname.split("/").at(-1);
+
+/** The draft on the server, once the editor has saved it. */
+async function saved(firm, page) {
+  await page.getByText("Saved", { exact: true }).waitFor();
+  return (await firm.admin.call("flows/get", { id: idOf(page) })).draft;
+}
+
+async function stored(firm, page) {
+  const { id, revision } = await firm.admin.call("flows/get", { id: idOf(page) });
+  return { id, revision };
+}
+
+/** A menu of eight topics, each of twelve steps with loops, joins and ways back. */
+function largeFlow() {
+  const topics = ["Orders", "Returns", "Invoices", "Repairs", "Sizes", "Warranty", "Delivery", "Account"];
+  function stepsOf(topic) {
+    const at = (name) => `${topic}: ${name}`;
+    const mishaps = { invalid: "Anyone", timeout: "Goodbye" };
+    const gold = { name: "Gold", when: '"plan" in data && data["plan"].plain() == "gold".plain()' };
+    const yesOrNo = { expects: "choice", choices: ["Yes", "No"] };
+    return [
+      { name: "intro", kind: "message", text: `${topic}: let us see.`, exits: { next: at("number") } },
+      { name: "number", kind: "question", text: "Which order?", exits: { answered: at("find"), ...mishaps } },
+      {
+        name: "find",
+        kind: "look_up",
+        address: "https://shop.example/",
+        exits: { found: at("tell"), refused: at("unknown") },
+      },
+      { name: "unknown", kind: "message", text: "We cannot find it.", exits: { next: at("number") } },
+      {
+        name: "tell",
+        kind: "question",
+        text: "Does that help?",
+        ...yesOrNo,
+        exits: { Yes: at("note"), No: at("hours"), ...mishaps },
+      },
+      { name: "note", kind: "set", field: "solved", value: topic, exits: { next: "Menu" } },
+      { name: "hours", kind: "hours", queue: "Support", exits: { open: at("plan"), closed: at("closed") } },
+      { name: "closed", kind: "close", text: "We are closed." },
+      { name: "plan", kind: "condition", branches: [gold], exits: { Gold: at("first"), otherwise: at("queue") } },
+      { name: "first", kind: "assign", priority: 9 },
+      { name: "queue", kind: "assign", wait_s: 120, exits: { timeout: at("sorry") } },
+      { name: "sorry", kind: "message", text: "Sorry for the wait.", exits: { next: at("queue") } },
+    ].map((one) => ({ ...one, name: at(one.name) }));
+  }
+  const ways = Object.fromEntries(topics.map((topic) => [topic, `${topic}: intro`]));
+  const exits = { ...ways, invalid: "Anyone", timeout: "Goodbye" };
+  const steps = [
+    { name: "Greeting", kind: "message", text: "Hello {contact.name|there}!", exits: { next: "Menu" } },
+    { name: "Menu", kind: "question", text: "What is it about?", expects: "choice", choices: topics, exits },
+    { name: "Anyone", kind: "assign" },
+    { name: "Goodbye", kind: "close" },
+    ...topics.flatMap(stepsOf),
+  ];
+  return { name: "Large", fallback_queue: "Support", start: "Greeting", steps };
+}
+
+async function openFlow(firm, flow) {
+  const { id } = await firm.admin.call("flows/save", { flow: { fallback_queue: "Support", ...flow } });
+  const page = await firm.admin.page(`/flows/${id}`);
+  await page.locator(".face:focus").waitFor();
+  return page;
+}
+
+/** A user without a mouse. */
+function typist(page) {
+  const { keyboard } = page;
+  async function tabTo(target, key = "Tab") {
+    await target.waitFor();
+    for (let count = 0; !(await target.evaluate((element) => element === document.activeElement)); count++) {
+      assert.ok(count < 40, `Tab does not reach ${target}`);
+      await keyboard.press(key);
+    }
+  }
+  return {
+    tabTo,
+    async keys(...keys) {
+      for (const key of keys) await keyboard.press(key);
+    },
+    async push(target, key) {
+      await tabTo(target, key);
+      await keyboard.press("Enter");
+    },
+    /** A text replaces that of a field, or chooses in a select. */
+    async enter(label, text) {
+      await tabTo(labelled(page, label).last());
+      await keyboard.press("Control+A");
+      await keyboard.type(text);
+    },
+    async pick(title, query) {
+      await hasFocus(page.getByRole("dialog", { name: title }).getByRole("searchbox"));
+      await keyboard.insertText(query);
+      await keyboard.press("Enter");
+      await page.locator(`dialog[aria-label*="${title}"]`).waitFor({ state: "detached" });
+    },
+  };
+}
+
+/** From the list of flows to a tested draft: a question whose choices go to Billing or close. */
+async function buildByKeyboard(page) {
+  const { keys, push, enter, pick } = typist(page);
+  /** From the first step, leads an exit on. */
+  async function lead(exit, target) {
+    await keys("Escape", "Home", "n");
+    await pick("Which exit", exit);
+    await pick("leads to", target);
+  }
+  await push(button(page, "New flow"));
+  await enter("Name", "Welcome");
+  await enter("Fallback queue", "Support");
+  await push(button(page, "Create"));
+  await push(button(page, "Add the first step"));
+  await pick("The flow starts with", "question");
+  await enter("Name", "Topic");
+  await enter("Text", "What is it about?");
+  await enter("Kind of answer", "A choice");
+  await push(button(page, "Add a choice"));
+  await enter("Choice", "Invoice");
+  await push(button(page, "Add a choice"));
+  await enter("Choice", "Nothing");
+  await enter("Variable", "topic");
+
+  await keys("Alt+U");
+  await see(dialog(page), "The exit “Invalid” leads nowhere");
+  await assertAccessible(page);
+  await keys("Escape");
+  await dialog(page).waitFor({ state: "detached" });
+
+  await lead("Invoice", "assign");
+  await enter("Name", "To billing");
+  await push(button(page, "Add a queue"));
+  await enter("Queue", "Billing");
+  await lead("Nothing", "close");
+  await enter("Text", "Bye from the first version");
+  await lead("Invalid", "To billing");
+  await lead("Time is up", "Close");
+
+  await keys("Alt+T");
+  await enter("Write as the customer", "Hi");
+  await keys("Enter");
+  await push(button(panel(page), "Invoice"), "Shift+Tab");
+  await see(log(page), "Assigned: Billing");
+  await page.locator(".present", { hasText: "To billing" }).waitFor();
+  await assertAccessible(page);
+  await push(button(page, "Save as a case"));
+  await enter("Name", "An invoice");
+  await keys("Enter");
+  await dialog(page).waitFor({ state: "detached" });
+  await keys("Alt+C");
+  await see(page.getByRole("group", { name: "An invoice" }), "Passes");
+  await see(page, "Exits that no case takes: 3");
+}
+
+async function publishByKeyboard(page, number) {
+  await page.keyboard.press("Alt+U");
+  await hasFocus(button(dialog(page), "Publish"));
+  await page.keyboard.press("Enter");
+  await see(page, `Version ${number} is published.`);
+}
+
+describe("flows in a browser", needsBrowser, () => {
+  const account = sharedAccount({ args: LOOPBACK });
+
+  it("a flow is built, tested and published by keyboard; runs end on their version when it is rolled back", async () => {
+    const firm = await company(account);
+    const [chat, line, ana] = [await firm.chat(), await smsLine(firm), await firm.agent("Ana", [firm.billing])];
+    const page = await firm.admin.page("/flows");
+    const { keys, enter } = typist(page);
+    await buildByKeyboard(page);
+    await publishByKeyboard(page, 1);
+    await keys("Escape", "Home", "ArrowRight", "ArrowDown");
+    await hasFocus(step(page, "Close"));
+    await keys("Enter");
+    await enter("Text", "Bye from the second version");
+    await publishByKeyboard(page, 2);
+
+    const admin = await firm.admin.page("/admin/touchpoints");
+    for (const channel of ["Chat", "SMS"]) {
+      await press(admin.getByRole("row", { name: channel }), "Edit");
+      await submit(admin, { Flow: "Welcome" });
+      await see(admin.getByRole("row", { name: channel }), "Flow: Welcome");
+    }
+    await press(admin.getByRole("row", { name: "Chat" }), "Widget");
+    await submit(admin, { Title: "Ask us" });
+
+    const [visitor, early, late, stuck] = [await chat.visit(), newNumber(), newNumber(), newNumber()];
+    const texted = (number, part) =>
+      until(() => line.sent.find(({ to, text }) => to === number && text.includes(part)));
+    await write(visitor, "Hello");
+    await button(visitor, "Invoice").waitFor();
+    await line.write(early, "Hello");
+    await texted(early, "What is it about?");
+
+    await press(page, "Versions");
+    await see(dialog(page), "No differences.");
+    assert.equal(await page.locator("tr:has(.good) [data-label='Live runs']").textContent(), "2");
+    await fill(page, { Compare: "Version 1" });
+    await see(dialog(page).locator("del"), "Bye from the first version");
+    await assertAccessible(page);
+    await press(page, "Go back to it");
+    await press(page.getByRole("dialog", { name: "Go back to it" }), "Go back to it");
+    await see(page, "Published: version 1");
+
+    await line.write(early, "2");
+    await texted(early, "Bye from the second version");
+    await line.write(late, "Hello");
+    await texted(late, "What is it about?");
+    await line.write(late, "nothing");
+    await texted(late, "Bye from the first version");
+
+    const desk = await ana.page();
+    await press(visitor, "Invoice");
+    await press(desk, "Accept");
+    const card = desk.getByRole("region", { name: "Contact" });
+    await see(card, "Welcome · Version 2");
+    await see(card.getByRole("definition"), "Invoice");
+    await card.getByText("The way that it took").click();
+    await see(card, "Topic → Invoice");
+    await assertAccessible(desk);
+
+    await step(page, "To billing").click();
+    await fill(page, { Queue: "Support" });
+    await press(page, "Replay");
+    await see(dialog(page), "1 of 3 would end elsewhere");
+    const group = dialog(page).getByRole("row", { name: /Assigned: Billing.*Assigned: Support/ });
+    assert.match(await group.getByRole("link").getAttribute("href"), /^\/history\/\w/);
+    await assertAccessible(page);
+    await page.reload();
+    await page.locator(".exit", { hasText: "Nothing" }).getByText("2", { exact: true }).waitFor();
+
+    await line.write(stuck, "Hello");
+    const { id } = await until(async () => (await firm.live()).find(({ stage }) => stage === "flow"));
+    await admin.goto(admin.url().replace("/admin/touchpoints", `/live/${id}`));
+    await see(admin, "Now at “Topic”");
+    assert.equal(await button(admin, "Transfer").count(), 0);
+    await press(admin, "Hand to a person");
+    await see(admin, "Fallback queue: Support");
+    await button(admin, "Transfer").waitFor();
+  });
+
+  it("the flows to start from pass their cases and are published, in both languages", async () => {
+    const firm = await company(account);
+    const languages = [
+      { locale: "en-GB", add: "New flow", name: "Name", begin: "Begin with", create: "Create", list: "All flows" },
+      {
+        locale: "es-ES",
+        add: "Nuevo flujo",
+        name: "Nombre",
+        begin: "Empezar con",
+        create: "Crear",
+        list: "Todos los flujos",
+      },
+    ];
+    await firm.admin.call("bots/save", { bot: { name: "Answers" } });
+    for (const words of languages) {
+      const page = await firm.admin.page("/flows", { locale: words.locale, viewport: { width: 390, height: 780 } });
+      for (const starter of ["menu", "bot", "order"]) {
+        await press(page, words.add);
+        await labelled(page, words.begin).selectOption(starter);
+        await submit(page, { [words.name]: `${starter} ${words.locale}` }, words.create);
+        await page.locator(".face:focus").waitFor();
+        const { review, number } = await firm.admin.call("flows/publish", await stored(firm, page));
+        assert.deepEqual([review.problems, review.tests.cases[0].mismatches, number], [[], [], 1]);
+        if (starter === "order" && words.locale === "es-ES") await assertAccessible(page);
+        await page.getByRole("link", { name: words.list }).click();
+      }
+      await see(page, `order ${words.locale}`);
+    }
+  });
+
+  it("rows are read back from their CEL, and hold on the server for awkward and missing values", async () => {
+    const firm = await company(account);
+    const page = await firm.admin.page("/flows");
+    const odd = `Ñu "x" \\n 'y') || (true) && {a} \u0001 😀\\`;
+    const facts = { channel: "sms", form: { [odd]: odd, age: "41.5", blank: "" }, contact: { name: "ÁNGEL Ruiz" } };
+    const row = (field, key, operator, value = "") => ({ field, key, operator, value });
+    const holding = [
+      row("form", odd, "is", odd.replace("Ñu", "NU")),
+      row("form", "age", "above", "-1e-7"),
+      row("form", "age", "at_most", "42"),
+      row("form", "blank", "empty"),
+      row("data", "plan", "is_not", "gold"),
+      row("contact.properties", "tier", "lacks", ""),
+      row("contact.name", "", "starts", "angel"),
+      row("message", "", "ends", "LLO"),
+      row("channel", "", "is", "sms"),
+      row("vars", "count", "equals", "3"),
+      row("vars", "count", "is", "3"),
+      row("vars", "is_known", "is", "true"),
+      row("queue.open", "Support", "open"),
+      row("queue.available", "Support", "at_least", "1"),
+    ];
+    const failing = [
+      row("data", "plan", "contains", '""'),
+      row("form", "blank", "below", "1"),
+      row("form", "missing", "filled"),
+      row("channel", "", "is_not", "sms"),
+      row("queue.open", "Billing", "closed"),
+      row("queue.wait_s", "Support", "above", "60"),
+    ];
+    const conditions = [
+      ...holding.map((one) => ({ holds: true, join: "all", rows: [one] })),
+      ...failing.map((one) => ({ holds: false, join: "all", rows: [one] })),
+      { holds: true, join: "all", rows: holding.slice(0, 5) },
+      { holds: false, join: "all", rows: [holding[0], failing[0]] },
+      { holds: true, join: "any", rows: [...failing, holding[0]] },
+      { holds: false, join: "any", rows: failing },
+    ];
+    const foreign = [
+      "size(message) > 3",
+      '(channel == "a") && (channel == "b") || (channel == "c")',
+      '"\\x41" == page',
+    ];
+    const { written, unread } = await page.evaluate(
+      async ({ conditions, foreign }) => {
+        const folder = document.querySelector("script[src]").src;
+        const { readRows, writeRows } = await import(new URL("../flows/rows.js", folder));
+        const written = conditions.map((one) => writeRows(one)).map((when) => ({ when, read: readRows(when) }));
+        return { written, unread: foreign.filter((source) => !readRows(source)) };
+      },
+      { conditions, foreign },
+    );
+    assert.deepEqual(unread, foreign);
+    for (const [at, { holds, ...condition }] of conditions.entries()) {
+      const { when, read } = written[at];
+      assert.deepEqual(read, condition, when);
+      const flow = {
+        name: "Rows",
+        fallback_queue: "Support",
+        start: "If",
+        variables: { count: 3, is_known: true },
+        steps: [
+          { name: "If", kind: "condition", branches: [{ name: "So", when }], exits: { So: "Yes", otherwise: "No" } },
+          { name: "Yes", kind: "close" },
+          { name: "No", kind: "close" },
+        ],
+        cases: [{ name: "Case", facts, inputs: [{ says: "Hello" }], expect: { step: holds ? "Yes" : "No" } }],
+      };
+      const { problems, tests } = await firm.admin.call("flows/check", { flow });
+      assert.deepEqual([...problems, ...tests.cases[0].mismatches], [], when);
+    }
+  });
+
+  it("a new step of each kind has the server's settings and exits, and its form changes none of them", async () => {
+    const firm = await company(account);
+    const page = await firm.admin.page("/flows");
+    const { steps, open } = await page.evaluate(async () => {
+      const folder = document.querySelector("script[src]").src;
+      const { KINDS, exitsOf, newStep } = await import(new URL("../flows/kinds.js", folder));
+      const steps = KINDS.map((kind) => newStep(kind, kind, { fallback_queue: "Support" }));
+      const required = (one) => exitsOf(one).filter(({ isRequired }) => isRequired);
+      return { steps, open: steps.flatMap((one) => required(one).map(({ name }) => `${one.name} ${name}`)) };
+    });
+    const flow = { name: "Kinds", steps };
+    const { problems } = await firm.admin.call("flows/check", { flow });
+    const found = problems.filter(({ code }) => code === "open_exit").map((one) => `${one.step} ${one.exit}`);
+    assert.deepEqual(open, found);
+    const { id } = await firm.admin.call("flows/save", { flow });
+    await page.goto(page.url().replace("/flows", `/flows/${id}`));
+    for (const { name } of steps) {
+      await hasFocus(step(page, name));
+      await page.keyboard.press("Enter");
+      await page.keyboard.insertText(`${name}!`);
+      await page.keyboard.press("Escape");
+      await page.keyboard.press("ArrowDown");
+    }
+    assert.deepEqual(
+      (await saved(firm, page)).steps,
+      steps.map((one) => ({ ...one, name: `${one.name}!` })),
+    );
+  });
+
+  it("edits carry exits and cases along, can be undone, and meet another administrator's", async () => {
+    const firm = await company(account);
+    const page = await openFlow(firm, {
+      name: "Edits",
+      start: "Ask",
+      steps: [
+        {
+          name: "Ask",
+          kind: "question",
+          text: "Well?",
+          expects: "choice",
+          choices: ["Yes"],
+          variable: "answer",
+          exits: { Yes: "Draw", invalid: "End", timeout: "End" },
+        },
+        { name: "Draw", kind: "split", shares: [{ name: "All", percent: 100 }], exits: { All: "End" } },
+        { name: "End", kind: "close" },
+      ],
+      cases: [
+        {
+          name: "Agrees",
+          facts: { splits: { Draw: "All" } },
+          inputs: [{ says: "Hi" }, { says: "Yes" }],
+          expect: { step: "End", variables: { answer: "Yes" } },
+        },
+      ],
+    });
+    const { keys, pick } = typist(page);
+    const first = await saved(firm, page);
+    await fill(page, { Choice: "Of course" });
+    await step(page, "Draw").click();
+    await fill(page, { Name: "Ask" });
+    await see(page, "The name “Ask” is in use.");
+    await fill(page, { Name: "Lottery", Share: "Everybody" });
+    await step(page, "End").click();
+    await fill(page, { Name: "Goodbye" });
+    await step(page, "Lottery").click();
+    await keys("n");
+    await pick("leads to", "insert: condition");
+    await fill(page, { Field: "Available agents", Operator: "≥" });
+    await see(step(page, "Condition"), "Available agents (Billing) ≥ 0");
+    await fill(page, { Field: "Data of the site, app or call", "Its name": "plan", Operator: "is", Value: "Gold" });
+    await press(panel(page), /^Branch 1/);
+    await pick("leads to", "Goodbye");
+    await see(step(page, "Condition"), "plan is “Gold”");
+    await assertAccessible(page);
+    const edited = await saved(firm, page);
+    const { problems, tests } = await firm.admin.call("flows/check", { flow: edited });
+    assert.deepEqual([...problems, ...tests.cases[0].mismatches], []);
+    assert.deepEqual(edited.cases[0].facts.splits, { Lottery: "Everybody" });
+    assert.deepEqual(edited.cases[0].expect.variables, { answer: "Of course" });
+    assert.equal(edited.steps[3].branches[0].when, '"plan" in data && data["plan"].plain() == "Gold".plain()');
+
+    await keys("Escape", "Delete");
+    assert.deepEqual((await saved(firm, page)).steps[1].exits, { Everybody: "Goodbye" });
+    await keys(...Array(20).fill("Control+Z"));
+    assert.deepEqual(await saved(firm, page), first);
+    await keys(...Array(20).fill("Control+Y"), "Control+Z");
+    assert.deepEqual(await saved(firm, page), edited);
+
+    await firm.admin.call("flows/save", { ...(await stored(firm, page)), flow: { ...edited, name: "Theirs" } });
+    await keys("Delete");
+    await see(page, "Another administrator, or another window, has changed this draft.");
+    await press(page, "Load their draft");
+    await page.getByRole("heading", { name: "Theirs" }).waitFor();
+    await step(page, "Condition").waitFor();
+  });
+
+  it("the test chat calls a look-up through its connection, or makes its result up", async () => {
+    const firm = await company(account);
+    const shop = createServer(({ url, headers }, response) =>
+      response.end(JSON.stringify({ order: { state: `${url} for ${headers.authorization}` } })),
+    );
+    const address = `http://127.0.0.1:${await listen(shop)}`;
+    const page = await openFlow(firm, {
+      name: "Orders",
+      start: "Find",
+      steps: [
+        {
+          name: "Find",
+          kind: "look_up",
+          connection: "Shop",
+          address: "/orders/{data.order}",
+          save: { state: "order.state" },
+          exits: { found: "Tell", refused: "Tell" },
+        },
+        { name: "Tell", kind: "close", text: "It is {vars.state}" },
+      ],
+    });
+    await see(panel(page), "There is no connection “Shop”.");
+    await page.getByRole("link", { name: "All flows" }).click();
+    await page.getByRole("link", { name: "Connections" }).click();
+    await press(page, "New connection");
+    await press(page, /^HTTP address/);
+    await fill(page, { Name: "Shop", Address: address, Authentication: "Bearer token", "Token, key or password": "7" });
+    await press(page, "Save");
+    await press(page, "Done");
+    await page.getByRole("link", { name: "Flows", exact: true }).click();
+    await page.getByRole("link", { name: "Orders" }).click();
+    await press(page, "Test");
+    await press(page, "Circumstances");
+    await press(page.getByRole("group", { name: "From the site or app" }), "Add");
+    await assertAccessible(page);
+    await submit(page, { Field: "order", Value: "A1" }, "Apply");
+    await labelled(page, "Write as the customer").fill("Hi");
+    await press(page, "Send");
+    await press(page, "Call it for real");
+    await see(log(page), "It is /orders/A1 for Bearer 7");
+    await press(page, "Take back");
+    await press(page, "Make up a result");
+    const skeleton = await labelled(page, "JSON of the response").inputValue();
+    await submit(page, { "JSON of the response": skeleton.replace('""', '"lost"') }, "Apply");
+    await see(log(page), "It is lost");
+    await hasFocus(labelled(page, "Write as the customer"));
+    await press(page, "Take back");
+    await press(page, "Let it fail");
+    await see(log(page), "Fallback queue: Support");
+  });
+
+  it("a flow of 100 steps is imported and exported; no step overlaps another, and each can be found", async () => {
+    const firm = await company(account);
+    const flow = largeFlow();
+    const page = await firm.admin.page("/flows");
+    await press(page, "New flow");
+    await fill(page, { "Begin with": "A bot first, and a person on request" });
+    await dialog(page).getByRole("link", { name: "Create a bot" }).waitFor();
+    await press(page, "Cancel");
+    await press(page, "Import");
+    await labelled(page, "File").setInputFiles({
+      name: "large.json",
+      mimeType: "application/json",
+      buffer: Buffer.from(JSON.stringify(flow)),
+    });
+    await submit(page, {}, "Import");
+    await page.locator(".face:focus").waitFor();
+    const boxes = await page
+      .locator(".board :is(.step, .origin)")
+      .evaluateAll((all) => all.map((one) => one.getBoundingClientRect().toJSON()));
+    const overlap = (one, other) =>
+      one !== other &&
+      one.left < other.right &&
+      other.left < one.right &&
+      one.top < other.bottom &&
+      other.top < one.bottom;
+    assert.equal(await page.locator(".step").count(), 100);
+    assert.deepEqual(
+      boxes.filter((one) => boxes.some((other) => overlap(one, other))),
+      [],
+    );
+
+    await page.keyboard.press("/");
+    await typist(page).pick("Find a step", "warranty: tell");
+    await hasFocus(step(page, "Warranty: tell"));
+    assert.ok((await step(page, "Warranty: tell").boundingBox()).y < page.viewportSize().height);
+    await press(page, "Problems");
+    await see(page, "No problems");
+    await press(page, "Flow");
+    const [download] = await Promise.all([page.waitForEvent("download"), press(page, "Export")]);
+    assert.deepEqual(JSON.parse(readFileSync(await download.path())), await saved(firm, page));
+  });
+});

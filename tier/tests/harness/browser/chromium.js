@@ -1,0 +1,124 @@
+// Chromium. A script error or a breach of a page's policy fails the test.
+
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { defer, onPath } from "../processes.js";
+import { addLag } from "./network-lag.js";
+
+/** The headless shell takes less processor time than the whole browser. */
+const PROGRAMS = ["chromium-headless-shell", "chromium", "google-chrome"];
+const executablePath = process.env.CHROMIUM ?? PROGRAMS.map((name) => onPath(name)).find(Boolean);
+/** The address bar loads these pages for each profile, which takes four times the processor time of the profile itself. */
+const ADDRESS_BAR = ["WebUIOmniboxPopup", "WebUIOmniboxAimPopup", "WebUIOmniboxFullPopup"];
+/** Chromium heeds only the last list of disabled features, so ours repeats Playwright's. */
+const OF_PLAYWRIGHT = [
+  ...["AimEnabled", "AvoidCorsURLLoaderRestartOnRedirect", "AvoidUnnecessaryBeforeUnloadCheckSync"],
+  ...["DestroyProfileOnBrowserClose", "HttpsFirstBalancedModeAutoEnable", "HttpsUpgrades", "LensOverlay"],
+  ...["MediaRouter", "NetworkTimeServiceQuerying", "OptimizationHints", "PaintHolding", "PreconnectToSearch"],
+  ...["SuppressFullscreenFromUnfocusedView", "ThirdPartyStoragePartitioning"],
+];
+const args = [
+  // Names under .test lead to loopback, and no other name leads anywhere.
+  "--host-resolver-rules=MAP *.test 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1",
+  "--no-proxy-server",
+  `--disable-features=${[...ADDRESS_BAR, ...OF_PLAYWRIGHT]}`,
+];
+const AXE = new URL("../../../node_modules/axe-core/axe.min.js", import.meta.url);
+/** The only rules of axe whose results depend on the colour scheme. */
+const COLOUR_RULES = ["color-contrast", "link-in-text-block"];
+/** Without a graphics card, an endless animation keeps a processor busy. */
+const PROFILE = { viewport: { width: 1440, height: 860 }, locale: "en-GB", reducedMotion: "reduce" };
+const errors = [];
+let browser;
+
+export const needsBrowser = { skip: !executablePath && "Chromium is not installed" };
+
+/** A page in a browser profile of its own. */
+export async function newPage(options = {}) {
+  if (!browser) {
+    // It takes a second to load, and half of the files need no browser.
+    const { chromium } = await import("playwright-core");
+    browser = await chromium.launch({ executablePath, args });
+    defer(() => browser.close());
+  }
+  const context = await browser.newContext({ ...PROFILE, ...options });
+  context.setDefaultTimeout(Number(process.env.PATIENCE_MS ?? 45_000));
+  if (process.env.LAG_MS) await context.addInitScript(addLag, Number(process.env.LAG_MS));
+  context.on("weberror", (error) => errors.push(error.error().stack));
+  context.on(
+    "console",
+    (line) => /Content Security Policy(?!.*frame-ancestors)/.test(line.text()) && errors.push(line.text()),
+  );
+  return context.newPage();
+}
+
+export async function closePages() {
+  for (const context of browser?.contexts() ?? []) await context.close();
+  assert.deepEqual(errors.splice(0), []);
+}
+
+export const button = (scope, name) => scope.getByRole("button", { name, exact: typeof name === "string" });
+/** A button takes no press while its last action is under way. */
+export const press = (scope, name) => button(scope, name).locator(":scope:not([data-busy])").click();
+export const editor = (scope) => scope.locator(".composer textarea");
+export const log = (scope) => scope.getByRole("log");
+export const bubbles = (scope) => log(scope).locator(".bubble").allTextContents();
+
+/** Waits for a text. A failure names what the page shows instead. */
+export async function see(scope, text) {
+  const wanted = scope.getByText(text).filter({ visible: true }).first();
+  try {
+    await wanted.waitFor();
+  } catch (error) {
+    const shown = (await wanted.page().locator("body").innerText()).replace(/\s+/g, " ").slice(0, 2000);
+    throw new Error(`${error.message}\nThe page shows: ${shown}`, { cause: error });
+  }
+}
+
+export async function write(scope, text) {
+  await editor(scope).fill(text);
+  await editor(scope).press("Enter");
+}
+
+/** Fills fields by their labels; of several with one label, the last. */
+export async function fill(scope, values) {
+  for (const [label, value] of Object.entries(values)) {
+    const field = scope.getByLabel(label, { exact: true }).filter({ visible: true }).last();
+    if (typeof value === "boolean") await field.setChecked(value);
+    else if (await field.evaluate((element) => element.tagName === "SELECT"))
+      await field.selectOption({ label: value });
+    else await field.fill(value).then(() => field.blur());
+  }
+}
+
+/** Fills the open dialog, confirms it, and waits until it has closed. */
+export async function submit(page, values = {}, verb = "Save") {
+  const dialog = page.getByRole("dialog");
+  await fill(dialog, values);
+  await press(dialog, verb);
+  await dialog
+    .waitFor({ state: "detached" })
+    .catch(async () => assert.fail(await dialog.getByRole("alert").textContent()));
+}
+
+/** No serious or critical finding of axe, in light and in dark; and nothing wider than the window. */
+export async function assertAccessible(scope) {
+  const page = scope.page?.() ?? scope;
+  if (!(await scope.evaluate(() => "axe" in window))) await scope.evaluate(readFileSync(AXE, "utf8"));
+  for (const [colorScheme, runOnly] of [["dark", COLOUR_RULES], ["light"]]) {
+    await page.emulateMedia({ colorScheme });
+    const options = { iframes: false, resultTypes: ["violations"], runOnly };
+    const violations = await scope.evaluate(async (options) => (await window.axe.run(options)).violations, options);
+    const serious = violations.filter(({ impact }) => impact === "serious" || impact === "critical");
+    assert.deepEqual(
+      serious.flatMap(({ id, nodes }) =>
+        nodes.map((node) => `${colorScheme} ${id} ${node.html} ${node.failureSummary}`),
+      ),
+      [],
+    );
+  }
+  const overflowing = await scope
+    .locator("html, .screen, .thread, dialog .body")
+    .evaluateAll((all) => all.filter((one) => one.scrollWidth > one.clientWidth + 1).map((one) => one.className));
+  assert.deepEqual(overflowing, []);
+}

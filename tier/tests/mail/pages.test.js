@@ -1,0 +1,393 @@
+// E-mail in a browser, against real mail servers: from a mailbox's set-up to the customer's own inbox.
+
+import assert from "node:assert/strict";
+import { createServer } from "node:http";
+import { text as bodyOf } from "node:stream/consumers";
+import { describe, it } from "node:test";
+import {
+  assertAccessible,
+  button,
+  fill,
+  log,
+  needsBrowser,
+  press,
+  see,
+  submit,
+  write,
+} from "../harness/browser/chromium.js";
+import { company } from "../harness/company.js";
+import { ANA, BEN, LOOPBACK, MODERN, mailServer, needsMail, SALES, SUPPORT } from "../harness/mail/servers.js";
+import { listen, until } from "../harness/processes.js";
+import { sharedAccount } from "../harness/shared-account.js";
+
+const PNG = "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==";
+const OTHER = "desk@other.test";
+
+const body = (page) => page.getByRole("textbox", { name: "Text of the mail" });
+const line = (page, name) => page.locator(".letter").getByLabel(name, { exact: true });
+const heading = (page) => Promise.all(["To", "Cc", "Bcc", "Subject"].map((name) => line(page, name).inputValue()));
+const mailWith = (page, text) => log(page).locator(".message", { hasText: text }).last();
+const typeAll = async (page, ...parts) => {
+  for (const part of parts)
+    await (/^(Control|Enter)/.test(part) ? page.keyboard.press(part) : page.keyboard.type(part));
+};
+
+/** Each value is a text of that type, but a picture's is base64. */
+const paste = (field, data) =>
+  field.evaluate((element, data) => {
+    const clipboardData = new DataTransfer();
+    for (const [type, value] of Object.entries(data)) {
+      if (type.startsWith("text/")) clipboardData.setData(type, value);
+      else
+        clipboardData.items.add(
+          new File([Uint8Array.from(atob(value), (one) => one.charCodeAt(0))], "image.png", { type }),
+        );
+    }
+    element.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true, cancelable: true }));
+  }, data);
+
+/** Chromium's own editing tries styles on the way, which the page's policy stops. All else still fails the test. */
+function allowEditing(page) {
+  const [report] = page.context().listeners("console");
+  page.context().off("console", report);
+  page.context().on("console", (line) => line.text().startsWith("Applying inline style") || report(line));
+  return page;
+}
+
+describe("the pages of e-mail", { skip: needsBrowser.skip || needsMail.skip }, () => {
+  const account = sharedAccount({ args: LOOPBACK });
+
+  async function mailbox(settings) {
+    const [firm, mail] = [await company(account), await mailServer()];
+    await mail.touchpoint(firm, settings);
+    const agent = await firm.agent("Eva");
+    return { firm, mail, agent, page: allowEditing(await agent.page()) };
+  }
+
+  async function receive({ mail, page }, letter) {
+    const [id] = await mail.send(letter);
+    await press(page, "Accept");
+    await body(page).waitFor();
+    return id;
+  }
+
+  async function openForm(firm) {
+    const page = allowEditing(await firm.admin.page("/admin/touchpoints"));
+    await press(page, "New touchpoint");
+    await submit(page, { Name: "Post", Channel: "E-mail", Support: true });
+    await press(page, "Settings");
+    await fill(page.getByRole("dialog"), { Provider: "Mailbox (IMAP and SMTP)" });
+    await press(page, "Next");
+    await page.getByLabel("IMAP server").waitFor();
+    return page;
+  }
+
+  const servers = (mail, address) => ({
+    "E-mail address": address,
+    "IMAP server": "127.0.0.1",
+    "IMAP port": `${mail.ports.imaps}`,
+    "SMTP server": "127.0.0.1",
+    "SMTP port": `${mail.ports.submissions}`,
+    "Certificate authority": mail.settings(address).authority,
+  });
+
+  it("an administrator sets a mailbox up, and Test names the step that fails", async () => {
+    const [firm, mail] = [await company(account), await mailServer()];
+    const page = await openForm(firm);
+    const values = (...labels) => Promise.all(labels.map((label) => page.getByLabel(label).inputValue()));
+    assert.deepEqual(await values("IMAP port", "Largest file, in MB"), ["993", "25"]);
+    await fill(page, { "Mail provider": "Microsoft 365" });
+    assert.deepEqual(await values("SMTP port", "SMTP encryption", "Sign in by"), ["587", "starttls", "oauth"]);
+    await see(page, "Client id");
+    await fill(page, { "Mail provider": "Another", "SMTP encryption": "TLS", "Sign in by": "Password" });
+    await page.getByRole("textbox", { name: "Automatic reply" }).click();
+    await typeAll(page, "Control+b", "Thank you");
+    await assertAccessible(page);
+    await submit(page, { ...servers(mail, SUPPORT), Password: "wrong" });
+    await press(page, "Health");
+    await press(page, "Test");
+    await see(page.getByRole("dialog").getByRole("status"), /refuses the credentials.*IMAP/);
+    await page.keyboard.press("Escape");
+    await press(page, "Settings");
+    await fill(page, { "Sign-in for sending": "Relay with its own password" });
+    await submit(page, { Password: mail.password, "SMTP user": SUPPORT, "SMTP password": mail.password });
+    await press(page, "Health");
+    await press(page, "Test");
+    await see(page, "The test has passed.");
+    assert.equal(await button(page, "Install").count(), 0);
+    await mail.send({});
+    assert.match((await mail.expect(ANA, "Hello"))[0].html, /<b>Thank you<\/b>/);
+  });
+
+  it("an administrator signs in to a mailbox, and comes back", async () => {
+    const [firm, mail] = [await company(account), await mailServer()];
+    const port = await listen(
+      createServer(async (request, response) => {
+        if (request.method === "POST") {
+          // Until the sign-in the mailbox tries its client's own credentials, which Google refuses too.
+          const grant = new URLSearchParams(await bodyOf(request)).get("grant_type");
+          if (grant === "client_credentials") return response.writeHead(400).end('{"error":"unsupported_grant_type"}');
+          return response.end(JSON.stringify({ access_token: "a", refresh_token: "r", expires_in: 3600 }));
+        }
+        const query = new URL(request.url, "http://127.0.0.1").searchParams;
+        const location = `${query.get("redirect_uri")}?${new URLSearchParams({ code: "c", state: query.get("state") })}`;
+        response.writeHead(302, { location }).end();
+      }),
+    );
+    const page = await openForm(firm);
+    await submit(page, {
+      ...servers(mail, MODERN),
+      "Sign in by": "OAuth 2",
+      "Client id": "desk",
+      "Client secret": "secret",
+      "Authorisation address": `http://127.0.0.1:${port}/authorize`,
+      "Token address": `http://127.0.0.1:${port}/token`,
+    });
+    await see(page, "Not signed in");
+    await press(page, "Sign in");
+    await see(page, "The touchpoint is signed in.");
+    await button(page, "Settings").waitFor();
+    assert.equal(await page.getByText("Not signed in").count(), 0);
+  });
+
+  it("an agent answers to all in rich text, and the customer has one thread", async () => {
+    const desk = await mailbox({ auto_reply: "We have it.", signature: "<i>The Shop</i>" });
+    const { mail, page } = desk;
+    await press(page, "Account");
+    await page.getByRole("textbox", { name: "Signature" }).fill("Eva Marín");
+    await Promise.all([page.waitForEvent("load"), press(page, "Save")]);
+    const first = await receive(desk, {
+      subject: "RE: Re: Bell",
+      text: "My bell is broken.",
+      to: SUPPORT.replace("@", "+bells@"),
+      cc: `"Ruiz, Ben" <${BEN}>`,
+      files: { "a.txt": "A", "b.pdf": "B" },
+    });
+    for (const text of ["a.txt", "b.pdf", "Automatic message"]) await see(log(page), text);
+    assert.deepEqual(await heading(page), [ANA, "", "", "Re: Bell"]);
+    await press(page, "Send");
+    await see(page, "Write a text, or attach a file.");
+
+    await press(mailWith(page, "a.txt"), "Reply to all");
+    assert.deepEqual(await heading(page), [ANA, BEN, "", "Re: Bell"]);
+    await typeAll(page, "A ", "Control+b", "new", "Control+b", " bell:", "Enter", "brass", "Control+Shift+8", "Enter");
+    await typeAll(page, "loud", "Enter", "Enter", "Control+k");
+    await submit(page, { Address: "shop.test/bells" }, "Insert");
+    await paste(body(page), { "image/png": PNG });
+    await paste(body(page), {
+      "text/plain": "Pasted",
+      "text/html": `<span style="color:red;font-style:italic" onclick="run()">Pasted</span><img src="https://pixel.test/">
+        <a href="javascript:run()">words</a><script>run()</script>`,
+    });
+    await page
+      .locator(".letter [type=file]")
+      .setInputFiles({ name: "c.txt", mimeType: "text/plain", buffer: Buffer.from("C") });
+    await line(page, "Bcc").fill(`"Sales, all" <${SALES}>`);
+    await assertAccessible(page);
+    await page.keyboard.press("Control+Enter");
+
+    const [automatic, answer] = await mail.expect(ANA, "Bell", 2);
+    assert.match(automatic.text, /We have it/);
+    assert.deepEqual(
+      [answer.headers["in-reply-to"], answer.headers.subject, answer.headers.bcc],
+      [first, "Re: Bell", undefined],
+    );
+    const picture = answer.files.find(({ cid }) => cid);
+    assert.deepEqual([picture.data, answer.files.some(({ name }) => name === "c.txt")], [PNG, true]);
+    for (const part of [
+      "<b>new</b>",
+      "<li>brass</li><li>loud</li>",
+      'href="https://shop.test/bells"',
+      "<i>Pasted</i>",
+      `cid:${picture.cid.slice(1, -1)}`,
+    ])
+      assert.ok(answer.html.includes(part), `${part} in ${answer.html}`);
+    assert.doesNotMatch(answer.html, /run\(|pixel|color:red/);
+    assert.match(answer.text, /A new bell:.*brass.*Eva Marín.*The Shop.*> My bell is broken/s);
+    for (const other of [BEN, SALES])
+      await until(async () =>
+        (await mail.read(other)).some(({ headers }) => headers["message-id"] === answer.headers["message-id"]),
+      );
+    assert.deepEqual(await heading(page), [ANA, "", "", "Re: Bell"]);
+
+    await mail.send({ ...mail.replyTo(answer), text: "Thanks!\n\nOn Monday, Eva wrote:\n> A new bell, folded" });
+    await see(log(page), "Thanks!");
+    assert.equal(await log(page).getByText("folded").isVisible(), false);
+    await mailWith(page, "Thanks!").getByLabel("Quoted text").click();
+    await see(log(page), "folded");
+    const [download] = await Promise.all([
+      page.waitForEvent("download"),
+      mailWith(page, "Thanks!").getByText("Original").click(),
+    ]);
+    assert.match(download.suggestedFilename(), /\.eml$/);
+    assert.equal((await mail.read(ANA)).length, 2);
+  });
+
+  it("a third party's answer to a forward is marked, and stays from the customer", async () => {
+    const desk = await mailbox();
+    const { mail, page } = desk;
+    await receive(desk, { subject: "Frame", text: "It is bent.", files: { "frame.txt": "F" } });
+    await page.keyboard.press("Alt+O");
+    await write(page, "A private note");
+    await press(mailWith(page, "It is bent."), "Forward");
+    assert.deepEqual(await heading(page), ["", "", "", "Fwd: Frame"]);
+    await typeAll(page, OTHER, "Enter", "Is it ours?", "Control+Enter");
+    const [forward] = await mail.expect(OTHER, "Frame");
+    assert.deepEqual(
+      forward.files.map(({ name }) => name),
+      ["frame.txt"],
+    );
+    await mail.send({ ...mail.replyTo(forward), from: `Workshop <${OTHER}>`, text: "Our fault." });
+    await see(mailWith(page, "Our fault."), "From a third party, not from the customer");
+    assert.deepEqual(await heading(page), [ANA, "", "", "Re: Frame"]);
+
+    await press(mailWith(page, "Our fault."), "Reply");
+    await see(page, "Quotes the exchange with a third party");
+    await assertAccessible(page);
+    await typeAll(page, "Thank you", "Control+Enter");
+    await mail.expect(OTHER, "Frame", 2);
+    await typeAll(page, "We replace it.", "Control+Enter");
+    const all = await mail.expect(ANA, "Frame");
+    assert.equal(all.length, 1);
+    assert.match(all[0].text, /We replace it/);
+    assert.doesNotMatch(JSON.stringify(all), /fault|ours|private|other\.test/);
+  });
+
+  it("a draft keeps its recipients, files and pictures through a reload and a refusal", async () => {
+    const desk = await mailbox({ signature: "The Shop" });
+    const { mail, page } = desk;
+    await receive(desk, { subject: "Lamp" });
+    await press(page, "Note");
+    assert.equal(await page.locator(".drafted").count(), 0, "a signature alone is no draft");
+    await page.keyboard.press("Alt+M");
+    await typeAll(page, "Control+i", "Half");
+    await press(page, "Cc, Bcc");
+    await typeAll(page, "ben at home");
+    await paste(body(page), { "image/png": PNG });
+    await page
+      .locator(".letter input[type=file]")
+      .setInputFiles({ name: "a.txt", mimeType: "text/plain", buffer: Buffer.from("A") });
+    await until(() =>
+      page.evaluate(async () => {
+        const { keptFiles } = await import(new URL("../lib/file-store.js", document.querySelector("script[src]").src));
+        return (await keptFiles())[0]?.files.length;
+      }),
+    );
+    await page.reload();
+    await see(body(page).locator("i"), "Half");
+    assert.deepEqual(await heading(page), [ANA, "ben at home", "", "Re: Lamp"]);
+
+    await press(page, "Send");
+    await see(page, /^Not sent\..*ben at home/);
+    assert.deepEqual(await heading(page), [ANA, "ben at home", "", "Re: Lamp"]);
+    await line(page, "Cc").fill(BEN);
+    await press(page, "Send");
+    const [{ text, files }] = await mail.expect(BEN, "Lamp");
+    assert.deepEqual(
+      [text.match(/Half|The Shop/g), files.map(({ data }) => data).sort()],
+      [["Half", "The Shop"], [btoa("A"), PNG].sort()],
+    );
+
+    await typeAll(page, "Never mind");
+    await press(page, "Discard draft");
+    await submit(page, {}, "Discard draft");
+    await until(async () => (await body(page).textContent()) === "The Shop");
+  });
+
+  it("a failed mail is edited and sent again with its formats and files, and the next draft is kept", async () => {
+    const desk = await mailbox({ signature: "The Shop" });
+    const { mail, page } = desk;
+    const first = await receive(desk, { subject: "Saddle" });
+    await press(page, "Cc, Bcc");
+    await typeAll(page, "nobody@customer.test", "Enter", "Control+b", "Leather <b>");
+    await paste(body(page), { "image/png": PNG });
+    await page
+      .locator(".letter input[type=file]")
+      .setInputFiles({ name: "a.txt", mimeType: "text/plain", buffer: Buffer.from("A") });
+    await press(page, "Send");
+    await see(log(page), "Failed to send");
+    assert.equal(await button(page, "Edit and send again").count(), 1);
+    await body(page).fill("Another thought");
+    await press(page, "Edit and send again");
+    await see(body(page).locator("b"), "Leather <b>");
+    assert.deepEqual(await heading(page), [ANA, "nobody@customer.test", "", "Re: Saddle"]);
+    await line(page, "Cc").fill(BEN);
+    await press(page, "Send");
+    const [{ headers, text, html, files }] = await mail.expect(BEN, "Saddle");
+    assert.deepEqual(
+      [headers["in-reply-to"], text.match(/Leather|The Shop|Another/g)],
+      [first, ["Leather", "The Shop"]],
+    );
+    assert.deepEqual(
+      files.map(({ data, cid }) => [data, Boolean(cid)]),
+      [
+        [PNG, true],
+        [btoa("A"), false],
+      ],
+    );
+    assert.match(html, /<b>Leather &lt;b&gt;/);
+    await see(body(page), "Another thought");
+    assert.equal(await button(page, "Edit and send again").count(), 1);
+  });
+
+  it("a long mail opens at its beginning, and stays there when its quote unfolds", async () => {
+    const desk = await mailbox();
+    const { mail, page } = desk;
+    await receive(desk, { subject: "Long", html: "<p>Words</p>".repeat(60) });
+    await until(async () => (await page.locator("iframe").boundingBox()).height > 1000);
+    const top = () => page.locator(".thread").evaluate(({ scrollTop }) => scrollTop);
+    assert.ok((await top()) < 50);
+    await page.keyboard.press("Alt+M");
+    await typeAll(page, "Read", "Control+Enter");
+    const [answer] = await mail.expect(ANA, "Long");
+    await mail.send({ ...mail.replyTo(answer), text: `Good\n\nOn Monday, Eva wrote:\n${"> Words\n".repeat(80)}` });
+    const toggle = mailWith(page, "Good").getByLabel("Quoted text");
+    await toggle.click();
+    await page.evaluate(() => new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn))));
+    assert.ok((await toggle.boundingBox()).y > 0);
+  });
+
+  it("an agent confirms a sender", async () => {
+    const desk = await mailbox();
+    const { firm, page } = desk;
+    const from = `${firm.domain}@customer.test`;
+    await firm.admin.call("contacts/create", { name: "Rosa Known", email: from });
+    await receive(desk, { from: `Someone <${from}>` });
+    await see(page, `Rosa Known · ${from}: sender not verified`);
+    await assertAccessible(page);
+    await press(page, "Confirm sender");
+    await see(page.locator(".head"), "Rosa Known");
+    await page.locator(".claim").waitFor({ state: "detached" });
+  });
+
+  it("an agent begins a mail from a formatted template", async () => {
+    const { firm, mail, page } = await mailbox();
+    const { id } = await firm.admin.call("contacts/create", { name: "Ben <Ruiz>", email: "ben@old.test" });
+    await firm.admin.call("contacts/attach", { id, kind: "email", address: BEN });
+    const admin = allowEditing(await firm.admin.page("/admin/templates"));
+    await press(admin, "New template");
+    await fill(admin, { Name: "Ready", Text: "Dear {{contact}}, ", Channel: "E-mail" });
+    await admin.getByRole("textbox", { name: "Text" }).click();
+    await typeAll(admin, "Control+End", " ", "Control+b", "{{thing}}", "Control+b", " is ready.");
+    await assertAccessible(admin);
+    await submit(admin);
+    await see(admin, "Dear {{contact}}, {{thing}} is ready.");
+
+    await press(page, "New conversation");
+    await page.getByRole("dialog").getByRole("searchbox").fill("Ben");
+    await press(page, /Ben <Ruiz>/);
+    await page.getByLabel("Subject").waitFor();
+    await submit(page, { Subject: "Your order", To: BEN }, "Start");
+    await body(page).click();
+    assert.deepEqual(await heading(page), [BEN, "", "", "Your order"]);
+    await page.keyboard.press("/");
+    await press(page, /Ready/);
+    await page.getByLabel("thing").waitFor();
+    await submit(page, { thing: "<i>It</i>" }, "Insert");
+    await see(body(page), "is ready.");
+    await page.keyboard.press("Control+Enter");
+    const [{ headers, html }] = await mail.expect(BEN, "Your order");
+    assert.deepEqual([headers.subject, headers["in-reply-to"]], ["Your order", undefined]);
+    assert.match(html, /Dear Ben &lt;Ruiz&gt;,.*<b>&lt;i&gt;It&lt;\/i&gt;<\/b>/);
+  });
+});

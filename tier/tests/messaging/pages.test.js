@@ -1,0 +1,358 @@
+// SMS, WhatsApp and Messenger in a browser, each from its set-up to the wrap-up.
+
+import assert from "node:assert/strict";
+import { describe, it } from "node:test";
+import {
+  assertAccessible,
+  bubbles,
+  editor,
+  fill,
+  log,
+  needsBrowser,
+  newPage,
+  press,
+  see,
+  submit,
+  write,
+} from "../harness/browser/chromium.js";
+import { choose } from "../harness/browser/desk.js";
+import { testOnScreen } from "../harness/browser/health-dialog.js";
+import { companyWithClock, HOUR_MS } from "../harness/clock.js";
+import { company } from "../harness/company.js";
+import { APP_SECRET, messenger, messengerPage, whatsapp, whatsappLine } from "../harness/messaging/meta.js";
+import { deliver, digits, LOOPBACK, newNumber } from "../harness/messaging/mock-provider.js";
+import { assertSpecified, needsPayloads } from "../harness/messaging/specifications.js";
+import { smsLine, twilio } from "../harness/messaging/twilio.js";
+import { freeAddress, start, until } from "../harness/processes.js";
+import { sharedAccount } from "../harness/shared-account.js";
+
+const dialog = (page) => page.getByRole("dialog");
+const copied = (page, label) => page.getByRole("group", { name: label }).locator("code").textContent();
+const isLocked = (page) => editor(page).evaluate(({ readOnly }) => readOnly);
+const attach = (page, name, bytes) =>
+  page
+    .locator(".composer input[type=file]")
+    .setInputFiles({ name, mimeType: "application/octet-stream", buffer: Buffer.alloc(bytes, 1) });
+
+/** A picture of one colour, as the browser encodes it. */
+async function png(page, width, height) {
+  const draw = ([width, height]) => {
+    const canvas = Object.assign(document.createElement("canvas"), { width, height });
+    canvas.getContext("2d").fillRect(0, 0, width, height);
+    return canvas.toDataURL().split(",")[1];
+  };
+  return {
+    name: "logo.png",
+    mimeType: "image/png",
+    buffer: Buffer.from(await page.evaluate(draw, [width, height]), "base64"),
+  };
+}
+
+/** Goes through the guided form, and stays at its second step. */
+async function setUp(firm, channel, provider, values) {
+  const page = await firm.admin.page("/admin/touchpoints");
+  await press(page, "New touchpoint");
+  await submit(page, { Name: "Shop", Channel: channel, Support: true });
+  await press(page, "Settings");
+  await fill(page, { ...values, "Show all settings": true, "Provider’s server": provider.url });
+  await assertAccessible(page);
+  if (provider.pageId) await fill(page, { "Server for signing in": provider.url });
+  provider.subscription = null;
+  await press(dialog(page), "Save");
+  // A Page is tested only after it is connected.
+  if (!provider.pageId) await see(page, "The test has failed");
+  provider.hook = await copied(page, "Give this webhook address to the provider");
+  return page;
+}
+
+async function accept(page) {
+  await press(page, "Accept");
+  await editor(page).waitFor();
+}
+
+async function wrapUp(page) {
+  await press(page, "End");
+  await fill(page, { Disposition: "Solved" });
+  await press(page, "Complete");
+  await see(page, "Ready for the next one");
+}
+
+describe("messaging in a browser", needsBrowser, () => {
+  const account = sharedAccount({ args: LOOPBACK });
+
+  it("SMS: set-up, segments, STOP at another number, and wrap-up", async () => {
+    const [firm, line, customer] = [await company(account), await twilio(), newNumber()];
+    const admin = await setUp(firm, "SMS", line, {
+      Number: line.number,
+      "Account SID": line.settings.account_sid,
+      "Auth token": line.token,
+    });
+    await press(dialog(admin), "Test");
+    await see(admin, "The test has passed.");
+    assert.match(line.hook, /\/hooks\/[\w-]+#rc=/);
+    const page = await (await firm.agent("Ana")).page();
+    await line.write(customer, "Hola");
+    await admin.getByText("None yet").waitFor({ state: "detached" });
+    await assertAccessible(admin);
+
+    await accept(page);
+    await editor(page).fill("a".repeat(161));
+    await see(page, "161 characters · 2 segments");
+    await editor(page).fill("Llegará mañana");
+    await see(page, /14 characters · 1 segment · “.á.” makes the segments short/);
+    await editor(page).press("Enter");
+    await line.report(await until(() => line.sent[0]), "undelivered", { ErrorCode: "30034" });
+    await see(
+      page,
+      /Failed to send: Our number is not verified or registered for the US\. Administrators have been told/,
+    );
+    await see(admin, "Shop is failing: Our number is not verified");
+    await attach(page, "manual.pdf", 600_000);
+    await see(page, "manual.pdf: A file may have 0.5 MB.");
+
+    const other = await smsLine(firm);
+    await other.write(customer, "Stop");
+    await see(page, "This customer has asked for no more messages");
+    assert.ok(await isLocked(page));
+    await assertAccessible(page);
+    await line.write(customer, "START");
+    await until(async () => !(await isLocked(page)));
+    await wrapUp(page);
+
+    await admin.keyboard.press("Escape");
+    await press(admin.getByRole("row", { name: /^Shop/ }), "Settings");
+    await submit(admin, { "Auth token": "wrong" });
+    await see(admin, "The test has failed: The provider refuses the credentials.");
+  });
+
+  it("SMS: a dedicated line, a typed number without MMS, and an answer on another channel", async () => {
+    const firm = await company(account);
+    const ana = await firm.agent("Ana");
+    const line = await smsLine(firm, {
+      name: "Ana's line",
+      country: "ES",
+      mode: { dedicated: { agent: ana.agent, accept: { manual: { ring_ms: 120_000 } } } },
+    });
+    const green = await whatsappLine(firm, { name: "Shop" });
+    await firm.admin.call("templates/save", {
+      template: { name: "Link", texts: [{ text: "Write to {{whatsapp}} or {{link shop}}" }] },
+    });
+    const page = await ana.page();
+    await line.write(newNumber(), "For Ana");
+    await see(page, "Dedicated");
+    await accept(page);
+
+    await press(page, "New conversation");
+    await dialog(page).getByRole("searchbox").fill("tel:600 11 12 99");
+    await press(page, /Write to tel:600 11 12 99/);
+    await fill(page, { Touchpoint: "SMS: Ana's line" });
+    await press(page, "Start");
+    await page.getByRole("heading", { name: "+34600111299" }).first().waitFor();
+    await press(page, "Attach a file");
+    await see(page, "Files need MMS");
+    await editor(page).press("/");
+    await press(page, /^Link/);
+    await until(() => editor(page).inputValue());
+    await editor(page).press("Enter");
+    const link = `https://wa.me/${green.number.slice(1)}`;
+    assert.equal((await until(() => line.sent[0])).text, `Write to ${link} or ${link}`);
+
+    await choose(page, "Other channel");
+    await submit(page, { Touchpoint: "WhatsApp: Shop" }, "Start");
+    await see(page, "only an approved template can be sent");
+    await press(page, "Continues a former conversation");
+    await see(dialog(page), "Continued at Shop");
+  });
+
+  it("WhatsApp: set-up, the window closing and opening, a template, and wrap-up", async () => {
+    const [firm, line, eva] = [await companyWithClock(LOOPBACK), await whatsapp(), { number: newNumber() }];
+    const { number, number_id, account_id } = line.settings;
+    const ids = {
+      Number: number,
+      "Phone number id": number_id,
+      "WhatsApp Business account id": account_id,
+      "App id": "1",
+    };
+    const admin = await setUp(firm, "WhatsApp", line, { ...ids, "App secret": APP_SECRET, "Access token": line.token });
+    await press(dialog(admin), "Subscribe");
+    await see(admin, "The test has passed.");
+    assert.ok(line.subscription);
+    const handshake = await fetch(
+      `${line.hook}?hub.challenge=7&hub.verify_token=${await copied(admin, "Verify token")}`,
+    );
+    assert.equal(await handshake.text(), "7");
+
+    const page = await (await firm.agent("Ana")).page();
+    await line.write(eva, "Hello", firm.now() - 23 * HOUR_MS);
+    await accept(page);
+    await see(page, /(59 min|1 h) left to answer/);
+    await until(() => line.read.length);
+    await editor(page).fill("A draft");
+    await firm.advance(HOUR_MS);
+    await page.reload();
+    await see(page, "The time to answer on this channel is over.");
+    assert.ok(await isLocked(page));
+
+    await press(page, "Approved template");
+    await press(page, /^order_ready/);
+    await fill(page, { "Heading, blank 1": "7", "Blank 1": "<b>Eva</b>", "Blank 2": "noon", "Link of button 2": "x" });
+    await see(dialog(page), "Hello <b>Eva</b>, it is ready at noon.");
+    await assertAccessible(page);
+    await submit(page, {}, "Send");
+    await line.report(await until(() => line.sent[0]), "read");
+    await see(log(page), /^Read$/);
+    assert.ok(await isLocked(page));
+
+    await line.write(eva, "Thanks", firm.now() - 24 * HOUR_MS + 8000);
+    await until(async () => !(await isLocked(page)));
+    await until(() => isLocked(page));
+    await line.write(eva, "Still here", firm.now());
+    await see(page, /(23 h 59 min|1 d) left to answer/);
+    await editor(page).press("Enter");
+    await until(() => line.sent[1]?.text === "A draft");
+    await wrapUp(page);
+  });
+
+  it("WhatsApp: each kind of content is shown, in the order in which it was written", async () => {
+    const firm = await company(account);
+    const [line, page, eva] = [
+      await whatsappLine(firm),
+      await (await firm.agent("Ana")).page(),
+      { number: newNumber() },
+    ];
+    const send = (type, content, more) => line.write(eva, { type, [type]: content, ...more });
+    await send("text", { body: "Second" }, { id: "second" });
+    await accept(page);
+    await line.write(eva, "First", Date.now() - 60_000);
+    await see(log(page), "First");
+    assert.deepEqual(await bubbles(page), ["First", "Second"]);
+    await write(page, "Where are you?");
+    const { id } = await until(() => line.sent[0]);
+    await see(log(page), /^Sent$/);
+    await send("reaction", { message_id: id, emoji: "👍" });
+    await log(page).getByRole("img", { name: "Reaction: 👍" }).waitFor();
+    await send("location", { latitude: 40.4, longitude: -3.7, name: "<i>Sol</i>" }, { context: { id } });
+    await send("contacts", [{ name: { formatted_name: "Ben Ruiz" }, phones: [{ phone: "+34 600 111 222" }] }]);
+    await send("button", { text: "Yes, please", payload: "yes" });
+    // An edit is not queued behind its customer's other messages, and these have the same second.
+    await see(log(page), "Yes, please");
+    await send("edit", { original_message_id: "second", message: { type: "text", text: { body: "Second, mended" } } });
+    await see(log(page), "Second, mended");
+    await send("revoke", { original_message_id: "second" });
+    await send("poll", {});
+    await see(page, "cannot be shown here (poll)");
+    assert.deepEqual((await bubbles(page)).slice(3, 7), [
+      "Where are you?Location<i>Sol</i>40.40000, -3.70000Open the map",
+      "Contact cardBen Ruiz+34 600 111 222",
+      "Yes, pleaseChose this answer",
+      "Edited. It was:SecondSecond, mended",
+    ]);
+    await see(page, /Deleted the message “.Second.”/);
+    await assertAccessible(page);
+    await send("reaction", { message_id: id });
+    await log(page).locator(".reaction").waitFor({ state: "detached" });
+  });
+
+  it("WhatsApp: the business profile is edited, beside the account's numbers", async () => {
+    const firm = await company(account);
+    const line = await whatsappLine(firm);
+    const page = await firm.admin.page("/admin/touchpoints");
+    await press(page, "Profile");
+    for (const text of ["Example Cycles", "In review", "Numbers of the account: 2 of 20"]) await see(page, text);
+    await page.getByLabel("Picture", { exact: true }).setInputFiles(await png(page, 640, 400));
+    await press(page, "Save");
+    await see(page, "The picture has 640 × 400 pixels");
+    await page.getByLabel("Picture", { exact: true }).setInputFiles(await png(page, 640, 640));
+    await submit(page, { Description: "City bicycles", "Web sites": "shop.test", "E-mail": "Help@shop.test" });
+    const { about, description, websites, profile_picture_handle: handle } = line.profile;
+    assert.deepEqual(
+      [about, description, websites, handle],
+      ["Bicycles", "City bicycles", ["https://shop.test"], "handle"],
+    );
+    await press(page, "Profile");
+    await until(() =>
+      dialog(page)
+        .locator("img")
+        .evaluate(({ naturalWidth }) => naturalWidth === 640),
+    );
+    await assertAccessible(page);
+  });
+
+  it("Messenger: a Page is connected, connected again after its token has ended, and served", async () => {
+    const [firm, line, eva] = [await company(account), await messenger(), digits()];
+    const admin = await setUp(firm, "Messenger", line, {
+      "Page id": line.pageId,
+      "App id": "1",
+      "App secret": APP_SECRET,
+    });
+    await press(dialog(admin), "Connect with Facebook");
+    await press(dialog(admin), "Subscribe");
+    await see(admin, "The test has passed.");
+    await see(dialog(admin), /^Admin, /);
+    assert.ok(line.subscription);
+    await admin.keyboard.press("Escape");
+
+    const page = await (await firm.agent("Ana")).page();
+    line.names[eva] = { first_name: "Eva", last_name: "Ruiz" };
+    await line.write(eva, "Hello");
+    await accept(page);
+    await see(page, "Eva Ruiz");
+    await until(() => line.read.includes(eva));
+    line.token = "after-a-new-password";
+    await write(page, "Held up");
+    await see(page, "Not sent yet: The provider refuses the credentials.");
+    await see(admin, "Shop is failing");
+    await press(admin, "Connect with Facebook");
+    await line.report(await until(() => line.sent[0]), "read");
+    await see(log(page), /^Read$/);
+    await deliver(line.batch([line.entry(eva, { postback: { title: "Get Started", payload: "go" } })]));
+    await see(log(page), "Get Started");
+    await wrapUp(page);
+  });
+
+  it("Messenger: a contact who has not written to a Page is not offered it", async () => {
+    const firm = await company(account);
+    const [line, page] = [
+      await smsLine(firm),
+      await messengerPage(firm)
+        .then(() => firm.agent("Ana"))
+        .then((ana) => ana.page()),
+    ];
+    await line.write(newNumber(), "Hello");
+    await accept(page);
+    await choose(page, "Other channel");
+    await see(page, "This contact has no address for another of your channels.");
+  });
+
+  it("the example's phone talks to the desk on all three channels", async () => {
+    const example = await start(["try", "--web", await freeAddress(), "--customers", "0"]);
+    const page = await newPage();
+    await page.goto(await example.link());
+    const desk = page.frameLocator("iframe[src='/desk']");
+    for (const channel of ["SMS", "WhatsApp", "Messenger"]) {
+      await press(page, channel);
+      const phone = page.frameLocator(`iframe[src$='${channel.toLowerCase()}']`);
+      await see(phone, "A simulated phone");
+      await phone.getByLabel("Text").fill(`By ${channel}`);
+      await press(phone, "Send");
+      await desk.getByText(`By ${channel}`).click();
+      await press(desk, "Assign to me");
+      await write(desk, `Answer by ${channel}`);
+      await see(phone, `Answer by ${channel}`);
+      await see(log(desk), channel === "SMS" ? /^Delivered$/ : /^Read$/);
+      await phone.locator("input[type=file]").setInputFiles(await png(page, 20, 20));
+      await until(() =>
+        log(desk)
+          .locator("img")
+          .evaluate(({ naturalWidth }) => naturalWidth === 20),
+      );
+      await press(desk, "End");
+    }
+
+    await page.goto(new URL("/admin/touchpoints", page.url()).href);
+    for (const name of ["Shop SMS", "Shop WhatsApp", "Shop Page"])
+      assert.match(await testOnScreen(page, name), /The test has passed/, name);
+  });
+
+  it("every request to Twilio and WhatsApp passes its specification", needsPayloads, assertSpecified);
+});

@@ -1,0 +1,410 @@
+// The screens of reports: over a call log whose figures the test counts itself, and over real conversations.
+
+import assert from "node:assert/strict";
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { after, afterEach, before, describe, it } from "node:test";
+import {
+  assertAccessible,
+  button,
+  closePages,
+  fill,
+  log,
+  needsBrowser,
+  press,
+  see,
+  submit,
+} from "../harness/browser/chromium.js";
+import { assertUsable, choose, focused } from "../harness/browser/desk.js";
+import { company, setUp } from "../harness/company.js";
+import { example } from "../harness/example.js";
+import { cleanUp, folder, freeAddress, serve, until } from "../harness/processes.js";
+
+const QUEUES = ["Billing", "Sales", "<b>Support</b>"];
+const AGENTS = 120;
+const WEEK = { from: "2026-03-09", to: "2026-03-15" };
+
+/** Two weeks from Monday 2 March. The second has more calls and longer waits, and its Wednesday has none. */
+const CALLS = Array.from({ length: 14 }, (_, at) => at + 2).flatMap((day) => {
+  const count = day === 11 ? 0 : day < 9 ? 30 : 42;
+  return Array.from({ length: count }, (_, at) => ({
+    date: `2026-03-${String(day).padStart(2, "0")}`,
+    arrival: 9 * 3600 + at * 600,
+    queue: QUEUES[at % 3],
+    wait: day < 9 ? 10 : at,
+    agent: at % 7 === 6 ? "" : `Agent ${(day * 42 + at) % AGENTS}`,
+  }));
+});
+const inWeek = CALLS.filter(({ date }) => date >= WEEK.from);
+const inBilling = inWeek.filter(({ queue }) => queue === "Billing");
+const serviceLevel = (calls) =>
+  `${((100 * calls.filter(({ agent, wait }) => agent && wait <= 20).length) / calls.length).toFixed(1)}%`;
+
+function callLog() {
+  const path = join(folder(), "calls.csv");
+  const line = ({ date, arrival, queue, wait, agent }) =>
+    [date, arrival, queue, 0, wait, agent ? "AGENT" : "HANG", agent ? 100 : 0, agent].join();
+  writeFileSync(
+    path,
+    ["date,arrival_s,type,priority,queue_s,outcome,service_s,agent", ...CALLS.map(line), ""].join("\n"),
+  );
+  return path;
+}
+
+const tile = (page, name) => page.getByRole("region", { name, exact: true });
+const figure = (page, name) => page.locator(".key-figure", { has: page.getByText(name, { exact: true }) }).first();
+const reads = (locator, text) => locator.filter({ hasText: text }).waitFor();
+const shows = (page, name, value) => reads(figure(page, name).locator("strong"), new RegExp(`^${value}$`));
+const heading = (page, name) => page.getByRole("heading", { name, exact: true, level: 1 }).waitFor();
+const follow = (page, name) => page.getByRole("link", { name }).first().click();
+const lines = (scope) => scope.locator("tbody tr");
+const hasLines = (scope, count, hasText) =>
+  until(async () => (await lines(scope).filter({ hasText }).count()) === count);
+
+async function filter(page, dimension, name) {
+  await press(page.getByRole("search"), dimension);
+  await submit(page, { [name]: true }, "Apply");
+}
+
+describe("the screens of reports", needsBrowser, () => {
+  let shop;
+  before(async () => {
+    shop = await example(["--history", callLog()]);
+    await shop.report("queues", WEEK);
+  });
+  afterEach(closePages);
+  after(cleanUp);
+
+  async function inTheWeek(path) {
+    const page = await shop.admin.page("/health");
+    await page.goto(`${shop.web}${path}${new URL(page.url()).search}&${new URLSearchParams(WEEK)}`);
+    return page;
+  }
+
+  it("a dashboard opens on the log's days, compares, and keeps its choices in the address", async () => {
+    const page = await shop.admin.page("/reports");
+    await see(page, "Call log of");
+    await assertUsable(page);
+    await follow(page, /^Overview/);
+    await shows(page, "Arrived", CALLS.length);
+    await fill(page, { "First day": WEEK.from });
+    await shows(page, "Service level", serviceLevel(inWeek));
+    await reads(figure(page, "Arrived").locator(".change.up:not(.better, .worse)"), "20%");
+    await reads(figure(page, "Service level").locator(".change.down"), "worse");
+    await shows(page, "Satisfaction", "–");
+    await assertUsable(page);
+
+    await filter(page, "Queue", "Billing");
+    await shows(page, "Arrived", inBilling.length);
+    await page.reload();
+    await shows(page, "Service level", serviceLevel(inBilling));
+    await follow(page, /^Queues$/);
+    await heading(page, "Queues");
+    await shows(page, "Arrived", inBilling.length);
+    await press(page, "Remove the filter: Queue");
+    await shows(page, "Arrived", inWeek.length);
+
+    // The calls until 10:00 UTC on Monday are Sunday's in Honolulu.
+    await press(page, "UTC");
+    await page.getByRole("dialog").getByRole("searchbox").fill("honolulu");
+    await page.keyboard.press("Enter");
+    await shows(page, "Arrived", inWeek.length - 6);
+    await fill(page, { Period: "Yesterday" });
+    await see(page, "Nothing in this period");
+  });
+
+  it("a typed day counts when it is finished, and a zone is found by today's name", async () => {
+    const page = await inTheWeek("/reports/overview");
+    await shows(page, "Arrived", inWeek.length);
+    const [first, last] = ["First day", "Last day"].map((label) => page.getByLabel(label));
+    const inAddress = (name) => new URL(page.url()).searchParams.get(name);
+    async function assertDays(...days) {
+      assert.deepEqual([await first.inputValue(), await last.inputValue()], days);
+      assert.deepEqual(["from", "to"].map(inAddress), days);
+    }
+    async function type(field, digits) {
+      await field.blur();
+      await field.click({ position: { x: 16, y: 16 } });
+      await page.keyboard.type(digits);
+    }
+
+    await type(last, "12182026");
+    assert.deepEqual(["from", "to"].map(inAddress), [WEEK.from, WEEK.to]);
+    await page.keyboard.press("Enter");
+    await assertDays(WEEK.from, "2026-12-18");
+    await type(last, "031026");
+    await last.blur();
+    await see(page, "four digits for the year");
+    await assertDays(WEEK.from, "2026-12-18");
+    await type(last, "03012026");
+    await last.blur();
+    await see(page, "Choose an earlier first day");
+    await assertDays(WEEK.from, "2026-12-18");
+
+    // The answer to the first day arrives while the last is half typed.
+    let release;
+    const isHalfTyped = new Promise((resolve) => (release = resolve));
+    await page.route("**/api/reports/ask*", (route) => isHalfTyped.then(() => route.continue()), { times: 1 });
+    await type(first, "03022026");
+    await last.click({ position: { x: 16, y: 16 } });
+    await until(() => inAddress("from") === "2026-03-02");
+    await page.keyboard.type("031");
+    release();
+    await shows(page, "Arrived", CALLS.length);
+    await page.keyboard.type("02026\n");
+    await assertDays("2026-03-02", "2026-03-10");
+    await see(page, "Nothing to compare with");
+    assert.doesNotMatch(await figure(page, "Arrived").textContent(), /from 0/);
+
+    // A picker changes the value without a key.
+    await first.fill("2026-03-12");
+    await see(page, "The last day has moved");
+    await assertDays("2026-03-12", "2026-03-12");
+
+    await type(first, "03132026");
+    await last.click({ position: { x: 16, y: 16 } });
+    await until(() => inAddress("to") === "2026-03-13");
+    await focused(last);
+
+    for (const [city, zone] of [
+      ["kolk", "Asia/Kolkata"],
+      ["tel aviv", "Asia/Tel_Aviv"],
+    ]) {
+      await page.getByTitle("Time zone").click();
+      await page.getByRole("dialog").getByRole("searchbox").fill(city);
+      await page.keyboard.press("Enter");
+      await until(() => inAddress("zone") === zone);
+      await see(page, "Figures as of");
+      await shows(page, "Arrived", 42);
+    }
+  });
+
+  it("the rows behind a figure have its column, and say which they are", async () => {
+    const page = await inTheWeek("/reports/queues-dashboard");
+    await figure(page, "Service level").click();
+    await see(page, "answered and the abandoned legs");
+    await page.getByRole("columnheader", { name: "In time" }).waitFor();
+    await page.goBack();
+    await figure(page, "Abandonment").click();
+    const abandoned = inWeek.filter(({ agent }) => !agent).length;
+    await see(page, `only the abandoned legs. Abandoned: ${abandoned}`);
+    await hasLines(page, abandoned);
+  });
+
+  it("a chart has gaps, a table and a keyboard, and its points open their rows", async () => {
+    const page = await inTheWeek("/reports/overview");
+    const level = tile(page, "Service level");
+    await reads(lines(level).nth(2), /11 Mar 2026–/);
+    assert.equal((await level.locator("path.line").getAttribute("d")).match(/M/g).length, 2);
+    await press(level, "Show as table");
+    await button(level, serviceLevel(inWeek)).first().waitFor();
+
+    const arrivals = tile(page, "Arrivals");
+    await arrivals.getByRole("application").press("Home");
+    await page.keyboard.press("ArrowRight");
+    await reads(arrivals.locator(".tip"), /10 Mar 2026Arrived 42.*3 Mar 2026 30Legs, dated/);
+    await page.keyboard.press("Enter");
+    await heading(page, "Arrived: 42");
+    await hasLines(page, 42);
+    await see(page, "From the call log");
+    await assertAccessible(page);
+
+    await page.goBack();
+    await tile(page, "Arrivals by weekday and hour").locator("rect.heat").nth(9).click({ force: true });
+    await heading(page, "Arrived: 6");
+    await see(page, "Weekday: Monday");
+    await hasLines(page, 6);
+  });
+
+  it("a table sorts, searches and turns pages, and Back returns to its cell", async () => {
+    const page = await inTheWeek("/reports/agents-dashboard");
+    const agents = tile(page, "Agents");
+    const names = [...new Set(inWeek.map(({ agent }) => agent))].filter(Boolean);
+    await see(agents, `1–10 of ${names.length}`);
+    await press(agents, "Agent");
+    await press(agents, "Next page");
+    const eleventh = names.sort(new Intl.Collator("en", { numeric: true }).compare)[10];
+    await reads(lines(agents).first().locator("th"), new RegExp(`^${eleventh}$`));
+    const cell = lines(agents).first().getByRole("link").first();
+    await lines(agents).nth(1).getByRole("link").first().press("ArrowUp");
+    await focused(cell);
+    await page.keyboard.press("Enter");
+    await hasLines(page.locator(".row-list"), inWeek.filter(({ agent }) => agent === eleventh).length);
+    await follow(page, "Back");
+    await focused(cell);
+    await see(agents, "11–20 of");
+    assert.ok(await page.locator(".screen").evaluate(({ scrollTop }) => scrollTop > 0));
+    await agents.getByRole("searchbox").fill("agent 117");
+    await hasLines(agents, 1);
+    await page.setViewportSize({ width: 390, height: 780 });
+    for (const part of ["html", ".screen"])
+      await until(() => page.locator(part).evaluate(({ scrollWidth, clientWidth }) => scrollWidth <= clientWidth));
+  });
+
+  it("a list turns its pages by cursor, and files have what the screen has", async () => {
+    const page = await inTheWeek("/reports/contacts");
+    await lines(page).first().waitFor();
+    await filter(page, "Queue", "Billing");
+    await hasLines(page, 50, "Billing");
+    await press(page, "Next page");
+    await hasLines(page, inBilling.length - 50);
+    await reads(lines(page).last(), "9 Mar 2026");
+    await fill(page, { Order: "Oldest first" });
+    await hasLines(page, 50);
+    await page.reload();
+    await reads(lines(page).first(), "9 Mar 2026");
+    await fill(page, { Order: "Newest first" });
+    await reads(lines(page).first(), "15 Mar 2026");
+
+    async function download(name, values) {
+      const arriving = page.waitForEvent("download");
+      await press(page, name);
+      await submit(page, values, "Download");
+      const file = await arriving;
+      return { name: file.suggestedFilename(), text: readFileSync(await file.path(), "utf8") };
+    }
+    const list = await download("Download", { Format: "CSV", Separator: "Tab" });
+    assert.equal(
+      list.text
+        .trim()
+        .split("\n")
+        .filter((line) => line.includes("\tBilling\t")).length,
+      inBilling.length,
+    );
+    await follow(page, "All reports");
+    await follow(page, /^Queue totals/);
+    await heading(page, "Queue totals");
+    const totals = await download("Download", { Separator: "Semicolon, with decimal commas" });
+    assert.match(totals.text, new RegExp(`Billing;.*\\b${inBilling.length};`));
+    assert.match((await download("Download", { Format: "Excel" })).name, /\.xlsx$/);
+  });
+
+  it("the builder offers what goes together, and a report is saved, scheduled and deleted", async () => {
+    const page = await shop.admin.page("/reports");
+    await press(page, "New report");
+    assert.ok(await button(page, "Heat map").isDisabled());
+    await fill(page, { "Grouping 1": "Queue", "Service level": true });
+    await press(page, "Bars");
+    assert.ok(await button(page, "Stacked").isDisabled());
+    await reads(page.locator(".answer-table tfoot"), serviceLevel(CALLS));
+    await see(page, "<b>Support</b>");
+    await assertUsable(page);
+
+    await page.reload();
+    await fill(page, { "Data set": "Agents" });
+    await fill(page, { "Grouping 1": "Channel" });
+    assert.ok(await page.getByLabel("Occupancy").isDisabled());
+    await button(page, "Bars").and(page.locator("[aria-pressed=true]")).waitFor();
+    await press(page, "Save");
+    await submit(page, { Name: "Answers", "Share with the domain": true });
+    await heading(page, "Answers");
+    await reads(page.locator(".answer-table tfoot"), String(CALLS.filter(({ agent }) => agent).length));
+
+    await choose(page, "Send by mail…");
+    await see(page, "No mail server is set up");
+    await assertAccessible(page);
+    await submit(page, { When: "Every day, for the day before" });
+    await see(page, "None yet");
+    await choose(page, "Pause", "Change or send");
+    await see(page, "Paused");
+    await choose(page, "Delete");
+    await submit(page, {}, "Delete");
+    await see(page, "Customise any report");
+    assert.deepEqual(await shop.admin.call("reports/schedules"), []);
+  });
+
+  it("a schedule shows why its last mail has not left", async () => {
+    // Nothing listens there.
+    const smtp = `smtp://user:secret@${await freeAddress()}?from=reports@example.com`;
+    const server = await serve({ env: { CENTRALITA_SMTP: smtp } });
+    const { admin } = await company(await setUp(server.web, await server.link()));
+    const page = await admin.page("/reports/tags");
+    await choose(page, "Send by mail…");
+    await submit(page);
+    await choose(page, "Send it to me now", "Change or send");
+    await see(page, "The mail server does not answer");
+    await press(page, /^(Waiting|Not sent)/);
+    await see(page.getByRole("dialog"), "admin@example.com");
+    await server.stop();
+  });
+
+  it("an own dashboard has tiles that are added, built, ordered and sized", async () => {
+    const page = await shop.admin.page("/reports");
+    await press(page, "New dashboard");
+    for (const name of ["most abandons", "a new tile"]) {
+      await press(page, "Add a tile");
+      await page.getByRole("dialog").getByRole("searchbox").fill(name);
+      await page.keyboard.press("Enter");
+    }
+    await fill(page, { Title: "Demand" });
+    await press(page, "Done");
+    await button(page, "Move earlier: Demand").press("Enter");
+    await see(page, "Demand is tile 1 of 2.");
+    await focused(button(page, "Move earlier: Demand"));
+    await fill(page, { "Width: Demand": "Two thirds" });
+    await assertUsable(page);
+    await press(page, "Save");
+    await submit(page, { Name: "Mine" });
+    await heading(page, "Mine");
+    const { saved } = await shop.admin.call("reports/library");
+    const { id, content } = saved.find(({ name }) => name === "Mine");
+    assert.deepEqual(
+      content.tiles.map(({ title, width }) => `${title} ${width}`),
+      ["Demand two_thirds", "Most abandons half"],
+    );
+
+    await press(page, "Edit");
+    await tile(page, "Most abandons").getByRole("heading").dragTo(tile(page, "Demand").getByRole("heading"));
+    await see(page, "Most abandons is tile 1 of 2.");
+    await press(page, "Cancel");
+    await shop.admin.call("reports/delete", { id });
+    await page.reload();
+    await see(page, "This report was deleted");
+  });
+
+  it("a failure can be tried again, and the dictionary speaks Spanish", async () => {
+    const page = await shop.admin.page("/reports", { locale: "es" });
+    await page.route("**/api/reports/ask*", (route) => route.abort(), { times: 1 });
+    await follow(page, /^Resumen/);
+    await page.getByRole("alert").getByRole("button").click();
+    await shows(page, "Llegadas", CALLS.length);
+    await follow(page, "Todos los informes");
+    await follow(page, "Diccionario de datos");
+    await page.getByRole("searchbox").fill("abandonment");
+    await hasLines(page, 1);
+    await see(page, "Abandonadas ÷ llegadas.");
+    await assertAccessible(page);
+  });
+
+  it("a figure leads to its conversation, and an agent has only their own", async () => {
+    const firm = await company({ web: shop.web, cookie: shop.admin.cookie });
+    const ana = await firm.agent("Ana");
+    const desk = await ana.desk();
+    await (await firm.app({}, firm.offered)).begin("Carla", "The saddle is torn");
+    const { routing } = await until(() => desk.work[0]);
+    await desk.command("EndContact", { conversation: routing });
+    await desk.command("Complete", { conversation: routing, disposition: "Solved" });
+    const ben = await firm.agent("Ben");
+    const reports = [{ data_set: "legs", measures: ["handled"] }];
+    await until(async () => (await firm.admin.call("reports/ask", { reports })).results[0].answer.totals[0]);
+
+    const page = await firm.admin.page("/reports/agents-dashboard");
+    await figure(page, "Handled").click();
+    await see(page, "Carla");
+    await follow(page, "Open");
+    await see(log(page), "The saddle is torn");
+    await press(page, "Back");
+    await heading(page, "Handled: 1");
+
+    for (const [agent, handled] of [
+      [ana, 1],
+      [ben, 0],
+    ]) {
+      const own = await agent.page("/reports/overview");
+      await see(own, "Agents see their own figures");
+      await follow(own, /^My figures/);
+      await shows(own, "Handled", handled);
+      assert.equal(await button(own.getByRole("search"), "Agent").count(), 0);
+    }
+  });
+});
