@@ -5,7 +5,7 @@ import { h, patch } from "../lib/dom.js";
 import { addTexts, dateTime, t, word } from "../lib/text.js";
 import { attempt, button, iconButton, table } from "../lib/ui.js";
 import { call, directory, url } from "../shell/session.js";
-import { someTags } from "./components/truncated-tags.js";
+import { truncatedTags } from "./components/truncated-tags.js";
 import { ROLES } from "./people/form.js";
 
 /** @typedef {Api.AuditPage["names"]} Names */
@@ -21,7 +21,7 @@ function result({ outcome }) {
   return h(
     "span",
     { class: "tag warm", title: outcome },
-    outcome ? word("refusal", outcome, t("act_refused")) : t("not_known"),
+    outcome ? word("refusal", outcome, t("audit_refused")) : t("not_known"),
   );
 }
 
@@ -45,7 +45,7 @@ function target({ action, subject }, names) {
   const things = new Set(parts.filter((part) => !isNameless(part)).map(nameOf));
   const records = parts.filter((part) => isNameless(part) && STORED_ID.test(part));
   return [
-    things.size > 0 && someTags([...things]),
+    things.size > 0 && truncatedTags([...things]),
     records.map((id) => [reference(action, id, domain), " "]),
     domain !== directory.domain.id && h("small", {}, t("in_domain", { name: names[domain] ?? domain })),
   ];
@@ -96,7 +96,7 @@ export async function audit(element) {
     );
     /** @type {Parameters<typeof table<Api.AuditEntry>>[2]} */
     const columns = [
-      [t("action"), (one) => word("act", one.action)],
+      [t("action"), (one) => word("audit_action", one.action)],
       [t("target"), (one) => target(one, names), "prose"],
       [t("actor"), (one) => actor(one.actor, names), "prose"],
       [t("made_at"), (one) => dateTime(one.made_at), "unbroken"],

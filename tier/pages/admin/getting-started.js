@@ -5,7 +5,7 @@ import { icon } from "../lib/icons.js";
 import { coalesce } from "../lib/net.js";
 import { t, word } from "../lib/text.js";
 import { attempt } from "../lib/ui.js";
-import { call, on, unlessPassing, url } from "../shell/session.js";
+import { call, on, unlessTemporary, url } from "../shell/session.js";
 
 /** @type {{name: keyof Api.FirstSteps, section: string}[]} */
 const STEPS = [
@@ -40,6 +40,6 @@ export async function firstSteps(heading, signal) {
   }
 
   await show();
-  const refresh = coalesce(() => show().catch(unlessPassing));
+  const refresh = coalesce(() => show().catch(unlessTemporary));
   on(["directory", "ping"], () => attempt(refresh), AbortSignal.any([signal, finished.signal]));
 }

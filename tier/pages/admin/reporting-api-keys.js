@@ -7,7 +7,7 @@ import { choices, dateTime, moment, t, word } from "../lib/text.js";
 import { call, directory } from "../shell/session.js";
 import { collection } from "./components/editable-table.js";
 import { compare } from "./components/searchable-choices.js";
-import { someTags } from "./components/truncated-tags.js";
+import { truncatedTags } from "./components/truncated-tags.js";
 import { snippet } from "./touchpoints/install.js";
 
 const API = `${location.origin}/reporting/v1`;
@@ -77,7 +77,8 @@ export async function reportKeys(element) {
       [t("report_key_access"), access],
       [
         t("queues"),
-        (key) => (key.queues.length ? someTags(key.queues.map(queueName).sort(compare)) : t("report_key_all_queues")),
+        (key) =>
+          key.queues.length ? truncatedTags(key.queues.map(queueName).sort(compare)) : t("report_key_all_queues"),
       ],
       [t("report_key_made"), (key) => dateTime(key.made_at), "", (key) => key.made_at],
       [

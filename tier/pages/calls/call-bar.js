@@ -3,7 +3,7 @@
 import "./load-styles.js";
 import "./callbacks.js";
 import { transfer } from "../desk/actions/transfer.js";
-import { simulatedMark } from "../desk/lists/call-badges.js";
+import { simulatedBadge } from "../desk/lists/call-badges.js";
 import { focus, h, patch } from "../lib/dom.js";
 import { icon } from "../lib/icons.js";
 import { inTab } from "../lib/storage.js";
@@ -14,7 +14,7 @@ import { askPhone } from "./agent-phone.js";
 import { followed } from "./call-tracker.js";
 import { callCustomer, dial } from "./dial.js";
 
-/** @typedef {import("./call-tracker.js").FollowedCall} FollowedCall */
+/** @typedef {import("./call-tracker.js").TrackedCall} TrackedCall */
 
 const bar = h("section", { class: "calls", tabindex: -1, "aria-label": t("call_bar"), "aria-live": "polite" });
 
@@ -26,14 +26,14 @@ function clock(ms) {
   return hours ? `${hours}:${padded(minutes)}:${padded(seconds)}` : `${minutes}:${padded(seconds)}`;
 }
 
-/** The time since the two were joined. @param {FollowedCall} one */
+/** The time since the two were joined. @param {TrackedCall} one */
 function timer({ call }) {
   if (!call?.answered_at) return null;
   const text = clock((call.ended_at ?? now()) - call.answered_at);
   return h("span", { key: "timer", role: "timer", "aria-live": "off", title: t("call_length") }, text);
 }
 
-/** The call's state, and advice for the agent. @param {FollowedCall} one */
+/** The call's state, and advice for the agent. @param {TrackedCall} one */
 function words({ call, name, transfer, summary, isHeldAtPhone }) {
   const state = call?.outcome || (isHeldAtPhone ? "held_at_phone" : call?.state) || "waiting";
   const values = { name: isolated(name), phone: directory.phone };
@@ -84,13 +84,13 @@ function liveControls(summary, { state, is_held }, isHeldAtPhone) {
   ];
 }
 
-/** A wrong number is not dialled again unseen. @param {FollowedCall} one @param {Summary} summary */
+/** A wrong number is not dialled again unseen. @param {TrackedCall} one @param {Summary} summary */
 function callAgain({ name, call }, { root, continues, number, touchpoint }) {
   const callee = { contact: root, continues };
   return call?.outcome === "wrong_number" ? callCustomer(callee, true) : dial(callee, name, { number, touchpoint });
 }
 
-/** A wrap-up holds the call's points, so it comes before another try. @param {FollowedCall} one */
+/** A wrap-up holds the call's points, so it comes before another try. @param {TrackedCall} one */
 function controls(one) {
   const { id, summary, call, stage } = one;
   if (stage === "wrapping") return !isOpen(id) && button(t("call_wrap_up"), () => open(id), { look: "primary" });
@@ -103,7 +103,7 @@ function controls(one) {
   ];
 }
 
-/** @param {FollowedCall} one */
+/** @param {TrackedCall} one */
 function row(one) {
   const look = one.hasFailed ? "failed" : (one.call?.state ?? "waiting");
   return h(
@@ -111,7 +111,7 @@ function row(one) {
     { class: `call-row ${look}`, key: one.id },
     h("span", "sign", icon(one.hasFailed ? "warning" : "phone")),
     words(one),
-    one.summary && simulatedMark(one.summary),
+    one.summary && simulatedBadge(one.summary),
     timer(one),
     h("div", "controls", controls(one)),
   );

@@ -14,7 +14,7 @@ const ENDED_MS = 8000;
 const UNFAILED = ["", "completed", "cancelled", "closed"];
 const TRANSFER_EVENTS = ["transfer", "transfer_failed", "joined"];
 
-export class FollowedCall {
+export class TrackedCall {
   /** The last that the agent was allowed to read. @type {Summary | undefined} */
   summary;
   /** @type {Api.Call | null | undefined} */
@@ -111,7 +111,7 @@ export class FollowedCall {
   }
 }
 
-/** By their conversations. @type {Map<string, FollowedCall>} */
+/** By their conversations. @type {Map<string, TrackedCall>} */
 export const followed = new Map();
 
 /** A new call takes the place of those that are over; a wrap-up stays in the list. @param {string} id @param {string} name */
@@ -119,7 +119,7 @@ export function follow(id, name) {
   let one = followed.get(id);
   if (!one) {
     for (const former of followed.values()) former.isGone ||= Boolean(former.call?.outcome);
-    one = new FollowedCall(id, name);
+    one = new TrackedCall(id, name);
     followed.set(id, one);
     queueMicrotask(() => emit("calls"));
   }

@@ -1,7 +1,7 @@
 // Bars: beside each other or stacked, standing or lying.
 
 import { axes } from "./axes.js";
-import { formerLine } from "./lines.js";
+import { previousPeriodLine } from "./lines.js";
 import { bandAt, clipped, label, svg, tone, widest } from "./svg.js";
 import { largest, written } from "./units.js";
 
@@ -81,7 +81,7 @@ function standing(chart, width) {
 
   /** @param {ChartValues} values @param {number} lane */
   function formerMarks(values, lane) {
-    if (lanes.length === 1) return formerLine(values, frame, "plain");
+    if (lanes.length === 1) return previousPeriodLine(values, frame, "plain");
     const dashes = values.map((value, place) =>
       value == null ? "" : `M${start(place, lane)} ${frame.y(value)}h${thickness}`,
     );

@@ -8,7 +8,7 @@ import { bars } from "./bars.js";
 import { heatLegend, heatMap } from "./heat-map.js";
 import { lines } from "./lines.js";
 import { svg, tone } from "./svg.js";
-import { formerName, opens, tooltip, valueTable } from "./tooltip-and-table.js";
+import { opens, previousName, tooltip, valueTable } from "./tooltip-and-table.js";
 
 await Promise.all([addTexts("charts"), addStyles("charts")]);
 
@@ -111,7 +111,7 @@ class ChartView extends HTMLElement {
       return h("button", { type: "button", ...state, onclick: () => this.#toggle(name) }, content);
     });
     const compares = series.some(({ former }) => former?.some((value) => value != null));
-    return [entries, compares && h("span", "dashed plain", h("i", "swatch"), formerName(this.#data))];
+    return [entries, compares && h("span", "dashed plain", h("i", "swatch"), previousName(this.#data))];
   }
 
   /** The last series stays. @param {string} name */

@@ -25,7 +25,7 @@ function stretches(values, { x, y }) {
 const path = (points) => `M${points.map(({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`).join("L")}`;
 
 /** @param {ChartValues} values @param {Axes} frame @param {string} look */
-export function formerLine(values, frame, look) {
+export function previousPeriodLine(values, frame, look) {
   const dash = (/** @type {{x: number, y: number}} */ { x, y }) => `M${x - 3} ${y}h6`;
   const parts = stretches(values, frame).map((points) => (points.length > 1 ? path(points) : dash(points[0])));
   return svg("path", { class: `former ${look}`, d: parts.join("") });
@@ -53,7 +53,7 @@ export function lines(chart, width) {
     height: frame.height,
     marks: [
       ...frame.marks,
-      ...series.flatMap((one) => (one.former ? formerLine(one.former, frame, tone(one)) : [])),
+      ...series.flatMap((one) => (one.former ? previousPeriodLine(one.former, frame, tone(one)) : [])),
       ...series.map((one) => line(one, frame, series.length === 1)),
     ],
     locate(x, y) {

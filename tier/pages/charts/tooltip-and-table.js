@@ -7,8 +7,8 @@ import { sums } from "./bars.js";
 import { tone } from "./svg.js";
 import { written } from "./units.js";
 
-/** @param {{formerName?: string}} chart */
-export const formerName = (chart) => chart.formerName ?? t("chart_former");
+/** @param {{previousName?: string}} chart */
+export const previousName = (chart) => chart.previousName ?? t("chart_previous");
 
 /** @param {ChartData} chart @param {ChartPoint} point */
 export const opens = (chart, point) =>
@@ -35,7 +35,7 @@ export function tooltip(chart, point, hint) {
     h("strong", {}, label),
     listed.map((one) => [
       line(`${kind === "heat_map" ? "bare" : tone(one)} ${one === chosen ? "chosen" : ""}`, one.name, one.values),
-      one === chosen && one.former && line(`dashed ${tone(one)}`, formerLabel ?? formerName(chart), one.former),
+      one === chosen && one.former && line(`dashed ${tone(one)}`, formerLabel ?? previousName(chart), one.former),
     ]),
     total && line("bare", t("chart_total"), total),
     chosen.note && h("small", {}, chosen.note),
@@ -59,7 +59,7 @@ export function valueTable(chart, hasButtons) {
 
   const headings = series.map(({ name, former }) => [
     heading(name),
-    former && heading(`${name}: ${formerName(chart)}`),
+    former && heading(`${name}: ${previousName(chart)}`),
   ]);
   const rows = places.map(({ label }, place) =>
     h(

@@ -39,7 +39,7 @@ interface ChartData {
   places: ChartPlace[];
   series: ChartSeries[];
   /** What `former` stands for, if not "Former period". */
-  formerName?: string;
+  previousName?: string;
   /** Bars lie, one below the other, which suits names. */
   isLying?: boolean;
   /** Of lines and standing bars. */

@@ -1,6 +1,6 @@
 // Finding, making and erasing contacts.
 
-import { reachOut } from "../desk/actions/start-conversation.js";
+import { startConversation } from "../desk/actions/start-conversation.js";
 import { contactCard } from "../desk/contact/card.js";
 import { readInDialog } from "../desk/conversation/reader.js";
 import { ask } from "../lib/dialog.js";
@@ -45,7 +45,7 @@ function showOne(element, id) {
       directory.agent && directory.lines.length > 0 && button(t("call"), dial, { icon: "phone", keys: "Alt+C" }),
       directory.agent &&
         directory.apps.length > 0 &&
-        button(t("new_conversation"), () => reachOut(id), { look: "primary" }),
+        button(t("new_conversation"), () => startConversation(id), { look: "primary" }),
     ),
     h("div", "card narrow", card.element),
   );

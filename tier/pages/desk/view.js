@@ -4,7 +4,7 @@ import { h, patch } from "../lib/dom.js";
 import { t } from "../lib/text.js";
 import { button, empty } from "../lib/ui.js";
 import { command, desk, on, QUIET, url } from "../shell/session.js";
-import { workspace } from "./conversation/panel.js";
+import { conversationPanel } from "./conversation/panel.js";
 import { byWait } from "./lists/badges.js";
 import { lists } from "./lists/lists.js";
 
@@ -25,7 +25,7 @@ export function view(element, [first = ""], signal) {
     selected = id;
     history.replaceState(null, "", url(id ? `/desk/${id}` : "/desk"));
     element.classList.toggle("reading", Boolean(id));
-    stage.replaceChildren(id ? workspace(id, { back: () => open(""), next }, closing.signal) : idle);
+    stage.replaceChildren(id ? conversationPanel(id, { back: () => open(""), next }, closing.signal) : idle);
     side.show();
     if (takesFocus) (id ? stage : side.element).focus();
   }

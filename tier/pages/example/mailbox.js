@@ -22,7 +22,7 @@ const letter = (mail, own) =>
     h("small", {}, mail.from, mail.at && ` · ${moment(mail.at)}`),
     h("p", { dir: "auto" }, mail.text),
     mail.files.length > 0 && h("small", {}, mail.files.join(", ")),
-    mail.from !== own && button(t("way.reply"), () => write(mail)),
+    mail.from !== own && button(t("reply_mode.reply"), () => write(mail)),
   );
 
 /** @param {Partial<Api.SimulatedDraft>} draft */

@@ -5,8 +5,8 @@ import { h } from "../lib/dom.js";
 import { fields } from "../lib/form.js";
 import { facts } from "../lib/ui.js";
 import { actionFields } from "../rules/action-fields.js";
-import { actionName, actionSign } from "../rules/actions.js";
-import { blanksFor, namesAt } from "../rules/variables.js";
+import { actionIcon, actionName } from "../rules/actions.js";
+import { namesAt, variablesFor } from "../rules/variables.js";
 import { seconds } from "./controls.js";
 import { variablesOf } from "./kinds.js";
 import { field, t, word } from "./words.js";
@@ -26,7 +26,7 @@ export const offerOf = ({ names, draft }) => ({
       detail: blankOf(name),
       value: blankOf(name),
     }));
-    return [...variables, ...blanksFor(namesAt(names.terms, "flow").filter((name) => name !== "vars"))];
+    return [...variables, ...variablesFor(namesAt(names.terms, "flow").filter((name) => name !== "vars"))];
   },
   connections: (service) => names.connections.filter((one) => one.service === service).map(({ name }) => [name, name]),
   async addConnection(service) {
@@ -65,7 +65,7 @@ export function actionLine(editor, action) {
   return h(
     "div",
     "errand kind-action",
-    actionSign(action.kind),
+    actionIcon(action.kind),
     h("strong", {}, actionName(action.kind)),
     h("small", {}, t("only_shown")),
     facts(settings.map((one) => [one.label, settingText(one, values[one.name] ?? "")])),

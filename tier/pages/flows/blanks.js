@@ -46,7 +46,7 @@ export const offering = (blanks, type = "textarea") => ({
   control(one, value) {
     const { element, input, read } = single({ ...one, type }, value);
     const insert = button(t("insert_blank"), () => insertBlank(blanks(), input), { look: "quiet" });
-    element.classList.add("has-blanks");
+    element.classList.add("has-variables");
     input.after(h("div", "aside", insert));
     return { element, read };
   },

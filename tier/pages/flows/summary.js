@@ -1,7 +1,7 @@
 // A step in short: its kind, its sign, and its settings in one line.
 
 import { span } from "../lib/text.js";
-import { actionName, actionSign, describeAction } from "../rules/actions.js";
+import { actionIcon, actionName, describeAction } from "../rules/actions.js";
 import { word as ruleWord } from "../rules/texts.js";
 import { sign } from "./drawing.js";
 import { describeCondition } from "./rows.js";
@@ -15,7 +15,7 @@ export const aboutKind = (step) =>
   step.kind === "action" ? ruleWord("about_action", step.action.kind) : word("about_kind", step.kind);
 
 /** @param {Step} step */
-export const signOf = (step) => (step.kind === "action" ? actionSign(step.action.kind) : sign(step.kind));
+export const signOf = (step) => (step.kind === "action" ? actionIcon(step.action.kind) : sign(step.kind));
 
 /** @param {Step} step @param {Flow} flow @returns {string} */
 export function summaryOf(step, flow) {

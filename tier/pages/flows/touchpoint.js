@@ -1,6 +1,6 @@
 // The choice of a flow in a touchpoint's dialog. The touchpoint's entrance keeps it.
 
-import { connectorsOf, entranceOf } from "../admin/touchpoints/provider-settings.js";
+import { connectorsOf, touchpointConfigOf } from "../admin/touchpoints/provider-settings.js";
 import { h } from "../lib/dom.js";
 import { call, url } from "../shell/session.js";
 import { field, t } from "./words.js";
@@ -35,7 +35,7 @@ export async function flowChoice(connectors) {
 
     /** @param {string} touchpoint @param {{channel: string, flow: string}} values */
     async save(touchpoint, { channel, flow }) {
-      const entrance = await entranceOf({ id: touchpoint });
+      const entrance = await touchpointConfigOf({ id: touchpoint });
       if (flow === (entrance?.settings.flow ?? "")) return;
       if (entrance) {
         const { connector, settings } = entrance;

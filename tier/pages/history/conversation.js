@@ -13,8 +13,8 @@ import { randomId } from "../lib/net.js";
 import { t } from "../lib/text.js";
 import { iconButton } from "../lib/ui.js";
 import { call, directory, navigate, url } from "../shell/session.js";
-import { markWords } from "./search-highlights.js";
-import { changePriority, interventions, isRouted } from "./supervisor-actions.js";
+import { highlightWords } from "./search-highlights.js";
+import { changePriority, isRouted, supervisorActions } from "./supervisor-actions.js";
 
 /** @param {string} conversation */
 function addNote(conversation) {
@@ -47,7 +47,7 @@ function showMore(anchor, one, reader) {
  */
 export function showConversation(element, conversation, { back, words = "" }, signal) {
   const reader = new Reader(conversation, signal);
-  const mark = markWords(reader.thread, words, signal);
+  const mark = highlightWords(reader.thread, words, signal);
   const supervises = directory.user.role !== "agent";
   const download = () => h("a", { href: url("/api/download/transcript", { conversation }), download: true }).click();
 
@@ -57,13 +57,13 @@ export function showConversation(element, conversation, { back, words = "" }, si
     if (!supervises) return [iconButton("tag", t("tags"), () => editTags(one)), transcript];
     const more = iconButton(
       "more",
-      t("more_acts"),
+      t("more_actions"),
       () => showMore(reader.actions.lastElementChild ?? element, one, reader),
       "Alt+X",
     );
     more.ariaHasPopup = "menu";
     const note = iconButton("edit", t("note"), () => addNote(conversation), "Alt+O");
-    return [interventions(one, "shrinks"), note, transcript, more];
+    return [supervisorActions(one, "shrinks"), note, transcript, more];
   }
 
   reader.onchange = () => {

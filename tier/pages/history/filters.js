@@ -7,7 +7,7 @@ import { coalesce } from "../lib/net.js";
 import { choices, t } from "../lib/text.js";
 import { attempt, button } from "../lib/ui.js";
 import { anyCurrent, anyOf, CHANNELS, nameOf, period } from "../shell/labels.js";
-import { call, directory, on, unlessPassing, url } from "../shell/session.js";
+import { call, directory, on, unlessTemporary, url } from "../shell/session.js";
 
 const NAMES = ["search", "contact", "queue", "agent", "channel", "disposition", "tag"];
 const TIMES = ["from", "from_time", "until", "until_time"];
@@ -119,7 +119,7 @@ export async function historyFilters(isOwn, onchange, signal) {
     if (!isOwn) agents = await call("agents");
     filters.refresh();
   });
-  on(["directory"], () => attempt(() => loadChoices().catch(unlessPassing)), signal);
+  on(["directory"], () => attempt(() => loadChoices().catch(unlessTemporary)), signal);
   await loadChoices();
   showButtons();
   return h(

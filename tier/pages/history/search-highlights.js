@@ -25,7 +25,7 @@ function* rangesIn(bubble, wanted) {
  * Gives the function to call with each news. The thread opens at the first message that has one of the words.
  * @param {import("../lib/messages/thread.js").Thread} thread @param {string} search @param {AbortSignal} signal
  */
-export function markWords(thread, search, signal) {
+export function highlightWords(thread, search, signal) {
   const wanted = new Set(wordsOf(search));
   let isPlaced = false;
   signal.addEventListener("abort", () => CSS.highlights?.delete("found"));

@@ -2,7 +2,7 @@
 
 import { askTags, changeTags } from "../desk/actions/tags.js";
 import { askTransfer, sendNote, transfer } from "../desk/actions/transfer.js";
-import { actOnMany } from "../desk/lists/selection.js";
+import { applyToMany } from "../desk/lists/selection.js";
 import { ask } from "../lib/dialog.js";
 import { h } from "../lib/dom.js";
 import { field } from "../lib/form.js";
@@ -45,7 +45,7 @@ const askClose = (title, action = () => {}) =>
   ask(title, {
     fields: [
       field("reason", { required: true, hint: t("reason_hint") }),
-      field("close_told", { name: "told", type: "textarea", hint: t("close_told_hint") }),
+      field("close_customer_text", { name: "told", type: "textarea", hint: t("close_customer_text_hint") }),
     ],
     verb: title,
     danger: true,
@@ -69,7 +69,7 @@ const askPriority = (priority, action = () => {}) =>
 export const changePriority = (one) => askPriority(one.priority, (values) => supervise(one, "Reprioritise", values));
 
 /** @param {Summary} one @param {string} look */
-export function interventions(one, look) {
+export function supervisorActions(one, look) {
   const move = () => transfer(one, (target) => supervise(one, "Transfer", { target }));
   const end = () => askClose(t("close_conversation"), (values) => close(one, values));
   return [
@@ -82,7 +82,7 @@ export function interventions(one, look) {
 }
 
 /** @param {Summary[]} rows @param {(failed: Summary[]) => unknown} finish */
-export function actsOnMany(rows, finish) {
+export function bulkActions(rows, finish) {
   /**
    * One question, and then its answer for each conversation.
    * @template Answer
@@ -90,7 +90,7 @@ export function actsOnMany(rows, finish) {
    */
   const forAll = (question, act) => async () => {
     const answer = await question();
-    if (answer) await finish(await actOnMany(rows, (one) => act(one, answer)));
+    if (answer) await finish(await applyToMany(rows, (one) => act(one, answer)));
   };
   const move = forAll(
     () => askTransfer(rows),
@@ -107,7 +107,7 @@ export function actsOnMany(rows, finish) {
   const end = forAll(() => askClose(t("close_selected", { count: rows.length })), close);
   return h(
     "div",
-    { class: "buttons", role: "group", "aria-label": t("selection_acts") },
+    { class: "buttons", role: "group", "aria-label": t("selection_actions") },
     button(t("transfer"), move, { icon: "transfer", keys: "Alt+T" }),
     button(t("priority"), prioritise, { icon: "flag" }),
     button(t("tags"), retag, { icon: "tag" }),

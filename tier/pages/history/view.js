@@ -1,14 +1,14 @@
 // Ended conversations: those of the domain, or an agent's own.
 
-import { editTags, tagMarks } from "../desk/actions/tags.js";
-import { callMark, directionMark, numberOf } from "../desk/lists/call-badges.js";
+import { editTags, tagBadges } from "../desk/actions/tags.js";
+import { callBadge, directionBadge, numberOf } from "../desk/lists/call-badges.js";
 import { h, patch } from "../lib/dom.js";
 import { coalesce } from "../lib/net.js";
 import { addScreenStyles } from "../lib/styles.js";
 import { dateTime, number, span, t, word } from "../lib/text.js";
 import { attempt, button, iconButton, table } from "../lib/ui.js";
 import { channel, nameOf } from "../shell/labels.js";
-import { call, directory, unlessPassing, url } from "../shell/session.js";
+import { call, directory, unlessTemporary, url } from "../shell/session.js";
 import { showConversation } from "./conversation.js";
 import { chosenFilter, historyFilters, inAddress } from "./filters.js";
 import { addSetAsideLink } from "./set-aside/link.js";
@@ -27,7 +27,7 @@ let place = { query: "", pages: [] };
 /** @param {Summary} one */
 function outcome(one) {
   const { call, ending, disposition } = one;
-  if (call) return [callMark(one), disposition && h("span", "tag", disposition)];
+  if (call) return [callBadge(one), disposition && h("span", "tag", disposition)];
   return h("span", ending === "completed" ? "tag good" : "tag warm", disposition || word("ending", ending));
 }
 
@@ -48,10 +48,10 @@ function list(rows, reload) {
     [
       [t("contact"), who],
       [t("ended"), (one) => dateTime(one.ended_at ?? 0)],
-      [t("channel"), (one) => h("span", "tags", channel(one.channel), directionMark(one))],
+      [t("channel"), (one) => h("span", "tags", channel(one.channel), directionBadge(one))],
       [t("queue"), (one) => one.queue_name],
       [t("agent"), (one) => one.agent_name],
-      [t("outcome"), (one) => h("span", "tags", outcome(one), tagMarks(one, TAGS_SHOWN))],
+      [t("outcome"), (one) => h("span", "tags", outcome(one), tagBadges(one, TAGS_SHOWN))],
       [t("duration"), (one) => span((one.ended_at ?? 0) - one.started_at, true), "figure"],
       [t("actions"), retag, "controls"],
     ],
@@ -90,7 +90,7 @@ export async function view(element, [id], signal) {
 
   function recount() {
     total.textContent = "";
-    attempt(() => count().catch(unlessPassing));
+    attempt(() => count().catch(unlessTemporary));
   }
 
   /** @param {Page["next"][]} pages */

@@ -63,5 +63,5 @@ export function busiestChannel(loads) {
 export const isAvailable = ({ is_online, presence }) => is_online && presence === "available";
 
 /** @param {Api.LiveAgent[]} agents @param {string} channel */
-export const freePlaces = (agents, channel) =>
+export const spareCapacity = (agents, channel) =>
   sum(agents, ({ load }) => load?.places[/** @type {Api.Channel} */ (channel)] ?? 0);

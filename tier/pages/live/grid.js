@@ -2,7 +2,7 @@
 
 import { focus, h, patch } from "../lib/dom.js";
 import { t } from "../lib/text.js";
-import { Steady } from "./stable-row-order.js";
+import { StableRowOrder } from "./stable-row-order.js";
 import { WIDGETS } from "./widgets/index.js";
 
 class Frame {
@@ -15,7 +15,7 @@ class Frame {
     const title = t(`live_widget.${kind}`);
     const tools = h("div", "tools");
     this.body = h("div", { class: "content", tabindex: isTile || !controls ? null : 0 });
-    this.steady = new Steady(this.body, redraw);
+    this.steady = new StableRowOrder(this.body, redraw);
     this.element = h(
       "section",
       { class: `card widget${isTile ? " is-tile" : ""}`, "data-kind": kind, "aria-label": title },

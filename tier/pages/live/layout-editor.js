@@ -15,7 +15,7 @@ const KINDS = /** @type {Api.LiveWidgetKind[]} */ (Object.keys(WIDGETS));
 /** @param {Api.LiveWidgetKind} kind */
 const titleOf = (kind) => t(`live_widget.${kind}`);
 
-export class Arranger {
+export class LayoutEditor {
   isOn = false;
   /** Tells a screen reader of each change. */
   status = h("p", { class: "unseen", role: "status" });

@@ -1,6 +1,15 @@
 // Each queue's figures under the filter, and their levels.
 
-import { busiestChannel, freePlaces, grouped, isAvailable, mean, serviceLevel, sum, totalLoad } from "./aggregates.js";
+import {
+  busiestChannel,
+  grouped,
+  isAvailable,
+  mean,
+  serviceLevel,
+  spareCapacity,
+  sum,
+  totalLoad,
+} from "./aggregates.js";
 import { levelOf, worst } from "./alert-levels.js";
 import { allows } from "./filter.js";
 
@@ -71,7 +80,7 @@ export function queueStates(picture, filter, layout) {
       ...totalTally(talliesOf(queue.id)),
       available,
       channel,
-      places: picture.status.has_routing && !queue.is_paused ? freePlaces(available, channel) : null,
+      places: picture.status.has_routing && !queue.is_paused ? spareCapacity(available, channel) : null,
       servicePercent: service,
       isStalled,
       levels,

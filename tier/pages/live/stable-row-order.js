@@ -3,7 +3,7 @@
 /** A pointer that was left lying must not hide new trouble for longer. */
 const IDLE_MS = 60_000;
 
-export class Steady {
+export class StableRowOrder {
   #isPointed = false;
   #usedAt = 0;
   /** @type {{id: string}[]} */

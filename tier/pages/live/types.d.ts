@@ -44,7 +44,7 @@ interface LiveSlot {
   /** Beside its heading. */
   tools: HTMLElement;
   body: HTMLElement;
-  steady: import("./stable-row-order.js").Steady;
+  steady: import("./stable-row-order.js").StableRowOrder;
   controls?: LiveControls;
   /** Shows the widget anew, after a change of its own. */
   redraw(): void;

@@ -10,11 +10,11 @@ import { button } from "../lib/ui.js";
 import { call, on } from "../shell/session.js";
 import { address, chosenFilter, filterBar, filterCount, periodOf } from "./filter.js";
 import { Grid } from "./grid.js";
-import { Arranger } from "./layout-editor.js";
+import { LayoutEditor } from "./layout-editor.js";
 import { queueStates } from "./queue-state.js";
 import { Feed } from "./snapshot-feed.js";
 import { delayTags, staleNotice } from "./stale-notice.js";
-import { openWall, showWall } from "./wallboard.js";
+import { openWallboard, showWallboard } from "./wallboard.js";
 
 await Promise.all([addTexts("live", "load"), addScreenStyles(), addStyles("live")]);
 
@@ -60,7 +60,7 @@ async function showBoard(element, signal) {
   const alert = h("div", { role: "alert" });
   const filters = filterBar(controls.choose, signal);
   const grid = new Grid(draw, controls);
-  const arranger = new Arranger(grid, () => layout, controls);
+  const arranger = new LayoutEditor(grid, () => layout, controls);
   const feed = new Feed(() => document.hidden || draw(), signal);
 
   function wish() {
@@ -111,7 +111,7 @@ async function showBoard(element, signal) {
       h("h1", "grow", t("live")),
       delayTags(feed.picture?.status),
       h("button", toggle, icon("filter"), h("span", {}, t("live_filter")), count > 0 && h("b", "count", count)),
-      !arranger.isOn && button(t("live_wall"), openWall, { icon: "live", look: "brief" }),
+      !arranger.isOn && button(t("live_wallboard"), openWallboard, { icon: "live", look: "brief" }),
       arranger.buttons(),
     );
   }
@@ -144,6 +144,6 @@ async function showBoard(element, signal) {
 
 /** @type {View} */
 export function view(element, [id], signal) {
-  if (id === "wall") return showWall(element, signal);
+  if (id === "wall") return showWallboard(element, signal);
   return id ? showConversation(element, id, { back: address("/live") }, signal) : showBoard(element, signal);
 }

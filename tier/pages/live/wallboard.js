@@ -3,7 +3,7 @@
 import { h, patch } from "../lib/dom.js";
 import { backOff, sleep } from "../lib/net.js";
 import { moment, t, word } from "../lib/text.js";
-import { call, directory, navigate, now, on, unlessPassing } from "../shell/session.js";
+import { call, directory, navigate, now, on, unlessTemporary } from "../shell/session.js";
 import { address, chosenFilter, NO_FILTER, periodOf } from "./filter.js";
 import { Grid } from "./grid.js";
 import { queueStates } from "./queue-state.js";
@@ -31,7 +31,7 @@ function rowHeights(widgets) {
 }
 
 /** It needs a press. Where the browser refuses the full screen, the wall fills the window. */
-export function openWall() {
+export function openWallboard() {
   document.documentElement.requestFullscreen?.().catch(() => {});
   navigate(address("/live/wall", { search: "", tag: "", waiting: "", agent: "" }));
 }
@@ -48,14 +48,14 @@ function leaveAtEscape(signal) {
 /** Nobody is at a wall to try again. @param {AbortSignal} signal */
 async function awaitLayout(signal) {
   for (let attempt = 0; !signal.aborted; attempt++) {
-    const layout = await call("live/layout").catch(unlessPassing);
+    const layout = await call("live/layout").catch(unlessTemporary);
     if (layout) return layout;
     await sleep(backOff(attempt));
   }
 }
 
 /** @param {HTMLElement} element @param {AbortSignal} signal */
-export async function showWall(element, signal) {
+export async function showWallboard(element, signal) {
   const layout = await awaitLayout(signal);
   if (layout && !signal.aborted) fillWall(element, layout, signal);
 }
@@ -77,7 +77,7 @@ function fillWall(element, layout, signal) {
       heading,
       h("h1", "grow clip", title.filter(Boolean).join(" · ")),
       delayTags(picture?.status),
-      h("small", {}, t("live_wall_hint")),
+      h("small", {}, t("live_wallboard_hint")),
       h("time", {}, moment(now())),
     );
     patch(alert, staleNotice(feed));
@@ -85,7 +85,7 @@ function fillWall(element, layout, signal) {
     if (picture) grid.show(widgets, { picture, filter, layout, queues: queueStates(picture, filter, layout) });
   }
 
-  element.className = "wall";
+  element.className = "wallboard";
   grid.element.style.gridTemplateRows = rowHeights(widgets);
   element.append(heading, alert, grid.element);
   feed.wish({ period: periodOf(filter) });

@@ -52,7 +52,7 @@ async function save(address, signal) {
  * @param {Api.ReportPeriod} [former] the period that it compares with
  */
 export async function download(title, request, former) {
-  const formerText = former ? t("reports_download_former", { days: periodText(former) }) : "";
+  const formerText = former ? t("reports_download_previous", { days: periodText(former) }) : "";
   const closing = new AbortController();
   await ask(t("reports_download_name", { name: title }), {
     text: `${t("reports_download_text")} ${formerText}`.trim(),

@@ -28,7 +28,7 @@ function card(entry) {
   const { id, name, content } = entry;
   return h(
     "a",
-    { class: "card shelved", href: linkTo(`/${id}`) },
+    { class: "card report-link", href: linkTo(`/${id}`) },
     sign(content.kind === "report" ? content.chart : content.kind),
     h("span", "about", h("strong", {}, name), " ", h("small", {}, about(entry))),
   );
@@ -41,7 +41,7 @@ function shelf(title, list, otherwise) {
     "section",
     { class: "stack", "aria-label": t(title) },
     h("h2", {}, t(title)),
-    list.length ? h("div", "shelf", list.map(card)) : otherwise,
+    list.length ? h("div", "report-links", list.map(card)) : otherwise,
   );
 }
 

@@ -28,7 +28,7 @@ async function remove({ id, name }) {
 function acts(entry, addSchedule) {
   const mayChange = entry.saved?.may_change;
   const go = (/** @type {string} */ step) => () => navigate(linkTo(`/${entry.id}/${step}`));
-  const more = iconButton("more", t("more_acts"), () =>
+  const more = iconButton("more", t("more_actions"), () =>
     openMenu(more, [
       { label: t("reports_copy_link"), icon: "link", act: () => copy(location.href) },
       { label: t("reports_mail"), icon: "email", act: addSchedule },

@@ -6,7 +6,7 @@ import { ask, dialog } from "../lib/dialog.js";
 import { h, patch } from "../lib/dom.js";
 import { dateTime, number, t, word, choices as words } from "../lib/text.js";
 import { attempt, iconButton, once, table, toast } from "../lib/ui.js";
-import { call, directory, unlessPassing } from "../shell/session.js";
+import { call, directory, unlessTemporary } from "../shell/session.js";
 import { separatorField, USUAL_SEPARATOR } from "./download.js";
 import { choices, entryOf, library } from "./library.js";
 import { HOURS, periodText } from "./time-labels.js";
@@ -30,9 +30,9 @@ function planFields(plan) {
   return [
     {
       name: "rhythm",
-      label: t("reports_rhythm"),
+      label: t("reports_frequency"),
       type: select,
-      choices: words("reports_rhythm", ["daily", "weekly", "monthly"]),
+      choices: words("reports_frequency", ["daily", "weekly", "monthly"]),
     },
     { name: "hour", label: t("reports_hour"), type: select, choices: HOURS.map(({ id, name }) => [id, name]) },
     { name: "zone", label: t("reports_zone"), type: select, choices: zoneChoices },
@@ -63,7 +63,7 @@ function planFields(plan) {
 function editSchedule({ id, revision, report, plan }) {
   const filters = plan.filters.map((one) => filterText(one)).join("; ");
   const text = [
-    !library.sends_mail && word("mail_obstacle", "no_mail_server"),
+    !library.sends_mail && word("mail_failure", "no_mail_server"),
     filters && t("reports_mail_filters", { filters }),
   ];
   return ask(t("reports_mail_name", { name: entryOf(report)?.name ?? "" }), {
@@ -101,7 +101,7 @@ function stateTag(state) {
 
 /** @param {Api.MailCopy} copy */
 const obstacleText = ({ obstacle, detail }) =>
-  obstacle && h("small", {}, `${word("mail_obstacle", obstacle)} ${detail}`);
+  obstacle && h("small", {}, `${word("mail_failure", obstacle)} ${detail}`);
 
 /** @param {ReportSchedule} schedule */
 function showMailings({ mailings }) {
@@ -150,7 +150,7 @@ function planText({ plan, owner, owner_name }) {
     ...plan.filters.map((one) => filterText(one)),
     owner !== directory.user.id && t("reports_by", { name: owner_name }),
   ];
-  return h("div", "about", word("reports_rhythm", plan.rhythm), h("small", {}, parts.filter(Boolean).join(" · ")));
+  return h("div", "about", word("reports_frequency", plan.rhythm), h("small", {}, parts.filter(Boolean).join(" · ")));
 }
 
 /** @param {ReportEntry | undefined} entry its schedules, or else all @param {AbortSignal} signal */
@@ -180,7 +180,7 @@ export function scheduleList(entry, signal) {
       danger: true,
       action: () => call("reports/unschedule", { id }),
     };
-    return iconButton("more", t("reports_schedule_acts"), () =>
+    return iconButton("more", t("reports_schedule_actions"), () =>
       openMenu(document.activeElement ?? element, [
         { label: t("edit"), icon: "edit", act: andReload(() => editSchedule(schedule)) },
         { label: t("reports_send_to_me"), icon: "send", act: send(false) },
@@ -203,7 +203,7 @@ export function scheduleList(entry, signal) {
           t("reports_report"),
           ({ report }) => h("a", { href: linkTo(`/${report}`) }, entryOf(report)?.name ?? t("reports_not_shared")),
         ],
-        [t("reports_rhythm"), planText, "prose"],
+        [t("reports_frequency"), planText, "prose"],
         [
           t("reports_next_mail"),
           ({ due_at }) => (due_at ? dateTime(due_at) : h("span", "tag warm", t("reports_paused"))),
@@ -217,7 +217,7 @@ export function scheduleList(entry, signal) {
       mailings.some(({ state }) => state === "waiting" || state === "sending"),
     );
     if (isUnderWay && !signal.aborted)
-      timer = setTimeout(() => attempt(() => reload().catch(unlessPassing)), REFRESH_MS);
+      timer = setTimeout(() => attempt(() => reload().catch(unlessTemporary)), REFRESH_MS);
   }
 
   async function reload() {

@@ -26,7 +26,7 @@ export function linkTo(path) {
 export const withQuery = (pathname) => address(pathname, new URLSearchParams(location.search));
 
 /** @param {ReportFigure} figure */
-export function linkBehind(figure) {
+export function drillDownLink(figure) {
   const query = new URLSearchParams(location.search);
   query.set("figure", JSON.stringify(figure));
   return address(`${location.pathname}/behind`, query);

@@ -4,7 +4,7 @@ import { h } from "../lib/dom.js";
 import { t } from "../lib/text.js";
 import { empty } from "../lib/ui.js";
 import { showDictionary } from "./dictionary.js";
-import { showBehind } from "./drill-down/screen.js";
+import { showDrillDown } from "./drill-down/screen.js";
 import { showHome } from "./home.js";
 import { entryOf, library, loadLibrary } from "./library.js";
 import { showReport } from "./report.js";
@@ -28,7 +28,8 @@ async function show(element, path, signal) {
   const figure = figureInAddress();
   if (!id) return showHome(element, signal);
   if (id === "dictionary") return showDictionary(element);
-  if (path.at(-1) === "behind" && figure) return showBehind(element, figure, linkTo(pathOf(path.slice(0, -1))), signal);
+  if (path.at(-1) === "behind" && figure)
+    return showDrillDown(element, figure, linkTo(pathOf(path.slice(0, -1))), signal);
   if (entry && !act) return showReport(element, entry, signal);
   const { showEditor, draftFor } = await import("./editor/editor.js");
   const draft = draftFor(entry, act ?? id);

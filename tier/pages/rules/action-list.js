@@ -8,7 +8,7 @@ import { icon } from "../lib/icons.js";
 import { fold } from "../lib/text.js";
 import { button } from "../lib/ui.js";
 import { actionFields } from "./action-fields.js";
-import { actionName, actionSign, newAction, SERVICES } from "./actions.js";
+import { actionIcon, actionName, newAction, SERVICES } from "./actions.js";
 import { controlIn, placedFields } from "./problems.js";
 import { t, word } from "./texts.js";
 
@@ -65,7 +65,7 @@ export function actionList(actions, offer, kinds) {
     });
     up.classList.add("up");
     down.classList.add("down");
-    const head = h("div", "bar", actionSign(action.kind), h("h3", "grow", actionName(action.kind)), up, down, remove);
+    const head = h("div", "bar", actionIcon(action.kind), h("h3", "grow", actionName(action.kind)), up, down, remove);
     const about = h("small", {}, word("about_action", action.kind));
     const item = h("li", {}, h("div", "action-head", head, about), form.element);
     forms.set(item, form);

@@ -53,7 +53,7 @@ export const newAction = (kind, settings) =>
 export const actionName = (kind) => word("action", kind);
 
 /** @param {string} kind */
-export const actionSign = (kind) => icon(SIGNS[/** @type {Kind} */ (kind)] ?? "send");
+export const actionIcon = (kind) => icon(SIGNS[/** @type {Kind} */ (kind)] ?? "send");
 
 /** An action in a few words. @param {Api.RuleAction} action @param {string} connection its name */
 export function describeAction(action, connection) {

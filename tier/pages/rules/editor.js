@@ -11,7 +11,7 @@ import { drafts, isNew, keepDraft } from "./drafts.js";
 import { ruleForm } from "./form.js";
 import { controlIn } from "./problems.js";
 import { fromRecipe } from "./recipes.js";
-import { showTrial } from "./test-dialog.js";
+import { showRuleTest } from "./test-dialog.js";
 import { t } from "./texts.js";
 
 /** @typedef {import("./drafts.js").Draft} Draft */
@@ -142,7 +142,7 @@ class Editor {
     if (!this.element?.reportValidity()) return;
     this.#isStrict = true;
     if ((await this.#check()).length) this.#goToProblem();
-    else await showTrial(this.form.read().rule);
+    else await showRuleTest(this.form.read().rule);
   }
 
   /** @param {Draft} draft */

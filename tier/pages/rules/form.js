@@ -8,7 +8,7 @@ import { ACTION_KINDS } from "./actions.js";
 import { mark, placedFields, problemText } from "./problems.js";
 import { field, t } from "./texts.js";
 import { triggerForm } from "./triggers.js";
-import { blanksFor, namesAt, termsFor } from "./variables.js";
+import { namesAt, termsFor, variablesFor } from "./variables.js";
 
 /** @typedef {import("./drafts.js").Draft} Draft */
 
@@ -20,7 +20,7 @@ const part = (title, content) => h("section", "card rule-part", h("h2", {}, titl
 
 /** @param {Api.RuleList["connections"]} connections gets those that are made meanwhile @param {() => string[]} names @returns {import("./action-fields.js").Offer} */
 const offerOf = (connections, names) => ({
-  blanks: () => blanksFor(names()),
+  blanks: () => variablesFor(names()),
   connections: (service) => connections.filter((one) => one.service === service).map(({ id, name }) => [id, name]),
   async addConnection(service) {
     const made = await addConnection([service]);

@@ -10,13 +10,13 @@ import { icon } from "../lib/icons.js";
 import { coalesce } from "../lib/net.js";
 import { fold, moment, number } from "../lib/text.js";
 import { attempt, button, iconButton, once, toast } from "../lib/ui.js";
-import { call, navigate, unlessPassing, url } from "../shell/session.js";
-import { actionSign, describeAction } from "./actions.js";
+import { call, navigate, unlessTemporary, url } from "../shell/session.js";
+import { actionIcon, describeAction } from "./actions.js";
 import { drafts, keepDraft, newRuleAddress } from "./drafts.js";
 import { fromRecipe, RECIPE_NAMES } from "./recipes.js";
 import { field, t, word } from "./texts.js";
 import { describeTrigger } from "./triggers.js";
-import { goneValues, OF_RULES } from "./variables.js";
+import { deletedValues, OF_RULES } from "./variables.js";
 
 const REFRESH_MS = 15_000;
 /** The server counts up to this. */
@@ -27,7 +27,7 @@ const recipeCard = (name) =>
   h(
     "a",
     { class: "card recipe", href: newRuleAddress({ recipe: name }) },
-    actionSign(fromRecipe(name).actions[0].kind),
+    actionIcon(fromRecipe(name).actions[0].kind),
     h("strong", {}, word("recipe", name)),
     h("small", {}, word("about_recipe", name)),
   );
@@ -160,7 +160,7 @@ export function showList(element, listed, signal) {
           h("a", { class: "rule-name", href: url(`/admin/rules/${id}`) }, rule.name),
           !is_enabled && h("span", "tag", t("is_off")),
           row.is_manual && h("span", "tag", t("by_agents")),
-          goneValues(rule.condition).map((name) => h("span", "tag warm", t("value_gone", { name }))),
+          deletedValues(rule.condition).map((name) => h("span", "tag warm", t("value_gone", { name }))),
           drafts().has(id) && h("span", "tag warm", t("unsaved_changes")),
         ),
         h(
@@ -188,6 +188,6 @@ export function showList(element, listed, signal) {
   const create = button(t("new_rule"), () => navigate(newRuleAddress()), { icon: "plus", look: "primary" });
   element.append(h("div", "bar toolbar", search, h("div", "buttons rule-starts", fromRecipes, create)), list);
   show();
-  const timer = setInterval(() => document.hidden || attempt(() => load().catch(unlessPassing)), REFRESH_MS);
+  const timer = setInterval(() => document.hidden || attempt(() => load().catch(unlessTemporary)), REFRESH_MS);
   signal.addEventListener("abort", () => clearInterval(timer));
 }

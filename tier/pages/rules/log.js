@@ -7,9 +7,9 @@ import { coalesce } from "../lib/net.js";
 import { moment, number } from "../lib/text.js";
 import { attempt, button, iconButton, once, table, toast } from "../lib/ui.js";
 import { nameOf } from "../shell/labels.js";
-import { call, unlessPassing, url } from "../shell/session.js";
-import { actionName, actionSign } from "./actions.js";
-import { linkOf, occasionOf, openRun, stateTag, subjectOf, WAITING_REFRESH_MS } from "./run-details.js";
+import { call, unlessTemporary, url } from "../shell/session.js";
+import { actionIcon, actionName } from "./actions.js";
+import { linkOf, openRun, stateTag, subjectOf, triggerEventOf, WAITING_REFRESH_MS } from "./run-details.js";
 import { sampleText } from "./test-dialog.js";
 import { choices, t } from "./texts.js";
 
@@ -39,8 +39,8 @@ function addressOf(filter, run) {
 const deedLine = (deed) =>
   h(
     "div",
-    "deed-line",
-    actionSign(deed.kind),
+    "action-run-line",
+    actionIcon(deed.kind),
     h("span", {}, deed.connection_name || actionName(deed.kind)),
     linkOf(deed),
     deed.state !== "done" && deed.cause && h("small", deed.state === "failed" ? "bad" : "", causeOf(deed.cause)),
@@ -111,7 +111,11 @@ export async function runs(element, opened, signal) {
     const rule = rules.find(({ id }) => id === filter.rule)?.rule;
     const connection = connections.find(({ id }) => id === filter.connection);
     const scope = [rule?.name, connection?.name].filter(Boolean).join(" · ") || t("of_all_rules");
-    const question = { text: t("retry_all_text", { scope }), verb: t("retry_deed"), action: () => retryFailed(filter) };
+    const question = {
+      text: t("retry_all_text", { scope }),
+      verb: t("retry_action"),
+      action: () => retryFailed(filter),
+    };
     await ask(t("retry_all"), question);
     await load();
   }
@@ -148,7 +152,7 @@ export async function runs(element, opened, signal) {
   /** @param {Api.RuleRun} run */
   const opener = (run) => [
     h("button", { class: "run-opener", "aria-haspopup": "dialog", onclick: once(() => open(run.id)) }, run.name),
-    h("small", {}, occasionOf(run)),
+    h("small", {}, triggerEventOf(run)),
   ];
 
   /** @param {Api.RuleLog} log */
@@ -194,7 +198,7 @@ export async function runs(element, opened, signal) {
       if (signal.aborted) return;
       // The button that has opened a dialog must stay, to get the focus back.
       if (document.hidden || document.querySelector("dialog[open]")) refreshAfter(ms);
-      else attempt(() => load().catch(unlessPassing));
+      else attempt(() => load().catch(unlessTemporary));
     }, ms);
   }
 

@@ -53,7 +53,7 @@ export const requestView = ({ method, address, headers, body }) =>
   );
 
 /** @param {Api.ServiceExchange} exchange */
-export const answerView = ({ status, answer }) =>
+export const responseView = ({ status, answer }) =>
   box(t("answer"), h("strong", {}, status ? t("answered_with", { status }) : t("no_answer_came")), bodyView(answer));
 
 /** @param {{cause: string, detail: string}} fault @param {string} [service] */

@@ -6,9 +6,9 @@ import { coalesce } from "../lib/net.js";
 import { dateTime, fill, moment } from "../lib/text.js";
 import { attempt, button, facts } from "../lib/ui.js";
 import { nameOf } from "../shell/labels.js";
-import { call, unlessPassing, url } from "../shell/session.js";
-import { actionName, actionSign, SERVICES } from "./actions.js";
-import { answerView, causeView, requestView } from "./request-log.js";
+import { call, unlessTemporary, url } from "../shell/session.js";
+import { actionIcon, actionName, SERVICES } from "./actions.js";
+import { causeView, requestView, responseView } from "./request-log.js";
 import { t, word } from "./texts.js";
 
 export const WAITING_REFRESH_MS = 2000;
@@ -26,7 +26,7 @@ export function subjectOf({ conversation, contact, queue_name }) {
 }
 
 /** @param {Api.RuleRun} run */
-export const occasionOf = ({ event, by_name }) =>
+export const triggerEventOf = ({ event, by_name }) =>
   by_name ? t("run_by", { name: by_name }) : word("run_event", event, word("trigger", event));
 
 /** @param {Api.RuleDeed} deed */
@@ -39,13 +39,13 @@ const unfolded = new Map();
 /** Folded once the action is done, so that a failure is in sight. @param {Api.RuleDeed} deed @param {Api.DeedTraffic | undefined} traffic */
 function trafficView({ id, state }, traffic) {
   if (!traffic?.request && !traffic?.exchanges.length) return null;
-  const pairs = traffic.exchanges.map((one) => h("div", "run-exchange", requestView(one.request), answerView(one)));
+  const pairs = traffic.exchanges.map((one) => h("div", "run-request", requestView(one.request), responseView(one)));
   const open = unfolded.get(id) ?? state !== "done";
   /** @param {Event} event */
   const onclick = ({ currentTarget }) =>
     unfolded.set(id, !(/** @type {Element} */ (currentTarget).closest("details")?.open));
   const content = pairs.length ? pairs : traffic.request && requestView(traffic.request);
-  return h("details", { open }, h("summary", { onclick }, t("traffic")), h("div", "run-exchanges", content));
+  return h("details", { open }, h("summary", { onclick }, t("traffic")), h("div", "run-requests", content));
 }
 
 /** @param {Api.RuleDeed} deed @param {Api.OpenedRun} run @param {(deed: Api.RuleDeed) => unknown} retry */
@@ -59,14 +59,14 @@ function deedView(deed, run, retry) {
     h(
       "div",
       "bar",
-      actionSign(kind),
+      actionIcon(kind),
       h("h3", "grow", actionName(kind)),
       h("span", { role: "status" }, stateTag(state)),
-      mayRetry && button(t("retry_deed"), () => retry(deed)),
+      mayRetry && button(t("retry_action"), () => retry(deed)),
     ),
     h(
       "p",
-      "deed-facts",
+      "action-run-details",
       deed.connection_name && h("a", { href: url("/admin/connections") }, deed.connection_name),
       attempts > 0 && h("span", {}, t("tries_count", { count: attempts })),
       state === "waiting" && next_at && h("span", {}, t("next_try", { time: moment(next_at) })),
@@ -87,7 +87,7 @@ function deedView(deed, run, retry) {
 const runView = (run, retry) => [
   facts([
     [t("rule"), run.rule ? h("a", { href: url(`/admin/rules/${run.rule}`) }, run.name) : run.name],
-    [t("trigger"), occasionOf(run)],
+    [t("trigger"), triggerEventOf(run)],
     [t(run.conversation ? "conversation" : "queue"), subjectOf(run)],
     [t("made_at"), dateTime(run.at)],
   ]),
@@ -128,7 +128,7 @@ export async function openRun(id, signal) {
 
   show();
   const element = dialog(run.name, content, "wide rule-run");
-  const poll = () => run.state === "waiting" && attempt(() => refresh().catch(unlessPassing));
+  const poll = () => run.state === "waiting" && attempt(() => refresh().catch(unlessTemporary));
   const timer = setInterval(poll, WAITING_REFRESH_MS);
   signal.addEventListener("abort", () => element.close());
   await new Promise((resolve) => element.addEventListener("close", resolve));

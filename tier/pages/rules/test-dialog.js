@@ -10,7 +10,7 @@ import { moment } from "../lib/text.js";
 import { attempt, explain } from "../lib/ui.js";
 import { named, nameOf } from "../shell/labels.js";
 import { call, directory } from "../shell/session.js";
-import { actionName, actionSign, describeAction, SERVICES } from "./actions.js";
+import { actionIcon, actionName, describeAction, SERVICES } from "./actions.js";
 import { causeView, requestView } from "./request-log.js";
 import { field, t, word } from "./texts.js";
 import { OF_RULES } from "./variables.js";
@@ -38,7 +38,7 @@ const triedAction = (action, tried) =>
     h(
       "div",
       "bar",
-      actionSign(action.kind),
+      actionIcon(action.kind),
       h("h3", "grow", actionName(action.kind)),
       h("small", {}, tried.connection_name),
     ),
@@ -82,7 +82,7 @@ function queueChoice(watched, onchoice) {
 }
 
 /** @param {Api.Rule} rule */
-export async function showTrial(rule) {
+export async function showRuleTest(rule) {
   const { trigger } = rule;
   const about = trigger.kind === "queue" ? "queue" : "conversation";
   const result = h("div", "stack");

@@ -46,7 +46,7 @@ const SORTS = {
 const DIRECTIONS = ["inbound", "outbound", "external"];
 const ENDINGS = ["completed", "abandoned", "closed", "expired", "automatic", "owner_lost", "moved", "refused"];
 /** The picker begins with these. */
-const COMMON_BLANKS = ["contact.name", "contact.email", "link", "transcript", "message", "agent.name"];
+const COMMON_VARIABLES = ["contact.name", "contact.email", "link", "transcript", "message", "agent.name"];
 
 /** @param {string} name */
 const labelOf = (name) => word("name", name, word("row_field", name));
@@ -75,7 +75,7 @@ const VALUES = {
 export const OF_RULES = { sorts: SORTS, labelOf, valuesOf: (name) => VALUES[name]?.() ?? [] };
 
 /** Conditions hold names, which may have been deleted since. @param {string} condition */
-export function goneValues(condition) {
+export function deletedValues(condition) {
   const rows = readRows(condition, OF_RULES)?.rows ?? [];
   const gone = rows.flatMap(({ field, value, values = [value] }) =>
     field in VALUES ? values.filter((one) => one && !VALUES[field]().some(([known]) => known === one)) : [],
@@ -101,7 +101,7 @@ function blankOf(name) {
 }
 
 /** @param {string[]} names @returns {import("../flows/blanks.js").Blank[]} */
-export function blanksFor(names) {
-  const ordered = new Set([...COMMON_BLANKS.filter((name) => names.includes(name)), ...names]);
+export function variablesFor(names) {
+  const ordered = new Set([...COMMON_VARIABLES.filter((name) => names.includes(name)), ...names]);
   return [...ordered].map((name) => ({ label: labelOf(name), detail: blankOf(name), value: blankOf(name) }));
 }

@@ -57,7 +57,7 @@ export const zendeskName = (offer, connection, list) => ({
     }
     const chooser = button(t("choose_name"), choose, { look: "quiet" });
     chooser.ariaLabel = `${t("choose_name")}: ${one.label}`;
-    element.classList.add("has-blanks", "is-name");
+    element.classList.add("has-variables", "is-name");
     input.after(h("div", "aside", chooser));
     // A stored action leaves out an empty name, and the form must compare equal to it.
     return { element, read: () => read() || undefined };

@@ -10,7 +10,7 @@ import { inBrowser } from "../lib/storage.js";
 import { choices, dateTime, language, t } from "../lib/text.js";
 import { button } from "../lib/ui.js";
 import { call, command, desk, directory, socket, url } from "./session.js";
-import { listKeys } from "./shortcuts.js";
+import { listShortcuts } from "./shortcuts.js";
 import { enabledSounds, TUNES } from "./sounds.js";
 
 /** Open conversations would wait for the grace time before others get them. */
@@ -155,7 +155,7 @@ export async function openAccount() {
     h(
       "div",
       "stack",
-      h("div", "tags", button(t("mentions"), instead(listMentions)), button(t("shortcuts"), instead(listKeys))),
+      h("div", "tags", button(t("mentions"), instead(listMentions)), button(t("shortcuts"), instead(listShortcuts))),
       preferences,
       h("h3", {}, t("sessions")),
       sessions,

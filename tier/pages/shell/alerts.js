@@ -3,7 +3,7 @@
 import { coalesce } from "../lib/net.js";
 import { inBrowser } from "../lib/storage.js";
 import { attempt } from "../lib/ui.js";
-import { call, desk, directory, emit, mentions, on, unlessPassing } from "./session.js";
+import { call, desk, directory, emit, mentions, on, unlessTemporary } from "./session.js";
 import { play } from "./sounds.js";
 
 /** The inbox's conversations with news that the agent has not looked at. @type {Set<string>} */
@@ -62,5 +62,5 @@ function noteMentions() {
 
 on(["desk"], noteWork);
 on(["mentions"], noteMentions);
-on(["inbox"], () => directory.agent && !inboxList.isWhole && attempt(() => readInbox().catch(unlessPassing)));
+on(["inbox"], () => directory.agent && !inboxList.isWhole && attempt(() => readInbox().catch(unlessTemporary)));
 if (inBrowser.get("notifies")) attempt(() => import("./notifications.js"));

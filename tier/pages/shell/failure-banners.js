@@ -2,7 +2,7 @@
 
 import { h } from "../lib/dom.js";
 import { addTexts, t, word } from "../lib/text.js";
-import { atExchange } from "./labels.js";
+import { pbxCause } from "./labels.js";
 import { directory, url } from "./session.js";
 
 let hasCauses = false;
@@ -22,7 +22,7 @@ function failingTouchpoints() {
   const count = new Set(directory.notices.map(({ touchpoint }) => touchpoint)).size;
   const name = directory.touchpoints.find(({ id }) => id === first.touchpoint)?.name ?? first.touchpoint;
   const isLine = directory.carriage[first.touchpoint]?.channel === "voice";
-  const cause = word("cause", isLine ? atExchange(first.cause) : first.cause);
+  const cause = word("cause", isLine ? pbxCause(first.cause) : first.cause);
   const text = count > 1 ? t("touchpoints_failing", { count }) : t("touchpoint_failing", { name, cause });
   return h("p", "notice", text, h("a", { href: url("/admin/touchpoints") }, t("touchpoints")));
 }

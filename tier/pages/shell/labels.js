@@ -27,7 +27,7 @@ export function nameOf({ name, unverified_name, visitor }) {
 }
 
 /** An exchange is no provider, and has no sign-in. @template {string} Cause @param {Cause} cause */
-export const atExchange = (cause) => (cause === "credentials" ? "exchange_refuses" : cause);
+export const pbxCause = (cause) => (cause === "credentials" ? "exchange_refuses" : cause);
 
 /** The same for one line: a long name is cut, and its mark is not. @param {Named} contact */
 export function clippedName(contact) {

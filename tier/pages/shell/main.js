@@ -80,10 +80,10 @@ let leaving = new AbortController();
 
 const openAccount = async () => (await import("./account.js")).openAccount();
 const listMentions = async () => (await import("../desk/lists/mentions.js")).listMentions();
-const listKeys = async () => (await import("./shortcuts.js")).listKeys();
+const listShortcuts = async () => (await import("./shortcuts.js")).listShortcuts();
 
 /** The shortcuts that need no control on the screen. @type {Record<string, () => unknown>} */
-const ANYWHERE = { H: listKeys, Q: listMentions, V: () => emit("rule") };
+const ANYWHERE = { H: listShortcuts, Q: listMentions, V: () => emit("rule") };
 
 function showFrame() {
   const count = desk.work.filter((one) => one.unread || one.unread_notes).length + desk.offers.length + arrivals.size;
@@ -129,7 +129,7 @@ function trouble() {
     main.focus();
     claimDesk(true);
   };
-  return h("p", "notice", word("desk", desk.status), button(t("go_on_here"), goOn, { look: "primary" }));
+  return h("p", "notice", word("desk", desk.status), button(t("continue_here"), goOn, { look: "primary" }));
 }
 
 async function route() {
@@ -184,7 +184,7 @@ addEventListener("keydown", (event) => {
   if (event.ctrlKey || event.metaKey || event.repeat || event.defaultPrevented) return;
   if (event.key === "Dead" || document.querySelector("dialog[open]")) return;
   const isTyping = document.activeElement?.matches("input, textarea, select, [contenteditable]");
-  if (event.key === "?" && !isTyping) attempt(listKeys);
+  if (event.key === "?" && !isTyping) attempt(listShortcuts);
   if (!event.altKey) return;
   const key = /^[a-z]$/i.test(event.key) ? event.key.toUpperCase() : event.code.replace("Key", "");
   const control = [...document.querySelectorAll(`[aria-keyshortcuts="Alt+${key}"]`)].find((one) =>

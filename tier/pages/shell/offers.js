@@ -1,6 +1,6 @@
 // Offers ring on every screen, in a corner of their own: they move nothing.
 
-import { callerMarks, numberOf, simulatedMark } from "../desk/lists/call-badges.js";
+import { callerBadges, numberOf, simulatedBadge } from "../desk/lists/call-badges.js";
 import { h, patch } from "../lib/dom.js";
 import { icon } from "../lib/icons.js";
 import { span, t } from "../lib/text.js";
@@ -61,7 +61,7 @@ function card(offer, at, all) {
       h(
         "div",
         "tags",
-        summary && [channel(summary.channel), routeTags(summary), priority(summary.priority), simulatedMark(summary)],
+        summary && [channel(summary.channel), routeTags(summary), priority(summary.priority), simulatedBadge(summary)],
         offer.transfer &&
           h(
             "span",
@@ -71,7 +71,7 @@ function card(offer, at, all) {
               : t("transferred_by", { name: summary?.agent_name || t("role.supervisor") }),
           ),
       ),
-      summary?.call && h("div", "tags caller", numberOf(summary), callerMarks(summary)),
+      summary?.call && h("div", "tags caller", numberOf(summary), callerBadges(summary)),
     ),
     h("p", { class: "clip muted", dir: "auto" }, summary?.preview || summary?.subject),
     !at && all.length > 1 && h("b", { class: "count", title: t("offers") }, `+${all.length - 1}`),

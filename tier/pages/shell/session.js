@@ -50,7 +50,7 @@ export const call = (name, input) => post(url(`/api/${name}`), input ?? {});
 export const command = (method, input) => call(`AgentDesk/${method}`, { ...input, epoch: desk.epoch });
 
 /** For lists that the next signal reads again. @param {unknown} error */
-export function unlessPassing(error) {
+export function unlessTemporary(error) {
   if (!Problem.of(error).passing) throw error;
 }
 

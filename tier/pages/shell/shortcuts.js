@@ -25,7 +25,7 @@ const GROUPS = [
     "conversation",
     [
       ["transfer", "Alt+T"],
-      ["more_acts", "Alt+X"],
+      ["more_actions", "Alt+X"],
       ["run_rule", "Alt+V"],
       ["end", "Alt+W"],
       ["undo", "Alt+Z"],
@@ -83,7 +83,7 @@ const line = ([name, ...keys]) => [
   ),
 ];
 
-export function listKeys() {
+export function listShortcuts() {
   const listed = directory.lines.length ? [...GROUPS, CALLS] : GROUPS;
   const groups = listed.map(([title, acts]) => h("section", {}, h("h3", {}, t(title)), h("dl", {}, acts.map(line))));
   dialog(t("shortcuts"), h("div", { class: "keys", tabindex: 0 }, groups), "wide");

@@ -36,7 +36,7 @@ function show(title, question, more) {
   document.body.prepend(
     h(
       "main",
-      "door",
+      "sign-in-page",
       h("div", "brand", "Centralita"),
       h("div", "card stack", h("h1", {}, title), form(question), more),
     ),
@@ -67,22 +67,22 @@ function askPassword(text = "", known = "") {
       verb: t("sign_in"),
       action: (values) => post("/sign-in/password", values).then(enter),
     },
-    [ssoButton(), button(door("door_forgot"), () => askAddress(typedEmail()), { look: "quiet" })],
+    [ssoButton(), button(door("sign_in_forgot"), () => askAddress(typedEmail()), { look: "quiet" })],
   );
 }
 
 /** @param {string} known the address that was typed */
 function askAddress(known) {
-  if (!pageData.mails) return askPassword(door("door_ask_administrator"), known);
+  if (!pageData.mails) return askPassword(door("sign_in_ask_administrator"), known);
   show(
-    door("door_reset"),
+    door("sign_in_reset"),
     {
-      text: door("door_reset_text"),
+      text: door("sign_in_reset_text"),
       fields: [email],
       values: { email: known },
-      verb: door("door_send_link"),
+      verb: door("sign_in_send_link"),
       action: (values) =>
-        post("/sign-in/forgot", values).then(() => askPassword(door("door_link_sent", values), values.email)),
+        post("/sign-in/forgot", values).then(() => askPassword(door("sign_in_link_sent", values), values.email)),
     },
     button(t("back"), () => askPassword("", known), { look: "quiet" }),
   );
@@ -91,13 +91,13 @@ function askAddress(known) {
 /** @param {{name: string, email: string, is_invited: boolean}} holder */
 function askNewPassword({ name, email: address, is_invited }) {
   show(
-    is_invited ? door("door_welcome", { name }) : door("door_reset"),
+    is_invited ? door("sign_in_welcome", { name }) : door("sign_in_reset"),
     {
-      text: door(is_invited ? "door_welcome_text" : "door_choose_text"),
+      text: door(is_invited ? "sign_in_welcome_text" : "sign_in_choose_text"),
       // The address is there for password managers.
       fields: [email, newPassword(t("new_password"))],
       values: { email: address },
-      verb: door("door_choose"),
+      verb: door("sign_in_choose"),
       async action({ password }) {
         // biome-ignore lint/suspicious/noDocumentCookie: the pages go on in the language of the mail
         document.cookie = `centralita_language=${language}; path=/; max-age=31536000; samesite=lax`;

@@ -1,5 +1,5 @@
 export const staff = {
-  chart_former: "Former period",
+  chart_previous: "Former period",
   chart_total: "Total",
   chart_as_table: "Show as table",
   chart_as_chart: "Show as chart",

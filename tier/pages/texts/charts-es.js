@@ -1,6 +1,6 @@
 /** @type {typeof import("./charts-en.js").staff} */
 export const staff = {
-  chart_former: "Periodo anterior",
+  chart_previous: "Periodo anterior",
   chart_total: "Total",
   chart_as_table: "Ver como tabla",
   chart_as_chart: "Ver como gráfico",

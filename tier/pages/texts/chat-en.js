@@ -23,8 +23,8 @@ export const staff = {
   rating_reply_hint: "Ask for a reply with a number from 1 to 5. Empty for a question in English.",
   rating_thanks: "Thanks for the rating",
   rating_thanks_hint: "Empty for no message.",
-  policy_told: "Text for the customer",
-  policy_told_hint: "Say what to do instead. The customer never sees the reason.",
+  policy_customer_text: "Text for the customer",
+  policy_customer_text_hint: "Say what to do instead. The customer never sees the reason.",
   needs_provider: "It carries no messages until you connect its provider: save, then press “{button}”.",
   carries_nothing: "Carries no messages yet",
 };

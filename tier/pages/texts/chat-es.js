@@ -24,8 +24,8 @@ export const staff = {
   rating_reply_hint: "Pide una respuesta con un número del 1 al 5. Vacío para una pregunta en inglés.",
   rating_thanks: "Agradecimiento por la valoración",
   rating_thanks_hint: "Vacío para no enviar nada.",
-  policy_told: "Texto para el cliente",
-  policy_told_hint: "Indica qué hacer en su lugar. El cliente nunca ve el motivo.",
+  policy_customer_text: "Texto para el cliente",
+  policy_customer_text_hint: "Indica qué hacer en su lugar. El cliente nunca ve el motivo.",
   needs_provider: "No lleva mensajes hasta que conectes su proveedor: guarda y pulsa «{button}».",
   carries_nothing: "Aún no lleva mensajes",
 };

@@ -96,7 +96,7 @@ export const staff = {
   "desk.replaced": "Your desk has moved to another window.",
   "desk.logged_out": "A supervisor has logged your desk out.",
   "desk.agent_deleted": "Your agent was deleted. Ask an administrator.",
-  go_on_here: "Go on here",
+  continue_here: "Go on here",
   offers: "Offers",
   accept: "Accept",
   reject: "Reject",
@@ -144,7 +144,7 @@ export const staff = {
   unread_notes: "Unread notes: {count}",
   new_in_inbox: "New",
   work_elsewhere: "They show in the window that has your desk.",
-  more_acts: "More",
+  more_actions: "More",
   mentions: "Mentions",
 
   // Messages
@@ -257,9 +257,9 @@ export const staff = {
 
   // Mail
   edit_again: "Edit and send again",
-  "way.reply": "Reply",
-  "way.reply_all": "Reply to all",
-  "way.forward": "Forward",
+  "reply_mode.reply": "Reply",
+  "reply_mode.reply_all": "Reply to all",
+  "reply_mode.forward": "Forward",
   original: "Original",
   quoted_text: "Quoted text",
   "author.system": "System",
@@ -355,7 +355,7 @@ export const staff = {
   started: "Started",
   ended: "Ended",
   page: "Page",
-  former_conversation: "Former conversation",
+  previous_conversation: "Former conversation",
 
   // Live view and history
   reason: "Reason",

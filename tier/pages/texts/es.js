@@ -98,7 +98,7 @@ export const staff = {
   "desk.replaced": "Tu puesto ha pasado a otra ventana.",
   "desk.logged_out": "Un supervisor ha desconectado tu puesto.",
   "desk.agent_deleted": "Tu agente se ha eliminado. Consulta a un administrador.",
-  go_on_here: "Seguir aquí",
+  continue_here: "Seguir aquí",
   offers: "Ofertas",
   accept: "Aceptar",
   reject: "Rechazar",
@@ -147,7 +147,7 @@ export const staff = {
   unread_notes: "Notas sin leer: {count}",
   new_in_inbox: "Nueva",
   work_elsewhere: "Se ven en la ventana que tiene tu puesto.",
-  more_acts: "Más",
+  more_actions: "Más",
   mentions: "Menciones",
 
   // Messages
@@ -260,9 +260,9 @@ export const staff = {
 
   // Mail
   edit_again: "Editar y volver a enviar",
-  "way.reply": "Responder",
-  "way.reply_all": "Responder a todos",
-  "way.forward": "Reenviar",
+  "reply_mode.reply": "Responder",
+  "reply_mode.reply_all": "Responder a todos",
+  "reply_mode.forward": "Reenviar",
   original: "Original",
   quoted_text: "Texto citado",
   "author.system": "Sistema",
@@ -358,7 +358,7 @@ export const staff = {
   started: "Inicio",
   ended: "Fin",
   page: "Página",
-  former_conversation: "Conversación anterior",
+  previous_conversation: "Conversación anterior",
 
   // Live view and history
   reason: "Motivo",

@@ -36,7 +36,7 @@ export const staff = {
   import_done: "Imported {name}",
   import_stopped: "The import has stopped",
   import_stopped_hint: "The rows so far are stored, and will not be added twice.",
-  import_go_on: "Go on",
+  import_continue: "Go on",
   import_invite: "Invite the new people",
   import_invite_hint: "No mail was sent yet.",
   import_rows: "Rows",

@@ -37,7 +37,7 @@ export const staff = {
   import_done: "Se ha importado {name}",
   import_stopped: "La importación se ha detenido",
   import_stopped_hint: "Las filas anteriores están guardadas, y no se añadirán dos veces.",
-  import_go_on: "Continuar",
+  import_continue: "Continuar",
   import_invite: "Invitar a las personas nuevas",
   import_invite_hint: "Aún no se ha enviado ningún correo.",
   import_rows: "Filas",

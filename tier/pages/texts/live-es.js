@@ -3,8 +3,8 @@ export const staff = {
   // The screen
   live_filter: "Filtro",
   live_search_hint: "Cliente, agente o palabras",
-  live_wall: "Mural",
-  live_wall_hint: "Esc para salir",
+  live_wallboard: "Mural",
+  live_wallboard_hint: "Esc para salir",
   live_stale: "Estas cifras son de las {time}. Reconectando…",
   live_none_yet: "Aún no han llegado cifras. Reconectando…",
   live_no_routing:
@@ -36,8 +36,8 @@ export const staff = {
   live_busiest: "{channel}, ahora el más activo",
   live_no_offers: "En pausa: no se hacen ofertas",
   live_available_full: "Disponibles: {count}; al completo: {full}",
-  live_no_place_in: "Ninguna en {name}",
-  live_no_place_in_many: "Ninguna en {name} y {count} más",
+  live_no_capacity_in: "Ninguna en {name}",
+  live_no_capacity_in_many: "Ninguna en {name} y {count} más",
   live_with_agent: "{count} de ellas con agente",
   live_longest_of_these: "La mayor espera: {time}",
   live_list_them: "Ver estas conversaciones",
@@ -49,7 +49,7 @@ export const staff = {
   live_flow_remark: "{bots} con un bot, hasta {time}",
   live_flows_total: "{customers}; con bots, {bots}",
   live_failing: "Falla",
-  live_disturbed: "Con incidencias",
+  live_degraded: "Con incidencias",
   live_no_failure: "Sin fallos",
   live_given_up: "Envíos abandonados: {count}",
   live_part_of: "{shown} de {count}",
@@ -57,7 +57,7 @@ export const staff = {
 
   // Queues
   live_service: "Nivel de servicio",
-  live_places: "Plazas libres",
+  live_spare_capacity: "Plazas libres",
   live_unanswered: "Sin responder",
   live_answer_wait: "Velocidad de atención",
   live_period: "Periodo de recibidas, atendidas y medias",

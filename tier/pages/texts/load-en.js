@@ -3,5 +3,5 @@ export const staff = {
   load_full: "Full",
   load_room: "Room for {count}",
   load_has: "has {count}",
-  load_places: "free places: {count}",
+  load_spare_capacity: "free places: {count}",
 };

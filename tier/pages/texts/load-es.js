@@ -3,5 +3,5 @@ export const staff = {
   load_full: "Al completo",
   load_room: "Sitio para {count}",
   load_has: "tiene {count}",
-  load_places: "plazas libres: {count}",
+  load_spare_capacity: "plazas libres: {count}",
 };

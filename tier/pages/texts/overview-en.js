@@ -6,7 +6,7 @@ export const staff = {
   in_progress: "In progress",
   arrived: "Arrived",
   answered: "Answered",
-  mean_handling: "Mean handling",
+  average_handle_time: "Mean handling",
   today: "Today",
   age: "Age",
   lag: "Event lag {ms} ms",

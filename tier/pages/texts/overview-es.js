@@ -6,7 +6,7 @@ export const staff = {
   in_progress: "En curso",
   arrived: "Recibidas",
   answered: "Atendidas",
-  mean_handling: "Gestión media",
+  average_handle_time: "Gestión media",
   today: "Hoy",
   age: "Antigüedad",
   lag: "Retraso de eventos: {ms} ms",

@@ -87,7 +87,7 @@ export const nouns = {
   "app id": "Id de la app",
   "author's name": "Nombre del autor",
   "automatic reply": "Respuesta automática",
-  blank: "Hueco",
+  template_variable: "Hueco",
   "blocked senders": "Remitentes bloqueados",
   bot: "Bot",
   bots: "Bots",

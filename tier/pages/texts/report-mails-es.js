@@ -5,19 +5,18 @@ export const staff = {
   "mail_state.waiting": "En espera",
   "mail_state.unclear": "Puede haberse enviado",
   "mail_state.failed": "No enviado",
-  "mail_obstacle.no_mail_server":
+  "mail_failure.no_mail_server":
     "No hay servidor de correo. Pide al operador que inicie Centralita con --smtp smtps://USUARIO:CONTRASEÑA@SERVIDOR?from=DIRECCIÓN.",
-  "mail_obstacle.mail_server":
-    "El servidor de correo no responde o rechaza el correo. Si sigue así, avisa al operador.",
-  "mail_obstacle.address": "El servidor de correo rechaza esta dirección. Corrígela o quítala.",
-  "mail_obstacle.behind": "Las cifras del periodo aún no están completas. Si sigue así, avisa al operador.",
-  "mail_obstacle.owner":
+  "mail_failure.mail_server": "El servidor de correo no responde o rechaza el correo. Si sigue así, avisa al operador.",
+  "mail_failure.address": "El servidor de correo rechaza esta dirección. Corrígela o quítala.",
+  "mail_failure.behind": "Las cifras del periodo aún no están completas. Si sigue así, avisa al operador.",
+  "mail_failure.owner":
     "Su responsable está desactivado o no tiene acceso a este dominio. Un administrador asume el envío al guardarlo.",
-  "mail_obstacle.report": "El informe no se puede generar con los permisos de su responsable. Ábrelo para ver por qué.",
-  "mail_obstacle.recipient": "Este destinatario está desactivado o ya no puede recibir el correo. Quítalo del envío.",
-  "mail_obstacle.missed": "Centralita no estaba en marcha a esa hora. Abre el informe de este periodo.",
-  "mail_obstacle.interrupted": "Centralita se detuvo mientras enviaba el correo. Si no llegó, envíalo de nuevo.",
-  "mail_obstacle.restored": "Se restauró una copia de seguridad anterior. Si el correo no llegó, envíalo de nuevo.",
+  "mail_failure.report": "El informe no se puede generar con los permisos de su responsable. Ábrelo para ver por qué.",
+  "mail_failure.recipient": "Este destinatario está desactivado o ya no puede recibir el correo. Quítalo del envío.",
+  "mail_failure.missed": "Centralita no estaba en marcha a esa hora. Abre el informe de este periodo.",
+  "mail_failure.interrupted": "Centralita se detuvo mientras enviaba el correo. Si no llegó, envíalo de nuevo.",
+  "mail_failure.restored": "Se restauró una copia de seguridad anterior. Si el correo no llegó, envíalo de nuevo.",
 };
 
 export const refusals = {

@@ -254,7 +254,7 @@ export const rules = {
   next_try: "Next try: {time}",
   unclear_text:
     "It may have arrived: it was sent, but no answer came. It was not repeated, so that nobody gets it twice.",
-  retry_deed: "Retry",
+  retry_action: "Retry",
   send_again: "Send it again",
   send_again_text: "If the first one has arrived, its readers get it twice. Look there first.",
   retry_all: "Retry all failed",

@@ -254,7 +254,7 @@ export const rules = {
   next_try: "Próximo intento: {time}",
   unclear_text:
     "Puede que haya llegado: se envió, pero no hubo respuesta. No se ha repetido, para que nadie lo reciba dos veces.",
-  retry_deed: "Reintentar",
+  retry_action: "Reintentar",
   send_again: "Enviarlo de nuevo",
   send_again_text: "Si el primero llegó, sus lectores lo recibirán dos veces. Compruébalo antes.",
   retry_all: "Reintentar todas las fallidas",

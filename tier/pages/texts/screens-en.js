@@ -12,11 +12,11 @@ export const staff = {
   edit_tags: "Edit tags",
 
   // Live
-  close_told: "Text for the customer",
-  close_told_hint: "Optional, such as when to write again. The routing record keeps it too.",
+  close_customer_text: "Text for the customer",
+  close_customer_text_hint: "Optional, such as when to write again. The routing record keeps it too.",
   note_mentions_hint: "The customer does not see it. @ mentions a colleague.",
   select_one: "Select {name}",
-  selection_acts: "Selected conversations",
+  selection_actions: "Selected conversations",
   close_selected: "Close the selected ({count})",
   not_routed_yet: "It is still arriving or in a flow. Wait, or hand it to a person first.",
   priority_range: "From 0 to 255. A higher one is served first. Only a conversation that still waits takes it.",

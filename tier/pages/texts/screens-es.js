@@ -13,11 +13,12 @@ export const staff = {
   edit_tags: "Editar etiquetas",
 
   // Live
-  close_told: "Texto para el cliente",
-  close_told_hint: "Opcional; por ejemplo, cuándo volver a escribir. También queda en el registro de enrutamiento.",
+  close_customer_text: "Texto para el cliente",
+  close_customer_text_hint:
+    "Opcional; por ejemplo, cuándo volver a escribir. También queda en el registro de enrutamiento.",
   note_mentions_hint: "El cliente no la ve. @ menciona a un compañero.",
   select_one: "Seleccionar {name}",
-  selection_acts: "Conversaciones seleccionadas",
+  selection_actions: "Conversaciones seleccionadas",
   close_selected: "Cerrar las seleccionadas ({count})",
   not_routed_yet: "Aún está llegando o en un flujo. Espera, o pásala antes a una persona.",
   priority_range: "De 0 a 255. La más alta se atiende antes. Solo se aplica a una conversación que aún espera.",

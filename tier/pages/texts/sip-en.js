@@ -113,8 +113,8 @@ export const staff = {
     "Set the calls a second and the concurrent calls under “Settings” to your carrier’s limits, or ask it for higher ones.",
   "remedy.sip.encryption":
     "Check the transport, the port and the server’s certificate. The trunk must allow unencrypted sound, because SRTP is not supported.",
-  "exchange.register": "Registration",
-  "exchange.ring": "Agent’s phone",
+  "request_kind.register": "Registration",
+  "request_kind.ring": "Agent’s phone",
   calls_settings: "Calls",
   connect_time: "Time to connect",
   connect_time_hint:

@@ -114,8 +114,8 @@ export const staff = {
     "Pon en «Ajustes» las llamadas por segundo y las simultáneas que permite tu operador, o pídele límites más altos.",
   "remedy.sip.encryption":
     "Revisa el transporte, el puerto y el certificado del servidor. El troncal debe permitir sonido sin cifrar, porque no se admite SRTP.",
-  "exchange.register": "Registro",
-  "exchange.ring": "Teléfono del agente",
+  "request_kind.register": "Registro",
+  "request_kind.ring": "Teléfono del agente",
   calls_settings: "Llamadas",
   connect_time: "Tiempo para conectar",
   connect_time_hint:

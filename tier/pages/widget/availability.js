@@ -1,9 +1,9 @@
 // The parts of the chat that follow the visitor's standing. It is asked for while the chat is in view.
 
 import { coalesce } from "../lib/net.js";
-import { addressForm } from "./email-form.js";
+import { emailForm } from "./email-form.js";
 import { host } from "./host.js";
-import { standingLines } from "./queue-status.js";
+import { queueStatusLines } from "./queue-status.js";
 import { ratingForm } from "./rating.js";
 import { call } from "./session.js";
 
@@ -13,10 +13,10 @@ const SECOND_LOOK_MS = 3000;
 /** The time that a conversation usually needs from its flow into a queue. */
 const QUEUEING_MS = 500;
 
-export function prospects() {
-  const lines = standingLines();
+export function availability() {
+  const lines = queueStatusLines();
   const rating = ratingForm((given) => call("rate", given));
-  const address = addressForm(async (email) => {
+  const address = emailForm(async (email) => {
     await call("context", { form: { email } });
     return !(await call("standing")).asks_address;
   });

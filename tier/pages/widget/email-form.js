@@ -5,7 +5,7 @@ import { emailInput } from "../lib/email-input.js";
 import { text } from "./host.js";
 
 /** @param {(address: string) => Promise<boolean>} save false for an address that the server cannot use */
-export function addressForm(save) {
+export function emailForm(save) {
   const input = emailInput({ required: true, maxlength: 254, autocomplete: "email", dir: "ltr" }, text("bad_email"));
   const outcome = h("p", { "aria-live": "polite", tabindex: -1 });
   const offer = h("button", { class: "quiet", hidden: true, onclick: unfold }, text("mail_offer"));

@@ -3,7 +3,7 @@
 import { h } from "../lib/dom.js";
 import { Problem, post, sleep } from "../lib/net.js";
 import { inTab } from "../lib/storage.js";
-import { base, host, tellHost, text } from "./host.js";
+import { base, host, notifyHost, text } from "./host.js";
 import { session } from "./session.js";
 import { forgetVisitor, visitor } from "./visitor.js";
 
@@ -42,7 +42,7 @@ export async function forgetIfEnded() {
   // The site keeps its order for the next attempt.
   if (chat instanceof Problem && chat.passing) return;
   if (chat.has_thread && !chat.is_open) await forget();
-  else tellHost({ type: "kept" });
+  else notifyHost({ type: "kept" });
 }
 
 /** The visitor's button, and the question that it opens. */

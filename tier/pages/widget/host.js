@@ -50,13 +50,13 @@ if (hasLoader) {
 }
 
 /** @param {object} message */
-export const tellHost = (message) => origin && parent.postMessage(message, origin);
+export const notifyHost = (message) => origin && parent.postMessage(message, origin);
 
 // Private windows deny a frame its storage; the site then keeps draft and outbox.
 for (const [key, value] of JSON.parse(host.saved || "[]")) inTab.unsaved.set(key, value);
 inTab.onunsaved = () => {
   const filled = [...inTab.unsaved].filter(([, value]) => value);
-  tellHost({ type: "save", saved: filled.length ? JSON.stringify(filled) : "" });
+  notifyHost({ type: "save", saved: filled.length ? JSON.stringify(filled) : "" });
 };
 
 /** The page's value, or else the administrator's. @param {string} name @returns {string} */

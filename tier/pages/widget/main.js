@@ -7,15 +7,15 @@ import { outbox } from "../lib/messages/outbox.js";
 import { Thread } from "../lib/messages/thread.js";
 import { coalesce, connect, Problem } from "../lib/net.js";
 import { inTab } from "../lib/storage.js";
-import { prospects } from "./availability.js";
+import { availability } from "./availability.js";
 import { dropUnsent, forget, forgetControls, forgetIfEnded, isForgetting } from "./forget.js";
-import { base, context, hasLoader, host, tellHost, text } from "./host.js";
+import { base, context, hasLoader, host, notifyHost, text } from "./host.js";
 import { refusalOf, SIDE, withRemoval } from "./message-labels.js";
-import { questionnaire } from "./pre-chat-form.js";
+import { preChatForm } from "./pre-chat-form.js";
 import { call, renew, session, upload } from "./session.js";
-import { applyLook, greeting, showButton } from "./theme.js";
+import { applyTheme, greeting, showButton } from "./theme.js";
 import { downloadTranscript } from "./transcript.js";
-import { chime, prepareChime, typingSigns } from "./typing-and-sound.js";
+import { chime, prepareChime, typingIndicator } from "./typing-and-sound.js";
 import { isOutdated, onForgotten, rememberVisitor } from "./visitor.js";
 
 const state = { thread: "", open: false, isLost: false, read: 0, delivered: 0, identity: host.identity, context: "" };
@@ -35,13 +35,13 @@ const thread = new Thread({
   label: text("messages"),
   fileUrl: async (number, position) => URL.createObjectURL(await call("file", { number, position })),
 });
-const questions = questionnaire();
+const questions = preChatForm();
 const choices = h("div", { class: "choices", "aria-live": "polite" });
-const outlook = prospects();
-const typing = typingSigns(() => socket?.send({ type: "typing" }));
+const outlook = availability();
+const typing = typingIndicator(() => socket?.send({ type: "typing" }));
 const forgetting = forgetControls();
 const status = h("p", { class: "notice", role: "status" });
-const minimise = () => tellHost({ type: "close" });
+const minimise = () => notifyHost({ type: "close" });
 const end = h(
   "button",
   {
@@ -226,7 +226,7 @@ onForgotten(() => {
 document.addEventListener("visibilitychange", follow);
 addEventListener("keydown", (event) => event.key === "Escape" && !event.isComposing && minimise());
 
-applyLook();
+applyTheme();
 box.element.hidden = questions.element.hidden = true;
 thread.intro.append(greeting());
 thread.tail.after(typing.element, choices, outlook.rating, questions.element);

@@ -28,7 +28,7 @@ function isInToken(name) {
   return typeof claim === "string" && PERSONAL.get(name)?.isGiven(claim);
 }
 
-export function questionnaire() {
+export function preChatForm() {
   /** @type {import("./options.js").Question[]} */
   const all = host.options.form ?? pageData.form;
   const questions = all.filter(({ name }) => !isInToken(name));

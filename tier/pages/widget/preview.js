@@ -3,10 +3,10 @@
 import { h, pageData } from "../lib/dom.js";
 import { composer, PLAIN_RULES } from "../lib/messages/composer.js";
 import { text } from "./host.js";
-import { questionnaire } from "./pre-chat-form.js";
-import { standingLines } from "./queue-status.js";
+import { preChatForm } from "./pre-chat-form.js";
+import { queueStatusLines } from "./queue-status.js";
 import { ratingForm } from "./rating.js";
-import { applyLook, greeting } from "./theme.js";
+import { applyTheme, greeting } from "./theme.js";
 
 /**
  * @typedef {object} Preview
@@ -22,7 +22,7 @@ const asked = () => h("div", "message own", h("div", { class: "bubble", dir: "au
 
 /** @param {Preview} preview @returns {Child} */
 function scene({ scene, rating }) {
-  if (scene === "start") return questionnaire().element;
+  if (scene === "start") return preChatForm().element;
   if (scene === "waiting") return asked();
   const stars = ratingForm(async () => {});
   stars.show(true);
@@ -33,8 +33,8 @@ function scene({ scene, rating }) {
 /** @param {Preview} preview */
 function show(preview) {
   Object.assign(pageData, { options: preview.options, form: preview.form });
-  applyLook();
-  const lines = standingLines();
+  applyTheme();
+  const lines = queueStatusLines();
   const waits = preview.scene === "waiting" && preview.shows_wait;
   const place = waits ? { position: 3, wait_s: preview.shows_wait === "time" ? 240 : null } : null;
   lines.show({ hours: { state: "open" }, place });

@@ -29,7 +29,7 @@ function say(element, words) {
   if (element.textContent !== words) element.textContent = words;
 }
 
-export function standingLines() {
+export function queueStatusLines() {
   const hoursLine = h("p", { class: "hours", "aria-live": "polite" });
   const placeLine = h("p", { class: "place", "aria-live": "polite" });
   return {

@@ -1,7 +1,7 @@
 // The company's colours and font.
 
 import { h } from "../lib/dom.js";
-import { host, isOn, option, tellHost, text } from "./host.js";
+import { host, isOn, notifyHost, option, text } from "./host.js";
 
 const root = document.documentElement;
 
@@ -21,7 +21,7 @@ function colors() {
   return { color, textColor: option("text_color") || legibleOn(color) };
 }
 
-export function applyLook() {
+export function applyTheme() {
   const { color, textColor } = colors();
   root.style.setProperty("--accent", color);
   root.style.setProperty("--on-accent", textColor);
@@ -39,7 +39,7 @@ export function showButton(unread) {
   const title = text("title");
   const titlePrefix = unread && isOn("tab_title") ? `(${unread}) ${text("new_message")} · ` : "";
   document.title = titlePrefix + title;
-  tellHost({
+  notifyHost({
     type: "button",
     ...colors(),
     unread,

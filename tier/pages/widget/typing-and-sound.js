@@ -12,7 +12,7 @@ const NOTE_S = 0.12;
 const LATE_MS = 2000;
 
 /** @param {() => unknown} tell sends the visitor's own sign */
-export function typingSigns(tell) {
+export function typingIndicator(tell) {
   const dots = h("span", { class: "bubble", "aria-hidden": true }, h("i"), h("i"), h("i"));
   const element = h("div", { class: "message typing", hidden: true }, dots, h("span", "unseen", text("typing")));
   let timer = 0;

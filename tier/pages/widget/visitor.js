@@ -2,7 +2,7 @@
 
 import { randomId } from "../lib/net.js";
 import { inBrowser } from "../lib/storage.js";
-import { base, host, tellHost } from "./host.js";
+import { base, host, notifyHost } from "./host.js";
 
 const VISITOR_S = 90 * 86_400;
 const KEY = `visitor.${base}`;
@@ -28,7 +28,7 @@ let wasStored = false;
 
 /** @param {string} secret @param {number} seconds */
 function store(secret, seconds) {
-  tellHost({ type: "visitor", visitor: secret, seconds });
+  notifyHost({ type: "visitor", visitor: secret, seconds });
   // biome-ignore lint/suspicious/noDocumentCookie: not all browsers have the Cookie Store API
   document.cookie = `centralita_visitor=${secret}; path=${base}; max-age=${seconds}; samesite=none; secure; partitioned`;
   inBrowser.set(KEY, secret);
@@ -57,7 +57,7 @@ export function onForgotten(listener) {
   otherFrames?.addEventListener("message", ({ data }) => {
     if (data !== visitor) return;
     // A sleeping tab hears it late: the stores may hold the next person's secret by then.
-    tellHost({ type: "forgotten", visitor });
+    notifyHost({ type: "forgotten", visitor });
     listener();
   });
 }

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { readFileSync, renameSync } from "node:fs";
 import { after, describe, it } from "node:test";
-import { closedCluster } from "../harness/auth/secured-cluster.js";
+import { securedCluster } from "../harness/auth/secured-cluster.js";
 import { company, setUp, socket, user } from "../harness/company.js";
 import { cleanUp, needsPostgres, postgres, succeed, until } from "../harness/processes.js";
 
@@ -39,7 +39,7 @@ describe("keys change under load", () => {
       `the master key, ${shared ? "with two instances on PostgreSQL" : "on SQLite"}`,
       shared ? needsPostgres : {},
       async () => {
-        const cluster = await closedCluster({ store: shared ? ["--store", (await postgres()).url] : [] });
+        const cluster = await securedCluster({ store: shared ? ["--store", (await postgres()).url] : [] });
         const { operate, file } = cluster;
         const first = await cluster.tier();
         const account = await setUp(first.web, await cluster.link());
@@ -78,7 +78,7 @@ describe("keys change under load", () => {
     );
 
   it("the signing key, unnoticed by a desk", async () => {
-    const cluster = await closedCluster();
+    const cluster = await securedCluster();
     const [{ file }, tier] = [cluster, await cluster.tier()];
     const firm = await company(await setUp(tier.web, await cluster.link()));
     const [ana, app, states] = [await firm.agent("Ana"), await firm.app({}, firm.offered), []];

@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { get } from "node:https";
 import { after, afterEach, before, describe, it } from "node:test";
-import { closedCluster } from "../harness/auth/secured-cluster.js";
+import { securedCluster } from "../harness/auth/secured-cluster.js";
 import { closePages, fill, needsBrowser, newPage, press, see } from "../harness/browser/chromium.js";
 import { company, meet, PASSWORD, relay, setUp } from "../harness/company.js";
 import { cleanUp, freeAddress, until } from "../harness/processes.js";
@@ -11,7 +11,7 @@ import { cleanUp, freeAddress, until } from "../harness/processes.js";
 describe("TLS", () => {
   let cluster;
   before(async () => {
-    cluster = await closedCluster();
+    cluster = await securedCluster();
   });
   afterEach(closePages);
   after(cleanUp);
@@ -65,7 +65,7 @@ describe("TLS", () => {
   });
 
   it("a closed node serves the pages itself", needsBrowser, async () => {
-    const cluster = await closedCluster({ args: ["--web", await freeAddress()] });
+    const cluster = await securedCluster({ args: ["--web", await freeAddress()] });
     assert.match(cluster.node.web, /^https:/);
     const page = await newPage({ ignoreHTTPSErrors: true });
     await page.goto(`${cluster.node.web}/sign-in${new URL(await cluster.link()).hash}`);

@@ -31,7 +31,7 @@ it("each audited call has its sentence", () => {
   const actions = [...table.matchAll(/^\| `(?:GET|POST) \/api\/(\S+)` \|.* yes \|$/gm)].map(([, action]) => action);
   assert.ok(actions.length > 50);
   assert.deepEqual(
-    actions.filter((action) => !sentences[`act.${action}`]),
+    actions.filter((action) => !sentences[`audit_action.${action}`]),
     [],
   );
 });

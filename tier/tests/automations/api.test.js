@@ -108,14 +108,20 @@ describe("the calls about rules", () => {
     const { id: saved } = await call("rules/save", { rule, is_enabled: true });
     const { id } = await call("conversations/run-rule", { conversation, rule: saved });
     const [run] = await settledRuns(firm);
-    for (const [at, standIn] of [desk, team].entries()) {
-      const [{ method, address, headers, body }, sent] = [trial.actions[at].request, standIn.writes().at(-1)];
+    for (const [at, mockMessagingProvider] of [desk, team].entries()) {
+      const [{ method, address, headers, body }, sent] = [
+        trial.actions[at].request,
+        mockMessagingProvider.writes().at(-1),
+      ];
       // A trial asks Zendesk nothing, so it lacks the ids of the users there.
       const withoutUsers = sent.text.replace(/,"(requester|submitter|author)_id":\d+/g, "");
       // A ticket's request carries its idempotency key, which a trial makes up.
       const madeUp = JSON.parse(body).ticket?.metadata.centralita_deed;
       const real = (text) => (madeUp ? text.replace(madeUp, sent.headers["idempotency-key"]) : text);
-      assert.deepEqual([method, address, real(body)], [sent.method, standIn.url + sent.url, withoutUsers]);
+      assert.deepEqual(
+        [method, address, real(body)],
+        [sent.method, mockMessagingProvider.url + sent.url, withoutUsers],
+      );
       for (const [name, value] of Object.entries(headers).filter(([, value]) => !value.includes("…")))
         assert.equal(real(value), sent.headers[name.toLowerCase()], name);
     }

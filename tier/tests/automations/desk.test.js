@@ -29,8 +29,8 @@ import { sharedAccount } from "../harness/shared-account.js";
 const HOSTILE = `<img src=x onerror="throw 1"> {name}`;
 const ALWAYS = { times: Infinity, when: () => true };
 
-const showRecords = (firm, standIn, name, settings) =>
-  connect(firm, standIn, { name, shows_records: true, ...settings });
+const showRecords = (firm, mockMessagingProvider, name, settings) =>
+  connect(firm, mockMessagingProvider, { name, shows_records: true, ...settings });
 const card = (page) => page.getByRole("region", { name: "Contact", exact: true });
 const section = (page, name) => card(page).getByRole("region", { name });
 const toast = (page) => page.locator(".toast");

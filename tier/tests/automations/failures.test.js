@@ -18,7 +18,7 @@ import { slack } from "../harness/automations/slack.js";
 import { receiver } from "../harness/automations/webhook-receiver.js";
 import { zendesk } from "../harness/automations/zendesk.js";
 import { setUp } from "../harness/company.js";
-import { postbox } from "../harness/mail/smtp-sink.js";
+import { smtpSink } from "../harness/mail/smtp-sink.js";
 import { eachOf } from "../harness/people.js";
 import { cleanUp, serve, until } from "../harness/processes.js";
 
@@ -31,7 +31,7 @@ const ACTIONS = {
 
 let account, mails;
 before(async () => {
-  const smtp = await postbox();
+  const smtp = await smtpSink();
   const server = await serve({ args: [...LOOPBACK, "--smtp", smtp.url] });
   [account, mails] = [await setUp(server.web, await server.link()), smtp.mails];
 });

@@ -6,7 +6,7 @@ import { connect, LOOPBACK } from "../harness/automations/rules.js";
 import { zendesk } from "../harness/automations/zendesk.js";
 import { assertAccessible, needsBrowser, press, see } from "../harness/browser/chromium.js";
 import { company } from "../harness/company.js";
-import { assign, chatter, endedRun, flowOf, publish, say, step, way } from "../harness/flows.js";
+import { assign, chatVisitor, endedRun, flowOf, pathOf, publish, say, step } from "../harness/flows.js";
 import { until } from "../harness/processes.js";
 import { sharedAccount } from "../harness/shared-account.js";
 
@@ -39,7 +39,7 @@ describe("actions in flows", () => {
 
   it("a flow makes a ticket and tells its number; its tag and priority reach the agent", async () => {
     const { firm, crm } = await firmWithZendesk();
-    const visitor = await chatter(await firm.chat({ flow: await publish(firm, ticketFlow(crm.name)) }));
+    const visitor = await chatVisitor(await firm.chat({ flow: await publish(firm, ticketFlow(crm.name)) }));
     const answer = await visitor.ask("my {link} parcel");
     const [ticket] = crm.tickets;
     assert.deepEqual([answer, ticket.subject], [`Your ticket is ${ticket.id}`, "About my {link} parcel"]);
@@ -53,9 +53,9 @@ describe("actions in flows", () => {
   it("a refused ticket takes the exit error", async () => {
     const { firm, crm } = await firmWithZendesk();
     const flow = await publish(firm, ticketFlow(crm.name, { status: "{message}" }));
-    const visitor = await chatter(await firm.chat({ flow }));
+    const visitor = await chatVisitor(await firm.chat({ flow }));
     assert.equal(await visitor.ask("nonsense"), "There is no ticket");
-    assert.equal(way(await endedRun(firm, await visitor.conversation())), "ticket>error sorry>next agent");
+    assert.equal(pathOf(await endedRun(firm, await visitor.conversation())), "ticket>error sorry>next agent");
     assert.deepEqual(crm.tickets, []);
   });
 

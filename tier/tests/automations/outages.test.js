@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { after, it } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
-import { drawer } from "../harness/automations/mock-service.js";
+import { seededRandom } from "../harness/automations/mock-service.js";
 import { action, connect, LOOPBACK, saveRule } from "../harness/automations/rules.js";
 import { EXTERNAL_ID, salesforce } from "../harness/automations/salesforce.js";
 import { slack } from "../harness/automations/slack.js";
@@ -140,7 +140,7 @@ it(`${CONVERSATIONS} conversations have one ticket and one case each, in order, 
   const overHttp = [services.ticket, services.case, services.slack];
   for (const [at, [kind, service]] of Object.entries(services).entries()) {
     await connect(firm, service);
-    service.fault = drawer(SEED + at, CHANCES[kind]);
+    service.fault = seededRandom(SEED + at, CHANCES[kind]);
   }
   await saveRules(firm, services);
   const visit = await customers(firm);

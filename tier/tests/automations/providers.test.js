@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 import { describe, it } from "node:test";
 import { Answer } from "../harness/automations/mock-service.js";
-import { objectionsTo } from "../harness/automations/request-validation.js";
+import { validationErrors } from "../harness/automations/request-validation.js";
 import {
   action,
   companyWithApp,
@@ -19,7 +19,7 @@ import { receiver } from "../harness/automations/webhook-receiver.js";
 import { zendesk } from "../harness/automations/zendesk.js";
 import { assertAccessible, needsBrowser, press, see } from "../harness/browser/chromium.js";
 import { company, user } from "../harness/company.js";
-import { chatter, flowOf, publish, step } from "../harness/flows.js";
+import { chatVisitor, flowOf, publish, step } from "../harness/flows.js";
 import { mailSignIn } from "../harness/mail/oauth.js";
 import { ANA, MODERN, mailServer, needsMail } from "../harness/mail/servers.js";
 import { newNumber } from "../harness/messaging/mock-provider.js";
@@ -31,9 +31,9 @@ const comments = (ticket) => ticket.comments.map(({ body }) => body);
 const isTokenRequest = ({ path }) => path.includes("oauth");
 
 /** A company with a connection and a conversation. `act` runs one action of this kind, and gives its outcome. */
-async function office(kind, standIn, message = "My bell is mute") {
+async function office(kind, mockMessagingProvider, message = "My bell is mute") {
   const firm = await companyWithApp(account);
-  const service = await connect(firm, standIn);
+  const service = await connect(firm, mockMessagingProvider);
   const conversation = await firm.talk(message, { customer: { name: "Carla", email: `${randomUUID()}@shop.test` } });
   const act = async (settings, about = conversation) =>
     outcomes(await firm.run(about, action(kind, service, settings)))[0];
@@ -157,7 +157,7 @@ describe("a Zendesk ticket", { concurrency: 3 }, () => {
     const ticket = { kind: "ticket", connection: service.name, group: "{message}" };
     const file = step("file", "action", { action: ticket, wait_s: 600 }, { next: "end", error: "end" });
     const flow = await publish(firm, flowOf([file, step("end", "close", { text: "Bye" })]));
-    await (await chatter(await firm.chat({ flow }))).ask("billing");
+    await (await chatVisitor(await firm.chat({ flow }))).ask("billing");
     assert.equal(service.tickets[0]?.group_id, ids.billing);
   });
 });
@@ -316,6 +316,6 @@ it("other people's libraries accept our requests, and object to damaged ones", a
     changed(bot.requests[0], { text: "Hi" }),
     { ...own.requests[0], text: "scope=events" },
   ];
-  const [ofSent, ofDamaged] = await Promise.all([sent, damaged].map(objectionsTo));
+  const [ofSent, ofDamaged] = await Promise.all([sent, damaged].map(validationErrors));
   assert.deepEqual([ofSent, ofDamaged.length], [[], damaged.length]);
 });

@@ -330,8 +330,8 @@ it("an erased contact is in no job, log or link, and neither a waiting deed nor 
   await firm.admin.call("contacts/erase", { id: root });
   assert.deepEqual(tablesWith(id, root), []);
   const standIns = [tickets, cases, chat, hook];
-  for (const standIn of standIns) standIn.requests.length = 0;
-  for (const standIn of standIns) standIn.heal();
+  for (const mockMessagingProvider of standIns) mockMessagingProvider.requests.length = 0;
+  for (const mockMessagingProvider of standIns) mockMessagingProvider.heal();
 
   const other = await visit("Diego");
   assert.deepEqual(

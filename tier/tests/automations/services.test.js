@@ -22,9 +22,9 @@ import { sharedAccount } from "../harness/shared-account.js";
 const account = sharedAccount({ args: LOOPBACK });
 
 /** A company with a connection and a conversation. `act` runs one action of this kind, and gives its outcome. */
-async function office(kind, standIn, options) {
+async function office(kind, mockMessagingProvider, options) {
   const firm = await companyWithApp(account);
-  const service = await connect(firm, standIn, options);
+  const service = await connect(firm, mockMessagingProvider, options);
   const email = `carla.${firm.domain}@shop.test`.replaceAll("_", "");
   const conversation = await firm.talk("My bell is mute", { customer: { name: "Carla", email } });
   const begin = (settings) => firm.begin(conversation, action(kind, service, settings));
@@ -210,8 +210,10 @@ describe("Slack", { concurrency: 3 }, () => {
   });
 
   it("takes posts by a webhook, whose errors are plain words and whose address is never shown", async () => {
-    const standIn = await slack();
-    const { firm, service, begin, act } = await office("slack", standIn, { form: standIn.webhookConnection });
+    const mockMessagingProvider = await slack();
+    const { firm, service, begin, act } = await office("slack", mockMessagingProvider, {
+      form: mockMessagingProvider.webhookConnection,
+    });
     assert.deepEqual([await act({ text: "Hi {contact.name}" }), service.posts[0].text], ["done", "Hi Carla"]);
     service.hookChannel = "old";
     const run = await firm.settled(await begin({ text: "Hi" }));

@@ -3,7 +3,7 @@
 
 import { setTimeout as sleep } from "node:timers/promises";
 import { hangingAccount, workingAccount } from "../harness/account-isolation.js";
-import { closedCluster } from "../harness/auth/secured-cluster.js";
+import { securedCluster } from "../harness/auth/secured-cluster.js";
 import { setUp } from "../harness/company.js";
 import { LOOPBACK } from "../harness/messaging/mock-provider.js";
 import { cleanUp } from "../harness/processes.js";
@@ -28,7 +28,7 @@ async function medians(tasks, rounds) {
 }
 
 try {
-  const cluster = await closedCluster();
+  const cluster = await securedCluster();
   const { web } = await cluster.tier(LOOPBACK);
   const tasks = await workingAccount(await setUp(web, await cluster.link()));
   // A cold instance is slow, which would flatter the ratio.

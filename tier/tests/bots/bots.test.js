@@ -8,7 +8,7 @@ import { Webhook } from "standardwebhooks";
 import { ANSWERS, botServer, chatWith, newBot } from "../harness/bots/bots.js";
 import { assertAccessible, fill, needsBrowser, press, see, submit } from "../harness/browser/chromium.js";
 import { company, request } from "../harness/company.js";
-import { chatter, endedRun, way } from "../harness/flows.js";
+import { chatVisitor, endedRun, pathOf } from "../harness/flows.js";
 import { LOOPBACK } from "../harness/messaging/mock-provider.js";
 import { folder, freeAddress, python, ROOT, run, until } from "../harness/processes.js";
 import { sharedAccount } from "../harness/shared-account.js";
@@ -20,7 +20,7 @@ const toolCall = (name, json) =>
   completion({ content: null, tool_calls: [{ id: "1", type: "function", function: { name, arguments: json } }] });
 const refusal = (status, code, headers) => ({ status, headers, body: { error: { code, message: "sk-secret" } } });
 
-const wayOf = async (firm, visitor) => way(await endedRun(firm, await visitor.conversation()));
+const wayOf = async (firm, visitor) => pathOf(await endedRun(firm, await visitor.conversation()));
 const queueOf = async (firm, visitor) => {
   const id = await visitor.conversation();
   return until(async () => (await firm.live()).find((one) => one.id === id)?.queue);
@@ -30,7 +30,7 @@ describe("the built-in bot", () => {
   it("answers, offers choices when unsure, and ends as solved", async () => {
     const firm = await company(account);
     const bot = await newBot(firm, {}, { answers: ANSWERS });
-    const visitor = await chatter(await chatWith(firm, bot));
+    const visitor = await chatVisitor(await chatWith(firm, bot));
     assert.equal(await visitor.ask("What are your opening times?"), "Is your question about “Hours”?");
     assert.equal(await visitor.ask("Yes"), "From 9 to 19.");
     await visitor.write("It does not fit!");
@@ -47,7 +47,7 @@ describe("the built-in bot", () => {
     const firm = await company(account);
     const { id, ...bot } = await newBot(firm, { confirmation: "when_unsure" }, { answers: ANSWERS });
     const [chat, unanswered] = [await chatWith(firm, bot), () => firm.admin.call("bots/unanswered", { id })];
-    const [eva, ben] = [await chatter(chat), await chatter(chat)];
+    const [eva, ben] = [await chatVisitor(chat), await chatVisitor(chat)];
     assert.equal(await eva.ask("Eva here, my chain squeaks"), "I am passing you to a person.");
     assert.equal(await wayOf(firm, eva), "bot>hand_over person");
     await ben.ask("Gift vouchers?");
@@ -59,7 +59,7 @@ describe("the built-in bot", () => {
       await assert.rejects(other.admin.call(`bots/${call}`, { id, ...chain }), { status: 404 }, call);
 
     await firm.admin.call("bots/settle", { id, ...chain, answer: "Repairs", example: "my chain squeaks" });
-    assert.equal(await (await chatter(chat)).ask("The chain is squeaking"), "Bring it in.");
+    assert.equal(await (await chatVisitor(chat)).ask("The chain is squeaking"), "Bring it in.");
     assert.deepEqual(await unanswered(), [vouchers]);
 
     const conversation = await ben.conversation();
@@ -139,11 +139,11 @@ describe("a bot behind an address", () => {
     const server = await botServer(() => replies.shift());
     const settings = { kind: "openai", address: `${server.url}/v1`, model: "m", instructions: "Be kind." };
     const bot = await newBot(firm, { ...settings, queues: ["Billing"] }, { answers: ANSWERS, key: " sk-secret\n" });
-    const visitor = await chatter(await chatWith(firm, bot));
+    const visitor = await chatVisitor(await chatWith(firm, bot));
     assert.equal(await visitor.ask("When do you open?"), "At nine.");
     assert.equal(await visitor.ask("My bill is wrong"), "I am passing you to a person.");
     const { variables, ...ended } = await endedRun(firm, await visitor.conversation());
-    assert.equal(way(ended), "bot>hand_over person");
+    assert.equal(pathOf(ended), "bot>hand_over person");
     assert.equal(variables.bot_queue, "Billing");
 
     const { path, headers, json } = server.requests[2];
@@ -184,7 +184,7 @@ describe("a bot behind an address", () => {
     const program = python(source, [address.split(":")[1]], { SECRET: bot.secret });
     await program.printed(/listening/);
     const chat = await chatWith(firm, bot);
-    const [patient, hasty, other] = [await chatter(chat), await chatter(chat), await chatter(chat)];
+    const [patient, hasty, other] = [await chatVisitor(chat), await chatVisitor(chat), await chatVisitor(chat)];
     for (const visitor of [patient, hasty, other]) assert.equal(await visitor.ask("Hello"), "What is it about?");
 
     await hasty.write("My order");
@@ -205,7 +205,7 @@ describe("a bot behind an address", () => {
     const firm = await company(account);
     const server = await botServer(() => ({ status: 202, body: "" }));
     const bot = await newBot(firm, { kind: "webhook", address: server.url });
-    const visitor = await chatter(await chatWith(firm, bot));
+    const visitor = await chatVisitor(await chatWith(firm, bot));
     await visitor.write("¿Hola?");
     const { raw, headers } = await until(() => server.requests[0]);
     const turn = new Webhook(bot.secret).verify(raw, headers);
@@ -222,7 +222,7 @@ describe("a bot behind an address", () => {
     const menu = [{ text: "Yes?", buttons: [{ title: "My card", payload: "/card" }] }];
     const leave = [{ text: "One moment." }, { custom: { hand_over: true } }];
     const server = await botServer(({ message }) => (message === "/card" ? leave : menu));
-    const visitor = await chatter(await chatWith(firm, await newBot(firm, { kind: "rasa", address: server.url })));
+    const visitor = await chatVisitor(await chatWith(firm, await newBot(firm, { kind: "rasa", address: server.url })));
     assert.equal(await visitor.ask("/card"), "Yes?");
     assert.equal(await visitor.ask("My card"), "One moment.");
     assert.equal(await wayOf(firm, visitor), "bot>hand_over person");
@@ -251,7 +251,7 @@ describe("a bot behind an address", () => {
     async function attempt([kind, answer, cause]) {
       const server = await botServer(() => answer);
       const bot = await newBot(firm, { kind, address: server.url, model: "m", time_limit_s: answer ? 20 : 1 });
-      const visitor = await chatter(await chatWith(firm, bot));
+      const visitor = await chatVisitor(await chatWith(firm, bot));
       await visitor.write("Hello");
       assert.equal(await wayOf(firm, visitor), "bot>error rescue", `${kind} ${cause}`);
       assert.deepEqual([(await bot.summary()).failure.cause, server.requests.length], [cause, 1], kind);
@@ -264,7 +264,7 @@ describe("a bot behind an address", () => {
     const firm = await company(account);
     const server = await botServer(() => ({ status: 202, body: "" }));
     const bot = await newBot(firm, { kind: "webhook", address: server.url, time_limit_s: 1 });
-    const visitor = await chatter(await chatWith(firm, bot));
+    const visitor = await chatVisitor(await chatWith(firm, bot));
     await visitor.write("Hello");
     assert.equal(await wayOf(firm, visitor), "bot>error rescue");
     assert.equal((await request(server.requests[0].json.answer_url, { next: "close" })).status, 409);
@@ -288,7 +288,7 @@ describe("the page of bots", needsBrowser, () => {
     await see(page, "Bring it in.");
     await assertAccessible(page);
 
-    await (await chatter(await chatWith(firm, { name: "Shop" }))).ask("The chain squeaks");
+    await (await chatVisitor(await chatWith(firm, { name: "Shop" }))).ask("The chain squeaks");
     await press(page, /^Unanswered/);
     await fill(page.getByRole("dialog"), { Answer: "Repairs" });
     await assertAccessible(page);

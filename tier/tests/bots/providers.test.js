@@ -5,10 +5,10 @@ import { before, describe, it } from "node:test";
 import { botServer, newBot } from "../harness/bots/bots.js";
 import {
   calls,
-  faultsByOpenAi,
   KEYS,
   modelRequests,
   modelServer,
+  openAiSchemaErrors,
   refuses,
   says,
 } from "../harness/bots/language-models.js";
@@ -166,7 +166,7 @@ describe("a language model", () => {
       ...modelRequests[0],
       ...fault,
     }));
-    const faults = faultsByOpenAi([...modelRequests, ...spoiled]);
+    const faults = openAiSchemaErrors([...modelRequests, ...spoiled]);
     assert.deepEqual(
       faults.map((fault) => fault.includes("misspelt") || fault),
       [true, true],

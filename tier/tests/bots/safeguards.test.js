@@ -5,7 +5,7 @@ import { describe, it } from "node:test";
 import { ANSWERS, botServer, chatWith, newBot } from "../harness/bots/bots.js";
 import { assertAccessible, needsBrowser, press, see, submit, write } from "../harness/browser/chromium.js";
 import { company, setUp } from "../harness/company.js";
-import { assign, chatter, endedRun, flowOf, publish, step, way } from "../harness/flows.js";
+import { assign, chatVisitor, endedRun, flowOf, pathOf, publish, step } from "../harness/flows.js";
 import { LOOPBACK } from "../harness/messaging/mock-provider.js";
 import { smsLine } from "../harness/messaging/twilio.js";
 import { sharedAccount } from "../harness/shared-account.js";
@@ -17,14 +17,14 @@ const upload = (firm, { id }, text) => firm.admin.call("bots/import", { id, file
 describe("a small bot", () => {
   it("greets, confirms before it answers, and hands over at a protest", async () => {
     const firm = await company(account);
-    const visitor = await chatter(await chatWith(firm, await newBot(firm, {}, { answers: ANSWERS })));
+    const visitor = await chatVisitor(await chatWith(firm, await newBot(firm, {}, { answers: ANSWERS })));
     assert.equal(await visitor.ask("Good afternoon"), "Hello! What is your question?");
     assert.equal(await visitor.ask("Can you repair a wheel?"), "Is your question about “Repairs”?");
     assert.equal(await visitor.ask("Yes"), "Bring it in.");
     assert.equal(await visitor.ask("How do you open the lock?"), "Is your question about “Hours”?");
     assert.equal(await visitor.ask("that's right"), "From 9 to 19.");
     assert.equal(await visitor.ask("I didn't ask about opening hours"), "I am passing you to a person.");
-    assert.equal(way(await endedRun(firm, await visitor.conversation())), "bot>hand_over person");
+    assert.equal(pathOf(await endedRun(firm, await visitor.conversation())), "bot>hand_over person");
   });
 
   it("says so on its page, and takes words that hand over", needsBrowser, async () => {
@@ -85,9 +85,9 @@ describe("input that would take much memory", () => {
       step("look", "look_up", settings, { found: "end", refused: "end", error: "end" }),
       step("end", "close"),
     ];
-    const visitor = await chatter(await firm.chat({ flow: await publish(firm, flowOf(steps)) }));
+    const visitor = await chatVisitor(await firm.chat({ flow: await publish(firm, flowOf(steps)) }));
     await visitor.write("x".repeat(1000));
-    assert.equal(way(await endedRun(firm, await visitor.conversation())), "look>error end");
+    assert.equal(pathOf(await endedRun(firm, await visitor.conversation())), "look>error end");
     assert.equal(server.requests.length, 0);
   });
 

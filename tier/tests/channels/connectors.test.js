@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { after, describe, it } from "node:test";
-import { closedCluster } from "../harness/auth/secured-cluster.js";
+import { securedCluster } from "../harness/auth/secured-cluster.js";
 import { company, setUp } from "../harness/company.js";
 import { testChannel } from "../harness/messaging/test-provider.js";
 import { cleanUp, listen, needsPostgres, postgres, until } from "../harness/processes.js";
@@ -305,7 +305,7 @@ describe("an instance that is killed during a send", () => {
       shared ? needsPostgres : {},
       async () => {
         const database = shared && (await postgres());
-        const cluster = await closedCluster({ store: shared ? ["--store", database.url] : [] });
+        const cluster = await securedCluster({ store: shared ? ["--store", database.url] : [] });
         const tier = await cluster.tier(LOOPBACK);
         const account = await setUp(tier.web, await cluster.link());
         const { desk, channel, from, begin, reaches } = await office(account);

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { createServer } from "node:http";
 import { it } from "node:test";
-import { closedCluster } from "../harness/auth/secured-cluster.js";
+import { securedCluster } from "../harness/auth/secured-cluster.js";
 import { assertAccessible, needsBrowser, press, see } from "../harness/browser/chromium.js";
 import { company, setUp } from "../harness/company.js";
 import { faultyMailbox } from "../harness/mail/faulty-imap.js";
@@ -36,7 +36,7 @@ it("mails that the server withholds hold up no others, and come in when it hands
 
 it("mail comes in whole while the bucket refuses every request", async () => {
   const port = await listen(createServer((_, response) => response.writeHead(403).end()));
-  const cluster = await closedCluster();
+  const cluster = await securedCluster();
   const server = await cluster.tier(LOOPBACK, {
     CENTRALITA_STORE_FILES: "s3://files",
     AWS_ENDPOINT: `http://127.0.0.1:${port}`,

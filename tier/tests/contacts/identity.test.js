@@ -5,7 +5,7 @@ import { execFileSync } from "node:child_process";
 import { afterEach, describe, it } from "node:test";
 import { assertAccessible, needsBrowser, press, see, submit } from "../harness/browser/chromium.js";
 import { company } from "../harness/company.js";
-import { assign, chatter, flowOf, publish, say, step } from "../harness/flows.js";
+import { assign, chatVisitor, flowOf, publish, say, step } from "../harness/flows.js";
 import { ANA, BEN, LOOPBACK, mailServer, needsMail, SALES, SUPPORT } from "../harness/mail/servers.js";
 import { until } from "../harness/processes.js";
 import { sharedAccount } from "../harness/shared-account.js";
@@ -93,7 +93,7 @@ describe("the customer of an e-mail", needsMail, () => {
       { name: "Flatmate", phone: "+34 600 555 111" },
       { name: "Stranger", email: `${email}.example` },
     ])
-      await (await chatter(chat)).write(`Chat of ${form.name}`, { form });
+      await (await chatVisitor(chat)).write(`Chat of ${form.name}`, { form });
     const live = await queued(5);
     await until(async () => (await firm.admin.call("set-aside/count")).count);
     assert.equal(live.filter(({ root }) => root === id).length, 2);

@@ -15,7 +15,7 @@ import {
 } from "../harness/browser/chromium.js";
 import { post, site, socket } from "../harness/company.js";
 import { example } from "../harness/example.js";
-import { assign, endedRun, flowOf, publish, say, step, way } from "../harness/flows.js";
+import { assign, endedRun, flowOf, pathOf, publish, say, step } from "../harness/flows.js";
 import { messengerPage, whatsappLine } from "../harness/messaging/meta.js";
 import { deliver, digits } from "../harness/messaging/mock-provider.js";
 import { smsLine } from "../harness/messaging/twilio.js";
@@ -109,12 +109,12 @@ describe("flows on calls", () => {
     const menu = (choice) => ({ dialled: "800", headers: { "x-menu-choice": choice } });
     const [rosa, other] = [newMobile(), newMobile()];
     const call = await ring(rosa, menu("2"));
-    assert.equal(way(await endedRun(shop, call.id)), "hello>next hours>open menu>repairs first>timeout second");
+    assert.equal(pathOf(await endedRun(shop, call.id)), "hello>next hours>open menu>repairs first>timeout second");
     await phoneIs(rosa, "talking");
     await phone(rosa, { act: "hang_up" });
 
     const closed = await ring(other, menu("1"));
-    assert.equal(way(await endedRun(shop, closed.id)), "hello>next hours>open menu>otherwise bye");
+    assert.equal(pathOf(await endedRun(shop, closed.id)), "hello>next hours>open menu>otherwise bye");
     await phoneIs(other, "idle");
   });
 
@@ -156,7 +156,7 @@ describe("flows on calls", () => {
       [pestered, /limit of links to this number/],
     ]) {
       const run = await endedRun(shop, (await ring(number)).id);
-      assert.equal(way(run), "link>error bye");
+      assert.equal(pathOf(run), "link>error bye");
       assert.match(causeOf(run), cause);
       await phoneIs(number, "idle");
     }
@@ -199,7 +199,7 @@ describe("flows on calls", () => {
     await setCallbacks(null);
     const number = newMobile();
     const refused = await endedRun(shop, (await ring(number)).id);
-    assert.equal(way(refused), "wait>timeout back>error bye");
+    assert.equal(pathOf(refused), "wait>timeout back>error bye");
     assert.match(causeOf(refused), /callbacks are disabled/);
     await phoneIs(number, "idle");
 
@@ -207,7 +207,7 @@ describe("flows on calls", () => {
     const { id } = await ring(number);
     const { routing } = await until(() => conversation((one) => one.id === id && one.routing));
     const run = await endedRun(shop, id);
-    assert.deepEqual([way(run), run.outcome.ending], ["wait>timeout back", "callback"]);
+    assert.deepEqual([pathOf(run), run.outcome.ending], ["wait>timeout back", "callback"]);
     await phoneIs(number, "idle");
 
     await useFlow([step("back", "callback", { queue: "Workshop" })]);
@@ -229,7 +229,7 @@ describe("flows on calls", () => {
     const number = newMobile();
     const ways = [];
     for (let count = 0; count < 4; count++) {
-      ways.push(way(await endedRun(shop, (await ring(number)).id)));
+      ways.push(pathOf(await endedRun(shop, (await ring(number)).id)));
       await phoneIs(number, "idle");
     }
     assert.deepEqual(ways, ["back", "back", "back", "back>error bye"]);

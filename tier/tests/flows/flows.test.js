@@ -7,7 +7,7 @@ import { text as textOf } from "node:stream/consumers";
 import { describe, it } from "node:test";
 import { assertAccessible, bubbles, button, needsBrowser, press, see, write } from "../harness/browser/chromium.js";
 import { company } from "../harness/company.js";
-import { assign, chatter, endedRun, flowOf, publish, say, step, way } from "../harness/flows.js";
+import { assign, chatVisitor, endedRun, flowOf, pathOf, publish, say, step } from "../harness/flows.js";
 import { messengerPage, whatsappLine } from "../harness/messaging/meta.js";
 import { digits, LOOPBACK, newNumber } from "../harness/messaging/mock-provider.js";
 import { smsLine } from "../harness/messaging/twilio.js";
@@ -55,7 +55,7 @@ describe("flows", () => {
       assign("agent", "Billing", { priority: 7, accept: "manual" }),
     ]);
     const ana = await firm.agent("Ana", [firm.billing]);
-    const [desk, visitor] = [await ana.desk(), await chatter(chat)];
+    const [desk, visitor] = [await ana.desk(), await chatVisitor(chat)];
     assert.equal(await visitor.ask("Hi", { form: { name: "Eva" } }), "Hello Eva");
     assert.equal((await visitor.hear()).text, "Which order?");
     assert.equal((await live(firm, await visitor.conversation(), Boolean)).stage, "flow");
@@ -68,7 +68,7 @@ describe("flows", () => {
     assert.deepEqual([summary.priority, summary.queue_name, messages[0].text], [7, "Billing", "Hi"]);
     const run = await ana.call("conversations/run", { id });
     assert.deepEqual(run.variables, { order: "{form.name}\nof May", mail: "eva@example.com" });
-    assert.equal(way(run), "greet>next order>answered mail>answered keep>next echo>next agent");
+    assert.equal(pathOf(run), "greet>next order>answered mail>answered keep>next echo>next agent");
     const { held } = await firm.admin.call("contacts/get", { id: summary.root });
     assert.deepEqual(held.properties, { "Last order": "{form.name}\nof May" });
     await assert.rejects((await firm.agent("Ben")).call("conversations/run", { id }), { reason: "NOT_OWNER" });
@@ -118,16 +118,16 @@ describe("flows", () => {
       close("later", "Later"),
       close("billing", "Quiet"),
     ]);
-    const answer = async (data) => (await chatter(chat)).ask("Hi", { data });
+    const answer = async (data) => (await chatVisitor(chat)).ask("Hi", { data });
     assert.equal(await answer({ plan: "GÓLD" }), "Gold");
     assert.equal(await answer({ plan: "free" }), "Later");
     await (await firm.agent("Ana", [firm.billing])).desk();
     assert.equal(await answer({ plan: "free" }), "Quiet");
 
-    const visitor = await chatter(chat);
+    const visitor = await chatVisitor(chat);
     await visitor.write("Hi");
     const run = await endedRun(firm, await visitor.conversation());
-    assert.deepEqual([way(run), run.path[1].cause], ["open>open who>error", "gold: No such key: plan"]);
+    assert.deepEqual([pathOf(run), run.path[1].cause], ["open>open who>error", "gold: No such key: plan"]);
     assert.equal((await live(firm, await visitor.conversation())).queue, firm.support);
 
     await firm.admin.call("Admin/ChangeQueue", { queue: firm.billing, settings: { name: "Renamed" }, mask: ["name"] });
@@ -191,7 +191,7 @@ describe("flows", () => {
       ["slow", "Sorry", "no response within 1 s"],
       ["a\r\nHost: b", "Sorry", "the header 'Cookie' would have a line break"],
     ]) {
-      const visitor = await chatter(chat);
+      const visitor = await chatVisitor(chat);
       assert.equal(await visitor.ask('a&b="c"', { data: { session } }), text);
       assert.equal((await endedRun(firm, await visitor.conversation())).path[0].cause, cause);
     }
@@ -211,11 +211,11 @@ describe("flows", () => {
       assign("third", "Support", { wait_s: 600 }, { timeout: "end" }),
       close("end", "Bye"),
     ]);
-    const visitor = await chatter(chat);
+    const visitor = await chatVisitor(chat);
     assert.equal(await visitor.ask("Hi"), "Another team will help");
     const desk = await (await firm.agent("Ana")).desk();
     const id = await visitor.conversation();
-    assert.equal(way(await endedRun(firm, id)), "first>nobody second>timeout sorry>next third");
+    assert.equal(pathOf(await endedRun(firm, id)), "first>nobody second>timeout sorry>next third");
     await until(() => desk.threads[0]?.id === id);
     await desk.say(id, "Here I am");
     await until(() => visitor.messages.at(-1).text === "Here I am");
@@ -265,23 +265,23 @@ describe("flows", () => {
       settings: { waiting_max: 1 },
       mask: ["waiting_max"],
     });
-    await (await chatter(await firm.chat())).write("I fill the queue");
+    await (await chatVisitor(await firm.chat())).write("I fill the queue");
     await until(async () => (await firm.live())[0]?.queue);
     await until(async () => (await firm.admin.call("flows/names")).queues.includes("Gone"));
     const steps = [assign("refused", "Support", {}, { error: "gone" }), assign("gone", "Gone")];
     const chat = await firm.chat({ flow: await publish(firm, flowOf(steps, { fallback_queue: "Billing" })) });
     await firm.admin.call("Admin/DeleteQueue", { id: queue });
-    const visitor = await chatter(chat);
+    const visitor = await chatVisitor(chat);
     await visitor.write("Hi");
     const id = await visitor.conversation();
     const run = await endedRun(firm, id);
-    assert.deepEqual([way(run), run.outcome.ending], ["refused>error gone>error", "fallback"]);
+    assert.deepEqual([pathOf(run), run.outcome.ending], ["refused>error gone>error", "fallback"]);
     assert.equal((await live(firm, id)).queue, firm.billing);
   });
 
   it("a customer who leaves ends the run; a supervisor can end it; erasure takes it along", async () => {
     const { firm, id: flow, chat } = await chatWith(menu());
-    const [leaving, stuck] = [await chatter(chat), await chatter(chat)];
+    const [leaving, stuck] = [await chatVisitor(chat), await chatVisitor(chat)];
     await Promise.all([leaving.ask("Hi"), stuck.ask("Hi")]);
     assert.deepEqual((await firm.admin.call("live")).load, []);
     await leaving.call("end");
@@ -310,7 +310,7 @@ describe("flows", () => {
     const id = await publish(firm, main("main 1"));
     const chat = await firm.chat({ flow: id });
     const begin = async () => {
-      const visitor = await chatter(chat);
+      const visitor = await chatVisitor(chat);
       await visitor.ask("Hi");
       return async () => `${await visitor.ask("Eva")}, ${(await visitor.hear()).text}`;
     };
@@ -344,7 +344,7 @@ describe("flows", () => {
   it("a failed case stops publishing, and a replay shows the runs that would end elsewhere", async () => {
     const { firm, id, chat } = await chatWith(menu());
     for (const answer of ["1", "Bill", "2"]) {
-      const visitor = await chatter(chat);
+      const visitor = await chatVisitor(chat);
       await visitor.ask("Hi");
       await visitor.write(answer);
       await endedRun(firm, await visitor.conversation());

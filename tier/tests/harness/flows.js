@@ -35,10 +35,10 @@ export const endedRun = ({ admin }, id) =>
   });
 
 /** A run's way, as `step>exit` in a line. */
-export const way = ({ path }) => path.map(({ step, exit }) => (exit ? `${step}>${exit}` : step)).join(" ");
+export const pathOf = ({ path }) => path.map(({ step, exit }) => (exit ? `${step}>${exit}` : step)).join(" ");
 
 /** A visitor without a browser, at `firm.chat({ flow })`. */
-export async function chatter(chat, identity) {
+export async function chatVisitor(chat, identity) {
   const { ticket, call } = await chat.visitor(identity);
   const messages = [];
   let [thread, heard] = ["", 0];

@@ -1,5 +1,5 @@
 import { after, afterEach, before } from "node:test";
-import { closedCluster } from "./auth/secured-cluster.js";
+import { securedCluster } from "./auth/secured-cluster.js";
 import { closePages } from "./browser/chromium.js";
 import { setUp } from "./company.js";
 import { cleanUp } from "./processes.js";
@@ -8,7 +8,7 @@ import { cleanUp } from "./processes.js";
 export function sharedAccount({ args = [], env } = {}) {
   const account = {};
   before(async () => {
-    const cluster = await closedCluster();
+    const cluster = await securedCluster();
     const server = await cluster.tier(args, env);
     Object.assign(account, { cluster, server, store: cluster.store }, await setUp(server.web, await cluster.link()));
   });

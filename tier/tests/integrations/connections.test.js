@@ -4,16 +4,16 @@ import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 import { after, before, describe, it } from "node:test";
 import { token } from "../harness/auth/chat-token.js";
-import { closedCluster } from "../harness/auth/secured-cluster.js";
+import { securedCluster } from "../harness/auth/secured-cluster.js";
 import { Answer } from "../harness/automations/mock-service.js";
 import { action, connect, LOOPBACK, saveRule, settledRuns } from "../harness/automations/rules.js";
 import { receiver } from "../harness/automations/webhook-receiver.js";
 import { zendesk } from "../harness/automations/zendesk.js";
 import { company, setUp } from "../harness/company.js";
-import { chatter, flowOf, publish, step } from "../harness/flows.js";
+import { chatVisitor, flowOf, publish, step } from "../harness/flows.js";
 import { mailSignIn } from "../harness/mail/oauth.js";
 import { ANA, MODERN, mailServer, needsMail, SUPPORT } from "../harness/mail/servers.js";
-import { postbox } from "../harness/mail/smtp-sink.js";
+import { smtpSink } from "../harness/mail/smtp-sink.js";
 import { cleanUp, freeAddress, until } from "../harness/processes.js";
 
 const range = (length) => [...Array(length).keys()];
@@ -22,8 +22,8 @@ const isSearch = ({ path }) => path.includes("users/search");
 describe("connections", () => {
   let account, warnings, health;
   before(async () => {
-    const cluster = await closedCluster();
-    [warnings, health] = [await postbox(), await freeAddress()];
+    const cluster = await securedCluster();
+    [warnings, health] = [await smtpSink(), await freeAddress()];
     const tier = await cluster.tier([...LOOPBACK, "--health", health], { CENTRALITA_SMTP: warnings.url });
     account = await setUp(tier.web, await cluster.link());
   });
@@ -140,10 +140,10 @@ describe("connections", () => {
     );
     const chat = await firm.chat({ flow: await publish(firm, flowOf([...steps, close("asked"), close("wrong")])) });
     const statuses = () => servers.map(({ requests }) => requests.splice(0).map(({ status }) => status));
-    assert.equal(await (await chatter(chat)).ask("Hi"), "asked");
+    assert.equal(await (await chatVisitor(chat)).ask("Hi"), "asked");
     assert.deepEqual(statuses(), [[400], [400], [400], [200, 400]]);
     servers.at(-1).tokens.expire();
-    assert.equal(await (await chatter(chat)).ask("Hi"), "asked");
+    assert.equal(await (await chatVisitor(chat)).ask("Hi"), "asked");
     assert.deepEqual(statuses().at(-1), [401, 200, 400]);
   });
 
@@ -194,7 +194,7 @@ describe("connections", () => {
     const crm = await connect(firm, await zendesk(), { shows_records: true });
     const chat = await firm.chat();
     async function visit(email, more) {
-      const visitor = await chatter(chat, email && token(chat, { sub: email, email }));
+      const visitor = await chatVisitor(chat, email && token(chat, { sub: email, email }));
       await visitor.write("Hello", more);
       return visitor.conversation();
     }

@@ -8,15 +8,15 @@ import { action, companyWithApp, connect, outcomes, saveRule, settledRuns } from
 import { botServer, chatWith, newBot } from "../harness/bots/bots.js";
 import { assertAccessible, needsBrowser, press, see, submit } from "../harness/browser/chromium.js";
 import { company } from "../harness/company.js";
-import { assign, chatter, endedRun, flowOf, publish, say, step, way } from "../harness/flows.js";
-import { postbox } from "../harness/mail/smtp-sink.js";
+import { assign, chatVisitor, endedRun, flowOf, pathOf, publish, say, step } from "../harness/flows.js";
+import { smtpSink } from "../harness/mail/smtp-sink.js";
 import { LOOPBACK, newNumber } from "../harness/messaging/mock-provider.js";
 import { smsLine } from "../harness/messaging/twilio.js";
 import { freeAddress, until } from "../harness/processes.js";
 import { sharedAccount } from "../harness/shared-account.js";
 
 const MIB = 1 << 20;
-const [box, health] = [await postbox(), await freeAddress()];
+const [box, health] = [await smtpSink(), await freeAddress()];
 const account = sharedAccount({ args: [...LOOPBACK, "--smtp", box.url, "--health", health] });
 
 // The counts must not start again in the middle of a test.
@@ -120,10 +120,10 @@ describe("daily limits", { concurrency: 3 }, () => {
     await setLimit(firm, bot.id, "bot_turns", { total: 3, per_customer: 2 });
     const chat = await chatWith(firm, bot);
     for (const turns of [2, 1]) {
-      const visitor = await chatter(chat);
+      const visitor = await chatVisitor(chat);
       for (let turn = 0; turn < turns; turn++) assert.equal(await visitor.ask(`Question ${turn}`), "Go on");
       await visitor.write("One more");
-      assert.match(way(await endedRun(firm, await visitor.conversation())), /bot>error rescue$/);
+      assert.match(pathOf(await endedRun(firm, await visitor.conversation())), /bot>error rescue$/);
     }
     assert.equal((await bot.ask("A trial")).failure?.cause, "daily_limit");
     assert.equal(server.requests.length, 3);
@@ -154,16 +154,16 @@ describe("daily limits", { concurrency: 3 }, () => {
       step("second", "look_up", request, { found: "end", refused: "end", error: "end" }),
       step("end", "close"),
     ];
-    const visitor = await chatter(await firm.chat({ flow: await publish(firm, flowOf(steps)) }));
+    const visitor = await chatVisitor(await firm.chat({ flow: await publish(firm, flowOf(steps)) }));
     await visitor.write("Hello");
-    assert.equal(way(await endedRun(firm, await visitor.conversation())), "first>found second>error end");
+    assert.equal(pathOf(await endedRun(firm, await visitor.conversation())), "first>found second>error end");
     assert.equal(server.requests.length, 1);
     await until(() => box.mails.some(({ text }) => text.includes("daily limit of look-ups without a connection")));
   });
 
   it("a rule sends ten mails to an address that customers give, and any number to a fixed one", async () => {
     const firm = await companyWithApp(account);
-    const server = await postbox();
+    const server = await smtpSink();
     const settings = {
       from: "shop@centre.test",
       smtp_host: "127.0.0.1",
@@ -196,9 +196,9 @@ describe("daily limits", { concurrency: 3 }, () => {
       step("find", "look_up", request, { found: "person", refused: "person", error: "person" }),
       assign("person", "Support"),
     ];
-    const visitor = await chatter(await firm.chat({ flow: await publish(firm, flowOf(steps)) }));
+    const visitor = await chatVisitor(await firm.chat({ flow: await publish(firm, flowOf(steps)) }));
     await visitor.write("Hello");
-    assert.equal(way(await endedRun(firm, await visitor.conversation())), "find>error person");
+    assert.equal(pathOf(await endedRun(firm, await visitor.conversation())), "find>error person");
     assert.equal(server.requests.length, 1);
 
     await setLimit(firm, server.id, "requests", {});

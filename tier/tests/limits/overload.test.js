@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 import { after, before, describe, it } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
-import { closedCluster } from "../harness/auth/secured-cluster.js";
+import { securedCluster } from "../harness/auth/secured-cluster.js";
 import { company, request, setUp } from "../harness/company.js";
 import { cleanUp, launch, needsPostgres, postgres, postgresProgram, until } from "../harness/processes.js";
 
@@ -15,7 +15,7 @@ describe("too many new conversations", needsPostgres, () => {
   let account;
   before(async () => {
     database = await postgres();
-    cluster = await closedCluster({ store: ["--store", database.url] });
+    cluster = await securedCluster({ store: ["--store", database.url] });
     server = await cluster.tier();
     account = await setUp(server.web, await cluster.link());
   });

@@ -9,7 +9,7 @@ import { action, connect, LOOPBACK, saveRule } from "../harness/automations/rule
 import { zendesk } from "../harness/automations/zendesk.js";
 import { company, setUp } from "../harness/company.js";
 import { faultyMailbox } from "../harness/mail/faulty-imap.js";
-import { postbox } from "../harness/mail/smtp-sink.js";
+import { smtpSink } from "../harness/mail/smtp-sink.js";
 import { newNumber } from "../harness/messaging/mock-provider.js";
 import { smsLine } from "../harness/messaging/twilio.js";
 import { cleanUp, folder, freeAddress, needsPostgres, postgres, start, until } from "../harness/processes.js";
@@ -63,7 +63,7 @@ describe("rate limits", needsPostgres, () => {
   async function microsoftMailbox(firm) {
     const seen = { times: [], connectionsMax: 0 };
     const open = new Set();
-    const server = await postbox((socket) => {
+    const server = await smtpSink((socket) => {
       seen.connectionsMax = Math.max(seen.connectionsMax, open.add(socket).size);
       socket.on("close", () => open.delete(socket));
       socket.on("data", (bytes) => {

@@ -6,7 +6,7 @@ import { existsSync, readdirSync, utimesSync } from "node:fs";
 import { createServer as createTcpServer } from "node:net";
 import { join } from "node:path";
 import { after, afterEach, describe, it } from "node:test";
-import { closedCluster } from "../harness/auth/secured-cluster.js";
+import { securedCluster } from "../harness/auth/secured-cluster.js";
 import { company, setUp } from "../harness/company.js";
 import { assign, flowOf, publish, say, step } from "../harness/flows.js";
 import { mailSignIn } from "../harness/mail/oauth.js";
@@ -431,7 +431,7 @@ describe("the product's own mail", needsMail, () => {
   after(cleanUp);
 
   it("tells the administrators once of a mailbox that fails", async () => {
-    const [mail, cluster] = await Promise.all([mailServer(), closedCluster()]);
+    const [mail, cluster] = await Promise.all([mailServer(), securedCluster()]);
     const smtp = `smtp://${SALES}:secret@127.0.0.1:${mail.ports.submission}?from=${SALES}`;
     const tier = await cluster.tier(LOOPBACK, { CENTRALITA_SMTP: smtp, SSL_CERT_FILE: mail.ca });
     const firm = await company(await setUp(tier.web, await cluster.link(), BEN));

@@ -24,7 +24,7 @@ const PNG = "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwA
 const OTHER = "desk@other.test";
 
 const body = (page) => page.getByRole("textbox", { name: "Text of the mail" });
-const line = (page, name) => page.locator(".letter").getByLabel(name, { exact: true });
+const line = (page, name) => page.locator(".email-editor").getByLabel(name, { exact: true });
 const heading = (page) => Promise.all(["To", "Cc", "Bcc", "Subject"].map((name) => line(page, name).inputValue()));
 const mailWith = (page, text) => log(page).locator(".message", { hasText: text }).last();
 const typeAll = async (page, ...parts) => {
@@ -180,7 +180,7 @@ describe("the pages of e-mail", { skip: needsBrowser.skip || needsMail.skip }, (
         <a href="javascript:run()">words</a><script>run()</script>`,
     });
     await page
-      .locator(".letter [type=file]")
+      .locator(".email-editor [type=file]")
       .setInputFiles({ name: "c.txt", mimeType: "text/plain", buffer: Buffer.from("C") });
     await line(page, "Bcc").fill(`"Sales, all" <${SALES}>`);
     await assertAccessible(page);
@@ -265,7 +265,7 @@ describe("the pages of e-mail", { skip: needsBrowser.skip || needsMail.skip }, (
     await typeAll(page, "ben at home");
     await paste(body(page), { "image/png": PNG });
     await page
-      .locator(".letter input[type=file]")
+      .locator(".email-editor input[type=file]")
       .setInputFiles({ name: "a.txt", mimeType: "text/plain", buffer: Buffer.from("A") });
     await until(() =>
       page.evaluate(async () => {
@@ -302,7 +302,7 @@ describe("the pages of e-mail", { skip: needsBrowser.skip || needsMail.skip }, (
     await typeAll(page, "nobody@customer.test", "Enter", "Control+b", "Leather <b>");
     await paste(body(page), { "image/png": PNG });
     await page
-      .locator(".letter input[type=file]")
+      .locator(".email-editor input[type=file]")
       .setInputFiles({ name: "a.txt", mimeType: "text/plain", buffer: Buffer.from("A") });
     await press(page, "Send");
     await see(log(page), "Failed to send");
@@ -357,7 +357,7 @@ describe("the pages of e-mail", { skip: needsBrowser.skip || needsMail.skip }, (
     await assertAccessible(page);
     await press(page, "Confirm sender");
     await see(page.locator(".head"), "Rosa Known");
-    await page.locator(".claim").waitFor({ state: "detached" });
+    await page.locator(".sender-notice").waitFor({ state: "detached" });
   });
 
   it("an agent begins a mail from a formatted template", async () => {

@@ -11,7 +11,13 @@ import { company, setUp } from "../harness/company.js";
 import { mailServer, needsMail, SALES, SUPPORT } from "../harness/mail/servers.js";
 import { messengerPage, whatsappLine } from "../harness/messaging/meta.js";
 import { deliver, digits, LOOPBACK, newNumber } from "../harness/messaging/mock-provider.js";
-import { assertSpecified, faultsOf, needsPayloads, payload, requests } from "../harness/messaging/specifications.js";
+import {
+  assertSpecified,
+  needsPayloads,
+  payload,
+  requests,
+  schemaErrorsOf,
+} from "../harness/messaging/specifications.js";
 import { smsLine } from "../harness/messaging/twilio.js";
 import { folder, serve, succeed, until } from "../harness/processes.js";
 import { sharedAccount } from "../harness/shared-account.js";
@@ -478,6 +484,6 @@ it("every request to Twilio and WhatsApp passes its specification, and a wrong o
   for (const provider of ["twilio", "whatsapp"]) {
     const sent = requests[provider].find(({ method, url }) => method === "POST" && /messages(\.json$|\?)/i.test(url));
     const body = Buffer.from(`${sent.body}`.replace(/\b(To|messaging_product)\b/, "x"));
-    assert.equal(faultsOf(provider, [{ ...sent, body }]).length, 1);
+    assert.equal(schemaErrorsOf(provider, [{ ...sent, body }]).length, 1);
   }
 });

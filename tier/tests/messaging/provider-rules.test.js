@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { after, afterEach, before, describe, it } from "node:test";
 import { companyWithClock, HOUR_MS } from "../harness/clock.js";
 import { assign, flowOf, publish, say } from "../harness/flows.js";
-import { messagingOffice, WEIGHTS } from "../harness/messaging/company.js";
+import { messagingCompany, WEIGHTS } from "../harness/messaging/company.js";
 import { APP_SECRET, approved, messengerPage, whatsappLine } from "../harness/messaging/meta.js";
 import { rateLimit, refusal } from "../harness/messaging/meta-app.js";
 import { deliver, digits, LOOPBACK, newNumber } from "../harness/messaging/mock-provider.js";
@@ -18,7 +18,7 @@ let firm;
 
 before(async () => {
   firm = await companyWithClock(LOOPBACK, undefined, { weights: WEIGHTS });
-  office = await messagingOffice(firm);
+  office = await messagingCompany(firm);
 });
 // A desk follows at most 32 conversations.
 afterEach(async () => {

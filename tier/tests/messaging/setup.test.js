@@ -6,7 +6,7 @@ import { staff as texts } from "../../pages/texts/messaging-en.js";
 import { needsBrowser } from "../harness/browser/chromium.js";
 import { healthOnScreen, testOnScreen } from "../harness/browser/health-dialog.js";
 import { company } from "../harness/company.js";
-import { messagingOffice, WEIGHTS } from "../harness/messaging/company.js";
+import { messagingCompany, WEIGHTS } from "../harness/messaging/company.js";
 import { messengerPage, whatsappLine } from "../harness/messaging/meta.js";
 import { rateLimit } from "../harness/messaging/meta-app.js";
 import { LOOPBACK, newNumber } from "../harness/messaging/mock-provider.js";
@@ -101,7 +101,7 @@ describe("the set-up of messaging", () => {
   const shared = sharedAccount({ args: LOOPBACK });
   let office;
   before(async () => {
-    office = await messagingOffice(await company(shared, { weights: WEIGHTS }));
+    office = await messagingCompany(await company(shared, { weights: WEIGHTS }));
   });
 
   for (const [name, connect] of Object.entries(LINES))

@@ -6,7 +6,7 @@ import { createServer, request } from "node:http";
 import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { after, before, describe, it } from "node:test";
-import { closedCluster } from "../harness/auth/secured-cluster.js";
+import { securedCluster } from "../harness/auth/secured-cluster.js";
 import { company, setUp, signIn, user } from "../harness/company.js";
 import { LOOPBACK, mailServer, needsMail, SUPPORT } from "../harness/mail/servers.js";
 import { BINARY, cleanUp, folder, launch, listen } from "../harness/processes.js";
@@ -54,7 +54,7 @@ describe("the load generator", () => {
   const newLink = async ({ web } = tier) => `${web}/sign-in#${(await cluster.link()).split("#")[1]}`;
 
   before(async () => {
-    cluster = await closedCluster();
+    cluster = await securedCluster();
     tier = await cluster.tier([...PROXY, ...LOOPBACK]);
     link = await newLink();
   });

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { createServer } from "node:http2";
 import { join } from "node:path";
 import { after, it } from "node:test";
-import { closedCluster } from "../harness/auth/secured-cluster.js";
+import { securedCluster } from "../harness/auth/secured-cluster.js";
 import { company, setUp } from "../harness/company.js";
 import { cleanUp, defer, freeAddress, ROOT, until } from "../harness/processes.js";
 
@@ -32,7 +32,7 @@ it("the tier serves the metrics of its dashboard and alerts, and joins the node'
   const read = (file) => readFileSync(join(ROOT, "monitoring", file), "utf8");
   const used = read("dashboards/web.json") + read("alerts.yaml").split("name: centralita-web")[1];
   const { url, traceOf } = await collector();
-  const [cluster, health] = [await closedCluster({ args: ["--otlp", url] }), await freeAddress()];
+  const [cluster, health] = [await securedCluster({ args: ["--otlp", url] }), await freeAddress()];
   const tier = await cluster.tier(["--health", health], { CENTRALITA_OTLP: url });
   await until(async () => (await fetch(`http://${health}/readyz`)).ok);
   const firm = await company(await setUp(tier.web, await cluster.link()));

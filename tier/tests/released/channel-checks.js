@@ -14,7 +14,7 @@ import { SERVICE_SECRET } from "./peers.js";
 import { losses, visitorThread } from "./reading.js";
 
 /** `store` is the result of `openStore` by the time that the tests run. */
-export function channelsGoOn(store) {
+export function checkRecordedChannels(store) {
   const known = () => store.known.channels;
   const admin = () => user({ web: store.web, cookie: store.known.cookie }, known().domain);
   const live = async (id) => (await admin().call("live")).conversations.rows.find((row) => row.id === id);

@@ -3,7 +3,7 @@
 import { createServer } from "node:net";
 import { service } from "../harness/automations/mock-service.js";
 import { botServer } from "../harness/bots/bots.js";
-import { postbox } from "../harness/mail/smtp-sink.js";
+import { smtpSink } from "../harness/mail/smtp-sink.js";
 import { messenger, whatsapp } from "../harness/messaging/meta.js";
 import { twilio } from "../harness/messaging/twilio.js";
 import { listen } from "../harness/processes.js";
@@ -30,7 +30,7 @@ export async function startPeers() {
     service: orders,
     bot: await botServer(({ text }) => ({ messages: [{ text: `You said: ${text}` }] })),
     app: await receiver(),
-    postbox: await postbox(),
+    postbox: await smtpSink(),
   };
 }
 

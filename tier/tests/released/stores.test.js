@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { after, before, describe, it } from "node:test";
 import { post, signIn, user } from "../harness/company.js";
 import { cleanUp, needsPostgres, until } from "../harness/processes.js";
-import { channelsGoOn } from "./channel-checks.js";
+import { checkRecordedChannels } from "./channel-checks.js";
 import { verified } from "./clients.js";
 import { needsFaketime } from "./clock.js";
 import { visit } from "./history.js";
@@ -101,7 +101,7 @@ function holdsTo(release, kind) {
     await until(async () => !(await live(waiting)));
   });
 
-  if (release !== WITHOUT_CHANNELS) channelsGoOn(store);
+  if (release !== WITHOUT_CHANNELS) checkRecordedChannels(store);
 }
 
 const needs = (kind) => (kind === "postgres" && needsPostgres.skip ? needsPostgres : needsFaketime);

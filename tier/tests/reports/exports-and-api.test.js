@@ -13,10 +13,10 @@ import { allowError, freeAddress, ROOT, until } from "../harness/processes.js";
 import {
   byTitle,
   exchanges,
-  faultsAgainst,
   readCsv,
   readWorkbook,
   reportingClient,
+  schemaErrorsAgainst,
 } from "../harness/reports/api-client.js";
 import { sharedAccount } from "../harness/shared-account.js";
 import { runSql } from "../harness/store/sql.js";
@@ -434,7 +434,7 @@ describe("the reporting API and files", () => {
     await api.post("questions", { ...BY_QUEUE, measures: ["arrived"], groupings: [], period: PERIOD });
     const last = exchanges.at(-1);
     const wrong = { ...last, answer: JSON.stringify({ ...JSON.parse(last.answer), totals: { lost: 1 } }) };
-    const faults = faultsAgainst(description, [...exchanges, wrong]);
+    const faults = schemaErrorsAgainst(description, [...exchanges, wrong]);
     assert.equal(faults.length, 1, faults.join("\n"));
     assert.match(faults[0], /lost/);
   });

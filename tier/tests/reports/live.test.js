@@ -6,7 +6,7 @@ import { ANSWERS, botServer, chatWith, newBot } from "../harness/bots/bots.js";
 import { button, fill, needsBrowser, press, see, submit } from "../harness/browser/chromium.js";
 import { assertUsable, focused } from "../harness/browser/desk.js";
 import { company } from "../harness/company.js";
-import { chatter } from "../harness/flows.js";
+import { chatVisitor } from "../harness/flows.js";
 import { addQueues, eachOf } from "../harness/people.js";
 import { until } from "../harness/processes.js";
 import { setTarget, watcher } from "../harness/reports/live.js";
@@ -127,7 +127,7 @@ describe("the live view's picture", () => {
 
   it("counts the customers in flows and with bots", async () => {
     const firm = await company(account);
-    const visitor = await chatter(await chatWith(firm, await newBot(firm, {}, { answers: ANSWERS })));
+    const visitor = await chatVisitor(await chatWith(firm, await newBot(firm, {}, { answers: ANSWERS })));
     await visitor.ask("when do you open");
     const seen = watch(firm, firm.admin, {});
     const { customers, with_bot } = await until(() => seen.rows("flows")[0]);
@@ -344,7 +344,7 @@ describe("the live view's page", needsBrowser, () => {
     await page.keyboard.press("Escape");
     await lists(page, "Conversations", "Carla", "Diego");
     await press(page, "Wall");
-    await page.locator(":fullscreen .wall").waitFor();
+    await page.locator(":fullscreen .wallboard").waitFor();
     await page.evaluate(() => document.exitFullscreen());
     await button(page, "Wall").waitFor();
   });

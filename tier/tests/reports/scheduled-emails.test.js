@@ -9,10 +9,10 @@ import { HOUR_MS } from "../harness/clock.js";
 import { company, setUp } from "../harness/company.js";
 import { folder, until } from "../harness/processes.js";
 import { companyAtWork, NOON_ZONE } from "../harness/reports/company.js";
-import { reportPostbox } from "../harness/reports/smtp-sink.js";
+import { reportSmtpSink } from "../harness/reports/smtp-sink.js";
 import { sharedAccount } from "../harness/shared-account.js";
 
-const postbox = await reportPostbox();
+const postbox = await reportSmtpSink();
 const args = ["--smtp", postbox.url];
 const env = { TEST_CLOCK_FILE: join(folder(), "clock") };
 const TODAY = new Date().toLocaleDateString("sv", { timeZone: NOON_ZONE });

@@ -16,7 +16,7 @@ import {
   succeed,
   until,
 } from "../harness/processes.js";
-import { switchboard } from "../harness/store/database-proxy.js";
+import { databaseProxy } from "../harness/store/database-proxy.js";
 
 const RECOVERY_MAX_S = 15;
 const WRITERS = 8;
@@ -125,7 +125,7 @@ describe("a database that fails", needsPostgres, () => {
 
   it("the standby takes over while the old connections stay open and silent", async (t) => {
     const { primary, standby } = await replicated();
-    const address = await switchboard(primary);
+    const address = await databaseProxy(primary);
     const running = await site(address.url);
     const assertSignalsCross = await crossing(running);
     const writers = await load(running);
@@ -150,7 +150,7 @@ describe("a database that fails", needsPostgres, () => {
 
   it("the old primary comes back as a read-only server", async (t) => {
     const { primary, standby } = await replicated();
-    const address = await switchboard(primary);
+    const address = await databaseProxy(primary);
     const running = await site(address.url);
     const assertSignalsCross = await crossing(running);
     const writers = await load(running);

@@ -7,7 +7,7 @@ import { action, connect, outcomes, saveRule, settledRuns } from "../harness/aut
 import { receiver } from "../harness/automations/webhook-receiver.js";
 import { botServer, chatWith, newBot } from "../harness/bots/bots.js";
 import { company, setUp } from "../harness/company.js";
-import { assign, chatter, endedRun, flowOf, publish, step, way } from "../harness/flows.js";
+import { assign, chatVisitor, endedRun, flowOf, pathOf, publish, step } from "../harness/flows.js";
 import { fileOf, importCommand, manyContacts } from "../harness/imports.js";
 import { ANA, mailServer, needsMail } from "../harness/mail/servers.js";
 import { messengerPage, whatsappLine } from "../harness/messaging/meta.js";
@@ -75,17 +75,17 @@ describe("on SQLite", () => {
     const exits = { answered: "billing", invalid: "billing", timeout: "billing" };
     const question = step("order", "question", { text: "Which order?", variable: "order", pause_s: 0 }, exits);
     const flow = await publish(firm, flowOf([question, assign("billing", "Billing")]));
-    const visitor = await chatter(await firm.chat({ flow }));
+    const visitor = await chatVisitor(await firm.chat({ flow }));
     assert.equal(await visitor.ask("Hello"), "Which order?");
     await visitor.write("58213");
-    assert.equal(way(await endedRun(firm, await visitor.conversation())), "order>answered billing");
+    assert.equal(pathOf(await endedRun(firm, await visitor.conversation())), "order>answered billing");
   });
 
   it("a bot answers", async () => {
     const firm = await company(account);
     const { url } = await botServer(() => [{ text: "From 9 to 19." }]);
     const bot = await newBot(firm, { kind: "rasa", address: url });
-    const visitor = await chatter(await chatWith(firm, bot));
+    const visitor = await chatVisitor(await chatWith(firm, bot));
     assert.equal(await visitor.ask("When do you open?"), "From 9 to 19.");
   });
 

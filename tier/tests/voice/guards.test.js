@@ -21,7 +21,7 @@ import {
   voiceLine,
 } from "../harness/voice/company.js";
 import { needsPhones } from "../harness/voice/namespace.js";
-import { exchange } from "../harness/voice/pbx.js";
+import { startPbx } from "../harness/voice/pbx.js";
 import { hearEachOther, phone } from "../harness/voice/phones.js";
 import { sipPeer } from "../harness/voice/sip.js";
 
@@ -35,7 +35,7 @@ describe("a voice touchpoint", needsPhones(), () => {
   let rosa;
 
   before(async () => {
-    pbx = await exchange();
+    pbx = await startPbx();
     [ana, rosa] = await Promise.all([phone("201", { answers: true }), phone(ROSA, { answers: true })]);
   });
   afterEach(() => Promise.all([ana.hangUp(), rosa.hangUp()]));

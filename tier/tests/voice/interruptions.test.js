@@ -27,7 +27,7 @@ import {
   silentDesk,
 } from "../harness/voice/company.js";
 import { needsPhones } from "../harness/voice/namespace.js";
-import { exchange } from "../harness/voice/pbx.js";
+import { startPbx } from "../harness/voice/pbx.js";
 import { hearEachOther, phone } from "../harness/voice/phones.js";
 
 describe("a switchboard", { ...needsPostgres, ...needsPhones() }, () => {
@@ -37,7 +37,7 @@ describe("a switchboard", { ...needsPostgres, ...needsPhones() }, () => {
     allowError(/takes no writes/);
     const address = await freeAddress();
     const serve = ["serve", "--data", folder(), "--shards", "1", "--listen", address];
-    [database, node, pbx] = await Promise.all([postgres(), start(serve), exchange()]);
+    [database, node, pbx] = await Promise.all([postgres(), start(serve), startPbx()]);
     const shared = ["--cluster", address, "--store", database.url, "--data", folder(), ...AT_LOOPBACK];
     tier = await start(["web", "--web", await freeAddress(), ...shared]);
     account = await setUp(tier.web, await tier.link());

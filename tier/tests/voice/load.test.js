@@ -8,8 +8,8 @@ import { sharedAccount } from "../harness/shared-account.js";
 import {
   AT_LOOPBACK,
   agentAt,
+  callOutcome,
   callsOf,
-  fate,
   nothingIsHeld,
   PATIENT,
   registeredLine,
@@ -18,7 +18,7 @@ import {
   silentDesk,
 } from "../harness/voice/company.js";
 import { needsPhones } from "../harness/voice/namespace.js";
-import { exchange } from "../harness/voice/pbx.js";
+import { startPbx } from "../harness/voice/pbx.js";
 import { AGENT, agentsPhones, call } from "../harness/voice/sipp.js";
 
 const CALLS = Number(process.env.CALLS ?? 40);
@@ -80,7 +80,7 @@ describe("many calls", needsPhones(), () => {
   let agents;
 
   before(async () => {
-    const pbx = await exchange();
+    const pbx = await startPbx();
     const extensions = range(AT_ONCE).map((at) => `${2000 + at}`);
     agents = await agentsPhones(pbx, extensions, { ringMs: RING_MS, talkMs: TALK_MS });
     firm = await company(account, PATIENT);
@@ -102,7 +102,7 @@ describe("many calls", needsPhones(), () => {
     await nothingIsHeld(firm);
     await settles(async () => {
       const stored = await callsOf(firm);
-      const fatesOf = (caller) => stored.filter(({ number }) => number === caller).map(fate);
+      const fatesOf = (caller) => stored.filter(({ number }) => number === caller).map(callOutcome);
       const compared = ends.map(({ caller, what }) => ({ caller, wire: FATES[what], store: `${fatesOf(caller)}` }));
       return compared.filter(({ wire, store }) => wire !== store);
     }, []);

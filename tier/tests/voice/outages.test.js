@@ -17,7 +17,7 @@ import {
   silentDesk,
 } from "../harness/voice/company.js";
 import { needsPhones } from "../harness/voice/namespace.js";
-import { exchange } from "../harness/voice/pbx.js";
+import { startPbx } from "../harness/voice/pbx.js";
 import { hearEachOther, phone } from "../harness/voice/phones.js";
 
 /** Two instances on PostgreSQL, behind a balancer. */
@@ -39,7 +39,7 @@ const holds = (port) => (instance) => portsOf(instance).includes(`udp ${port}`);
 
 /** Ana talks to Rosa, who has called; Ben to Pepe, whom he has called; and Luz waits. */
 async function busyCentre() {
-  const [{ instances, account }, pbx] = await Promise.all([twoInstances(), exchange()]);
+  const [{ instances, account }, pbx] = await Promise.all([twoInstances(), startPbx()]);
   const numbers = ["201", "202", "+34600111222", "+34600111333", "+34600111444"];
   const [ana, ben, rosa, pepe, luz] = await Promise.all(numbers.map((number) => phone(number)));
   const firm = await company(account, PATIENT);

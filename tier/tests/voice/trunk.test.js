@@ -12,8 +12,8 @@ import { runSql } from "../harness/store/sql.js";
 import {
   AT_LOOPBACK,
   agentAt,
+  callOutcome,
   callsOf,
-  fate,
   hasCalls,
   nothingIsHeld,
   ringing,
@@ -143,7 +143,7 @@ describe("a line at a trunk", () => {
 
   it("blames a wrong password on the line, and its test no longer passes", async () => {
     const { callOut, logged, ask, isRed } = await centre({ password: "another" });
-    assert.equal(fate(await callOut(ROSA)), "failed by system");
+    assert.equal(callOutcome(await callOut(ROSA)), "failed by system");
     assert.equal((await logged("credentials")).trace.status, 407);
     assert.equal((await ask("entrances/test")).failure?.cause, "credentials");
     assert.ok(await isRed());
@@ -155,7 +155,7 @@ describe("a line at a trunk", () => {
       refuse: ({ number }) => number === ROSA && refusal,
     });
     async function callInVain() {
-      assert.equal(fate(await callOut(ROSA)), "failed by system");
+      assert.equal(callOutcome(await callOut(ROSA)), "failed by system");
       await nothingIsHeld(firm);
     }
     await callInVain();
@@ -190,7 +190,7 @@ describe("a line at a trunk", () => {
     const { trunk, callOut } = await centre({
       codecsOf: (number) => (number === ROSA ? [CODEC.alaw] : [CODEC.ulaw, CODEC.alaw]),
     });
-    assert.equal(fate(await callOut(ROSA)), "talking");
+    assert.equal(callOutcome(await callOut(ROSA)), "talking");
     assert.deepEqual(
       trunk.dialled.filter(({ status }) => status === 200).map(({ codec }) => codec),
       [CODEC.alaw, CODEC.alaw],

@@ -31,7 +31,7 @@ import {
   silentDesk,
 } from "../harness/voice/company.js";
 import { needsPhones } from "../harness/voice/namespace.js";
-import { exchange } from "../harness/voice/pbx.js";
+import { startPbx } from "../harness/voice/pbx.js";
 import { hearEachOther, phone } from "../harness/voice/phones.js";
 
 const ROSA = "+34600111222";
@@ -52,7 +52,7 @@ describe("calls", needsPhones(), () => {
   let pbx;
 
   before(async () => {
-    pbx = await exchange();
+    pbx = await startPbx();
     [phones.ana, phones.ben, phones.headset, phones.music, phones.rosa] = await Promise.all([
       phone("201"),
       phone("202"),

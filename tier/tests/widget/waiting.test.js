@@ -20,7 +20,7 @@ import {
 } from "../harness/browser/chromium.js";
 import { holdTimers, TYPING_MS } from "../harness/browser/timers.js";
 import { company, setUp } from "../harness/company.js";
-import { postbox } from "../harness/mail/smtp-sink.js";
+import { smtpSink } from "../harness/mail/smtp-sink.js";
 import { LOOPBACK, newNumber } from "../harness/messaging/mock-provider.js";
 import { smsLine } from "../harness/messaging/twilio.js";
 import { folder, serve, until } from "../harness/processes.js";
@@ -355,7 +355,7 @@ it("the administration previews unsaved settings, and starts no conversation", n
 });
 
 it("an unread answer is mailed once, to few addresses and with the agents' words alone", needsBrowser, async () => {
-  const [{ mails, url }, clock] = [await postbox(), join(folder(), "clock")];
+  const [{ mails, url }, clock] = [await smtpSink(), join(folder(), "clock")];
   const server = await serve({ args: ["--smtp", url], env: { TEST_CLOCK_FILE: clock } });
   const firm = await company(await setUp(server.web, await server.link()), {
     weights: [{ channel: "CHANNEL_CHAT", points: 5 }],

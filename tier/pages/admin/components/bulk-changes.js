@@ -17,7 +17,7 @@ export const causeOf = (refusal) => explain(new Problem(refusal));
  * @param {string} title @param {string[]} ids @param {number} size @param {(ids: string[]) => Promise<Result[]>} work
  * @returns {Promise<{results: Result[], done: number, stop: string}>} `stop` is the cause of an early end
  */
-export async function inParts(title, ids, size, work) {
+export async function inBatches(title, ids, size, work) {
   const bar = h("progress", { max: ids.length, "aria-label": title });
   const count = h("p", "muted");
   const box = ids.length > size ? dialog(title, h("div", "stack", bar, count)) : undefined;
@@ -54,7 +54,7 @@ export function byCause(leftOut) {
 
 /** @param {string} title @param {string[]} ids @param {number} size @param {(ids: string[]) => Promise<LeftOut[]>} work */
 export async function changeAll(title, ids, size, work) {
-  const { results, done, stop } = await inParts(title, ids, size, work);
+  const { results, done, stop } = await inBatches(title, ids, size, work);
   const summary = t("changed_count", { count: number(done - results.length) });
   if (!stop && !results.length) return toast(summary);
   dialog(title, h("div", "stack", h("p", {}, summary), stop && h("p", "bad", stop), byCause(results)));

@@ -48,7 +48,7 @@ function toldApart(rows) {
 }
 
 /** As `ask`, with a search in each long list of choices. @param {string} title @param {Question} question */
-export const askAmongMany = (title, question) => ask(title, { ...question, fields: question.fields?.map(searchable) });
+export const askWithSearch = (title, question) => ask(title, { ...question, fields: question.fields?.map(searchable) });
 
 /** Refuses a change if another administrator was first. @param {Json} row */
 export const unchanged = (row) => ({ expected_version: row.version });
@@ -107,7 +107,7 @@ export async function collection(element, { add, load, columns, edit, remove, ac
     await list.refresh();
   };
 
-  const open = (/** @type {Json} */ row) => changing(() => askAmongMany(row.name, edit(row)))();
+  const open = (/** @type {Json} */ row) => changing(() => askWithSearch(row.name, edit(row)))();
 
   /** @param {string} text @param {() => unknown} action */
   const askToDelete = (text, action) => ask(t("delete"), { text, verb: t("delete"), danger: true, action });
@@ -171,7 +171,7 @@ export async function collection(element, { add, load, columns, edit, remove, ac
     tools.map(([label, action]) => button(t(label), changing(action))),
     button(
       t(add),
-      changing(() => askAmongMany(t(add), edit())),
+      changing(() => askWithSearch(t(add), edit())),
       { icon: "plus", look: "primary", keys: "Alt+N" },
     ),
   ];

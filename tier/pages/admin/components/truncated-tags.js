@@ -4,7 +4,7 @@ import { number, t } from "../../lib/text.js";
 const SHOWN = 4;
 
 /** The first of many names as tags; the others open on demand. @param {string[]} names */
-export function someTags(names) {
+export function truncatedTags(names) {
   const tags = names.map((name) => h("span", "tag", name));
   if (names.length <= SHOWN + 1) return h("div", "tags", tags);
   const more = h("summary", {}, t("and_more", { count: number(names.length - SHOWN) }));

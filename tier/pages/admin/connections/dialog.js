@@ -10,7 +10,7 @@ import { button, toast } from "../../lib/ui.js";
 import { call } from "../../shell/session.js";
 import { folded, fromValues, toField, toValues } from "../components/server-form.js";
 import { reportArea, verdictOf } from "../health/test-report.js";
-import { connectionWords, serviceName } from "./error-texts.js";
+import { connectionErrorTexts, serviceName } from "./error-texts.js";
 import { askToSignIn, showSecret, testConnection } from "./setup-steps.js";
 
 await addStyles("admin/connections");
@@ -95,7 +95,7 @@ function askSettings(service, former, presets = {}) {
       // Its test cannot pass before the receiver has the secret, or before the sign-in.
       if (saved.secret || saved.connection?.needs_sign_in) return element.close();
       const outcome = await testConnection({ id, service: service.service }, report, t("connection_saved_but"));
-      const { look, text } = verdictOf(outcome, connectionWords(service.service));
+      const { look, text } = verdictOf(outcome, connectionErrorTexts(service.service));
       if (outcome.failure) return;
       element.close();
       toast(`${t("connection_saved")} ${text}`, look !== "good" && ` ${t("test_see_health")}`);

@@ -15,8 +15,8 @@ export const causeOf = (cause) => word("connection_cause", cause, word("cause", 
 export const remedyOf = (cause, service = "") =>
   word(`remedy.${service}`, cause, word("connection_remedy", cause, word("remedy", cause, "")));
 
-/** @param {string} service @returns {import("../health/error-texts.js").FailureWords} */
-export const connectionWords = (service) => ({ cause: causeOf, remedy: (cause) => remedyOf(cause, service) });
+/** @param {string} service @returns {import("../health/error-texts.js").ErrorTexts} */
+export const connectionErrorTexts = (service) => ({ cause: causeOf, remedy: (cause) => remedyOf(cause, service) });
 
 /** Our words for a failure, its remedy, and the service's own words. @param {Api.Setback} failure @param {string} service */
 export const explained = ({ cause, detail }, service) => [

@@ -5,10 +5,10 @@ import { h, patch } from "../../lib/dom.js";
 import { moment, t } from "../../lib/text.js";
 import { button } from "../../lib/ui.js";
 import { call } from "../../shell/session.js";
-import { diagnosticsButton, exchangeLog } from "../health/request-log.js";
+import { diagnosticsButton, requestLog } from "../health/request-log.js";
 import { showRoundTrip } from "../health/round-trip-test.js";
 import { reportArea } from "../health/test-report.js";
-import { connectionWords, explained } from "./error-texts.js";
+import { connectionErrorTexts, explained } from "./error-texts.js";
 import { closing, testConnection } from "./setup-steps.js";
 
 /** @typedef {import("./dialog.js").Connection} Connection */
@@ -34,14 +34,14 @@ export function healthSummary({ service, needs_sign_in, paused_until, health }) 
 /** Resolves when the dialog closes. @param {Connection} connection */
 export async function showConnectionHealth(connection) {
   const { id, name, service } = connection;
-  const words = connectionWords(service);
+  const words = connectionErrorTexts(service);
   const report = reportArea();
   const state = h("div", "stack");
 
   async function load() {
     const [{ connections }, log] = await Promise.all([call("connections"), call("connections/log", { id })]);
     const present = connections.find((one) => one.id === id) ?? connection;
-    patch(state, h("div", {}, healthSummary(present)), exchangeLog(log, words));
+    patch(state, h("div", {}, healthSummary(present)), requestLog(log, words));
   }
 
   await load();

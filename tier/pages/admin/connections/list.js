@@ -6,7 +6,7 @@ import { h, patch } from "../../lib/dom.js";
 import { coalesce } from "../../lib/net.js";
 import { t } from "../../lib/text.js";
 import { attempt, button, empty, iconButton, table, toast } from "../../lib/ui.js";
-import { call, unlessPassing, url } from "../../shell/session.js";
+import { call, unlessTemporary, url } from "../../shell/session.js";
 import { signInOutcome } from "../components/oauth-sign-in.js";
 import { compare } from "../components/searchable-choices.js";
 import { addConnection, editConnection } from "./dialog.js";
@@ -84,7 +84,7 @@ export async function connections(element, signal) {
   /** @param {Connection} one */
   function controls(one) {
     const signIn = signInOf(one);
-    const more = iconButton("more", t("more_acts"), () => showMore(one));
+    const more = iconButton("more", t("more_actions"), () => showMore(one));
     more.ariaHasPopup = "menu";
     more.dataset.connection = one.id;
     const resume = changing(() => call("connections/resume", { id: one.id }));
@@ -108,7 +108,7 @@ export async function connections(element, signal) {
       rows.length
         ? table(t("connections"), rows, [
             [t("name"), title],
-            [t("health"), healthSummary, "prose standing"],
+            [t("health"), healthSummary, "prose health-status"],
             [t("used_by"), users, "users"],
             [t("connection_log"), runs, "unbroken"],
             [t("actions"), controls, "controls"],
@@ -125,7 +125,7 @@ export async function connections(element, signal) {
   const outcome = signInOutcome("connection");
   if (outcome) toast(t(outcome.succeeded ? "connection_signed_in" : "sign_in_failed"));
   const timer = setInterval(
-    () => (signal.aborted ? clearInterval(timer) : attempt(() => load().catch(unlessPassing))),
+    () => (signal.aborted ? clearInterval(timer) : attempt(() => load().catch(unlessTemporary))),
     REFRESH_MS,
   );
 }

@@ -8,7 +8,7 @@ import { call, url } from "../../shell/session.js";
 import { signInLabel } from "../components/oauth-sign-in.js";
 import { reportArea, testReport } from "../health/test-report.js";
 import { snippet } from "../touchpoints/install.js";
-import { connectionWords } from "./error-texts.js";
+import { connectionErrorTexts } from "./error-texts.js";
 
 /** @typedef {import("./dialog.js").Connection} Connection */
 
@@ -24,7 +24,7 @@ export async function testConnection({ id, service }, area, failed) {
   const outcome = await call("connections/test", { id }).finally(() => patch(area));
   const account = outcome.tested?.account;
   const more = account && h("p", {}, t("connection_account", { account: isolated(account) }));
-  patch(area, testReport(outcome, connectionWords(service), { failed, more }));
+  patch(area, testReport(outcome, connectionErrorTexts(service), { failed, more }));
   area.lastElementChild?.scrollIntoView({ block: "nearest" });
   return outcome;
 }

@@ -5,8 +5,8 @@ import { h, patch } from "../../lib/dom.js";
 import { dateTime, moment, t, word } from "../../lib/text.js";
 import { attempt, button, empty, iconButton, table, toast } from "../../lib/ui.js";
 import { nameOf } from "../../shell/labels.js";
-import { call, directory, unlessPassing, url } from "../../shell/session.js";
-import { touchpointWords } from "./error-texts.js";
+import { call, directory, unlessTemporary, url } from "../../shell/session.js";
+import { touchpointErrorTexts } from "./error-texts.js";
 
 const REFRESH_MS = 5000;
 
@@ -78,7 +78,7 @@ export async function failures(element) {
         [t("given_up"), (one) => counted(one.given_up, "bad")],
         [t("since"), (one) => moment(one.since)],
         [t("cause"), cause, "prose"],
-        [t("remedy"), (one) => touchpointWords(entrances.get(one.destination)).remedy(reasonOf(one)), "prose"],
+        [t("remedy"), (one) => touchpointErrorTexts(entrances.get(one.destination)).remedy(reasonOf(one)), "prose"],
         [t("actions"), (one) => controls({ touchpoint: one.destination }, one.given_up), "controls"],
       ],
     );
@@ -125,7 +125,7 @@ export async function failures(element) {
 
   await load();
   const timer = setInterval(
-    () => (results.isConnected ? attempt(() => load().catch(unlessPassing)) : clearInterval(timer)),
+    () => (results.isConnected ? attempt(() => load().catch(unlessTemporary)) : clearInterval(timer)),
     REFRESH_MS,
   );
 }

@@ -13,8 +13,8 @@ const exactTime = new Intl.DateTimeFormat(locale, { dateStyle: "short", timeStyl
 /** @param {Api.Exchange} exchange */
 const identifiers = ({ trace }) => [h("div", {}, codesOf(trace) || "–"), h("small", {}, trace?.request_id)];
 
-/** @param {Api.Exchange[]} log newest first @param {import("./error-texts.js").FailureWords} words */
-export function exchangeLog(log, words) {
+/** @param {Api.Exchange[]} log newest first @param {import("./error-texts.js").ErrorTexts} words */
+export function requestLog(log, words) {
   const rows = log.map((one, at) => ({ ...one, id: `${at}` }));
 
   /** Only the newest failure of each cause has the remedy. @param {Api.Exchange} exchange */
@@ -31,14 +31,14 @@ export function exchangeLog(log, words) {
 
   return h(
     "section",
-    "stack exchange-log",
-    h("h3", {}, t("exchanges")),
-    table(t("exchanges"), rows, [
+    "stack request-log",
+    h("h3", {}, t("request_log")),
+    table(t("request_log"), rows, [
       [t("made_at"), (one) => exactTime(one.made_at)],
-      [t("action"), (one) => word("exchange", one.kind)],
+      [t("action"), (one) => word("request_kind", one.kind)],
       [t("outcome"), outcome, "prose"],
       [t("provider_code"), identifiers, "identifiers"],
-      [t("exchange_duration"), (one) => (one.duration_ms == null ? "–" : `${number(one.duration_ms)} ms`), "unbroken"],
+      [t("request_duration"), (one) => (one.duration_ms == null ? "–" : `${number(one.duration_ms)} ms`), "unbroken"],
     ]),
   );
 }

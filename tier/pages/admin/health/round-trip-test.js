@@ -6,8 +6,8 @@ import { field } from "../../lib/form.js";
 import { coalesce } from "../../lib/net.js";
 import { language, moment, t, word } from "../../lib/text.js";
 import { attempt, button, copy, iconButton } from "../../lib/ui.js";
-import { call, unlessPassing } from "../../shell/session.js";
-import { touchpointWords } from "./error-texts.js";
+import { call, unlessTemporary } from "../../shell/session.js";
+import { touchpointErrorTexts } from "./error-texts.js";
 import { advice, reportArea, reportLine, verdictBox } from "./test-report.js";
 
 const REFRESH_MS = 1000;
@@ -17,7 +17,7 @@ const REFRESH_MS = 1000;
  * @property {string} id
  * @property {Api.RoundTripMode} mode
  * @property {boolean} isMail mail servers report only failures
- * @property {import("./error-texts.js").FailureWords} words
+ * @property {import("./error-texts.js").ErrorTexts} words
  */
 
 /** @typedef {"accepted_at" | "delivered_at" | "received_at"} Step */
@@ -124,7 +124,7 @@ export async function showRoundTrip(origin) {
     t(mode === "send_only" ? "test_mail" : "round_trip"),
     h("div", "stack", form(question), report, toSimulated),
   );
-  const timer = setInterval(() => isUnderWay && attempt(() => load().catch(unlessPassing)), REFRESH_MS);
+  const timer = setInterval(() => isUnderWay && attempt(() => load().catch(unlessTemporary)), REFRESH_MS);
   await new Promise((closed) => element.addEventListener("close", closed));
   clearInterval(timer);
 }
@@ -137,7 +137,7 @@ export function roundTripButton(entrance, { transport, capabilities }, onClosed)
     id: entrance.touchpoint,
     mode: capabilities.reply_window_ms ? "receive_first" : "send_first",
     isMail: capabilities.has_letters,
-    words: touchpointWords(entrance),
+    words: touchpointErrorTexts(entrance),
   };
   return button(t("round_trip"), () => showRoundTrip(origin).then(onClosed));
 }

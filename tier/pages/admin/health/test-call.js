@@ -7,7 +7,7 @@ import { post } from "../../lib/net.js";
 import { t } from "../../lib/text.js";
 import { button } from "../../lib/ui.js";
 import { url } from "../../shell/session.js";
-import { touchpointWords } from "./error-texts.js";
+import { touchpointErrorTexts } from "./error-texts.js";
 import { reportArea, testReport } from "./test-report.js";
 
 /** The server answers when the phone is picked up, or has rung for 25 s. */
@@ -23,7 +23,7 @@ function openTestCall(entrance, onCalled) {
     /** @type {Api.Calls["calls/test"]["answer"]} */
     const outcome = await post(url("/api/calls/test"), request, {}, ANSWER_MS).finally(() => patch(report));
     const callId = outcome.trace.request_id && h("small", {}, `Call-ID: ${outcome.trace.request_id}`);
-    patch(report, testReport(outcome, touchpointWords(entrance), { more: callId }));
+    patch(report, testReport(outcome, touchpointErrorTexts(entrance), { more: callId }));
     await onCalled?.();
   }
   const number = field("sip.test_number", { name: "number", autocomplete: "tel", required: true });

@@ -6,7 +6,7 @@ import { addTexts, t, word } from "../../lib/text.js";
 
 await Promise.all([addTexts("health", "mailbox"), addStyles("admin/health")]);
 
-/** @typedef {import("./error-texts.js").FailureWords} FailureWords */
+/** @typedef {import("./error-texts.js").ErrorTexts} ErrorTexts */
 /** @typedef {Omit<Api.TestResult, "unresolved"> & {unresolved?: Api.Setback[]}} Outcome */
 
 /** @type {Record<Api.CheckResult, string>} */
@@ -18,7 +18,7 @@ export const reportArea = (content) => h("div", { class: "test-report", role: "s
 /** The status and the provider's own code. @param {Api.ExchangeTrace | null | undefined} trace */
 export const codesOf = (trace) => [trace?.status, trace?.code].filter(Boolean).join(" · ");
 
-/** The provider's answer, and the remedy. @param {Api.Setback} failure @param {FailureWords} words @param {Api.ExchangeTrace | null} [trace] */
+/** The provider's answer, and the remedy. @param {Api.Setback} failure @param {ErrorTexts} words @param {Api.ExchangeTrace | null} [trace] */
 export const advice = ({ cause, detail }, words, trace) => [
   detail && h("small", { lang: "en" }, detail),
   codesOf(trace) && h("small", {}, `${t("provider_code")}: ${codesOf(trace)}`),
@@ -42,7 +42,7 @@ const checkLine = ({ name, result, detail }) =>
     (result === "not_verified" || result === "warning") && h("small", {}, word("unverified", name, "")),
   );
 
-/** The outcome in a sentence or two. @param {Outcome} outcome @param {FailureWords} words @param {string} failed the words for a failure */
+/** The outcome in a sentence or two. @param {Outcome} outcome @param {ErrorTexts} words @param {string} failed the words for a failure */
 export function verdictOf({ failure, checks, unresolved = [] }, words, failed = t("test_failed")) {
   if (failure) return { look: "bad", text: `${failed}: ${words.cause(failure.cause)}.` };
   if (unresolved.length) return { look: "bad", text: t("test_unresolved") };
@@ -53,7 +53,7 @@ export function verdictOf({ failure, checks, unresolved = [] }, words, failed = 
   return { look: "good", text: t("test_passed") };
 }
 
-/** @param {Outcome} outcome @param {FailureWords} words @param {{failed?: string, more?: Child}} options `more` follows the verdict */
+/** @param {Outcome} outcome @param {ErrorTexts} words @param {{failed?: string, more?: Child}} options `more` follows the verdict */
 export function testReport(outcome, words, { failed, more } = {}) {
   const { failure, checks, trace, unresolved = [] } = outcome;
   const { look, text } = verdictOf(outcome, words, failed);

@@ -5,14 +5,14 @@ import { h, patch } from "../../lib/dom.js";
 import { dateTime, moment, t, word } from "../../lib/text.js";
 import { button, facts } from "../../lib/ui.js";
 import { call } from "../../shell/session.js";
-import { touchpointWords } from "./error-texts.js";
-import { diagnosticsButton, exchangeLog } from "./request-log.js";
+import { touchpointErrorTexts } from "./error-texts.js";
+import { diagnosticsButton, requestLog } from "./request-log.js";
 import { roundTripButton } from "./round-trip-test.js";
 import { testCallButton } from "./test-call.js";
 import { reportArea } from "./test-report.js";
 import { testTouchpoint } from "./touchpoint-test.js";
 
-/** @typedef {import("./error-texts.js").FailureWords} FailureWords */
+/** @typedef {import("./error-texts.js").ErrorTexts} ErrorTexts */
 
 /** @param {Api.Health[]} directions */
 export function healthTag(directions) {
@@ -24,14 +24,14 @@ export function healthTag(directions) {
   return h("span", "tag", t("not_used"));
 }
 
-/** @param {Api.Setback} setback @param {FailureWords} words */
+/** @param {Api.Setback} setback @param {ErrorTexts} words */
 const described = ({ cause, detail }, words) => [h("div", {}, words.cause(cause)), h("small", { lang: "en" }, detail)];
 
 /** A test is an outgoing request, also when it finds that no message can come in. @param {Api.Direction} direction @param {Api.Health} [one] */
 const titleOf = (direction, one) =>
   one?.cause === "wrong_webhook" || one?.cause === "not_subscribed" ? t("webhook_setup") : word("direction", direction);
 
-/** @param {Api.Direction} direction @param {Api.Health | undefined} one @param {FailureWords} words @param {Child} action */
+/** @param {Api.Direction} direction @param {Api.Health | undefined} one @param {ErrorTexts} words @param {Child} action */
 const summary = (direction, one, words, action, title = titleOf(direction, one)) =>
   h(
     "section",
@@ -63,7 +63,7 @@ export async function showHealth({ id: touchpoint, name, entrance }, connector) 
   /** An app's own calls are answered at once, so only its webhook has a health. @type {Api.Direction[]} */
   const directions = transport === "provider" ? ["in", "out"] : ["out"];
   const isLine = transport === "calls";
-  const words = touchpointWords(entrance);
+  const words = touchpointErrorTexts(entrance);
 
   async function load() {
     const [all, log] = await Promise.all([call("entrances/health"), call("entrances/log", { touchpoint })]);
@@ -82,7 +82,7 @@ export async function showHealth({ id: touchpoint, name, entrance }, connector) 
             of("out")?.cause && summary("out", of("out"), words, settleOut, t("line_calls")),
           ]
         : directions.map((way) => summary(way, of(way), words, way === "out" && settleOut)),
-      exchangeLog(log, words),
+      requestLog(log, words),
     );
   }
 

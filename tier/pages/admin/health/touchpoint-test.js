@@ -4,7 +4,7 @@ import { patch } from "../../lib/dom.js";
 import { t } from "../../lib/text.js";
 import { button } from "../../lib/ui.js";
 import { call } from "../../shell/session.js";
-import { touchpointWords } from "./error-texts.js";
+import { touchpointErrorTexts } from "./error-texts.js";
 import { testReport } from "./test-report.js";
 
 /**
@@ -18,7 +18,7 @@ export function testTouchpoint(entrance, area, onTested) {
     const request = { touchpoint: entrance.touchpoint, subscribe };
     const outcome = await call("entrances/test", request).finally(() => patch(area));
     const more = outcome.failure?.cause === "not_subscribed" && button(t("subscribe_webhooks"), () => run(true));
-    patch(area, testReport(outcome, touchpointWords(entrance), { more }));
+    patch(area, testReport(outcome, touchpointErrorTexts(entrance), { more }));
     await onTested?.();
     return outcome;
   }

@@ -142,7 +142,7 @@ class Screen {
   /** @param {FileImport} job */
   async store(job) {
     const report = new Report();
-    const again = button(t("import_go_on"), () => this.choose(job.file, job.assigned), { look: "primary" });
+    const again = button(t("import_continue"), () => this.choose(job.file, job.assigned), { look: "primary" });
     const showStopped = (/** @type {Child} */ cause) =>
       this.show(
         t("import_stopped"),

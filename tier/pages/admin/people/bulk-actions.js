@@ -5,7 +5,7 @@ import { field } from "../../lib/form.js";
 import { choices, number, t } from "../../lib/text.js";
 import { call } from "../../shell/session.js";
 import { causeOf, changeAll } from "../components/bulk-changes.js";
-import { askAmongMany } from "../components/editable-table.js";
+import { askWithSearch } from "../components/editable-table.js";
 import { chooser } from "../components/searchable-choices.js";
 import { queueChoices, ROLES } from "./form.js";
 import { invite } from "./invitations.js";
@@ -37,7 +37,7 @@ const counted = (ids) => t("selected_count", { count: number(ids.length) });
 
 /** @param {TextKey} title @param {TextKey} verb @param {string[]} ids @param {typeof join} apply */
 async function withQueues(title, verb, ids, apply) {
-  const given = await askAmongMany(t(title), {
+  const given = await askWithSearch(t(title), {
     text: counted(ids),
     fields: [field("queues", { type: "several", choices: queueChoices() })],
     verb: t(verb),

@@ -5,7 +5,7 @@ import { choices, t } from "../../lib/text.js";
 import { button, toast } from "../../lib/ui.js";
 import { CHANNELS, named } from "../../shell/labels.js";
 import { call, directory } from "../../shell/session.js";
-import { askAmongMany } from "../components/editable-table.js";
+import { askWithSearch } from "../components/editable-table.js";
 import { compare } from "../components/searchable-choices.js";
 import { phoneWarning } from "../touchpoints/phone-line.js";
 import { invite, ownLanguage, resetPassword } from "./invitations.js";
@@ -157,7 +157,7 @@ export async function editPerson(person) {
   const warnOfPhone = (/** @type {Json} */ { has_desk, phone }) => (has_desk ? phoneWarning(entrances, phone) : "");
   const { first, last } = userFields(known);
   let id = "";
-  const saved = await askAmongMany(person?.name ?? t("new_person"), {
+  const saved = await askWithSearch(person?.name ?? t("new_person"), {
     fields: [
       ...first,
       ...deskFields(known, warnOfPhone),

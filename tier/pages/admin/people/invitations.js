@@ -5,7 +5,7 @@ import { h } from "../../lib/dom.js";
 import { language, number, t } from "../../lib/text.js";
 import { button, copy, iconButton, toast } from "../../lib/ui.js";
 import { call } from "../../shell/session.js";
-import { byCause, causeOf, inParts } from "../components/bulk-changes.js";
+import { byCause, causeOf, inBatches } from "../components/bulk-changes.js";
 
 /** The server's limit. */
 const PEOPLE_PER_CALL = 10;
@@ -43,7 +43,7 @@ function toCopy(links, life) {
 /** @param {TextKey} title @param {"people/invite" | "people/reset"} name @param {string[]} ids @param {TextKey} life */
 async function give(title, name, ids, life) {
   const work = (/** @type {string[]} */ people) => call(name, { people, language: ownLanguage });
-  const { results, done, stop } = await inParts(t(title), ids, PEOPLE_PER_CALL, work);
+  const { results, done, stop } = await inBatches(t(title), ids, PEOPLE_PER_CALL, work);
   const mailed = results.filter(({ link, refusal }) => !link && !refusal);
   const links = results.filter(({ link }) => link);
   const leftOut = results.flatMap(({ name, refusal }) => (refusal ? { name, cause: causeOf(refusal) } : []));

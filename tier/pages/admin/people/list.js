@@ -7,7 +7,7 @@ import { attempt, button, iconButton } from "../../lib/ui.js";
 import { call, directory, navigate, url } from "../../shell/session.js";
 import { listing } from "../components/paged-table.js";
 import { compare } from "../components/searchable-choices.js";
-import { someTags } from "../components/truncated-tags.js";
+import { truncatedTags } from "../components/truncated-tags.js";
 import { addMembers, changesOf, leave } from "./bulk-actions.js";
 import { editPerson, queueChoices, ROLES } from "./form.js";
 import { invite } from "./invitations.js";
@@ -29,7 +29,7 @@ const standing = ({ state, signed_in_at }) =>
 /** @param {Person} person */
 function queuesOf({ agent, queues }) {
   if (!queues.length) return h("span", "muted", t(agent ? "in_no_queue" : "no_desk"));
-  return someTags(queues.map((id) => directory.queues.find((queue) => queue.id === id)?.name ?? id).sort(compare));
+  return truncatedTags(queues.map((id) => directory.queues.find((queue) => queue.id === id)?.name ?? id).sort(compare));
 }
 
 /**

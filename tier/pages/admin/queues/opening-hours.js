@@ -5,7 +5,7 @@ import { field } from "../../lib/form.js";
 import { dateTime, language, span, t } from "../../lib/text.js";
 import { call, url } from "../../shell/session.js";
 import { collection, listAll } from "../components/editable-table.js";
-import { someTags } from "../components/truncated-tags.js";
+import { truncatedTags } from "../components/truncated-tags.js";
 
 /** @typedef {{from_s: number, to_s: number}} Opening */
 
@@ -84,7 +84,7 @@ async function load() {
 /** @param {{queues: {name: string}[]}} row */
 const usedBy = ({ queues }) =>
   queues.length
-    ? someTags(queues.map(({ name }) => name))
+    ? truncatedTags(queues.map(({ name }) => name))
     : h("a", { href: url("/admin/queues") }, t("schedule_unused"));
 
 /** @param {HTMLElement} element */

@@ -58,7 +58,12 @@ export async function editPolicy(queue) {
     field("priority", { ...argument("prioritise"), type: "number", min: 0, max: 255 }),
     ...["add_queue", "move_to"].map((name) => field("queue", { ...argument(name), type: "select", choices: others })),
     field("reason", { ...argument("close"), name: "reason" }),
-    field("policy_told", { name: "told", type: "textarea", hint: t("policy_told_hint"), when: argument("close").when }),
+    field("policy_customer_text", {
+      name: "told",
+      type: "textarea",
+      hint: t("policy_customer_text_hint"),
+      when: argument("close").when,
+    }),
     field("when", { type: "rows", fields: condition }),
   ];
   const { rules = [], target } = queue.policy?.policy ?? {};

@@ -4,7 +4,7 @@ import { ask } from "../../lib/dialog.js";
 import { h, patch } from "../../lib/dom.js";
 import { t } from "../../lib/text.js";
 import { attempt, button } from "../../lib/ui.js";
-import { call, unlessPassing } from "../../shell/session.js";
+import { call, unlessTemporary } from "../../shell/session.js";
 import { settingsCard } from "./field-groups.js";
 
 const PROGRESS_MS = 2000;
@@ -46,6 +46,6 @@ export async function showSearchSetting(element) {
     if (pending) timer = setTimeout(follow, PROGRESS_MS);
   }
 
-  const follow = () => element.isConnected && attempt(() => show().catch(unlessPassing));
+  const follow = () => element.isConnected && attempt(() => show().catch(unlessTemporary));
   await show();
 }

@@ -7,13 +7,13 @@ import { moment, t, word } from "../../lib/text.js";
 import { attempt, button, copy, facts, iconButton } from "../../lib/ui.js";
 import { call, directory } from "../../shell/session.js";
 import { signIn } from "../components/oauth-sign-in.js";
-import { touchpointWords } from "../health/error-texts.js";
+import { touchpointErrorTexts } from "../health/error-texts.js";
 import { roundTripButton } from "../health/round-trip-test.js";
 import { reportArea } from "../health/test-report.js";
 import { connection } from "../health/touchpoint-health.js";
 import { testTouchpoint } from "../health/touchpoint-test.js";
 import { lineSetUp } from "./phone-line.js";
-import { entranceOf } from "./provider-settings.js";
+import { touchpointConfigOf } from "./provider-settings.js";
 
 const LOOK_MS = 2000;
 
@@ -58,7 +58,7 @@ function secrets({ touchpoint, settings }, hasApiKey) {
 /** Tests the credentials at once, and watches for the first webhook while it is shown. @param {Api.Entrance} entrance @param {Api.Connector} connector */
 function progress(entrance, connector) {
   const { touchpoint, needs_sign_in } = entrance;
-  const words = touchpointWords(entrance);
+  const words = touchpointErrorTexts(entrance);
   const report = reportArea(needs_sign_in && t("not_signed_in"));
   const heard = h("span", { role: "status" }, t("none_yet"));
   async function look() {
@@ -121,7 +121,7 @@ const INSTRUCTIONS = {
 /** An entrance that needs no settings is made at its first use. @param {Json} touchpoint @param {Api.Connector[]} candidates */
 export async function install(touchpoint, candidates) {
   const entrance =
-    (await entranceOf(touchpoint)) ??
+    (await touchpointConfigOf(touchpoint)) ??
     (await call("entrances/save", { touchpoint: touchpoint.id, channel: candidates[0].channel }));
   const connector = candidates.find(({ name }) => name === entrance.connector) ?? candidates[0];
   const instructions = INSTRUCTIONS[connector.transport](entrance, directory.public_url ?? location.origin, connector);

@@ -14,13 +14,13 @@ import {
   unchanged,
 } from "../components/editable-table.js";
 import { signIn, signInOutcome } from "../components/oauth-sign-in.js";
-import { touchpointWords } from "../health/error-texts.js";
+import { touchpointErrorTexts } from "../health/error-texts.js";
 import { verdictOf } from "../health/test-report.js";
 import { healthTag, showHealth } from "../health/touchpoint-health.js";
 import { editProfile } from "./business-profile.js";
 import { install, stepsOf } from "./install.js";
 import { lineTag } from "./phone-line.js";
-import { connectorsOf, editEntrance } from "./provider-settings.js";
+import { connectorsOf, editTouchpointConfig } from "./provider-settings.js";
 
 const MODES = ["to_queue", "simplified", "dedicated"];
 const CONFIRM_MS = 5000;
@@ -71,8 +71,8 @@ function toSettings(values) {
 
 /** What a new touchpoint still needs before it carries messages. @param {Api.Connector[]} candidates */
 function nextStep([first]) {
-  if (first?.transport === "calls") return t("sip.needs_account", { button: t("way_in") });
-  return first?.transport === "provider" ? t("needs_provider", { button: t("way_in") }) : "";
+  if (first?.transport === "calls") return t("sip.needs_account", { button: t("touchpoint_settings") });
+  return first?.transport === "provider" ? t("needs_provider", { button: t("touchpoint_settings") }) : "";
 }
 
 /** @typedef {Awaited<ReturnType<typeof flowChoice>>} FlowChoice */
@@ -197,12 +197,12 @@ const isGuided = (row) => row.candidates.some((/** @type {Api.Connector} */ { na
 
 /** A guided set-up goes on with its second step; a later change is tested at once. @param {Json} row @param {Choice[]} queues */
 async function editSettings(row, queues) {
-  const saved = await editEntrance(row, row.candidates, queues);
+  const saved = await editTouchpointConfig(row, row.candidates, queues);
   if (saved && row.candidates[0].transport === "calls") return install(row, row.candidates);
   if (!saved || !isGuided(row)) return;
   if (saved.isNew) return install(row, row.candidates);
   const outcome = await call("entrances/test", { touchpoint: row.id, subscribe: false });
-  const { look, text } = verdictOf(outcome, touchpointWords(row.entrance));
+  const { look, text } = verdictOf(outcome, touchpointErrorTexts(row.entrance));
   toast(text, look !== "good" && ` ${t("test_see_health")}`);
 }
 
@@ -214,7 +214,8 @@ function actions(row, queues) {
   if (row.connector?.capabilities.has_profile) all.push(["profile", () => editProfile(row)]);
   if (hasHealth(row)) all.push(["health", () => showHealth(row, row.connector)]);
   const isChat = row.candidates[0]?.transport === "widget";
-  if (row.candidates.length) all.push([isChat ? "chat_widget" : "way_in", () => editSettings(row, queues)]);
+  if (row.candidates.length)
+    all.push([isChat ? "chat_widget" : "touchpoint_settings", () => editSettings(row, queues)]);
   if (hasInstall(row)) all.push(["install", () => install(row, row.candidates)]);
   return all;
 }

@@ -3,8 +3,8 @@
 import { h, patch } from "../../lib/dom.js";
 import { moment, span, t } from "../../lib/text.js";
 import { attempt, button, facts } from "../../lib/ui.js";
-import { call, unlessPassing, url } from "../../shell/session.js";
-import { touchpointWords } from "../health/error-texts.js";
+import { call, unlessTemporary, url } from "../../shell/session.js";
+import { touchpointErrorTexts } from "../health/error-texts.js";
 import { testCallButton } from "../health/test-call.js";
 import { reportArea } from "../health/test-report.js";
 import { testTouchpoint } from "../health/touchpoint-test.js";
@@ -59,9 +59,9 @@ function linkOut(path, label) {
 function registration(entrance) {
   const element = h("div", { role: "status" });
   const { is_enabled } = settingsOf(entrance);
-  const words = touchpointWords(entrance);
+  const words = touchpointErrorTexts(entrance);
   async function look() {
-    setTimeout(() => element.isConnected && attempt(() => look().catch(unlessPassing)), LOOK_MS);
+    setTimeout(() => element.isConnected && attempt(() => look().catch(unlessTemporary)), LOOK_MS);
     const health = await call("entrances/health");
     const { cause, succeeded_at } = (is_enabled && registrationOf(health, entrance.touchpoint)) || {};
     const said = cause ? `${words.cause(cause)}. ${words.remedy(cause)}` : succeeded_at && moment(succeeded_at);

@@ -53,7 +53,7 @@ async function choose(candidates) {
 }
 
 /** @param {Json} touchpoint */
-export const entranceOf = async ({ id }) => (await call("entrances")).find((one) => one.touchpoint === id);
+export const touchpointConfigOf = async ({ id }) => (await call("entrances")).find((one) => one.touchpoint === id);
 
 /**
  * A changed server loses its credentials. An exchange's password is optional, so the server would not refuse that.
@@ -76,8 +76,8 @@ async function confirmNoPassword() {
 }
 
 /** Says whether it was saved, and whether it is new. @param {Json} touchpoint @param {Api.Connector[]} candidates @param {Choice[]} queues */
-export async function editEntrance(touchpoint, candidates, queues) {
-  const entrance = await entranceOf(touchpoint);
+export async function editTouchpointConfig(touchpoint, candidates, queues) {
+  const entrance = await touchpointConfigOf(touchpoint);
   const offered = candidates.filter(({ is_offered }) => is_offered);
   const connector = candidates.find(({ name }) => name === entrance?.connector) ?? (await choose(offered));
   if (!connector) return;

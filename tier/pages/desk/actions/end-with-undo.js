@@ -15,7 +15,7 @@ const UNDO_MS = 4000;
  * A message of the customer within that time undoes it too.
  * @param {Summary} one @param {() => Promise<unknown>} end @param {Map<string, Ending>} endings holds it while it runs
  */
-export function endSoon(one, end, endings) {
+export function endWithUndo(one, end, endings) {
   if (endings.has(one.id)) return;
   const due = Date.now() + UNDO_MS;
   const timer = setTimeout(() => attempt(finish), UNDO_MS);

@@ -3,7 +3,7 @@
 import "../load-styles.js";
 import { t } from "../../lib/text.js";
 import { directory } from "../../shell/session.js";
-import { listKeys } from "../../shell/shortcuts.js";
+import { listShortcuts } from "../../shell/shortcuts.js";
 import { block } from "./block-customer.js";
 import { openMenu } from "./menu.js";
 import { redact, selectedPassage } from "./redact.js";
@@ -11,10 +11,10 @@ import { askSnooze, snooze } from "./snooze.js";
 import { editTags } from "./tags.js";
 import { dispose } from "./wrap-up.js";
 
-export { addTypingAids, mentionedIn } from "../editor/key-handlers.js";
-export { lengthLine } from "../editor/length-counter.js";
+export { addKeyHandlers, mentionedIn } from "../editor/key-handlers.js";
+export { lengthCounter } from "../editor/length-counter.js";
 export { chooseTemplate } from "../editor/reply-templates.js";
-export { endSoon } from "./end-with-undo.js";
+export { endWithUndo } from "./end-with-undo.js";
 export { transfer } from "./transfer.js";
 export { wrapUp } from "./wrap-up.js";
 
@@ -36,7 +36,7 @@ export function showMore(anchor, one, reader, next) {
     next();
   }
 
-  const continueElsewhere = async () => (await import("./start-conversation.js")).continueElsewhere(one);
+  const continueOnOtherChannel = async () => (await import("./start-conversation.js")).continueOnOtherChannel(one);
   const hasOtherChannel = directory.apps.some((touchpoint) => touchpoint !== one.touchpoint);
   const mayCall = directory.lines.length > 0 && one.channel !== "voice";
   openMenu(anchor, [
@@ -45,10 +45,10 @@ export function showMore(anchor, one, reader, next) {
     Boolean(one.snoozed_until) && { label: t("end_snooze"), icon: "history", act: () => snooze(one, null) },
     isLive && { label: t("disposition"), icon: "check", act: () => dispose(one) },
     directory.has_manual_rules && { label: t("run_rule"), icon: "next", act: () => reader.runRule() },
-    isLive && hasOtherChannel && { label: t("other_channel"), icon: "forward", act: continueElsewhere },
+    isLive && hasOtherChannel && { label: t("other_channel"), icon: "forward", act: continueOnOtherChannel },
     isLive && mayCall && { label: t("call_other"), icon: "phone", act: () => callFrom(one, reader, true) },
     { label: t(passage ? "redact_selection" : "redact_message"), icon: "bin", act: () => redact(reader, passage) },
     isLive && { label: t("block_customer"), icon: "block", act: () => block(one) },
-    { label: t("shortcuts"), icon: "keys", act: listKeys },
+    { label: t("shortcuts"), icon: "keys", act: listShortcuts },
   ]);
 }

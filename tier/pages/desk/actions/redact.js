@@ -49,7 +49,7 @@ export async function redact(reader, selected = selectedPassage(reader)) {
     text: `“${excerpt(message)}”`,
     fields: [field("passage", { type: "textarea", hint: t("passage_hint") })],
     values: { passage: selected?.text },
-    verb: t("redact_for_good"),
+    verb: t("redact_permanently"),
     danger: true,
     action({ passage }) {
       if (!message.text.includes(passage)) throw new Error(t("passage_missing"));

@@ -5,7 +5,7 @@ import { backOff, sleep } from "../../lib/net.js";
 import { addTexts, fill, fold, isolated, t, word } from "../../lib/text.js";
 import { toast } from "../../lib/ui.js";
 import { call } from "../../shell/session.js";
-import { setbacks } from "../contact/rule-runs.js";
+import { failureTexts } from "../contact/rule-runs.js";
 
 await addTexts("rule-refusals");
 
@@ -16,7 +16,7 @@ const LOOKS_UNTIL_LATE = 5;
 
 /** @param {import("../contact/rule-runs.js").Run} run */
 const report = (run) =>
-  toast([fill(word("by_hand", run.state), { name: isolated(run.name) }), ...setbacks(run)].join(" "));
+  toast([fill(word("manual_run", run.state), { name: isolated(run.name) }), ...failureTexts(run)].join(" "));
 
 /** Says once that it waits, and then how it has ended. @param {string} conversation @param {string} id */
 async function follow(conversation, id) {
@@ -27,7 +27,7 @@ async function follow(conversation, id) {
     const run = found?.runs.find((one) => one.id === id);
     if (!run) continue;
     if (run.state !== "waiting") return report(run);
-    if (isWaitTold || (look < LOOKS_UNTIL_LATE && !setbacks(run).length)) continue;
+    if (isWaitTold || (look < LOOKS_UNTIL_LATE && !failureTexts(run).length)) continue;
     report(run);
     isWaitTold = true;
   }
@@ -36,10 +36,10 @@ async function follow(conversation, id) {
 /** @param {string} conversation */
 export async function runRule(conversation) {
   const { rules } = await call("conversations/automations", { conversation });
-  if (!rules.length) return toast(t("by_hand_none"));
+  if (!rules.length) return toast(t("manual_run_none"));
   const choices = rules.map((rule) => ({
     label: rule.name,
-    detail: [...new Set(rule.actions)].map((kind) => word("deed_kind", kind)).join(" · "),
+    detail: [...new Set(rule.actions)].map((kind) => word("action_kind", kind)).join(" · "),
     value: rule,
   }));
   const rule = await pick(t("run_rule"), async (query) =>
@@ -47,6 +47,6 @@ export async function runRule(conversation) {
   );
   if (!rule) return;
   const { id } = await call("conversations/run-rule", { conversation, rule: rule.id });
-  toast(t("by_hand_begun", { name: isolated(rule.name) }));
+  toast(t("manual_run_started", { name: isolated(rule.name) }));
   follow(conversation, id);
 }

@@ -31,7 +31,7 @@ function typedAddress(query) {
 }
 
 /** @param {string} [known] a contact's id */
-export async function reachOut(known) {
+export async function startConversation(known) {
   if (known) return begin(await recipient(known));
   const picked = await pickContact(t("new_conversation"), "", typedAddress);
   if (!picked) return;
@@ -43,7 +43,7 @@ export async function reachOut(known) {
 }
 
 /** @param {Summary} one */
-export async function continueElsewhere(one) {
+export async function continueOnOtherChannel(one) {
   await begin({ ...(await recipient(one.root)), name: nameOf(one), continues: one });
 }
 

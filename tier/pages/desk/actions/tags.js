@@ -7,7 +7,7 @@ import { fold, t } from "../../lib/text.js";
 import { button } from "../../lib/ui.js";
 import { call, directory } from "../../shell/session.js";
 
-export { tagMarks } from "../lists/badges.js";
+export { tagBadges } from "../lists/badges.js";
 
 /** @typedef {{add: string[], remove: string[]}} TagChange */
 

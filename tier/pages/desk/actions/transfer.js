@@ -31,7 +31,7 @@ async function listTargets(rows, owner) {
   /** @param {string} queue */
   function staffOf(queue) {
     const members = available.filter(({ queues }) => queues.includes(queue));
-    const places = t("load_places", { count: members.reduce((total, { room }) => total + room, 0) });
+    const places = t("load_spare_capacity", { count: members.reduce((total, { room }) => total + room, 0) });
     return `${t("queue")} · ${t("available_count", { count: members.length })}, ${places}`;
   }
 

@@ -9,7 +9,7 @@ await Promise.all([addTexts("records"), addStyles("desk/records")]);
 const RECHECK_MS = 200;
 
 /** @param {string} key @param {string} label @param {() => Child} content nothing hides the section */
-export function steadySection(key, label, content) {
+export function asyncSection(key, label, content) {
   const element = h("section", { key, class: "outside", "aria-label": label, tabindex: -1, hidden: true });
 
   /** On a touch screen the last tap stays hovered. */

@@ -6,10 +6,10 @@ import { coalesce } from "../../lib/net.js";
 import { dateTime, isolated, language, moment, span, t, word } from "../../lib/text.js";
 import { attempt, button, facts, iconButton } from "../../lib/ui.js";
 import { avatar, CHANNELS, channel, nameOf } from "../../shell/labels.js";
-import { call, directory, unlessPassing } from "../../shell/session.js";
-import { hasLetters } from "../email/reply-headers.js";
-import { tagMarks } from "../lists/badges.js";
-import { callerMarks, callMark } from "../lists/call-badges.js";
+import { call, directory, unlessTemporary } from "../../shell/session.js";
+import { usesEmailEditor } from "../email/reply-headers.js";
+import { tagBadges } from "../lists/badges.js";
+import { callBadge, callerBadges } from "../lists/call-badges.js";
 
 const loadChanges = () => import("./dialogs.js");
 
@@ -52,7 +52,7 @@ const conversationFacts = ({ summary, details }) =>
     [t("subject"), details.subject],
     [
       t("call_number"),
-      summary.number && h("div", "tags", h("bdi", { dir: "ltr" }, summary.number), callerMarks(summary)),
+      summary.number && h("div", "tags", h("bdi", { dir: "ltr" }, summary.number), callerBadges(summary)),
     ],
     [
       t("call_length"),
@@ -65,7 +65,7 @@ const conversationFacts = ({ summary, details }) =>
     [t("ended"), summary.ended_at && `${moment(summary.ended_at)} · ${word("ending", summary.ending)}`],
     [t("agent"), summary.agent_name],
     [t("disposition"), summary.disposition],
-    [t("tags"), summary.tags?.length > 0 && h("div", "tags", tagMarks(summary))],
+    [t("tags"), summary.tags?.length > 0 && h("div", "tags", tagBadges(summary))],
     [t("reply_to"), !summary.call && details.reply_to && shownAddress(details.reply_to)],
     ...Object.entries(details.properties ?? {}),
     [t("source_app"), details.source_app],
@@ -179,8 +179,8 @@ export function contactCard(
     const data = Object.entries(context?.details.data ?? {}).filter(([, value]) => value);
     const isFromNetwork = context?.summary.call && context.summary.call.direction !== "outbound";
     // A mail's sender is confirmed above its thread.
-    const typed = hasLetters(context?.summary.touchpoint) ? {} : context?.details.form;
-    const dataTitle = hasLetters(context?.summary.touchpoint) ? "mail_data" : "site_data";
+    const typed = usesEmailEditor(context?.summary.touchpoint) ? {} : context?.details.form;
+    const dataTitle = usesEmailEditor(context?.summary.touchpoint) ? "mail_data" : "site_data";
     const former = held?.former.filter((one) => one.id !== context?.summary.id) ?? [];
     patch(
       element,
@@ -231,7 +231,7 @@ export function contactCard(
         ],
       ),
       section(
-        isFromNetwork ? "told_by_network" : "typed_by_visitor",
+        isFromNetwork ? "from_phone_network" : "typed_by_visitor",
         Object.entries(typed ?? {})
           .filter(([, value]) => value)
           .map(([name, value]) => suggestion(known, name, value)),
@@ -239,20 +239,20 @@ export function contactCard(
       context && automations?.(known, context),
       runSection?.(),
       context && section("conversation", [conversationFacts(context)]),
-      data.length > 0 && section(isFromNetwork ? "exchange_data" : dataTitle, [facts(data)]),
+      data.length > 0 && section(isFromNetwork ? "pbx_data" : dataTitle, [facts(data)]),
       section(
         "notes",
         (context?.notes ?? []).map((note) => entry(noteHeading(note), note.text || note.file?.name || "████")),
       ),
       section(
-        held?.may_change === false ? "former_in_queues" : "former_conversations",
+        held?.may_change === false ? "previous_in_queues" : "previous_conversations",
         former.map((one) =>
           h(
             "button",
             { class: "former", key: one.id, onclick: () => attempt(() => read(one.id)) },
             h("span", "clip", one.subject || one.preview || one.touchpoint_name),
             h("small", {}, [dateTime(one.started_at), one.disposition].filter(Boolean).join(" · ")),
-            one.call && h("span", "tags", channel(one.channel), callMark(one)),
+            one.call && h("span", "tags", channel(one.channel), callBadge(one)),
           ),
         ),
       ),
@@ -280,10 +280,10 @@ export function contactCard(
     show(contact, within) {
       [id, context] = [contact, within];
       const state = `${contact} ${within?.summary.owner} ${within?.summary.name}`;
-      if (state !== loadedFor || !card) attempt(() => load().catch(unlessPassing));
+      if (state !== loadedFor || !card) attempt(() => load().catch(unlessTemporary));
       loadedFor = state;
       const stage = within?.summary.has_run ? within.summary.stage : "";
-      if (stage !== runStage || stage === "flow") attempt(() => loadRun().catch(unlessPassing));
+      if (stage !== runStage || stage === "flow") attempt(() => loadRun().catch(unlessTemporary));
       runStage = stage;
       if (within) loadAutomations();
       render();

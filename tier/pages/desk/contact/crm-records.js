@@ -5,7 +5,7 @@ import { backOff, coalesce, Problem, sleep } from "../../lib/net.js";
 import { fill, isolated, t, word } from "../../lib/text.js";
 import { button, facts } from "../../lib/ui.js";
 import { call, directory, url } from "../../shell/session.js";
-import { steadySection } from "./async-section.js";
+import { asyncSection } from "./async-section.js";
 
 /** @typedef {Api.Calls["conversations/records"]["answer"]} Finding */
 
@@ -58,7 +58,7 @@ export function recordSection(conversation, { id, name, service }) {
   /** @type {Finding | {kind: "looking"} | undefined} */
   let finding = { kind: "looking" };
   let lookedFor = "";
-  const { element, draw } = steadySection(`record ${id}`, name, () => finding && [h("h3", {}, name), content(finding)]);
+  const { element, draw } = asyncSection(`record ${id}`, name, () => finding && [h("h3", {}, name), content(finding)]);
 
   const load = coalesce(async () => {
     // The card has the section only after this turn.

@@ -5,7 +5,7 @@ import { h, webLink } from "../../lib/dom.js";
 import { coalesce, Problem } from "../../lib/net.js";
 import { fill, moment, t, word } from "../../lib/text.js";
 import { call, directory, url } from "../../shell/session.js";
-import { steadySection } from "./async-section.js";
+import { asyncSection } from "./async-section.js";
 
 /** @typedef {Api.Calls["conversations/automations"]["answer"]} Automations */
 /** @typedef {Automations["runs"][number]} Run */
@@ -16,17 +16,17 @@ const RETRY_MS = 5000;
 const LOOKS = { done: "good", failed: "bad", unclear: "warm", waiting: "warm" };
 
 /** @param {string} state @param {Child} [label] */
-const stateTag = (state, label = word("deed_state", state)) => h("span", `tag ${LOOKS[state] ?? ""}`, label);
+const stateTag = (state, label = word("action_run_state", state)) => h("span", `tag ${LOOKS[state] ?? ""}`, label);
 
 /** @param {Automations["links"][number]} link */
 const linkLine = ({ service, id, url, connection_name }) =>
-  h("p", {}, webLink(url, fill(word("deed_link", service, id), { id })), " ", h("small", {}, connection_name));
+  h("p", {}, webLink(url, fill(word("action_run_link", service, id), { id })), " ", h("small", {}, connection_name));
 
 /** The actions of a run that have met a setback, each with its cause. @param {Run} run */
-export const setbacks = ({ deeds }) =>
+export const failureTexts = ({ deeds }) =>
   deeds
     .filter(({ state, cause }) => state !== "done" && cause)
-    .map(({ kind, connection_name, cause }) => `${connection_name || word("deed_kind", kind)}: ${causeOf(cause)}.`);
+    .map(({ kind, connection_name, cause }) => `${connection_name || word("action_kind", kind)}: ${causeOf(cause)}.`);
 
 /** @param {Run} run */
 const runLine = (run) =>
@@ -35,7 +35,7 @@ const runLine = (run) =>
     { key: run.id },
     h("div", "bar", h("bdi", "grow", run.name), stateTag(run.state)),
     h("small", {}, [moment(run.at), run.by_name].filter(Boolean).join(" · ")),
-    setbacks(run).map((line) => h("small", {}, line)),
+    failureTexts(run).map((line) => h("small", {}, line)),
   );
 
 /** The worst state shows while the list is folded. @param {Run[]} runs */
@@ -49,7 +49,7 @@ export function runsSection(conversation) {
   /** @type {Automations | undefined} */
   let found;
   let readAt = "";
-  const { element, draw } = steadySection("runs", t("deeds"), () => found && content(found));
+  const { element, draw } = asyncSection("runs", t("rule_runs"), () => found && content(found));
 
   const load = coalesce(async () => {
     try {
@@ -65,15 +65,15 @@ export function runsSection(conversation) {
     if (!links.length && !runs.length) return null;
     const isAdministrator = directory.user.role === "administrator";
     return [
-      h("h3", {}, t("deeds")),
+      h("h3", {}, t("rule_runs")),
       links.map(linkLine),
       runs.length > 0 &&
         h(
           "details",
           { open: element.querySelector("details")?.open },
-          h("summary", {}, t("deed_runs", { count: runs.length }), " ", warning(runs)),
+          h("summary", {}, t("rule_run_count", { count: runs.length }), " ", warning(runs)),
           h("ol", "runs", runs.map(runLine)),
-          isAdministrator && h("a", { href: url("/admin/runs", { conversation }) }, t("deed_log")),
+          isAdministrator && h("a", { href: url("/admin/runs", { conversation }) }, t("rule_run_log")),
         ),
     ];
   }

@@ -20,7 +20,7 @@ const tool = (sign, label, onclick) =>
   );
 
 /** @param {Picture[]} pictures @param {number} first */
-export function viewPictures(pictures, first) {
+export function viewImages(pictures, first) {
   let at = first;
   let steps = 0;
   let fittedWidth = 0;

@@ -5,7 +5,7 @@ import { icon } from "../../lib/icons.js";
 import { isolated, t, word } from "../../lib/text.js";
 import { button, once } from "../../lib/ui.js";
 import { url } from "../../shell/session.js";
-import { bare, isFromCustomer, waysOf } from "../email/reply-headers.js";
+import { bare, isFromCustomer, replyModesOf } from "../email/reply-headers.js";
 
 /** @typedef {ReturnType<typeof messageParts>} Parts */
 
@@ -82,7 +82,7 @@ function enlarger({ name }) {
       name: one.getAttribute("name") ?? "",
       source: one.querySelector("img")?.src ?? "",
     }));
-    (await import("./image-viewer.js")).viewPictures(pictures, all.indexOf(element));
+    (await import("./image-viewer.js")).viewImages(pictures, all.indexOf(element));
   }
   const label = t("enlarge", { name });
   const element = h("button", {
@@ -217,9 +217,11 @@ export const messageParts = (conversation, answer, details, editAgain) => ({
     const place = { conversation, number: `${number}` };
     const plain = [h("div", { dir: "auto" }, written), quote && folded(quote)];
     const shown = html && formatted(place, plain, message.author !== "customer");
-    const ways = envelope ? waysOf(message) : [];
+    const ways = envelope ? replyModesOf(message) : [];
     const tools = [
-      ...ways.map((way) => button(word("way", way), () => answer(message, way), { icon: way, look: "way" })),
+      ...ways.map((way) =>
+        button(word("reply_mode", way), () => answer(message, way), { icon: way, look: "reply-mode" }),
+      ),
       shown?.toggle,
       original && h("a", { href: url("/api/download/original", place), download: true }, t("original")),
     ];

@@ -28,7 +28,7 @@ async function loadActs() {
 const endings = new Map();
 
 /** @param {string} id @param {{back(): void, next(): void}} go @param {AbortSignal} signal */
-export function workspace(id, go, signal) {
+export function conversationPanel(id, go, signal) {
   const reader = new Reader(id, signal);
   const writing = editor(id, reader, signal);
   /** @type {HTMLElement | undefined} */
@@ -57,7 +57,7 @@ export function workspace(id, go, signal) {
   function more(one) {
     const open = async () =>
       (await loadActs()).showMore(reader.actions.firstElementChild ?? reader.actions, one, reader, go.next);
-    const element = button(t("more_acts"), open, { icon: "more", look: "icon more", keys: "Alt+X" });
+    const element = button(t("more_actions"), open, { icon: "more", look: "icon more", keys: "Alt+X" });
     element.ariaHasPopup = "menu";
     return element;
   }
@@ -66,7 +66,7 @@ export function workspace(id, go, signal) {
   const transfer = async (one) => (await loadActs()).transfer(one, (target) => leave("Transfer", { target }));
 
   /** @param {Summary} one */
-  const end = async (one) => (await loadActs()).endSoon(one, () => leave("EndContact"), endings);
+  const end = async (one) => (await loadActs()).endWithUndo(one, () => leave("EndContact"), endings);
 
   /** @param {Summary} one */
   const dial = async (one) => (await loadActs()).callFrom(one, reader);
@@ -126,7 +126,7 @@ export function workspace(id, go, signal) {
     if (wrapping) wrapping.hidden = !mine || !here;
     const stage = `${one?.stage} ${Boolean(mine)} ${Boolean(ending)}`;
     const typing =
-      document.activeElement?.matches("textarea, .letter :is(input, .rich)") &&
+      document.activeElement?.matches("textarea, .email-editor :is(input, .rich)") &&
       document.activeElement.checkVisibility();
     if (hadFocus && stage !== shown && !typing) {
       // Never a button but Assign: a space that is being typed would press it.

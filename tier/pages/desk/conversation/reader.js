@@ -8,9 +8,9 @@ import { addTexts, dateTime, fill, moment, t, word } from "../../lib/text.js";
 import { attempt, button, explain, once } from "../../lib/ui.js";
 import { avatar, channel, clippedName, priority, routeTags } from "../../shell/labels.js";
 import { desk, directory, navigate, on, url, watch } from "../../shell/session.js";
-import { hasLetters } from "../email/reply-headers.js";
-import { attendanceMark, tagMarks } from "../lists/badges.js";
-import { callerMarks, callMark, numberOf, simulatedMark } from "../lists/call-badges.js";
+import { usesEmailEditor } from "../email/reply-headers.js";
+import { onlineBadge, tagBadges } from "../lists/badges.js";
+import { callBadge, callerBadges, numberOf, simulatedBadge } from "../lists/call-badges.js";
 import { messageParts } from "./message-parts.js";
 
 const TYPING_MS = 6000;
@@ -32,8 +32,9 @@ function sentence({ event = "", name = "", text, rating = 0, is_closed }) {
 export async function readInDialog(id) {
   const { dialog } = await import("../../lib/dialog.js");
   const closing = new AbortController();
-  dialog(t("former_conversation"), new Reader(id, closing.signal).middle, "wide flush").addEventListener("close", () =>
-    closing.abort(),
+  dialog(t("previous_conversation"), new Reader(id, closing.signal).middle, "wide flush").addEventListener(
+    "close",
+    () => closing.abort(),
   );
 }
 
@@ -60,7 +61,7 @@ export class Reader {
   #aside = h("section", { class: "contact", "aria-label": t("contact"), tabindex: 0 });
   /** It loads with the first conversation. @type {ReturnType<typeof import("../contact/card.js").contactCard> | undefined} */
   #card;
-  /** @type {ReturnType<typeof import("../email/unverified-sender.js").claimNotice> | undefined} */
+  /** @type {ReturnType<typeof import("../email/unverified-sender.js").unverifiedSenderNotice> | undefined} */
   #claim;
   #typing = h("small", { class: "typing", hidden: true }, t("customer_typing"));
   #typingTimer = 0;
@@ -146,11 +147,11 @@ export class Reader {
           "div",
           "tags",
           channel(one.channel),
-          one.call && [numberOf(one), callerMarks(one), callMark(one), simulatedMark(one)],
-          attendanceMark(one),
+          one.call && [numberOf(one), callerBadges(one), callBadge(one), simulatedBadge(one)],
+          onlineBadge(one),
           routeTags(one),
           priority(one.priority),
-          tagMarks(one, 2),
+          tagBadges(one, 2),
           subject,
         ),
       ),
@@ -163,13 +164,13 @@ export class Reader {
     this.showTitle(summary);
     const { details } = this.news;
     if (this.element.isConnected) attempt(() => this.#showCard(summary, details));
-    if (hasLetters(summary.touchpoint)) attempt(() => this.#showClaim(summary, details));
+    if (usesEmailEditor(summary.touchpoint)) attempt(() => this.#showClaim(summary, details));
   }
 
   /** @param {Summary} summary @param {Details} details */
   async #showClaim(summary, details) {
-    const { claimNotice } = await import("../email/unverified-sender.js");
-    this.#claim ??= claimNotice(summary.id, this);
+    const { unverifiedSenderNotice } = await import("../email/unverified-sender.js");
+    this.#claim ??= unverifiedSenderNotice(summary.id, this);
     this.#claim.show(summary, details);
   }
 
@@ -206,7 +207,7 @@ export class Reader {
         { type: "button", key: one.id, onclick },
         icon(one.call ? "phone" : "forward"),
         label,
-        one.call?.outcome && callMark(one),
+        one.call?.outcome && callBadge(one),
       );
     });
     const former = t(call ? "call_belongs" : "continues");
@@ -226,7 +227,7 @@ export class Reader {
       this.mails.push(...news.messages.filter(({ envelope, number }) => envelope && number > this.thread.last));
       this.thread.add(news.messages);
       const last = this.mails.findLast(({ author, kind }) => author !== "system" && kind === "text");
-      if (isFirst && last?.author === "customer" && hasLetters(news.summary.touchpoint))
+      if (isFirst && last?.author === "customer" && usesEmailEditor(news.summary.touchpoint))
         this.thread.beginAt(last.number);
       this.thread.showReceipts(news.delivered, news.read);
       for (const message of [...news.messages, ...news.changed]) this.messages.set(message.number, message);

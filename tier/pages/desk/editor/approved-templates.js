@@ -4,16 +4,16 @@ import "../load-styles.js";
 import { ask, pick } from "../../lib/dialog.js";
 import { h } from "../../lib/dom.js";
 import { field } from "../../lib/form.js";
-import { objection } from "../../lib/messages/composer.js";
+import { fileError } from "../../lib/messages/composer.js";
 import { fill, fold, t, word } from "../../lib/text.js";
 import { call, directory } from "../../shell/session.js";
-import { BLANK } from "./reply-templates.js";
+import { PLACEHOLDER } from "./reply-templates.js";
 
 /** A key is a blank's name, after the part that it is in. @param {string} key */
 function label(key) {
   const [name, part = ""] = key.split(" ").reverse();
   if (!part && Number.isNaN(Number(name))) return name.replaceAll("_", " ");
-  return fill(word("blank", part, t("blank")), { name });
+  return fill(word("template_variable", part, t("template_variable")), { name });
 }
 
 /** @param {string} touchpoint @returns {Promise<Api.ApprovedTemplate | undefined>} */
@@ -40,7 +40,7 @@ export async function fillApproved(touchpoint) {
   /** @param {string[]} typed */
   const filled = (typed) => Object.fromEntries(blanks.map(({ key }, at) => [key, typed[at].trim()]));
   /** @param {Fields} values */
-  const textWith = (values) => template.text.replace(BLANK, (blank, key) => values[key] || blank);
+  const textWith = (values) => template.text.replace(PLACEHOLDER, (blank, key) => values[key] || blank);
   const asked = ask(name, {
     fields: [
       ...blanks.map(({ key, example }, at) => ({
@@ -55,7 +55,7 @@ export async function fillApproved(touchpoint) {
     verb: t("send"),
     action({ template_file: file }) {
       const carriage = directory.carriage[touchpoint];
-      const against = file && objection(file, { ...carriage, files: { ...carriage.files, types: file_types } }, t);
+      const against = file && fileError(file, { ...carriage, files: { ...carriage.files, types: file_types } }, t);
       if (against) throw new Error(against);
     },
   });

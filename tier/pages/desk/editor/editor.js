@@ -8,7 +8,7 @@ import { inTab } from "../../lib/storage.js";
 import { t, word } from "../../lib/text.js";
 import { attempt, button, explain, iconButton, toast } from "../../lib/ui.js";
 import { call, desk, directory, emit, on, url } from "../../shell/session.js";
-import { hasLetter, hasLetters } from "../email/reply-headers.js";
+import { hasEmailDraft, usesEmailEditor } from "../email/reply-headers.js";
 import { replyWindow } from "./reply-window.js";
 
 const FLUSH_MS = 10_000;
@@ -16,7 +16,7 @@ const FLUSH_MS = 10_000;
 /** Only a desk with mail loads its editor. @type {typeof import("../email/editor.js") | undefined} */
 let mailModule;
 const loadMail = async () => (mailModule ??= await import("../email/editor.js"));
-if (Object.keys(directory.carriage).some(hasLetters)) attempt(loadMail);
+if (Object.keys(directory.carriage).some(usesEmailEditor)) attempt(loadMail);
 
 /** @param {{conversation?: string, note?: boolean}} message */
 export const draftKey = ({ conversation, note }) => `${note ? "note" : "draft"}.${directory.user.id}.${conversation}`;
@@ -25,7 +25,7 @@ export const draftKey = ({ conversation, note }) => `${note ? "note" : "draft"}.
 const modeKey = (conversation) => `mode.${directory.user.id}.${conversation}`;
 
 /** @param {string | undefined} conversation */
-const hasReply = (conversation) => hasDraft(draftKey({ conversation })) || hasLetter(conversation);
+const hasReply = (conversation) => hasDraft(draftKey({ conversation })) || hasEmailDraft(conversation);
 
 /** Without a stored mode, the draft of a note decides. @param {string} conversation */
 function isInNoteMode(conversation) {
@@ -38,7 +38,7 @@ const refusal = ({ note }, problem) => `${t(note ? "note_not_saved" : "not_sent"
 
 /** Makes a message a draft again, and keeps what is already written. @param {Outgoing} message */
 async function restore(message) {
-  if (message.letter) (await loadMail()).restoreLetter(message, message.letter);
+  if (message.letter) (await loadMail()).restoreEmailDraft(message, message.letter);
   else if (!message.template) restoreDraft(draftKey(message), message);
 }
 
@@ -64,10 +64,10 @@ export function editor(conversation, reader, signal) {
   let isLetter = false;
   /** @type {typeof import("../actions/index.js") | undefined} */
   let aids;
-  /** @type {ReturnType<typeof import("./length-counter.js").lengthLine> | undefined} */
+  /** @type {ReturnType<typeof import("./length-counter.js").lengthCounter> | undefined} */
   let length;
   /** A draft shows even if the conversation can no longer be read. */
-  const wantsLetter = () => !note && (hasLetters(reader.news?.summary.touchpoint) || hasLetter(conversation));
+  const wantsLetter = () => !note && (usesEmailEditor(reader.news?.summary.touchpoint) || hasEmailDraft(conversation));
   const holdsDraft = (/** @type {boolean} */ isNote) =>
     isNote ? hasDraft(draftKey({ conversation, note: true })) : hasReply(conversation);
   const hasDrafts = () => holdsDraft(false) || holdsDraft(true);
@@ -122,7 +122,7 @@ export function editor(conversation, reader, signal) {
     const mentions = note ? aids?.mentionedIn(content.text) : [];
     reader.thread.expect(sending.add({ ...content, conversation, note, mentions }));
   }
-  /** @type {ReturnType<typeof import("../email/editor.js").letterEditor> | undefined} */
+  /** @type {ReturnType<typeof import("../email/editor.js").emailEditor> | undefined} */
   let letter;
   const element = h("div", { hidden: true });
   const box = composer({
@@ -178,7 +178,7 @@ export function editor(conversation, reader, signal) {
       attempt(() => loadMail().then(() => isLetter && showLetter(problem)));
       return;
     }
-    letter ??= mailModule.letterEditor(conversation, reader, { send, template: insertTemplate });
+    letter ??= mailModule.emailEditor(conversation, reader, { send, template: insertTemplate });
     if (!element.contains(letter.element)) {
       letter.modes.append(segments);
       element.replaceChildren(letter.element);
@@ -208,7 +208,7 @@ export function editor(conversation, reader, signal) {
   };
   reader.oneditagain = async (message) => {
     const { copyOf } = await import("./edit-failed-message.js");
-    const copy = await copyOf(conversation, message, hasLetters(reader.news?.summary.touchpoint));
+    const copy = await copyOf(conversation, message, usesEmailEditor(reader.news?.summary.touchpoint));
     await restore(copy);
     switchTo(false);
     focus();
@@ -219,9 +219,9 @@ export function editor(conversation, reader, signal) {
     /** Adds the parts that load late. @param {typeof import("../actions/index.js")} loaded */
     equip(loaded) {
       aids = loaded;
-      length = aids.lengthLine();
+      length = aids.lengthCounter();
       timeLeft.after(length.element);
-      aids.addTypingAids(conversation, box, { isNote: () => note, isFormatted: () => note || reader.isFormatted });
+      aids.addKeyHandlers(conversation, box, { isNote: () => note, isFormatted: () => note || reader.isFormatted });
     },
     isUnsent: () => hasDrafts() || waiting().length > 0,
     /** A draft stays visible after the right to send it has gone. @param {boolean} mayWrite */
@@ -233,7 +233,7 @@ export function editor(conversation, reader, signal) {
       else if (isLetter) letter?.refresh();
       element.hidden = !mayWrite && !hasDrafts();
       reader.middle.classList.toggle("writable", mayWrite);
-      reader.middle.classList.toggle("answerable", mayWrite && hasLetters(reader.news?.summary.touchpoint));
+      reader.middle.classList.toggle("answerable", mayWrite && usesEmailEditor(reader.news?.summary.touchpoint));
       showWindow();
     },
     /** A last message must arrive before the conversation ends or moves. */

@@ -54,7 +54,7 @@ export function offerColleagues(field, isNote = () => true) {
  * @param {string} conversation @param {ReturnType<typeof import("../../lib/messages/composer.js").composer>} box
  * @param {{isNote(): boolean, isFormatted(): boolean}} mode
  */
-export function addTypingAids(conversation, { field, insert }, mode) {
+export function addKeyHandlers(conversation, { field, insert }, mode) {
   let signedAt = 0;
 
   field.addEventListener("input", () => {

@@ -16,7 +16,7 @@ function shown(character) {
   return /^[\s\p{C}]+$/u.test(character) ? `U+${code}` : `“${isolated(character)}”`;
 }
 
-export function lengthLine() {
+export function lengthCounter() {
   const element = h("small", "time-left");
   /** @param {string} typed @param {Api.Carriage | undefined} carriage */
   async function show(typed, carriage) {

@@ -3,7 +3,7 @@ import { ask, pick } from "../../lib/dialog.js";
 import { fold, t } from "../../lib/text.js";
 import { call, directory } from "../../shell/session.js";
 
-export const BLANK = /\{\{([^{}]+)\}\}/g;
+export const PLACEHOLDER = /\{\{([^{}]+)\}\}/g;
 
 /** Names of blanks and fields match without regard to case. @param {string} name */
 const keyOf = (name) => name.trim().normalize().toLowerCase();
@@ -43,11 +43,11 @@ export async function chooseTemplate(one, details) {
   const certain = new Map([["agent", one.agent_name], ["contact", one.name], ...links()]);
   const given = Object.entries({ ...details.data, ...details.form, contact: details.form.name });
   const suggested = new Map(given.map(([name, value]) => [keyOf(name), value]));
-  const labels = new Map(Array.from(text.matchAll(BLANK), ([, name]) => [keyOf(name), name.trim()]));
+  const labels = new Map(Array.from(text.matchAll(PLACEHOLDER), ([, name]) => [keyOf(name), name.trim()]));
   const blanks = [...labels.keys()].filter((key) => !certain.get(key));
   const values =
     blanks.length === 0 ||
-    (await ask(t("fill_blanks"), {
+    (await ask(t("fill_variables"), {
       text,
       fields: blanks.map((key, at) => ({ name: String(at), label: labels.get(key) ?? key, required: true })),
       values: blanks.map((key) => suggested.get(key)),
@@ -57,5 +57,5 @@ export async function chooseTemplate(one, details) {
   if (!values) return;
   /** @param {string} name @returns {string} */
   const filled = (name) => certain.get(keyOf(name)) || (values[blanks.indexOf(keyOf(name))] ?? "");
-  return { text: text.replace(BLANK, (_, name) => filled(name)), html, filled };
+  return { text: text.replace(PLACEHOLDER, (_, name) => filled(name)), html, filled };
 }

@@ -22,13 +22,13 @@ const pictures = new Map();
 const renewed = new Map();
 
 for (const kept of await keptFiles()) {
-  for (const [source, file] of kept.pictures) renewed.set(source, showPicture(file));
+  for (const [source, file] of kept.pictures) renewed.set(source, showImage(file));
   attached.set(kept.id, { files: kept.files, uploads: [...kept.files, ...kept.pictures.map(([, file]) => file)] });
 }
 
 /** Returns the names of a draft's files and pictures. @param {string} id @param {string} html @param {File[]} files */
 function attach(id, html, files) {
-  const [{ uploads }, former] = [withPictures(html, files), attached.get(id)?.uploads ?? []];
+  const [{ uploads }, former] = [withImages(html, files), attached.get(id)?.uploads ?? []];
   if (
     uploads.length !== former.length ||
     uploads.some((file, at) => file !== former[at]) ||
@@ -43,17 +43,17 @@ function attach(id, html, files) {
 }
 
 /** @param {File} file */
-export function showPicture(file) {
+export function showImage(file) {
   const source = URL.createObjectURL(file);
   pictures.set(source, file);
   return source;
 }
 
 /** @param {string} source */
-export const knownPicture = (source) => (pictures.has(source) ? source : renewed.get(source));
+export const knownImage = (source) => (pictures.has(source) ? source : renewed.get(source));
 
 /** The HTML as it is sent, and its uploads: the files, then the pictures. @param {string} shown @param {File[]} files */
-export function withPictures(shown, files) {
+export function withImages(shown, files) {
   const uploads = [...files];
   const html = reduce(parse(shown), (source) => {
     const file = pictures.get(source);
@@ -64,7 +64,7 @@ export function withPictures(shown, files) {
 }
 
 /** @param {string} conversation */
-export function loadLetter(conversation) {
+export function loadEmailDraft(conversation) {
   const draft = draftsOf(conversation).at(0);
   if (!draft) return;
   const { files = [], uploads = [] } = attached.get(draft.id) ?? {};
@@ -72,13 +72,13 @@ export function loadLetter(conversation) {
 }
 
 /** @param {string} conversation @param {Omit<Draft, "id" | "names">} draft @param {File[]} files */
-export function saveLetter(conversation, draft, files) {
+export function saveEmailDraft(conversation, draft, files) {
   const [{ id } = { id: randomId() }, ...others] = draftsOf(conversation);
   keepDrafts(conversation, [{ ...draft, id, names: attach(id, draft.html, files) }, ...others]);
 }
 
 /** @param {string} conversation */
-export function dropLetter(conversation) {
+export function deleteEmailDraft(conversation) {
   const [first, ...others] = draftsOf(conversation);
   if (attached.delete(first?.id)) dropFiles(first.id);
   keepDrafts(conversation, others);
@@ -86,19 +86,19 @@ export function dropLetter(conversation) {
 
 /** @param {Omit<Draft, "id" | "names" | "isWritten">} draft @param {File[]} files */
 export function toMessage({ heading, html: shown }, files) {
-  const { html, uploads } = withPictures(shown, files);
+  const { html, uploads } = withImages(shown, files);
   const [to, cc, bcc] = [heading.to, heading.cc, heading.bcc].map(splitAddresses);
   return { text: toPlain(html), files: uploads, letter: { ...heading, to, cc, bcc, html } };
 }
 
 /** Makes a refused or failed mail a draft again, unless it is being edited. @param {Outgoing} message @param {NonNullable<Outgoing["letter"]>} letter */
-export function restoreLetter({ id, conversation, files = [] }, { html: sent, ...letter }) {
+export function restoreEmailDraft({ id, conversation, files = [] }, { html: sent, ...letter }) {
   if (draftsOf(conversation).at(0)?.id === id) return;
   const rest = new Set(files);
   const html = reduce(parse(sent), (source) => {
     const file = files[Number(source.replace("cid:", ""))];
     rest.delete(file);
-    return file && showPicture(file);
+    return file && showImage(file);
   });
   const [to, cc, bcc] = [letter.to, letter.cc, letter.bcc].map((all) => all.join(", "));
   const draft = {

@@ -4,17 +4,17 @@ import "../load-styles.js";
 import { ask } from "../../lib/dialog.js";
 import { h, patch } from "../../lib/dom.js";
 import { icon } from "../../lib/icons.js";
-import { objection, PLAIN_RULES } from "../../lib/messages/composer.js";
+import { fileError, PLAIN_RULES } from "../../lib/messages/composer.js";
 import { escaped, fromPlain, parse, reduce, toPlain } from "../../lib/messages/html-sanitizer.js";
 import { richText, withControl } from "../../lib/messages/rich-text.js";
 import { isolated, moment, number, t } from "../../lib/text.js";
 import { attempt, button, iconButton } from "../../lib/ui.js";
 import { directory } from "../../shell/session.js";
-import { BLANK } from "../editor/reply-templates.js";
-import { dropLetter, knownPicture, loadLetter, saveLetter, showPicture, toMessage } from "./drafts.js";
-import { answerTo, isWithThirdParty, usualHeading } from "./reply-headers.js";
+import { PLACEHOLDER } from "../editor/reply-templates.js";
+import { deleteEmailDraft, knownImage, loadEmailDraft, saveEmailDraft, showImage, toMessage } from "./drafts.js";
+import { defaultHeaders, isWithThirdParty, replyHeaders } from "./reply-headers.js";
 
-export { restoreLetter } from "./drafts.js";
+export { restoreEmailDraft } from "./drafts.js";
 
 const LINES = /** @type {const} */ (["to", "cc", "bcc", "subject"]);
 const EMPTY_LINE = "<div><br></div>";
@@ -23,8 +23,8 @@ const EMPTY_LINE = "<div><br></div>";
  * @param {string} conversation @param {import("../conversation/reader.js").Reader} reader
  * @param {{send(content: Omit<Outgoing, "id">): void, template(): Promise<void>}} on
  */
-export function letterEditor(conversation, reader, on) {
-  let heading = usualHeading([], undefined);
+export function emailEditor(conversation, reader, on) {
+  let heading = defaultHeaders([], undefined);
   /** @type {File[]} */
   let files = [];
   /** Whether the heading was chosen or typed. Else it follows the customer's last mail. */
@@ -34,7 +34,7 @@ export function letterEditor(conversation, reader, on) {
   const carriage = () => directory.carriage[reader.news?.summary.touchpoint ?? ""];
   const rules = () => carriage() ?? PLAIN_RULES;
 
-  const body = richText({ label: t("mail_text"), picture: knownPicture, onfiles: paste });
+  const body = richText({ label: t("mail_text"), picture: knownImage, onfiles: paste });
   const inputs = LINES.map((name) =>
     h("input", {
       autocomplete: "off",
@@ -55,7 +55,7 @@ export function letterEditor(conversation, reader, on) {
   const modes = h("div", "modes");
   const element = h(
     "form",
-    { class: "composer letter", onsubmit: (event) => event.preventDefault() },
+    { class: "composer email-editor", onsubmit: (event) => event.preventDefault() },
     about,
     h("div", "line", lines[0], copies),
     lines.slice(1),
@@ -95,8 +95,8 @@ export function letterEditor(conversation, reader, on) {
   function save() {
     error.textContent = "";
     if (isChosen || isWritten())
-      saveLetter(conversation, { heading, html: body.read(), isWritten: isWritten() }, files);
-    else dropLetter(conversation);
+      saveEmailDraft(conversation, { heading, html: body.read(), isWritten: isWritten() }, files);
+    else deleteEmailDraft(conversation);
     showState();
   }
 
@@ -163,9 +163,9 @@ export function letterEditor(conversation, reader, on) {
   /** @param {Iterable<File> | null | undefined} more @param {(file: File) => boolean} isInline */
   function attach(more, isInline = () => false) {
     const all = [...(more ?? [])];
-    const against = all.map((file) => objection(file, rules(), t));
+    const against = all.map((file) => fileError(file, rules(), t));
     for (const file of all.filter((_, at) => !against[at])) {
-      if (isInline(file)) body.insert(`<img src="${showPicture(file)}">`);
+      if (isInline(file)) body.insert(`<img src="${showImage(file)}">`);
       else files = [...files, file];
     }
     picker.value = "";
@@ -181,9 +181,9 @@ export function letterEditor(conversation, reader, on) {
   }
 
   function load(problem = "") {
-    const draft = loadLetter(conversation);
+    const draft = loadEmailDraft(conversation);
     blank = signatures();
-    heading = draft?.heading ?? usualHeading(reader.mails, reader.news?.details);
+    heading = draft?.heading ?? defaultHeaders(reader.mails, reader.news?.details);
     files = draft?.files ?? [];
     body.write(draft?.html ?? blank);
     isChosen = Boolean(draft);
@@ -195,7 +195,7 @@ export function letterEditor(conversation, reader, on) {
   }
 
   function startAnew() {
-    dropLetter(conversation);
+    deleteEmailDraft(conversation);
     load();
     body.enter();
   }
@@ -251,18 +251,21 @@ export function letterEditor(conversation, reader, on) {
       if (!template) return body.enter();
       // Formatting may begin or end within a blank.
       const tags = (/** @type {string} */ name) => (name.match(/<[^>]*>/g) ?? []).join("");
-      const html = template.html.replace(BLANK, (_, name) => escaped(template.filled(toPlain(name))) + tags(name));
+      const html = template.html.replace(
+        PLACEHOLDER,
+        (_, name) => escaped(template.filled(toPlain(name))) + tags(name),
+      );
       body.insert(html || fromPlain(template.text));
     },
     /** An editor that was not used follows new mails and signatures. */
     refresh() {
       if (isChosen || !discard.hidden) return showAbout();
-      const usual = usualHeading(reader.mails, reader.news?.details);
+      const usual = defaultHeaders(reader.mails, reader.news?.details);
       if (usual.about !== heading.about || usual.to !== heading.to || signatures() !== blank) load();
     },
     /** The text that is written stays. @param {Message} mail @param {import("./reply-headers.js").Way} way */
     answer(mail, way) {
-      heading = answerTo(mail, way);
+      heading = replyHeaders(mail, way);
       [isChosen, isTyped] = [true, false];
       showHeading();
       save();

@@ -7,7 +7,7 @@ const ADDRESS = /[^\s<>[\]():;,"]+@[^\s<>[\]():;,"]+/;
 const REPLY_SUBJECT = /^\s*(re|aw|sv)\s*:/i;
 
 /** @param {Message | undefined} mail @returns {Writer | undefined} */
-export function forwardedWriter(mail) {
+export function forwardedSender(mail) {
   if (mail?.author !== "customer" || REPLY_SUBJECT.test(mail.envelope?.subject ?? "")) return undefined;
   const line = `${mail.text}\n${mail.quote ?? ""}`.match(FROM_LINE)?.[1] ?? "";
   const address = line.match(ADDRESS);

@@ -7,10 +7,10 @@ import { directory } from "../../shell/session.js";
 /** The fields above a mail, as they are typed. @typedef {{about: number, is_forward: boolean, subject: string, to: string, cc: string, bcc: string}} Heading */
 
 /** @type {Heading} */
-const BLANK = { about: 0, is_forward: false, subject: "", to: "", cc: "", bcc: "" };
+const EMPTY = { about: 0, is_forward: false, subject: "", to: "", cc: "", bcc: "" };
 
 /** @param {string | undefined} touchpoint */
-export const hasLetters = (touchpoint) => Boolean(directory.carriage[touchpoint ?? ""]?.has_letters);
+export const usesEmailEditor = (touchpoint) => Boolean(directory.carriage[touchpoint ?? ""]?.has_letters);
 
 /** @param {string | undefined} conversation */
 const keyOf = (conversation) => `letters.${directory.user.id}.${conversation}`;
@@ -19,7 +19,7 @@ const keyOf = (conversation) => `letters.${directory.user.id}.${conversation}`;
 export const draftsOf = (conversation) => inTab.get(keyOf(conversation)) ?? [];
 
 /** @param {string | undefined} conversation */
-export const hasLetter = (conversation) => draftsOf(conversation).some(({ isWritten }) => isWritten);
+export const hasEmailDraft = (conversation) => draftsOf(conversation).some(({ isWritten }) => isWritten);
 
 /** @param {string | undefined} conversation @param {import("./drafts.js").Draft[]} drafts */
 export const keepDrafts = (conversation, drafts) => inTab.set(keyOf(conversation), drafts.length && drafts);
@@ -51,9 +51,9 @@ const isMarked = ({ marks = [] }, ...some) => some.some((mark) => marks.includes
 export const isWithThirdParty = (message) => isMarked(message, "third_party", "forward");
 
 /** @param {Message} message @returns {Way[]} */
-export function waysOf(message) {
+export function replyModesOf(message) {
   if (message.author === "system" || isMarked(message, "bounce")) return ["forward"];
-  return answerTo(message, "reply_all").cc ? ["reply", "reply_all", "forward"] : ["reply", "forward"];
+  return replyHeaders(message, "reply_all").cc ? ["reply", "reply_all", "forward"] : ["reply", "forward"];
 }
 
 /** @param {string} subject */
@@ -63,25 +63,25 @@ const replySubject = (subject) => `Re: ${subject.replace(/^(\s*(re|aw|sv)\s*:)+/
 const forwardSubject = (subject) => `Fwd: ${subject.replace(/^(\s*(fwd?|rv|wg)\s*:)+/i, "").trim()}`.trim();
 
 /** An answer to our own mail goes to its recipients. @param {Message} message @param {Way} way @returns {Heading} */
-export function answerTo({ number: about, author, envelope }, way) {
+export function replyHeaders({ number: about, author, envelope }, way) {
   const { subject = "", from = "", reply_to = [], to = [], cc = [] } = envelope ?? {};
-  if (way === "forward") return { ...BLANK, about, is_forward: true, subject: forwardSubject(subject) };
+  if (way === "forward") return { ...EMPTY, about, is_forward: true, subject: forwardSubject(subject) };
   const first = author !== "customer" ? to : reply_to.length ? reply_to : [from];
   const others = [...to, ...cc].filter(
     (one, at, all) => !isOurs(one) && ![...first, ...all.slice(0, at)].some((other) => bare(other) === bare(one)),
   );
   const copies = way === "reply_all" ? others : [];
-  return { ...BLANK, about, subject: replySubject(subject), to: first.join(", "), cc: copies.join(", ") };
+  return { ...EMPTY, about, subject: replySubject(subject), to: first.join(", "), cc: copies.join(", ") };
 }
 
 /** Always to the customer, whoever wrote last. @param {Message[]} mails @param {Details | undefined} details @returns {Heading} */
-export function usualHeading(mails, details) {
+export function defaultHeaders(mails, details) {
   // An unverified mail shows a contact's name, so it must not be able to send the answer to another address.
   const isFixed = details?.sender_check !== undefined;
   const candidates = isFixed ? mails.filter((one) => isFromCustomer(one, details)) : mails;
   const last = candidates.findLast(
     (one) => one.author === "customer" && !isMarked(one, "third_party", "automatic", "bounce"),
   );
-  const heading = last ? answerTo(last, "reply") : { ...BLANK, subject: details?.subject ?? "" };
+  const heading = last ? replyHeaders(last, "reply") : { ...EMPTY, subject: details?.subject ?? "" };
   return { ...heading, to: (!isFixed && heading.to) || (details?.reply_to ?? "") };
 }

@@ -8,11 +8,11 @@ import { coalesce } from "../../lib/net.js";
 import { isolated, t, word } from "../../lib/text.js";
 import { attempt, button } from "../../lib/ui.js";
 import { nameOf } from "../../shell/labels.js";
-import { call, directory, unlessPassing } from "../../shell/session.js";
-import { forwardedWriter } from "./forwarded-sender.js";
+import { call, directory, unlessTemporary } from "../../shell/session.js";
+import { forwardedSender } from "./forwarded-sender.js";
 
 /** Shows above the thread. @param {string} conversation @param {import("../conversation/reader.js").Reader} reader */
-export function claimNotice(conversation, reader) {
+export function unverifiedSenderNotice(conversation, reader) {
   const element = h("div", { role: "status" });
   let loadedFor = "";
   let isMine = false;
@@ -42,7 +42,7 @@ export function claimNotice(conversation, reader) {
     const claim = await call("conversations/claim", { conversation });
     const text = claim ? warning(claim) : writer && t("forwarded_for", { address: isolated(writer.email) });
     const actions = [claim && button(t("confirm_sender"), confirm), button(t("change_customer"), changeCustomer)];
-    patch(element, text && h("p", "notice claim", h("span", {}, text), isMine && actions));
+    patch(element, text && h("p", "notice sender-notice", h("span", {}, text), isMine && actions));
   });
 
   reader.thread.element.before(element);
@@ -50,10 +50,10 @@ export function claimNotice(conversation, reader) {
     /** @param {Summary} summary @param {Details} details */
     show({ owner, root, name }, { sender_check, reply_to }) {
       isMine = Boolean(owner) && owner === directory.agent;
-      const found = isMine ? forwardedWriter(reader.mails[0]) : undefined;
+      const found = isMine ? forwardedSender(reader.mails[0]) : undefined;
       writer = found?.email === reply_to ? undefined : found;
       const state = `${root} ${name} ${isMine} ${sender_check} ${reply_to} ${writer?.email}`;
-      if (state !== loadedFor) attempt(() => load().catch(unlessPassing));
+      if (state !== loadedFor) attempt(() => load().catch(unlessTemporary));
       loadedFor = state;
     },
   };

@@ -15,7 +15,7 @@ export function isOverdue({ waits_since, channel }) {
 }
 
 /** Nothing if the customer has an answer. @param {Summary} one */
-export function waitMark(one) {
+export function waitBadge(one) {
   if (!one.waits_since || one.snoozed_until || one.stage === "wrapping") return null;
   const isMine = one.owner && one.owner === directory.agent;
   const text = t(isMine ? "waits_for_you" : "waits_for_answer", { time: span(now() - one.waits_since) });
@@ -25,14 +25,14 @@ export function waitMark(one) {
 }
 
 /** The wait, else the rest of a snooze, else the age. @param {Summary} one */
-export function timeMark(one) {
+export function timeBadge(one) {
   const until = one.snoozed_until;
   if (until) return h("small", { title: moment(until) }, t("snoozed_for", { time: span(until - now()) }));
-  return waitMark(one) ?? h("small", {}, span(now() - one.started_at));
+  return waitBadge(one) ?? h("small", {}, span(now() - one.started_at));
 }
 
 /** Nothing while the customer is there, or if that is not known. @param {Summary} one */
-export function leftMark({ attendance }) {
+export function leftBadge({ attendance }) {
   if (attendance?.state !== "left") return null;
   if (!attendance.at) return h("span", "tag", t("customer_gone"));
   const gone = now() - attendance.at;
@@ -40,10 +40,10 @@ export function leftMark({ attendance }) {
 }
 
 /** "Here", or "Left 2 min ago". @param {Summary} one */
-export const attendanceMark = (one) => one.attendance && (leftMark(one) ?? h("span", "tag good", t("customer_here")));
+export const onlineBadge = (one) => one.attendance && (leftBadge(one) ?? h("span", "tag good", t("customer_here")));
 
 /** The first tags, and the number of the others. @param {Summary} one */
-export function tagMarks({ tags = [] }, shown = tags.length) {
+export function tagBadges({ tags = [] }, shown = tags.length) {
   const others = tags.slice(shown);
   return [
     tags.slice(0, shown).map((tag) => h("span", "tag label", h("bdi", "clip", tag))),

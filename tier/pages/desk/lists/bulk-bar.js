@@ -12,7 +12,7 @@ import { askSnooze, snooze } from "../actions/snooze.js";
 import { askTags, changeTags } from "../actions/tags.js";
 import { askTransfer, sendNote } from "../actions/transfer.js";
 import { dispositionField, saveDisposition } from "../actions/wrap-up.js";
-import { actOnMany, Selection } from "./selection.js";
+import { applyToMany, Selection } from "./selection.js";
 
 /** The desk's list follows a command by the follower's lag. */
 const LAG_MS = 10_000;
@@ -93,7 +93,7 @@ export function bulkBar(listed, onchange) {
     const act = await plan(rows);
     if (!act) return;
     selection.set([]);
-    const failed = await actOnMany(rows, act);
+    const failed = await applyToMany(rows, act);
     selection.set([...selection.rows, ...failed]);
   };
 

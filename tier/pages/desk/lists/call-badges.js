@@ -5,7 +5,7 @@ import { t, word } from "../../lib/text.js";
 import { directory } from "../../shell/session.js";
 
 /** Its outcome, or else its state. Nothing for another conversation. @param {Pick<Summary, "call">} one */
-export function callMark({ call }) {
+export function callBadge({ call }) {
   if (!call) return null;
   const state = call.outcome || call.state;
   return h("span", state === "talking" || state === "completed" ? "tag good" : "tag warm", word("call", state));
@@ -16,18 +16,18 @@ export const numberOf = ({ number, name, unverified_name }) =>
   number && (number === name ? unverified_name && h("bdi", {}, unverified_name) : h("bdi", { dir: "ltr" }, number));
 
 /** Nothing for a call that the customer has made. @param {Summary} one */
-export function directionMark({ call }) {
+export function directionBadge({ call }) {
   if (call?.direction === "outbound") return h("span", "tag", t("call_outbound"));
   return call?.direction === "callback" && h("span", "tag warm", t("callback"));
 }
 
 /** A caller's number is only the network's word, and so is the name that it finds. @param {Summary} one */
-export const callerMarks = (one) => [
-  directionMark(one),
+export const callerBadges = (one) => [
+  directionBadge(one),
   one.call?.direction !== "outbound" && h("span", "tag", t(one.number ? "caller_id" : "caller_withheld")),
 ];
 
 /** @param {Summary} one */
-export const simulatedMark = (one) =>
+export const simulatedBadge = (one) =>
   directory.lines.some(({ touchpoint, is_simulated }) => is_simulated && touchpoint === one.touchpoint) &&
   h("span", "tag", t("simulated_phone"));

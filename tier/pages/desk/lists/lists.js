@@ -7,9 +7,9 @@ import { t } from "../../lib/text.js";
 import { attempt, button, iconButton } from "../../lib/ui.js";
 import { arrivals, inboxList, noteInbox } from "../../shell/alerts.js";
 import { avatar, channel, clippedName, period, priority, routeTags } from "../../shell/labels.js";
-import { call, desk, directory, on, QUIET, unlessPassing } from "../../shell/session.js";
-import { byWait, leftMark, tagMarks, timeMark } from "./badges.js";
-import { callMark, numberOf } from "./call-badges.js";
+import { call, desk, directory, on, QUIET, unlessTemporary } from "../../shell/session.js";
+import { byWait, leftBadge, tagBadges, timeBadge } from "./badges.js";
+import { callBadge, numberOf } from "./call-badges.js";
 
 /** The inbox as last read. @type {Page & {count: number, mine: string[], queues: string[]}} */
 export let inbox = { rows: [], next: null, count: 0, mine: [], queues: [] };
@@ -30,7 +30,7 @@ function describe(one) {
     h(
       "span",
       "about",
-      h("span", "bar", h("strong", "clip grow", clippedName(one)), timeMark(one)),
+      h("span", "bar", h("strong", "clip grow", clippedName(one)), timeBadge(one)),
       h(
         "span",
         "bar",
@@ -48,8 +48,8 @@ function describe(one) {
         priority(one.priority),
         one.stage === "wrapping"
           ? h("span", "tag warm", t("stage.wrapping"))
-          : (callMark(one) ?? leftMark(one) ?? (one.idle && !one.snoozed_until && h("span", "tag", t("awaiting")))),
-        tagMarks(one, 1),
+          : (callBadge(one) ?? leftBadge(one) ?? (one.idle && !one.snoozed_until && h("span", "tag", t("awaiting")))),
+        tagBadges(one, 1),
       ),
     ),
   ];
@@ -82,7 +82,7 @@ export function lists(selected, open, signal) {
   });
   const toggle = iconButton("filter", t("filters"), () => unfold(toggle.ariaExpanded !== "true"));
   const begin = iconButton("edit", t("new_conversation"), async () =>
-    (await import("../actions/start-conversation.js")).reachOut(),
+    (await import("../actions/start-conversation.js")).startConversation(),
   );
   const bar = h("div", "bar", search, toggle, begin);
   const both = h("div", "scroll");
@@ -198,7 +198,7 @@ export function lists(selected, open, signal) {
     if (inboxList.isWhole) noteInbox(inbox);
     show();
   });
-  const refresh = () => attempt(() => load().catch(unlessPassing));
+  const refresh = () => attempt(() => load().catch(unlessTemporary));
 
   /** @param {Page["next"]} position */
   function turn(position) {

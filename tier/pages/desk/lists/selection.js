@@ -53,7 +53,7 @@ export class Selection {
  * Runs an act on each conversation, a few at a time. It shows the progress, and then each failure with its cause.
  * @param {Summary[]} rows @param {(one: Summary) => Promise<unknown>} act @returns {Promise<Summary[]>} those that failed
  */
-export async function actOnMany(rows, act) {
+export async function applyToMany(rows, act) {
   const waiting = [...rows];
   /** @type {{one: Summary, cause: string}[]} */
   const failures = [];

@@ -3,7 +3,7 @@
 import { h } from "../../lib/dom.js";
 import { addTexts, number, t } from "../../lib/text.js";
 import { attempt } from "../../lib/ui.js";
-import { call, directory, unlessPassing, url } from "../../shell/session.js";
+import { call, directory, unlessTemporary, url } from "../../shell/session.js";
 
 /** Adds the link after an element, if the user may see the list and it is not empty. @param {HTMLElement} element */
 export function addSetAsideLink(element) {
@@ -18,5 +18,5 @@ export function addSetAsideLink(element) {
     element.after(h("a", { class: "button", href: url("/history/set-aside") }, label));
   }
 
-  attempt(() => add().catch(unlessPassing));
+  attempt(() => add().catch(unlessTemporary));
 }

@@ -36,7 +36,7 @@ function endingsOf({ files: { types }, file_kinds = [] }) {
 }
 
 /** A reason against a file, if there is one. @param {File} file @param {Rules} rules @param {Texts} text */
-export function objection({ name, size }, rules, text) {
+export function fileError({ name, size }, rules, text) {
   const has = (/** @type {string[]} */ endings) => endings.some((one) => name.trim().toLowerCase().endsWith(`.${one}`));
   const [types, kind] = [endingsOf(rules), rules.file_kinds?.find(({ endings }) => has(endings))];
   if (!size) return text("empty_file");
@@ -96,7 +96,7 @@ export function composer({ text, rules, send, tools, onchange }) {
 
   /** @param {File[]} all */
   function choose(all, takesFocus = true) {
-    const against = all.map((file) => fileRefusal || objection(file, rules(), text));
+    const against = all.map((file) => fileRefusal || fileError(file, rules(), text));
     files = all.filter((_, at) => !against[at]);
     error.textContent = all.flatMap(({ name }, at) => (against[at] ? `${name}: ${against[at]}` : [])).join(" ");
     chosen.replaceChildren(

@@ -124,7 +124,7 @@ function columns(controls, picture) {
       look: "figure",
     },
     {
-      label: t("mean_handling"),
+      label: t("average_handle_time"),
       cell: (one) => span(one.handlingMs, true),
       order: (one) => one.handlingMs,
       look: "figure",

@@ -1,9 +1,9 @@
 // The list of conversations, with its selection.
 
-import { attendanceMark, isOverdue, tagMarks, waitMark } from "../../desk/lists/badges.js";
-import { callMark, directionMark, numberOf } from "../../desk/lists/call-badges.js";
+import { isOverdue, onlineBadge, tagBadges, waitBadge } from "../../desk/lists/badges.js";
+import { callBadge, directionBadge, numberOf } from "../../desk/lists/call-badges.js";
 import { Selection } from "../../desk/lists/selection.js";
-import { actsOnMany, interventions } from "../../history/supervisor-actions.js";
+import { bulkActions, supervisorActions } from "../../history/supervisor-actions.js";
 import { h, patch } from "../../lib/dom.js";
 import { Problem } from "../../lib/net.js";
 import { number, span, t, word } from "../../lib/text.js";
@@ -18,8 +18,8 @@ const TAGS_SHOWN = 2;
 
 /** An unanswered customer is not "in progress", and one in a flow does not wait for an agent. @param {Summary} one */
 function stage(one) {
-  if (one.call && one.stage === "assigned") return callMark(one);
-  const waits = one.stage !== "flow" && waitMark(one);
+  if (one.call && one.stage === "assigned") return callBadge(one);
+  const waits = one.stage !== "flow" && waitBadge(one);
   if (one.stage === "assigned" && one.snoozed_until) return h("span", "tag", t("snoozed"));
   if (one.stage === "assigned" && waits) return h("span", "tags", waits);
   const look = one.owner ? "tag good" : one.stage === "flow" ? "tag" : "tag warm";
@@ -52,19 +52,19 @@ function columns(selection, steady) {
       "span",
       "tags",
       channel(one.channel),
-      directionMark(one),
+      directionBadge(one),
       routeTags(one),
       priority(one.priority),
-      tagMarks(one, TAGS_SHOWN),
+      tagBadges(one, TAGS_SHOWN),
     );
   return [
     { label: t("contact"), cell: who },
     { label: t("stage"), cell: (one) => (steady.isGone(one.id) ? h("span", "tag", t("live_gone")) : stage(one)) },
     { label: t("queue"), cell: route },
     { label: t("agent"), cell: (one) => one.owner && one.agent_name },
-    { label: t("author.customer"), cell: attendanceMark },
+    { label: t("author.customer"), cell: onlineBadge },
     { label: t("age"), cell: (one) => span(now() - one.started_at), look: "figure" },
-    { label: t("actions"), cell: (one) => !steady.isGone(one.id) && interventions(one, "icon"), look: "controls" },
+    { label: t("actions"), cell: (one) => !steady.isGone(one.id) && supervisorActions(one, "icon"), look: "controls" },
   ];
 }
 
@@ -87,7 +87,7 @@ export function conversations(slot) {
       { class: "bar selection", key: "selection" },
       h("label", "bar", h("input", { type: "checkbox", onclick }), t("select_all")),
       h("span", { class: "grow muted", role: "status" }, status),
-      chosen.length > 0 && actsOnMany(chosen, (failed) => selection.set(failed)),
+      chosen.length > 0 && bulkActions(chosen, (failed) => selection.set(failed)),
     );
   }
 

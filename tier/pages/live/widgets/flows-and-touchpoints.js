@@ -59,7 +59,7 @@ function troubles({ failure, late, given_up }) {
 /** @param {Api.LiveTouchpoint} one */
 function touchpointEntry(one) {
   const level = levelOf(one);
-  const tag = levelTag(level, t(level === 2 ? "live_failing" : "live_disturbed"));
+  const tag = levelTag(level, t(level === 2 ? "live_failing" : "live_degraded"));
   return entry(
     one.id,
     one.name,

@@ -45,7 +45,7 @@ function columns(controls, scene) {
     " ",
     h(
       "span",
-      "tags marks",
+      "tags badges",
       levelTag(one.level),
       one.is_paused && h("span", "tag warm", t("live_paused")),
       !one.is_open && h("span", "tag", t("live_closed")),
@@ -66,7 +66,7 @@ function columns(controls, scene) {
   /** @param {LiveQueueState} one */
   function actions(one) {
     if (!controls) return null;
-    const more = iconButton("more", t("more_acts"), () => showMore(one, controls));
+    const more = iconButton("more", t("more_actions"), () => showMore(one, controls));
     more.ariaHasPopup = "menu";
     more.dataset.queue = one.id;
     const pausing = one.is_paused
@@ -107,7 +107,7 @@ function columns(controls, scene) {
       look: "figure",
     },
     {
-      label: t("live_places"),
+      label: t("live_spare_capacity"),
       cell: (one) =>
         annotated(
           h(
@@ -132,7 +132,7 @@ function columns(controls, scene) {
     count("answered", "answered"),
     count("ending.abandoned", "abandoned"),
     time("live_answer_wait", "meanWaitMs"),
-    time("mean_handling", "meanHandlingMs"),
+    time("average_handle_time", "meanHandlingMs"),
     { label: t("actions"), cell: actions, look: "controls" },
   ];
 }

@@ -2,7 +2,7 @@
 
 import { h, patch } from "../../lib/dom.js";
 import { number, span, t, word } from "../../lib/text.js";
-import { busiestChannel, freePlaces, isAvailable, serviceLevel, totalLoad } from "../aggregates.js";
+import { busiestChannel, isAvailable, serviceLevel, spareCapacity, totalLoad } from "../aggregates.js";
 import { LOOKS, levelTag, worst } from "../alert-levels.js";
 import { allows, NO_FILTER } from "../filter.js";
 import { loadsWithin, mainChannel } from "../queue-state.js";
@@ -72,7 +72,7 @@ export const places = tile(({ picture, filter, queues }) => {
   const starved = queues.filter((one) => one.queued > 0 && one.is_open && one.places === 0);
   return {
     figure: [
-      number(freePlaces(available, channel)),
+      number(spareCapacity(available, channel)),
       " ",
       h("small", {}, isBusiest ? t("live_busiest", { channel: channelName }) : channelName),
     ],
@@ -80,7 +80,7 @@ export const places = tile(({ picture, filter, queues }) => {
     remarks: [
       t("live_available_full", { count: number(available.length), full: number(full.length) }),
       starved.length > 0 &&
-        t(starved.length > 1 ? "live_no_place_in_many" : "live_no_place_in", {
+        t(starved.length > 1 ? "live_no_capacity_in_many" : "live_no_capacity_in", {
           name: starved[0].name,
           count: starved.length - 1,
         }),

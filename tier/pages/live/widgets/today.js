@@ -51,7 +51,7 @@ export function today({ tools, body, controls }) {
         // The legend of several series has buttons, and a wall has none.
         ...(controls ? [{ name: t("ending.abandoned"), values: soFar("abandoned") }] : []),
       ],
-      formerName: t("live_last_week"),
+      previousName: t("live_last_week"),
       heightPx: controls ? HEIGHTS_PX[height] : Math.max(FRAME_PX, body.clientHeight - FRAME_PX),
     };
     // Most seconds change nothing in it.

@@ -47,7 +47,7 @@ async function countText(measure, { period, time, filters }) {
 }
 
 /** @param {HTMLElement} element @param {ReportFigure} figure @param {string} back @param {AbortSignal} signal */
-export async function showBehind(element, figure, back, signal) {
+export async function showDrillDown(element, figure, back, signal) {
   const { value, ...query } = figure;
   const { measure, period, time, filters } = query;
   const { title, unit, list } = measureOf(measure);

@@ -11,11 +11,11 @@ import {
   CHARTS,
   fitsChart,
   fitsMeasure,
-  fittingFilters,
-  fittingGroupings,
   GROUPINGS_MAX,
   mayRank,
-  mended,
+  validFilters,
+  validGroupings,
+  withValidOptions,
 } from "./valid-options.js";
 
 const TOPS = [5, 10, 20, 50, 100];
@@ -62,7 +62,7 @@ function measureBoxes(report, change) {
 function groupingSelects(report, change) {
   const { groupings, fits_step } = report;
   return Array.from({ length: Math.min(groupings.length + 1, GROUPINGS_MAX) }, (_, at) => {
-    const fitting = fittingGroupings(report, at);
+    const fitting = validGroupings(report, at);
     /** @type {Choice[]} */
     const choices = [["", t(at ? "reports_no_more" : "reports_no_grouping")]];
     if (fitting.includes("day")) choices.push([FITTING_STEP, t("reports_fitting_step")]);
@@ -141,7 +141,7 @@ export function filterGroup(filters, dimensions, change) {
 /** @param {OneReport} report @param {(report: OneReport) => void} onchange */
 export function builder(report, onchange) {
   /** @type {Change} */
-  const change = (changes) => onchange(mended({ ...report, ...changes }));
+  const change = (changes) => onchange(withValidOptions({ ...report, ...changes }));
   /** @type {Choice[]} */
   const sets = library.dictionary.data_sets.map(({ id, title }) => [id, title]);
   const isBusiness = report.time === "business";
@@ -159,7 +159,7 @@ export function builder(report, onchange) {
     ),
     group("reports_groupings", groupingSelects(report, change)),
     group("reports_chart", chartButtons(report, change)),
-    filterGroup(report.filters, fittingFilters(report), (filters) => change({ filters })),
+    filterGroup(report.filters, validFilters(report), (filters) => change({ filters })),
     mayRank(report) && group("reports_order", rankingSelects(report, change)),
     box(t("reports_compare"), { checked: report.compares }, () => change({ compares: !report.compares })),
     hasClock &&

@@ -30,7 +30,7 @@ export const fitsMeasure = ({ groupings, filters }, measure) =>
   filters.every(({ dimension }) => isFilterable(measure, dimension));
 
 /** The groupings that could stand at a position: one step of time, and nothing twice. @param {OneReport} report @param {number} at */
-export function fittingGroupings({ data_set, measures, groupings }, at) {
+export function validGroupings({ data_set, measures, groupings }, at) {
   const others = groupings.toSpliced(at, 1);
   const isFree = (/** @type {Dimension} */ one) => !others.includes(one) && !(isStep(one) && others.some(isStep));
   const hasValues = (/** @type {Dimension} */ one) =>
@@ -39,7 +39,7 @@ export function fittingGroupings({ data_set, measures, groupings }, at) {
 }
 
 /** @param {OneReport} report */
-export const fittingFilters = ({ data_set, measures }) =>
+export const validFilters = ({ data_set, measures }) =>
   dataSetOf(data_set).dimensions.filter((dimension) => measures.every((one) => isFilterable(one, dimension)));
 
 /** @param {OneReport} report @param {OneReport["chart"]} chart */
@@ -61,7 +61,7 @@ export function fitsChart({ measures, groupings }, chart) {
 export const mayRank = ({ groupings, chart }) => groupings.length > 0 && (chart === "table" || !groupings.some(isStep));
 
 /** A report after a change, without what no longer goes with it. @param {OneReport} changed @returns {OneReport} */
-export function mended(changed) {
+export function withValidOptions(changed) {
   const set = dataSetOf(changed.data_set);
   const report = {
     ...changed,

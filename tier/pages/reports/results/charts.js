@@ -7,7 +7,7 @@ import { number, t } from "../../lib/text.js";
 import { navigate } from "../../shell/session.js";
 import { dimensionOf, library, measureOf } from "../library.js";
 import { HOURS, isFuture, isStep, slotOf, slotsOf, slotText, slotTicks } from "../time-labels.js";
-import { behind, formula } from "./key-figures.js";
+import { drillDown, formula } from "./key-figures.js";
 
 /** As many as there are colours. */
 const SERIES_MAX = 8;
@@ -145,7 +145,7 @@ export function plots(title, kind, result, heightPx) {
     function open(point) {
       const { column, rows, values } = series[point.series];
       const keys = rows[point.place]?.keys.map(({ id }) => id) ?? [];
-      navigate(behind(question, measures[column], keys, values[point.place] ?? 0));
+      navigate(drillDown(question, measures[column], keys, values[point.place] ?? 0));
     }
     const { unit, title: measureTitle } = measureOf(measures[series[0].column]);
     const cut = (/** @type {ChartValues | undefined} */ values) => values?.slice(0, places.length);

@@ -5,7 +5,7 @@ import { h } from "../../lib/dom.js";
 import { locale, t } from "../../lib/text.js";
 import { library, measureOf } from "../library.js";
 import { isRunning } from "../time-labels.js";
-import { linkBehind } from "../url-state.js";
+import { drillDownLink } from "../url-state.js";
 
 const percent = new Intl.NumberFormat(locale, { style: "percent", maximumFractionDigits: 1, useGrouping: true }).format;
 const points = new Intl.NumberFormat(locale, { maximumFractionDigits: 1 }).format;
@@ -13,13 +13,13 @@ const points = new Intl.NumberFormat(locale, { maximumFractionDigits: 1 }).forma
 const CHANGE_MIN = 0.0005;
 
 /** @param {Api.ReportQuestion} question @param {Measure} measure @param {string[]} keys an id for each grouping, or none for the total @param {number} value */
-export function behind({ period, time, groupings, filters }, measure, keys, value) {
+export function drillDown({ period, time, groupings, filters }, measure, keys, value) {
   const ofKeys = keys.map((id, at) => ({ dimension: groupings[at], values: [id] }));
   // A conversation has several tags, so a key of them does not make their filter needless.
   const kept = filters.filter(
     ({ dimension }) => dimension === "tag" || !ofKeys.some((key) => key.dimension === dimension),
   );
-  return linkBehind({ measure, period, time, filters: [...kept, ...ofKeys], value });
+  return drillDownLink({ measure, period, time, filters: [...kept, ...ofKeys], value });
 }
 
 /** @param {Measure} measure @param {Api.ReportTime} time */
@@ -76,7 +76,7 @@ export function keyFigures({ question, answer }) {
     ];
     if (value == null || !library.may_list_rows)
       return h("div", { key: measure, class: "key-figure", tabindex: 0 }, content);
-    return h("a", { key: measure, class: "key-figure", href: behind(question, measure, [], value) }, content);
+    return h("a", { key: measure, class: "key-figure", href: drillDown(question, measure, [], value) }, content);
   }
   return h("div", "key-figures", answer.measures.map(card));
 }

@@ -8,7 +8,7 @@ import { fold, number, t } from "../../lib/text.js";
 import { dimensionOf, library, measureOf } from "../library.js";
 import { isStep, keyText } from "../time-labels.js";
 import { place } from "../url-state.js";
-import { behind, change, formula } from "./key-figures.js";
+import { change, drillDown, formula } from "./key-figures.js";
 
 /** @param {KeyboardEvent} event */
 function moveAmongCells(event) {
@@ -80,7 +80,8 @@ export function answerTable(title, { question, answer }, pageRows) {
       const value = values[at];
       if (value == null) return h("td", "figure muted", "–");
       const text = written(value, measureOf(measure).unit);
-      const link = library.may_list_rows && h("a", { href: behind(question, measure, ids, value), tabindex: -1 }, text);
+      const link =
+        library.may_list_rows && h("a", { href: drillDown(question, measure, ids, value), tabindex: -1 }, text);
       return h(
         "td",
         { class: "figure", title: formula(measure, question.time) },

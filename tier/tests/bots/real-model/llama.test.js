@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { before, describe, it } from "node:test";
 import { ANSWERS, chatWith, newBot } from "../../harness/bots/bots.js";
 import { company } from "../../harness/company.js";
-import { chatter, endedRun, way } from "../../harness/flows.js";
+import { chatVisitor, endedRun, pathOf } from "../../harness/flows.js";
 import { LOOPBACK } from "../../harness/messaging/mock-provider.js";
 import { freeAddress, launch, ROOT, until } from "../../harness/processes.js";
 import { sharedAccount } from "../../harness/shared-account.js";
@@ -29,22 +29,22 @@ describe("a bot at llama.cpp", () => {
   it("answers in its own words, and hands over by its tool", async (test) => {
     const firm = await company(account);
     const bot = await newBot(firm, settings, { key: KEY, answers: ANSWERS.slice(0, 2) });
-    const visitor = await chatter(await chatWith(firm, bot));
+    const visitor = await chatVisitor(await chatWith(firm, bot));
     const answer = await visitor.ask("What are your opening hours?");
     test.diagnostic(`The model said: ${answer}`);
     assert.match(answer, /\w+ \w+/);
     assert.notEqual(answer, "I am passing you to a person.");
     // The flow does not take this for a wish for a person, so the model must call its tool.
     assert.equal(await visitor.ask("I want your manager."), "I am passing you to a person.");
-    assert.equal(way(await endedRun(firm, await visitor.conversation())), "bot>hand_over person");
+    assert.equal(pathOf(await endedRun(firm, await visitor.conversation())), "bot>hand_over person");
   });
 
   it("takes the error exit for an answer that was cut off", async () => {
     const firm = await company(account);
     const bot = await newBot(firm, { ...settings, tokens_max: 16, length_field: "max_tokens" }, { key: KEY });
-    const visitor = await chatter(await chatWith(firm, bot));
+    const visitor = await chatVisitor(await chatWith(firm, bot));
     await visitor.write("Explain in detail how a bicycle works.");
-    assert.equal(way(await endedRun(firm, await visitor.conversation())), "bot>error rescue");
+    assert.equal(pathOf(await endedRun(firm, await visitor.conversation())), "bot>error rescue");
     assert.equal((await bot.summary()).failure.cause, "cut_off");
   });
 

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { folder, freeAddress, newStore, start, succeed } from "../processes.js";
 
 /** `store` has the store's flags, by default those of a new one; `args` are further ones of the node. */
-export async function closedCluster({ store, args = [] } = {}) {
+export async function securedCluster({ store, args = [] } = {}) {
   store ??= await newStore();
   const [dir, data, address] = [folder(), folder(), await freeAddress()];
   const file = (name) => join(dir, name);

@@ -25,7 +25,7 @@ function seeded(seed) {
 }
 
 /** Gives a function that draws a fault, or none, by chances such as `{ lost: 0.05 }`. */
-export function drawer(seed, chances) {
+export function seededRandom(seed, chances) {
   const random = seeded(seed);
   return () => {
     let rest = random();
@@ -90,16 +90,16 @@ export async function service({ serve, busy, tokens }) {
   const planned = [];
   const waiting = [];
   let pausedUntil = 0;
-  const standIn = {
+  const mockMessagingProvider = {
     tokens,
     /** Every request that has come, with its `fault` and the `status` that it got. */
     requests: [],
     /** Those that came although a pause had been asked for. */
     duringPause: [],
     pauseS: 1,
-    writes: () => standIn.requests.filter(isWrite),
+    writes: () => mockMessagingProvider.requests.filter(isWrite),
     /** How often a fault has happened. */
-    count: (fault) => standIn.requests.filter((request) => request.fault === fault).length,
+    count: (fault) => mockMessagingProvider.requests.filter((request) => request.fault === fault).length,
     /** Gives a fault to the next requests that `when` picks. */
     fail: (fault, { times = 1, when = isWrite } = {}) => planned.push({ fault, times, when }),
     /** Gives the fault of any other request. */
@@ -112,14 +112,14 @@ export async function service({ serve, busy, tokens }) {
     /** Ends all planned faults, and a pause. */
     heal() {
       [planned.length, pausedUntil] = [0, 0];
-      standIn.release();
+      mockMessagingProvider.release();
     },
   };
   const released = () => new Promise((resume) => waiting.push(resume));
 
   function faultOf(request) {
     const plan = planned.find(({ times, when }) => times > 0 && when(request));
-    if (!plan) return standIn.fault();
+    if (!plan) return mockMessagingProvider.fault();
     plan.times--;
     return plan.fault;
   }
@@ -135,9 +135,9 @@ export async function service({ serve, busy, tokens }) {
   }
 
   /** Nothing, if the connection is to break. */
-  async function answerTo(request) {
+  async function replyHeaders(request) {
     if (request.at < pausedUntil) {
-      standIn.duringPause.push(request);
+      mockMessagingProvider.duringPause.push(request);
       return busy(Math.ceil((pausedUntil - request.at) / 1000));
     }
     const fault = faultOf(request);
@@ -146,8 +146,8 @@ export async function service({ serve, busy, tokens }) {
     if (fault === "down") return new Answer(503, "Service Unavailable");
     if (fault === "cut") return undefined;
     if (fault === "busy") {
-      pausedUntil = request.at + 1000 * standIn.pauseS;
-      return busy(standIn.pauseS);
+      pausedUntil = request.at + 1000 * mockMessagingProvider.pauseS;
+      return busy(mockMessagingProvider.pauseS);
     }
     if (fault === "expired") tokens.expire();
     if (fault === "hang") await released();
@@ -162,16 +162,16 @@ export async function service({ serve, busy, tokens }) {
     const request = { method, url, path, query, headers, text: await text(incoming).catch(() => undefined) };
     // Its sender was killed halfway.
     if (request.text === undefined) return;
-    standIn.requests.push(Object.assign(request, { body: parsed(request), at: Date.now() }));
-    const answer = await answerTo(request);
+    mockMessagingProvider.requests.push(Object.assign(request, { body: parsed(request), at: Date.now() }));
+    const answer = await replyHeaders(request);
     if (!answer) return response.destroy();
     request.status = answer.status;
     send(response, answer);
   });
   // Longer than a client keeps a connection, so that none breaks unless a test says so.
   server.keepAliveTimeout = 600_000;
-  defer(standIn.heal);
-  return Object.assign(standIn, { url: `http://127.0.0.1:${await listen(server)}` });
+  defer(mockMessagingProvider.heal);
+  return Object.assign(mockMessagingProvider, { url: `http://127.0.0.1:${await listen(server)}` });
 }
 
 /** Answers by the first of `[method, pattern, serve]` that fits; `serve` gets the request and the pattern's groups. */

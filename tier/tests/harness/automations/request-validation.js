@@ -10,7 +10,7 @@ const PYTHON = process.env.CENTRALITA_PYTHON ?? join(ROOT, ".venv/bin/python");
 const VALIDATOR = fileURLToPath(new URL("validate_services.py", import.meta.url));
 
 /** The libraries' objections to requests for Zendesk, Slack or a token server. */
-export async function objectionsTo(requests) {
+export async function validationErrors(requests) {
   const running = promisify(execFile)(PYTHON, [VALIDATOR]);
   running.child.stdin.end(JSON.stringify(requests));
   return JSON.parse((await running).stdout);

@@ -11,11 +11,11 @@ export { LOOPBACK } from "../messaging/mock-provider.js";
 const HIGH_RATE = { per_minute: 60_000 };
 
 /** Saves a stand-in's connection. The stand-in gets its `id` and `name`, and `save`, which changes it. */
-export async function connect({ admin }, standIn, options = {}) {
-  const { name = randomUUID(), form = standIn.connection, shows_records = false, ...more } = options;
+export async function connect({ admin }, mockMessagingProvider, options = {}) {
+  const { name = randomUUID(), form = mockMessagingProvider.connection, shows_records = false, ...more } = options;
   const save = (changed, credentials = form.credentials) =>
     admin.call("connections/save", {
-      id: standIn.id,
+      id: mockMessagingProvider.id,
       name,
       service: form.service,
       shows_records,
@@ -23,7 +23,7 @@ export async function connect({ admin }, standIn, options = {}) {
       credentials,
     });
   const { id, signing_secret: signingSecret } = await save();
-  return Object.assign(standIn, { id, name, signingSecret, save });
+  return Object.assign(mockMessagingProvider, { id, name, signingSecret, save });
 }
 
 /** An action through a stand-in's connection. */

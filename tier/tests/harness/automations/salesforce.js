@@ -27,8 +27,8 @@ export async function salesforce() {
     const isBasic = headers.authorization === `Basic ${btoa(`${client.id}:${client.secret}`)}`;
     if (!isBasic && body.client_id !== client.id) return refuse("invalid_client_id", "client identifier invalid");
     if (!isBasic && body.client_secret !== client.secret) return refuse("invalid_client", "invalid client credentials");
-    if (!standIn.hasRunAsUser) return refuse("invalid_grant", "no client credentials user enabled");
-    const instance_url = standIn.instanceUrl;
+    if (!mockMessagingProvider.hasRunAsUser) return refuse("invalid_grant", "no client credentials user enabled");
+    const instance_url = mockMessagingProvider.instanceUrl;
     return { access_token: access.issue(), instance_url, token_type: "Bearer", issued_at: `${Date.now()}` };
   }
 
@@ -38,7 +38,7 @@ export async function salesforce() {
     } catch (error) {
       return refusal(400, "MALFORMED_QUERY", error.message);
     }
-    const usage = { "sforce-limit-info": `api-usage=${standIn.requests.length}/100000` };
+    const usage = { "sforce-limit-info": `api-usage=${mockMessagingProvider.requests.length}/100000` };
     return new Answer(200, org.select(queries.at(-1)), usage);
   }
 
@@ -84,7 +84,7 @@ export async function salesforce() {
     [
       "GET",
       path("limits"),
-      () => ({ DailyApiRequests: { Max: 100_000, Remaining: 100_000 - standIn.requests.length } }),
+      () => ({ DailyApiRequests: { Max: 100_000, Remaining: 100_000 - mockMessagingProvider.requests.length } }),
     ],
     ["GET", path("sobjects/(Account|Contact|Case)/describe"), (_, object) => org.describe(object)],
     ["GET", path("sobjects/Case/(\\w+)"), (_, id) => read("Id", id)],
@@ -102,8 +102,8 @@ export async function salesforce() {
 
   // Its limit is a 403, which does not say how long to wait.
   const busy = () => refusal(403, "REQUEST_LIMIT_EXCEEDED", "TotalRequests Limit exceeded.");
-  const standIn = await service({ serve, busy, tokens: access });
-  return Object.assign(standIn, {
+  const mockMessagingProvider = await service({ serve, busy, tokens: access });
+  return Object.assign(mockMessagingProvider, {
     client,
     cases,
     /** Every query that could be parsed, as `parseSoql` gives it. */
@@ -111,12 +111,12 @@ export async function salesforce() {
     /** The fields of each object, which a test may change. */
     objects: org.objects,
     hasRunAsUser: true,
-    instanceUrl: standIn.url,
+    instanceUrl: mockMessagingProvider.url,
     /** Adds an Account, a Contact or a Case. */
     add: org.add,
     connection: {
       service: "salesforce",
-      settings: { address: standIn.url, client_id: client.id, external_id_field: EXTERNAL_ID },
+      settings: { address: mockMessagingProvider.url, client_id: client.id, external_id_field: EXTERNAL_ID },
       credentials: { client_secret: client.secret },
     },
   });

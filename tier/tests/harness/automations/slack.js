@@ -45,7 +45,7 @@ export async function slack() {
   }
 
   function webhook({ path, body }) {
-    const channel = channelNamed(standIn.hookChannel);
+    const channel = channelNamed(mockMessagingProvider.hookChannel);
     if (path !== hook) return new Answer(404, "no_service");
     if (!body) return new Answer(400, "invalid_payload");
     if (!channel) return new Answer(404, "channel_not_found");
@@ -66,13 +66,22 @@ export async function slack() {
 
   function permalink({ query, body = Object.fromEntries(query) }) {
     if (!posts.some(({ ts }) => ts === body.message_ts)) return notOk("message_not_found");
-    return { ok: true, permalink: `${standIn.url}/archives/${body.channel}/p${body.message_ts.replace(".", "")}` };
+    return {
+      ok: true,
+      permalink: `${mockMessagingProvider.url}/archives/${body.channel}/p${body.message_ts.replace(".", "")}`,
+    };
   }
 
   /** Slack lists a token's scopes in a header. */
   function identity() {
-    const body = { ok: true, url: `${standIn.url}/`, team: "Example", user: "centralita", bot_id: "B0001" };
-    return new Answer(200, body, { "x-oauth-scopes": standIn.scopes.join() });
+    const body = {
+      ok: true,
+      url: `${mockMessagingProvider.url}/`,
+      team: "Example",
+      user: "centralita",
+      bot_id: "B0001",
+    };
+    return new Answer(200, body, { "x-oauth-scopes": mockMessagingProvider.scopes.join() });
   }
 
   const methods = {
@@ -88,13 +97,13 @@ export async function slack() {
     if (request.path.startsWith("/services/")) return webhook(request);
     if (!methods[request.path]) return notOk("unknown_method");
     if (!request.headers.authorization) return notOk("not_authed");
-    if (request.headers.authorization !== `Bearer ${standIn.token}`) return notOk("invalid_auth");
+    if (request.headers.authorization !== `Bearer ${mockMessagingProvider.token}`) return notOk("invalid_auth");
     return methods[request.path](request);
   }
 
   const busy = (seconds) => new Answer(429, { ok: false, error: "ratelimited" }, { "retry-after": seconds });
-  const standIn = await service({ serve, busy });
-  return Object.assign(standIn, {
+  const mockMessagingProvider = await service({ serve, busy });
+  return Object.assign(mockMessagingProvider, {
     token,
     channels,
     /** Each has `channel`, `ts`, `thread`, `text`, and `mentions`, `links` and `read` as Slack renders it. */
@@ -103,13 +112,13 @@ export async function slack() {
     hookChannel: "support",
     connection: {
       service: "slack",
-      settings: { way: "bot", address: standIn.url, channel: "#support" },
+      settings: { way: "bot", address: mockMessagingProvider.url, channel: "#support" },
       credentials: { token },
     },
     webhookConnection: {
       service: "slack",
-      settings: { way: "webhook", address: standIn.url },
-      credentials: { webhook: `${standIn.url}${hook}` },
+      settings: { way: "webhook", address: mockMessagingProvider.url },
+      credentials: { webhook: `${mockMessagingProvider.url}${hook}` },
     },
   });
 }

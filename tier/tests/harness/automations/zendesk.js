@@ -53,9 +53,9 @@ export async function zendesk() {
     if (!body.scope) return refuse(400, "invalid_scope");
     if (body.expires_in < 300 || body.expires_in > 172_800) return refuse(400, "invalid_request");
     // An old client's token expires only if the request says so (justeat/ZendeskApiClient#339).
-    const expires_in = Number(body.expires_in) || (standIn.isOldClient ? undefined : access.lifeS);
+    const expires_in = Number(body.expires_in) || (mockMessagingProvider.isOldClient ? undefined : access.lifeS);
     const access_token = access.issue();
-    if (!expires_in) standIn.endlessTokens.push(access_token);
+    if (!expires_in) mockMessagingProvider.endlessTokens.push(access_token);
     return { access_token, token_type: "bearer", scope: body.scope, expires_in };
   }
 
@@ -146,13 +146,13 @@ export async function zendesk() {
     if (!request.path.startsWith("/api/")) return new Answer(404, "<html>The page does not exist</html>");
     if (!access.admit(request))
       return new Answer(401, { error: "invalid_token", error_description: "The access token is expired or invalid." });
-    if (!standIn.hasSupportPlan) return new Answer(403, { error: "SupportProductInactive" });
+    if (!mockMessagingProvider.hasSupportPlan) return new Answer(403, { error: "SupportProductInactive" });
     return route(routes, request, new Answer(404, { error: "InvalidEndpoint", description: "Not found" }));
   }
 
   const busy = (seconds) => new Answer(429, "Number of allowed API requests exceeded", { "retry-after": seconds });
-  const standIn = await service({ serve, busy, tokens: access });
-  return Object.assign(standIn, account, {
+  const mockMessagingProvider = await service({ serve, busy, tokens: access });
+  return Object.assign(mockMessagingProvider, account, {
     client,
     /** Whether the client was made before 30 April 2026. */
     isOldClient: false,
@@ -165,7 +165,7 @@ export async function zendesk() {
       Object.assign(account.create({ comment: { body: "Help" }, ...fields }).ticket, { isIndexed: true }),
     connection: {
       service: "zendesk",
-      settings: { address: standIn.url, client_id: client.id },
+      settings: { address: mockMessagingProvider.url, client_id: client.id },
       credentials: { client_secret: client.secret },
     },
   });

@@ -71,7 +71,7 @@ export const modelServer = (complete = () => says("Hello")) =>
   });
 
 /** What OpenAI's own library finds wrong with these bodies. */
-export function faultsByOpenAi(bodies) {
+export function openAiSchemaErrors(bodies) {
   const python = process.env.CENTRALITA_PYTHON ?? join(ROOT, ".venv/bin/python");
   return JSON.parse(execFileSync(python, [VALIDATOR], { input: JSON.stringify(bodies) }));
 }

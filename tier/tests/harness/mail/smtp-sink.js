@@ -19,7 +19,7 @@ function parsed(to, lines) {
 }
 
 /** `url` is the value of `--smtp`. `onSession` is given each new socket. */
-export async function postbox(onSession = () => {}) {
+export async function smtpSink(onSession = () => {}) {
   const mails = [];
   const port = await listen(
     createServer((socket) => {

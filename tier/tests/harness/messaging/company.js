@@ -8,7 +8,7 @@ import { digits, newNumber } from "./mock-provider.js";
 export const WEIGHTS = ["SMS", "WHATSAPP", "MESSENGER"].map((name) => ({ channel: `CHANNEL_${name}`, points: 1 }));
 const CUSTOMERS = { twilio: newNumber, whatsapp: () => ({ number: newNumber() }), messenger: digits };
 
-export async function messagingOffice(firm) {
+export async function messagingCompany(firm) {
   const agent = await firm.agent("Ana");
   const desk = await agent.desk();
   const threadWith = (text) => desk.threads.find(({ messages }) => messages.some((one) => one.text === text));

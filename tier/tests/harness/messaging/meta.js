@@ -2,7 +2,7 @@
 
 import { createHmac, randomUUID } from "node:crypto";
 import { APP_ID, APP_SECRET, answerForApp, newApp, rateLimit, refusal } from "./meta-app.js";
-import { connect, deliver, digits, newNumber, standIn } from "./mock-provider.js";
+import { connect, deliver, digits, mockMessagingProvider, newNumber } from "./mock-provider.js";
 
 export { APP_SECRET };
 
@@ -109,7 +109,7 @@ export async function whatsapp() {
     return { data: all.slice(at, at + 1), paging: { cursors: { after: `${at + 1}` }, next: all[at + 1] && "more" } };
   }
 
-  const provider = await standIn("whatsapp", async (request) => {
+  const provider = await mockMessagingProvider("whatsapp", async (request) => {
     const { method, address, headers, body } = request;
     const ofApp = answerForApp(provider, request);
     if (ofApp) return ofApp;
@@ -254,7 +254,7 @@ export async function messenger() {
     return token && query.get("client_secret") === APP_SECRET ? { access_token: token } : EXPIRED;
   }
 
-  const provider = await standIn("messenger", (request) => {
+  const provider = await mockMessagingProvider("messenger", (request) => {
     const { address, headers, response } = request;
     const [name, token] = [address.pathname.split("/").at(-1), headers.authorization?.split(" ")[1]];
     if (address.pathname.includes("oauth")) return signIn(name, address, response);

@@ -17,7 +17,7 @@ export const newNumber = () => `+1202${++lastNumber}`;
  * A provider's server. `serve` gives the JSON for a request, or `[status, body, headers]`; for a message it calls
  * `accept`, whose `answer` a test may replace. Files are served under /files/.
  */
-export async function standIn(name, serve) {
+export async function mockMessagingProvider(name, serve) {
   const provider = {
     token: `token-${randomUUID()}`,
     /** Every message that has come, also the refused ones. */

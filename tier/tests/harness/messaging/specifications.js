@@ -25,7 +25,7 @@ export const payload = (name) => readFileSync(join(FOLDER, name), "utf8");
 /** All that the stand-ins of this process were sent. */
 export const requests = { twilio: [], whatsapp: [], messenger: [] };
 
-export function faultsOf(provider, all) {
+export function schemaErrorsOf(provider, all) {
   const input = JSON.stringify(all.map((one) => ({ ...one, body: one.body.toString("base64") })));
   return JSON.parse(
     execFileSync(PYTHON, [VALIDATOR, join(FOLDER, `specs/${provider}.json`), SERVERS[provider]], { input }),
@@ -36,7 +36,7 @@ export function assertSpecified(t) {
   for (const provider of Object.keys(SERVERS)) {
     const specified = requests[provider].filter(({ url }) => !UNSPECIFIED[provider].test(url));
     t.diagnostic(`${provider}: ${specified.length} of ${requests[provider].length} requests are in the specification`);
-    assert.deepEqual(faultsOf(provider, specified), []);
+    assert.deepEqual(schemaErrorsOf(provider, specified), []);
   }
 }
 

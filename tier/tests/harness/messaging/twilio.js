@@ -1,7 +1,7 @@
 // A stand-in for Twilio, with one number.
 
 import { createHmac, randomUUID } from "node:crypto";
-import { connect, deliver, newNumber, standIn } from "./mock-provider.js";
+import { connect, deliver, mockMessagingProvider, newNumber } from "./mock-provider.js";
 
 const refusal = (status, code, message) => [status, { code, message, status }, { "twilio-request-id": `RQ${code}` }];
 
@@ -27,7 +27,7 @@ export async function twilio() {
     return { incoming_phone_numbers: matching("PhoneNumber", fields) };
   }
 
-  const provider = await standIn("twilio", ({ method, address, headers, body }) => {
+  const provider = await mockMessagingProvider("twilio", ({ method, address, headers, body }) => {
     if (headers.authorization !== provider.authorization()) return refusal(401, 20003, "Authenticate");
     if (method === "GET") return read(address);
     // Twilio's error dictionary, 21608 and 63038. This trial account has verified no recipient.

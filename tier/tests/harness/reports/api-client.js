@@ -50,7 +50,7 @@ export function reportingClient(web, secret) {
 }
 
 /** The faults of exchanges. A field that the description lacks is one. */
-export function faultsAgainst(description, all) {
+export function schemaErrorsAgainst(description, all) {
   const close = (_, value) => (value?.properties ? { ...value, additionalProperties: false } : value);
   return read([script("validate_answers.py")], JSON.stringify({ description, exchanges: all }, close));
 }

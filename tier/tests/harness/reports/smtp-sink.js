@@ -22,7 +22,7 @@ function read(source) {
 }
 
 /** `url` is the value of `--smtp`. */
-export async function reportPostbox() {
+export async function reportSmtpSink() {
   const taken = [];
   const postbox = {
     /** The answer to RCPT by address, if it is not 250. */

@@ -3,7 +3,7 @@
 import { connect, createServer } from "node:net";
 import { defer, listen } from "../processes.js";
 
-export async function switchboard(first) {
+export async function databaseProxy(first) {
   const calls = new Set();
   let target = first;
   const port = await listen(

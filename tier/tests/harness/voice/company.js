@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { isDeepStrictEqual } from "node:util";
 import { until } from "../processes.js";
-import { EXCHANGE } from "./pbx.js";
+import { PBX } from "./pbx.js";
 
 /** The tier's flags for an exchange on loopback. */
 export const AT_LOOPBACK = ["--webhook-networks", "127.0.0.0/8", "--sip-listen", "127.0.0.1"];
@@ -30,14 +30,14 @@ export async function voiceLine(firm, { mode = ringing(firm.support), ...given }
   const { id: touchpoint } = await firm.admin.call("Admin/CreateTouchpoint", {
     settings: { address: `Line ${user}`, channel: "CHANNEL_VOICE", ...mode },
   });
-  const usual = { server: EXCHANGE.address, user, number: OUR_NUMBER, prefixes: ["+346", "2"], ring_s: PATIENCE_S };
+  const usual = { server: PBX.address, user, number: OUR_NUMBER, prefixes: ["+346", "2"], ring_s: PATIENCE_S };
   const save = (changed) =>
     firm.admin.call("entrances/save", {
       touchpoint,
       channel: "voice",
       connector: "sip",
       settings: { ...usual, ...given, ...changed },
-      credentials: { password: EXCHANGE.password },
+      credentials: { password: PBX.password },
     });
   await save();
   return { touchpoint, user, save };
@@ -100,10 +100,10 @@ export async function settles(look, expected, seconds) {
 }
 
 /** A call's state or, once it has ended, its outcome and the side that has ended it. */
-export const fate = ({ call }) => (call.state === "ended" ? `${call.outcome} by ${call.ended_by}` : call.state);
+export const callOutcome = ({ call }) => (call.state === "ended" ? `${call.outcome} by ${call.ended_by}` : call.state);
 
 /** Waits until a company has just these calls. */
-export const hasCalls = (firm, ...fates) => settles(async () => (await callsOf(firm)).map(fate), fates);
+export const hasCalls = (firm, ...fates) => settles(async () => (await callsOf(firm)).map(callOutcome), fates);
 
 /** Waits until no conversation is open or waits, and no agent holds points or an offer. */
 export function nothingIsHeld({ admin }) {

@@ -7,7 +7,7 @@ import { launchPeer, librariesOf } from "./namespace.js";
 import { sipPeer } from "./sip.js";
 
 const CONFIGURATION = join(ROOT, "tests/peers/kamailio.cfg");
-export const EXCHANGE = { port: 21650, address: "127.0.0.1:21650", password: "secret" };
+export const PBX = { port: 21650, address: "127.0.0.1:21650", password: "secret" };
 
 function modules() {
   const libraries = librariesOf("kamailio");
@@ -16,8 +16,8 @@ function modules() {
 }
 
 /** It keeps its registrations in memory, so a stop loses them. */
-export async function exchange() {
-  const [home, probe] = [folder(), await sipPeer(EXCHANGE.port)];
+export async function startPbx() {
+  const [home, probe] = [folder(), await sipPeer(PBX.port)];
   const args = ["-DD", "-E", "-f", CONFIGURATION, "-Y", home, "-w", home, "-L", modules()];
   let server;
   const own = {
@@ -28,14 +28,14 @@ export async function exchange() {
     stop: () => server.stop("SIGTERM"),
     /** The ports at which an account is registered. */
     async portsOf(user) {
-      const { text } = await probe.askAs(user, EXCHANGE.password, "REGISTER", user);
+      const { text } = await probe.askAs(user, PBX.password, "REGISTER", user);
       return [...text.matchAll(/<sip:[^>]*@127\.0\.0\.1:(\d+)[^>]*>;expires/g)].map(([, port]) => Number(port));
     },
     /** Waits until an account is registered, and gives its newest port. */
     registered: (user, seconds) => until(async () => (await own.portsOf(user)).at(-1), seconds),
     /** Registers a program that does not do so itself. */
     register: (user, port) =>
-      probe.askAs(user, EXCHANGE.password, "REGISTER", user, { Contact: `<sip:${user}@127.0.0.1:${port}>` }),
+      probe.askAs(user, PBX.password, "REGISTER", user, { Contact: `<sip:${user}@127.0.0.1:${port}>` }),
   };
   await own.start();
   return own;

@@ -7,7 +7,7 @@ import { connect } from "node:net";
 import { join } from "node:path";
 import { defer, folder, until } from "../processes.js";
 import { launchPeer, librariesOf, ownPorts } from "./namespace.js";
-import { EXCHANGE } from "./pbx.js";
+import { PBX } from "./pbx.js";
 import { framesIn, PITCHES, pitchesIn, tone } from "./tones.js";
 
 /** A phone hangs up at the end of its tone. */
@@ -86,7 +86,7 @@ function record(home) {
 /** A registered phone. With `answers` it does so at once; `name` is shown to those whom it calls. */
 export async function phone(number, { answers = false, name = "" } = {}) {
   const [home, port, pitch] = [folder(), ownPorts(4 + SOUND_PORTS), PITCHES[phones++ % PITCHES.length]];
-  const account = `<sip:${number}@${EXCHANGE.address}>;auth_pass=${EXCHANGE.password};regint=3600`;
+  const account = `<sip:${number}@${PBX.address}>;auth_pass=${PBX.password};regint=3600`;
   writeFileSync(
     join(home, "accounts"),
     `${name && `"${name}" `}${account};answermode=${answers ? "auto" : "manual"}\n`,
@@ -120,7 +120,7 @@ export async function phone(number, { answers = false, name = "" } = {}) {
     command,
     /** All SIP that it has sent and received. */
     trace: () => program.output,
-    dial: (other) => command("dial", `sip:${other}@${EXCHANGE.address}`),
+    dial: (other) => command("dial", `sip:${other}@${PBX.address}`),
     /** Each of these three waits for a call in that state, and returns it. */
     rings: () => reaches("ringing"),
     hearsRinging: () => reaches("calling"),

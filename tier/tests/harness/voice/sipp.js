@@ -5,7 +5,7 @@ import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { folder, ROOT } from "../processes.js";
 import { launchPeer, ownPorts } from "./namespace.js";
-import { EXCHANGE } from "./pbx.js";
+import { PBX } from "./pbx.js";
 
 /** The digit of a caller's number by which an agent's phone knows what to do; see tests/peers/agent.xml. */
 export const AGENT = { answers: 1, hangsUp: 2, ringsOn: 3 };
@@ -61,7 +61,7 @@ export async function call(line, callers, { atOnce, perSecond }) {
   writeFileSync(join(home, "callers"), `SEQUENTIAL\n${rows.join("")}`);
   const program = sipp("caller.xml", home, [
     ...["-inf", join(home, "callers"), "-m", callers.length, "-l", atOnce, "-r", perSecond, "-recv_timeout", 120_000],
-    ...["-s", line, "-au", "caller", "-ap", EXCHANGE.password, EXCHANGE.address],
+    ...["-s", line, "-au", "caller", "-ap", PBX.password, PBX.address],
   ]);
   const [status] = await program.ended;
   assert.equal(status, 0, `${program.output.slice(-2000)}\n${program.errors()}`);

@@ -12,7 +12,7 @@ import { rules } from "./rules.js";
 import { notingClient, staff } from "./tour.js";
 
 /** A company with Ana at her desk. The answers to `admin` and `ana` become facts; those to `firm` and `desk` do not. */
-export async function beginTrip(server, facts) {
+export async function startTour(server, facts) {
   const { web } = server;
   const account = await setUp(web, await server.link());
   const firm = await company(account, { weights: LIGHT_WEIGHTS });
@@ -42,7 +42,7 @@ export async function beginTrip(server, facts) {
 
 /** Notes the facts of a tier that has no account yet, and whose `--smtp` is the postbox of `peers`. */
 export async function tourFeatures(server, peers, facts) {
-  const trip = { ...(await beginTrip(server, facts)), peers };
+  const trip = { ...(await startTour(server, facts)), peers };
   const parts = [
     ...[ratedChat, rules, reports, reportingApi, liveView, providers, failures],
     ...[telephone, bots, flows, deskActions, people, imports],

@@ -1,7 +1,7 @@
 // The tour's part about bots and flows, with the protocol of a company's own bot.
 
 import { ANSWERS, chatWith } from "../../harness/bots/bots.js";
-import { assign, chatter, endedRun, flowOf, step } from "../../harness/flows.js";
+import { assign, chatVisitor, endedRun, flowOf, step } from "../../harness/flows.js";
 import { until } from "../../harness/processes.js";
 import { verified } from "../clients.js";
 
@@ -12,7 +12,7 @@ async function builtInBot(trip) {
   await admin.call("bots/import", { id, file: { data: btoa("question,answer\nwhat are your hours,Hours\n") } });
   await admin.call("bots/get", { id });
   await admin.call("bots/ask", { id, text: "when do you open" });
-  await (await chatter(await chatWith(firm, bot))).write("Quantum zebras juggle xylophones");
+  await (await chatVisitor(await chatWith(firm, bot))).write("Quantum zebras juggle xylophones");
   await admin.settled("bots/unanswered", { id }, (all) => all.length);
   const [{ thread, number }] = await admin.call("bots/unanswered", { id });
   await admin.call("bots/settle", { id, thread, number, answer: "Hours", example: "until when are you open" });
@@ -24,7 +24,7 @@ async function ownBot({ firm, admin, peers, http, facts }) {
   const bot = { name: "Own", settings: { kind: "webhook", address: peers.bot.url, time_limit_s: 120 } };
   const { id } = await admin.call("bots/save", { bot });
   const { secret } = await admin.call("bots/renew", { id });
-  const visitor = await chatter(await chatWith(firm, bot));
+  const visitor = await chatVisitor(await chatWith(firm, bot));
   await visitor.ask("Where is my order?");
   peers.bot.answer = () => ({ status: 202, body: "" });
   await visitor.write("It is order 12");
@@ -62,7 +62,7 @@ export async function flows(trip) {
   await admin.call("flows/publish", saved);
 
   const chat = await firm.chat({ flow: id });
-  const [patient, stuck] = [await chatter(chat), await chatter(chat)];
+  const [patient, stuck] = [await chatVisitor(chat), await chatVisitor(chat)];
   await patient.ask("I need chains");
   await patient.write("2");
   const work = await trip.assigned();

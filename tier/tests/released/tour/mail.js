@@ -1,10 +1,10 @@
 // The tour's part about e-mail. It is a list of its own, because it needs the mail servers.
 
 import { ANA, BEN, mailServer } from "../../harness/mail/servers.js";
-import { beginTrip } from "./features.js";
+import { startTour } from "./features.js";
 
 export async function tourMail(server, facts) {
-  const [trip, mail] = await Promise.all([beginTrip(server, facts), mailServer()]);
+  const [trip, mail] = await Promise.all([startTour(server, facts), mailServer()]);
   const { firm, admin, ana } = trip;
   await mail.touchpoint(firm);
   await admin.settled("entrances/health", {}, (all) => all.length);

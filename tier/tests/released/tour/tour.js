@@ -295,7 +295,7 @@ async function app(trip) {
 }
 
 /** Three outbound conversations, for the three other ways to end one. */
-async function reachOut({ ana, admin, desk, app }) {
+async function startConversation({ ana, admin, desk, app }) {
   for (const [name, end] of Object.entries({
     Ines: (about) => desk.command("EndContact", about),
     Jon: (about) => desk.command("Close", { ...about, reason: "Spam" }),
@@ -378,7 +378,7 @@ export async function tour(server, facts) {
   const [carla, otto] = [await chat(trip), await app(trip)];
   await contacts(trip, carla, otto);
   await report(trip);
-  await reachOut(trip);
+  await startConversation(trip);
   await changeSpares(trip);
   await leave(trip);
 }

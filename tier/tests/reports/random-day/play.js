@@ -1,14 +1,14 @@
 // A day: stories in a random order and several at once, among breaks and an instance's death.
 
 import { Visit } from "./conversation.js";
-import { LAST_STORIES, outsideHours, STORIES, takeBreak } from "./scenarios.js";
+import { LAST_SCENARIOS, outsideHours, SCENARIOS, takeBreak } from "./scenarios.js";
 
 const MORE_STORIES = 24;
 const AT_ONCE = 8;
 
 /** Returns its visits, each with the last view of its conversation. */
 export async function play(centre, random) {
-  const stories = Object.values(STORIES);
+  const stories = Object.values(SCENARIOS);
   const more = Array.from({ length: MORE_STORIES }, () => random.pick(stories));
   const plan = random.shuffled([...stories, ...more, outsideHours]);
   // In the first half: the jobs that the instance holds wait for their lease, while other stories go on.
@@ -34,7 +34,7 @@ export async function play(centre, random) {
   }
 
   await Promise.all([...Array.from({ length: AT_ONCE }, tellAll), takeBreaks(random.of("breaks"))]);
-  await Promise.all(Object.values(LAST_STORIES).map(tell));
+  await Promise.all(Object.values(LAST_SCENARIOS).map(tell));
   for (const visit of visits) await visit.keepView();
   return visits;
 }

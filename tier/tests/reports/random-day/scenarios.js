@@ -30,7 +30,7 @@ async function meetMenu(visit, ending) {
 }
 
 /** Each ends its conversation. */
-export const STORIES = {
+export const SCENARIOS = {
   async plain(visit) {
     await beginAnywhere(visit);
     await visit.serve();
@@ -189,7 +189,7 @@ export const STORIES = {
 };
 
 /** They come last, and all but the first leave their conversation open. */
-export const LAST_STORIES = {
+export const LAST_SCENARIOS = {
   async outbound(visit, visits) {
     const { centre } = visit;
     const isKnown = ({ touchpoint, view }) => touchpoint === centre.touchpoints.billing && !view;
