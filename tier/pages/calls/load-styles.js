@@ -1,6 +1,7 @@
 // The texts and styles of calls. Each module of this folder imports this one.
 
-import { addStyles } from "../desk/load-styles.js";
+import "../desk/load-styles.js";
+import { addStyles } from "../lib/styles.js";
 import { addTexts } from "../lib/text.js";
 
 await Promise.all([addTexts("calls", "call-refusals"), addStyles("desk/calls")]);

@@ -1,7 +1,7 @@
 // A chart: its drawing at the present width, legend, tooltip and table. It follows pointer and keyboard.
 
-import { addStyles } from "../desk/load-styles.js";
 import { h, patch } from "../lib/dom.js";
+import { addStyles } from "../lib/styles.js";
 import { addTexts, t } from "../lib/text.js";
 import { attempt } from "../lib/ui.js";
 import { bars } from "./bars.js";

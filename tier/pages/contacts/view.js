@@ -7,7 +7,7 @@ import { ask } from "../lib/dialog.js";
 import { h, patch } from "../lib/dom.js";
 import { field } from "../lib/form.js";
 import { coalesce } from "../lib/net.js";
-import { addScreenStyles } from "../lib/styles.js";
+import { addStyles } from "../lib/styles.js";
 import { t, word } from "../lib/text.js";
 import { attempt, button, iconButton, table } from "../lib/ui.js";
 import { nameOf } from "../shell/labels.js";
@@ -15,7 +15,7 @@ import { call, directory, navigate, url } from "../shell/session.js";
 import { showBlocked } from "./blocked.js";
 import { erasePerson, exportPerson } from "./personal-data.js";
 
-await addScreenStyles();
+await addStyles("screens");
 
 const KINDS = ["email", "phone", "id"];
 let query = "";

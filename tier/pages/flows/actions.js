@@ -1,7 +1,7 @@
 // The actions on the graph, for the mouse, the keys and the side panel alike.
 
 import { pick } from "../lib/dialog.js";
-import { fold } from "../lib/text.js";
+import { fold } from "../lib/folding.js";
 import { toast } from "../lib/ui.js";
 import { ACTION_KINDS, newAction } from "../rules/actions.js";
 import { connect, deleteStep, freeName, insertStep, targetOf } from "./edits.js";

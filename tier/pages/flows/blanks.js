@@ -2,7 +2,7 @@
 
 import { pick } from "../lib/dialog.js";
 import { h } from "../lib/dom.js";
-import { fold } from "../lib/text.js";
+import { fold } from "../lib/folding.js";
 import { button } from "../lib/ui.js";
 import { announce, single } from "./controls.js";
 import { variablesOf } from "./kinds.js";

@@ -1,9 +1,9 @@
 // The controls that the editor's forms need beyond those of lib/form.js.
 
-import { addStyles } from "../desk/load-styles.js";
 import { focus, h } from "../lib/dom.js";
 import { fields } from "../lib/form.js";
 import { icon } from "../lib/icons.js";
+import { addStyles } from "../lib/styles.js";
 import { toast } from "../lib/ui.js";
 import { sign } from "./drawing.js";
 import { freeName } from "./edits.js";

@@ -2,8 +2,9 @@
 
 import { ask } from "../lib/dialog.js";
 import { h, patch } from "../lib/dom.js";
-import { addScreenStyles } from "../lib/styles.js";
-import { fold, moment } from "../lib/text.js";
+import { fold } from "../lib/folding.js";
+import { addStyles } from "../lib/styles.js";
+import { moment } from "../lib/text.js";
 import { button, iconButton, table, toast } from "../lib/ui.js";
 import { call, directory, url } from "../shell/session.js";
 import { single } from "./controls.js";
@@ -71,7 +72,7 @@ function touchpointsOf({ touchpoints }) {
 
 /** @param {HTMLElement} element */
 export async function showList(element) {
-  let [flows] = await Promise.all([call("flows"), addScreenStyles()]);
+  let [flows] = await Promise.all([call("flows"), addStyles("screens")]);
   const search = h("input", { type: "search", placeholder: t("search"), "aria-label": t("search"), oninput: show });
   const list = h("div", { tabindex: -1 });
 

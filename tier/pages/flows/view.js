@@ -1,15 +1,12 @@
 // The screen of flows: their list, or the editor of one.
 
-import { h } from "../lib/dom.js";
+import { addStyles } from "../lib/styles.js";
 import { call } from "../shell/session.js";
 import { lastSave } from "./draft.js";
 import { Editor } from "./editor.js";
 import { showList } from "./list.js";
 
-await new Promise((onload, onerror) => {
-  const href = new URL("../styles/flows.css", import.meta.url).href;
-  document.head.append(h("link", { rel: "stylesheet", href, onload, onerror }));
-});
+await addStyles("flows");
 
 /** @type {View} */
 export async function view(element, [id], signal) {

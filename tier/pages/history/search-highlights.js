@@ -1,6 +1,6 @@
 // Marks the words of a search in a thread, without changing its elements.
 
-import { fold } from "../lib/text.js";
+import { fold } from "../lib/folding.js";
 
 const WORD = /[\p{L}\p{N}\p{M}]+/gu;
 

@@ -4,7 +4,7 @@ import { editTags, tagBadges } from "../desk/actions/tags.js";
 import { callBadge, directionBadge, numberOf } from "../desk/lists/call-badges.js";
 import { h, patch } from "../lib/dom.js";
 import { coalesce } from "../lib/net.js";
-import { addScreenStyles } from "../lib/styles.js";
+import { addStyles } from "../lib/styles.js";
 import { dateTime, number, span, t, word } from "../lib/text.js";
 import { attempt, button, iconButton, table } from "../lib/ui.js";
 import { channel, nameOf } from "../shell/labels.js";
@@ -13,7 +13,7 @@ import { showConversation } from "./conversation.js";
 import { chosenFilter, historyFilters, inAddress } from "./filters.js";
 import { addSetAsideLink } from "./set-aside/link.js";
 
-await addScreenStyles();
+await addStyles("screens");
 
 const TAGS_SHOWN = 3;
 const isOwn = directory.user.role === "agent";

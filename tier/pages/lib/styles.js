@@ -1,14 +1,18 @@
-// The stylesheet that the desk's first load does without.
+// Loads the stylesheets that are not part of a page's first load.
 
 import { h } from "./dom.js";
 
-/** @type {Promise<unknown> | undefined} */
-let loading;
+/** @type {Map<string, Promise<unknown>>} */
+const requested = new Map();
 
-export function addScreenStyles() {
-  loading ??= new Promise((onload, onerror) => {
-    const href = new URL("../styles/screens.css", import.meta.url).href;
-    document.head.append(h("link", { rel: "stylesheet", href, onload, onerror }));
-  });
-  return loading;
+/** Adds a stylesheet once, and resolves when it applies. @param {string} name its path under styles/, without `.css` */
+export function addStyles(name) {
+  if (!requested.has(name)) {
+    const href = new URL(`../styles/${name}.css`, import.meta.url).href;
+    const loaded = new Promise((onload, onerror) => {
+      document.head.append(h("link", { rel: "stylesheet", href, onload, onerror }));
+    });
+    requested.set(name, loaded);
+  }
+  return requested.get(name);
 }

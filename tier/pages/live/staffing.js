@@ -2,7 +2,8 @@
 
 import { ask, pick } from "../lib/dialog.js";
 import { h, patch } from "../lib/dom.js";
-import { fold, t } from "../lib/text.js";
+import { fold } from "../lib/folding.js";
+import { t } from "../lib/text.js";
 import { toast } from "../lib/ui.js";
 import { presenceName } from "../shell/labels.js";
 import { call } from "../shell/session.js";

@@ -1,10 +1,9 @@
 // The live view: a supervisor's widgets under one filter.
 
-import { addStyles } from "../desk/load-styles.js";
 import { showConversation } from "../history/conversation.js";
 import { h, patch } from "../lib/dom.js";
 import { icon } from "../lib/icons.js";
-import { addScreenStyles } from "../lib/styles.js";
+import { addStyles } from "../lib/styles.js";
 import { addTexts, t } from "../lib/text.js";
 import { button } from "../lib/ui.js";
 import { call, on } from "../shell/session.js";
@@ -16,7 +15,7 @@ import { Feed } from "./snapshot-feed.js";
 import { delayTags, staleNotice } from "./stale-notice.js";
 import { openWallboard, showWallboard } from "./wallboard.js";
 
-await Promise.all([addTexts("live", "load"), addScreenStyles(), addStyles("live")]);
+await Promise.all([addTexts("live", "load"), addStyles("screens"), addStyles("live")]);
 
 /** The list's page and the screen's scrolling under one address. They stay while a conversation is read. */
 let place = { query: "", after: /** @type {Page["next"]} */ (null), scrollTop: 0 };

@@ -2,7 +2,8 @@
 
 import { matcher } from "../admin/components/searchable-choices.js";
 import { h, patch } from "../lib/dom.js";
-import { fold, t, word } from "../lib/text.js";
+import { fold } from "../lib/folding.js";
+import { t, word } from "../lib/text.js";
 import { table } from "../lib/ui.js";
 import { columnsOf } from "./drill-down/row-list.js";
 import { heading } from "./heading.js";

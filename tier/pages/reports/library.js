@@ -1,6 +1,6 @@
 // The dictionary, and the reports that this user has. Each screen of reports reads them anew.
 
-import { addStyles } from "../desk/load-styles.js";
+import { addStyles } from "../lib/styles.js";
 import { addTexts, language, t } from "../lib/text.js";
 import { call } from "../shell/session.js";
 

@@ -1,7 +1,7 @@
 // The texts and styles of automations. The texts lie over those of flows, whose conditions and blanks rules share.
 
-import { addStyles } from "../desk/load-styles.js";
 import * as ofFlows from "../flows/words.js";
+import { addStyles } from "../lib/styles.js";
 import { fill, language } from "../lib/text.js";
 
 /** @type {[typeof import("../texts/rules-en.js"), unknown]} */

@@ -4,7 +4,7 @@ import { causeOf, remedyOf } from "../admin/connections/error-texts.js";
 import { announce, single } from "../flows/controls.js";
 import { pick } from "../lib/dialog.js";
 import { h } from "../lib/dom.js";
-import { fold } from "../lib/text.js";
+import { fold } from "../lib/folding.js";
 import { button } from "../lib/ui.js";
 import { call } from "../shell/session.js";
 import { t } from "./texts.js";

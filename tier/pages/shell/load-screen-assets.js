@@ -1,6 +1,7 @@
 // The texts and styles that all screens but the desk have from their start.
 
-import { addStyles } from "../desk/load-styles.js";
+import "../desk/load-styles.js";
+import { addStyles } from "../lib/styles.js";
 import { addTexts } from "../lib/text.js";
 
 await Promise.all([addTexts("causes", "overview", "screens"), addStyles("tables")]);

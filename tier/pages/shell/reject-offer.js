@@ -1,7 +1,8 @@
 // The reason for rejecting an offer. Its dialog is no part of the desk's first load.
 
 import { pick } from "../lib/dialog.js";
-import { choices, fold, t } from "../lib/text.js";
+import { fold } from "../lib/folding.js";
+import { choices, t } from "../lib/text.js";
 import { command, directory } from "./session.js";
 
 /** @param {Offer} offer */

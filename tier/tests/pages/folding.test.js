@@ -3,11 +3,9 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { it } from "node:test";
+import { fold } from "../../pages/lib/folding.js";
 
-it("the pages fold text like the server", async () => {
-  globalThis.document = { documentElement: { lang: "en", dataset: {} } };
-  globalThis.navigator ??= { languages: [] };
-  const { fold } = await import("../../pages/lib/text.js");
+it("the pages fold text like the server", () => {
   const table = JSON.parse(readFileSync(new URL("../../messages/tests/store/folded.json", import.meta.url)));
   assert.deepEqual(Object.keys(table).map(fold), Object.values(table));
 });

@@ -2,7 +2,8 @@
 
 import { ask } from "../../lib/dialog.js";
 import { h } from "../../lib/dom.js";
-import { fold, number, t, word } from "../../lib/text.js";
+import { fold } from "../../lib/folding.js";
+import { number, t, word } from "../../lib/text.js";
 import { button, explain, iconButton } from "../../lib/ui.js";
 import { CHANNELS } from "../../shell/labels.js";
 import { call } from "../../shell/session.js";

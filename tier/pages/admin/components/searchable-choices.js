@@ -1,9 +1,10 @@
 // Fields with many choices: sorted, and with a search.
 
 import { arrows, focus, h, patch } from "../../lib/dom.js";
+import { fold } from "../../lib/folding.js";
 import { fields } from "../../lib/form.js";
 import { icon } from "../../lib/icons.js";
-import { fold, language, number, t } from "../../lib/text.js";
+import { language, number, t } from "../../lib/text.js";
 import { button } from "../../lib/ui.js";
 
 /** More boxes than these get a search. */

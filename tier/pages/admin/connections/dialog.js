@@ -1,10 +1,10 @@
 // Adding and changing a connection, from any screen of an administrator.
 
-import { addStyles } from "../../desk/load-styles.js";
 import { dialog, form } from "../../lib/dialog.js";
 import { h, patch } from "../../lib/dom.js";
 import { field } from "../../lib/form.js";
 import { icon } from "../../lib/icons.js";
+import { addStyles } from "../../lib/styles.js";
 import { t, word } from "../../lib/text.js";
 import { button, toast } from "../../lib/ui.js";
 import { call } from "../../shell/session.js";

@@ -1,7 +1,7 @@
 // The report of a test, for touchpoints, phone lines and connections alike.
 
-import { addStyles } from "../../desk/load-styles.js";
 import { h } from "../../lib/dom.js";
+import { addStyles } from "../../lib/styles.js";
 import { addTexts, t, word } from "../../lib/text.js";
 
 await Promise.all([addTexts("health", "mailbox"), addStyles("admin/health")]);

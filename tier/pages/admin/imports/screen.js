@@ -1,6 +1,7 @@
 // Import and export as CSV: a file is chosen, previewed, and only then stored.
 
 import { h, patch } from "../../lib/dom.js";
+import { addStyles } from "../../lib/styles.js";
 import { number, t, word } from "../../lib/text.js";
 import { button, explain, toast } from "../../lib/ui.js";
 import { navigate, url } from "../../shell/session.js";
@@ -11,16 +12,6 @@ import { rowsOf, sentence } from "./results.js";
 /** @type {Api.ImportKind[]} */
 const KINDS = ["people", "contacts", "templates"];
 const NAMED_QUEUES_MAX = 12;
-
-/** @type {Promise<unknown> | undefined} */
-let styles;
-
-function loadStyles() {
-  const href = new URL("../../styles/admin/imports.css", import.meta.url).href;
-  return new Promise((onload, onerror) =>
-    document.head.append(h("link", { rel: "stylesheet", href, onload, onerror })),
-  );
-}
 
 /** @param {Event} event */
 const askBeforeLeaving = (event) => event.preventDefault();
@@ -232,8 +223,7 @@ function queuesToCreate({ missingQueues }) {
 
 /** @param {HTMLElement} element @param {string} [wanted] */
 export async function imports(element, wanted) {
-  styles ??= loadStyles();
-  await styles;
+  await addStyles("admin/imports");
   const screen = new Screen(KINDS.find((kind) => kind === wanted) ?? "people");
   const tabs = KINDS.map((kind) =>
     h(

@@ -1,7 +1,8 @@
 import { ask } from "../../lib/dialog.js";
 import { h } from "../../lib/dom.js";
+import { fold } from "../../lib/folding.js";
 import { field } from "../../lib/form.js";
-import { choices, fold, number, span, t, word } from "../../lib/text.js";
+import { choices, number, span, t, word } from "../../lib/text.js";
 import { toast } from "../../lib/ui.js";
 import { named } from "../../shell/labels.js";
 import { call, navigate, url } from "../../shell/session.js";

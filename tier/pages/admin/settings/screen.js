@@ -3,7 +3,7 @@
 import { ask, form } from "../../lib/dialog.js";
 import { h } from "../../lib/dom.js";
 import { field, fields } from "../../lib/form.js";
-import { addScreenStyles } from "../../lib/styles.js";
+import { addStyles } from "../../lib/styles.js";
 import { t } from "../../lib/text.js";
 import { attempt, button, toast } from "../../lib/ui.js";
 import { call, directory, navigate, url } from "../../shell/session.js";
@@ -87,7 +87,7 @@ function guardLeaving(page, hasChanges, lastSave) {
 
 /** @param {HTMLElement} element */
 export async function settings(element) {
-  await addScreenStyles();
+  await addStyles("screens");
   const stored = () => ({ name: directory.domain.name, ...directory.domain.settings });
   const groups = settingGroups().map((group) => ({ ...group, ...fields(group.fields, stored()) }));
   const ofCalls = await callValues();

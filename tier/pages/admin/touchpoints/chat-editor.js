@@ -3,18 +3,10 @@
 import { dialog } from "../../lib/dialog.js";
 import { h } from "../../lib/dom.js";
 import { fields } from "../../lib/form.js";
+import { addStyles } from "../../lib/styles.js";
 import { t } from "../../lib/text.js";
 import { button, explain, once } from "../../lib/ui.js";
 import { chatPreview } from "./chat-preview.js";
-
-/** @type {Promise<unknown> | undefined} */
-let styles;
-
-const loadStyles = () =>
-  new Promise((onload, onerror) => {
-    const href = new URL("../../styles/admin/chat-editor.css", import.meta.url).href;
-    document.head.append(h("link", { rel: "stylesheet", href, onload, onerror }));
-  });
 
 /**
  * Resolves when the dialog closes: with the values if they were saved.
@@ -22,8 +14,7 @@ const loadStyles = () =>
  * @param {(values: Json) => Json} toSettings @returns {Promise<Json>}
  */
 export async function editChat(title, { fields: list = [], values, action }, toSettings) {
-  styles ??= loadStyles();
-  await styles;
+  await addStyles("admin/chat-editor");
   const controls = fields(list, values);
   const preview = chatPreview(() => toSettings(controls.read()));
   const error = h("p", { class: "bad", role: "alert" });

@@ -2,8 +2,8 @@
 
 import "../load-styles.js";
 import { arrows, focus, h } from "../../lib/dom.js";
+import { fold } from "../../lib/folding.js";
 import { icon } from "../../lib/icons.js";
-import { fold } from "../../lib/text.js";
 import { attempt } from "../../lib/ui.js";
 
 /** @typedef {{label: string, icon: import("../../lib/icons.js").Icon, act(): unknown}} MenuItem */

@@ -2,8 +2,9 @@
 
 import "../load-styles.js";
 import { ask, pick } from "../../lib/dialog.js";
+import { fold } from "../../lib/folding.js";
 import { field } from "../../lib/form.js";
-import { fold, moment, t } from "../../lib/text.js";
+import { moment, t } from "../../lib/text.js";
 import { call } from "../../shell/session.js";
 
 /** @typedef {import("../conversation/reader.js").Reader} Reader */

@@ -1,8 +1,9 @@
 // Running a rule by hand. Its result comes as a notice, also when the agent has gone on to another conversation.
 
 import { pick } from "../../lib/dialog.js";
+import { fold } from "../../lib/folding.js";
 import { backOff, sleep } from "../../lib/net.js";
-import { addTexts, fill, fold, isolated, t, word } from "../../lib/text.js";
+import { addTexts, fill, isolated, t, word } from "../../lib/text.js";
 import { toast } from "../../lib/ui.js";
 import { call } from "../../shell/session.js";
 import { failureTexts } from "../contact/rule-runs.js";

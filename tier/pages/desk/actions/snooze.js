@@ -3,8 +3,9 @@
 import "../load-styles.js";
 import { ask, pick } from "../../lib/dialog.js";
 import { parseDuration } from "../../lib/duration.js";
+import { fold } from "../../lib/folding.js";
 import { field } from "../../lib/form.js";
-import { fold, moment, span, t } from "../../lib/text.js";
+import { moment, span, t } from "../../lib/text.js";
 import { period } from "../../shell/labels.js";
 import { call, now } from "../../shell/session.js";
 

@@ -3,7 +3,8 @@
 import "../load-styles.js";
 import { dialog } from "../../lib/dialog.js";
 import { arrows, h } from "../../lib/dom.js";
-import { fold, t } from "../../lib/text.js";
+import { fold } from "../../lib/folding.js";
+import { t } from "../../lib/text.js";
 import { button } from "../../lib/ui.js";
 import { call, directory } from "../../shell/session.js";
 

@@ -3,8 +3,9 @@
 import "../load-styles.js";
 import { pick } from "../../lib/dialog.js";
 import { h } from "../../lib/dom.js";
+import { fold } from "../../lib/folding.js";
 import { randomId } from "../../lib/net.js";
-import { addTexts, fold, t, word } from "../../lib/text.js";
+import { addTexts, t, word } from "../../lib/text.js";
 import { toast } from "../../lib/ui.js";
 import { named } from "../../shell/labels.js";
 import { call, directory } from "../../shell/session.js";

@@ -1,8 +1,9 @@
 // A section of the contact card whose content comes late. It never pushes a control from under the pointer.
 
 import { h, patch } from "../../lib/dom.js";
+import { addStyles } from "../../lib/styles.js";
 import { addTexts } from "../../lib/text.js";
-import { addStyles } from "../load-styles.js";
+import "../load-styles.js";
 
 await Promise.all([addTexts("records"), addStyles("desk/records")]);
 

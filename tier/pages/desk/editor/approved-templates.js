@@ -3,9 +3,10 @@
 import "../load-styles.js";
 import { ask, pick } from "../../lib/dialog.js";
 import { h } from "../../lib/dom.js";
+import { fold } from "../../lib/folding.js";
 import { field } from "../../lib/form.js";
 import { fileError } from "../../lib/messages/composer.js";
-import { fill, fold, t, word } from "../../lib/text.js";
+import { fill, t, word } from "../../lib/text.js";
 import { call, directory } from "../../shell/session.js";
 import { PLACEHOLDER } from "./reply-templates.js";
 

@@ -3,8 +3,9 @@
 import "../load-styles.js";
 import { dialog } from "../../lib/dialog.js";
 import { focus, h, patch } from "../../lib/dom.js";
+import { fold } from "../../lib/folding.js";
 import { inBrowser } from "../../lib/storage.js";
-import { fold, language, t } from "../../lib/text.js";
+import { language, t } from "../../lib/text.js";
 import { EMOJI } from "../../texts/emoji.js";
 
 const COLUMNS = 8;

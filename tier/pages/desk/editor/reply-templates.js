@@ -1,6 +1,7 @@
 import "../load-styles.js";
 import { ask, pick } from "../../lib/dialog.js";
-import { fold, t } from "../../lib/text.js";
+import { fold } from "../../lib/folding.js";
+import { t } from "../../lib/text.js";
 import { call, directory } from "../../shell/session.js";
 
 export const PLACEHOLDER = /\{\{([^{}]+)\}\}/g;

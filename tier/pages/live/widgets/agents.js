@@ -1,7 +1,8 @@
 // The agents, with presence, load and today's figures.
 
 import { h, patch } from "../../lib/dom.js";
-import { fold, number, span, t } from "../../lib/text.js";
+import { fold } from "../../lib/folding.js";
+import { number, span, t } from "../../lib/text.js";
 import { button, iconButton } from "../../lib/ui.js";
 import { presenceName, presenceSelect, queueTags } from "../../shell/labels.js";
 import { call } from "../../shell/session.js";

@@ -3,8 +3,9 @@
 import { matcher } from "../../admin/components/searchable-choices.js";
 import { pick } from "../../lib/dialog.js";
 import { h } from "../../lib/dom.js";
+import { fold } from "../../lib/folding.js";
 import { icon } from "../../lib/icons.js";
-import { choices, fold, t, word } from "../../lib/text.js";
+import { choices, t, word } from "../../lib/text.js";
 import { iconButton } from "../../lib/ui.js";
 import { entries, tilesOf } from "../library.js";
 import { tileView } from "../results/tile.js";

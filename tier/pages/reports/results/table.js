@@ -3,8 +3,9 @@
 import { compare, matcher } from "../../admin/components/searchable-choices.js";
 import { written } from "../../charts/units.js";
 import { focus, h, patch } from "../../lib/dom.js";
+import { fold } from "../../lib/folding.js";
 import { icon } from "../../lib/icons.js";
-import { fold, number, t } from "../../lib/text.js";
+import { number, t } from "../../lib/text.js";
 import { dimensionOf, library, measureOf } from "../library.js";
 import { isStep, keyText } from "../time-labels.js";
 import { place } from "../url-state.js";

@@ -1,7 +1,8 @@
 // Time zones. Browsers list many under names of the past, though they accept today's.
 
 import { pick } from "../../lib/dialog.js";
-import { fold, t } from "../../lib/text.js";
+import { fold } from "../../lib/folding.js";
+import { t } from "../../lib/text.js";
 import { browserZone } from "../time-labels.js";
 
 const RENAMED = [
