@@ -6,34 +6,25 @@ type Fields = Record<string, string>;
 type Json = any;
 type Child = Node | string | number | false | null | undefined | Child[];
 type Choice = [value: string, label: string];
+/** The forms of a text that depends on `{count}`. */
+type PluralText = Partial<Record<Intl.LDMLPluralRule, string>> & { other: string };
+/** Another language's version of an English file. It may need plural forms where English does not. */
+type Translation<English> = Record<keyof English, string | PluralText>;
 type TextKey =
-  | keyof typeof import("./texts/en.js").staff
-  | keyof typeof import("./texts/admin-en.js").staff
-  | keyof typeof import("./texts/bots-en.js").staff
-  | keyof typeof import("./texts/calls-en.js").staff
-  | keyof typeof import("./texts/causes-en.js").staff
-  | keyof typeof import("./texts/health-en.js").staff
-  | keyof typeof import("./texts/mailbox-en.js").staff
-  | keyof typeof import("./texts/messaging-en.js").staff
-  | keyof typeof import("./texts/remedies-en.js").staff
-  | keyof typeof import("./texts/charts-en.js").staff
-  | keyof typeof import("./texts/chat-en.js").staff
-  | keyof typeof import("./texts/connections-en.js").staff
-  | keyof typeof import("./texts/desk-en.js").staff
-  | keyof typeof import("./texts/failing-connections-en.js").staff
-  | keyof typeof import("./texts/imports-en.js").staff
-  | keyof typeof import("./texts/live-en.js").staff
-  | keyof typeof import("./texts/load-en.js").staff
-  | keyof typeof import("./texts/overview-en.js").staff
-  | keyof typeof import("./texts/records-en.js").staff
-  | keyof typeof import("./texts/daily-limits-en.js").staff
-  | keyof typeof import("./texts/report-keys-en.js").staff
-  | keyof typeof import("./texts/reports-en.js").staff
-  | keyof typeof import("./texts/set-aside-en.js").staff
-  | keyof typeof import("./texts/screens-en.js").staff
-  | keyof typeof import("./texts/sip-en.js").staff
-  | keyof typeof import("./texts/settings-en.js").staff;
-type FlowTextKey = TextKey | keyof typeof import("./texts/flows-en.js").flows;
+  | keyof typeof import("./texts/en/admin.js").staff
+  | keyof typeof import("./texts/en/bots.js").staff
+  | keyof typeof import("./texts/en/common.js").staff
+  | keyof typeof import("./texts/en/connections.js").staff
+  | keyof typeof import("./texts/en/desk.js").staff
+  | keyof typeof import("./texts/en/health.js").staff
+  | keyof typeof import("./texts/en/history.js").staff
+  | keyof typeof import("./texts/en/imports.js").staff
+  | keyof typeof import("./texts/en/live.js").staff
+  | keyof typeof import("./texts/en/reports.js").staff
+  | keyof typeof import("./texts/en/settings.js").staff
+  | keyof typeof import("./texts/en/sign-in.js").staff
+  | keyof typeof import("./texts/en/touchpoints.js").staff;
+type FlowTextKey = TextKey | keyof typeof import("./texts/en/flows.js").flows;
 
 type Address = Api.Address;
 type Card = Api.Card;

@@ -1,7 +1,7 @@
 // The administration: one section for each kind of setting.
 
 import { h } from "../lib/dom.js";
-import { addTexts, word } from "../lib/text.js";
+import { word } from "../lib/text.js";
 import { audit } from "./audit-log.js";
 import { bots } from "./bots/list.js";
 import { firstSteps } from "./getting-started.js";
@@ -14,8 +14,6 @@ import { templates } from "./reply-templates.js";
 import { dailyLimits } from "./settings/daily-limits.js";
 import { settings, weights } from "./settings/screen.js";
 import { touchpoints } from "./touchpoints/list.js";
-
-await addTexts("daily-limits", "report-keys", "sip");
 
 /** @typedef {(element: HTMLElement, id: string, signal: AbortSignal) => unknown} Section the id is the rest of the address */
 

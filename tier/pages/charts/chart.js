@@ -2,7 +2,7 @@
 
 import { h, patch } from "../lib/dom.js";
 import { addStyles } from "../lib/styles.js";
-import { addTexts, t } from "../lib/text.js";
+import { t } from "../lib/text.js";
 import { attempt } from "../lib/ui.js";
 import { bars } from "./bars.js";
 import { heatLegend, heatMap } from "./heat-map.js";
@@ -10,7 +10,7 @@ import { lines } from "./lines.js";
 import { svg, tone } from "./svg.js";
 import { opens, previousName, tooltip, valueTable } from "./tooltip-and-table.js";
 
-await Promise.all([addTexts("charts"), addStyles("charts")]);
+await addStyles("charts");
 
 const KINDS = { line: lines, bars, stacked: bars, heat_map: heatMap };
 const TIP_GAP_PX = 14;

@@ -2,8 +2,8 @@
 
 import { fill, language, texts } from "../lib/text.js";
 
-/** @type {typeof import("../texts/flows-en.js")} */
-const { flows } = await import(`../texts/flows-${language}.js`);
+/** @type {typeof import("../texts/en/flows.js")} */
+const { flows } = await import(`../texts/${language}/flows.js`);
 
 /** @type {Fields} */
 const all = { ...texts.staff, ...flows };

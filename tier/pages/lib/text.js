@@ -2,36 +2,41 @@
 
 export const language = document.documentElement.lang;
 
-/** The widget has files of its own. */
-const prefix = document.documentElement.dataset.texts ?? "";
+/** @type {Record<"staff" | "widget" | "refusals" | "nouns", Fields>} */
+export const texts = { staff: {}, widget: {}, refusals: {}, nouns: {} };
 
-/** @type {typeof import("../texts/en.js") & typeof import("../texts/widget-en.js")} */
-export const texts = await import(`../texts/${prefix}${language}.js`);
-
-/** @param {string} text @param {Record<string, unknown>} values */
-export const fill = (text, values = {}) => text.replace(/\{(\w+)\}/g, (blank, name) => String(values[name] ?? blank));
-
-/** @param {TextKey} key @param {Record<string, unknown>} [values] */
-export const t = (key, values) => fill(/** @type {Fields} */ (texts.staff)[key], values);
-
-/** Adds files of texts that the desk's first load does without. @param {string[]} names */
+/** Loads files of texts/LANGUAGE/. @param {string[]} names */
 export async function addTexts(...names) {
-  for (const file of await Promise.all(names.map((name) => import(`../texts/${name}-${language}.js`)))) {
-    Object.assign(texts.staff, file.staff);
-    Object.assign(texts.refusals, file.refusals);
-    Object.assign(texts.nouns, file.nouns);
+  for (const file of await Promise.all(names.map((name) => import(`../texts/${language}/${name}.js`)))) {
+    for (const [part, known] of Object.entries(texts)) Object.assign(known, file[part]);
   }
 }
 
-export const addAdminTexts = () =>
-  addTexts("admin", "bots", "chat", "health", "imports", "mailbox", "messaging", "rate-limits", "remedies", "settings");
+// The server's page.rs preloads the same files.
+await (document.documentElement.dataset.texts ? addTexts("widget") : addTexts("common", "desk", "refusals"));
+
+export const plurals = new Intl.PluralRules(language);
+
+/**
+ * Fills in a text's variables. The number `count` chooses among plural forms.
+ * @param {string | PluralText} text @param {Record<string, unknown>} values @returns {string}
+ */
+export function fill(text, values = {}) {
+  if (typeof text === "string") return text.replace(/\{(\w+)\}/g, (whole, name) => shown(name, values[name] ?? whole));
+  return fill(text[plurals.select(Number(values.count))] ?? text.other, values);
+}
+
+/** @param {string} name @param {unknown} value */
+const shown = (name, value) => (name === "count" && typeof value === "number" ? number(value) : String(value));
+
+/** @param {TextKey} key @param {Record<string, unknown>} [values] */
+export const t = (key, values) => fill(texts.staff[key], values);
 
 /**
  * The text for a value from the server, such as a stage.
  * @param {string} group @param {string} value @param {string} otherwise
  */
-export const word = (group, value, otherwise = value) =>
-  /** @type {Fields} */ (texts.staff)[`${group}.${value}`] ?? otherwise;
+export const word = (group, value, otherwise = value) => texts.staff[`${group}.${value}`] ?? otherwise;
 
 /** @param {string} group @param {string[]} values @returns {Choice[]} */
 export const choices = (group, values) => values.map((value) => [value, word(group, value)]);

@@ -15,7 +15,7 @@ import { Feed } from "./snapshot-feed.js";
 import { delayTags, staleNotice } from "./stale-notice.js";
 import { openWallboard, showWallboard } from "./wallboard.js";
 
-await Promise.all([addTexts("live", "load"), addStyles("screens"), addStyles("live")]);
+await Promise.all([addTexts("live"), addStyles("screens"), addStyles("live")]);
 
 /** The list's page and the screen's scrolling under one address. They stay while a conversation is read. */
 let place = { query: "", after: /** @type {Page["next"]} */ (null), scrollTop: 0 };

@@ -13,7 +13,7 @@ import { periodText } from "./time-labels.js";
 const KEPT_MS = 60_000;
 
 /** Spanish spreadsheets expect semicolons, with decimal commas. */
-export const USUAL_SEPARATOR = language === "es" ? "semicolon" : "comma";
+export const USUAL_SEPARATOR = (0.5).toLocaleString(language).includes(",") ? "semicolon" : "comma";
 
 /** @param {(values: Json) => boolean} when @returns {Field} */
 export const separatorField = (when) => ({

@@ -4,7 +4,7 @@ import { addStyles } from "../lib/styles.js";
 import { addTexts, language, t } from "../lib/text.js";
 import { call } from "../shell/session.js";
 
-await Promise.all([addTexts("admin", "reports", "report-mails", "report-questions"), addStyles("reports")]);
+await Promise.all([addTexts("admin", "reports"), addStyles("reports")]);
 
 export const inLanguage = { language: /** @type {"en" | "es"} */ (language) };
 

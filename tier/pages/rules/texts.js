@@ -4,8 +4,8 @@ import * as ofFlows from "../flows/words.js";
 import { addStyles } from "../lib/styles.js";
 import { fill, language } from "../lib/text.js";
 
-/** @type {[typeof import("../texts/rules-en.js"), unknown]} */
-const [{ rules }] = await Promise.all([import(`../texts/rules-${language}.js`), addStyles("admin/rules")]);
+/** @type {[typeof import("../texts/en/rules.js"), unknown]} */
+const [{ rules }] = await Promise.all([import(`../texts/${language}/rules.js`), addStyles("admin/rules")]);
 
 /** @typedef {FlowTextKey | keyof typeof rules} Key */
 

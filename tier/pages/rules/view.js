@@ -1,13 +1,10 @@
 // The administration's sections of automations: the rules, and their log.
 
-import { addTexts } from "../lib/text.js";
 import { call } from "../shell/session.js";
 import { showEditor } from "./editor.js";
 import { showList } from "./list.js";
 
 export { runs } from "./log.js";
-
-await addTexts("rule-refusals");
 
 /** @param {HTMLElement} element @param {string} id @param {AbortSignal} signal */
 export async function rules(element, id, signal) {

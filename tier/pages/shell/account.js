@@ -5,6 +5,7 @@ import { listMentions } from "../desk/lists/mentions.js";
 import { ask, dialog, form } from "../lib/dialog.js";
 import { h, patch } from "../lib/dom.js";
 import { field } from "../lib/form.js";
+import { LANGUAGE_CHOICES } from "../lib/languages.js";
 import { richControl } from "../lib/messages/rich-text.js";
 import { inBrowser } from "../lib/storage.js";
 import { choices, dateTime, language, t } from "../lib/text.js";
@@ -102,13 +103,7 @@ export async function openAccount() {
           when: () => directory.domains.length > 1,
         }),
         ...(phone ? [phone.phoneField()] : []),
-        field("language", {
-          type: "select",
-          choices: [
-            ["en", "English"],
-            ["es", "Español"],
-          ],
-        }),
+        field("language", { type: "select", choices: LANGUAGE_CHOICES }),
         field("theme", { type: "select", choices: choices("theme", ["", "light", "dark"]) }),
         field("sounds", { type: "several", choices: choices("sound", Object.keys(TUNES)) }),
         field("notifications", {

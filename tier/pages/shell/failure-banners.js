@@ -1,24 +1,13 @@
 // The notices to administrators of touchpoints, connections and rules that keep failing. Each goes when they work again.
 
 import { h } from "../lib/dom.js";
-import { addTexts, t, word } from "../lib/text.js";
+import { t, word } from "../lib/text.js";
 import { pbxCause } from "./labels.js";
 import { directory, url } from "./session.js";
-
-let hasCauses = false;
-
-async function loadCauses() {
-  await addTexts("causes");
-  hasCauses = true;
-}
 
 function failingTouchpoints() {
   const [first] = directory.notices;
   if (!first) return null;
-  if (!hasCauses) {
-    loadCauses().catch(() => {});
-    return null;
-  }
   const count = new Set(directory.notices.map(({ touchpoint }) => touchpoint)).size;
   const name = directory.touchpoints.find(({ id }) => id === first.touchpoint)?.name ?? first.touchpoint;
   const isLine = directory.carriage[first.touchpoint]?.channel === "voice";

@@ -4,4 +4,4 @@ import "../desk/load-styles.js";
 import { addStyles } from "../lib/styles.js";
 import { addTexts } from "../lib/text.js";
 
-await Promise.all([addTexts("causes", "overview", "screens"), addStyles("tables")]);
+await Promise.all([addTexts("history"), addStyles("tables")]);

@@ -4,7 +4,7 @@ import { view as deskView } from "../desk/view.js";
 import { h, patch } from "../lib/dom.js";
 import { icon } from "../lib/icons.js";
 import { inBrowser } from "../lib/storage.js";
-import { addAdminTexts, addTexts, t, word } from "../lib/text.js";
+import { addTexts, t, word } from "../lib/text.js";
 import { attempt, button, empty, explain, iconButton, once } from "../lib/ui.js";
 import { arrivals } from "./alerts.js";
 import { notices } from "./failure-banners.js";
@@ -16,12 +16,13 @@ import { maySound, play, startAudioAtGestures } from "./sounds.js";
 
 const { role } = directory.user;
 
+const ADMIN_TEXTS = ["admin", "bots", "health", "imports", "settings", "touchpoints"];
+
 const addScreenParts = () => import("./load-screen-assets.js");
-const addAdminParts = () => Promise.all([addScreenParts(), addAdminTexts()]);
+const addAdminParts = () => Promise.all([addScreenParts(), addTexts(...ADMIN_TEXTS)]);
 
 /** @type {View} */
-async function noDesk(element) {
-  await addTexts("desk");
+function noDesk(element) {
   element.append(h("h1", "unseen", t("desk")), empty("person", t("no_desk_yet"), h("p", {}, t("no_desk_yet_text"))));
 }
 

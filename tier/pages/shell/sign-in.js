@@ -5,13 +5,10 @@ import { focus, h, pageData } from "../lib/dom.js";
 import { field } from "../lib/form.js";
 import { post } from "../lib/net.js";
 import { inTab } from "../lib/storage.js";
-import { addTexts, fill, language, t, texts, word } from "../lib/text.js";
+import { addTexts, language, t, word } from "../lib/text.js";
 import { button, explain } from "../lib/ui.js";
 
-await addTexts("door");
-
-/** @param {keyof typeof import("../texts/door-en.js").staff} key @param {Fields} [values] */
-const door = (key, values) => fill(/** @type {Fields} */ (texts.staff)[key], values);
+await addTexts("sign-in");
 
 const link = location.hash.slice(1);
 const passwordLink = new URLSearchParams(link).get("password");
@@ -67,22 +64,22 @@ function askPassword(text = "", known = "") {
       verb: t("sign_in"),
       action: (values) => post("/sign-in/password", values).then(enter),
     },
-    [ssoButton(), button(door("sign_in_forgot"), () => askAddress(typedEmail()), { look: "quiet" })],
+    [ssoButton(), button(t("sign_in_forgot"), () => askAddress(typedEmail()), { look: "quiet" })],
   );
 }
 
 /** @param {string} known the address that was typed */
 function askAddress(known) {
-  if (!pageData.mails) return askPassword(door("sign_in_ask_administrator"), known);
+  if (!pageData.mails) return askPassword(t("sign_in_ask_administrator"), known);
   show(
-    door("sign_in_reset"),
+    t("sign_in_reset"),
     {
-      text: door("sign_in_reset_text"),
+      text: t("sign_in_reset_text"),
       fields: [email],
       values: { email: known },
-      verb: door("sign_in_send_link"),
+      verb: t("sign_in_send_link"),
       action: (values) =>
-        post("/sign-in/forgot", values).then(() => askPassword(door("sign_in_link_sent", values), values.email)),
+        post("/sign-in/forgot", values).then(() => askPassword(t("sign_in_link_sent", values), values.email)),
     },
     button(t("back"), () => askPassword("", known), { look: "quiet" }),
   );
@@ -91,13 +88,13 @@ function askAddress(known) {
 /** @param {{name: string, email: string, is_invited: boolean}} holder */
 function askNewPassword({ name, email: address, is_invited }) {
   show(
-    is_invited ? door("sign_in_welcome", { name }) : door("sign_in_reset"),
+    is_invited ? t("sign_in_welcome", { name }) : t("sign_in_reset"),
     {
-      text: door(is_invited ? "sign_in_welcome_text" : "sign_in_choose_text"),
+      text: t(is_invited ? "sign_in_welcome_text" : "sign_in_choose_text"),
       // The address is there for password managers.
       fields: [email, newPassword(t("new_password"))],
       values: { email: address },
-      verb: door("sign_in_choose"),
+      verb: t("sign_in_choose"),
       async action({ password }) {
         // biome-ignore lint/suspicious/noDocumentCookie: the pages go on in the language of the mail
         document.cookie = `centralita_language=${language}; path=/; max-age=31536000; samesite=lax`;

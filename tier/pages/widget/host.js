@@ -66,8 +66,7 @@ export const option = (name) => host.options[name] || pageData.options[name] || 
 export const isOn = (name) => option(name) !== "false";
 
 /** @param {string} name @param {Record<string, unknown>} [values] */
-export const text = (name, values) =>
-  fill(String(option(name) || /** @type {Fields} */ (texts.widget)[name] || ""), values);
+export const text = (name, values) => fill(String(option(name) || texts.widget[name] || ""), values);
 
 /** Page and data within the server's limits: a site's mistake must not keep its visitors from writing. */
 export function context() {

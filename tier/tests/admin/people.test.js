@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { describe, it } from "node:test";
-import { staff as sentences } from "../../pages/texts/audit-en.js";
+import { staff as sentences } from "../../pages/texts/en/audit.js";
 import {
   assertAccessible,
   button,

@@ -44,18 +44,8 @@ describe("the test channel's pages", () => {
     const connectors = await (await company(account)).admin.call("connectors");
     const used = connectors.flatMap(({ name, form }) => [`connector.${name}`, ...keys(form)]).filter(Boolean);
     assert.ok(used.includes("test.token_hint"));
-    const names = [
-      "en",
-      "desk-en",
-      "overview-en",
-      "admin-en",
-      "chat-en",
-      "sip-en",
-      "mailbox-en",
-      "messaging-en",
-      "rate-limits-en",
-    ];
-    const files = await Promise.all(names.map((name) => import(`../../pages/texts/${name}.js`)));
+    const names = ["common", "desk", "history", "admin", "touchpoints"];
+    const files = await Promise.all(names.map((name) => import(`../../pages/texts/en/${name}.js`)));
     assert.deepEqual(
       used.filter((key) => !files.some(({ staff }) => staff[key])),
       [],

@@ -139,7 +139,18 @@ describe("an agent's presence at its desk", () => {
     await page.evaluate(() => void import("/assets/0123456789/live/view.js"));
     await reloaded;
     await see(page, "New contact");
+    const reloadedAgain = page.waitForEvent("load");
+    // Earlier releases had this module, which has since moved.
+    await page.evaluate(() => void import("/assets/0123456789/desk/acts.js"));
+    await reloadedAgain;
+    await see(page, "New contact");
     await page.evaluate(() => void import("/assets/0123456789/shell/account.js"));
     await see(page.getByRole("dialog"), "Sign out");
+  });
+
+  it("a page of another version still gets a stylesheet that has moved", async () => {
+    const get = (name) => fetch(`${account.web}/assets/0123456789/styles/${name}`);
+    assert.match(await (await get("imports.css")).text(), /\.import-rows/);
+    assert.equal((await get("unknown.css")).status, 404);
   });
 });

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { before, describe, it } from "node:test";
-import { staff as texts } from "../../pages/texts/messaging-en.js";
+import { staff as texts } from "../../pages/texts/en/touchpoints.js";
 import { needsBrowser } from "../harness/browser/chromium.js";
 import { healthOnScreen, testOnScreen } from "../harness/browser/health-dialog.js";
 import { company } from "../harness/company.js";

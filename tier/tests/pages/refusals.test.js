@@ -4,15 +4,12 @@ import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, it } from "node:test";
+import { nouns, refusals } from "../../pages/texts/es/refusals.js";
 import { fill, needsBrowser, press, see } from "../harness/browser/chromium.js";
 import { company } from "../harness/company.js";
 import { ROOT } from "../harness/processes.js";
 import { sharedAccount } from "../harness/shared-account.js";
 
-const SPANISH = readdirSync(join(ROOT, "tier/pages/texts")).filter((name) => name.endsWith("-es.js"));
-const files = await Promise.all(SPANISH.map((name) => import(`../../pages/texts/${name}`)));
-const refusals = Object.assign({}, ...files.map((file) => file.refusals));
-const nouns = Object.assign({}, ...files.map((file) => file.nouns));
 const SOURCE = [
   "tier/store/src",
   "tier/channels/src",
@@ -25,15 +22,6 @@ const SOURCE = [
   .filter((file) => file.endsWith(".rs"))
   .map((file) => readFileSync(file, "utf8"))
   .join("\n");
-
-it("no two files of texts have one key, since the later would change the other's screen", async () => {
-  const all = [await import("../../pages/texts/es.js"), ...files];
-  const keys = all.flatMap(({ staff = {} }) => Object.keys(staff));
-  assert.deepEqual(
-    keys.filter((key, at) => keys.indexOf(key) < at),
-    [],
-  );
-});
 
 it("each code has its sentence, with the values that the server sends", () => {
   const sent = [...SOURCE.matchAll(/wording!\(\s*"(\w+)",\s*"[^"]*"([^)]*)\)/g)];

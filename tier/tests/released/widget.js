@@ -16,7 +16,7 @@ const style = (element, property) => element.evaluate((one, name) => getComputed
 /** The names of the texts, each of which is an option. */
 const textNames = (frame) =>
   frame.locator("html").evaluate(async () => {
-    const { widget } = await import(document.querySelector("link[href$='en.js']").href);
+    const { widget } = await import(document.querySelector("link[href$='en.js'], link[href$='/en/widget.js']").href);
     return Object.keys(widget);
   });
 

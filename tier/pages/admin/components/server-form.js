@@ -5,7 +5,7 @@ import { richControl } from "../../lib/messages/rich-text.js";
 import { t, texts } from "../../lib/text.js";
 
 /** @param {string} key */
-const text = (key) => /** @type {Fields} */ (texts.staff)[key] ?? key;
+const text = (key) => texts.staff[key] ?? key;
 
 /** @param {Api.SettingField} setting @param {string[]} kept the names of stored credentials @returns {Field} */
 export function toField(setting, kept = []) {

@@ -3,7 +3,7 @@
 import { h } from "../../lib/dom.js";
 import { addTexts, word } from "../../lib/text.js";
 
-await addTexts("causes", "remedies", "connections", "services", "obstacles");
+await addTexts("health", "connections");
 
 /** @param {string} service */
 export const serviceName = (service) => word("service", service);

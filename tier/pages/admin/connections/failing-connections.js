@@ -6,7 +6,7 @@ import { table } from "../../lib/ui.js";
 import { call, url } from "../../shell/session.js";
 import { causeOf, remedyOf } from "./error-texts.js";
 
-await addTexts("obstacles", "failing-connections");
+await addTexts("health", "connections");
 
 /** The server counts no further. */
 const COUNTED_MAX = 1000;

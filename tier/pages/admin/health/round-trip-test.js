@@ -102,7 +102,7 @@ export async function showRoundTrip(origin) {
 
   /** @param {Json} values */
   async function action({ address }) {
-    await call("round-trips/start", { id, address, language: language === "es" ? "es" : "en" });
+    await call("round-trips/start", { id, address, language: /** @type {Api.MailLanguage} */ (language) });
     isUnderWay = true;
     await load();
   }

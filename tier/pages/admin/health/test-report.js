@@ -4,7 +4,7 @@ import { h } from "../../lib/dom.js";
 import { addStyles } from "../../lib/styles.js";
 import { addTexts, t, word } from "../../lib/text.js";
 
-await Promise.all([addTexts("health", "mailbox"), addStyles("admin/health")]);
+await Promise.all([addTexts("health", "touchpoints"), addStyles("admin/health")]);
 
 /** @typedef {import("./error-texts.js").ErrorTexts} ErrorTexts */
 /** @typedef {Omit<Api.TestResult, "unresolved"> & {unresolved?: Api.Setback[]}} Outcome */

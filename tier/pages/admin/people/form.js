@@ -1,6 +1,7 @@
 // The one form of a person: sign-in, role and desk.
 
 import { field } from "../../lib/form.js";
+import { LANGUAGE_CHOICES } from "../../lib/languages.js";
 import { choices, t } from "../../lib/text.js";
 import { button, toast } from "../../lib/ui.js";
 import { CHANNELS, named } from "../../shell/labels.js";
@@ -11,12 +12,6 @@ import { phoneWarning } from "../touchpoints/phone-line.js";
 import { invite, ownLanguage, resetPassword } from "./invitations.js";
 
 export const ROLES = ["agent", "supervisor", "administrator"];
-
-/** @type {Choice[]} */
-const LANGUAGES = [
-  ["en", "English"],
-  ["es", "Español"],
-];
 
 /** @type {Api.PersonDetails} */
 const NOBODY = { user: null, desk: null, language: null, sso: false, phone: "" };
@@ -34,7 +29,7 @@ function userFields({ user, desk }) {
       field("name", { required: true }),
       field("email", { type: "email", required: !isOptional, hint: isOptional ? t("give_sign_in_hint") : "" }),
       field("role", { type: "select", choices: choices("role", ROLES), when: signsIn }),
-      field("mail_language", { name: "language", type: "select", choices: LANGUAGES, when: signsIn }),
+      field("mail_language", { name: "language", type: "select", choices: LANGUAGE_CHOICES, when: signsIn }),
       field("has_desk", {
         type: "checkbox",
         when: () => !isOptional && !hasDeskElsewhere({ user, desk }),

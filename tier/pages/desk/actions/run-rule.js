@@ -3,12 +3,10 @@
 import { pick } from "../../lib/dialog.js";
 import { fold } from "../../lib/folding.js";
 import { backOff, sleep } from "../../lib/net.js";
-import { addTexts, fill, isolated, t, word } from "../../lib/text.js";
+import { fill, isolated, t, word } from "../../lib/text.js";
 import { toast } from "../../lib/ui.js";
 import { call } from "../../shell/session.js";
 import { failureTexts } from "../contact/rule-runs.js";
-
-await addTexts("rule-refusals");
 
 /** About two minutes. Later news are on the contact card alone. */
 const LOOKS_MAX = 40;

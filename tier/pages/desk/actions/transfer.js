@@ -5,7 +5,7 @@ import { pick } from "../../lib/dialog.js";
 import { h } from "../../lib/dom.js";
 import { fold } from "../../lib/folding.js";
 import { randomId } from "../../lib/net.js";
-import { addTexts, t, word } from "../../lib/text.js";
+import { t, word } from "../../lib/text.js";
 import { toast } from "../../lib/ui.js";
 import { named } from "../../shell/labels.js";
 import { call, directory } from "../../shell/session.js";
@@ -17,7 +17,7 @@ import { call, directory } from "../../shell/session.js";
  * @param {Summary[]} rows @param {string} owner @returns {Promise<{label: string, detail: string, value: Target}[]>}
  */
 async function listTargets(rows, owner) {
-  const [all] = await Promise.all([call("agents/load"), addTexts("load")]);
+  const all = await call("agents/load");
   const available = all
     .filter(({ id, load }) => id !== owner && rows.some(({ channel }) => channel in load.places))
     .map((agent) => ({ ...agent, room: Math.min(...rows.map(({ channel }) => agent.load.places[channel] ?? 0)) }))

@@ -2,10 +2,9 @@
 
 import { h, patch } from "../../lib/dom.js";
 import { addStyles } from "../../lib/styles.js";
-import { addTexts } from "../../lib/text.js";
 import "../load-styles.js";
 
-await Promise.all([addTexts("records"), addStyles("desk/records")]);
+await addStyles("desk/records");
 
 const RECHECK_MS = 200;
 

@@ -4,7 +4,7 @@ import { h, patch } from "../../lib/dom.js";
 import { icon } from "../../lib/icons.js";
 import { Thread } from "../../lib/messages/thread.js";
 import { Problem } from "../../lib/net.js";
-import { addTexts, dateTime, fill, moment, t, word } from "../../lib/text.js";
+import { dateTime, fill, moment, t, word } from "../../lib/text.js";
 import { attempt, button, explain, once } from "../../lib/ui.js";
 import { avatar, channel, clippedName, priority, routeTags } from "../../shell/labels.js";
 import { desk, directory, navigate, on, url, watch } from "../../shell/session.js";
@@ -116,10 +116,8 @@ export class Reader {
     on(["rule"], () => attempt(() => this.runRule()), signal);
     on(["second"], () => this.#titled && this.showTitle(this.#titled), signal);
     const place = () => ({ after: this.thread.last, change: this.news?.change });
-    // The first load has no room for the causes of failed messages. Without them, their codes show.
-    addTexts("causes")
-      .catch(() => {})
-      .then(() => signal.aborted || watch(id, place, (news) => this.#take(news), signal));
+    // This waits until the caller has finished setting up the reader.
+    queueMicrotask(() => signal.aborted || watch(id, place, (news) => this.#take(news), signal));
   }
 
   get isFormatted() {

@@ -1,19 +1,24 @@
-// The emoji picker. Its search takes the words of both languages.
+// The emoji picker. Its search takes the words of all languages.
 
 import "../load-styles.js";
 import { dialog } from "../../lib/dialog.js";
 import { focus, h, patch } from "../../lib/dom.js";
 import { fold } from "../../lib/folding.js";
+import { LANGUAGES } from "../../lib/languages.js";
 import { inBrowser } from "../../lib/storage.js";
 import { language, t } from "../../lib/text.js";
-import { EMOJI } from "../../texts/emoji.js";
 
 const COLUMNS = 8;
 
-const ALL = EMOJI.map(([sign, english, spanish]) => ({
+/** @param {string} code @returns {Promise<Fields>} */
+const wordsIn = async (code) => (await import(`../../texts/${code}/emoji.js`)).emoji;
+
+const [ownWords, ...allWords] = await Promise.all([language, ...LANGUAGES].map(wordsIn));
+
+const ALL = Object.entries(ownWords).map(([sign, own]) => ({
   sign,
-  name: (language === "es" ? spanish : english).split(",")[0],
-  words: fold(`${english} ${spanish}`).split(/[ ,]+/),
+  name: own.split(",")[0],
+  words: allWords.flatMap((words) => fold(words[sign]).split(/[ ,]+/)),
 }));
 
 /** @returns {string[]} */

@@ -2,12 +2,10 @@
 
 import { h, patch } from "../../lib/dom.js";
 import { coalesce } from "../../lib/net.js";
-import { addTexts, dateTime, t, word } from "../../lib/text.js";
+import { dateTime, t, word } from "../../lib/text.js";
 import { attempt, button, table } from "../../lib/ui.js";
 import { call, url } from "../../shell/session.js";
 import { openMessage, touchpointName } from "./message.js";
-
-await addTexts("set-aside");
 
 /** These are failures, and are highlighted. @type {Api.SetAsideReason[]} */
 const FAILURES = ["withheld", "unreadable"];

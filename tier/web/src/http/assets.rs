@@ -1,6 +1,6 @@
 //! The pages' scripts and styles, embedded in the program.
 
-use super::{Request, no_such_call};
+use super::{Request, no_such_call, page};
 use crate::Result;
 use axum::body::Bytes;
 use axum::extract::Path;
@@ -14,8 +14,7 @@ use std::sync::LazyLock;
 const FILES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/pages.rs"));
 
 /// The modules that a page names in its HTML.
-const FIRST_MODULES: [&str; 5] =
-    ["shell/main.js", "shell/sign-in.js", "widget/main.js", "texts/en.js", "texts/es.js"];
+const FIRST_MODULES: [&str; 3] = ["shell/main.js", "shell/sign-in.js", "widget/main.js"];
 
 /// In place of a module that would not fit the page of another version. The page's address already names a screen.
 const RELOAD: &str = r##"
@@ -61,26 +60,27 @@ pub(crate) fn version() -> &'static str {
 fn is_loaded_late(name: &str) -> bool {
     static AT_ONCE: LazyLock<HashSet<String>> =
         LazyLock::new(|| FIRST_MODULES.into_iter().flat_map(with_imports).collect());
-    let is_the_customers =
-        ["widget/", "texts/widget-", "example/"].iter().any(|start| name.starts_with(start));
-    name.ends_with(".js") && !is_the_customers && !AT_ONCE.contains(name)
+    if name.starts_with("texts/") {
+        return !page::STAFF_TEXTS.iter().chain(page::WIDGET_TEXTS).any(|first| *first == file_name(name));
+    }
+    let is_the_customers = name.starts_with("widget/") || name.starts_with("example/");
+    !is_the_customers && !AT_ONCE.contains(name)
 }
 
 pub(super) fn url(name: &str) -> String {
     format!("/assets/{}/{name}", *VERSION)
 }
 
-/// A module and all that it imports, directly or not. Modules lie one folder deep.
+/// A module and all that it imports, directly or not.
 pub(super) fn with_imports(module: &str) -> Vec<String> {
     let (mut found, mut next) = (vec![module.to_owned()], 0);
     while let Some(importer) = found.get(next).cloned() {
-        let folder = importer.split('/').next().unwrap_or_default();
         for line in text(&importer).unwrap_or_default().lines() {
-            let Some((_, path)) = line.strip_suffix("\";").and_then(|line| line.rsplit_once(" from \"."))
+            let Some((_, path)) = line.strip_suffix("\";").and_then(|line| line.rsplit_once(" from \""))
             else {
                 continue;
             };
-            let name = path.strip_prefix("./").map_or_else(|| format!("{folder}{path}"), str::to_owned);
+            let name = resolve(&importer, path);
             if !found.contains(&name) {
                 found.push(name);
             }
@@ -88,6 +88,29 @@ pub(super) fn with_imports(module: &str) -> Vec<String> {
         next += 1;
     }
     found
+}
+
+/// The name of the module that `importer` imports by a relative path.
+fn resolve(importer: &str, path: &str) -> String {
+    let mut parts: Vec<&str> = importer.split('/').collect();
+    parts.pop();
+    for part in path.split('/').filter(|part| *part != ".") {
+        if part == ".." {
+            parts.pop();
+        } else {
+            parts.push(part);
+        }
+    }
+    parts.join("/")
+}
+
+fn file_name(name: &str) -> &str {
+    name.rsplit('/').next().unwrap_or(name)
+}
+
+/// Finds a stylesheet or an image that another version kept in a different folder.
+fn moved_to(name: &str) -> Option<&'static str> {
+    FILES.iter().map(|(known, _)| *known).find(|known| file_name(known) == file_name(name))
 }
 
 pub(super) async fn file(
@@ -103,15 +126,18 @@ pub(super) async fn widget(request: Request) -> Result<Response> {
 
 /// Another version is served too, for a short time: instances differ during a rollout.
 fn serve(request: &Request, version: &str, name: &str) -> Result<Response> {
-    let text = text(name).ok_or_else(no_such_call)?;
     let kind = match name.rsplit('.').next() {
         Some("js") => "text/javascript; charset=utf-8",
         Some("css") => "text/css; charset=utf-8",
         _ => "image/svg+xml",
     };
-    if version != *VERSION && is_loaded_late(name) {
+    let is_other_version = version != *VERSION;
+    let has_moved = is_other_version && text(name).is_none();
+    if is_other_version && name.ends_with(".js") && (has_moved || is_loaded_late(name)) {
         return Ok(([(header::CONTENT_TYPE, kind)], RELOAD).into_response());
     }
+    let name = if has_moved { moved_to(name).unwrap_or(name) } else { name };
+    let text = text(name).ok_or_else(no_such_call)?;
     let cache = match *FOLDER {
         Some(_) => "no-store",
         None if version == *VERSION => "public, max-age=31536000, immutable",

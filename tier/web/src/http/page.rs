@@ -3,10 +3,31 @@
 use super::{Request, assets};
 use axum::http::header;
 use axum::response::{Html, IntoResponse, Response};
+use serde::Deserialize;
 use serde_json::Value;
+use std::sync::LazyLock;
 
-const LANGUAGES: [&str; 2] = ["en", "es"];
-pub(crate) const WIDGET_LANGUAGES: [&str; 6] = ["en", "es", "fr", "de", "it", "pt"];
+/// A line of `texts/languages.json`. The first language is the default.
+#[derive(Deserialize)]
+struct Translation {
+    code: String,
+    /// Whether the staff's screens are translated. The widget always is.
+    staff: bool,
+}
+
+static TRANSLATIONS: LazyLock<Vec<Translation>> = LazyLock::new(|| {
+    serde_json::from_str(include_str!("../../../pages/texts/languages.json"))
+        .expect("languages.json is valid")
+});
+static LANGUAGES: LazyLock<Vec<&str>> =
+    LazyLock::new(|| TRANSLATIONS.iter().filter(|one| one.staff).map(|one| one.code.as_str()).collect());
+pub(crate) static WIDGET_LANGUAGES: LazyLock<Vec<&str>> =
+    LazyLock::new(|| TRANSLATIONS.iter().map(|one| one.code.as_str()).collect());
+
+// The files of `texts/LANGUAGE/` that `lib/text.js` loads at the start.
+pub(super) const STAFF_TEXTS: &[&str] = &["common.js", "desk.js", "refusals.js"];
+pub(super) const WIDGET_TEXTS: &[&str] = &["widget.js"];
+
 const POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' blob:; connect-src 'self'; \
     media-src 'self'; frame-src 'self'; base-uri 'none'; form-action 'self'; frame-ancestors 'self'";
 
@@ -24,18 +45,21 @@ impl Page<'_> {
         let language = if is_widget { first_of(&WIDGET_LANGUAGES, request) } else { language(request) };
         let link =
             |relation: &str, name: &str| format!("<link rel=\"{relation}\" href=\"{}\">", assets::url(name));
-        let texts = if is_widget { "widget-" } else { "" };
+        let (texts, attribute) = if is_widget {
+            (WIDGET_TEXTS, "data-texts=\"widget-\"".to_owned())
+        } else {
+            (STAFF_TEXTS, format!("data-languages=\"{}\"", LANGUAGES.join(" ")))
+        };
         let mut links = vec![link("icon", "styles/icon.svg")];
         links.extend(
             ["base"].iter().chain(self.styles).map(|name| link("stylesheet", &format!("styles/{name}.css"))),
         );
-        for module in [&format!("texts/{texts}{language}.js"), self.module] {
-            links.extend(assets::with_imports(module).iter().map(|name| link("modulepreload", name)));
-        }
+        links.extend(texts.iter().map(|name| link("modulepreload", &format!("texts/{language}/{name}"))));
+        links.extend(assets::with_imports(self.module).iter().map(|name| link("modulepreload", name)));
         // No text in the data can end its element.
         let data = self.data.to_string().replace('<', "\\u003c");
         let html = format!(
-            "<!doctype html><html lang=\"{language}\" data-texts=\"{texts}\"><meta charset=\"utf-8\">\
+            "<!doctype html><html lang=\"{language}\" {attribute}><meta charset=\"utf-8\">\
              <title>Centralita</title><meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">{}\
              <script type=\"application/json\" id=\"data\">{data}</script><script type=\"module\" src=\"{}\"></script>",
             links.concat(),

@@ -1,2 +1,0 @@
-/** The server words the refusals about calls in English. */
-export const refusals = {};

@@ -1,0 +1,32 @@
+// The simulated customer and services of `centralita try`.
+
+export const staff = {
+  "sheet.help_desk": "A simulated help desk, in the place of Zendesk. Nothing leaves this computer.",
+  "sheet.team": "A simulated team channel, in the place of Slack. Nothing leaves this computer.",
+  "sheet.forgotten": "No longer here",
+  "sheet.forgotten_text": "The simulated services keep only their latest tickets and posts, until Centralita stops.",
+  "sheet.assignee": "Assignee",
+  "sheet.group": "Group",
+  "sheet.brand": "Brand",
+  "sheet.form": "Form",
+  "sheet.phone": "Phone",
+  "sheet.requester": "Requester",
+  "sheet.status": "Status",
+  "sheet.priority": "Priority",
+  "sheet.tags": "Tags",
+  "sheet.email": "E-mail",
+  "sheet.bicycle": "Bicycle",
+  "sheet.plan": "Plan",
+  "sheet.customer_since": "Customer since",
+  "handset.about": "A simulated phone, +1 202 555 0142. It has no sound, and no real phone rings.",
+  "handset.call": "Call the shop",
+  "handset.hang_up": "Hang up",
+  "handset.no_line": "The shop’s line is not open.",
+  "handset.idle": "No call",
+  "handset.calling": "Ringing at the shop…",
+  "handset.ringing": "The shop is calling…",
+  "handset.held": "On hold",
+  "handset.talking": "Talking to an agent",
+  "handset.endings":
+    "The desk can call any number from a conversation. One that ends in 486 is busy, in 408 does not answer, and in 404 does not exist.",
+};

@@ -1,0 +1,108 @@
+// Administration: settings and daily limits.
+
+/** @type {Translation<typeof import("../en/settings.js").staff>} */
+export const staff = {
+  unsaved_settings: "Ajustes sin guardar",
+  unsaved_settings_text: "Si sales ahora, tus cambios se pierden.",
+  leave_settings: "Salir sin guardar",
+  own_history_setting: "Los agentes ven sus conversaciones terminadas en el historial",
+  tags_setting: "Etiquetas para las conversaciones",
+  tags_setting_hint: "Una por línea. Una etiqueta eliminada sigue en las conversaciones que la tienen.",
+  sounds_hint: "Para todos los puestos. Cada agente puede silenciar un evento en Cuenta.",
+  listen: "Escuchar",
+  "tune.ring": "Timbre",
+  "tune.rise": "Ascenso",
+  "tune.swing": "Vaivén",
+  "tune.ping": "Toque",
+  "tune.bell": "Campana",
+  "tune.knock": "Golpes",
+  "tune.harp": "Arpa",
+  "tune.alarm": "Alarma",
+  "tune.silent": "Sin sonido",
+  priorities: "Prioridades",
+  priority_signs: "Iconos por nivel",
+  priority_signs_hint: "Un icono vale desde su nivel hasta el siguiente. La prioridad 0 no lleva marca.",
+  from_level: "Desde el nivel",
+  priority_icon: "Icono",
+  "priority_icon.flag": "Bandera",
+  "priority_icon.number": "El número",
+  "priority_icon.arrow": "Flecha",
+  "priority_icon.arrows": "Dos flechas",
+  "priority_icon.star": "Estrella",
+  "priority_icon.crown": "Corona",
+  "priority_icon.bolt": "Rayo",
+  "priority_icon.flame": "Llama",
+  priority_preview: "Marcas en los puestos",
+  replies_and_endings: "Respuestas y cierres",
+  reply_target_minutes: "Objetivo de respuesta, en minutos",
+  reply_target_minutes_hint:
+    "Un cliente que espera más queda marcado en el puesto y en la vista en directo. Vacío: sin objetivo.",
+  silence_minutes: "Terminar tras un silencio, en minutos",
+  silence_minutes_hint:
+    "La conversación termina si el cliente no contesta al agente en este tiempo, o ha dejado un chat en espera. Vacío: nunca.",
+  silence_warning: "Aviso antes de terminar",
+  silence_warning_hint: "Vacío: el chat avisa con su propio texto, y los demás canales no reciben aviso.",
+  farewell_seconds: "Margen para «gracias, adiós», en segundos",
+  farewell_seconds_hint:
+    "Durante este tiempo tras el final, un simple agradecimiento no abre otra conversación. 0 lo desactiva.",
+  stored_data: "Datos guardados",
+  message_search: "Búsqueda en los mensajes",
+  message_search_text:
+    "El personal encuentra conversaciones por palabras completas de mensajes y notas. Vale para todos los dominios de la cuenta.",
+  message_search_reveals:
+    "Los textos siguen cifrados. A quien lea la base de datos, el índice le revela qué palabras son iguales y con qué frecuencia aparecen, pero no las palabras. Las frecuentes se pueden adivinar.",
+  message_search_removal:
+    "Se eliminará el índice de todos los dominios. Se podrá seguir buscando por contacto y asunto.",
+  message_search_enable: "Activar",
+  message_search_disable: "Desactivar",
+  message_search_is_on: "Activada",
+  message_search_is_off: "Desactivada",
+  message_search_indexing: "Se están indexando los mensajes anteriores…",
+  message_search_removing: "Se está eliminando el índice…",
+
+  // Daily limits
+  "about.daily-limits":
+    "Límites para lo que cuesta dinero. Fija cada total en el doble de tu día de más actividad. Los clientes pueden seguir contactando aunque se alcance un límite.",
+  daily_limit_counts: "Qué se cuenta",
+  daily_limit_used: "Uso de hoy",
+  "daily_limit_scope.total": "Total por día",
+  "daily_limit_scope.per_customer": "Por cliente",
+  daily_limit_none: "Sin límite",
+  daily_limit_default: "Si se deja vacío: {limit}.",
+  daily_limit_reached: "{used} · límite alcanzado",
+  daily_limit_near: "{used} · cerca del límite",
+  daily_limit_reset: "Los contadores se reinician el {time} (medianoche UTC).",
+  "daily_limit_kind.automatic_sms": "SMS automáticos",
+  "daily_limit_effect.automatic_sms":
+    "Al llegar al límite, los flujos pasan sus conversaciones a los agentes y no se envía nada automático. Los agentes pueden seguir respondiendo.",
+  "daily_limit_kind.automatic_messages": "Mensajes automáticos",
+  "daily_limit_effect.automatic_messages":
+    "Al llegar al límite, los flujos pasan sus conversaciones a los agentes y no se envía nada automático. Los agentes pueden seguir respondiendo.",
+  "daily_limit_kind.agent_messages": "Mensajes de agentes",
+  "daily_limit_effect.agent_messages":
+    "Al llegar al límite, los agentes no pueden responder por este punto de contacto. Sus mensajes solo se cuentan mientras haya un límite.",
+  "daily_limit_kind.calls": "Llamadas salientes",
+  "daily_limit_effect.calls":
+    "Al llegar al límite, los agentes no pueden llamar y no se programan devoluciones de llamada. Las llamadas entrantes se siguen atendiendo.",
+  "daily_limit_kind.call_minutes": "Minutos de llamadas salientes",
+  "daily_limit_effect.call_minutes":
+    "Al llegar al límite, los agentes no pueden llamar y no se programan devoluciones de llamada. Una llamada cuenta al terminar y nunca se corta.",
+  "daily_limit_kind.uploads": "Archivos de visitantes (MB)",
+  "daily_limit_effect.uploads":
+    "Al llegar al límite, los visitantes pueden escribir, pero no adjuntar archivos. Quienes comparten una dirección de red cuentan como un solo cliente.",
+  "daily_limit_kind.bot_turns": "Turnos del bot",
+  "daily_limit_effect.bot_turns":
+    "Al llegar al límite, no se consulta al bot. El flujo sigue por la salida de error del paso o, si no la hay, por su cola de reserva. Las pruebas también cuentan.",
+  "daily_limit_kind.embeddings": "Embeddings de ejemplos",
+  "daily_limit_effect.embeddings":
+    "Al llegar al límite, el bot no puede aprender sus ejemplos y sus turnos fallan hasta que lo haga. Cada instancia los pide de nuevo tras reiniciarse.",
+  "daily_limit_kind.mails": "Correos de reglas y flujos",
+  "daily_limit_effect.mails":
+    "Al llegar al límite, la acción falla y se puede reintentar desde el registro. El límite por cliente se aplica a los destinatarios que vienen de un marcador.",
+  "daily_limit_kind.requests": "Acciones, consultas y búsquedas",
+  "daily_limit_effect.requests":
+    "Al llegar al límite, una acción falla y se puede reintentar desde el registro, una consulta sigue por su salida de error y los puestos no muestran fichas.",
+  "daily_limit_kind.look_ups": "Consultas sin conexión",
+  "daily_limit_effect.look_ups":
+    "Al llegar al límite, estas consultas siguen por su salida de error en todos los flujos del dominio.",
+};

@@ -1,2 +1,0 @@
-/** The server words the refusals about rules in English. */
-export const refusals = {};
