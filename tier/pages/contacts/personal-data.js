@@ -8,7 +8,7 @@ import { call, url } from "../shell/session.js";
 
 /** @param {Api.RelatedContact} related @returns {Choice} */
 function choice({ contact, address, conversations: count }) {
-  const conversations = t(count === 1 ? "related_conversation" : "related_conversations", { count });
+  const conversations = t("related_conversations", { count });
   return [contact.id, [isolated(nameOf(contact)), address, conversations].join(" · ")];
 }
 

@@ -50,7 +50,10 @@ export async function publish(editor) {
   let answer;
   const warnings = new Set(review.opt_out_labels.map((one) => t("opt_out_label", one)));
   const asked = ask(t("publish"), {
-    text: [...warnings, t("publish_text", { cases: cases.length, untested: untested.length })].join(" "),
+    text: [
+      ...warnings,
+      t("publish_text", { count: cases.length, untested: t("untested", { count: untested.length }) }),
+    ].join(" "),
     verb: t("publish"),
     async action() {
       answer = await call("flows/publish", { id: draft.id, revision: draft.revision });

@@ -25,13 +25,13 @@ function report({ runs, same, skipped, groups }) {
   const unknown = total(groups.filter(({ after }) => !after));
   const rows = groups.map((group, at) => ({ id: String(at), ...group }));
   return [
-    h("h3", "verdict", t("end_elsewhere", { count: number(total(groups) - unknown), runs: number(runs) })),
+    h("h3", "verdict", t("end_elsewhere", { count: total(groups) - unknown, runs: number(runs) })),
     h(
       "p",
       {},
-      t("end_same", { count: number(same) }),
-      unknown > 0 && ` ${t("end_unknown", { count: number(unknown) })}`,
-      skipped > 0 && ` ${t("runs_skipped", { count: number(skipped) })}`,
+      t("end_same", { count: same }),
+      unknown > 0 && ` ${t("end_unknown", { count: unknown })}`,
+      skipped > 0 && ` ${t("runs_skipped", { count: skipped })}`,
     ),
     rows.length > 0 &&
       table(t("replay"), rows, [

@@ -2,7 +2,7 @@
 
 import { fill, language, texts } from "../lib/text.js";
 
-/** @type {typeof import("../texts/en/flows.js")} */
+/** @type {{flows: Fields}} */
 const { flows } = await import(`../texts/${language}/flows.js`);
 
 /** @type {Fields} */

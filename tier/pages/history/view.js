@@ -5,7 +5,7 @@ import { callBadge, directionBadge, numberOf } from "../desk/lists/call-badges.j
 import { h, patch } from "../lib/dom.js";
 import { coalesce } from "../lib/net.js";
 import { addStyles } from "../lib/styles.js";
-import { dateTime, number, span, t, word } from "../lib/text.js";
+import { dateTime, span, t, word } from "../lib/text.js";
 import { attempt, button, iconButton, table } from "../lib/ui.js";
 import { channel, nameOf } from "../shell/labels.js";
 import { call, directory, unlessTemporary, url } from "../shell/session.js";
@@ -85,7 +85,7 @@ export async function view(element, [id], signal) {
     const query = location.search;
     const { count, has_more } = await call("conversations/total", { filter: chosenFilter() });
     if (query !== location.search) return;
-    total.textContent = t(has_more ? "history_total_above" : "history_total", { count: number(count) });
+    total.textContent = t(has_more ? "history_total_above" : "history_total", { count });
   });
 
   function recount() {

@@ -146,7 +146,7 @@ function lastOutcome(schedule) {
 function planText({ plan, owner, owner_name }) {
   const parts = [
     `${HOURS[plan.hour].name}, ${zoneName(plan.zone)}`,
-    t("reports_recipient_count", { count: number(plan.users.length + plan.addresses.length) }),
+    t("reports_recipient_count", { count: plan.users.length + plan.addresses.length }),
     ...plan.filters.map((one) => filterText(one)),
     owner !== directory.user.id && t("reports_by", { name: owner_name }),
   ];

@@ -129,7 +129,7 @@ class Editor {
     const shown = problems.filter(({ fault }) => this.#isStrict || fault.code !== "missing");
     this.form.showProblems(shown);
     const count = shown.length;
-    patch(this.#status, count > 0 && h("span", "bad", t(count > 1 ? "some_problems" : "one_problem", { count })));
+    patch(this.#status, count > 0 && h("span", "bad", t("problem_count", { count })));
   }
 
   #goToProblem() {

@@ -64,7 +64,7 @@ function runsOf(row) {
   if (!last_run) return h("small", {}, t("never_ran"));
   return [
     h("a", { href: url("/admin/runs", { rule: id }) }, t("last_run", { time: moment(last_run.at) })),
-    h("small", {}, t("runs_day", { count: number(runs_day) })),
+    h("small", {}, t("runs_day", { count: runs_day })),
     h("div", "tags", trouble("failed", "bad"), trouble("unclear", "warm")),
   ];
 }

@@ -55,7 +55,7 @@ async function findConversations(search) {
 /** Retries failed actions, a batch a call. @param {Filter} filter */
 async function retryFailed({ rule, connection }) {
   const { count, has_more } = await call("rules/retry", { rule, connection });
-  toast(t(has_more ? "retried_some" : "retried_all", { count: number(count) }));
+  toast(t(has_more ? "retried_some" : "retried_all", { count }));
 }
 
 /** @param {HTMLElement} element @param {string} opened the id of a run @param {AbortSignal} signal */

@@ -50,7 +50,7 @@ const triedAction = (action, tried) =>
 /** @param {Api.Rule} rule @param {Api.RuleTrial} trial */
 function outcome(rule, trial) {
   const count = trial.problems.length;
-  if (count) return h("p", "bad", t(count > 1 ? "some_problems" : "one_problem", { count }));
+  if (count) return h("p", "bad", t("problem_count", { count }));
   const actions = trial.actions.map((tried, at) => triedAction(rule.actions[at], tried));
   return [h("div", { role: "status" }, verdict(rule, trial)), h("ol", "rule-actions", actions)];
 }

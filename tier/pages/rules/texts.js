@@ -4,20 +4,17 @@ import * as ofFlows from "../flows/words.js";
 import { addStyles } from "../lib/styles.js";
 import { fill, language } from "../lib/text.js";
 
-/** @type {[typeof import("../texts/en/rules.js"), unknown]} */
+/** @type {[{rules: Fields}, unknown]} */
 const [{ rules }] = await Promise.all([import(`../texts/${language}/rules.js`), addStyles("admin/rules")]);
 
-/** @typedef {FlowTextKey | keyof typeof rules} Key */
-
-/** @type {Fields} */
-const own = rules;
+/** @typedef {FlowTextKey | keyof typeof import("../texts/en/rules.js").rules} Key */
 
 /** @param {Key} key @param {Record<string, unknown>} [values] */
-export const t = (key, values) => fill(own[key] ?? ofFlows.labelOf(key), values);
+export const t = (key, values) => fill(rules[key] ?? ofFlows.labelOf(key), values);
 
 /** The text for a value from the server. @param {string} group @param {string} value */
 export const word = (group, value, otherwise = value) =>
-  own[`${group}.${value}`] ?? ofFlows.word(group, value, otherwise);
+  rules[`${group}.${value}`] ?? ofFlows.word(group, value, otherwise);
 
 /** @param {string} group @param {string[]} values @returns {Choice[]} */
 export const choices = (group, values) => values.map((value) => [value, word(group, value)]);

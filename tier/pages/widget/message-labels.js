@@ -1,5 +1,6 @@
 // The widget's words for the parts of a message.
 
+import { plurals } from "../lib/text.js";
 import { text } from "./host.js";
 
 /** The notices whose text, if they have one, is the company's own sentence. */
@@ -34,5 +35,5 @@ export const SIDE = {
   author: authorOf,
   event: noticeOf,
   state: text,
-  unseen: (count) => text(count === 1 ? "new_message" : "new_messages", { count }),
+  unseen: (count) => text(plurals.select(count) === "one" ? "new_message" : "new_messages", { count }),
 };

@@ -350,7 +350,7 @@ describe("the page", needsBrowser, () => {
     const actions = [
       () => page.getByRole("link", { name: "Import", exact: true }).click(),
       () => choose(page, file),
-      () => page.getByLabel("Create the missing queues (60)").check(),
+      () => page.getByLabel("Create 60 missing queues").check(),
       () => press(page, "Import 500 rows"),
       () => button(page, "Invite the new people").click({ timeout: 240_000 }),
     ];

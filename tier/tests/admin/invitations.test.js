@@ -50,7 +50,7 @@ describe("links for a password", { skip: needsMail.skip || needsBrowser.skip }, 
     const page = await firm.admin.page("/admin/people");
     await page.getByLabel("Select this page").check();
     await press(page.locator(".selection"), "Invite");
-    await see(page, "Mails sent: 2. Passed over, since they have signed in before: 1.");
+    await see(page, "2 e-mails were sent. 1 person was skipped because they have already signed in.");
     await see(page, "The mail was not sent");
     assert.equal((await holder(await page.getByRole("textbox", { name: "Nobody" }).inputValue())).name, "Nobody");
     await assertAccessible(page);

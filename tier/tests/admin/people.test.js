@@ -149,7 +149,7 @@ describe("people", () => {
     await see(page, "1–50 of 60");
     await page.getByLabel("Select this page").check();
     await press(page, "Select all 60");
-    await see(page, "Selected: 60");
+    await see(page, "60 selected");
     await assertAccessible(page);
     await press(page, "Add to queues");
     const offered = await dialog.locator(".choices label").allTextContents();
@@ -157,7 +157,7 @@ describe("people", () => {
     await page.keyboard.type("orders 1\ntrade 2\n");
     await assertAccessible(page);
     await page.keyboard.press("Enter");
-    await see(page, "Done: 60.");
+    await see(page, "60 changes were made.");
     const wanted = [queues.get("Orders 1"), queues.get("Trade 2")];
     assert.ok((await agentsOf(firm)).every(({ settings }) => wanted.every((id) => settings.queues.includes(id))));
 
@@ -250,7 +250,7 @@ describe("people", () => {
     await press(page, "Cancel");
     await press(page, "Several queues");
     await submit(page, { Names: "Zone 10\n\n Zone 9 \nsupport\nzone 9" }, "Create");
-    await see(page, "New queues: 2. Existing already: 2.");
+    await see(page, "2 queues were created. 2 already existed.");
     await shows(page, ["Billing #2", "Billing #3", "Support", "Zone 9", "Zone 10"]);
     await press(page, "Sort by Wrap-up time");
     await shows(page, ["Billing #2", "Billing #3", "Zone 9", "Zone 10", "Support"]);
@@ -258,7 +258,7 @@ describe("people", () => {
     await page.getByLabel("Support: select").click({ modifiers: ["Shift"] });
     await press(page, "Opening hours");
     await submit(page, { "Opening hours": "Office" });
-    await see(page, "Done: 3.");
+    await see(page, "3 changes were made.");
     await page.getByRole("searchbox").fill("office zone");
     await shows(page, ["Zone 9", "Zone 10"]);
     await assertAccessible(page);

@@ -159,14 +159,14 @@ describe("automations at the desk", needsBrowser, () => {
     await focused(dialog(ana).getByRole("searchbox"));
     await ana.keyboard.press("Enter");
     await see(toast(ana), /has failed.*Team: /);
-    await automations.getByText("Runs (1)").click();
+    await automations.getByText("1 run").click();
     await see(automations.getByRole("listitem"), /Team: /);
     assert.equal(await automations.getByRole("link", { name: "Open in the log" }).count(), 0);
     await assertUsable(ana);
 
     const diego = (await firm.live()).find(({ name }) => name === "Diego");
     const history = await firm.admin.page(`/history/${diego.id}`);
-    await history.getByText("Runs (1)").click();
+    await history.getByText("1 run").click();
     const address = await history.getByRole("link", { name: "Open in the log" }).getAttribute("href");
     assert.ok(address.endsWith(`conversation=${diego.id}`), address);
   });

@@ -94,7 +94,7 @@ describe("automations in a browser", needsBrowser, () => {
     await app.begin(HOSTILE, HOSTILE);
     await settledRuns(firm, {}, 2);
     await page.reload();
-    await link(page, "Failed: 1").click();
+    await link(page, "1 failed").click();
     await link(page, HOSTILE).waitFor();
     await press(page, "A ticket for each conversation");
     await see(dialog(page), '"error": "RecordInvalid"');

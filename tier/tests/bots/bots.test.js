@@ -282,7 +282,7 @@ describe("the page of bots", needsBrowser, () => {
     const csv = "question,name,reply\nwhen do you open,Hours,From 9.\nrepair my bicycle,Repairs,\n";
     await page.getByLabel("CSV file").setInputFiles({ name: "a.csv", mimeType: "text/csv", buffer: Buffer.from(csv) });
     await submit(page, {}, "Add");
-    await see(page, "New answers: 2. New examples: 2.");
+    await see(page, "2 new answers. 2 new examples.");
     await press(page.getByRole("row", { name: /No text/ }), "Edit");
     await submit(page, { Text: "Bring it in.", "Example questions": "repair my bicycle\na puncture" });
     await see(page, "Bring it in.");

@@ -126,7 +126,7 @@ describe("the test channel's pages", () => {
     const { page, channel } = await atDesk();
     await page.locator("input[type=file]").setInputFiles(["a.txt", 'b".txt', "c.txt"].map(file));
     await write(page, "Here");
-    await see(page, "A message may have 2 files.");
+    await see(page, "A message can have up to 2 files.");
     await press(page, "c.txt");
     await editor(page).press("Enter");
     await see(log(page), /^Sent$/);

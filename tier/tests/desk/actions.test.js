@@ -214,16 +214,16 @@ describe("acts at the desk", needsBrowser, () => {
     const act = (name) => choose(ana, name, "Actions");
     await ana.keyboard.press("Alt+b");
     await ana.keyboard.press("x");
-    await see(ana, "Selected: 1");
+    await see(ana, "1 selected");
     for (const key of ["ArrowDown", "Shift+X"]) await ana.keyboard.press(key);
-    await see(ana, "Selected: 2");
+    await see(ana, "2 selected");
     await assertUsable(ana);
     await act("Assign to me");
     await lists(ana, "Inbox", "Emma");
 
     async function selectMine() {
       await item(ana, MINE).nth(1).press("Control+a");
-      await see(ana, "Selected: 2");
+      await see(ana, "2 selected");
     }
     await selectMine();
     // A selection that is made while an act runs outlasts it.
@@ -254,7 +254,7 @@ describe("acts at the desk", needsBrowser, () => {
     await press(dialog(ana), "End and complete");
     await see(ana.getByRole("dialog", { name: "Not done: 1 of 2" }), "Emma: The server cannot be reached");
     await press(dialog(ana), "Close");
-    await see(ana, "Selected: 1");
+    await see(ana, "1 selected");
     await act("End and complete");
     await submit(ana, { Disposition: "Solved" }, "End and complete");
     await until(async () => (await firm.live()).length === 1);

@@ -46,9 +46,9 @@ describe("a day at the desk", needsBrowser, () => {
     await item(ana, MINE, "Carla").hover();
     const diego = (await firm.live()).find(({ name }) => name === "Diego");
     await firm.admin.call("conversations/send", { conversation: diego.id, id: "1", text: "Be kind", note: true });
-    await item(ana, MINE, "Unread notes: 1").waitFor();
+    await item(ana, MINE, "1 unread note").waitFor();
     await open(ana, "Diego");
-    await item(ana, MINE, "Unread notes").waitFor({ state: "detached" });
+    await item(ana, MINE, "unread note").waitFor({ state: "detached" });
     await editor(ana).fill("Hello Diego");
     await button(ana, "Send").dispatchEvent("click");
     await item(ana, MINE, /Diego.*Waits/).waitFor({ state: "detached" });

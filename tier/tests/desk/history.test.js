@@ -163,7 +163,7 @@ describe("the screens of supervisors", needsBrowser, () => {
     async function selectThree() {
       await page.getByLabel("Select Carla").click();
       await page.getByLabel("Select Elena").click({ modifiers: ["Shift"] });
-      await see(page, "Selected: 3");
+      await see(page, "3 selected");
     }
     const acts = page.getByRole("group", { name: "Selected conversations" });
 
@@ -196,10 +196,10 @@ describe("the screens of supervisors", needsBrowser, () => {
     await page.route(/ForceClose/, (route) => route.abort(), { times: 1 });
     await press(acts, "Close");
     await fill(page, { Reason: "Spam" });
-    await press(page, "Close the selected (3)");
+    await press(page, "Close 3 conversations");
     await see(page.getByRole("dialog", { name: "Not done: 1 of 3" }), "The server cannot be reached");
     await page.keyboard.press("Escape");
-    await see(page, "Selected: 1");
+    await see(page, "1 selected");
     await until(async () => (await firm.live()).length === 2);
   });
 

@@ -62,7 +62,7 @@ describe("an agent's presence at its desk", () => {
     await press(page, "Account");
     await press(page, "Sign out");
     const question = page.getByRole("dialog", { name: "Sign out" });
-    await see(question, "Conversations assigned to you: 1");
+    await see(question, "1 conversation is assigned to you");
     await press(question, "Sign out");
     await page.waitForURL(/sign-in/);
     const { agents } = await firm.admin.call("Admin/ListAgents");

@@ -178,7 +178,7 @@ async function buildByKeyboard(page) {
   await dialog(page).waitFor({ state: "detached" });
   await keys("Alt+C");
   await see(page.getByRole("group", { name: "An invoice" }), "Passes");
-  await see(page, "Exits that no case takes: 3");
+  await see(page, "3 exits are not covered by a case");
 }
 
 async function publishByKeyboard(page, number) {

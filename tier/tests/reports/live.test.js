@@ -206,7 +206,7 @@ describe("the live view's page", needsBrowser, () => {
     await see(row(page, "Agents", "Ana"), "Trade 5");
     await press(row(page, "Queues", "Trade 5"), "Resume");
     await until(() => ana.work.length === 3);
-    await press(page, "Quiet queues: 58");
+    await press(page, "58 quiet queues");
     await row(page, "Queues", /^Orders 1 /).waitFor();
     await press(row(page, "Agents", "Ana"), "Change queues");
     await page.getByRole("dialog").getByLabel("Support").click();
@@ -269,9 +269,9 @@ describe("the live view's page", needsBrowser, () => {
     await page.keyboard.press("Alt+K");
     await lists(page, "Conversations", "Elena");
     await page.getByRole("link", { name: "History" }).click();
-    await see(page, "Conversations: 2");
+    await see(page, /^2 conversations$/);
     await fill(page, { Queue: "Billing" });
-    await see(page, "Conversations: 0");
+    await see(page, /^0 conversations$/);
   });
 
   it("is arranged by keyboard, and saves that with its thresholds", async () => {

@@ -75,7 +75,10 @@ export async function importExamples(id) {
     verb: t("add"),
     async action({ file }) {
       const added = await call("bots/import", { id, file: { data: await toBase64(file) } });
-      summary = t("bot_imported", { answers: number(added.answers), examples: number(added.examples) });
+      summary = [
+        t("bot_imported", { count: added.answers }),
+        t("bot_imported_examples", { count: added.examples }),
+      ].join(" ");
     },
   });
   if (summary) toast(summary);

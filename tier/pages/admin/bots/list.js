@@ -53,7 +53,7 @@ const lastFailure = ({ failure, failed_at, is_failing }) =>
 function safeguards({ settings, example_count }) {
   const isSmall = example_count < SMALL_BOT_EXAMPLES;
   const confirmation = {
-    while_small: isSmall ? t("bot_confirms_small", { count: number(SMALL_BOT_EXAMPLES) }) : t("bot_answers_at_once"),
+    while_small: isSmall ? t("bot_confirms_small", { count: SMALL_BOT_EXAMPLES }) : t("bot_answers_at_once"),
     always: t("bot_confirms_always"),
     when_unsure: t("bot_answers_at_once"),
   }[settings.confirmation];

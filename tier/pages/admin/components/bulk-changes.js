@@ -55,7 +55,7 @@ export function byCause(leftOut) {
 /** @param {string} title @param {string[]} ids @param {number} size @param {(ids: string[]) => Promise<LeftOut[]>} work */
 export async function changeAll(title, ids, size, work) {
   const { results, done, stop } = await inBatches(title, ids, size, work);
-  const summary = t("changed_count", { count: number(done - results.length) });
+  const summary = t("changed_count", { count: done - results.length });
   if (!stop && !results.length) return toast(summary);
   dialog(title, h("div", "stack", h("p", {}, summary), stop && h("p", "bad", stop), byCause(results)));
 }

@@ -142,7 +142,7 @@ export async function collection(element, { add, load, columns, edit, remove, ac
 
   /** @param {string[]} ids @param {(row: Json) => Promise<unknown>} remove */
   async function removeAll(ids, remove) {
-    const isSure = await askToDelete(t("delete_selected", { count: number(ids.length) }), () => {});
+    const isSure = await askToDelete(t("delete_selected", { count: ids.length }), () => {});
     if (isSure) await changerOf(ids)(t("delete"), remove);
   }
 

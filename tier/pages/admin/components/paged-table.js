@@ -159,8 +159,8 @@ export function listing({ title, columns, find, findIds, open, inBulk, isFiltere
     const isPartial = selected.size < found.total;
     return [
       iconButton("close", t("select_none"), clear),
-      h("strong", { role: "status" }, t("selected_count", { count: number(selected.size) })),
-      isPartial && button(t("select_all_count", { count: number(found.total) }), selectAll, { look: "quiet" }),
+      h("strong", { role: "status" }, t("selected_count", { count: selected.size })),
+      isPartial && button(t("select_all_count", { count: found.total }), selectAll, { look: "quiet" }),
       h("span", "grow"),
       inBulk?.([...selected]),
     ];

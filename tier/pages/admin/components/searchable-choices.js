@@ -100,7 +100,7 @@ export function chooser({ label, hint, choices = [] }, value) {
     patch(
       tags,
       [...chosen].slice(0, TAGS_SHOWN).map(tag),
-      unshown > 0 && h("small", {}, t("and_more", { count: number(unshown) })),
+      unshown > 0 && h("small", {}, t("and_more", { count: unshown })),
     );
     patch(boxes, matches.length ? matches.slice(0, BOXES_SHOWN).map(box) : h("p", "muted", t("no_match")));
     for (const input of boxes.querySelectorAll("input")) input.checked = chosen.has(input.value);
@@ -108,8 +108,8 @@ export function chooser({ label, hint, choices = [] }, value) {
     const mayTakeAll = matches.length > 1 && matches.some(({ value }) => !chosen.has(value));
     patch(
       foot,
-      h("small", "grow", hidden > 0 && t("more_rows", { count: number(hidden) })),
-      mayTakeAll && button(t("select_all_count", { count: number(matches.length) }), takeMatches, { look: "quiet" }),
+      h("small", "grow", hidden > 0 && t("more_rows", { count: hidden })),
+      mayTakeAll && button(t("select_all_count", { count: matches.length }), takeMatches, { look: "quiet" }),
     );
   }
 

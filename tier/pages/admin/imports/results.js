@@ -80,7 +80,7 @@ export function rowsOf(report) {
         h(
           "div",
           "bar",
-          h("span", "muted", t("import_shown", { count: number(listed.length), total: number(counts[chosen]) })),
+          h("span", "muted", t("import_shown", { count: listed.length, total: number(counts[chosen]) })),
           listed.length < rows[chosen].length && button(t("import_more"), () => show(chosen, limit + 4 * PAGE)),
         ),
     );

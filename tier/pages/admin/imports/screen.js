@@ -50,11 +50,7 @@ class Screen {
       patch(
         line,
         h("progress", { key: isCounted, "aria-label": title, max: job.total || 1, value: isCounted ? rows : null }),
-        h(
-          "span",
-          "muted",
-          t(isCounted ? "import_done_of" : "import_read", { count: number(rows), total: number(job.total) }),
-        ),
+        h("span", "muted", t(isCounted ? "import_done_of" : "import_read", { count: rows, total: number(job.total) })),
         button(t("import_stop"), () => job.stop()),
       );
     };
@@ -92,7 +88,7 @@ class Screen {
   showPreview(job, report) {
     const { bad, changed } = report.counts;
     const count = report.counts.new + changed;
-    const verb = t(count === 1 ? "import_row" : "import_n_rows", { count: number(count) });
+    const verb = t("import_n_rows", { count });
     const hasChoice = this.options.keep_columns || report.notes.has("import_columns_left_out");
     this.show(
       t("import_preview", { name: job.file.name }),
@@ -218,7 +214,7 @@ function notes(report) {
 function queuesToCreate({ missingQueues }) {
   const names = [...missingQueues.values()];
   const listed = names.length > NAMED_QUEUES_MAX ? [...names.slice(0, NAMED_QUEUES_MAX), "…"] : names;
-  return t("import_create_queues", { count: number(names.length), names: listed.join(", ") });
+  return t("import_create_queues", { count: names.length, names: listed.join(", ") });
 }
 
 /** @param {HTMLElement} element @param {string} [wanted] */

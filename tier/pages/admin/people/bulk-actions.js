@@ -2,7 +2,7 @@
 
 import { ask } from "../../lib/dialog.js";
 import { field } from "../../lib/form.js";
-import { choices, number, t } from "../../lib/text.js";
+import { choices, t } from "../../lib/text.js";
 import { call } from "../../shell/session.js";
 import { causeOf, changeAll } from "../components/bulk-changes.js";
 import { askWithSearch } from "../components/editable-table.js";
@@ -33,7 +33,7 @@ const join = (ids, queues) => change("join_queues", "people/join", ids, { queues
 export const leave = (ids, queues) => change("leave_queues", "people/leave", ids, { queues });
 
 /** @param {string[]} ids */
-const counted = (ids) => t("selected_count", { count: number(ids.length) });
+const counted = (ids) => t("selected_count", { count: ids.length });
 
 /** @param {TextKey} title @param {TextKey} verb @param {string[]} ids @param {typeof join} apply */
 async function withQueues(title, verb, ids, apply) {

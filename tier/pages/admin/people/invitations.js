@@ -2,7 +2,7 @@
 
 import { dialog } from "../../lib/dialog.js";
 import { h } from "../../lib/dom.js";
-import { language, number, t } from "../../lib/text.js";
+import { language, t } from "../../lib/text.js";
 import { button, copy, iconButton, toast } from "../../lib/ui.js";
 import { call } from "../../shell/session.js";
 import { byCause, causeOf, inBatches } from "../components/bulk-changes.js";
@@ -36,7 +36,7 @@ function toCopy(links, life) {
     h("p", {}, t("pass_links_on"), " ", t(life)),
     links.length > 1 && button(t("copy_links"), () => copy(lines.join("\n")), { icon: "copy" }),
     links.slice(0, LINKS_SHOWN).map(row),
-    unshown > 0 && h("small", {}, t("and_more", { count: number(unshown) })),
+    unshown > 0 && h("small", {}, t("and_more", { count: unshown })),
   ];
 }
 
@@ -49,8 +49,8 @@ async function give(title, name, ids, life) {
   const leftOut = results.flatMap(({ name, refusal }) => (refusal ? { name, cause: causeOf(refusal) } : []));
   const summary = [
     mailed.length === 1 && t("mailed_to", { email: mailed[0].email }),
-    mailed.length > 1 && t("mailed_count", { count: number(mailed.length) }),
-    done > results.length && t("signed_in_before", { count: number(done - results.length) }),
+    mailed.length > 1 && t("mailed_count", { count: mailed.length }),
+    done > results.length && t("signed_in_before", { count: done - results.length }),
   ]
     .filter(Boolean)
     .join(" ");

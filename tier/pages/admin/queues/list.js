@@ -2,7 +2,7 @@ import { ask } from "../../lib/dialog.js";
 import { h } from "../../lib/dom.js";
 import { fold } from "../../lib/folding.js";
 import { field } from "../../lib/form.js";
-import { choices, number, span, t, word } from "../../lib/text.js";
+import { choices, span, t, word } from "../../lib/text.js";
 import { toast } from "../../lib/ui.js";
 import { named } from "../../shell/labels.js";
 import { call, navigate, url } from "../../shell/session.js";
@@ -68,7 +68,8 @@ async function addSeveral() {
       ({ added } = await call("queues/add", { names }));
     },
   });
-  if (given) toast(t("queues_added", { added: number(added), known: number(given.names.length - added) }));
+  if (given)
+    toast(t("queues_added", { count: added }), " ", t("queues_existed", { count: given.names.length - added }));
 }
 
 /** @param {import("../components/editable-table.js").ChangeSelected} changeSelected @param {Choice[]} schedules */
@@ -84,11 +85,7 @@ const pausing = (paused) => (/** @type {Json} */ row) => call("Supervisor/PauseQ
 
 /** @param {Json} row */
 const membersLink = ({ id, agents }) =>
-  h(
-    "a",
-    { href: url(`/admin/queues/${id}`) },
-    t(agents === 1 ? "one_member" : "member_count", { count: number(agents) }),
-  );
+  h("a", { href: url(`/admin/queues/${id}`) }, t("member_count", { count: agents }));
 
 /** @param {HTMLElement} element @param {string} [id] */
 export async function queues(element, id) {

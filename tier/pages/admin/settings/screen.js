@@ -48,7 +48,7 @@ const addDomain = () =>
 async function mayDelete(kind, settings) {
   const days = settings[`${kind}_days`];
   const before = directory.domain.settings[`${kind}_days`] || Number.POSITIVE_INFINITY;
-  const warning = { text: t(`${kind}_text`, { days }), verb: t("delete"), danger: true, action() {} };
+  const warning = { text: t(`${kind}_text`, { count: days }), verb: t("delete"), danger: true, action() {} };
   return days === 0 || days >= before || (await ask(t(`${kind}_days`), warning));
 }
 

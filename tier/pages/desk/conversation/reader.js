@@ -91,7 +91,7 @@ export class Reader {
       event: sentence,
       isPlain: ({ kind }) => kind !== "note" && !this.isFormatted,
       state: (state) => word("state", state),
-      unseen: (count) => t(count === 1 ? "new_message" : "new_messages", { count }),
+      unseen: (count) => t("new_messages", { count }),
       fileUrl: async (number, position) =>
         url("/api/download/file", { conversation: id, number: `${number}`, position: `${position}` }),
     });

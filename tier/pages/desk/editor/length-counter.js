@@ -25,7 +25,8 @@ export function lengthCounter() {
     const count = text && carriage?.has_segments ? counter?.countSegments(text) : undefined;
     const characters = count?.notGsm.slice(0, CHARACTERS_SHOWN).map(shown).join(" ");
     const parts = [
-      count && t(count.segments > 1 ? "segments" : "segment", count),
+      count && t("characters", { count: count.places }),
+      count && t("segments", { count: count.segments }),
       characters && t("short_segments", { characters }),
       carriage && text.length > carriage.part_max && t("leaves_in_parts"),
     ];

@@ -210,8 +210,8 @@ export function emailEditor(conversation, reader, on) {
     const { text_max, files_max } = rules();
     if (!letter.to.length) return t("no_recipient");
     if (isUntouched() && !uploads.length && !letter.is_forward) return t("nothing_written");
-    if ([...text].length > text_max) return t("too_long", { count: number(text_max) });
-    return uploads.length > files_max ? t("too_many_files", { count: number(files_max) }) : "";
+    if ([...text].length > text_max) return t("too_long", { count: text_max });
+    return uploads.length > files_max ? t("too_many_files", { count: files_max }) : "";
   }
 
   function send() {

@@ -1,7 +1,7 @@
 // The link from History to the messages that were set aside.
 
 import { h } from "../../lib/dom.js";
-import { number, t } from "../../lib/text.js";
+import { t } from "../../lib/text.js";
 import { attempt } from "../../lib/ui.js";
 import { call, directory, unlessTemporary, url } from "../../shell/session.js";
 
@@ -13,7 +13,7 @@ export function addSetAsideLink(element) {
   async function add() {
     const { count } = await call("set-aside/count");
     if (count === 0) return;
-    const label = t("set_aside_link", { count: number(count) });
+    const label = t("set_aside_link", { count });
     element.after(h("a", { class: "button", href: url("/history/set-aside") }, label));
   }
 

@@ -6,7 +6,7 @@ import { inTab } from "../storage.js";
 import { number } from "../text.js";
 
 /** @typedef {Pick<Api.Carriage, "text_max" | "files_max" | "sends_files_apart" | "files"> & {file_kinds?: Api.FileKind[]}} Rules */
-/** @typedef {(key: "send" | "attach" | "too_long" | "too_many_files" | "too_large" | "empty_file" | "wrong_type", values?: Fields) => string} Texts */
+/** @typedef {(key: "send" | "attach" | "too_long" | "too_many_files" | "too_large" | "empty_file" | "wrong_type", values?: Record<string, unknown>) => string} Texts */
 
 /** Those of a note, and of the widget but for its files. @type {Rules} */
 export const PLAIN_RULES = {
@@ -125,9 +125,9 @@ export function composer({ text, rules, send, tools, onchange }) {
   /** Returns a reason against it, if there is one. @param {string} written */
   function sendAll(written) {
     const { text_max, files_max, sends_files_apart } = rules();
-    if ([...written].length > text_max) return text("too_long", { count: number(text_max) });
+    if ([...written].length > text_max) return text("too_long", { count: text_max });
     if (!sends_files_apart) {
-      if (files.length > files_max) return text("too_many_files", { count: number(files_max) });
+      if (files.length > files_max) return text("too_many_files", { count: files_max });
       return written.trim() || files.length ? send({ text: written, files }) : "";
     }
     let against = written.trim() && send({ text: written });

@@ -32,7 +32,7 @@ export const waiting = tile(({ picture, filter, queues }) => {
     remarks: [
       !waiting && t("live_nobody_waits"),
       queuedMs != null && t("live_longest", { time: span(queuedMs, true) }),
-      inInbox > 0 && t("live_in_inbox", { count: number(inInbox), time: span(inboxMs) }),
+      inInbox > 0 && t("live_in_inbox", { count: inInbox, time: span(inboxMs) }),
     ],
   };
 });
@@ -78,7 +78,7 @@ export const places = tile(({ picture, filter, queues }) => {
     ],
     level: starved.length ? 1 : 0,
     remarks: [
-      t("live_available_full", { count: number(available.length), full: number(full.length) }),
+      t("live_available_full", { count: available.length, full: number(full.length) }),
       starved.length > 0 &&
         t(starved.length > 1 ? "live_no_capacity_in_many" : "live_no_capacity_in", {
           name: starved[0].name,
@@ -96,7 +96,7 @@ export const unanswered = tile(({ picture, filter, queues }, controls) => {
     figure: pressable(number(unanswered), list, t("live_list_them")),
     level: worst(queues.map(({ levels }) => levels.reply)),
     remarks: [
-      t("live_with_agent", { count: number(heldUnanswered) }),
+      t("live_with_agent", { count: heldUnanswered }),
       replyMs != null && t("live_longest_of_these", { time: span(replyMs, true) }),
     ],
   };

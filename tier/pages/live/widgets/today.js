@@ -35,7 +35,7 @@ export function today({ tools, body, controls }) {
     const arrived = soFar("arrived");
     // The running half hour of the former day counts in proportion.
     const formerSoFar = sum(former.slice(0, present), Number) + (former[present] * (moment.getMinutes() % 30)) / 30;
-    const totals = { count: number(sum(arrived, Number)), former: number(Math.round(formerSoFar)) };
+    const totals = { count: sum(arrived, Number), former: number(Math.round(formerSoFar)) };
     patch(tools, h("small", {}, t(formerCurves.length ? "live_so_far_against" : "live_so_far", totals)));
 
     const height = layout.widgets.find(({ kind }) => kind === "today")?.height ?? "short";

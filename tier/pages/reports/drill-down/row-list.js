@@ -136,7 +136,7 @@ export function rowList(title, list, signal, featured = []) {
         h(
           "small",
           { class: "grow", role: "status" },
-          t("reports_list_page", { page: number(cursors.length + 1), count: number(rows.length) }),
+          t("reports_list_page", { page: number(cursors.length + 1), count: rows.length }),
         ),
         select(t("reports_order"), orders, query.is_newest_first ? "newest" : "oldest", reorder),
         h(

@@ -1,7 +1,7 @@
 // The form of one report. Each change is handed on at once, for the preview.
 
 import { h } from "../../lib/dom.js";
-import { number, t, word } from "../../lib/text.js";
+import { t, word } from "../../lib/text.js";
 import { sign } from "../icons.js";
 import { dataSetOf, dimensionOf, library, measureOf } from "../library.js";
 import { isStep } from "../time-labels.js";
@@ -113,7 +113,7 @@ function rankingSelects({ measures, ranking }, change) {
   const order = ranking ? `${ranking.measure} ${ranking.rising ? "rising" : "falling"}` : "";
   const counts = [...new Set([...TOPS, ranking?.top ?? TOPS[0]])].sort((one, other) => one - other);
   /** @type {Choice[]} */
-  const tops = counts.map((count) => [String(count), t("reports_first_rows", { count: number(count) })]);
+  const tops = counts.map((count) => [String(count), t("reports_first_rows", { count })]);
   return [
     select(t("reports_order"), orders, order, (chosen) => {
       const [measure, direction] = chosen.split(" ");

@@ -104,7 +104,7 @@ function largestSeries(all, places, isStacked) {
   const ranked = all.toSorted((one, other) => size(other) - size(one));
   if (!isStacked) return ranked.slice(0, SERIES_MAX);
   const rest = ranked.splice(SERIES_MAX - 1);
-  const name = t("reports_others", { count: number(rest.length) });
+  const name = t("reports_others", { count: rest.length });
   return [
     ...ranked,
     {

@@ -116,7 +116,7 @@ export function answerTable(title, { question, answer }, pageRows) {
     const range = {
       from: number(Math.min(first + 1, count)),
       to: number(Math.min(first + pageRows, count)),
-      count: number(count),
+      count: count,
     };
     return [
       h("small", { role: "status" }, t("reports_range", range)),

@@ -3,7 +3,7 @@
 import { dialog } from "../../lib/dialog.js";
 import { h } from "../../lib/dom.js";
 import { Problem } from "../../lib/net.js";
-import { number, t } from "../../lib/text.js";
+import { t } from "../../lib/text.js";
 import { button, explain, iconButton, once } from "../../lib/ui.js";
 import { download } from "../download.js";
 import { dimensionOf, measureOf } from "../library.js";
@@ -42,7 +42,7 @@ function remarks(report, { answer, unfiltered, rows_left_out }) {
         report.filters.map((one) => h("span", "tag", h("span", "clip", filterText(one, answer.period.zone)))),
       ),
     names && h("small", "remark", t("reports_unfiltered", { names })),
-    rows_left_out > 0 && h("small", {}, t("reports_left_out", { count: number(rows_left_out) })),
+    rows_left_out > 0 && h("small", {}, t("reports_left_out", { count: rows_left_out })),
     answer.is_cut && h("small", "remark", t("reports_cut")),
   ];
 }

@@ -9,7 +9,7 @@ export const staff = {
   until_time: "Until time",
   bulk_done: "Done: {done} of {count}",
   bulk_failed: "Not done: {failed} of {count}",
-  selected_count: "Selected: {count}",
+  selected_count: "{count} selected",
   select_all: "Select all",
   clear_selection: "Clear the selection",
   order: "Order",
@@ -19,7 +19,10 @@ export const staff = {
   only_waiting: "Only unanswered",
   selection: "Selection",
   end_many: "End and complete",
-  end_many_text: "Conversations that end now, with their wrap-ups: {count}. This cannot be undone.",
+  end_many_text: {
+    one: "This ends {count} conversation and its wrap-up. It cannot be undone.",
+    other: "This ends {count} conversations and their wrap-ups. It cannot be undone.",
+  },
   mentioned_by: "{by}, about {name}",
   no_mentions: "Nobody has mentioned you yet. In a note, @ names a colleague.",
   add_note: "Add note",
@@ -92,8 +95,8 @@ export const staff = {
   picture_next: "Next picture",
   zoom_in: "Zoom in",
   zoom_out: "Zoom out",
-  segment: "{places} characters · 1 segment",
-  segments: "{places} characters · {segments} segments",
+  segments: { one: "{count} segment", other: "{count} segments" },
+  characters: { one: "{count} character", other: "{count} characters" },
   short_segments: "{characters} makes the segments short",
   leaves_in_parts: "Leaves as several messages",
   fill_variables: "Fill in the blanks",
@@ -102,7 +105,10 @@ export const staff = {
   no_colleagues: "You have no colleague to mention yet. An administrator adds them under People.",
 
   // Account
-  sign_out_text: "Conversations assigned to you: {count}.",
+  sign_out_text: {
+    one: "{count} conversation is assigned to you.",
+    other: "{count} conversations are assigned to you.",
+  },
   hand_back: "Hand them back to their queues now",
   hand_back_hint: "Otherwise their customers first wait for your return. A wrap-up ends without a disposition.",
   language: "Language",
@@ -290,7 +296,7 @@ export const staff = {
   "record_status.hold": "On hold",
 
   rule_runs: "Automations",
-  rule_run_count: "Runs ({count})",
+  rule_run_count: { one: "{count} run", other: "{count} runs" },
   rule_run_log: "Open in the log",
   "action_run_link.zendesk": "Ticket #{id}",
   "action_run_link.salesforce": "Case",

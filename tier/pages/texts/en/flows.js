@@ -459,7 +459,7 @@ export const flows = {
   not_compared: "Not checked",
   says: "The customer is told",
   says_hint: "Parts of messages, one per line.",
-  untested: "Exits that no case takes: {count}",
+  untested: { one: "{count} exit is not covered by a case", other: "{count} exits are not covered by a case" },
   "mismatch.step": "It ends at “{found}”, not at “{expected}”.",
   "mismatch.ending": "Its ending is “{found}”, not “{expected}”.",
   "mismatch.unsaid": "No message has “{expected}”.",
@@ -469,8 +469,11 @@ export const flows = {
 
   // Publishing and versions
   publish: "Publish",
-  publish_text:
-    "New conversations get this draft at once; those under way end on their version. Cases that pass: {cases}. Exits that no case takes: {untested}.",
+  publish_text: {
+    one: "New conversations use this draft at once, and those in progress finish on their version. {count} case passes. {untested}.",
+    other:
+      "New conversations use this draft at once, and those in progress finish on their version. {count} cases pass. {untested}.",
+  },
   is_published: "Version {number} is published.",
   not_published: "Not published",
   refused_text: "Mend these first.",
@@ -507,9 +510,9 @@ export const flows = {
   replaying: "Replaying…",
   no_runs: "No conversation has gone through this flow to its end yet.",
   end_elsewhere: "{count} of {runs} would end elsewhere",
-  end_same: "The same end: {count}.",
-  end_unknown: "Cannot be told: {count}.",
-  runs_skipped: "Could not be replayed: {count}.",
+  end_same: { one: "{count} run would end the same way.", other: "{count} runs would end the same way." },
+  end_unknown: { one: "The result of {count} run is unknown.", other: "The results of {count} runs are unknown." },
+  runs_skipped: { one: "{count} run could not be replayed.", other: "{count} runs could not be replayed." },
   really: "Ended",
   with_draft: "With the draft",
   needs_input: "Unknown: “{step}” needs an input that these runs never had",

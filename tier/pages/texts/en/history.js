@@ -11,7 +11,7 @@ export const staff = {
   today: "Today",
   age: "Age",
   lag: "Event lag {ms} ms",
-  delayed: "Delayed deliveries: {count}",
+  delayed: { one: "{count} delayed delivery", other: "{count} delayed deliveries" },
   no_conversations: "No conversations at the moment.",
   leave_flow: "Hand to a person",
   close_conversation: "Close conversation",
@@ -37,8 +37,7 @@ export const staff = {
   erase_related: "Also erase these contacts with the same address or number",
   related_hint: "Select only those that are the same person.",
   related_more_hint: "Select only those that are the same person. There are more: search for the address afterwards.",
-  related_conversation: "{count} conversation",
-  related_conversations: "{count} conversations",
+  related_conversations: { one: "{count} conversation", other: "{count} conversations" },
   erase: "Erase contact",
   erase_text:
     "This erases the contact, all contacts merged with it, and their messages, notes and files. It cannot be undone. Your mailbox keeps its own copies of e-mails.",
@@ -69,8 +68,8 @@ export const staff = {
   message_search_settings: "Turn it on in the settings.",
   message_search_ask: "An administrator can turn it on.",
   clear_filters: "Clear filters",
-  history_total: "Conversations: {count}",
-  history_total_above: "Conversations: more than {count}",
+  history_total: { one: "{count} conversation", other: "{count} conversations" },
+  history_total_above: { one: "More than {count} conversation", other: "More than {count} conversations" },
   edit_tags: "Edit tags",
 
   // Live
@@ -79,7 +78,7 @@ export const staff = {
   note_mentions_hint: "The customer does not see it. @ mentions a colleague.",
   select_one: "Select {name}",
   selection_actions: "Selected conversations",
-  close_selected: "Close the selected ({count})",
+  close_selected: { one: "Close {count} conversation", other: "Close {count} conversations" },
   not_routed_yet: "It is still arriving or in a flow. Wait, or hand it to a person first.",
   priority_range: "From 0 to 255. A higher one is served first. Only a conversation that still waits takes it.",
   snoozed: "Snoozed",

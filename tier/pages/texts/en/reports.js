@@ -62,9 +62,9 @@ export const staff = {
   reports_unfiltered: "These filters do not apply here: {names}.",
   reports_cut:
     "There are more rows than can be shown, though the totals are whole. Choose a shorter period or a filter.",
-  reports_left_out: "Rows left out: {count}.",
+  reports_left_out: { one: "{count} row is not shown.", other: "{count} rows are not shown." },
   reports_chart_cut: "The chart shows {shown} of {all}.",
-  reports_others: "{count} others",
+  reports_others: { one: "{count} other", other: "{count} others" },
   reports_before: "from {value}",
   reports_unchanged: "±0",
   reports_points: "{count} pt",
@@ -79,7 +79,7 @@ export const staff = {
   reports_range: "{from}–{to} of {count}",
 
   // Lists and files
-  reports_list_page: "Page {page}. Rows: {count}",
+  reports_list_page: { one: "Page {page}, {count} row", other: "Page {page}, {count} rows" },
   reports_drill_service: "The list has the answered and the abandoned legs that count, in time or not.",
   reports_drill_abandoned: "The list has only the abandoned legs.",
   reports_drill_all: "The list has all legs that were measured, the shorter and the longer ones.",
@@ -187,7 +187,7 @@ export const staff = {
   reports_hour: "At",
   reports_recipients: "Recipients",
   reports_recipients_hint: "They get the figures that the schedule’s owner may see.",
-  reports_recipient_count: "Recipients: {count}",
+  reports_recipient_count: { one: "{count} recipient", other: "{count} recipients" },
   reports_addresses: "Other addresses",
   reports_attachment: "Attached file",
   reports_next_mail: "Next mail",

@@ -18,8 +18,8 @@ export const rules = {
   never_ran: "No runs in 30 days",
   last_run: "Last run: {time}",
   runs_day: "{count} in 24 hours",
-  count_failed: "Failed: {count}",
-  count_unclear: "Unclear: {count}",
+  count_failed: "{count} failed",
+  count_unclear: "{count} unconfirmed",
   stays_off: "This rule stays off until its problems are mended:",
   move_down: "Move down",
   position: "Position",
@@ -37,8 +37,7 @@ export const rules = {
   is_enabled: "The rule is on",
   is_manual: "Agents may run it",
   is_manual_hint: "They find it beside each conversation. Its condition must hold then too.",
-  one_problem: "1 problem",
-  some_problems: "{count} problems",
+  problem_count: { one: "{count} problem", other: "{count} problems" },
   saved_on: "“{name}” is saved, and runs from now on.",
   saved_off: "“{name}” is saved. It is off.",
   draft_restored: "These changes are from your last visit, and are not saved yet.",
@@ -251,7 +250,7 @@ export const rules = {
   "linked.ticket": "Ticket #{id}",
   "linked.case": "Open the case",
   "linked.slack": "Open the thread",
-  tries_count: "Tries: {count}",
+  tries_count: { one: "{count} attempt", other: "{count} attempts" },
   next_try: "Next try: {time}",
   unclear_text:
     "It may have arrived: it was sent, but no answer came. It was not repeated, so that nobody gets it twice.",
@@ -262,8 +261,11 @@ export const rules = {
   retry_all_text:
     "Every failed action of {scope} is tried again, oldest first, as its rule is now. Unclear ones are left alone.",
   of_all_rules: "all rules",
-  retried_all: "Actions that are tried again: {count}.",
-  retried_some: "{count} actions are tried again. There are more: retry once more for those.",
+  retried_all: { one: "{count} action is being retried.", other: "{count} actions are being retried." },
+  retried_some: {
+    one: "{count} action is being retried. Retry again for the remaining ones.",
+    other: "{count} actions are being retried. Retry again for the remaining ones.",
+  },
 
   // Recipes
   "recipe.ticket": "A ticket for each conversation",

@@ -83,7 +83,8 @@ export const staff = {
   bot_answer_hint: "Los clientes lo ven cuando el bot pide confirmación u ofrece opciones.",
   bot_no_text: "Sin texto: deriva",
   bot_import: "Importar CSV",
-  bot_imported: "Respuestas nuevas: {answers}. Ejemplos nuevos: {examples}.",
+  bot_imported: { one: "{count} respuesta nueva.", other: "{count} respuestas nuevas." },
+  bot_imported_examples: { one: "{count} ejemplo nuevo.", other: "{count} ejemplos nuevos." },
   bot_try: "Probarlo",
   bot_question: "Pregunta",
   bot_thinking: "El bot está respondiendo…",
@@ -112,11 +113,14 @@ export const staff = {
   rows_shown: "{from}–{to} de {total}",
   and_more: "y {count} más",
   remove_choice: "Quitar {name}",
-  delete_selected: "¿Eliminar las filas seleccionadas ({count})? No se puede deshacer.",
+  delete_selected: {
+    one: "¿Eliminar la fila seleccionada? No se puede deshacer.",
+    other: "¿Eliminar las {count} filas seleccionadas? No se puede deshacer.",
+  },
   done_of: "{done} de {total}. Al cerrar se detiene el resto.",
   stopped_at: "Detenido tras {done} de {total}.",
   stopped_by_you: "Has cerrado el progreso.",
-  changed_count: "Hecho: {count}.",
+  changed_count: { one: "Se ha hecho {count} cambio.", other: "Se han hecho {count} cambios." },
   import: "Importar",
 
   // The first steps
@@ -135,10 +139,10 @@ export const staff = {
   several_queues: "Varias colas",
   queue_names: "Nombres",
   queue_names_hint: "Uno por línea. Los nombres que ya existen se omiten.",
-  queues_added: "Colas nuevas: {added}. Ya existían: {known}.",
+  queues_added: { one: "Se ha creado {count} cola.", other: "Se han creado {count} colas." },
+  queues_existed: { one: "Ya existía {count}.", other: "Ya existían {count}." },
   members: "Miembros",
-  one_member: "1 miembro",
-  member_count: "{count} miembros",
+  member_count: { one: "{count} miembro", other: "{count} miembros" },
   members_of: "Miembros de {name}",
   all_queues: "Todas las colas",
   no_members: "Esta cola aún no tiene miembros.",
@@ -190,8 +194,11 @@ export const staff = {
   invitations: "Invitaciones",
   reset_password: "Restablecer contraseña",
   mailed_to: "El enlace se ha enviado a {email}.",
-  mailed_count: "Correos enviados: {count}.",
-  signed_in_before: "Omitidas, porque ya han iniciado sesión: {count}.",
+  mailed_count: { one: "Se ha enviado {count} correo.", other: "Se han enviado {count} correos." },
+  signed_in_before: {
+    one: "Se ha omitido a {count} persona porque ya ha iniciado sesión.",
+    other: "Se ha omitido a {count} personas porque ya han iniciado sesión.",
+  },
   pass_links_on: "No ha salido ningún correo: haz llegar cada enlace a su persona.",
   invitation_life: "Sirve una vez, durante 7 días.",
   reset_life: "Sirve una vez, durante una hora.",
@@ -333,7 +340,7 @@ export const staff = {
   collection: "Colección",
   texts: "Textos",
   variables_in_templates_hint:
-    "{{contact}} y {{agent}} se rellenan solos, igual que los enlaces {{whatsapp}}, {{messenger}} y {{link Nombre del punto de contacto}}. El agente rellena cualquier otro {{hueco}}.",
+    "{{contact}} y {{agent}} se rellenan solos, igual que los enlaces {{whatsapp}}, {{messenger}} y {{link Nombre del punto de contacto}}. El agente rellena cualquier otro {{variable}}.",
   hours: "Horarios",
   "about.hours": "Una cola con horario solo hace ofertas mientras está abierta.",
   new_schedule: "Nuevo horario",
@@ -372,10 +379,12 @@ export const staff = {
   remedy: "Solución",
   attempts: "Intentos",
   retry_jobs: "Reintentar",
-  retried: "Se reintentarán ahora: {count}",
+  retried: { one: "Se está reintentando {count} elemento.", other: "Se están reintentando {count} elementos." },
   dismiss_failures: "Descartar",
-  dismiss_text:
-    "Los envíos descartados no se pueden reintentar. Sus mensajes siguen en las conversaciones. Seleccionados: {count}.",
+  dismiss_text: {
+    one: "¿Descartar {count} envío? Después no se podrá reintentar. Su mensaje seguirá en la conversación.",
+    other: "¿Descartar {count} envíos? Después no se podrán reintentar. Sus mensajes seguirán en las conversaciones.",
+  },
   cause_waiting: "Esperando su turno",
   overlap: "Firmar los webhooks también con el secreto anterior, durante un día",
   "lane.webhook": "Webhook",
@@ -390,12 +399,21 @@ export const staff = {
   contact_retention_days: "Conservación de contactos, en días",
   contact_retention_hint:
     "Un contacto se elimina tras este plazo sin conversaciones guardadas. 0 lo conserva. Los dominios comparten sus contactos, así que rige el plazo más largo.",
-  contact_retention_text:
-    "Se eliminarán definitivamente los contactos que lleven {days} días sin conversaciones guardadas, también los importados.",
+  contact_retention_text: {
+    one: "Se eliminarán definitivamente los contactos que lleven {count} día sin conversaciones guardadas, también los importados.",
+    other:
+      "Se eliminarán definitivamente los contactos que lleven {count} días sin conversaciones guardadas, también los importados.",
+  },
   facts_retention_days: "Conservación de métricas, en días",
   facts_retention_hint: "Los tiempos y recuentos de los informes, sin datos de clientes. 0 los conserva.",
-  facts_retention_text: "Se eliminarán definitivamente las métricas de hace más de {days} días.",
-  retention_text: "Se eliminarán definitivamente las conversaciones terminadas hace más de {days} días.",
+  facts_retention_text: {
+    one: "Se eliminarán definitivamente los datos de informes de hace más de {count} día.",
+    other: "Se eliminarán definitivamente los datos de informes de hace más de {count} días.",
+  },
+  retention_text: {
+    one: "Se eliminarán definitivamente las conversaciones terminadas hace más de {count} día.",
+    other: "Se eliminarán definitivamente las conversaciones terminadas hace más de {count} días.",
+  },
   new_domain: "Nuevo dominio",
   new_domain_text: "Un dominio tiene sus propias colas, agentes y puntos de contacto.",
 

@@ -117,8 +117,7 @@ export const staff = {
   no_work: "No tienes nada asignado.",
   inbox_empty: "La bandeja está vacía.",
   unread: "{count} sin leer",
-  new_message: "Mensaje nuevo",
-  new_messages: "{count} mensajes nuevos",
+  new_messages: { one: "Mensaje nuevo", other: "{count} mensajes nuevos" },
   awaiting: "Esperando al cliente",
   filters: "Filtros y orden",
   ready: "Todo listo para la siguiente",
@@ -144,7 +143,7 @@ export const staff = {
   customer_gone: "Se fue",
   ready_text:
     "Las ofertas suenan en todas las pantallas. También puedes tomar una conversación de la bandeja. ? muestra las teclas.",
-  unread_notes: "Notas sin leer: {count}",
+  unread_notes: { one: "{count} nota sin leer", other: "{count} notas sin leer" },
   new_in_inbox: "Nueva",
   work_elsewhere: "Se ven en la ventana que tiene tu puesto.",
   more_actions: "Más",
@@ -180,7 +179,10 @@ export const staff = {
   "state.delivered": "Entregado",
   "state.read": "Leído",
   "state.failed": "No entregado",
-  too_many_files: "Un mensaje puede tener {count} archivos.",
+  too_many_files: {
+    one: "Un mensaje solo admite {count} archivo.",
+    other: "Un mensaje admite hasta {count} archivos.",
+  },
   sender: "De",
   to: "Para",
   cc: "Cc",
@@ -373,7 +375,10 @@ export const staff = {
   touchpoint_failing: "{name} está fallando: {cause}.",
   "daily-limits": "Límites diarios",
   daily_limit_notice: "Se ha alcanzado un límite diario.",
-  touchpoints_failing: "{count} puntos de contacto están fallando.",
+  touchpoints_failing: {
+    one: "{count} punto de contacto está fallando.",
+    other: "{count} puntos de contacto están fallando.",
+  },
   templates: "Plantillas",
   date: "Fecha",
 

@@ -464,7 +464,7 @@ export const flows = {
   not_compared: "No se comprueba",
   says: "Al cliente se le dice",
   says_hint: "Partes de mensajes, una por línea.",
-  untested: "Salidas que ningún caso toma: {count}",
+  untested: { one: "{count} salida sin ningún caso", other: "{count} salidas sin ningún caso" },
   "mismatch.step": "Termina en «{found}», no en «{expected}».",
   "mismatch.ending": "Su final es «{found}», no «{expected}».",
   "mismatch.unsaid": "Ningún mensaje contiene «{expected}».",
@@ -474,8 +474,11 @@ export const flows = {
 
   // Publishing and versions
   publish: "Publicar",
-  publish_text:
-    "Las conversaciones nuevas reciben este borrador al instante; las que están en curso terminan con su versión. Casos que pasan: {cases}. Salidas que ningún caso toma: {untested}.",
+  publish_text: {
+    one: "Las conversaciones nuevas usan este borrador al instante, y las que están en curso terminan con su versión. Pasa {count} caso. {untested}.",
+    other:
+      "Las conversaciones nuevas usan este borrador al instante, y las que están en curso terminan con su versión. Pasan {count} casos. {untested}.",
+  },
   is_published: "Se ha publicado la versión {number}.",
   not_published: "No se ha publicado",
   refused_text: "Corrige esto primero.",
@@ -511,10 +514,16 @@ export const flows = {
     "Las últimas ejecuciones reales reciben las mismas entradas, contra el borrador. No se envía nada ni se llama a nada externo.",
   replaying: "Repitiendo…",
   no_runs: "Aún no hay ninguna conversación que haya recorrido este flujo hasta el final.",
-  end_elsewhere: "{count} de {runs} terminarían en otro sitio",
-  end_same: "Mismo final: {count}.",
-  end_unknown: "No se puede saber: {count}.",
-  runs_skipped: "No se pudieron repetir: {count}.",
+  end_elsewhere: {
+    one: "{count} de {runs} terminaría en otro sitio",
+    other: "{count} de {runs} terminarían en otro sitio",
+  },
+  end_same: { one: "{count} ejecución terminaría igual.", other: "{count} ejecuciones terminarían igual." },
+  end_unknown: {
+    one: "Se desconoce el resultado de {count} ejecución.",
+    other: "Se desconoce el resultado de {count} ejecuciones.",
+  },
+  runs_skipped: { one: "No se pudo repetir {count} ejecución.", other: "No se pudieron repetir {count} ejecuciones." },
   really: "Terminó",
   with_draft: "Con el borrador",
   needs_input: "Se desconoce: «{step}» necesita una entrada que estas ejecuciones no tuvieron",

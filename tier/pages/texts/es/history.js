@@ -12,7 +12,7 @@ export const staff = {
   today: "Hoy",
   age: "Antigüedad",
   lag: "Retraso de eventos: {ms} ms",
-  delayed: "Envíos retrasados: {count}",
+  delayed: { one: "{count} envío retrasado", other: "{count} envíos retrasados" },
   no_conversations: "Ahora no hay conversaciones.",
   leave_flow: "Pasar a una persona",
   close_conversation: "Cerrar conversación",
@@ -38,8 +38,7 @@ export const staff = {
   erase_related: "Borrar también estos contactos con la misma dirección o número",
   related_hint: "Selecciona solo los que sean la misma persona.",
   related_more_hint: "Selecciona solo los que sean la misma persona. Hay más: busca después la dirección.",
-  related_conversation: "{count} conversación",
-  related_conversations: "{count} conversaciones",
+  related_conversations: { one: "{count} conversación", other: "{count} conversaciones" },
   erase: "Borrar contacto",
   erase_text:
     "Se borrarán el contacto, los contactos fusionados y sus mensajes, notas y archivos. No se puede deshacer. Tu buzón conserva sus propias copias de los correos.",
@@ -70,8 +69,8 @@ export const staff = {
   message_search_settings: "Actívala en los ajustes.",
   message_search_ask: "Un administrador puede activarla.",
   clear_filters: "Quitar filtros",
-  history_total: "Conversaciones: {count}",
-  history_total_above: "Conversaciones: más de {count}",
+  history_total: { one: "{count} conversación", other: "{count} conversaciones" },
+  history_total_above: { one: "Más de {count} conversación", other: "Más de {count} conversaciones" },
   edit_tags: "Editar etiquetas",
 
   // Live
@@ -81,7 +80,7 @@ export const staff = {
   note_mentions_hint: "El cliente no la ve. @ menciona a un compañero.",
   select_one: "Seleccionar {name}",
   selection_actions: "Conversaciones seleccionadas",
-  close_selected: "Cerrar las seleccionadas ({count})",
+  close_selected: { one: "Cerrar {count} conversación", other: "Cerrar {count} conversaciones" },
   not_routed_yet: "Aún está llegando o en un flujo. Espera, o pásala antes a una persona.",
   priority_range: "De 0 a 255. La más alta se atiende antes. Solo se aplica a una conversación que aún espera.",
   snoozed: "Pospuesta",

@@ -65,9 +65,9 @@ export const staff = {
   reports_unfiltered: "Estos filtros no se aplican aquí: {names}.",
   reports_cut:
     "Hay más filas de las que caben, aunque los totales están completos. Elige un periodo más corto o un filtro.",
-  reports_left_out: "Filas omitidas: {count}.",
+  reports_left_out: { one: "No se muestra {count} fila.", other: "No se muestran {count} filas." },
   reports_chart_cut: "El gráfico muestra {shown} de {all}.",
-  reports_others: "Otros {count}",
+  reports_others: "{count} más",
   reports_before: "antes {value}",
   reports_unchanged: "±0",
   reports_points: "{count} pt",
@@ -82,7 +82,7 @@ export const staff = {
   reports_range: "{from}–{to} de {count}",
 
   // Lists and files
-  reports_list_page: "Página {page}. Filas: {count}",
+  reports_list_page: { one: "Página {page}, {count} fila", other: "Página {page}, {count} filas" },
   reports_drill_service: "La lista tiene los tramos atendidos y abandonados que cuentan, a tiempo o no.",
   reports_drill_abandoned: "La lista solo tiene los tramos abandonados.",
   reports_drill_all: "La lista tiene todos los tramos medidos, los más cortos y los más largos.",
@@ -150,7 +150,7 @@ export const staff = {
   reports_lowest_first: "{name}, de menor a mayor",
   reports_rows: "Filas",
   reports_all_rows: "Todas las filas",
-  reports_first_rows: "Las primeras {count}",
+  reports_first_rows: { one: "La primera", other: "Las primeras {count}" },
   reports_compare: "Comparar con el periodo anterior",
   reports_business_only: "Contar solo el horario de apertura",
   reports_opens_with: "Se abre con",
@@ -189,7 +189,7 @@ export const staff = {
   reports_hour: "A las",
   reports_recipients: "Destinatarios",
   reports_recipients_hint: "Reciben las cifras que puede ver el propietario del envío.",
-  reports_recipient_count: "Destinatarios: {count}",
+  reports_recipient_count: { one: "{count} destinatario", other: "{count} destinatarios" },
   reports_addresses: "Otras direcciones",
   reports_attachment: "Archivo adjunto",
   reports_next_mail: "Próximo correo",

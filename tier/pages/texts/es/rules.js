@@ -19,8 +19,8 @@ export const rules = {
   never_ran: "Sin ejecuciones en 30 días",
   last_run: "Última: {time}",
   runs_day: "{count} en 24 horas",
-  count_failed: "Fallidas: {count}",
-  count_unclear: "Inciertas: {count}",
+  count_failed: { one: "{count} fallida", other: "{count} fallidas" },
+  count_unclear: "{count} sin confirmar",
   stays_off: "Esta regla sigue desactivada hasta que corrijas sus problemas:",
   move_down: "Bajar",
   position: "Posición",
@@ -38,8 +38,7 @@ export const rules = {
   is_enabled: "La regla está activada",
   is_manual: "La pueden ejecutar los agentes",
   is_manual_hint: "La encuentran junto a cada conversación. Su condición también debe cumplirse entonces.",
-  one_problem: "1 problema",
-  some_problems: "{count} problemas",
+  problem_count: { one: "{count} problema", other: "{count} problemas" },
   saved_on: "«{name}» está guardada y se ejecuta a partir de ahora.",
   saved_off: "«{name}» está guardada. Está desactivada.",
   draft_restored: "Estos cambios son de tu última visita y aún no están guardados.",
@@ -252,7 +251,7 @@ export const rules = {
   "linked.ticket": "Ticket n.º {id}",
   "linked.case": "Abrir el caso",
   "linked.slack": "Abrir el hilo",
-  tries_count: "Intentos: {count}",
+  tries_count: { one: "{count} intento", other: "{count} intentos" },
   next_try: "Próximo intento: {time}",
   unclear_text:
     "Puede que haya llegado: se envió, pero no hubo respuesta. No se ha repetido, para que nadie lo reciba dos veces.",
@@ -263,8 +262,11 @@ export const rules = {
   retry_all_text:
     "Se reintenta cada acción fallida de {scope}, de la más antigua a la más reciente, tal como está ahora su regla. Las inciertas no se tocan.",
   of_all_rules: "todas las reglas",
-  retried_all: "Acciones que se reintentan: {count}.",
-  retried_some: "Se reintentan {count} acciones. Hay más: vuelve a reintentar para esas.",
+  retried_all: { one: "Se está reintentando {count} acción.", other: "Se están reintentando {count} acciones." },
+  retried_some: {
+    one: "Se está reintentando {count} acción. Vuelve a reintentar para las restantes.",
+    other: "Se están reintentando {count} acciones. Vuelve a reintentar para las restantes.",
+  },
 
   // Recipes
   "recipe.ticket": "Un ticket por conversación",
