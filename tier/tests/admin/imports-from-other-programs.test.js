@@ -98,7 +98,7 @@ describe("another program's export", () => {
       Name: "Last name",
       Postfach: "E-mail",
       Rufnummer: "Phone",
-      Tarif: "Field of the contact",
+      Tarif: "Contact property",
     };
     for (const [name, label] of Object.entries(meanings))
       await page.getByRole("combobox", { name, exact: true }).selectOption({ label });
@@ -107,7 +107,7 @@ describe("another program's export", () => {
     await page.getByRole("row", { name: /Kai Roth.*Tarif Gold.*\+4930901820.*line 2 has it/ }).waitFor();
     await press(page, "Import 2 rows");
     await see(page, "Imported file.csv");
-    await button(page, "With notes 1").waitFor();
+    await button(page, "With warnings 1").waitFor();
     const found = await admin.call("contacts/search", { query: "roth" });
     assert.deepEqual(found.map(({ contact, addresses }) => [contact.name, addresses.length]).sort(), [
       ["Jana Roth", 2],

@@ -366,7 +366,7 @@ describe("the page", needsBrowser, () => {
     await admin.call("contacts/create", { name: "Antes", email: "page0@example.com" });
     const page = await admin.page("/admin/import/contacts", { locale: "es" });
     await choose(page, "PK\x03\x04", "Elegir un archivo");
-    await see(page, "guarda su hoja como CSV");
+    await see(page, "Guarda su hoja como CSV");
     await choose(page, `${manyContacts(600, "page", 3e6)}Otra vez,page1@example.com,,,\n`, "Elegir un archivo");
     await page.getByRole("row", { name: /Otra vez 602 Repite la línea 3/ }).waitFor();
     await assertAccessible(page);

@@ -47,8 +47,8 @@ describe("people", () => {
     await page.keyboard.press("Alt+N");
     await press(dialog, "Add");
     await fill(dialog, { Name: "Nuria Gil", "E-mail": email, Billing: true, Skill: "es", "Level, 1 to 100": "80" });
-    await fill(dialog, { "Language of mails": "Español", "Show name for customers, capacity and channels": true });
-    await fill(dialog, { "Name for customers": "Nuria" });
+    await fill(dialog, { "Language for e-mails": "Español", "Show display name, capacity and channels": true });
+    await fill(dialog, { "Display name": "Nuria" });
     await assertAccessible(page);
     await press(dialog, "Save");
     const field = page.getByRole("textbox", { name: "Nuria Gil" });
@@ -68,7 +68,7 @@ describe("people", () => {
     await see(nuria, "Te damos la bienvenida, Nuria Gil");
     await assertAccessible(nuria);
     await nuria.keyboard.type(`${PASSWORD}\n`);
-    await nuria.getByLabel("Presencia").waitFor();
+    await nuria.getByLabel("Estado").waitFor();
     await nuria.goto(link);
     await see(nuria, "ya se usó o ha caducado");
     await press(nuria, "¿Has olvidado tu contraseña?");
@@ -248,7 +248,7 @@ describe("people", () => {
     await press(page, "Save");
     await see(page, "This name is in use");
     await press(page, "Cancel");
-    await press(page, "Several queues");
+    await press(page, "Add several queues");
     await submit(page, { Names: "Zone 10\n\n Zone 9 \nsupport\nzone 9" }, "Create");
     await see(page, "2 queues were created. 2 already existed.");
     await shows(page, ["Billing #2", "Billing #3", "Support", "Zone 9", "Zone 10"]);
@@ -280,22 +280,22 @@ describe("people", () => {
     const admin = user(account, domain);
     const page = await admin.page("/");
     const next = (step) => page.locator("[aria-current=step]").getByText(step).waitFor();
-    await next("Make a queue");
+    await next("Create a queue");
     await assertAccessible(page);
     await press(page, "New queue");
     await submit(page, { Name: "Sales" });
-    await go(page, "Put people in it");
+    await go(page, "Add agents to it");
     await press(page, "New person");
     await submit(page, { Name: "Eva", "E-mail": address("eva"), Password: PASSWORD, Sales: true });
-    await next("Open a way to reach you");
+    await next("Add a touchpoint");
 
     const firm = await company(account);
     await addPeople(firm.admin, 1, () => [firm.support]);
     const app = await firm.app();
     const other = await firm.admin.page("/admin/touchpoints");
-    await other.getByRole("link", { name: "Have a first chat" }).waitFor();
+    await other.getByRole("link", { name: "Test your first chat" }).waitFor();
     await app.begin("Carla", "Hello");
-    await other.getByRole("region", { name: "First steps" }).waitFor({ state: "detached" });
+    await other.getByRole("region", { name: "Getting started" }).waitFor({ state: "detached" });
   });
 
   it("the audit log links a close to its conversation", needsBrowser, async () => {
@@ -337,7 +337,7 @@ describe("people", () => {
     const actions = () => page.locator("td:first-child").allTextContents();
     await until(async () => String(await actions()) === "Signed out,Sign-in with a password,Sign-in with a password");
     await row(page, /Bea Audit.*Wrong password/).waitFor();
-    await fill(page, { "Kind of entries": "All but sign-ins" });
+    await fill(page, { "Entry type": "All except sign-ins" });
     await see(page, "Nothing matches.");
     await see(await admin.page("/admin/audit", { locale: "es" }), "Eliminó una plantilla");
   });

@@ -81,7 +81,7 @@ describe("the domain's settings", needsBrowser, () => {
       await press(group(page, "Icons by level"), "Add");
       await fill(page, { "From level": level, Icon: icon });
     }
-    const preview = page.getByRole("list", { name: "Signs on the desks" });
+    const preview = page.getByRole("list", { name: "What agents see" });
     assert.deepEqual(await preview.getByRole("listitem").allTextContents(), ["1–4", "5–8", "99–255"]);
     const [flag, star] = await Promise.all([1, 5].map((level) => shape(preview.getByLabel(`Priority ${level}`))));
     assert.notEqual(flag, star);
@@ -105,14 +105,14 @@ describe("the domain's settings", needsBrowser, () => {
     await fill(page, {
       "Tags for conversations": "Refund\n\n VIP \nRefund",
       "Agents see their own ended conversations in History": false,
-      "Warning before that end": "Still there?",
-      "Grace for “thanks, bye”, in seconds": "30",
+      "Inactivity warning": "Still there?",
+      "Grace period for thank-you messages, in seconds": "30",
     });
     await fill(group(page, "Reply target"), { Chat: "", "E-mail": "240" });
-    await fill(group(page, "End after silence"), { Chat: "1" });
+    await fill(group(page, "Inactivity timeout"), { Chat: "1" });
     await press(page, "Save");
     assert.equal(await page.locator("input:invalid").inputValue(), "1");
-    await fill(group(page, "End after silence"), { Chat: "10" });
+    await fill(group(page, "Inactivity timeout"), { Chat: "10" });
 
     await firm.admin.call("settings/save", { settings: { ...(await stored(firm)), country: "PT" } });
     await until(async () => (await knownTo(page)).country === "PT");

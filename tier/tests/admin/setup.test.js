@@ -89,13 +89,13 @@ describe("administrators and supervisors", needsBrowser, () => {
     await press(page, "Save");
     await see(page, "Saved");
     await go(page, "Settings");
-    await fill(page, { Country: "es", "Retention, in days": "30" });
+    await fill(page, { Country: "es", "Conversation retention, in days": "30" });
     await assertAccessible(page);
     await press(page, "Save");
     await submit(page, {}, "Delete");
     await go(page, "Touchpoints");
     await press(page, "New touchpoint");
-    await save({ Name: "Rider", Channel: "App", Routing: "Put in the inbox", Sales: true });
+    await save({ Name: "Rider", Channel: "App", Routing: "Send to the inbox", Sales: true });
     await press(page, "Install");
     await press(page, "New secrets");
     await press(page, "Create");
@@ -104,7 +104,7 @@ describe("administrators and supervisors", needsBrowser, () => {
     await press(page, "New touchpoint");
     await save({ Name: "Site", Overflow: true });
     await press(row(page, "Site"), "Widget");
-    await add("Form before the chat", { Field: "language" });
+    await add("Pre-chat form", { Field: "language" });
     await add("Routes", { Field: "language", Value: "Español", Queue: "Sales", Skill: "es" });
     await save({ "Allowed sites": `${shop.url}/`, Greeting: "Buenas" });
     await press(row(page, "Site"), "Install");
@@ -176,7 +176,7 @@ describe("administrators and supervisors", needsBrowser, () => {
     await app.begin("Carla", "First");
     const { id, routing } = await until(() => ana.work[0]);
     const page = await firm.admin.page("/live", { permissions: ["clipboard-read", "clipboard-write"] });
-    await fill(page, { "Presence: Ana": "Lunch" });
+    await fill(page, { "Status: Ana": "Lunch" });
     await until(() => ana.presence === "unavailable:lunch");
     await app.begin("Diego", "Second");
     await press(page, "Today");
@@ -231,7 +231,7 @@ describe("administrators and supervisors", needsBrowser, () => {
     await go(page, "Contacts");
     await page.getByRole("searchbox").fill("carla");
     await go(page, "Carla");
-    await see(page, "Former conversations");
+    await see(page, "Previous conversations");
     await assertAccessible(page);
     await press(page, "Erase contact");
     await submit(page, {}, "Erase contact");

@@ -79,7 +79,7 @@ describe("automations at the desk", needsBrowser, () => {
     await visitor.getByLabel("email").fill(addressOf("Carla"));
     await write(visitor, "I am Carla too");
     await open(ana, "Visitor");
-    await see(record, "Not looked up");
+    await see(record, "No record was looked up");
     assert.equal(crm.queries.length, asked);
   });
 
@@ -98,7 +98,7 @@ describe("automations at the desk", needsBrowser, () => {
     await see(log(ana).locator(".receipt"), "Sent");
     const other = section(ana, "Help desk").getByRole("link", { name: "Carla R." });
     await other.waitFor();
-    await see(section(ana, "CRM"), /is slow to answer|cannot be read/);
+    await see(section(ana, "CRM"), /is slow to respond|is not available at the moment/);
 
     await other.hover();
     const place = await other.boundingBox();
@@ -119,7 +119,7 @@ describe("automations at the desk", needsBrowser, () => {
     const requested = [];
     ana.on("request", (request) => requested.push(request.url()));
     await arrive("Diego");
-    await see(card(ana), "Customer id");
+    await see(card(ana), "Customer ID");
     await press(ana, "More");
     await ana.getByRole("menuitem", { name: "Tags" }).waitFor();
     assert.equal(await ana.getByRole("menuitem", { name: "Run a rule" }).count(), 0);
@@ -178,18 +178,18 @@ describe("automations at the desk", needsBrowser, () => {
     await assertAccessible(page);
     await press(dialog(page), /^Zendesk/);
     await fill(page, {
-      "Zendesk address": helpDesk.url,
-      "Client’s identifier": helpDesk.client.id,
-      "Client’s secret": "wrong",
+      "Zendesk URL": helpDesk.url,
+      "Client identifier": helpDesk.client.id,
+      "Client secret": "wrong",
     });
     await press(page, "Save");
     await see(dialog(page), "Saved, but the test has failed");
     await page.keyboard.press("Escape");
     await see(row(page, "Zendesk"), /Failing since/);
-    await see(page.getByRole("alert"), /The connection “.Zendesk.” is failing: The service refuses the credentials/);
+    await see(page.getByRole("alert"), /The connection “.Zendesk.” is failing: The service rejected the credentials/);
     await assertAccessible(page);
     await press(page, "Edit");
-    await submit(page, { "Client’s secret": helpDesk.client.secret });
+    await submit(page, { "Client secret": helpDesk.client.secret });
     await see(row(page, "Zendesk"), "Working");
     await page.getByText("is failing").waitFor({ state: "detached" });
 
@@ -201,8 +201,8 @@ describe("automations at the desk", needsBrowser, () => {
     await page.getByText("Paused until").waitFor({ state: "detached" });
 
     await press(page, "New connection");
-    await press(dialog(page), /^HTTP address/);
-    await fill(page, { Name: "Shop", Address: shop.url });
+    await press(dialog(page), /^HTTP endpoint/);
+    await fill(page, { Name: "Shop", URL: shop.url });
     await press(page, "Save");
     const secret = dialog(page).locator("code");
     const first = await secret.textContent();
@@ -237,18 +237,18 @@ describe("automations at the desk", needsBrowser, () => {
     );
     const page = await firm.admin.page("/admin/connections");
     await press(page, "New connection");
-    await press(dialog(page), /^Mail/);
+    await press(dialog(page), /^E-mail/);
     await fill(page, {
       Name: "Alerts",
       "E-mail address": "alerts@centre.test",
-      "Sender’s name": "The Shop",
+      "Sender name": "The Shop",
       "SMTP server": "127.0.0.1",
       "SMTP port": `${port}`,
-      "Sign in by": "OAuth 2",
-      "Client id": "desk",
+      "Sign-in method": "OAuth 2",
+      "Client ID": "desk",
       "Client secret": "secret",
-      "Authorisation address": `http://127.0.0.1:${port}/authorize`,
-      "Token address": `http://127.0.0.1:${port}/token`,
+      "Authorisation URL": `http://127.0.0.1:${port}/authorize`,
+      "Token URL": `http://127.0.0.1:${port}/token`,
     });
     await press(page, "Save");
     await press(dialog(page), "Sign in");

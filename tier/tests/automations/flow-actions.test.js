@@ -68,7 +68,7 @@ describe("actions in flows", () => {
     await press(page, "Add the first step");
     await page.getByRole("searchbox").fill("zendesk");
     await page.keyboard.press("Enter");
-    await see(panel, "Choose a connection, or make one.");
+    await see(panel, "Choose a connection, or create one.");
     await labelled("Connection").selectOption(crm.name);
     await labelled("Subject").fill("About {message}");
     await labelled("Variable").fill("ticket");

@@ -58,16 +58,16 @@ describe("automations in a browser", needsBrowser, () => {
     const page = await firm.admin.page("/admin/rules");
     await link(page, /A ticket for each conversation/).click();
     await press(page, "Save");
-    await see(page, "Choose a connection, or make one.");
+    await see(page, "Choose a connection, or create one.");
     await hasFocus(labelled(page, "Connection"));
 
     await press(page, "Connect Zendesk");
     const { id, secret } = service.client;
-    await submit(page, { "Zendesk address": service.url, "Client’s identifier": id, "Client’s secret": secret });
+    await submit(page, { "Zendesk URL": service.url, "Client identifier": id, "Client secret": secret });
     await page.getByText("Choose a connection").waitFor({ state: "detached" });
     await assertAccessible(page);
 
-    await press(page, "Try");
+    await press(page, "Test");
     await see(dialog(page), "Nothing is sent");
     await see(dialog(page), '"subject": "Conversation with Ana"');
     await page.keyboard.press("Escape");
@@ -75,7 +75,7 @@ describe("automations in a browser", needsBrowser, () => {
 
     // A rule can get a problem between its check and its trial.
     await page.route("**/rules/try?*", (route) => route.fulfill({ json: { problems: [{ field: "connection" }] } }));
-    await press(page, "Try");
+    await press(page, "Test");
     await dialog(page).getByText("1 problem", { exact: true }).waitFor();
     await page.keyboard.press("Escape");
 
@@ -129,15 +129,15 @@ describe("automations in a browser", needsBrowser, () => {
     await see(page.getByRole("row", { name: /Ben/ }), "Done");
     assert.deepEqual(told(), ["Ana", "Ben"]);
 
-    await fill(page, { State: "Unclear" });
+    await fill(page, { Status: "Unconfirmed" });
     await link(page, "Ben").waitFor({ state: "detached" });
     await press(page, "Tell");
     await dialog(page).waitFor();
     await page.reload();
     await see(dialog(page), "It may have arrived");
-    assert.equal(await labelled(page, "State").inputValue(), "unclear");
+    assert.equal(await labelled(page, "Status").inputValue(), "unclear");
     await press(dialog(page), "Retry");
-    await see(dialog(page), "get it twice");
+    await see(dialog(page), "creates a duplicate");
     assert.deepEqual(told(), ["Ana", "Ben"]);
     await press(dialog(page), "Send it again");
     await until(() => told().length === 3);

@@ -12,10 +12,10 @@ import { needsBrowser, press } from "../harness/browser/chromium.js";
 import { testOnScreen } from "../harness/browser/health-dialog.js";
 import { sharedAccount } from "../harness/shared-account.js";
 
-const CREDENTIALS = "The service refuses the credentials";
+const CREDENTIALS = "The service rejected the credentials";
 const NOT_ALLOWED = "The service does not allow this";
 const BAD_ADDRESS = "The address cannot be used";
-const BUSY = "The service asks for fewer requests";
+const BUSY = "The service’s rate limit was reached";
 
 const AFTER_SIGN_IN = { when: ({ path }) => !path.includes("oauth") };
 const wrongSecret = (name) => (service) => service.save({}, { [name]: "mistaken" });
@@ -46,7 +46,7 @@ const SERVICES = {
       [wrongSecret("client_secret"), CREDENTIALS, "its whole secret"],
       [({ me }) => Object.assign(me, { role: "end-user" }), NOT_ALLOWED, "Have a Zendesk administrator create"],
       [wrongAddress, BAD_ADDRESS, "such as acme.zendesk.com"],
-      [(service) => Object.assign(service, { hasSupportPlan: false }), "asks for payment", "Activate or renew Support"],
+      [(service) => Object.assign(service, { hasSupportPlan: false }), "requires payment", "Activate or renew Support"],
       [limitReached, BUSY, "share Zendesk’s limit"],
     ],
   },
@@ -58,7 +58,7 @@ const SERVICES = {
       [(service) => Object.assign(service, { hasRunAsUser: false }), "no user to run as", "choose a “Run as” user"],
       [wrongAddress, BAD_ADDRESS, "Check the My Domain"],
       [({ objects }) => delete objects.Case[EXTERNAL_ID], "lack the External ID field", "Object Manager"],
-      [limitReached, "for the day are used up", "other programs share it"],
+      [limitReached, "daily quota is used up", "other programs share it"],
     ],
   },
   Slack: {
@@ -67,19 +67,19 @@ const SERVICES = {
     mistakes: [
       [wrongSecret("token"), CREDENTIALS, "Copy the bot token"],
       [(service) => Object.assign(service, { scopes: ["commands"] }), NOT_ALLOWED, "Add the bot scope chat:write"],
-      [wrongAddress, BAD_ADDRESS, "Leave Slack’s address empty"],
-      [limitReached, BUSY, "one post a second"],
+      [wrongAddress, BAD_ADDRESS, "leave the Slack URL empty"],
+      [limitReached, BUSY, "one post per second"],
       [postWithoutInvitation, "channel cannot be posted to", "Invite the bot", runOnScreen],
     ],
   },
   HTTP: {
     start: () => receiver("oauth"),
-    checks: ["Verified The token server issues a token", "Not verified The server accepts the calls"],
+    checks: ["Verified The token server issues a token", "Not verified The server accepts webhooks"],
     mistakes: [
-      [wrongSecret("client_secret"), CREDENTIALS, "Check the kind of authentication"],
+      [wrongSecret("client_secret"), CREDENTIALS, "Check the type of authentication"],
       [(service) => service.save({ scope: "everything" }), NOT_ALLOWED, "Check the scope"],
       [(service) => service.fail(new Answer(301), AFTER_SIGN_IN), BAD_ADDRESS, "must not redirect"],
-      [(service) => service.save({ auth: "none" }, {}), CREDENTIALS, "Check the kind of authentication"],
+      [(service) => service.save({ auth: "none" }, {}), CREDENTIALS, "Check the type of authentication"],
       [limitReached, BUSY, "raise the server’s limit"],
     ],
   },

@@ -295,7 +295,7 @@ describe("the page of bots", needsBrowser, () => {
     await press(page, "Add as example");
     await page.getByRole("row", { name: /Bring it in. 3/ }).waitFor();
 
-    await press(page, "Try it");
+    await press(page, "Test bot");
     await page.getByLabel("Question", { exact: true }).fill("my chain is squeaking");
     await page.keyboard.press("Enter");
     await press(page, "Yes");
@@ -309,16 +309,16 @@ describe("the page of bots", needsBrowser, () => {
     const server = await botServer(() => refusal(401));
     const page = await firm.admin.page("/admin/bots", { locale: "es" });
     await press(page, "Nuevo bot");
-    await fill(page.getByRole("dialog"), { Nombre: "Pedidos", Tipo: "Webhook", Dirección: server.url });
+    await fill(page.getByRole("dialog"), { Nombre: "Pedidos", Tipo: "Webhook", URL: server.url });
     await press(page, "Guardar");
     const secret = await page.getByText(/^whsec_/).textContent();
     await page.keyboard.press("Escape");
-    await press(page, "Probarlo");
+    await press(page, "Probar el bot");
     await page.getByLabel("Pregunta", { exact: true }).fill("Hola");
     await page.keyboard.press("Enter");
-    await see(page, /rechaza la clave/);
+    await see(page, /ha rechazado la clave/);
     await page.keyboard.press("Escape");
-    await see(page, /Último fallo.*rechaza la clave/);
+    await see(page, /Último fallo.*ha rechazado la clave/);
     const [{ raw, headers }] = server.requests;
     assert.equal(new Webhook(secret).verify(raw, headers).text, "Hola");
   });

@@ -109,19 +109,19 @@ describe("a language model", () => {
     const server = await modelServer();
     const bot = await botAt(server);
     const page = await firm.admin.page(`/admin/bots/${bot.id}`);
-    await press(page, "Try it");
+    await press(page, "Test bot");
     const mistakes = [
-      [{ key: "sk-wrong" }, /refuses the key.*give the right one.*HTTP 401, code invalid_api_key, request req_7$/],
-      [{ key: KEYS.readOnly }, /may not use this model: check its permissions/],
-      [{ address: server.url }, /address cannot be used: correct it.*ends in \/v1/],
-      [{ model: "o3" }, /only to verified organisations: verify yours/],
-      [{ key: KEYS.unpaid }, /no credit left: add some there.*code insufficient_quota/],
-      [{ model: "gtp-5.6" }, /no model of this name: correct the name.*code model_not_found/],
+      [{ key: "sk-wrong" }, /rejected the key.*Enter the correct key.*HTTP 401, code invalid_api_key, request req_7$/],
+      [{ key: KEYS.readOnly }, /may not use this model. Check its permissions/],
+      [{ address: server.url }, /URL cannot be used. Correct it.*ends in \/v1/],
+      [{ model: "o3" }, /only to verified organisations. Verify yours/],
+      [{ key: KEYS.unpaid }, /no credit left. Add credit there.*code insufficient_quota/],
+      [{ model: "gtp-5.6" }, /no model of this name. Correct the name.*code model_not_found/],
       [{ model: "gpt-5.6", temperature: 0 }, /does not accept a field.*code unsupported_value, param temperature/],
-      [{ model: "gpt-5.6", extra_fields: { reasoning_effort: "low" } }, /change or remove it.*param reasoning_effort/],
+      [{ model: "gpt-5.6", extra_fields: { reasoning_effort: "low" } }, /Change or remove it.*param reasoning_effort/],
       [{ model: "azure-missing" }, /use the deployment’s name.*code DeploymentNotFound/],
       [{ model: "ollama-missing" }, /pull the model first/],
-      [{ model: "ollama-plain" }, /cannot call tools: choose another/],
+      [{ model: "ollama-plain" }, /cannot call tools. Choose another/],
       [{ model: "vllm-plain" }, /vLLM needs --enable-auto-tool-choice/],
       [{ model: "azure-filtered" }, /content filter declined this message.*code content_filter, param prompt/],
     ];
@@ -139,7 +139,7 @@ describe("a language model", () => {
     const server = await modelServer();
     const bot = await botAt(server);
     const page = await firm.admin.page(`/admin/bots/${bot.id}`);
-    const label = "Extra fields of each request";
+    const label = "Extra request fields";
     await press(page, "Settings");
     await fill(page, { "Show phrases and limits": true });
     assert.equal(await page.getByLabel(label).count(), 1);

@@ -35,7 +35,7 @@ describe("a small bot", () => {
     await press(page, "Settings");
     await submit(page, {
       "Confirm before answering": "Only when it is unsure",
-      "Words that hand over at once": "crash*",
+      "Handover keywords": "crash*",
     });
     await see(page, /answers without confirming/);
     await assertAccessible(page);

@@ -101,7 +101,7 @@ describe("calls at the desk", needsBrowser, () => {
     await write(ana, "Wants a refund");
     await see(log(ana).locator(".note"), "Wants a refund");
     assert.equal(await button(ana, "Reply").count(), 0);
-    await press(ana, "The conversation of this call");
+    await press(ana, "Related conversation");
     await see(log(ana), "Ana called the customer");
     await ana.keyboard.press("Alt+g");
     await press(bar(ana), "Wrap up");
@@ -117,7 +117,7 @@ describe("calls at the desk", needsBrowser, () => {
       .getByRole("row", { name: /\+34611000002.*Outbound.*Answered.*Solved/ })
       .getByRole("link")
       .click();
-    await press(history, "The conversation of this call");
+    await press(history, "Related conversation");
     await see(dialog(history), "Here is the link");
   });
 
@@ -235,7 +235,7 @@ describe("calls at the desk", needsBrowser, () => {
     await press(eva, "Account");
     await fill(dialog(eva), { "Your phone": "41408" });
     await Promise.all([eva.waitForEvent("load"), press(eva, "Save")]);
-    await eva.getByLabel("Presence").waitFor();
+    await eva.getByLabel("Status").waitFor();
     await phoneIs(CALLER, "idle");
     await customer("call");
     await phoneIs("41408", "ringing");
@@ -249,7 +249,7 @@ describe("calls at the desk", needsBrowser, () => {
 
     await press(eva, "Transfer call");
     await dialog(eva).getByRole("searchbox").fill("Ben");
-    await glimpse(eva, "has been handed over", () => press(dialog(eva), /^Ben/));
+    await glimpse(eva, "has been transferred", () => press(dialog(eva), /^Ben/));
     await isEmpty(bar(eva));
     await customer("hang_up");
   });
@@ -274,6 +274,6 @@ describe("calls at the desk", needsBrowser, () => {
     await phoneIs("42408", "ringing");
     await phone("42408", "pick_up");
     await see(offers(mia), "Ringing the customer");
-    await glimpse(mia, "The callback has not reached", () => phone(UNANSWERING, "hang_up"));
+    await glimpse(mia, "The callback did not reach", () => phone(UNANSWERING, "hang_up"));
   });
 });

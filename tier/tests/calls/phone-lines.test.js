@@ -85,7 +85,7 @@ describe("the administration of calls", () => {
     const page = await firm.admin.page("/admin/touchpoints");
     await press(page, "New touchpoint");
     await submit(page, { Name: "Main line", Channel: "Voice", Support: true });
-    await see(page, "No exchange");
+    await see(page, "No PBX");
     assert.equal(await button(page, "Install").count(), 0);
 
     exchange.status = "404 Not Found";

@@ -97,7 +97,7 @@ describe("files", () => {
     await attach(visitor, "empty.pdf", 0);
     await see(visitor, "This file is empty.");
     await attach(visitor, "large.pdf", 20 * MIB + 1);
-    await see(visitor, "A file may have 20 MB.");
+    await see(visitor, "The maximum file size is 20 MB.");
 
     const network = await desk.context().newCDPSession(desk);
     const slowLine = { offline: false, latency: 0, downloadThroughput: -1, uploadThroughput: MIB / 8 };

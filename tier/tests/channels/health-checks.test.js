@@ -53,8 +53,8 @@ describe("testing a provider", () => {
     const [firm, own] = [await company(account), newNumber()];
     const line = await smsLine(firm, { name: "Shop" });
     const page = await firm.admin.page("/admin/touchpoints");
-    await press(await openHealth(page, "Shop"), "Round trip");
-    const dialog = page.getByRole("dialog", { name: "Round trip" });
+    await press(await openHealth(page, "Shop"), "Round-trip test");
+    const dialog = page.getByRole("dialog", { name: "Round-trip test" });
     const delivery = dialog.getByRole("listitem").filter({ hasText: "is delivered" });
     await fill(dialog, { "Your mobile number": own });
     await press(dialog, "Send the test message");
@@ -237,8 +237,8 @@ describe("testing a provider", () => {
     const hook = await connect(firm, await receiver("bearer"), { per_minute: 30 });
     const page = await firm.admin.page("/admin/connections");
     await press(page, "Edit");
-    assert.equal(await page.getByLabel("Actions a minute").inputValue(), "30");
-    await fill(page, { "Actions a minute": "", "Concurrent connections": "3" });
+    assert.equal(await page.getByLabel("Actions per minute").inputValue(), "30");
+    await fill(page, { "Actions per minute": "", "Concurrent connections": "3" });
     await press(page, "Save");
     await see(page, /^Saved\./);
     const { per_minute, connections } = (await firm.admin.call("connections/diagnostics", hook)).rate_limits;

@@ -64,11 +64,11 @@ describe("the test channel's pages", () => {
     await submit(page, { Server: ` ${provider.url}/ `, Token: "wrong" });
     await press(page, "Health");
     await press(page, "Test");
-    await see(page, "The test has failed: The provider refuses the credentials.");
+    await see(page, "The test has failed: The provider rejected the credentials.");
     await see(page, "Enter valid credentials");
     await assertAccessible(page);
     await page.keyboard.press("Escape");
-    await see(page, "Post is failing: The provider refuses the credentials.");
+    await see(page, "Post is failing: The provider rejected the credentials.");
 
     await press(page, "Settings");
     assert.equal(await page.getByLabel("Token").inputValue(), "");
@@ -81,7 +81,7 @@ describe("the test channel's pages", () => {
     await press(page, "Health");
     await press(page, "Test");
     await see(page, "The test has passed. However, 1 of its 2 checks could not be made.");
-    await see(page.getByRole("listitem").filter({ hasText: "Not verified" }), "Only a message shows this.");
+    await see(page.getByRole("listitem").filter({ hasText: "Not verified" }), "Only a real message can verify this.");
     await see(page.getByRole("heading", { name: "Receiving" }), "Working");
     await see(page.getByRole("heading", { name: "Sending" }), "Nothing sent yet");
   });
@@ -140,7 +140,7 @@ describe("the test channel's pages", () => {
     }
     channel.answer = (_, response) => response.writeHead(400).end();
     await write(page, "Refused");
-    const failure = "Failed to send: The provider refuses this message. Change it, and send it again.";
+    const failure = "Failed to send: The provider rejected this message. Change it, and send it again.";
     await see(log(page), failure);
     await page.reload();
     for (const text of ["Read", failure]) await see(log(page), text);
@@ -155,10 +155,10 @@ describe("the test channel's pages", () => {
     needsBrowser,
     async () => {
       const { page, channel, from } = await atDesk({ at: Date.now() - DAY_MS + 600_000 });
-      await see(page, /^9 min left to answer$/);
+      await see(page, /^9 min left to reply$/);
       await editor(page).fill("A draft");
       await page.clock.setSystemTime(Date.now() + 600_000);
-      await see(page, "The time to answer on this channel is over.");
+      await see(page, "The reply window on this channel has closed.");
       assert.deepEqual([await editor(page).isEditable(), await button(page, "Send").isEnabled()], [false, false]);
       await assertAccessible(page);
       await press(page, "Note");
@@ -167,11 +167,11 @@ describe("the test channel's pages", () => {
       await press(page, "Reply");
       await channel.write(from, "", { unsupported: "poll" });
       await see(log(page), "cannot be shown here (poll)");
-      await see(page, /^23 h \d+ min left to answer$/);
+      await see(page, /^23 h \d+ min left to reply$/);
       await editor(page).press("Enter");
       await until(() => channel.sent[0]?.text === "A draft");
       await channel.report({ type: "consent", from, allowed: false, at: Date.now() });
-      await see(page, "This customer has asked for no more messages");
+      await see(page, "This customer has opted out");
     },
   );
 });

@@ -72,7 +72,7 @@ describe("the customer of an e-mail", needsMail, () => {
     await submit(page, {});
     await see(page.locator(".head"), "Ben Ode");
     await see(page, `Eva changed the customer to ${BEN}`);
-    await page.getByRole("textbox", { name: "Text of the mail" }).pressSequentially("Refunded.");
+    await page.getByRole("textbox", { name: "E-mail body" }).pressSequentially("Refunded.");
     await press(page, "Send");
     const [{ headers, text }] = await mail.expect(BEN);
     assert.deepEqual([headers.from, text.includes("difficult")], [alias, false]);

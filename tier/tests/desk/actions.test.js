@@ -115,7 +115,7 @@ describe("acts at the desk", needsBrowser, () => {
     await lists(ana, MINE, "Diego", "Carla");
     await see(item(ana, MINE, "Carla"), /Snoozed, 4\d min/);
     await app.begin("Carla", "Any news?");
-    await see(item(ana, MINE, "Carla"), "Waits for you");
+    await see(item(ana, MINE, "Carla"), "Waiting for you");
     await open(ana, "Carla");
     await see(log(ana), "Ana snoozed it until");
 
@@ -127,7 +127,7 @@ describe("acts at the desk", needsBrowser, () => {
     await submit(ana, { Date: new Date(Date.now() + 3 * 86_400_000).toISOString().slice(0, 10) }, "Snooze");
     await see(log(ana), "I am Diego");
     await open(ana, "Carla");
-    await choose(ana, "End the snooze");
+    await choose(ana, "Unsnooze");
     await item(ana, MINE, "Snoozed").waitFor({ state: "detached" });
   });
 
@@ -179,14 +179,14 @@ describe("acts at the desk", needsBrowser, () => {
       .dblclick({ position: { x: 10, y: 8 } });
     await choose(ana, "Redact the selection");
     await assertUsable(ana);
-    await submit(ana, {}, "Redact for good");
+    await submit(ana, {}, "Redact permanently");
     await see(log(ana), "████ is my card");
     await choose(ana, "Redact a message");
     await search(ana, "pin\n");
-    await fill(ana, { Passage: "1234" });
-    await press(ana, "Redact for good");
-    await see(ana, "does not contain this passage");
-    await submit(ana, { Passage: "" }, "Redact for good");
+    await fill(ana, { "Text to redact": "1234" });
+    await press(ana, "Redact permanently");
+    await see(ana, "does not contain this text");
+    await submit(ana, { "Text to redact": "" }, "Redact permanently");
     await log(ana)
       .getByText(/Redacted by .Ana/)
       .nth(1)
@@ -196,7 +196,7 @@ describe("acts at the desk", needsBrowser, () => {
 
     const [{ root }] = await firm.live();
     await choose(ana, "Block the customer");
-    await submit(ana, { "Length of the block": "7 days" }, "Block and end");
+    await submit(ana, { "Block for": "7 days" }, "Block and end");
     await see(log(ana), "Ana blocked the customer");
     const card = await firm.admin.page(`/contacts/${root}`);
     await see(card, /Blocked by .Ana. until/);

@@ -39,10 +39,10 @@ describe("a day at the desk", needsBrowser, () => {
     await arrive(app, ana, MINE, "Carla", "Diego");
     await write(ana, "Hello Carla");
     await lists(ana, MINE, "Diego", "Carla");
-    assert.doesNotMatch(await item(ana, MINE, "Carla").textContent(), /Waits/);
+    assert.doesNotMatch(await item(ana, MINE, "Carla").textContent(), /Waiting/);
 
     await app.begin("Carla", "And my parcel?");
-    await see(item(ana, MINE, "Carla"), "Waits for you");
+    await see(item(ana, MINE, "Carla"), "Waiting for you");
     await item(ana, MINE, "Carla").hover();
     const diego = (await firm.live()).find(({ name }) => name === "Diego");
     await firm.admin.call("conversations/send", { conversation: diego.id, id: "1", text: "Be kind", note: true });
@@ -51,13 +51,13 @@ describe("a day at the desk", needsBrowser, () => {
     await item(ana, MINE, "unread note").waitFor({ state: "detached" });
     await editor(ana).fill("Hello Diego");
     await button(ana, "Send").dispatchEvent("click");
-    await item(ana, MINE, /Diego.*Waits/).waitFor({ state: "detached" });
+    await item(ana, MINE, /Diego.*Waiting/).waitFor({ state: "detached" });
     assert.deepEqual(await names(ana, MINE), ["Diego", "Carla"]);
     await editor(ana).hover();
     await lists(ana, MINE, "Carla", "Diego");
 
     await later(ana, 7 * 60_000);
-    await item(ana, MINE, /Waits for you, 7 min.*Past the reply target/).waitFor();
+    await item(ana, MINE, /Waiting for you, 7 min.*Past the reply target/).waitFor();
     await assertUsable(ana);
   });
 
@@ -69,7 +69,7 @@ describe("a day at the desk", needsBrowser, () => {
     await ana.goto(ana.url().replace("contacts", "desk"));
     const visitor = await (await firm.chat()).visit();
     await meet(visitor, ana);
-    await see(ana.locator(".head"), "Here");
+    await see(ana.locator(".head"), "Online");
     await holdTimers(ana, TYPING_MS);
     await editor(visitor).press("M");
     await see(ana, "The customer is typing");
@@ -151,7 +151,7 @@ describe("a day at the desk", needsBrowser, () => {
     await titled("Desk");
     await press(ana, "Assign to me");
     await write(ana, "One moment");
-    await press(ana, "Send back");
+    await press(ana, "Return to inbox");
     await item(ana, "Inbox", "Carla").waitFor();
     await ana.getByRole("link", { name: "Contacts" }).click();
     for (const text of ["Hello?", "Anyone?"]) await app.begin("Carla", text);
@@ -181,7 +181,7 @@ describe("a day at the desk", needsBrowser, () => {
     await fill(ana, { "Desktop notifications": true });
     await assertUsable(ana);
     await press(ana, "Save");
-    await see(ana, "The browser refuses notifications");
+    await see(ana, "Your browser is blocking notifications");
     await ana.evaluate(() => Object.assign(window, { answer: "granted" }).answer);
     await Promise.all([ana.waitForEvent("load"), press(ana, "Save")]);
     await attentive(ana);
@@ -230,7 +230,7 @@ describe("a day at the desk", needsBrowser, () => {
     const ana = await firm.agent("Ana");
     await arrive(await firm.app({}, automatic(firm.support)), await ana.page(), MINE, "Carla");
     const second = await ana.page();
-    await see(second, "They show in the window that has your desk");
+    await see(second, "Your conversations are in the window where your desk is open");
     await second.getByRole("heading", { name: "Assigned to you 1" }).waitFor();
 
     const user = { id: ana.id, email: ana.email, name: "Ana", role: "agent", agent: "" };

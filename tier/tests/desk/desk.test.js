@@ -63,7 +63,7 @@ describe("the desk", needsBrowser, () => {
 
     await meet(visitor, ana, "One more thing");
     await button(ana, /Solved/).waitFor();
-    await press(ana, "Continues a former conversation");
+    await press(ana, "Continues a previous conversation");
     await see(ana.getByRole("dialog"), "Refund of 20");
     assert.deepEqual(await bubbles(ana.getByRole("dialog")), [
       "My invoice is wrong",
@@ -125,7 +125,7 @@ describe("the desk", needsBrowser, () => {
     await assertAccessible(ana);
     await press(ana, "Assign to me");
     await item(ana, "Assigned to you", "Carla").waitFor();
-    await press(ana, "Send back");
+    await press(ana, "Return to inbox");
     await shows("José Núñez", "Carla");
 
     await firm.admin.call("settings/save", { settings: { preview: false, priority_numbers: true } });
@@ -151,7 +151,7 @@ describe("the desk", needsBrowser, () => {
     await Promise.all(held.map((route) => route.continue()));
     const owner = await until(async () => (await firm.live())[0].agent_name);
     const [winner, loser] = owner === "Ana" ? pages : pages.reverse();
-    await see(loser, "Another agent was first");
+    await see(loser, "Another agent has already taken this conversation");
     await see(loser, `${owner} has this conversation now`);
     await editor(winner).waitFor();
     assert.equal(await editor(loser).isVisible(), false);
@@ -227,14 +227,14 @@ print(services.RoutingStub(channel).Start(call, metadata=[("authorization", "Bea
     const firm = await company(account);
     const ana = await firm.agent("Ana");
     const first = await ana.page();
-    await first.getByLabel("Presence").waitFor();
+    await first.getByLabel("Status").waitFor();
     const second = await ana.page();
     await see(second, "Your desk is open in another window");
     await first.reload();
     await (await (await firm.chat()).visitor()).call("send", { id: "1", text: "Hello" });
     await button(first, "Accept").waitFor();
     assert.equal(await button(second, "Accept").count(), 0);
-    await press(second, "Go on here");
+    await press(second, "Continue here");
     await see(first, "Your desk has moved to another window");
     await second.reload();
     await button(second, "Accept").waitFor();
@@ -327,9 +327,9 @@ print(services.RoutingStub(channel).Start(call, metadata=[("authorization", "Bea
     );
     // The offer's buttons lie on the way back, until the desk has heard of its end.
     await button(ana, "Reject").waitFor({ state: "detached" });
-    await keys(["Shift+Tab", "Shift+Tab"], ana.getByLabel("Presence"));
+    await keys(["Shift+Tab", "Shift+Tab"], ana.getByLabel("Status"));
     await ana.keyboard.type("l");
-    await see(ana, "You get no offers");
+    await see(ana, "You are not receiving conversations");
   });
 
   it("automatic work and new messages sound, and count as unread until they are seen", async () => {
@@ -339,7 +339,7 @@ print(services.RoutingStub(channel).Start(call, metadata=[("authorization", "Bea
       { to_queue: { queues: [firm.support], accept: { automatic: { confirm_ms: 30_000 } } } },
     );
     const ana = await (await firm.agent("Ana")).page();
-    await ana.getByLabel("Presence").waitFor();
+    await ana.getByLabel("Status").waitFor();
     await ana.getByRole("link", { name: "Contacts" }).click();
     await button(ana, "Enable sounds").waitFor({ state: "detached" });
     await ana.evaluate(() => {
@@ -367,7 +367,7 @@ print(services.RoutingStub(channel).Start(call, metadata=[("authorization", "Bea
     const app = await firm.app();
     const ana = await (await firm.agent("Ana")).page("/contacts");
     await press(ana, "New contact");
-    await submit(ana, { Name: "Hana", "E-mail": "hana@example.com", "Customer id": "H/1" });
+    await submit(ana, { Name: "Hana", "E-mail": "hana@example.com", "Customer ID": "H/1" });
     await press(ana, "New conversation");
     await submit(ana, { Subject: "Recall" }, "Start");
     await write(ana, "Please call us");

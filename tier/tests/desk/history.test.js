@@ -60,7 +60,7 @@ describe("the screens of supervisors", needsBrowser, () => {
     await shows(page, "Diego");
     await page.getByRole("searchbox").fill("sillin");
     await shows(page);
-    await see(page, "search in messages is off");
+    await see(page, "message search is off");
     await assertUsable(page);
 
     await firm.admin.call("search/save", { is_enabled: true });
@@ -68,7 +68,7 @@ describe("the screens of supervisors", needsBrowser, () => {
     await indexed("sillin");
     await page.reload();
     await shows(page, "Diego");
-    assert.equal(await page.getByText("search in messages is off").count(), 0);
+    assert.equal(await page.getByText("message search is off").count(), 0);
     await go(page, "Diego");
     await see(log(page), "cruje");
     assert.deepEqual(await page.evaluate(() => [...CSS.highlights.get("found")].map(String)), ["SILLÍN"]);
@@ -134,9 +134,9 @@ describe("the screens of supervisors", needsBrowser, () => {
     await firm.desk.say(carla.id, "An answer");
     const page = await firm.admin.page("/live");
     await see(row(page, "Carla"), "In progress");
-    await see(row(page, "Diego"), /Waits, \d/);
+    await see(row(page, "Diego"), /Waiting, \d/);
     assert.doesNotMatch(await row(page, "Diego").textContent(), /In progress/);
-    await see(row(page, "Visitor"), "Here");
+    await see(row(page, "Visitor"), "Online");
     await visitor.host.close();
     await fill(page, { "Only unanswered": true });
     await row(page, "Carla").waitFor({ state: "detached" });
@@ -146,7 +146,7 @@ describe("the screens of supervisors", needsBrowser, () => {
     const { waits_since } = (await firm.live()).find(({ preview }) => preview === "Three");
     await page.clock.setSystemTime(waits_since + 7 * 60_000);
     await see(row(page, "Visitor"), /Left \d+ min ago/);
-    await see(row(page, "Visitor").locator(".overdue"), "Waits, 7 min");
+    await see(row(page, "Visitor").locator(".overdue"), "Waiting, 7 min");
     assert.equal(await row(page, "Diego").locator(".overdue").count(), 0);
     await assertUsable(page);
   });
@@ -244,7 +244,7 @@ describe("the screens of supervisors", needsBrowser, () => {
     await see(page.locator(".head"), "VIP");
     await choose(page, "Redact a message");
     await press(page, /My card/);
-    await submit(page, { Passage: "4111 1111" }, "Redact for good");
+    await submit(page, { "Text to redact": "4111 1111" }, "Redact permanently");
     await see(log(page), "My card is ████");
     await assertUsable(page);
     await choose(page, "Block the customer");
@@ -256,7 +256,7 @@ describe("the screens of supervisors", needsBrowser, () => {
     await see(row(page, "Carla"), "Admin");
     await assertUsable(page);
     await press(row(page, "Carla"), "Unblock");
-    await see(page, "Nobody is blocked");
+    await see(page, "No contacts are blocked");
     assert.deepEqual(await firm.admin.call("contacts/blocked"), []);
   });
 });

@@ -120,8 +120,8 @@ describe("jobs", () => {
     await until(async () => (await failed.count()) === 2);
     const page = await firm.admin.page("/admin/failures");
     await see(page, "The app has removed the webhook");
-    await see(page, "Correct the webhook’s address, or remove it.");
-    await see(page.getByRole("table", { name: "Given up" }), "Carla");
+    await see(page, "Correct the webhook URL, or remove it.");
+    await see(page.getByRole("table", { name: "Failed permanently" }), "Carla");
     await assertAccessible(page);
     hook.answer = (response) => response.end();
     await press(page.getByRole("table", { name: "Failures" }), "Retry");

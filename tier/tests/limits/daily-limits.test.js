@@ -251,7 +251,7 @@ it("an administrator follows the notice of a reached limit, and raises it", need
   await setLimit(firm, line.touchpoint, "automatic_sms", { total: 1 });
   const page = await firm.admin.page("/history");
   await line.write(newNumber(), "HELP");
-  const notice = page.locator(".notice", { hasText: "A daily limit is reached" });
+  const notice = page.locator(".notice", { hasText: "A daily limit has been reached" });
   await notice.getByRole("link").click();
   await see(page, "1 · limit reached");
   await assertAccessible(page);

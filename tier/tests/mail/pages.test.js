@@ -23,7 +23,7 @@ import { sharedAccount } from "../harness/shared-account.js";
 const PNG = "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==";
 const OTHER = "desk@other.test";
 
-const body = (page) => page.getByRole("textbox", { name: "Text of the mail" });
+const body = (page) => page.getByRole("textbox", { name: "E-mail body" });
 const line = (page, name) => page.locator(".email-editor").getByLabel(name, { exact: true });
 const heading = (page) => Promise.all(["To", "Cc", "Bcc", "Subject"].map((name) => line(page, name).inputValue()));
 const mailWith = (page, text) => log(page).locator(".message", { hasText: text }).last();
@@ -95,18 +95,18 @@ describe("the pages of e-mail", { skip: needsBrowser.skip || needsMail.skip }, (
     const [firm, mail] = [await company(account), await mailServer()];
     const page = await openForm(firm);
     const values = (...labels) => Promise.all(labels.map((label) => page.getByLabel(label).inputValue()));
-    assert.deepEqual(await values("IMAP port", "Largest file, in MB"), ["993", "25"]);
-    await fill(page, { "Mail provider": "Microsoft 365" });
-    assert.deepEqual(await values("SMTP port", "SMTP encryption", "Sign in by"), ["587", "starttls", "oauth"]);
-    await see(page, "Client id");
-    await fill(page, { "Mail provider": "Another", "SMTP encryption": "TLS", "Sign in by": "Password" });
+    assert.deepEqual(await values("IMAP port", "Maximum file size, in MB"), ["993", "25"]);
+    await fill(page, { "E-mail provider": "Microsoft 365" });
+    assert.deepEqual(await values("SMTP port", "SMTP encryption", "Sign-in method"), ["587", "starttls", "oauth"]);
+    await see(page, "Client ID");
+    await fill(page, { "E-mail provider": "Other", "SMTP encryption": "TLS", "Sign-in method": "Password" });
     await page.getByRole("textbox", { name: "Automatic reply" }).click();
     await typeAll(page, "Control+b", "Thank you");
     await assertAccessible(page);
     await submit(page, { ...servers(mail, SUPPORT), Password: "wrong" });
     await press(page, "Health");
     await press(page, "Test");
-    await see(page.getByRole("dialog").getByRole("status"), /refuses the credentials.*IMAP/);
+    await see(page.getByRole("dialog").getByRole("status"), /rejected the credentials.*IMAP/);
     await page.keyboard.press("Escape");
     await press(page, "Settings");
     await fill(page, { "Sign-in for sending": "Relay with its own password" });
@@ -137,11 +137,11 @@ describe("the pages of e-mail", { skip: needsBrowser.skip || needsMail.skip }, (
     const page = await openForm(firm);
     await submit(page, {
       ...servers(mail, MODERN),
-      "Sign in by": "OAuth 2",
-      "Client id": "desk",
+      "Sign-in method": "OAuth 2",
+      "Client ID": "desk",
       "Client secret": "secret",
-      "Authorisation address": `http://127.0.0.1:${port}/authorize`,
-      "Token address": `http://127.0.0.1:${port}/token`,
+      "Authorisation URL": `http://127.0.0.1:${port}/authorize`,
+      "Token URL": `http://127.0.0.1:${port}/token`,
     });
     await see(page, "Not signed in");
     await press(page, "Sign in");
@@ -166,7 +166,7 @@ describe("the pages of e-mail", { skip: needsBrowser.skip || needsMail.skip }, (
     for (const text of ["a.txt", "b.pdf", "Automatic message"]) await see(log(page), text);
     assert.deepEqual(await heading(page), [ANA, "", "", "Re: Bell"]);
     await press(page, "Send");
-    await see(page, "Write a text, or attach a file.");
+    await see(page, "Write a message or attach a file.");
 
     await press(mailWith(page, "a.txt"), "Reply to all");
     assert.deepEqual(await heading(page), [ANA, BEN, "", "Re: Bell"]);
@@ -242,7 +242,7 @@ describe("the pages of e-mail", { skip: needsBrowser.skip || needsMail.skip }, (
     assert.deepEqual(await heading(page), [ANA, "", "", "Re: Frame"]);
 
     await press(mailWith(page, "Our fault."), "Reply");
-    await see(page, "Quotes the exchange with a third party");
+    await see(page, "Quotes correspondence with a third party");
     await assertAccessible(page);
     await typeAll(page, "Thank you", "Control+Enter");
     await mail.expect(OTHER, "Frame", 2);

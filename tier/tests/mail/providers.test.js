@@ -265,10 +265,10 @@ describe("mail providers", needsMail, () => {
     );
   });
 
-  const REFUSED = /refuses the credentials.*Check the user name and the password or client secret/;
+  const REFUSED = /rejected the credentials.*Check the user name and the password or client secret/;
   const TURNED_OFF = /is turned off for the mailbox.*enable IMAP and authenticated SMTP.*app password/;
   const NOT_OURS = /may not send from our number or address.*Send As permission.*verify or register its domain/;
-  const AT_LIMIT = /for the day are used up.*send through a relay or raise its quota/;
+  const AT_LIMIT = /daily quota is used up.*send through a relay or raise its quota/;
   /** A mistake that `needsAnswer` shows only when a mail is sent. */
   const MISTAKES = {
     Google: [
@@ -279,7 +279,7 @@ describe("mail providers", needsMail, () => {
         { state: { isImapOff: true }, expected: TURNED_OFF },
         {
           settings: { smtp_sign_in: "other_user", smtp_user: "suport@centre.test" },
-          expected: /^(?=.*Username and Password not accepted).*refuses the credentials.*Check the user name/,
+          expected: /^(?=.*Username and Password not accepted).*rejected the credentials.*Check the user name/,
         },
         { state: { isRelay: true, isDomainUnknown: true }, expected: NOT_OURS },
         { state: { isAtLimit: true }, needsAnswer: true, expected: AT_LIMIT },
@@ -289,7 +289,7 @@ describe("mail providers", needsMail, () => {
       sharedMailbox,
       [
         { credentials: { client_secret: "mistaken" }, expected: REFUSED },
-        { settings: { smtp_sign_in: "same" }, expected: /refuses the credentials.*must send as one of its members/ },
+        { settings: { smtp_sign_in: "same" }, expected: /rejected the credentials.*must send as one of its members/ },
         { state: { isSmtpOff: true }, expected: TURNED_OFF },
         { state: { lacksFullAccess: true }, expected: /does not allow this.*Full Access/ },
         { settings: { user: MEMBER }, expected: /Another user’s inbox is being routed.*Clear “User name”/ },
@@ -302,7 +302,7 @@ describe("mail providers", needsMail, () => {
       [
         {
           credentials: { smtp_password: "access-key" },
-          expected: /refuses the credentials.*SES needs its SMTP credentials/,
+          expected: /rejected the credentials.*SES needs its SMTP credentials/,
         },
         { settings: { smtp_port: CLOSED_PORT }, expected: /is not available.*Check the server’s name, port/ },
         {
@@ -330,7 +330,7 @@ describe("mail providers", needsMail, () => {
         const message = needsAnswer && (await answer(question));
         const text = await (message ? healthOnScreen : testOnScreen)(page, SUPPORT);
         // The log below still has the earlier mistakes. Only a single mail's failure has to be looked for there.
-        const [present, logged] = text.split("Last exchanges");
+        const [present, logged] = text.split("Request log");
         assert.match(message?.delivery.state === "failed" ? logged : present, expected);
         if (!message) continue;
         await box.save();

@@ -56,12 +56,12 @@ async function setUp(firm, channel, provider, values) {
   await press(page, "Settings");
   await fill(page, { ...values, "Show all settings": true, "Provider’s server": provider.url });
   await assertAccessible(page);
-  if (provider.pageId) await fill(page, { "Server for signing in": provider.url });
+  if (provider.pageId) await fill(page, { "Sign-in server": provider.url });
   provider.subscription = null;
   await press(dialog(page), "Save");
   // A Page is tested only after it is connected.
   if (!provider.pageId) await see(page, "The test has failed");
-  provider.hook = await copied(page, "Give this webhook address to the provider");
+  provider.hook = await copied(page, "Enter this webhook URL at the provider");
   return page;
 }
 
@@ -99,20 +99,20 @@ describe("messaging in a browser", needsBrowser, () => {
     await editor(page).fill("a".repeat(161));
     await see(page, "161 characters · 2 segments");
     await editor(page).fill("Llegará mañana");
-    await see(page, /14 characters · 1 segment · “.á.” makes the segments short/);
+    await see(page, /14 characters · 1 segment · Segments are shorter because of “.á.”/);
     await editor(page).press("Enter");
     await line.report(await until(() => line.sent[0]), "undelivered", { ErrorCode: "30034" });
     await see(
       page,
-      /Failed to send: Our number is not verified or registered for the US\. Administrators have been told/,
+      /Failed to send: Our number is not verified or registered for the US\. Administrators have been notified/,
     );
     await see(admin, "Shop is failing: Our number is not verified");
     await attach(page, "manual.pdf", 600_000);
-    await see(page, "manual.pdf: A file may have 0.5 MB.");
+    await see(page, "manual.pdf: The maximum file size is 0.5 MB.");
 
     const other = await smsLine(firm);
     await other.write(customer, "Stop");
-    await see(page, "This customer has asked for no more messages");
+    await see(page, "This customer has opted out");
     assert.ok(await isLocked(page));
     await assertAccessible(page);
     await line.write(customer, "START");
@@ -122,7 +122,7 @@ describe("messaging in a browser", needsBrowser, () => {
     await admin.keyboard.press("Escape");
     await press(admin.getByRole("row", { name: /^Shop/ }), "Settings");
     await submit(admin, { "Auth token": "wrong" });
-    await see(admin, "The test has failed: The provider refuses the credentials.");
+    await see(admin, "The test has failed: The provider rejected the credentials.");
   });
 
   it("SMS: a dedicated line, a typed number without MMS, and an answer on another channel", async () => {
@@ -160,7 +160,7 @@ describe("messaging in a browser", needsBrowser, () => {
     await choose(page, "Other channel");
     await submit(page, { Touchpoint: "WhatsApp: Shop" }, "Start");
     await see(page, "only an approved template can be sent");
-    await press(page, "Continues a former conversation");
+    await press(page, "Continues a previous conversation");
     await see(dialog(page), "Continued at Shop");
   });
 
@@ -169,9 +169,9 @@ describe("messaging in a browser", needsBrowser, () => {
     const { number, number_id, account_id } = line.settings;
     const ids = {
       Number: number,
-      "Phone number id": number_id,
-      "WhatsApp Business account id": account_id,
-      "App id": "1",
+      "Phone number ID": number_id,
+      "WhatsApp Business account ID": account_id,
+      "App ID": "1",
     };
     const admin = await setUp(firm, "WhatsApp", line, { ...ids, "App secret": APP_SECRET, "Access token": line.token });
     await press(dialog(admin), "Subscribe");
@@ -185,17 +185,22 @@ describe("messaging in a browser", needsBrowser, () => {
     const page = await (await firm.agent("Ana")).page();
     await line.write(eva, "Hello", firm.now() - 23 * HOUR_MS);
     await accept(page);
-    await see(page, /(59 min|1 h) left to answer/);
+    await see(page, /(59 min|1 h) left to reply/);
     await until(() => line.read.length);
     await editor(page).fill("A draft");
     await firm.advance(HOUR_MS);
     await page.reload();
-    await see(page, "The time to answer on this channel is over.");
+    await see(page, "The reply window on this channel has closed.");
     assert.ok(await isLocked(page));
 
     await press(page, "Approved template");
     await press(page, /^order_ready/);
-    await fill(page, { "Heading, blank 1": "7", "Blank 1": "<b>Eva</b>", "Blank 2": "noon", "Link of button 2": "x" });
+    await fill(page, {
+      "Header variable 1": "7",
+      "Variable 1": "<b>Eva</b>",
+      "Variable 2": "noon",
+      "Link of button 2": "x",
+    });
     await see(dialog(page), "Hello <b>Eva</b>, it is ready at noon.");
     await assertAccessible(page);
     await submit(page, {}, "Send");
@@ -207,7 +212,7 @@ describe("messaging in a browser", needsBrowser, () => {
     await until(async () => !(await isLocked(page)));
     await until(() => isLocked(page));
     await line.write(eva, "Still here", firm.now());
-    await see(page, /(23 h 59 min|1 d) left to answer/);
+    await see(page, /(23 h 59 min|1 d) left to reply/);
     await editor(page).press("Enter");
     await until(() => line.sent[1]?.text === "A draft");
     await wrapUp(page);
@@ -258,12 +263,12 @@ describe("messaging in a browser", needsBrowser, () => {
     const line = await whatsappLine(firm);
     const page = await firm.admin.page("/admin/touchpoints");
     await press(page, "Profile");
-    for (const text of ["Example Cycles", "In review", "Numbers of the account: 2 of 20"]) await see(page, text);
-    await page.getByLabel("Picture", { exact: true }).setInputFiles(await png(page, 640, 400));
+    for (const text of ["Example Cycles", "In review", "Phone numbers in this account: 2 of 20"]) await see(page, text);
+    await page.getByLabel("Image", { exact: true }).setInputFiles(await png(page, 640, 400));
     await press(page, "Save");
     await see(page, "The picture has 640 × 400 pixels");
-    await page.getByLabel("Picture", { exact: true }).setInputFiles(await png(page, 640, 640));
-    await submit(page, { Description: "City bicycles", "Web sites": "shop.test", "E-mail": "Help@shop.test" });
+    await page.getByLabel("Image", { exact: true }).setInputFiles(await png(page, 640, 640));
+    await submit(page, { Description: "City bicycles", Websites: "shop.test", "E-mail": "Help@shop.test" });
     const { about, description, websites, profile_picture_handle: handle } = line.profile;
     assert.deepEqual(
       [about, description, websites, handle],
@@ -281,8 +286,8 @@ describe("messaging in a browser", needsBrowser, () => {
   it("Messenger: a Page is connected, connected again after its token has ended, and served", async () => {
     const [firm, line, eva] = [await company(account), await messenger(), digits()];
     const admin = await setUp(firm, "Messenger", line, {
-      "Page id": line.pageId,
-      "App id": "1",
+      "Page ID": line.pageId,
+      "App ID": "1",
       "App secret": APP_SECRET,
     });
     await press(dialog(admin), "Connect with Facebook");
@@ -300,7 +305,7 @@ describe("messaging in a browser", needsBrowser, () => {
     await until(() => line.read.includes(eva));
     line.token = "after-a-new-password";
     await write(page, "Held up");
-    await see(page, "Not sent yet: The provider refuses the credentials.");
+    await see(page, "Not sent yet: The provider rejected the credentials.");
     await see(admin, "Shop is failing");
     await press(admin, "Connect with Facebook");
     await line.report(await until(() => line.sent[0]), "read");

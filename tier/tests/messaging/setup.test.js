@@ -32,28 +32,28 @@ const health = (can_send_message, error_code) =>
 /** A mistake, how it is made, and the cause and remedy on the screen. Some show only when an answer is sent. */
 const MISTAKES = {
   Twilio: [
-    ["wrong token", credentials({ token: "wrong" }), /refuses the credentials.*Copy the live account SID/],
+    ["wrong token", credentials({ token: "wrong" }), /rejected the credentials.*Copy the live account SID/],
     ["trial account", account({ type: "Trial" }), /only verified recipients.*Upgrade the Twilio account/, "answer"],
-    ["wrong webhook", number({ sms_url: ELSEWHERE }), /to another address.*A message comes in/],
+    ["wrong webhook", number({ sms_url: ELSEWHERE }), /to another URL.*A message comes in/],
     ["foreign number", settings({ number: newNumber() }), /may not send from our number.*under Phone Numbers/],
     ["daily limit", provider({ dailyLimit: 0 }), /used up.*ask Twilio for a higher limit/, "answer"],
   ],
   WhatsApp: [
-    ["wrong secret", credentials({ app_secret: "wrong" }), /refuses the credentials.*enter the app’s id and secret/],
+    ["wrong secret", credentials({ app_secret: "wrong" }), /rejected the credentials.*enter the app’s ID and secret/],
     ["missing permission", token({ scopes: [] }), /does not allow.*generate a token with whatsapp_business_messaging/],
-    ["wrong webhook", webhook({ callback_url: ELSEWHERE }), /to another address.*WhatsApp → Configuration/],
+    ["wrong webhook", webhook({ callback_url: ELSEWHERE }), /to another URL.*WhatsApp → Configuration/],
     ["unregistered number", number({ status: "PENDING" }), /may not send from our number.*register it for the Cloud/],
-    ["rate limit", provider({ readsLeft: 0 }), /fewer requests.*when Meta’s limit allows/],
+    ["rate limit", provider({ readsLeft: 0 }), /rate limit was reached.*when Meta’s limit allows/],
   ],
   Messenger: [
-    ["wrong secret", credentials({ app_secret: "wrong" }), /refuses the credentials.*Check the app’s id and secret/],
+    ["wrong secret", credentials({ app_secret: "wrong" }), /rejected the credentials.*Check the app’s ID and secret/],
     ["no review", app({ isReviewed: false }), /not passed the provider’s review.*in App Review/, "answer"],
-    ["wrong webhook", webhook({ callback_url: ELSEWHERE }), /to another address.*Messenger → Settings/],
+    ["wrong webhook", webhook({ callback_url: ELSEWHERE }), /to another URL.*Messenger → Settings/],
     ["not subscribed", provider({ subscription: null }), /is not subscribed.*press .?Subscribe/],
     [
       "rate limit",
       provider({ answer: () => rateLimit(80006, "messenger", 5) }),
-      /fewer requests.*when Meta’s limit allows/,
+      /rate limit was reached.*when Meta’s limit allows/,
       "answer",
     ],
   ],

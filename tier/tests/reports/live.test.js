@@ -202,7 +202,7 @@ describe("the live view's page", needsBrowser, () => {
     await submit(page, {}, "Pause");
     await press(row(page, "Queues", /^Trade 5 Critical Paused/), "More");
     await page.getByRole("menuitem", { name: "Add an agent" }).click();
-    await press(page, /^Ana Room for/);
+    await press(page, /^Ana Can take/);
     await see(row(page, "Agents", "Ana"), "Trade 5");
     await press(row(page, "Queues", "Trade 5"), "Resume");
     await until(() => ana.work.length === 3);
@@ -223,11 +223,11 @@ describe("the live view's page", needsBrowser, () => {
     await arrive(firm, await firm.app({}, firm.offered), "Carla", "Diego");
     await (await firm.agent("Ben", [firm.billing])).desk();
     const page = await firm.admin.page("/live");
-    await see(widget(page, "Free places"), "2 available, 1 of them full");
+    await see(widget(page, "Spare capacity"), "2 available, 1 at capacity");
     await press(row(page, "Conversations", "Diego"), "Transfer");
-    await button(page, "Support Queue · 1 available, free places: 0").waitFor();
+    await button(page, "Support Queue · 1 available, spare capacity: 0").waitFor();
     const targets = await page.locator(".picks small").allTextContents();
-    assert.deepEqual(targets.slice(0, 2), ["Agent · Room for 1, has 0", "Agent · Full, has 1"]);
+    assert.deepEqual(targets.slice(0, 2), ["Agent · Can take 1, handling 0", "Agent · At capacity, handling 1"]);
     await page.keyboard.press("Escape");
 
     await press(widget(page, "Agents"), "Ana Ruiz");
@@ -238,7 +238,7 @@ describe("the live view's page", needsBrowser, () => {
     await page.reload();
     await lists(page, "Conversations", "Carla");
     await lists(page, "Queues", "Support");
-    await see(widget(page, "Free places"), "1 available, 1 of them full");
+    await see(widget(page, "Spare capacity"), "1 available, 1 at capacity");
     await press(page, "Clear filters");
     await lists(page, "Conversations", "Carla", "Diego");
     await fill(page, { Search: "ruiz" });
@@ -279,7 +279,7 @@ describe("the live view's page", needsBrowser, () => {
     await arrive(firm, await firm.app(), "Carla");
     const page = await firm.admin.page("/live");
     const saved = (test) => until(async () => test(await firm.admin.call("live/layout")));
-    await press(page, "Arrange");
+    await press(page, "Edit layout");
     await button(widget(page, "Queues"), "Move earlier").focus();
     for (let presses = 0; presses < 4; presses++) await page.keyboard.press("Enter");
     await focused(button(widget(page, "Queues"), "Move earlier"));
@@ -289,7 +289,7 @@ describe("the live view's page", needsBrowser, () => {
     await assertUsable(page);
     await press(page, "Add a widget");
     await page.getByRole("menuitem", { name: "Waiting" }).press("Enter");
-    await widget(page, "Unanswered").locator(".grip").dragTo(widget(page, "Free places"));
+    await widget(page, "Unanswered").locator(".grip").dragTo(widget(page, "Spare capacity"));
     await see(page, "Unanswered: place 3 of 9");
     await press(page, "Done");
     await press(page, "Thresholds");
@@ -307,7 +307,7 @@ describe("the live view's page", needsBrowser, () => {
     await fill(page.getByRole("group", { name: "Waiting conversations" }), { Warning: "1", Critical: "9" });
     await submit(page);
     await row(page, "Queues", /^Support Warning/).waitFor();
-    await press(page, "Arrange");
+    await press(page, "Edit layout");
     await press(page, "Restore the default");
     await submit(page, {}, "Restore the default");
     await saved(({ widgets, own_thresholds }) => widgets.length === 10 && own_thresholds[firm.support]);
@@ -343,10 +343,10 @@ describe("the live view's page", needsBrowser, () => {
     assert.doesNotMatch(received, /Carla|Diego/);
     await page.keyboard.press("Escape");
     await lists(page, "Conversations", "Carla", "Diego");
-    await press(page, "Wall");
+    await press(page, "Wallboard");
     await page.locator(":fullscreen .wallboard").waitFor();
     await page.evaluate(() => document.exitFullscreen());
-    await button(page, "Wall").waitFor();
+    await button(page, "Wallboard").waitFor();
   });
 
   // The last, since it stops the cluster.
@@ -362,10 +362,10 @@ describe("the live view's page", needsBrowser, () => {
       widget(page, "Touchpoints").getByRole("listitem").filter({ hasText: "Failing" }),
       "The address is private",
     );
-    await see(widget(page, "Free places"), "1 available");
+    await see(widget(page, "Spare capacity"), "1 available");
     await account.cluster.node.stop();
-    await see(page, "Places and service levels are missing");
-    await see(widget(page, "Free places"), "Not known");
+    await see(page, "Spare capacity and service levels are unavailable");
+    await see(widget(page, "Spare capacity"), "Not known");
     await lists(page, "Conversations", "Carla");
   });
 });

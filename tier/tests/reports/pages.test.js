@@ -110,7 +110,7 @@ describe("the screens of reports", needsBrowser, () => {
     await page.keyboard.press("Enter");
     await shows(page, "Arrived", inWeek.length - 6);
     await fill(page, { Period: "Yesterday" });
-    await see(page, "Nothing in this period");
+    await see(page, "No data for this period");
   });
 
   it("a typed day counts when it is finished, and a zone is found by today's name", async () => {
@@ -134,11 +134,11 @@ describe("the screens of reports", needsBrowser, () => {
     await assertDays(WEEK.from, "2026-12-18");
     await type(last, "031026");
     await last.blur();
-    await see(page, "four digits for the year");
+    await see(page, "a four-digit year");
     await assertDays(WEEK.from, "2026-12-18");
     await type(last, "03012026");
     await last.blur();
-    await see(page, "Choose an earlier first day");
+    await see(page, "cannot be before the first day");
     await assertDays(WEEK.from, "2026-12-18");
 
     // The answer to the first day arrives while the last is half typed.
@@ -182,12 +182,12 @@ describe("the screens of reports", needsBrowser, () => {
   it("the rows behind a figure have its column, and say which they are", async () => {
     const page = await inTheWeek("/reports/queues-dashboard");
     await figure(page, "Service level").click();
-    await see(page, "answered and the abandoned legs");
+    await see(page, "answered and abandoned segments");
     await page.getByRole("columnheader", { name: "In time" }).waitFor();
     await page.goBack();
     await figure(page, "Abandonment").click();
     const abandoned = inWeek.filter(({ agent }) => !agent).length;
-    await see(page, `only the abandoned legs. Abandoned: ${abandoned}`);
+    await see(page, `only the abandoned segments. Abandoned: ${abandoned}`);
     await hasLines(page, abandoned);
   });
 
@@ -296,11 +296,11 @@ describe("the screens of reports", needsBrowser, () => {
     assert.ok(await page.getByLabel("Occupancy").isDisabled());
     await button(page, "Bars").and(page.locator("[aria-pressed=true]")).waitFor();
     await press(page, "Save");
-    await submit(page, { Name: "Answers", "Share with the domain": true });
+    await submit(page, { Name: "Answers", "Share with the workspace": true });
     await heading(page, "Answers");
     await reads(page.locator(".answer-table tfoot"), String(CALLS.filter(({ agent }) => agent).length));
 
-    await choose(page, "Send by mail…");
+    await choose(page, "Send by e-mail…");
     await see(page, "No mail server is set up");
     await assertAccessible(page);
     await submit(page, { When: "Every day, for the day before" });
@@ -309,7 +309,7 @@ describe("the screens of reports", needsBrowser, () => {
     await see(page, "Paused");
     await choose(page, "Delete");
     await submit(page, {}, "Delete");
-    await see(page, "Customise any report");
+    await see(page, "that you create or customise");
     assert.deepEqual(await shop.admin.call("reports/schedules"), []);
   });
 
@@ -319,10 +319,10 @@ describe("the screens of reports", needsBrowser, () => {
     const server = await serve({ env: { CENTRALITA_SMTP: smtp } });
     const { admin } = await company(await setUp(server.web, await server.link()));
     const page = await admin.page("/reports/tags");
-    await choose(page, "Send by mail…");
+    await choose(page, "Send by e-mail…");
     await submit(page);
     await choose(page, "Send it to me now", "Change or send");
-    await see(page, "The mail server does not answer");
+    await see(page, "The mail server is not responding");
     await press(page, /^(Waiting|Not sent)/);
     await see(page.getByRole("dialog"), "admin@example.com");
     await server.stop();

@@ -238,11 +238,11 @@ describe("a line at a trunk", () => {
 
   it("shows the cause and the remedy of each likely set-up mistake", needsBrowser, async () => {
     const mistakes = [
-      { password: "another", shown: /refuses the user or the password.*407.*Enter the password again/s },
+      { password: "another", shown: /rejected the user or the password.*407.*Enter the password again/s },
       { refusal: REFUSAL.unlistedAddress, shown: /does not allow calls from our address.*32201.*access list/s },
-      { settings: { transport: "tcp" }, shown: /does not answer.*its port and the transport/s },
+      { settings: { transport: "tcp" }, shown: /is not responding.*its port and the transport/s },
       { refusal: REFUSAL.unverifiedNumber, shown: /as the caller ID.*32204.*bought or verified/s },
-      { refusal: REFUSAL.overRate, shown: /takes no more calls.*503.*Set the calls a second/s },
+      { refusal: REFUSAL.overRate, shown: /call limit.*was reached.*503.*Set the calls per second/s },
     ];
     const firm = await company(account);
     for (const mistake of mistakes) {

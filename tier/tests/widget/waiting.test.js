@@ -192,7 +192,7 @@ describe("a visitor", needsBrowser, () => {
       notice("timed_out"),
     ].map((message, at) => ({ ...message, number: 100 + at, sent_at: Date.now() }));
     toWidget({ ...toWidget.last, anew: false, messages });
-    for (const words of ["ends soon", "Still with us?", "This message was removed.", "ended after a silence"])
+    for (const words of ["ends soon", "Still with us?", "This message was removed.", "ended due to inactivity"])
       await see(visitor, words);
   });
 
@@ -317,7 +317,7 @@ it("the administration previews unsaved settings, and starts no conversation", n
   const [dialog, preview] = [page.getByRole("dialog"), page.frameLocator("dialog iframe")];
   await see(preview, "Chat with us");
   await fill(dialog, { Title: "<b>Bikes</b>", Colour: "#112233", Greeting: "Hi there" });
-  await press(dialog.getByRole("group", { name: "Form before the chat" }), "Add");
+  await press(dialog.getByRole("group", { name: "Pre-chat form" }), "Add");
   await fill(dialog, { Field: "order" });
   for (const words of ["<b>Bikes</b>", "Hi there", "order"]) await see(preview, words);
   assert.equal(
@@ -325,7 +325,10 @@ it("the administration previews unsaved settings, and starts no conversation", n
     "rgb(17, 34, 51)",
   );
   await write(preview, "Hello");
-  await fill(dialog, { "Show a waiting visitor": "The place in line", "Ask for a rating after the end": true });
+  await fill(dialog, {
+    "What waiting visitors see": "Position in queue",
+    "Ask for a rating when the conversation ends": true,
+  });
   await press(dialog, "Waiting");
   await see(preview, "You are number 3 in line.");
   await press(dialog, "End");
@@ -343,9 +346,9 @@ it("the administration previews unsaved settings, and starts no conversation", n
 
   await press(page, "New touchpoint");
   await fill(dialog, { Channel: "WhatsApp" });
-  await see(dialog, "It carries no messages until you connect its provider");
+  await see(dialog, "cannot send or receive until you connect its provider");
   await submit(page, { Name: "Shop", Support: true });
-  await see(page, "Carries no messages yet");
+  await see(page, "No provider connected");
 });
 
 it("an unread answer is mailed once, to few addresses and with the agents' words alone", needsBrowser, async () => {

@@ -242,7 +242,7 @@ describe("the chat widget", needsBrowser, () => {
     );
     assert.match(headers.get("content-security-policy"), /^sandbox/);
     await ana.getByRole("link", { name: "Live" }).click();
-    await see(ana, "Speed of answer");
+    await see(ana, /^ASA$/);
     await assertInert(ana, 6);
     await ana.locator(`a[href*='${id}']`).click();
     await assertInert(ana, 12);

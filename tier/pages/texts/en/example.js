@@ -1,8 +1,8 @@
 // The simulated customer and services of `centralita try`.
 
 export const staff = {
-  "sheet.help_desk": "A simulated help desk, in the place of Zendesk. Nothing leaves this computer.",
-  "sheet.team": "A simulated team channel, in the place of Slack. Nothing leaves this computer.",
+  "sheet.help_desk": "A simulated help desk that stands in for Zendesk. Nothing leaves this computer.",
+  "sheet.team": "A simulated team channel that stands in for Slack. Nothing leaves this computer.",
   "sheet.forgotten": "No longer here",
   "sheet.forgotten_text": "The simulated services keep only their latest tickets and posts, until Centralita stops.",
   "sheet.assignee": "Assignee",
@@ -28,5 +28,5 @@ export const staff = {
   "handset.held": "On hold",
   "handset.talking": "Talking to an agent",
   "handset.endings":
-    "The desk can call any number from a conversation. One that ends in 486 is busy, in 408 does not answer, and in 404 does not exist.",
+    "An agent can call any number from a conversation. Numbers ending in 486 are busy, those ending in 408 do not answer, and those ending in 404 do not exist.",
 };

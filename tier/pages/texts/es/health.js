@@ -8,7 +8,7 @@ export const staff = {
   "request_kind.send": "Mensaje",
   "request_kind.fetch": "Archivo",
   "request_kind.test": "Prueba",
-  "direction.standing": "Situación ante el proveedor",
+  "direction.standing": "Estado de la cuenta en el proveedor",
   "request_kind.check": "Prueba horaria",
   "request_kind.alert": "Aviso del proveedor",
 
@@ -42,7 +42,7 @@ export const staff = {
   request_duration: "Duración",
   download_diagnostics: "Descargar diagnóstico",
 
-  round_trip: "Ida y vuelta",
+  round_trip: "Prueba de ida y vuelta",
   test_mail: "Correo de prueba",
   "round_trip_about.send_first":
     "Te enviamos un mensaje real con una clave y esperamos tu respuesta. Tu proveedor puede cobrar los dos.",
@@ -87,10 +87,11 @@ export const staff = {
   "remedy.blocked_country": "Revisa los países en «Ajustes» y en el proveedor.",
   "remedy.no_mms": "Revisa los países con MMS en «Ajustes».",
   "remedy.unregistered":
-    "1. En la consola del proveedor, solicita la verificación del número gratuito; para un número local de EE. UU., registra la marca y una campaña A2P 10DLC y añade el número. 2. Espera la aprobación, que tarda días. 3. Pulsa «Resuelto» y haz que se reenvíen los mensajes fallidos.",
-  "remedy.restricted": "Lee el motivo en la consola del proveedor, resuélvelo y pulsa «Resuelto».",
-  "remedy.silent": "Comprueba en el proveedor que la dirección de «Instalar» está configurada, suscrita y accesible.",
-  "remedy.not_routed": "Haz sitio en las colas del punto de contacto o asígnale otras. No se pierde ningún mensaje.",
+    "1. En la consola del proveedor, solicita la verificación del número gratuito; para un número local de EE. UU., registra la marca y una campaña A2P 10DLC y añade el número. 2. Espera la aprobación, que tarda días. 3. Pulsa «Marcar como resuelto» y haz que se reenvíen los mensajes fallidos.",
+  "remedy.restricted": "Lee el motivo en la consola del proveedor, resuélvelo y pulsa «Marcar como resuelto».",
+  "remedy.silent": "Comprueba en el proveedor que la URL de «Instalar» está configurada, suscrita y accesible.",
+  "remedy.not_routed":
+    "Reduce las conversaciones en espera en las colas del punto de contacto o elige otras colas. No se pierde ningún mensaje.",
   "remedy.provider_down": "Comprueba la dirección del proveedor y su página de estado.",
   "remedy.backlog": "Si la espera sigue creciendo, sube el ritmo en sus ajustes, hasta donde permita el proveedor.",
   "remedy.provider_busy": "Pide al proveedor un límite más alto, o baja el ritmo en «Ajustes».",
@@ -103,18 +104,18 @@ export const staff = {
   "remedy.no_recipient": "Revisa las direcciones o contacta con el cliente por otra vía.",
   "remedy.opted_out": "Espera a que el cliente vuelva a permitirlos.",
   "remedy.window_closed": "Espera a que el cliente vuelva a escribir.",
-  "remedy.cluster": "Avisa a tu operador. Las llamadas continúan solas.",
-  "remedy.store": "Avisa a tu operador. Los envíos continúan solos.",
-  "remedy.unreachable": "Comprueba que la app funciona, y su dirección y certificado.",
+  "remedy.cluster": "Avisa a tu operador. Las peticiones se reintentan automáticamente.",
+  "remedy.store": "Avisa a tu operador. Los envíos se reintentan automáticamente.",
+  "remedy.unreachable": "Comprueba que la app está en marcha y revisa su URL y su certificado.",
   "remedy.app_failed": "Busca el error en el registro de la app.",
   "remedy.throttled": "Aumenta el límite de webhooks de la app.",
-  "remedy.refused": "Comprueba la dirección del webhook y el secreto de firma.",
-  "remedy.gone": "Corrige la dirección del webhook o elimínala.",
-  "remedy.redirected": "Indica la dirección a la que lleva la redirección.",
+  "remedy.refused": "Comprueba la URL del webhook y el secreto de firma.",
+  "remedy.gone": "Corrige la URL del webhook o elimínala.",
+  "remedy.redirected": "Indica la URL a la que redirige.",
   "remedy.private_address": "Indica una dirección pública o pide a tu operador que permita esta.",
-  "remedy.bad_address": "Corrige la dirección. Debe empezar por https://.",
+  "remedy.bad_address": "Corrige la URL. Debe empezar por https://.",
   "remedy.not_allowed": "Da al usuario o al token de la conexión el permiso que indica la respuesta, y reinténtalo.",
-  "remedy.other_service": "Comprueba la dirección de la conexión.",
+  "remedy.other_service": "Comprueba la URL de la conexión.",
   "remedy.not_my_domain": "Indica tu dominio, como acme.my.salesforce.com. Está en Configuración, en «Mi dominio».",
   "remedy.no_run_as_user":
     "En las políticas de la aplicación cliente externa, activa el flujo de credenciales de cliente y elige un usuario en «Ejecutar como».",
@@ -125,10 +126,10 @@ export const staff = {
     "Vacía el campo de Id. externo en todos menos uno, marca el campo como Exclusivo y reinténtalo.",
   "remedy.record_busy": "Se reintenta automáticamente.",
   "remedy.quota_used":
-    "Las ejecuciones esperan a que vuelva a haber. Si ocurre a menudo, escribe desde menos reglas o amplía el límite de la cuenta.",
+    "Las ejecuciones esperan hasta que la cuota permita más peticiones. Si ocurre a menudo, usa la conexión en menos reglas o amplía el límite de la cuenta.",
   "remedy.no_channel": "Comprueba su nombre y que no esté archivado. Invita al bot con /invite y reinténtalo.",
   "remedy.declined": "Lee su respuesta, corrige la acción y reinténtalo.",
-  "remedy.unsendable": "Corrige la acción o da un valor por defecto a sus huecos vacíos, y reinténtalo.",
+  "remedy.unsendable": "Corrige la acción o da un valor predeterminado a sus variables vacías, y reinténtalo.",
   "remedy.no_phone": "Da un teléfono al agente en Personas y permite su prefijo en «Ajustes».",
   "remedy.exchange_down": "Revisa el servidor, su puerto y el transporte en «Ajustes», y el cortafuegos intermedio.",
   "remedy.exchange_refuses":
@@ -144,7 +145,7 @@ export const staff = {
   "remedy.file_not_ready": "Espera. La descarga se reintenta automáticamente.",
   "remedy.app_not_reviewed": "Envía la aplicación a revisión, y pásala al modo activo.",
   "remedy.not_subscribed": "Ejecuta la prueba, y pulsa «Suscribir».",
-  "remedy.wrong_webhook": "Escribe en el proveedor nuestra dirección de webhook.",
+  "remedy.wrong_webhook": "Escribe en el proveedor nuestra URL de webhook.",
   "remedy.unknown_account":
     "Compara la dirección y los identificadores de los ajustes con los de la consola del proveedor.",
   "remedy.unverified_sender":
@@ -160,13 +161,13 @@ export const staff = {
   "remedy.unknown_name": "Vuelve a elegir el nombre en la acción, o añádelo en Zendesk, y reintenta.",
   "remedy.call_refused": "Busca el estado y el Call-ID en el registro de la centralita o del operador.",
   "remedy.call_limit": "Reduce las llamadas por segundo en los ajustes, o pide al operador un límite mayor.",
-  "remedy.no_common_codec": "Activa en los teléfonos el códec de la troncal, o deja que la centralita transcodifique.",
+  "remedy.no_common_codec": "Activa en los teléfonos el códec del troncal, o deja que la centralita transcodifique.",
   "remedy.unknown_peer":
     "Si la dirección es de tu centralita u operador, añádela a las otras direcciones en los ajustes.",
 
   // Failures of rules
-  "cause.condition": "No se ha podido comprobar la condición de la regla",
-  "remedy.condition": "Corrige la condición. «Probar», en la regla, muestra si funciona.",
+  "cause.condition": "No se ha podido evaluar la condición de la regla",
+  "remedy.condition": "Corrige la condición y pulsa «Probar» en la regla para comprobarla.",
   "cause.daily_limit": "Se ha alcanzado un límite diario de la conexión o de un destinatario",
   "remedy.daily_limit": "Si el tráfico es legítimo, súbelo en «Límites diarios» y reintenta.",
   "cause.too_often": "La regla se ha ejecutado demasiadas veces para esta conversación o este cliente",

@@ -5,12 +5,12 @@ export const staff = {
   // The screen
   live_filter: "Filtro",
   live_search_hint: "Cliente, agente o palabras",
-  live_wallboard: "Mural",
+  live_wallboard: "Wallboard",
   live_wallboard_hint: "Esc para salir",
   live_stale: "Estas cifras son de las {time}. Reconectando…",
-  live_none_yet: "Aún no han llegado cifras. Reconectando…",
+  live_none_yet: "Aún no se han recibido datos. Reconectando…",
   live_no_routing:
-    "El enrutamiento no responde. Faltan las plazas y los niveles de servicio, y el resto puede ir con retraso.",
+    "El enrutamiento no responde. La capacidad libre y los niveles de servicio no están disponibles, y las demás cifras pueden estar desactualizadas.",
   live_not_known: "No se conoce ahora",
   live_warning: "Aviso",
   live_critical: "Crítico",
@@ -18,7 +18,7 @@ export const staff = {
   // Widgets
   "live_widget.waiting": "En espera",
   "live_widget.service_level": "Nivel de servicio, 15 min",
-  "live_widget.places": "Plazas libres",
+  "live_widget.places": "Capacidad libre",
   "live_widget.unanswered": "Sin responder",
   "live_widget.queues": "Colas",
   "live_widget.today": "Hoy, cada media hora",
@@ -26,7 +26,7 @@ export const staff = {
   "live_widget.touchpoints": "Puntos de contacto",
   "live_widget.conversations": "Conversaciones",
   "live_widget.agents": "Agentes",
-  live_nobody_waits: "Nadie espera",
+  live_nobody_waits: "No hay clientes en espera",
   live_longest: "Espera máxima: {time}",
   live_in_inbox: "{count} en la bandeja, hasta {time}",
   live_no_target: "Ninguna de estas colas tiene objetivo",
@@ -37,7 +37,7 @@ export const staff = {
     other: "{count} de {all} colas no cumplen su objetivo",
   },
   live_last_hour: "Última hora: {percent}",
-  live_service_formula: "Atendidas a tiempo ÷ (atendidas + abandonadas), en todos los canales",
+  live_service_formula: "Atendidas dentro del objetivo ÷ (atendidas + abandonadas), en todos los canales",
   live_busiest: "{channel}, ahora el más activo",
   live_no_offers: "En pausa: no se hacen ofertas",
   live_available_full: {
@@ -65,28 +65,29 @@ export const staff = {
 
   // Queues
   live_service: "Nivel de servicio",
-  live_spare_capacity: "Plazas libres",
+  live_spare_capacity: "Capacidad libre",
   live_unanswered: "Sin responder",
-  live_answer_wait: "Velocidad de atención",
+  live_answer_wait: "ASA",
   live_period: "Periodo de recibidas, atendidas y medias",
   live_paused: "En pausa",
   live_closed: "Cerrada",
-  live_nobody_available: "Nadie disponible",
+  live_nobody_available: "Sin agentes disponibles",
   live_only_this_queue: "Ver solo esta cola",
   live_quiet_queues: { one: "{count} cola sin actividad", other: "{count} colas sin actividad" },
   live_all_quiet: "Ninguna cola tiene actividad.",
   live_pause: "Pausar",
   live_resume: "Reanudar",
   live_pause_title: "Pausar {name}",
-  live_pause_text: "La cola no hace ofertas hasta que se reanude. Los clientes siguen llegando a ella, y esperan.",
+  live_pause_text:
+    "La cola no ofrecerá conversaciones a los agentes hasta que la reanudes. Los clientes pueden seguir entrando y esperar.",
   live_report: "Informe de hoy",
 
   // Agents
-  "live_group.free": "Con sitio",
+  "live_group.free": "Con capacidad",
   "live_group.full": "Al completo",
   "live_group.unavailable": "No disponibles",
   "live_group.offline": "Sin conexión",
-  live_presence_for: "Desde hace",
+  live_presence_for: "Tiempo en estado",
   live_load: "Carga",
   live_points: "{points} de {capacity} puntos",
   live_handled: "Gestionadas hoy",
@@ -100,12 +101,12 @@ export const staff = {
   live_agent_added: "{agent} ya está en {queue}.",
 
   // Arranging
-  live_arrange: "Organizar",
+  live_arrange: "Editar diseño",
   live_done: "Listo",
-  live_add_widget: "Añadir un panel",
+  live_add_widget: "Añadir un widget",
   live_reset: "Restablecer",
-  live_reset_text: "Los paneles vuelven a su orden y tamaño iniciales. Tus umbrales se conservan.",
-  live_drag: "Arrastra sobre otro panel",
+  live_reset_text: "Los widgets vuelven a su orden y tamaño predeterminados. Tus umbrales se conservan.",
+  live_drag: "Arrastra sobre otro widget",
   live_earlier: "Mover antes",
   live_later: "Mover después",
   live_moved: "{name}: posición {place} de {count}",
@@ -122,9 +123,10 @@ export const staff = {
 
   // Thresholds
   live_thresholds: "Umbrales",
-  live_thresholds_text: "Una cifra se marca a partir de estos valores, solo para ti. Un valor vacío queda desactivado.",
+  live_thresholds_text:
+    "Una cifra se resalta cuando alcanza estos valores. Solo se aplican a tu vista. Deja un umbral vacío para desactivarlo.",
   live_own_thresholds: "Umbrales de esta cola",
-  live_use_general: "Usar los generales",
+  live_use_general: "Usar los umbrales generales",
   "live_threshold.waiting": "Conversaciones en espera",
   "live_threshold.wait_ms": "Espera máxima de una oferta",
   "live_threshold.inbox_ms": "Espera máxima en la bandeja",

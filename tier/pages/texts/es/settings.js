@@ -8,7 +8,7 @@ export const staff = {
   own_history_setting: "Los agentes ven sus conversaciones terminadas en el historial",
   tags_setting: "Etiquetas para las conversaciones",
   tags_setting_hint: "Una por línea. Una etiqueta eliminada sigue en las conversaciones que la tienen.",
-  sounds_hint: "Para todos los puestos. Cada agente puede silenciar un evento en Cuenta.",
+  sounds_hint: "Estos sonidos se aplican a todos los puestos. Los agentes pueden silenciar cada uno en Cuenta.",
   listen: "Escuchar",
   "tune.ring": "Timbre",
   "tune.rise": "Ascenso",
@@ -21,7 +21,8 @@ export const staff = {
   "tune.silent": "Sin sonido",
   priorities: "Prioridades",
   priority_signs: "Iconos por nivel",
-  priority_signs_hint: "Un icono vale desde su nivel hasta el siguiente. La prioridad 0 no lleva marca.",
+  priority_signs_hint:
+    "Cada icono se usa desde su nivel hasta el siguiente de la lista. La prioridad 0 no lleva icono.",
   from_level: "Desde el nivel",
   priority_icon: "Icono",
   "priority_icon.flag": "Bandera",
@@ -32,27 +33,28 @@ export const staff = {
   "priority_icon.crown": "Corona",
   "priority_icon.bolt": "Rayo",
   "priority_icon.flame": "Llama",
-  priority_preview: "Marcas en los puestos",
-  replies_and_endings: "Respuestas y cierres",
+  priority_preview: "Lo que ven los agentes",
+  replies_and_endings: "Objetivos de respuesta e inactividad",
   reply_target_minutes: "Objetivo de respuesta, en minutos",
   reply_target_minutes_hint:
-    "Un cliente que espera más queda marcado en el puesto y en la vista en directo. Vacío: sin objetivo.",
-  silence_minutes: "Terminar tras un silencio, en minutos",
+    "Los clientes que esperan más se resaltan en el puesto y en «En vivo». Déjalo vacío si no hay objetivo.",
+  silence_minutes: "Tiempo de inactividad, en minutos",
   silence_minutes_hint:
-    "La conversación termina si el cliente no contesta al agente en este tiempo, o ha dejado un chat en espera. Vacío: nunca.",
-  silence_warning: "Aviso antes de terminar",
-  silence_warning_hint: "Vacío: el chat avisa con su propio texto, y los demás canales no reciben aviso.",
-  farewell_seconds: "Margen para «gracias, adiós», en segundos",
+    "La conversación termina si el cliente lleva este tiempo sin responder o fuera de un chat en espera. Déjalo vacío para que no termine.",
+  silence_warning: "Aviso de inactividad",
+  silence_warning_hint:
+    "Si lo dejas vacío, el chat muestra su aviso predeterminado y los demás canales no envían ninguno.",
+  farewell_seconds: "Margen para mensajes de agradecimiento, en segundos",
   farewell_seconds_hint:
     "Durante este tiempo tras el final, un simple agradecimiento no abre otra conversación. 0 lo desactiva.",
   stored_data: "Datos guardados",
   message_search: "Búsqueda en los mensajes",
   message_search_text:
-    "El personal encuentra conversaciones por palabras completas de mensajes y notas. Vale para todos los dominios de la cuenta.",
+    "El personal encuentra conversaciones por palabras completas de mensajes y notas. Vale para todos los espacios de trabajo de la cuenta.",
   message_search_reveals:
     "Los textos siguen cifrados. A quien lea la base de datos, el índice le revela qué palabras son iguales y con qué frecuencia aparecen, pero no las palabras. Las frecuentes se pueden adivinar.",
   message_search_removal:
-    "Se eliminará el índice de todos los dominios. Se podrá seguir buscando por contacto y asunto.",
+    "Se eliminará el índice de todos los espacios de trabajo. Se podrá seguir buscando por contacto y asunto.",
   message_search_enable: "Activar",
   message_search_disable: "Desactivar",
   message_search_is_on: "Activada",
@@ -68,7 +70,7 @@ export const staff = {
   "daily_limit_scope.total": "Total por día",
   "daily_limit_scope.per_customer": "Por cliente",
   daily_limit_none: "Sin límite",
-  daily_limit_default: "Si se deja vacío: {limit}.",
+  daily_limit_default: "Valor predeterminado: {limit}.",
   daily_limit_reached: "{used} · límite alcanzado",
   daily_limit_near: "{used} · cerca del límite",
   daily_limit_reset: "Los contadores se reinician el {time} (medianoche UTC).",
@@ -98,11 +100,11 @@ export const staff = {
     "Al llegar al límite, el bot no puede aprender sus ejemplos y sus turnos fallan hasta que lo haga. Cada instancia los pide de nuevo tras reiniciarse.",
   "daily_limit_kind.mails": "Correos de reglas y flujos",
   "daily_limit_effect.mails":
-    "Al llegar al límite, la acción falla y se puede reintentar desde el registro. El límite por cliente se aplica a los destinatarios que vienen de un marcador.",
+    "Al llegar al límite, la acción falla y se puede reintentar desde el registro. El límite por cliente se aplica a los destinatarios que vienen de una variable.",
   "daily_limit_kind.requests": "Acciones, consultas y búsquedas",
   "daily_limit_effect.requests":
     "Al llegar al límite, una acción falla y se puede reintentar desde el registro, una consulta sigue por su salida de error y los puestos no muestran fichas.",
   "daily_limit_kind.look_ups": "Consultas sin conexión",
   "daily_limit_effect.look_ups":
-    "Al llegar al límite, estas consultas siguen por su salida de error en todos los flujos del dominio.",
+    "Al llegar al límite, estas consultas siguen por su salida de error en todos los flujos del espacio de trabajo.",
 };

@@ -28,27 +28,29 @@ export const staff = {
   "chat_scene.end": "Final",
   chat_without_sites: "Ningún sitio puede mostrar este chat todavía. Añade el tuyo en «Widget».",
   shows_hours: "Mostrar si está abierto y cuándo abre",
-  shows_wait: "Mostrar a quien espera",
+  shows_wait: "Qué ven los visitantes en espera",
   shows_wait_nothing: "Nada",
-  shows_wait_place: "El puesto en la cola",
-  shows_wait_time: "La espera prevista o, si no, el puesto",
-  answer_sound: "Sonido con una respuesta que no está a la vista",
+  shows_wait_place: "La posición en la cola",
+  shows_wait_time: "La espera estimada o, si no se conoce, la posición",
+  answer_sound: "Avisar con un sonido de las respuestas no vistas",
   answer_title: "Respuestas sin leer en el título de la pestaña",
   switch_on: "Sí",
   switch_off: "No",
   mail_minutes: "Enviar por correo una respuesta sin leer tras (minutos)",
-  mail_minutes_hint: "Vacío para no enviar. El servidor necesita su ajuste «smtp».",
+  mail_minutes_hint: "Déjalo vacío para no enviar correos. Tu operador debe configurar el ajuste «smtp» del servidor.",
   asks_rating: "Pedir una valoración al terminar",
-  rating_days: "Días entre dos peticiones",
-  rating_days_hint: "Por cliente. Con 0 se pide tras cada conversación que un agente respondió.",
+  rating_days: "Días entre solicitudes de valoración",
+  rating_days_hint:
+    "Se aplica a cada cliente. Indica 0 para pedirla tras cada conversación en la que haya respondido un agente.",
   rating_question: "Pregunta de la valoración",
-  rating_reply_hint: "Pide una respuesta con un número del 1 al 5. Vacío para una pregunta en inglés.",
-  rating_thanks: "Agradecimiento por la valoración",
-  rating_thanks_hint: "Vacío para no enviar nada.",
+  rating_reply_hint: "Pide una respuesta con un número del 1 al 5. Déjalo vacío para usar una pregunta en inglés.",
+  rating_thanks: "Mensaje de agradecimiento",
+  rating_thanks_hint: "Déjalo vacío para no enviar nada.",
   policy_customer_text: "Texto para el cliente",
-  policy_customer_text_hint: "Indica qué hacer en su lugar. El cliente nunca ve el motivo.",
-  needs_provider: "No lleva mensajes hasta que conectes su proveedor: guarda y pulsa «{button}».",
-  carries_nothing: "Aún no lleva mensajes",
+  policy_customer_text_hint: "Explica qué puede hacer el cliente a continuación. El cliente nunca ve el motivo.",
+  needs_provider:
+    "Este punto de contacto no puede enviar ni recibir hasta que conectes su proveedor. Guarda y pulsa «{button}».",
+  carries_nothing: "Sin proveedor conectado",
 
   // Mailboxes
   "about_connector.email":
@@ -70,22 +72,23 @@ export const staff = {
   "mail.starttls": "STARTTLS",
   "mail.plain": "Ninguno (sin cifrar)",
   "mail.user": "Nombre de usuario",
-  "mail.user_hint": "Vacío para usar la dirección.",
-  "mail.sign_in": "Iniciar sesión con",
+  "mail.user_hint": "Déjalo vacío para usar la dirección.",
+  "mail.sign_in": "Método de inicio de sesión",
   "mail.by_password": "Contraseña",
   "mail.by_oauth": "OAuth 2",
   "mail.password": "Contraseña",
-  "mail.client_id": "Id de cliente OAuth",
+  "mail.client_id": "ID de cliente OAuth",
   "mail.client_id_hint":
-    "Registra un cliente web OAuth en el proveedor. Su dirección de redirección es /api/oauth/callback de este sitio.",
+    "Registra un cliente web OAuth en el proveedor. Su URL de redirección es /api/oauth/callback de este sitio.",
   "mail.client_secret": "Secreto de cliente OAuth",
-  "mail.authorize_url": "Dirección de autorización",
-  "mail.token_url": "Dirección de tokens",
+  "mail.authorize_url": "URL de autorización",
+  "mail.token_url": "URL del token",
   "mail.scope": "Ámbito",
   "mail.refresh_token": "Token de renovación",
   "mail.refresh_token_hint": "Déjalo vacío: se rellena al iniciar sesión, después de guardar.",
   "mail.authority": "Autoridad de certificación",
-  "mail.authority_hint": "Solo para servidores con una autoridad privada: su certificado, en PEM.",
+  "mail.authority_hint":
+    "Si el servidor usa una autoridad de certificación privada, pega su certificado en formato PEM.",
   "mail.aliases": "Alias",
   "mail.aliases_hint":
     "Otras direcciones de este buzón, una por línea. Las respuestas salen de la dirección a la que escribió el cliente.",
@@ -93,13 +96,13 @@ export const staff = {
   "mail.trust_hint":
     "Los flujos, las reglas y las búsquedas en el CRM solo usan los datos del contacto si el remitente es de confianza.",
   "mail.trust_none": "Nunca",
-  "mail.trust_header": "Cuando el servidor receptor la avala",
+  "mail.trust_header": "Cuando el servidor receptor la ha verificado",
   "mail.trust_all": "Siempre: el servidor ya rechaza remitentes falsos",
-  "mail.checker": "Servidor que avala",
-  "mail.checker_hint": "Su nombre en la cabecera Authentication-Results. Vacío para Microsoft 365.",
+  "mail.checker": "Servidor que verifica",
+  "mail.checker_hint": "Su nombre en la cabecera Authentication-Results. Déjalo vacío para Microsoft 365.",
   "mail.signature": "Firma",
   "mail.auto_reply": "Respuesta automática",
-  "mail.auto_reply_hint": "Se envía una vez por conversación. Vacía para no enviarla.",
+  "mail.auto_reply_hint": "Se envía una vez por conversación. Déjala vacía para no enviarla.",
   "mail.blocked": "Remitentes bloqueados",
   "mail.blocked_hint": "Uno por línea: una dirección, o un dominio como @example.com.",
   "mail.inbox_user_hint":
@@ -127,7 +130,7 @@ export const staff = {
   "check.mail.smtp_sign_in": "El servidor SMTP acepta el inicio de sesión",
   "unverified.mail.smtp_sign_in":
     "No se inició sesión, así que el servidor debe permitir la dirección IP de cada instancia.",
-  "check.mail.sender": "El servidor SMTP permite empezar un correo desde esta dirección",
+  "check.mail.sender": "El servidor SMTP acepta esta dirección de remitente",
   "check.mail.delivery": "Los correos se aceptan y se entregan",
   "unverified.mail.delivery":
     "La prueba no envía correo. Los proveedores solo comprueban el permiso «Enviar como», los remitentes verificados y los límites diarios con uno real, así que envía uno a una dirección externa.",
@@ -162,21 +165,22 @@ export const staff = {
     "Paso 1 de 2. Estos valores están en tu app de Meta for Developers, en WhatsApp → API Setup.",
   "about_connector.messenger": "Paso 1 de 2. Necesitas una app de Meta for Developers con el producto Messenger.",
   "steps.twilio":
-    "En la consola de Twilio, abre el número. Si está en un Messaging Service, abre su Integration.\nEn «A message comes in», elige Webhook y HTTP POST, y pega entera la dirección de abajo.\nEnvía un SMS al número.",
+    "En la consola de Twilio, abre el número. Si está en un Messaging Service, abre su Integration.\nEn «A message comes in», elige Webhook y HTTP POST, y pega entera la URL de abajo.\nEnvía un SMS al número.",
   "steps.whatsapp":
-    "En tu app de Meta, abre WhatsApp → Configuration.\nPega la dirección y el token de verificación de abajo. Todos los números de la app los comparten.\nSuscríbete a los campos «messages» y «account_update».\nPublica la app para que esté en modo activo.\nHaz la prueba y, si lo pide, suscribe la app a la cuenta.\nEnvía un mensaje de WhatsApp al número.",
+    "En tu app de Meta, abre WhatsApp → Configuration.\nPega la URL y el token de verificación de abajo. Todos los números de la app los comparten.\nSuscríbete a los campos «messages» y «account_update».\nPublica la app para que esté en modo activo.\nHaz la prueba y, si lo pide, suscribe la app a la cuenta.\nEnvía un mensaje de WhatsApp al número.",
   "steps.messenger":
-    "En tu app de Meta, abre Messenger → Settings → Webhooks.\nPega la dirección y el token de verificación de abajo. Todas las páginas de la app los comparten.\nSuscríbete a «messages», a los campos «message_…», y a «messaging_postbacks», «messaging_referrals» y «messaging_policy_enforcement».\nPermite la dirección de redirección de abajo en Facebook Login y conecta la página.\nHaz la prueba y, si lo pide, suscribe la app a la página.\nEnvía un mensaje a la página como una persona con un rol en la app.\nPara atender a clientes, supera App Review para «pages_messaging» y publica la app.",
+    "En tu app de Meta, abre Messenger → Settings → Webhooks.\nPega la URL y el token de verificación de abajo. Todas las páginas de la app los comparten.\nSuscríbete a «messages», a los campos «message_…», y a «messaging_postbacks», «messaging_referrals» y «messaging_policy_enforcement».\nPermite la URL de redirección de abajo en Facebook Login y conecta la página.\nHaz la prueba y, si lo pide, suscribe la app a la página.\nEnvía un mensaje a la página como una persona con un rol en la app.\nPara atender a clientes, supera App Review para «pages_messaging» y publica la app.",
   "line.number": "Número",
   "line.rate": "Mensajes por segundo",
-  "line.rate_hint": "El ritmo que concede el proveedor. Los demás mensajes esperan.",
-  "line.silence": "Horas sin webhooks hasta un aviso",
-  "line.silence_hint": "0 para nunca.",
+  "line.rate_hint": "Indica el límite que permite tu proveedor. Los mensajes que lo superen quedan en espera.",
+  "line.silence": "Avisar tras estas horas sin webhooks",
+  "line.silence_hint": "Indica 0 para desactivar el aviso.",
   "line.server": "Servidor del proveedor",
   "line.version": "Versión de la API",
   "sms.number_hint": "Con el prefijo de su país, como +34 600 111 222; o un número corto.",
   "sms.languages": "Palabras clave",
-  "sms.languages_hint": "Cada una cuenta sola en un mensaje. Sepáralas con comas. Las inglesas estándar valen siempre.",
+  "sms.languages_hint":
+    "Sepáralas con comas. Una palabra clave solo se aplica si es todo el mensaje. Las estándar en inglés se aplican siempre.",
   "sms.stop": "Baja",
   "sms.start": "Alta",
   "sms.help": "Ayuda",
@@ -190,29 +194,29 @@ export const staff = {
   "sms.countries_hint":
     "Códigos como ES o US. No se envían SMS a otros países, lo que protege del fraude telefónico. Si se deja vacío, se permiten todos.",
   "sms.mms": "Países con MMS",
-  "sms.mms_hint": "Se envían archivos si ambos números son de estos, como US o CA.",
+  "sms.mms_hint": "Indica códigos como US o CA. Solo se pueden enviar archivos si ambos números son de estos países.",
   "twilio.account_sid": "Account SID",
   "twilio.token": "Auth token",
-  "twilio.token_hint": "No una clave de API: el auth token también firma los webhooks.",
+  "twilio.token_hint": "No sirve una clave de API, porque Twilio firma sus webhooks con el auth token.",
   "twilio.service_sid": "Messaging Service SID",
   "twilio.service_sid_hint": "Solo si el número está en un Messaging Service.",
   "twilio.shared_key": "Clave compartida de los webhooks",
   "twilio.shared_key_hint":
     "El secreto de la clave. Solo hace falta si una Webhooks Rule de Twilio firma con una clave compartida.",
-  "meta.app_id": "Id de la app",
+  "meta.app_id": "ID de la app",
   "meta.app_secret": "Clave secreta de la app",
   "meta.app_secret_hint": "En App settings → Basic. Firma los webhooks.",
-  "whatsapp.number_id": "Id del número de teléfono",
-  "whatsapp.number_id_hint": "El id de Meta, no el número.",
-  "whatsapp.account_id": "Id de la cuenta de WhatsApp Business",
-  "whatsapp.messaging_account_id": "Id de la cuenta de mensajería",
+  "whatsapp.number_id": "ID del número de teléfono",
+  "whatsapp.number_id_hint": "El ID de Meta, no el número.",
+  "whatsapp.account_id": "ID de la cuenta de WhatsApp Business",
+  "whatsapp.messaging_account_id": "ID de la cuenta de mensajería",
   "whatsapp.messaging_account_id_hint":
     "La cuenta a la que se factura. Solo hace falta si el número tiene varias cuentas de mensajería.",
   "whatsapp.token": "Token de acceso",
-  "whatsapp.token_hint": "El de un usuario del sistema. Uno temporal caduca en un día.",
+  "whatsapp.token_hint": "Usa el token de un usuario del sistema. Un token temporal caduca en un día.",
   "whatsapp.blocked": "Países bloqueados",
-  "whatsapp.blocked_hint": "Comienzos de los números que no reciben mensajes, uno por línea.",
-  "messenger.page_id": "Id de la página",
+  "whatsapp.blocked_hint": "Escribe un prefijo por línea. No se envían mensajes a los números con esos prefijos.",
+  "messenger.page_id": "ID de la página",
   "messenger.page_id_hint": "En la página, en Información → Transparencia de la página.",
   "messenger.token": "Token de la página",
   "messenger.token_hint": "Déjalo vacío para conectar con Facebook en el paso siguiente.",
@@ -239,12 +243,12 @@ export const staff = {
   "check.twilio.webhook": "El webhook del número apunta a este punto de contacto",
   "unverified.twilio.webhook":
     "El número usa un Messaging Service, una app de TwiML o la dirección de otro punto de contacto. Envíale un SMS y comprueba que llega.",
-  "check.twilio.retries": "Twilio repite los webhooks que fallan",
-  "unverified.twilio.retries": "Pega entera la dirección de «Instalar», incluida la parte que sigue a #.",
+  "check.twilio.retries": "Twilio reintenta los webhooks fallidos",
+  "unverified.twilio.retries": "Pega entera la URL de «Instalar», incluida la parte que sigue a #.",
   "check.twilio.carriers": "Los operadores entregan los mensajes del número",
   "unverified.twilio.carriers":
     "Solo se ve con un mensaje real. Activa los países de tus clientes en Geo permissions. Para EE. UU., el número necesita el registro A2P 10DLC o la verificación de número gratuito.",
-  "check.meta.app": "Meta acepta el id y la clave secreta de la app",
+  "check.meta.app": "Meta acepta el ID y la clave secreta de la app",
   "check.meta.token": "El token es válido y pertenece a esta app",
   "check.meta.permissions": "El token tiene los permisos necesarios",
   "check.meta.permanent_token": "El token no caduca",
@@ -276,37 +280,37 @@ export const staff = {
   "remedy.twilio.unverified_recipient":
     "Pasa la cuenta de Twilio a una de pago, o añade al destinatario en Verified Caller IDs.",
   "remedy.twilio.wrong_webhook":
-    "En la consola de Twilio, pega la dirección de «Instalar» en «A message comes in» del número, con HTTP POST. Si un Messaging Service recibe sus mensajes, indica su SID en «Ajustes».",
+    "En la consola de Twilio, pega la URL de «Instalar» en «A message comes in» del número, con HTTP POST. Si un Messaging Service recibe sus mensajes, indica su SID en «Ajustes».",
   "remedy.twilio.bad_address":
-    "Comprueba el servidor del proveedor en «Ajustes», y que la dirección de «Instalar» es pública.",
+    "Comprueba el servidor del proveedor en «Ajustes», y que la URL de «Instalar» es pública.",
   "remedy.twilio.quota_used":
     "Los mensajes esperan hasta que el límite diario de Twilio los admita. Pasa a una cuenta de pago o pide a Twilio un límite mayor.",
   "remedy.twilio.signature":
-    "Indica en «Ajustes» el auth token principal, o la clave compartida si se aplica una Webhooks Rule. Twilio debe llamar exactamente a la dirección de «Instalar».",
+    "Indica en «Ajustes» el auth token principal, o la clave compartida si se aplica una Webhooks Rule. Twilio debe llamar exactamente a la URL de «Instalar».",
   "remedy.whatsapp.credentials":
-    "Indica en «Ajustes» el id y la clave secreta de la app, y un token permanente de un usuario del sistema para esa misma app.",
+    "Indica en «Ajustes» el ID y la clave secreta de la app, y un token permanente de un usuario del sistema para esa misma app.",
   "remedy.whatsapp.not_allowed":
     "Asigna la cuenta de WhatsApp al usuario del sistema y genera un token con whatsapp_business_messaging y whatsapp_business_management.",
   "remedy.whatsapp.unknown_account":
-    "Copia en «Ajustes» los id de WhatsApp → API Setup y comprueba que la cuenta está asignada al usuario del sistema del token.",
+    "Copia en «Ajustes» los ID de WhatsApp → API Setup y comprueba que la cuenta está asignada al usuario del sistema del token.",
   "remedy.whatsapp.unverified_sender":
     "Verifica el número en WhatsApp Manager, regístralo en la Cloud API y comprueba que su nombre visible está aprobado.",
   "remedy.whatsapp.unverified_recipient":
     "Añade al destinatario en WhatsApp → API Setup, o usa tu propio número en lugar del número de prueba de Meta.",
   "remedy.whatsapp.wrong_webhook":
-    "En WhatsApp → Configuration, indica la dirección de «Instalar» y suscríbete a «messages». Una dirección alternativa de la cuenta o del número tiene prioridad.",
+    "En WhatsApp → Configuration, indica la URL de «Instalar» y suscríbete a «messages». Una dirección alternativa de la cuenta o del número tiene prioridad.",
   "remedy.whatsapp.restricted":
-    "Revisa en WhatsApp Manager las alertas, el método de pago y el límite de mensajes de la cuenta. Después pulsa «Resuelto».",
+    "Revisa en WhatsApp Manager las alertas, el método de pago y el límite de mensajes de la cuenta. Después pulsa «Marcar como resuelto».",
   "remedy.whatsapp.provider_busy":
     "Las peticiones se reanudan cuando el límite de Meta lo permita. Si ocurre a menudo, reduce «Mensajes por segundo» y revisa qué otros programas usan la cuenta.",
   "remedy.messenger.credentials":
-    "Comprueba el id y la clave secreta de la app en «Ajustes» y vuelve a conectar con Facebook como administrador de la página.",
+    "Comprueba el ID y la clave secreta de la app en «Ajustes» y vuelve a conectar con Facebook como administrador de la página.",
   "remedy.messenger.not_allowed":
     "Vuelve a conectar con Facebook y concede pages_messaging y pages_manage_metadata para esta página.",
   "remedy.messenger.app_not_reviewed":
     "Solicita acceso avanzado a pages_messaging en App Review y publica la app. Mientras tanto, prueba con personas que tengan un rol en la app.",
   "remedy.messenger.wrong_webhook":
-    "En Messenger → Settings → Webhooks, indica la dirección de «Instalar» y suscríbete a «messages».",
+    "En Messenger → Settings → Webhooks, indica la URL de «Instalar» y suscríbete a «messages».",
   "remedy.messenger.provider_busy":
     "Las peticiones se reanudan cuando el límite de Meta lo permita. Si ocurre a menudo, reduce «Mensajes por segundo» y revisa qué otros programas usan la página.",
 
@@ -327,38 +331,40 @@ export const staff = {
   "sip.user": "Usuario",
   "sip.user_hint": "El nombre o la extensión de la cuenta.",
   "sip.password": "Contraseña",
-  "sip.password_hint": "Vuelve a escribirla si cambias el servidor. Un troncal que conoce tu dirección no la necesita.",
+  "sip.password_hint":
+    "Vuelve a escribirla si cambias el servidor. Un troncal que autentica por dirección IP no la necesita.",
   "sip.password_dropped": "La contraseña guardada se borra al cambiar el servidor o su puerto. Vuelve a escribirla.",
   "sip.without_password": "Guardar sin contraseña",
   "sip.number": "Tu número",
   "sip.number_hint": "Lo ven los clientes a los que llamas. Por ejemplo, +34 900 123 456.",
-  "sip.music": "Extensión con música",
+  "sip.music": "Extensión de música en espera",
   "sip.music_hint": "Opcional. Sin ella, quien espera oye el tono de llamada, y quien está retenido, silencio.",
   "sip.prefixes": "Prefijos permitidos",
   "sip.prefixes_hint":
     "No se marca nada más, así que incluye también las extensiones de tus agentes: +346 para móviles de España, y 2 para 201 o 202. Un país entero, como +34, incluye sus números de tarificación adicional. Si está vacío, solo se permiten extensiones cortas.",
   "sip.enabled": "Hacer y recibir llamadas",
   "sip.enabled_hint":
-    "Hasta entonces no se abre ningún puerto. Un dominio sin tiempo para conectar recibe 30 s, salvo que otro servicio lleve llamadas en él.",
-  "sip.format": "Los números se marcan como",
+    "No se abre ningún puerto hasta que lo actives. Si el espacio de trabajo no tiene «Tiempo para conectar», se fija en 30 s, salvo que otro servicio también gestione llamadas en él.",
+  "sip.format": "Formato de marcación",
   "sip.format_plus": "+34600111222",
   "sip.format_zeros": "0034600111222",
   "sip.format_digits": "34600111222",
-  "sip.format_national": "Desde un teléfono del país de tu número",
-  "sip.ring": "Tiempo de llamada, en segundos",
-  "sip.ring_hint": "Después, la llamada que hace un agente cuenta como no contestada.",
+  "sip.format_national": "Formato nacional del país de tu número",
+  "sip.ring": "Tiempo de timbre, en segundos",
+  "sip.ring_hint": "Pasado este tiempo, una llamada saliente cuenta como no contestada.",
   "sip.domain": "Dominio SIP",
-  "sip.domain_hint": "Lo que va tras la @. Vacío para usar el nombre del servidor.",
+  "sip.domain_hint": "Lo que va tras la @. Déjalo vacío para usar el nombre del servidor.",
   "sip.auth_user": "Usuario de autenticación",
   "sip.auth_user_hint": "Solo si es distinto del usuario.",
   "sip.registers": "Registrarse en la centralita",
   "sip.registers_hint": "Un troncal que envía las llamadas a una dirección y un puerto fijos no necesita registro.",
-  "sip.port": "Nuestro puerto",
-  "sip.port_hint": "Vacío para usar cualquiera libre. Un cortafuegos puede necesitar uno fijo, como 5060.",
+  "sip.port": "Puerto local",
+  "sip.port_hint": "Déjalo vacío para usar cualquiera libre. Un cortafuegos puede necesitar uno fijo, como 5060.",
   "sip.other_peers": "Otras direcciones de la centralita",
   "sip.other_peers_hint": "Solo se aceptan llamadas del servidor y de estas direcciones. Por ejemplo, 192.0.2.0/24.",
   "sip.authority": "Autoridad de certificación",
-  "sip.authority_hint": "Solo si es privada: su certificado en PEM.",
+  "sip.authority_hint":
+    "Si el servidor usa una autoridad de certificación privada, pega su certificado en formato PEM.",
   "sip.needs_account":
     "Guarda y pulsa «{button}» para conectar tu centralita telefónica. Si no, Centralita enruta las llamadas que lleva otro servicio.",
   "sip.is_external": "Sin centralita",
@@ -379,7 +385,7 @@ export const staff = {
   "sip.extensions_only": "Ninguno: no se puede llamar a clientes, solo a extensiones cortas.",
   "sip.connect_is": "Un agente que contesta en el puesto tiene {time} para descolgar el teléfono.",
   "sip.connect_is_none":
-    "Ninguno: una llamada contestada en el puesto es del agente aunque no descuelgue. No se fija solo mientras haya un punto de contacto de voz sin centralita, porque los puestos de otro servicio quizá no avisen de la conexión.",
+    "Sin configurar. Una llamada aceptada en el puesto sigue asignada al agente aunque no descuelgue. No se fija automáticamente mientras haya un punto de contacto de voz sin centralita, porque otro servicio de telefonía podría no avisar de que la llamada se ha conectado.",
   "sip.change_connect": "Cambiarlo",
   "sip.agent_phone": "Teléfono",
   "sip.agent_phone_hint": "La extensión o el número que suena en sus llamadas. Por ejemplo, 201 o +34 600 111 222.",
@@ -387,10 +393,10 @@ export const staff = {
     "Ninguna línea puede marcar {phone}, así que no sonará. Añádelo a los prefijos permitidos de un punto de contacto de voz.",
   "sip.call_rate": "Llamadas por segundo",
   "sip.call_rate_hint":
-    "Cuántos teléfonos se marcan como máximo por segundo, incluidos los de los agentes y la música. Vacío para 7. Un troncal de Twilio empieza con 1.",
+    "Incluye las llamadas a los teléfonos de los agentes y a la música en espera. El valor predeterminado es 7. Un troncal nuevo de Twilio permite 1.",
   "sip.concurrent_calls": "Llamadas simultáneas",
   "sip.concurrent_calls_hint":
-    "Quien llame por encima del límite oye el tono de ocupado. Una llamada usa dos canales del troncal, y tres por un momento con música o al transferirla. Vacío para 1000.",
+    "Quien llame por encima del límite oye el tono de ocupado. Una llamada usa dos canales del troncal, y tres por un momento con música o al transferirla. El valor predeterminado es 1000.",
   "sip.test_call": "Llamada de prueba",
   "sip.test_call_text":
     "La línea llama a este teléfono durante 25 s como máximo y cuelga cuando contestas. Tu operador puede cobrar la llamada.",
@@ -436,8 +442,8 @@ export const staff = {
   has_callbacks_hint:
     "Así un flujo puede reservar una devolución de llamada, que conserva el turno del cliente en la cola.",
   callback_attempts: "Intentos",
-  callback_retry: "Pausa entre intentos",
-  callback_dial: "Duración de un intento",
+  callback_retry: "Tiempo entre intentos",
+  callback_dial: "Tiempo límite de cada intento",
   callback_dial_hint: "El agente y después el cliente deben contestar en ese tiempo. 5 min como máximo.",
   callback_expiry: "Desistir tras",
 
@@ -445,13 +451,13 @@ export const staff = {
   "rate_limit.actions": "Acciones por minuto",
   "rate_limit.mails": "Correos por minuto",
   "rate_limit.mails_hint":
-    "Los demás correos esperan. Si se deja vacío: 24 en Microsoft 365, 20 en Gmail, 120 en el relé de Google, 50 en Amazon SES y 1200 en los demás.",
+    "Los demás correos esperan. El valor predeterminado es 24 en Microsoft 365, 20 en Gmail, 120 en el relay de Google, 50 en Amazon SES y 1200 en los demás.",
   "rate_limit.connections": "Conexiones simultáneas",
   "rate_limit.connections_hint": "Entre todas las instancias. Déjalo vacío para usar un valor adecuado al proveedor.",
   "rate_limit.zendesk":
-    "50 si se deja vacío. Zendesk permite 100 actualizaciones de tickets por minuto, incluidas las de sus propios agentes.",
+    "El valor predeterminado es 50. Zendesk permite 100 actualizaciones de tickets por minuto, incluidas las de sus propios agentes.",
   "rate_limit.salesforce":
-    "20 si se deja vacío. Tus otros programas comparten el límite diario de la API de Salesforce.",
-  "rate_limit.slack": "50 si se deja vacío. Slack permite un mensaje por segundo en cada canal.",
-  "rate_limit.http": "6000 si se deja vacío. Las demás acciones esperan.",
+    "El valor predeterminado es 20. Tus otros programas comparten el límite diario de la API de Salesforce.",
+  "rate_limit.slack": "El valor predeterminado es 50. Slack permite un mensaje por segundo en cada canal.",
+  "rate_limit.http": "El valor predeterminado es 6000. Las demás acciones esperan.",
 };

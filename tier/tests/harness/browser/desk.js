@@ -57,7 +57,7 @@ export function fetched(page, part) {
 
 /** Waits until an arrival is news: the window has its desk, and knows the inbox as it was before. */
 export async function attentive(page) {
-  await page.getByLabel("Presence").waitFor();
+  await page.getByLabel("Status").waitFor();
   await fetched(page, "/conversations/inbox");
 }
 
