@@ -141,7 +141,7 @@ impl Tally {
         }
         rows.iter().for_each(|row| self.count(row));
         for name in missing_queues {
-            self.missing_queues.entry(messages::people::fold(&name)).or_insert(name);
+            self.missing_queues.entry(messages::staff::people::fold(&name)).or_insert(name);
         }
         if self.rows() / PROGRESS_ROWS > before / PROGRESS_ROWS {
             eprintln!("{} of {total} rows", self.rows());

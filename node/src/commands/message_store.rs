@@ -2,7 +2,7 @@
 
 use crate::config::Settings;
 use crate::failure::{Failure, Kind};
-use messages::domains::{self, Domain};
+use messages::accounts::domains::{self, Domain};
 use messages::{Clock, Store};
 
 /// Domains that a remedy names.

@@ -1,11 +1,11 @@
 //! Mail, through a company's SMTP account. It cannot be repeated safely.
 
-pub(crate) use channels::email::sender::{FORM, check};
+pub(crate) use channels::email::smtp::sender::{FORM, check};
 
 use crate::attempt::{Exchange, Gate, Outcome, Performed, Shown, Subject};
 use crate::connection::{Connection, Outside, Service, Tested};
 use crate::text;
-use channels::email::sender::{self, AUTOMATIC_HEADERS, Notice, Sender};
+use channels::email::smtp::sender::{self, AUTOMATIC_HEADERS, Notice, Sender};
 use channels::{Cause, Checklist, Fault, TEXT_MAX, oauth};
 use flows::action;
 use flows::rule::Context;

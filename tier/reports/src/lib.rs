@@ -31,7 +31,7 @@ pub use dictionary::{
     DataSet, DataSetEntry, Dictionary, Dimension, DimensionEntry, Good, Measure, MeasureEntry, SpanEntry,
     Unit, dictionary,
 };
-pub use messages::people::Language;
+pub use messages::staff::people::Language;
 pub use period::{DAYS_MAX, Day, Period, Span, time_zone};
 pub use question::{Filter, GROUPINGS_MAX, Question, Time};
 pub use rights::Rights;

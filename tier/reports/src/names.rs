@@ -1,7 +1,7 @@
 //! The names of a domain's queues, agents, touchpoints, flows and bots.
 
 use crate::Dimension;
-use messages::resources::{self, Kind};
+use messages::accounts::resources::{self, Kind};
 use messages::{Db, Result};
 use std::collections::HashMap;
 

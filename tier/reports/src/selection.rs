@@ -2,8 +2,8 @@
 
 use crate::facts::TAG_SEPARATOR;
 use crate::{Dimension, Filter, Rights};
-use messages::facts::Fact;
-use messages::resources::{self, Kind};
+use messages::accounts::resources::{self, Kind};
+use messages::reporting::facts::Fact;
 use messages::{Db, Result};
 use std::collections::BTreeSet;
 

@@ -5,9 +5,10 @@
 
 use crate::{Problem, Result, Tier};
 use futures::FutureExt;
-use messages::entrances::Entrance;
-use messages::ingest::Slot;
-use messages::{Tx, backlog};
+use messages::Tx;
+use messages::accounts::backlog;
+use messages::delivery::ingest::Slot;
+use messages::touchpoints::entrances::Entrance;
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;

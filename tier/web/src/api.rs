@@ -3,10 +3,10 @@
 use crate::{Problem, Result};
 use base64::prelude::{BASE64_STANDARD, Engine};
 use messages::Store;
-use messages::entrances::Entrance;
-use messages::files::Upload;
-use messages::limits::{self, FILES_MAX};
-use messages::message::Draft;
+use messages::base::limits::{self, FILES_MAX};
+use messages::content::files::Upload;
+use messages::content::message::Draft;
+use messages::touchpoints::entrances::Entrance;
 
 /// Requests, whose missing fields have their defaults.
 macro_rules! requests {

@@ -6,8 +6,9 @@ use axum::extract::Path;
 use axum::response::Response;
 use base64::prelude::{BASE64_URL_SAFE_NO_PAD, Engine};
 use channels::OutgoingFile;
-use messages::message::{self, View};
-use messages::{DAY_MS, ThreadId, seal, threads};
+use messages::content::message::{self, View};
+use messages::conversations::threads;
+use messages::{DAY_MS, ThreadId, seal};
 use serde::{Deserialize, Serialize};
 
 /// A provider may queue a message for hours before it fetches its files.

@@ -40,11 +40,13 @@ pub use channels::email::Postbox;
 pub use config::{ClientAuth, Config, Origin};
 pub use limits::Limits;
 pub use problem::Problem;
-pub use staff::oidc::Oidc;
+pub use staff::auth::oidc::Oidc;
 
 use cluster::Cluster;
 use futures::future::BoxFuture;
-use messages::{Store, domains, sessions};
+use messages::Store;
+use messages::accounts::domains;
+use messages::staff::sessions;
 use std::sync::Arc;
 use std::sync::atomic::AtomicBool;
 use std::time::Duration;
@@ -73,7 +75,7 @@ struct Tier {
     /// The same with more time, for providers.
     to_providers: Arc<access::http::Client>,
     bots: bots::Bots,
-    inboxes: staff::inboxes::Inboxes,
+    inboxes: staff::desk::inboxes::Inboxes,
     standings: chat::Standings,
     boards: live::Boards,
     exports: reporting::Exports,
@@ -162,7 +164,7 @@ impl Web {
             public_url,
             config,
             store,
-            inboxes: staff::inboxes::Inboxes::default(),
+            inboxes: staff::desk::inboxes::Inboxes::default(),
             standings: chat::Standings::default(),
             boards: live::Boards::default(),
             exports: reporting::Exports::default(),

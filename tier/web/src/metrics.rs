@@ -1,11 +1,14 @@
 //! The tier's metrics, and the span of a message's delivery.
 
 use crate::{Problem, Result};
-use messages::jobs::failures::{self, Selection};
-use messages::jobs::{self, Backlog};
-use messages::message::Message;
-use messages::outbox::Lane;
-use messages::{Store, connections, domains, health, leases};
+use messages::accounts::domains;
+use messages::automations::connections;
+use messages::base::jobs::failures::{self, Selection};
+use messages::base::jobs::{self, Backlog};
+use messages::content::message::Message;
+use messages::delivery::outbox::Lane;
+use messages::touchpoints::health;
+use messages::{Store, leases};
 use opentelemetry::KeyValue;
 use opentelemetry::metrics::{Counter, Gauge, Histogram, UpDownCounter};
 use std::collections::BTreeSet;
@@ -187,7 +190,8 @@ impl Metrics {
         let failing = notices.filter(|notice| notice.kind == connections::health::Kind::Connection);
         self.failing_connections.set(failing.map(|notice| notice.id).collect());
         self.backlogs.set(jobs::throttle::backlogged(store).await?.into_iter().collect());
-        self.reached_limits.set(messages::daily_limits::reached(store).await?.into_iter().collect());
+        self.reached_limits
+            .set(messages::accounts::daily_limits::reached(store).await?.into_iter().collect());
         Ok(())
     }
 

@@ -4,8 +4,9 @@ use crate::{Problem, Result, Tier};
 use async_trait::async_trait;
 use channels::form::Credentials;
 use channels::{Cause, Fault, Provider, Setup, Transport, Vault};
-use messages::entrances::Entrance;
-use messages::{Store, credentials};
+use messages::Store;
+use messages::touchpoints::credentials;
+use messages::touchpoints::entrances::Entrance;
 use std::sync::Arc;
 
 pub(crate) struct Opened {

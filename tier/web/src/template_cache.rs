@@ -4,8 +4,8 @@ use crate::provider::Opened;
 use crate::{Result, Tier};
 use channels::Fault;
 use channels::templates::Template;
-use messages::entrances::Entrance;
 use messages::seal;
+use messages::touchpoints::entrances::Entrance;
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 

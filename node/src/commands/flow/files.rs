@@ -27,7 +27,7 @@ impl File {
                 open.extend(check::sub_flows(&file.flow));
             }
         }
-        Program::new(self.flow.clone(), sub_flows, messages::flows::ADDRESSES)
+        Program::new(self.flow.clone(), sub_flows, messages::self_service::flows::ADDRESSES)
     }
 }
 

@@ -2,9 +2,10 @@
 
 use crate::failure::{Failure, Kind};
 use crate::terminal;
-use messages::jobs::failures::{self, PAGE, Selection};
-use messages::outbox::Cause;
-use messages::{Store, resources};
+use messages::Store;
+use messages::accounts::resources;
+use messages::base::jobs::failures::{self, PAGE, Selection};
+use messages::delivery::outbox::Cause;
 
 #[derive(Debug, clap::Args)]
 pub(super) struct Args {

@@ -6,7 +6,9 @@ use super::message_store::{self, open};
 use super::{serve, trial};
 use crate::config::{Settings, WebLayer};
 use crate::failure::{Failure, Kind};
-use messages::{BucketName, Location, SCHEMA, backup, blobs, copy, rotation, sessions, users};
+use messages::maintenance::backup;
+use messages::staff::{sessions, users};
+use messages::{BucketName, Location, SCHEMA, blobs, copy, rotation};
 use std::path::{Path, PathBuf};
 
 /// Operate the message store.
@@ -117,7 +119,7 @@ pub async fn run(
     let is_restore = matches!(command, Command::Restore { .. });
     let (from, to) = match command {
         Command::MarkRestored => {
-            messages::restored::mark(&own).await?;
+            messages::maintenance::restored::mark(&own).await?;
             println!("Marked {own} as restored. Start the web tier now.");
             return Ok(());
         }
@@ -139,7 +141,7 @@ pub async fn run(
     let bucket = if is_restore { None } else { settings.tier.bucket()? };
     let rows = copy::copy(&SCHEMA, &from, bucket.as_ref(), &to).await?;
     if is_restore {
-        messages::restored::mark(&to).await?;
+        messages::maintenance::restored::mark(&to).await?;
     }
     println!("Copied {rows} rows from {from} to {to}. The copy opens with the same key file alone.");
     Ok(())

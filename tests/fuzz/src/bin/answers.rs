@@ -6,7 +6,7 @@
 #![no_main]
 
 #[allow(dead_code)]
-#[path = "../../../../tier/messages/src/address/email.rs"]
+#[path = "../../../../tier/messages/src/customers/address/email.rs"]
 mod email;
 
 use flows::answer::{Addresses, Phone};

@@ -1,9 +1,10 @@
 //! The signing in at a mail account's servers.
 
-use super::inbox::Inbox;
+use super::imap::imap;
+use super::imap::inbox::Inbox;
 use super::server::{Login, Secret};
 use super::settings::{Settings, SmtpSignIn};
-use super::{imap, smtp};
+use super::smtp::smtp;
 use crate::form::Credentials;
 use crate::{Cause, Fault, Vault};
 use access::http::Client;

@@ -7,35 +7,30 @@ mod events;
 mod file_types;
 mod form;
 mod header_text;
-mod imap;
-pub mod imap_errors;
-mod inbox;
-mod listen;
-mod postbox;
+pub mod imap;
 mod rate_limits;
 pub mod read;
 mod refusal;
 mod relayed;
-pub mod sender;
-mod sent_copy;
 mod server;
 mod set_aside;
 mod settings;
 pub mod simulated;
-mod smtp;
-pub mod smtp_errors;
+pub mod smtp;
 mod token;
 
-pub use postbox::{Announced, Enclosure, Postbox, RichMail};
 pub use rate_limits::throttle;
+pub use smtp::postbox::{Announced, Enclosure, Postbox, RichMail};
 
 use crate::form::Credentials;
-use crate::{AddressKind, Checklist, Departure, FollowUp, Line, Setup, Sink, Transport, Vault, oauth};
-use crate::{Capabilities, Cause, Channel, Connector, Fault, Outgoing, Provider, STREAMED_BYTES_MAX};
+use crate::{
+    AddressKind, Capabilities, Cause, Channel, Checklist, Connector, Departure, Fault, FollowUp, Line,
+    Outgoing, Provider, STREAMED_BYTES_MAX, Setup, Sink, Transport, Vault, oauth,
+};
 use access::http::Client;
 use account::Account;
 use async_trait::async_trait;
-use sent_copy::SentMail;
+use imap::sent_copy::SentMail;
 use settings::Settings;
 use std::sync::{Arc, Mutex, PoisonError};
 
@@ -93,7 +88,8 @@ impl Mailbox {
 #[async_trait]
 impl Provider for Mailbox {
     async fn listen(&self, cursor: &str, sink: &dyn Sink) -> Fault {
-        let run = async { listen::run(self.account().inbox().await?, &self.settings, cursor, sink).await };
+        let run =
+            async { imap::listen::run(self.account().inbox().await?, &self.settings, cursor, sink).await };
         let Err(fault) = run.await;
         fault
     }
@@ -127,7 +123,7 @@ impl Provider for Mailbox {
         let mailbox = self.clone();
         Some(FollowUp {
             bytes: mail.bytes.len(),
-            work: Box::pin(async move { sent_copy::save(mailbox.account(), &mail).await }),
+            work: Box::pin(async move { imap::sent_copy::save(mailbox.account(), &mail).await }),
         })
     }
 

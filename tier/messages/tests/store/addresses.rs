@@ -1,5 +1,5 @@
-use messages::address::{self, Address, Kind, email};
-use messages::limits::NAME_MAX;
+use messages::base::limits::NAME_MAX;
+use messages::customers::address::{self, Address, Kind, email};
 use proptest::prelude::*;
 use proptest::test_runner::{Config, RngSeed};
 use serde::Deserialize;

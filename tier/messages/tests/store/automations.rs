@@ -3,14 +3,18 @@
 use crate::harness::{DOMAIN, Shop, draft, shops};
 use automations::{Exchange, Outcome, Performed, Service};
 use channels::{Cause, Fault};
-use messages::automations::attempts::{self, Departure};
-use messages::automations::{decide, expire, retry, rules, watches};
-use messages::jobs::{self, Limits, failures};
-use messages::outbox::{Job, Lane, Task};
-use messages::resources::{self, Resource};
-use messages::routing::{self, Arrival, Change, End, Wait};
-use messages::threads::Thread;
-use messages::{DAY_MS, agent, connections, conversations, erasure, redaction, restored};
+use messages::DAY_MS;
+use messages::accounts::resources::{self, Resource};
+use messages::automations::automations::attempts::{self, Departure};
+use messages::automations::automations::{decide, expire, retry, rules, watches};
+use messages::automations::connections;
+use messages::base::jobs::{self, Limits, failures};
+use messages::content::redaction;
+use messages::conversations::routing::{self, Arrival, Change, End, Wait};
+use messages::conversations::threads::Thread;
+use messages::conversations::{agent, conversations};
+use messages::delivery::outbox::{Job, Lane, Task};
+use messages::maintenance::{erasure, restored};
 use serde_json::{Value, json};
 
 const URL: &str = "https://desk.example";

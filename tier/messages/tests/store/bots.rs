@@ -1,7 +1,8 @@
 use crate::harness::{DOMAIN, NOW, Shop, draft, shops};
-use messages::bots::{self, Bot, unanswered};
-use messages::routing::{Change, End};
-use messages::{DAY_MS, args, erasure};
+use messages::conversations::routing::{Change, End};
+use messages::maintenance::erasure;
+use messages::self_service::bots::{self, Bot, unanswered};
+use messages::{DAY_MS, args};
 
 async fn new_bot(shop: &Shop) -> String {
     change!(shop, bots::save(DOMAIN, Bot { name: "Shop".into(), ..Bot::default() })).unwrap().id

@@ -1,13 +1,17 @@
 use crate::harness::{NOW, Shop, draft, entrance, shops};
 use channels::Channel;
-use messages::calls::{self, Decision, End, Incoming, Outcome, Outgoing, Progress, Side, State};
-use messages::conversations::{self, Conversation, Ending};
-use messages::daily_limits::{self, Kind, Limit};
-use messages::entrances::{self, Entrance};
-use messages::message::{self, View};
-use messages::reach::Reach;
-use messages::routing::{self, Arrival, Change};
-use messages::{Error, agent, connections, erasure, leases, lists, snoozes, threads};
+use messages::accounts::daily_limits::{self, Kind, Limit};
+use messages::automations::connections;
+use messages::content::message::{self, View};
+use messages::conversations::conversations::{self, Conversation, Ending};
+use messages::conversations::routing::{self, Arrival, Change};
+use messages::conversations::{agent, snoozes, threads};
+use messages::customers::reach::Reach;
+use messages::lists::lists;
+use messages::maintenance::erasure;
+use messages::touchpoints::entrances::{self, Entrance};
+use messages::voice::calls::{self, Decision, End, Incoming, Outcome, Outgoing, Progress, Side, State};
+use messages::{Error, leases};
 
 const LINE: &str = "touch_1_2";
 const NUMBER: &str = "+34600111222";
@@ -194,8 +198,11 @@ async fn a_call_ends_with_its_switchboard_and_a_callback_outlives_it() {
             assert_eq!(calls::get(&shop.store, &ended.id).await.unwrap().outcome, Outcome::Interrupted);
         }
         assert_eq!(calls::unheld(&shop.store, LINE).await.unwrap(), []);
-        let offer =
-            messages::facts::offers::Offer { id: "offer_1_1".into(), agent: "ana".into(), queue: None };
+        let offer = messages::reporting::facts::offers::Offer {
+            id: "offer_1_1".into(),
+            agent: "ana".into(),
+            queue: None,
+        };
         decide(&shop, &booked, Change::Offered(offer)).await;
         assert_eq!(calls::unheld(&shop.store, LINE).await.unwrap(), std::slice::from_ref(&booked.id));
 

@@ -1,12 +1,12 @@
 use crate::harness::{ACCOUNT, DOMAIN, Shop, identity, shops};
 use automations::Service;
 use channels::{Cause, Fault};
-use messages::address::Address;
-use messages::connections::{self, Change, health};
-use messages::contacts::{self, Authority};
-use messages::ingest::Slot;
+use messages::automations::connections::{self, Change, health};
+use messages::conversations::threads::{Details, Thread};
+use messages::customers::address::Address;
+use messages::customers::contacts::{self, Authority};
+use messages::delivery::ingest::Slot;
 use messages::sql::Purpose;
-use messages::threads::{Details, Thread};
 use messages::{SCHEMA, args};
 use serde_json::json;
 

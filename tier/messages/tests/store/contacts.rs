@@ -1,7 +1,8 @@
 use crate::harness::{ACCOUNT, Shop, identity, shops};
-use messages::address::Address;
-use messages::contacts::{Authority, search};
-use messages::{ContactId, contacts};
+use messages::ContactId;
+use messages::customers::address::Address;
+use messages::customers::contacts;
+use messages::customers::contacts::{Authority, search};
 use proptest::strategy::{Strategy, ValueTree};
 use proptest::test_runner::TestRunner;
 
@@ -43,7 +44,7 @@ async fn a_contact_is_found_as_people_type() {
                 shop,
                 contacts::attach(&other, &Address::guess("mj@example.com", "").unwrap(), Authority::Agent)
             ),
-            Err(messages::refusals::address_taken(&id))
+            Err(messages::base::refusals::address_taken(&id))
         );
     }
 }

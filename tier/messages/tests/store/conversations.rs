@@ -1,15 +1,19 @@
 use crate::harness::{ACCOUNT, DOMAIN, NOW, draft, identity, shops};
 use futures::future::join_all;
-use messages::conversations::{Ending, Stage};
-use messages::domains::{EVENTS, Position};
-use messages::jobs::{self, Limits};
+use messages::accounts::domains;
+use messages::accounts::domains::{EVENTS, Position};
+use messages::base::jobs::{self, Limits};
+use messages::content::message::View;
+use messages::conversations::conversations::{Ending, Stage};
+use messages::conversations::outbound::{self, Opening};
+use messages::conversations::routing::{self, Arrival, Change, End, Wait};
+use messages::conversations::{agent, threads};
+use messages::customers::contacts;
+use messages::delivery::outbox::Task;
 use messages::leases::{self, LEASE_MS};
-use messages::lists::{self, Filter, Scope};
-use messages::message::View;
-use messages::outbound::{self, Opening};
-use messages::outbox::Task;
-use messages::routing::{self, Arrival, Change, End, Wait};
-use messages::{ContactId, Error, agent, contacts, domains, figures, threads};
+use messages::lists::lists::{self, Filter, Scope};
+use messages::reporting::figures;
+use messages::{ContactId, Error};
 
 #[tokio::test]
 async fn racing_and_repeated_messages_make_one_thread_without_gaps() {

@@ -1,7 +1,7 @@
 use crate::harness::{DOMAIN, Shop, entrance, shops};
 use channels::Channel;
-use messages::daily_limits::{self, Change, Kind, Limit};
-use messages::entrances::{self, Entrance};
+use messages::accounts::daily_limits::{self, Change, Kind, Limit};
+use messages::touchpoints::entrances::{self, Entrance};
 use messages::{DAY_MS, Error};
 
 fn limit_of(chat: &Entrance, total: i64) -> Change {

@@ -1,8 +1,11 @@
 use crate::harness::{DOMAIN, NOW, Shop, draft, shops};
-use messages::limits::Fields;
-use messages::message::{self, View};
-use messages::routing::{Change, End};
-use messages::{DAY_MS, Error, Location, SCHEMA, agent, contacts, copy, erasure};
+use messages::base::limits::Fields;
+use messages::content::message::{self, View};
+use messages::conversations::agent;
+use messages::conversations::routing::{Change, End};
+use messages::customers::contacts;
+use messages::maintenance::erasure;
+use messages::{DAY_MS, Error, Location, SCHEMA, copy};
 use std::process::Command;
 use std::time::Duration;
 
@@ -83,7 +86,7 @@ async fn erasure_takes_merged_contacts_along_and_no_others() {
             shop,
             contacts::attach(
                 &one.contact,
-                &messages::address::Address::guess("a@example.com", "").unwrap(),
+                &messages::customers::address::Address::guess("a@example.com", "").unwrap(),
                 contacts::Authority::Agent
             )
         )
@@ -134,7 +137,8 @@ async fn an_erased_name_leaves_the_sqlite_files_at_once() {
     let mut ids = Vec::new();
     for name in &names {
         let thread = shop.write(name, draft("hello")).await;
-        let address = messages::address::Address::guess(&format!("{name}@example.com"), "").unwrap();
+        let address =
+            messages::customers::address::Address::guess(&format!("{name}@example.com"), "").unwrap();
         change!(shop, contacts::update(&thread.contact, name, "", &Fields::new())).unwrap();
         change!(shop, contacts::attach(&thread.contact, &address, contacts::Authority::Agent)).unwrap();
         shop.decide(&thread, Change::Ended(End::default()), NOW).await;

@@ -3,13 +3,15 @@
 use crate::harness::{draft, shops};
 use base64::prelude::{BASE64_STANDARD, Engine};
 use channels::Cause;
-use messages::deliveries::State;
-use messages::health::{self, Kind};
-use messages::jobs::Place;
-use messages::jobs::failures::{self, Selection};
-use messages::message::{self, View};
-use messages::outbox::Task;
-use messages::{args, sending, threads};
+use messages::args;
+use messages::base::jobs::Place;
+use messages::base::jobs::failures::{self, Selection};
+use messages::content::message::{self, View};
+use messages::conversations::threads;
+use messages::delivery::deliveries::State;
+use messages::delivery::outbox::Task;
+use messages::delivery::sending;
+use messages::touchpoints::health::{self, Kind};
 
 #[test]
 fn only_codes_are_kept_of_an_outside_answer() {

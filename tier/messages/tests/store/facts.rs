@@ -1,12 +1,15 @@
 use crate::harness::{DOMAIN, NOW, Shop, draft, shops};
-use messages::conversations::{Ending, Stage};
-use messages::facts::legs::Cause;
-use messages::facts::offers::{self, Offer, Outcome};
-use messages::facts::{self, closures, presence};
-use messages::resources::{self, Resource};
-use messages::routing::{Change, End, Wait};
-use messages::threads::{self, Thread};
-use messages::{DAY_MS, agent, domains, erasure};
+use messages::DAY_MS;
+use messages::accounts::domains;
+use messages::accounts::resources::{self, Resource};
+use messages::conversations::agent;
+use messages::conversations::conversations::{Ending, Stage};
+use messages::conversations::routing::{Change, End, Wait};
+use messages::conversations::threads::{self, Thread};
+use messages::maintenance::erasure;
+use messages::reporting::facts::legs::Cause;
+use messages::reporting::facts::offers::{self, Offer, Outcome};
+use messages::reporting::facts::{self, closures, presence};
 
 const MINUTE: i64 = 60_000;
 const TABLES: [&str; 3] = ["leg", "offer", "traffic"];

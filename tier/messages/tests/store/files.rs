@@ -1,11 +1,13 @@
 use crate::harness::{DOMAIN, NOW, Shop, entrance, shops};
 use channels::Channel;
-use messages::entrances::{self, Settings};
-use messages::files::{Receiver, Rules, Upload};
-use messages::message::{self, Draft, View};
-use messages::routing::{Change, End};
-use messages::threads::Thread;
-use messages::{Error, agent, blobs, erasure};
+use messages::content::files::{Receiver, Rules, Upload};
+use messages::content::message::{self, Draft, View};
+use messages::conversations::agent;
+use messages::conversations::routing::{Change, End};
+use messages::conversations::threads::Thread;
+use messages::maintenance::erasure;
+use messages::touchpoints::entrances::{self, Settings};
+use messages::{Error, blobs};
 
 const CHUNK: usize = 256 << 10;
 const HOUR_MS: i64 = 3_600_000;

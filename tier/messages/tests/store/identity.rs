@@ -3,16 +3,21 @@
 use crate::harness::{ACCOUNT, DOMAIN, Shop, entrance, identity, shops};
 use channels::Channel;
 use channels::email::simulated;
-use messages::address::Address;
-use messages::contacts::{self, Authority};
-use messages::conversations::Ending;
-use messages::entrances::{self, Entrance};
-use messages::message::View;
-use messages::reach::Reach;
-use messages::routing::{self, Arrival, Change, End};
-use messages::threads::{self, Thread};
-use messages::{DAY_MS, ThreadId, claims, conversations, domains, erasure, ingest, runs};
-use messages::{contact_retention, customer_change};
+use messages::accounts::domains;
+use messages::content::message::View;
+use messages::conversations::conversations::Ending;
+use messages::conversations::routing::{self, Arrival, Change, End};
+use messages::conversations::threads::{self, Thread};
+use messages::conversations::{conversations, customer_change};
+use messages::customers::address::Address;
+use messages::customers::claims;
+use messages::customers::contacts::{self, Authority};
+use messages::customers::reach::Reach;
+use messages::delivery::ingest;
+use messages::maintenance::{contact_retention, erasure};
+use messages::self_service::runs;
+use messages::touchpoints::entrances::{self, Entrance};
+use messages::{DAY_MS, ThreadId};
 
 async fn mailbox(shop: &Shop, trust: &str) -> Entrance {
     let mut change = entrance("touch_1_2", Channel::Email);

@@ -1,10 +1,11 @@
 use crate::harness::{DOMAIN, NOW, Shop, draft, shops};
 use channels::Channel;
-use messages::conversations::Stage;
-use messages::limits::PAGE;
-use messages::lists::{self, Filter, Scope, Summary};
-use messages::routing::{self, Arrival, Change, End, Wait};
-use messages::{Store, agent};
+use messages::Store;
+use messages::base::limits::PAGE;
+use messages::conversations::agent;
+use messages::conversations::conversations::Stage;
+use messages::conversations::routing::{self, Arrival, Change, End, Wait};
+use messages::lists::lists::{self, Filter, Scope, Summary};
 use proptest::prelude::*;
 use proptest::strategy::ValueTree;
 use proptest::test_runner::TestRunner;

@@ -1,9 +1,11 @@
 use crate::harness::{DOMAIN, NOW, Shop, draft, shops};
-use messages::jobs::failures::{self, LATE_MS, PAGE, Selection};
-use messages::jobs::{self, Limits, Place};
-use messages::outbox::{Cause, Job, Task};
-use messages::routing::{Change, End};
-use messages::{DAY_MS, entrances, erasure, rotation};
+use messages::base::jobs::failures::{self, LATE_MS, PAGE, Selection};
+use messages::base::jobs::{self, Limits, Place};
+use messages::conversations::routing::{Change, End};
+use messages::delivery::outbox::{Cause, Job, Task};
+use messages::maintenance::erasure;
+use messages::touchpoints::entrances;
+use messages::{DAY_MS, rotation};
 
 const LIMITS: Limits =
     Limits { places: 7, per_account: 3, per_destination: 2, lease_ms: 20_000, is_throttled: false };

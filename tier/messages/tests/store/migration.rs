@@ -2,9 +2,9 @@
 
 use crate::harness::{DOMAIN, NOW, Shop, draft, shops};
 use crate::inbox::{wait, whole};
-use messages::conversations::Stage;
-use messages::domains::{EVENTS, Position};
-use messages::lists::{self, Filter, Scope};
+use messages::accounts::domains::{EVENTS, Position};
+use messages::conversations::conversations::Stage;
+use messages::lists::lists::{self, Filter, Scope};
 use messages::sql::Purpose;
 use messages::{Location, SCHEMA, args, copy, leases};
 

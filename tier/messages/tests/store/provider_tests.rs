@@ -4,10 +4,12 @@ use crate::harness::{DOMAIN, Shop, entrance, shops};
 use automations::Service;
 use channels::incoming::{Event, Media, Message, Sender, Source};
 use channels::{Cause, Channel};
-use messages::entrances::{self, Entrance};
-use messages::health::{self, Kind};
-use messages::round_trips::{self, Language, Origin};
-use messages::{DAY_MS, connections, ingest};
+use messages::DAY_MS;
+use messages::automations::connections;
+use messages::delivery::ingest;
+use messages::touchpoints::entrances::{self, Entrance};
+use messages::touchpoints::health::{self, Kind};
+use messages::touchpoints::round_trips::{self, Language, Origin};
 use serde_json::json;
 
 const HOUR_MS: i64 = 3_600_000;

@@ -3,18 +3,21 @@
 use crate::harness::{ACCOUNT, DOMAIN, NOW, Shop, draft, entrance, identity, shops};
 use channels::incoming::{Event, Media, Message, Sender, Source, Status};
 use channels::{Cause, Channel};
-use messages::conversations::Ending;
-use messages::entrances::{self, Entrance};
-use messages::files::Missing;
-use messages::health::{self, Kind};
-use messages::jobs::throttle::{self, Rate, Throttle};
-use messages::message::{self, View};
-use messages::rate_limits;
-use messages::routing::{self, Change, End};
-use messages::threads::{self, Thread};
-use messages::{
-    DAY_MS, Location, SCHEMA, agent, contacts, copy, credentials, erasure, ingest, refusals, sending,
-};
+use messages::base::jobs::throttle::{self, Rate, Throttle};
+use messages::base::refusals;
+use messages::content::files::Missing;
+use messages::content::message::{self, View};
+use messages::conversations::agent;
+use messages::conversations::conversations::Ending;
+use messages::conversations::routing::{self, Change, End};
+use messages::conversations::threads::{self, Thread};
+use messages::customers::contacts;
+use messages::delivery::{ingest, sending};
+use messages::maintenance::erasure;
+use messages::touchpoints::entrances::{self, Entrance};
+use messages::touchpoints::health::{self, Kind};
+use messages::touchpoints::{credentials, rate_limits};
+use messages::{DAY_MS, Location, SCHEMA, copy};
 use std::time::Duration;
 
 impl Shop {
@@ -136,7 +139,7 @@ async fn the_new_tables_are_copied_erased_and_deleted_with_their_touchpoint() {
             (Location::File(shop.folder.path().join("backup")), shop.empty_location().await);
         copy::copy(&SCHEMA, &shop.location, None, &backup).await.unwrap();
         copy::copy(&SCHEMA, &backup, None, &target).await.unwrap();
-        messages::restored::mark(&target).await.unwrap();
+        messages::maintenance::restored::mark(&target).await.unwrap();
         let restored = shop.open_at(&target).await.unwrap();
         let marked = restored.all("SELECT kind FROM job WHERE may_be_sent = 1", Vec::new()).await;
         assert_eq!(marked, Ok(vec!["send".to_owned()]));

@@ -2,10 +2,11 @@
 
 use crate::harness::{ACCOUNT, NOW, Shop, identity, shops};
 use crate::search::found;
-use messages::address::Kind;
-use messages::repair::{self, BATCH};
-use messages::routing::{self, Arrival};
-use messages::{ContactId, Location, SCHEMA, Store, args, contacts, copy};
+use messages::conversations::routing::{self, Arrival};
+use messages::customers::address::Kind;
+use messages::customers::contacts;
+use messages::customers::repair::{self, BATCH};
+use messages::{ContactId, Location, SCHEMA, Store, args, copy};
 
 /// The state of an address, with its normal form.
 #[derive(Debug, PartialEq)]
@@ -43,7 +44,7 @@ impl Shop {
     pub fn as_first_schema(&self) -> std::path::PathBuf {
         let path = self.folder.path().join("backup");
         let backup = rusqlite::Connection::open(&path).unwrap();
-        backup.execute_batch(include_str!("../../migrations/0001-first.sql")).unwrap();
+        backup.execute_batch(include_str!("../../migrations/126654f/0001-first.sql")).unwrap();
         let sql = "SELECT t.name, group_concat(c.name) FROM sqlite_schema t, pragma_table_info(t.name) c
             WHERE t.type = 'table' GROUP BY t.name";
         let mut select = backup.prepare(sql).unwrap();
@@ -211,7 +212,7 @@ async fn users_get_the_normal_form_unless_another_has_it() {
         }
         shop.repair().await;
         for (id, stored, right) in table {
-            assert_eq!(messages::users::get(&shop.store, ACCOUNT, id).await.unwrap().email, right);
+            assert_eq!(messages::staff::users::get(&shop.store, ACCOUNT, id).await.unwrap().email, right);
             assert_eq!(repair::stored_email(&shop.store, &stored.to_uppercase()).await.unwrap(), right);
         }
     }

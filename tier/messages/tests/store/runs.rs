@@ -4,12 +4,15 @@ use crate::harness::{DOMAIN, Shop, draft, entrance, shops};
 use channels::Channel;
 use channels::incoming::{Amendment, Event, Message, Sender, ThreadKey};
 use flows::Flow;
-use messages::flows::{self as stored, Draft, Names};
-use messages::message::View;
-use messages::resources::{self, Resource};
+use messages::accounts::resources::{self, Resource};
+use messages::content::message::View;
+use messages::conversations::threads::Thread;
+use messages::conversations::{routing, threads};
+use messages::delivery::{ingest, sending};
+use messages::self_service::flows::{self as stored, Draft, Names};
+use messages::self_service::runs;
 use messages::sql::Json;
-use messages::threads::Thread;
-use messages::{entrances, ingest, routing, runs, sending, threads};
+use messages::touchpoints::entrances;
 
 const FLOW: &str = r#"{ "name": "Ask", "fallback_queue": "Support", "start": "ask", "steps": [
     { "name": "ask", "kind": "question", "text": "How many?", "expects": "number", "timeout_s": 60,

@@ -1,9 +1,9 @@
 use crate::addresses::{COUNTRIES, MAILBOXES, NUMBERS, seeded};
 use crate::harness::{ACCOUNT, Shop, identity, shops};
 use messages::ContactId;
-use messages::address::{Address, Kind};
-use messages::contacts::search::{self, FOUND_MAX, NAME_TERMS_MAX, TERM_MAX, WORDS_BYTES_MAX};
-use messages::contacts::{self, Identity};
+use messages::customers::address::{Address, Kind};
+use messages::customers::contacts::search::{self, FOUND_MAX, NAME_TERMS_MAX, TERM_MAX, WORDS_BYTES_MAX};
+use messages::customers::contacts::{self, Identity};
 use proptest::prelude::*;
 use proptest::strategy::ValueTree;
 use proptest::test_runner::TestRunner;

@@ -2,9 +2,12 @@
 
 use crate::harness::{ACCOUNT, DOMAIN, Shop, draft, identity, shops};
 use channels::incoming::{Event, Message, Sender};
-use messages::address::{Address, Kind};
-use messages::lists::{self, Filter, Scope};
-use messages::{ConversationId, contacts, ingest, word_index};
+use messages::ConversationId;
+use messages::customers::address::{Address, Kind};
+use messages::customers::contacts;
+use messages::delivery::ingest;
+use messages::lists::lists::{self, Filter, Scope};
+use messages::lists::word_index;
 use std::collections::BTreeMap;
 
 async fn index(shop: &Shop) {
@@ -95,6 +98,6 @@ fn a_trunk_zero_does_not_make_up_for_a_missing_digit() {
 fn names_of_people_are_folded_like_those_of_contacts() {
     let table: BTreeMap<String, String> = serde_json::from_str(include_str!("folded.json")).unwrap();
     for (text, folded) in table {
-        assert_eq!(messages::people::fold(&text), folded);
+        assert_eq!(messages::staff::people::fold(&text), folded);
     }
 }

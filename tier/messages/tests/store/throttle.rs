@@ -1,9 +1,9 @@
 use crate::harness::{DOMAIN, NOW, Shop, shops};
 use automations::{Exchange, Outcome, Performed, Service, Shown};
-use messages::jobs::failures::{self, Selection};
-use messages::jobs::throttle::{self, Rate, Throttle};
-use messages::jobs::{self, Limits, Place};
-use messages::outbox::{Job, Task};
+use messages::base::jobs::failures::{self, Selection};
+use messages::base::jobs::throttle::{self, Rate, Throttle};
+use messages::base::jobs::{self, Limits, Place};
+use messages::delivery::outbox::{Job, Task};
 use serde_json::json;
 
 const LANE: &str = "test";

@@ -1,8 +1,9 @@
 use crate::harness::{DOMAIN, Shop, shops};
 use futures::FutureExt;
-use messages::signals::Topic;
+use messages::accounts::backlog;
+use messages::base::signals::Topic;
 use messages::sql::Value;
-use messages::{Result, Tx, backlog};
+use messages::{Result, Tx};
 use std::time::Duration;
 use tokio::time::timeout;
 

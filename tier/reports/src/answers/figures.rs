@@ -6,7 +6,7 @@ use super::{Key, Row};
 use crate::dictionary::{Formula, Series};
 use crate::names::Names;
 use crate::{Dimension, Language};
-use messages::facts::Fact;
+use messages::reporting::facts::Fact;
 use std::collections::BTreeMap;
 
 /// The figures of one period.

@@ -8,7 +8,7 @@ use crate::sums::{Cut, Keys, Part, Sections, Sum, Tally};
 use crate::timeline::Timeline;
 use crate::{Dimension, GROUPINGS_MAX};
 use messages::Result;
-use messages::facts::Fact;
+use messages::reporting::facts::Fact;
 use std::collections::BTreeMap;
 
 /// A series that some measure needs.

@@ -5,7 +5,7 @@ use crate::period::{HOUR_MS, floor};
 use crate::sums::{Cut, Level};
 use crate::timeline::Timeline;
 use messages::DAY_MS;
-use messages::facts::Fact;
+use messages::reporting::facts::Fact;
 use std::ops::Range;
 
 /// The rows of a cut that begin within some time.

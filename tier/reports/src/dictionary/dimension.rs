@@ -3,7 +3,7 @@
 use super::Words;
 use crate::Language;
 use jiff::Timestamp;
-use messages::facts::Fact;
+use messages::reporting::facts::Fact;
 use messages::{Error, Result};
 use strum::VariantArray;
 

@@ -3,7 +3,7 @@
 use super::{Dimension, Measure, Series, Words};
 use crate::rows::List;
 use crate::{Language, Time};
-use messages::facts::Fact;
+use messages::reporting::facts::Fact;
 use strum::VariantArray;
 use ts_rs::TS;
 

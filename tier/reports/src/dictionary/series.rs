@@ -1,6 +1,6 @@
 //! Series: the values that facts are observed for. Sums keep the count and the sum of each.
 
-use messages::facts::Fact;
+use messages::reporting::facts::Fact;
 use strum::VariantArray;
 
 /// A fact gives a series one value, or none where it does not apply or is not known. Times are in milliseconds. A series

@@ -8,8 +8,9 @@ use crate::rows::{List, RowQuery};
 use crate::sheets::{Format, Separator};
 use crate::{Period, time_zone};
 use jiff::Timestamp;
+use messages::accounts::domains;
 use messages::sql::{FromRow, Json, Row};
-use messages::{DAY_MS, Db, Error, Result, Tx, domains, leases, new_id};
+use messages::{DAY_MS, Db, Error, Result, Tx, leases, new_id};
 use serde::{Deserialize, Serialize};
 use std::ops::Range;
 

@@ -4,7 +4,7 @@ use super::others::{BotTalk, Journey, Message, Offer, Rating, Survey};
 use super::{Leg, Values};
 use crate::Dimension;
 use messages::Result;
-use messages::facts::Fact;
+use messages::reporting::facts::Fact;
 use messages::sql::{FromRow, Row, Value};
 
 /// Between the tags of a leg, which are one key: so a leg with two tags is one fact.

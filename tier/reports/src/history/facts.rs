@@ -2,9 +2,9 @@
 
 use super::bulk::{insert, row};
 use channels::Channel;
-use messages::conversations::{Author, Origin};
-use messages::facts::journeys::BotOutcome;
-use messages::facts::{changes, offers};
+use messages::conversations::conversations::{Author, Origin};
+use messages::reporting::facts::journeys::BotOutcome;
+use messages::reporting::facts::{changes, offers};
 use messages::{Result, Tx};
 use std::ops::{Range, RangeInclusive};
 

@@ -1,8 +1,9 @@
 //! The keys of the reporting API. A key's secret is shown once, and stored as its hash.
 
-use messages::resources::{self, Kind};
+use messages::accounts::resources::{self, Kind};
+use messages::base::limits;
 use messages::sql::Json;
-use messages::{Db, Error, Result, Store, Tx, limits, new_id, seal};
+use messages::{Db, Error, Result, Store, Tx, new_id, seal};
 
 /// Keys of a domain, without the revoked ones.
 pub const KEYS_MAX: usize = 100;

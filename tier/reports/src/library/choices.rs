@@ -2,8 +2,9 @@
 
 use super::{Reader, Scope};
 use crate::{Dimension, Key};
-use messages::resources::{self, Kind, Resource};
-use messages::{Db, Result, bots, flows};
+use messages::accounts::resources::{self, Kind, Resource};
+use messages::self_service::{bots, flows};
+use messages::{Db, Result};
 use std::collections::{BTreeMap, BTreeSet};
 
 impl Reader<'_> {

@@ -3,7 +3,8 @@
 use super::{Report, View};
 use crate::rows::{List, RowQuery};
 use crate::{DataSet, Filter, Measure};
-use messages::{Error, Result, limits};
+use messages::base::limits;
+use messages::{Error, Result};
 use serde::{Deserialize, Serialize};
 use ts_rs::TS;
 

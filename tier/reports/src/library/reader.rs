@@ -2,8 +2,8 @@
 
 use super::{Content, defaults, saved};
 use crate::{Language, Rights};
-use messages::domains::Domain;
-use messages::users::{Role, User};
+use messages::accounts::domains::Domain;
+use messages::staff::users::{Role, User};
 use messages::{Db, Error, Result};
 
 words! {

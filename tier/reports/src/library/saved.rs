@@ -4,10 +4,11 @@
 
 use super::Content;
 use crate::{Span, schedules};
-use messages::people::fold;
+use messages::base::limits;
 use messages::sql::{FromRow, Json, Row};
-use messages::users::{Role, User};
-use messages::{Db, Error, Result, Tx, args, limits, new_id, wording};
+use messages::staff::people::fold;
+use messages::staff::users::{Role, User};
+use messages::{Db, Error, Result, Tx, args, new_id, wording};
 use serde::{Deserialize, Serialize};
 
 /// Saved reports of one user in a domain.

@@ -21,7 +21,7 @@ use crate::timeline::Timeline;
 use crate::{Dimension, Filter, Language, Rights};
 use column::Column;
 use customers::{Customer, Disclosure};
-use messages::facts::Fact;
+use messages::reporting::facts::Fact;
 use messages::sql::{FromRow, Statement};
 use messages::{Db, Error, Result, Store};
 use query::LIMIT_DEFAULT;

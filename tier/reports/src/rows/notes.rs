@@ -2,8 +2,9 @@
 
 use super::customers::Customer;
 use super::select_in;
-use messages::message::{self, View};
-use messages::{Db, Error, Result, threads};
+use messages::content::message::{self, View};
+use messages::conversations::threads;
+use messages::{Db, Error, Result};
 use std::collections::HashMap;
 
 /// The first notes of a conversation that are opened.

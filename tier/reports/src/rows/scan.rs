@@ -5,7 +5,7 @@ use crate::dictionary::Formula;
 use crate::facts::{Line, Source, Values};
 use crate::selection::Selection;
 use crate::{Dimension, pace};
-use messages::facts::Fact;
+use messages::reporting::facts::Fact;
 use messages::sql::{FromRow, Parameter, Statement, Value, marks};
 use messages::{DAY_MS, Db, Error, Result};
 use std::ops::Range;

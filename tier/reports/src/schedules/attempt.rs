@@ -2,8 +2,9 @@
 
 use super::mailing::{self, COLUMNS, MailCopy, MailState, Mailing, Obstacle};
 use super::schedule::{self, Schedule};
+use messages::maintenance::restored;
 use messages::sql::Json;
-use messages::{Error, Result, Store, args, restored};
+use messages::{Error, Result, Store, args};
 use std::fmt::Display;
 
 /// Time without a note after which another instance goes on with the mailing.

@@ -3,9 +3,11 @@
 use super::plan::read_day;
 use super::schedule::{self, Schedule};
 use crate::Period;
+use messages::accounts::domains;
+use messages::maintenance::restored;
 use messages::sql::{FromRow, Json, Parameter, Row, Statement, marks};
-use messages::users::{self, User};
-use messages::{Db, Error, Result, Store, Tx, args, domains, new_id, restored, wording};
+use messages::staff::users::{self, User};
+use messages::{Db, Error, Result, Store, Tx, args, new_id, wording};
 use opentelemetry::KeyValue;
 use opentelemetry::metrics::Counter;
 use serde::{Deserialize, Serialize};

@@ -6,8 +6,9 @@ use crate::{Filter, Period};
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
 use jiff::{Timestamp, ToSpan};
-use messages::address::{Address, Kind};
-use messages::{Error, Result, limits, wording};
+use messages::base::limits;
+use messages::customers::address::{Address, Kind};
+use messages::{Error, Result, wording};
 use serde::{Deserialize, Serialize};
 
 /// Users and further addresses of one schedule.

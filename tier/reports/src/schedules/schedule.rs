@@ -2,8 +2,9 @@
 
 use super::Plan;
 use super::plan::read_day;
+use messages::base::limits;
 use messages::sql::{Json, Statement};
-use messages::{Db, Error, Result, Tx, args, limits, new_id, wording};
+use messages::{Db, Error, Result, Tx, args, new_id, wording};
 use serde::Deserialize;
 
 /// Schedules of one user in a domain.

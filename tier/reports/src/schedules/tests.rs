@@ -1,7 +1,8 @@
 use super::*;
 use jiff::Timestamp;
-use messages::users::{self, Role, User};
-use messages::{Clock, DAY_MS, Location, Store, domains};
+use messages::accounts::domains;
+use messages::staff::users::{self, Role, User};
+use messages::{Clock, DAY_MS, Location, Store};
 use tempfile::TempDir;
 
 const DOMAIN: &str = "dom_1";

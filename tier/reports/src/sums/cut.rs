@@ -3,7 +3,7 @@
 use crate::Dimension::{self, *};
 use crate::period::HOUR_MS;
 use messages::DAY_MS;
-use messages::facts::Fact;
+use messages::reporting::facts::Fact;
 
 /// The time that one row of sums covers, in UTC.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

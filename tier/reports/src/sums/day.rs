@@ -7,7 +7,7 @@ use super::table::Table;
 use crate::facts::{AgentTime, Line, Source, Values};
 use crate::pace;
 use crate::period::{HOUR_MS, floor};
-use messages::facts::Fact;
+use messages::reporting::facts::Fact;
 use messages::sql::{FromRow, Statement, Value, marks};
 use messages::{DAY_MS, Db, Result, Tx};
 use std::collections::BTreeSet;

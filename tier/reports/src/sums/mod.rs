@@ -19,7 +19,7 @@ pub(crate) use state::is_building;
 pub use state::{age_ms, as_of};
 pub(crate) use tally::{Part, Tally};
 
-use messages::facts::changes::{self, ONWARDS};
+use messages::reporting::facts::changes::{self, ONWARDS};
 use messages::{Result, Store};
 
 /// Brings a domain's sums up to now. It may run beside the job, in any process.

@@ -5,7 +5,7 @@ use super::day::{Hours, Renewal};
 use super::state::State;
 use crate::pace::{self, IdList};
 use crate::period::{HOUR_MS, floor};
-use messages::facts::Fact;
+use messages::reporting::facts::Fact;
 use messages::sql::Statement;
 use messages::{DAY_MS, Db, Result, Store, Tx};
 use std::collections::BTreeMap;

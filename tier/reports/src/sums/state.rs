@@ -1,7 +1,7 @@
 //! The progress of a domain's sums.
 
 use super::layout::FORMAT;
-use messages::facts::changes::{self, ONWARDS};
+use messages::reporting::facts::changes::{self, ONWARDS};
 use messages::{Db, Result, Store, Tx};
 use std::ops::Range;
 

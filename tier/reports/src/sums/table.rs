@@ -9,7 +9,7 @@ use crate::facts::Values;
 use crate::interner::Interner;
 use crate::period::{QUARTER_MS, floor};
 use messages::Result;
-use messages::facts::Fact;
+use messages::reporting::facts::Fact;
 
 /// The most that a fact has.
 const DIMENSIONS_MAX: usize = 9;

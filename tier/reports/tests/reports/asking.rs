@@ -1,13 +1,13 @@
 //! Facts and questions, briefly.
 
 use crate::harness::{DOMAIN, NOW, Shop, draft};
-use messages::conversations::{Ending, Stage};
-use messages::facts::changes;
-use messages::facts::legs::Cause;
-use messages::resources::{self, Kind, Resource};
-use messages::routing::{Change, End, Wait};
+use messages::accounts::resources::{self, Kind, Resource};
+use messages::conversations::conversations::{Ending, Stage};
+use messages::conversations::routing::{Change, End, Wait};
+use messages::conversations::threads::Thread;
+use messages::reporting::facts::changes;
+use messages::reporting::facts::legs::Cause;
 use messages::sql::{Json, Statement, marks};
-use messages::threads::Thread;
 use messages::{args, new_id};
 use reports::{Answer, DataSet, Dimension, Filter, Language, Measure, Period, Question, Rights, Time, sums};
 

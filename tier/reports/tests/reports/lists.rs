@@ -1,10 +1,13 @@
 use crate::asking::{PastLeg, SECOND, TODAY, end, filter, lines, period, question, wait};
 use crate::harness::{DOMAIN, NOW, Shop, draft, shops};
-use messages::conversations::Ending;
-use messages::facts::legs::Cause;
-use messages::facts::offers::{self, Offer, Outcome};
-use messages::routing::Change;
-use messages::{DAY_MS, agent, domains, erasure, tags};
+use messages::DAY_MS;
+use messages::accounts::domains;
+use messages::conversations::conversations::Ending;
+use messages::conversations::routing::Change;
+use messages::conversations::{agent, tags};
+use messages::maintenance::erasure;
+use messages::reporting::facts::legs::Cause;
+use messages::reporting::facts::offers::{self, Offer, Outcome};
 use reports::Dimension::{HourOfDay, Queue, Tag};
 use reports::Measure::{Abandoned, AgentMessages, Arrived, Declined, InTime};
 use reports::rows::{self, Cell, List, RowQuery};

@@ -1,7 +1,9 @@
 use crate::asking::{MINUTE, PastLeg, SECOND, filter, lines, period, question, shown, time};
 use crate::harness::{DOMAIN, NOW, Shop, draft, shops};
 use jiff::Timestamp;
-use messages::{DAY_MS, agent, facts};
+use messages::DAY_MS;
+use messages::conversations::agent;
+use messages::reporting::facts;
 use rand::seq::IndexedRandom;
 use rand::{RngExt, SeedableRng};
 use rand_chacha::ChaCha8Rng;

@@ -1,9 +1,9 @@
 use crate::asking::{MINUTE, PastLeg, end, filter, lines, period, question, shown, time, wait};
 use crate::harness::{DOMAIN, Shop, draft};
-use messages::conversations::Ending;
-use messages::facts::closures;
-use messages::facts::legs::Cause;
-use messages::routing::Change;
+use messages::conversations::conversations::Ending;
+use messages::conversations::routing::Change;
+use messages::reporting::facts::closures;
+use messages::reporting::facts::legs::Cause;
 use reports::Dimension::{Day, Hour, HourOfDay, QuarterHour, Weekday};
 use reports::Measure::{Arrived, ResolutionMeanMs, WaitMeanMs};
 use reports::{Question, Span, Time};

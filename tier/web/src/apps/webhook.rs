@@ -5,10 +5,10 @@ use crate::{Result, Tier};
 use channels::Fault;
 use channels::app::Settings;
 use channels::app::webhook::Post;
-use messages::entrances::Entrance;
-use messages::message::Author;
+use messages::content::message::Author;
+use messages::delivery::updates::Entry;
 use messages::new_id;
-use messages::updates::Entry;
+use messages::touchpoints::entrances::Entrance;
 
 type Outcome = std::result::Result<(), Fault>;
 

@@ -1,7 +1,7 @@
 //! What this instance's periodic tasks and jobs are doing, for the metrics and the diagnostics.
 
-use messages::jobs::Task;
-use messages::outbox::Job;
+use messages::base::jobs::Task;
+use messages::delivery::outbox::Job;
 use opentelemetry::KeyValue;
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};

@@ -2,8 +2,8 @@
 
 use super::activity::{Activity, RunningJob, TaskState};
 use crate::{Tier, Web};
-use messages::jobs::HELD_UNTIL;
-use messages::jobs::overview::{self, Group};
+use messages::base::jobs::HELD_UNTIL;
+use messages::base::jobs::overview::{self, Group};
 use std::sync::{Arc, Weak};
 use std::time::{Duration, Instant};
 use tokio::runtime::Handle;

@@ -1,16 +1,17 @@
 //! The meaning of the cluster's events for the store.
 
-use super::assignments::SHELVER;
+use super::jobs::assignments::SHELVER;
 use crate::calls::REQUEUER;
 use crate::cluster::directory;
-use messages::calls::{self, Decision, Side};
-use messages::conversations::{Ending, Stage};
-use messages::domains::Domain;
-use messages::facts::legs::{self, Cause};
-use messages::facts::offers::{self, Offer, Outcome};
-use messages::facts::{closures, presence};
-use messages::routing::{self, Arrival, Change, End, Wait};
-use messages::{Result, Tx, resources};
+use messages::accounts::domains::Domain;
+use messages::accounts::resources;
+use messages::conversations::conversations::{Ending, Stage};
+use messages::conversations::routing::{self, Arrival, Change, End, Wait};
+use messages::reporting::facts::legs::{self, Cause};
+use messages::reporting::facts::offers::{self, Offer, Outcome};
+use messages::reporting::facts::{closures, presence};
+use messages::voice::calls::{self, Decision, Side};
+use messages::{Result, Tx};
 use proto::v1::{
     self, Event, event::Kind, queue_hours::State, transfer_destination::Target, waiting_place::Place,
 };

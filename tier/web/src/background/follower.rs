@@ -5,9 +5,10 @@ use crate::cluster::{Actor, Cluster, directory};
 use crate::{Result, Tier};
 use client::{Follow, Followed};
 use futures::FutureExt;
-use messages::domains::{self, EVENTS, Position};
+use messages::accounts::domains::{self, EVENTS, Position};
+use messages::accounts::{backlog, resources};
 use messages::leases::{self, LEASE_MS, Lease};
-use messages::{backlog, resources, restored};
+use messages::maintenance::restored;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::{Instant, timeout};
@@ -76,7 +77,7 @@ impl Follower {
             let mut tx = self.tier.store.begin().await?;
             self.lease.advance(&tx, &place, lag).await?;
             for resource in changed.iter().flatten() {
-                messages::automations::follow_rename(&mut tx, resource).await?;
+                messages::automations::automations::follow_rename(&mut tx, resource).await?;
                 resources::save(&mut tx, resource).await?;
             }
             let began = Instant::now();

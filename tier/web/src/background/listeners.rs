@@ -1,16 +1,17 @@
 //! One instance at a time listens at a touchpoint whose provider has no webhook, such as a mailbox.
 
-use super::retry;
+use super::jobs::retry;
 use crate::provider::{Opened, store_fault};
 use crate::{Problem, Result, Tier};
 use async_trait::async_trait;
 use channels::incoming::Event;
 use channels::{Fault, Retry, Sink};
-use messages::entrances::{self, Entrance, LISTENERS};
-use messages::health::{self, Kind};
+use messages::base::signals::Topic;
+use messages::delivery::ingest;
 use messages::leases::{self, LEASE_MS, Lease};
-use messages::signals::Topic;
-use messages::{credentials, ingest};
+use messages::touchpoints::credentials;
+use messages::touchpoints::entrances::{self, Entrance, LISTENERS};
+use messages::touchpoints::health::{self, Kind};
 use std::convert::Infallible;
 use std::sync::atomic::{AtomicI64, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};

@@ -1,28 +1,14 @@
 //! The work that instances share: following the cluster's events, jobs, upkeep.
 
 mod activity;
-mod assignments;
-mod calls;
-mod deeds;
 mod diagnostics;
-mod errands;
 mod events;
-mod follow_ups;
 mod follower;
-mod intake;
-mod jobs;
+pub(crate) mod jobs;
 mod listeners;
-mod media;
 mod picture;
-mod requests;
-mod retry;
-mod round_trips;
-mod sends;
 mod sums;
-mod unread;
 mod upkeep;
-mod warnings;
-mod webhooks;
 
 pub(crate) use activity::Activity;
 pub use diagnostics::Diagnostics;
@@ -30,14 +16,19 @@ pub use diagnostics::Diagnostics;
 use crate::cluster::directory;
 use crate::{Result, Tier};
 use futures::FutureExt;
-use messages::Store;
-use messages::domains::Domain;
-use messages::jobs::failures;
-use messages::outbox::Lane;
-use messages::{
-    DAY_MS, agent, arrivals, audit, automations, blobs, domains, erasure, facts, guesses, rate_limits, runs,
-    sending, silence,
-};
+use messages::accounts::domains::Domain;
+use messages::accounts::{audit, domains};
+use messages::automations::automations;
+use messages::base::jobs::failures;
+use messages::conversations::agent;
+use messages::delivery::outbox::Lane;
+use messages::delivery::{arrivals, sending};
+use messages::maintenance::erasure;
+use messages::reporting::facts;
+use messages::self_service::runs;
+use messages::staff::guesses;
+use messages::touchpoints::{rate_limits, silence};
+use messages::{DAY_MS, Store, blobs};
 use std::sync::Arc;
 use std::time::Duration;
 use upkeep::{clean_up, clean_up_accounts, clean_up_domains, repeat};
@@ -47,7 +38,7 @@ pub(crate) fn start(tier: &Arc<Tier>) {
     tier.spawn(crate::health::watch(Arc::clone(tier)));
     tier.spawn(crate::calls::take_over(Arc::clone(tier)));
     for lane in Lane::ALL {
-        tier.spawn(jobs::work(Arc::clone(tier), lane));
+        tier.spawn(jobs::jobs::work(Arc::clone(tier), lane));
     }
     repeat(tier, "leases", Duration::from_millis(500), follower::take_over);
     repeat(tier, "listeners", Duration::from_millis(500), listeners::take_over);
@@ -96,12 +87,12 @@ async fn mark_idle(tier: Arc<Tier>) -> Result {
 }
 
 async fn end_snoozes(tier: Arc<Tier>) -> Result {
-    while messages::snoozes::wake_due(&tier.store).await? {}
+    while messages::conversations::snoozes::wake_due(&tier.store).await? {}
     Ok(())
 }
 
 async fn time_out(tier: Arc<Tier>) -> Result {
-    Ok(messages::time_outs::enforce(&tier.store).await?)
+    Ok(messages::conversations::time_outs::enforce(&tier.store).await?)
 }
 
 async fn watch_thresholds(tier: Arc<Tier>) -> Result {
@@ -110,7 +101,7 @@ async fn watch_thresholds(tier: Arc<Tier>) -> Result {
 
 /// Older conversations get their turn when no newer one is due.
 async fn index_words(tier: Arc<Tier>) -> Result {
-    use messages::word_index::{carry_out_change, index_due};
+    use messages::lists::word_index::{carry_out_change, index_due};
     while index_due(&tier.store).await? || carry_out_change(&tier.store).await? {}
     Ok(())
 }
@@ -145,8 +136,8 @@ fn expire(tier: &Arc<Tier>) {
     clean_up(tier, "old statuses", |store| sending::expire(store).boxed());
     clean_up(tier, "old webhooks", |store| arrivals::expire(store).boxed());
     clean_up(tier, "old send rates", |store| rate_limits::expire(store).boxed());
-    clean_up(tier, "old round trips", |store| messages::round_trips::expire(store).boxed());
-    clean_up(tier, "old messages set aside", |store| messages::set_aside::expire(store).boxed());
+    clean_up(tier, "old round trips", |store| messages::touchpoints::round_trips::expire(store).boxed());
+    clean_up(tier, "old messages set aside", |store| messages::delivery::set_aside::expire(store).boxed());
     clean_up(tier, "old rule runs", |store| automations::expire(store).boxed());
     clean_up_domains(tier, "retention", expire_conversations);
     clean_up_domains(tier, "retention of facts", expire_facts);
@@ -166,7 +157,7 @@ async fn expire_conversations(store: Store, domain: Domain) -> Result {
 }
 
 async fn expire_contacts(store: Store, account: String) -> Result {
-    while messages::contact_retention::expire(&store, &account).await? {}
+    while messages::maintenance::contact_retention::expire(&store, &account).await? {}
     Ok(())
 }
 

@@ -3,12 +3,12 @@
 use super::events::{arrival, is_in_hours, wall_time};
 use crate::cluster::directory;
 use client::Picture;
-use messages::calls::{self, Decision};
-use messages::conversations::{Conversation, Origin, Stage};
-use messages::domains::Domain;
-use messages::facts::{self, closures, legs, presence};
-use messages::resources::{self, Kind};
-use messages::routing::{self, Arrival, Change, Wait};
+use messages::accounts::domains::Domain;
+use messages::accounts::resources::{self, Kind};
+use messages::conversations::conversations::{Conversation, Origin, Stage};
+use messages::conversations::routing::{self, Arrival, Change, Wait};
+use messages::reporting::facts::{self, closures, legs, presence};
+use messages::voice::calls::{self, Decision};
 use messages::{Result, Tx};
 use proto::v1;
 use std::collections::{HashMap, HashSet};
@@ -16,7 +16,7 @@ use std::collections::{HashMap, HashSet};
 pub(super) async fn apply(tx: &mut Tx, domain: &Domain, picture: Picture) -> Result {
     let at = tx.now();
     tx.set_replay(None);
-    messages::restored::note_lost_events(tx, &domain.id).await?;
+    messages::maintenance::restored::note_lost_events(tx, &domain.id).await?;
     facts::mark_gap(tx, &domain.id, at).await?;
     for queue in &picture.queues {
         let is_open = queue.hours.as_ref().is_none_or(|hours| is_in_hours(hours.state()));
@@ -51,7 +51,7 @@ pub(super) async fn apply(tx: &mut Tx, domain: &Domain, picture: Picture) -> Res
                     routing::arrive(tx, domain, &arrival!(live, id, live.hops), wall(live.arrived_at_us))
                         .await?;
                 let Some(id) = id else { continue };
-                messages::conversations::get(tx, &id).await?
+                messages::conversations::conversations::get(tx, &id).await?
             }
         };
         for change in changes(&stored, live, live.deadline_us.map_or(at, wall)) {
@@ -77,7 +77,7 @@ async fn replace_resources(tx: &mut Tx, domain: &str, present: &[resources::Reso
         }
     }
     for resource in present {
-        messages::automations::follow_rename(tx, resource).await?;
+        messages::automations::automations::follow_rename(tx, resource).await?;
         resources::save(tx, resource).await?;
         if resource.kind == Kind::Agent {
             let change =

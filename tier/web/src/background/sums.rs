@@ -1,8 +1,9 @@
 //! The job that keeps the sums of reports. One instance at a time has its lease.
 
 use crate::{Result, Tier};
+use messages::Store;
+use messages::accounts::domains;
 use messages::leases::{self, LEASE_MS, Lease};
-use messages::{Store, domains};
 use opentelemetry::metrics::Gauge;
 use reports::sums::{self, Progress};
 use std::sync::{Arc, LazyLock};

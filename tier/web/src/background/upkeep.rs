@@ -4,7 +4,7 @@ use crate::{Result, Tier};
 use futures::FutureExt;
 use futures::future::BoxFuture;
 use messages::Store;
-use messages::domains::{self, Domain};
+use messages::accounts::domains::{self, Domain};
 use std::panic::AssertUnwindSafe;
 use std::sync::Arc;
 use std::time::Duration;

@@ -1,7 +1,7 @@
 //! The bots that an instance keeps in memory, each at one revision.
 
 use super::loaded::Loaded;
-use messages::bots::Bot;
+use messages::self_service::bots::Bot;
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Instant;

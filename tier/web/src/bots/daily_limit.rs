@@ -4,7 +4,7 @@ use super::{Present, Turn};
 use crate::{Result, Tier};
 use ::bots::{Cause, Failure};
 use messages::Store;
-use messages::daily_limits::{self, Kind, Spending};
+use messages::accounts::daily_limits::{self, Kind, Spending};
 
 /// Counts a turn, or returns false at a limit. A bot without a server costs nothing.
 pub(super) async fn admit(tier: &Tier, present: &Present, turn: &Turn) -> Result<bool> {
@@ -29,7 +29,7 @@ pub(super) async fn require_embeddings(
     count: usize,
 ) -> std::result::Result<(), Failure> {
     let unreadable = |_: messages::Error| Cause::Broken.with("its daily limit cannot be read from the store");
-    let state = messages::bots::state(store, bot).await.map_err(unreadable)?;
+    let state = messages::self_service::bots::state(store, bot).await.map_err(unreadable)?;
     let domain = &state.ok_or_else(|| Cause::Broken.with("it was deleted"))?.domain;
     let spending =
         Spending { subject: bot, domain, kind: Kind::Embeddings, customers: &[], amount: count as i64 };

@@ -10,7 +10,7 @@ use ::bots::remote::{Server, embeddings, openai, rasa, webhook};
 use ::bots::{Answer, Cause, Failure, Kind, Turn, check};
 use ::flows::reply::Reply;
 use futures::FutureExt;
-use messages::bots::Bot;
+use messages::self_service::bots::Bot;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use tokio::time::{Instant, timeout_at};
 

@@ -20,7 +20,7 @@ use ::bots::remote::webhook;
 use ::bots::{Cause, Failure, check};
 use ::flows::reply::Reply;
 use access::http::Client;
-use messages::bots::{self as stored, State};
+use messages::self_service::bots::{self as stored, State};
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::Instant;

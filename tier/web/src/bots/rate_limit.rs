@@ -5,7 +5,7 @@ use crate::Result;
 use ::bots::remote::Pauses;
 use futures::future::BoxFuture;
 use messages::Store;
-use messages::bots::{self as stored, rate_limit};
+use messages::self_service::bots::{self as stored, rate_limit};
 use std::time::Duration;
 
 /// Whether a turn may go to the bot's server.

@@ -6,8 +6,8 @@ use super::log::Entry;
 use super::records::Record;
 use crate::Result;
 use channels::Cause;
-use messages::calls;
-use messages::signals::Topic;
+use messages::base::signals::Topic;
+use messages::voice::calls;
 use std::convert::Infallible;
 use std::sync::Arc;
 use std::time::Duration;
@@ -52,7 +52,7 @@ async fn adopt_page(board: &Arc<Board>, touchpoint: &str) -> Result<usize> {
     let store = &board.tier.store;
     let unheld = calls::unheld(store, touchpoint).await?;
     for id in &unheld {
-        let thread = messages::conversations::get(store, id).await?.thread;
+        let thread = messages::conversations::conversations::get(store, id).await?.thread;
         let (claimed, call, id) = (Arc::clone(board), Call::new(board, None), id.clone());
         let (done, is_done) = tokio::sync::oneshot::channel();
         // In the call's own task: a dialer that closes meanwhile must not leave it claimed and without one.

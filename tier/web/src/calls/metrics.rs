@@ -1,6 +1,6 @@
 //! The metrics of calls. A touchpoint's gauges are 0 but at the instance that holds it.
 
-use messages::calls::{Direction, Outcome};
+use messages::voice::calls::{Direction, Outcome};
 use opentelemetry::KeyValue;
 use opentelemetry::metrics::{Counter, Gauge, Histogram};
 use std::time::Duration;

@@ -3,7 +3,7 @@
 use super::board::{Board, PAUSE, in_time};
 use super::records::Record;
 use crate::Result;
-use messages::calls::dialogs::{self, Orphan};
+use messages::voice::calls::dialogs::{self, Orphan};
 use voice::SavedDialog;
 
 /// Returns when none is left.

@@ -5,7 +5,7 @@ use super::decision::View;
 use super::routing::{Routed, Routing};
 use crate::Problem;
 use messages::ConversationId;
-use messages::calls::{self, Standing};
+use messages::voice::calls::{self, Standing};
 use std::time::Duration;
 
 #[derive(Clone, Default)]

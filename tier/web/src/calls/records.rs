@@ -6,8 +6,8 @@ use super::outlook::Outlook;
 use super::routing::{Routed, Word};
 use crate::Result;
 use messages::ConversationId;
-use messages::calls::{self, End, Incoming, Outcome, Progress, Side};
-use messages::conversations::Conversation;
+use messages::conversations::conversations::Conversation;
+use messages::voice::calls::{self, End, Incoming, Outcome, Progress, Side};
 use std::time::Duration;
 use voice::{Arrival, Number, Party};
 

@@ -3,9 +3,9 @@
 use crate::http::Input;
 use crate::{Problem, Result};
 use base64::prelude::{BASE64_URL_SAFE_NO_PAD, Engine};
-use messages::address::{Address, Kind};
-use messages::contacts::vouching::Customer;
-use messages::limits::{self, NAME_MAX};
+use messages::base::limits::{self, NAME_MAX};
+use messages::customers::address::{Address, Kind};
+use messages::customers::contacts::vouching::Customer;
 use ring::hmac;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;

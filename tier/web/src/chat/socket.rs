@@ -9,10 +9,11 @@ use crate::{Problem, Result, Tier};
 use axum::extract::Path;
 use axum::response::Response;
 use futures::FutureExt;
-use messages::limits::PAGE;
-use messages::message::{self, Message, View};
-use messages::signals::{Subscription, Topic};
-use messages::{ThreadId, threads};
+use messages::ThreadId;
+use messages::base::limits::PAGE;
+use messages::base::signals::{Subscription, Topic};
+use messages::content::message::{self, Message, View};
+use messages::conversations::threads;
 use tokio::sync::Semaphore;
 
 /// Apart from the staff's, so that visitors cannot lock agents out.

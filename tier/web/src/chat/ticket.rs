@@ -4,10 +4,11 @@ use super::identity::{self, Claims};
 use crate::api::{answers, requests};
 use crate::{Problem, Result};
 use base64::prelude::{BASE64_URL_SAFE_NO_PAD, Engine};
-use messages::contacts::Identity;
-use messages::entrances::Entrance;
+use messages::conversations::{customer, threads};
+use messages::customers::contacts::Identity;
 use messages::seal::Key;
-use messages::{DAY_MS, Db, Store, customer, threads};
+use messages::touchpoints::entrances::Entrance;
+use messages::{DAY_MS, Db, Store};
 use serde::{Deserialize, Serialize};
 
 const TICKET_MS: i64 = DAY_MS / 2;

@@ -2,9 +2,10 @@
 
 use crate::http::socket::Throttle;
 use messages::attendance::{Attendance, REPEATED_EVERY, Sighting};
-use messages::conversations::{self, Stage};
-use messages::signals::{Signs, Subscription, Topic};
-use messages::{Store, ThreadId, threads};
+use messages::base::signals::{Signs, Subscription, Topic};
+use messages::conversations::conversations::{self, Stage};
+use messages::conversations::threads;
+use messages::{Store, ThreadId};
 use tokio::time::{Instant, sleep_until};
 
 pub(super) struct Visit {

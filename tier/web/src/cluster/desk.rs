@@ -5,7 +5,7 @@ use super::directory;
 use crate::{Problem, Result};
 use client::Client;
 use messages::Store;
-use messages::desks::{self, Holder};
+use messages::staff::desks::{self, Holder};
 use proto::v1::agent_desk_client::AgentDeskClient;
 use proto::v1::{self, desk_request, desk_response, notice::Notice};
 use std::time::Duration;

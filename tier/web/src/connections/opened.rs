@@ -5,7 +5,7 @@ use crate::{Result, Tier};
 use async_trait::async_trait;
 use automations::{Outcome, Outside};
 use channels::{Fault, Vault};
-use messages::connections::{self, Connection, health};
+use messages::automations::connections::{self, Connection, health};
 
 pub(crate) struct Opened<'a> {
     tier: &'a Tier,

@@ -3,7 +3,7 @@
 use super::company::{self, DOMAIN, MESSENGER};
 use crate::{Problem, Result, Tier, Web};
 use futures::future::BoxFuture;
-use messages::resources::{self, Kind};
+use messages::accounts::resources::{self, Kind};
 use reports::history::{CallLog, Ids, Load, Note, Progress, Source};
 use serde_json::json;
 use std::collections::HashMap;

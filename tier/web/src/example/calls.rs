@@ -6,7 +6,7 @@ use crate::api::{answers, requests};
 use crate::http::{self, BODY_MAX, Rate, Request, no_such_call};
 use crate::{Problem, Result, Tier};
 use axum::response::Response;
-use messages::limits::{self, Fields};
+use messages::base::limits::{self, Fields};
 use proto::v1::agent_desk_client::AgentDeskClient;
 use proto::v1::{Channel, GetDeskRequest};
 use std::sync::Arc;

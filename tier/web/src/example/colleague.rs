@@ -3,11 +3,13 @@
 use super::company::{COLLEAGUE, DOMAIN};
 use crate::cluster::desk::{Session, State};
 use crate::{Result, Tier};
-use messages::calls::Call;
-use messages::conversations::{Conversation, Stage};
-use messages::lists::{self, Filter, Scope};
-use messages::message::{self, Author, Draft, Kind, View};
-use messages::{agent, new_id, resources, threads};
+use messages::accounts::resources;
+use messages::content::message::{self, Author, Draft, Kind, View};
+use messages::conversations::conversations::{Conversation, Stage};
+use messages::conversations::{agent, threads};
+use messages::lists::lists::{self, Filter, Scope};
+use messages::new_id;
+use messages::voice::calls::Call;
 use serde_json::json;
 use std::sync::Arc;
 use std::time::Duration;

@@ -1,10 +1,13 @@
 //! The setup of the example company from `company.json`, in a new cluster: its ids are the first ones.
 
-use crate::staff::sign_in::open_account;
+use crate::staff::auth::sign_in::open_account;
 use crate::{Problem, Result, Tier};
-use messages::phones::{self, Phone};
-use messages::users::{self, User};
-use messages::{domains, entrances, resources, templates, word_index};
+use messages::accounts::{domains, resources};
+use messages::lists::word_index;
+use messages::staff::phones::{self, Phone};
+use messages::staff::templates;
+use messages::staff::users::{self, User};
+use messages::touchpoints::entrances;
 use serde_json::Value;
 use std::time::Duration;
 

@@ -1,12 +1,14 @@
 //! Simulated customers. Each has one conversation at a time, writes its next line after an answer, and comes back later.
 
 use crate::{Problem, Result, Tier};
-use messages::address::Address;
-use messages::contacts::Identity;
-use messages::ingest::{self, Slot};
-use messages::message::{self, Author, Draft, View};
-use messages::threads::{self, Details, Thread};
-use messages::{customer, entrances, new_id};
+use messages::content::message::{self, Author, Draft, View};
+use messages::conversations::customer;
+use messages::conversations::threads::{self, Details, Thread};
+use messages::customers::address::Address;
+use messages::customers::contacts::Identity;
+use messages::delivery::ingest::{self, Slot};
+use messages::new_id;
+use messages::touchpoints::entrances;
 use serde::Deserialize;
 use std::sync::{Arc, LazyLock};
 use std::time::Duration;
@@ -48,7 +50,7 @@ async fn next_line<'a>(tier: &Tier, script: &'a Script, thread: &Thread) -> Resu
         &tier.store,
         thread,
         View::Customer,
-        thread.last_number - messages::limits::PAGE as i64,
+        thread.last_number - messages::base::limits::PAGE as i64,
     )
     .await?;
     let Some(last) = recent.last() else { return Ok(None) };

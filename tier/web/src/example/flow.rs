@@ -3,10 +3,11 @@
 use super::company::{CHAT, DOMAIN};
 use crate::{Problem, Result, Tier};
 use flows::Flow;
-use messages::entrances::{self, Change, Settings};
-use messages::flows::{self as stored, Draft, Names};
+use messages::accounts::domains;
+use messages::self_service::bots;
+use messages::self_service::flows::{self as stored, Draft, Names};
 use messages::sql::Json;
-use messages::{bots, domains};
+use messages::touchpoints::entrances::{self, Change, Settings};
 use std::time::Duration;
 
 const AUTHOR: &str = "Ana";

@@ -7,8 +7,11 @@ use futures::future::BoxFuture;
 use jiff::civil::Weekday;
 use jiff::tz::TimeZone;
 use jiff::{Timestamp, ToSpan};
-use messages::resources::{self, Kind, Resource};
-use messages::{Store, bots, domains, entrances};
+use messages::Store;
+use messages::accounts::domains;
+use messages::accounts::resources::{self, Kind, Resource};
+use messages::self_service::bots;
+use messages::touchpoints::entrances;
 use reports::history::{Agent, Centre, Flow, Load, Note, Progress, Queue, Source, Touchpoint};
 use std::sync::Arc;
 

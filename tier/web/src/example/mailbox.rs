@@ -7,7 +7,9 @@ use crate::{Problem, Result};
 use axum::response::Response;
 use channels::email::read::Mail;
 use channels::email::simulated;
-use messages::{entrances, ingest, limits};
+use messages::base::limits;
+use messages::delivery::ingest;
+use messages::touchpoints::entrances;
 
 const MAILS: Rate = Rate(30, "messages");
 

@@ -18,7 +18,8 @@ use crate::http::page::Page;
 use crate::http::{Request, no_such_call};
 use crate::{PROVIDER_MAX, Result, Tier};
 use axum::response::Response;
-use messages::{entrances, sessions, users};
+use messages::staff::{sessions, users};
+use messages::touchpoints::entrances;
 use serde_json::json;
 use std::sync::Arc;
 
@@ -38,7 +39,7 @@ pub(crate) struct Example {
 
 /// Returns the secret of the link that signs in.
 pub(crate) async fn start(tier: &Arc<Tier>, customers: u32) -> Result<String> {
-    let is_new = messages::domains::accounts(&tier.store).await?.is_empty();
+    let is_new = messages::accounts::domains::accounts(&tier.store).await?.is_empty();
     if is_new {
         company::found(tier).await?;
         flow::set_up(tier).await?;

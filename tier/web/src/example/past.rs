@@ -2,13 +2,16 @@
 
 use super::company::{APP, COLLEAGUE, DOMAIN, ORDERS, await_copy};
 use crate::{Problem, Result, Tier};
-use messages::contacts::Identity;
-use messages::conversations::{Ending, Stage};
-use messages::ingest::{self, Slot};
-use messages::message::Draft;
-use messages::routing::{self, Arrival, Change, End, Wait};
-use messages::threads::Details;
-use messages::{agent, customer, domains, entrances, new_id, tags};
+use messages::accounts::domains;
+use messages::content::message::Draft;
+use messages::conversations::conversations::{Ending, Stage};
+use messages::conversations::routing::{self, Arrival, Change, End, Wait};
+use messages::conversations::threads::Details;
+use messages::conversations::{agent, customer, tags};
+use messages::customers::contacts::Identity;
+use messages::delivery::ingest::{self, Slot};
+use messages::new_id;
+use messages::touchpoints::entrances;
 
 #[derive(serde::Deserialize)]
 struct Script {

@@ -3,7 +3,8 @@
 use super::company;
 use crate::{Result, Tier};
 use channels::email::simulated;
-use messages::{entrances, ingest};
+use messages::delivery::ingest;
+use messages::touchpoints::entrances;
 
 const MAILS: [&str; 2] = [
     "From: Jon Arana <jon@customer.example>\nSubject: Automatic reply: Spring service offer\n\

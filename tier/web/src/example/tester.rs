@@ -4,7 +4,7 @@ use super::phone::CUSTOMER_NUMBER;
 use crate::Tier;
 use crate::api::answers;
 use channels::email::simulated;
-use messages::entrances::Entrance;
+use messages::touchpoints::entrances::Entrance;
 
 answers! {
     pub(crate) struct SimulatedTester {

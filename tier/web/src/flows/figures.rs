@@ -6,7 +6,7 @@ use crate::cluster::{Actor, Cluster, directory};
 use channels::Channel;
 use flows::check::Kind;
 use flows::facts::{Figures, QueueFigures};
-use messages::{domains, resources};
+use messages::accounts::{domains, resources};
 use proto::v1::admin_client::AdminClient;
 use proto::v1::expected_wait_request::{OnArrival, Who};
 use proto::v1::queue_hours::State;

@@ -9,7 +9,8 @@ use axum::response::Response;
 use base64::prelude::{BASE64_URL_SAFE_NO_PAD, Engine};
 use flows::check::Kind;
 use flows::run::{Input, Request};
-use messages::{ConversationId, Error, runs, seal};
+use messages::self_service::runs;
+use messages::{ConversationId, Error, seal};
 use serde::{Deserialize, Serialize};
 
 const PLACE: &str = "turn";

@@ -9,7 +9,7 @@ use crate::bots::{self, Asked, Turn};
 use crate::{Result, Tier};
 use flows::check::Kind;
 use flows::run::{Input, Request};
-use messages::flows::Binding;
+use messages::self_service::flows::Binding;
 
 /// The flow for which a request is made.
 pub(crate) struct Asker<'a> {
@@ -30,7 +30,8 @@ pub(crate) enum Answer {
 
 impl Asker<'_> {
     async fn find(&self, kind: Kind, name: &str) -> Result<Option<String>> {
-        Ok(messages::flows::find(&self.tier.store, self.domain, self.bindings, kind, name).await?)
+        Ok(messages::self_service::flows::find(&self.tier.store, self.domain, self.bindings, kind, name)
+            .await?)
     }
 
     /// Makes a request. `turn` has its id and channel, and for a bot all else. An error asks for another attempt.

@@ -7,9 +7,9 @@ use channels::Channel;
 use flows::cases::{self, Case, Trial};
 use flows::facts::Variables;
 use flows::run::{Input, Request};
-use messages::limits::PAGE;
-use messages::message::{self, Author, Kind, View};
-use messages::runs::Pending;
+use messages::base::limits::PAGE;
+use messages::content::message::{self, Author, Kind, View};
+use messages::self_service::runs::Pending;
 
 /// A real run's turn.
 pub(crate) struct Real {

@@ -11,9 +11,11 @@ use axum::http::{Method, header};
 use axum::response::{IntoResponse, Response};
 use channels::incoming::Event;
 use channels::{Arrival, Cause, Channel, Connector, Fault, Handshake, Hook, SharedHook, Webhook, registry};
-use messages::entrances::{self, Entrance};
-use messages::health::{self, Kind};
-use messages::{arrivals, ingest, limits, lines};
+use messages::base::limits;
+use messages::delivery::{arrivals, ingest};
+use messages::touchpoints::entrances::{self, Entrance};
+use messages::touchpoints::health::{self, Kind};
+use messages::touchpoints::lines;
 use std::collections::BTreeSet;
 use std::time::Duration;
 

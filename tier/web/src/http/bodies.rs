@@ -2,8 +2,8 @@
 
 use crate::{Problem, Result};
 use access::budget::{Budget, Room, SMALL_BYTES_MAX};
-use messages::limits::FILE_BYTES_MAX;
-use messages::users::User;
+use messages::base::limits::FILE_BYTES_MAX;
+use messages::staff::users::User;
 use std::time::Duration;
 
 pub(crate) const BODY_MAX: usize = 256 << 10;

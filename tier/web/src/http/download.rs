@@ -7,7 +7,7 @@ use axum::body::{Body, Bytes};
 use axum::http::header;
 use axum::response::{IntoResponse, Response};
 use futures::{StreamExt, TryStreamExt, stream};
-use messages::attachments::Content;
+use messages::content::attachments::Content;
 
 pub(crate) fn attachment(name: &str, media_type: &str, body: Body) -> Response {
     let escape = |byte: u8| match byte {

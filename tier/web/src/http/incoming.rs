@@ -8,7 +8,7 @@ use axum::body::{Body, Bytes, HttpBody};
 use axum::http::request::Parts;
 use axum::http::{Version, header};
 use http_body_util::BodyExt;
-use messages::limits::FILE_BYTES_MAX;
+use messages::base::limits::FILE_BYTES_MAX;
 use std::time::Duration;
 use tokio::time::{Instant, timeout};
 use tonic::Code;

@@ -69,16 +69,16 @@ fn of_staff() -> Router<Arc<Tier>> {
         routes = routes.route(&format!("/{screen}/{{*rest}}"), get(staff::page));
     }
     routes
-        .route("/sign-in", get(staff::sign_in::page))
-        .route("/sign-in/{way}", get(staff::oidc::step).post(staff::sign_in::call))
-        .route("/api/socket", get(staff::socket::open).connect(staff::socket::open))
+        .route("/sign-in", get(staff::auth::sign_in::page))
+        .route("/sign-in/{way}", get(staff::auth::oidc::step).post(staff::auth::sign_in::call))
+        .route("/api/socket", get(staff::desk::socket::open).connect(staff::desk::socket::open))
         .route("/api/live/socket", get(staff::live::socket::open).connect(staff::live::socket::open))
-        .route("/api/reports/file", get(staff::report_files::download))
+        .route("/api/reports/file", get(staff::reports::report_files::download))
         .merge(crate::reporting::routes())
-        .route("/api/download/{what}", get(staff::export::download))
-        .route("/api/oauth/{step}", get(staff::oauth::step))
+        .route("/api/download/{what}", get(staff::history::export::download))
+        .route("/api/oauth/{step}", get(staff::touchpoints::oauth::step))
         .route("/api/chat-preview", get(chat::preview))
-        .route("/api/html", get(staff::html::show))
+        .route("/api/html", get(staff::desk::html::show))
         .route("/api/{*name}", post(staff::call))
         .route("/try", get(example::split))
         .route("/try/mailbox", get(example::mailbox::page).post(example::mailbox::call))

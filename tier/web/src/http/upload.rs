@@ -4,9 +4,9 @@ use super::{Request, reply};
 use crate::Result;
 use crate::api::Uploaded;
 use axum::response::Response;
-use messages::daily_limits;
-use messages::entrances::Entrance;
-use messages::files::Receiver;
+use messages::accounts::daily_limits;
+use messages::content::files::Receiver;
+use messages::touchpoints::entrances::Entrance;
 use std::time::Duration;
 
 /// The time of an upload. The largest file then needs 240 kbit/s.

@@ -5,9 +5,9 @@ use super::shared_addresses::{self, Holder};
 use super::sheet::{Column, FIELD_PREFIX, Record, tidy};
 use super::{Job, Part, Row, Seen, Step};
 use crate::{Problem, Result};
-use messages::address::{Address, Kind, cell};
-use messages::contacts::bulk::{self, Values};
-use messages::limits::{self, ADDRESSES_MAX};
+use messages::base::limits::{self, ADDRESSES_MAX};
+use messages::customers::address::{Address, Kind, cell};
+use messages::customers::contacts::bulk::{self, Values};
 use messages::{ContactId, wording};
 use tokio::time::{Instant, sleep};
 

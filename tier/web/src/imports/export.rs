@@ -8,9 +8,11 @@ use crate::Result;
 use crate::cluster::Cluster;
 use crate::people::Office;
 use futures::stream::{self, BoxStream, StreamExt};
-use messages::contacts::bulk::{self, Listed};
-use messages::domains::Domain;
-use messages::{Store, limits, templates};
+use messages::Store;
+use messages::accounts::domains::Domain;
+use messages::base::limits;
+use messages::customers::contacts::bulk::{self, Listed};
+use messages::staff::templates;
 use reports::sheets::formula;
 use std::collections::BTreeSet;
 

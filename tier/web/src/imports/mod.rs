@@ -19,9 +19,11 @@ pub(crate) use report::{Key, Seen};
 use self::sheet::{Cursor, Slice};
 use crate::cluster::Cluster;
 use crate::{Problem, Result};
-use messages::domains::Domain;
-use messages::users::User;
-use messages::{Store, audit, limits, wording};
+use messages::accounts::audit;
+use messages::accounts::domains::Domain;
+use messages::base::limits;
+use messages::staff::users::User;
+use messages::{Store, wording};
 use serde::Deserialize;
 
 /// The content of a file.
@@ -123,7 +125,7 @@ impl Job<'_> {
     pub(crate) async fn audit_entry(&self, former: &str, file: &str) -> Result<String> {
         let action = format!("import/{}", self.kind.word());
         let subject = format!("{}, {file:.*}", self.domain.id, limits::NAME_MAX);
-        if messages::imports::is_under_way(self.store, self.user, &action, &subject, former).await? {
+        if messages::staff::imports::is_under_way(self.store, self.user, &action, &subject, former).await? {
             return Ok(former.to_owned());
         }
         Ok(audit::begin(self.store, self.user, &action, &subject).await?)

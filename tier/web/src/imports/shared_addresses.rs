@@ -5,9 +5,9 @@
 use super::sheet::{Column, Record};
 use super::{Key, Row, Seen};
 use crate::{Problem, Result};
-use messages::address::{Address, Kind};
-use messages::contacts::bulk::{self, Values};
-use messages::people::fold;
+use messages::customers::address::{Address, Kind};
+use messages::customers::contacts::bulk::{self, Values};
+use messages::staff::people::fold;
 use messages::{ContactId, Store, wording};
 use std::collections::BTreeSet;
 

@@ -4,8 +4,8 @@ use super::report::{Changes, shown};
 use super::sheet::{Column, Record, tidy, word_of};
 use super::{Job, Key, Outcome, Part, Row, Seen, Step};
 use crate::{Problem, Result};
-use messages::limits::{self, FIELDS_MAX, TEXT_MAX};
-use messages::templates::{self, TEMPLATES_MAX, Template, Text};
+use messages::base::limits::{self, FIELDS_MAX, TEXT_MAX};
+use messages::staff::templates::{self, TEMPLATES_MAX, Template, Text};
 use messages::wording;
 
 const ALL_CHANNELS: &str = "all any todos cualquiera";

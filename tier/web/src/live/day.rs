@@ -7,7 +7,7 @@ use jiff::civil::Date;
 use jiff::tz::TimeZone;
 use jiff::{Timestamp, ToSpan};
 use messages::Store;
-use messages::live::tallies::{self, AgentTally, Arrivals, QueueTally};
+use messages::reporting::live::tallies::{self, AgentTally, Arrivals, QueueTally};
 use std::collections::BTreeMap;
 use std::ops::Range;
 use std::sync::Arc;

@@ -6,10 +6,10 @@ use super::rows::{Agent, Queue, Touchpoint};
 use super::table::{Rows, Table};
 use crate::Problem;
 use crate::problem::Refusal;
-use messages::lists::Summary;
-use messages::live::present::Load;
-use messages::live::tallies::{AgentTally, QueueTally};
-use messages::runs::Census;
+use messages::lists::lists::Summary;
+use messages::reporting::live::present::Load;
+use messages::reporting::live::tallies::{AgentTally, QueueTally};
+use messages::self_service::runs::Census;
 use std::sync::Arc;
 
 /// The queues that a watcher is bound to; empty: all.

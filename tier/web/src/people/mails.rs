@@ -1,8 +1,9 @@
 //! The mails that bring a user the link for choosing a password.
 
 use crate::{Postbox, Problem, Result};
-use messages::people::{Language, links::Occasion};
-use messages::users::User;
+use messages::staff::people::Language;
+use messages::staff::people::links::Occasion;
+use messages::staff::users::User;
 use messages::wording;
 use std::time::Duration;
 

@@ -3,9 +3,11 @@
 use super::Office;
 use crate::cluster::{directory, domain_of};
 use crate::{Problem, Result};
-use messages::phones::{self, Phone};
-use messages::users::{self, Role, User};
-use messages::{limits, repair, wording};
+use messages::base::limits;
+use messages::customers::repair;
+use messages::staff::phones::{self, Phone};
+use messages::staff::users::{self, Role, User};
+use messages::wording;
 use std::collections::HashMap;
 
 /// A user with the queues of its desk.

@@ -13,8 +13,8 @@ pub(crate) use members::Member;
 
 use crate::Result;
 use crate::cluster::Cluster;
-use messages::domains::Domain;
-use messages::resources::{self, Resource};
+use messages::accounts::domains::Domain;
+use messages::accounts::resources::{self, Resource};
 use messages::{Store, wording};
 use proto::v1;
 use std::time::Duration;

@@ -3,9 +3,9 @@
 use super::Office;
 use crate::Result;
 use crate::cluster::directory;
-use messages::limits;
-use messages::people::fold;
-use messages::resources::Resource;
+use messages::accounts::resources::Resource;
+use messages::base::limits;
+use messages::staff::people::fold;
 use proto::v1::{self, admin_client::AdminClient};
 use std::collections::HashSet;
 

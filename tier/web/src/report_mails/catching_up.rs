@@ -2,7 +2,7 @@
 
 use crate::cluster::Actor;
 use crate::{Problem, Result, Tier};
-use messages::domains::{Domain, EVENTS, Position};
+use messages::accounts::domains::{Domain, EVENTS, Position};
 use messages::sql::Json;
 use messages::{Db, args};
 use proto::v1::GetDomainRequest;

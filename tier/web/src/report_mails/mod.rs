@@ -2,14 +2,15 @@
 
 mod catching_up;
 
-use crate::staff::access::has_domain;
+use crate::staff::auth::access::has_domain;
 use crate::{Problem, Result, Tier};
 use access::limit::Slot;
 use channels::{Cause, Fault};
-use messages::domains::{self, Domain};
+use messages::accounts::audit;
+use messages::accounts::domains::{self, Domain};
 use messages::pool::{Pool, Shares};
-use messages::users::{self, Role, User};
-use messages::{audit, people};
+use messages::staff::people;
+use messages::staff::users::{self, Role, User};
 use reports::library::Reader;
 use reports::schedules::{self, Attempt, Letter, Obstacle, Order, Outcome};
 use std::sync::Arc;

@@ -5,8 +5,8 @@ use crate::{Problem, Result, Tier, staff};
 use access::limit::Slot;
 use axum::response::Response;
 use messages::Store;
-use messages::domains::{self, Domain};
-use messages::users::User;
+use messages::accounts::domains::{self, Domain};
+use messages::staff::users::User;
 use opentelemetry::KeyValue;
 use opentelemetry::metrics::Counter;
 use reports::Rights;
@@ -88,7 +88,13 @@ impl Client {
     ) -> Result<T> {
         let actor =
             User { account: self.domain.account.clone(), email: self.key.id.clone(), ..User::default() };
-        staff::audit::record(self.store(), &actor, action, &format!("{}, {subject}", self.domain.id), act)
-            .await
+        staff::settings::audit::record(
+            self.store(),
+            &actor,
+            action,
+            &format!("{}, {subject}", self.domain.id),
+            act,
+        )
+        .await
     }
 }

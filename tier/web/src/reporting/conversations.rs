@@ -10,10 +10,11 @@ use axum::response::Response;
 use channels::incoming::{Card, Envelope};
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
-use messages::limits::PAGE;
-use messages::lists::{self, Summary};
-use messages::message::{self, Author, Kind, Message, View};
-use messages::{ConversationId, threads};
+use messages::ConversationId;
+use messages::base::limits::PAGE;
+use messages::content::message::{self, Author, Kind, Message, View};
+use messages::conversations::threads;
+use messages::lists::lists::{self, Summary};
 use reports::sheets::rfc_3339;
 use serde::Serialize;
 

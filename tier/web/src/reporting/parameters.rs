@@ -4,7 +4,7 @@ use super::client::Client;
 use super::names;
 use crate::http::Request;
 use crate::{Problem, Result};
-use messages::resources::{self, Kind, Resource};
+use messages::accounts::resources::{self, Kind, Resource};
 use reports::sheets::{Format, Reader, Separator, Style};
 use reports::{Dimension, Filter, Language, Period, Span, Time};
 use serde::de::DeserializeOwned;

@@ -1,23 +1,23 @@
 //! The table of the staff's calls.
 
-use super::{
-    Caller, admin, approved, audit, claims, contacts, conversations, desk, entrances, failures, live,
-};
-use super::{
-    acts, daily_limits, dialling, imports, mentions, report_keys, reports, rules, search, set_aside,
-    test_call,
-};
-use super::{
-    bots, connections, flows, outbound, passwords, people, people_in_bulk, profiles, rehearsals, users,
-};
-use super::{diagnostics, personal_data, round_trips, zendesk_names};
+use super::auth::passwords;
+use super::connections;
+use super::desk::{acts, approved, claims, conversations, desk, dialling, mentions, outbound};
+use super::flows::{bots, flows, rehearsals};
+use super::history::{contacts, personal_data, set_aside};
+use super::people::{imports, people, people_in_bulk, users};
+use super::reports::report_keys;
+use super::rules::zendesk_names;
+use super::settings::{admin, audit, daily_limits, failures, search};
+use super::touchpoints::{diagnostics, entrances, profiles, round_trips, test_call};
+use super::{Caller, live, reports, rules};
 use crate::Result;
 use crate::http::{self, Input};
 #[cfg(test)]
 use crate::typescript::Types;
 use axum::response::Response;
 use futures::future::BoxFuture;
-use messages::users::Role;
+use messages::staff::users::Role;
 
 pub(super) struct Call {
     pub(super) name: &'static str,

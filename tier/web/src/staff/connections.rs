@@ -1,41 +1,42 @@
 //! Calls about connections, and about a contact's record at one of them.
 
-use super::{Caller, audit, done};
 use crate::api::{Id, Nothing, answers, requests};
 use crate::connections::{Finding, Opened, Records};
+use crate::staff::settings::audit;
+use crate::staff::{Caller, done};
 use crate::{Problem, Result};
 use automations::{Service, Tested};
 use channels::form::{Field, Values};
 use channels::oauth::SignIn;
 use channels::{Cause, Check, Checklist, Trace};
 use messages::ConversationId;
-use messages::connections::health::{self, Health};
-use messages::connections::{self, Change, Connection, Saved, User, Uses};
-use messages::evidence::Evidence;
-use messages::health::{Exchange, Measurement};
-use messages::jobs::Setback;
-use messages::jobs::failures::{self, Selection};
+use messages::automations::connections::health::{self, Health};
+use messages::automations::connections::{self, Change, Connection, Saved, User, Uses};
+use messages::base::jobs::Setback;
+use messages::base::jobs::failures::{self, Selection};
+use messages::touchpoints::evidence::Evidence;
+use messages::touchpoints::health::{Exchange, Measurement};
 use std::time::Duration;
 
 /// Less than the time for which a page waits.
 const TEST_MAX: Duration = Duration::from_secs(12);
 
 requests! {
-    pub(super) struct FindRecord {
+    pub(crate) struct FindRecord {
         conversation: ConversationId,
         connection: String,
     }
 }
 
 answers! {
-    pub(super) struct ConnectionList {
+    pub(crate) struct ConnectionList {
         connections: Vec<ConnectionView>,
         services: Vec<ServiceForm>,
     }
 
     /// A connection as its administrators see it.
     #[ts(rename = "Connection")]
-    pub(super) struct ConnectionView {
+    pub(crate) struct ConnectionView {
         id: String,
         name: String,
         service: Service,
@@ -55,14 +56,14 @@ answers! {
         flows: Vec<User>,
     }
 
-    pub(super) struct ServiceForm {
+    pub(crate) struct ServiceForm {
         service: Service,
         form: Vec<Field>,
         /// Whether desks can show its records.
         has_records: bool,
     }
 
-    pub(super) struct ConnectionTest {
+    pub(crate) struct ConnectionTest {
         /// One of the two is present.
         failure: Option<Setback>,
         tested: Option<Tested>,
@@ -73,12 +74,12 @@ answers! {
         checks: Vec<Check>,
     }
 
-    pub(super) struct SigningSecret {
+    pub(crate) struct SigningSecret {
         signing_secret: String,
     }
 
     /// A connection whose records desks show.
-    pub(super) struct Crm {
+    pub(crate) struct Crm {
         id: String,
         name: String,
         service: Service,
@@ -104,7 +105,7 @@ fn view(caller: &Caller, stored: Connection, health: Health, uses: &Uses) -> Res
     })
 }
 
-pub(super) async fn list(caller: &Caller, _: Nothing) -> Result<ConnectionList> {
+pub(crate) async fn list(caller: &Caller, _: Nothing) -> Result<ConnectionList> {
     let (store, domain) = (caller.store(), &caller.domain.id);
     let uses = Uses::of(store, domain).await?;
     let mut healths = health::list(store, domain).await?;
@@ -118,24 +119,24 @@ pub(super) async fn list(caller: &Caller, _: Nothing) -> Result<ConnectionList> 
     Ok(ConnectionList { connections: views, services: Service::ALL.into_iter().map(form).collect() })
 }
 
-pub(super) async fn crms(caller: &Caller) -> Result<Vec<Crm>> {
+pub(crate) async fn crms(caller: &Caller) -> Result<Vec<Crm>> {
     let all = connections::list(caller.store(), &caller.domain.id).await?;
     let shown = all.into_iter().filter(|connection| connection.shows_records);
     Ok(shown.map(|Connection { id, name, service, .. }| Crm { id, name, service }).collect())
 }
 
-pub(super) async fn own(caller: &Caller, id: &str) -> Result<Connection> {
+pub(crate) async fn own(caller: &Caller, id: &str) -> Result<Connection> {
     let connection = connections::get(caller.store(), id).await?;
     if connection.domain == caller.domain.id { Ok(connection) } else { Err(Problem::unknown("connection")) }
 }
 
 /// Ends the waits of a connection's jobs, whose cause may be mended.
-pub(super) async fn hasten(caller: &Caller, id: &str) -> Result {
+pub(crate) async fn hasten(caller: &Caller, id: &str) -> Result {
     failures::hasten(caller.store(), Selection { destination: id, ..Selection::default() }).await?;
     Ok(())
 }
 
-pub(super) async fn save(caller: &Caller, change: Change) -> Result<Saved> {
+pub(crate) async fn save(caller: &Caller, change: Change) -> Result<Saved> {
     let mut tx = caller.store().begin().await?;
     let saved = connections::save(&mut tx, &caller.domain.id, change).await?;
     tx.commit().await?;
@@ -143,14 +144,14 @@ pub(super) async fn save(caller: &Caller, change: Change) -> Result<Saved> {
     Ok(saved)
 }
 
-pub(super) async fn delete(caller: &Caller, Id { id }: Id) -> Result<Nothing> {
+pub(crate) async fn delete(caller: &Caller, Id { id }: Id) -> Result<Nothing> {
     let connection = own(caller, &id).await?;
     let mut tx = caller.store().begin().await?;
     connections::delete(&mut tx, &connection).await?;
     done(tx).await
 }
 
-pub(super) async fn renew(caller: &Caller, Id { id }: Id) -> Result<SigningSecret> {
+pub(crate) async fn renew(caller: &Caller, Id { id }: Id) -> Result<SigningSecret> {
     let connection = own(caller, &id).await?;
     let tx = caller.store().begin().await?;
     let signing_secret = connections::renew_signing_secret(&tx, &connection).await?;
@@ -158,7 +159,7 @@ pub(super) async fn renew(caller: &Caller, Id { id }: Id) -> Result<SigningSecre
     Ok(SigningSecret { signing_secret })
 }
 
-pub(super) async fn resume(caller: &Caller, Id { id }: Id) -> Result<Nothing> {
+pub(crate) async fn resume(caller: &Caller, Id { id }: Id) -> Result<Nothing> {
     own(caller, &id).await?;
     let tx = caller.store().begin().await?;
     connections::resume(&tx, &id).await?;
@@ -167,11 +168,11 @@ pub(super) async fn resume(caller: &Caller, Id { id }: Id) -> Result<Nothing> {
     Ok(Nothing {})
 }
 
-pub(super) async fn log(caller: &Caller, Id { id }: Id) -> Result<Vec<Exchange>> {
+pub(crate) async fn log(caller: &Caller, Id { id }: Id) -> Result<Vec<Exchange>> {
     Ok(connections::log(caller.store(), &own(caller, &id).await?.id).await?)
 }
 
-pub(super) async fn test(caller: &Caller, Id { id }: Id) -> Result<ConnectionTest> {
+pub(crate) async fn test(caller: &Caller, Id { id }: Id) -> Result<ConnectionTest> {
     let opened = Opened::of(&caller.tier, &own(caller, &id).await?)?;
     let began_at = caller.store().now();
     let mut checklist = Checklist::default();
@@ -208,7 +209,7 @@ pub(super) async fn test(caller: &Caller, Id { id }: Id) -> Result<ConnectionTes
     })
 }
 
-pub(super) async fn record(caller: &Caller, request: FindRecord) -> Result<Finding> {
+pub(crate) async fn record(caller: &Caller, request: FindRecord) -> Result<Finding> {
     let conversation = caller.readable(&request.conversation).await?.conversation;
     let connection = own(caller, &request.connection).await?;
     if !connection.shows_records {

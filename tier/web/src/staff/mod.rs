@@ -1,58 +1,22 @@
 //! The pages of agents, supervisors and administrators, and their calls.
 
-pub(crate) mod access;
-mod acts;
-mod admin;
-mod approved;
-pub(crate) mod audit;
-mod bots;
+pub(crate) mod auth;
 mod calls;
-mod claims;
-mod connect_time;
 mod connections;
-mod contacts;
-mod conversations;
-mod daily_limits;
-mod desk;
-mod diagnostics;
-mod dialling;
-mod entrances;
-pub(crate) mod export;
-mod failures;
-mod flows;
-pub(crate) mod html;
-pub(crate) mod imports;
-pub(crate) mod inboxes;
-mod lines;
+pub(crate) mod desk;
+pub(crate) mod flows;
+pub(crate) mod history;
 pub(crate) mod live;
-mod mentions;
-pub(crate) mod oauth;
-pub(crate) mod oidc;
-mod outbound;
-mod paced;
-mod passwords;
-mod people;
-mod people_in_bulk;
-mod personal_data;
-mod profiles;
+pub(crate) mod people;
 mod proxy;
-mod rehearsals;
-pub(crate) mod report_files;
-mod report_keys;
-mod reports;
-mod round_trips;
+pub(crate) mod reports;
 mod rules;
-mod search;
-mod set_aside;
-pub(crate) mod sign_in;
-pub(crate) mod socket;
+pub(crate) mod settings;
 #[cfg(test)]
 mod table;
-mod test_call;
-mod users;
-mod zendesk_names;
+pub(crate) mod touchpoints;
 
-use self::access::Caller;
+use self::auth::access::Caller;
 use self::calls::CALLS;
 use crate::Result;
 use crate::api::{Nothing, answers};
@@ -61,12 +25,12 @@ use crate::http::{self, BODY_MAX, FILE_BODY_MAX, Request};
 use axum::extract::Path;
 use axum::response::{IntoResponse, Redirect, Response};
 use channels::{Capabilities, Channel, Letterhead};
-use messages::connections::health::Notice;
-use messages::domains::{self, Domain};
-use messages::files::Rules;
-use messages::health::{self, Health};
-use messages::resources::{self, Kind, Resource};
-use messages::users::{Role, User};
+use messages::accounts::domains::{self, Domain};
+use messages::accounts::resources::{self, Kind, Resource};
+use messages::automations::connections::health::Notice;
+use messages::content::files::Rules;
+use messages::staff::users::{Role, User};
+use messages::touchpoints::health::{self, Health};
 use std::collections::BTreeMap;
 
 answers! {
@@ -85,7 +49,7 @@ answers! {
         /// The touchpoints at which an agent can begin a written conversation.
         apps: Vec<String>,
         /// The lines at which the user's agent can call, its likeliest first.
-        lines: Vec<lines::CallLine>,
+        lines: Vec<desk::lines::CallLine>,
         /// The user's extension or number, as it was typed; optional.
         phone: String,
         /// By touchpoint, where it has a connector.
@@ -103,7 +67,7 @@ answers! {
         /// Whether a search finds the words of messages.
         searches_messages: bool,
         #[serde(flatten)]
-        rules: messages::automations::rules::Usage,
+        rules: messages::automations::automations::rules::Usage,
         public_url: Option<String>,
         now: i64,
         /// The version of the pages.
@@ -130,8 +94,8 @@ pub(crate) fn declare(types: &mut crate::typescript::Types) {
     live::declare(types);
     types.visit::<Directory>();
     types.visit::<crate::api::Uploaded>();
-    types.visit::<desk::DeskView>();
-    types.visit::<socket::ThreadView>();
+    types.visit::<desk::desk::DeskView>();
+    types.visit::<desk::socket::ThreadView>();
 }
 
 pub(crate) async fn call(Path(name): Path<String>, mut request: Request) -> Result<Response> {
@@ -151,13 +115,13 @@ pub(crate) async fn call(Path(name): Path<String>, mut request: Request) -> Resu
             | "flows/try"
     );
     let input = request.input(if is_large { FILE_BODY_MAX } else { BODY_MAX }).await?;
-    let subject = audit::subject(&caller, &name, &input).await?;
+    let subject = settings::audit::subject(&caller, &name, &input).await?;
     let act = match own {
         Some(call) => (call.run)(&caller, input),
         None => Box::pin(proxy::call(&caller, &name, input)),
     };
     match subject {
-        Some(subject) => audit::record(caller.store(), &caller.user, &name, &subject, act).await,
+        Some(subject) => settings::audit::record(caller.store(), &caller.user, &name, &subject, act).await,
         None => act.await,
     }
 }
@@ -167,7 +131,8 @@ pub(crate) async fn upload(mut request: Request) -> Result<Response> {
     request.check_origin()?;
     let caller = Caller::of(&request).await?;
     request.sender = http::Client::user(&caller.user);
-    let entrance = conversations::entrance_for_files(&caller, &request.query("conversation").into()).await?;
+    let entrance =
+        desk::conversations::entrance_for_files(&caller, &request.query("conversation").into()).await?;
     http::upload::receive(&mut request, &entrance).await
 }
 
@@ -188,10 +153,10 @@ pub(crate) async fn page(request: Request) -> Result<Response> {
 async fn directory(caller: &Caller) -> Result<Directory> {
     let (store, domain) = (caller.store(), &caller.domain.id);
     let mut domains = domains::list(store, &caller.user.account).await?;
-    domains.retain(|domain| access::has_domain(&caller.user, domain));
+    domains.retain(|domain| auth::access::has_domain(&caller.user, domain));
     let mut carriage = BTreeMap::new();
-    let entrances = messages::entrances::list(store, domain).await?;
-    let lines = lines::list(caller, &entrances).await?;
+    let entrances = messages::touchpoints::entrances::list(store, domain).await?;
+    let lines = desk::lines::list(caller, &entrances).await?;
     for entrance in entrances {
         let Ok(connector) = entrance.connector() else { continue };
         let carried = Carriage {
@@ -206,7 +171,7 @@ async fn directory(caller: &Caller) -> Result<Directory> {
     let is_administrator = caller.user.role == Role::Administrator;
     Ok(Directory {
         user: caller.user.clone(),
-        signature: messages::signatures::get(store, &caller.user.id).await?,
+        signature: messages::staff::signatures::get(store, &caller.user.id).await?,
         agent: caller.agent().to_owned(),
         domain: caller.domain.clone(),
         domains,
@@ -218,23 +183,25 @@ async fn directory(caller: &Caller) -> Result<Directory> {
             .map(|(id, _)| id.clone())
             .collect(),
         lines,
-        phone: messages::phones::of_user(store, &caller.user.id).await?.typed,
+        phone: messages::staff::phones::of_user(store, &caller.user.id).await?.typed,
         carriage,
         inbox_channels: Channel::WITH_INBOX.into(),
         notices: if is_administrator { health::lasting(store, Some(domain)).await? } else { Vec::new() },
         automation_notices: if is_administrator {
-            messages::connections::health::lasting(store, Some(domain)).await?
+            messages::automations::connections::health::lasting(store, Some(domain)).await?
         } else {
             Vec::new()
         },
         daily_limit_until: if is_administrator {
-            messages::daily_limits::reached_until(store, domain).await?
+            messages::accounts::daily_limits::reached_until(store, domain).await?
         } else {
             None
         },
         crms: connections::crms(caller).await?,
-        searches_messages: messages::word_index::setting(store, &caller.user.account).await?.is_enabled,
-        rules: messages::automations::rules::usage(store, domain).await?,
+        searches_messages: messages::lists::word_index::setting(store, &caller.user.account)
+            .await?
+            .is_enabled,
+        rules: messages::automations::automations::rules::usage(store, domain).await?,
         public_url: caller.tier.public_url.clone(),
         now: store.now(),
         version: http::assets::version().to_owned(),

@@ -5,8 +5,8 @@ use crate::cluster::{Call, directory};
 use crate::http::{Input, no_such_call};
 use crate::{Problem, Result};
 use axum::response::Response;
-use messages::lists;
-use messages::users::Role;
+use messages::lists::lists;
+use messages::staff::users::Role;
 use messages::wording;
 
 pub(super) const METHODS: &[(Role, &str, &str)] = &[
@@ -92,7 +92,10 @@ async fn check_no_call(caller: &Caller, routing: &str) -> Result {
 
 /// The cluster can go on with the conversations of a deleted touchpoint, but their messages cannot.
 async fn check_unused(caller: &Caller, touchpoint: &str) -> Result {
-    match messages::routing::carried_at(caller.store(), &caller.domain.id, touchpoint).await?.len() {
+    match messages::conversations::routing::carried_at(caller.store(), &caller.domain.id, touchpoint)
+        .await?
+        .len()
+    {
         0 => Ok(()),
         count => {
             let message = format!("this touchpoint has live conversations ({count}): end them first");

@@ -1,7 +1,8 @@
 //! The tier's part of `docs/reference/access.md`, which `tests/table.test.js` walks.
 
-use super::{CALLS, audit, proxy};
-use messages::users::Role;
+use super::settings::audit;
+use super::{CALLS, proxy};
+use messages::staff::users::Role;
 
 const PAGE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/reference/access.md");
 /// Routes without a list in the code, and whether they are audited. Screens share one page, whose data comes by calls.

@@ -1,8 +1,8 @@
 //! The little that the readers of imports need from the rest of the tier.
 
-#[path = "../../../../../tier/messages/src/address/email.rs"]
+#[path = "../../../../../tier/messages/src/customers/address/email.rs"]
 mod email;
-#[path = "../../../../../tier/messages/src/folding.rs"]
+#[path = "../../../../../tier/messages/src/base/folding.rs"]
 mod folding;
 #[path = "../../../../../tier/reports/src/sheets/formula.rs"]
 pub mod formula;

@@ -7,7 +7,7 @@ use flows::cases::{self, Case};
 use flows::facts::Facts;
 use flows::run::Input;
 use flows::{Flow, Program};
-use messages::flows::ADDRESSES;
+use messages::self_service::flows::ADDRESSES;
 use serde::Deserialize;
 use serde_json::{Value, json};
 

@@ -3,8 +3,8 @@
 use super::{connect, listed, newest_thread, receive, serve, text_message};
 use crate::harness::Shop;
 use channels::Channel;
-use messages::message::{self, View};
-use messages::set_aside::Reason;
+use messages::content::message::{self, View};
+use messages::delivery::set_aside::Reason;
 
 /// The customer's replies, the score that counts, and whether an agent gets a new conversation.
 const CASES: &[(&[&str], Option<u8>, bool)] = &[

@@ -4,9 +4,12 @@ use super::{connect, listed, mail, newest_thread, receive, serve, text_message};
 use crate::harness::{ACCOUNT, DOMAIN, Shop, identity, shops};
 use channels::Channel;
 use channels::incoming::{Media, Message, Source};
-use messages::message::{self, View};
-use messages::set_aside::{self, Filter, Reason};
-use messages::{DAY_MS, Location, SCHEMA, agent, args, blobs, contacts, copy, erasure};
+use messages::content::message::{self, View};
+use messages::conversations::agent;
+use messages::customers::contacts;
+use messages::delivery::set_aside::{self, Filter, Reason};
+use messages::maintenance::erasure;
+use messages::{DAY_MS, Location, SCHEMA, args, blobs, copy};
 
 const ABSENT: &str =
     "From: Ines <Ines@home.test>\nAuto-Submitted: auto-replied\nSubject: Away\n\nBack in June";
@@ -58,10 +61,10 @@ async fn a_message_is_released_once_and_keeps_its_files() {
         let (store, mailbox) = (&shop.store, connect(&shop, Channel::Email).await);
         mail(&shop, &mailbox, SPAM).await;
         let id = listed(&shop).await.remove(0).id;
-        assert!(messages::ingest::release(store, "dom_2", &id).await.is_err());
+        assert!(messages::delivery::ingest::release(store, "dom_2", &id).await.is_err());
         let (first, second) = tokio::join!(
-            messages::ingest::release(store, DOMAIN, &id),
-            messages::ingest::release(store, DOMAIN, &id)
+            messages::delivery::ingest::release(store, DOMAIN, &id),
+            messages::delivery::ingest::release(store, DOMAIN, &id)
         );
         assert_ne!(first.is_ok(), second.is_ok());
         mail(&shop, &mailbox, SPAM).await;
@@ -78,7 +81,7 @@ async fn a_message_is_released_once_and_keeps_its_files() {
         receive(&shop, &line, Message { media, ..text_message(1, "Sorry") }).await;
         let row = listed(&shop).await.remove(0);
         assert_eq!((row.reason, row.conversation), (Reason::Blocked, Some(ended)));
-        let released = messages::ingest::release(store, DOMAIN, &row.id).await.unwrap();
+        let released = messages::delivery::ingest::release(store, DOMAIN, &row.id).await.unwrap();
         let thread = newest_thread(&shop).await;
         assert!(thread.is_open_for(&released));
         let file =

@@ -4,8 +4,8 @@ use super::calendar::SECOND_MS;
 use super::dice::Dice;
 use super::visit::Visit;
 use crate::history::facts::{BotTalk, Journey, JourneyOutcome};
-use messages::conversations::Author;
-use messages::facts::journeys::BotOutcome;
+use messages::conversations::conversations::Author;
+use messages::reporting::facts::journeys::BotOutcome;
 
 /// The ends of a talk, with their weights.
 const OUTCOMES: [(BotOutcome, u32); 4] =

@@ -7,9 +7,9 @@ use super::visit::Visit;
 use super::{Centre, Queue};
 use crate::history::facts::CAPACITY;
 use crate::history::{Leg, Offer, Presence};
-use messages::conversations::Ending;
-use messages::facts::legs::Cause;
-use messages::facts::offers::Outcome;
+use messages::conversations::conversations::Ending;
+use messages::reporting::facts::legs::Cause;
+use messages::reporting::facts::offers::Outcome;
 use std::collections::HashMap;
 
 /// The mean of a customer who stays for the answer.

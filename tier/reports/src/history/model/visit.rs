@@ -5,7 +5,7 @@ use super::dice::Dice;
 use super::{Queue, Touchpoint};
 use crate::history::{Facts, Leg, Rating, Survey, Tagging, Traffic};
 use channels::{Cause, Channel};
-use messages::conversations::Author;
+use messages::conversations::conversations::Author;
 use std::ops::Range;
 
 /// The most usual first.

@@ -6,7 +6,7 @@ mod tables;
 
 use super::Content;
 use crate::{Language, Span};
-use messages::users::Role;
+use messages::staff::users::Role;
 use serde::Serialize;
 
 /// The users in whose library a default report is listed. It is no right: those lie in [`crate::Rights`].

@@ -9,7 +9,7 @@ use crate::library::{Content, Named, RowList};
 use crate::schedules::Attachment;
 use crate::sheets::{self, Format, Style, Titled};
 use channels::email::Enclosure;
-use messages::people::fold;
+use messages::staff::people::fold;
 use messages::{Result, Store};
 
 /// Rows of a list in a file.

@@ -8,7 +8,7 @@ use crate::calls::refusals::{Culprit, Refusal};
 use crate::calls::wire::{Cause, Line, Role};
 use crate::{Problem, Result, exchange};
 use channels::Retry;
-use messages::phones;
+use messages::staff::phones;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 use voice::{Attempt, Caller, Name, Number, Party, Ring};

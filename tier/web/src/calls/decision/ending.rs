@@ -3,7 +3,7 @@
 use super::Moment;
 use crate::calls::routing::Offer;
 use crate::calls::wire::Cause;
-use messages::calls::{Outcome, Side};
+use messages::voice::calls::{Outcome, Side};
 use std::time::Duration;
 
 /// A customer who has heard no agent for this long has probably gone, and the exchange's word of it was lost.

@@ -15,7 +15,7 @@ pub(super) use ending::Ending;
 
 use super::routing::{Offer, Routing, Word};
 use super::wire::{Cause, Line, Role, Wire};
-use messages::calls::Progress;
+use messages::voice::calls::Progress;
 use std::time::{Duration, Instant};
 
 /// A caller who is answered sooner hears only ringing.

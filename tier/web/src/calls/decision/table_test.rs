@@ -6,7 +6,7 @@ use super::model::{Model, OFFER_S, RING_S};
 use super::{Ending, Step};
 use crate::calls::routing::Word;
 use crate::calls::wire::Role;
-use messages::calls::Progress;
+use messages::voice::calls::Progress;
 use voice::End::{Busy, Cancelled, Declined, HungUp, NoAnswer, Unreachable, WrongNumber};
 
 type Course<'a> = &'a [(Happening, &'a str)];

@@ -16,8 +16,10 @@ use crate::{Problem, Result, Tier};
 use axum::response::Response;
 use base64::prelude::{BASE64_STANDARD, Engine};
 use channels::Channel;
-use messages::entrances::{self, Change};
-use messages::{credentials, domains, limits};
+use messages::accounts::domains;
+use messages::base::limits;
+use messages::touchpoints::credentials;
+use messages::touchpoints::entrances::{self, Change};
 use provider::PROVIDER_PATH;
 use webhooks::{File, Update};
 

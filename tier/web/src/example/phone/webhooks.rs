@@ -6,7 +6,7 @@ use crate::{Problem, Result, Tier};
 use base64::prelude::{BASE64_STANDARD, Engine};
 use channels::Channel;
 use channels::sms::twilio;
-use messages::{entrances, lines};
+use messages::touchpoints::{entrances, lines};
 use ring::hmac;
 use serde_json::{Value, json};
 

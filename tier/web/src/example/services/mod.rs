@@ -13,8 +13,9 @@ pub(crate) use sheet::SimulatedSheet;
 use super::company::DOMAIN;
 use crate::http::{Request, no_such_call};
 use crate::{Problem, Result, Tier};
-use messages::automations::rules;
-use messages::{connections, seal};
+use messages::automations::automations::rules;
+use messages::automations::connections;
+use messages::seal;
 
 const AUTHOR: &str = "Ana";
 

@@ -4,9 +4,10 @@ use crate::Result;
 use crate::api::answers;
 use crate::http::Request;
 use crate::http::page::Page;
-use crate::staff::sign_in::COOKIE;
+use crate::staff::auth::sign_in::COOKIE;
 use axum::response::{IntoResponse, Redirect, Response};
-use messages::{seal, sessions};
+use messages::seal;
+use messages::staff::sessions;
 use serde_json::json;
 
 #[derive(serde::Serialize)]

@@ -3,7 +3,7 @@
 use super::faults;
 use crate::Result;
 use crate::imports::{Kind, Options};
-use messages::people::fold;
+use messages::staff::people::fold;
 use serde::{Deserialize, Serialize};
 use std::collections::{HashMap, HashSet};
 

@@ -5,8 +5,8 @@ use super::text::Encoding;
 use super::{COLUMNS_MAX, Column, Cursor, FIELD_PREFIX, Sheet, Slice, columns, faults, texts};
 use crate::Result;
 use crate::imports::report::shown;
-use messages::address::{Address, Kind};
-use messages::limits;
+use messages::base::limits;
+use messages::customers::address::{Address, Kind};
 
 /// The lines that are not empty, among which the header is sought.
 const LINES_MAX: usize = 30;

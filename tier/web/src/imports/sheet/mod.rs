@@ -17,7 +17,7 @@ use self::split::{Cells, Delimiter, Unsplit};
 use self::text::Encoding;
 use super::{Kind, Options};
 use crate::{Problem, Result};
-use messages::limits;
+use messages::base::limits;
 use serde::{Deserialize, Serialize};
 
 const FILE_BYTES_MAX: u32 = 100_000_000;

@@ -9,10 +9,10 @@ use crate::staff::Caller;
 use crate::{Problem, Result};
 use axum::response::Response;
 use futures::FutureExt;
-use messages::limits;
-use messages::lists::Filter;
-use messages::signals::Topic;
-use messages::users::Role;
+use messages::base::limits;
+use messages::base::signals::Topic;
+use messages::lists::lists::Filter;
+use messages::staff::users::Role;
 use serde::{Deserialize, Serialize};
 use tokio::sync::Semaphore;
 

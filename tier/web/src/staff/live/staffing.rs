@@ -4,10 +4,11 @@ use crate::api::{Nothing, answers, requests};
 use crate::cluster::{Actor, directory};
 use crate::live::capacity::{self, Load, Rules};
 use crate::staff::Caller;
-use crate::staff::people::office;
+use crate::staff::people::people::office;
 use crate::{Problem, Result};
 use access::token;
-use messages::{limits, wording};
+use messages::base::limits;
+use messages::wording;
 use proto::v1;
 use std::collections::BTreeSet;
 

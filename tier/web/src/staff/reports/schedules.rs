@@ -5,7 +5,7 @@ use crate::http::Rate;
 use crate::report_mails::{self, may_receive};
 use crate::staff::{Caller, done};
 use crate::{Problem, Result};
-use messages::users::{self, Role};
+use messages::staff::users::{self, Role};
 use messages::{Db, wording};
 use reports::Language;
 use reports::schedules::{self, Draft, Mailing, Plan, Schedule};

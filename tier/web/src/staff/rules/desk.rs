@@ -3,14 +3,17 @@
 use crate::Result;
 use crate::api::{Id, answers, requests};
 use crate::staff::Caller;
-use crate::staff::conversations::find;
+use crate::staff::desk::conversations::find;
 use automations::Service;
 use flows::action::Action;
-use messages::automations::log::{self, Entry, Filter};
-use messages::automations::rules::StoredRule;
-use messages::automations::{links, manual};
-use messages::conversations::Conversation;
-use messages::{ConversationId, connections, refusals, resources};
+use messages::ConversationId;
+use messages::accounts::resources;
+use messages::automations::automations::log::{self, Entry, Filter};
+use messages::automations::automations::rules::StoredRule;
+use messages::automations::automations::{links, manual};
+use messages::automations::connections;
+use messages::base::refusals;
+use messages::conversations::conversations::Conversation;
 
 /// Runs that a desk shows.
 const RUNS_MAX: usize = 20;

@@ -2,10 +2,11 @@
 
 use crate::Result;
 use crate::api::Id;
-use crate::staff::{Caller, audit};
-use messages::automations::log::{self, Filter, Opened, Page};
-use messages::automations::retries::{self, Retried, Selection};
-use messages::limits::PAGE;
+use crate::staff::Caller;
+use crate::staff::settings::audit;
+use messages::automations::automations::log::{self, Filter, Opened, Page};
+use messages::automations::automations::retries::{self, Retried, Selection};
+use messages::base::limits::PAGE;
 
 pub(in crate::staff) async fn list(caller: &Caller, filter: Filter) -> Result<Page> {
     Ok(log::page(caller.store(), &caller.domain.id, &filter, PAGE).await?)

@@ -2,23 +2,25 @@
 
 pub(super) mod desk;
 pub(super) mod log;
+pub(crate) mod zendesk_names;
 
-use super::conversations::find;
+use super::desk::conversations::find;
 use super::{Caller, done};
 use crate::api::{Id, Nothing, answers, requests};
 use crate::{Problem, Result};
 use automations::Service;
 use channels::Channel;
 use flows::rule::{Event, Rule, RuleProblem, TERMS, Term};
-use messages::automations::log::Named;
-use messages::automations::rules::{self, Change, Saved, StoredRule};
-use messages::automations::tallies::{self, Tally};
-use messages::automations::trial::{self, Trial};
-use messages::automations::watches;
-use messages::lists::{self, Filter, Scope, Summary};
-use messages::occasion::Occasion;
-use messages::resources::{self, Kind};
-use messages::{ConversationId, connections};
+use messages::ConversationId;
+use messages::accounts::resources::{self, Kind};
+use messages::automations::automations::log::Named;
+use messages::automations::automations::rules::{self, Change, Saved, StoredRule};
+use messages::automations::automations::tallies::{self, Tally};
+use messages::automations::automations::trial::{self, Trial};
+use messages::automations::automations::watches;
+use messages::automations::connections;
+use messages::automations::occasion::Occasion;
+use messages::lists::lists::{self, Filter, Scope, Summary};
 
 /// Live conversations that are offered for a trial, and as many ended ones.
 const SAMPLES_MAX: usize = 10;

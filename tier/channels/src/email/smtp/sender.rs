@@ -1,0 +1,136 @@
+//! An account that only sends: that of a mail connection.
+
+pub use crate::email::form::SENDER_FORM as FORM;
+
+use crate::email::account::Account;
+use crate::email::compose::{self, Letter};
+use crate::email::settings::{self, Settings};
+use crate::email::{Announced, header_text, token};
+use crate::form::{self, Credentials, Values};
+use crate::{Checklist, Fault, Vault, oauth};
+use access::http::Client;
+use mail_builder::MessageBuilder;
+use mail_builder::headers::address::Address;
+use mail_builder::headers::raw::Raw;
+use serde::{Deserialize, Serialize};
+
+/// The headers that keep programs from answering.
+pub const AUTOMATIC_HEADERS: [(&str, &str); 2] =
+    [("Auto-Submitted", "auto-generated"), ("X-Auto-Response-Suppress", "All")];
+
+/// A plain mail that a program has written.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Notice {
+    /// Its `Message-ID`, from [`Sender::message_id`].
+    pub id: String,
+    /// Its recipients.
+    pub to: Vec<String>,
+    /// Its subject.
+    pub subject: String,
+    /// Its text.
+    pub text: String,
+}
+
+/// Checks the settings, and returns them as they are stored.
+pub fn check(values: &Values) -> store::Result<Values> {
+    settings::check_sender(values)
+}
+
+/// The one address in a text, also in `Name <address>`.
+#[must_use]
+pub fn recipient(text: &str) -> Option<String> {
+    let is_special = |letter: char| letter.is_whitespace() || ",;:<>()\"\\".contains(letter);
+    settings::address(text).ok().filter(|address| !address.contains(is_special))
+}
+
+/// A connection's account.
+pub struct Sender<'a> {
+    connection: &'a str,
+    settings: Settings,
+    credentials: &'a Credentials,
+}
+
+impl<'a> Sender<'a> {
+    /// From a connection's id, and settings that [`check`] has passed.
+    #[must_use]
+    pub fn new(connection: &'a str, settings: &Values, credentials: &'a Credentials) -> Self {
+        Self { connection, settings: form::stored(settings), credentials }
+    }
+
+    /// The address that its mails come from.
+    #[must_use]
+    pub fn address(&self) -> &str {
+        &self.settings.address
+    }
+
+    /// Its server's name and port.
+    #[must_use]
+    pub fn server(&self) -> String {
+        let server = self.settings.smtp();
+        format!("{}:{}", server.host, server.port)
+    }
+
+    /// The way in which an administrator signs in for it, if it has one.
+    #[must_use]
+    pub fn sign_in(&self) -> Option<oauth::Client> {
+        self.settings.sign_in_page(self.credentials)
+    }
+
+    /// The `Message-ID` for an id of ours. Our mailboxes know the mail by it, and a program's answer to it.
+    #[must_use]
+    pub fn message_id(&self, id: &str) -> String {
+        let domain = self.address().rsplit('@').next().unwrap_or_default();
+        format!("{}.{id}@{domain}", token::mark(self.connection))
+    }
+
+    /// A notice as it is sent.
+    #[must_use]
+    pub fn compose(&self, notice: &Notice) -> Vec<u8> {
+        let name = Some(header_text::name(&self.settings.name)).filter(|name| !name.is_empty());
+        let mut mail = MessageBuilder::new()
+            .from(Address::new_address(name, self.address()))
+            .to(compose::addresses(&notice.to))
+            .header("Subject", header_text::subject(&notice.subject))
+            .message_id(compose::line(&notice.id))
+            // Some servers replace the id.
+            .header("X-Loop", Raw::new(token::mark(self.connection)));
+        for (name, value) in AUTOMATIC_HEADERS {
+            mail = mail.header(name, Raw::new(value));
+        }
+        mail.text_body(&notice.text).write_to_vec().expect("memory does not fail")
+    }
+
+    /// The first step of sending a notice. Nothing has left when it ends.
+    pub async fn announce(
+        &self,
+        client: &Client,
+        vault: &dyn Vault,
+        notice: &Notice,
+    ) -> Result<Announced, Fault> {
+        let letter = Letter {
+            sender: self.address().to_owned(),
+            recipients: notice.to.clone(),
+            // With a sender, so that a bounce reaches the company.
+            is_automatic: false,
+            is_from_alias: false,
+            bytes: self.compose(notice),
+        };
+        Announced::in_session(self.account(client, vault).submission().await?, letter).await
+    }
+
+    /// Signs in, and tries whether mails may come from its address. It sends none.
+    pub async fn test(
+        &self,
+        client: &Client,
+        vault: &dyn Vault,
+        checklist: &mut Checklist,
+    ) -> Result<(), Fault> {
+        let account = self.account(client, vault);
+        account.forget_token();
+        crate::email::check::sending(account, checklist).await
+    }
+
+    fn account<'b>(&'b self, client: &'b Client, vault: &'b dyn Vault) -> Account<'b> {
+        Account { settings: &self.settings, credentials: self.credentials, vault, client }
+    }
+}

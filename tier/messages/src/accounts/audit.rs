@@ -1,0 +1,124 @@
+//! The audit log. An act is stored before it is made, so a crash leaves an entry without an outcome, never an act
+//! without an entry.
+
+use crate::base::limits::PAGE;
+use crate::sql::{Parameter, Statement, marks};
+use crate::staff::guesses;
+use crate::staff::users::User;
+use crate::{DAY_MS, Db, Result, Store, Tx, new_id};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// Parts of subjects that one statement looks up.
+const LOOKED_UP_MAX: usize = 500;
+const KEPT_MS: i64 = 400 * DAY_MS;
+/// A user's failed sign-ins that are stored in one period: strangers can cause any number.
+const FAILED_SIGN_INS_MAX: i64 = 10;
+const FAILED_SIGN_INS_PERIOD_MS: i64 = DAY_MS / 24;
+
+record! {
+    /// An administrative act or a sign-in.
+    #[derive(ts_rs::TS)]
+    #[ts(rename = "AuditEntry")]
+    pub struct Entry {
+        pub id: String,
+        pub made_at: i64,
+        pub actor: String,
+        pub action: String,
+        pub subject: String,
+        pub outcome: String,
+    }
+}
+
+/// Stores an act that is about to be made, and returns the entry's id.
+pub async fn begin(store: &Store, user: &User, action: &str, subject: &str) -> Result<String> {
+    let id = new_id();
+    let sql =
+        "INSERT INTO audit (id, account, made_at, actor, action, subject) VALUES ($1, $2, $3, $4, $5, $6)";
+    store.write(sql, args![id, user.account, store.now(), user.email, action, subject]).await?;
+    Ok(id)
+}
+
+/// Adds the outcome: `OK`, or the reason of a refusal.
+pub async fn finish(store: &Store, id: &str, outcome: &str) -> Result {
+    store.write("UPDATE audit SET outcome = $2 WHERE id = $1", args![id, outcome]).await
+}
+
+/// Stores an act in the transaction that makes it.
+pub async fn add(tx: &Tx, user: &User, action: &str, subject: &str, outcome: &str) -> Result {
+    let sql = "INSERT INTO audit (id, account, made_at, actor, action, subject, outcome)
+        VALUES ($1, $2, $3, $4, $5, $6, $7)";
+    tx.run(sql, args![new_id(), user.account, tx.now(), user.email, action, subject, outcome]).await
+}
+
+/// Stores a failed sign-in from a client's address, unless the user has had too many.
+pub async fn add_failed_sign_in(tx: &Tx, user: &User, action: &str, client: &str, reason: &str) -> Result {
+    let subject =
+        match guesses::count_within(tx, &format!("audit {}", user.id), FAILED_SIGN_INS_PERIOD_MS).await? {
+            ..FAILED_SIGN_INS_MAX => client.to_owned(),
+            FAILED_SIGN_INS_MAX => format!("{client}, further failures are left out for up to an hour"),
+            _ => return Ok(()),
+        };
+    add(tx, user, action, &subject, reason).await
+}
+
+/// The entries to list. An empty field admits all.
+#[derive(Debug, Default, serde::Deserialize, ts_rs::TS)]
+#[serde(default)]
+#[ts(rename = "AuditRequest")]
+pub struct Filter {
+    /// `next` of the former page.
+    pub before: String,
+    /// The e-mail address of the user who acted.
+    pub actor: String,
+    /// Sign-ins alone, or all but them.
+    pub sign_ins: Option<bool>,
+}
+
+/// A page of an account's entries, newest first.
+pub async fn page(db: &Db, account: &str, filter: &Filter) -> Result<Vec<Entry>> {
+    let mut select = Statement::default();
+    select.push(&format!("SELECT {} FROM audit WHERE account = ?", Entry::columns("audit")), args![account]);
+    select.filter("id < ?", &filter.before);
+    select.filter("actor = ?", &filter.actor);
+    if let Some(is_wanted) = filter.sign_ins {
+        let not = if is_wanted { "" } else { "NOT" };
+        select.push(&format!("AND {not} (action LIKE 'sign-in/%' OR action = 'me/end-session')"), args![]);
+    }
+    db.all(&format!("{} ORDER BY id DESC LIMIT {PAGE}", select.sql), select.parameters).await
+}
+
+/// The present names of an account's things, by id; of its users also by e-mail address. Customers have none here.
+pub async fn names(db: &Db, account: &str, keys: BTreeSet<&str>) -> Result<BTreeMap<String, String>> {
+    const OF_ACCOUNT: &str = "account = ?";
+    const OF_DOMAINS: &str = "domain IN (SELECT id FROM domain WHERE account = ?)";
+    const SOURCES: [(&str, &str, &str); 12] = [
+        ("account", "id", "id = ?"),
+        ("domain", "id", OF_ACCOUNT),
+        ("staff", "id", OF_ACCOUNT),
+        ("staff", "email", OF_ACCOUNT),
+        ("resource", "id", OF_DOMAINS),
+        ("template", "id", OF_DOMAINS),
+        ("bot", "id", OF_DOMAINS),
+        ("flow", "id", OF_DOMAINS),
+        ("connection", "id", OF_DOMAINS),
+        ("rule", "id", OF_DOMAINS),
+        ("saved_report", "id", OF_DOMAINS),
+        ("report_key", "id", OF_DOMAINS),
+    ];
+    let keys: Vec<_> = keys.into_iter().map(Parameter::value).collect();
+    let mut names = BTreeMap::new();
+    for keys in keys.chunks(LOOKED_UP_MAX) {
+        for (table, key, scope) in SOURCES {
+            let mut select = Statement::default();
+            select.push(&format!("SELECT {key}, name FROM {table} WHERE {scope}"), args![account]);
+            select.push(&format!("AND {key} IN ({})", marks(keys.len())), keys.to_vec());
+            names.extend(db.all::<(String, String)>(&select.sql, select.parameters).await?);
+        }
+    }
+    Ok(names)
+}
+
+/// Deletes old entries.
+pub async fn expire(store: &Store) -> Result {
+    store.write("DELETE FROM audit WHERE made_at < $1", args![store.now() - KEPT_MS]).await
+}

@@ -1,0 +1,221 @@
+//! The counters, which all instances share.
+
+use super::{Kind, Limit};
+use crate::accounts::domains;
+use crate::automations::connections::Connection;
+use crate::base::jobs::{self, Place};
+use crate::base::signals::Topic;
+use crate::delivery::outbox::{Lane, Task};
+use crate::touchpoints::entrances::Entrance;
+use crate::{DAY_MS, Db, Result, Store, Tx};
+use opentelemetry::KeyValue;
+use opentelemetry::metrics::Counter;
+use std::sync::LazyLock;
+
+/// With fewer units left, transactions take turns, so that concurrent ones do not pass the limit together.
+const NEARLY_REACHED: i64 = 1_000;
+const TOTAL: &str = "total";
+const CUSTOMER: &str = "customer";
+
+static REFUSALS: LazyLock<Counter<u64>> = LazyLock::new(|| {
+    let meter = opentelemetry::global::meter("centralita");
+    let about = "Messages, calls, uploads and requests that a daily limit stopped, by kind and scope.";
+    meter.u64_counter("centralita.daily_limit.refusals").with_description(about).build()
+});
+
+fn count_refusals(kind: Kind, scope: &'static str, count: u64) {
+    REFUSALS.add(count, &[KeyValue::new("kind", kind.word()), KeyValue::new("scope", scope)]);
+}
+
+/// Dashboards show 0 instead of no data.
+pub(crate) fn start_counting() {
+    count_refusals(Kind::default(), TOTAL, 0);
+}
+
+record! {
+    /// A stored limit with its counter.
+    pub struct Row {
+        pub subject: String,
+        pub kind: Kind,
+        pub total: Option<i64>,
+        pub per_customer: Option<i64>,
+        pub day: i64,
+        pub used: i64,
+    }
+}
+
+impl Row {
+    async fn get(db: &Db, subject: &str, kind: Kind) -> Result<Self> {
+        let sql =
+            format!("SELECT {} FROM daily_limit d WHERE subject = $1 AND kind = $2", Self::columns("d"));
+        Ok(db.one(&sql, args![subject, kind]).await?.unwrap_or(Self { kind, ..Self::default() }))
+    }
+
+    fn limit(&self) -> Limit {
+        let default = self.kind.default_limit();
+        Limit {
+            total: self.total.or(default.total),
+            per_customer: self.per_customer.or(default.per_customer),
+        }
+    }
+
+    /// An instance whose clock is a little behind at midnight counts for the new day too.
+    pub(super) fn used_on(&self, day: i64) -> i64 {
+        if self.day >= day { self.used } else { 0 }
+    }
+
+    pub(super) fn left_on(&self, day: i64) -> i64 {
+        self.limit().total.map_or(i64::MAX, |total| total * self.kind.unit() - self.used_on(day))
+    }
+}
+
+pub(super) fn today(db: &Db) -> i64 {
+    db.now() / DAY_MS
+}
+
+/// Something that is about to be sent, stored or asked for.
+#[derive(Debug, Clone, Copy)]
+pub struct Spending<'a> {
+    /// The id of the touchpoint, bot, connection or domain.
+    pub subject: &'a str,
+    /// The subject's domain.
+    pub domain: &'a str,
+    /// What is counted.
+    pub kind: Kind,
+    /// The addresses or ids of the customers for whom it also counts, sorted. An empty one is left out.
+    pub customers: &'a [&'a str],
+    /// How much it is.
+    pub amount: i64,
+}
+
+impl<'a> Spending<'a> {
+    /// One action, look-up or search at a connection.
+    #[must_use]
+    pub fn request(Connection { id, domain, .. }: &'a Connection) -> Self {
+        Self { subject: id, domain, kind: Kind::Requests, customers: &[], amount: 1 }
+    }
+
+    /// One look-up that uses no connection.
+    #[must_use]
+    pub fn look_up(domain: &'a str) -> Self {
+        Self { subject: domain, domain, kind: Kind::LookUps, customers: &[], amount: 1 }
+    }
+
+    pub(crate) fn at(entrance: &'a Entrance, kind: Kind, customers: &'a [&'a str], amount: usize) -> Self {
+        Self {
+            subject: &entrance.touchpoint,
+            domain: &entrance.domain,
+            kind,
+            customers,
+            amount: amount as i64,
+        }
+    }
+
+    fn counter_name(&self) -> String {
+        format!("daily limit {} {}", self.subject, self.kind.word())
+    }
+}
+
+/// Counts a spending, or returns false if a limit is reached. The spending that reaches a limit is admitted whole.
+pub async fn spend(tx: &mut Tx, spending: Spending<'_>) -> Result<bool> {
+    let Spending { subject, kind, customers, amount, .. } = spending;
+    let day = today(tx);
+    let name = spending.counter_name();
+    let mut row = Row::get(tx, subject, kind).await?;
+    if (1..NEARLY_REACHED * kind.unit()).contains(&row.left_on(day)) {
+        tx.exclusively(&name).await?;
+        row = Row::get(tx, subject, kind).await?;
+    }
+    if row.left_on(day) <= 0 {
+        count_refusals(kind, TOTAL, 1);
+        return Ok(false);
+    }
+    if let Some(most) = row.limit().per_customer {
+        let sql = "INSERT INTO daily_customer_use (day, customer, used) VALUES ($1, $2, $3)
+            ON CONFLICT (day, customer) DO UPDATE SET used = daily_customer_use.used + $3
+            WHERE daily_customer_use.used < $4 RETURNING customer";
+        for customer in customers.iter().filter(|customer| !customer.is_empty()) {
+            let key = tx.fingerprint(&format!("{name} {customer}"));
+            if !tx.any(sql, args![day, key, amount, most * kind.unit()]).await? {
+                count_refusals(kind, CUSTOMER, 1);
+                return Ok(false);
+            }
+        }
+    }
+    add_to_total(tx, spending);
+    Ok(true)
+}
+
+/// Counts a spending towards its total, even beyond the limit.
+pub(super) fn add_to_total(tx: &mut Tx, spending: Spending<'_>) {
+    let Spending { subject, domain, kind, amount, .. } = spending;
+    let day = today(tx);
+    // All conversations of the subject write this row, so it is locked as late as possible.
+    let increase = Increase { subject: subject.to_owned(), domain: domain.to_owned(), kind, day, amount };
+    tx.write_last(spending.counter_name(), move |tx| Box::pin(increase.write(tx)));
+}
+
+/// Whether something whose amount is known only afterwards may begin.
+pub(super) async fn has_room(db: &Db, subject: &str, kind: Kind) -> Result<bool> {
+    let has_room = Row::get(db, subject, kind).await?.left_on(today(db)) > 0;
+    if !has_room {
+        count_refusals(kind, TOTAL, 1);
+    }
+    Ok(has_room)
+}
+
+/// As [`spend`], in a transaction of its own.
+pub async fn spend_now(store: &Store, spending: Spending<'_>) -> Result<bool> {
+    let mut tx = store.begin().await?;
+    let is_admitted = spend(&mut tx, spending).await?;
+    tx.commit().await?;
+    Ok(is_admitted)
+}
+
+struct Increase {
+    subject: String,
+    domain: String,
+    kind: Kind,
+    day: i64,
+    amount: i64,
+}
+
+impl Increase {
+    async fn write(self, tx: &mut Tx) -> Result {
+        let sql = format!(
+            "INSERT INTO daily_limit (subject, kind, domain, day, used) VALUES ($1, $2, $3, $4, $5)
+            ON CONFLICT (subject, kind) DO UPDATE
+            SET used = CASE WHEN daily_limit.day >= $4 THEN daily_limit.used + $5 ELSE $5 END,
+                day = CASE WHEN daily_limit.day >= $4 THEN daily_limit.day ELSE $4 END
+            RETURNING {}",
+            Row::columns("daily_limit")
+        );
+        let values = args![self.subject, self.kind, self.domain, self.day, self.amount];
+        let row: Row = tx.one(&sql, values).await?.unwrap_or_default();
+        let left = row.left_on(self.day);
+        if left <= 0 && left + self.amount > 0 {
+            self.tell_administrators(tx).await?;
+        }
+        Ok(())
+    }
+
+    async fn tell_administrators(self, tx: &mut Tx) -> Result {
+        tx.wake(Topic::Directory(&self.domain));
+        let place = Place {
+            lane: Lane::Notice.word().to_owned(),
+            account: domains::get(tx, &self.domain).await?.account,
+            domain: self.domain,
+            destination: self.subject,
+            subject: self.kind.word().to_owned(),
+            ..Place::default()
+        };
+        jobs::push(tx, &place, &Task::Warn, None).await
+    }
+}
+
+/// Deletes the counters of past days.
+pub async fn expire(store: &Store) -> Result {
+    store.write("DELETE FROM daily_customer_use WHERE day < $1", args![today(store)]).await?;
+    let sql = "DELETE FROM daily_limit WHERE day < $1 AND total IS NULL AND per_customer IS NULL";
+    store.write(sql, args![today(store)]).await
+}

@@ -1,0 +1,106 @@
+//! The things that are counted, and their defaults.
+
+use crate::touchpoints::entrances::Entrance;
+use channels::Transport;
+use serde::{Deserialize, Serialize};
+
+words! {
+    /// What a daily limit counts.
+    #[derive(ts_rs::TS)]
+    #[ts(rename = "DailyLimitKind")]
+    pub enum Kind {
+        /// Messages that no agent wrote, on a channel that is billed by segments.
+        AutomaticSms = "automatic_sms",
+        /// The same through any other provider.
+        AutomaticMessages = "automatic_messages",
+        AgentMessages = "agent_messages",
+        /// Calls that agents dial, and callbacks.
+        Calls = "calls",
+        /// The minutes of those calls, counted when each ends.
+        CallMinutes = "call_minutes",
+        /// The files of a chat's visitors. The limit is in MiB, and the use in bytes.
+        Uploads = "uploads",
+        /// The turns of a bot that has a server, with its trials.
+        BotTurns = "bot_turns",
+        /// The examples that a built-in bot sends to its server for their embeddings.
+        Embeddings = "embeddings",
+        /// The e-mails of rules and flows.
+        Mails = "mails",
+        /// Their other actions and look-ups at a connection, and the desks' searches there.
+        Requests = "requests",
+        /// A domain's look-ups that use no connection.
+        LookUps = "look_ups",
+    }
+}
+
+/// The most that may be used in a day.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ts_rs::TS)]
+#[serde(default)]
+#[ts(rename = "DailyLimit")]
+pub struct Limit {
+    /// For all customers together.
+    pub total: Option<i64>,
+    /// For one customer.
+    pub per_customer: Option<i64>,
+}
+
+impl Kind {
+    /// What is counted, in the words of an e-mail to administrators.
+    #[must_use]
+    pub fn label(self) -> &'static str {
+        match self {
+            Self::AutomaticSms => "automatic SMS",
+            Self::AutomaticMessages => "automatic messages",
+            Self::AgentMessages => "agents' messages",
+            Self::Calls => "calls",
+            Self::CallMinutes => "minutes of outgoing calls",
+            Self::Uploads => "uploads",
+            Self::BotTurns => "bot turns",
+            Self::Embeddings => "embeddings of examples",
+            Self::Mails => "e-mails",
+            Self::Requests => "requests",
+            Self::LookUps => "look-ups without a connection",
+        }
+    }
+
+    /// The limit until an administrator sets another. An absent number means no limit.
+    #[must_use]
+    pub fn default_limit(self) -> Limit {
+        let (total, per_customer) = match self {
+            Self::AutomaticSms => (Some(200_000), Some(30)),
+            Self::AutomaticMessages => (Some(1_000_000), Some(100)),
+            Self::AgentMessages => (None, None),
+            Self::Calls => (Some(250_000), None),
+            Self::CallMinutes | Self::Embeddings => (Some(1_000_000), None),
+            Self::Uploads => (Some(50_000), Some(250)),
+            Self::BotTurns => (Some(500_000), Some(50)),
+            Self::Mails => (Some(500_000), Some(10)),
+            Self::Requests | Self::LookUps => (Some(2_000_000), None),
+        };
+        Limit { total, per_customer }
+    }
+
+    pub(super) fn is_counted_by_customer(self) -> bool {
+        !matches!(self, Self::CallMinutes | Self::Embeddings | Self::Requests | Self::LookUps)
+    }
+
+    /// The counted amount that makes one unit of the limit.
+    pub(super) fn unit(self) -> i64 {
+        if self == Self::Uploads { 1 << 20 } else { 1 }
+    }
+
+    /// The kind under which a touchpoint's automatic messages count.
+    pub(crate) fn automatic(entrance: &Entrance) -> Self {
+        let has_segments = entrance.connector().is_ok_and(|connector| connector.capabilities.has_segments);
+        if has_segments { Self::AutomaticSms } else { Self::AutomaticMessages }
+    }
+
+    pub(super) fn of_touchpoint(entrance: &Entrance) -> Vec<Self> {
+        match entrance.connector().map(|connector| connector.transport) {
+            Ok(Transport::Provider(_)) => vec![Self::automatic(entrance), Self::AgentMessages],
+            Ok(Transport::Calls(_)) => vec![Self::Calls, Self::CallMinutes],
+            Ok(Transport::Widget) => vec![Self::Uploads],
+            Ok(Transport::Feed) | Err(_) => Vec::new(),
+        }
+    }
+}

@@ -1,0 +1,217 @@
+//! The health of connections, and of the actions of rules. It holds no customer's data.
+//!
+//! Thousands of deeds share one row, so they only read it, unless it changes.
+
+pub use super::standing::Health;
+
+use super::log::Entry;
+use super::standing::Sign;
+use crate::automations::obstacle::Obstacle;
+use crate::base::jobs::{self, Place};
+use crate::base::signals::Topic;
+use crate::delivery::outbox::{Lane, Task};
+use crate::touchpoints::evidence::Evidence;
+use crate::touchpoints::health::{Kind as ExchangeKind, Measurement};
+use crate::{Db, Result, Store, Tx};
+use channels::Fault;
+use std::collections::BTreeMap;
+
+/// The position of a rule's condition, before its actions.
+pub(crate) const CONDITION: i64 = -1;
+
+words! {
+    /// The kind of thing that has a health. Its word is its table.
+    #[derive(ts_rs::TS)]
+    #[ts(rename = "AutomationKind")]
+    pub enum Kind { Connection = "connection", Rule = "rule" }
+}
+
+record! {
+    /// A connection that keeps failing, or a rule with an action that keeps being refused.
+    #[derive(ts_rs::TS)]
+    #[ts(rename = "AutomationNotice")]
+    pub struct Notice { pub kind: Kind, pub id: String, pub name: String, pub cause: String, pub detail: String }
+}
+
+/// The thing that a row is about.
+struct Subject {
+    kind: Kind,
+    id: String,
+    position: i64,
+}
+
+impl Subject {
+    fn connection(id: &str) -> Self {
+        Self { kind: Kind::Connection, id: id.to_owned(), position: 0 }
+    }
+
+    fn lock_name(&self) -> String {
+        format!("automation health {}", self.id)
+    }
+
+    async fn health(&self, db: &Db) -> Result<Health> {
+        let columns = Health::columns("h");
+        let sql = format!("SELECT {columns} FROM automation_health h WHERE subject = $1 AND position = $2");
+        Ok(db.one(&sql, args![self.id, self.position]).await?.unwrap_or_default())
+    }
+
+    async fn needs_write(&self, db: &Db, sign: Option<&Sign>, entry: Option<&Entry>) -> Result<bool> {
+        if entry.is_some_and(|entry| !entry.is_routine()) {
+            return Ok(true);
+        }
+        let Some(sign) = sign else { return Ok(false) };
+        let health = self.health(db).await?;
+        Ok(health.after(sign, db.now()) != health)
+    }
+
+    /// The place of the mail to its administrators; `None` if it was deleted.
+    async fn place(&self, db: &Db) -> Result<Option<Place>> {
+        let table = self.kind.word();
+        let sql =
+            format!("SELECT d.account, d.id FROM {table} s JOIN domain d ON d.id = s.domain WHERE s.id = $1");
+        Ok(db.one(&sql, args![self.id]).await?.map(|(account, domain)| Place {
+            lane: Lane::Notice.word().to_owned(),
+            account,
+            domain,
+            destination: self.id.clone(),
+            ..Place::default()
+        }))
+    }
+
+    fn record(self, tx: &mut Tx, sign: Option<Sign>, entry: Option<Entry>) {
+        tx.write_last(self.lock_name(), move |tx| {
+            Box::pin(async move {
+                if self.needs_write(tx, sign.as_ref(), entry.as_ref()).await? {
+                    self.write(tx, sign.as_ref(), entry.as_ref()).await?;
+                }
+                Ok(())
+            })
+        });
+    }
+
+    async fn write(&self, tx: &mut Tx, sign: Option<&Sign>, entry: Option<&Entry>) -> Result {
+        tx.exclusively(&self.lock_name()).await?;
+        let Some(place) = self.place(tx).await? else { return Ok(()) };
+        if let Some(entry) = entry {
+            entry.add(tx, &self.id).await?;
+        }
+        let Some(sign) = sign else { return Ok(()) };
+        let former = self.health(tx).await?;
+        let health = former.after(sign, tx.now());
+        if health == former {
+            return Ok(());
+        }
+        if health.is_lasting != former.is_lasting {
+            tx.wake(Topic::Directory(&place.domain));
+        }
+        if health.warned_at != former.warned_at {
+            jobs::push(tx, &place, &Task::Warn, None).await?;
+        }
+        let sql = "INSERT INTO automation_health (subject, position, succeeded_at, warned_at,
+                failing_since, failures_in_a_row, is_lasting, cause, detail, traffic_cause)
+            VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10)
+            ON CONFLICT (subject, position) DO UPDATE SET succeeded_at = $3, warned_at = $4,
+                failing_since = $5, failures_in_a_row = $6, is_lasting = $7, cause = $8, detail = $9, traffic_cause = $10";
+        let past = args![self.id, self.position, health.succeeded_at, health.warned_at];
+        let failure = args![
+            health.failing_since,
+            health.failures_in_a_row,
+            health.is_lasting,
+            health.cause,
+            health.detail,
+            health.traffic_cause
+        ];
+        tx.run(sql, [past, failure].concat()).await
+    }
+}
+
+/// Records an attempt at a connection, at the commit.
+pub fn record(
+    tx: &mut Tx,
+    connection: &str,
+    kind: ExchangeKind,
+    fault: Option<&Fault>,
+    measurement: Measurement,
+) {
+    let entry = Entry::new(kind, fault, measurement);
+    Subject::connection(connection).record(tx, Sign::of_work(fault), Some(entry));
+}
+
+/// The same for a look-up, which has no transaction. It begins one only for a change or a failure.
+pub async fn note(store: &Store, connection: &str, fault: Option<&Fault>) -> Result {
+    let subject = Subject::connection(connection);
+    let sign = if fault.is_none() { Some(Sign::Read) } else { Sign::of_work(fault) };
+    let entry = Entry::new(ExchangeKind::LookUp, fault, Measurement::default());
+    if !subject.needs_write(store, sign.as_ref(), Some(&entry)).await? {
+        return Ok(());
+    }
+    let mut tx = store.begin().await?;
+    subject.write(&mut tx, sign.as_ref(), Some(&entry)).await?;
+    tx.commit().await
+}
+
+/// Records an administrator's test or sign-in, at the commit. Its fault must be without credentials.
+pub fn record_test(
+    tx: &mut Tx,
+    connection: &str,
+    outcome: std::result::Result<Evidence, &Fault>,
+    measurement: Measurement,
+) {
+    let entry = Entry::new(ExchangeKind::Test, outcome.err(), measurement);
+    Subject::connection(connection).record(tx, Some(Sign::of_test(outcome)), Some(entry));
+}
+
+/// Records the end of a deed of a rule's action, at the commit.
+pub fn record_action(tx: &mut Tx, rule: &str, position: i64, fault: Option<&Fault>) {
+    Subject { kind: Kind::Rule, id: rule.to_owned(), position }.record(tx, Sign::of_action(fault), None);
+}
+
+/// The same for a rule's condition, or for an action that needs no connection.
+pub(crate) fn record_obstacle(tx: &mut Tx, rule: &str, position: i64, obstacle: Option<Obstacle>) {
+    let sign = obstacle.map_or(Sign::Success, Sign::Obstacle);
+    Subject { kind: Kind::Rule, id: rule.to_owned(), position }.record(tx, Some(sign), None);
+}
+
+/// Clears the health of a changed connection. The time of the last warning stays: a request that is still under way
+/// with the former credentials must not cause a second one.
+pub async fn clear(tx: &mut Tx, domain: &str, id: &str) -> Result {
+    tx.wake(Topic::Directory(domain));
+    let sql = "UPDATE automation_health SET succeeded_at = NULL, failing_since = NULL, failures_in_a_row = 0,
+        is_lasting = 0, cause = '', detail = '', traffic_cause = '' WHERE subject = $1";
+    tx.run(sql, args![id]).await
+}
+
+/// Forgets the health of a deleted connection, or of a rule that was changed or deleted.
+pub async fn forget(tx: &mut Tx, domain: &str, id: &str) -> Result {
+    tx.wake(Topic::Directory(domain));
+    tx.run("DELETE FROM automation_health WHERE subject = $1", args![id]).await
+}
+
+/// A connection's health.
+pub async fn of(db: &Db, connection: &str) -> Result<Health> {
+    Subject::connection(connection).health(db).await
+}
+
+/// The health of a domain's connections that have been used, by id.
+pub async fn list(db: &Db, domain: &str) -> Result<BTreeMap<String, Health>> {
+    let sql = format!(
+        "SELECT c.id, {} FROM connection c JOIN automation_health h ON h.subject = c.id WHERE c.domain = $1",
+        Health::columns("h")
+    );
+    Ok(db.all::<(String, Health)>(&sql, args![domain]).await?.into_iter().collect())
+}
+
+/// The lasting failures of a domain's connections, then of its enabled rules; without a domain, of all.
+pub async fn lasting(db: &Db, domain: Option<&str>) -> Result<Vec<Notice>> {
+    let mut notices: Vec<Notice> = Vec::new();
+    for (kind, condition) in [(Kind::Connection, "TRUE"), (Kind::Rule, "s.is_enabled = 1")] {
+        let table = kind.word();
+        let sql = format!(
+            "SELECT '{table}', s.id, s.name, h.cause, h.detail FROM {table} s JOIN automation_health h ON h.subject = s.id
+            WHERE h.is_lasting = 1 AND {condition} AND $1 IN ('', s.domain) ORDER BY s.name, h.position"
+        );
+        notices.extend(db.all::<Notice>(&sql, args![domain.unwrap_or_default()]).await?);
+    }
+    notices.dedup_by(|one, other| one.id == other.id);
+    Ok(notices)
+}

@@ -1,0 +1,191 @@
+//! The store's tables. Each migration is in the folder of the release that first had it, and is then never edited.
+
+use crate::customers::repair;
+use store::schema::{Migration, Schema, Script, Wrapped};
+use store::sql::Dialect;
+
+/// The tables of the message store.
+pub static SCHEMA: Schema = Schema {
+    migrations: &[
+        Migration {
+            scripts: &[Script::Both(include_str!("../../migrations/126654f/0001-first.sql"))],
+            backfills: &[],
+            oldest_reader: 1,
+        },
+        Migration {
+            scripts: &[
+                // In the order in which running instances take them: their writes then drain, and seldom deadlock.
+                Script::Only(Dialect::Postgres, "LOCK TABLE follower, thread"),
+                Script::Both(include_str!("../../migrations/6142e26c/0002-addresses-and-marks.sql")),
+            ],
+            backfills: repair::BACKFILLS,
+            oldest_reader: 2,
+        },
+        Migration {
+            scripts: &[Script::Both(include_str!("../../migrations/6142e26c/0003-facts.sql"))],
+            backfills: &[],
+            oldest_reader: 3,
+        },
+        Migration {
+            scripts: &[Script::Both(include_str!("../../migrations/6142e26c/0004-jobs-and-leases.sql"))],
+            backfills: &[],
+            oldest_reader: 4,
+        },
+        Migration {
+            scripts: &[
+                Script::Both(include_str!("../../migrations/6142e26c/0005-inbox.sql")),
+                Script::Only(
+                    Dialect::Sqlite,
+                    include_str!("../../migrations/6142e26c/0005-inbox.sqlite.sql"),
+                ),
+                Script::Only(
+                    Dialect::Postgres,
+                    include_str!("../../migrations/6142e26c/0005-inbox.postgres.sql"),
+                ),
+            ],
+            backfills: &[],
+            oldest_reader: 5,
+        },
+        Migration {
+            scripts: &[Script::Both(include_str!("../../migrations/6142e26c/0006-files.sql"))],
+            backfills: &[],
+            oldest_reader: 6,
+        },
+        Migration {
+            scripts: &[Script::Both(include_str!("../../migrations/6142e26c/0007-channels.sql"))],
+            backfills: &[],
+            oldest_reader: 7,
+        },
+        Migration {
+            scripts: &[Script::Both(include_str!("../../migrations/6142e26c/0008-letters.sql"))],
+            backfills: &[],
+            oldest_reader: 8,
+        },
+        Migration {
+            scripts: &[Script::Both(include_str!("../../migrations/6142e26c/0009-lines.sql"))],
+            backfills: &[],
+            oldest_reader: 9,
+        },
+        Migration {
+            scripts: &[Script::Both(include_str!("../../migrations/6142e26c/0010-bots.sql"))],
+            backfills: &[],
+            oldest_reader: 10,
+        },
+        Migration {
+            scripts: &[Script::Both(include_str!("../../migrations/6142e26c/0011-flows.sql"))],
+            backfills: &[],
+            oldest_reader: 11,
+        },
+        Migration {
+            scripts: &[Script::Both(include_str!("../../migrations/6142e26c/0012-desk.sql"))],
+            backfills: &[],
+            oldest_reader: 12,
+        },
+        Migration {
+            scripts: &[Script::Both(include_str!("../../migrations/6142e26c/0013-customers.sql"))],
+            backfills: &[],
+            oldest_reader: 13,
+        },
+        Migration {
+            scripts: &[Script::Both(include_str!("../../migrations/6142e26c/0014-people.sql"))],
+            backfills: &[],
+            oldest_reader: 14,
+        },
+        Migration {
+            scripts: &[
+                Script::Both(include_str!("../../migrations/6142e26c/0015-sums.sql")),
+                Script::Only(
+                    Dialect::Postgres,
+                    include_str!("../../migrations/6142e26c/0015-sums.postgres.sql"),
+                ),
+            ],
+            backfills: &[],
+            oldest_reader: 15,
+        },
+        Migration {
+            scripts: &[Script::Both(include_str!("../../migrations/6142e26c/0016-library.sql"))],
+            backfills: &[],
+            oldest_reader: 16,
+        },
+        Migration {
+            scripts: &[Script::Both(include_str!("../../migrations/6142e26c/0017-reporting.sql"))],
+            backfills: &[],
+            oldest_reader: 17,
+        },
+        Migration {
+            scripts: &[Script::Both(include_str!("../../migrations/6142e26c/0018-live.sql"))],
+            backfills: &[],
+            oldest_reader: 18,
+        },
+        Migration {
+            scripts: &[Script::Both(include_str!("../../migrations/6142e26c/0019-connections.sql"))],
+            backfills: &[],
+            oldest_reader: 19,
+        },
+        Migration {
+            scripts: &[Script::Both(include_str!("../../migrations/6142e26c/0020-automations.sql"))],
+            backfills: &[],
+            oldest_reader: 20,
+        },
+        Migration {
+            scripts: &[Script::Both(include_str!("../../migrations/6142e26c/0021-calls.sql"))],
+            backfills: &[],
+            oldest_reader: 21,
+        },
+        Migration {
+            scripts: &[Script::Both(include_str!("../../migrations/unreleased/0022-identity.sql"))],
+            backfills: &[],
+            oldest_reader: 22,
+        },
+        Migration {
+            scripts: &[Script::Both(include_str!("../../migrations/unreleased/0023-set-aside.sql"))],
+            backfills: &[],
+            oldest_reader: 23,
+        },
+        Migration {
+            scripts: &[Script::Both(include_str!("../../migrations/unreleased/0024-replays.sql"))],
+            backfills: crate::base::error_texts::BACKFILLS,
+            oldest_reader: 24,
+        },
+        Migration {
+            scripts: &[Script::Both(include_str!("../../migrations/unreleased/0025-daily-limits.sql"))],
+            backfills: &[],
+            oldest_reader: 25,
+        },
+        Migration {
+            scripts: &[Script::Both(include_str!("../../migrations/unreleased/0026-spellings.sql"))],
+            backfills: &[],
+            oldest_reader: 26,
+        },
+        Migration {
+            scripts: &[Script::Both(include_str!("../../migrations/unreleased/0027-providers.sql"))],
+            backfills: crate::touchpoints::rate_limits::BACKFILLS,
+            oldest_reader: 27,
+        },
+        Migration {
+            scripts: &[
+                Script::Only(
+                    Dialect::Sqlite,
+                    include_str!("../../migrations/unreleased/0028-call-dialogs.sqlite.sql"),
+                ),
+                Script::Only(
+                    Dialect::Postgres,
+                    include_str!("../../migrations/unreleased/0028-call-dialogs.postgres.sql"),
+                ),
+                Script::Both(include_str!("../../migrations/unreleased/0028-call-dialogs.sql")),
+            ],
+            backfills: &[],
+            oldest_reader: 27,
+        },
+    ],
+    wrapped: &[
+        Wrapped { table: "contact", id: "id", column: "wrapped_key" },
+        Wrapped { table: "entrance", id: "touchpoint", column: "secret" },
+        Wrapped { table: "former_secret", id: "touchpoint", column: "secret" },
+        Wrapped { table: "credential", id: "touchpoint", column: "sealed" },
+        Wrapped { table: "bot_secret", id: "bot", column: "sealed" },
+        Wrapped { table: "connection", id: "id", column: "credentials" },
+        Wrapped { table: "set_aside", id: "id", column: "content" },
+    ],
+    bulky_tables: &["file", "chunk"],
+};

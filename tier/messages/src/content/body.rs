@@ -1,0 +1,147 @@
+//! The sealed part of a message.
+
+use crate::content::files::File;
+use crate::seal::Key;
+use crate::{Result, ThreadId};
+use channels::incoming::{Amendment, Card, Envelope, Mark};
+use channels::templates::Filled;
+use serde::{Deserialize, Serialize};
+
+/// The place that a message's body is sealed for.
+#[must_use]
+pub fn place(thread: &ThreadId, number: i64) -> String {
+    format!("{thread}/{number}")
+}
+
+/// The sealed part of a message.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ts_rs::TS)]
+#[serde(default)]
+pub struct Body {
+    /// The text, or an event's detail.
+    pub text: String,
+    /// The rest of a customer's text, which repeats older messages.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    #[ts(as = "Option<String>", optional)]
+    pub quote: String,
+    /// The author's name, or the name that an event is about.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    #[ts(as = "Option<String>", optional)]
+    pub name: String,
+    /// An event's type, such as `joined`.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    #[ts(as = "Option<String>", optional)]
+    pub event: String,
+    /// The number of the message that an event is about, or that this one quotes or amends.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub about: Option<i64>,
+    /// The score of the event `rated`, from 1 to 5.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub rating: Option<u8>,
+    /// Whether the notice `ended` is that of a Close. Its text is then the one for the customer.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[ts(as = "Option<bool>", optional)]
+    pub is_closed: bool,
+    /// The first of `files`: release 126654f knew one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub file: Option<File>,
+    /// The attached files.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[ts(as = "Option<Vec<File>>", optional)]
+    pub files: Vec<File>,
+    /// The text as HTML. It is stored like a file, so lists and sockets do not carry it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub html: Option<File>,
+    /// The message as it came, such as a mail with its headers. It is stored like a file.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub original: Option<File>,
+    /// Whether a letter passes on the message that it quotes, with its files.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[ts(as = "Option<bool>", optional)]
+    pub is_forward: bool,
+    /// Its subject and recipients.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub envelope: Option<Envelope>,
+    /// The sender's own time.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub written_at: Option<i64>,
+    /// The provider's name for a content that cannot be shown.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    #[ts(as = "Option<String>", optional)]
+    pub unsupported: String,
+    /// Remarks for staff.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[ts(as = "Option<Vec<Mark>>", optional)]
+    pub marks: Vec<Mark>,
+    /// Its contents that are neither text nor file.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[ts(as = "Option<Vec<Card>>", optional)]
+    pub cards: Vec<Card>,
+    /// Its effect on the message that it is about.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub amendment: Option<Amendment>,
+    /// The beginning of that message, which may be in a former conversation.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    #[ts(as = "Option<String>", optional)]
+    pub excerpt: String,
+    /// The provider's template that its text was made from.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub template: Option<Filled>,
+    /// The labels of its buttons. One that is pressed comes back as a text.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[ts(as = "Option<Vec<String>>", optional)]
+    pub buttons: Vec<String>,
+    /// Whether no program may answer it, as for a mailing list's.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[ts(as = "Option<bool>", optional)]
+    pub takes_no_replies: bool,
+    /// The name of the user who has removed some or all of its content.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    #[ts(as = "Option<String>", optional)]
+    pub redacted_by: String,
+    /// The provider's id, where a receipt needs it.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    #[ts(as = "Option<String>", optional)]
+    pub receipt_id: String,
+}
+
+impl Body {
+    /// The sender's time, where the provider gives it. That of a mail is the sender's own word.
+    #[must_use]
+    pub fn written_time(&self) -> Option<i64> {
+        self.written_at.filter(|_| self.envelope.is_none())
+    }
+
+    /// Its text; or else the name of its first file, the first line of its first card, or the kind that cannot be shown.
+    #[must_use]
+    pub fn gist(&self) -> &str {
+        let files = self.files.iter().map(|file| &file.name);
+        let cards = self
+            .cards
+            .iter()
+            .flat_map(|card| [&card.title].into_iter().chain(&card.lines).chain([&card.link]));
+        [&self.text]
+            .into_iter()
+            .chain(files)
+            .chain(cards)
+            .chain([&self.unsupported])
+            .find(|text| !text.is_empty())
+            .map_or("", String::as_str)
+    }
+
+    /// Unseals a stored body, which has either `file` or `files`.
+    pub(crate) fn open(key: &Key, thread: &ThreadId, number: i64, sealed: Vec<u8>) -> Result<Self> {
+        let mut body: Self = key.open_json(&place(thread, number), sealed)?;
+        body.files.extend(body.file.take());
+        body.file = body.files.first().cloned();
+        Ok(body)
+    }
+}

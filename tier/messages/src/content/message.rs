@@ -1,0 +1,339 @@
+//! Messages. A message's number is its place in its thread.
+
+pub use crate::content::body::{Body, place};
+pub use crate::content::files::File;
+pub use crate::conversations::conversations::Author;
+pub use channels::incoming::Mark;
+
+use crate::base::limits::{self, FILES_MAX, PAGE, TEXT_MAX};
+use crate::content::attachments::{self, Content, Part};
+use crate::content::files::Upload;
+use crate::conversations::conversations::{Conversation, Stage};
+use crate::conversations::threads::Thread;
+use crate::delivery::deliveries::{self, Delivery, State};
+use crate::delivery::outlet::{self, Passed};
+use crate::reporting::facts::traffic;
+use crate::sql::Statement;
+use crate::{ConversationId, Db, Error, Result, Tx};
+use channels::Capabilities;
+use channels::templates::Filled;
+use opentelemetry::KeyValue;
+use opentelemetry::metrics::Counter;
+use serde::Serialize;
+use std::sync::LazyLock;
+
+words! {
+    /// The kind of a message.
+    #[derive(ts_rs::TS)]
+    #[ts(rename = "MessageKind")]
+    pub enum Kind {
+        /// A text, a file, or both.
+        Text = "text",
+        /// A text from before the conversation, such as with a bot.
+        Earlier = "earlier",
+        /// An event that the customer sees too.
+        Notice = "notice",
+        /// A text for staff alone.
+        Note = "note",
+        /// A message that awaits no answer, for staff alone: an absence note, a bounce, a reaction, a keyword.
+        Aside = "aside",
+        /// An event for staff alone.
+        Event = "event",
+    }
+}
+
+record! {
+    /// The clear part of a message.
+    #[derive(ts_rs::TS)]
+    pub struct Head {
+        pub number: i64,
+        pub conversation: ConversationId,
+        pub sent_at: i64,
+        pub author: Author,
+        pub kind: Kind,
+        pub sender_id: String,
+    }
+}
+
+/// A stored message.
+#[derive(Debug, Clone, PartialEq, Serialize, ts_rs::TS)]
+pub struct Message {
+    /// The clear part.
+    #[serde(flatten)]
+    pub head: Head,
+    /// The sealed part.
+    #[serde(flatten)]
+    pub body: Body,
+    /// Its state, where a provider carries it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub delivery: Option<Delivery>,
+}
+
+/// A message that is checked and not yet stored.
+#[derive(Debug, Clone, Default)]
+pub struct Draft {
+    pub(crate) author: Author,
+    pub(crate) kind: Kind,
+    pub(crate) sender_id: String,
+    pub(crate) body: Body,
+    pub(crate) parts: Vec<Part>,
+    /// The number of the message that a mail replies to.
+    pub(crate) replies_to: Option<i64>,
+}
+
+impl Draft {
+    /// A text, files, or both. The sender repeats its `id` on retries.
+    pub fn new(id: &str, text: &str, uploads: Vec<Upload>) -> Result<Self> {
+        limits::required("message's id", id)?;
+        let text = text.replace("\r\n", "\n").trim_end().trim_start_matches('\n').to_owned();
+        limits::length("message", &text, TEXT_MAX)?;
+        limits::count("files", uploads.len(), FILES_MAX)?;
+        if text.is_empty() && uploads.is_empty() {
+            return Err(Error::invalid(wording!(
+                "empty_message",
+                "the message is empty: give a text or a file"
+            )));
+        }
+        let files = uploads.iter().map(|upload| upload.file.clone()).collect();
+        let body = Body { text, files, ..Body::default() };
+        let parts =
+            (0..).zip(uploads).map(|(position, upload)| Part { position, blob: upload.blob }).collect();
+        Ok(Self { sender_id: id.to_owned(), body, parts, ..Self::default() })
+    }
+
+    /// The same with an author.
+    #[must_use]
+    pub fn by(mut self, author: Author, name: &str) -> Self {
+        (self.author, self.body.name) = (author, name.to_owned());
+        self
+    }
+
+    /// The same as a provider's template.
+    #[must_use]
+    pub fn of_template(mut self, template: Filled) -> Self {
+        self.body.template = Some(template);
+        self
+    }
+
+    /// The messages that a provider takes in its place: the parts of its text, then each file. A template, or a
+    /// text with buttons, is one.
+    pub(crate) fn into_parts(self, capabilities: &Capabilities) -> Vec<Self> {
+        if !capabilities.sends_files_apart || self.body.template.is_some() || !self.body.buttons.is_empty() {
+            return vec![self];
+        }
+        let Self { author, kind, sender_id, body: Body { name, text, files, .. }, parts, .. } = self;
+        let texts = channels::split(&text, capabilities.part_max).into_iter();
+        let texts = texts.map(|text| (Body { text: text.to_owned(), ..Body::default() }, None));
+        let files = files.into_iter().zip(parts).map(|(file, Part { blob, .. })| {
+            (Body { files: vec![file], ..Body::default() }, Some(Part { position: 0, blob }))
+        });
+        // The first keeps the id, by which a repeat of the whole is known.
+        let ids = std::iter::once(sender_id).chain(std::iter::repeat(String::new()));
+        let draft = |((body, part), sender_id): ((Body, Option<Part>), String)| Self {
+            author,
+            kind,
+            sender_id,
+            body: Body { name: name.clone(), ..body },
+            parts: Vec::from_iter(part),
+            replies_to: None,
+        };
+        texts.chain(files).zip(ids).map(draft).collect()
+    }
+
+    pub(crate) fn event(kind: Kind, event: &str, name: &str, text: &str) -> Self {
+        let body =
+            Body { event: event.to_owned(), name: name.to_owned(), text: text.to_owned(), ..Body::default() };
+        Self { kind, body, ..Self::default() }
+    }
+}
+
+static STORED: LazyLock<Counter<u64>> = LazyLock::new(|| {
+    let meter = opentelemetry::global::meter("centralita");
+    meter.u64_counter("centralita.messages").with_description("Messages stored, by author.").build()
+});
+
+fn count(author: Author, messages: u64) {
+    STORED.add(messages, &[KeyValue::new("author", author.word())]);
+}
+
+/// A rate misses the first increase of a series that did not exist.
+pub(crate) fn start_counting() {
+    for author in [Author::System, Author::Customer, Author::Agent, Author::Bot] {
+        count(author, 0);
+    }
+}
+
+/// The number of a draft that is stored already.
+pub(crate) async fn repeated(tx: &mut Tx, thread: &Thread, draft: &Draft) -> Result<Option<i64>> {
+    // The first attempt may have died between its commit and its signal.
+    thread.wake(tx);
+    let sql =
+        "SELECT number FROM message WHERE thread = $1 AND author = $2 AND sender_id = $3 AND sender_id <> ''";
+    tx.one(sql, args![thread.id, draft.author, draft.sender_id]).await
+}
+
+/// Stores a message in a locked thread, and returns its number.
+pub(crate) async fn append(
+    tx: &mut Tx,
+    thread: &Thread,
+    conversation: &Conversation,
+    draft: Draft,
+) -> Result<i64> {
+    let sql = "UPDATE thread SET last_number = last_number + 1 WHERE id = $1 RETURNING last_number";
+    let number: i64 = tx.one(sql, args![thread.id]).await?.ok_or(Error::Unknown("thread"))?;
+    let span = match conversation.routing.as_str() {
+        "" => tracing::Span::none(),
+        id => tracing::debug_span!(
+            target: "conversation", "message.store", conversation = %id, message_id = number, author = draft.author.word()
+        ),
+    };
+    let author = draft.author;
+    tx.after_commit(move || {
+        count(author, 1);
+        drop(span);
+    });
+    let key = thread.key(tx)?;
+    let body = key.seal_json(&place(&thread.id, number), &draft.body);
+    let sent_at = tx.now();
+    let row =
+        args![thread.id, number, conversation.id, sent_at, draft.author, draft.kind, draft.sender_id, body];
+    let sql = "INSERT INTO message (thread, number, conversation, sent_at, author, kind, sender_id, body)
+        VALUES ($1, $2, $3, $4, $5, $6, $7, $8)";
+    tx.run(sql, row).await?;
+    let has_file = !draft.body.files.is_empty();
+    if matches!(draft.kind, Kind::Text | Kind::Earlier) {
+        // No agent owes an answer to a message that a flow takes.
+        let is_earlier = draft.kind == Kind::Earlier || conversation.stage == Stage::Flow;
+        traffic::add(tx, conversation, traffic::Message { number, sent_at, author, is_earlier, has_file })
+            .await?;
+    }
+    attachments::add(tx, &thread.id, &key, number, &draft.parts).await?;
+    if author != Author::Customer && matches!(draft.kind, Kind::Text | Kind::Notice) {
+        let id = draft.body.envelope.map_or_else(|| place(&thread.id, number), |envelope| envelope.id);
+        outlet::pass(tx, thread, conversation, Passed { number, is_notice: draft.kind == Kind::Notice, id })
+            .await?;
+    }
+    thread.wake(tx);
+    Ok(number)
+}
+
+/// The part of a thread that a reader gets.
+#[derive(Debug, Clone, Copy)]
+pub enum View<'a> {
+    /// All conversations, without notes and internal events.
+    Customer,
+    /// Everything of the conversation with this id.
+    Staff(&'a ConversationId),
+    /// Everything, for jobs.
+    All,
+}
+
+/// A page of messages after a number, in order.
+pub async fn after(db: &Db, thread: &Thread, view: View<'_>, number: i64) -> Result<Vec<Message>> {
+    select(db, thread, view, "AND number > ?", number).await
+}
+
+/// One message.
+pub async fn get(db: &Db, thread: &Thread, view: View<'_>, number: i64) -> Result<Message> {
+    select(db, thread, view, "AND number = ?", number).await?.pop().ok_or(Error::Unknown("message"))
+}
+
+async fn select(
+    db: &Db,
+    thread: &Thread,
+    view: View<'_>,
+    condition: &str,
+    number: i64,
+) -> Result<Vec<Message>> {
+    let mut select = Statement::default();
+    select.push(
+        &format!("SELECT {}, body FROM message WHERE thread = ? {condition}", Head::columns("message")),
+        args![thread.id, number],
+    );
+    match view {
+        View::Customer => select.push("AND kind IN ('text', 'earlier', 'notice')", args![]),
+        View::Staff(conversation) => select.push("AND conversation = ?", args![conversation]),
+        View::All => {}
+    }
+    let rows: Vec<(Head, Vec<u8>)> =
+        db.all(&format!("{} ORDER BY number LIMIT {PAGE}", select.sql), select.parameters).await?;
+    let mut states = match (rows.first(), rows.last()) {
+        (Some((first, _)), Some((last, _))) if thread.last_change > 0 => {
+            deliveries::between(db, thread, first.number, last.number).await?
+        }
+        _ => Default::default(),
+    };
+    let key = thread.key(db)?;
+    let open = |(head, sealed): (Head, Vec<u8>)| {
+        let body = Body::open(&key, &thread.id, head.number, sealed)?;
+        let is_shown =
+            |delivery: &Delivery| head.author == Author::Customer || delivery.state != State::Received;
+        Ok(Message { delivery: states.remove(&head.number).filter(is_shown), head, body })
+    };
+    rows.into_iter().map(open).collect()
+}
+
+/// Moves each late message of the customer before the first that was written after it.
+#[must_use]
+pub fn in_written_order(messages: Vec<Message>) -> Vec<Message> {
+    let time = |message: &Message| message.body.written_time();
+    let mut ordered: Vec<Message> = Vec::new();
+    for message in messages {
+        let later = time(&message).and_then(|own| ordered.iter().position(|other| time(other) > Some(own)));
+        ordered.insert(later.unwrap_or(ordered.len()), message);
+    }
+    ordered
+}
+
+/// Messages that have changed since a reader got them.
+#[derive(Debug, Clone, Default)]
+pub struct Changed {
+    /// A page of them, as they are now.
+    pub messages: Vec<Message>,
+    /// The change that the reader goes on from. Below the thread's last, there are more.
+    pub change: i64,
+}
+
+/// The messages up to a number that have changed after a change.
+pub async fn changed(
+    db: &Db,
+    thread: &Thread,
+    view: View<'_>,
+    last_number: i64,
+    after: i64,
+) -> Result<Changed> {
+    let mut changed = Changed { messages: Vec::new(), change: thread.last_change };
+    if thread.last_change == after || last_number == 0 {
+        return Ok(changed);
+    }
+    // A reader that is ahead of a restored store begins again.
+    let after = if after > thread.last_change { 0 } else { after };
+    let changes = deliveries::changes(db, thread, after, last_number).await?;
+    if let Some(last) = changes.get(PAGE - 1) {
+        changed.change = last.change.min(thread.last_change);
+    }
+    for change in changes {
+        changed.messages.extend(select(db, thread, view, "AND number = ?", change.number).await?);
+    }
+    Ok(changed)
+}
+
+/// Opens a file of a message, by its position from 0.
+pub async fn file(db: &Db, thread: &Thread, view: View<'_>, number: i64, position: u8) -> Result<Content> {
+    let file = get(db, thread, view, number).await?.body.files.into_iter().nth(position.into());
+    let file = file.filter(|file| file.missing.is_none()).ok_or(Error::Unknown("file"))?;
+    attachments::open(db, thread, number, position.into(), file).await
+}
+
+/// Opens a message's HTML, which is not cleaned.
+pub async fn html(db: &Db, thread: &Thread, view: View<'_>, number: i64) -> Result<Content> {
+    let html = get(db, thread, view, number).await?.body.html.ok_or(Error::Unknown("file"))?;
+    attachments::open(db, thread, number, Part::HTML, html).await
+}
+
+/// Opens a message as it came.
+pub async fn original(db: &Db, thread: &Thread, view: View<'_>, number: i64) -> Result<Content> {
+    let original = get(db, thread, view, number).await?.body.original.ok_or(Error::Unknown("file"))?;
+    attachments::open(db, thread, number, Part::ORIGINAL, original).await
+}

@@ -1,0 +1,72 @@
+//! Giving an e-mail thread to another customer, such as the writer of a mail that a colleague has forwarded.
+
+use crate::base::{limits, refusals};
+use crate::content::message::{self, Draft, Kind};
+use crate::conversations::conversations::{self, Conversation};
+use crate::conversations::details::SenderCheck;
+use crate::conversations::threads::{self, Details, Thread};
+use crate::customers::address::Address;
+use crate::customers::consent;
+use crate::customers::contacts::{self, Authority, unverified};
+use crate::maintenance::erasure;
+use crate::touchpoints::entrances::{self, Entrance};
+use crate::{ContactId, ConversationId, Db, Error, Result, Tx};
+
+/// Makes the person with this address the unverified customer of a live conversation's thread. `by` is the user's name.
+pub async fn apply(tx: &mut Tx, id: &ConversationId, address: &Address, name: &str, by: &str) -> Result {
+    let name = limits::name("name", if name.trim().is_empty() { &address.normal } else { name })?;
+    let (former, conversation) = conversations::lock(tx, id).await?;
+    let entrance = mailbox(tx, &former).await?;
+    if !former.is_open_for(id) {
+        return Err(refusals::ended());
+    }
+    let details = former.details(tx)?;
+    if details.reply_to == address.normal {
+        return Ok(());
+    }
+    let customer = unverified::contact(tx, &entrance.account, address, &name).await?;
+    let mut thread = move_thread(tx, &former, &customer, &name).await?;
+    let details = Details {
+        reply_to: address.normal.clone(),
+        form: [("name".to_owned(), name), ("email".to_owned(), address.normal.clone())].into(),
+        sender_check: Some(SenderCheck::Unverified),
+        ..details
+    };
+    thread.set_details(tx, &details).await?;
+    unverified::limit_reach(tx, &thread.id, address).await?;
+    consent::bind(tx, &entrance, &mut thread, &address.normal).await?;
+    let event = Draft::event(Kind::Event, "customer_changed", by, &address.normal);
+    message::append(tx, &thread, &conversation, event).await?;
+    conversation.wake(tx);
+    erasure::delete_if_anonymous(tx, &former.contact).await
+}
+
+async fn mailbox(db: &Db, thread: &Thread) -> Result<Entrance> {
+    match entrances::get(db, &thread.touchpoint).await? {
+        Some(entrance) if entrance.capabilities()?.has_letters => Ok(entrance),
+        _ => Err(Error::invalid("only the customer of an e-mail can be changed: merge the contacts instead")),
+    }
+}
+
+/// A thread is encrypted with its contact's key. So it moves to a new contact with a copy of that key, and that contact
+/// is merged into the customer.
+async fn move_thread(tx: &mut Tx, thread: &Thread, customer: &ContactId, name: &str) -> Result<Thread> {
+    let former = contacts::get(tx, &thread.contact).await?;
+    let contact = contacts::create(tx, &former.account, Some(&former)).await?;
+    tx.run("UPDATE contact SET unverified_name = $2 WHERE id = $1", args![contact, name]).await?;
+    tx.run("UPDATE thread SET contact = $2 WHERE id = $1", args![thread.id, contact]).await?;
+    let sql =
+        "UPDATE conversation SET contact = $3, first_contact = COALESCE(NULLIF(first_contact, ''), contact)
+        WHERE contact = $1 AND thread = $2";
+    tx.run(sql, args![former.id, thread.id, contact]).await?;
+    let sql = "UPDATE rating_request SET contact = $3 WHERE contact = $1 AND thread = $2";
+    tx.run(sql, args![former.id, thread.id, contact]).await?;
+    contacts::merge(tx, &contact, customer, Authority::Agent).await?;
+    threads::get(tx, &thread.id).await
+}
+
+/// Whether the cluster's id of a customer fits a conversation. The cluster keeps the id that it was first given.
+pub(crate) async fn is_customer(db: &Db, conversation: &Conversation, customer: &str) -> Result<bool> {
+    let sql = "SELECT id FROM conversation WHERE id = $1 AND first_contact = $2 AND first_contact <> ''";
+    Ok(*conversation.contact == *customer || db.any(sql, args![conversation.id, customer]).await?)
+}

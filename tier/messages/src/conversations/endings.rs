@@ -1,0 +1,55 @@
+//! The end of the contact with a customer, and of a conversation that the cluster does not have.
+
+use crate::automations::occasion::Event;
+use crate::automations::triggers;
+use crate::content::message::{self, Draft, Kind};
+use crate::conversations::conversations::{Conversation, Ending, Stage};
+use crate::conversations::threads::Thread;
+use crate::voice::call;
+use crate::{Result, Tx};
+
+/// Ends the contact with the customer: the next message begins a new conversation.
+pub(crate) async fn end_contact(
+    tx: &mut Tx,
+    thread: &mut Thread,
+    conversation: &Conversation,
+    notice: &str,
+) -> Result {
+    end_contact_with(tx, thread, conversation, Draft::event(Kind::Notice, notice, "", "")).await
+}
+
+/// Ends the contact with a given notice. A call gets its outcome in place of the notice.
+pub(crate) async fn end_contact_with(
+    tx: &mut Tx,
+    thread: &mut Thread,
+    conversation: &Conversation,
+    notice: Draft,
+) -> Result {
+    let was_open = std::mem::take(&mut thread.open);
+    tx.run("UPDATE thread SET open = 0 WHERE id = $1", args![thread.id]).await?;
+    let sql =
+        "UPDATE conversation SET waits_since = NULL, answered_at = NULL, snoozed_until = NULL WHERE id = $1";
+    tx.run(sql, args![conversation.id]).await?;
+    let notice = if conversation.is_call {
+        let call = call::close(tx, conversation).await?;
+        if was_open {
+            crate::accounts::daily_limits::count_call_minutes(tx, &call).await?;
+        }
+        call.ending()
+    } else {
+        notice
+    };
+    message::append(tx, thread, conversation, notice).await.map(drop)
+}
+
+/// Ends a conversation that the cluster does not have.
+pub(crate) async fn end_unrouted(tx: &mut Tx, conversation: &mut Conversation, ending: Ending) -> Result {
+    end_unseen(tx, conversation, ending).await?;
+    triggers::fire(tx, conversation, Event::Ended, tx.now()).await
+}
+
+/// The same for one that only holds a message, and that no rule has seen start.
+pub(crate) async fn end_unseen(tx: &mut Tx, conversation: &mut Conversation, ending: Ending) -> Result {
+    (conversation.stage, conversation.ended_at, conversation.ending) = (Stage::Ended, Some(tx.now()), ending);
+    conversation.save(tx).await
+}

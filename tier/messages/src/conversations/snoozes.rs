@@ -1,0 +1,69 @@
+//! Conversations that their owner has put off. Meanwhile they weigh as if they awaited their customer.
+
+use crate::accounts::resources;
+use crate::base::limits::PAGE;
+use crate::base::refusals;
+use crate::content::message::{self, Draft, Kind};
+use crate::conversations::{agent, conversations};
+use crate::delivery::outbox::{self, Task};
+use crate::{ConversationId, DAY_MS, Error, Result, Store, Tx};
+
+const DAYS_MAX: i64 = 30;
+
+/// Puts a conversation off until a time; without one, ends that at once.
+pub async fn set(tx: &mut Tx, id: &ConversationId, agent: &str, until: Option<i64>) -> Result {
+    let (thread, conversation) = conversations::lock(tx, id).await?;
+    agent::check_serves(tx, &thread, &conversation, agent).await?;
+    if conversation.is_call {
+        return Err(refusals::spoken());
+    }
+    thread.wake(tx);
+    conversation.wake(tx);
+    let Some(until) = until else { return end(tx, &conversation).await };
+    if until <= tx.now() || until > tx.now() + DAYS_MAX * DAY_MS {
+        let days = DAYS_MAX;
+        return Err(Error::invalid(wording!(
+            "bad_snooze",
+            "choose a time within the next {days} days",
+            days
+        )));
+    }
+    let idle_due = (!conversation.idle).then(|| tx.now());
+    // The customer's silence is expected now.
+    let sql =
+        "UPDATE conversation SET snoozed_until = $2, idle_due = $3, answered_at = NULL, warned_at = NULL
+        WHERE id = $1";
+    tx.run(sql, args![id, until, idle_due]).await?;
+    let event = Draft::event(Kind::Event, "snoozed", &resources::name(tx, agent).await?, &until.to_string());
+    message::append(tx, &thread, &conversation, event).await.map(drop)
+}
+
+async fn end(tx: &mut Tx, conversation: &conversations::Conversation) -> Result {
+    if conversation.snoozed_until.is_none() {
+        return Ok(());
+    }
+    if conversation.idle {
+        outbox::push(tx, conversation, Task::Wake).await?;
+    }
+    let sql = "UPDATE conversation SET snoozed_until = NULL, idle = 0, idle_due = NULL WHERE id = $1";
+    tx.run(sql, args![conversation.id]).await
+}
+
+/// Brings back a page of conversations whose time has come. True if there may be more.
+pub async fn wake_due(store: &Store) -> Result<bool> {
+    let sql = format!("SELECT id FROM conversation WHERE snoozed_until <= $1 LIMIT {PAGE}");
+    let due: Vec<ConversationId> = store.all(&sql, args![store.now()]).await?;
+    for id in &due {
+        let mut tx = store.begin().await?;
+        let (thread, conversation) = conversations::lock(&tx, id).await?;
+        if conversation.snoozed_until.is_some_and(|until| until <= tx.now()) {
+            end(&mut tx, &conversation).await?;
+            conversations::await_answer(&tx, id, tx.now()).await?;
+            conversation.wake(&mut tx);
+            let event = Draft::event(Kind::Event, "snooze_ended", "", "");
+            message::append(&mut tx, &thread, &conversation, event).await?;
+        }
+        tx.commit().await?;
+    }
+    Ok(due.len() == PAGE)
+}

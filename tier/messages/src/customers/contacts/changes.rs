@@ -1,0 +1,219 @@
+//! Changes of contacts.
+
+use super::record::{
+    Authority, Contact, Identity, addresses, family, get, holder, insert_address, lock_root, owners,
+    properties,
+};
+use super::{search, vouching};
+use crate::base::limits::{self, ADDRESSES_MAX, Fields, MERGED_MAX};
+use crate::base::refusals;
+use crate::base::signals::Topic;
+use crate::customers::address::Address;
+use crate::sql::Json;
+use crate::{ContactId, Db, Error, Result, ThreadId, Tx, new_id, seal};
+
+/// The id of an identity's contact, which is made if it is new.
+pub async fn resolve(tx: &mut Tx, account: &str, identity: &Identity) -> Result<ContactId> {
+    if let Some(id) = unchanged(tx, account, identity).await? {
+        return Ok(id);
+    }
+    tx.exclusively(account).await?;
+    let id = match find(tx, account, identity).await? {
+        Some(id) => id,
+        None => create(tx, account, None).await?,
+    };
+    let contact = get(tx, &id).await?;
+    vouching::apply(tx, &contact, identity).await?;
+    changed(tx, &contact.root).await?;
+    Ok(id)
+}
+
+/// A known contact that an identity has no news for. It needs no lock of the account: that of its row holds erasure off.
+async fn unchanged(tx: &Tx, account: &str, identity: &Identity) -> Result<Option<ContactId>> {
+    let Some(id) = find(tx, account, identity).await? else { return Ok(None) };
+    let columns = Contact::columns("contact");
+    let sql = format!("SELECT {columns} FROM contact WHERE id = $1 {}", tx.dialect.locking("FOR KEY SHARE"));
+    let contact: Option<Contact> = tx.one(&sql, args![id]).await?;
+    Ok(contact.filter(|contact| vouching::is_applied(contact, identity)).map(|contact| contact.id))
+}
+
+async fn find(db: &Db, account: &str, identity: &Identity) -> Result<Option<ContactId>> {
+    match identity.addresses.first() {
+        Some(first) => holder(db, account, first).await,
+        None => Ok(None),
+    }
+}
+
+/// Applies a returning customer's identity, unless staff have since given its id to another contact.
+pub(crate) async fn refresh(tx: &mut Tx, id: &ContactId, identity: &Identity) -> Result {
+    if identity.addresses.is_empty() || vouching::is_applied(&get(tx, id).await?, identity) {
+        return Ok(());
+    }
+    let root = lock_root(tx, id).await?;
+    let Some(named) = find(tx, &root.account, identity).await? else { return Ok(()) };
+    let named = get(tx, &named).await?;
+    if named.root != root.id {
+        return Ok(());
+    }
+    vouching::apply(tx, &named, identity).await?;
+    changed(tx, &root.id).await
+}
+
+/// Notes in a thread whether an agent's address led its customer to the contact.
+pub(crate) async fn note_address(tx: &Tx, thread: &ThreadId, account: &str, identity: &Identity) -> Result {
+    let Some(address) = identity.addresses.first() else { return Ok(()) };
+    let sql = "UPDATE thread SET agent_address = $2 WHERE id = $1 AND EXISTS
+        (SELECT 1 FROM address WHERE account = $3 AND kind = $4 AND normal IN ($5, $6) AND attached_by = 'agent')";
+    let hash = seal::hash(&address.normal);
+    tx.run(sql, args![thread, hash, account, address.kind, address.normal, address.other_form()]).await
+}
+
+/// Makes a visitor findable by the answers of its form. They name no contact.
+pub(crate) async fn note_unverified(
+    tx: &mut Tx,
+    id: &ContactId,
+    name: &str,
+    addresses: Vec<String>,
+) -> Result {
+    let root = lock_root(tx, id).await?;
+    let sql = "UPDATE contact SET unverified_name = $2, unverified_addresses = $3 WHERE id = $1";
+    tx.run(sql, args![id, name, Json(addresses)]).await?;
+    changed(tx, &root.id).await
+}
+
+/// Creates an empty contact. It gets a new key, or a copy of another contact's.
+pub(crate) async fn create(tx: &Tx, account: &str, key_of: Option<&Contact>) -> Result<ContactId> {
+    let sql = "UPDATE account SET last_visitor = last_visitor + 1 WHERE id = $1 RETURNING last_visitor";
+    let visitor: i64 = tx.one(sql, args![account]).await?.ok_or(Error::Unknown("account"))?;
+    let id = ContactId::from(new_id());
+    let master = crate::master::sealing(tx).await?;
+    let wrapped = match key_of {
+        Some(other) => {
+            master.seal(&id, &tx.keys.with_any(|key| key.open(&other.id, other.wrapped_key.clone()))?)
+        }
+        None => master.wrap_new(&id),
+    };
+    let properties = tx.keys.unwrap_key(&id, &wrapped)?.seal_json("properties", &Fields::new());
+    let sql = "INSERT INTO contact (id, root, account, visitor, name, properties, wrapped_key)
+        VALUES ($1, $1, $2, $3, '', $4, $5)";
+    tx.run(sql, args![id, account, visitor, properties, wrapped]).await?;
+    Ok(id)
+}
+
+/// Replaces name, link and properties as [`super::whole`] shows them. An unchanged value of a merged contact stays there alone,
+/// so a split takes it along; a removed one is removed there too.
+pub async fn update(tx: &mut Tx, id: &ContactId, name: &str, link: &str, properties: &Fields) -> Result {
+    limits::fields(properties)?;
+    let name = limits::name("name", name)?;
+    let link = limits::link("link", link)?;
+    let root = lock_root(tx, id).await?;
+    let merged = family(tx, &root.id).await?.split_off(1);
+
+    let inherited = Contact::default().filled_from(&merged);
+    let own_text = |wanted: &str, own: &str, inherited: &str| {
+        if own.is_empty() && wanted == inherited { String::new() } else { wanted.to_owned() }
+    };
+    let (own_properties, inherited_properties) = (root.properties(tx)?, self::properties(tx, &merged)?);
+    let mut kept = properties.clone();
+    kept.retain(|field, value| {
+        own_properties.contains_key(field) || inherited_properties.get(field) != Some(value)
+    });
+    let own_name = own_text(&name, &root.name, &inherited.name);
+    let own_link = own_text(&link, &root.link, &inherited.link);
+    save(tx, &root, &own_name, &own_link, &kept).await?;
+
+    for contact in &merged {
+        let mut kept = contact.properties(tx)?;
+        kept.retain(|field, _| properties.contains_key(field));
+        let kept_name = if name.is_empty() { "" } else { &contact.name };
+        let kept_link = if link.is_empty() { "" } else { &contact.link };
+        save(tx, contact, kept_name, kept_link, &kept).await?;
+    }
+    changed(tx, &root.id).await
+}
+
+/// Sets one property. An empty value removes it.
+pub(crate) async fn set_property(tx: &mut Tx, id: &ContactId, name: &str, value: &str) -> Result {
+    let root = lock_root(tx, id).await?;
+    let mut properties = root.properties(tx)?;
+    properties.insert(name.to_owned(), value.to_owned());
+    properties.retain(|field, value| field != name || !value.is_empty());
+    limits::fields(&properties)?;
+    save(tx, &root, &root.name, &root.link, &properties).await?;
+    changed(tx, &root.id).await
+}
+
+async fn save(tx: &Tx, contact: &Contact, name: &str, link: &str, properties: &Fields) -> Result {
+    let sealed = contact.key(tx)?.seal_json("properties", properties);
+    let sql = "UPDATE contact SET name = $2, link = $3, properties = $4, is_provisional = 0, retained_since = 0 WHERE id = $1";
+    tx.run(sql, args![contact.id, name, link, sealed]).await
+}
+
+/// Gives a contact an address.
+pub async fn attach(tx: &mut Tx, id: &ContactId, address: &Address, by: Authority) -> Result {
+    let root = lock_root(tx, id).await?;
+    if let Some(other) = holder(tx, &root.account, address).await? {
+        let other = get(tx, &other).await?.root;
+        return if other == root.id { Ok(()) } else { Err(refusals::address_taken(&other)) };
+    }
+    limits::count("addresses", addresses(tx, &root.id).await?.len() + 1, ADDRESSES_MAX)?;
+    insert_address(tx, &root, address, by).await?;
+    changed(tx, &root.id).await
+}
+
+/// Takes an address from a contact. An unattached one is named by its typed text.
+pub async fn detach(tx: &mut Tx, id: &ContactId, address: &Address) -> Result {
+    let root = lock_root(tx, id).await?;
+    let sql = "DELETE FROM address
+        WHERE kind = $2 AND normal = $3 AND contact IN (SELECT id FROM contact WHERE root = $1)";
+    tx.run(sql, args![root.id, address.kind, address.normal]).await?;
+    let sql =
+        "DELETE FROM unattached_address WHERE kind = $2 AND (normal = $3 AND normal <> '' OR typed = $4)
+        AND contact IN (SELECT id FROM contact WHERE root = $1)";
+    tx.run(sql, args![root.id, address.kind, address.normal, address.typed]).await?;
+    changed(tx, &root.id).await
+}
+
+/// Makes two contacts one. Where both have a name, a link or a property, that of `into` shows.
+pub async fn merge(tx: &mut Tx, id: &ContactId, target: &ContactId, by: Authority) -> Result {
+    let (from, into) = (lock_root(tx, id).await?, lock_root(tx, target).await?);
+    if from.account != into.account {
+        return Err(Error::Unknown("contact"));
+    }
+    if from.id == into.id {
+        return Ok(());
+    }
+    limits::count(
+        "merged contacts",
+        family(tx, &from.id).await?.len() + family(tx, &into.id).await?.len(),
+        MERGED_MAX,
+    )?;
+    // Into the contact that was named: the company vouches for that one, and an agent may have chosen its root.
+    let parent = if by == Authority::Company { target } else { &into.id };
+    let sql = "UPDATE contact SET merged_into = $2, merged_by = $3 WHERE id = $1";
+    tx.run(sql, args![from.id, parent, by]).await?;
+    let sql = "UPDATE contact SET root = $2, retained_since = 0 WHERE root = $1 OR id = $2";
+    tx.run(sql, args![from.id, into.id]).await?;
+    changed(tx, &into.id).await
+}
+
+/// Undoes the merge of a contact. Contacts that were merged into it go along.
+pub async fn split(tx: &mut Tx, id: &ContactId) -> Result {
+    let former = lock_root(tx, id).await?.id;
+    let sql = "UPDATE contact SET root = $1 WHERE id IN (
+        WITH RECURSIVE part (id) AS (
+          SELECT id FROM contact WHERE id = $1
+          UNION SELECT contact.id FROM contact JOIN part ON contact.merged_into = part.id WHERE contact.root = $2)
+        SELECT id FROM part)";
+    tx.run(sql, args![id, former]).await?;
+    tx.run("UPDATE contact SET merged_into = '' WHERE id = $1", args![id]).await?;
+    changed(tx, &former).await?;
+    changed(tx, id).await
+}
+
+pub(super) async fn changed(tx: &mut Tx, root: &ContactId) -> Result {
+    for owner in owners(tx, root).await? {
+        tx.wake(Topic::Work(&owner));
+    }
+    search::index(tx, root).await
+}

@@ -1,0 +1,156 @@
+//! Contacts as they are stored.
+
+use crate::base::limits::Fields;
+use crate::customers::address::Address;
+use crate::seal::Key;
+use crate::sql::Json;
+use crate::{ContactId, Db, Error, Result, Tx};
+use serde::{Deserialize, Serialize};
+
+/// Hashes of the values that the company last gave for a contact.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub(crate) struct Vouched {
+    pub(super) name: String,
+    pub(super) addresses: Vec<String>,
+}
+
+words! {
+    /// The source of a merge or an address. [`crate::customers::reach`] has the consequences.
+    pub enum Authority {
+        /// An agent, or a supervisor of some queues.
+        Agent = "agent",
+        /// A signed token, an app, a channel, or a user who may read every conversation.
+        Company = "company",
+    }
+}
+
+record! {
+    /// A customer.
+    #[derive(ts_rs::TS)]
+    pub struct Contact {
+        pub id: ContactId,
+        #[serde(skip)]
+        pub account: String,
+        pub visitor: i64,
+        pub name: String,
+        pub link: String,
+        pub merged_into: ContactId,
+        pub root: ContactId,
+        pub unverified_name: String,
+        #[serde(skip)]
+        pub(crate) unverified_addresses: Json<Vec<String>>,
+        #[serde(skip)]
+        pub(crate) merged_by: Authority,
+        #[serde(skip)]
+        pub(crate) vouched: Json<Vouched>,
+        #[serde(skip)]
+        pub(crate) is_provisional: bool,
+        #[serde(skip)]
+        properties: Vec<u8>,
+        #[serde(skip)]
+        pub(super) wrapped_key: Vec<u8>,
+    }
+}
+
+impl Contact {
+    pub(crate) fn key(&self, db: &Db) -> Result<Key> {
+        db.keys.unwrap_key(&self.id, &self.wrapped_key)
+    }
+
+    pub(super) fn properties(&self, db: &Db) -> Result<Fields> {
+        self.key(db)?.open_json("properties", self.properties.clone())
+    }
+
+    /// The same with its empty texts taken from the first of other contacts that has them.
+    #[must_use]
+    pub fn filled_from(mut self, others: &[Self]) -> Self {
+        for other in others {
+            for (own, theirs) in [
+                (&mut self.name, &other.name),
+                (&mut self.link, &other.link),
+                (&mut self.unverified_name, &other.unverified_name),
+            ] {
+                if own.is_empty() {
+                    own.clone_from(theirs);
+                }
+            }
+        }
+        self
+    }
+}
+
+/// The company's own fields of several contacts. The first value of a name counts.
+pub fn properties(db: &Db, contacts: &[Contact]) -> Result<Fields> {
+    let mut all = Fields::new();
+    for contact in contacts.iter().rev() {
+        all.extend(contact.properties(db)?);
+    }
+    Ok(all)
+}
+
+/// A customer as a channel or a signed token proves it. Without addresses: an anonymous visitor.
+#[derive(Debug, Clone, Default)]
+pub struct Identity {
+    /// An optional name.
+    pub name: String,
+    /// The first address names the contact. The others are attached if they are readable and free.
+    pub addresses: Vec<Address>,
+}
+
+/// A contact by its id.
+pub async fn get(db: &Db, id: &ContactId) -> Result<Contact> {
+    let sql = format!("SELECT {} FROM contact WHERE id = $1", Contact::columns("contact"));
+    db.one(&sql, args![id]).await?.ok_or(Error::Unknown("contact"))
+}
+
+/// The root of a contact as staff see it: merged contacts fill its empty fields.
+pub async fn whole(db: &Db, id: &ContactId) -> Result<Contact> {
+    let family = family(db, &get(db, id).await?.root).await?;
+    let root = family.first().ok_or(Error::Unknown("contact"))?;
+    Ok(root.clone().filled_from(&family))
+}
+
+/// A root contact, then all that were merged into it.
+pub async fn family(db: &Db, root: &ContactId) -> Result<Vec<Contact>> {
+    db.all(
+        &format!(
+            "SELECT {} FROM contact WHERE root = $1 ORDER BY id <> root, id",
+            Contact::columns("contact")
+        ),
+        args![root],
+    )
+    .await
+}
+
+/// The addresses of a root contact and of all that were merged into it.
+pub async fn addresses(db: &Db, root: &ContactId) -> Result<Vec<Address>> {
+    let sql = "SELECT kind, normal, typed FROM address
+        WHERE contact IN (SELECT id FROM contact WHERE root = $1) ORDER BY kind, normal";
+    db.all(sql, args![root]).await
+}
+
+pub(crate) async fn holder(db: &Db, account: &str, address: &Address) -> Result<Option<ContactId>> {
+    let sql = "SELECT contact FROM address WHERE account = $1 AND kind = $2 AND normal IN ($3, $4)
+        ORDER BY normal <> $3 LIMIT 1";
+    db.one(sql, args![account, address.kind, address.normal, address.other_form()]).await
+}
+
+/// A contact's root, read while no other transaction changes the account's contacts.
+pub(crate) async fn lock_root(tx: &Tx, id: &ContactId) -> Result<Contact> {
+    tx.exclusively(&get(tx, id).await?.account).await?;
+    get(tx, &get(tx, id).await?.root).await
+}
+
+pub(super) async fn insert_address(tx: &Tx, contact: &Contact, address: &Address, by: Authority) -> Result {
+    let sql = "INSERT INTO address (account, kind, normal, typed, contact, attached_by)
+        VALUES ($1, $2, $3, $4, $5, $6)";
+    tx.run(sql, args![contact.account, address.kind, address.normal, address.typed, contact.id, by]).await
+}
+
+/// The owners of a root contact's live conversations; an empty one for each that waits.
+pub async fn owners(db: &Db, root: &ContactId) -> Result<Vec<String>> {
+    let sql = "SELECT owner FROM conversation
+        WHERE contact IN (SELECT id FROM contact WHERE root = $1) AND stage <> 'ended'";
+    db.all(sql, args![root]).await
+}

@@ -1,0 +1,167 @@
+//! A sender, as far as its channel proves it.
+
+use super::fit;
+use super::thread::Slot;
+use crate::conversations::details::{MAILBOX, SenderCheck};
+use crate::conversations::threads::{self, Details, Thread};
+use crate::conversations::{conversations, customer};
+use crate::customers::address::{Address, Kind};
+use crate::customers::consent;
+use crate::customers::contacts::{self, Identity, unverified, vouching};
+use crate::delivery::senders;
+use crate::touchpoints::entrances::Entrance;
+use crate::{Db, Result, Store, Tx};
+use channels::Letterhead;
+use channels::incoming::{Envelope, Sender};
+
+pub(super) struct Customer {
+    /// The address that answers go to; in its normal form, if it has one.
+    pub(super) address: String,
+    /// Its id at the provider, beside a number; optional.
+    user: String,
+    pub(super) is_proven: bool,
+    identity: Identity,
+    /// The address of an unverified e-mail, which chooses the contact without changing it.
+    unverified_address: Option<Address>,
+    /// Of an unproven sender: its claims, which become suggestions for the contact as a visitor's form does.
+    details: Details,
+}
+
+impl Customer {
+    pub(super) async fn of(store: &Store, entrance: &Entrance, sender: &Sender) -> Result<Self> {
+        let name = fit::line(&sender.name);
+        let read =
+            Address::read(sender.kind, &sender.address, &vouching::country(store, entrance).await?).ok();
+        let address =
+            read.as_ref().map_or_else(|| fit::line(&sender.address), |address| address.normal.clone());
+        let user = Address::read(Kind::User, &sender.user, "").ok();
+        let mut customer = Self {
+            details: Details { reply_to: address.clone(), ..Details::default() },
+            identity: Identity::default(),
+            unverified_address: None,
+            is_proven: sender.is_proven,
+            user: user.as_ref().map(|user| user.normal.clone()).unwrap_or_default(),
+            address,
+        };
+        let addresses: Vec<Address> = user.into_iter().chain(read.clone()).collect();
+        if sender.is_proven && !addresses.is_empty() {
+            customer.identity = identity(store, &entrance.account, name, addresses).await?;
+        } else {
+            let name = if name.is_empty() { customer.address.clone() } else { name };
+            let field = if sender.kind == Kind::Id { "address" } else { sender.kind.word() };
+            let claims = [("name".to_owned(), name), (field.to_owned(), customer.address.clone())];
+            customer.details.form.extend(claims.into_iter().filter(|(_, claim)| !claim.is_empty()));
+            // A web form may send all its customers' requests from the mailbox's own address.
+            if entrance.connector()?.capabilities.has_letters
+                && !own_addresses(entrance)?.contains(&customer.address)
+            {
+                customer.details.sender_check = read.is_some().then_some(SenderCheck::Unverified);
+                customer.unverified_address = read;
+            }
+        }
+        Ok(customer)
+    }
+
+    /// Records which address the customer wrote to, if the mailbox has aliases.
+    pub(super) fn writing_to(mut self, entrance: &Entrance, envelope: Option<&Envelope>) -> Result<Self> {
+        let Some(envelope) = envelope else { return Ok(self) };
+        let own = own_addresses(entrance)?;
+        if let [main, _, ..] = &own[..] {
+            let mut recipients = envelope.to.iter().chain(&envelope.cc);
+            let used = recipients.find_map(|to| own.iter().find(|own| own.eq_ignore_ascii_case(to)));
+            self.details.data.insert(MAILBOX.to_owned(), used.unwrap_or(main).clone());
+        }
+        Ok(self)
+    }
+
+    /// The addresses that lead to its thread, the most lasting first.
+    pub(super) fn keys(&self) -> Vec<&str> {
+        [&*self.user, &self.address].into_iter().filter(|key| !key.is_empty()).collect()
+    }
+
+    pub(super) async fn handle(&self, tx: &Tx, entrance: &Entrance) -> Result<String> {
+        if self.is_proven {
+            return senders::handle(tx, &entrance.touchpoint, &self.keys()).await;
+        }
+        Ok(threads::handle(&entrance.touchpoint, "unproven", &self.address))
+    }
+
+    /// A thread keeps the customer who began it, and takes the subject of each conversation's first message.
+    pub(super) async fn enter(
+        &self,
+        tx: &mut Tx,
+        entrance: &Entrance,
+        slot: Slot,
+        subject: String,
+    ) -> Result<Thread> {
+        let is_new = slot.known.is_none();
+        if is_new && let Some(address) = &self.unverified_address {
+            let details = Details { subject, ..self.details.clone() };
+            let contact =
+                unverified::contact(tx, &entrance.account, address, &details.unverified_name()).await?;
+            let mut thread =
+                threads::create(tx, &slot.handle, &entrance.touchpoint, &contact, &details).await?;
+            unverified::limit_reach(tx, &thread.id, address).await?;
+            consent::bind(tx, entrance, &mut thread, &self.address).await?;
+            return Ok(thread);
+        }
+        let mut thread = slot.enter(tx, entrance, &self.identity, &Details::default()).await?;
+        if is_new {
+            consent::bind(tx, entrance, &mut thread, &self.address).await?;
+        }
+        if !thread.open {
+            let former = if is_new { self.details.clone() } else { thread.details(tx)? };
+            customer::describe(tx, entrance, &mut thread, &Details { subject, ..former }).await?;
+        }
+        Ok(thread)
+    }
+
+    /// Lets its addresses lead to its thread. The contact learns those that are new.
+    pub(super) async fn bind(&self, tx: &mut Tx, thread: &mut Thread) -> Result {
+        if self.is_proven && (senders::bind(tx, thread, &self.keys()).await? || thread.customer_at.is_none())
+        {
+            contacts::refresh(tx, &thread.contact, &self.identity).await?;
+        }
+        Ok(())
+    }
+
+    /// Takes over the thread and the contact of its former self.
+    pub(super) async fn take_over(&self, tx: &mut Tx, thread: &mut Thread, former: &Self) -> Result {
+        let known = former.identity.addresses.iter().take(1);
+        let addresses = known.chain(&self.identity.addresses).cloned().collect();
+        contacts::refresh(tx, &thread.contact, &Identity { addresses, ..Identity::default() }).await?;
+        let details = Details { reply_to: self.address.clone(), ..thread.details(tx)? };
+        thread.set_details(tx, &details).await
+    }
+}
+
+/// A mailbox's address, followed by its aliases.
+fn own_addresses(entrance: &Entrance) -> Result<Vec<String>> {
+    let Letterhead { address, aliases, .. } = (entrance.connector()?.letterhead)(&entrance.settings.own);
+    Ok([address].into_iter().chain(aliases).collect())
+}
+
+/// An address that a contact has comes first, and so names it. People choose their names at a provider as they like, so
+/// one replaces no other name; without one, a new contact is named after its number or e-mail address.
+async fn identity(db: &Db, account: &str, name: String, mut addresses: Vec<Address>) -> Result<Identity> {
+    for at in 0..addresses.len() {
+        let Some(holder) = contacts::holder(db, account, &addresses[at]).await? else { continue };
+        addresses.swap(0, at);
+        let known = contacts::whole(db, &holder).await?;
+        let is_nameless = known.is_provisional
+            || known.name.is_empty()
+            || addresses.iter().any(|address| address.normal == known.name);
+        return Ok(Identity { name: if is_nameless { name } else { String::new() }, addresses });
+    }
+    let readable = addresses.iter().find(|address| address.kind != Kind::User).filter(|_| name.is_empty());
+    Ok(Identity { name: readable.map_or(name, |address| address.normal.clone()), addresses })
+}
+
+/// Gives a thread's contact the name that its provider has told.
+pub async fn name_sender(tx: &mut Tx, entrance: &Entrance, thread: &Thread, name: &str) -> Result {
+    let user = Address::read(Kind::User, &thread.details(tx)?.reply_to, "")?;
+    let identity = identity(tx, &entrance.account, fit::line(name), vec![user]).await?;
+    threads::lock(tx, &thread.id).await?.wake(tx);
+    conversations::get(tx, &thread.conversation).await?.wake(tx);
+    contacts::refresh(tx, &thread.contact, &identity).await
+}

@@ -1,0 +1,115 @@
+//! A customer's thread, and a message's place in it.
+
+use super::farewell;
+use crate::content::message::{self, Author, Draft, Mark};
+use crate::conversations::conversations::{HAS_NEW_WORDS, Stage};
+use crate::conversations::threads::{self, Details, Thread};
+use crate::conversations::{conversations, lifecycle};
+use crate::customers::blocks;
+use crate::customers::contacts::{self, Identity};
+use crate::delivery::outbox::{self, Task};
+use crate::self_service::runs;
+use crate::touchpoints::entrances::Entrance;
+use crate::{Result, Tx};
+
+/// The locked place of a thread, which may not exist yet.
+pub struct Slot {
+    pub(super) handle: String,
+    /// The thread, if the customer has been here.
+    pub known: Option<Thread>,
+}
+
+impl Slot {
+    /// Locks the thread of a handle, or the right to create it.
+    pub async fn lock(tx: &Tx, handle: &str) -> Result<Self> {
+        Ok(Self { handle: handle.to_owned(), known: threads::lock_handle(tx, handle).await? })
+    }
+
+    /// Whether a conversation takes the customer's messages.
+    #[must_use]
+    pub fn is_open(&self) -> bool {
+        self.known.as_ref().is_some_and(|thread| thread.open)
+    }
+
+    /// The thread. A new one gets its contact and these details; before a next conversation its contact is updated.
+    pub async fn enter(
+        self,
+        tx: &mut Tx,
+        entrance: &Entrance,
+        identity: &Identity,
+        details: &Details,
+    ) -> Result<Thread> {
+        match self.known {
+            Some(thread) if thread.open => Ok(thread),
+            Some(ended) => contacts::refresh(tx, &ended.contact, identity).await.map(|()| ended),
+            None => {
+                let contact = contacts::resolve(tx, &entrance.account, identity).await?;
+                let thread =
+                    threads::create(tx, &self.handle, &entrance.touchpoint, &contact, details).await?;
+                contacts::note_address(tx, &thread.id, &entrance.account, identity).await?;
+                Ok(thread)
+            }
+        }
+    }
+}
+
+/// Stores a customer's message in a locked thread once, and returns its number. After an end it begins a new conversation.
+pub async fn write(tx: &mut Tx, entrance: &Entrance, thread: &mut Thread, draft: Draft) -> Result<i64> {
+    let draft = draft.by(Author::Customer, "");
+    if let Some(number) = message::repeated(tx, thread, &draft).await? {
+        return Ok(number);
+    }
+    if !thread.open {
+        // A provider cannot be told of a refusal.
+        if entrance.connector()?.has_provider() && blocks::of(tx, &thread.contact).await?.is_some() {
+            return put_aside(tx, entrance, thread, draft).await;
+        }
+        blocks::refuse(tx, &thread.contact).await?;
+        if let Some(ended) = farewell::answered(tx, thread, &draft.body).await? {
+            ended.wake(tx);
+            return message::append(tx, thread, &ended, draft).await;
+        }
+    }
+    let is_own = !draft.body.marks.contains(&Mark::ThirdParty);
+    let mut conversation = match (thread.open, is_own) {
+        (true, _) => conversations::get(tx, &thread.conversation).await?,
+        (false, true) => lifecycle::begin(tx, entrance, thread).await?,
+        (false, false) => lifecycle::begin_again(tx, entrance, thread).await?,
+    };
+    let heard =
+        (is_own && conversation.has_run && conversation.agent.is_empty()).then(|| runs::Heard::of(&draft));
+    let number = message::append(tx, thread, &conversation, draft).await?;
+    // No agent owes an answer to a message that a flow takes.
+    let waits_since =
+        (conversation.stage != Stage::Flow).then(|| conversation.waits_since.unwrap_or(tx.now()));
+    let sql = format!(
+        "UPDATE conversation SET last_text = $2, waits_since = $3, idle_due = NULL, idle = 0,
+        answered_at = NULL, warned_at = NULL, snoozed_until = NULL, {HAS_NEW_WORDS} WHERE id = $1"
+    );
+    tx.run(&sql, args![conversation.id, number, waits_since]).await?;
+    if conversation.idle {
+        outbox::push(tx, &conversation, Task::Wake).await?;
+    }
+    conversation.wake(tx);
+    if let Some(heard) = heard {
+        conversation.last_text = number;
+        runs::hear(tx, thread, &mut conversation, heard).await?;
+    }
+    Ok(number)
+}
+
+/// Adds a message to a thread's last conversation, which it neither wakes nor begins again.
+pub(super) async fn put_aside(
+    tx: &mut Tx,
+    entrance: &Entrance,
+    thread: &mut Thread,
+    draft: Draft,
+) -> Result<i64> {
+    if conversations::find(tx, &thread.conversation).await?.is_none() {
+        lifecycle::begin_ended(tx, entrance, thread).await?;
+    }
+    let conversation = conversations::get(tx, &thread.conversation).await?;
+    let author = if draft.body.marks.contains(&Mark::Elsewhere) { Author::Agent } else { Author::Customer };
+    message::append(tx, thread, &conversation, Draft { kind: message::Kind::Aside, ..draft.by(author, "") })
+        .await
+}

@@ -1,0 +1,238 @@
+//! The jobs of conversations: calls to the cluster, to webhooks and to providers.
+
+pub use channels::Cause;
+
+use crate::automations::occasion::Occasion;
+use crate::base::jobs::{self, Place, Setback};
+use crate::conversations::conversations::Conversation;
+use crate::maintenance::replays;
+use crate::touchpoints::entrances::{Entrance, Route};
+use crate::{Result, Tx};
+use flows::format::{Accept, Assign};
+use serde::{Deserialize, Serialize};
+
+pub use crate::base::jobs::Lane;
+
+/// A file that is still at its provider.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct Fetch {
+    /// The number of its message.
+    pub number: i64,
+    /// Its place there, from 0.
+    pub position: usize,
+    /// The provider's reference, under the contact's key.
+    pub(crate) sealed_reference: Vec<u8>,
+}
+
+/// The answers that a chat's visitor may not have read.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Serialize, Deserialize)]
+pub struct Unread {
+    /// The number of the first.
+    pub first: i64,
+    /// The last number that the mail covers, once the limits have admitted it.
+    pub last: Option<i64>,
+}
+
+/// The parameters of a start, fixed so that a retry is the same request.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct Start {
+    /// The cluster's id of the former conversation.
+    pub continues: String,
+    /// The route that the customer's fields chose.
+    pub route: Route,
+    /// For an outbound conversation: the agent and its session's epoch.
+    pub desk: Option<(String, u64)>,
+    /// A flow's choice, in place of a route. It has ids for its names.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub assignment: Option<Box<Assign>>,
+}
+
+/// A call to make.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub enum Task {
+    /// The conversation begins.
+    Start(Start),
+    /// It awaits its customer.
+    Idle,
+    /// Its customer wrote again.
+    #[default]
+    Wake,
+    /// Its customer left.
+    Leave,
+    /// The app gets the feed's entry at this position.
+    Deliver(i64),
+    /// The same, after a report to staff of its delay or failure.
+    Redeliver(i64),
+    /// The message with this number, which was held after a restore, enters its app's feed.
+    Publish(i64),
+    /// The provider gets the answer with this number.
+    Send(i64),
+    /// A customer's file is downloaded.
+    Fetch(Fetch),
+    /// Administrators get a mail about a failing touchpoint. It has no conversation.
+    Warn,
+    /// A visitor gets unread answers by mail.
+    Mail(Unread),
+    /// The stored webhook with this id is worked on. It has no conversation.
+    Read(String),
+    /// The customer is told that the message with this number was read.
+    Receipt(i64),
+    /// The provider is asked for the customer's name.
+    Name,
+    /// A touchpoint's credentials are tried. It has no conversation.
+    Check,
+    /// The test message of the round trip with this id is sent. It has no conversation.
+    RoundTrip(String),
+    /// The request of a run's turn is made.
+    Request(i64),
+    /// It goes back to its flow, unless the run is past this turn.
+    TakeBack(i64),
+    /// It becomes a callback, unless its run is past this turn.
+    CallBack(i64),
+    /// It has started, and moves into the inbox of this assignment.
+    Shelve(Box<Assign>),
+    /// It gets this priority.
+    Prioritise(i64),
+    /// The rules are tested for an occasion.
+    Decide(Box<Occasion>),
+    /// The deed with this id, a flow's tag, priority or note, is done.
+    Act(String),
+    /// The request of the deed with this id is made.
+    Perform(String),
+}
+
+impl Task {
+    fn lane(&self) -> Lane {
+        match self {
+            Self::Start(_) | Self::Idle | Self::Wake | Self::Leave => Lane::Cluster,
+            Self::TakeBack(_) | Self::CallBack(_) | Self::Shelve(_) | Self::Prioritise(_) => Lane::Cluster,
+            Self::Decide(_) | Self::Act(_) => Lane::Rule,
+            Self::Perform(_) => Lane::Automation,
+            Self::Request(_) => Lane::Flow,
+            Self::Deliver(_) | Self::Redeliver(_) | Self::Publish(_) => Lane::Webhook,
+            Self::Send(_) => Lane::Provider,
+            Self::Read(_) => Lane::Intake,
+            Self::Fetch(_) | Self::Receipt(_) | Self::Name | Self::Check | Self::RoundTrip(_) => Lane::Media,
+            Self::Warn | Self::Mail(_) => Lane::Notice,
+        }
+    }
+
+    /// The place of a task that has no conversation.
+    pub(crate) fn place_at(&self, entrance: &Entrance) -> Place {
+        Place {
+            lane: self.lane().word().to_owned(),
+            account: entrance.account.clone(),
+            domain: entrance.domain.clone(),
+            destination: entrance.touchpoint.clone(),
+            ..Place::default()
+        }
+    }
+
+    /// The place of a task of rules, whose destination is a connection or the domain.
+    pub(crate) async fn place_for(&self, tx: &Tx, occasion: &Occasion, destination: &str) -> Result<Place> {
+        let account = tx.one("SELECT account FROM domain WHERE id = $1", args![occasion.domain]).await?;
+        Ok(Place {
+            lane: self.lane().word().to_owned(),
+            account: account.unwrap_or_default(),
+            domain: occasion.domain.clone(),
+            destination: destination.to_owned(),
+            thread: occasion.thread.to_string(),
+            subject: occasion.conversation.to_string(),
+        })
+    }
+}
+
+impl jobs::Task for Task {
+    fn kind(&self) -> &'static str {
+        match self {
+            Self::Start(_) => "start",
+            Self::Idle => "idle",
+            Self::Wake => "wake",
+            Self::Leave => "leave",
+            Self::Deliver(_) | Self::Redeliver(_) => "deliver",
+            Self::Publish(_) => "publish",
+            Self::Send(_) => "send",
+            Self::Fetch(_) => "fetch",
+            Self::Warn => "warn",
+            Self::Mail(_) => "mail",
+            Self::Read(_) => "read",
+            Self::Receipt(_) => "receipt",
+            Self::Name => "name",
+            Self::Check => "check",
+            Self::RoundTrip(_) => "round_trip",
+            Self::Request(_) => "request",
+            Self::TakeBack(_) => "take_back",
+            Self::CallBack(_) => "call_back",
+            Self::Shelve(_) => "shelve",
+            Self::Prioritise(_) => "prioritise",
+            Self::Decide(_) => "decide",
+            Self::Act(_) => "act",
+            Self::Perform(_) => "perform",
+        }
+    }
+
+    /// A deed may wait for days, and its connection's health tells why.
+    fn is_quiet(&self) -> bool {
+        matches!(self, Self::Perform(_))
+    }
+}
+
+/// A job of a conversation, which is its subject. Its destination is the touchpoint.
+pub type Job = jobs::Job<Task>;
+
+/// Queues a task of a conversation whose thread is locked.
+pub(crate) async fn push(tx: &mut Tx, conversation: &Conversation, task: Task) -> Result {
+    if tx.replay().is_some() && matches!(task, Task::Start(_) | Task::Leave) {
+        replays::mark_conversation(tx, &conversation.id).await?;
+    }
+    let place = place(tx, conversation, &task).await?;
+    jobs::push(tx, &place, &task, None).await
+}
+
+/// The same for a later time.
+pub(crate) async fn push_for(tx: &mut Tx, conversation: &Conversation, task: Task, due_at: i64) -> Result {
+    let place = place(tx, conversation, &task).await?;
+    jobs::push(tx, &place, &task, Some(due_at)).await
+}
+
+/// Queues a conversation's start. Only an inbox touchpoint starts one in an inbox; elsewhere that is a second call.
+pub(crate) async fn push_start(tx: &mut Tx, conversation: &Conversation, start: Start) -> Result {
+    let for_inbox = start.assignment.clone().filter(|assign| assign.accept == Accept::Inbox);
+    push(tx, conversation, Task::Start(start)).await?;
+    match for_inbox {
+        Some(assign) => push(tx, conversation, Task::Shelve(assign)).await,
+        None => Ok(()),
+    }
+}
+
+/// Takes back both calls.
+pub(crate) async fn withdraw_start(tx: &mut Tx, conversation: &Conversation) -> Result {
+    withdraw(tx, conversation, &Task::Start(Start::default())).await?;
+    withdraw(tx, conversation, &Task::Shelve(Box::default())).await
+}
+
+/// Lists a task of a conversation among the failures.
+pub(crate) async fn fail(tx: &Tx, conversation: &Conversation, task: Task, setback: &Setback) -> Result {
+    jobs::failures::add(tx, place(tx, conversation, &task).await?, task, setback).await
+}
+
+async fn place(tx: &Tx, conversation: &Conversation, task: &Task) -> Result<Place> {
+    // The job is the concern of the touchpoint's domain, also after a transfer to another.
+    let sql = "SELECT account, id FROM domain
+        WHERE id = COALESCE((SELECT domain FROM entrance WHERE touchpoint = $1), $2)";
+    let (account, domain) =
+        tx.one(sql, args![conversation.touchpoint, conversation.domain]).await?.unwrap_or_default();
+    Ok(Place {
+        lane: task.lane().word().to_owned(),
+        account,
+        domain,
+        destination: conversation.touchpoint.clone(),
+        thread: conversation.thread.to_string(),
+        subject: conversation.id.to_string(),
+    })
+}
+
+/// Takes back a conversation's tasks of the same kind.
+pub(crate) async fn withdraw(tx: &mut Tx, conversation: &Conversation, like: &Task) -> Result {
+    jobs::withdraw(tx, &conversation.thread, &conversation.id, jobs::Task::kind(like)).await
+}

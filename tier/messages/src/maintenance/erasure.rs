@@ -1,0 +1,198 @@
+//! Erasure of a contact, and retention by age.
+
+use crate::base::limits::PAGE;
+use crate::content::attachments;
+use crate::conversations::{conversations, threads};
+use crate::customers::contacts;
+use crate::delivery::provider_ids;
+use crate::{ContactId, ConversationId, Error, Result, Store, ThreadId, Tx};
+
+/// The way from a table's rows to a customer.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Link {
+    /// The column `thread`.
+    Thread,
+    /// The column `conversation`.
+    Conversation,
+    /// The column `contact`.
+    Contact,
+    /// The row is the contact.
+    Own,
+    /// It holds no data of a customer.
+    None,
+}
+
+const OF_CONVERSATION: &[&str] = &["seen", "run", "tag", "word", "firing", "deed", "outside_link", "call"];
+
+/// Every table, in the order of erasure.
+const TABLES: [(Link, &[&str]); 17] = [
+    (
+        Link::Thread,
+        &[
+            "message",
+            "rating_request",
+            "file",
+            "attachment",
+            "delivery",
+            "provider_id",
+            "feed",
+            "job",
+            "failed_job",
+            "unanswered",
+            "mention",
+            "set_aside",
+        ],
+    ),
+    (Link::Conversation, OF_CONVERSATION),
+    (Link::Contact, &["conversation", "thread", "address", "unattached_address", "term", "block"]),
+    (Link::Own, &["contact"]),
+    // Nothing opens a blob without its attachment, and the sweep deletes it.
+    (Link::None, &["blob", "chunk"]),
+    // These list live conversations, which are never erased.
+    (Link::None, &["conversation_queue", "inbox_count"]),
+    // Facts name a conversation by an id that leads nowhere after its erasure.
+    (Link::None, &["leg", "offer", "traffic", "presence", "closure", "passage", "rating"]),
+    (Link::None, &["tagging", "survey", "journey", "bot_talk", "fact_change", "fact_sum", "sum_state"]),
+    (
+        Link::None,
+        &["saved_report", "report_schedule", "report_mailing", "report_key", "report_job", "live_layout"],
+    ),
+    (Link::None, &["staff", "signature", "provider_subject", "session", "link", "guess", "desk", "audit"]),
+    (Link::None, &["key_check", "mark", "account", "domain", "lease"]),
+    (Link::None, &["resource", "entrance", "former_secret", "credential", "health", "exchange", "template"]),
+    (
+        Link::None,
+        &["flow", "flow_version", "connection", "automation_health", "line", "pace", "bot", "bot_secret"],
+    ),
+    (Link::None, &["rule", "rule_hour", "queue_alarm", "daily_limit", "throttle", "connection_exchange"]),
+    // It has an administrator's address, encrypted, and only until the test message is sent.
+    (Link::None, &["round_trip"]),
+    // A webhook belongs to no contact yet, and goes once its job has run.
+    (Link::None, &["arrival"]),
+    // These have fingerprints alone. An opt-out must outlast its contact.
+    (Link::None, &["consent", "early_status", "auto_reply", "past_id", "daily_customer_use"]),
+];
+
+/// Erases a contact and all that are merged with it: rows, files and keys.
+pub async fn erase(tx: &mut Tx, contact: &ContactId) -> Result {
+    tx.purges = true;
+    crate::delivery::set_aside::erase(tx, contact).await?;
+    delete_contact(tx, contact).await
+}
+
+pub(crate) async fn delete_contact(tx: &mut Tx, contact: &ContactId) -> Result {
+    let root = contacts::lock_root(tx, contact).await?.id;
+    let family = "SELECT id FROM contact WHERE root = $1";
+    let threads = format!("SELECT id FROM thread WHERE contact IN ({family})");
+    let conversations = format!("SELECT id FROM conversation WHERE contact IN ({family})");
+    // A thread that is being made for one of them is waited for.
+    tx.run(&format!("{family} {}", tx.dialect.locking("FOR UPDATE")), args![root]).await?;
+    for id in tx.all::<ThreadId>(&threads, args![root]).await? {
+        threads::lock(tx, &id).await?.wake(tx);
+    }
+    if !contacts::owners(tx, &root).await?.is_empty() {
+        return Err(Error::conflict(wording!(
+            "contact_is_live",
+            "this contact, or one that is erased with it, has a live conversation: close it, then erase again"
+        )));
+    }
+    attachments::delete(tx, &format!("thread IN ({threads})"), args![root]).await?;
+    provider_ids::remember(tx, &format!("thread IN ({threads})"), args![root]).await?;
+    for (link, tables) in TABLES {
+        let (column, ids) = match link {
+            Link::Thread => ("thread", threads.as_str()),
+            Link::Conversation => ("conversation", conversations.as_str()),
+            Link::Contact => ("contact", family),
+            Link::Own => ("id", family),
+            Link::None => continue,
+        };
+        for table in tables {
+            tx.run(&format!("DELETE FROM {table} WHERE {column} IN ({ids})"), args![root]).await?;
+        }
+    }
+    Ok(())
+}
+
+/// Deletes a page of a domain's conversations that ended before a time. True if there may be more.
+pub async fn expire(store: &Store, domain: &str, before: i64) -> Result<bool> {
+    let sql = format!(
+        "SELECT id FROM conversation WHERE domain = $1 AND ended_at < $2 ORDER BY ended_at LIMIT {PAGE}"
+    );
+    let expired: Vec<ConversationId> = store.all(&sql, args![domain, before]).await?;
+    for id in &expired {
+        let mut tx = store.begin().await?;
+        // One purge serves the whole page.
+        tx.purges = expired.last() == Some(id);
+        match delete(&mut tx, id).await {
+            Ok(()) => tx.commit().await?,
+            // Another instance is at the same work.
+            Err(Error::Unknown(_)) => return Ok(false),
+            Err(error) => return Err(error),
+        }
+    }
+    Ok(expired.len() == PAGE)
+}
+
+/// A thread goes with its last conversation, and an anonymous contact with its last thread.
+async fn delete(tx: &mut Tx, id: &ConversationId) -> Result {
+    let (thread, _) = conversations::lock(tx, id).await?;
+    let own =
+        "thread = $1 AND number IN (SELECT number FROM message WHERE thread = $1 AND conversation = $2)";
+    attachments::delete(tx, own, args![thread.id, id]).await?;
+    provider_ids::remember(tx, own, args![thread.id, id]).await?;
+    for table in ["file", "delivery", "provider_id", "feed", "unanswered", "mention", "set_aside", "message"]
+    {
+        tx.run(&format!("DELETE FROM {table} WHERE {own}"), args![thread.id, id]).await?;
+    }
+    tx.run("DELETE FROM rating_request WHERE conversation = $1", args![id]).await?;
+    for table in ["job", "failed_job"] {
+        tx.run(&format!("DELETE FROM {table} WHERE thread = $1 AND subject = $2"), args![thread.id, id])
+            .await?;
+    }
+    for table in OF_CONVERSATION {
+        tx.run(&format!("DELETE FROM {table} WHERE conversation = $1"), args![id]).await?;
+    }
+    tx.run("DELETE FROM conversation WHERE id = $1", args![id]).await?;
+    let sql = "DELETE FROM thread
+        WHERE id = $1 AND NOT EXISTS (SELECT 1 FROM conversation WHERE contact = $2 AND thread = $1) RETURNING id";
+    if tx.any(sql, args![thread.id, thread.contact]).await? {
+        tx.run("DELETE FROM provider_id WHERE thread = $1", args![thread.id]).await?;
+    }
+    delete_if_anonymous(tx, &thread.contact).await
+}
+
+/// For a contact that has just lost a conversation. It is deleted if it has no thread left and is anonymous, or known
+/// only from unverified e-mails. Otherwise its retention period begins again.
+pub(crate) async fn delete_if_anonymous(tx: &mut Tx, contact: &ContactId) -> Result {
+    let root = contacts::lock_root(tx, contact).await?;
+    tx.run("UPDATE contact SET retained_since = 0 WHERE id = $1 AND retained_since <> 0", args![root.id])
+        .await?;
+    let sql = "SELECT id FROM thread WHERE contact IN (SELECT id FROM contact WHERE root = $1) LIMIT 1";
+    if tx.any(sql, args![root.id]).await? {
+        return Ok(());
+    }
+    let addresses = contacts::addresses(tx, &root.id).await?;
+    let is_anonymous = root.name.is_empty() && addresses.is_empty();
+    let is_provisional = root.is_provisional
+        && addresses.len() <= 1
+        && contacts::family(tx, &root.id).await?.iter().skip(1).all(|merged| merged.name.is_empty())
+        && crate::customers::blocks::of(tx, &root.id).await?.is_none();
+    if is_anonymous || is_provisional {
+        delete_contact(tx, &root.id).await?;
+    }
+    Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::TABLES;
+    use crate::SCHEMA;
+
+    #[test]
+    fn every_table_is_classified() {
+        let mut classified: Vec<&str> = TABLES.iter().flat_map(|(_, tables)| *tables).copied().collect();
+        classified.sort_unstable();
+        let tables = SCHEMA.tables(SCHEMA.latest()).unwrap();
+        assert_eq!(tables.iter().map(|table| &table.name).collect::<Vec<_>>(), classified);
+    }
+}

@@ -1,7 +1,0 @@
-//! The comparison of the names of people and queues.
-
-/// A name as searches compare it: in lower case, without accents, and with the letters that any keyboard has.
-#[must_use]
-pub fn fold(name: &str) -> String {
-    crate::folding::fold(name.trim())
-}

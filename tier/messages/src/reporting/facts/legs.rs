@@ -1,0 +1,186 @@
+//! Legs: one wait and the work of one agent. A transfer begins the next.
+
+use super::changes::{self, Fact, ONWARDS};
+use super::closures;
+use crate::conversations::conversations::Conversation;
+use crate::{ConversationId, Result, Tx};
+
+words! {
+    /// The cause of a leg's end while its conversation goes on. The last leg has the conversation's ending instead.
+    pub enum Cause {
+        Transferred = "transferred",
+        /// A queue's rule moved it.
+        Overflow = "overflow",
+        /// Its agent's desk stayed away beyond the grace time.
+        DeskLost = "desk_lost",
+        /// Its agent signed out, or was deleted.
+        AgentGone = "agent_gone",
+    }
+}
+
+/// The leg that a conversation `$1` is in, or about to begin.
+pub(super) const PRESENT_PART: &str =
+    "(SELECT COUNT(*) + 1 FROM leg WHERE conversation = $1 AND ended_at IS NOT NULL)";
+const IS_OPEN: &str = "conversation = $1 AND ended_at IS NULL";
+/// Legs, and the facts that take a leg's queue or agent.
+const WITH_KEYS_OF_LEG: [Fact; 5] = [Fact::Leg, Fact::Offer, Fact::Traffic, Fact::Journey, Fact::BotTalk];
+
+/// Begins a leg unless one is open. True if it began one.
+pub(crate) async fn begin(tx: &Tx, conversation: &Conversation, queue: &str, at: i64) -> Result<bool> {
+    let Conversation { id, domain, channel, touchpoint, origin, priority, .. } = conversation;
+    let sql = format!(
+        "INSERT INTO leg (conversation, part, domain, queue, waiting_at, channel, touchpoint, origin, priority,
+            target_ms, target_percent, short_abandon_ms)
+        SELECT $1, {PRESENT_PART}, $2, $3, $4, $5, $6, $7, $8, target_ms, target_percent, short_abandon_ms
+        FROM (SELECT 1) once LEFT JOIN resource ON resource.id = $3
+        WHERE NOT EXISTS (SELECT 1 FROM leg WHERE {IS_OPEN}) RETURNING part"
+    );
+    let begins = tx.any(&sql, args![id, domain, queue, at, channel, touchpoint, origin, priority]).await?;
+    if begins {
+        note_keys(tx, id).await?;
+    }
+    Ok(begins)
+}
+
+/// Notes that the open leg has a new queue or agent.
+async fn note_keys(tx: &Tx, conversation: &ConversationId) -> Result {
+    changes::note_all_of(tx, &WITH_KEYS_OF_LEG, conversation).await
+}
+
+/// A leg that waited in several queues counts in the one that offers it, with that queue's target.
+pub(crate) async fn offer(tx: &Tx, conversation: &Conversation, at: i64) -> Result {
+    let Conversation { id, queue, .. } = conversation;
+    let sql = format!("UPDATE leg SET offered_at = COALESCE(offered_at, $2) WHERE {IS_OPEN} RETURNING queue");
+    if tx.one::<String>(&sql, args![id, at]).await?.is_none_or(|former| former == *queue) {
+        return Ok(());
+    }
+    let sql = format!(
+        "UPDATE leg SET queue = $2, (target_ms, target_percent, short_abandon_ms) =
+            (SELECT target_ms, target_percent, short_abandon_ms FROM resource WHERE id = $2)
+        WHERE {IS_OPEN}"
+    );
+    tx.run(&sql, args![id, queue]).await?;
+    note_keys(tx, id).await
+}
+
+pub(crate) async fn answer(tx: &Tx, conversation: &Conversation, agent: &str, at: i64) -> Result {
+    let Conversation { id, domain, .. } = conversation;
+    let sql = format!("SELECT queue, waiting_at FROM leg WHERE {IS_OPEN}");
+    let Some((queue, waiting_at)) = tx.one::<(String, i64)>(&sql, args![id]).await? else { return Ok(()) };
+    let hours = closures::since(tx, &queue, waiting_at).await?;
+    share_time(tx, domain, agent, at).await?;
+    let sql = format!(
+        "UPDATE leg SET agent = $2, answered_at = $3, business_wait_ms = $4, shared_ms = 0, shared_until = $3
+        WHERE {IS_OPEN}"
+    );
+    tx.run(&sql, args![id, agent, at, hours.open_ms(at)]).await?;
+    note_keys(tx, id).await
+}
+
+/// Divides the time since the last change of an agent's legs among them. It comes before each such change.
+async fn share_time(tx: &Tx, domain: &str, agent: &str, at: i64) -> Result {
+    let held = "domain = $1 AND agent = $2 AND ended_at IS NULL AND answered_at IS NOT NULL";
+    let sql = format!(
+        "UPDATE leg SET shared_ms = shared_ms + ($3 - shared_until + held.legs / 2) / held.legs, shared_until = $3
+        FROM (SELECT COUNT(*) AS legs FROM leg WHERE {held}) held WHERE {held} AND shared_until < $3"
+    );
+    tx.run(&sql, args![domain, agent, at]).await?;
+    changes::note(tx, domain, Fact::Presence, at..=ONWARDS).await
+}
+
+/// Notes the points that a conversation takes, by the cluster's id. It comes right after its assignment.
+pub async fn weigh(tx: &Tx, routing: &str, points: i64) -> Result {
+    let sql = "UPDATE leg SET points = $2 WHERE ended_at IS NULL
+        AND conversation IN (SELECT id FROM conversation WHERE routing = $1 AND ended_at IS NULL)";
+    tx.run(sql, args![routing, points]).await
+}
+
+/// Adds to the time for which a call's agent has talked to the customer, and had the customer on hold.
+pub(crate) async fn add_talk(tx: &Tx, conversation: &ConversationId, talk_ms: i64, hold_ms: i64) -> Result {
+    let sql = format!(
+        "UPDATE leg SET talk_ms = COALESCE(talk_ms, 0) + $2, hold_ms = COALESCE(hold_ms, 0) + $3 WHERE {IS_OPEN}"
+    );
+    tx.run(&sql, args![conversation, talk_ms, hold_ms]).await
+}
+
+/// Notes the end of the contact with the customer. The rest of the leg is wrap-up.
+pub(crate) async fn end_contact(tx: &Tx, conversation: &ConversationId, at: i64) -> Result {
+    let sql = format!("UPDATE leg SET contact_ended_at = COALESCE(contact_ended_at, $2) WHERE {IS_OPEN}");
+    tx.run(&sql, args![conversation, at]).await
+}
+
+record! {
+    pub struct Ended {
+        part: i64,
+        queue: String,
+        waiting_at: i64,
+        answered_at: Option<i64>,
+        first_reply_at: Option<i64>,
+    }
+}
+
+/// Ends the open leg, if there is one, and sums up its messages and its business time.
+pub(crate) async fn end(
+    tx: &Tx,
+    conversation: &ConversationId,
+    outcome: &str,
+    disposition: &str,
+    at: i64,
+) -> Result {
+    let sql = format!("SELECT domain, agent FROM leg WHERE {IS_OPEN}");
+    let Some((domain, agent)) = tx.one::<(String, String)>(&sql, args![conversation]).await? else {
+        return Ok(());
+    };
+    if !agent.is_empty() {
+        share_time(tx, &domain, &agent, at).await?;
+    }
+    let sql = format!(
+        "UPDATE leg SET outcome = $2, disposition = $3, ended_at = $4,
+            contact_ended_at = COALESCE(contact_ended_at, $4),
+            (first_reply_at, agent_messages, customer_messages) = (
+                SELECT MIN(sent_at) FILTER (WHERE author = 'agent'),
+                    COUNT(*) FILTER (WHERE author = 'agent'), COUNT(*) FILTER (WHERE author = 'customer')
+                FROM traffic WHERE traffic.conversation = $1 AND traffic.part = leg.part AND is_earlier = 0)
+        WHERE {IS_OPEN} RETURNING part, queue, waiting_at, answered_at, first_reply_at"
+    );
+    let Some(leg) = tx.one::<Ended>(&sql, args![conversation, outcome, disposition, at]).await? else {
+        return Ok(());
+    };
+    let hours = closures::since(tx, &leg.queue, leg.waiting_at).await?;
+    let wait_ms = leg.answered_at.map(|answered_at| hours.open_ms(answered_at));
+    let reply_ms = leg.first_reply_at.map(|replied_at| hours.open_ms(replied_at));
+    let sql = "UPDATE leg SET business_wait_ms = $3, business_reply_ms = $4, business_ms = $5
+        WHERE conversation = $1 AND part = $2";
+    tx.run(sql, args![conversation, leg.part, wait_ms, reply_ms, hours.open_ms(at)]).await?;
+    changes::note(tx, &domain, Fact::Leg, leg.waiting_at..=leg.waiting_at).await
+}
+
+/// Gives the last leg, which has just ended, the time that its whole conversation took.
+pub(crate) async fn resolve(tx: &Tx, conversation: &Conversation, at: i64) -> Result {
+    let Conversation { id, started_at, .. } = conversation;
+    let last = format!("conversation = $1 AND part = {PRESENT_PART} - 1");
+    let queue: Option<String> = tx.one(&format!("SELECT queue FROM leg WHERE {last}"), args![id]).await?;
+    let hours = closures::since(tx, &queue.unwrap_or_default(), *started_at).await?;
+    let sql = format!("UPDATE leg SET resolution_ms = $2, business_resolution_ms = $3 WHERE {last}");
+    tx.run(&sql, args![id, (at - started_at).max(0), hours.open_ms(at)]).await
+}
+
+/// Gives the leg that has just ended its true cause, which the cluster names with the next wait.
+pub(crate) async fn explain(tx: &Tx, conversation: &ConversationId, cause: Cause) -> Result {
+    let sql = format!("UPDATE leg SET outcome = $2 WHERE conversation = $1 AND part = {PRESENT_PART} - 1");
+    tx.run(&sql, args![conversation, cause]).await?;
+    changes::note_all_of(tx, &[Fact::Leg], conversation).await
+}
+
+pub(crate) async fn mark_gap(tx: &Tx, conversation: &ConversationId) -> Result {
+    tx.run(&format!("UPDATE leg SET has_gap = 1 WHERE {IS_OPEN}"), args![conversation]).await?;
+    changes::note_where(tx, &[Fact::Leg], IS_OPEN, conversation).await
+}
+
+/// Notes that events of a domain's open legs may be missing.
+pub async fn mark_all_gaps(tx: &Tx, domain: &str) -> Result {
+    let is_open = "ended_at IS NULL
+        AND conversation IN (SELECT id FROM conversation WHERE domain = $1 AND ended_at IS NULL)";
+    tx.run(&format!("UPDATE leg SET has_gap = 1 WHERE {is_open}"), args![domain]).await?;
+    changes::note_where(tx, &[Fact::Leg], is_open, domain).await
+}

@@ -1,0 +1,73 @@
+//! A row for each message, without its text.
+
+use super::changes::{self, Fact};
+use super::closures;
+use super::legs::PRESENT_PART;
+use crate::conversations::conversations::{Author, Conversation};
+use crate::{Result, ThreadId, Tx};
+
+/// A message as reports count it.
+pub(crate) struct Message {
+    pub(crate) number: i64,
+    pub(crate) sent_at: i64,
+    pub(crate) author: Author,
+    pub(crate) is_earlier: bool,
+    pub(crate) has_file: bool,
+}
+
+/// The time of the oldest message of conversation `$1` that awaits an answer.
+const UNANSWERED_SINCE: &str = "(SELECT sent_at FROM traffic
+    WHERE conversation = $1 AND author = 'customer' AND is_earlier = 0 AND number >
+        COALESCE((SELECT number FROM traffic WHERE conversation = $1 AND author = 'agent' ORDER BY number DESC LIMIT 1), 0)
+    ORDER BY number LIMIT 1)";
+
+pub(crate) async fn add(tx: &Tx, conversation: &Conversation, message: Message) -> Result {
+    let Conversation { id, domain, touchpoint, channel, .. } = conversation;
+    let Message { number, sent_at, author, is_earlier, has_file } = message;
+    // Not by a CASE: PostgreSQL would plan that anew for each message.
+    let reply_ms = if author == Author::Agent { &format!("$6 - {UNANSWERED_SINCE}") } else { "NULL" };
+    let sql = format!(
+        "INSERT INTO traffic
+            (conversation, number, part, domain, touchpoint, channel, sent_at, author, is_earlier, has_file, reply_ms)
+        VALUES ($1, $2, {PRESENT_PART}, $3, $4, $5, $6, $7, $8, $9, {reply_ms})"
+    );
+    tx.run(&sql, args![id, number, domain, touchpoint, channel, sent_at, author, is_earlier, has_file])
+        .await?;
+    if author == Author::Agent {
+        note_if_first_reply(tx, conversation, number, sent_at).await?;
+    }
+    changes::note(tx, domain, Fact::Traffic, sent_at..=sent_at).await
+}
+
+/// Lets an open leg's first reply count before the leg ends.
+async fn note_if_first_reply(tx: &Tx, conversation: &Conversation, number: i64, sent_at: i64) -> Result {
+    let Conversation { id, domain, .. } = conversation;
+    let sql = "SELECT queue, waiting_at FROM leg WHERE conversation = $1 AND ended_at IS NULL AND $2 = (SELECT MIN(number)
+        FROM traffic t WHERE t.conversation = $1 AND t.part = leg.part AND author = 'agent' AND is_earlier = 0)";
+    let Some((queue, waiting_at)) = tx.one::<(String, i64)>(sql, args![id, number]).await? else {
+        return Ok(());
+    };
+    let hours = closures::since(tx, &queue, waiting_at).await?;
+    let sql = "UPDATE traffic SET business_ms = $3 WHERE conversation = $1 AND number = $2";
+    tx.run(sql, args![id, number, hours.open_ms(sent_at)]).await?;
+    changes::note(tx, domain, Fact::Leg, waiting_at..=waiting_at).await
+}
+
+/// Notes that a provider carries a message, with the cause of its failure or without one.
+pub(crate) async fn deliver(tx: &Tx, thread: &ThreadId, number: i64, failure: &str) -> Result {
+    let sql = "UPDATE traffic SET has_provider = 1, failure = $3 WHERE number = $2
+        AND conversation = (SELECT conversation FROM message WHERE thread = $1 AND number = $2) RETURNING domain, sent_at";
+    match tx.one::<(String, i64)>(sql, args![thread, number, failure]).await? {
+        Some((domain, sent_at)) => changes::note(tx, &domain, Fact::Traffic, sent_at..=sent_at).await,
+        None => Ok(()),
+    }
+}
+
+/// Follows the messages that have moved from a conversation into the next one of its thread.
+pub(crate) async fn follow_move(tx: &Tx, from: &Conversation, to: &Conversation) -> Result {
+    changes::note_all_of(tx, &[Fact::Traffic], &from.id).await?;
+    let sql = "UPDATE traffic SET conversation = $2, part = 1, domain = $3 WHERE conversation = $1
+        AND number IN (SELECT number FROM message WHERE thread = $4 AND conversation = $2)";
+    tx.run(sql, args![from.id, to.id, to.domain, to.thread]).await?;
+    changes::note_all_of(tx, &[Fact::Traffic], &to.id).await
+}

@@ -1,0 +1,41 @@
+//! The key of a bot's server, or the secret that signs its webhooks, under the master key.
+
+use crate::base::limits::{self, VALUE_MAX};
+use crate::touchpoints::entrances;
+use crate::{Db, Error, Result, Tx, master};
+
+/// A bot's secret at a revision; empty if it has none. `None` if the bot has changed, and with it perhaps its address.
+pub async fn get(db: &Db, bot: &str, revision: &str) -> Result<Option<String>> {
+    let sql = "SELECT sealed FROM bot LEFT JOIN bot_secret ON bot_secret.bot = bot.id WHERE id = $1 AND revision = $2";
+    match db.one::<Vec<u8>>(sql, args![bot, revision]).await? {
+        None => Ok(None),
+        Some(sealed) if sealed.is_empty() => Ok(Some(String::new())),
+        Some(sealed) => db.keys.with_any(|key| key.open_json(bot, sealed.clone())).map(Some),
+    }
+}
+
+/// Sets a bot's key; an empty one removes it. Call it in the transaction that saves the bot: instances keep a revision's key.
+pub async fn set(tx: &Tx, bot: &str, key: &str) -> Result {
+    let key = key.trim();
+    if key.is_empty() {
+        return tx.run("DELETE FROM bot_secret WHERE bot = $1", args![bot]).await;
+    }
+    limits::length("key", key, VALUE_MAX)?;
+    if !key.bytes().all(|byte| byte.is_ascii_graphic()) {
+        return Err(Error::invalid(wording!(
+            "bot_key",
+            "the key has a blank or a foreign character: copy it again"
+        )));
+    }
+    let sealed = master::sealing(tx).await?.seal_json(bot, &key);
+    let sql =
+        "INSERT INTO bot_secret (bot, sealed) VALUES ($1, $2) ON CONFLICT (bot) DO UPDATE SET sealed = $2";
+    tx.run(sql, args![bot, sealed]).await
+}
+
+/// Gives a bot a new signing secret, and returns it. Call it as [`set`].
+pub async fn make(tx: &Tx, bot: &str) -> Result<String> {
+    let secret = entrances::new_secret();
+    set(tx, bot, &secret).await?;
+    Ok(secret)
+}

@@ -1,0 +1,15 @@
+//! Flows as they are stored: drafts, versions, and the names that they use. [`crate::self_service::runs`] has their runs.
+
+mod drafts;
+mod names;
+mod programs;
+mod uses;
+mod versions;
+
+pub use drafts::{Draft, Listed, delete, get, list, save};
+pub use names::{Binding, Names, find, of_kind, service_of};
+pub use programs::{ADDRESSES, Compiled, compile};
+pub(crate) use programs::{Edition, load};
+pub use uses::check_unused;
+pub(crate) use uses::{Bound, bound};
+pub use versions::{Publication, Review, Version, content, go_back, publish, review, versions};

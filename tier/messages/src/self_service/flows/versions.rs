@@ -1,0 +1,175 @@
+//! The versions of a flow: publishing, and going back.
+
+use super::drafts::{self, Draft};
+use super::names::{Binding, Names};
+use super::programs::compile;
+use super::uses;
+use crate::sql::Json;
+use crate::touchpoints::entrances;
+use crate::{Db, Error, Result, Store, new_id};
+use flows::cases::Report;
+use flows::check::{self, Note, OptOutLabel, Reference};
+use flows::{Flow, Problem};
+use serde::Serialize;
+
+/// Versions of a flow that are kept, beside older ones with live runs.
+const VERSIONS_MAX: i64 = 100;
+
+record! {
+    /// A version.
+    #[derive(ts_rs::TS)]
+    #[ts(rename = "FlowVersion")]
+    pub struct Version {
+        pub number: i64,
+        pub published_at: i64,
+        pub published_by: String,
+        /// Otherwise it is archived.
+        pub is_published: bool,
+        pub live_runs: i64,
+    }
+}
+
+/// The faults of a flow, and the results of its cases.
+#[derive(Debug, Clone, Serialize, ts_rs::TS)]
+#[ts(rename = "FlowReview")]
+pub struct Review {
+    /// Its faults.
+    pub problems: Vec<Problem>,
+    /// If it serves calls, the steps that differ there.
+    pub notes: Vec<Note>,
+    /// The labels that would opt a customer out of SMS.
+    pub opt_out_labels: Vec<OptOutLabel>,
+    /// Its cases.
+    pub tests: Report,
+    /// The faults and the failed cases in English, for a program to print.
+    pub sentences: Vec<String>,
+    #[serde(skip)]
+    bindings: Vec<Binding>,
+}
+
+/// The result of an attempt to publish.
+#[derive(Debug, Clone, Serialize, ts_rs::TS)]
+#[ts(rename = "FlowPublication")]
+pub struct Publication {
+    /// The checks.
+    pub review: Review,
+    /// The published version; none if they have failed.
+    pub number: Option<i64>,
+}
+
+impl Review {
+    fn has_passed(&self) -> bool {
+        self.sentences.is_empty()
+    }
+}
+
+/// Checks a flow against a domain's names, and runs its cases. A version has bindings; a draft has none.
+pub async fn review(db: &Db, domain: &str, names: &Names, flow: Flow, bound: Vec<Binding>) -> Result<Review> {
+    let program = compile(db, domain, flow, bound.clone()).await?.program;
+    let bind = |reference: Reference| {
+        let id = (*names.ids(&reference, &bound).first()?).to_owned();
+        Some(Binding { kind: reference.kind, name: reference.name, id })
+    };
+    let problems = check::problems(&program, &|reference| names.ids(reference, &bound).len());
+    let tests = Report::of(&program);
+    let is_for_calls =
+        check::is_for_calls(program.main()) || answers_calls(db, domain, program.main()).await?;
+    Ok(Review {
+        notes: if is_for_calls { check::notes(program.main()) } else { Vec::new() },
+        opt_out_labels: check::opt_out_labels(program.main()),
+        sentences: problems.iter().map(Problem::to_string).chain(tests.failures()).collect(),
+        problems,
+        tests,
+        bindings: check::references(&program).into_iter().filter_map(bind).collect(),
+    })
+}
+
+/// Whether a voice touchpoint has the flow of this name.
+async fn answers_calls(db: &Db, domain: &str, flow: &Flow) -> Result<bool> {
+    let sql = "SELECT id FROM flow WHERE domain = $1 AND name = $2";
+    let Some(id) = db.one::<String>(sql, args![domain, flow.name]).await? else { return Ok(false) };
+    let entrances = entrances::list(db, domain).await?;
+    let users = entrances.iter().filter(|entrance| entrance.settings.flow == id);
+    Ok(users.filter_map(|entrance| entrance.capabilities().ok()).any(|capabilities| capabilities.has_calls))
+}
+
+/// A flow's versions, the newest first.
+pub async fn versions(db: &Db, flow: &str) -> Result<Vec<Version>> {
+    let sql = "SELECT number, published_at, published_by, (SELECT COUNT(*) FROM flow WHERE flow.id = $1 AND published = v.id),
+            (SELECT COUNT(*) FROM run WHERE version = v.id AND ended_at IS NULL)
+        FROM flow_version v WHERE v.flow = $1 ORDER BY number DESC";
+    db.all(sql, args![flow]).await
+}
+
+record! {
+    pub struct Stored { id: String, content: Json<Flow>, bindings: Json<Vec<Binding>> }
+}
+
+async fn stored(db: &Db, domain: &str, flow: &str, number: i64) -> Result<Stored> {
+    let sql = "SELECT id, content, bindings FROM flow_version
+        WHERE flow = (SELECT id FROM flow WHERE domain = $1 AND id = $2) AND number = $3";
+    db.one(sql, args![domain, flow, number]).await?.ok_or(Error::Unknown("version"))
+}
+
+/// The content of a version; for the number 0, of the draft.
+pub async fn content(db: &Db, domain: &str, flow: &str, number: i64) -> Result<Flow> {
+    match number {
+        0 => Ok(drafts::get(db, domain, flow).await?.draft.0),
+        _ => Ok(stored(db, domain, flow, number).await?.content.0),
+    }
+}
+
+/// Makes the draft with a revision the next version, if it passes its review.
+pub async fn publish(
+    store: &Store,
+    domain: &str,
+    names: &Names,
+    user: &str,
+    flow: &str,
+    revision: i64,
+) -> Result<Publication> {
+    let Draft { draft, revision: reviewed, .. } = drafts::get(store, domain, flow).await?;
+    let review = review(store, domain, names, draft.0.clone(), Vec::new()).await?;
+    if !review.has_passed() {
+        return Ok(Publication { review, number: None });
+    }
+    let tx = store.begin().await?;
+    uses::lock(&tx, domain).await?;
+    if [reviewed, drafts::get(&tx, domain, flow).await?.revision] != [revision; 2] {
+        return Err(drafts::changed_meanwhile());
+    }
+    // A repeated call makes no further version.
+    let sql = "SELECT number FROM flow_version
+        WHERE id = (SELECT published FROM flow WHERE id = $1) AND content = $2 AND bindings = $3";
+    let bindings = Json(&review.bindings);
+    if let Some(number) = tx.one(sql, args![flow, draft, bindings]).await? {
+        return Ok(Publication { review, number: Some(number) });
+    }
+    let id = new_id();
+    let sql = "INSERT INTO flow_version (id, flow, number, content, bindings, published_at, published_by)
+        SELECT $1, $2, COALESCE(MAX(number), 0) + 1, $3, $4, $5, $6 FROM flow_version WHERE flow = $2 RETURNING number";
+    let number: Option<i64> = tx.one(sql, args![id, flow, draft, bindings, tx.now(), user]).await?;
+    tx.run("UPDATE flow SET published = $2 WHERE id = $1", args![flow, id]).await?;
+    let sql = "DELETE FROM flow_version WHERE flow = $1 AND number <= $2
+        AND NOT EXISTS (SELECT 1 FROM run WHERE version = flow_version.id AND ended_at IS NULL)";
+    tx.run(sql, args![flow, number.unwrap_or_default() - VERSIONS_MAX]).await?;
+    tx.commit().await?;
+    Ok(Publication { review, number })
+}
+
+/// Publishes an archived version again, if it still passes its review. The draft stays.
+pub async fn go_back(
+    store: &Store,
+    domain: &str,
+    names: &Names,
+    flow: &str,
+    number: i64,
+) -> Result<Publication> {
+    let Stored { id, content, bindings } = stored(store, domain, flow, number).await?;
+    let review = review(store, domain, names, content.0, bindings.0).await?;
+    if !review.has_passed() {
+        return Ok(Publication { review, number: None });
+    }
+    store.write("UPDATE flow SET published = $2 WHERE id = $1", args![flow, id]).await?;
+    Ok(Publication { review, number: Some(number) })
+}

@@ -1,0 +1,5 @@
+//! Flows and bots, which serve a customer before an agent does.
+
+pub mod bots;
+pub mod flows;
+pub mod runs;

@@ -1,0 +1,158 @@
+//! The effects of a step, as rows.
+
+use super::live::Live;
+use super::speech;
+use crate::accounts::daily_limits;
+use crate::automations::firings;
+use crate::base::limits;
+use crate::conversations::conversations::{self, Ending, Stage};
+use crate::conversations::endings;
+use crate::conversations::threads::Thread;
+use crate::customers::contacts;
+use crate::delivery::outbox::{self, Start, Task};
+use crate::touchpoints::entrances::Route;
+use crate::{Error, Result, Tx};
+use channels::Channel;
+use flows::check::Kind;
+use flows::format::{Accept, Assign};
+use flows::run::{Awaited, Effect, Errand, Input};
+
+impl Live<'_> {
+    /// Returns the next input if one fails, or has its result at once.
+    pub(super) async fn carry_out(&mut self, effects: Vec<Effect>) -> Result<Option<Input>> {
+        let (mut speeches, mut others) = (Vec::new(), Vec::new());
+        for effect in effects {
+            match effect {
+                Effect::Say(speech) => speeches.push(speech),
+                other => others.push(other),
+            }
+        }
+        let channel = self.conversation.channel;
+        let is_admitted =
+            daily_limits::admit_flow_messages(self.tx, self.thread, channel, speeches.len()).await?;
+        if !is_admitted {
+            speeches.clear();
+            // The customer has not got the flow's answer, so a person must give one.
+            for effect in others.iter_mut().filter(|effect| matches!(effect, Effect::Close(_))) {
+                *effect = Effect::Fallback;
+            }
+        }
+        let is_said = speech::say(self.tx, self.thread, self.conversation, speeches).await?;
+        for effect in others {
+            match effect {
+                Effect::Property { name, value } => self.set_property(&name, &value).await?,
+                Effect::Request => {
+                    outbox::push(self.tx, self.conversation, Task::Request(self.run.turn)).await?
+                }
+                Effect::Act(errand) => self.queue(*errand).await?,
+                // Each of these three is its input's last.
+                Effect::Assign(assign) => return self.assign(assign).await,
+                Effect::Callback(assign) => return self.book(assign).await,
+                Effect::SendLink(send) => return self.send_link(&send).await.map(Some),
+                Effect::Fallback => {
+                    let name = &self.compiled.program.main().fallback_queue;
+                    let route = Route {
+                        queue: self.find(Kind::Queue, name).await?.unwrap_or_default(),
+                        ..Route::default()
+                    };
+                    self.start(Start { route, ..Start::default() }).await?;
+                }
+                Effect::Close(disposition) => {
+                    self.conversation.disposition = limits::name("disposition", &disposition)?;
+                    self.close().await?;
+                }
+                Effect::Say(_) => {}
+            }
+        }
+        if !is_admitted && self.run.awaited().is_some_and(|awaited| awaited != Awaited::Agent) {
+            let cause = "the touchpoint has reached a daily limit, or does not send to this country";
+            return Ok(Some(Input::Interrupted(cause.to_owned())));
+        }
+        let waits_in_vain = !is_said && self.run.awaited() == Some(Awaited::Customer);
+        Ok(waits_in_vain.then(|| Input::Interrupted("this sender takes no automatic replies".to_owned())))
+    }
+
+    /// Starts the conversation at the cluster. Returns the next input if that fails.
+    pub(super) async fn assign(&mut self, assign: Assign) -> Result<Option<Input>> {
+        let assignment = match self.with_ids(assign).await? {
+            Ok(assign) => Some(Box::new(assign)),
+            Err(cause) => return Ok(Some(Input::Failure(cause))),
+        };
+        self.start(Start { assignment, ..Start::default() }).await.map(|()| None)
+    }
+
+    pub(super) async fn close(&mut self) -> Result {
+        endings::end_contact(self.tx, self.thread, self.conversation, "ended").await?;
+        endings::end_unrouted(self.tx, self.conversation, Ending::Automatic).await
+    }
+
+    /// A contact without room for a further property must not stop its customer.
+    async fn set_property(&mut self, name: &str, value: &str) -> Result {
+        match set_property(self.tx, self.thread, name, value).await {
+            Err(Error::Invalid(cause)) => {
+                tracing::warn!(conversation = %self.conversation.id, %cause, "a flow's property is not set");
+                Ok(())
+            }
+            other => other,
+        }
+    }
+
+    /// An action whose connection is gone fails like any other, in the log.
+    async fn queue(&mut self, Errand { mut action, variables, turn }: Errand) -> Result {
+        if let Some(connection) = action.connection_mut() {
+            *connection = self.find(Kind::Connection, connection).await?.unwrap_or_default();
+        }
+        let step = firings::Step { flow: &self.row.flow, action, variables: &variables, turn };
+        firings::queue_for_flow(self.tx, self.thread, self.conversation, step).await
+    }
+
+    /// The id for a name of the flow.
+    pub(super) async fn find(&self, kind: Kind, name: &str) -> Result<Option<String>> {
+        crate::self_service::flows::find(
+            self.tx,
+            &self.conversation.domain,
+            &self.compiled.bindings,
+            kind,
+            name,
+        )
+        .await
+    }
+
+    /// An assignment with ids in place of its names.
+    async fn with_ids(&self, mut assign: Assign) -> Result<std::result::Result<Assign, String>> {
+        let agent = Some((Kind::Agent, &mut assign.agent)).filter(|(_, name)| !name.is_empty());
+        let names: Vec<_> = assign.queues.iter_mut().map(|name| (Kind::Queue, name)).chain(agent).collect();
+        for (kind, name) in names {
+            match self.find(kind, name).await? {
+                Some(id) => *name = id,
+                None => return Ok(Err(format!("'{name}' does not exist any more"))),
+            }
+        }
+        if assign.accept == Accept::Inbox && !Channel::WITH_INBOX.contains(&self.conversation.channel) {
+            assign.accept = Accept::Manual;
+        }
+        Ok(Ok(assign))
+    }
+
+    async fn start(&mut self, mut start: Start) -> Result {
+        let former = conversations::find(self.tx, &self.conversation.continues).await?;
+        let former = former.filter(|former| former.domain == self.conversation.domain);
+        start.continues = former.map(|former| former.routing).unwrap_or_default();
+        self.row.start.0.clone_from(&start);
+        self.conversation.stage = Stage::Starting;
+        self.conversation.save(self.tx).await?;
+        outbox::push_start(self.tx, self.conversation, start).await
+    }
+}
+
+/// Sets a property for a flow. While the sender is unverified, the thread keeps it instead of the contact.
+async fn set_property(tx: &mut Tx, thread: &mut Thread, name: &str, value: &str) -> Result {
+    let mut details = thread.details(tx)?;
+    details.properties.remove(name);
+    if !details.is_sender_unverified() {
+        contacts::set_property(tx, &thread.contact, name, value).await?;
+    } else if !value.is_empty() {
+        details.properties.insert(name.to_owned(), value.to_owned());
+    }
+    thread.set_details(tx, &details).await
+}

@@ -1,0 +1,250 @@
+//! The ways in which a run begins and gets its inputs.
+
+use super::answers::Heard;
+use super::facts;
+use super::live::{Live, Row};
+use crate::base::limits::PAGE;
+use crate::conversations::conversations::{self, Conversation, Stage};
+use crate::conversations::threads::Thread;
+use crate::delivery::outbox::{self, Start, Task};
+use crate::delivery::reply_counts;
+use crate::reporting::facts::journeys;
+use crate::self_service::flows::Edition;
+use crate::sql::Json;
+use crate::touchpoints::entrances::Entrance;
+use crate::{ConversationId, Db, Error, Result, Store, Tx};
+use flows::check::Kind;
+use flows::run::{Awaited, Ending, Input, Request, Run};
+use futures::{StreamExt, stream};
+
+/// The reason with which the cluster closes a conversation that goes back to its flow.
+pub const TAKE_BACK_REASON: &str = "flow: its wait has run out";
+/// Another program may answer each end of a flow with a message that begins the next.
+const RUNS_OF_ADDRESS: reply_counts::Limit = reply_counts::Limit { of: "runs ", hour_max: 10, day_max: 50 };
+/// Due runs that are woken at once. PostgreSQL's pool must keep room for other work.
+const WOKEN_AT_ONCE: usize = 8;
+
+/// Puts a new conversation into its touchpoint's flow. False if there is none.
+pub(crate) async fn begin(
+    tx: &mut Tx,
+    entrance: &Entrance,
+    thread: &mut Thread,
+    conversation: &mut Conversation,
+) -> Result<bool> {
+    let flow = &entrance.settings.flow;
+    let edition = if flow.is_empty() { None } else { Edition::published(tx, flow).await? };
+    let Some(Edition { version, sub_versions }) = edition else { return Ok(false) };
+    (conversation.stage, conversation.has_run) = (Stage::Flow, true);
+    let sql = "UPDATE conversation SET stage = $2, has_run = 1 WHERE id = $1";
+    tx.run(sql, args![conversation.id, conversation.stage]).await?;
+
+    let run = Run::new(facts::first(tx, entrance, thread).await?, tx.now());
+    let place = Row { conversation: conversation.id.clone(), ..Row::default() }.place();
+    let state = thread.key(tx)?.seal_json(&place, &run);
+    let sql =
+        "INSERT INTO run (conversation, flow, version, sub_versions, turn, start, started_at, due_at, state)
+        VALUES ($1, $2, $3, $4, 0, $5, $6, $7, $8)";
+    let versions = args![conversation.id, flow, version, Json(sub_versions)];
+    tx.run(sql, [versions, args![Json(Start::default()), tx.now(), run.due_at, state]].concat()).await?;
+    journeys::begin(tx, conversation, flow).await?;
+
+    if let Some(input) = run.opening_input() {
+        if let Some(mut live) = Live::of(tx, thread, conversation).await? {
+            live.give(input).await?;
+        }
+    } else if entrance.connector()?.has_provider()
+        && !reply_counts::admit(tx, entrance, &thread.details(tx)?.reply_to, &RUNS_OF_ADDRESS).await?
+        && let Some(mut live) = Live::of(tx, thread, conversation).await?
+    {
+        live.give(Input::Interrupted("this address has begun too many runs: it may be a program".to_owned()))
+            .await?;
+    }
+    Ok(true)
+}
+
+/// Gives a customer's stored message to its conversation's run, if it has a live one.
+pub(crate) async fn hear(
+    tx: &mut Tx,
+    thread: &mut Thread,
+    conversation: &mut Conversation,
+    heard: Heard,
+) -> Result {
+    let Some(mut live) = Live::of(tx, thread, conversation).await? else { return Ok(()) };
+    if live.pass_over(&heard).await? {
+        return Ok(());
+    }
+    // The facts of a run without a step yet are fresh.
+    let reads_contact = live.compiled.program.reads_contact && !live.run.place.step.is_empty();
+    let mut facts = facts::renewed(live.tx, live.thread, live.run.facts.clone(), reads_contact).await?;
+    if live.compiled.program.asks_dates {
+        facts.set_now(live.tx.now());
+    }
+    if facts != live.run.facts {
+        live.give(Input::Facts(Box::new(facts))).await?;
+    }
+    live.give(Input::Says(heard.text)).await.map(drop)
+}
+
+/// A moment of a conversation that may end its run.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Moment {
+    /// The cluster has it.
+    Arrived,
+    /// An agent or another domain has it.
+    Taken,
+    /// It has become a callback.
+    Booked,
+    /// It is over for its customer.
+    Left,
+}
+
+/// Whether a call's run has asked for a callback, and so has counted it towards the daily limit.
+pub(crate) async fn has_asked_for_callback(
+    tx: &mut Tx,
+    thread: &mut Thread,
+    conversation: &mut Conversation,
+) -> Result<bool> {
+    Ok(Live::of(tx, thread, conversation).await?.is_some_and(|live| live.has_asked_for_callback()))
+}
+
+/// Tells a conversation's run, if it has a live one.
+pub(crate) async fn note(
+    tx: &mut Tx,
+    thread: &mut Thread,
+    conversation: &mut Conversation,
+    moment: Moment,
+) -> Result {
+    let Some(mut live) = Live::of(tx, thread, conversation).await? else { return Ok(()) };
+    match moment {
+        Moment::Left => live.give(Input::Left).await.map(drop),
+        // The store was restored to a time before the assignment.
+        _ if !matches!(live.run.awaited(), Some(Awaited::Agent | Awaited::Callback)) => {
+            outbox::withdraw(live.tx, live.conversation, &Task::Request(0)).await?;
+            journeys::end(live.tx, &live.row.conversation, Ending::Assigned).await?;
+            let sql = "UPDATE run SET due_at = NULL, ended_at = $2 WHERE conversation = $1";
+            live.tx.run(sql, args![live.row.conversation, live.tx.now()]).await
+        }
+        Moment::Booked => live.note_booked().await,
+        Moment::Arrived if live.run.due_at.is_some() || live.run.awaited() == Some(Awaited::Callback) => {
+            Ok(())
+        }
+        Moment::Arrived | Moment::Taken => live.give(Input::Taken).await.map(drop),
+    }
+}
+
+/// Goes on with a conversation that the cluster has closed for [`TAKE_BACK_REASON`].
+pub(crate) async fn take_back(tx: &mut Tx, thread: &mut Thread, conversation: &mut Conversation) -> Result {
+    conversation.stage = Stage::Flow;
+    if let Some(mut live) = Live::of(tx, thread, conversation).await? {
+        live.resume_replay();
+        return live.give(Input::Timeout).await.map(drop);
+    }
+    // An agent has had it, and given it back, since the wait ran out.
+    conversation.stage = Stage::Starting;
+    let start = former_start(tx, &conversation.id).await?.unwrap_or_default();
+    outbox::push_start(tx, conversation, start).await
+}
+
+/// The route that a conversation's flow has chosen.
+pub(crate) async fn former_start(db: &Db, conversation: &ConversationId) -> Result<Option<Start>> {
+    Ok(Row::get(db, conversation).await?.map(|row| row.start.0))
+}
+
+/// Gives a run the result of a turn. False if that turn is over.
+pub async fn answer(tx: &mut Tx, id: &ConversationId, turn: i64, result: Input) -> Result<bool> {
+    let (mut thread, mut conversation) = conversations::lock(tx, id).await?;
+    match Live::of(tx, &mut thread, &mut conversation).await? {
+        Some(mut live) if live.run.turn == turn => {
+            live.resume_replay();
+            live.give(result).await
+        }
+        _ => Ok(false),
+    }
+}
+
+/// Tells a run that waits for an action its end: the id of its ticket or case, or the cause of its failure.
+pub async fn acted(
+    tx: &mut Tx,
+    id: &ConversationId,
+    turn: i64,
+    result: std::result::Result<String, String>,
+) -> Result {
+    let input =
+        result.map_or_else(|cause| Input::Failure(format!("the action has failed: {cause}")), Input::Done);
+    answer(tx, id, turn, input).await.map(drop)
+}
+
+/// Gives a turn's result, which will come by itself, a deadline.
+pub async fn postpone(tx: &mut Tx, id: &ConversationId, turn: i64, within_ms: i64) -> Result {
+    let (mut thread, mut conversation) = conversations::lock(tx, id).await?;
+    match Live::of(tx, &mut thread, &mut conversation).await? {
+        Some(mut live) if live.run.turn == turn && live.run.request().is_some() => {
+            live.run.due_at = Some(live.tx.now() + within_ms);
+            live.save().await
+        }
+        _ => Ok(()),
+    }
+}
+
+/// Tells a run that the cluster has refused its assignment. False if the run is over.
+pub async fn refuse(tx: &mut Tx, id: &ConversationId, reason: &str) -> Result<bool> {
+    let (mut thread, mut conversation) = conversations::lock(tx, id).await?;
+    let live = Live::of(tx, &mut thread, &mut conversation).await?;
+    let Some(mut live) = live.filter(|live| live.conversation.stage == Stage::Starting) else {
+        return Ok(false);
+    };
+    outbox::withdraw_start(live.tx, live.conversation).await?;
+    live.conversation.stage = Stage::Flow;
+    live.conversation.save(live.tx).await?;
+    live.give(Input::Failure(reason.to_owned())).await
+}
+
+/// Takes a conversation out of its flow, into the fallback queue.
+pub async fn interrupt(tx: &mut Tx, id: &ConversationId, user: &str) -> Result {
+    let (mut thread, mut conversation) = conversations::lock(tx, id).await?;
+    if let Some(mut live) = Live::of(tx, &mut thread, &mut conversation).await?
+        && live.give(Input::Interrupted(format!("{user} has handed it to a person"))).await?
+    {
+        return Ok(());
+    }
+    Err(Error::conflict(wording!("not_in_flow", "this conversation has left its flow already")))
+}
+
+/// Wakes a page of the runs whose deadline has passed. True if there may be more.
+pub async fn wake_due(store: &Store) -> Result<bool> {
+    let sql = format!("SELECT conversation FROM run WHERE due_at <= $1 ORDER BY due_at LIMIT {PAGE}");
+    let due: Vec<ConversationId> = store.all(&sql, args![store.now()]).await?;
+    let has_more = due.len() == PAGE;
+    let outcomes: Vec<Result> =
+        stream::iter(due).map(|id| wake(store, id)).buffer_unordered(WOKEN_AT_ONCE).collect().await;
+    outcomes.into_iter().collect::<Result>().map(|()| has_more)
+}
+
+async fn wake(store: &Store, id: ConversationId) -> Result {
+    let mut tx = store.begin().await?;
+    let (mut thread, mut conversation) = conversations::lock(&tx, &id).await?;
+    let now = tx.now();
+    let mut live = Live::of(&mut tx, &mut thread, &mut conversation).await?;
+    if let Some(Live { tx, row, .. }) = &mut live {
+        tx.set_cause_time(row.due_at.unwrap_or(now) - row.replay_lag_ms);
+    }
+    match live.filter(|live| live.row.due_at.is_some_and(|due_at| due_at <= now)) {
+        // An agent may be accepting it, and the cluster decides that race.
+        Some(mut live) if live.run.awaited() == Some(Awaited::Agent) => {
+            let task = live.task_after_wait().await?;
+            outbox::push(live.tx, live.conversation, task).await?;
+            let sql = "UPDATE run SET due_at = NULL, replay_lag_ms = $2 WHERE conversation = $1";
+            live.tx.run(sql, args![id, live.replay_lag_ms()]).await?;
+        }
+        Some(mut live) => {
+            if let Some(Request::Bot { bot, .. }) = live.run.request()
+                && let Some(bot) = live.find(Kind::Bot, bot).await?
+            {
+                crate::self_service::bots::note_failure(live.tx, &bot, &bots::Cause::Late.into()).await?;
+            }
+            live.give(live.run.due_input()).await?;
+        }
+        None => {}
+    }
+    tx.commit().await
+}

@@ -1,0 +1,43 @@
+//! The facts of a run's steps, for reports.
+
+use super::live::Live;
+use crate::Result;
+use crate::reporting::facts::journeys::{self, BotOutcome, BotTalk};
+use flows::check::Kind;
+use flows::exits::{ERROR, HAND_OVER, SILENCE, SOLVED};
+use flows::format::Action;
+use flows::run::Ending;
+
+impl Live<'_> {
+    /// Records the talks with bots among the passages from a position on, and the run's end.
+    pub(super) async fn note_journey(&self, from: usize) -> Result {
+        let ending = self.run.outcome().map(|outcome| outcome.ending);
+        for (position, passage) in self.run.path.iter().enumerate().skip(from) {
+            let step = self.compiled.program.step(&passage.place);
+            let Some(Action::Bot(step)) = step.map(|step| &step.action) else { continue };
+            let outcome = match passage.exit.as_str() {
+                SOLVED => BotOutcome::Solved,
+                HAND_OVER => BotOutcome::HandedOver,
+                SILENCE => BotOutcome::Left,
+                ERROR => BotOutcome::Failed,
+                _ if ending == Some(Ending::Left) => BotOutcome::Left,
+                // It was interrupted, and the fallback queue takes it.
+                _ => BotOutcome::HandedOver,
+            };
+            let began_at =
+                self.run.path[..position].last().map_or(self.conversation.started_at, |former| former.at);
+            let bot = self.find(Kind::Bot, &step.bot).await?.unwrap_or_default();
+            let talk =
+                BotTalk { position: position as i64, flow: &self.row.flow, bot: &bot, began_at, outcome };
+            journeys::add_bot_talk(self.tx, self.conversation, talk).await?;
+        }
+        // Reports tell only whether agents got the conversation.
+        let ending = match ending {
+            Some(Ending::LinkSent) => Ending::Closed,
+            Some(Ending::Callback) => Ending::Assigned,
+            Some(ending) => ending,
+            None => return Ok(()),
+        };
+        journeys::end(self.tx, &self.conversation.id, ending).await
+    }
+}

@@ -1,0 +1,51 @@
+//! One agent, one desk: the window that holds it, across instances.
+
+use crate::base::signals::Topic;
+use crate::staff::users::User;
+use crate::{Db, Result, Store};
+
+/// Time for a new holder's session to show in the store.
+const OPENING_MS: i64 = 10_000;
+
+/// Claims a user's desk for a window's socket. Without `force` it fails while another window is there.
+pub async fn claim(store: &Store, user: &User, window: &str, socket: &str, force: bool) -> Result<bool> {
+    let mut tx = store.begin().await?;
+    let sql = "INSERT INTO desk (agent, window_id, socket, claimed_at) VALUES ($1, $2, $3, $4)
+        ON CONFLICT (agent) DO UPDATE SET window_id = $2, socket = $3, claimed_at = $4
+        WHERE $5 = 1 OR desk.window_id = $2 OR desk.socket = ''
+          OR desk.claimed_at < $4 - $6 AND (SELECT online FROM resource WHERE id = $1) = 0 RETURNING agent";
+    let claimed = tx.any(sql, args![user.agent, window, socket, store.now(), force, OPENING_MS]).await?;
+    if claimed {
+        tx.wake(Topic::User(&user.id));
+    }
+    tx.commit().await?;
+    Ok(claimed)
+}
+
+/// The holder of a desk, as one socket of one window sees it.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Holder {
+    /// That socket.
+    Socket,
+    /// Another socket of its window. One of the two is a leftover of an instance that stood still.
+    Window,
+    /// Another window.
+    Other,
+}
+
+/// The present holder of an agent's desk.
+pub async fn holder(db: &Db, agent: &str, window: &str, socket: &str) -> Result<Holder> {
+    let sql = "SELECT window_id, socket FROM desk WHERE agent = $1";
+    Ok(match db.one::<(String, String)>(sql, args![agent]).await? {
+        Some((_, holding)) if holding == socket => Holder::Socket,
+        Some((holding, _)) if holding == window => Holder::Window,
+        _ => Holder::Other,
+    })
+}
+
+/// Frees the desk of a socket that has closed.
+pub async fn release(store: &Store, user: &User, socket: &str) -> Result {
+    store
+        .write("UPDATE desk SET socket = '' WHERE agent = $1 AND socket = $2", args![user.agent, socket])
+        .await
+}

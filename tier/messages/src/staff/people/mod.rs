@@ -1,0 +1,49 @@
+//! People: a user together with the agent that is its desk, or an agent that no user works as.
+
+pub mod first_steps;
+pub mod links;
+pub mod list;
+
+pub use crate::base::names::fold;
+
+use crate::{Db, Result, Tx};
+
+words! {
+    /// The language of a user's mails.
+    #[derive(ts_rs::TS)]
+    #[ts(rename = "MailLanguage")]
+    pub enum Language { English = "en", Spanish = "es" }
+}
+
+record! {
+    /// The facts about a user that grant no rights.
+    pub struct Profile {
+        language: String,
+        pub signed_in_at: Option<i64>,
+    }
+}
+
+impl Profile {
+    /// The language of mails, if it is known.
+    #[must_use]
+    pub fn language(&self) -> Option<Language> {
+        Language::from_word(&self.language)
+    }
+}
+
+/// A user's profile.
+pub async fn profile(db: &Db, user: &str) -> Result<Profile> {
+    let sql = format!("SELECT {} FROM staff WHERE id = $1", Profile::columns("staff"));
+    Ok(db.one(&sql, args![user]).await?.unwrap_or_default())
+}
+
+/// Sets the language of a user's mails.
+pub async fn set_language(tx: &Tx, user: &str, language: Language) -> Result {
+    tx.run("UPDATE staff SET language = $2 WHERE id = $1", args![user, language]).await
+}
+
+/// Notes a sign-in, and the language of its page.
+pub async fn note_sign_in(tx: &Tx, user: &str, language: Language) -> Result {
+    let sql = "UPDATE staff SET signed_in_at = $2, language = $3 WHERE id = $1";
+    tx.run(sql, args![user, tx.now(), language]).await
+}

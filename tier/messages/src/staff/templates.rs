@@ -1,0 +1,93 @@
+//! Prepared answers. The desk fills their `{{blanks}}`.
+
+use crate::base::limits::{self, FIELDS_MAX, TEXT_MAX};
+use crate::base::signals::Topic;
+use crate::sql::Json;
+use crate::{Db, Error, Result, Tx, new_id};
+use serde::{Deserialize, Serialize};
+
+/// Templates of a domain.
+pub const TEMPLATES_MAX: usize = 1_000;
+
+record! {
+    /// A template. A new one has no id.
+    #[derive(Deserialize, ts_rs::TS)]
+    #[serde(default)]
+    pub struct Template { pub id: String, pub collection: String, pub name: String, pub texts: Json<Vec<Text>> }
+}
+
+/// A template's text for a channel and a language.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ts_rs::TS)]
+#[serde(default)]
+#[ts(rename = "TemplateText")]
+pub struct Text {
+    /// The channel's short name; empty for all.
+    pub channel: String,
+    /// An optional language.
+    pub language: String,
+    /// The text.
+    pub text: String,
+    /// The same with formatting, for letters; optional.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    #[ts(as = "Option<String>", optional)]
+    pub html: String,
+}
+
+/// A domain's templates, by collection and name.
+pub async fn list(db: &Db, domain: &str) -> Result<Vec<Template>> {
+    db.all(
+        "SELECT id, collection, name, texts FROM template WHERE domain = $1 ORDER BY collection, name",
+        args![domain],
+    )
+    .await
+}
+
+/// Creates or replaces a template.
+pub async fn save(tx: &mut Tx, domain: &str, template: &Template) -> Result {
+    let (collection, name) =
+        (limits::name("collection", &template.collection)?, limits::required("name", &template.name)?);
+    if template.texts.is_empty() || template.texts.iter().any(|text| text.text.trim().is_empty()) {
+        return Err(Error::invalid(wording!("template_empty", "the template's text is missing")));
+    }
+    limits::count("texts", template.texts.len(), FIELDS_MAX)?;
+    template.texts.iter().try_for_each(|text| limits::length("template", &text.text, TEXT_MAX))?;
+    let mut texts = template.texts.clone();
+    for text in &mut texts.0 {
+        text.html = channels::form::formatted("template", &text.html)?;
+    }
+    delete(tx, domain, &template.id).await?;
+    let others: i64 =
+        tx.one("SELECT COUNT(*) FROM template WHERE domain = $1", args![domain]).await?.unwrap_or(0);
+    limits::count("templates", others as usize + 1, TEMPLATES_MAX)?;
+    let sql = "INSERT INTO template (id, domain, collection, name, texts) VALUES ($1, $2, $3, $4, $5)
+        ON CONFLICT DO NOTHING RETURNING id";
+    let stored = tx.any(sql, args![new_id(), domain, collection, name, texts]).await?;
+    stored.then_some(()).ok_or_else(|| {
+        Error::conflict(wording!(
+            "template_taken",
+            "this collection has a template of this name: choose another"
+        ))
+    })
+}
+
+/// Adds or replaces the text for one channel and language. The template is made if it is new.
+pub async fn save_text(tx: &mut Tx, domain: &str, collection: &str, name: &str, text: &Text) -> Result {
+    let sql = format!(
+        "SELECT id, collection, name, texts FROM template WHERE domain = $1 AND collection = $2 AND name = $3 {}",
+        tx.dialect.locking("FOR UPDATE")
+    );
+    let new = Template { collection: collection.to_owned(), name: name.to_owned(), ..Template::default() };
+    let mut template = tx.one(&sql, args![domain, collection, name]).await?.unwrap_or(new);
+    let texts = &mut template.texts.0;
+    match texts.iter_mut().find(|own| own.channel == text.channel && own.language == text.language) {
+        Some(own) => own.clone_from(text),
+        None => texts.push(text.clone()),
+    }
+    save(tx, domain, &template).await
+}
+
+/// Deletes a template.
+pub async fn delete(tx: &mut Tx, domain: &str, id: &str) -> Result {
+    tx.wake(Topic::Directory(domain));
+    tx.run("DELETE FROM template WHERE domain = $1 AND id = $2", args![domain, id]).await
+}

@@ -1,0 +1,215 @@
+//! Users of the pages, and their passwords.
+
+use crate::base::limits;
+use crate::base::signals::Topic;
+use crate::customers::repair;
+use crate::pool::{Pool, Shares};
+use crate::sql::Json;
+use crate::staff::subjects;
+use crate::{Db, Error, Result, Store, Tx, new_id, seal};
+use argon2::Argon2;
+use argon2::password_hash::{PasswordHasher, PasswordVerifier, phc::PasswordHash};
+use tokio::sync::Semaphore;
+use unicode_normalization::UnicodeNormalization;
+
+/// Begins the ids of the links for choosing a password, so that none is found as a link that signs in by itself.
+pub(crate) const PASSWORD_LINK: &str = "password:";
+const PASSWORD_MIN: usize = 10;
+/// Hashes at once: each takes a core and 19 MiB.
+static HASHING: Semaphore = Semaphore::const_new(2);
+/// Each account or network address has one place in the line for [`HASHING`], so they take turns.
+static HASHING_LINE: Pool = Pool::new(Shares { total: 64, per_account: 1, per_destination: 1 });
+
+words! {
+    /// A user's role. Each includes those before it.
+    #[derive(ts_rs::TS)]
+    pub enum Role { Agent = "agent", Supervisor = "supervisor", Administrator = "administrator" }
+}
+
+record! {
+    /// A user. A new one has no id.
+    #[derive(serde::Deserialize, ts_rs::TS)]
+    #[serde(default)]
+    pub struct User {
+        pub id: String,
+        #[serde(skip)]
+        pub account: String,
+        pub email: String,
+        pub name: String,
+        pub role: Role,
+        /// The cluster's agent whose desk this user has; optional.
+        pub agent: String,
+        /// An administrator has all domains of the account.
+        pub domains: Json<Vec<String>>,
+        /// The queues that a supervisor is bound to; empty: all.
+        pub queues: Json<Vec<String>>,
+        pub disabled: bool,
+    }
+}
+
+impl User {
+    /// Gives the user a role. Only a supervisor is bound to queues.
+    pub fn set_role(&mut self, role: Role) {
+        self.role = role;
+        if role != Role::Supervisor {
+            self.queues.0.clear();
+        }
+    }
+}
+
+async fn by(db: &Db, column: &str, value: &str) -> Result<Vec<User>> {
+    db.all(
+        &format!("SELECT {} FROM staff WHERE {column} = $1 ORDER BY LOWER(name), id", User::columns("staff")),
+        args![value],
+    )
+    .await
+}
+
+/// A user of an account.
+pub async fn get(db: &Db, account: &str, id: &str) -> Result<User> {
+    by(db, "id", id).await?.pop().filter(|user| user.account == account).ok_or(Error::Unknown("user"))
+}
+
+/// The user with an e-mail address.
+pub async fn find(db: &Db, email: &str) -> Result<Option<User>> {
+    Ok(by(db, "email", &repair::stored_email(db, email).await?).await?.pop())
+}
+
+/// The user bound to a provider's id.
+pub async fn by_subject(db: &Db, issuer: &str, subject: &str) -> Result<Option<User>> {
+    let sql = format!(
+        "SELECT {} FROM provider_subject p JOIN staff u ON u.id = p.staff WHERE p.issuer = $1 AND p.subject = $2",
+        User::columns("u")
+    );
+    db.one(&sql, args![issuer, subject]).await
+}
+
+/// An account's users.
+pub async fn list(db: &Db, account: &str) -> Result<Vec<User>> {
+    by(db, "account", account).await
+}
+
+/// Creates or replaces a user, and returns the id. An account keeps at least one administrator.
+pub async fn save(tx: &mut Tx, user: &User) -> Result<String> {
+    let (email, name) = (repair::stored_email(tx, &user.email).await?, limits::required("name", &user.name)?);
+    tx.exclusively("users").await?;
+    let id = if user.id.is_empty() { new_id() } else { get(tx, &user.account, &user.id).await?.id };
+    if tx.any("SELECT id FROM staff WHERE email = $2 AND id <> $1", args![id, email]).await? {
+        return Err(Error::conflict(wording!("email_taken", "another user has this e-mail address")));
+    }
+    if tx
+        .any("SELECT id FROM staff WHERE agent = $2 AND agent <> '' AND id <> $1", args![id, user.agent])
+        .await?
+    {
+        return Err(Error::conflict(wording!(
+            "agent_taken",
+            "another user works as this agent: choose another agent"
+        )));
+    }
+    // With another address the user may be another person.
+    let has_moved = tx.any("SELECT id FROM staff WHERE id = $1 AND email <> $2", args![id, email]).await?;
+    if has_moved {
+        subjects::forget(tx, &id).await?;
+    }
+    if has_moved || user.disabled {
+        end_password_links(tx, &id).await?;
+    }
+    let sql = "INSERT INTO staff (id, account, email, name, role, agent, domains, disabled, queues)
+        VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9)
+        ON CONFLICT (id) DO UPDATE
+        SET email = $3, name = $4, role = $5, agent = $6, domains = $7, disabled = $8, queues = $9";
+    tx.run(
+        sql,
+        args![id, user.account, email, name, user.role, user.agent, user.domains, user.disabled, user.queues],
+    )
+    .await?;
+    if !tx
+        .any(
+            "SELECT id FROM staff WHERE account = $1 AND role = 'administrator' AND disabled = 0 LIMIT 1",
+            args![user.account],
+        )
+        .await?
+    {
+        return Err(Error::conflict(wording!(
+            "last_administrator",
+            "the account needs an administrator: appoint another one first"
+        )));
+    }
+    tx.wake(Topic::User(&id));
+    Ok(id)
+}
+
+/// Refuses a user that [`save`] would refuse, and stores nothing.
+pub async fn check(store: &Store, user: &User) -> Result {
+    let mut never_committed = store.begin().await?;
+    save(&mut never_committed, user).await.map(drop)
+}
+
+async fn hashing<T: Send + 'static>(
+    asker: &str,
+    password: &str,
+    work: impl FnOnce(&[u8]) -> T + Send + 'static,
+) -> Result<T> {
+    limits::length("password", password, limits::NAME_MAX)?;
+    // Keyboards compose accents in different ways.
+    let password: String = password.nfkc().collect();
+    let place = HASHING_LINE.take(asker, "", 1).await;
+    let permit = HASHING.acquire().await;
+    let work = move || {
+        let _held = (place, permit);
+        work(password.as_bytes())
+    };
+    tokio::task::spawn_blocking(work).await.map_err(Error::database)
+}
+
+/// The argon2id hash of a new password. It takes time: call it before the transaction.
+///
+/// `asker` is the account of a signed-in user, or else the client's network address.
+pub async fn hash_password(asker: &str, password: &str) -> Result<String> {
+    if password.chars().count() < PASSWORD_MIN {
+        return Err(Error::invalid(wording!(
+            "short_password",
+            "the password needs at least {PASSWORD_MIN} characters",
+            PASSWORD_MIN
+        )));
+    }
+    hashing(asker, password, |password| {
+        Argon2::default().hash_password(password).map(|hash| hash.to_string())
+    })
+    .await?
+    .map_err(Error::database)
+}
+
+/// Ends a user's links for choosing a password, and so the invitation.
+pub(crate) async fn end_password_links(tx: &Tx, user: &str) -> Result {
+    tx.run("UPDATE staff SET invited_at = NULL WHERE id = $1", args![user]).await?;
+    tx.run(&format!("DELETE FROM link WHERE staff = $1 AND id LIKE '{PASSWORD_LINK}%'"), args![user]).await
+}
+
+/// Replaces a password's hash. The links for choosing one end.
+pub async fn set_password(tx: &Tx, id: &str, hash: &str) -> Result {
+    end_password_links(tx, id).await?;
+    tx.run("UPDATE staff SET password_hash = $2 WHERE id = $1", args![id, hash]).await
+}
+
+/// A name for the password that a normal address signs in with. It changes with each new one, and on enabling the user.
+pub async fn password_stamp(db: &Db, email: &str) -> Result<String> {
+    let sql = "SELECT password_hash FROM staff WHERE email = $1 AND disabled = 0";
+    let hash: String = db.one(sql, args![email]).await?.unwrap_or_default();
+    Ok(seal::hash(format!("{email} {hash}")))
+}
+
+/// The id of the user with these credentials. An unknown address takes as long as a wrong password.
+///
+/// `asker` is as for [`hash_password`].
+pub async fn verify(db: &Db, asker: &str, email: &str, password: &str) -> Result<Option<String>> {
+    let email = repair::stored_email(db, email).await?;
+    let row =
+        db.one("SELECT id, password_hash FROM staff WHERE email = $1 AND disabled = 0", args![email]).await?;
+    let (id, hash): (String, String) = row.unwrap_or_default();
+    hashing(asker, password, move |password| match PasswordHash::new(&hash) {
+        Ok(hash) => Argon2::default().verify_password(password, &hash).ok().map(|()| id),
+        Err(_) => std::hint::black_box(Argon2::default().hash_password(password)).ok().and(None),
+    })
+    .await
+}

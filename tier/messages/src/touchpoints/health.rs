@@ -1,0 +1,405 @@
+//! A touchpoint's health, and the short log of its exchanges with the outside. Neither holds a customer's data.
+
+use crate::base::jobs::{self, Place, Setback};
+use crate::base::signals::Topic;
+use crate::delivery::outbox::Task;
+use crate::sql::Json;
+use crate::touchpoints::entrances::Entrance;
+use crate::touchpoints::evidence::{self, Evidence};
+use crate::{Db, Result, Tx};
+use channels::{Cause, Fault, Scope, Trace, Transport};
+use opentelemetry::KeyValue;
+use opentelemetry::metrics::Counter;
+use std::sync::LazyLock;
+
+/// Successes, and failures, that the log keeps in each direction.
+pub(crate) const SUCCESS_SLOTS: i64 = 10;
+pub(crate) const FAILURE_SLOTS: i64 = 100;
+/// A failure that may pass by itself is lasting after so many attempts and so much time without a success.
+const LASTING_FAILURES: i64 = 3;
+const LASTING_MS: i64 = 300_000;
+/// A provider that accepts each message and then reports its failure must not cause a mail for each.
+const WARNED_EVERY_MS: i64 = 3_600_000;
+const MENDED: &str = "failing_since = NULL, failures_in_a_row = 0, is_lasting = 0, cause = '', detail = '',
+    traffic_cause = '', awaited_since = NULL, warned_at = NULL";
+
+words! {
+    /// The side that begins an exchange.
+    #[derive(ts_rs::TS)]
+    pub enum Direction {
+        In = "in",
+        Out = "out",
+        /// Neither: the account's standing at its provider, which only an administrator sets right again.
+        Standing = "standing",
+    }
+}
+
+words! {
+    /// The purpose of an exchange.
+    #[derive(ts_rs::TS)]
+    #[ts(rename = "ExchangeKind")]
+    pub enum Kind {
+        /// A provider's webhook, or a look into a mailbox.
+        Receive = "receive",
+        /// A message to a provider or an app.
+        Send = "send",
+        /// The download of a file.
+        Fetch = "fetch",
+        /// The *Test* button.
+        Test = "test",
+        /// The same trial, made every hour.
+        Check = "check",
+        /// A provider's report of trouble.
+        Alert = "alert",
+        /// A registration at a telephone exchange, or the question whether it is there.
+        Register = "register",
+        /// The ringing of an agent's phone.
+        Ring = "ring",
+        /// The set-up of a call.
+        Call = "call",
+        /// An administrator's test message.
+        RoundTrip = "round_trip",
+        /// An action of a rule or flow, at a connection.
+        Action = "action",
+        /// A flow's look-up or a desk's search, at a connection.
+        LookUp = "look_up",
+    }
+}
+
+impl Kind {
+    /// Whether it only tries the settings, and carries nothing.
+    fn is_test(self) -> bool {
+        matches!(self, Self::Test | Self::Check)
+    }
+
+    /// Whether an administrator has asked for it, and sees its outcome.
+    pub(crate) fn is_manual(self) -> bool {
+        matches!(self, Self::Test | Self::RoundTrip)
+    }
+
+    /// What its success shows.
+    fn evidence(self, entrance: &Entrance) -> Evidence {
+        match entrance.connector().map(|connector| connector.transport) {
+            Ok(Transport::Provider(_)) if self.is_test() => Evidence::SignedIn,
+            Ok(Transport::Calls(_)) if self.is_test() => Evidence::Nothing,
+            _ if self == Self::RoundTrip => Evidence::TestMessage,
+            // This includes an app's test, which is a real webhook.
+            _ => Evidence::Traffic,
+        }
+    }
+}
+
+record! {
+    /// A touchpoint's health in one direction.
+    #[derive(ts_rs::TS)]
+    pub struct Health {
+        pub touchpoint: String,
+        pub direction: Direction,
+        #[serde(skip)]
+        successes: i64,
+        #[serde(skip)]
+        failures: i64,
+        pub succeeded_at: Option<i64>,
+        pub failing_since: Option<i64>,
+        #[serde(skip)]
+        failures_in_a_row: i64,
+        /// Administrators have a notice.
+        pub is_lasting: bool,
+        pub cause: String,
+        pub detail: String,
+        /// The cause with which real messages or calls have failed; optional.
+        pub traffic_cause: String,
+        /// Tests have passed, but the provider has not accepted a message yet.
+        pub is_only_tested: bool,
+        #[serde(skip)]
+        warned_at: Option<i64>,
+    }
+}
+
+record! {
+    /// An entry of the log. Without a cause it succeeded.
+    #[derive(ts_rs::TS)]
+    pub struct Exchange {
+        pub made_at: i64,
+        pub kind: Kind,
+        pub cause: String,
+        pub detail: String,
+        #[ts(as = "Trace")]
+        pub trace: Json<Trace>,
+        pub duration_ms: Option<i64>,
+    }
+}
+
+impl Health {
+    fn succeed(&mut self, kind: Kind, evidence: Evidence, at: i64) {
+        self.successes += 1;
+        let has_sent_nothing = self.is_only_tested || self.succeeded_at.is_none();
+        let present = Cause::from_word(&self.cause);
+        // A download does not show that messages leave, and a send does not show that they arrive.
+        let is_about_webhook = matches!(present, Some(Cause::NotSubscribed | Cause::WrongWebhook));
+        match kind {
+            Kind::Fetch if present.is_some() => {}
+            Kind::Send | Kind::RoundTrip if is_about_webhook => {
+                self.succeeded_at = Some(at);
+                if evidence.leaves(&self.traffic_cause).is_none() {
+                    self.traffic_cause.clear();
+                }
+            }
+            _ => match evidence.leaves(&self.traffic_cause) {
+                Some(cause) => self.return_to(cause),
+                None => self.recover(at),
+            },
+        }
+        self.is_only_tested = has_sent_nothing && (evidence == Evidence::SignedIn || kind == Kind::Fetch);
+    }
+
+    fn recover(&mut self, at: i64) {
+        let Self { touchpoint, direction, successes, failures, warned_at, .. } = std::mem::take(self);
+        *self = Self {
+            touchpoint,
+            direction,
+            successes,
+            failures,
+            warned_at,
+            succeeded_at: Some(at),
+            ..Self::default()
+        };
+    }
+
+    fn needs_warning(&self, now: i64) -> bool {
+        let is_of_earlier_failure = |at: i64| Some(at) < self.failing_since && now - at >= WARNED_EVERY_MS;
+        self.is_lasting && self.warned_at.is_none_or(is_of_earlier_failure)
+    }
+
+    /// Shows the failure of real traffic again, if a later failure had replaced it.
+    fn return_to(&mut self, cause: Cause) {
+        if self.cause != cause.word() {
+            cause.word().clone_into(&mut self.cause);
+            self.detail.clear();
+        }
+    }
+
+    fn fail(&mut self, kind: Kind, fault: &Fault, at: i64) {
+        self.failures += 1;
+        // One message, or one file, says nothing of the touchpoint.
+        if (fault.cause.scope() != Scope::Account && !kind.is_test()) || kind == Kind::Fetch {
+            return;
+        }
+        if self.direction == Direction::Out && !kind.is_test() {
+            evidence::add_failure(&mut self.traffic_cause, fault.cause);
+        }
+        let since = *self.failing_since.get_or_insert(at);
+        self.failures_in_a_row += 1;
+        self.is_lasting |= fault.cause.alerts_at_once()
+            || self.failures_in_a_row >= LASTING_FAILURES && at - since >= LASTING_MS;
+        self.cause = fault.cause.word().to_owned();
+        self.detail.clone_from(&fault.detail);
+    }
+}
+
+static EXCHANGES: LazyLock<Counter<u64>> = LazyLock::new(|| {
+    let meter = opentelemetry::global::meter("centralita");
+    let about = "Exchanges with providers and apps, by channel, kind and outcome.";
+    meter.u64_counter("centralita.touchpoint.exchanges").with_description(about).build()
+});
+
+/// Records an exchange at the commit. Its fault must be without credentials.
+pub fn record(tx: &mut Tx, entrance: &Entrance, kind: Kind, fault: Option<&Fault>) {
+    record_measured(tx, entrance, kind, fault, Measurement::default());
+}
+
+/// What diagnostics keep of an exchange besides its fault.
+#[derive(Debug, Clone, Default)]
+pub struct Measurement {
+    /// Its identifiers. A fault's own replace them.
+    pub trace: Trace,
+    /// The time that it took.
+    pub duration_ms: Option<i64>,
+}
+
+impl Measurement {
+    /// That of an exchange which ends now.
+    #[must_use]
+    pub fn since(db: &Db, began_at: i64) -> Self {
+        Self { duration_ms: Some(db.now() - began_at), ..Self::default() }
+    }
+
+    /// The same with a fault's identifiers. Without any, the status with which its detail begins is kept.
+    pub(crate) fn with_trace_of(mut self, fault: Option<&Fault>) -> Self {
+        let Some(fault) = fault else { return self };
+        if fault.trace != Trace::default() {
+            self.trace = fault.trace.clone();
+        } else if self.trace.status.is_none() {
+            let first_word = fault.detail.split([' ', ':']).next().unwrap_or_default();
+            self.trace.status = first_word.parse().ok().filter(|status| (200..700).contains(status));
+        }
+        self
+    }
+}
+
+/// As [`record`], with a measurement.
+pub fn record_measured(
+    tx: &mut Tx,
+    entrance: &Entrance,
+    kind: Kind,
+    fault: Option<&Fault>,
+    measurement: Measurement,
+) {
+    let measurement = measurement.with_trace_of(fault);
+    let evidence = kind.evidence(entrance);
+    let is_about_message = matches!(kind, Kind::Send | Kind::Fetch | Kind::RoundTrip);
+    let fault = fault.map(if is_about_message { Fault::codes_only } else { Fault::anonymous });
+    let outcome = fault.as_ref().map_or("ok", |fault| fault.cause.word());
+    let labels = [("channel", entrance.channel.word()), ("kind", kind.word()), ("outcome", outcome)];
+    tx.after_commit(move || EXCHANGES.add(1, &labels.map(|(name, value)| KeyValue::new(name, value))));
+    let place = Task::Warn.place_at(entrance);
+    tx.write_last(format!("health {}", entrance.touchpoint), move |tx| {
+        Box::pin(async move { write(tx, &place, kind, evidence, fault.as_ref(), measurement).await })
+    });
+}
+
+/// `place` is that of the mail to administrators.
+async fn write(
+    tx: &mut Tx,
+    place: &Place,
+    kind: Kind,
+    evidence: Evidence,
+    fault: Option<&Fault>,
+    measurement: Measurement,
+) -> Result {
+    let touchpoint = &place.destination;
+    let direction = match kind {
+        _ if fault.is_some_and(|fault| fault.cause.needs_confirmation()) => Direction::Standing,
+        // A test does not show that calls arrive, so the two are kept apart.
+        Kind::Receive | Kind::Register => Direction::In,
+        _ => Direction::Out,
+    };
+    // Nothing else would mend a test that failed before the exchange was set right.
+    if kind == Kind::Register && fault.is_none() {
+        let sql = format!(
+            "UPDATE health SET {MENDED} WHERE touchpoint = $1 AND direction = 'out' AND cause <> ''
+            AND traffic_cause = '' RETURNING touchpoint"
+        );
+        if tx.any(&sql, args![touchpoint]).await? {
+            tx.wake(Topic::Directory(&place.domain));
+        }
+    }
+    let sql = format!(
+        "INSERT INTO health (touchpoint, direction) VALUES ($1, $2)
+        ON CONFLICT (touchpoint, direction) DO UPDATE SET direction = $2 RETURNING {}",
+        Health::columns("health")
+    );
+    let mut health: Health = tx.one(&sql, args![touchpoint, direction]).await?.unwrap_or_default();
+    let was_lasting = health.is_lasting;
+    match fault {
+        Some(fault) => health.fail(kind, fault, tx.now()),
+        None => health.succeed(kind, evidence, tx.now()),
+    }
+    if health.is_lasting != was_lasting {
+        tx.wake(Topic::Directory(&place.domain));
+    }
+    // After a test the administrator is looking already.
+    if health.needs_warning(tx.now()) && !kind.is_manual() {
+        health.warned_at = Some(tx.now());
+        jobs::push(tx, place, &Task::Warn, None).await?;
+    }
+    let sql = "UPDATE health SET successes = $3, failures = $4, succeeded_at = $5,
+            failing_since = $6, failures_in_a_row = $7, is_lasting = $8, cause = $9, detail = $10, traffic_cause = $11,
+            warned_at = $12, is_only_tested = $13
+        WHERE touchpoint = $1 AND direction = $2";
+    let counts = args![touchpoint, direction, health.successes, health.failures, health.succeeded_at];
+    let failure = args![
+        health.failing_since,
+        health.failures_in_a_row,
+        health.is_lasting,
+        health.cause,
+        health.detail,
+        health.traffic_cause,
+        health.warned_at,
+        health.is_only_tested
+    ];
+    tx.run(sql, [counts, failure].concat()).await?;
+
+    let slot =
+        if fault.is_some() { health.failures % FAILURE_SLOTS } else { health.successes % SUCCESS_SLOTS };
+    let setback = fault.map(Fault::setback).unwrap_or_default();
+    let sql = "INSERT INTO exchange (touchpoint, direction, has_failed, slot, made_at, kind, cause, detail, trace, duration_ms)
+        VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10) ON CONFLICT (touchpoint, direction, has_failed, slot)
+        DO UPDATE SET made_at = $5, kind = $6, cause = $7, detail = $8, trace = $9, duration_ms = $10";
+    tx.run(
+        sql,
+        args![
+            touchpoint,
+            direction,
+            fault.is_some(),
+            slot,
+            tx.now(),
+            kind,
+            setback.cause,
+            setback.detail,
+            Json(measurement.trace),
+            measurement.duration_ms
+        ],
+    )
+    .await
+}
+
+/// Forgets a touchpoint's present failures: new settings may have mended them.
+pub async fn reset(tx: &Tx, touchpoint: &str) -> Result {
+    let sql = format!("UPDATE health SET {MENDED} WHERE touchpoint = $1 AND direction <> 'standing'");
+    tx.run(&sql, args![touchpoint]).await
+}
+
+/// Takes an administrator's word that a touchpoint's standing is good again, and that its messages or calls can succeed.
+pub async fn settle(tx: &mut Tx, entrance: &Entrance) -> Result {
+    tx.wake(Topic::Directory(&entrance.domain));
+    let sql = format!(
+        "UPDATE health SET {MENDED} WHERE touchpoint = $1 AND (direction = 'standing' OR traffic_cause <> '')"
+    );
+    tx.run(&sql, args![entrance.touchpoint]).await
+}
+
+async fn select(db: &Db, condition: &str, value: &str) -> Result<Vec<Health>> {
+    let sql = format!(
+        "SELECT {} FROM health h JOIN entrance e ON e.touchpoint = h.touchpoint
+        WHERE {condition} ORDER BY h.touchpoint, direction",
+        Health::columns("h")
+    );
+    db.all(&sql, args![value]).await
+}
+
+/// The health of a domain's touchpoints.
+pub async fn list(db: &Db, domain: &str) -> Result<Vec<Health>> {
+    select(db, "e.domain = $1", domain).await
+}
+
+/// A touchpoint's health in each direction that it has used.
+pub async fn of(db: &Db, touchpoint: &str) -> Result<Vec<Health>> {
+    select(db, "h.touchpoint = $1", touchpoint).await
+}
+
+/// The failures that remain after a test has passed, because it cannot verify them.
+pub async fn unresolved(db: &Db, touchpoint: &str) -> Result<Vec<Setback>> {
+    let is_beyond_test = |health: &Health| match Cause::from_word(&health.cause) {
+        None => false,
+        Some(Cause::Signature | Cause::Unreadable | Cause::Silent) => true,
+        // The test has just signed in, so the listener or the registration is about to recover.
+        Some(_) => health.direction != Direction::In,
+    };
+    let failing = of(db, touchpoint).await?.into_iter().filter(is_beyond_test);
+    Ok(failing.map(|Health { cause, detail, .. }| Setback { cause, detail }).collect())
+}
+
+/// The lasting failures of a domain; without one, of all.
+pub async fn lasting(db: &Db, domain: Option<&str>) -> Result<Vec<Health>> {
+    select(db, "is_lasting = 1 AND $1 IN ('', e.domain)", domain.unwrap_or_default()).await
+}
+
+/// A touchpoint's log, newest first.
+pub async fn log(db: &Db, touchpoint: &str) -> Result<Vec<Exchange>> {
+    let sql = format!(
+        "SELECT {} FROM exchange e WHERE touchpoint = $1 ORDER BY made_at DESC",
+        Exchange::columns("e")
+    );
+    db.all(&sql, args![touchpoint]).await
+}

@@ -1,0 +1,75 @@
+//! The providers' rate limits. Those of a touchpoint or connection are copied from its settings to the job queue's
+//! [throttle]. The limit for one customer is kept here.
+
+use crate::base::jobs::Lane;
+use crate::base::jobs::throttle::{self, Rate};
+use crate::conversations::threads::Thread;
+use crate::sql::Json;
+use crate::touchpoints::entrances::{self, Entrance};
+use crate::{Result, Store, Tx};
+use automations::Service;
+use channels::form::Values;
+use store::schema::Backfill;
+
+/// Rows of one transaction of a backfill.
+const BATCH: usize = 200;
+
+/// A release that changes a default limit must run these again, under new names.
+pub(crate) const BACKFILLS: &[Backfill] = &[
+    Backfill { name: "limit touchpoints", batch: |tx, after| Box::pin(limit_stored_touchpoints(tx, after)) },
+    Backfill { name: "limit connections", batch: |tx, after| Box::pin(limit_stored_connections(tx, after)) },
+];
+
+/// Applies the limits in a connection's settings.
+pub(crate) async fn limit_connection(tx: &Tx, id: &str, service: Service, settings: &Values) -> Result {
+    throttle::set(tx, Lane::Automation.word(), id, service.throttle(settings)).await
+}
+
+async fn limit_stored_touchpoints(tx: &Tx, after: String) -> Result<Option<String>> {
+    let columns = Entrance::columns("e");
+    let sql =
+        format!("SELECT {columns} FROM entrance e WHERE touchpoint > $1 ORDER BY touchpoint LIMIT {BATCH}");
+    let mut entrances: Vec<Entrance> = tx.all(&sql, args![after]).await?;
+    for entrance in &entrances {
+        entrances::apply_rate_limits(tx, entrance).await?;
+    }
+    Ok(entrances.pop().map(|last| last.touchpoint))
+}
+
+record! {
+    pub struct StoredConnection { id: String, service: Service, settings: Json<Values> }
+}
+
+async fn limit_stored_connections(tx: &Tx, after: String) -> Result<Option<String>> {
+    let sql = format!("SELECT id, service, settings FROM connection WHERE id > $1 ORDER BY id LIMIT {BATCH}");
+    let mut connections: Vec<StoredConnection> = tx.all(&sql, args![after]).await?;
+    for StoredConnection { id, service, settings } in &connections {
+        limit_connection(tx, id, *service, settings).await?;
+    }
+    Ok(connections.pop().map(|last| last.id))
+}
+
+/// Counts a message against its customer's rate. If that is used up, it returns the time until the next turn instead.
+pub async fn customer_wait_ms(store: &Store, rate: Rate, thread: &Thread) -> Result<Option<i64>> {
+    let tx = store.begin().await?;
+    match take_turn(&tx, &thread.id, rate).await? {
+        0 => tx.commit().await.map(|()| None),
+        wait_ms => Ok(Some(wait_ms)),
+    }
+}
+
+/// Takes the next turn of a thread or bot, and returns the milliseconds until it. A rollback gives it back.
+pub(crate) async fn take_turn(tx: &Tx, id: &str, Rate { every_us, burst }: Rate) -> Result<i64> {
+    let now_us = tx.now() * 1_000;
+    let sql = "INSERT INTO pace (id, used_until_us) VALUES ($1, $2) ON CONFLICT (id) DO UPDATE
+        SET used_until_us = CASE WHEN pace.used_until_us + $3 > $2 THEN pace.used_until_us + $3 ELSE $2 END
+        RETURNING used_until_us";
+    let used_until_us: i64 = tx.one(sql, args![id, now_us + every_us, every_us]).await?.unwrap_or(now_us);
+    let wait_us = used_until_us - burst * every_us - now_us;
+    Ok(if wait_us > 0 { wait_us / 1_000 + 1 } else { 0 })
+}
+
+/// Deletes the customers' rows that hold nothing up any more.
+pub async fn expire(store: &Store) -> Result {
+    store.write("DELETE FROM pace WHERE used_until_us < $1", args![store.now() * 1_000]).await
+}

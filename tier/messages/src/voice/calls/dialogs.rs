@@ -1,0 +1,46 @@
+//! The SIP dialogs of a call that would stay up if its instance died, such as that of the music.
+
+use crate::base::limits::PAGE;
+use crate::conversations::{conversations, threads};
+use crate::{ConversationId, Db, Result, Tx};
+
+/// The dialogs of a call whose switchboard is gone.
+#[derive(Debug, Clone)]
+pub struct Orphan {
+    /// The call.
+    pub conversation: ConversationId,
+    /// Its dialogs, as the dialer wrote them.
+    pub dialogs: Vec<String>,
+}
+
+/// Replaces a call's dialogs. They contain the customer's number, so they are encrypted with the contact's key.
+pub async fn save(tx: &Tx, id: &ConversationId, dialogs: &[String]) -> Result {
+    let encrypted = if dialogs.is_empty() {
+        Vec::new()
+    } else {
+        let (thread, _) = conversations::lock(tx, id).await?;
+        thread.key(tx)?.seal_json(&place(id), &dialogs)
+    };
+    tx.run("UPDATE call SET dialogs = $2 WHERE conversation = $1", args![id, encrypted]).await
+}
+
+/// A page of a touchpoint's calls whose dialogs another switchboard than `holder` has left.
+pub async fn orphans(db: &Db, touchpoint: &str, holder: &str) -> Result<Vec<Orphan>> {
+    let sql = format!(
+        "SELECT conversation, dialogs FROM call
+        WHERE touchpoint = $1 AND LENGTH(dialogs) > 0 AND holder <> $2 LIMIT {PAGE}"
+    );
+    let mut orphans = Vec::new();
+    for (id, encrypted) in db.all::<(ConversationId, Vec<u8>)>(&sql, args![touchpoint, holder]).await? {
+        let thread = threads::get(db, &conversations::get(db, &id).await?.thread).await?;
+        // One row that cannot be decrypted must not hold up the others.
+        let dialogs =
+            thread.key(db).and_then(|key| key.open_json(&place(&id), encrypted)).unwrap_or_default();
+        orphans.push(Orphan { conversation: id, dialogs });
+    }
+    Ok(orphans)
+}
+
+fn place(id: &ConversationId) -> String {
+    format!("dialogs {id}")
+}

@@ -1,0 +1,175 @@
+//! The jobs that send answers to providers.
+
+use super::{follow_ups, retry};
+use crate::provider::Opened;
+use crate::{Result, Tier, file_links};
+use channels::{Capabilities, Cause, Fault, Retry, Scope, memory};
+use messages::base::jobs::{self, failures, throttle};
+use messages::content::message::Mark;
+use messages::conversations::threads::{self, Thread};
+use messages::delivery::deliveries::{Delivery, State};
+use messages::delivery::outbox::Job;
+use messages::delivery::sending::{self, Answer};
+use messages::pool::Pool;
+use messages::touchpoints::entrances::{self, Entrance};
+use messages::touchpoints::health::{self, Kind, Measurement};
+use messages::touchpoints::rate_limits;
+use messages::{DAY_MS, Tx};
+
+/// Age at which an answer is given up.
+const PATIENCE_MS: i64 = DAY_MS;
+/// The same while the account waits for an administrator or for a new quota. It outlasts a weekend.
+const ACCOUNT_PATIENCE_MS: i64 = 4 * DAY_MS;
+const PAUSE_MAX_MS: i64 = 300_000;
+/// The files that an instance has in memory for sends.
+static FILES_MIB: Pool = Pool::new(memory::SHARES);
+
+type Outcome = std::result::Result<Vec<String>, Fault>;
+
+/// Sends an answer. Then it ends the job, puts it back, or gives it up.
+pub(crate) async fn send(tier: &Tier, job: &mut Job, number: i64) -> Result {
+    let store = &tier.store;
+    let thread = threads::get(store, &job.place.thread.clone().into()).await?;
+    let Some(entrance) = entrances::get(store, &thread.touchpoint).await? else {
+        return end_unsent(tier, job, &thread, number, Cause::Rejected.with("the touchpoint was deleted"))
+            .await;
+    };
+    let answer = Answer::read(store, &thread, number).await?;
+    if answer.has_left() {
+        return retry::never(store, job).await;
+    }
+    if job.may_be_sent {
+        return end_unsent(tier, job, &thread, number, Cause::NoAnswer.with("the attempt was cut short"))
+            .await;
+    }
+    if let Some(rate) = entrance.line().customer_rate
+        && let Some(wait_ms) = rate_limits::customer_wait_ms(store, rate, &thread).await?
+    {
+        return Ok(jobs::postpone(store, job, wait_ms).await?);
+    }
+    if let Some(cause) = answer.barrier(store, &entrance, &thread).await? {
+        return end_unsent(tier, job, &thread, number, cause.with("")).await;
+    }
+    let answers_keyword = answer.body().marks.contains(&Mark::Keyword);
+    let began_at = store.now();
+    let outcome = attempt(tier, job, &entrance, &thread, number, answer).await?;
+    let measurement = Measurement::since(store, began_at);
+    // The provider has clearly refused it, so it can be sent again.
+    job.may_be_sent &= !outcome.as_ref().is_err_and(|fault| fault.cause != Cause::NoAnswer);
+
+    let mut tx = store.begin().await?;
+    health::record_measured(&mut tx, &entrance, Kind::Send, outcome.as_ref().err(), measurement);
+    match outcome {
+        Ok(ids) => {
+            sending::accept(&mut tx, &thread, number, &ids).await?;
+            jobs::finish(&tx, job).await?;
+        }
+        Err(fault) => {
+            let patience_ms = if fault.cause.alerts_at_once() { ACCOUNT_PATIENCE_MS } else { PATIENCE_MS };
+            let is_too_old = tx.now() - job.created_at >= patience_ms;
+            let state = state_after(&fault, &entrance.connector()?.capabilities, is_too_old);
+            sending::refuse(&mut tx, &thread, number, state, &fault).await?;
+            let is_ours = match state {
+                State::Queued => {
+                    retry::later(&tx, job, &fault, retry::pause_after(&fault, job, PAUSE_MAX_MS)).await?
+                }
+                // A provider that blocks the customer by itself has also confirmed that.
+                State::Failed if answers_keyword && fault.cause == Cause::OptedOut => {
+                    jobs::finish(&tx, job).await.map(|()| true)?
+                }
+                State::Failed if fault.cause.retry() != Retry::Never || !is_attended(&tx, job).await? => {
+                    failures::give_up(&tx, job, &fault.setback()).await?
+                }
+                _ => jobs::finish(&tx, job).await.map(|()| true)?,
+            };
+            if !is_ours {
+                return Ok(());
+            }
+            if fault.cause.scope() == Scope::Account && fault.wait_ms > 0 {
+                throttle::pause(&tx, &entrance.touchpoint, tx.now() + retry::asked_ms(&fault)).await?;
+            }
+        }
+    }
+    Ok(tx.commit().await?)
+}
+
+async fn attempt(
+    tier: &Tier,
+    job: &mut Job,
+    entrance: &Entrance,
+    thread: &Thread,
+    number: i64,
+    answer: Answer,
+) -> Result<Outcome> {
+    let opened = Opened::of(tier, entrance).await?;
+    let mib = memory::mib(answer.file_bytes());
+    let _room = FILES_MIB.take(&entrance.account, &entrance.touchpoint, mib).await;
+    let mut outgoing = answer.load(&tier.store, thread).await?;
+    for file in &mut outgoing.files {
+        file.link = file_links::address(tier, &thread.id, number, file);
+    }
+    let departure = match opened.provider.prepare(outgoing).await {
+        Ok(departure) => departure,
+        Err(fault) => return Ok(Err(opened.redact(fault))),
+    };
+    let is_marked = !entrance.connector()?.capabilities.repeats_are_safe;
+    let mut tx = tier.store.begin().await?;
+    sending::depart(&mut tx, thread, number).await?;
+    if is_marked {
+        jobs::mark_sending(&tx, job).await?;
+    }
+    tx.commit().await?;
+    job.may_be_sent = is_marked;
+    let outcome = departure.await.map_err(|fault| opened.redact(fault));
+    follow_ups::start(tier, entrance, &opened);
+    Ok(outcome)
+}
+
+fn state_after(fault: &Fault, capabilities: &Capabilities, is_too_old: bool) -> State {
+    match fault.cause {
+        Cause::NoAnswer if !capabilities.repeats_are_safe => State::PerhapsSent,
+        cause if cause.retry() == Retry::Never || is_too_old => State::Failed,
+        _ => State::Queued,
+    }
+}
+
+/// Ends a job without an attempt.
+async fn end_unsent(tier: &Tier, job: &Job, thread: &Thread, number: i64, fault: Fault) -> Result {
+    let state = if job.may_be_sent { State::PerhapsSent } else { State::Failed };
+    let mut tx = tier.store.begin().await?;
+    sending::settle(&mut tx, thread, number, &Delivery::after(state, &fault)).await?;
+    if state == State::Failed && !is_attended(&tx, job).await? {
+        failures::give_up(&tx, job, &fault.setback()).await?;
+    } else {
+        jobs::finish(&tx, job).await?;
+    }
+    Ok(tx.commit().await?)
+}
+
+/// Whether an agent will see an answer's failure. If not, administrators get it.
+async fn is_attended(tx: &Tx, job: &Job) -> Result<bool> {
+    let thread = threads::get(tx, &job.place.thread.clone().into()).await?;
+    Ok(thread.is_open_for(&job.place.subject.clone().into()))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_send_is_repeated_only_where_that_is_safe_and_can_help() {
+        for (cause, repeats_are_safe, is_too_old, expected) in [
+            (Cause::NoAnswer, false, false, State::PerhapsSent),
+            (Cause::NoAnswer, false, true, State::PerhapsSent),
+            (Cause::NoAnswer, true, false, State::Queued),
+            (Cause::ProviderDown, false, false, State::Queued),
+            (Cause::ProviderDown, false, true, State::Failed),
+            (Cause::Credentials, false, false, State::Queued),
+            (Cause::Unregistered, false, false, State::Queued),
+            (Cause::NoRecipient, true, false, State::Failed),
+        ] {
+            let capabilities = Capabilities { repeats_are_safe, ..Capabilities::PLAIN };
+            assert_eq!(state_after(&cause.with(""), &capabilities, is_too_old), expected, "{cause:?}");
+        }
+    }
+}

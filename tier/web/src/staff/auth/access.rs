@@ -1,0 +1,233 @@
+//! The signed-in user, and the rules of access.
+
+use super::sign_in::COOKIE;
+use crate::cluster::{Actor, Cluster, directory, domain_of};
+use crate::http::Request;
+use crate::{Problem, Result, Tier};
+use access::token;
+use messages::accounts::domains::{self, Domain};
+use messages::accounts::resources;
+use messages::conversations::conversations::{Conversation, Stage};
+use messages::conversations::{agent, mentions};
+use messages::customers::contacts::{self, Authority, Contact};
+use messages::customers::reach::Reach;
+use messages::lists::lists::{self, Filter, Scope, Summary};
+use messages::staff::sessions;
+use messages::staff::users::{Role, User};
+use messages::voice::calls;
+use messages::{ContactId, ConversationId, Store, seal, wording};
+use std::sync::Arc;
+
+/// A user at work in one domain.
+pub(crate) struct Caller {
+    pub(crate) tier: Arc<Tier>,
+    pub(crate) session: String,
+    pub(crate) user: User,
+    pub(crate) domain: Domain,
+}
+
+pub(crate) fn has_domain(user: &User, domain: &Domain) -> bool {
+    let granted = user.role == Role::Administrator
+        || user.domains.contains(&domain.id)
+        || domain_of(&user.agent) == domain.id;
+    granted && user.account == domain.account
+}
+
+impl Caller {
+    pub(crate) async fn of(request: &Request) -> Result<Self> {
+        let session = seal::hash(request.secret(COOKIE));
+        let caller = Self::load(Arc::clone(&request.tier), session, &request.query("domain")).await?;
+        caller.tier.admit(&caller.user.account, &caller.user.id, caller.tier.config.limits.user_calls)?;
+        Ok(caller)
+    }
+
+    /// Without a wanted domain: that of the user's agent, or the first.
+    async fn load(tier: Arc<Tier>, session: String, wanted: &str) -> Result<Self> {
+        let user = sessions::user(&tier.store, &session).await?;
+        let user = user.ok_or_else(|| {
+            Problem::unauthenticated(wording!("session_ended", "your session has ended: sign in again"))
+        })?;
+        let all = domains::list(&tier.store, &user.account).await?.into_iter();
+        let granted =
+            all.filter(|domain| has_domain(&user, domain) && (wanted.is_empty() || domain.id == wanted));
+        let domain = granted.min_by_key(|domain| domain.id != domain_of(&user.agent));
+        let domain = domain.ok_or_else(|| {
+            Problem::forbidden(wording!(
+                "no_domain",
+                "you have no access to this domain: ask an administrator"
+            ))
+        })?;
+        Ok(Self { tier, session, user, domain })
+    }
+
+    /// The same session with the present rights and settings.
+    pub(crate) async fn anew(&self) -> Result<Self> {
+        Self::load(Arc::clone(&self.tier), self.session.clone(), &self.domain.id).await
+    }
+
+    /// The cluster, with a token of this user in a role that the user has.
+    pub(crate) fn cluster(&self, role: Role) -> Result<Cluster> {
+        self.require(role)?;
+        let domain = Some(self.domain.id.clone());
+        let (role, domain, agent) = match role {
+            Role::Agent => (token::Role::Agent, domain, Some(self.require_agent()?.to_owned())),
+            Role::Supervisor => (token::Role::Supervisor, domain, None),
+            Role::Administrator => (token::Role::Administrator, None, None),
+        };
+        let queues = if role == token::Role::Supervisor { self.user.queues.0.clone() } else { Vec::new() };
+        let (name, account) = (self.user.email.clone(), self.user.account.clone());
+        Ok(self.tier.cluster.acting(Actor { role, name, account, domain, queues, agent }))
+    }
+
+    pub(crate) fn store(&self) -> &Store {
+        &self.tier.store
+    }
+
+    /// The user's agent in this domain; empty if there is none.
+    pub(crate) fn agent(&self) -> &str {
+        if domain_of(&self.user.agent) == self.domain.id { &self.user.agent } else { "" }
+    }
+
+    pub(crate) fn require_agent(&self) -> Result<&str> {
+        Some(self.agent()).filter(|agent| !agent.is_empty()).ok_or_else(|| {
+            Problem::forbidden(wording!("no_desk", "you have no desk in this domain: ask an administrator"))
+        })
+    }
+
+    /// Whether the user supervises all queues.
+    pub(crate) fn supervises_all(&self) -> bool {
+        self.user.role >= Role::Supervisor && self.user.queues.is_empty()
+    }
+
+    pub(crate) fn supervises(&self, queue: &str) -> bool {
+        self.supervises_all() || self.user.queues.iter().any(|own| own == queue)
+    }
+
+    /// A filter within the queues that the user is bound to.
+    pub(crate) fn confine(&self, filter: Filter) -> Filter {
+        Filter { within: self.user.queues.0.clone(), ..filter }
+    }
+
+    /// Refuses a queue, an agent or a live conversation outside the supervised queues.
+    pub(crate) async fn check_supervised(&self, id: &str) -> Result {
+        let allowed = id.is_empty()
+            || self.supervises(id)
+            || resources::get(self.store(), id).await?.queues.iter().any(|queue| self.supervises(queue))
+            || lists::count(self.store(), Scope::Routed(id), &self.confine(Filter::default())).await? > 0;
+        allowed
+            .then_some(())
+            .ok_or_else(|| Problem::forbidden(wording!("outside_queues", "this is outside your queues")))
+    }
+
+    pub(crate) fn require(&self, role: Role) -> Result {
+        if self.user.role >= role {
+            Ok(())
+        } else {
+            let what = role.word();
+            Err(Problem::forbidden(wording!("needs_role", "this needs the role of {what}", what)))
+        }
+    }
+
+    /// Refuses the id of another domain's queue, agent, touchpoint or conversation.
+    pub(crate) fn check_id(&self, id: &str) -> Result {
+        if id.is_empty() || domain_of(id) == self.domain.id {
+            Ok(())
+        } else {
+            Err(Problem::forbidden("this id is of another domain"))
+        }
+    }
+
+    pub(crate) fn is(&self, agent: &str) -> bool {
+        !agent.is_empty() && agent == self.agent()
+    }
+
+    pub(crate) async fn queues(&self) -> Result<Vec<String>> {
+        Ok(resources::get(self.store(), self.agent()).await?.queues.0)
+    }
+
+    /// The weight of the user's merges and addresses.
+    pub(crate) fn authority(&self) -> Authority {
+        if self.supervises_all() { Authority::Company } else { Authority::Agent }
+    }
+
+    /// The rights of the user's agent to a root contact.
+    pub(crate) async fn reach(&self, root: &ContactId) -> Result<Reach> {
+        Ok(Reach::of(self.store(), self.agent(), root).await?)
+    }
+
+    /// Whether an ended conversation of a contact is open to the user, whose agent has these queues.
+    pub(crate) fn reads_past(&self, reach: &Reach, queues: &[String], former: &Conversation) -> bool {
+        let is_in_own_queue = queues.contains(&former.queue) || self.is(&former.agent);
+        let is_proved = reach.proves(former) && !self.domain.settings.past_within_queues;
+        self.supervises(&former.queue) || reach.holds() && (is_in_own_queue || is_proved)
+    }
+
+    /// Refuses a touchpoint that leads neither to the agent's queues nor to the agent itself.
+    pub(crate) async fn check_own_touchpoint(&self, id: &str) -> Result {
+        // From the cluster: the store's copy may lag, or be of a release that kept no dedicated agent.
+        let cluster = self.tier.cluster.acting(Actor::service(&self.user.account));
+        let touchpoint = directory::fetch(&cluster, id).await?.ok_or_else(|| Problem::unknown("app"))?;
+        let queues = self.queues().await?;
+        if self.is(&touchpoint.dedicated_agent)
+            || touchpoint.queues.iter().any(|queue| queues.contains(queue))
+        {
+            return Ok(());
+        }
+        Err(Problem::forbidden(wording!(
+            "foreign_touchpoint",
+            "this touchpoint leads to none of your queues: choose another"
+        )))
+    }
+
+    /// The root of one of the account's contacts.
+    pub(crate) async fn contact(&self, id: &ContactId) -> Result<Contact> {
+        let root = contacts::whole(self.store(), id).await?;
+        if root.account == self.user.account { Ok(root) } else { Err(Problem::unknown("contact")) }
+    }
+
+    /// Whether a conversation waits in the inbox of one of the agent's queues.
+    pub(crate) async fn has_in_inbox(&self, conversation: &Conversation) -> Result<bool> {
+        let is_among = |queues: Vec<String>| queues.iter().any(|queue| conversation.queues.contains(queue));
+        Ok(conversation.stage == Stage::Inbox && is_among(self.queues().await?))
+    }
+
+    async fn has_in_history(&self, id: &ConversationId) -> Result<bool> {
+        Ok(self.domain.settings.own_history && agent::has_handled(self.store(), id, self.agent()).await?)
+    }
+
+    /// Whether it is a call that goes on in a conversation of the agent, as after a link by SMS.
+    async fn continues_call(&self, former: &Conversation) -> Result<bool> {
+        Ok(former.is_call
+            && calls::sequels(self.store(), former).await?.iter().any(|one| self.is(&one.owner)))
+    }
+
+    /// A conversation that the user may read. Supervisors read their queues'; agents their own, their inboxes' where the
+    /// preview is enabled, and ended ones of their history or by [`Self::reads_past`]. A mention opens one too.
+    pub(crate) async fn readable(&self, id: &ConversationId) -> Result<Summary> {
+        let summary = lists::summary(self.store(), id).await?;
+        let conversation = &summary.conversation;
+        if conversation.domain != self.domain.id {
+            return Err(Problem::unknown("conversation"));
+        }
+        let allowed = match conversation.stage {
+            _ if self.supervises(&conversation.queue) || self.is(&conversation.owner) => true,
+            _ if mentions::names(self.store(), conversation, &self.user.id).await? => true,
+            Stage::Inbox => self.domain.settings.preview && self.has_in_inbox(conversation).await?,
+            Stage::Ended if self.has_in_history(id).await? => true,
+            Stage::Ended if self.continues_call(conversation).await? => true,
+            Stage::Ended => {
+                let reach = self.reach(&summary.labels.root).await?;
+                self.reads_past(&reach, &self.queues().await?, conversation)
+            }
+            _ => false,
+        };
+        match conversation.stage {
+            _ if allowed => Ok(summary),
+            Stage::Ended => Err(messages::base::refusals::ended().into()),
+            _ => Err(messages::base::refusals::not_owner(
+                resources::name(self.store(), &conversation.owner).await?,
+            )
+            .into()),
+        }
+    }
+}

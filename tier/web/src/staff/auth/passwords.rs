@@ -1,0 +1,171 @@
+//! Invitations and forgotten passwords: the calls that give out a link, and those that use it.
+
+use super::sign_in::{self, SetCookie, Way};
+use crate::api::{Nothing, answers, requests};
+use crate::http::{Rate, Request};
+use crate::people::mails::{self, Mail};
+use crate::problem::Refusal;
+use crate::staff::Caller;
+use crate::staff::people::people::Somebody;
+use crate::staff::people::people_in_bulk::{has_no_sign_in, look_up};
+use crate::{Problem, Result, Tier};
+use futures::future::join_all;
+use messages::accounts::audit;
+use messages::staff::people::links::{self, Occasion};
+use messages::staff::people::{self, Language};
+use messages::staff::{sessions, users};
+use messages::wording;
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+/// People of one call. Their mails leave at once, and servers limit a client's connections.
+const RECIPIENTS_MAX: usize = 10;
+const MAILS_PER_ACCOUNT: Rate = Rate(1_200, "mails of this account");
+const FORGOTTEN_PER_CLIENT: Rate = Rate(10, "requests for a new password from this address");
+
+requests! {
+    pub(crate) struct Recipients {
+        /// Their ids in the list.
+        people: BTreeSet<String>,
+        /// For those whose own is not known.
+        language: Language,
+    }
+
+    pub(crate) struct Forgotten {
+        email: String,
+    }
+
+    pub(crate) struct PasswordLink {
+        /// The link's secret.
+        link: String,
+    }
+
+    pub(crate) struct NewPassword {
+        link: String,
+        password: String,
+    }
+}
+
+answers! {
+    /// The outcome for one person. With neither a link nor a refusal, the mail has left.
+    #[derive(Default)]
+    pub(crate) struct GivenLink {
+        name: String,
+        email: String,
+        /// For the administrator to pass on, if no mail has left.
+        link: String,
+        refusal: Option<Refusal>,
+    }
+
+    /// The user of a link.
+    pub(crate) struct Holder {
+        name: String,
+        email: String,
+        is_invited: bool,
+    }
+}
+
+/// Those who have signed in before are passed over.
+pub(crate) async fn invite(caller: &Caller, request: Recipients) -> Result<Vec<GivenLink>> {
+    give_links(caller, request, Occasion::Invitation).await
+}
+
+pub(crate) async fn reset(caller: &Caller, request: Recipients) -> Result<Vec<GivenLink>> {
+    give_links(caller, request, Occasion::Reset).await
+}
+
+async fn give_links(caller: &Caller, request: Recipients, occasion: Occasion) -> Result<Vec<GivenLink>> {
+    let mut givings = Vec::new();
+    for somebody in look_up(caller, &request.people, RECIPIENTS_MAX).await? {
+        givings.push(give_link(caller, somebody, occasion, request.language));
+    }
+    join_all(givings).await.into_iter().filter_map(Result::transpose).collect()
+}
+
+async fn give_link(
+    caller: &Caller,
+    somebody: Somebody,
+    occasion: Occasion,
+    usual: Language,
+) -> Result<Option<GivenLink>> {
+    let tier = &caller.tier;
+    let mut given = GivenLink { name: somebody.name().to_owned(), ..GivenLink::default() };
+    let Somebody::User(user) = somebody else {
+        return Ok(Some(GivenLink { refusal: Some(has_no_sign_in().refusal()), ..given }));
+    };
+    given.email.clone_from(&user.email);
+    let profile = people::profile(&tier.store, &user.id).await?;
+    if occasion == Occasion::Invitation && profile.signed_in_at.is_some() {
+        return Ok(None);
+    }
+    if user.disabled {
+        let problem =
+            Problem::wrong(wording!("person_disabled", "this person is disabled: enable them first"));
+        return Ok(Some(GivenLink { refusal: Some(problem.refusal()), ..given }));
+    }
+    let tx = tier.store.begin().await?;
+    let secret = links::give(&tx, &user.id, occasion).await?;
+    tx.commit().await?;
+
+    let language = profile.language().unwrap_or(usual);
+    let link = mails::address(&tier.url, &secret, language);
+    let Some(postbox) = &tier.config.smtp else { return Ok(Some(GivenLink { link, ..given })) };
+    let mail = Mail { to: &user, occasion, language, company: &caller.domain.name, link: &link };
+    let sent = match tier.limiter.take(MAILS_PER_ACCOUNT, &user.account) {
+        Ok(()) => mail.send(postbox).await,
+        refused => refused,
+    };
+    Ok(Some(match sent {
+        Ok(()) => given,
+        Err(problem) => GivenLink { link, refusal: Some(problem.refusal()), ..given },
+    }))
+}
+
+/// Answers before it looks at the address, so neither the answer nor its time shows who has a user.
+pub(crate) fn forgot(request: &Request, Forgotten { email }: Forgotten) -> Result<Nothing> {
+    let (tier, client, language) = (Arc::clone(&request.tier), request.client(), sign_in::language(request));
+    tier.limiter.take(FORGOTTEN_PER_CLIENT, &client)?;
+    request.tier.spawn(async move {
+        if let Err(problem) = mail_reset(&tier, &email, &client, language).await {
+            tracing::warn!(%problem, "the link for a forgotten password was not sent");
+        }
+    });
+    Ok(Nothing {})
+}
+
+async fn mail_reset(tier: &Tier, email: &str, client: &str, usual: Language) -> Result {
+    let Some(postbox) = &tier.config.smtp else { return Ok(()) };
+    let user = match users::find(&tier.store, email).await {
+        Ok(Some(user)) if !user.disabled => user,
+        Ok(_) | Err(messages::Error::Invalid(_)) => return Ok(()),
+        Err(failure) => return Err(failure.into()),
+    };
+    let language = people::profile(&tier.store, &user.id).await?.language().unwrap_or(usual);
+    let tx = tier.store.begin().await?;
+    let Some(secret) = links::request(&tx, &user.id).await? else { return Ok(()) };
+    audit::add(&tx, &user, "sign-in/forgot", client, "OK").await?;
+    tx.commit().await?;
+    let link = mails::address(&tier.url, &secret, language);
+    Mail { to: &user, occasion: Occasion::Reset, language, company: "", link: &link }.send(postbox).await
+}
+
+/// Reading a link does not use it up: mail scanners open links.
+pub(crate) async fn holder(tier: &Tier, PasswordLink { link }: PasswordLink) -> Result<Holder> {
+    let user = links::user(&tier.store, &link).await?;
+    let is_invited = people::profile(&tier.store, &user.id).await?.signed_in_at.is_none();
+    Ok(Holder { name: user.name, email: user.email, is_invited })
+}
+
+/// Sets the password, ends the user's sessions, and begins a new one.
+pub(crate) async fn choose(request: &Request, given: NewPassword) -> Result<SetCookie> {
+    let store = &request.tier.store;
+    let user = links::user(store, &given.link).await?;
+    request.tier.limiter.take(sign_in::PER_USER, &user.email)?;
+    let is_invited = people::profile(store, &user.id).await?.signed_in_at.is_none();
+    let hash = users::hash_password(&request.client(), &given.password).await?;
+    let mut tx = store.begin().await?;
+    links::spend(&tx, &given.link).await?;
+    users::set_password(&tx, &user.id, &hash).await?;
+    sessions::end_others(&mut tx, &user.id, "").await?;
+    sign_in::begin_session(request, tx, &user, if is_invited { Way::Invitation } else { Way::Reset }).await
+}

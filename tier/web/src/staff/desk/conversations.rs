@@ -1,0 +1,184 @@
+//! Calls about conversations: list, write, begin.
+
+use super::approved;
+use super::inboxes::Listing;
+use crate::api::{InlineFile, Sent, Written, answers, requests};
+use crate::staff::Caller;
+use crate::{Problem, Result};
+use channels::templates::Filled;
+use messages::base::refusals;
+use messages::conversations::conversations::{self, Conversation, Origin};
+use messages::conversations::{agent, mentions, threads};
+use messages::delivery::letters::{self, Letter};
+use messages::lists::lists::{self, Filter, Page, Scope, Summary};
+use messages::staff::users::Role;
+use messages::touchpoints::entrances;
+use messages::touchpoints::entrances::Entrance;
+use messages::{ConversationId, wording};
+
+/// A longer history is not counted to its end.
+const TOTAL_MAX: i64 = 100_000;
+
+requests! {
+    pub(crate) struct ListRequest {
+        pub(crate) filter: Filter,
+    }
+
+    pub(crate) struct StaffMessage {
+        conversation: ConversationId,
+        id: String,
+        text: String,
+        file: Option<InlineFile>,
+        uploads: Vec<String>,
+        /// Whether it is for staff alone.
+        note: bool,
+        /// The users that a note names.
+        mentions: Vec<String>,
+        /// For a touchpoint with letters; without it, a reply to the customer.
+        letter: Option<Letter>,
+        /// In place of a text, for a touchpoint with approved templates.
+        template: Option<Filled>,
+    }
+}
+
+answers! {
+    pub(crate) struct HistoryTotal {
+        count: i64,
+        /// Whether counting has stopped there.
+        has_more: bool,
+    }
+
+    pub(crate) struct Inbox {
+        #[serde(flatten)]
+        listing: Listing,
+        /// The agent's own conversations that match the filter.
+        mine: Vec<ConversationId>,
+        /// The agent's queues.
+        queues: Vec<String>,
+    }
+}
+
+/// Hides the text of a conversation that the caller does not own, where the preview is disabled.
+pub(crate) fn hide_preview(caller: &Caller, summary: &mut Summary) {
+    if !caller.domain.settings.preview {
+        summary.preview.clear();
+    }
+}
+
+pub(crate) async fn inbox(caller: &Caller, ListRequest { filter }: ListRequest) -> Result<Inbox> {
+    let queues = caller.queues().await?;
+    let unowned = Filter { subjects_only: !caller.domain.settings.preview, ..filter.clone() };
+    let listing = caller.tier.inboxes.read(caller.store(), &caller.domain.id, &queues, &unowned).await?;
+    let mine = lists::ids_of_work(caller.store(), caller.agent(), &filter).await?;
+    Ok(Inbox { listing, mine, queues })
+}
+
+pub(crate) async fn history(caller: &Caller, request: ListRequest) -> Result<Page> {
+    let filter = Filter { newest_first: true, ..caller.confine(request.filter) };
+    Ok(lists::page(caller.store(), Scope::Ended(&caller.domain.id), &filter).await?)
+}
+
+/// A filter within the conversations that the caller's agent has handled.
+fn own(caller: &Caller, filter: Filter) -> Result<Filter> {
+    if !caller.domain.settings.own_history {
+        return Err(Problem::forbidden(wording!(
+            "no_own_history",
+            "agents have no history in this domain: ask a supervisor"
+        )));
+    }
+    Ok(Filter { agent: caller.require_agent()?.to_owned(), ..filter })
+}
+
+pub(crate) async fn own_history(caller: &Caller, request: ListRequest) -> Result<Page> {
+    let filter = Filter { newest_first: true, ..own(caller, request.filter)? };
+    Ok(lists::page(caller.store(), Scope::Ended(&caller.domain.id), &filter).await?)
+}
+
+/// The length of the caller's history. It is a call of its own, since it may take longer than a page.
+pub(crate) async fn total(caller: &Caller, ListRequest { filter }: ListRequest) -> Result<HistoryTotal> {
+    let filter = if caller.user.role == Role::Agent { own(caller, filter)? } else { caller.confine(filter) };
+    let count =
+        lists::count_up_to(caller.store(), Scope::Ended(&caller.domain.id), &filter, TOTAL_MAX).await?;
+    Ok(HistoryTotal { count: count.unwrap_or(TOTAL_MAX), has_more: count.is_none() })
+}
+
+pub(crate) async fn find(caller: &Caller, id: &ConversationId) -> Result<Conversation> {
+    let conversation = conversations::get(caller.store(), id).await?;
+    if conversation.domain == caller.domain.id {
+        Ok(conversation)
+    } else {
+        Err(Problem::unknown("conversation"))
+    }
+}
+
+/// The last owner may finish a note after the wrap-up's time has run out.
+async fn check_may_note(caller: &Caller, conversation: &Conversation) -> Result {
+    if caller.supervises(&conversation.queue) || caller.is(&conversation.agent) {
+        return Ok(());
+    }
+    if mentions::names(caller.store(), conversation, &caller.user.id).await? {
+        return Ok(());
+    }
+    Err(refusals::not_owner(messages::accounts::resources::name(caller.store(), &conversation.owner).await?)
+        .into())
+}
+
+/// The entrance whose rules hold for the caller's files in a conversation; without one, the defaults.
+pub(crate) async fn entrance_for_files(caller: &Caller, id: &ConversationId) -> Result<Entrance> {
+    let conversation = find(caller, id).await?;
+    check_may_note(caller, &conversation).await?;
+    let mut entrance = entrances::get(caller.store(), &conversation.touchpoint).await?.unwrap_or_default();
+    entrance.touchpoint = conversation.touchpoint;
+    Ok(entrance)
+}
+
+pub(crate) async fn send(caller: &Caller, message: StaffMessage) -> Result<Sent> {
+    let StaffMessage {
+        conversation: id,
+        id: own_id,
+        text,
+        file,
+        uploads,
+        note: is_note,
+        mentions: named,
+        letter,
+        template,
+    } = message;
+    let template = template.filter(|_| !is_note);
+    let (id, conversation) = (&id, find(caller, &id).await?);
+    if is_note {
+        check_may_note(caller, &conversation).await?;
+        super::mentions::check(caller, &named).await?;
+    }
+    let connector = entrances::connector(caller.store(), &conversation.touchpoint).await?;
+    let is_letter = !is_note
+        && conversation.origin != Origin::External
+        && connector.is_some_and(|connector| connector.capabilities.has_letters);
+    let stores_parts = is_letter || template.is_some() || file.is_some() || !uploads.is_empty();
+    let entrance = if stores_parts { entrance_for_files(caller, id).await? } else { Entrance::default() };
+    let text = match &letter {
+        Some(letter) if is_letter => letter.text(text)?,
+        _ => text,
+    };
+    let written = Written { id: own_id, text, file, uploads };
+    let mut draft = match template {
+        Some(template) => approved::draft(caller, &entrance, template, written).await?,
+        None => written.draft(caller.store(), &entrance).await?,
+    };
+    if is_letter {
+        let thread = threads::get(caller.store(), &conversation.thread).await?;
+        draft = letters::address(caller.store(), &entrance, &thread, id, letter, draft).await?;
+    }
+    let mut tx = caller.store().begin().await?;
+    let number = if is_note {
+        let number = agent::note(&mut tx, id, &caller.user.name, draft).await?;
+        for user in &named {
+            mentions::add(&mut tx, &conversation, number, user).await?;
+        }
+        number
+    } else {
+        agent::answer(&mut tx, id, caller.agent(), draft).await?
+    };
+    tx.commit().await?;
+    Ok(Sent { number })
+}

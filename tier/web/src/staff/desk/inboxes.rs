@@ -1,0 +1,94 @@
+//! Pages of inboxes, shared by the desks that ask for the same one. One change makes all of them ask.
+
+use crate::Result;
+use crate::api::answers;
+use messages::Store;
+use messages::base::signals::{Subscription, Topic};
+use messages::lists::lists::{self, Filter, Page, Scope, Summary};
+use serde_json::value::RawValue;
+use std::collections::HashMap;
+use std::sync::{Arc, Mutex, PoisonError};
+use std::time::{Duration, Instant};
+
+/// A contact's new name sends the inbox no signal.
+const LIFE: Duration = Duration::from_secs(2);
+const KEPT_MAX: usize = 256;
+
+answers! {
+    /// A page, and the length of its list.
+    #[derive(Clone)]
+    pub(crate) struct Listing {
+        /// Its conversations.
+        #[ts(as = "Vec<Summary>")]
+        rows: Box<RawValue>,
+        /// The position of the next page, if there is one.
+        next: Option<(i64, String)>,
+        count: i64,
+    }
+}
+
+impl Listing {
+    /// Writing the rows as JSON costs more than all else in an answer, so that is shared too.
+    async fn read(store: &Store, scope: Scope<'_>, filter: &Filter) -> Result<Self> {
+        let Page { mut rows, next } = lists::page(store, scope, filter).await?;
+        if filter.subjects_only {
+            rows.iter_mut().for_each(|row| row.preview.clear());
+        }
+        let rows = serde_json::value::to_raw_value(&rows).expect("summaries have text keys");
+        Ok(Self { rows, next, count: lists::count(store, scope, filter).await? })
+    }
+}
+
+/// A listing that is being read, or was read. It serves until the inbox changes.
+struct Shared {
+    changes: Subscription,
+    began: Instant,
+    listing: tokio::sync::OnceCell<Listing>,
+}
+
+impl Shared {
+    fn is_fresh(&self) -> bool {
+        !self.changes.has_news() && self.began.elapsed() < LIFE
+    }
+}
+
+#[derive(PartialEq, Eq, Hash)]
+struct Wanted {
+    domain: String,
+    queues: Vec<String>,
+    filter: Filter,
+}
+
+#[derive(Default)]
+pub(crate) struct Inboxes(Mutex<HashMap<Wanted, Arc<Shared>>>);
+
+impl Inboxes {
+    pub(crate) async fn read(
+        &self,
+        store: &Store,
+        domain: &str,
+        queues: &[String],
+        filter: &Filter,
+    ) -> Result<Listing> {
+        let read = || Listing::read(store, Scope::Inbox(domain, queues), filter);
+        let wanted = Wanted { domain: domain.to_owned(), queues: queues.to_vec(), filter: filter.clone() };
+        match self.share(store, wanted) {
+            Some(shared) => shared.listing.get_or_try_init(read).await.cloned(),
+            None => read().await,
+        }
+    }
+
+    /// `None` for a search, which is one agent's own, and while too many are kept.
+    fn share(&self, store: &Store, wanted: Wanted) -> Option<Arc<Shared>> {
+        let mut kept = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        kept.retain(|_, shared| shared.is_fresh());
+        if !wanted.filter.search.is_empty() || kept.len() >= KEPT_MAX && !kept.contains_key(&wanted) {
+            return None;
+        }
+        let begin = |wanted: &Wanted| {
+            let changes = store.subscribe(Topic::Inbox(&wanted.domain));
+            Arc::new(Shared { changes, began: Instant::now(), listing: tokio::sync::OnceCell::new() })
+        };
+        Some(Arc::clone(kept.entry(wanted).or_insert_with_key(begin)))
+    }
+}

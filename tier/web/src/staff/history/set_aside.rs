@@ -1,0 +1,79 @@
+//! Calls about the incoming messages that were set aside.
+
+use crate::api::{Id, Nothing, answers};
+use crate::http::{self, Client, Request};
+use crate::staff::settings::audit;
+use crate::staff::{Caller, done};
+use crate::{Problem, Result};
+use axum::response::Response;
+use messages::delivery::ingest;
+use messages::delivery::set_aside::{self, Filter, Listed, Opened, PAGE};
+use messages::{ConversationId, wording};
+
+answers! {
+    pub(crate) struct SetAsidePage {
+        rows: Vec<Listed>,
+        next: Option<String>,
+    }
+
+    pub(crate) struct SetAsideCount {
+        count: i64,
+    }
+
+    pub(crate) struct ReleasedMessage {
+        conversation: ConversationId,
+    }
+}
+
+/// These messages are in no queue, so a supervisor who is limited to some queues may not see them.
+fn check_access(caller: &Caller) -> Result {
+    if caller.supervises_all() {
+        return Ok(());
+    }
+    Err(Problem::forbidden(wording!(
+        "set_aside_forbidden",
+        "only administrators and supervisors of all queues can see the messages that were set aside"
+    )))
+}
+
+pub(crate) async fn list(caller: &Caller, filter: Filter) -> Result<SetAsidePage> {
+    check_access(caller)?;
+    let rows = set_aside::page(caller.store(), &caller.domain, &filter).await?;
+    let next = rows.get(PAGE - 1).map(|last| last.id.clone());
+    Ok(SetAsidePage { rows, next })
+}
+
+pub(crate) async fn count(caller: &Caller, _: Nothing) -> Result<SetAsideCount> {
+    check_access(caller)?;
+    Ok(SetAsideCount { count: set_aside::count(caller.store(), &caller.domain.id).await? })
+}
+
+pub(crate) async fn open(caller: &Caller, Id { id }: Id) -> Result<Opened> {
+    check_access(caller)?;
+    Ok(set_aside::open(caller.store(), &caller.domain.id, &id).await?)
+}
+
+pub(crate) async fn release(caller: &Caller, Id { id }: Id) -> Result<ReleasedMessage> {
+    check_access(caller)?;
+    Ok(ReleasedMessage { conversation: ingest::release(caller.store(), &caller.domain.id, &id).await? })
+}
+
+pub(crate) async fn delete(caller: &Caller, Id { id }: Id) -> Result<Nothing> {
+    check_access(caller)?;
+    let mut tx = caller.store().begin().await?;
+    set_aside::delete(&mut tx, &caller.domain.id, &id).await?;
+    done(tx).await
+}
+
+/// Downloads the file at the query's `position`, or without one the original e-mail.
+pub(crate) async fn download(request: &Request, caller: &Caller) -> Result<Response> {
+    check_access(caller)?;
+    let id = request.query("id");
+    let position = request.query("position").parse().ok();
+    let answer = async {
+        let content = set_aside::file(caller.store(), &caller.domain.id, &id, position).await?;
+        http::download::file(&request.tier, &Client::user(&caller.user), content).await
+    };
+    let subject = format!("{}, {id:.64}", caller.domain.id);
+    audit::record(caller.store(), &caller.user, "download/set-aside", &subject, answer).await
+}

@@ -1,0 +1,187 @@
+//! Calls about users, passwords and sessions.
+
+use crate::api::{Id, Nothing, answers, requests};
+use crate::cluster::domain_of;
+use crate::staff::Caller;
+use crate::staff::auth::sign_in;
+use crate::{Problem, Result};
+use messages::accounts::{audit, domains};
+use messages::base::limits;
+use messages::staff::people::{self, Language};
+use messages::staff::phones::{self, Phone};
+use messages::staff::users::{self, User};
+use messages::staff::{sessions, subjects};
+use messages::wording;
+use std::collections::HashSet;
+
+/// A supervisor's queues must fit in a token.
+const QUEUES_MAX: usize = 200;
+
+requests! {
+    pub(crate) struct SaveUser {
+        user: User,
+        /// Empty: an existing user's stays.
+        password: String,
+        /// Unbinds the user from the identity provider.
+        reset_sso: bool,
+    }
+
+    pub(crate) struct ChangePassword {
+        current: String,
+        password: String,
+    }
+}
+
+answers! {
+    pub(crate) struct ListedUser {
+        #[serde(flatten)]
+        user: User,
+        /// Whether the user is bound to a person at the identity provider.
+        sso: bool,
+    }
+
+    pub(crate) struct Sessions {
+        current: String,
+        sessions: Vec<sessions::Session>,
+    }
+}
+
+pub(crate) async fn list(caller: &Caller, _: Nothing) -> Result<Vec<ListedUser>> {
+    let (store, account) = (caller.store(), &caller.user.account);
+    let bound: HashSet<String> = subjects::bound_users(store, account).await?.into_iter().collect();
+    let users = users::list(store, account).await?.into_iter();
+    Ok(users.map(|user| ListedUser { sso: bound.contains(&user.id), user }).collect())
+}
+
+pub(crate) async fn save(caller: &Caller, request: SaveUser) -> Result<Id> {
+    let user = within_account(caller, request.user).await?;
+    let password_hash = match request.password.as_str() {
+        "" if !user.id.is_empty() => None,
+        password => Some(users::hash_password(&caller.user.account, password).await?),
+    };
+    let id =
+        store(caller, &user, Extras { password_hash, reset_sso: request.reset_sso, ..Extras::default() })
+            .await?;
+    Ok(Id { id })
+}
+
+/// A user from a request, with at least one domain. Domains and queues of other accounts are refused.
+pub(crate) async fn within_account(caller: &Caller, given: User) -> Result<User> {
+    let mut user = User { account: caller.user.account.clone(), ..given };
+    if !user.agent.is_empty() && !user.domains.contains(&domain_of(&user.agent)) {
+        user.domains.0.push(domain_of(&user.agent));
+    }
+    if user.domains.is_empty() {
+        user.domains.0.push(caller.domain.id.clone());
+    }
+    let own = domains::list(caller.store(), &user.account).await?;
+    if !user.domains.iter().all(|id| own.iter().any(|domain| domain.id == *id)) {
+        return Err(Problem::unknown("domain"));
+    }
+    user.set_role(user.role);
+    limits::count("queues", user.queues.len(), QUEUES_MAX)?;
+    if !user
+        .queues
+        .iter()
+        .all(|id| id.starts_with("queue_") && own.iter().any(|domain| domain.id == domain_of(id)))
+    {
+        return Err(Problem::unknown("queue"));
+    }
+    Ok(user)
+}
+
+/// The changes that are stored together with a user.
+#[derive(Default)]
+pub(crate) struct Extras {
+    pub(crate) password_hash: Option<String>,
+    pub(crate) reset_sso: bool,
+    pub(crate) language: Option<Language>,
+    pub(crate) phone: Option<Phone>,
+}
+
+/// Stores a user, ends the sessions that the change outdates, and returns the id.
+pub(crate) async fn store(caller: &Caller, user: &User, extras: Extras) -> Result<String> {
+    let mut tx = caller.store().begin().await?;
+    let id = users::save(&mut tx, user).await?;
+    if let Some(hash) = &extras.password_hash {
+        users::set_password(&tx, &id, hash).await?;
+    }
+    if let Some(language) = extras.language {
+        people::set_language(&tx, &id, language).await?;
+    }
+    if let Some(phone) = &extras.phone {
+        phones::set(&mut tx, &id, phone).await?;
+    }
+    if extras.reset_sso {
+        subjects::forget(&tx, &id).await?;
+        let saved = users::get(&tx, &user.account, &id).await?;
+        audit::add(&tx, &caller.user, "users/reset-sso", &saved.email, "OK").await?;
+    }
+    if extras.password_hash.is_some() || user.disabled || extras.reset_sso {
+        sessions::end_others(&mut tx, &id, &caller.session).await?;
+    }
+    tx.commit().await?;
+    if user.disabled {
+        hand_back(caller, user).await;
+    }
+    Ok(id)
+}
+
+/// The user is out in any case: if the cluster is away, the conversations return after the grace time.
+async fn hand_back(caller: &Caller, user: &User) {
+    if !user.agent.is_empty()
+        && let Err(problem) = crate::staff::desk::desk::log_out(caller, &user.agent).await
+    {
+        tracing::warn!(agent = user.agent, %problem, "a signed-out user's conversations were not handed back");
+    }
+}
+
+pub(crate) async fn sign_out(caller: &Caller, request: Id) -> Result<Nothing> {
+    let user = users::get(caller.store(), &caller.user.account, &request.id).await?;
+    let mut tx = caller.store().begin().await?;
+    sessions::end_others(&mut tx, &user.id, "").await?;
+    tx.commit().await?;
+    hand_back(caller, &user).await;
+    Ok(Nothing {})
+}
+
+pub(crate) async fn change_password(caller: &Caller, request: ChangePassword) -> Result<Nothing> {
+    caller.tier.limiter.take(sign_in::PER_USER, &caller.user.email)?;
+    if users::verify(caller.store(), &caller.user.account, &caller.user.email, &request.current)
+        .await?
+        .is_none()
+    {
+        return Err(Problem::wrong(wording!("wrong_current_password", "the current password is wrong")));
+    }
+    let hash = users::hash_password(&caller.user.account, &request.password).await?;
+    let mut tx = caller.store().begin().await?;
+    users::set_password(&tx, &caller.user.id, &hash).await?;
+    sessions::end_others(&mut tx, &caller.user.id, &caller.session).await?;
+    crate::staff::done(tx).await
+}
+
+pub(crate) async fn sessions(caller: &Caller, _: Nothing) -> Result<Sessions> {
+    let sessions = sessions::list(caller.store(), &caller.user.id).await?;
+    Ok(Sessions { current: caller.session.clone(), sessions })
+}
+
+/// Without an id, the caller's own.
+pub(crate) async fn end_session(caller: &Caller, request: Id) -> Result<Nothing> {
+    let id = Some(&request.id).filter(|id| !id.is_empty()).unwrap_or(&caller.session);
+    let mut tx = caller.store().begin().await?;
+    sessions::end(&mut tx, &caller.user.id, id).await?;
+    crate::staff::done(tx).await
+}
+
+requests! {
+    pub(crate) struct Signature {
+        html: String,
+    }
+}
+
+pub(crate) async fn save_signature(caller: &Caller, request: Signature) -> Result<Nothing> {
+    let mut tx = caller.store().begin().await?;
+    messages::staff::signatures::save(&tx, &caller.user.id, &request.html).await?;
+    tx.wake(messages::base::signals::Topic::Directory(&caller.domain.id));
+    crate::staff::done(tx).await
+}

@@ -1,0 +1,75 @@
+//! Reports as files for staff.
+
+use crate::Result;
+use crate::http::{Input, Request};
+use crate::reporting::{Turn, read_word};
+use crate::staff::Caller;
+use crate::staff::settings::audit;
+use axum::response::Response;
+use messages::base::limits;
+use reports::exports::Listing;
+use reports::rows::{List, RowQuery};
+use reports::sheets::{Format, Reader, Separator, Style};
+use reports::{Language, Question};
+use serde::Deserialize;
+use strum::VariantArray;
+
+/// The parameter `request`.
+#[derive(Deserialize)]
+#[serde(rename_all = "snake_case")]
+enum Wanted {
+    Question(Question),
+    Legs(RowQuery),
+    Traffic(RowQuery),
+}
+
+impl Wanted {
+    /// Its part of the audit log's entry.
+    fn subject(&self) -> String {
+        let (name, period) = match self {
+            Self::Question(question) => (question.data_set.word(), &question.period),
+            Self::Legs(query) => ("contacts", &query.period),
+            Self::Traffic(query) => ("traffic", &query.period),
+        };
+        format!(", {name}, {}/{}", period.from, period.to)
+    }
+}
+
+pub(crate) async fn download(request: Request) -> Result<Response> {
+    let caller = Caller::of(&request).await?;
+    let wanted: Result<Wanted> = Input::parse(request.query("request").as_bytes()).and_then(Input::read);
+    let subject = format!("{}{}", caller.domain.id, wanted.as_ref().map(Wanted::subject).unwrap_or_default());
+    let send = async { file(&caller, wanted?, style(&request)?, &request.query("title")).await };
+    audit::record(caller.store(), &caller.user, "reports/file", &subject, send).await
+}
+
+fn style(request: &Request) -> Result<Style> {
+    let given =
+        |name, usual: &str| Some(request.query(name)).filter(|word| !word.is_empty()).unwrap_or(usual.into());
+    Ok(Style {
+        format: read_word("format", &given("format", "csv"), Format::VARIANTS)?,
+        separator: read_word("separator", &given("separator", "comma"), Separator::VARIANTS)?,
+        reader: Reader::Person(Language::from_word(&request.query("language")).unwrap_or_default()),
+    })
+}
+
+async fn file(caller: &Caller, wanted: Wanted, style: Style, title: &str) -> Result<Response> {
+    let (rights, language) = (caller.reader().rights(), style.reader.language());
+    let title = limits::name("title", title)?;
+    let title_or = |usual: &str| if title.is_empty() { usual.to_owned() } else { title.clone() };
+    let (list, query, data_set) = match wanted {
+        Wanted::Legs(query) => (List::Legs, query, reports::DataSet::Legs),
+        Wanted::Traffic(query) => (List::Traffic, query, reports::DataSet::Traffic),
+        Wanted::Question(question) => {
+            let turn = Turn::take(&caller.tier, &caller.user.account, &caller.user.id).await?;
+            let answer =
+                reports::answer_within(caller.store(), &rights, &question, language, Turn::ANSWER_ROWS_MAX)
+                    .await?;
+            return turn.send_answer(&title_or(question.data_set.title(language)), answer, style).await;
+        }
+    };
+    caller.check_may_list_rows()?;
+    let title = title_or(data_set.title(language));
+    let listing = Listing { list, query, rights, style, title, origin: caller.tier.url.clone() };
+    Turn::take(&caller.tier, &caller.user.account, &caller.user.id).await?.send_list(listing).await
+}

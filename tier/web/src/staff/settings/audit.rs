@@ -1,0 +1,154 @@
+//! The acts that enter the audit log, and the call that reads it.
+
+use crate::Result;
+use crate::api::answers;
+use crate::http::Input;
+use crate::staff::Caller;
+use messages::Store;
+use messages::accounts::audit;
+use messages::base::limits;
+use messages::lists::lists;
+use messages::staff::users::User;
+use serde_json::Value;
+use std::collections::BTreeMap;
+
+/// Reads, drafts, and the daily work of a desk. Any other call is recorded, so a new one cannot be forgotten.
+const EXEMPT: &str = "agents templates users entrances audit failures live live/figures me/sessions \
+    conversations/claim me/signature connectors entrances/health entrances/log entrances/profile templates/approved \
+    first-steps people people/names people/get imports/preview imports/apply \
+    rules rules/check rules/recent rules/log rules/firing rules/zendesk-names conversations/automations \
+    bots bots/get bots/ask bots/unanswered \
+    flows flows/names flows/get flows/save flows/check flows/version flows/compare flows/try flows/replay \
+    connections connections/log round-trips/latest conversations/run conversations/records \
+    conversations/own-history conversations/tag conversations/snooze conversations/dispose \
+    calls/hold calls/get colleagues mentions mentions/see contacts/blocked search/settings \
+    live/layout live/save-layout agents/load conversations/total set-aside set-aside/count \
+    reports/library reports/choices reports/ask reports/schedules report-keys daily-limits \
+    contacts/search contacts/get contacts/related contacts/create me/hand-back \
+    conversations/inbox conversations/send conversations/history Supervisor/ExplainWait";
+const EXEMPT_PREFIXES: [&str; 3] = ["AgentDesk/", "Admin/List", "Admin/Get"];
+/// The fields that name an act's subject. None holds a secret or a customer's data.
+const SUBJECTS: &str = "/id /into /contact /queue /agent /touchpoint /conversation /user/email /user/role /template/name \
+    /bot/id /bot/name /settings/name /settings/address";
+/// Further such fields, of single calls. One may be a list.
+const OWN_SUBJECTS: &[(&str, &str)] = &[
+    ("people/", "/role"),
+    ("people/", "/queues"),
+    ("people/", "/people"),
+    ("contacts/erase", "/also"),
+    ("queues/add", "/names"),
+    ("Admin/SetSchedule", "/name"),
+    ("connections/save", "/name"),
+    ("agents/", "/queues"),
+    ("calls/start", "/continues"),
+    ("phones/save", "/user"),
+    ("phones/save", "/phone"),
+    ("people/save", "/phone"),
+    ("rules/", "/rule"),
+    ("rules/", "/rule/name"),
+    ("rules/", "/connection"),
+    ("rules/", "/deed"),
+    ("conversations/run-rule", "/rule"),
+    ("reports/", "/name"),
+    ("reports/", "/report"),
+    ("reports/", "/rows"),
+    ("reports/", "/plan/users"),
+    ("reports/", "/plan/addresses"),
+    ("report-keys/", "/name"),
+    ("report-keys/", "/access"),
+    ("report-keys/", "/queues"),
+];
+/// Entries of a list that a subject names.
+const LISTED_MAX: usize = 200;
+const SEPARATOR: &str = ", ";
+
+pub(crate) fn covers(name: &str) -> bool {
+    !EXEMPT.split(' ').any(|exempt| exempt == name)
+        && !EXEMPT_PREFIXES.iter().any(|prefix| name.starts_with(prefix))
+}
+
+/// The texts at a field: its own, or those of its list.
+fn texts_at<'a>(input: &'a Input, field: &str) -> Vec<&'a str> {
+    match input.0.pointer(field) {
+        Some(Value::String(text)) => vec![text],
+        Some(Value::Array(list)) => list.iter().filter_map(Value::as_str).take(LISTED_MAX).collect(),
+        _ => Vec::new(),
+    }
+}
+
+/// The subject of a call's entry; `None` if the call is exempt.
+pub(crate) async fn subject(caller: &Caller, name: &str, input: &Input) -> Result<Option<String>> {
+    if !covers(name) {
+        return Ok(None);
+    }
+    let mut parts = vec![caller.domain.id.as_str()];
+    // A session's id says nothing to a reader.
+    if name != "me/end-session" {
+        parts.extend(SUBJECTS.split(' ').filter_map(|field| input.0.pointer(field)?.as_str()));
+    }
+    for (_, field) in OWN_SUBJECTS.iter().filter(|(calls, _)| name.starts_with(calls)) {
+        parts.extend(texts_at(input, field));
+    }
+    if name.starts_with("rules/") {
+        parts.extend(input.0["is_enabled"].as_bool().map(|is_on| if is_on { "rule on" } else { "rule off" }));
+    }
+    // Each part is cut, so that a long one cannot push another out.
+    let parts = parts.into_iter().filter(|part| !part.is_empty());
+    let mut parts: Vec<String> = parts.map(|part| format!("{part:.*}", limits::NAME_MAX)).collect();
+    parts.extend(stored_conversation(caller, name, input).await?);
+    // The name of a deleted row cannot be looked up later.
+    if name.ends_with("/delete") {
+        let ids = texts_at(input, "/id").into_iter().collect();
+        parts.extend(audit::names(caller.store(), &caller.user.account, ids).await?.into_values());
+    }
+    Ok(Some(parts.join(SEPARATOR)))
+}
+
+/// The store's id of the conversation that a supervisor names by the cluster's. The log's link needs it.
+async fn stored_conversation(caller: &Caller, name: &str, input: &Input) -> Result<Option<String>> {
+    let routing = input.0["conversation"].as_str().unwrap_or_default();
+    if !name.starts_with("Supervisor/") || routing.is_empty() || caller.check_id(routing).is_err() {
+        return Ok(None);
+    }
+    Ok(lists::routed(caller.store(), routing).await?.map(|summary| summary.conversation.id.to_string()))
+}
+
+/// Makes an act, unless its entry cannot be stored.
+pub(crate) async fn record<T>(
+    store: &Store,
+    user: &User,
+    action: &str,
+    subject: &str,
+    act: impl Future<Output = Result<T>>,
+) -> Result<T> {
+    let id = audit::begin(store, user, action, subject).await?;
+    let answer = act.await;
+    let outcome = answer.as_ref().err().map_or("OK", |problem| &problem.reason);
+    if let Err(error) = audit::finish(store, &id, outcome).await {
+        tracing::warn!(id, outcome, %error, "an entry of the audit log lacks its outcome");
+    }
+    answer
+}
+
+/// Records the reading of an ended conversation. Without its entry nothing is read.
+pub(crate) async fn note_reading(caller: &Caller, action: &str, conversation: &str) -> Result {
+    let subject = format!("{}, {conversation}", caller.domain.id);
+    record(caller.store(), &caller.user, action, &subject, async { Ok(()) }).await
+}
+
+answers! {
+    pub(crate) struct AuditPage {
+        rows: Vec<audit::Entry>,
+        next: Option<String>,
+        /// The names of the rows' actors, and of the parts of their subjects that have one.
+        names: BTreeMap<String, String>,
+    }
+}
+
+pub(crate) async fn list(caller: &Caller, filter: audit::Filter) -> Result<AuditPage> {
+    let (store, account) = (caller.store(), &caller.user.account);
+    let rows = audit::page(store, account, &filter).await?;
+    let keys = rows.iter().flat_map(|row| row.subject.split(SEPARATOR).chain([row.actor.as_str()])).collect();
+    let names = audit::names(store, account, keys).await?;
+    Ok(AuditPage { next: rows.get(limits::PAGE - 1).map(|last| last.id.clone()), rows, names })
+}

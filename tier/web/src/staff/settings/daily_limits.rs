@@ -1,0 +1,16 @@
+//! Calls about the daily limits of touchpoints, bots and connections.
+
+use crate::Result;
+use crate::api::Nothing;
+use crate::staff::{Caller, done};
+use messages::accounts::daily_limits::{self, Change, Entry};
+
+pub(crate) async fn list(caller: &Caller, _: Nothing) -> Result<Vec<Entry>> {
+    Ok(daily_limits::list(caller.store(), &caller.domain.id).await?)
+}
+
+pub(crate) async fn save(caller: &Caller, change: Change) -> Result<Nothing> {
+    let mut tx = caller.store().begin().await?;
+    daily_limits::save(&mut tx, &caller.domain.id, change).await?;
+    done(tx).await
+}

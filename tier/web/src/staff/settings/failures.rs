@@ -1,0 +1,63 @@
+//! Calls about jobs that keep failing or were given up.
+
+use crate::Result;
+use crate::api::{answers, requests};
+use crate::staff::Caller;
+use messages::ConversationId;
+use messages::automations::automations::tallies;
+use messages::base::jobs::failures::{self, Failure, PAGE, Selection, Trouble};
+use messages::lists::lists::{self, Filter, Scope, Summary};
+use std::collections::BTreeSet;
+
+requests! {
+    /// The domain's jobs; optionally those of a touchpoint, or one.
+    pub(crate) struct Jobs {
+        touchpoint: String,
+        id: String,
+        /// For the list: `next` of the former page.
+        before: String,
+    }
+}
+
+answers! {
+    pub(crate) struct Failures {
+        troubles: Vec<Trouble>,
+        /// The deeds of rules and flows, which have a log of their own.
+        connections: Vec<tallies::Trouble>,
+        rows: Vec<Failure>,
+        /// The rows' conversations, unless they have moved to another domain.
+        conversations: Vec<Summary>,
+        next: Option<String>,
+    }
+
+    pub(crate) struct Count {
+        count: usize,
+    }
+}
+
+impl Jobs {
+    fn of<'a>(&'a self, caller: &'a Caller) -> Selection<'a> {
+        Selection { domain: &caller.domain.id, destination: &self.touchpoint, id: &self.id }
+    }
+}
+
+pub(crate) async fn list(caller: &Caller, jobs: Jobs) -> Result<Failures> {
+    let rows = failures::page(caller.store(), jobs.of(caller), &jobs.before).await?;
+    let next = rows.get(PAGE - 1).map(|last| last.id.clone());
+    let mut conversations = Vec::new();
+    for id in rows.iter().map(|row| ConversationId::from(row.subject.clone())).collect::<BTreeSet<_>>() {
+        conversations.extend(lists::page(caller.store(), Scope::One(&id), &Filter::default()).await?.rows);
+    }
+    conversations.retain(|one| one.conversation.domain == caller.domain.id);
+    let troubles = failures::troubles(caller.store(), jobs.of(caller)).await?;
+    let connections = tallies::troubles(caller.store(), &caller.domain.id).await?;
+    Ok(Failures { troubles, connections, rows, conversations, next })
+}
+
+pub(crate) async fn retry(caller: &Caller, jobs: Jobs) -> Result<Count> {
+    Ok(Count { count: failures::retry(caller.store(), jobs.of(caller)).await? })
+}
+
+pub(crate) async fn dismiss(caller: &Caller, jobs: Jobs) -> Result<Count> {
+    Ok(Count { count: failures::dismiss(caller.store(), jobs.of(caller)).await? })
+}

@@ -1,0 +1,22 @@
+//! Calls about the account's search in messages.
+
+use crate::Result;
+use crate::api::{Nothing, requests};
+use crate::staff::{Caller, done};
+use messages::lists::word_index::{self, Setting};
+
+requests! {
+    pub(crate) struct SaveSearch {
+        is_enabled: bool,
+    }
+}
+
+pub(crate) async fn setting(caller: &Caller, _: Nothing) -> Result<Setting> {
+    Ok(word_index::setting(caller.store(), &caller.user.account).await?)
+}
+
+pub(crate) async fn save(caller: &Caller, request: SaveSearch) -> Result<Nothing> {
+    let mut tx = caller.store().begin().await?;
+    word_index::enable(&mut tx, &caller.user.account, request.is_enabled).await?;
+    done(tx).await
+}

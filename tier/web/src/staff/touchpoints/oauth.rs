@@ -1,0 +1,211 @@
+//! An administrator's sign-in at a provider, which gives a touchpoint or a connection a token.
+
+use crate::http::{Request, no_such_call};
+use crate::provider::Opened;
+use crate::staff::Caller;
+use crate::staff::settings::audit;
+use crate::{Problem, Result};
+use axum::extract::Path;
+use axum::response::{IntoResponse, Redirect, Response};
+use base64::prelude::{BASE64_URL_SAFE_NO_PAD, Engine};
+use channels::Fault;
+use channels::form::Credentials;
+use channels::oauth::{Attempt, SignIn};
+use messages::accounts::domains;
+use messages::automations::connections::{self, Connection};
+use messages::base::signals::Topic;
+use messages::seal;
+use messages::staff::users::Role;
+use messages::touchpoints::credentials;
+use messages::touchpoints::entrances::{self, Entrance};
+use messages::touchpoints::health::{self, Kind};
+use serde::{Deserialize, Serialize};
+
+const LIFE_MS: i64 = 600_000;
+
+/// The id of the thing that a sign-in is for.
+#[derive(Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
+enum Target {
+    Touchpoint(String),
+    Connection(String),
+}
+
+/// It travels through the provider, sealed for the session that began the sign-in.
+#[derive(Serialize, Deserialize)]
+struct State {
+    #[serde(flatten)]
+    target: Target,
+    /// The code must go to the server that the sign-in was begun for.
+    token_url: String,
+    verifier: String,
+    expires_at: i64,
+}
+
+/// The thing that gets the token.
+enum Holder {
+    Touchpoint(Box<Entrance>),
+    Connection(Box<Connection>),
+}
+
+/// A holder with its way to sign in.
+struct Account {
+    holder: Holder,
+    client: Box<dyn SignIn>,
+    credentials: Credentials,
+}
+
+pub(crate) async fn step(Path(step): Path<String>, request: Request) -> Result<Response> {
+    let caller = Caller::of(&request).await?;
+    caller.require(Role::Administrator)?;
+    let origin = request
+        .own_origin()
+        .ok_or_else(|| Problem::invalid("the pages' address is not known: give --web-url"))?;
+    let callback = format!("{origin}/api/oauth/callback");
+    match step.as_str() {
+        "start" => start(&caller, &request, &callback).await,
+        "callback" => finish(&caller, &request, &callback).await,
+        _ => Err(no_such_call()),
+    }
+}
+
+fn key(caller: &Caller) -> seal::Key {
+    caller.store().tickets.derive("oauth")
+}
+
+async fn start(caller: &Caller, request: &Request, callback: &str) -> Result<Response> {
+    let target = match request.query("connection") {
+        id if id.is_empty() => Target::Touchpoint(request.query("touchpoint")),
+        id => Target::Connection(id),
+    };
+    let Account { client, .. } = Account::of(caller, &target).await?;
+    let state = State {
+        target,
+        token_url: client.token_url(),
+        verifier: seal::token(),
+        expires_at: caller.store().now() + LIFE_MS,
+    };
+    let sealed = BASE64_URL_SAFE_NO_PAD.encode(key(caller).seal_json(&caller.session, &state));
+    Ok(Redirect::to(&client.address(Attempt { callback, verifier: &state.verifier }, &sealed))
+        .into_response())
+}
+
+async fn finish(caller: &Caller, request: &Request, callback: &str) -> Result<Response> {
+    let expired =
+        || Problem::invalid("this sign-in has expired, or was begun in another session: begin it again");
+    let sealed = BASE64_URL_SAFE_NO_PAD.decode(request.query("state")).unwrap_or_default();
+    let state: State = key(caller).open_json(&caller.session, sealed).map_err(|_| expired())?;
+    let Account { holder, client, credentials } = Account::of(caller, &state.target).await?;
+    if state.expires_at <= caller.store().now() || state.token_url != client.token_url() {
+        return Err(expired());
+    }
+    let redeem = async {
+        let token = match request.query("code").as_str() {
+            "" => Err(channels::Cause::Credentials.with(format!("OAuth: {}", request.query("error")))),
+            code => {
+                client
+                    .redeem(caller.tier.to_providers(), Attempt { callback, verifier: &state.verifier }, code)
+                    .await
+            }
+        };
+        let token = token.map_err(|fault| fault.redacted(&credentials));
+        let name = client.credential();
+        match &holder {
+            Holder::Touchpoint(entrance) => {
+                keep_at_touchpoint(caller, entrance, name, token.as_deref()).await?
+            }
+            Holder::Connection(connection) => {
+                keep_at_connection(caller, connection, name, token.as_deref()).await?
+            }
+        }
+        token.map(drop).map_err(|fault| Problem::unauthenticated(fault.detail))
+    };
+    let (kind, domain, id) = match &holder {
+        Holder::Touchpoint(entrance) => ("touchpoint", &entrance.domain, &entrance.touchpoint),
+        Holder::Connection(connection) => ("connection", &connection.domain, &connection.id),
+    };
+    let subject = format!("{domain}, {id}");
+    let outcome = audit::record(caller.store(), &caller.user, "oauth/callback", &subject, redeem).await;
+    let word = if outcome.is_ok() { "ok" } else { "failed" };
+    Ok(Redirect::to(&format!("/admin/{kind}s?domain={domain}&signed_in={word}&{kind}={id}")).into_response())
+}
+
+impl Account {
+    /// The provider's way back names no domain, so any of the administrator's will do.
+    async fn of(caller: &Caller, target: &Target) -> Result<Self> {
+        match target {
+            Target::Touchpoint(id) => Self::of_touchpoint(caller, id).await,
+            Target::Connection(id) => Self::of_connection(caller, id).await,
+        }
+    }
+
+    async fn of_touchpoint(caller: &Caller, id: &str) -> Result<Self> {
+        let entrance = entrances::get(caller.store(), id).await?;
+        let entrance = entrance
+            .filter(|one| one.account == caller.user.account)
+            .ok_or_else(|| Problem::unknown("touchpoint"))?;
+        let Opened { provider, credentials } = Opened::of(&caller.tier, &entrance).await?;
+        let client = provider.sign_in().ok_or_else(|| without_page("touchpoint"))?;
+        Ok(Self { holder: Holder::Touchpoint(Box::new(entrance)), client, credentials })
+    }
+
+    async fn of_connection(caller: &Caller, id: &str) -> Result<Self> {
+        let stored = connections::get(caller.store(), id).await?;
+        if domains::get(caller.store(), &stored.domain).await?.account != caller.user.account {
+            return Err(Problem::unknown("connection"));
+        }
+        let opened = stored.open(caller.store())?;
+        let client = Box::new(automations::sign_in(&opened).ok_or_else(|| without_page("connection"))?);
+        Ok(Self { holder: Holder::Connection(Box::new(stored)), client, credentials: opened.credentials })
+    }
+}
+
+fn without_page(what: &str) -> Problem {
+    Problem::invalid(format!("this {what} has no page for signing in: check its settings"))
+}
+
+/// Stores the token; or the fault, in the touchpoint's log.
+async fn keep_at_touchpoint(
+    caller: &Caller,
+    entrance: &Entrance,
+    name: &str,
+    token: std::result::Result<&str, &Fault>,
+) -> Result {
+    let mut tx = caller.store().begin().await?;
+    match token {
+        Ok(token) => {
+            credentials::replace(&tx, &entrance.touchpoint, name, None, token).await?;
+            entrances::note_connected(&tx, &entrance.touchpoint, &caller.user.name).await?;
+            health::reset(&tx, &entrance.touchpoint).await?;
+            tx.wake(Topic::Directory(&entrance.domain));
+        }
+        Err(fault) => health::record(&mut tx, entrance, Kind::Test, Some(fault)),
+    }
+    tx.commit().await?;
+    super::entrances::hasten(caller, entrance).await
+}
+
+/// Stores the token; or the fault, in the connection's health.
+async fn keep_at_connection(
+    caller: &Caller,
+    connection: &Connection,
+    name: &str,
+    token: std::result::Result<&str, &Fault>,
+) -> Result {
+    let mut tx = caller.store().begin().await?;
+    match token {
+        Ok(token) => {
+            connections::replace_credential(&tx, connection, name, None, token).await?;
+            connections::resume(&tx, &connection.id).await?;
+            connections::health::clear(&mut tx, &connection.domain, &connection.id).await?;
+        }
+        Err(fault) => connections::health::record_test(
+            &mut tx,
+            &connection.id,
+            Err(fault),
+            health::Measurement::default(),
+        ),
+    }
+    tx.commit().await?;
+    crate::staff::connections::hasten(caller, &connection.id).await
+}
