@@ -1,7 +1,7 @@
 //! How an engine works.
 
 use crate::{EventLimits, Probe};
-use routing::{PlantedBug, level};
+use routing::{PlantedBug, feature_level};
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -15,7 +15,7 @@ pub struct EngineConfig {
     /// votes, if there is one that does not. It gets its place back when it returns.
     pub lost_after: Duration,
     /// The highest feature level that this node knows: that of the build, but for rehearsals of
-    /// upgrades ([`level`]).
+    /// upgrades ([`feature_level`]).
     pub level: u32,
     /// What this node shares its fate with, as [`consensus::About`] says; a group's replicas and voters are
     /// spread over zones. Empty where that is not said.
@@ -48,7 +48,7 @@ impl Default for EngineConfig {
         Self {
             lease: Duration::from_secs(10),
             lost_after: Duration::from_secs(300),
-            level: level::LATEST,
+            level: feature_level::LATEST,
             zone: String::new(),
             states_compared_every: Duration::from_secs(3_600),
             events: EventLimits::default(),
@@ -70,8 +70,13 @@ impl EngineConfig {
         if !(100..=600_000).contains(&lease_ms) {
             return Err(format!("lease {lease_ms} ms: use 100 ms to 600,000 ms"));
         }
-        if !(level::FIRST..=level::REHEARSAL).contains(&self.level) {
-            return Err(format!("level {}: use {} to {}", self.level, level::FIRST, level::REHEARSAL));
+        if !(feature_level::FIRST..=feature_level::REHEARSAL).contains(&self.level) {
+            return Err(format!(
+                "level {}: use {} to {}",
+                self.level,
+                feature_level::FIRST,
+                feature_level::REHEARSAL
+            ));
         }
         if !(1..=65_536).contains(&self.session_messages_max) {
             return Err(format!("session messages {}: use 1 to 65,536", self.session_messages_max));

@@ -7,13 +7,13 @@ mod members;
 mod offers;
 
 use crate::alarms::Alarms;
-use crate::figures::spans::CommandSpan;
-use crate::front::{Front, FrontSession, Opened};
+use crate::desk_sessions::{Front, FrontSession, Opened};
+use crate::injected_bugs::SeededBug;
 use crate::leader::check_watched;
 use crate::meta::{MetaCommand, MetaDone, MetaRequest, MetaState};
+use crate::metrics::spans::CommandSpan;
 use crate::opaque::Opaque;
 use crate::router::{Router, odd};
-use crate::seeded::SeededBug;
 use crate::shard::{Replicas, ShardRuntime, ShardTable};
 use crate::tree::{NodeMessage, Watcher};
 use crate::wire::{PeerAnswer, PeerCall, PeerCast};
@@ -391,7 +391,7 @@ impl Engine {
             let _ = self.inner.node.cast(watching);
             told.await.map_err(|_| overloaded)?;
             // First the watch, then the state: whatever is not in it comes as an event. This replica may be behind.
-            let known = self.query(Query::Conversation(conversation), crate::far::PATIENCE).await;
+            let known = self.query(Query::Conversation(conversation), crate::remote_reads::PATIENCE).await;
             if let Err(refused) = known.and_then(|known| refuse_ended(conversation, &known)) {
                 drop(events);
                 let _ = self.inner.node.cast(NodeMessage::Left(conversation));

@@ -1,11 +1,11 @@
 //! What the leader of a group does for calls from any node.
 
 use crate::alarms::Alarms;
-use crate::far::NEWS_MAX;
-use crate::figures::spans::CommandSpan;
+use crate::injected_bugs::{Seeded, SeededBug};
 use crate::meta::{MetaDone, MetaRequest, SharedMeta};
+use crate::metrics::spans::CommandSpan;
+use crate::remote_reads::NEWS_MAX;
 use crate::router::is_of_cluster;
-use crate::seeded::{Seeded, SeededBug};
 use crate::shard::{ShardRuntime, ShardTable};
 use crate::wire::{Attached, EventsPart, PeerAnswer, PeerCall, Seat, ShardAnswer};
 use crate::{CallError, Place, Query, SessionEnd, SessionHello, WatchError};
@@ -95,7 +95,7 @@ fn check_moves(shard: &ShardRuntime, domain: DomainId) -> Result<(), Rejected> {
 /// Refuses a command of a level that the shard is not at, before it is in the log: replicas of an earlier
 /// release could not read it there.
 async fn check_level(shard: &ShardRuntime, command: &Command) -> Result<(), PeerAnswer> {
-    if command.level() == routing::level::FIRST {
+    if command.level() == routing::feature_level::FIRST {
         return Ok(());
     }
     let level = || shard.replica.read().shard.level();

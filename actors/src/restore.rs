@@ -1,12 +1,12 @@
 //! The cluster's own group made again from a backup, offline.
 
 use crate::export::META;
+use crate::injected_bugs::Seeded;
 use crate::meta::{MetaMachine, MetaState, SharedMeta, released};
-use crate::seeded::Seeded;
 use crate::{Account, PlacedDomain};
 use consensus::{Batch, BatchPosition, GroupId, NodeId, StateMachine};
 use proto::log_file::{Item, LogFileError, LogReader};
-use routing::{DomainId, ShardId, level};
+use routing::{DomainId, ShardId, feature_level};
 use std::collections::BTreeMap;
 use std::io::Read;
 use std::sync::{Arc, PoisonError, RwLock};
@@ -58,7 +58,7 @@ impl MetaReplay {
     pub fn new(shards: u32) -> Self {
         let state: SharedMeta = Arc::new(RwLock::new(MetaState::new(shards)));
         Self {
-            machine: MetaMachine::new(state.clone(), level::REHEARSAL, Seeded::default()),
+            machine: MetaMachine::new(state.clone(), feature_level::REHEARSAL, Seeded::default()),
             state,
             at: None,
             released: false,

@@ -1,8 +1,8 @@
 //! Finds the leader and tries again inside the caller's deadline, where that is safe.
 
+use crate::injected_bugs::SeededBug;
 use crate::leader::Leader;
 use crate::quorum::Minority;
-use crate::seeded::SeededBug;
 use crate::wire::{PeerAnswer, PeerCall};
 use crate::{CallError, PlacedDomain};
 use consensus::{Consensus, GroupId, NodeId, PeerError, Peers};

@@ -1,15 +1,15 @@
 //! Building a node's engine.
 
 use crate::alarms::Alarms;
+use crate::desk_delivery::Post;
+use crate::desk_sessions::Front;
 use crate::engine::Inner;
-use crate::front::Front;
 use crate::handler::Handler;
+use crate::injected_bugs::Seeded;
 use crate::leader::Leader;
 use crate::membership::{Mover, Tender};
 use crate::meta::{MetaMachine, MetaState, SharedMeta};
-use crate::post::Post;
 use crate::router::Router;
-use crate::seeded::Seeded;
 use crate::shard::{Replicas, ShardTable, StateHashes};
 use crate::tree::{NodeActor, NodeArguments, NodeMessage};
 use crate::{Engine, EngineConfig, Shares, StartError};

@@ -4,7 +4,7 @@ use crate::harness;
 
 use actors::{CallError, EngineConfig, SessionHello, TooOld};
 use harness::{Cluster, LONG, RealClock, Site, eventually, hello, id};
-use routing::{RequestId, Span, level};
+use routing::{RequestId, Span, feature_level};
 use std::sync::atomic::Ordering;
 
 const HOUR_MS: i64 = 3_600_000;
@@ -30,7 +30,7 @@ fn id_off(off_ms: i64) -> RequestId {
 async fn a_cluster_founded_on_a_clock_ahead_works_once_the_clock_is_right() {
     let cluster = Cluster::start_off(1, EngineConfig::default(), |_| {}, |_| HOUR_MS).await;
     let engine = cluster.engine(1);
-    eventually("the level", || (engine.cluster().level >= level::CLOCKS).then_some(())).await;
+    eventually("the level", || (engine.cluster().level >= feature_level::CLOCKS).then_some(())).await;
     let refused = too_old(engine.create_account(id(), "a".into(), LONG).await).to_string();
     assert!(refused.contains("1 h 0 min ago by the clock of node_1"), "{refused}");
 

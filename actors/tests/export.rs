@@ -92,7 +92,7 @@ async fn an_exported_log_makes_the_same_state_with_and_without_a_snapshot() {
     // What raises the shard to this release's level is an entry too, and may come now.
     let young = loop {
         let young = export(engine, shard, true).await;
-        if LogReader::open(&young[..]).unwrap().header().level == routing::level::LATEST {
+        if LogReader::open(&young[..]).unwrap().header().level == routing::feature_level::LATEST {
             break young;
         }
         tokio::time::sleep(std::time::Duration::from_millis(20)).await;

@@ -6,7 +6,7 @@ use actors::{Applied, CallError, EngineConfig, Probe, Spot};
 use harness::{Cluster, Site, eventually, run};
 use routing::command::By;
 use routing::settings::{DomainSetting, QueueSettings};
-use routing::{Command, Rejected, Shard, Span, level};
+use routing::{Command, Rejected, Shard, Span, feature_level};
 use std::sync::{Arc, Mutex};
 
 const RING: Span = Span::seconds(60);
@@ -25,8 +25,8 @@ impl Probe for Recorder {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn below_its_level_a_command_is_refused_before_it_is_in_the_log() {
     let table = [
-        (DomainSetting::OfferRateLimit(None), level::FIRST),
-        (DomainSetting::Overdraft(false), level::RELEASED),
+        (DomainSetting::OfferRateLimit(None), feature_level::FIRST),
+        (DomainSetting::Overdraft(false), feature_level::RELEASED),
     ];
     for (setting, below) in table {
         let recorder = Arc::new(Recorder::default());
@@ -40,7 +40,7 @@ async fn below_its_level_a_command_is_refused_before_it_is_in_the_log() {
             let raised =
                 |command: &Command| matches!(command, Command::SetLevel { level } if *level == below);
             // Both shards.
-            (below == level::FIRST
+            (below == feature_level::FIRST
                 || recorder.0.lock().unwrap().iter().filter(|command| raised(command)).count() == 2)
                 .then_some(())
         })

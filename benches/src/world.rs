@@ -7,7 +7,7 @@
 use crate::skills;
 use rand::{RngExt, SeedableRng};
 use rand_chacha::ChaCha8Rng;
-use routing::blocks::{ChannelRule, Effect};
+use routing::channel_rules::{ChannelRule, Effect};
 use routing::command::{Arrival, By, Decline, Desk, Intent};
 use routing::entry::Request;
 use routing::outcome::DoneWhat;
@@ -18,7 +18,7 @@ use routing::settings::{
 use routing::{
     AccountId, AgentId, Channel, Command, ConversationId, DomainId, Effects, Entry, Epoch, EventKind,
     LogTime, OfferId, Outcome, Points, Position, Priority, QueueId, Rejected, RequestId, Shard, ShardId,
-    Span, TouchpointId, level,
+    Span, TouchpointId, feature_level,
 };
 
 /// The one domain of a benchmark.
@@ -54,7 +54,7 @@ impl Plan {
     /// The ordinary population at the last level.
     #[must_use]
     pub fn ordinary(agents: usize, queues: usize, waiting: usize) -> Self {
-        let level = routing::level::LATEST;
+        let level = routing::feature_level::LATEST;
         Plan { agents, queues, waiting, hostile: false, excluded_depth: 0, skilled: false, level }
     }
 }
@@ -114,7 +114,7 @@ impl World {
         };
         world.raise_level();
         world.must(Command::CreateDomain { account: AccountId(1), settings: world.domain_settings() });
-        if plan.hostile && plan.level >= level::RELEASED {
+        if plan.hostile && plan.level >= feature_level::RELEASED {
             world.must(DomainSetting::ChannelRules(channel_rules()).set(By::System));
         }
         for number in 0..plan.queues {

@@ -1,8 +1,8 @@
 //! The command line.
 
-use crate::experiments::crowd::{self, Crowd};
 use crate::experiments::disturbances::{self, Kind};
-use crate::experiments::setting::Setting;
+use crate::experiments::mass_reconnect::{self, Crowd};
+use crate::experiments::options::Setting;
 use crate::runs::{self, arguments};
 use clap::{Parser, Subcommand};
 use std::path::PathBuf;
@@ -135,7 +135,7 @@ impl Cli {
             Command::Grow { setting } => disturbances::run(&setting, Kind::Grow).await,
             Command::Replace { setting } => disturbances::run(&setting, Kind::Replace).await,
             Command::Crowd { setting, desks, holding, cut_off, late } => {
-                crowd::run(&setting, &Crowd { desks, holding, cut_off, late }).await
+                mass_reconnect::run(&setting, &Crowd { desks, holding, cut_off, late }).await
             }
             Command::Upgrade { setting, from } => disturbances::run(&setting, Kind::Upgrade { from }).await,
             Command::Move { setting, moves } => {

@@ -4,11 +4,11 @@
 //! `checks` and `reports` give the verdict. `experiments` are fixed trials of an open cluster.
 
 mod checks;
+mod cleanup;
 pub mod cli;
 mod connection;
 mod experiments;
 mod faults;
-mod guard;
 mod kubernetes;
 mod loads;
 mod machine;

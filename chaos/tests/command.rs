@@ -1,4 +1,4 @@
-//! The command line, where it needs no installation. `tier/tests/chaos.test.js` has whole runs.
+//! The command line, where it needs no installation. `tier/tests/operations/chaos.test.js` has whole runs.
 
 use std::process::Command;
 

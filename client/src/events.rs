@@ -1,6 +1,6 @@
 //! A domain's events, over as many streams as it takes.
 
-use crate::{Client, Link, again};
+use crate::{Client, Link, retry};
 use proto::v1;
 use proto::v1::events_client::EventsClient;
 use std::time::Duration;
@@ -100,7 +100,7 @@ impl Events {
 
     /// Waits, if that helps; the next attempt is made at another node.
     async fn wait_after(&mut self, status: Status) -> Result<(), Status> {
-        let Some(pause) = again::after(&status, self.pause) else { return Err(status) };
+        let Some(pause) = retry::after(&status, self.pause) else { return Err(status) };
         self.attempt = self.attempt.wrapping_add(1);
         self.pause = (self.pause * 2).min(PAUSE_MAX);
         tokio::time::sleep(pause).await;

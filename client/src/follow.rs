@@ -1,6 +1,6 @@
 //! A domain for as long as it takes: a picture where the record does not reach back, events after it.
 
-use crate::{Client, Events, Link, Picture, again};
+use crate::{Client, Events, Link, Picture, retry};
 use proto::v1;
 use std::time::Duration;
 use tonic::Status;
@@ -85,7 +85,7 @@ impl Follow {
                 }
                 Err(status) => status,
             };
-            let Some(pause) = again::after(&status, self.pause) else { return Err(status) };
+            let Some(pause) = retry::after(&status, self.pause) else { return Err(status) };
             self.attempt = self.attempt.wrapping_add(1);
             self.pause = (self.pause * 2).min(PAUSE_MAX);
             tokio::time::sleep(pause).await;

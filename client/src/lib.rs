@@ -28,13 +28,13 @@
 //! # }
 //! ```
 
-mod again;
 mod clock;
 mod credentials;
 mod events;
 mod follow;
 mod nodes;
-mod picture;
+mod retry;
+mod snapshot;
 mod submit;
 
 pub use access::tls::Trust;
@@ -42,7 +42,7 @@ pub use clock::{learn_wall_ms, mutation, request_id};
 pub use credentials::{CredentialArgs, Credentials, Link, Token};
 pub use events::Events;
 pub use follow::{Follow, Followed};
-pub use picture::Picture;
+pub use snapshot::Picture;
 pub use submit::Submitted;
 
 use nodes::Nodes;
@@ -190,7 +190,7 @@ impl<C> Client<C> {
                     Ok(Err(status)) => status,
                     Err(_) => Status::deadline_exceeded(format!("no answer from {address} in time")),
                 };
-            let Some(pause) = again::after(&status, self.times.pause) else {
+            let Some(pause) = retry::after(&status, self.times.pause) else {
                 clock::learn(&status);
                 return Err(status);
             };

@@ -1,9 +1,9 @@
 //! How a node takes part.
 
 use crate::api::{GroupId, NodeId};
+use crate::counters::Figures;
 use crate::disk::SharedDisk;
 use crate::env::{SharedClock, SharedEntropy};
-use crate::figures::Figures;
 use crate::transport::{PART_BYTES_MAX, SharedDial};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;

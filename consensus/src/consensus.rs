@@ -2,19 +2,18 @@
 
 use crate::api::{GroupId, Leadership, NodeId, PeerHandler, StateMachine};
 use crate::balance::{self, Leads};
-use crate::bootstrap;
 use crate::config::{Config, StartError, World};
+use crate::counters::Figures;
 use crate::failure::{first, report};
-use crate::figures::Figures;
 use crate::group::{self, Group, LogClock, Machine, Standing, Started};
-use crate::members;
-use crate::seeded::Seeded;
+use crate::injected_bugs::Seeded;
 use crate::snapshots::{Incoming, SnapshotStore};
-use crate::starts::Starts;
+use crate::start_counts::Starts;
 use crate::store::{DataFolder, Identity, LogStore};
 use crate::transport::{CommitMark, Hub, Network, PeerService, Peers, Replica};
 use crate::type_config::types::{LogId, Raft, SnapshotMeta};
 use crate::wal::{Wal, WalOptions};
+use crate::{bootstrap, members};
 use futures::future::BoxFuture;
 use openraft::storage::RaftLogStorage;
 use std::collections::{BTreeMap, BTreeSet};

@@ -10,20 +10,20 @@ mod bootstrap;
 mod bytes_list;
 mod config;
 mod consensus;
+mod counters;
 pub mod disk;
 pub mod env;
 mod failure;
-mod figures;
 #[cfg(test)]
 mod golden;
 mod group;
-mod logs;
+mod injected_bugs;
+mod log_filter;
 mod members;
 mod restore;
 mod runtime;
-mod seeded;
 pub mod snapshots;
-mod starts;
+mod start_counts;
 pub mod store;
 mod transport;
 mod type_config;
@@ -35,12 +35,12 @@ pub use config::{
     About, Config, Limits, MEMBERS_MAX, NODES_MAX, SHARDS_MAX, SPEED_MAX, StartError, Timing, World, is_zone,
 };
 pub use consensus::Consensus;
+pub use counters::Figures;
 pub use env::{Clock, Entropy};
-pub use figures::Figures;
 pub use group::{Export, Exported, Group, GroupMember, GroupMembers, GroupStatus, MemberChange};
-pub use logs::quiet_filter;
+#[cfg(feature = "seeded-bugs")]
+pub use injected_bugs::SeededBug;
+pub use log_filter::quiet_filter;
 pub use restore::{Beginning, restore};
 pub use runtime::seed_thread;
-#[cfg(feature = "seeded-bugs")]
-pub use seeded::SeededBug;
 pub use transport::{Dial, PeerService, Peers, Pipe, SharedDial, TcpDial, Wire};

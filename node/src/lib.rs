@@ -1,7 +1,9 @@
 //! One node as the world sees it: services over the engine, configuration, telemetry, commands.
 
+pub mod address_normalisation;
 #[cfg(feature = "binary")]
 pub mod backup;
+pub mod broken_pipe;
 #[cfg(feature = "binary")]
 pub mod cli;
 #[cfg(feature = "binary")]
@@ -17,8 +19,6 @@ pub mod failure;
 mod health;
 #[cfg(feature = "binary")]
 mod metrics;
-pub mod normal_form;
-pub mod pipe;
 pub mod problem;
 #[cfg(feature = "binary")]
 mod runtime;
@@ -28,7 +28,7 @@ pub mod server;
 pub mod services;
 #[cfg(feature = "binary")]
 mod serving;
+pub mod system_env;
 pub mod telemetry;
 #[cfg(feature = "binary")]
 pub mod terminal;
-pub mod world;

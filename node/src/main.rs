@@ -10,7 +10,7 @@ use std::process::ExitCode;
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
 fn main() -> ExitCode {
-    node::pipe::end_quietly_without_a_reader();
+    node::broken_pipe::end_quietly_without_a_reader();
     match Cli::try_parse().unwrap_or_else(|error| refuse(&error)).run() {
         Ok(()) => ExitCode::SUCCESS,
         Err(failure) => failure.report(),

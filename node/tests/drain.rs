@@ -5,7 +5,7 @@ use crate::harness;
 use harness::{Client, Node, Start, Tenant, run, until};
 use proto::v1::ClusterState;
 use proto::v1::cluster_state::node::Stage;
-use routing::level;
+use routing::feature_level;
 use std::process::Output;
 use tempfile::TempDir;
 
@@ -41,7 +41,7 @@ async fn three(node: &Node) {
         };
         let here = |one: &proto::v1::cluster_state::Node| one.reachable || one.id == state.this_node;
         let met = state.nodes.len() == 3 && state.nodes.iter().all(here);
-        (met && state.level == level::LATEST && state.shards.iter().all(whole)).then_some(())
+        (met && state.level == feature_level::LATEST && state.shards.iter().all(whole)).then_some(())
     })
     .await;
 }

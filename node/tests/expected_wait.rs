@@ -48,7 +48,7 @@ async fn who_waits_is_told_its_place_and_what_to_expect() {
     let client = Client::of(&node);
     let tenant = Tenant::make(&client, 1).await;
     until("the latest level", || async {
-        (client.state().await.level == ::routing::level::LATEST).then_some(())
+        (client.state().await.level == ::routing::feature_level::LATEST).then_some(())
     })
     .await;
 

@@ -13,6 +13,6 @@ fn a_command_whose_reader_has_gone_ends_quietly() {
     check.args(["config", "check"]).arg(&file).stdout(writer).stderr(Stdio::piped());
     let ended = check.spawn().unwrap().wait_with_output().unwrap();
     let said = String::from_utf8_lossy(&ended.stderr);
-    assert_eq!(ended.status.code(), Some(node::pipe::READER_GONE), "{said}");
+    assert_eq!(ended.status.code(), Some(node::broken_pipe::READER_GONE), "{said}");
     assert!(said.is_empty(), "{said}");
 }

@@ -308,7 +308,7 @@ async fn an_offer_says_why_its_agent_and_a_queue_why_nobody() {
     let tenant = Tenant::make(&client, 3).await;
     let [low, able_one, off] = &tenant.agents[..] else { panic!("three agents") };
     until("the latest level", || async {
-        (client.state().await.level == ::routing::level::LATEST).then_some(())
+        (client.state().await.level == ::routing::feature_level::LATEST).then_some(())
     })
     .await;
     first_skills(&client, low, vec![skill("es", 40)]).await;

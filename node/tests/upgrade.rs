@@ -4,7 +4,7 @@
 use crate::harness;
 
 use harness::{BINARY, Client, Desk, Node, Start, Tenant, free_addresses, run, run_by, until};
-use routing::level;
+use routing::feature_level;
 use simulator::replay::Player;
 use std::path::{Path, PathBuf};
 use tempfile::TempDir;
@@ -104,7 +104,7 @@ fn replayed(file: &Path) -> u32 {
 #[tokio::test]
 async fn a_cluster_of_two_releases_works_and_rises_when_all_have_the_next() {
     let mut cluster = Cluster::start(Path::new(BINARY)).await;
-    cluster.runs_at(level::LATEST).await;
+    cluster.runs_at(feature_level::LATEST).await;
     let tenant = Tenant::make(&cluster.client(2), 1).await;
     cluster.works(&tenant).await;
 
@@ -119,7 +119,7 @@ async fn a_cluster_of_two_releases_works_and_rises_when_all_have_the_next() {
         said.contains("ctl level --release").then_some(())
     })
     .await;
-    cluster.runs_at(level::LATEST).await;
+    cluster.runs_at(feature_level::LATEST).await;
     cluster.restart(1, false);
     cluster.works(&tenant).await;
     let waits = until("a node of the release before", || async {
@@ -127,31 +127,34 @@ async fn a_cluster_of_two_releases_works_and_rises_when_all_have_the_next() {
         said.contains("with the later release").then_some(said)
     })
     .await;
-    assert!(waits.contains(&format!("from level {} to {}", level::LATEST, level::REHEARSAL)), "{waits}");
+    assert!(
+        waits.contains(&format!("from level {} to {}", feature_level::LATEST, feature_level::REHEARSAL)),
+        "{waits}"
+    );
 
     // Not as long as one of them is of the release before.
     cluster.ctl(&["level", "--release"]);
     cluster.works(&tenant).await;
-    cluster.runs_at(level::LATEST).await;
-    cluster.replays_at(&tenant, level::LATEST).await;
+    cluster.runs_at(feature_level::LATEST).await;
+    cluster.replays_at(&tenant, feature_level::LATEST).await;
     cluster.restart(1, true);
-    cluster.runs_at(level::REHEARSAL).await;
+    cluster.runs_at(feature_level::REHEARSAL).await;
     until("the shard's level", || async {
         cluster.works(&tenant).await;
         let file = cluster.folder.path().join("look.log");
         let path = file.to_str().expect("a path of text");
         cluster.ctl(&["export-log", "--force", "--domain", &tenant.domain, path]);
-        (replayed(&file) == level::REHEARSAL).then_some(())
+        (replayed(&file) == feature_level::REHEARSAL).then_some(())
     })
     .await;
-    cluster.replays_at(&tenant, level::REHEARSAL).await;
+    cluster.replays_at(&tenant, feature_level::REHEARSAL).await;
 
     // And not back.
     let (status, _) = cluster.nodes[2].take().expect("a running node").stop();
     assert!(status.success());
     let ended = cluster.how(2, false).ends();
     assert_ne!(ended.code, Some(0));
-    let said = format!("feature level {}", level::REHEARSAL);
+    let said = format!("feature level {}", feature_level::REHEARSAL);
     assert!(ended.errors.contains(&said), "{}", ended.errors);
     let late = Start::new(&cluster.folder.path().join("late")).arg("--join").arg(&cluster.addresses[1]);
     let refused = late.refuse();
@@ -192,8 +195,8 @@ async fn a_cluster_of_release_2d9a98c_is_stopped_and_started_with_this_one() {
         cluster.nodes = starting.map(|node| Some(node.join().expect("it serves"))).into();
     });
 
-    cluster.runs_at(level::LATEST).await;
-    cluster.replays_at(&tenant, level::LATEST).await;
+    cluster.runs_at(feature_level::LATEST).await;
+    cluster.replays_at(&tenant, feature_level::LATEST).await;
     let client = cluster.client(2);
     assert_eq!(client.start(&request).await, waiting, "a repetition gets the first answer");
     assert_eq!(client.conversation(&in_hand).await.agent, tenant.agents[1]);
@@ -258,9 +261,9 @@ async fn upgrade_node_by_node(variable: &str) {
         cluster.works(&busy).await;
     }
     cluster.ctl(&["level", "--release"]);
-    cluster.runs_at(level::LATEST).await;
+    cluster.runs_at(feature_level::LATEST).await;
     cluster.works(&busy).await;
-    cluster.replays_at(&busy, level::LATEST).await;
+    cluster.replays_at(&busy, feature_level::LATEST).await;
 
     let client = cluster.client(2);
     assert_eq!(client.start(&request).await, waiting, "a repetition gets the first answer");

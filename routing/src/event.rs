@@ -1,21 +1,21 @@
 //! What happened: a dense sequence per domain.
 
-mod about;
-mod course;
+mod lifecycle;
+mod subject;
 
-pub use course::{Ending, How, OfferEnd, Place, Requeued, Revoked, TransferFailure};
+pub use lifecycle::{Ending, How, OfferEnd, Place, Requeued, Revoked, TransferFailure};
 
-use crate::blocks::ChannelRule;
 use crate::callback::CallbackSettings;
+use crate::channel_rules::ChannelRule;
 use crate::command::{By, Intent, Recall, TransferFallback, TransferTarget};
 use crate::criteria::{Criteria, Skill};
 use crate::decline::DeclineReason;
 use crate::handling::Handling;
 use crate::hours::{Hours, HoursState, Schedule};
+use crate::offer_rate::Pace;
 use crate::outcome::NotTaken;
-use crate::pace::Pace;
-use crate::picked::{Offered, Picked};
 use crate::policy::{Action, Policy};
+use crate::selection_reason::{Offered, Picked};
 use crate::weights::WeightBounds;
 use crate::{
     AgentId, Channel, ChannelSet, ConversationId, DomainId, Epoch, LogTime, OfferId, Points, Position,

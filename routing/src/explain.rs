@@ -3,7 +3,7 @@
 use crate::command::Intent;
 use crate::domain::{Agent, AgentNo, ConvNo, Domain, LineSet, PlaceKind, QueueNo, State};
 use crate::view::{Gate, Lease, WaitExplanation};
-use crate::{LogTime, level};
+use crate::{LogTime, feature_level};
 use std::collections::BTreeSet;
 
 impl Domain {
@@ -50,7 +50,7 @@ impl Domain {
     /// Better-ranked waiting conversations that share one of these queues, each counted once.
     pub(crate) fn better_than(
         &self,
-        key: &crate::domain::keys::RankKey,
+        key: &crate::domain::sort_keys::RankKey,
         queues: &[QueueNo],
         inbox: bool,
     ) -> u64 {
@@ -73,7 +73,7 @@ impl Domain {
     /// The first gate between an agent and a conversation that waits, for an offer or in an inbox.
     fn gate_to(&self, agent: &Agent, no: ConvNo) -> Gate {
         let conversation = self.conv(no);
-        if conversation.place != PlaceKind::Inbox || self.index.0.level < level::RELEASED {
+        if conversation.place != PlaceKind::Inbox || self.index.0.level < feature_level::RELEASED {
             return self.first_gate(agent, no);
         }
         // What a pull is refused for, in the order in which it is.

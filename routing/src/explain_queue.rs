@@ -87,7 +87,7 @@ fn place(gate: &Gate) -> u8 {
 #[cfg(test)]
 mod tests {
     use crate::command::{Decline, Intent};
-    use crate::scene::Scene;
+    use crate::table_testing::Scene;
     use crate::testing::supervisor;
     use crate::view::Gate;
     use crate::{AgentId, Channel, Command};

@@ -6,10 +6,10 @@ use crate::command::{Arrival, By, Decline, Desk, Intent, TransferFallback, Trans
 use crate::entry::RequestId;
 use crate::event::Ending;
 use crate::outcome::{DoneWhat, Landing, Rejected};
-use crate::scene::{Scene, person};
 use crate::settings::{
     AcceptMode, DomainSettings, QueueSettings, RankPolicy, RoutingMode, ToQueue, TouchpointSettings,
 };
+use crate::table_testing::{Scene, person};
 use crate::testing::{DOMAIN, World, supervisor};
 use crate::view::{Gate, Stage};
 use crate::{

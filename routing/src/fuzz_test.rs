@@ -9,7 +9,7 @@ use crate::testing::{DOMAIN, World, supervisor};
 use crate::view::{DomainView, Gate, Stage};
 use crate::{
     AgentId, Channel, ChannelSet, Command, ConversationId, Effects, Epoch, Frozen, OfferId, Picture, Points,
-    Priority, QueueId, RequestId, Shard, Span, TouchpointId, level,
+    Priority, QueueId, RequestId, Shard, Span, TouchpointId, feature_level,
 };
 use rand::{Rng, RngExt, SeedableRng};
 use rand_chacha::ChaCha8Rng;
@@ -253,7 +253,7 @@ fn run(seed: u64, steps: u32) {
     let mut rng = ChaCha8Rng::seed_from_u64(seed);
     let mut world = World::with(settings(&mut rng));
     if seed % 2 == 1 {
-        world.ok(Command::SetLevel { level: level::LATEST });
+        world.ok(Command::SetLevel { level: feature_level::LATEST });
     }
     for _ in 0..3 {
         world.queue();

@@ -5,76 +5,76 @@
 //!
 //! Start at [`Shard::apply`].
 
-pub mod blocks;
 pub mod callback;
+pub mod channel_rules;
 pub mod command;
 mod commands;
 pub mod criteria;
 mod deadlines;
 pub mod decline;
+mod deterministic_hash;
 mod domain;
 pub mod effects;
 pub mod entry;
 pub mod event;
-mod expect;
-pub mod expected;
+pub mod expected_wait;
 mod expiry;
 mod explain;
 mod explain_queue;
 #[cfg(test)]
 mod failures_test;
-mod fixed;
+pub mod feature_level;
 #[cfg(test)]
 mod fuzz_test;
 pub mod handling;
 pub mod hours;
 pub mod ids;
 pub mod invariants;
-pub mod level;
-mod likeness;
+#[cfg(test)]
+mod manual_agents_test;
+#[cfg(test)]
+mod manual_test;
+#[cfg(test)]
+mod manual_waiting_test;
 mod matching;
+pub mod offer_rate;
 #[cfg(test)]
 mod options_test;
 pub mod outcome;
-pub mod pace;
 mod paged;
-#[cfg(test)]
-mod pages_agents_test;
-#[cfg(test)]
-mod pages_test;
-#[cfg(test)]
-mod pages_waiting_test;
-pub mod picked;
-mod pictures;
 pub mod policy;
 pub mod presence;
 pub mod released;
-pub mod requests;
-#[cfg(test)]
-mod scene;
+pub mod request_ids;
+pub mod selection_reason;
 pub mod settings;
 mod shard;
+#[cfg(test)]
+mod table_testing;
 #[cfg(test)]
 mod testing;
 mod timeline;
 mod tree;
 pub mod units;
 pub mod view;
+mod view_comparison;
+mod view_tracker;
 mod views;
+mod wait_estimation;
 pub mod weights;
 
 pub use command::Command;
+pub use deterministic_hash::fingerprint;
 pub use domain::MovePiece;
-pub use domain::crossings::Owed;
+pub use domain::domain_transfers::Owed;
 pub use effects::{Alarm, Effects};
 pub use entry::{Entry, Position, RequestId};
 pub use event::{Event, EventKind};
-pub use fixed::fingerprint;
 pub use ids::*;
 pub use outcome::{Done, Outcome, Rejected};
-pub use pictures::{Look, Pictures};
 pub use shard::{
     ConversationFigures, Frozen, Gathered, Leaving, Picture, PlantedBug, QueueFigures, Reading, Reconciled,
     Shard, UnknownBug, Whereabouts,
 };
 pub use units::*;
+pub use view_tracker::{Look, Pictures};

@@ -5,15 +5,15 @@ use crate::criteria::{Criteria, LAST_AGENT, Step};
 use crate::event::{OfferEnd, Place, TransferFailure};
 use crate::outcome::{DoneWhat, Unserved};
 use crate::policy::{Action, Bound, Condition, Measure, Policy, Rule, Target};
-use crate::scene::{Scene, name};
 use crate::settings::{AcceptMode, DomainSetting, QueueSetting};
+use crate::table_testing::{Scene, name};
 use crate::testing::{DOMAIN, supervisor, through_bytes};
 use crate::view::Stage;
-use crate::{Command, ConversationId, EventKind, QueueId, Span, level};
+use crate::{Command, ConversationId, EventKind, QueueId, Span, feature_level};
 
 fn scene() -> Scene {
     let mut s = Scene::new();
-    s.world.ok(Command::SetLevel { level: level::LATEST });
+    s.world.ok(Command::SetLevel { level: feature_level::LATEST });
     s
 }
 

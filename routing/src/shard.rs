@@ -3,34 +3,34 @@
 mod apply;
 #[cfg(test)]
 mod apply_test;
-mod figures;
-mod gather;
+mod domain_snapshot;
 #[cfg(test)]
 mod ids_test;
+mod injected_bugs;
+mod metrics;
 #[cfg(test)]
 mod moved_test;
 pub(crate) mod moves;
-mod picture;
-mod planted;
-mod reading;
+mod read_time;
 mod reads;
 #[cfg(test)]
 mod reads_test;
-mod reborn;
-mod reconcile;
+mod restore;
+mod restore_moves;
+mod restore_transfers;
 mod snapshot;
 
-pub use figures::{ConversationFigures, QueueFigures};
-pub use gather::Gathered;
+pub use domain_snapshot::Picture;
+pub use injected_bugs::{PlantedBug, UnknownBug};
+pub use metrics::{ConversationFigures, QueueFigures};
 pub use moves::{Leaving, Whereabouts};
-pub use picture::Picture;
-pub use planted::{PlantedBug, UnknownBug};
-pub use reading::Reading;
-pub use reconcile::Reconciled;
+pub use read_time::Reading;
+pub use restore_moves::Gathered;
+pub use restore_transfers::Reconciled;
 pub use snapshot::Frozen;
 
 use crate::domain::{Derived, Domain};
-use crate::{DomainId, LogTime, ShardId, level};
+use crate::{DomainId, LogTime, ShardId, feature_level};
 use moves::Moves;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -79,7 +79,7 @@ impl Shard {
         Self {
             id,
             now: LogTime::default(),
-            level: level::FIRST,
+            level: feature_level::FIRST,
             domains: BTreeMap::new(),
             moves: Moves::default(),
             coming: None,

@@ -446,7 +446,7 @@ mod tests {
         let mut map = BTreeMap::<u64, (Max, bool)>::new();
         let (mut state, mut most) = (7u64, 0);
         for step in 0..steps {
-            state = crate::fixed::fold(state, 99);
+            state = crate::deterministic_hash::fold(state, 99);
             let (key, value, action) = (state % keys, Max((state >> 20) as u8), (state >> 40) % 8);
             // It grows, is emptied from the front as a line is, and grows again.
             let shrinks = step % (steps / 2) > steps / 3;

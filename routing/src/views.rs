@@ -10,7 +10,7 @@ use crate::shard::PlantedBug;
 use crate::view::{
     AgentView, DomainSummary, DomainView, HoldingView, OfferView, QueueView, Stage, TouchpointView,
 };
-use crate::{LogTime, Points, level};
+use crate::{LogTime, Points, feature_level};
 use std::collections::BTreeSet;
 
 impl Queue {
@@ -164,12 +164,12 @@ impl Domain {
 
     /// Not before every node can read it.
     pub(crate) fn shown_overdraft(&self, agent: &Agent) -> u32 {
-        if self.index.0.level < level::RELEASED { 0 } else { agent.overdraft(self.pools().firm()) }
+        if self.index.0.level < feature_level::RELEASED { 0 } else { agent.overdraft(self.pools().firm()) }
     }
 
     /// Not before every node can read it.
     pub(crate) fn shown_return(&self, agent: &Agent) -> Option<LogTime> {
-        agent.miss_return.filter(|_| self.index.0.level >= level::RELEASED)
+        agent.miss_return.filter(|_| self.index.0.level >= feature_level::RELEASED)
     }
 
     fn offer_view(&self, conversation: &Conversation, offer: &Offer) -> Option<OfferView> {

@@ -14,11 +14,11 @@ pub mod duration;
 #[cfg(feature = "tools")]
 pub mod load;
 pub mod replay;
+pub mod replica_checker;
 pub mod report;
 #[cfg(feature = "tools")]
 pub mod stats;
 #[cfg(feature = "tools")]
 pub mod trace;
-pub mod witness;
 #[cfg(feature = "tools")]
 pub mod workload;

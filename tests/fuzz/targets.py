@@ -98,7 +98,7 @@ TARGETS = {
     ),
     "templates": Target(
         ["tier/flows/src/template.rs", "tier/flows/tests/flows/*.rs", "tier/channels/src/whatsapp/templates.rs"],
-        ["tier/flows/src/name.rs", "tier/flows/src/terms.rs"],
+        ["tier/flows/src/variable_name.rs", "tier/flows/src/rule_variables.rs"],
         texts_with(b"{"),
     ),
     "answers": Target(

@@ -1,6 +1,6 @@
 //! Reads: one enum, so that they travel between nodes as they are.
 
-use routing::expected::ExpectedWait;
+use routing::expected_wait::ExpectedWait;
 use routing::view::{
     AgentView, ConversationView, DeskView, DomainSummary, QueueExplanation, QueueView, TouchpointView,
     WaitExplanation,

@@ -1,6 +1,6 @@
 //! A desk's session, as the node at which the desk is connected holds it.
 
-use crate::front::FrontSession;
+use crate::desk_sessions::FrontSession;
 use crate::{CallError, Engine};
 use routing::command::Desk;
 use routing::entry::Request;

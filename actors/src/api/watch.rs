@@ -1,9 +1,8 @@
 //! Events of a domain, from a sequence on, then live.
 
-use crate::WatchError;
 use crate::events::EventStore;
-use crate::far;
 use crate::router::Router;
+use crate::{WatchError, remote_reads};
 use routing::{DomainId, Event, Sequence, ShardId};
 use std::fmt;
 use std::sync::Arc;
@@ -55,7 +54,7 @@ impl Watch {
         domain: DomainId,
         from: Sequence,
     ) -> Result<Self, WatchError> {
-        let begin = far::events(&router, (shard, domain), from, false).await?;
+        let begin = remote_reads::events(&router, (shard, domain), from, false).await?;
         let source = Source::There { router, shard };
         Ok(Self { source, domain, next: begin.next, present: begin.present })
     }
@@ -90,7 +89,7 @@ impl Watch {
                     store.read(self.domain, self.next).await?
                 }
                 Source::There { router, shard } => {
-                    let part = far::events(router, (*shard, self.domain), self.next, true).await?;
+                    let part = remote_reads::events(router, (*shard, self.domain), self.next, true).await?;
                     part.events.into_iter().map(Arc::new).collect()
                 }
             };

@@ -4,7 +4,7 @@ use super::{Engine, FOUNDING_LOOK};
 use crate::meta::MetaCommand;
 use crate::{Act, CallError, Tokens};
 use futures::future::BoxFuture;
-use routing::{AccountId, level};
+use routing::{AccountId, feature_level};
 use std::time::Duration;
 use tokio::time::Instant;
 
@@ -56,7 +56,7 @@ impl Engine {
     /// A new cluster spends its first moments at the first level.
     async fn decide_once_born(&self, command: MetaCommand, deadline: Duration) -> Result<(), CallError> {
         let until = Instant::now() + deadline / 2;
-        while self.level() == level::FIRST && Instant::now() < until {
+        while self.level() == feature_level::FIRST && Instant::now() < until {
             tokio::time::sleep(FOUNDING_LOOK).await;
         }
         self.decide(self.new_request_id(), command, deadline / 2).await

@@ -1,7 +1,7 @@
 //! A follower learns of a commit up to 5 ms after the command's caller (docs/contribute/decisions/0048-light-load.md).
 
 use super::Engine;
-use crate::far;
+use crate::remote_reads;
 use routing::{DomainId, Sequence};
 use std::time::Duration;
 use tokio::time::timeout;
@@ -18,7 +18,8 @@ impl Engine {
         let mut stored = self.inner.replica_here(shard)?.events.changes(domain);
         let mut last = *stored.borrow();
         let wait = async {
-            last = last.max(far::events(router, (shard, domain), Sequence(0), false).await.ok()?.present);
+            last = last
+                .max(remote_reads::events(router, (shard, domain), Sequence(0), false).await.ok()?.present);
             stored.wait_for(|stored| *stored >= last).await.map(drop).ok()
         };
         let _ = timeout(CATCH_UP_MAX, wait).await;

@@ -4,12 +4,12 @@
 //! group compares the two and takes the next single step ([`plan`]); whoever leads after it reads
 //! the same two and goes on, so nothing is lost with a leader.
 
-mod elsewhere;
-mod level;
+mod feature_level;
 mod moves;
 mod plan;
-mod tend;
+mod reconcile;
+mod shard_members;
 mod zones;
 
 pub(crate) use moves::Mover;
-pub(crate) use tend::Tender;
+pub(crate) use reconcile::Tender;

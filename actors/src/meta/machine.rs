@@ -1,12 +1,12 @@
 //! The meta group's place in replication.
 
 use super::state::{MetaCommand, MetaOutcome, MetaRequest, MetaState};
-use crate::seeded::Seeded;
+use crate::injected_bugs::Seeded;
 use crate::shard::unreadable;
 use consensus::{Batch, BatchPosition, StateMachine};
 use futures::FutureExt;
 use futures::future::BoxFuture;
-use routing::level;
+use routing::feature_level;
 use std::sync::{Arc, PoisonError, RwLock};
 
 /// The meta group's state on this node.
@@ -33,7 +33,7 @@ impl StateMachine for MetaMachine {
             let request: MetaRequest =
                 codec::decode(command).map_err(|error| unreadable(&error.to_string()))?;
             if let MetaCommand::SetLevel { level } = request.command {
-                level::check(level, self.knows).map_err(|error| error.to_string())?;
+                feature_level::check(level, self.knows).map_err(|error| error.to_string())?;
             }
             let outcome = state.apply(request, batch.time_us, batch.wall_ms);
             Ok(codec::encode(&Result::<MetaOutcome, String>::Ok(outcome)))
@@ -60,7 +60,7 @@ impl StateMachine for MetaMachine {
                 state.shards()
             ));
         }
-        level::check(restored.level(), self.knows).map_err(|error| error.to_string())?;
+        feature_level::check(restored.level(), self.knows).map_err(|error| error.to_string())?;
         restored.index = Some(at.index);
         restored.seeded = state.seeded;
         *state = restored;

@@ -153,7 +153,7 @@ mod tests {
             }
             let early = meta.go(1, 2);
             assert_eq!(early, Err(Rejected::Level { level: 1 }));
-            meta.ask(MetaCommand::SetLevel { level: routing::level::RELEASED }).unwrap();
+            meta.ask(MetaCommand::SetLevel { level: routing::feature_level::RELEASED }).unwrap();
             meta
         }
 

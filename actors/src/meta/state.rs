@@ -2,11 +2,11 @@
 
 use super::access::Access;
 use super::moves::Moves;
-use crate::seeded::{Seeded, SeededBug};
+use crate::injected_bugs::{Seeded, SeededBug};
 use crate::{Account, Act, PlacedDomain, Tokens};
 use consensus::{NODES_MAX, NodeId};
-use routing::requests::{Requests, Seen};
-use routing::{AccountId, DomainId, LogTime, Rejected, RequestId, ShardId, Span, level};
+use routing::request_ids::{Requests, Seen};
+use routing::{AccountId, DomainId, LogTime, Rejected, RequestId, ShardId, Span, feature_level};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -133,14 +133,14 @@ impl MetaCommand {
             | MetaCommand::Gone { .. }
             | MetaCommand::SetReplicas { .. }
             // Only said when all know the level that it names.
-            | MetaCommand::SetLevel { .. } => level::FIRST,
+            | MetaCommand::SetLevel { .. } => feature_level::FIRST,
             MetaCommand::HoldLevel { .. }
             | MetaCommand::SetZone { .. }
             | MetaCommand::MoveDomain { .. }
             | MetaCommand::PlaceMoved { .. }
             | MetaCommand::CancelMove { .. }
-            | MetaCommand::EndMove { .. } | MetaCommand::Drain { .. } => level::RELEASED,
-            MetaCommand::Revoke { .. } | MetaCommand::Record { .. } => level::ACCESS,
+            | MetaCommand::EndMove { .. } | MetaCommand::Drain { .. } => feature_level::RELEASED,
+            MetaCommand::Revoke { .. } | MetaCommand::Record { .. } => feature_level::ACCESS,
         }
     }
 }
@@ -206,7 +206,7 @@ pub(super) struct Levels {
 
 impl Default for Levels {
     fn default() -> Self {
-        Levels { now: level::FIRST, held: false }
+        Levels { now: feature_level::FIRST, held: false }
     }
 }
 
@@ -254,7 +254,7 @@ impl MetaState {
         let now = LogTime(self.log_time_us);
         let MetaRequest { id, command } = request;
         let stubborn = self.seeded.has(SeededBug::ClockNeverSetBack);
-        let level = if stubborn { level::FIRST } else { self.levels.now };
+        let level = if stubborn { feature_level::FIRST } else { self.levels.now };
         match self.requests.meet(id, &command, now, wall_ms, WINDOW, level) {
             Seen::New => {}
             Seen::Answered(answer) => return answer,

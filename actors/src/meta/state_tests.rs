@@ -129,8 +129,8 @@ fn the_level_only_rises_and_is_in_a_snapshot() {
     let raise = |level| MetaCommand::SetLevel { level };
     assert_eq!(state.level(), 1);
     assert_eq!(ask(&mut state, hold(true)), Err(Rejected::Level { level: 1 }), "others may not know it");
-    ask(&mut state, raise(level::RELEASED)).unwrap();
-    ask(&mut state, raise(level::RELEASED)).unwrap();
+    ask(&mut state, raise(feature_level::RELEASED)).unwrap();
+    ask(&mut state, raise(feature_level::RELEASED)).unwrap();
     assert!(matches!(ask(&mut state, raise(1)), Err(Rejected::Invalid { .. })));
     ask(&mut state, hold(true)).unwrap();
     for replicas in [5, 3] {
@@ -138,7 +138,7 @@ fn the_level_only_rises_and_is_in_a_snapshot() {
         let read = through_both_formats(&state);
         assert_eq!(
             (read.level(), read.level_held(), read.replicas()),
-            (level::RELEASED, true, usize::from(replicas))
+            (feature_level::RELEASED, true, usize::from(replicas))
         );
         assert_eq!((read.hash(), &read), (state.hash(), &state));
     }
@@ -158,8 +158,8 @@ fn zones_are_of_members_and_in_a_snapshot() {
     let members = (1..=2).map(|id| (NodeId(id), format!("host:{id}"))).collect();
     ask(&mut state, MetaCommand::Found { members }).unwrap();
 
-    assert_eq!(ask(&mut state, zone(1, "a")), Err(Rejected::Level { level: level::FIRST }));
-    ask(&mut state, MetaCommand::SetLevel { level: level::RELEASED }).unwrap();
+    assert_eq!(ask(&mut state, zone(1, "a")), Err(Rejected::Level { level: feature_level::FIRST }));
+    ask(&mut state, MetaCommand::SetLevel { level: feature_level::RELEASED }).unwrap();
     assert!(matches!(ask(&mut state, zone(1, "a b")), Err(Rejected::Invalid { .. })));
     ask(&mut state, zone(1, "a")).unwrap();
     ask(&mut state, zone(2, "b")).unwrap();
@@ -167,7 +167,7 @@ fn zones_are_of_members_and_in_a_snapshot() {
     let zones = |state: &MetaState| state.zones().values().cloned().collect::<String>();
     assert_eq!(zones(&state), "ab");
     let read = through_both_formats(&state);
-    assert_eq!((zones(&read).as_str(), read.level(), &read), ("ab", level::RELEASED, &state));
+    assert_eq!((zones(&read).as_str(), read.level(), &read), ("ab", feature_level::RELEASED, &state));
     ask(&mut state, zone(1, "")).unwrap();
     ask(&mut state, MetaCommand::Leave { node: NodeId(2) }).unwrap();
     ask(&mut state, MetaCommand::Gone { node: NodeId(2) }).unwrap();
@@ -186,8 +186,8 @@ fn somebody_can_always_lead_and_who_cannot_is_in_a_snapshot() {
     let members = (1..=3).map(|id| (NodeId(id), format!("host:{id}"))).collect();
     ask(&mut state, MetaCommand::Found { members }).unwrap();
 
-    assert_eq!(ask(&mut state, drain(1, true)), Err(Rejected::Level { level: level::FIRST }));
-    ask(&mut state, MetaCommand::SetLevel { level: level::RELEASED }).unwrap();
+    assert_eq!(ask(&mut state, drain(1, true)), Err(Rejected::Level { level: feature_level::FIRST }));
+    ask(&mut state, MetaCommand::SetLevel { level: feature_level::RELEASED }).unwrap();
     let before = state.encode();
     assert!(matches!(ask(&mut state, drain(9, true)), Err(Rejected::Unknown { .. })));
     ask(&mut state, drain(1, true)).unwrap();

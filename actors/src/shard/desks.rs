@@ -5,7 +5,7 @@
 //! has taken everything; so mailboxes hold at most one wake-up per actor. An outlet that is full
 //! forgets its events and owes the desk a new welcome instead, which says the same and more.
 
-use crate::seeded::{Seeded, SeededBug};
+use crate::injected_bugs::{Seeded, SeededBug};
 use crate::tree::{AgentMessage, QueueMessage, ShardMessage};
 use crate::wire::{Parcel, Seat, Source};
 use crate::{SessionEnd, SessionMessage};

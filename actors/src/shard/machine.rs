@@ -8,8 +8,8 @@ use super::state_size::{Moment, StateSize};
 use super::subscribers::Subscribers;
 use crate::alarms::Alarms;
 use crate::events::EventStore;
-use crate::figures::{Outlet, Recorder};
-use crate::seeded::{Seeded, SeededBug};
+use crate::injected_bugs::{Seeded, SeededBug};
+use crate::metrics::{Outlet, Recorder};
 use crate::wire::ShardAnswer;
 use crate::{Applied, EngineConfig, Probe, Spot};
 use consensus::env::SharedClock;
@@ -20,7 +20,7 @@ use routing::command::{Desk, MovePart, TransferTarget};
 use routing::entry::Request;
 use routing::{
     Alarm, Command, DomainId, Effects, Entry, Event, EventKind, Frozen, Leaving, LogTime, Picture,
-    PlantedBug, Position, Shard, Whereabouts, level,
+    PlantedBug, Position, Shard, Whereabouts, feature_level,
 };
 use std::sync::{Arc, PoisonError, RwLock, RwLockReadGuard, RwLockWriteGuard};
 
@@ -248,7 +248,7 @@ impl StateMachine for ShardMachine {
                 }
                 unreadable(&error)
             })?;
-            level::check_command(&request.command, self.knows).map_err(|error| error.to_string())?;
+            feature_level::check_command(&request.command, self.knows).map_err(|error| error.to_string())?;
             let position = Position { index: at.index, ordinal };
             let time = LogTime(batch.time_us);
             let entry = Entry { position, time, wall_ms: batch.wall_ms, request };
@@ -359,7 +359,7 @@ impl StateMachine for ShardMachine {
 
     fn restore(&mut self, at: BatchPosition, snapshot: &[u8]) -> Result<(), String> {
         let mut shard = Shard::decode(snapshot).map_err(|error| error.to_string())?;
-        level::check(shard.level(), self.knows).map_err(|error| error.to_string())?;
+        feature_level::check(shard.level(), self.knows).map_err(|error| error.to_string())?;
         let domains = shard.domains();
         let mut replica = self.replica.write();
         if shard.id() != replica.shard.id() {

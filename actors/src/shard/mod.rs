@@ -1,11 +1,11 @@
 //! One shard on this node: its replica of the state, and what the leader adds around it.
 
+mod agent_activity;
 mod compare;
 mod desks;
 mod encode;
 mod leases;
 mod machine;
-mod people;
 mod reads;
 mod replicas;
 mod runtime;

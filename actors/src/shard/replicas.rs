@@ -6,8 +6,8 @@ use super::{
 };
 use crate::alarms::Alarms;
 use crate::events::EventStore;
-use crate::figures::Recorder;
-use crate::seeded::Seeded;
+use crate::injected_bugs::Seeded;
+use crate::metrics::Recorder;
 use crate::{EngineConfig, Shares, StartError};
 use consensus::disk::SharedDisk;
 use consensus::env::SharedClock;

@@ -3,8 +3,8 @@
 use super::reads::read_at;
 use super::{Counting, Desks, Leases, SharedReplica, Subscribers};
 use crate::events::EventStore;
-use crate::figures::Outlet;
-use crate::seeded::Seeded;
+use crate::injected_bugs::Seeded;
+use crate::metrics::Outlet;
 use crate::{Answer, Query, Shares};
 use consensus::Group;
 use routing::{LogTime, Rejected, ShardId};

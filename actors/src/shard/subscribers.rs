@@ -107,7 +107,7 @@ mod tests {
     use crate::EngineConfig;
     use crate::alarms::Alarms;
     use crate::events::EventStore;
-    use crate::seeded::Seeded;
+    use crate::injected_bugs::Seeded;
     use crate::shard::{Desks, Leases, Parts, ShardMachine, SharedReplica, StateHashes, StateSize};
     use consensus::disk::MemDisk;
     use consensus::{BatchPosition, Clock, GroupId, NodeId, StateMachine};

@@ -1,6 +1,6 @@
 //! An agent: the other end of its desk's session, for as long as there is something to deliver.
 
-use crate::post::{Post, Unsent};
+use crate::desk_delivery::{Post, Unsent};
 use crate::shard::{DeskFound, Outgoing, ShardRuntime};
 use crate::{SessionEnd, SessionMessage};
 use ractor::concurrency::JoinHandle;

@@ -7,12 +7,12 @@
 //! registered name, since names are process-wide.
 
 mod agent;
-mod carrier;
 mod conversation;
 mod node;
 mod queue;
 mod restarts;
 mod shard;
+mod transfer_sender;
 
 pub(crate) use agent::AgentMessage;
 pub(crate) use conversation::{ConversationMessage, Watcher};

@@ -2,13 +2,13 @@
 //! the agents and queues that are awake. It decides nothing about routing.
 
 use super::agent::{AgentActor, AgentArguments};
-use super::carrier::{self, Carrier, carry};
 use super::queue::QueueActor;
 use super::restarts::Restarts;
+use super::transfer_sender::{self, Carrier, carry};
 use crate::alarms::Alarms;
-use crate::post::Post;
+use crate::desk_delivery::Post;
+use crate::injected_bugs::SeededBug;
 use crate::router::Router;
-use crate::seeded::SeededBug;
 use crate::shard::{ShardRuntime, Silence};
 use crate::wire::Parcel;
 use consensus::NodeId;
@@ -53,7 +53,7 @@ pub(crate) enum ShardMessage {
     /// Look at what is owed to other domains.
     Owes,
     /// A message to another domain was answered and that is settled, or not.
-    Carried(carrier::Key, bool),
+    Carried(transfer_sender::Key, bool),
     /// The last words to a session that was replaced.
     Farewell(NodeId, Parcel),
 }
@@ -193,7 +193,7 @@ impl ShardState {
         }
         let now_us = self.with.clock.monotonic_us();
         for owed in self.carrier.take(shard, now_us) {
-            let key = carrier::key(&owed);
+            let key = transfer_sender::key(&owed);
             let work = carry(self.with.router.clone(), shard.clone(), self.with.term, owed);
             let myself = myself.clone();
             tokio::spawn(async move {

@@ -32,7 +32,7 @@ struct Arguments {
     #[arg(long, default_value_t = 20)]
     excluded_depth: usize,
     /// The feature level of the shard: below the last one, what that brings is not paid for.
-    #[arg(long, default_value_t = routing::level::LATEST, value_parser = clap::value_parser!(u32).range(i64::from(routing::level::RELEASED)..=i64::from(routing::level::LATEST)))]
+    #[arg(long, default_value_t = routing::feature_level::LATEST, value_parser = clap::value_parser!(u32).range(i64::from(routing::feature_level::RELEASED)..=i64::from(routing::feature_level::LATEST)))]
     level: u32,
     /// Prints JSON instead of tables.
     #[arg(long)]

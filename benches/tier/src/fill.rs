@@ -10,7 +10,7 @@ use messages::customers::contacts::search;
 use serde_json::json;
 use std::fmt;
 use std::path::Path;
-use store::seal::Key;
+use store::encryption::Key;
 use store::sql::{Connection, Dialect, Purpose, Value};
 use store::{Keys, Location, args, new_id};
 
@@ -55,7 +55,7 @@ impl Rows {
         let (id, Person { name, email, phone }) = (new_id(), person(number));
         let wrapped = master.wrap_new(&id);
         let key = master.unwrap_key(&id, wrapped.clone())?;
-        let properties = key.seal_json("properties", &json!({}));
+        let properties = key.encrypt_json("properties", &json!({}));
         self.contacts.push(args![id, id, ACCOUNT, number.cast_signed(), name, properties, wrapped]);
 
         let address = |kind, text: String| Address { kind, normal: text.clone(), typed: text };
@@ -66,18 +66,18 @@ impl Rows {
 
         for place in (1..=MESSAGES_EACH).filter(|_| past.has_texts) {
             let body =
-                key.seal_json(&format!("{id}/{place}"), &json!({ "text": words::text(number, place) }));
+                key.encrypt_json(&format!("{id}/{place}"), &json!({ "text": words::text(number, place) }));
             self.messages.push(args![id, place, id, 0, "customer", "text", format!("{id}{place}"), body]);
         }
 
-        let details = key.seal_json(&id, &json!({}));
+        let details = key.encrypt_json(&id, &json!({}));
         if number >= past.waiting {
             self.threads.push(args![id, id, id, TOUCHPOINT, details, MESSAGES_EACH, id, false]);
             return Ok(());
         }
         let (conversation, last) = (new_id(), MESSAGES_EACH + 1);
         self.threads.push(args![id, id, id, INBOX_TOUCHPOINT, details, last, conversation, true]);
-        let body = key.seal_json(&format!("{id}/{last}"), &json!({ "text": format!("{number:080}") }));
+        let body = key.encrypt_json(&format!("{id}/{last}"), &json!({ "text": format!("{number:080}") }));
         self.messages.push(args![id, last, conversation, number.cast_signed(), "customer", "text", id, body]);
         Ok(())
     }

@@ -7,7 +7,7 @@ use anyhow::{Context, Result, bail};
 use serde_json::{Value, json};
 use std::sync::Arc;
 use store::sql::{self, Database, Purpose};
-use store::{Clock, DAY_MS, Location, args, new_id, seal};
+use store::{Clock, DAY_MS, Location, args, encryption, new_id};
 
 /// The ids that a new cluster gives.
 pub const ACCOUNT: &str = "acct_1";
@@ -45,8 +45,8 @@ impl Site {
     }
 
     async fn add_account(&self) -> Result<()> {
-        let (link, tx) = (seal::token(), self.database.begin().await?);
-        let row = args![seal::hash(&link), "", 1_i64, Clock::system().now() + DAY_MS];
+        let (link, tx) = (encryption::token(), self.database.begin().await?);
+        let row = args![encryption::hash(&link), "", 1_i64, Clock::system().now() + DAY_MS];
         insert(tx.as_ref(), "link (id, staff, uses, expires_at)", &[row]).await?;
         tx.commit().await?;
         let setup = json!({
@@ -59,11 +59,11 @@ impl Site {
     async fn add_users(&mut self, count: usize) -> Result<()> {
         let (now, mut users, mut sessions) = (Clock::system().now(), Vec::new(), Vec::new());
         for number in 1..=count {
-            let (id, agent, secret) = (new_id(), format!("agent_1_{number}"), seal::token());
+            let (id, agent, secret) = (new_id(), format!("agent_1_{number}"), encryption::token());
             let role = if number == 1 { "administrator" } else { "agent" };
             let email = format!("{agent}@example.com");
             users.push(args![id, ACCOUNT, email, agent, role, agent, "[]", "[]", false]);
-            sessions.push(args![seal::hash(&secret), id, "", now, now + DAY_MS]);
+            sessions.push(args![encryption::hash(&secret), id, "", now, now + DAY_MS]);
             self.cookies.push(format!("centralita={secret}"));
         }
         let tx = self.database.begin().await?;
@@ -95,8 +95,8 @@ impl Site {
         let settings =
             json!({ "address": address, "channel": "CHANNEL_DIGITAL_CONNECT", mode: { "queues": [QUEUE] } });
         let created = admin.post("/api/Admin/CreateTouchpoint", json!({ "settings": settings })).await?;
-        let entrance = json!({ "touchpoint": created["id"], "channel": "digital_connect" });
-        admin.post("/api/entrances/save", entrance).await?;
+        let touchpoint_config = json!({ "touchpoint": created["id"], "channel": "digital_connect" });
+        admin.post("/api/entrances/save", touchpoint_config).await?;
         let secrets = admin.post("/api/entrances/renew", json!({ "touchpoint": created["id"] })).await?;
         Ok(Credential::Bearer(text(&secrets["api_key"])?))
     }

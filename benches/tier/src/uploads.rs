@@ -10,7 +10,7 @@ use futures::future::try_join_all;
 use serde_json::{Value, json};
 use std::cell::Cell;
 use std::time::Duration;
-use store::{new_id, seal};
+use store::{encryption, new_id};
 use tokio::time::{Instant, sleep, sleep_until, timeout};
 
 const FILES: usize = 10;
@@ -33,9 +33,9 @@ impl<'a> Chat<'a> {
         let settings =
             json!({ "address": "Chat", "channel": "CHANNEL_CHAT", "to_queue": { "queues": [QUEUE] } });
         let created = admin.post("/api/Admin/CreateTouchpoint", json!({ "settings": settings })).await?;
-        let entrance =
+        let touchpoint_config =
             json!({ "touchpoint": created["id"], "channel": "chat", "settings": { "file_mib": 25 } });
-        let saved = admin.post("/api/entrances/save", entrance).await?;
+        let saved = admin.post("/api/entrances/save", touchpoint_config).await?;
         // All visitors come from one address.
         let limit = json!({ "id": created["id"], "kind": "uploads", "limit": { "per_customer": 10_000 } });
         admin.post("/api/daily-limits/save", limit).await?;
@@ -97,7 +97,7 @@ fn megabytes_a_second(batches: usize, time: Duration) -> f64 {
 
 pub async fn measure(site: &Site, threads: &[Thread], span: Duration, figures: &mut Figures) -> Result<()> {
     let chat = Chat::add(site).await?;
-    let file = Bytes::from(seal::random::<1_000>().repeat(FILE_BYTES / 1_000));
+    let file = Bytes::from(encryption::random::<1_000>().repeat(FILE_BYTES / 1_000));
     // A cold instance is slow, which would flatter the ratio.
     sends_alone(site, threads, Duration::from_secs(2)).await?;
     let alone = sends_alone(site, threads, span).await?;

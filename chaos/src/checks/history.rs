@@ -1,6 +1,6 @@
 //! The routing invariants, on a domain's recorded events and on the answers that its callers got.
 
-use super::record;
+use super::acknowledged_work;
 use crate::connection::Client;
 use anyhow::{Context, Result, anyhow};
 use client::Picture;
@@ -56,8 +56,9 @@ impl Subject {
 
     async fn read(&self, client: &Client, place: usize, after: u64, until: u64) -> Result<Vec<Event>> {
         let mut events = Vec::new();
-        let read =
-            record::read(client, place, &self.domain, after, |event| events.push(checker::from_wire(&event)));
+        let read = acknowledged_work::read(client, place, &self.domain, after, |event| {
+            events.push(checker::from_wire(&event))
+        });
         let last = timeout(READ_MAX, read).await.context("no answer in time")??;
         anyhow::ensure!(last >= until, "a node has its events up to {last}, of {until}");
         Ok(events.into_iter().collect::<Result<_, _>>()?)

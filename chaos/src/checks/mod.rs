@@ -1,11 +1,11 @@
 //! The judges of a run.
 
+pub mod acknowledged_work;
 pub mod alerts;
 pub mod cluster;
 pub mod durability;
-pub mod gaps;
 pub mod history;
 pub mod lost_leases;
-pub mod record;
+pub mod offer_gaps;
 pub mod timeline;
 pub mod transfers;

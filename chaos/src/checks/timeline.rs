@@ -1,6 +1,6 @@
 //! The customers' view of a run, moment by moment: the steady state, and the cost of a fault.
 
-use super::gaps;
+use super::offer_gaps;
 use crate::scenario::Steady;
 use serde::Serialize;
 use simulator::centre::{Timed, Trace};
@@ -133,7 +133,7 @@ impl Timeline {
     }
 
     pub fn worst(&self, period: &Range<Instant>) -> Worst {
-        let gap = |series: &Vec<Instant>| gaps::longest(series, period.start, period.end);
+        let gap = |series: &Vec<Instant>| offer_gaps::longest(series, period.start, period.end);
         let slowest = |times: &[Timed]| {
             ending_from(times, period.start).iter().filter(|timed| timed.since < period.end).map(took).max()
         };

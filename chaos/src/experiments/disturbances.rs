@@ -1,11 +1,10 @@
 //! An experiment from its beginning to its verdict.
 
 use crate::checks::cluster::{settled, state};
-use crate::checks::gaps;
-use crate::checks::record;
+use crate::checks::{acknowledged_work, offer_gaps};
 use crate::connection::{self, Place};
 use crate::experiments::nodes::{self, Nodes};
-use crate::experiments::setting::Setting;
+use crate::experiments::options::Setting;
 use crate::faults::lag::{self, Behind};
 use crate::faults::members::{self, Joined};
 use crate::faults::moves;
@@ -71,7 +70,7 @@ pub enum Kind {
 
 /// The longest time without an offer in the rest before a disturbance.
 fn quiet(probe: &Probe, began: Instant, rest: Duration) -> Option<Duration> {
-    gaps::longest(&probe.seen().offers, began.checked_sub(rest)?, began)
+    offer_gaps::longest(&probe.seen().offers, began.checked_sub(rest)?, began)
 }
 
 /// Starts a cluster and its load, disturbs it, and judges; whether all was well.
@@ -123,7 +122,8 @@ pub async fn run(setting: &Setting, what: Kind) -> anyhow::Result<bool> {
     let mut newcomer = None;
     let mut places: Vec<u32> = probed.iter().map(|probe| probe.domain.shard).collect();
     let mut moved = Vec::new();
-    let mut records: Vec<record::Record> = probes.iter().map(|_| record::Record::default()).collect();
+    let mut records: Vec<acknowledged_work::Record> =
+        probes.iter().map(|_| acknowledged_work::Record::default()).collect();
     anyhow::ensure!(
         !matches!(what, Kind::Moves { .. }) || setting.shards > 1 && !probed.is_empty(),
         "a move needs two shards and a probed domain"
@@ -189,7 +189,7 @@ pub async fn run(setting: &Setting, what: Kind) -> anyhow::Result<bool> {
         let ended = Instant::now();
         let short = matches!(what, Kind::Kill { .. } | Kind::Away { .. } | Kind::Moves { .. });
         let until = if short { ended.min(began + FELT) } else { ended };
-        let gap = |probe: &&Arc<Probe>| gaps::longest(&probe.seen().offers, began, until);
+        let gap = |probe: &&Arc<Probe>| offer_gaps::longest(&probe.seen().offers, began, until);
         let felt = |probe: &&Arc<Probe>| match &what {
             Kind::Grow => true,
             Kind::Moves { .. } => Arc::ptr_eq(probe, &probed[time % probed.len()]),
@@ -218,10 +218,10 @@ pub async fn run(setting: &Setting, what: Kind) -> anyhow::Result<bool> {
     report.joined(newcomer);
     report.moved(moved);
     for (probe, record) in probes.iter().zip(&mut records) {
-        report.add(probe, &record::judge(&client, count, probe, record).await?);
+        report.add(probe, &acknowledged_work::judge(&client, count, probe, record).await?);
     }
     if crossed > 0 {
-        let judged = record::judge_crossings(&client, count, &crossing).await?;
+        let judged = acknowledged_work::judge_crossings(&client, count, &crossing).await?;
         report.crossed(&crossing, judged);
     }
     report.print();

@@ -1,6 +1,6 @@
 //! Fixed trials of an open cluster: each is a command of its own.
 
-pub mod crowd;
 pub mod disturbances;
+pub mod mass_reconnect;
 pub mod nodes;
-pub mod setting;
+pub mod options;

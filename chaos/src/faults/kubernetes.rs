@@ -1,8 +1,8 @@
 //! Faults in a namespace. Each that lasts has a guard, which undoes it if the kit dies.
 
-use super::hold::Hold;
+use super::duration::Hold;
 use super::mesh::{self, Placement};
-use crate::guard::Guard;
+use crate::cleanup::Guard;
 use crate::kubernetes::{Kubectl, List, Namespace, Object};
 use crate::scenario::{Action, Fault};
 use anyhow::{Context, Result, ensure};

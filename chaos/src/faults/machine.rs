@@ -1,6 +1,6 @@
 //! Faults of the installation on this machine. One that fails is not undone: the installation ends with the run.
 
-use super::hold::Hold;
+use super::duration::Hold;
 use crate::machine::{Effect, Machine, Rule, YEAR};
 use crate::scenario::{Action, Fault, Member, Span};
 use anyhow::{Context, Result};

@@ -1,6 +1,6 @@
 //! The ways to break an installation.
 
-pub mod hold;
+pub mod duration;
 pub mod kubernetes;
 pub mod lag;
 pub mod machine;

@@ -16,7 +16,7 @@ pub use network::{Effect, Rule};
 
 pub use prometheus::is_shipped;
 
-use crate::guard::Guard;
+use crate::cleanup::Guard;
 use crate::scenario::{Layout, Member, Span};
 use addresses::Addresses;
 use anyhow::{Context, Result};

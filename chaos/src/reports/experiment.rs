@@ -1,8 +1,8 @@
 //! The figures of an experiment.
 
-use crate::checks::gaps::percentile;
-use crate::checks::record::{Crossed, Lost};
-use crate::experiments::setting::Setting;
+use crate::checks::acknowledged_work::{Crossed, Lost};
+use crate::checks::offer_gaps::percentile;
+use crate::experiments::options::Setting;
 use crate::faults::lag::Behind;
 use crate::faults::members::Joined;
 use crate::loads::probe::Probe;

@@ -1,7 +1,7 @@
 //! The figures of a run: the cost of each fault, and the series of the time line.
 
-use super::conductor::Course;
-use super::ground::Ground;
+use super::installation::Ground;
+use super::runner::Course;
 use crate::checks::alerts::{Activity, Prometheus, State};
 use crate::checks::timeline::{self, Cause, Timeline};
 use crate::reports::verdict::{Alert, Impact, Response, Sample, Trouble};

@@ -1,11 +1,11 @@
 //! The commands `run`, `watch` and `clean`. Each tells whether it has passed.
 
 pub mod arguments;
-mod conductor;
-mod ground;
+mod evaluation;
 mod impacts;
-mod judge;
-mod trial;
+mod installation;
+mod runner;
+mod single_run;
 
 use crate::experiments::nodes;
 use crate::faults;
@@ -16,10 +16,10 @@ use crate::reports::text;
 use crate::scenario::{Centre, Layout, Plan, Scenario};
 use anyhow::{Context, Result, ensure};
 use arguments::{Clean, Run, Watch};
-use ground::Ground;
+use installation::Ground;
+use single_run::Trial;
 use tokio::signal::unix::{SignalKind, signal};
 use tokio_util::sync::CancellationToken;
-use trial::Trial;
 
 /// As a shell reports an end by SIGINT.
 const INTERRUPTED: i32 = 130;

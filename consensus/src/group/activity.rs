@@ -1,6 +1,6 @@
 //! Whether a group is used: what its callers tell the one who lets it rest.
 
-use super::meter::Meter;
+use super::load_meter::Meter;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use tokio::sync::Notify;

@@ -1,7 +1,7 @@
 //! Log time.
 
 use crate::env::SharedClock;
-use crate::seeded::{Seeded, SeededBug};
+use crate::injected_bugs::{Seeded, SeededBug};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 

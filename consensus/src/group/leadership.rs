@@ -3,7 +3,7 @@
 use super::clock::LogClock;
 use super::machine::Applied;
 use crate::api::{GroupId, Leadership, NodeId};
-use crate::seeded::{Seeded, SeededBug};
+use crate::injected_bugs::{Seeded, SeededBug};
 use crate::type_config::types::Raft;
 use openraft::ServerState;
 use openraft::rt::WatchReceiver;

@@ -3,7 +3,7 @@
 use super::activity::Activity;
 use super::clock::LogClock;
 use crate::api::{BatchPosition, GroupId, StateMachine};
-use crate::seeded::{Seeded, SeededBug};
+use crate::injected_bugs::{Seeded, SeededBug};
 use crate::snapshots::SnapshotStore;
 use crate::type_config::TypeConfig;
 use crate::type_config::types::{LogId, Snapshot, SnapshotMeta, StoredMembership};

@@ -10,7 +10,7 @@ use super::machine::{Applied, Machine};
 use super::members::{self, GroupMembers, MemberChange};
 use crate::api::{GroupId, Leadership, NodeId, ProposeError};
 use crate::config::{Config, World};
-use crate::seeded::{Seeded, SeededBug};
+use crate::injected_bugs::{Seeded, SeededBug};
 use crate::store::LogStore;
 use crate::transport::Network;
 use crate::type_config::types::Raft;

@@ -1,6 +1,6 @@
 //! Why a snapshot cannot be used.
 
-use crate::starts::REMEDY;
+use crate::start_counts::REMEDY;
 use std::io;
 use std::path::PathBuf;
 

@@ -20,7 +20,7 @@ pub use incoming::{Came, Incoming, Part, Whole};
 
 use crate::api::GroupId;
 use crate::disk::{DiskFile, OpenMode, SharedDisk};
-use crate::seeded::{Seeded, SeededBug};
+use crate::injected_bugs::{Seeded, SeededBug};
 use bytes::Bytes;
 use file::{HEADER_BYTES, Header};
 use serde::Serialize;

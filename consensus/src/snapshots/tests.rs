@@ -164,7 +164,7 @@ fn another_version_is_named() {
 #[cfg(feature = "seeded-bugs")]
 #[test]
 fn a_snapshot_that_is_not_synced_is_damaged_by_a_crash() {
-    use crate::seeded::{Seeded, SeededBug};
+    use crate::injected_bugs::{Seeded, SeededBug};
     run(async {
         let disk = MemDisk::new();
         let store = open(disk.mount(), Path::new(FOLDER)).await.expect("it opens");

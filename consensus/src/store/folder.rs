@@ -3,7 +3,7 @@
 use crate::api::NodeId;
 use crate::disk::{FolderLock, OpenMode, SharedDisk};
 use crate::env::Entropy;
-use crate::starts::REMEDY;
+use crate::start_counts::REMEDY;
 use bytes::Bytes;
 use codec::CodecError;
 use serde::{Deserialize, Serialize};

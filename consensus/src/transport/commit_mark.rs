@@ -6,7 +6,7 @@
 
 use crate::api::{GroupId, NodeId};
 use crate::failure::report;
-use crate::starts::Starts;
+use crate::start_counts::Starts;
 use crate::type_config::types::{AppendRequest, LogId, Raft, Vote};
 use openraft::rt::WatchReceiver;
 use std::cmp::Ordering;

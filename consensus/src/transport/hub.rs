@@ -3,17 +3,17 @@
 use super::codec::{FrameCodec, METHOD};
 use super::dial::SharedDial;
 use super::frame::{FRAGMENT_BYTES, Frame};
-use super::hello::{Hello, check_level, read_about, read_starts, write_about, write_starts};
+use super::handshake::{Hello, check_level, read_about, read_starts, write_about, write_starts};
 use super::inbox::{Inbox, Reader};
 use super::link::{Link, Outgoing};
 use super::liveness::Liveness;
 use super::peers::Peers;
-use super::recount;
+use super::start_count_refresh;
 use crate::api::{NodeId, PeerHandler};
 use crate::config::{About, Config, NODES_MAX};
 use crate::env::{SharedClock, SharedEntropy};
-use crate::seeded::{Seeded, SeededBug};
-use crate::starts::{Introduction, Start, Starts};
+use crate::injected_bugs::{Seeded, SeededBug};
+use crate::start_counts::{Introduction, Start, Starts};
 use bytes::Bytes;
 use futures::StreamExt;
 use futures::stream::BoxStream;
@@ -123,7 +123,7 @@ impl Hub {
         tokio::spawn(Arc::clone(&self.liveness).run(self.stop.clone()));
         if !Seeded::of(&self.config).has(SeededBug::RunningCopyNotNoticed) {
             let every = Duration::from_millis(self.config.timing.count_start_ms);
-            let counting = recount::run(Arc::clone(self), every);
+            let counting = start_count_refresh::run(Arc::clone(self), every);
             tokio::spawn(self.stop.clone().run_until_cancelled_owned(counting));
         }
     }
@@ -266,7 +266,7 @@ impl Hub {
 
     pub(super) fn hello(&self, to: NodeId) -> Hello {
         Hello {
-            protocol: super::hello::PROTOCOL,
+            protocol: super::handshake::PROTOCOL,
             cluster: self.config.cluster_id.clone(),
             node: self.config.node,
             to,

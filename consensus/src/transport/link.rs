@@ -2,7 +2,7 @@
 
 use super::frame::{Frame, Kind};
 use crate::api::{GroupId, NodeId};
-use crate::starts::Introduction;
+use crate::start_counts::Introduction;
 use bytes::Bytes;
 use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};

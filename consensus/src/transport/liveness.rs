@@ -14,7 +14,7 @@ use crate::balance::Leads;
 use crate::config::Config;
 use crate::env::SharedClock;
 use crate::group::{Activity, LOAD_IDLE, Line, Lines, LogClock, Orders, Push, Quiet, Rules, Timers, View};
-use crate::starts::Starts;
+use crate::start_counts::Starts;
 use crate::type_config::TypeConfig;
 use crate::type_config::types::{LogId, Raft, Vote};
 use bytes::{Buf, BufMut, Bytes, BytesMut};

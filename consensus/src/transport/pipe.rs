@@ -2,12 +2,12 @@
 //! time-outs as over gRPC, without sockets and HTTP/2.
 
 use super::frame::Frame;
-use super::hello::Hello;
+use super::handshake::Hello;
 use super::hub::{CONNECT, Hub, Incoming, messages};
 use super::link::{Link, Outgoing};
 use crate::api::NodeId;
 use crate::config::About;
-use crate::starts;
+use crate::start_counts;
 use bytes::{Bytes, BytesMut};
 use futures::StreamExt;
 use std::sync::Arc;
@@ -50,7 +50,7 @@ impl Pipe {
 const CLOSED: &str = "the pipe was closed";
 
 /// What a side introduces itself with, what it says of itself, and of starts.
-type Introduction = (Hello, About, starts::Introduction);
+type Introduction = (Hello, About, start_counts::Introduction);
 
 /// The accepting side's, or why it does not.
 type Answer = Result<Introduction, String>;

@@ -1,14 +1,14 @@
 //! A leader's stream of appends to one follower.
 
-use super::credit::{Credit, Credited};
 use super::deferral::{Deferral, entry_bytes, last_log_id};
 use super::frame::Kind;
+use super::lease_renewal::{Credit, Credited};
 use super::link::{Lane, Link, Lost};
 use super::raft_inbound::APPEND_WINDOW;
 use super::raft_network::{network, unreachable};
 use super::wire::{Append, AppendAnswer};
 use crate::api::GroupId;
-use crate::seeded::{Seeded, SeededBug};
+use crate::injected_bugs::{Seeded, SeededBug};
 use crate::type_config::types::{AppendRequest, AppendResult, Entry, RpcError};
 use bytes::Bytes;
 use futures::{Stream, StreamExt};

@@ -6,7 +6,7 @@ use super::link::{Lane, Link};
 use super::rejoin;
 use super::wire::{Append, AppendAnswer, Ballot, Candidacy, RaftAnswer, RaftRequest};
 use crate::api::GroupId;
-use crate::starts::Starts;
+use crate::start_counts::Starts;
 use crate::store::LogStore;
 use crate::type_config::types::{AppendRequest, LogId, Raft, Vote};
 use bytes::Bytes;

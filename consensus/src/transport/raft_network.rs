@@ -1,7 +1,7 @@
 //! A leader's and a candidate's side of Raft's messages.
 
-use super::credit::Credit;
 use super::frame::Kind;
+use super::lease_renewal::Credit;
 use super::link::{Lane, Link, Reply};
 use super::peers::Peers;
 use super::pipeline::Pipeline;
@@ -10,7 +10,7 @@ use super::snapshot_send::Sender;
 use super::wire::{RaftAnswer, RaftRequest};
 use crate::api::{GroupId, NodeId};
 use crate::config::Config;
-use crate::seeded::Seeded;
+use crate::injected_bugs::Seeded;
 use crate::type_config::types::{AppendRequest, AppendResult, RpcError, Snapshot, Vote};
 use crate::type_config::{Member, TypeConfig};
 use bytes::Bytes;
@@ -20,8 +20,10 @@ use futures::{Stream, StreamExt};
 use openraft::OptionalSend;
 use openraft::errors::{NetworkError, ReplicationClosed, StreamingError, Unreachable};
 use openraft::network::{Backoff, RPCOption, RaftNetworkFactory, RaftNetworkV2, stream_append_sequential};
-use openraft::raft::{AppendEntriesResponse, SnapshotResponse, TransferLeaderRequest};
-use openraft::raft::{TransferLeaderResponse, VoteRequest, VoteResponse};
+use openraft::raft::{
+    AppendEntriesResponse, SnapshotResponse, TransferLeaderRequest, TransferLeaderResponse, VoteRequest,
+    VoteResponse,
+};
 use std::future::Future;
 use std::sync::Arc;
 use std::time::Duration;

@@ -2,7 +2,7 @@
 
 use super::codec::{FrameCodec, METHOD, SERVICE};
 use super::frame::Frame;
-use super::hello::Hello;
+use super::handshake::Hello;
 use super::hub::Hub;
 use super::pipe::Pipe;
 use crate::api::NodeId;

@@ -6,7 +6,7 @@ use super::link::{Lane, Link};
 use super::raft_inbound::Replica;
 use super::snapshot_parts::{Offer, PARTS_WINDOW, PartAnswer, read_part};
 use crate::api::GroupId;
-use crate::figures::Figures;
+use crate::counters::Figures;
 use crate::snapshots::{Came, Incoming};
 use crate::type_config::types::{Raft, Snapshot, SnapshotMeta, Vote};
 use bytes::Bytes;

@@ -1,6 +1,6 @@
 //! Why a log cannot be opened.
 
-use crate::starts::REMEDY;
+use crate::start_counts::REMEDY;
 use std::io;
 use std::path::PathBuf;
 

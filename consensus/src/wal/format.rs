@@ -10,7 +10,7 @@
 //! command cannot pass for a frame when a damaged file is searched for one.
 
 use crate::api::GroupId;
-use crate::seeded::{Seeded, SeededBug};
+use crate::injected_bugs::{Seeded, SeededBug};
 
 /// Version of the layout; a log of another one is refused.
 pub(super) const VERSION: u32 = 1;

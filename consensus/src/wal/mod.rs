@@ -18,7 +18,7 @@ pub use error::WalError;
 
 use crate::api::GroupId;
 use crate::disk::SharedDisk;
-use crate::seeded::{Seeded, SeededBug};
+use crate::injected_bugs::{Seeded, SeededBug};
 use bytes::Bytes;
 use format::Kind;
 use state::State;

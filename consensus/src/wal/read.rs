@@ -5,7 +5,7 @@ use super::state::Slot;
 use super::writer::check_entry;
 use crate::api::GroupId;
 use crate::disk::DiskFile;
-use crate::seeded::Seeded;
+use crate::injected_bugs::Seeded;
 use bytes::Bytes;
 use std::io;
 use std::ops::Range;

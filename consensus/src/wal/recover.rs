@@ -11,7 +11,7 @@ use super::state::{Group, Segment, Slot, State};
 use super::writer::GROWTH_BYTES;
 use crate::api::GroupId;
 use crate::disk::{OpenMode, SharedDisk};
-use crate::seeded::Seeded;
+use crate::injected_bugs::Seeded;
 use bytes::Bytes;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};

@@ -5,9 +5,9 @@
 //! each further one goes on from the one before. So every file can be checked by applying it.
 
 mod manifest;
-mod played;
-mod vault;
+mod restored_state;
+mod storage;
 
 pub use manifest::{Chain, Manifest, ManifestError, Part};
-pub use played::{Played, PlayedShard, Until, play};
-pub use vault::{Reader, Vault, VaultError};
+pub use restored_state::{Played, PlayedShard, Until, play};
+pub use storage::{Reader, Vault, VaultError};

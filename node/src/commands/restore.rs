@@ -4,7 +4,7 @@ use crate::backup::{Manifest, Played, Until, Vault, play};
 use crate::commands::serve::{self, Restored};
 use crate::failure::{Failure, Kind};
 use crate::services::name_of;
-use crate::world::SystemEntropy;
+use crate::system_env::SystemEntropy;
 use clap::builder::ValueParser;
 use comfy_table::Table;
 use comfy_table::presets::NOTHING;

@@ -4,9 +4,9 @@
 mod env;
 mod file;
 mod layer;
-mod nearest;
 mod security;
 mod settings;
+mod suggestion;
 mod web;
 
 pub use self::web::WebLayer;
@@ -14,9 +14,9 @@ pub use env::from_environment;
 pub use file::{from_file, from_text};
 pub(crate) use layer::{EVENTS_BYTES_LEAST, STATE_BYTES_LEAST, address, age_s, member, threads, zone};
 pub use layer::{KEYS, Key, Layer};
-pub use nearest::{is_meant, nearest};
 pub use security::SecurityLayer;
 pub use settings::{Said, Settings, resolve};
+pub use suggestion::{is_meant, nearest};
 
 /// A setting that cannot be used, with its place and what to do.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]

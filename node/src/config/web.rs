@@ -26,7 +26,7 @@ pub struct WebLayer {
     pub webhook_proxy: Option<access::http::Proxy>,
     /// SMTP account for the product's own mails, as smtps://USER:PASSWORD@HOST?from=ADDRESS [default: none].
     #[arg(long, value_name = "URL")]
-    pub smtp: Option<web::Postbox>,
+    pub smtp: Option<web::SystemMailer>,
     /// IP address on which voice touchpoints open their ports [default: the local one towards the exchange].
     #[arg(long, value_name = "IP", value_parser = ip)]
     pub sip_listen: Option<IpAddr>,

@@ -6,7 +6,7 @@ use crate::problem::Problem;
 use proto::v1;
 use proto::v1::channel_rule::Effect as Wire;
 use routing::ChannelSet;
-use routing::blocks::{ChannelRule, Effect};
+use routing::channel_rules::{ChannelRule, Effect};
 
 /// Reads rules that must be there.
 ///

@@ -1,13 +1,7 @@
 //! Domains. Settings that are not given keep the core's defaults.
 
-use super::Read;
-use super::callback;
-use super::channel_rules;
-use super::decline_reasons;
-use super::handling;
-use super::pace;
 use super::scalar::{channel, channel_code, millis, optional_span, points, priority, required, span};
-use super::weights;
+use super::{Read, callback, channel_rules, decline_reasons, handling, offer_rate, weights};
 use crate::problem::Problem;
 use proto::v1;
 use proto::v1::domain_settings::{Lease, LeaseLoss as WireLoss, Rank, RankByAging, RankByPriority, Weight};
@@ -47,7 +41,7 @@ pub fn read_settings(settings: Option<v1::DomainSettings>) -> Read<DomainSetting
         name: wire.name,
         channel_rules: channel_rules::read_required(Some(wire.channel_rules.unwrap_or_default()))?,
         handling: handling::read_required(Some(wire.handling.unwrap_or_default()))?,
-        offer_rate_limit: pace::read(wire.offer_rate_limit)?,
+        offer_rate_limit: offer_rate::read(wire.offer_rate_limit)?,
         callback: callback::read(wire.callback)?,
         weight_bounds: weights::read_required(Some(wire.weight_bounds.unwrap_or_default()))?,
         idle_timeout: optional_span("settings.idle_timeout_ms", wire.idle_timeout_ms)?,
@@ -181,7 +175,7 @@ pub fn write_settings(settings: &DomainSettings) -> v1::DomainSettings {
         assigned_max_ms: settings.assigned_max.map(millis),
         channel_rules: channel_rules::write(&settings.channel_rules),
         handling: handling::write(&settings.handling),
-        offer_rate_limit: settings.offer_rate_limit.map(pace::write),
+        offer_rate_limit: settings.offer_rate_limit.map(offer_rate::write),
         idle_timeout_ms: settings.idle_timeout.map(millis),
         callback: settings.callback.map(callback::write),
         weight_bounds: weights::write(&settings.weight_bounds),

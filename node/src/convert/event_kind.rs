@@ -1,10 +1,10 @@
 //! The core's events as typed messages of the API, one arm each. Type name and JSON follow from the message.
 
 use super::event::{by_text, end_name, requeued_name};
-use super::event_parts as parts;
 use super::scalar::{channel_code, millis};
 use super::{
-    callback, channel_rules, criteria, decline_reasons, handling, hours, intent, pace, policy, weights,
+    callback, channel_rules, criteria, decline_reasons, event_parts as parts, handling, hours, intent,
+    offer_rate, policy, weights,
 };
 use proto::v1;
 use proto::v1::event::Kind;
@@ -36,7 +36,7 @@ pub(super) fn write(kind: &EventKind) -> Kind {
             by: by_text(by),
         }),
         EventKind::PaceChanged { pace, by } => {
-            Kind::PaceChanged(v1::PaceChangedEvent { pace: pace.map(pace::write), by: by_text(by) })
+            Kind::PaceChanged(v1::PaceChangedEvent { pace: pace.map(offer_rate::write), by: by_text(by) })
         }
         EventKind::IdleTimeoutChanged { after, by } => {
             Kind::IdleTimeoutChanged(v1::IdleTimeoutChangedEvent {

@@ -2,12 +2,12 @@
 
 use super::event::{by_text, ending_name, revoked_name};
 use super::scalar::channel_code;
-use super::{criteria, picked};
+use super::{criteria, selection_reason};
 use proto::v1;
 use routing::command::{Recall, TransferFallback, TransferTarget};
 use routing::event::{Ending, OfferEnd, Place, Subject};
-use routing::picked::{Offered, Picked};
 use routing::policy::Action;
+use routing::selection_reason::{Offered, Picked};
 use routing::{AgentId, ConversationId, QueueId};
 
 pub(super) fn subject(subject: Subject) -> v1::changed_by_event::Subject {
@@ -89,7 +89,7 @@ pub(super) fn offered(made: &Offered, why: Option<&Picked>) -> v1::OfferedEvent 
         deadline_us: made.deadline.0,
         channel: channel_code(made.channel),
         customer: made.customer.clone(),
-        picked: why.map(picked::write_reason),
+        picked: why.map(selection_reason::write_reason),
     }
 }
 

@@ -7,7 +7,7 @@ use actors::Query;
 use proto::v1;
 use proto::v1::expected_wait_request::{OnArrival, Who};
 use proto::v1::expected_wait_response::{self as response, InQueue};
-use routing::expected::{self, ExpectedWait, Unknown, Way};
+use routing::expected_wait::{self, ExpectedWait, Unknown, Way};
 use routing::{ConversationId, Span};
 
 /// Reads the question.
@@ -34,7 +34,7 @@ pub fn read(request: v1::ExpectedWaitRequest) -> Read<Query> {
 #[must_use]
 pub fn write(expected: &ExpectedWait) -> v1::ExpectedWaitResponse {
     let best = expected.best();
-    let estimate = best.and_then(expected::InQueue::estimate);
+    let estimate = best.and_then(expected_wait::InQueue::estimate);
     let unknown = expected.unknown.or_else(|| best.and_then(|best| best.unknown));
     v1::ExpectedWaitResponse {
         conversation: expected.conversation.map_or_else(String::new, |id| id.to_string()),
@@ -50,8 +50,8 @@ pub fn write(expected: &ExpectedWait) -> v1::ExpectedWaitResponse {
     }
 }
 
-fn queue(in_queue: &expected::InQueue) -> InQueue {
-    let estimate = |estimate: &expected::Estimate| response::Estimate {
+fn queue(in_queue: &expected_wait::InQueue) -> InQueue {
+    let estimate = |estimate: &expected_wait::Estimate| response::Estimate {
         by: by(estimate.way).into(),
         wait_us: estimate.wait.0,
     };
@@ -91,7 +91,7 @@ fn detail(expected: &ExpectedWait) -> String {
         return reason(why, expected.conversation, "the queue");
     }
     let Some(best) = expected.best() else { return "its queues are gone".to_owned() };
-    let expected::InQueue { queue, position, .. } = best;
+    let expected_wait::InQueue { queue, position, .. } = best;
     let about = |wait: Span| format!("about {:.0} s", wait.as_seconds_f64());
     match best.estimate() {
         None => {
@@ -141,14 +141,14 @@ fn reason(unknown: Unknown, conversation: Option<ConversationId>, queue: &str) -
 #[cfg(test)]
 mod tests {
     use super::*;
-    use routing::expected::Estimate;
+    use routing::expected_wait::Estimate;
     use routing::{Channel, DomainId, LogTime, Priority, QueueId};
 
-    fn in_queue(number: u64, estimates: Vec<Estimate>, unknown: Option<Unknown>) -> expected::InQueue {
-        expected::InQueue { queue: QueueId::new(DomainId(1), number), position: 3, estimates, unknown }
+    fn in_queue(number: u64, estimates: Vec<Estimate>, unknown: Option<Unknown>) -> expected_wait::InQueue {
+        expected_wait::InQueue { queue: QueueId::new(DomainId(1), number), position: 3, estimates, unknown }
     }
 
-    fn waits(queues: Vec<expected::InQueue>, unknown: Option<Unknown>) -> ExpectedWait {
+    fn waits(queues: Vec<expected_wait::InQueue>, unknown: Option<Unknown>) -> ExpectedWait {
         let conversation = Some(ConversationId::new(DomainId(1), 7));
         ExpectedWait { conversation, now: LogTime(90_000_000), waited: Span::seconds(30), queues, unknown }
     }

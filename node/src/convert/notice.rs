@@ -9,7 +9,7 @@ use proto::v1::notice::{
     OfferEnded, PresenceForced, Released, SessionEnded, TransferFailed, WeightChanged, Wrapping,
 };
 use routing::event::{How, OfferEnd, TransferFailure};
-use routing::picked::{Offered, Way};
+use routing::selection_reason::{Offered, Way};
 use routing::{Event, EventKind};
 
 /// Writes the notice of an event for the desk of the agent it concerns; `None` for events that a

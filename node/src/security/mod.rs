@@ -2,7 +2,7 @@
 
 mod gate;
 mod limits;
-mod scale;
+mod memory_budget;
 
 pub use gate::table::{Callers, RULES, Rule, SUPERVISOR_SETTINGS};
 pub use limits::Limits;

@@ -2,19 +2,20 @@
 
 use super::admin_domains::{create_account, create_domain, get_domain, list_accounts, list_domains};
 use super::call::{Shared, about, execute, unexpected};
-use super::pages::{self, Page, Paging};
+use super::pagination::{self, Page, Paging};
 use super::reads;
 use super::same_address::refuse_same;
 use super::supervisor::by;
+use crate::convert::ids::{id, optional_id};
 use crate::convert::mutation::{Mutation, receipt};
 use crate::convert::{
-    agent, callback, channel_rules, criteria, decline_reasons, domain, handling, hours, ids::id,
-    ids::optional_id, mask, pace, queue, scalar, touchpoint, weights,
+    agent, callback, channel_rules, criteria, decline_reasons, domain, handling, hours, mask, offer_rate,
+    queue, scalar, touchpoint, weights,
 };
 use crate::problem::Problem;
 use ::routing::command::By;
 use ::routing::outcome::DoneWhat;
-use ::routing::{AgentId, Command, DomainId, Done, QueueId, TouchpointId, level};
+use ::routing::{AgentId, Command, DomainId, Done, QueueId, TouchpointId, feature_level};
 use actors::{Engine, Query};
 use proto::v1;
 use proto::v1::admin_server::Admin;
@@ -71,7 +72,7 @@ fn listed<M: proto::Message>(
     id: impl Fn(&M) -> &str,
 ) -> Result<Page<M>, Problem> {
     let more = found.len() == page(list.limit)? as usize;
-    Ok(pages::page(found, more, Paging::of(list.follows_next), id))
+    Ok(pagination::page(found, more, Paging::of(list.follows_next), id))
 }
 
 /// Who asks for a change of configuration, and by which request.
@@ -90,7 +91,7 @@ async fn configure(
     change: Command,
 ) -> Result<Done, Problem> {
     let mutation = Mutation::read(asked.mutation)?;
-    if !asked.supervisor.is_empty() && engine.level() >= level::RELEASED {
+    if !asked.supervisor.is_empty() && engine.level() >= feature_level::RELEASED {
         let by = By::Supervisor(asked.supervisor);
         let signed = Command::Configure { change: Box::new(change.clone()), by };
         let done = execute(engine, mutation.request(domain, signed), deadline).await;
@@ -361,7 +362,8 @@ impl Admin for AdminService {
         self.0
             .unary("centralita.v1.Admin/SetPace", request, |engine, call, deadline| async move {
                 let of = id("domain", &call.domain)?;
-                let command = DomainSetting::OfferRateLimit(pace::read(call.pace)?).set(by(call.supervisor)?);
+                let command =
+                    DomainSetting::OfferRateLimit(offer_rate::read(call.pace)?).set(by(call.supervisor)?);
                 Ok(receipt(&apply(&engine, deadline, call.mutation, of, command).await?))
             })
             .await
@@ -449,10 +451,10 @@ impl Admin for AdminService {
                 let wall_ms = engine.wall_ms();
                 let schedules =
                     domain.schedules.iter().filter(|(name, _)| list.after.is_empty() || **name > list.after);
-                let (found, more, paging) = pages::begin(schedules, list.limit)?;
+                let (found, more, paging) = pagination::begin(schedules, list.limit)?;
                 let schedules = found.into_iter().map(|(name, one)| hours::write_known(name, one, wall_ms));
                 let Page { entries: schedules, next } =
-                    pages::page(schedules.collect(), more, paging, |one| &one.name);
+                    pagination::page(schedules.collect(), more, paging, |one| &one.name);
                 Ok(v1::ListSchedulesResponse { schedules, next })
             })
             .await

@@ -1,6 +1,6 @@
 //! Accounts and domains: what the meta group holds.
 
-use super::pages::{self, Page};
+use super::pagination::{self, Page};
 use super::reads;
 use crate::convert::{domain, ids::id, ids::optional_id, mutation::Mutation};
 use crate::problem::Problem;
@@ -46,10 +46,10 @@ pub(super) fn list_accounts(
     let after: Option<AccountId> = optional_id("after", &request.after)?;
     let accounts =
         engine.accounts().into_iter().filter(|account| after.is_none_or(|after| account.id > after));
-    let (found, more, paging) = pages::begin(accounts, request.limit)?;
+    let (found, more, paging) = pagination::begin(accounts, request.limit)?;
     let write = |account: actors::Account| v1::Account { id: account.id.to_string(), name: account.name };
     let accounts = found.into_iter().map(write).collect();
-    let Page { entries: accounts, next } = pages::page(accounts, more, paging, |one| &one.id);
+    let Page { entries: accounts, next } = pagination::page(accounts, more, paging, |one| &one.id);
     Ok(v1::ListAccountsResponse { accounts, next })
 }
 
@@ -90,13 +90,14 @@ pub(super) async fn list_domains(
     let wanted = |place: &PlacedDomain| {
         account.is_none_or(|of| of == place.account) && after.is_none_or(|after| place.domain > after)
     };
-    let (places, more, paging) = pages::begin(engine.domains().into_iter().filter(wanted), request.limit)?;
+    let (places, more, paging) =
+        pagination::begin(engine.domains().into_iter().filter(wanted), request.limit)?;
     let domains = stream::iter(places)
         .map(|place| read(&engine, place, deadline))
         .buffered(READS_AT_ONCE)
         .try_collect()
         .await?;
-    let Page { entries: domains, next } = pages::page(domains, more, paging, |one: &v1::Domain| &one.id);
+    let Page { entries: domains, next } = pagination::page(domains, more, paging, |one: &v1::Domain| &one.id);
     Ok(v1::ListDomainsResponse { domains, next })
 }
 

@@ -1,12 +1,12 @@
 //! What every service shares: the engine, the bounds, and how a unary call runs.
 
-use super::cut_off::Unreached;
 use super::deadline::Deadline;
-use super::forgotten::Forgotten;
+use super::ended_conversations::Forgotten;
 use super::limits::{
     CALLS_MAX, DEADLINE_DEFAULT, EXPORTS_MAX, FOLLOWED_MAX, PICTURES_MAX, SESSIONS_MAX, SUBMITS_MAX,
     WATCHES_MAX,
 };
+use super::stale_streams::Unreached;
 use crate::problem::Problem;
 use crate::telemetry;
 use ::routing::entry::Request as CoreRequest;

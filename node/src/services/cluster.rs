@@ -5,7 +5,7 @@ use super::call::{Shared, permit};
 use super::deadline::Deadline;
 use crate::convert::{ids, scalar};
 use crate::problem::Problem;
-use ::routing::{DomainId, ShardId, level};
+use ::routing::{DomainId, ShardId, feature_level};
 use actors::{ClusterState, ExportError, ExportFrom, MoveProgress, MoveState, NodeStage};
 use consensus::NodeId;
 use futures::stream;
@@ -174,13 +174,13 @@ pub fn name_of(cluster_id: &str) -> &str {
 
 /// Whether a node that knows feature levels up to `knows` (0: it says nothing of levels) may join.
 fn check_level(level: u32, knows: u32) -> Result<(), Problem> {
-    if knows.max(level::FIRST) >= level {
+    if knows.max(feature_level::FIRST) >= level {
         return Ok(());
     }
     let message = format!(
         "the cluster runs at feature level {level}, this node's release knows levels up to {}: install the release \
          that the others run",
-        knows.max(level::FIRST)
+        knows.max(feature_level::FIRST)
     );
     Err(Problem::new(Code::FailedPrecondition, "LEVEL_TOO_LOW", message).with("level", level))
 }

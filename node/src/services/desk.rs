@@ -1,8 +1,8 @@
 //! `AgentDesk`: the desk's stream and its unary twins.
 
 use super::call::{Shared, execute, permit, unexpected};
-use super::session_told::Told;
-use super::{Answers, pages, reads, session};
+use super::session_notices::Told;
+use super::{Answers, pagination, reads, session};
 use crate::convert::desk::{DeskCall, named_desk, write_accepted};
 use crate::convert::{conversation, ids::id, mutation::receipt, scalar};
 use crate::problem::Problem;
@@ -48,7 +48,7 @@ pub(super) async fn list_inbox(
     let limit = u32::try_from(scalar::page("limit", limit)?).unwrap_or(actors::Query::LIMIT_MAX);
     let (found, now) = reads::inbox(engine, agent, limit, deadline).await?;
     let mut conversations: Vec<_> = found.iter().map(|one| conversation::write(one, now)).collect();
-    let fits = pages::fitting(&conversations);
+    let fits = pagination::fitting(&conversations);
     let more = fits < found.len() || found.len() == limit as usize;
     conversations.truncate(fits);
     Ok(v1::ListInboxResponse { conversations, more })

@@ -1,9 +1,9 @@
 //! `Events`: the ordered, gap-free record of each domain.
 
 use super::call::{self, Shared, permit};
-use super::cut_off::{self, CutOff};
 use super::deadline::Deadline;
-use super::{Answers, picture};
+use super::stale_streams::{self, CutOff};
+use super::{Answers, snapshot};
 use crate::convert::{event, ids::id};
 use crate::problem::Problem;
 use ::routing::Sequence;
@@ -73,7 +73,7 @@ impl Events for EventsService {
                 let mut batch = tokio::select! {
                     biased;
                     batch = watch.next() => batch.map_err(Problem::from)?,
-                    () = cut_off.wait(), if last.is_none() => return Err(cut_off::problem().into()),
+                    () = cut_off.wait(), if last.is_none() => return Err(stale_streams::problem().into()),
                 };
                 let over = last.is_some_and(|last| batch.last().is_some_and(|event| event.sequence >= last));
                 if let Some(last) = last {
@@ -100,7 +100,7 @@ impl Events for EventsService {
         match self.0.engine.picture(domain, Sequence(request.not_before)) {
             Ok(taken) => {
                 let stopping = self.0.stopping.clone();
-                Ok(Response::new(picture::send(taken, incarnation, stopping, permit)))
+                Ok(Response::new(snapshot::send(taken, incarnation, stopping, permit)))
             }
             Err(error) => {
                 let why = async { Ok(call::not_watched(&self.0.engine, domain, error).await) };

@@ -3,7 +3,7 @@
 use super::call::{about, unexpected};
 use crate::problem::Problem;
 use actors::{Engine, Found, Query};
-use routing::expected::ExpectedWait;
+use routing::expected_wait::ExpectedWait;
 use routing::view::{
     AgentView, ConversationView, DeskView, DomainSummary, QueueExplanation, QueueView, TouchpointView,
     WaitExplanation,

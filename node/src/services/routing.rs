@@ -1,14 +1,14 @@
 //! `Routing`: conversations, for whatever brings customers in.
 
 use super::call::{Shared, execute, permit, unexpected};
-use super::cut_off::CutOff;
 use super::deadline::Deadline;
-use super::gone_on::execute_for_customer;
+use super::stale_streams::CutOff;
+use super::transferred::execute_for_customer;
 use super::{Answers, expected_wait, reads, submit};
-use crate::convert::mutation::receipt;
-use crate::convert::{
-    Read, conversation, criteria, event, ids::id, mutation::Mutation, scalar::span, weights,
-};
+use crate::convert::ids::id;
+use crate::convert::mutation::{Mutation, receipt};
+use crate::convert::scalar::span;
+use crate::convert::{Read, conversation, criteria, event, weights};
 use crate::problem::Problem;
 use ::routing::command::By;
 use ::routing::entry::Request as CoreRequest;

@@ -1,7 +1,7 @@
 //! Whether a touchpoint's address is another's, written in another way.
 
 use super::reads;
-use crate::normal_form::is_same_address;
+use crate::address_normalisation::is_same_address;
 use crate::problem::Problem;
 use ::routing::settings::TouchpointSettings;
 use ::routing::settings::limits::TOUCHPOINTS_MAX;

@@ -6,13 +6,13 @@
 //! back with its epoch.
 
 use super::call::{Shared, give};
-use super::cut_off::{CutOff, Unreached};
 use super::desk::list_inbox;
 use super::limits::{DEADLINE_DEFAULT, DESK_IN_FLIGHT_MAX, DESK_OUT_MAX, DESK_SLOW_MAX, HELLO_MAX};
 use super::session_hello::{check_not_replaced, read_hello};
+use super::session_notices::{Told, dispositions};
 use super::session_request::{Asked, read};
-use super::session_told::{Told, dispositions};
-use super::{pages, reads};
+use super::stale_streams::{CutOff, Unreached};
+use super::{pagination, reads};
 use crate::convert::desk::write_accepted;
 use crate::convert::mutation::receipt;
 use crate::convert::{agent, notice};
@@ -99,7 +99,7 @@ pub(super) async fn write_welcome(
         held.deadline_us = ends.map(|ends| ends.0);
         held.dispositions = asked;
     }
-    pages::spare(&mut agent);
+    pagination::spare(&mut agent);
     v1::Welcome {
         epoch: view.agent.epoch.0,
         cursor: view.sequence.0,

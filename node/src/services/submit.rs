@@ -1,10 +1,10 @@
 //! The heavy path: many commands on one stream, answered as they are done.
 
 use super::call::{Shared, execute, give, unexpected};
-use super::forgotten::Forgotten;
-use super::gone_on::execute_for_customer;
+use super::ended_conversations::Forgotten;
 use super::limits::{DEADLINE_DEFAULT, SUBMIT_IN_FLIGHT_MAX};
 use super::routing::{read_abandon, read_close, read_end_contact, read_start, read_wake};
+use super::transferred::execute_for_customer;
 use crate::convert::conversation::write_started;
 use crate::convert::ids::id;
 use crate::convert::mutation::receipt;

@@ -2,17 +2,18 @@
 
 use super::call::{self, Shared, execute, not_watched, permit};
 use super::deadline::Deadline;
-use super::pages::{self, Room};
+use super::pagination::{self, Room};
 use super::{Answers, expected_wait, queue_watch, reads};
+use crate::address_normalisation::is_same_customer;
 use crate::convert::consult::{Consult, read_consult};
 use crate::convert::conversation::{read_stages, stage_of};
+use crate::convert::ids::{id, optional_id};
 use crate::convert::mutation::{Mutation, receipt};
 use crate::convert::transfer::{Transfer, read_transfer};
 use crate::convert::{
-    Read, conversation, criteria, explain, explain_queue, hours, ids::id, ids::optional_id, intent, picked,
-    policy, queue, scalar, weights,
+    Read, conversation, criteria, explain, explain_queue, hours, intent, policy, queue, scalar,
+    selection_reason, weights,
 };
-use crate::normal_form::is_same_customer;
 use crate::problem::Problem;
 use ::routing::command::By;
 use ::routing::view::ConversationView;
@@ -165,7 +166,7 @@ impl Supervisor for SupervisorService {
         let changes = deadline.keep(changes).await?;
         let (engine, stopping) = (self.0.engine.clone(), self.0.stopping.clone());
         let updates = queue_watch::run(engine, domain, changes, interval, stopping, permit);
-        Ok(Response::new(Box::pin(pages::updates(updates, request.in_parts))))
+        Ok(Response::new(Box::pin(pagination::updates(updates, request.in_parts))))
     }
 
     async fn transfer(
@@ -449,7 +450,7 @@ impl Supervisor for SupervisorService {
                     Err(error) => return Err(not_watched(&engine, offer.domain, error).await),
                 };
                 let unknown = || Rejected::Unknown { kind: "offer".to_owned(), id: offer.to_string() };
-                Ok(event.and_then(|event| picked::write(&event)).ok_or_else(unknown)?)
+                Ok(event.and_then(|event| selection_reason::write(&event)).ok_or_else(unknown)?)
             })
             .await
     }

@@ -1,9 +1,9 @@
 //! Metrics to the health port and to an OTLP collector.
 
 use super::Settings;
-use super::patient::Patient;
-use super::secure::secured;
+use super::tls::secured;
 use super::traces::{Destination, destination_of, own_resource};
+use super::warn_once::Patient;
 use opentelemetry_otlp::{MetricExporter, WithExportConfig};
 use opentelemetry_sdk::metrics::SdkMeterProvider;
 use prometheus::{Registry, TextEncoder};

@@ -10,13 +10,13 @@ mod metadata;
 #[cfg(feature = "binary")]
 mod meters;
 #[cfg(feature = "binary")]
-mod patient;
-#[cfg(feature = "binary")]
-mod secure;
-#[cfg(feature = "binary")]
 mod setup;
 #[cfg(feature = "binary")]
+mod tls;
+#[cfg(feature = "binary")]
 mod traces;
+#[cfg(feature = "binary")]
+mod warn_once;
 
 #[cfg(feature = "binary")]
 pub(crate) use meters::{is_measured, scrape};

@@ -1,7 +1,7 @@
 //! Spans to an OTLP collector, named by this node's settings and OpenTelemetry's own variables (`OTEL_…`).
 
-use super::patient::Patient;
-use super::secure::secured;
+use super::tls::secured;
+use super::warn_once::Patient;
 use super::{SetupError, conversation};
 use opentelemetry::trace::{SpanBuilder, Tracer, TracerProvider};
 use opentelemetry::{Context, Key, KeyValue};

@@ -1,17 +1,17 @@
 //! Events of every type and shape. New samples go at the end: `released.txt` follows this order.
 
-use routing::blocks::{ChannelRule, Effect};
 use routing::callback::CallbackSettings;
+use routing::channel_rules::{ChannelRule, Effect};
 use routing::command::{By, Desk, Intent, Recall, TransferFallback, TransferTarget};
 use routing::criteria::{Criteria, LAST_AGENT, Skill, Step};
 use routing::decline::DeclineReason;
 use routing::event::{Ending, How, OfferEnd, Place, Requeued, Revoked, Subject};
 use routing::handling::Handling;
 use routing::hours::{Closing, Hours, HoursState, OfDate, Opening, Schedule, Weekday};
+use routing::offer_rate::Pace;
 use routing::outcome::NotTaken;
-use routing::pace::Pace;
-use routing::picked::{Candidate, Offered, Order, Picked, Way};
 use routing::policy::{Action, Bound, Condition, Measure, Policy, Rule, Target};
+use routing::selection_reason::{Candidate, Offered, Order, Picked, Way};
 use routing::settings::PickPolicy;
 use routing::view::Gate;
 use routing::weights::{Bounds, WeightBounds};

@@ -114,7 +114,7 @@ async fn prometheus_finds_the_metrics_and_alerts_ring_by_their_causes() {
     for query in of_nodes.iter().chain(&queries("web")) {
         assert!(prometheus.series(query).is_some(), "{query}");
     }
-    // `tier/tests/metrics.test.js` looks for the tier's metrics.
+    // `tier/tests/operations/metrics.test.js` looks for the tier's metrics.
     let (node_rules, _) = RULES.split_once("- name: centralita-web").expect("the tier's group");
     let text = of_nodes.join(" ") + node_rules;
     let words = text.split(|letter: char| !letter.is_alphanumeric() && letter != '_');

@@ -1,7 +1,7 @@
 //! The feature level that a command needs.
 
 use super::Command;
-use crate::level::{ARRIVALS, FIRST, RELEASED, SETTINGS};
+use crate::feature_level::{ARRIVALS, FIRST, RELEASED, SETTINGS};
 use crate::settings::{DomainSetting, PickPolicy, QueueSetting};
 
 impl Command {

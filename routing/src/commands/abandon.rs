@@ -34,7 +34,7 @@ pub(super) fn apply(domain: &mut Domain, cx: &mut Cx<'_>, id: ConversationId) ->
 mod tests {
     use crate::Command;
     use crate::command::TransferFallback;
-    use crate::scene::{Row, Scene, as_it_is, play};
+    use crate::table_testing::{Row, Scene, as_it_is, play};
 
     fn abandon(s: &mut Scene) -> Command {
         Command::Abandon { conversation: s.id }

@@ -73,7 +73,7 @@ pub(super) fn live_offer(domain: &Domain, desk: Desk, id: OfferId) -> Result<(Ag
 #[cfg(test)]
 mod tests {
     use crate::command::{By, Desk, TransferFallback};
-    use crate::scene::{Row, Scene, play};
+    use crate::table_testing::{Row, Scene, play};
     use crate::{AgentId, Command, Epoch, OfferId};
 
     fn accept(s: &mut Scene) -> Command {

@@ -3,7 +3,7 @@
 use super::checks::{Answered, done};
 use super::start::{Admission, admit};
 use crate::command::{Crossing, Incoming};
-use crate::domain::crossings::Known;
+use crate::domain::domain_transfers::Known;
 use crate::domain::{Cx, Domain};
 use crate::event::{EventKind, Subject};
 use crate::outcome::{DoneWhat, Landing, NotTaken};

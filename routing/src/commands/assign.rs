@@ -89,7 +89,7 @@ pub(super) fn check_room_for(
 mod tests {
     use crate::command::{Desk, Intent};
     use crate::outcome::DoneWhat;
-    use crate::scene::{Row, Scene, play};
+    use crate::table_testing::{Row, Scene, play};
     use crate::{Channel, Command, Points, Rejected};
 
     fn pull(desk: Desk, s: &Scene) -> Command {

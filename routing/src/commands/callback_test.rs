@@ -5,11 +5,13 @@ use crate::command::{Arrival, By, Decline, Desk, Intent, TransferFallback, Trans
 use crate::event::Ending;
 use crate::outcome::DoneWhat;
 use crate::policy::{Action, Policy, Rule};
-use crate::scene::{Row, Scene, names, play, requires};
 use crate::settings::{DomainSetting, QueueSetting};
+use crate::table_testing::{Row, Scene, names, play, requires};
 use crate::testing::{DOMAIN, supervisor};
 use crate::view::{Gate, Stage};
-use crate::{Channel, Command, ConversationId, LogTime, Priority, Rejected, Span, TouchpointId, level};
+use crate::{
+    Channel, Command, ConversationId, LogTime, Priority, Rejected, Span, TouchpointId, feature_level,
+};
 
 fn settings() -> CallbackSettings {
     CallbackSettings {
@@ -22,7 +24,7 @@ fn settings() -> CallbackSettings {
 }
 
 fn with(s: &mut Scene, callback: CallbackSettings) {
-    s.world.ok(Command::SetLevel { level: level::RELEASED });
+    s.world.ok(Command::SetLevel { level: feature_level::RELEASED });
     s.world.ok(DomainSetting::Callback(Some(callback)).set(supervisor()));
 }
 
@@ -87,7 +89,7 @@ fn settings_are_checked() {
     let mut s = Scene::new();
     let set = |callback| DomainSetting::Callback(callback).set(supervisor());
     assert_eq!(s.world.refused(set(Some(settings()))), Rejected::Level { level: 1 });
-    s.world.ok(Command::SetLevel { level: level::RELEASED });
+    s.world.ok(Command::SetLevel { level: feature_level::RELEASED });
     for (what, spoil) in rows {
         let mut callback = settings();
         spoil(&mut callback);
@@ -151,7 +153,7 @@ fn requests() {
         (
             "the domain calls nobody back",
             |s| {
-                s.world.ok(Command::SetLevel { level: level::RELEASED });
+                s.world.ok(Command::SetLevel { level: feature_level::RELEASED });
                 s.waiting()
             },
             now_please,
@@ -374,7 +376,7 @@ fn what_rests_is_in_no_line_and_comes_back_at_its_age() {
     let explained = s.world.shard.explain_wait(first).expect("known");
     assert!(explained.agents.iter().all(|(_, gate)| *gate == Gate::Rests { until }), "{explained:?}");
     let expected = s.world.shard.expected_wait(first).expect("known");
-    assert_eq!(expected.unknown, Some(crate::expected::Unknown::Rests(until)));
+    assert_eq!(expected.unknown, Some(crate::expected_wait::Unknown::Rests(until)));
     assert_eq!(s.world.shard.explain_wait(second).expect("known").position, 1);
     s.ready(s.a);
     assert_eq!((s.rings(first), s.rings(second)), (None, Some(s.a.agent)));
@@ -405,7 +407,7 @@ fn a_rejected_callback_is_offered_to_the_next_and_what_is_under_way_keeps_its_se
 #[test]
 fn a_rule_makes_callbacks_and_none_takes_them_away() {
     let mut s = Scene::new();
-    s.world.ok(Command::SetLevel { level: level::RELEASED });
+    s.world.ok(Command::SetLevel { level: feature_level::RELEASED });
     let rule = |seconds, then| Rule { after: Span::seconds(seconds), when: Vec::new(), then };
     let close = Action::Close { reason: "too long".to_owned() };
     let rules = vec![

@@ -2,8 +2,8 @@
 
 use super::checks::invalid;
 use super::domain_settings::look_at_lines;
-use crate::blocks::ChannelRule;
-use crate::blocks::limits::CHANNEL_RULES_MAX;
+use crate::channel_rules::ChannelRule;
+use crate::channel_rules::limits::CHANNEL_RULES_MAX;
 use crate::domain::{AgentNo, Blocks, Domain};
 use crate::{ChannelSet, Rejected};
 

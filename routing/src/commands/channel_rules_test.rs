@@ -1,13 +1,15 @@
 //! Which rules between channels are taken, and what agents are not offered by them.
 
-use crate::blocks::limits::CHANNEL_RULES_MAX;
-use crate::blocks::{ChannelRule, Effect};
+use crate::channel_rules::limits::CHANNEL_RULES_MAX;
+use crate::channel_rules::{ChannelRule, Effect};
 use crate::command::{By, TransferFallback, TransferTarget};
-use crate::scene::{Row, Scene, as_it_is, names, play};
 use crate::settings::{AcceptMode, DomainSetting, RoutingMode, WrapUpHold};
+use crate::table_testing::{Row, Scene, as_it_is, names, play};
 use crate::testing::{DOMAIN, World, supervisor};
 use crate::view::Gate;
-use crate::{Channel, ChannelSet, Command, ConversationId, Points, Priority, Rejected, Shard, Span, level};
+use crate::{
+    Channel, ChannelSet, Command, ConversationId, Points, Priority, Rejected, Shard, Span, feature_level,
+};
 use Channel::{Chat, Email, Sms, Voice, Whatsapp};
 
 fn rule(effect: Effect, channels: &[Channel], during: &[Channel]) -> ChannelRule {
@@ -29,7 +31,7 @@ fn set(rules: &[ChannelRule]) -> Command {
 
 /// At the level of rules between channels.
 fn raised(s: &mut Scene) {
-    s.world.ok(Command::SetLevel { level: level::RELEASED });
+    s.world.ok(Command::SetLevel { level: feature_level::RELEASED });
 }
 
 fn with(s: &mut Scene, rules: &[ChannelRule]) {

@@ -65,7 +65,7 @@ pub(super) fn close(domain: &mut Domain, cx: &mut Cx<'_>, no: ConvNo, reason: &s
 mod tests {
     use crate::Command;
     use crate::command::{By, TransferFallback};
-    use crate::scene::{Row, Scene, as_it_is, play};
+    use crate::table_testing::{Row, Scene, as_it_is, play};
     use crate::testing::supervisor;
 
     fn close(by: By, s: &Scene) -> Command {

@@ -49,7 +49,7 @@ pub(super) fn apply(
 mod tests {
     use crate::Command;
     use crate::command::Desk;
-    use crate::scene::{Row, Scene, as_it_is, play};
+    use crate::table_testing::{Row, Scene, as_it_is, play};
 
     fn complete(desk: Desk, s: &Scene, disposition: Option<&str>) -> Command {
         let disposition = disposition.map(str::to_owned);

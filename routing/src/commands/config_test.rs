@@ -1,10 +1,10 @@
 //! Ranges of configuration, and what changed settings do.
 
-use crate::scene::{Row, Scene, as_it_is, name, person, play};
 use crate::settings::{
     AcceptMode, AgentSettings, DomainSettings, LeasePolicy, QueueSettings, RankPolicy, RoutingMode, ToQueue,
     TouchpointSettings,
 };
+use crate::table_testing::{Row, Scene, as_it_is, name, person, play};
 use crate::testing::DOMAIN;
 use crate::{AccountId, AgentId, Channel, Command, Points, Priority, QueueId, Span};
 

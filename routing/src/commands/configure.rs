@@ -21,9 +21,9 @@ pub(super) fn apply(domain: &mut Domain, cx: &mut Cx<'_>, change: &Command, by: 
 mod tests {
     use crate::command::By;
     use crate::event::{EventKind, Subject};
-    use crate::scene::{Scene, name};
+    use crate::table_testing::{Scene, name};
     use crate::testing::{DOMAIN, supervisor};
-    use crate::{Command, Effects, RequestId, level};
+    use crate::{Command, Effects, RequestId, feature_level};
 
     fn by(change: Command, by: By) -> Command {
         Command::Configure { change: Box::new(change), by }
@@ -32,7 +32,7 @@ mod tests {
     /// A scene at the level of these commands, and a change that is no change.
     fn scene() -> (Scene, Command) {
         let mut s = Scene::new();
-        s.world.ok(Command::SetLevel { level: level::RELEASED });
+        s.world.ok(Command::SetLevel { level: feature_level::RELEASED });
         let settings = s.world.shard.queue(s.queue).expect("made").settings;
         let same = Command::UpdateQueue { queue: s.queue, settings };
         (s, same)

@@ -4,17 +4,17 @@ use crate::command::{By, Decline, Desk, Intent, TransferFallback, TransferTarget
 use crate::event::{EventKind, OfferEnd, Revoked};
 use crate::handling::Handling;
 use crate::outcome::DoneWhat;
-use crate::picked::Way;
-use crate::scene::{Row, Scene, as_it_is, lunch, play};
+use crate::selection_reason::Way;
 use crate::settings::limits::HOPS_MAX;
 use crate::settings::{DomainSetting, LeaseLoss, LeasePolicy};
+use crate::table_testing::{Row, Scene, as_it_is, lunch, play};
 use crate::testing::{DOMAIN, supervisor, through_bytes};
-use crate::{AgentId, Channel, Command, LogTime, OfferId, Rejected, Span, level};
+use crate::{AgentId, Channel, Command, LogTime, OfferId, Rejected, Span, feature_level};
 
 const LASTS: Span = Span::seconds(600);
 
 fn raised(s: &mut Scene) {
-    s.world.ok(Command::SetLevel { level: level::RELEASED });
+    s.world.ok(Command::SetLevel { level: feature_level::RELEASED });
 }
 
 /// The first desk has a call, the second one is ready.

@@ -4,8 +4,8 @@ use super::STEPS_MAX;
 use crate::command::{Arrival, By, TransferFallback, TransferTarget};
 use crate::criteria::limits::CLASSES_MAX;
 use crate::criteria::{Criteria, Step};
-use crate::scene::{Row, Scene, name, names, play, prefers, requires, skills};
 use crate::settings::{RoutingMode, ToQueue, TouchpointSettings};
+use crate::table_testing::{Row, Scene, name, names, play, prefers, requires, skills};
 use crate::testing::{DOMAIN, supervisor};
 use crate::{AgentId, Channel, Command, ConversationId, DomainId, QueueId, Rejected, Span, TouchpointId};
 

@@ -2,16 +2,16 @@
 
 use crate::command::{By, Decline};
 use crate::decline::DeclineReason;
-use crate::scene::{Row, Scene, as_it_is, play};
 use crate::settings::DomainSetting;
 use crate::settings::limits::{DECLINE_REASON_BYTES_MAX, DECLINE_REASONS_MAX};
+use crate::table_testing::{Row, Scene, as_it_is, play};
 use crate::testing::{DOMAIN, supervisor, through_bytes};
-use crate::{Command, LogTime, Span, level};
+use crate::{Command, LogTime, Span, feature_level};
 
 const MONTH_S: u64 = 30 * 24 * 3_600;
 
 fn raised(s: &mut Scene) {
-    s.world.ok(Command::SetLevel { level: level::RELEASED });
+    s.world.ok(Command::SetLevel { level: feature_level::RELEASED });
 }
 
 /// Reasons, with the seconds for which each excludes.

@@ -66,7 +66,7 @@ pub(super) fn apply(domain: &mut Domain, cx: &mut Cx<'_>, id: AgentId) -> Answer
 #[cfg(test)]
 mod tests {
     use crate::command::TransferFallback;
-    use crate::scene::{Row, Scene, as_it_is, play};
+    use crate::table_testing::{Row, Scene, as_it_is, play};
     use crate::testing::DOMAIN;
     use crate::{AgentId, Command, Span};
 

@@ -72,7 +72,7 @@ pub(super) fn apply(domain: &mut Domain, cx: &mut Cx<'_>, id: QueueId) -> Answer
 #[cfg(test)]
 mod tests {
     use crate::Command;
-    use crate::scene::{Row, Scene, as_it_is, play};
+    use crate::table_testing::{Row, Scene, as_it_is, play};
     use crate::testing::DOMAIN;
     use crate::{Channel, QueueId};
 

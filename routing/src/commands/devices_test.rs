@@ -2,14 +2,14 @@
 
 use crate::command::{By, Desk, Intent};
 use crate::event::EventKind;
-use crate::scene::{Row, Scene, as_it_is, play};
 use crate::settings::DomainSetting;
+use crate::table_testing::{Row, Scene, as_it_is, play};
 use crate::testing::{DOMAIN, supervisor, through_bytes};
 use crate::view::Lease;
-use crate::{Command, Epoch, Rejected, level};
+use crate::{Command, Epoch, Rejected, feature_level};
 
 fn raised(s: &mut Scene) {
-    s.world.ok(Command::SetLevel { level: level::RELEASED });
+    s.world.ok(Command::SetLevel { level: feature_level::RELEASED });
 }
 
 fn set(most: u8, by: By) -> Command {

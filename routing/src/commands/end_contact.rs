@@ -25,8 +25,8 @@ pub(super) fn apply(domain: &mut Domain, cx: &mut Cx<'_>, id: ConversationId, by
 mod tests {
     use crate::Command;
     use crate::command::{By, Desk, TransferFallback};
-    use crate::scene::{Row, Scene, as_it_is, play};
     use crate::settings::WrapUpHold;
+    use crate::table_testing::{Row, Scene, as_it_is, play};
     use crate::{Points, Span};
 
     fn end(by: By, s: &Scene) -> Command {
@@ -45,7 +45,7 @@ mod tests {
     fn the_record_says_who_ended_it() {
         let ended_by = |end: &dyn Fn(&mut Scene)| {
             let mut s = Scene::new();
-            s.world.ok(Command::SetLevel { level: crate::level::RELEASED });
+            s.world.ok(Command::SetLevel { level: crate::feature_level::RELEASED });
             s.set(|settings| settings.assigned_max = Some(Span::seconds(60)));
             s.assigned();
             end(&mut s);

@@ -4,10 +4,10 @@ use crate::command::{By, Decline, Desk, Intent, TransferFallback, TransferTarget
 use crate::event::{EventKind, OfferEnd};
 use crate::handling::Handling;
 use crate::outcome::DoneWhat;
-use crate::scene::{Row, Scene, as_it_is, lunch, play};
 use crate::settings::{DomainSetting, WrapUpHold};
+use crate::table_testing::{Row, Scene, as_it_is, lunch, play};
 use crate::testing::{DOMAIN, supervisor, through_bytes};
-use crate::{Channel, Command, ConversationId, LogTime, OfferId, Points, Rejected, Span, level};
+use crate::{Channel, Command, ConversationId, LogTime, OfferId, Points, Rejected, Span, feature_level};
 
 const CONNECT: Span = Span::seconds(10);
 
@@ -24,7 +24,7 @@ fn set(handling: Handling, by: By) -> Command {
 }
 
 fn raised(s: &mut Scene) {
-    s.world.ok(Command::SetLevel { level: level::RELEASED });
+    s.world.ok(Command::SetLevel { level: feature_level::RELEASED });
 }
 
 fn handled(s: &mut Scene) {
@@ -90,7 +90,7 @@ fn what_is_taken() {
     };
     let mut s = Scene::new();
     let before = s.world.refused(set(ways(), supervisor()));
-    assert_eq!(before, Rejected::Level { level: level::FIRST });
+    assert_eq!(before, Rejected::Level { level: feature_level::FIRST });
     raised(&mut s);
     let wrong: [(Change, &str); 4] = [
         (|h| h.connect[0] = Some(Span(999_999)), "handling.connect[voice]"),

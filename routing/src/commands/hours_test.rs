@@ -4,13 +4,12 @@ use crate::command::{By, Decline, Intent};
 use crate::event::EventKind;
 use crate::hours::limits::SCHEDULES_MAX;
 use crate::hours::{Closing, Hours, HoursState, OfDate, Offset, Opening, Schedule, Weekday};
-use crate::level;
 use crate::policy::{Action, Bound, Condition, Measure, Policy, Rule};
-use crate::scene::{Row, Scene, as_it_is, play, requires};
 use crate::settings::{DomainSetting, QueueSetting};
+use crate::table_testing::{Row, Scene, as_it_is, play, requires};
 use crate::testing::{DOMAIN, supervisor, through_bytes};
 use crate::view::Gate;
-use crate::{Channel, Command, Outcome, Points, Priority, QueueId, Span};
+use crate::{Channel, Command, Outcome, Points, Priority, QueueId, Span, feature_level};
 
 /// Wall time at the beginning of a scene, in seconds: Tuesday 2023-11-14, 22:13:20 UTC.
 const BEGIN: u32 = 1_700_000_000;
@@ -47,7 +46,7 @@ fn raised() -> Scene {
 }
 
 fn up(s: &mut Scene) {
-    s.world.ok(Command::SetLevel { level: level::LATEST });
+    s.world.ok(Command::SetLevel { level: feature_level::LATEST });
 }
 
 /// A scene whose queue is open at these times.
@@ -422,7 +421,7 @@ fn who_asks_is_told_that_it_is_closed_and_until_when() {
     let seen = s.world.shard.explain_queue(s.queue).expect("made");
     assert!(seen.gates.iter().any(|group| group.examples[0].1 == closed), "{seen:?}");
     let expected = s.world.shard.expected_wait(s.id).expect("known");
-    assert_eq!(expected.queues[0].unknown, Some(crate::expected::Unknown::Closed(Some(at(30)))));
+    assert_eq!(expected.queues[0].unknown, Some(crate::expected_wait::Unknown::Closed(Some(at(30)))));
     // A pause comes first.
     s.world.ok(Command::PauseQueue { queue: s.queue, paused: true, by: supervisor() });
     assert_eq!(gate(&s), Some(Gate::QueuePaused(s.queue)));
@@ -489,7 +488,7 @@ fn a_deleted_queue_leaves_nothing_of_its_hours() {
     s.world.ok(Command::DeleteQueue { queue });
     assert_eq!(s.world.shard.next_change_ms(), None);
     s.world.ok(set("office", None, supervisor()));
-    assert!(level::RELEASED <= s.world.shard.level());
+    assert!(feature_level::RELEASED <= s.world.shard.level());
 }
 
 /// The worked example of docs/integrate/hours.md.

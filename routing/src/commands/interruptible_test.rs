@@ -2,14 +2,16 @@
 
 use crate::command::{By, Desk, TransferFallback, TransferTarget};
 use crate::event::EventKind;
-use crate::scene::{Row, Scene, as_it_is, play};
 use crate::settings::{AcceptMode, DomainSetting, QueueSetting};
+use crate::table_testing::{Row, Scene, as_it_is, play};
 use crate::testing::{DOMAIN, supervisor, through_bytes};
 use crate::view::Gate;
-use crate::{Channel, ChannelSet, Command, ConversationId, Points, Rejected, Span, TouchpointId, level};
+use crate::{
+    Channel, ChannelSet, Command, ConversationId, Points, Rejected, Span, TouchpointId, feature_level,
+};
 
 fn raised(s: &mut Scene) {
-    s.world.ok(Command::SetLevel { level: level::RELEASED });
+    s.world.ok(Command::SetLevel { level: feature_level::RELEASED });
 }
 
 fn set(channels: &[Channel], by: By) -> Command {

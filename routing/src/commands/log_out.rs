@@ -37,7 +37,7 @@ pub(super) fn apply(domain: &mut Domain, cx: &mut Cx<'_>, id: AgentId, by: &By) 
 #[cfg(test)]
 mod tests {
     use crate::command::{By, Intent};
-    use crate::scene::{Row, Scene, as_it_is, play};
+    use crate::table_testing::{Row, Scene, as_it_is, play};
     use crate::testing::{DOMAIN, supervisor};
     use crate::view::Lease;
     use crate::{AgentId, Command};

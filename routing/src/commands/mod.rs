@@ -19,11 +19,12 @@ mod config_test;
 mod configure;
 mod connect;
 mod consult;
+mod consult_queue;
+#[cfg(test)]
+mod consult_queue_test;
 #[cfg(test)]
 mod consult_test;
 mod criteria;
-#[cfg(test)]
-mod crossing_test;
 mod decline_reasons;
 #[cfg(test)]
 mod decline_reasons_test;
@@ -32,14 +33,11 @@ mod delete_queue;
 #[cfg(test)]
 mod devices_test;
 mod domain_settings;
-mod end_contact;
-mod enquire;
 #[cfg(test)]
-mod enquire_test;
+mod domain_transfer_test;
+mod end_contact;
 mod extend_wrap_up;
 mod force_presence;
-#[cfg(test)]
-mod handed_on_test;
 mod handling;
 #[cfg(test)]
 mod handling_test;
@@ -53,23 +51,25 @@ mod lifecycle_test;
 mod log_out;
 mod note_activity;
 #[cfg(test)]
-mod pace_test;
+mod offer_rate_test;
 mod pause_queue;
 mod policy;
 #[cfg(test)]
 mod policy_test;
 #[cfg(test)]
 mod presence_test;
+#[cfg(test)]
+mod queue_transfer_test;
 mod queues;
 mod reject;
 mod reprioritise;
 mod request_callback;
-#[cfg(test)]
-mod ring_test;
 mod schedule;
 mod sessions;
 mod set_presence;
 mod settle;
+#[cfg(test)]
+mod simultaneous_offers_test;
 mod skills;
 mod start;
 mod touchpoints;
@@ -174,7 +174,7 @@ impl Domain {
                 consult::begin(self, cx, *conversation, *agent, *lasts, by)
             }
             Command::ConsultQueue { conversation, queue, by } => {
-                enquire::apply(self, cx, *conversation, *queue, by)
+                consult_queue::apply(self, cx, *conversation, *queue, by)
             }
             Command::EndConsult { conversation, by } => consult::end(self, cx, *conversation, by),
             Command::CompleteConsult { conversation, by } => consult::complete(self, cx, *conversation, by),

@@ -35,9 +35,9 @@ pub(super) fn apply(domain: &mut Domain, cx: &mut Cx<'_>, id: QueueId, paused: b
 #[cfg(test)]
 mod tests {
     use crate::command::By;
-    use crate::scene::{Row, Scene, as_it_is, play};
+    use crate::table_testing::{Row, Scene, as_it_is, play};
     use crate::testing::{DOMAIN, supervisor};
-    use crate::{Channel, Points, QueueId, level};
+    use crate::{Channel, Points, QueueId, feature_level};
     use crate::{Command, Shard};
 
     fn set(s: &Scene, paused: bool, by: By) -> Command {
@@ -127,21 +127,21 @@ mod tests {
 
     #[test]
     fn no_room_is_held_for_what_waits_in_a_paused_queue() {
-        let (mut s, letter) = room_is_held(level::RELEASED);
+        let (mut s, letter) = room_is_held(feature_level::RELEASED);
         paused(&mut s);
         assert_eq!((held_for(&s), s.world.stage(letter)), (None, "offered"));
     }
 
     #[test]
     fn below_its_level_room_is_held_until_its_time() {
-        let (mut s, letter) = room_is_held(level::FIRST);
+        let (mut s, letter) = room_is_held(feature_level::FIRST);
         paused(&mut s);
         assert_eq!((held_for(&s), s.world.stage(letter)), (Some(s.id), "queued"));
     }
 
     #[test]
     fn room_is_held_on_when_another_queue_is_paused() {
-        let (mut s, letter) = room_is_held(level::RELEASED);
+        let (mut s, letter) = room_is_held(feature_level::RELEASED);
         s.world.ok(Command::PauseQueue { queue: s.plain, paused: true, by: supervisor() });
         assert_eq!((held_for(&s), s.world.stage(letter)), (Some(s.id), "queued"));
     }

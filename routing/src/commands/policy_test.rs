@@ -5,16 +5,18 @@ use crate::criteria::{Criteria, LAST_AGENT, Step};
 use crate::event::{EventKind, Place};
 use crate::policy::limits::{CONDITIONS_MAX, MOVES_MAX, REASON_BYTES_MAX, RULES_MAX, VERSIONS_MAX};
 use crate::policy::{Action, Bound, Condition, Measure, Policy, Rule, Service, Standing, Target};
-use crate::scene::{Row, Scene, name, play, requires};
 use crate::settings::limits::HOPS_MAX;
 use crate::settings::{QueueSetting, RoutingMode, ToQueue};
+use crate::table_testing::{Row, Scene, name, play, requires};
 use crate::testing::{DOMAIN, supervisor};
 use crate::view::{QueueView, Stage};
-use crate::{Channel, Command, DomainId, LogTime, Priority, QueueId, Rejected, Span, TouchpointId, level};
+use crate::{
+    Channel, Command, DomainId, LogTime, Priority, QueueId, Rejected, Span, TouchpointId, feature_level,
+};
 
 /// At the level of policies.
 fn raised(s: &mut Scene) {
-    s.world.ok(Command::SetLevel { level: level::RELEASED });
+    s.world.ok(Command::SetLevel { level: feature_level::RELEASED });
 }
 
 fn rule(after: u64, then: Action) -> Rule {
@@ -344,7 +346,7 @@ fn it_waits_there_at_its_age() {
     with(&mut s, |s| only(rule(5, Action::MoveTo(s.plain))));
     s.world.ok(Command::SetSkills {
         agent: s.a.agent,
-        skills: crate::scene::skills(&[("es", 9)]),
+        skills: crate::table_testing::skills(&[("es", 9)]),
         by: supervisor(),
     });
     s.asking(vec![requires(&[("es", 9)], 3), requires(&[("es", 5)], 100)]);
@@ -374,7 +376,7 @@ fn in_the_inbox_nothing_gives_way() {
     with(&mut s, |_| only(rule(5, Action::ToInbox)));
     s.world.ok(Command::SetSkills {
         agent: s.a.agent,
-        skills: crate::scene::skills(&[("es", 9)]),
+        skills: crate::table_testing::skills(&[("es", 9)]),
         by: supervisor(),
     });
     s.asking(vec![requires(&[("es", 10)], 9), requires(&[("es", 5)], 100)]);
@@ -531,7 +533,7 @@ fn what_is_stored_says_all() {
 
 /// Four rules that change what is asked, over a call that asks for Spanish.
 fn asking_anew(s: &mut Scene) {
-    s.world.ok(Command::SetLevel { level: level::RELEASED });
+    s.world.ok(Command::SetLevel { level: feature_level::RELEASED });
     s.can(s.a, &[("es", 50), ("billing", 50)]);
     let ask = |steps| Action::Ask(Criteria { steps });
     let policy = rules(vec![
@@ -581,7 +583,7 @@ fn what_a_rule_asks_is_checked_when_it_is_set() {
     let widen = Step { widen: vec![spare], ..Step::default() };
     let last = Step { agents: vec![LAST_AGENT], ..Step::default() };
     assert_eq!(name(&s.world.refused(set(s.queue, ask(widen.clone())))), "Level");
-    s.world.ok(Command::SetLevel { level: level::RELEASED });
+    s.world.ok(Command::SetLevel { level: feature_level::RELEASED });
     for step in [Step::default(), last] {
         let Rejected::Invalid { field, .. } = s.world.refused(set(s.queue, ask(step.clone()))) else {
             panic!("{step:?}")
@@ -620,7 +622,7 @@ fn a_queue_helps_out_when_somebody_is_free() {
     let mut s = Scene::new();
     let experts = s.world.queue();
     let there = s.world.ready(&[experts]);
-    s.world.ok(Command::SetLevel { level: level::RELEASED });
+    s.world.ok(Command::SetLevel { level: feature_level::RELEASED });
     let free = |after, is| Rule {
         after: Span::seconds(after),
         when: vec![Condition { of: Some(experts), measure: Measure::Free, is }],

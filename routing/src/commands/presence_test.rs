@@ -3,16 +3,16 @@
 use crate::command::{By, Decline, Desk, Intent};
 use crate::handling::Handling;
 use crate::presence::{Forced, IDLE};
-use crate::scene::{Row, Scene, as_it_is, play};
 use crate::settings::DomainSetting;
+use crate::table_testing::{Row, Scene, as_it_is, play};
 use crate::testing::{supervisor, through_bytes};
-use crate::{Channel, Command, LogTime, Rejected, Span, level};
+use crate::{Channel, Command, LogTime, Rejected, Span, feature_level};
 
 /// Something that is done in a scene.
 type Act = fn(&mut Scene);
 
 fn raised(s: &mut Scene) {
-    s.world.ok(Command::SetLevel { level: level::RELEASED });
+    s.world.ok(Command::SetLevel { level: feature_level::RELEASED });
 }
 
 fn after(seconds: u64, by: By) -> Command {

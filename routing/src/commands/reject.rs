@@ -35,7 +35,7 @@ pub(super) fn apply(
 #[cfg(test)]
 mod tests {
     use crate::command::{Decline, TransferFallback};
-    use crate::scene::{Row, Scene, play};
+    use crate::table_testing::{Row, Scene, play};
     use crate::{Command, Span};
 
     fn no(desk: crate::command::Desk, offer: crate::OfferId) -> Command {

@@ -40,7 +40,7 @@ pub(super) fn apply(
 #[cfg(test)]
 mod tests {
     use crate::command::By;
-    use crate::scene::{Row, Scene, as_it_is, play};
+    use crate::table_testing::{Row, Scene, as_it_is, play};
     use crate::testing::supervisor;
     use crate::{Command, Priority};
 

@@ -51,8 +51,8 @@ pub(super) fn lose(domain: &mut Domain, cx: &mut Cx<'_>, desk: Desk) -> Answered
 #[cfg(test)]
 mod tests {
     use crate::command::{Intent, TransferFallback};
-    use crate::scene::{Row, Scene, as_it_is, play};
     use crate::settings::LeaseLoss;
+    use crate::table_testing::{Row, Scene, as_it_is, play};
     use crate::testing::DOMAIN;
     use crate::view::Lease;
     use crate::{AgentId, Channel, Command, Span};

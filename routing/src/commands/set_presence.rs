@@ -47,7 +47,7 @@ pub(super) fn check_intent(intent: &Intent) -> Result<(), Rejected> {
 #[cfg(test)]
 mod tests {
     use crate::command::{By, Intent, TransferFallback};
-    use crate::scene::{Row, Scene, as_it_is, play};
+    use crate::table_testing::{Row, Scene, as_it_is, play};
     use crate::testing::{DOMAIN, supervisor};
     use crate::{AgentId, Command, Span};
 

@@ -54,9 +54,9 @@ pub(super) fn check(skills: &[Skill], most: usize) -> Result<(), String> {
 mod tests {
     use crate::command::By;
     use crate::criteria::Skill;
-    use crate::scene::{Row, Scene, as_it_is, play};
+    use crate::table_testing::{Row, Scene, as_it_is, play};
     use crate::testing::{DOMAIN, supervisor};
-    use crate::{AgentId, Command, level};
+    use crate::{AgentId, Command, feature_level};
 
     fn skills(all: &[(&str, u8)]) -> Vec<Skill> {
         all.iter().map(|(name, level)| Skill { name: (*name).to_owned(), level: *level }).collect()
@@ -67,7 +67,7 @@ mod tests {
     }
 
     fn raised(s: &mut Scene) {
-        s.world.ok(Command::SetLevel { level: level::RELEASED });
+        s.world.ok(Command::SetLevel { level: feature_level::RELEASED });
     }
 
     #[test]

@@ -10,7 +10,9 @@ use crate::event::{EventKind, Subject};
 use crate::outcome::DoneWhat;
 use crate::settings::limits::{CONVERSATIONS_LIVE_MAX, QUEUES_PER_CONVERSATION_MAX, TEXT_BYTES_MAX};
 use crate::settings::{AcceptMode, RoutingMode};
-use crate::{Channel, ConversationId, LogTime, Points, Priority, QueueId, Rejected, Span, Version, level};
+use crate::{
+    Channel, ConversationId, LogTime, Points, Priority, QueueId, Rejected, Span, Version, feature_level,
+};
 
 /// How an inbox conversation is offered, should it come to a queue later.
 const INBOX_ACCEPT: AcceptMode = AcceptMode::Manual { ring: Span::seconds(30) };
@@ -245,7 +247,7 @@ pub(super) fn enter(
         calling: None,
         own_weight: None,
         resumed: false,
-        continues: admission.continues.filter(|_| cx.level >= level::RELEASED).map(Box::new),
+        continues: admission.continues.filter(|_| cx.level >= feature_level::RELEASED).map(Box::new),
         enquiry: None,
         also: None,
         refusals: None,
@@ -300,8 +302,8 @@ pub(super) fn check_room(domain: &Domain, place: PlaceKind, queues: &[QueueNo]) 
 #[cfg(test)]
 mod tests {
     use crate::command::Arrival;
-    use crate::scene::{Row, Scene, as_it_is, play};
     use crate::settings::RoutingMode;
+    use crate::table_testing::{Row, Scene, as_it_is, play};
     use crate::testing::{DOMAIN, supervisor};
     use crate::{Channel, Command, ConversationId, DomainId, Points, Priority, Span, TouchpointId};
 
@@ -471,7 +473,7 @@ mod tests {
 
     #[test]
     fn the_continued_conversation_is_shown_and_stored_from_its_level_on() {
-        for at_level in [crate::level::FIRST, crate::level::RELEASED] {
+        for at_level in [crate::feature_level::FIRST, crate::feature_level::RELEASED] {
             let mut s = Scene::new();
             s.world.ok(Command::SetLevel { level: at_level });
             s.abandoned();
@@ -482,7 +484,7 @@ mod tests {
             s.world.ok(Command::Start(arrival));
             let again = crate::ConversationId::new(former.domain, former.number + 1);
             let shown = |s: &Scene| s.world.shard.conversation(again).expect("known").continues;
-            assert_eq!(shown(&s), (at_level >= crate::level::RELEASED).then_some(former));
+            assert_eq!(shown(&s), (at_level >= crate::feature_level::RELEASED).then_some(former));
             let before = shown(&s);
             s.world.shard = crate::testing::through_bytes(&mut s.world.shard);
             assert_eq!(shown(&s), before);

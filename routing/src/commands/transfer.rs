@@ -82,7 +82,7 @@ pub(super) fn apply(
     }
 
     let what = match to {
-        Target::Place(PlaceKind::Queues, queue) if cx.level >= crate::level::TRANSFER_REPORTS => {
+        Target::Place(PlaceKind::Queues, queue) if cx.level >= crate::feature_level::TRANSFER_REPORTS => {
             check_served(domain, queue)?
         }
         _ => DoneWhat::Ok,
@@ -184,8 +184,8 @@ pub(super) fn check_agent(
 #[cfg(test)]
 mod tests {
     use crate::command::{By, Decline, Intent, TransferFallback, TransferTarget};
-    use crate::scene::{Row, Scene, as_it_is, play};
     use crate::settings::limits::HOPS_MAX;
+    use crate::table_testing::{Row, Scene, as_it_is, play};
     use crate::testing::{DOMAIN, supervisor};
     use crate::{AgentId, Channel, Command, QueueId, Rejected, Span};
 

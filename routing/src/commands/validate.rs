@@ -3,8 +3,8 @@
 use super::checks::{invalid, named, text};
 use super::{channel_rules, decline_reasons, handling, weights};
 use crate::domain::{AgentNo, Domain, QueueNo, TouchNo};
-use crate::pace::Pace;
-use crate::pace::limits::{OFFERS_MAX, PER_MAX, PER_MIN};
+use crate::offer_rate::Pace;
+use crate::offer_rate::limits::{OFFERS_MAX, PER_MAX, PER_MIN};
 use crate::presence::limits::{IDLE_MAX, IDLE_MIN};
 use crate::settings::limits::{
     CREDITS_MAX, DEVICES_MAX, QUEUES_PER_AGENT_MAX, QUEUES_PER_CONVERSATION_MAX, RING_AGENTS_MAX, RING_MAX,

@@ -5,11 +5,11 @@ use crate::command::By;
 use crate::event::Ending;
 use crate::hours::{Closing, Hours, Offset, Opening, Schedule, Weekday};
 use crate::policy::{Action, Policy, Rule};
-use crate::scene::Scene;
 use crate::settings::{DomainSetting, QueueSetting};
+use crate::table_testing::Scene;
 use crate::testing::{supervisor, through_bytes};
 use crate::view::Stage;
-use crate::{Channel, Command, ConversationId, LogTime, QueueId, Span, level};
+use crate::{Channel, Command, ConversationId, LogTime, QueueId, Span, feature_level};
 
 /// Days of November 2023: what happens on each is in seconds after the beginning of a scene, on the 14th at 22:13:20.
 const THURSDAY: u64 = 16;
@@ -79,12 +79,12 @@ fn three(s: &mut Scene) -> [ConversationId; 3] {
 
 #[test]
 fn who_comes_on_thursday_evening_is_served_on_monday() {
-    let mut s = closed_on_thursday(level::WAITS - 1);
+    let mut s = closed_on_thursday(feature_level::WAITS - 1);
     let all = three(&mut s);
     at(&mut s, FRIDAY, 18, 30);
     assert_eq!(all.map(|id| expired(&s, id)), [true; 3], "a day later it was over, unanswered");
 
-    let mut s = closed_on_thursday(level::WAITS);
+    let mut s = closed_on_thursday(feature_level::WAITS);
     let [call, letter, _] = three(&mut s);
     assert_eq!(s.world.shard.conversation(call).expect("waits").deadline, None, "its clock stands still");
     assert_eq!(at(&mut s, MONDAY, 8, 59), [""; 0]);
@@ -96,7 +96,7 @@ fn who_comes_on_thursday_evening_is_served_on_monday() {
 /// Nobody is there: nine hours of Monday, nine of Tuesday, and six of Wednesday are a day.
 #[test]
 fn calls_wait_for_a_day_of_open_hours_and_letters_for_a_week() {
-    let mut s = closed_on_thursday(level::WAITS);
+    let mut s = closed_on_thursday(feature_level::WAITS);
     let [call, letter, in_inbox] = three(&mut s);
     at(&mut s, TUESDAY, 12, 0);
     // A snapshot in between, and one while it is closed.
@@ -116,7 +116,7 @@ fn calls_wait_for_a_day_of_open_hours_and_letters_for_a_week() {
 
 #[test]
 fn a_limit_that_a_domain_sets_counts_for_letters_too() {
-    let mut s = closed_on_thursday(level::WAITS);
+    let mut s = closed_on_thursday(feature_level::WAITS);
     s.set(|domain| domain.wait_max = Span::seconds(2 * 3_600));
     let all = three(&mut s);
     at(&mut s, MONDAY, 10, 59);
@@ -127,7 +127,7 @@ fn a_limit_that_a_domain_sets_counts_for_letters_too() {
 
 #[test]
 fn in_several_queues_the_clock_runs_while_one_of_them_is_open() {
-    let mut s = closed_on_thursday(level::WAITS);
+    let mut s = closed_on_thursday(feature_level::WAITS);
     let plain = s.plain;
     keeps(&mut s, plain, "fridays", &[Weekday::Friday]);
     s.set(|domain| domain.wait_max = Span::seconds(10 * 3_600));
@@ -142,7 +142,7 @@ fn in_several_queues_the_clock_runs_while_one_of_them_is_open() {
 
 #[test]
 fn what_is_moved_while_it_is_closed_has_lost_nothing() {
-    let mut s = closed_on_thursday(level::WAITS);
+    let mut s = closed_on_thursday(feature_level::WAITS);
     let plain = s.plain;
     keeps(&mut s, plain, "late", TO_THURSDAY);
     s.set(|domain| domain.wait_max = Span::seconds(2 * 3_600));
@@ -167,7 +167,7 @@ fn what_is_moved_while_it_is_closed_has_lost_nothing() {
 
 #[test]
 fn a_callback_promised_before_closing_time_is_kept_on_the_next_day() {
-    let mut s = closed_on_thursday(level::WAITS);
+    let mut s = closed_on_thursday(feature_level::WAITS);
     let callback = Some(CallbackSettings {
         attempts: 2,
         retry_after: Span::seconds(600),
@@ -207,10 +207,10 @@ fn a_callback_promised_before_closing_time_is_kept_on_the_next_day() {
 
 #[test]
 fn the_level_comes_while_somebody_waits() {
-    let mut s = closed_on_thursday(level::WAITS - 1);
+    let mut s = closed_on_thursday(feature_level::WAITS - 1);
     s.waiting();
     at(&mut s, FRIDAY, 18, 0);
-    s.world.ok(Command::SetLevel { level: level::WAITS });
+    s.world.ok(Command::SetLevel { level: feature_level::WAITS });
     at(&mut s, MONDAY, 9, 29);
     assert!(!expired(&s, s.id), "half an hour was left");
     at(&mut s, MONDAY, 9, 30);
@@ -219,7 +219,7 @@ fn the_level_comes_while_somebody_waits() {
 
 #[test]
 fn a_queue_that_never_opens_again_lets_nobody_wait_for_ever() {
-    let mut s = closed_on_thursday(level::WAITS);
+    let mut s = closed_on_thursday(feature_level::WAITS);
     s.waiting();
     at(&mut s, FRIDAY, 12, 0);
     let schedule = Some(office(&[]));
@@ -233,7 +233,7 @@ fn a_queue_that_never_opens_again_lets_nobody_wait_for_ever() {
 /// They say what becomes of who waits in a queue that is closed.
 #[test]
 fn rules_are_decided_in_their_time_all_the_same() {
-    let mut s = closed_on_thursday(level::WAITS);
+    let mut s = closed_on_thursday(feature_level::WAITS);
     let then = Action::Close { reason: "we are closed".to_owned() };
     let rules = vec![Rule { after: Span::seconds(600), when: Vec::new(), then }];
     let policy = Policy { rules, target: None };

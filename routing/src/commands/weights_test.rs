@@ -3,12 +3,12 @@
 use crate::command::{Arrival, By, Desk, TransferFallback, TransferTarget};
 use crate::handling::Handling;
 use crate::outcome::DoneWhat;
-use crate::scene::{Row, Scene, as_it_is, names, play, requires};
 use crate::settings::DomainSetting;
+use crate::table_testing::{Row, Scene, as_it_is, names, play, requires};
 use crate::testing::{DOMAIN, supervisor, through_bytes};
 use crate::view::Gate;
 use crate::weights::{Bounds, WeightBounds};
-use crate::{Channel, Command, ConversationId, Points, Rejected, Span, TouchpointId, level};
+use crate::{Channel, Command, ConversationId, Points, Rejected, Span, TouchpointId, feature_level};
 use crate::{criteria::Criteria, event::EventKind};
 
 fn bounds(channel: Channel, least: u8, most: u8) -> WeightBounds {
@@ -18,7 +18,7 @@ fn bounds(channel: Channel, least: u8, most: u8) -> WeightBounds {
 }
 
 fn raised(s: &mut Scene) {
-    s.world.ok(Command::SetLevel { level: level::RELEASED });
+    s.world.ok(Command::SetLevel { level: feature_level::RELEASED });
 }
 
 /// E-mails may weigh 5 to 80.

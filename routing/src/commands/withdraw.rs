@@ -3,7 +3,7 @@
 use super::checks::{Answered, done};
 use super::{abandon, arrive, close};
 use crate::command::{Crossing, Recall};
-use crate::domain::crossings::Known;
+use crate::domain::domain_transfers::Known;
 use crate::domain::{ConvNo, Cx, Domain};
 use crate::event::Subject;
 use crate::outcome::{DoneWhat, Landing};

@@ -1,6 +1,6 @@
 //! How agents stand in their queues.
 
-use super::keys::{AbleKey, HoldKey, Open, PickKey, Place};
+use super::sort_keys::{AbleKey, HoldKey, Open, PickKey, Place};
 use super::{Agent, AgentNo, Domain, Listed, QueueNo};
 use crate::ChannelSet;
 use crate::settings::PickPolicy;
@@ -222,8 +222,8 @@ impl Domain {
 #[cfg(test)]
 mod tests {
     use crate::command::{Arrival, Intent};
-    use crate::scene::Scene;
     use crate::settings::{PickPolicy, QueueSettings};
+    use crate::table_testing::Scene;
     use crate::testing::{DOMAIN, through_bytes};
     use crate::{Channel, Command};
 

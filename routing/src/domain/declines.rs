@@ -1,7 +1,7 @@
 //! Exclusion times by decline reason.
 
 use super::Domain;
-use super::refusals::Exclusion;
+use super::reoffer_backoff::Exclusion;
 
 impl Domain {
     /// For how long an agent that declines for this reason is excluded.

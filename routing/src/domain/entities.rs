@@ -1,22 +1,22 @@
 //! The entities of a domain as the core keeps them.
 
-use super::blocks::Blocks;
-use super::calling::Calling;
-use super::clocks::Stopped;
-use super::crossings::Departure;
-use super::handled::Handled;
+use super::callback::Calling;
+use super::capacity_pools::Pools;
+use super::channel_rules::Blocks;
+use super::domain_transfers::Departure;
 use super::hours::QueueHours;
-use super::keys::{AbleKey, HoldKey, Line, Open, PickFacts, PickKey, Place, RankKey};
 use super::line_set::LineSet;
-use super::numbers::{AgentNo, ConvNo, QueueNo, TouchNo};
-use super::paced::Paced;
+use super::local_ids::{AgentNo, ConvNo, QueueNo, TouchNo};
+use super::offer_rate::Paced;
 use super::policies::Policies;
-use super::pools::Pools;
-use super::refusals::Refusal;
-use super::seeking::{Asked, Seeking};
+use super::reoffer_backoff::Refusal;
+use super::skill_relaxation::{Asked, Seeking};
 use super::skills::{self, ClassNo, Levels, SkillNo};
-use super::standing::Stand;
+use super::sort_keys::{AbleKey, HoldKey, Line, Open, PickFacts, PickKey, Place, RankKey};
 use super::table::{Derived, Numbered};
+use super::two_step_accept::Handled;
+use super::wait_clocks::Stopped;
+use super::waiting_rules::Stand;
 use crate::command::{By, Intent, TransferFallback};
 use crate::deadlines::First;
 use crate::event::Ending;

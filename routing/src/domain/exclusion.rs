@@ -1,18 +1,18 @@
 //! Agents that get no offer of a conversation for a time.
 
-use super::keys::Open;
-use super::refusals::Exclusion;
+use super::reoffer_backoff::Exclusion;
 use super::skills::mask;
+use super::sort_keys::Open;
 use super::{Agent, AgentNo, ConvNo, Conversation, Cx, Domain, PlaceKind, State};
 use crate::settings::limits::EXCLUSIONS_PER_CONVERSATION_MAX;
 use crate::shard::PlantedBug;
-use crate::{ChannelSet, LogTime, Span, level};
+use crate::{ChannelSet, LogTime, Span, feature_level};
 
 /// How long after an exclusion it is looked at whether anybody is left.
 pub(crate) const WAIVE_AFTER: Span = Span::seconds(1);
 /// How long after that it is looked again, as long as there are exclusions.
 const WAIVE_AGAIN: Span = Span::seconds(5);
-/// From [`level::RELEASED`] on: after this part of what is left of the first exclusion to end, but not less than that,
+/// From [`feature_level::RELEASED`] on: after this part of what is left of the first exclusion to end, but not less than that,
 const WAIVE_SELDOM: u64 = 10;
 /// and not more than this.
 const WAIVE_AGAIN_MAX: Span = Span::seconds(60);
@@ -28,7 +28,7 @@ impl Domain {
             return;
         }
         self.exclude_until(no, agent, now + exclusion.lasts);
-        if self.index.0.level >= level::PAUSES {
+        if self.index.0.level >= feature_level::PAUSES {
             self.note_refusal(now, no, agent, exclusion);
         }
         self.conv_mut(no).waive_at = Some(now + WAIVE_AFTER);
@@ -56,7 +56,7 @@ impl Domain {
     pub(crate) fn keep_from_former(&mut self, cx: &Cx<'_>, no: ConvNo, former: Option<AgentNo>) {
         let (conversation, span) = (self.conv(no), self.settings.exclude_rejected);
         let waits = conversation.state == State::Waiting && conversation.place == PlaceKind::Queues;
-        if cx.level < level::HANDED_ON || !waits || span == Span::ZERO {
+        if cx.level < feature_level::HANDED_ON || !waits || span == Span::ZERO {
             return;
         }
         if let Some(former) = former.filter(|former| self.agents.get(former.0).is_some()) {
@@ -96,7 +96,7 @@ impl Domain {
         self.retime(no);
     }
 
-    /// Drops the exclusions of a conversation when they leave nobody; from [`level::PAUSES`] on, those whose pause is over.
+    /// Drops the exclusions of a conversation when they leave nobody; from [`feature_level::PAUSES`] on, those whose pause is over.
     pub(crate) fn waive_exclusions(&mut self, cx: &mut Cx<'_>, no: ConvNo) {
         self.conv_mut(no).waive_at = None;
         for place in 0..self.conv(no).queues.len() {
@@ -105,7 +105,7 @@ impl Domain {
         let conversation = self.conv(no);
         let channel = Open::handles(ChannelSet::default().with(conversation.channel));
         let could = channel | mask(conversation.required());
-        let bounded = self.index.0.level >= level::RELEASED;
+        let bounded = self.index.0.level >= feature_level::RELEASED;
         let mut looks = 0;
         let somebody = match conversation.place {
             PlaceKind::Dedicated(agent) => {
@@ -139,7 +139,7 @@ impl Domain {
         if bounded {
             cx.expiries_left = cx.expiries_left.saturating_sub(looks / LOOKS_PER_EXPIRY);
         }
-        if !somebody && self.index.0.level < level::PAUSES {
+        if !somebody && self.index.0.level < feature_level::PAUSES {
             self.clear_exclusions(no);
             self.keep_from_asker(cx, no);
             return;
@@ -174,7 +174,7 @@ impl Domain {
         let Some(first) = others.clone().map(|(_, until)| until).min() else { return };
         let pause = others.map(|(pause, _)| pause).filter(|pause| *pause > now).min();
         let mut after = WAIVE_AGAIN;
-        if self.index.0.level >= level::RELEASED {
+        if self.index.0.level >= feature_level::RELEASED {
             after = Span(first.since(now).0 / WAIVE_SELDOM).clamp(WAIVE_AGAIN, WAIVE_AGAIN_MAX);
         }
         let at = now + after;
@@ -185,7 +185,7 @@ impl Domain {
     /// Whether an agent that is not excluded could have a conversation if it were free.
     fn is_left(&self, agent: &Agent, conversation: &Conversation) -> bool {
         let channel = conversation.channel;
-        let has_room = self.index.0.level < level::RELEASED
+        let has_room = self.index.0.level < feature_level::RELEASED
             || agent.capacity() >= u32::from(self.weighs(conversation).0)
                 && agent.settings.caps[channel.index()] != Some(0);
         has_room
@@ -200,7 +200,7 @@ mod tests {
     use crate::command::{Decline, Intent};
     use crate::settings::AgentSettings;
     use crate::testing::World;
-    use crate::{AgentId, Channel, Command, ConversationId, Points, Span, level};
+    use crate::{AgentId, Channel, Command, ConversationId, Points, Span, feature_level};
 
     /// A call that the only agent with room has declined; another one has a call, or never has room for one.
     fn declined(level: u32, other: Points) -> (World, ConversationId, AgentId, AgentId) {
@@ -241,7 +241,7 @@ mod tests {
 
     #[test]
     fn when_the_other_one_leaves_who_declined_is_asked_again() {
-        for (level, again) in [(level::FIRST, None), (level::RELEASED, Some(6))] {
+        for (level, again) in [(feature_level::FIRST, None), (feature_level::RELEASED, Some(6))] {
             let (mut world, call, agent, other) = declined(level, Points(100));
             world.pass(Span::seconds(2));
             world.tick();
@@ -254,7 +254,7 @@ mod tests {
 
     #[test]
     fn who_never_has_room_for_it_is_nobody_to_wait_for() {
-        for (level, again) in [(level::FIRST, None), (level::RELEASED, Some(1))] {
+        for (level, again) in [(feature_level::FIRST, None), (feature_level::RELEASED, Some(1))] {
             let (mut world, call, agent, _) = declined(level, Points(50));
             assert_eq!(rings_again(&mut world, call, agent), again, "level {level}");
         }

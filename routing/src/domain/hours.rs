@@ -8,9 +8,8 @@ use crate::deadlines::Due;
 use crate::event::EventKind;
 use crate::hours::limits::BEHIND_MS;
 use crate::hours::{Closing, Hours, HoursState, HoursView, Said};
-use crate::level;
 use crate::shard::PlantedBug;
-use crate::{Channel, LogTime};
+use crate::{Channel, LogTime, feature_level};
 use serde::{Deserialize, Serialize};
 
 /// What a queue keeps to, and how it stands.
@@ -126,7 +125,7 @@ impl Domain {
         let Some(queue) = self.queues.get(no.0) else { return };
         let Some(hours) = queue.hours.as_deref() else { return };
         let served_out = queue.is_served_out();
-        if self.index.0.level < level::RELEASED {
+        if self.index.0.level < feature_level::RELEASED {
             if served_out {
                 self.make_look_due(no);
             }

@@ -1,6 +1,6 @@
 //! Builds a domain's indexes from its stored part.
 
-use super::keys::Line;
+use super::sort_keys::Line;
 use super::{AgentNo, ConvNo, Derived, Domain, DomainIndex, State};
 use crate::deadlines::Due;
 use crate::{LogTime, Points};

@@ -1,7 +1,7 @@
 //! What waits in a queue by one channel: a line per class of what is required, and the best of each.
 
-use super::keys::{Line, RankKey};
 use super::skills::ClassNo;
+use super::sort_keys::{Line, RankKey};
 use crate::LogTime;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -99,7 +99,7 @@ impl LineSet {
 #[cfg(test)]
 mod tests {
     use super::super::ConvNo;
-    use super::super::keys::Ranking;
+    use super::super::sort_keys::Ranking;
     use super::*;
     use crate::Priority;
     use crate::settings::RankPolicy;

@@ -1,77 +1,76 @@
 //! One domain: its entities, their indexes, and what every command does to them.
 
 mod agents;
-mod blocks;
-mod calling;
-mod clocks;
+mod callback;
+mod capacity_pools;
+mod channel_rules;
 mod consult;
-pub(crate) mod crossings;
+mod consult_queue;
+mod conversation_deadlines;
 mod declines;
 mod devices;
-mod due;
-mod enquiry;
+pub(crate) mod domain_transfers;
 mod entities;
 mod exclusion;
-mod handled;
-mod holding;
 mod hours;
+mod idle_timeout;
 mod indexes;
-pub(crate) mod keys;
-mod leaving;
 mod line_set;
-mod lines;
-mod numbers;
+mod local_ids;
+mod offer_rate;
 mod offers;
-mod owning;
-mod paced;
-mod pieces;
+mod outgoing_transfers;
+mod ownership;
 mod policies;
-mod pools;
-mod presence;
-mod refusals;
-mod ring;
-mod seeking;
+mod reoffer_backoff;
+mod reserved_capacity;
+mod simultaneous_offers;
+mod skill_relaxation;
 pub(crate) mod skills;
-mod standing;
+mod snapshot_chunks;
+pub(crate) mod sort_keys;
 mod table;
 mod transfer_wrap_up;
+mod two_step_accept;
+mod wait_clocks;
 mod waiting;
+mod waiting_lines;
+mod waiting_rules;
 mod weights;
 
-pub(crate) use blocks::Blocks;
-pub(crate) use calling::Calling;
+pub(crate) use callback::Calling;
+pub(crate) use capacity_pools::Pool;
+pub(crate) use channel_rules::Blocks;
 pub(crate) use entities::{Agent, Conversation, Listed, Offer, PlaceKind, Queue, State, Touchpoint};
-pub(crate) use handled::Handled;
-pub(crate) use holding::HELD_LONGER;
 pub(crate) use hours::QueueHours;
 pub(crate) use line_set::LineSet;
-pub(crate) use numbers::{AgentNo, ConvNo, QueueNo, TouchNo};
-pub(crate) use paced::Paced;
-pub use pieces::MovePiece;
-pub(crate) use pieces::Piece;
+pub(crate) use local_ids::{AgentNo, ConvNo, QueueNo, TouchNo};
+pub(crate) use offer_rate::Paced;
 pub(crate) use policies::Policies;
-pub(crate) use pools::Pool;
-pub(crate) use seeking::{Asked, Seeking};
-pub(crate) use standing::Stand;
+pub(crate) use reserved_capacity::HELD_LONGER;
+pub(crate) use skill_relaxation::{Asked, Seeking};
+pub use snapshot_chunks::MovePiece;
+pub(crate) use snapshot_chunks::Piece;
 pub(crate) use table::{Derived, Table};
+pub(crate) use two_step_accept::Handled;
+pub(crate) use waiting_rules::Stand;
 
 use crate::command::By;
 use crate::deadlines::Deadlines;
+use crate::deterministic_hash::FixedMap;
 use crate::event::{Event, EventKind, Subject};
-use crate::fixed::FixedMap;
 use crate::hours::Schedule;
-use crate::level;
 use crate::matching::Dirty;
 use crate::paged::PagedMap;
-use crate::requests::Requests;
+use crate::request_ids::Requests;
 use crate::settings::DomainSettings;
 use crate::settings::limits::REQUESTS_REMEMBERED_MAX;
 use crate::shard::PlantedBug;
 use crate::{
     AccountId, AgentId, Channel, ConversationId, DomainId, Effects, LogTime, Outcome, Points, Position,
-    QueueId, Rejected, Sequence, TouchpointId, Version,
+    QueueId, Rejected, Sequence, TouchpointId, Version, feature_level,
 };
-use keys::Ranking;
+use sort_keys::Ranking;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
@@ -143,7 +142,7 @@ pub(crate) struct DomainIndex {
     /// The shard's feature level.
     pub(crate) level: u32,
     /// Memory that matching reuses.
-    pub(crate) heap: Vec<std::cmp::Reverse<(keys::RankKey, crate::matching::Item)>>,
+    pub(crate) heap: Vec<std::cmp::Reverse<(sort_keys::RankKey, crate::matching::Item)>>,
 }
 
 impl DomainIndex {
@@ -163,7 +162,7 @@ impl DomainIndex {
             resting: BTreeSet::new(),
             clocks: Vec::new(),
             planted: None,
-            level: level::FIRST,
+            level: feature_level::FIRST,
             heap: Vec::new(),
         };
         index.follow(settings);
@@ -218,7 +217,7 @@ pub(crate) struct Domain {
     pub(crate) touchpoints: Table<Touchpoint>,
     pub(crate) conversations: PagedMap<ConvNo, Conversation>,
     pub(crate) requests: Answers,
-    pub(crate) crossings: crossings::Crossings,
+    pub(crate) crossings: domain_transfers::Crossings,
     /// What matching has still to look at.
     pub(crate) dirty: Dirty,
     /// Schedules by name. Shared with copies that are to be stored and with pictures.
@@ -247,7 +246,7 @@ impl Domain {
             touchpoints: Table::default(),
             conversations: PagedMap::default(),
             requests: Answers::default(),
-            crossings: crossings::Crossings::default(),
+            crossings: domain_transfers::Crossings::default(),
             dirty: Dirty::default(),
             schedules: Arc::default(),
             looked_ms: 0,
@@ -362,7 +361,7 @@ impl Domain {
 
     /// Emits the names of the settings that a command changed, if there are any.
     pub(crate) fn settings_changed(&mut self, cx: &mut Cx<'_>, of: Subject, names: Vec<&str>, by: &By) {
-        if !names.is_empty() && cx.level >= level::SETTINGS {
+        if !names.is_empty() && cx.level >= feature_level::SETTINGS {
             let names = names.into_iter().map(str::to_owned).collect();
             self.emit(cx, EventKind::SettingsChanged { of, names, by: by.clone() });
         }

@@ -4,17 +4,16 @@ use super::{AgentNo, ConvNo, Cx, Domain, Offer, PlaceKind, QueueNo, State};
 use crate::command::TransferFallback;
 use crate::deadlines::Due;
 use crate::event::{EventKind, OfferEnd, Requeued, Revoked, TransferFailure};
-use crate::level;
-use crate::picked::{Offered, Picked, Way};
+use crate::selection_reason::{Offered, Picked, Way};
 use crate::settings::AcceptMode;
 use crate::shard::PlantedBug;
-use crate::{LogTime, Points};
+use crate::{LogTime, Points, feature_level};
 
 impl Domain {
     /// Says so if an agent has more than its capacity since it was offered a conversation by hand.
     pub(crate) fn tell_overdraft(&mut self, cx: &mut Cx<'_>, no: ConvNo, agent: AgentNo) {
         let overdraft = self.agent(agent).overdraft(self.pools().of(self.conv(no).channel));
-        if overdraft > 0 && cx.level >= level::RELEASED {
+        if overdraft > 0 && cx.level >= feature_level::RELEASED {
             let (conversation, agent) = (no.id(self.id), agent.id(self.id));
             self.emit(cx, EventKind::Overdrawn { conversation, agent, overdraft });
         }
@@ -71,7 +70,7 @@ impl Domain {
         });
         let way = if offer.advises().is_some() { Way::Consult } else { Way::Transfer };
         let chosen = || Box::new(Picked::by(way, conversation.priority, conversation.arrived_at));
-        let event = match picked.or_else(|| (cx.level >= level::RELEASED).then(chosen)) {
+        let event = match picked.or_else(|| (cx.level >= feature_level::RELEASED).then(chosen)) {
             Some(picked) => EventKind::OfferedBecause(offered, picked),
             None => EventKind::Offered(offered),
         };
@@ -197,7 +196,7 @@ impl Domain {
         report: Option<(AgentNo, TransferFailure)>,
     ) {
         let report = report
-            .filter(|_| cx.level >= level::TRANSFER_REPORTS)
+            .filter(|_| cx.level >= feature_level::TRANSFER_REPORTS)
             .map(|(source, cause)| (source.id(self.id), cause));
         self.emit(cx, EventKind::TransferFailed { conversation: no.id(self.id), report });
     }

@@ -1,6 +1,6 @@
 //! A queue's policy in its versions, and its service counts.
 
-use crate::expected::limits::BUSY_WAIT;
+use crate::expected_wait::limits::BUSY_WAIT;
 use crate::policy::limits::MINUTES_MAX;
 use crate::policy::{Minute, Policy, PolicyView, Service, minute_of};
 use crate::{LogTime, Span};

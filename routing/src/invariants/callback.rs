@@ -4,7 +4,7 @@ use super::{Ghost, Step};
 use crate::callback::{Callback, CallbackSettings};
 use crate::event::{Ending, Event, EventKind};
 use crate::view::{ConversationView, Stage};
-use crate::{ConversationId, LogTime, level};
+use crate::{ConversationId, LogTime, feature_level};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The settings, the callbacks that stand, and the places that were resumed.
@@ -76,7 +76,8 @@ pub(super) fn kept(step: &Step<'_>, ghost: &Ghost) -> Vec<String> {
         let told = told.standing.get(&c.id).map(|callback| past(callback, now));
         // Later by as much as its queues were closed meanwhile.
         let later = |told: Callback| {
-            let ends = has.as_ref().filter(|_| step.after.level >= level::WAITS).map(|has| has.expires_at);
+            let ends =
+                has.as_ref().filter(|_| step.after.level >= feature_level::WAITS).map(|has| has.expires_at);
             Callback { expires_at: told.expires_at.max(ends.unwrap_or_default()), ..told }
         };
         let told = told.map(later);

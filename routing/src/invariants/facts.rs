@@ -1,7 +1,7 @@
 //! What several checks ask of a picture: written from the rules, by scanning.
 
 use super::{Ghost, Step, callback};
-use crate::blocks::blocked_by;
+use crate::channel_rules::blocked_by;
 use crate::command::{By, Intent};
 use crate::criteria::Step as Wanted;
 use crate::event::Place;

@@ -3,12 +3,12 @@
 use super::{Ghost, Step, Violation, check_all};
 use crate::command::{Arrival, Desk, Intent};
 use crate::entry::{Entry, RequestId};
-use crate::scene::{Scene, lunch, names};
 use crate::settings::{DomainSetting, DomainSettings, QueueSetting, QueueSettings};
+use crate::table_testing::{Scene, lunch, names};
 use crate::testing::{DOMAIN, World, supervisor};
 use crate::view::DomainView;
 use crate::{
-    AccountId, AgentId, Command, DomainId, Epoch, Outcome, Priority, Rejected, Shard, ShardId, level,
+    AccountId, AgentId, Command, DomainId, Epoch, Outcome, Priority, Rejected, Shard, ShardId, feature_level,
 };
 
 /// What was asked for, and what the domain is after it.
@@ -25,7 +25,7 @@ const ROWS: [Row; 5] = [
     (
         "an agent is on more devices than are allowed",
         |s| {
-            s.world.ok(Command::SetLevel { level: level::LATEST });
+            s.world.ok(Command::SetLevel { level: feature_level::LATEST });
             s.world.ok(DomainSetting::Devices(2).set(supervisor()));
         },
         |s| Command::OpenSession { agent: s.b.agent },
@@ -57,7 +57,7 @@ const ROWS: [Row; 5] = [
     (
         "what rings at two agents rings first where it was offered last",
         |s| {
-            s.world.ok(Command::SetLevel { level: level::RELEASED });
+            s.world.ok(Command::SetLevel { level: feature_level::RELEASED });
             s.world.ok(QueueSetting::SimultaneousOffers(2).set(s.queue, supervisor()));
             s.ready(s.a);
             s.ready(s.b);

@@ -5,16 +5,15 @@
 //! engine's indexes. Tests, simulation, the chaos checker and the production metric use the same
 //! ids. With [`Step::touched`] they look at what the entry changed, without it at everything.
 
-mod ages;
 mod callback;
 mod consult;
 mod devices;
 mod facts;
 #[cfg(test)]
 mod forged_test;
-mod ghost;
+mod history;
 mod hours;
-mod pace;
+mod offer_rate;
 mod presence;
 mod r01;
 mod r02;
@@ -36,14 +35,15 @@ mod r17;
 mod r18;
 mod r19;
 mod r20;
-mod refusals;
-mod ring;
-mod standing;
+mod reoffer_backoff;
+mod request_id_ages;
+mod simultaneous_offers;
 mod step;
 mod touched;
+mod waiting_rules;
 mod waits;
 
-pub use ghost::Ghost;
+pub use history::Ghost;
 pub use r14::{Replayed, replay};
 pub use step::Step;
 pub use touched::Touched;

@@ -5,7 +5,7 @@
 //! for last, and so are what it can, what a touchpoint and a conversation ask for, a queue's policy and the domain's rules between channels; the domain itself makes an agent available only when the break that it imposed for misses
 //! is over and still stands.
 
-use super::{Ghost, Promise, SOURCE, Step, callback, devices, facts, hours, ring};
+use super::{Ghost, Promise, SOURCE, Step, callback, devices, facts, hours, simultaneous_offers};
 use crate::command::{By, Intent};
 use crate::outcome::DoneWhat;
 use crate::view::{AgentView, ConversationView, QueueView, TouchpointView};
@@ -65,7 +65,7 @@ fn check(step: &Step<'_>, ghost: &Ghost) -> Vec<String> {
     broken.extend(handling(step, ghost));
     broken.extend(hours::kept(step, ghost));
     broken.extend(callback::kept(step, ghost));
-    broken.extend(ring::kept(step, ghost));
+    broken.extend(simultaneous_offers::kept(step, ghost));
     broken.extend(step.conversations_before().filter_map(|c| accepted(step, c)));
     broken.extend(returned(step, ghost));
     broken
@@ -274,17 +274,17 @@ fn answered(step: &Step<'_>, ghost: &Ghost) -> Vec<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::blocks::{ChannelRule, Effect};
     use crate::callback::CallbackSettings;
+    use crate::channel_rules::{ChannelRule, Effect};
     use crate::criteria::Skill;
     use crate::decline::DeclineReason;
     use crate::handling::Handling;
     use crate::policy::{Policy, Target};
-    use crate::scene::Scene;
     use crate::settings::{DomainSetting, QueueSetting};
+    use crate::table_testing::Scene;
     use crate::testing::{DOMAIN, supervisor};
     use crate::view::DomainView;
-    use crate::{Channel, ChannelSet, Span, level};
+    use crate::{Channel, ChannelSet, Span, feature_level};
 
     const EMAIL: ChannelSet = ChannelSet(0).with(Channel::Email);
 
@@ -299,7 +299,7 @@ mod tests {
     #[test]
     fn what_is_connected_does_not_vanish() {
         let mut s = Scene::new();
-        s.world.ok(Command::SetLevel { level: level::RELEASED });
+        s.world.ok(Command::SetLevel { level: feature_level::RELEASED });
         let mut handling = Handling::default();
         handling.connect[Channel::Voice.index()] = Some(Span::seconds(9));
         s.world.ok(DomainSetting::Handling(handling).set(supervisor()));
@@ -403,7 +403,7 @@ mod tests {
         ];
         for (set, spoil) in table {
             let (mut s, mut ghost) = (Scene::new(), Ghost::default());
-            s.world.ok(Command::SetLevel { level: level::LATEST });
+            s.world.ok(Command::SetLevel { level: feature_level::LATEST });
             let command = set(&s);
             let what = format!("{command:?}");
             assert_eq!(found(&mut s, &mut ghost, command, |_| {}), [""; 0], "{what}");

@@ -1,7 +1,6 @@
 //! every offer has a deadline and an agent who is available, leased and eligible when it is made.
 
-use super::{Ghost, Promise, SOURCE, Step};
-use super::{callback, facts, pace, refusals};
+use super::{Ghost, Promise, SOURCE, Step, callback, facts, offer_rate, reoffer_backoff};
 use crate::view::OfferView;
 
 /// The promise with its check.
@@ -27,9 +26,9 @@ fn check(step: &Step<'_>, ghost: &Ghost) -> Vec<String> {
             }
         }
     }
-    broken.extend(pace::too_many(step, ghost));
+    broken.extend(offer_rate::too_many(step, ghost));
     broken.extend(callback::too_early(step, ghost));
-    broken.extend(refusals::too_soon(step, ghost));
+    broken.extend(reoffer_backoff::too_soon(step, ghost));
     for (c, offer) in facts::offers_made(step) {
         let Some(agent) = view.agents.get(&offer.agent) else {
             broken.push(format!("{} was made to {}, who does not exist", offer.id, offer.agent));

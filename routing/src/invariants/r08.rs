@@ -1,7 +1,6 @@
 //! work conservation: no available eligible agent with room while a conversation waits, room held for a bounded time excepted.
 
-use super::{Ghost, Promise, SOURCE, Step};
-use super::{facts, pace, presence};
+use super::{Ghost, Promise, SOURCE, Step, facts, offer_rate, presence};
 use crate::Span;
 use crate::domain::HELD_LONGER;
 
@@ -32,7 +31,7 @@ fn check(step: &Step<'_>, ghost: &Ghost) -> Vec<String> {
     if !facts::settled(step, ghost) {
         return broken;
     }
-    broken.extend(pace::unduly(step, ghost));
+    broken.extend(offer_rate::unduly(step, ghost));
     for c in facts::waiting(view) {
         let room = match step.touched {
             // An agent that did not change and a conversation that did not are no closer than before.

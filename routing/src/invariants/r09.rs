@@ -1,7 +1,6 @@
 //! no conversation is offered while a better-ranked one that fits the same agent waits.
 
-use super::facts;
-use super::{Ghost, Promise, SOURCE, Step};
+use super::{Ghost, Promise, SOURCE, Step, facts};
 use crate::view::OfferView;
 
 /// The promise with its check.
@@ -53,18 +52,18 @@ fn check(step: &Step<'_>, ghost: &Ghost) -> Vec<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::pace::Pace;
-    use crate::scene::Scene;
+    use crate::offer_rate::Pace;
     use crate::settings::DomainSetting;
+    use crate::table_testing::Scene;
     use crate::testing::{DOMAIN, supervisor};
-    use crate::{Channel, ChannelSet, Command, Points, Span, level};
+    use crate::{Channel, ChannelSet, Command, Points, Span, feature_level};
 
     /// An agent holds its room for a call whose queue is paused then. That keeps it from the chat, and not from the
     /// letter, which can be interrupted; with the letter it has as many offers as the pace allows, and holds nothing.
     #[test]
     fn what_was_held_back_until_the_pace_was_reached_is_not_passed_over() {
         let mut s = Scene::new();
-        s.world.ok(Command::SetLevel { level: level::RELEASED });
+        s.world.ok(Command::SetLevel { level: feature_level::RELEASED });
         let channels = ChannelSet::default().with(Channel::Email);
         s.world.ok(DomainSetting::Interruptible(channels).set(supervisor()));
         s.world
@@ -83,7 +82,7 @@ mod tests {
         assert_eq!(before.agents[&s.a.agent].held_for.map(|(held, _)| held), Some(held));
 
         // Only at the first level does a hold outlive the pause of its queue.
-        s.world.shard.domains.get_mut(&DOMAIN).expect("made").index.0.level = level::FIRST;
+        s.world.shard.domains.get_mut(&DOMAIN).expect("made").index.0.level = feature_level::FIRST;
         let pause = Command::PauseQueue { queue: s.queue, paused: true, by: supervisor() };
         let entry = s.world.entry(DOMAIN, pause, None);
         s.world.effects.clear();

@@ -4,7 +4,7 @@
 //! active step runs, if the step has an end, and no other clock does. Steps follow one another, each told;
 //! only a transfer, a rule that moves it, or a change of the criteria begins with the first one again.
 
-use super::{Ghost, Promise, SOURCE, Step, consult, facts, hours, presence, standing, waits};
+use super::{Ghost, Promise, SOURCE, Step, consult, facts, hours, presence, waiting_rules, waits};
 use crate::command::TransferTarget;
 use crate::event::{EventKind, Place};
 use crate::policy::Action;
@@ -50,7 +50,7 @@ fn check(step: &Step<'_>, ghost: &Ghost) -> Vec<String> {
     }
     broken.extend(step.conversations().filter_map(clock));
     broken.extend(step.conversations().filter_map(|c| passed(step, c)));
-    broken.extend(standing::check(step, ghost));
+    broken.extend(waiting_rules::check(step, ghost));
     broken.extend(waits::ended_while_closed(step));
     broken.extend(consult::left_alone(step));
     if !facts::settled(step, ghost) {
@@ -132,7 +132,7 @@ mod tests {
     use super::*;
     use crate::Command;
     use crate::command::{By, Decline, TransferFallback};
-    use crate::scene::{Scene, names};
+    use crate::table_testing::{Scene, names};
     use crate::testing::DOMAIN;
 
     /// A conversation of a queue that is deleted while a supervisor's transfer holds it out to an agent.

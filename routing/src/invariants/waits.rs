@@ -5,7 +5,7 @@ use crate::callback::EXPIRED;
 use crate::event::{Ending, EventKind, Place};
 use crate::hours::HoursState;
 use crate::view::{ConversationView, DomainView, Stage};
-use crate::{QueueId, level};
+use crate::{QueueId, feature_level};
 
 /// Whether a conversation waits in queues alone that are closed and open again by themselves after this wall time: then
 /// nothing ends its wait until one of them does.
@@ -16,7 +16,7 @@ pub(super) fn stands_still(view: &DomainView, c: &ConversationView, wall_ms: u64
         closed.is_some_and(|hours| hours.until_ms.is_some_and(|until_ms| until_ms > wall_ms))
     };
     let Stage::Waiting(Place::Queues(queues) | Place::Inbox(queues)) = &c.stage else { return false };
-    view.level >= level::WAITS && !queues.is_empty() && queues.iter().all(opens_again)
+    view.level >= feature_level::WAITS && !queues.is_empty() && queues.iter().all(opens_again)
 }
 
 /// Conversations that ended for having waited too long while nothing could have been done about it.

@@ -5,24 +5,24 @@
 //! worse, so a key in the heap is never better than it should be, and is checked when it comes up.
 
 mod dirty;
-mod pick;
+mod pick_agent;
+mod pick_conversation;
 mod proficient;
 #[cfg(test)]
 mod proficient_test;
-mod ring;
-mod search;
+mod selection_reason;
+#[cfg(test)]
+mod selection_reason_test;
+mod simultaneous_offers;
 #[cfg(test)]
 mod skills_test;
-mod why;
-#[cfg(test)]
-mod why_test;
 
 pub(crate) use dirty::Dirty;
 
-use crate::domain::keys::{Line, RankKey};
 use crate::domain::skills::ClassNo;
+use crate::domain::sort_keys::{Line, RankKey};
 use crate::domain::{AgentNo, ConvNo, Cx, Domain, PlaceKind, QueueNo, State};
-use crate::level;
+use crate::feature_level;
 use crate::settings::limits::MATCH_LOOKS_PER_ENTRY_MAX;
 use crate::shard::PlantedBug;
 use std::cmp::Reverse;
@@ -168,7 +168,7 @@ impl Domain {
             return Tried::Held;
         }
         cx.matches_left -= 1;
-        let picked = (cx.level >= level::RELEASED).then(|| self.why(cx, no, &found));
+        let picked = (cx.level >= feature_level::RELEASED).then(|| self.why(cx, no, &found));
         self.make_offer(cx, no, agent, found.queue(), None, picked);
         Tried::Offered
     }

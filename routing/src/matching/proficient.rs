@@ -5,10 +5,10 @@
 //! levels that stand there now, so the search ends as soon as nobody unmet can be better (the threshold algorithm:
 //! Fagin, Lotem, Naor, "Optimal aggregation algorithms for middleware", 2001).
 
-use super::pick::Search;
+use super::pick_agent::Search;
 use crate::domain::AgentNo;
-use crate::domain::keys::{AbleKey, Open, PickKey};
 use crate::domain::skills::{Level, SkillNo, mask};
+use crate::domain::sort_keys::{AbleKey, Open, PickKey};
 use crate::settings::PickPolicy;
 use crate::settings::limits::PULLS_MAX;
 use crate::tree::Tree;

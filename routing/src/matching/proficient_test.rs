@@ -2,17 +2,17 @@
 
 use crate::command::{Decline, Desk};
 use crate::criteria::Skill;
-use crate::picked::{Candidate, Order, Picked, Way};
-use crate::scene::{Scene, prefers, requires};
+use crate::selection_reason::{Candidate, Order, Picked, Way};
 use crate::settings::limits::PULLS_MAX;
 use crate::settings::{PickPolicy, QueueSettings};
+use crate::table_testing::{Scene, prefers, requires};
 use crate::testing::through_bytes;
 use crate::view::Gate;
-use crate::{Command, LogTime, Rejected, level};
+use crate::{Command, LogTime, Rejected, feature_level};
 
 fn scene() -> Scene {
     let mut s = Scene::new();
-    s.world.ok(Command::SetLevel { level: level::RELEASED });
+    s.world.ok(Command::SetLevel { level: feature_level::RELEASED });
     change(&mut s, PickPolicy::MostProficient);
     s
 }
@@ -185,7 +185,7 @@ fn a_search_among_opposites_is_bounded() {
 #[test]
 fn below_its_level_it_is_refused() {
     let mut s = Scene::new();
-    let at = level::FIRST;
+    let at = feature_level::FIRST;
     s.world.ok(Command::SetLevel { level: at });
     let settings = QueueSettings { pick: PickPolicy::MostProficient, ..QueueSettings::default() };
     let queue = s.queue;

@@ -4,10 +4,10 @@ use crate::command::{Arrival, By, Decline, TransferFallback, TransferTarget};
 use crate::criteria::{Criteria, LAST_AGENT, Step, StepStatus};
 use crate::event::{EventKind, Place};
 use crate::outcome::DoneWhat;
-use crate::scene::{Scene, lunch, names, prefers, requires};
+use crate::table_testing::{Scene, lunch, names, prefers, requires};
 use crate::testing::{DOMAIN, supervisor, through_bytes};
 use crate::view::{Gate, Stage};
-use crate::{Command, ConversationId, LogTime, QueueId, Span, level};
+use crate::{Command, ConversationId, LogTime, QueueId, Span, feature_level};
 
 fn raised() -> Scene {
     let mut s = Scene::new();
@@ -125,7 +125,7 @@ fn the_longest_beginning_of_what_is_preferred_goes_first() {
         let agent = s.world.agent(&[]);
         s.world.ok(Command::SetSkills {
             agent,
-            skills: crate::scene::skills(&[("es", 1), ("de", 1), ("vip", 1)]),
+            skills: crate::table_testing::skills(&[("es", 1), ("de", 1), ("vip", 1)]),
             by: By::System,
         });
         s.ready(s.a);
@@ -424,7 +424,7 @@ fn a_snapshot_has_all_of_it_and_goes_on_alike() {
     assert_eq!(again.state_hash(), s.world.shard.state_hash());
     assert_eq!(again.view(DOMAIN), s.world.shard.view(DOMAIN));
     let seen = s.world.shard.view(DOMAIN).expect("here");
-    assert_eq!(seen.agents[&s.b.agent].skills, crate::scene::skills(&[("billing", 70), ("de", 1)]));
+    assert_eq!(seen.agents[&s.b.agent].skills, crate::table_testing::skills(&[("billing", 70), ("de", 1)]));
     assert_eq!(seen.touchpoints[&s.voice].criteria.steps.len(), 2);
     assert_eq!(s.seeking().at, 1);
     // It relaxes at the same time, and knows the same names.
@@ -482,7 +482,7 @@ fn the_hash_tells_skills_and_criteria_apart() {
 /// what the touchpoint asks of all others.
 fn calls_again(continues: impl Fn(&Scene) -> Option<ConversationId>) -> Scene {
     let mut s = Scene::new();
-    s.world.ok(Command::SetLevel { level: level::RELEASED });
+    s.world.ok(Command::SetLevel { level: feature_level::RELEASED });
     let last = Step { agents: vec![LAST_AGENT], lasts: Some(Span::seconds(20)), ..Step::default() };
     let criteria = Criteria { steps: vec![last] };
     s.world.ok(Command::SetCriteria { touchpoint: s.voice, criteria, by: supervisor() });

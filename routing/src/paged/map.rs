@@ -1,7 +1,7 @@
 //! A map by numbers that are given out one after the other.
 
 use super::page::Page;
-use crate::fixed::FixedMap;
+use crate::deterministic_hash::FixedMap;
 use std::marker::PhantomData;
 use std::ops::Index;
 

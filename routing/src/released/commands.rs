@@ -1,20 +1,20 @@
 //! The release's commands that have another shape today, and its hash of a request.
 
 use super::moves::MoveStep;
-use crate::blocks::ChannelRule;
 use crate::callback::CallbackSettings;
+use crate::channel_rules::ChannelRule;
 use crate::command::{Arrival, By, TransferFallback, TransferTarget};
 use crate::criteria::Criteria;
 use crate::decline::DeclineReason;
+use crate::deterministic_hash::Mix;
 use crate::entry::Request;
-use crate::fixed::Mix;
 use crate::handling::Handling;
 use crate::hours::{Hours, Schedule};
-use crate::pace::Pace;
+use crate::offer_rate::Pace;
 use crate::policy::Policy;
 use crate::settings::{DomainSetting, DomainSettings, QueueSetting, QueueSettings};
 use crate::weights::WeightBounds;
-use crate::{ChannelSet, Command, ConversationId, Points, QueueId, Span, level};
+use crate::{ChannelSet, Command, ConversationId, Points, QueueId, Span, feature_level};
 use codec::CodecError;
 use codec::released::digest;
 use serde::{Deserialize, Serialize};
@@ -134,7 +134,7 @@ fn complete_settings(command: &mut Command) {
 /// The hash by which the release recognised the repetition of a request; `None` for a request that it did not know.
 pub(crate) fn request_hash(request: &Request) -> Option<u64> {
     let Request { id, domain, expected_version, command } = &*request.content();
-    if command.level() > level::RELEASED {
+    if command.level() > feature_level::RELEASED {
         return None;
     }
     let mut hasher = Mix::default();

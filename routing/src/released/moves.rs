@@ -2,10 +2,10 @@
 
 use super::side_tables::{self as tables, SideTable};
 use crate::command::MovePart;
-use crate::domain::crossings::{Origin, Route};
+use crate::domain::domain_transfers::{Origin, Route};
 use crate::domain::{Agent, Conversation, Counters, Domain, Piece, Queue, Touchpoint};
 use crate::matching::Dirty;
-use crate::requests::{Floor, ReferenceClock};
+use crate::request_ids::{Floor, ReferenceClock};
 use crate::settings::{DomainSettings, QueueSettings};
 use crate::{AccountId, DomainId, Event, LogTime, Outcome, Sequence, ShardId, Version};
 use serde::{Deserialize, Serialize, Serializer};

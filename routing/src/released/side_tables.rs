@@ -1,7 +1,7 @@
 //! Fields that the release stored in tables after the domains, one table a feature, and only for entities that use it.
 
-use crate::blocks::ChannelRule;
 use crate::callback::CallbackSettings;
+use crate::channel_rules::ChannelRule;
 use crate::decline::DeclineReason;
 use crate::domain::skills::Levels;
 use crate::domain::{
@@ -10,7 +10,7 @@ use crate::domain::{
 };
 use crate::handling::Handling;
 use crate::hours::Schedule;
-use crate::pace::Pace;
+use crate::offer_rate::Pace;
 use crate::presence::Forced;
 use crate::weights::WeightBounds;
 use crate::{ChannelSet, ConversationId, Epoch, LogTime, Points, Span};

@@ -4,7 +4,7 @@ use super::side_tables::{self as tables, SideTable};
 use crate::domain::{Conversation, Domain};
 use crate::settings::{DomainSettings, QueueSettings};
 use crate::shard::moves::{Coming, Hold, Moves, Side};
-use crate::{DomainId, LogTime, Shard, ShardId, level};
+use crate::{DomainId, LogTime, Shard, ShardId, feature_level};
 use codec::released::digest;
 use codec::{CodecError, Decoder};
 use serde::{Deserialize, Serialize};
@@ -73,11 +73,12 @@ fn domain_of(shard: &mut Shard, id: DomainId) -> Result<&mut Domain, CodecError>
 pub(crate) fn read_shard(mut decoder: Decoder<'_>) -> Result<Shard, CodecError> {
     let mut shard = Shard::new(decoder.read()?);
     (shard.now, shard.level) = decoder.read()?;
-    level::check(shard.level, level::RELEASED).map_err(|unknown| CodecError::Content(unknown.to_string()))?;
+    feature_level::check(shard.level, feature_level::RELEASED)
+        .map_err(|unknown| CodecError::Content(unknown.to_string()))?;
     for _ in 0..decoder.read::<u64>()? {
         shard.domains.insert(decoder.read()?, read_domain(&mut decoder)?);
     }
-    if shard.level > level::FIRST {
+    if shard.level > feature_level::FIRST {
         let (last, gone, ahead, hold): (_, _, _, Option<_>) = decoder.read()?;
         let hold = hold.map(|(number, domain, side)| {
             let side = match side {
@@ -125,7 +126,7 @@ pub fn state_hash(shard: &Shard) -> u64 {
         digest(id, hasher);
         hash_domain(domain, hasher);
     }
-    if shard.level > level::FIRST {
+    if shard.level > feature_level::FIRST {
         let Moves { last, gone, ahead, hold } = &shard.moves;
         let hold = hold.as_ref().map(|hold| {
             let side = match hold.side {

@@ -2,15 +2,15 @@
 
 use super::declare::settings;
 use super::{LeaseLoss, LeasePolicy, RankPolicy, WAIT_MAX, WAIT_MAX_WRITTEN, WrapUpHold};
-use crate::blocks::ChannelRule;
 use crate::callback::CallbackSettings;
+use crate::channel_rules::ChannelRule;
 use crate::command::By;
 use crate::decline::DeclineReason;
 use crate::handling::Handling;
 use crate::hours::Schedule;
-use crate::pace::Pace;
+use crate::offer_rate::Pace;
 use crate::weights::WeightBounds;
-use crate::{Channel, ChannelSet, Command, Points, Span, level};
+use crate::{Channel, ChannelSet, Command, Points, Span, feature_level};
 
 settings! {
     /// Settings of a domain.
@@ -111,7 +111,7 @@ impl DomainSettings {
     /// The longest wait of a conversation by this channel, at this feature level.
     #[must_use]
     pub fn longest_wait(&self, channel: Channel, at_level: u32) -> Span {
-        let written = at_level >= level::WAITS && !channel.is_live();
+        let written = at_level >= feature_level::WAITS && !channel.is_live();
         if written && self.wait_max == WAIT_MAX { WAIT_MAX_WRITTEN } else { self.wait_max }
     }
 }

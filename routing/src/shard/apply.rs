@@ -7,11 +7,12 @@ use crate::effects::Alarm;
 use crate::entry::Request;
 use crate::event::{EventKind, Subject};
 use crate::outcome::{Done, DoneWhat};
-use crate::requests::Seen;
+use crate::request_ids::Seen;
 use crate::settings::DomainSettings;
 use crate::settings::limits::{EXPIRIES_PER_ENTRY_MAX, MATCHES_PER_ENTRY_MAX};
 use crate::{
-    AccountId, Command, DomainId, Effects, Entry, Outcome, Rejected, Sequence, Version, level, released,
+    AccountId, Command, DomainId, Effects, Entry, Outcome, Rejected, Sequence, Version, feature_level,
+    released,
 };
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
@@ -60,7 +61,7 @@ impl Shard {
                 );
             }
             // Replicas stop before such an entry (`level::check_command`): to go on would part them.
-            if level > level::REHEARSAL {
+            if level > feature_level::REHEARSAL {
                 return Err(Rejected::Level { level: self.level });
             }
             self.level = level;
@@ -69,7 +70,7 @@ impl Shard {
                 let (now, is_here) = (self.now_of(id), self.check_here(id).is_ok());
                 let domain = self.domains.get_mut(&id).expect("just listed");
                 let before = std::mem::replace(&mut domain.index.0.level, level);
-                if before < level::WAITS && is_here {
+                if before < feature_level::WAITS && is_here {
                     domain.follow_all_clocks(now);
                     self.reindex(id);
                 }
@@ -198,7 +199,8 @@ impl Shard {
 
 /// The hash by which the repetition of a request is recognised. It is part of the state, so it follows the level.
 fn content_of(entry: &Entry, level: u32, scratch: &mut codec::Writer) -> u64 {
-    let released = if level <= level::RELEASED { released::request_hash(&entry.request) } else { None };
+    let released =
+        if level <= feature_level::RELEASED { released::request_hash(&entry.request) } else { None };
     released.unwrap_or_else(|| {
         // Id and domain are the key under which it is kept.
         let Request { id: _, domain: _, expected_version, command } = &*entry.request.content();

@@ -5,7 +5,8 @@ use crate::settings::{AgentSettings, DomainSettings};
 use crate::testing::{DOMAIN, World};
 use crate::view::Stage;
 use crate::{
-    AccountId, AgentId, Alarm, Channel, ChannelSet, Command, DomainId, Effects, Rejected, Shard, Span, level,
+    AccountId, AgentId, Alarm, Channel, ChannelSet, Command, DomainId, Effects, Rejected, Shard, Span,
+    feature_level,
 };
 
 #[test]
@@ -138,10 +139,10 @@ fn levels_only_rise_as_far_as_the_build_knows() {
     assert_eq!(world.shard.level(), 1);
     world.ok(Command::SetLevel { level: 1 });
     assert!(matches!(world.refused(Command::SetLevel { level: 0 }), Rejected::Invalid { .. }));
-    world.ok(Command::SetLevel { level: level::LATEST });
-    assert_eq!(world.shard.level(), level::LATEST);
-    let above = Command::SetLevel { level: level::REHEARSAL + 1 };
-    assert_eq!(world.refused(above), Rejected::Level { level: level::LATEST });
+    world.ok(Command::SetLevel { level: feature_level::LATEST });
+    assert_eq!(world.shard.level(), feature_level::LATEST);
+    let above = Command::SetLevel { level: feature_level::REHEARSAL + 1 };
+    assert_eq!(world.refused(above), Rejected::Level { level: feature_level::LATEST });
     assert!(matches!(world.refused(Command::SetLevel { level: 1 }), Rejected::Invalid { .. }));
 }
 
@@ -161,7 +162,7 @@ fn picked_at(level: u32, apart: u64) -> AgentId {
 
 #[test]
 fn a_tie_goes_another_way_from_the_level_on_that_says_so() {
-    let levels = [level::FIRST, level::LATEST, level::REHEARSAL];
+    let levels = [feature_level::FIRST, feature_level::LATEST, feature_level::REHEARSAL];
     let [first, latest, rehearsed] = levels.map(|level| picked_at(level, 0));
     assert_eq!(first, latest);
     assert_ne!(latest, rehearsed);

@@ -5,10 +5,10 @@ use crate::command::MovePart;
 use crate::domain::MovePiece;
 use crate::entry::{Entry, Position, Request};
 use crate::outcome::DoneWhat;
-use crate::scene::Scene;
 use crate::settings::{DomainSetting, DomainSettings, QueueSetting};
+use crate::table_testing::Scene;
 use crate::testing::DOMAIN;
-use crate::{AccountId, Command, DomainId, Effects, Event, LogTime, Rejected, ShardId, Span, level};
+use crate::{AccountId, Command, DomainId, Effects, Event, LogTime, Rejected, ShardId, Span, feature_level};
 
 const THERE: ShardId = ShardId(2);
 const OTHER: DomainId = DomainId(9);
@@ -48,8 +48,8 @@ fn empty(level: u32) -> Shard {
 fn two() -> (Scene, Shard) {
     let mut scene = Scene::new();
     scene.offered();
-    scene.world.ok(Command::SetLevel { level: level::RELEASED });
-    (scene, empty(level::RELEASED))
+    scene.world.ok(Command::SetLevel { level: feature_level::RELEASED });
+    (scene, empty(feature_level::RELEASED))
 }
 
 /// The shard's log time goes on by so many microseconds.
@@ -180,8 +180,8 @@ fn the_record_comes_along_dense_and_not_beyond_the_domain() {
 #[test]
 fn nothing_moves_below_the_level_nor_what_is_quarantined() {
     let (mut scene, _) = two();
-    let mut low = empty(level::FIRST);
-    let refused = Err(Rejected::Level { level: level::FIRST });
+    let mut low = empty(feature_level::FIRST);
+    let refused = Err(Rejected::Level { level: feature_level::FIRST });
     assert_eq!(ask(&mut low, DOMAIN, freeze(5)), refused);
     assert_eq!(ask(&mut low, DOMAIN, MovePart::End { number: 5, placed: false }), refused);
     scene.world.apply(Command::Panic { message: "on purpose".to_owned() }).expect_err("quarantined");
@@ -269,7 +269,7 @@ fn move_encoded(here: &mut Shard, there: &mut Shard) {
 /// Skills, and what is asked for and how far that has given way, come along; the clocks go on there.
 #[test]
 fn skills_and_criteria_come_along() {
-    use crate::scene::{names, requires};
+    use crate::table_testing::{names, requires};
     let mut scene = Scene::new();
     scene.raised();
     scene.can(scene.a, &[("es", 80), ("billing", 50)]);
@@ -282,7 +282,7 @@ fn skills_and_criteria_come_along() {
     scene.ready(scene.b);
     scene.pass(6);
     scene.world.tick();
-    let mut there = empty(level::RELEASED);
+    let mut there = empty(feature_level::RELEASED);
     let here = &mut scene.world.shard;
     let before = here.view(DOMAIN).expect("here");
     let asks = before.conversations[&scene.id].seeking.clone().expect("it asks for something");
@@ -307,7 +307,7 @@ fn policies_come_along() {
     use crate::Span;
     use crate::policy::{Action, Policy, Rule, Target};
     let mut scene = Scene::new();
-    scene.world.ok(Command::SetLevel { level: level::RELEASED });
+    scene.world.ok(Command::SetLevel { level: feature_level::RELEASED });
     let (queue, by) = (scene.queue, crate::testing::supervisor());
     let closes = |after| Rule {
         after: Span::seconds(after),
@@ -322,7 +322,7 @@ fn policies_come_along() {
     scene.world.ok(QueueSetting::Policy(Policy { rules: vec![closes(90)], target }).set(queue, by));
     scene.pass(6);
     scene.world.tick();
-    let mut there = empty(level::RELEASED);
+    let mut there = empty(feature_level::RELEASED);
     let here = &mut scene.world.shard;
     let before = here.view(DOMAIN).expect("here");
     let policy = &before.queues[&queue].policy;
@@ -347,18 +347,18 @@ fn policies_come_along() {
 #[test]
 fn channel_rules_come_along() {
     use crate::Channel;
-    use crate::blocks::{ChannelRule, Effect};
+    use crate::channel_rules::{ChannelRule, Effect};
     let set = |channel| crate::ChannelSet::default().with(channel);
     let rule =
         ChannelRule { effect: Effect::Block, channels: set(Channel::Chat), during: set(Channel::Voice) };
     let mut scene = Scene::new();
-    scene.world.ok(Command::SetLevel { level: level::RELEASED });
+    scene.world.ok(Command::SetLevel { level: feature_level::RELEASED });
     let by = crate::testing::supervisor();
     scene.world.ok(DomainSetting::ChannelRules(vec![rule]).set(by));
     scene.assigned();
     let touchpoint = scene.world.touchpoint(Channel::Chat, &[scene.queue]);
     let chat = scene.world.start(touchpoint);
-    let mut there = empty(level::RELEASED);
+    let mut there = empty(feature_level::RELEASED);
     let here = &mut scene.world.shard;
     let before = here.view(DOMAIN).expect("here");
     assert_eq!(before.summary.settings.channel_rules, [rule]);
@@ -383,7 +383,7 @@ fn handling_comes_along() {
     use crate::command::By;
     use crate::handling::Handling;
     let mut scene = Scene::new();
-    scene.world.ok(Command::SetLevel { level: level::RELEASED });
+    scene.world.ok(Command::SetLevel { level: feature_level::RELEASED });
     let mut handling = Handling { extend_max: Span::seconds(60), ..Handling::default() };
     handling.connect[Channel::Voice.index()] = Some(Span::seconds(9));
     handling.idle[Channel::Email.index()] = Some(crate::Points(3));
@@ -395,7 +395,7 @@ fn handling_comes_along() {
     scene.offered();
     let (call, offer) = (scene.id, scene.offer);
     scene.world.accept(call);
-    let mut there = empty(level::RELEASED);
+    let mut there = empty(feature_level::RELEASED);
     let here = &mut scene.world.shard;
     let before = here.view(DOMAIN).expect("here");
     assert!(before.conversations[&call].offer.as_ref().is_some_and(|offer| offer.connecting));
@@ -419,12 +419,12 @@ fn handling_comes_along() {
 #[test]
 fn what_rings_at_several_comes_along() {
     let mut scene = Scene::new();
-    scene.world.ok(Command::SetLevel { level: level::RELEASED });
+    scene.world.ok(Command::SetLevel { level: feature_level::RELEASED });
     let (queue, by) = (scene.queue, crate::testing::supervisor());
     scene.world.ok(QueueSetting::SimultaneousOffers(2).set(queue, by));
     scene.ready(scene.b);
     scene.offered();
-    let mut there = empty(level::RELEASED);
+    let mut there = empty(feature_level::RELEASED);
     let here = &mut scene.world.shard;
     let before = here.view(DOMAIN).expect("here");
     assert_eq!(
@@ -448,9 +448,9 @@ fn what_rings_at_several_comes_along() {
 #[test]
 fn pace_and_opening_hours_come_along() {
     use crate::hours::{Closing, Hours, Offset, Opening, Schedule, Weekday};
-    use crate::pace::Pace;
+    use crate::offer_rate::Pace;
     let mut scene = Scene::new();
-    scene.world.ok(Command::SetLevel { level: level::RELEASED.max(level::RELEASED) });
+    scene.world.ok(Command::SetLevel { level: feature_level::RELEASED.max(feature_level::RELEASED) });
     let by = crate::testing::supervisor();
     let pace = Some(Pace { offers: 1, per: Span::seconds(60) });
     scene.world.ok(DomainSetting::OfferRateLimit(pace).set(by.clone()));
@@ -462,7 +462,7 @@ fn pace_and_opening_hours_come_along() {
     scene.world.ok(QueueSetting::Hours(hours).set(scene.plain, by));
     scene.offered();
     let agent = scene.a.agent;
-    let mut there = empty(level::RELEASED.max(level::RELEASED));
+    let mut there = empty(feature_level::RELEASED.max(feature_level::RELEASED));
     let here = &mut scene.world.shard;
     let before = here.view(DOMAIN).expect("here");
     let until = before.agents[&agent].paced_until.expect("it had its one");
@@ -484,7 +484,7 @@ fn callbacks_come_along() {
     use crate::callback::CallbackSettings;
     use crate::command::Arrival;
     let mut scene = Scene::new();
-    scene.world.ok(Command::SetLevel { level: level::RELEASED });
+    scene.world.ok(Command::SetLevel { level: feature_level::RELEASED });
     let callback = Some(CallbackSettings {
         attempts: 3,
         retry_after: Span::seconds(60),
@@ -505,7 +505,7 @@ fn callbacks_come_along() {
     let rests = scene.world.start(voice);
     let not_before = Some(Span::seconds(50));
     scene.world.ok(Command::RequestCallback { conversation: rests, contact: "9".to_owned(), not_before });
-    let mut there = empty(level::RELEASED);
+    let mut there = empty(feature_level::RELEASED);
     let here = &mut scene.world.shard;
     let before = here.view(DOMAIN).expect("here");
     assert!(

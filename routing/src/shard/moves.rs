@@ -9,7 +9,9 @@ use crate::command::MovePart;
 use crate::commands::checks::invalid;
 use crate::domain::{Domain, MovePiece, Piece};
 use crate::outcome::{Done, DoneWhat};
-use crate::{Alarm, DomainId, Effects, Event, LogTime, Outcome, Rejected, Sequence, ShardId, Version, level};
+use crate::{
+    Alarm, DomainId, Effects, Event, LogTime, Outcome, Rejected, Sequence, ShardId, Version, feature_level,
+};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -162,7 +164,7 @@ impl Shard {
     }
 
     pub(super) fn apply_move(&mut self, domain: DomainId, part: &MovePart, effects: &mut Effects) -> Outcome {
-        if self.level < level::RELEASED {
+        if self.level < feature_level::RELEASED {
             return Err(Rejected::Level { level: self.level });
         }
         if domain == DomainId::SHARD {

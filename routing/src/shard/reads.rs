@@ -3,9 +3,9 @@
 use super::Shard;
 use crate::callback::Callback;
 use crate::command::Desk;
-use crate::domain::crossings::Owed;
+use crate::domain::domain_transfers::Owed;
 use crate::domain::{Agent, AgentNo, ConvNo, Domain, QueueNo, TouchNo};
-use crate::expected::ExpectedWait;
+use crate::expected_wait::ExpectedWait;
 use crate::view::{
     AgentView, ConversationView, DeskView, DomainSummary, DomainView, QueueExplanation, QueueView,
     TouchpointView, WaitExplanation,

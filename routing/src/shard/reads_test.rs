@@ -1,12 +1,12 @@
 //! What others are told of a shard.
 
 use crate::command::Desk;
-use crate::expected::{InQueue, Way};
-use crate::scene::Scene;
+use crate::expected_wait::{InQueue, Way};
 use crate::settings::RoutingMode;
+use crate::table_testing::Scene;
 use crate::testing::DOMAIN;
 use crate::view::Gate;
-use crate::{Channel, Command, LogTime, Priority, Span, level};
+use crate::{Channel, Command, LogTime, Priority, Span, feature_level};
 
 #[test]
 fn what_is_due_next_is_known_of_each_domain() {
@@ -69,7 +69,7 @@ fn an_estimate_goes_by_the_wait_at_the_time_of_the_question() {
 #[test]
 fn an_inbox_shows_what_waits_in_any_of_an_agents_queues() {
     let mut s = Scene::new();
-    s.world.ok(Command::SetLevel { level: level::RELEASED });
+    s.world.ok(Command::SetLevel { level: feature_level::RELEASED });
     let mode = RoutingMode::Simplified { queues: vec![s.queue, s.plain] };
     let mail = s.world.touchpoint_with(Channel::Email, mode);
     let id = s.world.start(mail);

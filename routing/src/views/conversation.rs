@@ -1,11 +1,11 @@
 //! A conversation's view: how it is made, and whether one that was made still holds.
 
 use crate::QueueId;
-use crate::domain::crossings::Departure;
+use crate::domain::domain_transfers::Departure;
 use crate::domain::{ConvNo, Conversation, Domain, PlaceKind, QueueNo, State};
 use crate::event::Place;
-use crate::likeness::same;
 use crate::view::{ConversationView, Stage};
+use crate::view_comparison::same;
 
 impl Domain {
     pub(crate) fn conversation_view(&self, no: ConvNo) -> ConversationView {

@@ -6,8 +6,8 @@ use crate::support::generator::Generator;
 use crate::support::machine::{Engine, Machine};
 use crate::support::run::Watch;
 use routing::entry::Request;
+use routing::feature_level::{LATEST, REHEARSAL};
 use routing::invariants::replay;
-use routing::level::{LATEST, REHEARSAL};
 use routing::{Command, DomainId, Effects, Entry, PlantedBug, Position, Shard, ShardId};
 use std::collections::BTreeSet;
 

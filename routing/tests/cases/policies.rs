@@ -15,7 +15,7 @@ use routing::settings::{
 use routing::view::{DomainView, Stage};
 use routing::{
     AccountId, AgentId, Channel, ChannelSet, Command, ConversationId, DomainId, Entry, Epoch, LogTime,
-    OfferId, Outcome, Points, Position, Priority, QueueId, Rejected, Span, TouchpointId, level,
+    OfferId, Outcome, Points, Position, Priority, QueueId, Rejected, Span, TouchpointId, feature_level,
 };
 
 const DOMAIN: DomainId = DomainId(1);
@@ -44,7 +44,7 @@ impl Log {
     /// A domain at the level of policies with so many queues, and a touchpoint for each.
     fn with_queues(queues: u64) -> Self {
         let mut log = Self(Vec::new(), 1_000_000);
-        log.then(Command::SetLevel { level: level::RELEASED });
+        log.then(Command::SetLevel { level: feature_level::RELEASED });
         let settings = DomainSettings {
             name: "d".to_owned(),
             wait_max: DAY,

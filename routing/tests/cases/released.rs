@@ -8,8 +8,8 @@ use routing::command::MovePart;
 use routing::entry::Request;
 use routing::outcome::DoneWhat;
 use routing::{
-    Command, DomainId, Effects, Entry, Event, LogTime, Outcome, Position, Rejected, Shard, ShardId, level,
-    released,
+    Command, DomainId, Effects, Entry, Event, LogTime, Outcome, Position, Rejected, Shard, ShardId,
+    feature_level, released,
 };
 use std::io::Read;
 
@@ -58,7 +58,7 @@ fn order(shard: &mut Shard, at: &Entry, domain: DomainId, command: Command) -> D
 
 /// The release refused its generator's highest level, and no log holds such an entry.
 fn is_beyond_the_release(entry: &Entry) -> bool {
-    matches!(entry.request.command, Command::SetLevel { level } if level > level::RELEASED)
+    matches!(entry.request.command, Command::SetLevel { level } if level > feature_level::RELEASED)
 }
 
 fn entries(steps: &[Recorded]) -> impl Iterator<Item = (Entry, &Recorded)> {
@@ -106,7 +106,7 @@ fn a_request_that_is_repeated_after_the_upgrade_gets_its_first_answer() {
                 continue;
             }
             let mut upgraded = shard.clone();
-            order(&mut upgraded, &entry, DomainId::SHARD, Command::SetLevel { level: level::LATEST });
+            order(&mut upgraded, &entry, DomainId::SHARD, Command::SetLevel { level: feature_level::LATEST });
             assert_eq!(apply(&mut upgraded, &entry), first, "{entry:?}");
             entry.request.command = Command::Panic { message: "another request".to_owned() };
             assert_eq!(apply(&mut upgraded, &entry), Err(Rejected::RequestIdReused));

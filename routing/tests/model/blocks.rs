@@ -2,7 +2,7 @@
 
 use super::Did;
 use super::state::{Dom, invalid, not_allowed};
-use routing::blocks::{ChannelRule, Effect};
+use routing::channel_rules::{ChannelRule, Effect};
 use routing::command::By;
 use routing::event::Subject;
 use routing::outcome::DoneWhat;

@@ -109,7 +109,8 @@ impl Dom {
         } else {
             TransferFailure::Unanswered
         };
-        let report = way.source.zip(Some(cause)).filter(|_| self.level >= routing::level::TRANSFER_REPORTS);
+        let report =
+            way.source.zip(Some(cause)).filter(|_| self.level >= routing::feature_level::TRANSFER_REPORTS);
         self.emit(EventKind::TransferFailed { conversation: id, report });
         let (now, wait_max) = (self.now, self.wait_max(self.convs[&id].channel));
         let c = self.c(id);

@@ -3,7 +3,7 @@
 use super::state::Dom;
 use routing::command::{By, Intent, Recall};
 use routing::event::{Ending, OfferEnd, Place, Requeued, Revoked};
-use routing::level::{PAUSES, RELEASED};
+use routing::feature_level::{PAUSES, RELEASED};
 use routing::settings::LeaseLoss;
 use routing::view::Stage;
 use routing::{AgentId, Command, ConversationId, LogTime, OfferId, QueueId};

@@ -1,7 +1,7 @@
 //! The level from which a command is known.
 
 use routing::Command;
-use routing::level::{FIRST, LATEST, RELEASED};
+use routing::feature_level::{FIRST, LATEST, RELEASED};
 use routing::settings::PickPolicy;
 
 /// Settings that the release changed with a command each.

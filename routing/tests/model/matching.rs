@@ -3,8 +3,8 @@
 use super::seeking::has_all;
 use super::state::{Conv, Dom, Mint};
 use routing::event::Place;
-use routing::level::{HANDED_ON, PAUSES, RELEASED};
-use routing::picked::{Offered, Picked};
+use routing::feature_level::{HANDED_ON, PAUSES, RELEASED};
+use routing::selection_reason::{Offered, Picked};
 use routing::settings::{PickPolicy, RankPolicy, limits};
 use routing::view::{OfferView, Stage};
 use routing::{AgentId, ConversationId, EventKind, LogTime, OfferId, QueueId, Span};

@@ -37,7 +37,7 @@ pub use state::{Conv, Dom, Person};
 
 use routing::command::By;
 use routing::entry::Request;
-use routing::level::{FIRST, REHEARSAL};
+use routing::feature_level::{FIRST, REHEARSAL};
 use routing::outcome::DoneWhat;
 use routing::settings::limits;
 use routing::{

@@ -6,7 +6,7 @@ use routing::command::{By, TransferFallback, TransferTarget};
 use routing::criteria::Criteria;
 use routing::event::{Place, Requeued, Revoked, Subject};
 use routing::outcome::{DoneWhat, Unserved};
-use routing::picked::{Picked, Way};
+use routing::selection_reason::{Picked, Way};
 use routing::settings::limits;
 use routing::view::Stage;
 use routing::{Command, ConversationId, EventKind, Rejected};
@@ -103,7 +103,7 @@ impl Dom {
         }
         let mut unserved = None;
         if let TransferTarget::Queue(q) = target
-            && self.level >= routing::level::TRANSFER_REPORTS
+            && self.level >= routing::feature_level::TRANSFER_REPORTS
         {
             let staffed = self
                 .people

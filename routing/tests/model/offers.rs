@@ -7,7 +7,7 @@ use super::state::{Conv, Dom, not_allowed, wrong_state};
 use routing::command::{By, Decline, Desk, TransferFallback};
 use routing::criteria::Criteria;
 use routing::event::{Ending, How, OfferEnd, Place, Requeued, Revoked, Subject, TransferFailure};
-use routing::level::RELEASED;
+use routing::feature_level::RELEASED;
 use routing::outcome::DoneWhat;
 use routing::settings::WrapUpHold;
 use routing::view::{OfferView, Stage};
@@ -61,7 +61,7 @@ impl Dom {
                     .stage
                     .owner()
                     .zip(end)
-                    .filter(|_| self.level >= routing::level::TRANSFER_REPORTS);
+                    .filter(|_| self.level >= routing::feature_level::TRANSFER_REPORTS);
                 self.emit(EventKind::TransferFailed { conversation: id, report });
                 self.fall_back(id, fallback);
             }

@@ -4,8 +4,8 @@ use super::Did;
 use super::state::{Dom, invalid, not_allowed};
 use routing::command::By;
 use routing::event::Subject;
+use routing::offer_rate::Pace;
 use routing::outcome::DoneWhat;
-use routing::pace::Pace;
 use routing::{AgentId, EventKind};
 
 impl Dom {

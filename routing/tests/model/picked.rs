@@ -4,7 +4,7 @@ use super::seeking::has_all;
 use super::state::{Conv, Dom};
 use routing::command::Intent;
 use routing::event::Place;
-use routing::picked::{Candidate, Order, Picked, Way};
+use routing::selection_reason::{Candidate, Order, Picked, Way};
 use routing::settings::PickPolicy;
 use routing::view::{Gate, Lease, Stage};
 use routing::{AgentId, LogTime, QueueId};

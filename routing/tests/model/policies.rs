@@ -5,7 +5,7 @@ use super::seeking::{in_order, names_last_agent};
 use super::state::{Conv, Dom, Line, Person, invalid, not_allowed, unknown};
 use routing::command::{By, TransferFallback, TransferTarget};
 use routing::event::{Ending, Place, Requeued, Revoked, Subject};
-use routing::level::RELEASED;
+use routing::feature_level::RELEASED;
 use routing::outcome::DoneWhat;
 use routing::policy::{
     Action, Bound, Condition, Measure, Minute, Policy, PolicyView, Rule, Service, Standing, Target,

@@ -6,7 +6,7 @@ use routing::command::By;
 use routing::event::Subject;
 use routing::outcome::DoneWhat;
 use routing::settings::{DomainSetting, DomainSettings, QueueSetting, QueueSettings};
-use routing::{EventKind, QueueId, level};
+use routing::{EventKind, QueueId, feature_level};
 
 impl Dom {
     pub fn change_domain(&mut self, settings: Vec<DomainSetting>, by: By) -> Did {
@@ -105,7 +105,7 @@ impl Dom {
     }
 
     fn changed(&mut self, of: Subject, names: &[&str], by: By) -> Did {
-        if self.level >= level::SETTINGS && !names.is_empty() {
+        if self.level >= feature_level::SETTINGS && !names.is_empty() {
             self.emit(EventKind::SettingsChanged {
                 of,
                 names: names.iter().map(ToString::to_string).collect(),

@@ -69,7 +69,7 @@ impl Dom {
     }
 
     fn agent_view(&self, p: &Person) -> AgentView {
-        let told = self.level >= routing::level::RELEASED;
+        let told = self.level >= routing::feature_level::RELEASED;
         let offers: Vec<OfferView> = self
             .offers_to(p.id)
             .into_iter()

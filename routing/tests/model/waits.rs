@@ -2,8 +2,8 @@
 
 use super::state::{Conv, Dom};
 use routing::event::Place;
+use routing::feature_level::WAITS;
 use routing::hours::HoursState;
-use routing::level::WAITS;
 use routing::view::Stage;
 use routing::{Channel, LogTime, QueueId, Span};
 

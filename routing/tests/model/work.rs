@@ -5,7 +5,7 @@ use super::state::{Conv, Dom, Mint, invalid, not_allowed, unknown, wrong_state};
 use routing::command::{Arrival, By, Desk, Incoming, Recall};
 use routing::criteria::Criteria;
 use routing::event::{Ending, Place, Revoked, Subject};
-use routing::level::RELEASED;
+use routing::feature_level::RELEASED;
 use routing::outcome::DoneWhat;
 use routing::settings::{AcceptMode, RoutingMode, limits};
 use routing::view::Stage;

@@ -5,10 +5,9 @@ use crate::model::{Conv, Dom};
 use routing::command::{Arrival, By, TransferFallback, TransferTarget};
 use routing::criteria::{Criteria, LAST_AGENT, Skill, Step};
 use routing::event::Place;
-use routing::level;
 use routing::settings::{PickPolicy, QueueSettings};
 use routing::view::Stage;
-use routing::{AgentId, Command, DomainId, QueueId, Span, TouchpointId};
+use routing::{AgentId, Command, DomainId, QueueId, Span, TouchpointId, feature_level};
 
 const NAMES: [&str; 5] = ["es", "billing", "de", "vip", "ct"];
 const LEVELS: [u8; 4] = [1, 40, 70, 100];
@@ -31,8 +30,8 @@ impl Asking {
         let mut draw = Draw::new(seed ^ 0x0a5c_1175);
         let raised = match draw.number(1, 10) {
             1 => None,
-            2 | 3 => Some(level::RELEASED),
-            _ => Some(level::LATEST),
+            2 | 3 => Some(feature_level::RELEASED),
+            _ => Some(feature_level::LATEST),
         };
         let (percent, unsound_percent) = (draw.among([4, 9, 16]), draw.among([2, 8]));
         Self { draw, raised, percent, unsound_percent, last: Draw::new(seed ^ 0x1a57) }
@@ -45,15 +44,15 @@ impl Asking {
 
     /// The level at which domains begin.
     pub fn level(&self) -> u32 {
-        self.raised.unwrap_or(level::FIRST)
+        self.raised.unwrap_or(feature_level::FIRST)
     }
 
     /// Some of the queues that a domain begins with pick by skills.
     pub fn pick(&mut self, mut settings: QueueSettings) -> QueueSettings {
-        if self.level() >= level::RELEASED && self.draw.chance(30) {
+        if self.level() >= feature_level::RELEASED && self.draw.chance(30) {
             settings.pick = PickPolicy::LeastFlexible;
         }
-        if self.level() >= level::RELEASED && self.draw.chance(45) {
+        if self.level() >= feature_level::RELEASED && self.draw.chance(45) {
             settings.pick = PickPolicy::MostProficient;
         }
         settings
@@ -61,7 +60,7 @@ impl Asking {
 
     /// What a domain begins with: agents with skills, touchpoints that ask for some.
     pub fn begin(&mut self, agents: &[AgentId], queues: &[QueueId], touchpoints: u64) -> Vec<Command> {
-        if self.level() < level::RELEASED {
+        if self.level() < feature_level::RELEASED {
             return Vec::new();
         }
         let by = By::System;
@@ -152,7 +151,7 @@ impl Asking {
     /// What somebody may arrive with: now and then for the agent that it had last.
     fn arriving(&mut self, dom: &Dom) -> Criteria {
         let mut criteria = self.criteria(dom);
-        if dom.level < level::RELEASED && !self.last.chance(1) {
+        if dom.level < feature_level::RELEASED && !self.last.chance(1) {
             return criteria;
         }
         for step in &mut criteria.steps {

@@ -3,10 +3,10 @@
 use super::by::by;
 use super::draw::Draw;
 use crate::model::Dom;
-use routing::blocks::{ChannelRule, Effect};
+use routing::channel_rules::{ChannelRule, Effect};
 use routing::command::By;
 use routing::settings::DomainSetting;
-use routing::{Channel, ChannelSet, Command, level};
+use routing::{Channel, ChannelSet, Command, feature_level};
 
 /// Draws of its own, so that the rest of a run is as without it.
 pub struct Blocking {
@@ -26,7 +26,7 @@ impl Blocking {
 
     /// What a domain begins with, where the shard is at this level then.
     pub fn begin(&mut self, at_level: u32) -> Option<Command> {
-        let begins = self.begins && at_level >= level::RELEASED;
+        let begins = self.begins && at_level >= feature_level::RELEASED;
         begins.then(|| DomainSetting::ChannelRules(self.sound(4)).set(By::System))
     }
 

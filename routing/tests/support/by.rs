@@ -3,7 +3,7 @@
 use super::draw::Draw;
 use crate::model::Dom;
 use routing::command::{By, Desk};
-use routing::{Command, Epoch, level};
+use routing::{Command, Epoch, feature_level};
 
 /// Somebody who may do what supervisors do, as a rule.
 pub fn by(draw: &mut Draw, dom: &Dom) -> By {
@@ -33,7 +33,7 @@ impl Signing {
 
     /// The same command, of somebody.
     pub fn signed(&mut self, command: Command, dom: &Dom) -> Command {
-        let known = dom.level >= level::RELEASED || self.draw.chance(1);
+        let known = dom.level >= feature_level::RELEASED || self.draw.chance(1);
         let percent = if command.is_configuration() { 50 } else { 1 };
         if !known || !self.draw.chance(percent) {
             return command;

@@ -8,7 +8,7 @@ use routing::command::{Arrival, By, Desk};
 use routing::event::Ending;
 use routing::settings::DomainSetting;
 use routing::view::Stage;
-use routing::{Command, Span, level};
+use routing::{Command, Span, feature_level};
 
 /// Draws of its own, so that the rest of a run is as without it.
 pub struct Calling {
@@ -31,7 +31,7 @@ impl Calling {
 
     /// What a domain begins with, where the shard is at this level then.
     pub fn begin(&mut self, at_level: u32) -> Option<Command> {
-        let begins = self.begins && at_level >= level::RELEASED;
+        let begins = self.begins && at_level >= feature_level::RELEASED;
         begins.then(|| DomainSetting::Callback(Some(self.sound())).set(By::System))
     }
 

@@ -6,7 +6,7 @@ use crate::model::Dom;
 use routing::command::By;
 use routing::decline::DeclineReason;
 use routing::settings::DomainSetting;
-use routing::{Command, Span, level};
+use routing::{Command, Span, feature_level};
 
 /// What domains may list. Other declines give none of them.
 pub const REASONS: [&str; 4] = ["busy", "Busy", "wrong skill", "not mine"];
@@ -29,7 +29,7 @@ impl Declining {
 
     /// What a domain begins with, where the shard is at this level then.
     pub fn begin(&mut self, at_level: u32) -> Option<Command> {
-        let begins = self.begins && at_level >= level::RELEASED;
+        let begins = self.begins && at_level >= feature_level::RELEASED;
         begins.then(|| DomainSetting::DeclineReasons(self.sound()).set(By::System))
     }
 

@@ -5,7 +5,7 @@ use super::draw::Draw;
 use crate::model::Dom;
 use routing::command::{By, Desk};
 use routing::settings::DomainSetting;
-use routing::{Command, level};
+use routing::{Command, feature_level};
 
 /// Draws of its own, so that the rest of a run is as without it.
 pub struct Devices {
@@ -25,7 +25,7 @@ impl Devices {
 
     /// What a domain begins with, where the shard is at this level then.
     pub fn begin(&mut self, at_level: u32) -> Option<Command> {
-        let begins = self.begins && at_level >= level::RELEASED;
+        let begins = self.begins && at_level >= feature_level::RELEASED;
         begins.then(|| DomainSetting::Devices(self.draw.small(2, 4)).set(By::System))
     }
 

@@ -25,12 +25,11 @@ use crate::model::{Conv, Dom, Model, Person};
 use routing::command::{Arrival, By, Decline, Desk, Intent, TransferFallback, TransferTarget};
 use routing::entry::Request;
 use routing::event::{Place, Subject};
-use routing::level;
 use routing::settings::{QueueSettings, RoutingMode};
 use routing::view::{Lease, Stage};
 use routing::{
     AccountId, AgentId, Channel, Command, ConversationId, DomainId, Entry, Epoch, LogTime, OfferId, Points,
-    Position, Priority, QueueId, RequestId, TouchpointId, Version,
+    Position, Priority, QueueId, RequestId, TouchpointId, Version, feature_level,
 };
 
 /// Wall time at the start of every run, Unix milliseconds.
@@ -265,7 +264,8 @@ impl Generator {
             return match self.draw.number(1, 20) {
                 1 => {
                     // The rehearsed level is not among them: it is nobody's.
-                    let levels = [0, level::FIRST, level::LATEST, level::REHEARSAL + 1];
+                    let levels =
+                        [0, feature_level::FIRST, feature_level::LATEST, feature_level::REHEARSAL + 1];
                     let level = levels[usize::from(self.draw.small(0, 3))];
                     (DomainId::SHARD, Command::SetLevel { level })
                 }

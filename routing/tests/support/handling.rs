@@ -7,7 +7,7 @@ use routing::command::{By, Desk};
 use routing::handling::Handling;
 use routing::settings::DomainSetting;
 use routing::view::Stage;
-use routing::{AgentId, Channel, Command, Epoch, OfferId, Points, Span, level};
+use routing::{AgentId, Channel, Command, Epoch, OfferId, Points, Span, feature_level};
 
 /// Draws of its own, so that the rest of a run is as without it.
 pub struct Ways {
@@ -30,7 +30,7 @@ impl Ways {
 
     /// What a domain begins with, where the shard is at this level then.
     pub fn begin(&mut self, at_level: u32) -> Option<Command> {
-        let begins = self.begins && at_level >= level::RELEASED;
+        let begins = self.begins && at_level >= feature_level::RELEASED;
         begins.then(|| DomainSetting::Handling(self.sound()).set(By::System))
     }
 

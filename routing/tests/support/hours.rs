@@ -6,7 +6,7 @@ use crate::model::Dom;
 use routing::command::By;
 use routing::hours::{Closing, Hours, OfDate, Offset, Opening as Time, Schedule, Weekday};
 use routing::settings::{DomainSetting, DomainSettings, QueueSetting, WAIT_MAX};
-use routing::{Command, QueueId, level};
+use routing::{Command, QueueId, feature_level};
 
 const DAY: i64 = 86_400;
 const NAMES: [&str; 3] = ["office", "late", "always"];
@@ -36,7 +36,7 @@ impl Opening {
 
     /// What a domain begins with, where the shard is at this level then.
     pub fn begin(&mut self, at_level: u32, queues: &[QueueId], wall_ms: u64) -> Vec<Command> {
-        if !self.begins || at_level < level::RELEASED {
+        if !self.begins || at_level < feature_level::RELEASED {
             return Vec::new();
         }
         let mut all = Vec::new();

@@ -4,9 +4,9 @@ use super::by::by;
 use super::draw::Draw;
 use crate::model::Dom;
 use routing::command::By;
-use routing::pace::Pace;
+use routing::offer_rate::Pace;
 use routing::settings::DomainSetting;
-use routing::{Command, Span, level};
+use routing::{Command, Span, feature_level};
 
 /// Draws of its own, so that the rest of a run is as without it.
 pub struct Pacing {
@@ -26,7 +26,7 @@ impl Pacing {
 
     /// What a domain begins with, where the shard is at this level then.
     pub fn begin(&mut self, at_level: u32) -> Option<Command> {
-        let begins = self.begins && at_level >= level::RELEASED;
+        let begins = self.begins && at_level >= feature_level::RELEASED;
         begins.then(|| DomainSetting::OfferRateLimit(Some(self.sound())).set(By::System))
     }
 

@@ -5,10 +5,9 @@ use super::draw::Draw;
 use crate::model::Dom;
 use routing::command::By;
 use routing::criteria::{Criteria, LAST_AGENT, Skill, Step};
-use routing::level;
 use routing::policy::{Action, Bound, Condition, Measure, Policy, Rule, Target};
 use routing::settings::{QueueSetting, QueueSettings, RoutingMode};
-use routing::{Command, Priority, QueueId, Span, TouchpointId};
+use routing::{Command, Priority, QueueId, Span, TouchpointId, feature_level};
 
 const HOUR: Span = Span::seconds(3_600);
 /// Queues of a chain: as many as rules may lead through, and one more, and the one where it begins.
@@ -87,13 +86,13 @@ impl Policing {
 
     /// What a domain begins with, where the shard is at this level then.
     pub fn begin(&mut self, at_level: u32, queues: &[QueueId], far: &[TouchpointId]) -> Vec<Command> {
-        if at_level < level::RELEASED {
+        if at_level < feature_level::RELEASED {
             return Vec::new();
         }
-        self.open = at_level >= level::RELEASED;
-        self.free = at_level >= level::RELEASED;
-        self.calls = at_level >= level::RELEASED;
-        self.asks = at_level >= level::RELEASED;
+        self.open = at_level >= feature_level::RELEASED;
+        self.free = at_level >= feature_level::RELEASED;
+        self.calls = at_level >= feature_level::RELEASED;
+        self.asks = at_level >= feature_level::RELEASED;
         let mut all = Vec::new();
         let with_policies = if self.begins { queues } else { &[] };
         for own in with_policies.iter().copied() {
@@ -119,10 +118,10 @@ impl Policing {
         if !self.draw.chance(self.percent) {
             return None;
         }
-        self.open = dom.level >= level::RELEASED;
-        self.free = dom.level >= level::RELEASED;
-        self.calls = dom.level >= level::RELEASED;
-        self.asks = dom.level >= level::RELEASED || self.asking.chance(1);
+        self.open = dom.level >= feature_level::RELEASED;
+        self.free = dom.level >= feature_level::RELEASED;
+        self.calls = dom.level >= feature_level::RELEASED;
+        self.asks = dom.level >= feature_level::RELEASED || self.asking.chance(1);
         self.skills = dom.known_skills.iter().cloned().collect();
         let queues: Vec<_> = dom.queues.keys().copied().collect();
         let far: Vec<_> = touchpoints.iter().copied().filter(|there| there.domain != dom.id).collect();

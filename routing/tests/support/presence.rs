@@ -5,7 +5,7 @@ use super::draw::Draw;
 use crate::model::Dom;
 use routing::command::{By, Desk, Intent};
 use routing::settings::DomainSetting;
-use routing::{Command, Epoch, Span, level};
+use routing::{Command, Epoch, Span, feature_level};
 
 /// Draws of its own, so that the rest of a run is as without it.
 pub struct Presence {
@@ -25,7 +25,7 @@ impl Presence {
 
     /// What a domain begins with, where the shard is at this level then.
     pub fn begin(&mut self, at_level: u32) -> Option<Command> {
-        let begins = self.begins && at_level >= level::RELEASED;
+        let begins = self.begins && at_level >= feature_level::RELEASED;
         begins.then(|| DomainSetting::IdleTimeout(self.sound()).set(By::System))
     }
 

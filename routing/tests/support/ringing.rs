@@ -5,7 +5,7 @@ use super::draw::Draw;
 use crate::model::Dom;
 use routing::command::By;
 use routing::settings::QueueSetting;
-use routing::{Command, QueueId, level};
+use routing::{Command, QueueId, feature_level};
 
 /// Draws of its own, so that the rest of a run is as without it.
 pub struct Ringing {
@@ -25,7 +25,7 @@ impl Ringing {
 
     /// What queues begin with, where the shard is at this level then.
     pub fn begin(&mut self, at_level: u32, queues: &[QueueId]) -> Vec<Command> {
-        if at_level < level::RELEASED {
+        if at_level < feature_level::RELEASED {
             return Vec::new();
         }
         let begin = |queue: &QueueId| {

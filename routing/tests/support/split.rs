@@ -9,7 +9,7 @@ use routing::settings::DomainSettings;
 use routing::view::DomainView;
 use routing::{
     AccountId, Command, DomainId, Entry, Event, LogTime, MovePiece, Outcome, PlantedBug, Position, Rejected,
-    Shard, ShardId, Whereabouts, level,
+    Shard, ShardId, Whereabouts, feature_level,
 };
 use std::collections::BTreeMap;
 
@@ -181,7 +181,7 @@ impl Machine for Split {
     }
 
     fn prepare(&mut self) -> Option<Entry> {
-        let command = Command::SetLevel { level: level::RELEASED };
+        let command = Command::SetLevel { level: feature_level::RELEASED };
         let request = Request { id: None, domain: DomainId::SHARD, expected_version: None, command };
         Some(Entry { position: Position::default(), time: LogTime(0), wall_ms: 0, request })
     }

@@ -7,7 +7,7 @@ use routing::command::{Arrival, By, Desk};
 use routing::settings::DomainSetting;
 use routing::view::Stage;
 use routing::weights::{Bounds, WeightBounds};
-use routing::{Channel, Command, Points, level};
+use routing::{Channel, Command, Points, feature_level};
 
 /// Draws of its own, so that the rest of a run is as without it.
 pub struct Weighing {
@@ -27,7 +27,7 @@ impl Weighing {
 
     /// What a domain begins with, where the shard is at this level then.
     pub fn begin(&mut self, at_level: u32) -> Option<Command> {
-        let begins = self.begins && at_level >= level::RELEASED;
+        let begins = self.begins && at_level >= feature_level::RELEASED;
         begins.then(|| DomainSetting::WeightBounds(self.bounds()).set(By::System))
     }
 

@@ -2,7 +2,7 @@
 
 use super::http::{Caller, Endpoint, Fault, PAUSE};
 use super::meter::Meter;
-use super::wire::Identified;
+use super::responses::Identified;
 use anyhow::{Context, Result, bail, ensure};
 use hyper::header::{self, HeaderName};
 use ring::digest::{SHA256, digest};

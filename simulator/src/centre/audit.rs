@@ -1,10 +1,10 @@
 //! The comparison of the ledger with the store, at the end of a run.
 
 use super::http::{Caller, Fault};
-use super::mark::{Mark, Side};
+use super::message_marker::{Mark, Side};
+use super::responses::{Kind, Live, Message, Page, Row};
 use super::socket::Socket;
 use super::stage::Street;
-use super::wire::{Kind, Live, Message, Page, Row};
 use serde_json::{Value, json};
 use std::time::Duration;
 

@@ -3,9 +3,9 @@
 use super::figures::Measure;
 use super::http::{ATTEMPT_MAX, Caller, Fault};
 use super::ledger::Timing;
-use super::mark::{Cue, Mark, Side};
-use super::scene::{Scene, type_until};
-use super::wire::Row;
+use super::message_marker::{Cue, Mark, Side};
+use super::responses::Row;
+use super::shared::{Scene, type_until};
 use rand_chacha::ChaCha8Rng;
 use serde_json::{Value, json};
 use std::sync::Arc;

@@ -1,7 +1,7 @@
 //! Requests to the tier, repeated as its clients repeat them.
 
 use super::meter::Meter;
-use super::wire::{Ignored, Problem};
+use super::responses::{Ignored, Problem};
 use access::tls::{self, Connection, Trust};
 use anyhow::Context;
 use http_body_util::{BodyExt, Full, Limited};

@@ -3,7 +3,7 @@
 use super::figures::Measure;
 use super::handling::Agent;
 use super::http::Fault;
-use super::wire::{Page, Row};
+use super::responses::{Page, Row};
 use rand::RngExt;
 use rand_chacha::ChaCha8Rng;
 use serde_json::{Value, json};

@@ -1,7 +1,7 @@
 //! The check that every acknowledged message arrives once and in order.
 
 use super::figures::{Delivery, Measure};
-use super::mark::{Cue, Customer, Mark, Side};
+use super::message_marker::{Cue, Customer, Mark, Side};
 use std::collections::BTreeMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use tokio::sync::mpsc;

@@ -1,14 +1,14 @@
 //! A whole centre against a running web tier: customers, agents and supervisors, through its public ports alone.
 //!
-//! Customers arrive by a schedule that no answer delays. Each message has a [`mark`], by which the [`ledger`] checks its
+//! Customers arrive by a schedule that no answer delays. Each message has a [`message_marker`], by which the [`ledger`] checks its
 //! delivery and the [`meter`] takes its time.
 
 mod account;
 mod audit;
 mod channels;
+mod cleanup;
 mod customer;
 mod desk;
-mod doors;
 mod figures;
 mod generators;
 mod handling;
@@ -17,23 +17,23 @@ mod inbox;
 mod interrupts;
 mod layout;
 mod ledger;
-mod limit;
-mod mark;
+mod max_rate;
+mod message_marker;
 mod meter;
 mod options;
 mod page;
 mod profile;
-mod removal;
+mod responses;
 mod run;
-mod scene;
 mod session;
 mod set_up;
+mod shared;
 mod socket;
 mod stage;
 mod supervisor;
 mod table;
 mod threshold;
-mod wire;
+mod touchpoints;
 
 pub use account::SetupLink;
 pub use channels::sms::ProviderState;

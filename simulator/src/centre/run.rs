@@ -4,13 +4,13 @@ use super::account::{Account, Ports};
 use super::figures::{Report, Stage};
 use super::generators::{END, State};
 use super::interrupts::Interrupts;
-use super::limit::Search;
+use super::max_rate::Search;
 use super::options::Options;
 use super::profile::Profile;
-use super::scene::Scene;
 use super::set_up::SetUp;
+use super::shared::Scene;
 use super::stage::Street;
-use super::{audit, removal, threshold};
+use super::{audit, cleanup, threshold};
 use anyhow::{Context, Result, bail};
 use std::sync::Arc;
 use std::time::Duration;
@@ -25,7 +25,7 @@ const CALM: Duration = Duration::from_secs(2);
 /// # Errors
 /// The tier cannot be reached, or the link is not that of a run.
 pub async fn remove(options: &Options) -> Result<()> {
-    removal::empty(&Account::enter(&options.ports()?, &options.link, true).await?.admin).await?;
+    cleanup::empty(&Account::enter(&options.ports()?, &options.link, true).await?.admin).await?;
     eprintln!("the account is empty");
     Ok(())
 }
@@ -71,7 +71,7 @@ async fn clean_up(Options { share, keeps, .. }: &Options, account: &Account, is_
         share.hear(&account.admin, END, share.count).await?;
     }
     eprintln!("emptying the account; Ctrl-C leaves it as it is");
-    removal::empty(&account.admin).await
+    cleanup::empty(&account.admin).await
 }
 
 struct Run<'a> {

@@ -8,11 +8,11 @@ use super::ledger::Examples;
 use super::meter::Trace;
 use super::options::Options;
 use super::profile::Profile;
-use super::scene::Scene;
+use super::responses::Row;
 use super::set_up::SetUp;
+use super::shared::Scene;
 use super::stage::{self, Street};
-use super::wire::Row;
-use super::{audit, removal};
+use super::{audit, cleanup};
 use anyhow::Result;
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -124,7 +124,7 @@ impl Session {
     pub async fn remove(mut self) -> Result<()> {
         self.street.customers.shutdown().await;
         self.tasks.shutdown().await;
-        removal::empty(&self.account.admin).await
+        cleanup::empty(&self.account.admin).await
     }
 }
 

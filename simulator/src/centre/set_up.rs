@@ -6,10 +6,10 @@ use super::desk::Desk;
 use super::generators::State;
 use super::layout::{self, Hiring, Person, Way};
 use super::options::Options;
-use super::scene::Scene;
+use super::shared::Scene;
 use super::stage::Street;
 use super::table::counted;
-use super::{doors, removal, supervisor};
+use super::{cleanup, supervisor, touchpoints};
 use anyhow::{Result, bail, ensure};
 use rand::SeedableRng;
 use rand_chacha::ChaCha8Rng;
@@ -58,7 +58,8 @@ impl SetUp<'_> {
         eprintln!("making {}, with touchpoints", counted(profile.queues.count(), "queue"));
         let queues = layout::add_queues(admin, profile, share).await?;
         let tasks = &mut *self.tasks;
-        let mut builder = doors::Builder { scene, admin, ports, share, own_address: *own_address, tasks };
+        let mut builder =
+            touchpoints::Builder { scene, admin, ports, share, own_address: *own_address, tasks };
         let doors = builder.doors(&queues).await?;
         let mut backlog = None;
         if profile.queues.backlog > 0 {
@@ -91,7 +92,7 @@ impl SetUp<'_> {
             return Ok(());
         }
         self.account.check_proxy().await?;
-        removal::empty(admin).await?;
+        cleanup::empty(admin).await?;
         layout::configure_domain(self.account, &self.scene.profile).await?;
         share.tell(admin, "clear", State::Well).await
     }

@@ -1,7 +1,7 @@
 //! A page's WebSocket.
 
 use super::http::{ATTEMPT_MAX, Caller, Fault};
-use super::wire::{Kind, News};
+use super::responses::{Kind, News};
 use access::tls::Connection;
 use futures::{SinkExt, StreamExt};
 use serde_json::Value;

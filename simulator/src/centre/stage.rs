@@ -4,7 +4,7 @@ use super::account::Ports;
 use super::customer::{Conversation, Door};
 use super::figures::{Measure, Sample, Stage};
 use super::generators::Share;
-use super::scene::{Pace, Scene};
+use super::shared::{Pace, Scene};
 use rand::SeedableRng;
 use rand::distr::Distribution;
 use rand::distr::weighted::WeightedIndex;

@@ -2,8 +2,8 @@
 
 use super::figures::Measure;
 use super::http::{Caller, Fault, PAUSE};
+use super::responses::Kind;
 use super::socket::Socket;
-use super::wire::Kind;
 use serde_json::json;
 use std::convert::Infallible;
 use tokio::time::Instant;

@@ -5,23 +5,23 @@
 //! with its outcome (unknown is never absent), and what desks were shown. [`check`] replays the
 //! record on a picture of its own and says which promises do not hold, and why.
 
-mod aside;
-mod blocks;
+mod api_events;
 mod calls;
-mod core;
+mod channel_rules;
+mod core_events;
 mod entities;
-mod lines;
+mod interruptible;
 pub mod model;
 mod replay;
-mod standing;
 #[cfg(test)]
 mod tests;
 mod violation;
-mod wire;
+mod waiting_lines;
+mod waiting_rules;
 
+pub use api_events::{Unreadable, from_wire};
 pub use model::{Event, Facts, History};
 pub use violation::{Promise, Verdict, Violation};
-pub use wire::{Unreadable, from_wire};
 
 /// Judges one domain's history.
 #[must_use]

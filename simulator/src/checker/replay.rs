@@ -1,27 +1,27 @@
 //! Walks through a domain's events with a picture of its own and judges each against it.
 
 mod callback;
-mod conserving;
 mod consult;
-mod enquiry;
+mod consult_queue;
 mod handling;
 mod hours;
 mod idle;
+mod offer_rate;
 mod offers;
-mod pace;
-mod ring;
+mod simultaneous_offers;
+mod work_conservation;
 
-use self::enquiry::EnquiryTold;
+use self::consult_queue::EnquiryTold;
 use self::idle::Idling;
+use self::offer_rate::Paces;
 use self::offers::OfferTold;
-use self::pace::Paces;
-use super::aside::Aside;
-use super::blocks::{Blocks, Gate};
+use super::channel_rules::{Blocks, Gate};
 use super::entities::{Agent, Conversation, Policies};
-use super::lines::{Key, Line, Lines, key};
+use super::interruptible::Aside;
 use super::model::{Event, Facts, History, Kind, Place};
-use super::standing::Told;
 use super::violation::{Promise, Verdict, Violation};
+use super::waiting_lines::{Key, Line, Lines, key};
+use super::waiting_rules::Told;
 use routing::{AgentId, ConversationId, OfferId, QueueId};
 use std::collections::{BTreeMap, BTreeSet};
 

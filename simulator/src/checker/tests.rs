@@ -8,18 +8,18 @@ use super::{Promise, Verdict, check, from_wire};
 use routing::{AgentId, Channel, ConversationId, DomainId, OfferId, QueueId, TouchpointId};
 use std::collections::{BTreeMap, BTreeSet};
 
-mod blocks;
 mod callback;
+mod channel_rules;
 mod consult;
+mod consult_queue;
 mod devices;
-mod enquiry;
 mod handling;
 mod hours;
 mod idle;
 mod interruptible;
-mod pace;
+mod offer_rate;
 mod policies;
-mod ring;
+mod simultaneous_offers;
 mod weights;
 
 const D: DomainId = DomainId(1);

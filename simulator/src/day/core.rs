@@ -4,7 +4,8 @@ use crate::report::{PLAIN_MINUTES, Said};
 use crate::workload::Workload;
 use routing::command::{By, Command, Desk, Intent};
 use routing::criteria::{self, Criteria};
-use routing::expected::ExpectedWait;
+use routing::entry::Request;
+use routing::expected_wait::ExpectedWait;
 use routing::invariants::{Ghost, Step, check_all};
 use routing::outcome::DoneWhat;
 use routing::policy::{Policy, Target};
@@ -15,8 +16,7 @@ use routing::settings::{
 use routing::view::DomainView;
 use routing::{
     AccountId, AgentId, Alarm, Channel, ChannelSet, ConversationId, DomainId, Effects, Entry, Event, LogTime,
-    Outcome, Position, Priority, QueueId, Rejected, Shard, ShardId, Span, TouchpointId, entry::Request,
-    level,
+    Outcome, Position, Priority, QueueId, Rejected, Shard, ShardId, Span, TouchpointId, feature_level,
 };
 
 /// The one domain.
@@ -295,7 +295,7 @@ pub(super) fn set_up(
     Ok(Names { queues, touchpoints, desks })
 }
 
-/// The lowest level that knows what is asked for: from [`level::RELEASED`] on every offer is explained, which costs time.
+/// The lowest level that knows what is asked for: from [`feature_level::RELEASED`] on every offer is explained, which costs time.
 fn level_for(workload: &Workload, measured: bool) -> Option<u32> {
     let skills = workload.agents.iter().any(|agent| !agent.skills.is_empty())
         || workload.queues.iter().any(|queue| !queue.required.is_empty());
@@ -303,7 +303,7 @@ fn level_for(workload: &Workload, measured: bool) -> Option<u32> {
         .queues
         .iter()
         .any(|queue| matches!(queue.pick, PickPolicy::LeastFlexible | PickPolicy::MostProficient));
-    (skills || picks || measured).then_some(level::RELEASED)
+    (skills || picks || measured).then_some(feature_level::RELEASED)
 }
 
 fn unexpected(wanted: &str, got: &DoneWhat) -> Fault {

@@ -1,8 +1,8 @@
 //! The event loop: what happens next, in a fixed order.
 
+use super::active_calls::{LiveCalls, State};
+use super::check::judge;
 use super::core::{Core, DOMAIN, Fault, Names, Stuck, set_up, shift_over};
-use super::judge::judge;
-use super::live::{LiveCalls, State};
 use crate::report::{CallEnd, CallRecord, WaitTally};
 use crate::workload::{Call, Workload};
 use routing::command::{Arrival, By, Command, Intent};

@@ -3,10 +3,10 @@
 //! Every arrival, acceptance, end of a contact and change of presence is an entry, as in a
 //! cluster; only the log, the network and the desks are left out.
 
+mod active_calls;
+mod check;
 mod core;
 mod driver;
-mod judge;
-mod live;
 mod simulate;
 
 pub use core::Fault;

@@ -1,8 +1,8 @@
 //! One customer: comes when it is time, leaves when patience ends.
 
-use super::board::Stage;
+use super::call_states::Stage;
 use super::caller::{Answered, settle};
-use super::site::Site;
+use super::domain::Site;
 use super::target::Target;
 use crate::checker::model::Asked;
 use proto::v1;

@@ -1,11 +1,11 @@
 //! One agent's desk: a session stream that outlives nodes, offers accepted at once, contacts ended
 //! when their time is over, presence by shifts.
 
-use super::board::Stage;
+use super::call_states::Stage;
 use super::caller::is_unknown;
 use super::desk_link::{Link, connect};
 use super::desk_requests::{Intent, Pending, Requests};
-use super::site::Site;
+use super::domain::Site;
 use super::target::Target;
 use crate::checker::model::{Answer, Notice, Outcome, Said};
 use proto::v1;

@@ -1,6 +1,6 @@
 //! Reads a domain's record and its live conversations, as any client may.
 
-use super::site::Site;
+use super::domain::Site;
 use super::target::Target;
 use crate::checker::from_wire;
 use crate::checker::model::{Event, History};

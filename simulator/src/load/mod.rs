@@ -10,26 +10,26 @@
 //! the arrival plus patience: the client learns how far ahead it must send. So at a high speed the
 //! way to the cluster lengthens what a caller waits for the accept, and little else.
 
-mod board;
+mod call_states;
 mod caller;
 mod clock;
 mod customer;
 mod desk;
 mod desk_link;
 mod desk_requests;
+mod domain;
 mod history;
 mod latency;
+mod offer_gaps;
 mod outcome;
-mod pulse;
 mod recorder;
 mod run;
 mod setup;
-mod site;
 mod synthetic;
 mod target;
 
-pub use board::{Figures, QueueFigures};
+pub use call_states::{Figures, QueueFigures};
+pub use domain::Manners;
 pub use outcome::{Outcome, SiteOutcome};
 pub use run::{Load, Options, Progress, Watcher};
-pub use site::Manners;
 pub use synthetic::Synthetic;

@@ -1,6 +1,6 @@
 //! What a run came to: figures from the domain's own record, promises from the checker.
 
-use super::site::Site;
+use super::domain::Site;
 use crate::checker::model::{Event, History, Kind};
 use crate::checker::{Promise, Verdict, check};
 use crate::report::{CallEnd, CallRecord, LatencyMs, Report, Tally, report};

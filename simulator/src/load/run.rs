@@ -1,10 +1,10 @@
 //! The run: set-up, desks, arrivals, the day's end, and what was seen of it.
 
-use super::board::Figures;
+use super::call_states::Figures;
 use super::desk::{Desk, Phase};
+use super::domain::{Manners, Site};
 use super::outcome::{Outcome, judge};
 use super::setup::{Common, account, cluster, domain, site};
-use super::site::{Manners, Site};
 use super::target::Target;
 use super::{customer, history};
 use crate::workload::Workload;

@@ -1,11 +1,10 @@
 //! Makes what a workload needs: a domain with its queues, touchpoints and agents.
 
-use super::board::Board;
-use super::caller::is_unknown;
-use super::caller::reason;
+use super::call_states::Board;
+use super::caller::{is_unknown, reason};
 use super::clock::{Lead, LogClock};
+use super::domain::{Manners, Site};
 use super::recorder::Recorder;
-use super::site::{Manners, Site};
 use super::target::Target;
 use crate::checker::model::{AgentFacts, Facts, Rank};
 use crate::workload::Workload;

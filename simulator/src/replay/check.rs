@@ -1,7 +1,7 @@
 //! Every promise at every entry of a replay.
 
 use super::Seen;
-use crate::witness::{self, Broken, Options, Witness};
+use crate::replica_checker::{self, Broken, Options, Witness};
 use routing::ShardId;
 
 /// Checks a log from its beginning, as the simulator checks replicas while they apply.
@@ -27,7 +27,7 @@ impl Checker {
             Seen::Passed { index, shard } => self.witness.passed(self.node, shard, index),
             Seen::Applied { entry, outcome, events, shard, last_of_index } => {
                 let node = self.node;
-                self.witness.applied(&witness::Applied {
+                self.witness.applied(&replica_checker::Applied {
                     node,
                     entry,
                     outcome,

@@ -2,7 +2,7 @@
 
 use proto::log_file::{Header, Item, LogFileError, LogReader, LoggedBatch};
 use routing::entry::Request;
-use routing::{Effects, Entry, Event, LogTime, Outcome, Position, Shard, ShardId, level};
+use routing::{Effects, Entry, Event, LogTime, Outcome, Position, Shard, ShardId, feature_level};
 use std::io::Read;
 
 /// Why a replay cannot go on.
@@ -130,8 +130,8 @@ impl<R: Read> Player<R> {
         let mut reader = LogReader::open(from)?;
         let header = reader.header();
         let empty = Shard::new(ShardId(header.shard));
-        if header.level > level::REHEARSAL {
-            let (found, known) = (header.level, level::REHEARSAL);
+        if header.level > feature_level::REHEARSAL {
+            let (found, known) = (header.level, feature_level::REHEARSAL);
             return Err(ReplayError::Level { found, known, version: header.version.clone() });
         }
         let version = header.version.clone();
@@ -300,7 +300,7 @@ impl<R: Read> Player<R> {
                 why: error.to_string(),
                 version: self.header().version.clone(),
             })?;
-            level::check_command(&request.command, level::REHEARSAL).map_err(|unknown| {
+            feature_level::check_command(&request.command, feature_level::REHEARSAL).map_err(|unknown| {
                 let (found, known) = (unknown.needed, unknown.knows);
                 ReplayError::Level { found, known, version: self.header().version.clone() }
             })?;

@@ -1,8 +1,8 @@
 //! How far expected waits are off: what was estimated when each call began to wait, beside how long it took.
 
 use routing::Span;
-use routing::expected::limits::EXITS_MIN;
-use routing::expected::{InQueue, Way};
+use routing::expected_wait::limits::EXITS_MIN;
+use routing::expected_wait::{InQueue, Way};
 use routing::policy::Service;
 use serde::Serialize;
 

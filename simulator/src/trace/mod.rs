@@ -1,7 +1,7 @@
 //! Reader of call traces: the CSV format of docs/reference/trace-format.md.
 
 mod date;
-mod points;
+mod decimal_separator;
 mod reader;
 
 pub use date::{BadDate, Date};

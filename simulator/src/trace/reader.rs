@@ -1,6 +1,6 @@
 //! Reads and checks a trace, line by line.
 
-use super::points::Points;
+use super::decimal_separator::Points;
 use super::{LoggedCall, LoggedEnd, Trace};
 use crate::workload::span_of;
 use csv::StringRecord;

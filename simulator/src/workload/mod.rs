@@ -1,15 +1,15 @@
 //! What is asked of a contact centre for a day: calls and staff. The one input of `day`, `load`
 //! and `demo`, whatever it was made from.
 
-mod abilities;
 mod from_trace;
 mod profile;
+mod skills;
 mod staff;
 mod textbook;
 
-pub use abilities::{Pick, Skills};
 pub use from_trace::Imputer;
 pub use profile::{BadProfile, CallType, Credit, Hours, Patience, PriorityShare, Profile, Staff, Survival};
+pub use skills::{Pick, Skills};
 pub use textbook::Textbook;
 
 use routing::criteria::Skill;

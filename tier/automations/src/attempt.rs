@@ -13,7 +13,7 @@ const PAUSE_MS_MAX: i64 = 3_600_000;
 /// The addresses that are proven to be a contact's. A form and an agent's word prove none.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
-pub struct Proven {
+pub struct Verified {
     /// Its ids in the company's own systems.
     pub ids: Vec<String>,
     /// Its e-mail addresses.
@@ -29,9 +29,9 @@ pub struct Subject<'a> {
     pub conversation: &'a str,
     /// The deed's id, by which a service tells a repeat from a new request. A retry of an edited action adds `-1`, `-2`
     /// and so on.
-    pub deed: &'a str,
+    pub action_run: &'a str,
     /// The contact's addresses. Only these find a record.
-    pub proven: &'a Proven,
+    pub verified: &'a Verified,
     /// An e-mail address that the customer has only claimed; optional.
     pub claimed_email: &'a str,
 }
@@ -134,7 +134,7 @@ pub struct Performed {
     /// Its end.
     pub outcome: Outcome,
     /// Its requests in order, but for those for tokens.
-    pub exchanges: Vec<Exchange>,
+    pub exchanges: Vec<LoggedRequest>,
 }
 
 /// A request as people may see it, with `…` for secrets.
@@ -156,7 +156,7 @@ pub struct Shown {
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ts_rs::TS)]
 #[serde(default)]
 #[ts(rename = "ServiceExchange")]
-pub struct Exchange {
+pub struct LoggedRequest {
     /// The request.
     pub request: Shown,
     /// 0 without an answer.

@@ -2,7 +2,7 @@
 
 pub(crate) use channels::email::smtp::sender::{FORM, check};
 
-use crate::attempt::{Exchange, Gate, Outcome, Performed, Shown, Subject};
+use crate::attempt::{Gate, LoggedRequest, Outcome, Performed, Shown, Subject};
 use crate::connection::{Connection, Outside, Service, Tested};
 use crate::text;
 use channels::email::smtp::sender::{self, AUTOMATIC_HEADERS, Notice, Sender};
@@ -36,12 +36,12 @@ pub(crate) fn prepare(
     connection: &Connection,
     action::Mail { to, subject, text, .. }: &action::Mail,
     context: &Context,
-    occasion: Subject<'_>,
+    trigger_event: Subject<'_>,
 ) -> Result<Mail, Fault> {
     // A mail program would decode a customer's `=?…?=`.
     let subject = text::line(&context.text(subject)).replace("=?", "= ?");
     Ok(Mail(Notice {
-        id: sender(connection).message_id(occasion.deed),
+        id: sender(connection).message_id(trigger_event.action_run),
         to: recipients(to, context)?,
         subject: text::cut(&subject, SUBJECT_MAX),
         text: text::cut_bytes(&text::printable(&context.text(text)), BODY_BYTES_MAX),
@@ -97,7 +97,7 @@ pub(crate) async fn perform(
         Ok(()) => Outcome::Done { link: None },
         Err(fault) => Outcome::of_unrepeatable(of_connection(fault, connection)),
     };
-    let exchange = Exchange {
+    let exchange = LoggedRequest {
         request: mail.shown(connection),
         status: outcome.fault().map_or(TAKEN, |fault| fault.trace.status.unwrap_or(0)),
         answer: outcome.fault().map(|fault| fault.detail.clone()).unwrap_or_default(),

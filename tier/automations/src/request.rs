@@ -2,7 +2,7 @@
 
 use crate::attempt::{Attempt, Gate, Link, Outcome, Performed, Shown, Subject};
 use crate::connection::{Connection, Outside, Service};
-use crate::wire::Wire;
+use crate::http_client::HttpClient;
 use crate::{http, mail, salesforce, slack, zendesk};
 use channels::{Cause, Fault};
 use flows::action::Action;
@@ -74,26 +74,26 @@ pub async fn perform(
     attempt: Attempt<'_>,
     gate: &dyn Gate,
 ) -> Performed {
-    let mut wire = Wire::new(outside, connection).behind(gate);
+    let mut http_client = HttpClient::new(outside, connection).behind(gate);
     match &request.0 {
-        Kind::Ticket(change) => match zendesk::perform(&mut wire, connection, change, attempt).await {
+        Kind::Ticket(change) => match zendesk::perform(&mut http_client, connection, change, attempt).await {
             Ok(zendesk::Saved { link, status_refusal: Some(fault) }) => {
-                wire.finish(Err(fault), |fault| Outcome::Partial { link, fault })
+                http_client.finish(Err(fault), |fault| Outcome::Partial { link, fault })
             }
-            saved => wire.finish(saved.map(|saved| Some(saved.link)), Outcome::of_repeatable),
+            saved => http_client.finish(saved.map(|saved| Some(saved.link)), Outcome::of_repeatable),
         },
         Kind::Case(upsert) => {
-            let link = salesforce::perform(&mut wire, connection, upsert).await;
-            wire.finish(link.map(Some), Outcome::of_repeatable)
+            let link = salesforce::perform(&mut http_client, connection, upsert).await;
+            http_client.finish(link.map(Some), Outcome::of_repeatable)
         }
         Kind::Slack(post) => {
-            let link = slack::perform(&mut wire, connection, post, attempt.links).await;
-            wire.finish(link, Outcome::of_unrepeatable)
+            let link = slack::perform(&mut http_client, connection, post, attempt.links).await;
+            http_client.finish(link, Outcome::of_unrepeatable)
         }
         Kind::Mail(request) => mail::perform(outside, connection, request, gate).await,
         Kind::Call(call) => {
-            let called = http::perform(&mut wire, connection, call).await;
-            wire.finish(called.map(|()| None), Outcome::of_repeatable)
+            let called = http::perform(&mut http_client, connection, call).await;
+            http_client.finish(called.map(|()| None), Outcome::of_repeatable)
         }
     }
 }

@@ -1,9 +1,9 @@
 //! What each service offers besides its action: its form, its test, and its records.
 
-use crate::attempt::Proven;
+use crate::attempt::Verified;
 use crate::connection::{Connection, Outside, Service, Tested};
-use crate::record::Found;
-use crate::wire::Wire;
+use crate::crm_record::Found;
+use crate::http_client::HttpClient;
 use crate::zendesk::{ZendeskList, ZendeskName};
 use crate::{http, mail, salesforce, slack, zendesk};
 use channels::form::{Credentials, Field, Values};
@@ -67,30 +67,30 @@ pub async fn test(
     connection: &Connection,
     checklist: &mut Checklist,
 ) -> Result<Tested, Fault> {
-    let mut wire = Wire::new(outside, connection);
+    let mut http_client = HttpClient::new(outside, connection);
     let tested = match connection.service {
-        Service::Zendesk => zendesk::test(&mut wire, connection, checklist).await,
-        Service::Salesforce => salesforce::test(&mut wire, connection, checklist).await,
-        Service::Slack => slack::test(&mut wire, connection, checklist).await,
+        Service::Zendesk => zendesk::test(&mut http_client, connection, checklist).await,
+        Service::Salesforce => salesforce::test(&mut http_client, connection, checklist).await,
+        Service::Slack => slack::test(&mut http_client, connection, checklist).await,
         Service::Mail => mail::test(outside, connection, checklist).await,
-        Service::Http => http::test(&mut wire, connection, checklist).await,
+        Service::Http => http::test(&mut http_client, connection, checklist).await,
     };
-    wire.redacted(tested).map_err(Fault::repeatable)
+    http_client.redacted(tested).map_err(Fault::repeatable)
 }
 
 /// The record with a contact's proven addresses: by the company's id, else by e-mail address, else by phone number.
 pub async fn find_record(
     outside: &Outside<'_>,
     connection: &Connection,
-    proven: &Proven,
+    verified: &Verified,
 ) -> Result<Found, Fault> {
-    let mut wire = Wire::new(outside, connection);
+    let mut http_client = HttpClient::new(outside, connection);
     let found = match connection.service {
-        Service::Zendesk => zendesk::find(&mut wire, connection, proven).await,
-        Service::Salesforce => salesforce::find(&mut wire, connection, proven).await,
+        Service::Zendesk => zendesk::find(&mut http_client, connection, verified).await,
+        Service::Salesforce => salesforce::find(&mut http_client, connection, verified).await,
         Service::Slack | Service::Mail | Service::Http => Ok(Found::None),
     };
-    wire.redacted(found).map_err(Fault::repeatable)
+    http_client.redacted(found).map_err(Fault::repeatable)
 }
 
 /// The agents, groups, brands or forms that an action of a Zendesk connection can name, as they are now.
@@ -99,7 +99,7 @@ pub async fn zendesk_names(
     connection: &Connection,
     list: ZendeskList,
 ) -> Result<Vec<ZendeskName>, Fault> {
-    let mut wire = Wire::new(outside, connection);
-    let names = zendesk::names(&mut wire, connection, list).await;
-    wire.redacted(names).map_err(Fault::repeatable)
+    let mut http_client = HttpClient::new(outside, connection);
+    let names = zendesk::names(&mut http_client, connection, list).await;
+    http_client.redacted(names).map_err(Fault::repeatable)
 }

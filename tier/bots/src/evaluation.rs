@@ -1,6 +1,6 @@
 //! The figures of the built-in bot for questions whose answers are known.
 
-use crate::learn::{Decision, Letters};
+use crate::learn::{Decision, NgramModel};
 use crate::sheet::Row;
 use crate::{Confirmation, Knowledge, OUT_OF_SCOPE, Strictness};
 use serde::Serialize;
@@ -79,7 +79,7 @@ pub fn evaluate(
     let expected = questions.iter().map(|row| expected(knowledge, row)).collect::<Result<Vec<_>, _>>()?;
 
     let began = Instant::now();
-    let model = Letters::learn(knowledge);
+    let model = NgramModel::learn(knowledge);
     let learning_s = began.elapsed().as_secs_f64();
 
     let began = Instant::now();

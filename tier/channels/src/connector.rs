@@ -38,7 +38,7 @@ pub struct Connector {
     pub refusals: fn(&Values, &str) -> Refusals,
     /// The parts of its settings that the editor of letters needs.
     #[serde(skip)]
-    pub letterhead: fn(&Values) -> Letterhead,
+    pub sender_identity: fn(&Values) -> SenderIdentity,
     /// Checks its settings, and returns them in their normal form.
     #[serde(skip)]
     pub check: fn(&Values) -> Result<Values>,
@@ -50,7 +50,7 @@ fn called<S: Serializer>(presets: &fn() -> Values, serializer: S) -> std::result
 
 /// A touchpoint as the sender of letters.
 #[derive(Debug, Clone, Default, Serialize, ts_rs::TS)]
-pub struct Letterhead {
+pub struct SenderIdentity {
     /// Its own address.
     pub address: String,
     /// Other addresses that lead to it.
@@ -97,7 +97,7 @@ impl Connector {
         presets: Values::new,
         line: |_| Line::default(),
         refusals: |_, _| Refusals::default(),
-        letterhead: |_| Letterhead::default(),
+        sender_identity: |_| SenderIdentity::default(),
         check: |_| Ok(Values::new()),
     };
 

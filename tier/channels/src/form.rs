@@ -4,7 +4,7 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 use std::collections::BTreeMap;
-use store::input::{self as limits, VALUE_MAX};
+use store::validation::{self as limits, VALUE_MAX};
 use store::{Error, Result};
 
 /// A connector's settings as they are stored. Only its own folder reads them, into a structure.

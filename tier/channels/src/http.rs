@@ -132,7 +132,7 @@ pub struct Multipart {
 
 impl Default for Multipart {
     fn default() -> Self {
-        Self { boundary: store::seal::token(), bytes: Vec::new() }
+        Self { boundary: store::encryption::token(), bytes: Vec::new() }
     }
 }
 

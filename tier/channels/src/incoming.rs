@@ -317,7 +317,8 @@ pub struct Sender {
     /// An optional name.
     pub name: String,
     /// Whether the channel proves the address. Only then do flows and rules see its contact.
-    pub is_proven: bool,
+    #[serde(rename = "is_proven")]
+    pub is_verified: bool,
     /// Beside a number, the sender's address of the kind [`AddressKind::User`]; optional.
     pub user: String,
 }
@@ -325,12 +326,12 @@ pub struct Sender {
 impl Sender {
     /// A number that the provider proves.
     pub(crate) fn number(number: &str) -> Self {
-        Self { kind: AddressKind::Phone, address: number.to_owned(), is_proven: true, ..Self::default() }
+        Self { kind: AddressKind::Phone, address: number.to_owned(), is_verified: true, ..Self::default() }
     }
 
     /// A provider's user without a number.
     pub(crate) fn user(address: String) -> Self {
-        Self { kind: AddressKind::User, address, is_proven: true, ..Self::default() }
+        Self { kind: AddressKind::User, address, is_verified: true, ..Self::default() }
     }
 
     /// The address that is least likely to change.

@@ -1,7 +1,7 @@
 //! The numbers of touchpoints, and the countries of numbers.
 
 use rlibphonenumber::{PHONE_NUMBER_UTIL, PhoneNumber, Region};
-use store::{Error, Result, input as limits};
+use store::{Error, Result, validation as limits};
 
 const SHORT_CODE_DIGITS: std::ops::RangeInclusive<usize> = 3..=8;
 

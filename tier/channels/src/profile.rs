@@ -1,7 +1,7 @@
 //! The company as a provider shows it to customers.
 
 use serde::{Deserialize, Serialize};
-use store::{Error, Result, input as limits};
+use store::{Error, Result, validation as limits};
 
 /// The side of a picture.
 const PICTURE_PIXELS_MIN: usize = 640;

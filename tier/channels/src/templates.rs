@@ -2,7 +2,7 @@
 
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use serde::{Deserialize, Serialize};
-use store::{Error, Result, input as limits};
+use store::{Error, Result, validation as limits};
 
 /// Characters of a blank's value.
 const VALUE_MAX: usize = 1_024;
@@ -23,7 +23,7 @@ pub struct Template {
     /// All that the customer sees of it, with each blank as `{{KEY}}`.
     pub text: String,
     /// Its blanks, in order.
-    pub blanks: Vec<Blank>,
+    pub blanks: Vec<Placeholder>,
     /// The endings of the file that it needs; empty if it has none.
     pub file_types: &'static [&'static str],
     /// The positions of its buttons that open a WhatsApp Flow, from 0.
@@ -34,7 +34,7 @@ pub struct Template {
 /// A blank of a template.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, ts_rs::TS)]
 #[ts(rename = "TemplateBlank")]
-pub struct Blank {
+pub struct Placeholder {
     /// Its key, which only the connector takes apart.
     pub key: String,
     /// The provider's example of its value; optional.
@@ -96,7 +96,7 @@ impl Template {
     /// Checks values, and returns them on one line each: providers refuse line breaks.
     pub fn fill(&self, given: &limits::Fields) -> Result<Filled> {
         let mut values = limits::Fields::new();
-        for Blank { key, placement, .. } in &self.blanks {
+        for Placeholder { key, placement, .. } in &self.blanks {
             let words: Vec<&str> = given.get(key).map_or("", String::as_str).split_whitespace().collect();
             if words.is_empty() {
                 return Err(Error::invalid(wording!(
@@ -119,12 +119,12 @@ impl Template {
     /// The text that the customer sees.
     #[must_use]
     pub fn text_with(&self, filled: &Filled) -> String {
-        replace_blanks(&self.text, |key| filled.values.get(key).cloned())
+        replace_placeholders(&self.text, |key| filled.values.get(key).cloned())
     }
 }
 
 /// Replaces each `{{NAME}}` that has a value. A value is never searched for blanks.
-pub(crate) fn replace_blanks(text: &str, mut value_of: impl FnMut(&str) -> Option<String>) -> String {
+pub(crate) fn replace_placeholders(text: &str, mut value_of: impl FnMut(&str) -> Option<String>) -> String {
     let mut pieces = text.split("{{");
     let mut replaced = pieces.next().unwrap_or_default().to_owned();
     for piece in pieces {

@@ -1,7 +1,7 @@
 //! TLS to a server that is no web server, and may have a certificate of the company's own authority.
 
 use std::sync::{Arc, LazyLock};
-use store::{Error, Result, input as limits};
+use store::{Error, Result, validation as limits};
 use tokio_rustls::rustls::pki_types::CertificateDer;
 use tokio_rustls::rustls::pki_types::pem::PemObject;
 use tokio_rustls::rustls::{ClientConfig, RootCertStore, crypto};

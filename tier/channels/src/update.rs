@@ -7,7 +7,7 @@ use crate::{Cause, Fault, media_types};
 use serde::Serialize;
 use serde_json::Value;
 use std::collections::BTreeSet;
-use store::seal;
+use store::encryption;
 
 /// Meta sends up to 1,000 at once. An entry of two bytes becomes an update of a thousand.
 const UPDATES_MAX: usize = 10_000;
@@ -223,7 +223,7 @@ impl Update {
 
     /// The provider's id; without one, a hash that a repeat shares.
     fn own_id(&self) -> String {
-        if self.id.is_empty() { seal::hash(self.facts().to_string()) } else { self.id.clone() }
+        if self.id.is_empty() { encryption::hash(self.facts().to_string()) } else { self.id.clone() }
     }
 
     fn status_events(self, came_at: i64) -> Vec<Event> {

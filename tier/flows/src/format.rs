@@ -1,7 +1,7 @@
 //! A flow as its file has it: names, and neither ids nor secrets.
 
-use crate::cases::Case;
 use crate::facts::Variables;
+use crate::test_cases::Case;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 

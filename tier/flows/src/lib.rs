@@ -7,8 +7,8 @@
 //! [Rules](rule) have the same conditions and blanks, and share their [actions](action) with flows.
 
 pub mod action;
+pub mod agent_request;
 pub mod answer;
-pub mod cases;
 pub mod check;
 pub mod compare;
 mod context;
@@ -17,17 +17,17 @@ mod expression;
 pub mod facts;
 pub mod format;
 pub mod limits;
-mod name;
-pub mod person;
 mod plain;
 mod problem;
 mod program;
 pub mod replay;
 pub mod reply;
 pub mod rule;
+mod rule_variables;
 pub mod run;
 mod template;
-mod terms;
+pub mod test_cases;
+mod variable_name;
 
 pub use format::Flow;
 pub use problem::{Fault, Problem};

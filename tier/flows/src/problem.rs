@@ -83,7 +83,8 @@ pub enum Fault {
     #[error("'{name}' cannot name a variable: begin with a letter, and use a to z, digits and _")]
     BadVariable { name: String },
     #[error("a blank lacks its closing brace: write {{{{ for a brace in the text")]
-    OpenBlank,
+    #[serde(rename = "open_blank")]
+    OpenPlaceholder,
     #[error("the expression cannot be read: {detail}")]
     BadExpression { detail: String },
     #[error("the shares are {sum} per cent together: make them 100")]

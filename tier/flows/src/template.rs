@@ -4,7 +4,7 @@
 use crate::Fault;
 use crate::facts::Value;
 use crate::limits::{ACTION_BYTES_MAX, STEP_BYTES_MAX};
-use crate::name::{Name, Scope};
+use crate::variable_name::{Name, Scope};
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 
 const RESERVED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'_').remove(b'.').remove(b'~');
@@ -64,7 +64,7 @@ impl From<TooLong> for String {
 #[derive(Debug)]
 enum Piece<'a> {
     Text(&'a str),
-    Blank { name: Name, default: &'a str },
+    Placeholder { name: Name, default: &'a str },
 }
 
 #[derive(Debug)]
@@ -80,10 +80,10 @@ impl<'a> Template<'a> {
                 text = after;
                 continue;
             }
-            let (blank, after) = rest.split_once('}').ok_or(Fault::OpenBlank)?;
+            let (blank, after) = rest.split_once('}').ok_or(Fault::OpenPlaceholder)?;
             let (name, default) = blank.split_once('|').unwrap_or((blank, ""));
             let name = Name::read(name.trim()).ok_or_else(|| Fault::UnknownName { name: name.to_owned() })?;
-            pieces.push(Piece::Blank { name, default: default.trim() });
+            pieces.push(Piece::Placeholder { name, default: default.trim() });
             text = after;
         }
         pieces.push(Piece::Text(text));
@@ -98,7 +98,7 @@ impl<'a> Template<'a> {
 
     pub(crate) fn dotted_names(&self) -> Vec<String> {
         let name = |piece: &Piece<'_>| match piece {
-            Piece::Blank { name, .. } => Some(name.dotted()),
+            Piece::Placeholder { name, .. } => Some(name.dotted()),
             Piece::Text(_) => None,
         };
         self.0.iter().filter_map(name).collect()
@@ -115,7 +115,7 @@ impl<'a> Template<'a> {
         for piece in &self.0 {
             match piece {
                 Piece::Text(text) => budget.append(&mut filled, text)?,
-                Piece::Blank { name, default } => {
+                Piece::Placeholder { name, default } => {
                     let value =
                         name.value(scope).map(|value| value.to_string()).filter(|text| !text.is_empty());
                     let part = value.map_or_else(|| of_default(default), |value| of_value(&value));
@@ -141,7 +141,7 @@ impl<'a> Template<'a> {
 
     /// A lone blank keeps the type of its value.
     pub(crate) fn value(&self, scope: Scope<'_>, budget: &mut Budget) -> Result<Value, TooLong> {
-        if let [Piece::Blank { name, .. }] = &self.0[..]
+        if let [Piece::Placeholder { name, .. }] = &self.0[..]
             && let Some(value) = name.value(scope).filter(|value| !matches!(value, Value::Text(_)))
         {
             return Ok(value);
@@ -188,6 +188,6 @@ mod tests {
         assert_eq!(address.address(scope(".."), budget), Ok(None));
         assert_eq!(Template::read("{vars.count}").unwrap().value(scope(""), budget), Ok(Value::Whole(3)));
         assert_eq!(Template::read("{name}").unwrap_err(), Fault::UnknownName { name: "name".to_owned() });
-        assert_eq!(Template::read("a {message").unwrap_err(), Fault::OpenBlank);
+        assert_eq!(Template::read("a {message").unwrap_err(), Fault::OpenPlaceholder);
     }
 }

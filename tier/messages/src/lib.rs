@@ -2,7 +2,7 @@
 //!
 //! Functions that read take a [`Db`]; functions that write take a [`Tx`]. Every change of a thread or of its conversations
 //! locks the thread's row first, which orders messages and decides races with a change of owner. This crate makes no calls
-//! to the cluster: [`delivery::outbox`] holds the calls to make, and [`conversations::routing`] takes the cluster's decisions.
+//! to the cluster: [`delivery::outbox`] holds the calls to make, and [`conversations::routing_events`] takes the cluster's decisions.
 
 pub mod accounts;
 pub mod automations;
@@ -27,18 +27,18 @@ pub use base::schema::SCHEMA;
 pub use store::{
     Bucket, BucketName, Clock, DAY_MS, Db, Error, Location, Result, Store, Tx, Wording, args, new_id, wording,
 };
-pub use store::{attendance, blobs, copy, leases, master, pool, rotation, seal, sql};
+pub use store::{blobs, copy, encryption, fair_pool, key_rotation, leases, master_key, online_status, sql};
 
 /// Opens and migrates a store. A new store gets a new key file, unless there is one.
 pub async fn open(location: &Location, key_file: &std::path::Path, clock: Clock) -> Result<Store> {
-    automations::automations::start_counting();
+    automations::rules::start_counting();
     accounts::daily_limits::start_counting();
-    automations::firings::start_counting();
+    automations::rule_runs::start_counting();
     content::message::start_counting();
     conversations::ratings::start_counting();
     self_service::runs::start_counting();
     delivery::set_aside::start_counting();
     let store = Store::open(&SCHEMA, location, key_file, clock).await?;
-    let restored_at = maintenance::restored::last_at(&store).await?;
+    let restored_at = maintenance::restore::last_at(&store).await?;
     Ok(store.with_restore(restored_at))
 }

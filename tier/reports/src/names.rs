@@ -1,7 +1,7 @@
 //! The names of a domain's queues, agents, touchpoints, flows and bots.
 
 use crate::Dimension;
-use messages::accounts::resources::{self, Kind};
+use messages::accounts::cluster_config::{self, Kind};
 use messages::{Db, Result};
 use std::collections::HashMap;
 
@@ -24,7 +24,7 @@ impl Names {
                 }
                 _ => continue,
             };
-            let listed = resources::told_apart(resources::list(db, domain, kind).await?);
+            let listed = cluster_config::told_apart(cluster_config::list(db, domain, kind).await?);
             names.extend(listed.into_iter().map(|resource| (resource.id, resource.name)));
         }
         Ok(Self(names))

@@ -26,7 +26,7 @@ pub(crate) fn floor(at: i64, span_ms: i64) -> i64 {
 
 /// The zone with an IANA name, such as `Europe/Madrid`. An offset is refused: it knows no summer time.
 pub fn time_zone(zone: &str) -> Result<TimeZone> {
-    store::input::length("time zone", zone, store::input::NAME_MAX)?;
+    store::validation::length("time zone", zone, store::validation::NAME_MAX)?;
     TimeZone::get(zone).ok().filter(|found| !found.is_unknown()).ok_or_else(|| {
         Error::invalid(wording!(
             "report_zone",
@@ -120,7 +120,7 @@ impl Period {
                 last
             )));
         }
-        store::input::count("days", self.days() as usize, DAYS_MAX)
+        store::validation::count("days", self.days() as usize, DAYS_MAX)
     }
 
     /// The number of its days.

@@ -2,7 +2,7 @@
 
 use crate::facts::TAG_SEPARATOR;
 use crate::{Dimension, Filter, Rights};
-use messages::accounts::resources::{self, Kind};
+use messages::accounts::cluster_config::{self, Kind};
 use messages::reporting::facts::Fact;
 use messages::{Db, Result};
 use std::collections::BTreeSet;
@@ -25,7 +25,7 @@ impl Condition {
 
     /// The same for the agents who belong to one of its queues now.
     async fn of_members(self, db: &Db, domain: &str) -> Result<Self> {
-        let agents = resources::list(db, domain, Kind::Agent).await?;
+        let agents = cluster_config::list(db, domain, Kind::Agent).await?;
         let members = agents.iter().filter(|agent| agent.queues.iter().any(|queue| self.holds(queue)));
         Ok(Self::new(Dimension::Agent, members.map(|agent| &agent.id)))
     }

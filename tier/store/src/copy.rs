@@ -48,7 +48,7 @@ async fn fetch_objects(source: &dyn Connection, bucket: Option<&Bucket>, copy: &
         copy.query("UPDATE blob SET has_rows = 1 WHERE id = $1", args![id]).await?;
         copy.query("DELETE FROM chunk WHERE blob = $1", args![id]).await?;
         for number in 0..chunks {
-            let Some(sealed) = bucket.get(&id, number).await? else {
+            let Some(encrypted) = bucket.get(&id, number).await? else {
                 let is_kept = "SELECT id FROM blob WHERE id = $1 AND expires_at IS NULL";
                 if !source.query(is_kept, args![id]).await?.is_empty() {
                     return Err(Error::Unusable(format!(
@@ -60,7 +60,7 @@ async fn fetch_objects(source: &dyn Connection, bucket: Option<&Bucket>, copy: &
                 copy.query("DELETE FROM blob WHERE id = $1", args![id]).await?;
                 break;
             };
-            let row = vec![Value::Text(id.clone()), Value::Int(number), Value::Blob(sealed)];
+            let row = vec![Value::Text(id.clone()), Value::Int(number), Value::Blob(encrypted)];
             copy.query("INSERT INTO chunk (blob, number, bytes) VALUES ($1, $2, $3)", row).await?;
         }
         after = id;

@@ -5,28 +5,28 @@
 #[macro_use]
 pub mod sql;
 
-pub mod attendance;
 pub mod blobs;
 mod bucket;
 mod clock;
 pub mod copy;
 mod db;
+pub mod encryption;
 mod error;
+pub mod fair_pool;
 mod id;
-pub mod input;
 pub mod jobs;
+pub mod key_rotation;
 mod keys;
 pub mod leases;
 mod location;
-pub mod master;
-pub mod pool;
+pub mod master_key;
+pub mod online_status;
 mod replay;
-pub mod rotation;
 pub mod schema;
-pub mod seal;
 pub mod signals;
 mod store;
-mod tx;
+mod transaction;
+pub mod validation;
 
 pub use bucket::{Bucket, BucketName};
 pub use clock::{Clock, DAY_MS};
@@ -37,4 +37,4 @@ pub use keys::Keys;
 pub use location::Location;
 pub use replay::Replay;
 pub use store::Store;
-pub use tx::Tx;
+pub use transaction::Tx;

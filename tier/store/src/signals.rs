@@ -1,6 +1,6 @@
 //! Signals carry no data: a subscriber reads the store from its last position, so a lost signal only delays it.
 
-use crate::attendance::{Register, Sighting};
+use crate::online_status::{Register, Sighting};
 use std::collections::HashMap;
 use std::hash::BuildHasher;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -27,12 +27,12 @@ impl Topic for Sighting<'_> {
 pub(crate) struct Signals {
     /// Each with the count of its own signals.
     topics: Arc<Mutex<HashMap<String, watch::Sender<u64>>>>,
-    pub(crate) attendance: Register,
+    pub(crate) online_status: Register,
 }
 
 impl Signals {
-    pub(crate) fn new(attendance: Register) -> Self {
-        Self { topics: Arc::default(), attendance }
+    pub(crate) fn new(online_status: Register) -> Self {
+        Self { topics: Arc::default(), online_status }
     }
 
     fn topics(&self) -> MutexGuard<'_, HashMap<String, watch::Sender<u64>>> {
@@ -40,14 +40,14 @@ impl Signals {
     }
 
     pub(crate) fn wake(&self, topic: &str) {
-        self.attendance.hear(topic);
+        self.online_status.hear(topic);
         if let Some(subscribers) = self.topics().get(topic) {
             subscribers.send_modify(|count| *count += 1);
         }
     }
 
     pub(crate) fn wake_all(&self) {
-        self.attendance.note_gap();
+        self.online_status.note_gap();
         self.topics().values().for_each(|subscribers| subscribers.send_modify(|_| {}));
     }
 

@@ -1,10 +1,10 @@
 //! The open store.
 
-use crate::attendance::Register;
+use crate::encryption::{self, Key};
 use crate::keys::Keys;
-use crate::master::{self, CHECK};
+use crate::master_key::{self, CHECK};
+use crate::online_status::Register;
 use crate::schema::Schema;
-use crate::seal::{self, Key};
 use crate::signals::{Signals, Signs, Subscription, Topic};
 use crate::sql::{Database, Dialect, Purpose, Value};
 use crate::{Bucket, Clock, Db, Error, Location, Replay, Result, Tx, copy};
@@ -51,7 +51,7 @@ impl Store {
             tx.query(sql, args![db.keys.newest().wrap_new(CHECK)]).await?;
             tx.commit().await?;
         }
-        let Some(tickets) = master::checked_key(&db).await? else {
+        let Some(tickets) = master_key::checked_key(&db).await? else {
             let file = key_file.display();
             return Err(Error::Unusable(format!(
                 "{location} is sealed with another key than {file}: give its own key file"
@@ -122,8 +122,8 @@ impl Store {
 
     /// The parties that have a socket at any instance.
     #[must_use]
-    pub fn attendance(&self) -> &Register {
-        &self.signals.attendance
+    pub fn online_status(&self) -> &Register {
+        &self.signals.online_status
     }
 
     /// Wakes a topic's subscribers, at all instances, without a write.
@@ -164,7 +164,7 @@ impl Store {
 fn incompressible() -> String {
     let mut text = String::new();
     while text.len() < ROOM_BYTES {
-        text.push_str(&seal::token());
+        text.push_str(&encryption::token());
     }
     text
 }

@@ -25,26 +25,26 @@ const MOMENT: Duration = Duration::from_millis(1_500);
 /// The events of one party: its beginning, its answer and its end.
 const EVENTS_OF_PARTY: usize = 3;
 
-static EXCHANGES: Mutex<BTreeMap<String, Weak<Exchange>>> = Mutex::new(BTreeMap::new());
+static EXCHANGES: Mutex<BTreeMap<String, Weak<Pbx>>> = Mutex::new(BTreeMap::new());
 
-/// Opens a dialer, which [`exchange`] finds by its name.
+/// Opens a dialer, which [`pbx`] finds by its name.
 pub fn open(name: &str, prefixes: Prefixes) -> (Arc<dyn Dialer>, Events) {
     let (sender, events) = mpsc::channel(crate::PARTIES_MAX * EVENTS_OF_PARTY);
     let state = State { phones: BTreeMap::new(), last_party: 0, events: Some(sender) };
     state.tell(Event::Registered);
-    let exchange = Arc::new_cyclic(|own| Exchange {
+    let pbx = Arc::new_cyclic(|own| Pbx {
         own: own.clone(),
         prefixes: Mutex::new(prefixes),
         state: Mutex::new(state),
     });
     let mut exchanges = locked(&EXCHANGES);
-    exchanges.retain(|_, exchange| exchange.strong_count() > 0);
-    exchanges.insert(name.to_owned(), Arc::downgrade(&exchange));
-    (exchange, events)
+    exchanges.retain(|_, pbx| pbx.strong_count() > 0);
+    exchanges.insert(name.to_owned(), Arc::downgrade(&pbx));
+    (pbx, events)
 }
 
 /// The phones' side of the dialer with this name, while this process has it open.
-pub fn exchange(name: &str) -> Option<Arc<Exchange>> {
+pub fn pbx(name: &str) -> Option<Arc<Pbx>> {
     locked(&EXCHANGES).get(name)?.upgrade()
 }
 
@@ -54,7 +54,7 @@ fn locked<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
 
 /// A simulated exchange with its phones.
 #[derive(Debug)]
-pub struct Exchange {
+pub struct Pbx {
     own: Weak<Self>,
     prefixes: Mutex<Prefixes>,
     state: Mutex<State>,
@@ -84,7 +84,7 @@ pub enum Stage {
     Joined(Party),
 }
 
-impl Exchange {
+impl Pbx {
     /// Lets a caller arrive.
     pub fn call(
         &self,
@@ -134,7 +134,7 @@ impl Exchange {
 }
 
 #[async_trait]
-impl Dialer for Exchange {
+impl Dialer for Pbx {
     async fn ring(&self, Ring { to, .. }: Ring) -> Result<Party, Refusal> {
         if !locked(&self.prefixes).allows(&to) {
             return Err(Refusal::Forbidden);

@@ -6,9 +6,9 @@
 use crate::{Problem, Result, Tier};
 use futures::FutureExt;
 use messages::Tx;
-use messages::accounts::backlog;
+use messages::accounts::follower_lag;
 use messages::delivery::ingest::Slot;
-use messages::touchpoints::entrances::Entrance;
+use messages::touchpoints::touchpoint_configs::TouchpointConfig;
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
@@ -64,19 +64,23 @@ pub(crate) struct Admitted<Locked> {
 }
 
 /// Locks the thread of a handle, or the right to create it.
-pub(crate) async fn enter(tier: &Tier, entrance: &Entrance, handle: &str) -> Result<Admitted<Slot>> {
+pub(crate) async fn enter(
+    tier: &Tier,
+    touchpoint_config: &TouchpointConfig,
+    handle: &str,
+) -> Result<Admitted<Slot>> {
     let lock = || async {
         let tx = tier.store.begin().await?;
         let slot = Slot::lock(&tx, handle).await?;
         Ok((tx, slot))
     };
-    enter_by(tier, entrance, lock, Slot::is_open).await
+    enter_by(tier, touchpoint_config, lock, Slot::is_open).await
 }
 
 /// Locks a thread in its caller's way. Unless it is open, the transaction needs a place.
 pub(crate) async fn enter_by<Locked, Locking: Future<Output = Result<(Tx, Locked)>>>(
     tier: &Tier,
-    entrance: &Entrance,
+    touchpoint_config: &TouchpointConfig,
     lock: impl Fn() -> Locking,
     is_open: fn(&Locked) -> bool,
 ) -> Result<Admitted<Locked>> {
@@ -84,10 +88,10 @@ pub(crate) async fn enter_by<Locked, Locking: Future<Output = Result<(Tx, Locked
     if is_open(&locked) {
         return Ok(Admitted { tx, locked, place: None });
     }
-    if backlog::exists(&tx, &entrance.domain).await? {
+    if follower_lag::exists(&tx, &touchpoint_config.domain).await? {
         return Err(Problem::overloaded());
     }
-    let mut place = std::pin::pin!(tier.admission.place(&entrance.account));
+    let mut place = std::pin::pin!(tier.admission.place(&touchpoint_config.account));
     if let Some(place) = place.as_mut().now_or_never() {
         return Ok(Admitted { tx, locked, place: Some(place) });
     }

@@ -4,9 +4,9 @@ use crate::{Problem, Result};
 use base64::prelude::{BASE64_STANDARD, Engine};
 use messages::Store;
 use messages::base::limits::{self, FILES_MAX};
-use messages::content::files::Upload;
 use messages::content::message::Draft;
-use messages::touchpoints::entrances::Entrance;
+use messages::content::uploads::Upload;
+use messages::touchpoints::touchpoint_configs::TouchpointConfig;
 
 /// Requests, whose missing fields have their defaults.
 macro_rules! requests {
@@ -71,15 +71,16 @@ pub(crate) struct Written {
 
 impl Written {
     /// Stores its inline file, so call it outside any transaction.
-    pub(crate) async fn draft(self, store: &Store, entrance: &Entrance) -> Result<Draft> {
+    pub(crate) async fn draft(self, store: &Store, touchpoint_config: &TouchpointConfig) -> Result<Draft> {
         limits::count("files", self.uploads.len(), FILES_MAX)?;
-        let uploads = self.uploads.iter().map(|token| Upload::from_token(store, &entrance.touchpoint, token));
+        let uploads =
+            self.uploads.iter().map(|token| Upload::from_token(store, &touchpoint_config.touchpoint, token));
         let mut uploads = uploads.collect::<messages::Result<Vec<_>>>()?;
         if let Some(InlineFile { name, data: Some(data) }) = self.file {
             let bytes = BASE64_STANDARD
                 .decode(data)
                 .map_err(|_| Problem::invalid("the file's data is not base64"))?;
-            uploads.push(Upload::of(store, &entrance.settings.file_rules(), &name, &bytes).await?);
+            uploads.push(Upload::of(store, &touchpoint_config.settings.file_rules(), &name, &bytes).await?);
         }
         Ok(Draft::new(&self.id, &self.text, uploads)?)
     }

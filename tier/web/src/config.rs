@@ -4,7 +4,7 @@ use crate::{Limits, Oidc, Problem, Result};
 use access::tls::{Identity, Trust};
 use access::token::Signer;
 use access::{Mode, Network};
-use channels::email::Postbox;
+use channels::email::SystemMailer;
 use std::net::{IpAddr, SocketAddr};
 use std::str::FromStr;
 
@@ -22,7 +22,7 @@ pub struct Config {
     /// The proxy of webhooks to the internet; optional.
     pub webhook_proxy: Option<access::http::Proxy>,
     /// The account that sends the product's own mails; optional.
-    pub smtp: Option<Postbox>,
+    pub smtp: Option<SystemMailer>,
     /// The address on which voice touchpoints open their ports; `None`: the local one towards their exchange.
     pub sip_listen: Option<IpAddr>,
     /// The address at which exchanges reach this instance; `None`: the local one towards each.

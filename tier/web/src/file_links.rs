@@ -8,7 +8,7 @@ use base64::prelude::{BASE64_URL_SAFE_NO_PAD, Engine};
 use channels::OutgoingFile;
 use messages::content::message::{self, View};
 use messages::conversations::threads;
-use messages::{DAY_MS, ThreadId, seal};
+use messages::{DAY_MS, ThreadId, encryption};
 use serde::{Deserialize, Serialize};
 
 /// A provider may queue a message for hours before it fetches its files.
@@ -24,7 +24,7 @@ struct Link {
     expires_at: i64,
 }
 
-fn key(tier: &Tier) -> seal::Key {
+fn key(tier: &Tier) -> encryption::Key {
     tier.store.tickets.derive("file links")
 }
 
@@ -39,13 +39,14 @@ pub(crate) fn address(tier: &Tier, thread: &ThreadId, number: i64, file: &Outgoi
     format!(
         "{}/hooks/files/{}",
         tier.customers_url(),
-        BASE64_URL_SAFE_NO_PAD.encode(key(tier).seal_json(PLACE, &link))
+        BASE64_URL_SAFE_NO_PAD.encode(key(tier).encrypt_json(PLACE, &link))
     )
 }
 
 pub(crate) async fn serve(Path(token): Path<String>, request: Request) -> Result<Response> {
     let (tier, store) = (&request.tier, &request.tier.store);
-    let link = key(tier).open_json::<Link>(PLACE, BASE64_URL_SAFE_NO_PAD.decode(token).unwrap_or_default());
+    let link =
+        key(tier).decrypt_json::<Link>(PLACE, BASE64_URL_SAFE_NO_PAD.decode(token).unwrap_or_default());
     let link =
         link.ok().filter(|link| link.expires_at > store.now()).ok_or_else(|| Problem::unknown("file"))?;
     let thread = threads::get(store, &link.thread).await?;

@@ -14,29 +14,29 @@ mod cluster;
 mod config;
 mod connections;
 mod example;
-mod exchange;
 mod file_links;
 mod flows;
 mod health;
-mod hooks;
 mod http;
 pub mod imports;
 mod limits;
 mod live;
 mod metrics;
+mod pbx;
 mod people;
 mod problem;
 mod provider;
 mod report_mails;
-mod reporting;
+mod reporting_api;
 mod staff;
 mod template_cache;
 #[cfg(test)]
 mod typescript;
+mod webhooks;
 
 pub use access::Network;
 pub use background::Diagnostics;
-pub use channels::email::Postbox;
+pub use channels::email::SystemMailer;
 pub use config::{ClientAuth, Config, Origin};
 pub use limits::Limits;
 pub use problem::Problem;
@@ -76,9 +76,9 @@ struct Tier {
     to_providers: Arc<access::http::Client>,
     bots: bots::Bots,
     inboxes: staff::desk::inboxes::Inboxes,
-    standings: chat::Standings,
-    boards: live::Boards,
-    exports: reporting::Exports,
+    queue_statuses: chat::QueueStatuses,
+    boards: live::Publishers,
+    exports: reporting_api::Exports,
     records: connections::Records,
     templates: template_cache::TemplateCache,
     admission: admission::Admission,
@@ -165,9 +165,9 @@ impl Web {
             config,
             store,
             inboxes: staff::desk::inboxes::Inboxes::default(),
-            standings: chat::Standings::default(),
-            boards: live::Boards::default(),
-            exports: reporting::Exports::default(),
+            queue_statuses: chat::QueueStatuses::default(),
+            boards: live::Publishers::default(),
+            exports: reporting_api::Exports::default(),
             records: connections::Records::default(),
             templates: template_cache::TemplateCache::default(),
             admission: admission::Admission::default(),

@@ -6,7 +6,7 @@ use channels::form::Credentials;
 use channels::{Cause, Fault, Provider, Setup, Transport, Vault};
 use messages::Store;
 use messages::touchpoints::credentials;
-use messages::touchpoints::entrances::Entrance;
+use messages::touchpoints::touchpoint_configs::TouchpointConfig;
 use std::sync::Arc;
 
 pub(crate) struct Opened {
@@ -16,17 +16,20 @@ pub(crate) struct Opened {
 
 impl Opened {
     /// Fails for a touchpoint without a provider.
-    pub(crate) async fn of(tier: &Tier, entrance: &Entrance) -> Result<Self> {
-        let Transport::Provider(open) = entrance.connector()?.transport else {
+    pub(crate) async fn of(tier: &Tier, touchpoint_config: &TouchpointConfig) -> Result<Self> {
+        let Transport::Provider(open) = touchpoint_config.connector()?.transport else {
             return Err(Problem::unknown("touchpoint"));
         };
-        let credentials = credentials::get(&tier.store, &entrance.touchpoint).await?;
+        let credentials = credentials::get(&tier.store, &touchpoint_config.touchpoint).await?;
         let provider = open(Setup {
-            settings: entrance.settings.own.clone(),
+            settings: touchpoint_config.settings.own.clone(),
             credentials: credentials.clone(),
-            vault: Arc::new(Stored { store: tier.store.clone(), touchpoint: entrance.touchpoint.clone() }),
+            vault: Arc::new(Stored {
+                store: tier.store.clone(),
+                touchpoint: touchpoint_config.touchpoint.clone(),
+            }),
             http: Arc::clone(tier.to_providers()),
-            hook_address: hook_address(tier, entrance),
+            hook_address: hook_address(tier, touchpoint_config),
         })?;
         Ok(Self { provider, credentials })
     }
@@ -44,13 +47,14 @@ impl Opened {
 }
 
 /// The address that a touchpoint's provider calls.
-pub(crate) fn hook_address(tier: &Tier, entrance: &Entrance) -> String {
-    let is_shared =
-        entrance.connector().is_ok_and(|connector| connector.hook.is_some_and(|hook| hook.shared.is_some()));
+pub(crate) fn hook_address(tier: &Tier, touchpoint_config: &TouchpointConfig) -> String {
+    let is_shared = touchpoint_config
+        .connector()
+        .is_ok_and(|connector| connector.hook.is_some_and(|hook| hook.shared.is_some()));
     format!(
         "{}/hooks/{}",
         tier.customers_url(),
-        if is_shared { &entrance.connector } else { &entrance.public_key }
+        if is_shared { &touchpoint_config.connector } else { &touchpoint_config.public_key }
     )
 }
 

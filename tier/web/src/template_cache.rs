@@ -4,8 +4,8 @@ use crate::provider::Opened;
 use crate::{Result, Tier};
 use channels::Fault;
 use channels::templates::Template;
-use messages::seal;
-use messages::touchpoints::entrances::Entrance;
+use messages::encryption;
+use messages::touchpoints::touchpoint_configs::TouchpointConfig;
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
@@ -46,11 +46,16 @@ impl Default for List {
 }
 
 /// A touchpoint's templates. A list older than `age_max_ms` is read again, and is still used if that fails.
-pub(crate) async fn get(tier: &Tier, entrance: &Entrance, age_max_ms: i64) -> Result<Arc<[Template]>> {
-    let opened = Opened::of(tier, entrance).await?;
+pub(crate) async fn get(
+    tier: &Tier,
+    touchpoint_config: &TouchpointConfig,
+    age_max_ms: i64,
+) -> Result<Arc<[Template]>> {
+    let opened = Opened::of(tier, touchpoint_config).await?;
     // New settings or credentials get a new list.
-    let setup = serde_json::json!([entrance.touchpoint, entrance.settings.own, opened.credentials]);
-    let key = seal::hash(setup.to_string());
+    let setup =
+        serde_json::json!([touchpoint_config.touchpoint, touchpoint_config.settings.own, opened.credentials]);
+    let key = encryption::hash(setup.to_string());
     let list = tier.templates.list(&key, tier.store.now());
     let mut list = list.lock().await;
     if list.is_due(age_max_ms, tier.store.now()) {

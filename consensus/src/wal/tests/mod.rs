@@ -3,9 +3,9 @@
 mod crash;
 mod damage;
 mod faults;
-mod model;
 #[cfg(feature = "seeded-bugs")]
-mod seeded;
+mod injected_bugs;
+mod model;
 mod space;
 
 use super::{Done, Wal, WalOptions};

@@ -3,7 +3,7 @@
 use super::client::{Client, mutation};
 use super::output::{Output, time};
 use super::settings::{millis, missing};
-use super::{get, parts};
+use super::{get, partial_update};
 use crate::failure::Failure;
 use proto::v1;
 use proto::v1::admin_client::AdminClient;
@@ -130,10 +130,10 @@ impl Settings {
                 format!("{}: {}", self.domain, line(Some(shown)))
             });
         }
-        let done = parts::change(|| async {
+        let done = partial_update::change(|| async {
             let found = get::domain(client, &self.domain).await?;
             let request = v1::SetCallbackRequest {
-                mutation: parts::mutation_of(found.version),
+                mutation: partial_update::mutation_of(found.version),
                 supervisor: supervisor.clone(),
                 domain: self.domain.clone(),
                 callback: if self.none { None } else { Some(self.over(found.callback)?) },

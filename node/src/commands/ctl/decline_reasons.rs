@@ -3,7 +3,7 @@
 use super::client::Client;
 use super::output::{Output, time};
 use super::settings::millis;
-use super::{get, parts};
+use super::{get, partial_update};
 use crate::failure::Failure;
 use proto::v1;
 use proto::v1::admin_client::AdminClient;
@@ -50,14 +50,14 @@ impl DeclineReasons {
             let shown = |found: &v1::Domain| format!("{domain}: {}", line(&found.decline_reasons));
             return out.print("Domain", &found, shown);
         }
-        let done = parts::change(|| async {
+        let done = partial_update::change(|| async {
             let found = get::domain(client, &domain).await?;
             let (present, name) = (found.decline_reasons, |one: &v1::DeclineReason| one.reason.clone());
             let request = v1::SetDeclineReasonsRequest {
-                mutation: parts::mutation_of(found.version),
+                mutation: partial_update::mutation_of(found.version),
                 supervisor: supervisor.clone(),
                 domain: domain.clone(),
-                reasons: parts::merge(present, clear.as_deref(), reasons.clone(), name)?,
+                reasons: partial_update::merge(present, clear.as_deref(), reasons.clone(), name)?,
             };
             let call =
                 || async { AdminClient::new(client.channel()).set_decline_reasons(request.clone()).await };

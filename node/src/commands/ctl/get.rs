@@ -5,8 +5,8 @@ use super::json::to_json;
 use super::list::{agent_table, conversation_table, queue_table, touchpoints_table};
 use super::output::{Output, facts};
 use super::{
-    callback, channel_rules, criteria, decline_reasons, devices, handling, idle_timeout, interruptible, pace,
-    policy, weights,
+    callback, channel_rules, criteria, decline_reasons, devices, handling, idle_timeout, interruptible,
+    offer_rate, policy, weights,
 };
 use crate::failure::{Failure, Kind};
 use comfy_table::Table;
@@ -185,7 +185,7 @@ fn domain_table(domain: &v1::Domain) -> Table {
         ("state", state.to_owned()),
         ("channel rules", channel_rules::line(domain.channel_rules.as_ref())),
         ("handling", handling::line(domain.handling.as_ref())),
-        ("pace", pace::line(domain.pace.as_ref())),
+        ("pace", offer_rate::line(domain.pace.as_ref())),
         ("idle time-out", idle_timeout::line(domain.idle_timeout_ms)),
         ("callback", callback::line(domain.callback.as_ref())),
         ("own weights", weights::line(domain.weight_bounds.as_ref())),

@@ -3,7 +3,7 @@
 use super::client::Client;
 use super::output::{Output, table};
 use super::settings::{channel, from_file, millis};
-use super::{get, parts};
+use super::{get, partial_update};
 use crate::failure::{Failure, Kind};
 use clap::ValueEnum;
 use proto::v1;
@@ -94,11 +94,11 @@ impl Handling {
             return out.print("Handling", &handling, |handling| shown(&self.domain, handling));
         }
         let all = from_file("Handling", self.file.as_deref())?;
-        let done = parts::change(|| async {
+        let done = partial_update::change(|| async {
             let found = get::domain(client, &self.domain).await?;
             let present = found.handling.unwrap_or_default();
             let request = v1::SetHandlingRequest {
-                mutation: parts::mutation_of(found.version),
+                mutation: partial_update::mutation_of(found.version),
                 supervisor: supervisor.clone(),
                 domain: self.domain.clone(),
                 handling: Some(all.clone().map_or_else(|| self.over(present), Ok)?),

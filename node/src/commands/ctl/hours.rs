@@ -4,7 +4,7 @@ use super::client::Client;
 use super::output::{Output, facts, short};
 use super::schedule::instant;
 use super::settings::missing;
-use super::{get, parts, queue_name};
+use super::{get, partial_update, queue_name};
 use crate::failure::Failure;
 use proto::v1;
 use proto::v1::hours::Closing;
@@ -60,11 +60,11 @@ impl Hours {
                 shown(&v1::Queue { hours, ..queue })
             });
         }
-        let done = parts::change(|| async {
+        let done = partial_update::change(|| async {
             let found = get::queue(client, &self.queue).await?;
             let present = found.hours.and_then(|hours| hours.hours);
             let request = v1::SetHoursRequest {
-                mutation: parts::mutation_of(found.version),
+                mutation: partial_update::mutation_of(found.version),
                 supervisor: supervisor.clone(),
                 queue: self.queue.clone(),
                 hours: if self.none { None } else { Some(self.over(present)?) },

@@ -3,7 +3,7 @@
 use super::client::Client;
 use super::output::{Output, channel as name};
 use super::settings::channel;
-use super::{channel_name, get, parts};
+use super::{channel_name, get, partial_update};
 use crate::failure::Failure;
 use proto::v1;
 use proto::v1::admin_client::AdminClient;
@@ -44,14 +44,14 @@ impl Interruptible {
             return out.print("Domain", &found, |found| format!("{domain}: {}", line(&found.interruptible)));
         }
         let channels: Vec<i32> = channels.into_iter().map(Into::into).collect();
-        let done = parts::change(|| async {
+        let done = partial_update::change(|| async {
             let found = get::domain(client, &domain).await?;
             let (present, name) = (found.interruptible, |code: &i32| name(*code));
             let request = v1::SetInterruptibleRequest {
-                mutation: parts::mutation_of(found.version),
+                mutation: partial_update::mutation_of(found.version),
                 supervisor: supervisor.clone(),
                 domain: domain.clone(),
-                channels: parts::merge(present, clear.as_deref(), channels.clone(), name)?,
+                channels: partial_update::merge(present, clear.as_deref(), channels.clone(), name)?,
             };
             let call =
                 || async { AdminClient::new(client.channel()).set_interruptible(request.clone()).await };

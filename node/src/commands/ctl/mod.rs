@@ -2,7 +2,6 @@
 
 mod abandon;
 mod access;
-mod act;
 mod backup;
 mod callback;
 mod channel_name;
@@ -32,18 +31,19 @@ mod level;
 mod list;
 mod move_domain;
 mod node;
+mod offer_rate;
 mod output;
-mod pace;
-mod parts;
-mod picture;
+mod partial_update;
 mod policy;
 mod queue_name;
 mod replicas;
-mod ring;
 mod schedule;
 mod set;
 mod settings;
+mod simultaneous_offers;
 mod skills;
+mod snapshot;
+mod supervise;
 mod update;
 mod watch;
 mod weights;
@@ -172,8 +172,8 @@ enum Command {
         what: watch::What,
     },
     /// Show a whole domain as of one event, and the command to watch later events.
-    #[command(name = "snapshot", visible_alias = "picture", after_help = picture::EXAMPLES)]
-    Picture(picture::Picture),
+    #[command(name = "snapshot", visible_alias = "picture", after_help = snapshot::EXAMPLES)]
+    Picture(snapshot::Picture),
     /// Explain a routing decision.
     Explain {
         /// The decision to explain.
@@ -190,21 +190,21 @@ enum Command {
     #[command(after_help = backup::EXAMPLES)]
     Backup(backup::Backup),
     /// Transfer a conversation.
-    #[command(after_help = act::TRANSFER_EXAMPLES)]
-    Transfer(act::Transfer),
+    #[command(after_help = supervise::TRANSFER_EXAMPLES)]
+    Transfer(supervise::Transfer),
     /// Close a conversation in any state.
     #[command(after_help = "Example: centralita ctl close conv_1_9 --reason spam")]
-    Close(act::Close),
+    Close(supervise::Close),
     /// Set an agent's presence.
     #[command(
         after_help = "Examples: centralita ctl presence agent_1_1 unavailable --reason lunch\n          centralita ctl presence agent_1_1 unavailable --reason coaching --force"
     )]
-    Presence(act::Presence),
+    Presence(supervise::Presence),
     /// Pause or resume a queue.
     #[command(
         after_help = "Examples: centralita ctl pause queue_1_1\n          centralita ctl pause queue_1_1 --resume"
     )]
-    Pause(act::Pause),
+    Pause(supervise::Pause),
     /// Show or change an agent's skills.
     #[command(after_help = skills::EXAMPLES)]
     Skills(skills::Skills),
@@ -216,10 +216,10 @@ enum Command {
     Policy(policy::Policy),
     /// Log an agent out; its conversations wait again and keep their age.
     #[command(after_help = "Example: centralita ctl log-out agent_1_1")]
-    LogOut(act::LogOut),
+    LogOut(supervise::LogOut),
     /// Set the priority of a waiting conversation; it keeps its age.
     #[command(after_help = "Example: centralita ctl reprioritise conv_1_9 2")]
-    Reprioritise(act::Reprioritise),
+    Reprioritise(supervise::Reprioritise),
 
     /// Show or change the channels that are blocked during work on other channels.
     #[command(after_help = channel_rules::EXAMPLES)]
@@ -228,8 +228,8 @@ enum Command {
     #[command(after_help = handling::EXAMPLES)]
     Handling(handling::Handling),
     /// Show or change the limit of offers per agent and period.
-    #[command(name = "offer-rate-limit", visible_alias = "pace", after_help = pace::EXAMPLES)]
-    Pace(pace::Pace),
+    #[command(name = "offer-rate-limit", visible_alias = "pace", after_help = offer_rate::EXAMPLES)]
+    Pace(offer_rate::Pace),
     /// Show or change the bounds of conversations' own weights.
     #[command(after_help = weights::EXAMPLES)]
     WeightBounds(weights::WeightBounds),
@@ -254,8 +254,8 @@ enum Command {
     #[command(hide = true, after_help = callback::REQUEST_EXAMPLES)]
     CallBack(callback::Request),
     /// Show or set the number of agents that a queue offers a conversation to at once.
-    #[command(name = "simultaneous-offers", visible_alias = "ring", after_help = ring::EXAMPLES)]
-    Ring(ring::Ring),
+    #[command(name = "simultaneous-offers", visible_alias = "ring", after_help = simultaneous_offers::EXAMPLES)]
+    Ring(simultaneous_offers::Ring),
     /// Show, start, complete or end a consultation.
     #[command(after_help = consult::EXAMPLES)]
     Consult(consult::Consult),
@@ -265,10 +265,10 @@ enum Command {
         visible_alias = "idle",
         after_help = "Examples: centralita ctl awaiting-customer conv_1_9\n          centralita ctl awaiting-customer conv_1_9 --over"
     )]
-    Idle(act::Idle),
+    Idle(supervise::Idle),
     /// End the contact of an assigned conversation; wrap-up follows.
     #[command(after_help = "Example: centralita ctl end-contact conv_1_9")]
-    EndContact(act::EndContact),
+    EndContact(supervise::EndContact),
     /// Report that a customer has left.
     #[command(after_help = abandon::EXAMPLES)]
     Abandon(abandon::Abandon),
@@ -277,7 +277,7 @@ enum Command {
     Inbox(inbox::Inbox),
     /// Extend a wrap-up.
     #[command(after_help = "Example: centralita ctl extend conv_1_9 2m")]
-    Extend(act::Extend),
+    Extend(supervise::Extend),
     /// Show, create, change or delete a schedule of a domain.
     #[command(after_help = schedule::EXAMPLES)]
     Schedule(schedule::Schedule),

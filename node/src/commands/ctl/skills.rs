@@ -2,7 +2,7 @@
 
 use super::client::Client;
 use super::output::{Output, table};
-use super::{get, parts};
+use super::{get, partial_update};
 use crate::failure::Failure;
 use proto::v1;
 use proto::v1::agent_desk_client::AgentDeskClient;
@@ -59,14 +59,14 @@ impl Skills {
                 table
             });
         }
-        let done = parts::change(|| async {
+        let done = partial_update::change(|| async {
             let found = get::agent(client, &agent).await?;
             let name = |skill: &v1::Skill| skill.name.clone();
             let request = v1::SetSkillsRequest {
-                mutation: parts::mutation_of(found.version),
+                mutation: partial_update::mutation_of(found.version),
                 supervisor: supervisor.clone(),
                 agent: agent.clone(),
-                skills: parts::merge(found.skills, clear.as_deref(), skills.clone(), name)?,
+                skills: partial_update::merge(found.skills, clear.as_deref(), skills.clone(), name)?,
             };
             let call = || async { SupervisorClient::new(client.channel()).set_skills(request.clone()).await };
             client.call(call).await

@@ -3,7 +3,7 @@
 use super::client::Client;
 use super::json::overlay;
 use super::output::Output;
-use super::{get, parts, queue_name};
+use super::{get, partial_update, queue_name};
 use crate::failure::{Failure, Kind};
 use proto::v1;
 use proto::v1::admin_client::AdminClient;
@@ -32,7 +32,7 @@ macro_rules! change {
     ($client:ident, $supervisor:ident, $method:ident, $request:ident { $of:ident }, $settings:literal, $found:expr, $changes:expr) => {{
         let found = $found;
         let settings = overlay($settings, &found.settings.unwrap_or_default(), $changes)?;
-        let mutation = parts::mutation_of(found.version);
+        let mutation = partial_update::mutation_of(found.version);
         let request =
             v1::$request { mutation, $of: found.id, settings: Some(settings), supervisor: $supervisor };
         let call = || async { AdminClient::new($client.channel()).$method(request.clone()).await };
@@ -48,7 +48,7 @@ impl Update {
         supervisor: String,
     ) -> Result<(), Failure> {
         queue_name::resolve(client, &mut self.id).await?;
-        out.done(&parts::change(|| self.once(client, supervisor.clone())).await?)
+        out.done(&partial_update::change(|| self.once(client, supervisor.clone())).await?)
     }
 
     async fn once(&self, client: &Client, supervisor: String) -> Result<v1::Receipt, Failure> {

@@ -3,7 +3,7 @@
 use super::client::{Client, mutation};
 use super::output::{Output, channel as name};
 use super::settings::channel;
-use super::{channel_name, get, parts};
+use super::{channel_name, get, partial_update};
 use crate::failure::Failure;
 use proto::v1;
 use proto::v1::admin_client::AdminClient;
@@ -60,13 +60,13 @@ impl WeightBounds {
             let shown = |bounds: &v1::WeightBounds| format!("{domain}: {}", line(Some(bounds)));
             return out.print("WeightBounds", &bounds, shown);
         }
-        let done = parts::change(|| async {
+        let done = partial_update::change(|| async {
             let found = get::domain(client, &domain).await?;
             let present = found.weight_bounds.unwrap_or_default().channels;
             let of = |one: &v1::ChannelBounds| name(one.channel);
-            let channels = parts::merge(present, clear.as_deref(), own.clone(), of)?;
+            let channels = partial_update::merge(present, clear.as_deref(), own.clone(), of)?;
             let request = v1::SetWeightBoundsRequest {
-                mutation: parts::mutation_of(found.version),
+                mutation: partial_update::mutation_of(found.version),
                 supervisor: supervisor.clone(),
                 domain: domain.clone(),
                 bounds: Some(v1::WeightBounds { channels }),

@@ -7,8 +7,8 @@ mod transfer;
 use crate::failure::{Failure, Kind};
 use crate::{runtime, terminal};
 use files::File;
-use flows::cases::Report;
 use flows::check;
+use flows::test_cases::Report;
 use std::path::PathBuf;
 
 /// The arguments of `flow`.

@@ -98,7 +98,7 @@ fn bounce(bounce: &Bounce) -> Value {
 }
 
 fn authentication(checks: &Authentication) -> Value {
-    json!({ "server": optional(&checks.server), "proves_sender": checks.proves_sender })
+    json!({ "server": optional(&checks.server), "proves_sender": checks.verifies_sender })
 }
 
 fn addresses(mailboxes: &[Mailbox]) -> Vec<&str> {

@@ -3,7 +3,7 @@
 use super::load;
 use crate::failure::{Failure, Kind};
 use crate::terminal;
-use channels::reply::StatusCode;
+use channels::send_response::StatusCode;
 use channels::sms::twilio;
 use channels::update::Update;
 use channels::{Fault, messenger, whatsapp};

@@ -84,7 +84,7 @@ pub async fn run(args: Args) -> Result<(), Failure> {
     if let Some(note) = await_history(&store, &domain.id).await? {
         remark(note, &period);
     }
-    reports::sums::catch_up(&store, &domain.id).await?;
+    reports::aggregates::catch_up(&store, &domain.id).await?;
     let view = View::of(period, LANGUAGE);
     let printer =
         Printer { store: &store, rights: Rights::whole(&domain.id), view, choice, origin: origin(&settings) };

@@ -2,13 +2,13 @@
 
 use super::choice::Choice;
 use super::{LANGUAGE, table};
+use crate::broken_pipe::READER_GONE;
 use crate::failure::{Failure, Kind};
-use crate::pipe::READER_GONE;
 use crate::terminal;
 use messages::Store;
 use reports::exports::{ListFile, Listing};
+use reports::file_formats::{self, AnswerJson, Format, Reader, Separator, Style, Titled};
 use reports::library::{Content, RowList, Shown, View};
-use reports::sheets::{self, AnswerJson, Format, Reader, Separator, Style, Titled};
 use reports::{Rights, rows};
 use std::io::{ErrorKind, IsTerminal, Write};
 
@@ -69,7 +69,7 @@ impl Printer<'_> {
         }
         let mut tiles = Vec::new();
         for Tile { title, shown } in self.tiles().await? {
-            tiles.push(TileJson { title, answer: sheets::json(report, &shown.answer)? });
+            tiles.push(TileJson { title, answer: file_formats::json(report, &shown.answer)? });
         }
         let text = match (&self.choice.content, tiles.as_slice()) {
             (Content::Report(_), [tile]) => serde_json::to_string_pretty(&tile.answer),
@@ -84,10 +84,10 @@ impl Printer<'_> {
             return self.all_rows(list, Format::Csv).await;
         }
         let tiles = self.tiles().await?;
-        tiles.iter().try_for_each(|tile| sheets::check_whole(&tile.shown.answer))?;
+        tiles.iter().try_for_each(|tile| file_formats::check_whole(&tile.shown.answer))?;
         let titled: Vec<_> =
             tiles.iter().map(|tile| Titled { title: &tile.title, answer: &tile.shown.answer }).collect();
-        write(&sheets::answers(&titled, for_programs(Format::Csv))?)
+        write(&file_formats::answers(&titled, for_programs(Format::Csv))?)
     }
 
     async fn tiles(&self) -> Result<Vec<Tile>, Failure> {

@@ -5,8 +5,8 @@ use crate::terminal;
 use comfy_table::presets::NOTHING;
 use comfy_table::{CellAlignment, Table};
 use jiff::tz::TimeZone;
+use reports::file_formats::{Cell, ListCells, Reader};
 use reports::rows::{List, ListRow};
-use reports::sheets::{Cell, ListCells, Reader};
 use reports::{Answer, Measure, Unit};
 
 /// Characters after which a column's title goes on in the next line.

@@ -2,7 +2,7 @@
 //! allows them by name.
 
 use crate::failure::{Failure, Kind};
-use routing::{PlantedBug, level};
+use routing::{PlantedBug, feature_level};
 
 /// The variable that must be 1.
 const LEAVE: &str = "CENTRALITA_ALLOW_TEST_FAULTS";
@@ -63,7 +63,7 @@ impl Faults {
 
     /// The highest feature level that the node knows.
     pub(super) fn level(&self) -> u32 {
-        if self.rehearse_upgrade { level::REHEARSAL } else { level::LATEST }
+        if self.rehearse_upgrade { feature_level::REHEARSAL } else { feature_level::LATEST }
     }
 
     /// Says what is on.

@@ -1,16 +1,16 @@
 //! `serve`: runs a node until it is told to stop.
 
 mod args;
-mod birth;
-mod caught_up;
+mod bootstrap;
 mod disk;
 mod faults;
 mod parent;
 mod quorum;
+mod readiness;
 mod signals;
 
 pub use args::Args;
-pub(in crate::commands) use birth::{Restored, UNFINISHED};
+pub(in crate::commands) use bootstrap::{Restored, UNFINISHED};
 pub(in crate::commands) use signals::Signals;
 
 use super::trial::Example;
@@ -21,10 +21,10 @@ use crate::metrics;
 use crate::security::Security;
 use crate::services::Shared;
 use crate::serving::{self, Serving};
+use crate::system_env::{SystemClock, SystemEntropy};
 use crate::telemetry::{self, Telemetry};
-use crate::world::{SystemClock, SystemEntropy};
 use actors::{Engine, EngineConfig, StartError};
-use birth::Belongs;
+use bootstrap::Belongs;
 use consensus::{Config, NodeId, World};
 use faults::Faults;
 
@@ -84,7 +84,7 @@ async fn serve(
     let health = crate::health::start(settings, &security).await?;
     diagnostics::enter("starting: finding the cluster");
     let belongs = tokio::select! {
-        belongs = birth::settle(settings, &security, &listener, &reached, faults.level()) => belongs?,
+        belongs = bootstrap::settle(settings, &security, &listener, &reached, faults.level()) => belongs?,
         signal = signals.next() => {
             tracing::info!(signal, "stopped while it waited for a cluster");
             return Ok(());
@@ -104,7 +104,7 @@ async fn serve(
     let shared = Shared::new(engine.clone(), stopping.clone(), faults.allow_injection);
     let mut serving = Serving::start(listener, &shared, &security).await?;
     serving.ready(
-        caught_up::caught_up(engine.clone()),
+        readiness::caught_up(engine.clone()),
         quorum::watch(engine.clone(), shared.unreached.clone()),
         health.readiness.clone(),
     );

@@ -3,7 +3,7 @@
 use crate::failure::{Failure, Kind};
 use crate::terminal;
 use messages::Store;
-use messages::accounts::resources;
+use messages::accounts::cluster_config;
 use messages::base::jobs::failures::{self, PAGE, Selection};
 use messages::delivery::outbox::Cause;
 
@@ -56,7 +56,7 @@ fn given<'a>(id: Option<&'a str>, flag: &str) -> Result<&'a str, Failure> {
 /// A mistyped id must not read as "nothing fails".
 async fn check(store: &Store, selection: Selection<'_>) -> Result<(), Failure> {
     let Selection { destination, id, .. } = selection;
-    let unknown = if !destination.is_empty() && resources::name(store, destination).await?.is_empty() {
+    let unknown = if !destination.is_empty() && cluster_config::name(store, destination).await?.is_empty() {
         format!("no touchpoint has the id '{destination}'")
     } else if !id.is_empty() && failures::page(store, selection, "").await?.is_empty() {
         format!("no job with the id '{id}' was given up")
@@ -77,11 +77,11 @@ async fn show_troubles(store: &Store, selection: Selection<'_>) -> Result<(), Fa
         println!("No job is late or given up.");
     }
     for trouble in troubles {
-        let name = resources::name(store, &trouble.destination).await?;
+        let name = cluster_config::name(store, &trouble.destination).await?;
         println!("{} ({}), lane {}", trouble.destination, terminal::line(&name), trouble.lane);
         println!("  {} late, {} given up, since {}", trouble.late, trouble.given_up, time(trouble.since));
-        if let Some(cause) = Cause::from_word(&trouble.setback.cause) {
-            println!("  cause: {}", terminal::line(&trouble.setback.detail));
+        if let Some(cause) = Cause::from_word(&trouble.job_error.cause) {
+            println!("  cause: {}", terminal::line(&trouble.job_error.detail));
             println!("  remedy: {}, then add --retry", cause.remedy());
         }
     }

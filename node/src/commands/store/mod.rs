@@ -8,7 +8,7 @@ use crate::config::{Settings, WebLayer};
 use crate::failure::{Failure, Kind};
 use messages::maintenance::backup;
 use messages::staff::{sessions, users};
-use messages::{BucketName, Location, SCHEMA, blobs, copy, rotation};
+use messages::{BucketName, Location, SCHEMA, blobs, copy, key_rotation};
 use std::path::{Path, PathBuf};
 
 /// Operate the message store.
@@ -119,7 +119,7 @@ pub async fn run(
     let is_restore = matches!(command, Command::Restore { .. });
     let (from, to) = match command {
         Command::MarkRestored => {
-            messages::maintenance::restored::mark(&own).await?;
+            messages::maintenance::restore::mark(&own).await?;
             println!("Marked {own} as restored. Start the web tier now.");
             return Ok(());
         }
@@ -141,7 +141,7 @@ pub async fn run(
     let bucket = if is_restore { None } else { settings.tier.bucket()? };
     let rows = copy::copy(&SCHEMA, &from, bucket.as_ref(), &to).await?;
     if is_restore {
-        messages::maintenance::restored::mark(&to).await?;
+        messages::maintenance::restore::mark(&to).await?;
     }
     println!("Copied {rows} rows from {from} to {to}. The copy opens with the same key file alone.");
     Ok(())
@@ -195,7 +195,7 @@ async fn rebuild_sums(settings: &Settings, only: Option<String>) -> Result<(), F
         None => message_store::domains(&store).await?,
     };
     for domain in domains {
-        reports::sums::rebuild(&store, &domain.id).await?;
+        reports::aggregates::rebuild(&store, &domain.id).await?;
         println!("Rebuilt the sums of {}.", domain.id);
     }
     Ok(())
@@ -207,16 +207,16 @@ async fn key(settings: &Settings, command: KeyCommand) -> Result<(), Failure> {
         KeyCommand::Add => {
             // A stale copy of the file must not become every instance's.
             open(settings).await?;
-            rotation::add(&file)?;
+            key_rotation::add(&file)?;
             println!("Added a key to {}. Keep a copy, and give it to every instance.", file.display());
             println!("Then run `centralita store key rewrap`.");
         }
         KeyCommand::Rewrap => {
-            let count = rotation::rewrap(&open(settings).await?).await?;
+            let count = key_rotation::rewrap(&open(settings).await?).await?;
             println!("Rewrapped {count} values. `centralita store key retire FILE` removes the older keys.");
         }
         KeyCommand::Retire { archive } => {
-            rotation::retire(&open(settings).await?, &file, &archive).await?;
+            key_rotation::retire(&open(settings).await?, &file, &archive).await?;
             println!("{} has one key now. Earlier backups open with {}.", file.display(), archive.display());
         }
     }

@@ -45,7 +45,7 @@ struct Gate {
 impl Security {
     /// Puts the scale in front of a node's routes, and the gate unless the node is open.
     pub(crate) fn guard(&self, routes: Routes, engine: Engine) -> Routes {
-        super::scale::weigh(self.gated(routes, engine), &self.proxies)
+        super::memory_budget::weigh(self.gated(routes, engine), &self.proxies)
     }
 
     fn gated(&self, routes: Routes, engine: Engine) -> Routes {

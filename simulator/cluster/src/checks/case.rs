@@ -1,6 +1,6 @@
 //! One domain before the judge.
 
-use super::tale::Tale;
+use super::domain_history::Tale;
 use crate::report::Broken;
 use routing::{AgentId, ConversationId, OfferId};
 use simulator::checker::model::{Event, Kind};

@@ -1,10 +1,10 @@
 //! What clients did and saw.
 
 use super::call::{Asked, Call, Outcome};
-use super::judge;
+use super::desk_notices::{Said, Sight};
+use super::domain_history::{Entered, Tale};
+use super::evaluation;
 use super::read::{Audit, Read, Stage};
-use super::sight::{Said, Sight};
-use super::tale::{Entered, Tale};
 use crate::determinism::elapsed;
 use crate::report::Broken;
 use proto::v1;
@@ -250,7 +250,7 @@ impl History {
         match entered {
             Entered::New(moved) => {
                 tracing::trace!(?event, from, "event");
-                book.digest.add(&[super::tale::content(event), now_ms]);
+                book.digest.add(&[super::domain_history::content(event), now_ms]);
                 book.progress += u64::from(moved);
                 *book.counts.entry(("watch", "events")).or_insert(0) += 1;
             }
@@ -401,9 +401,9 @@ impl History {
     pub fn judge(&self) -> Vec<Broken> {
         let book = self.book();
         let mut broken = book.found.clone();
-        judge::unplaced(&book.calls, &mut broken);
+        evaluation::unplaced(&book.calls, &mut broken);
         for tale in book.tales.values() {
-            judge::tale(tale, &mut broken);
+            evaluation::tale(tale, &mut broken);
         }
         broken
     }
@@ -414,7 +414,7 @@ impl History {
         let book = self.book();
         let mut counts: BTreeMap<String, u64> =
             book.counts.iter().map(|((group, name), count)| (format!("{group}.{name}"), *count)).collect();
-        judge::counts(book.tales.values(), &mut counts);
+        evaluation::counts(book.tales.values(), &mut counts);
         counts
     }
 

@@ -2,11 +2,13 @@
 
 mod call;
 mod case;
+mod coverage;
+mod desk_notices;
+mod domain_history;
+mod evaluation;
+mod event_state;
 mod history;
-mod inside;
-mod judge;
 mod lease;
-mod picture;
 mod r01;
 mod r03;
 mod r04;
@@ -17,19 +19,17 @@ mod r16;
 mod r19;
 mod read;
 mod record;
-mod sight;
-mod silent;
-mod situations;
+mod replicas;
+mod silent_sessions;
 mod state;
 mod stores;
-mod tale;
 #[cfg(test)]
 mod tests;
 
 pub use call::{Answer, Asked, Call, Outcome, Seat};
+pub use desk_notices::{AgentSeen, Said, Shown, Sight};
+pub use domain_history::{Entered, Tale};
 pub use history::{History, Opened};
 pub(crate) use history::{now_ms, now_us};
-pub use inside::Inside;
 pub use read::{Audit, ConversationSeen, Read, Stage};
-pub use sight::{AgentSeen, Said, Shown, Sight};
-pub use tale::{Entered, Tale};
+pub use replicas::Inside;

@@ -5,7 +5,7 @@
 //! which nothing can have been missed.
 
 use super::case::{Case, Who};
-use super::sight::{Said, Shown, Sight};
+use super::desk_notices::{Said, Shown, Sight};
 use routing::{AgentId, ConversationId, OfferId};
 use std::collections::BTreeMap;
 

@@ -6,7 +6,7 @@
 
 use super::call::{Asked, Call, Outcome};
 use super::case::{Case, Who};
-use super::tale::connection;
+use super::domain_history::connection;
 use routing::{AgentId, ConversationId, OfferId, QueueId};
 use simulator::checker::model::{Kind, OfferEnd, Why};
 use std::collections::{BTreeMap, BTreeSet};

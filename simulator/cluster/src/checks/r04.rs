@@ -2,7 +2,7 @@
 //! not while the desk knows itself unavailable.
 
 use super::case::{Case, Who};
-use super::sight::{Said, Shown, Sight};
+use super::desk_notices::{Said, Shown, Sight};
 use std::collections::BTreeMap;
 
 pub(super) fn check(case: &mut Case) {

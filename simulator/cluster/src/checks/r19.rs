@@ -3,7 +3,7 @@
 
 use super::call::Outcome;
 use super::case::{Case, Who};
-use super::sight::Said;
+use super::desk_notices::Said;
 use routing::{AgentId, ConversationId};
 use simulator::checker::model::Kind;
 use std::collections::BTreeMap;

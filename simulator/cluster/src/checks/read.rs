@@ -1,6 +1,6 @@
 //! What reads showed.
 
-use super::sight::AgentSeen;
+use super::desk_notices::AgentSeen;
 use routing::{AgentId, ConversationId};
 
 /// Where a conversation is.

@@ -2,10 +2,9 @@
 
 use super::call::{Asked, Call, Outcome};
 use super::case::Case;
+use super::desk_notices::Said;
 use super::read::Stage;
-use super::sight::Said;
-use simulator::checker::check as check_history;
-use simulator::checker::model;
+use simulator::checker::{check as check_history, model};
 
 /// The history checker derives who could take what from settings as they were in the beginning. Here
 /// agents, queues and weights change under way, so are the witness's, which sees the state.

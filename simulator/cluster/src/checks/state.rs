@@ -5,9 +5,9 @@
 //! of an entry whose events were never told (`docs/contribute/rules.md`).
 
 use super::case::{Case, Who};
-use super::picture::Picture;
+use super::desk_notices::{AgentSeen, Said, Sight};
+use super::event_state::Picture;
 use super::read::Stage;
-use super::sight::{AgentSeen, Said, Sight};
 use simulator::checker::model::Kind;
 
 pub(super) fn check(case: &mut Case) {

@@ -1,10 +1,10 @@
 //! A good tale passes; for each outside check, a breach is caught.
 
 use super::call::{Answer, Asked, Call, Outcome, Seat};
+use super::desk_notices::{AgentSeen, Said, Shown, Sight};
+use super::domain_history::{Entered, Tale};
 use super::read::{Audit, ConversationSeen, Read, Stage};
-use super::sight::{AgentSeen, Said, Shown, Sight};
-use super::tale::{Entered, Tale};
-use super::{History, judge};
+use super::{History, evaluation};
 use consensus::NodeId;
 use proto::v1;
 use routing::{AgentId, Channel, ConversationId, DomainId, OfferId, QueueId};
@@ -137,7 +137,7 @@ fn good() -> Tale {
 
 fn broken(tale: &Tale) -> Vec<crate::report::Broken> {
     let mut broken = Vec::new();
-    judge::tale(tale, &mut broken);
+    evaluation::tale(tale, &mut broken);
     broken
 }
 

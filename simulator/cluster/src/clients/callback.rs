@@ -2,7 +2,7 @@
 //! all others are as without it.
 
 use super::caller::{Caller, Manner, Settled, Tries, change, timed};
-use super::realm::Realm;
+use super::domain::Realm;
 use super::request::{mutation, request_id};
 use crate::checks::{Asked, Stage};
 use crate::determinism::Draw;

@@ -2,10 +2,10 @@
 //! an answer or the patience is over. Every attempt is written down.
 
 use super::Phase;
-use super::answered::Answered;
-use super::lines::Lines;
-use super::realm::Realm;
-use super::way::Way;
+use super::connections::Lines;
+use super::domain::Realm;
+use super::responses::Answered;
+use super::typed_channel::Way;
 use crate::checks::{Answer, Asked, Call, History, Outcome, now_us};
 use crate::determinism::Draw;
 use consensus::NodeId;

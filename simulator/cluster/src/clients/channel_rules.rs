@@ -1,7 +1,7 @@
 //! Rules between channels, and somebody who sets them: with draws of its own, so that all others are as without it.
 
 use super::caller::{Caller, Manner, Settled, Tries, timed};
-use super::realm::Realm;
+use super::domain::Realm;
 use super::request::{mutation, request_id};
 use crate::checks::Asked;
 use crate::determinism::Draw;

@@ -2,7 +2,7 @@
 //! them. What owners do by themselves is at their desks.
 
 use super::caller::{Caller, Manner, change, timed};
-use super::realm::Realm;
+use super::domain::Realm;
 use crate::checks::Stage;
 use proto::v1;
 use proto::v1::routing_client::RoutingClient;

@@ -2,7 +2,7 @@
 //! again.
 
 use super::caller::{Caller, Manner, Settled, timed};
-use super::realm::Realm;
+use super::domain::Realm;
 use super::request::{mutation, request_id};
 use super::submit::Job;
 use crate::checks::{Answer, Asked, Outcome, Read, Stage, now_us};
@@ -201,7 +201,7 @@ pub(super) async fn look(caller: &mut Caller, id: ConversationId) {
         })
         .await;
     if let Ok(found) = found
-        && let Some(seen) = super::seen::conversation(&found)
+        && let Some(seen) = super::observations::conversation(&found)
     {
         caller.history.read(Read { sent_us, returned_us: now_us(), seen });
     }

@@ -2,7 +2,7 @@
 //! it.
 
 use super::caller::{Caller, Tries, change};
-use super::realm::Realm;
+use super::domain::Realm;
 use crate::determinism::Draw;
 use proto::v1;
 use proto::v1::admin_client::AdminClient;

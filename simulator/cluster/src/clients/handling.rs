@@ -2,7 +2,7 @@
 //! are as without it.
 
 use super::caller::{Caller, Tries, change};
-use super::realm::Realm;
+use super::domain::Realm;
 use crate::checks::Stage;
 use crate::determinism::Draw;
 use proto::v1;

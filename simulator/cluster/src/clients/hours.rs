@@ -2,7 +2,7 @@
 //! domains alone, and closed for seconds: who waits meanwhile is to be served.
 
 use super::caller::{Caller, Manner, Settled, Tries, timed};
-use super::realm::Realm;
+use super::domain::Realm;
 use super::request::{EPOCH_MS, mutation, request_id};
 use crate::checks::{Asked, Opened, now_ms};
 use crate::determinism::Draw;

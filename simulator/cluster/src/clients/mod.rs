@@ -1,38 +1,38 @@
 //! Customers, agents, supervisors, administrators and watchers: tasks that speak gRPC alone.
 
-mod answered;
-mod auditor;
 mod callback;
 mod caller;
 mod channel_rules;
+mod connection;
+mod connections;
 mod consult;
 mod criteria;
 mod customer;
 mod declines;
 mod desk;
 mod devices;
-mod explaining;
+mod domain;
+mod explain;
+mod final_state;
 mod handling;
 mod hours;
-mod line;
-mod lines;
-mod pace;
+mod observations;
+mod offer_rate;
 mod policies;
 mod presence;
-mod realm;
 mod request;
-mod ring;
-mod seen;
+mod responses;
 mod settings;
 mod setup;
+mod simultaneous_offers;
 mod site;
 mod submit;
 mod supervisor;
+mod typed_channel;
 mod watcher;
-mod way;
 mod weights;
 
-pub use line::{Line, Reach};
+pub use connection::{Line, Reach};
 pub use site::Site;
 
 /// What clients are meant to do now.

@@ -2,7 +2,7 @@
 //! without it.
 
 use super::caller::{Caller, Manner, Settled, Tries, change, timed};
-use super::realm::Realm;
+use super::domain::Realm;
 use super::request::{mutation, request_id};
 use crate::checks::{Asked, Opened};
 use crate::determinism::Draw;

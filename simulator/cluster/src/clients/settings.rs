@@ -173,7 +173,7 @@ pub(super) fn channel(code: i32) -> Option<routing::Channel> {
 }
 
 /// What the history checker is told of a domain as it was set up.
-pub(super) fn facts(realm: &super::realm::Realm) -> Facts {
+pub(super) fn facts(realm: &super::domain::Realm) -> Facts {
     let defaults = DomainSettings::default();
     let mut weights: BTreeMap<routing::Channel, u32> = routing::Channel::ALL
         .into_iter()
@@ -193,7 +193,7 @@ pub(super) fn facts(realm: &super::realm::Realm) -> Facts {
         }
         _ => CheckedRank::Priority,
     };
-    let agent = |member: &super::realm::Member| {
+    let agent = |member: &super::domain::Member| {
         let settings = &member.settings;
         let caps = settings.caps.iter().filter_map(|cap| Some((channel(cap.channel)?, cap.conversations)));
         let facts = AgentFacts {

@@ -1,11 +1,11 @@
 //! Makes a domain with everything in it, however long it takes.
 
-use super::answered::Answered;
 use super::caller::{Caller, Manner, Settled, timed};
-use super::realm::{Member, Realm};
+use super::domain::{Member, Realm};
 use super::request::{mutation, request_id};
+use super::responses::Answered;
 use super::settings;
-use super::way::Way;
+use super::typed_channel::Way;
 use crate::checks::Asked;
 use crate::plan::LoadPlan;
 use futures::future::join_all;

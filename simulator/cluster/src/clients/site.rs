@@ -1,15 +1,15 @@
 //! A place where clients are.
 
 use super::caller::{Caller, Manner, Settled, timed};
+use super::connections::Lines;
 use super::customer::Customer;
 use super::desk::Desk;
-use super::lines::Lines;
-use super::realm::Realm;
+use super::domain::Realm;
 use super::request::{mutation, request_id};
 use super::supervisor::Supervisor;
 use super::{
-    Phase, Reach, auditor, callback, channel_rules, consult, declines, devices, handling, hours, pace,
-    policies, presence, ring, setup, submit, watcher, weights,
+    Phase, Reach, callback, channel_rules, consult, declines, devices, final_state, handling, hours,
+    offer_rate, policies, presence, setup, simultaneous_offers, submit, watcher, weights,
 };
 use crate::checks::{Asked, History, Opened};
 use crate::determinism::Draw;
@@ -134,11 +134,11 @@ impl Part {
         let caller = self.caller(Some(&realm), 3, "handling");
         tokio::spawn(handling::run(Arc::clone(&realm), caller));
         let caller = self.caller(Some(&realm), 2, "pace");
-        tokio::spawn(pace::run(Arc::clone(&realm), caller));
+        tokio::spawn(offer_rate::run(Arc::clone(&realm), caller));
         let caller = self.caller(Some(&realm), 2, "callback");
         tokio::spawn(callback::run(Arc::clone(&realm), caller));
         let caller = self.caller(Some(&realm), 2, "ring");
-        tokio::spawn(ring::run(Arc::clone(&realm), caller));
+        tokio::spawn(simultaneous_offers::run(Arc::clone(&realm), caller));
         let caller = self.caller(Some(&realm), 2, "consult");
         tokio::spawn(consult::run(Arc::clone(&realm), caller));
         let caller = self.caller(Some(&realm), 2, "weights");
@@ -154,7 +154,7 @@ impl Part {
         let until_free = self.history.open(format!("presence of {domain}"));
         tokio::spawn(presence::run(Arc::clone(&realm), caller, until_free));
         let caller = self.caller(Some(&realm), 2, "auditor");
-        tokio::spawn(auditor::run(domain, caller, picture));
+        tokio::spawn(final_state::run(domain, caller, picture));
         drop(set_up);
         if self.poisoned {
             let caller = self.caller(Some(&realm), 3, "poison");

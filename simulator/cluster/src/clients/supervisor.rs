@@ -4,7 +4,7 @@
 use super::caller::{Caller, Manner, Settled, Tries, timed};
 use super::customer::look;
 use super::desk::Desk;
-use super::realm::Realm;
+use super::domain::Realm;
 use super::request::{mutation, request_id};
 use super::{criteria, settings, setup};
 use crate::checks::{Asked, Opened};

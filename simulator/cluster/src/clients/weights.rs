@@ -2,7 +2,7 @@
 //! with draws of its own, so that all others are as without it.
 
 use super::caller::{Caller, Manner, Tries, change, timed};
-use super::realm::Realm;
+use super::domain::Realm;
 use super::request::{mutation, request_id};
 use crate::checks::{Asked, Stage};
 use crate::determinism::Draw;

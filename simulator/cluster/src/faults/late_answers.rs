@@ -3,7 +3,7 @@
 //! First they only lag, until the leader's lease has ended and it appends no more. Then the followers hear nothing of it
 //! and elect another. The old answers arrive before the news of that, and the former leader is asked for its state.
 
-use super::cuts::list;
+use super::partitions::list;
 use super::{Begun, Fault, Stage};
 use crate::world::{Order, Place};
 use consensus::NodeId;

@@ -3,7 +3,7 @@
 //! First the leader has just so many others left that they are a majority, then nobody. The rest want a leader all the
 //! while, and need one vote: that of the voter, which may have forgotten whom it follows.
 
-use super::cuts::{between, list};
+use super::partitions::{between, list};
 use super::{Begun, Fault, Stage};
 use crate::world::{Order, Place};
 use consensus::NodeId;

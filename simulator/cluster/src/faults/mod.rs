@@ -10,10 +10,9 @@ mod blackout;
 mod clock_drift;
 mod clock_jump;
 mod clocks;
+mod context;
 mod crash;
-mod cuts;
 mod delay;
-mod director;
 mod disconnect;
 mod disk_failure;
 mod disk_flush;
@@ -25,7 +24,6 @@ mod disk_write;
 mod disks;
 mod drain;
 mod fault;
-mod front_cut;
 mod heal;
 mod join;
 mod late_answers;
@@ -33,30 +31,32 @@ mod leader_ahead;
 mod lease_restart;
 mod leave;
 mod links;
+mod log;
 mod long_crash;
 mod loss;
 mod move_domain;
 mod move_leader;
-mod notes;
 mod old_copy;
 mod outages;
 mod partition_bridge;
+mod partition_clients;
+mod partition_from_leader;
 mod partition_half;
 mod partition_one;
 mod partition_one_way;
+mod partitions;
 mod replicas;
 mod restart;
 mod running_copy;
-mod site_cut;
-mod stage;
+mod scheduler;
 mod upgrade;
 
 #[cfg(test)]
 mod tests;
 
-pub use director::Director;
+use context::{Shared, Stage};
 use fault::{Begin, Begun, Fault};
-use stage::{Shared, Stage};
+pub use scheduler::Director;
 
 use crate::plan::FaultKind;
 use clap::ValueEnum;
@@ -78,8 +78,8 @@ fn begin_of(kind: FaultKind) -> Begin {
         FaultKind::PartitionOne => partition_one::begin,
         FaultKind::PartitionOneWay => partition_one_way::begin,
         FaultKind::PartitionBridge => partition_bridge::begin,
-        FaultKind::FrontCut => front_cut::begin,
-        FaultKind::SiteCut => site_cut::begin,
+        FaultKind::FrontCut => partition_from_leader::begin,
+        FaultKind::SiteCut => partition_clients::begin,
         FaultKind::Loss => loss::begin,
         FaultKind::Disconnect => disconnect::begin,
         FaultKind::Delay => delay::begin,

@@ -4,7 +4,7 @@
 //! they have, there is one such node at a time, and the next one comes when it has all again. In a run in which members
 //! come and go it could be the only replica of a shard, so there it does not happen.
 
-use super::cuts::list;
+use super::partitions::list;
 use super::{Begun, Fault, Shared, Stage};
 use crate::plan::COUNT_START;
 use crate::world::Place;

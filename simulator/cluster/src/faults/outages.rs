@@ -1,6 +1,6 @@
 //! Which nodes are meant to run, and what becomes of those that stop by themselves.
 
-use super::notes::Notes;
+use super::log::Notes;
 use crate::determinism::Draw;
 use crate::report::Broken;
 use crate::world::World;

@@ -1,6 +1,6 @@
 //! The nodes fall into two parts that share one node.
 
-use super::cuts::{Cuts, between, list};
+use super::partitions::{Cuts, between, list};
 use super::{Begun, Stage};
 use std::time::Duration;
 

@@ -1,6 +1,6 @@
 //! One node is cut off from all others; clients may still reach it.
 
-use super::cuts::{Cuts, between, list};
+use super::partitions::{Cuts, between, list};
 use super::{Begun, Stage};
 use crate::world::Place;
 use std::time::Duration;

@@ -1,6 +1,6 @@
 //! Nothing passes in one direction: from one node to another, or between one node and all.
 
-use super::cuts::Cuts;
+use super::partitions::Cuts;
 use super::{Begun, Stage};
 use crate::world::Place;
 use std::time::Duration;

@@ -3,7 +3,7 @@
 
 use super::{Begun, Fault, Stage};
 use consensus::NodeId;
-use routing::level;
+use routing::feature_level;
 use std::time::Duration;
 
 /// A node that has not stopped after this long is killed, as a Kubernetes would.
@@ -65,7 +65,7 @@ impl Restart {
     /// The node does not run: it may be given another release.
     fn install(&self, stage: &mut Stage<'_>) {
         if self.upgrades {
-            stage.world.install(self.node, level::REHEARSAL);
+            stage.world.install(self.node, feature_level::REHEARSAL);
             stage.done(&format!("{} has the next release", self.node));
         }
     }

@@ -3,12 +3,12 @@
 
 use super::restart::Restart;
 use super::{Begun, Stage};
-use routing::level;
+use routing::feature_level;
 use std::time::Duration;
 
 pub(super) fn begin(stage: &mut Stage<'_>, lasts: Duration) -> Begun {
     for spare in stage.world.spares() {
-        stage.world.install(spare, level::REHEARSAL);
+        stage.world.install(spare, feature_level::REHEARSAL);
     }
     let nodes = stage.world.nodes();
     let next = stage.some(&nodes, nodes.len());

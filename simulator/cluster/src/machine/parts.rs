@@ -7,7 +7,7 @@ use crate::world::Order;
 use actors::{ClusterState, Engine, Joined};
 use consensus::NodeId;
 use consensus::disk::MemDisk;
-use routing::level;
+use routing::feature_level;
 use std::sync::atomic::{AtomicU32, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use tokio::sync::mpsc;
@@ -82,7 +82,7 @@ impl Machine {
         clock.jump(plan.clocks_at_birth.map_or(0, |wrong| wrong.off_ms(node)));
         let birth = if node.0 <= plan.nodes { Birth::Founder } else { Birth::Spare };
         let birth = Arc::new(Mutex::new(birth));
-        let knows = Arc::new(AtomicU32::new(level::LATEST));
+        let knows = Arc::new(AtomicU32::new(feature_level::LATEST));
         Self { node, disk: Arc::default(), clock, draw, knows, state: Arc::default(), birth }
     }
 

@@ -2,7 +2,7 @@
 
 use actors::{EngineConfig, SeededBug};
 use consensus::Config;
-use routing::{PlantedBug, level};
+use routing::{PlantedBug, feature_level};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::fmt;
 use std::str::FromStr;
@@ -62,7 +62,7 @@ impl Bug {
     pub fn plant(self, consensus: &mut Config, engine: &mut EngineConfig) {
         match self {
             // Only the next release makes this mistake.
-            Bug::Core(PlantedBug::AheadOfLevel) if engine.level < level::REHEARSAL => {}
+            Bug::Core(PlantedBug::AheadOfLevel) if engine.level < feature_level::REHEARSAL => {}
             Bug::Core(bug) => engine.planted = Some(bug),
             Bug::Engine(bug) => engine.seeded_bug = Some(bug),
             Bug::Replication(bug) => consensus.seeded_bug = Some(bug),

@@ -1,16 +1,15 @@
 //! One run, from a plan to a report.
 
-mod course;
 mod panics;
 mod parts;
+mod phases;
 
-pub use course::Course;
 pub use parts::Parts;
+pub use phases::Course;
 
-use crate::determinism;
 use crate::plan::{Plan, StackKind};
 use crate::report::Report;
-use crate::stack;
+use crate::{determinism, stack};
 
 /// Runs a plan. The calling thread belongs to the simulation from now on: a process runs one plan.
 #[must_use]

@@ -3,9 +3,9 @@
 use super::{Kind, Visit, add_touchpoint, id_of};
 use crate::centre::http::{Caller, Fault, PAUSE};
 use crate::centre::layout::Queue;
-use crate::centre::mark::{Customer, Mark};
-use crate::centre::scene::Scene;
-use crate::centre::wire::{Identified, Message};
+use crate::centre::message_marker::{Customer, Mark};
+use crate::centre::responses::{Identified, Message};
+use crate::centre::shared::Scene;
 use serde::Deserialize;
 use serde_json::json;
 use std::sync::Arc;

@@ -3,10 +3,10 @@
 use super::{Kind, Visit, add_touchpoint, id_of};
 use crate::centre::http::{Caller, Fault, PAUSE};
 use crate::centre::layout::Queue;
-use crate::centre::mark::{Customer, Mark};
-use crate::centre::scene::Scene;
+use crate::centre::message_marker::{Customer, Mark};
+use crate::centre::responses::{self, Message};
+use crate::centre::shared::Scene;
 use crate::centre::socket::Socket;
-use crate::centre::wire::{self, Message};
 use serde::Deserialize;
 use serde_json::json;
 use std::convert::Infallible;
@@ -110,7 +110,7 @@ impl Widget {
                     continue;
                 }
             };
-            if news.kind == wire::Kind::Thread {
+            if news.kind == responses::Kind::Thread {
                 self.thread = news.thread;
                 news.messages.iter().for_each(|message| self.show(message));
             }

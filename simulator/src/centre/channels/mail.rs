@@ -3,9 +3,9 @@
 use super::{Kind, Visit, add_touchpoint};
 use crate::centre::http::{ATTEMPT_MAX, Caller, Fault};
 use crate::centre::layout::{Queue, Way};
-use crate::centre::mark::Mark;
+use crate::centre::message_marker::Mark;
 use crate::centre::profile::Mail;
-use crate::centre::scene::Scene;
+use crate::centre::shared::Scene;
 use lettre::address::Envelope;
 use lettre::{AsyncSmtpTransport, AsyncTransport, Tokio1Executor};
 use serde_json::json;

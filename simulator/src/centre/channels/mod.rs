@@ -8,13 +8,13 @@ pub(super) mod sms;
 use super::account::create;
 use super::http::{Caller, Fault};
 use super::layout::{Queue, Way};
-use super::mark::Mark;
+use super::message_marker::Mark;
 use serde::Deserialize;
 use serde_json::{Value, json};
 
 const RING_MS: u64 = 30_000;
 
-/// One customer's way to write. Answers come to [`super::scene::Scene::hear`].
+/// One customer's way to write. Answers come to [`super::shared::Scene::hear`].
 pub(super) trait Visit: Sync {
     /// It may be repeated with the same mark.
     fn send(&self, mark: Mark) -> impl Future<Output = Result<(), Fault>> + Send;

@@ -3,8 +3,8 @@
 use super::{Kind, Visit, add_touchpoint};
 use crate::centre::http::{Caller, Fault};
 use crate::centre::layout::Queue;
-use crate::centre::mark::{Customer, Mark};
-use crate::centre::scene::Scene;
+use crate::centre::message_marker::{Customer, Mark};
+use crate::centre::shared::Scene;
 use axum::extract::State;
 use axum::http::{HeaderMap, HeaderName, StatusCode, Uri, header};
 use base64::prelude::{BASE64_STANDARD, Engine};

@@ -18,7 +18,7 @@ use flows::{Flow, Program};
 use serde::de::DeserializeOwned;
 use serde_json::json;
 use std::sync::LazyLock;
-use store::input as limits;
+use store::validation as limits;
 
 const MESSAGES_MAX: usize = 3;
 /// The tier asks libphonenumber, which is not ours to fuzz.

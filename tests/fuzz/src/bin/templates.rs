@@ -2,7 +2,7 @@
 
 #![no_main]
 
-use channels::templates::{Blank, Template};
+use channels::templates::{Placeholder, Template};
 use flows::facts::Value;
 use flows::limits::ACTION_BYTES_MAX;
 use flows::rule::Context;
@@ -35,7 +35,7 @@ fn fill_as_rule(template: &str, value: &str) {
 }
 
 fn fill_as_whatsapp(text: &str, value: &str) {
-    let blanks = vec![Blank { key: "1".to_owned(), ..Blank::default() }];
+    let blanks = vec![Placeholder { key: "1".to_owned(), ..Placeholder::default() }];
     let template = Template { text: text.to_owned(), blanks, ..Template::default() };
     if let Ok(filled) = template.fill(&[("1".to_owned(), value.to_owned())].into()) {
         assert!(!filled.values["1"].contains('\n'));

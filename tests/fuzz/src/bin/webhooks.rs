@@ -40,7 +40,7 @@ libfuzzer_sys::fuzz_target!(|body: &[u8]| {
 fn assert_has_place(message: &Message) {
     assert!(!message.id.is_empty(), "a repeat could not be told");
     assert_eq!(message.from.address.is_empty(), message.set_aside.is_some());
-    assert!(message.from.name.chars().count() <= store::input::NAME_MAX);
+    assert!(message.from.name.chars().count() <= store::validation::NAME_MAX);
 }
 
 fn content_bytes(message: &Message) -> usize {

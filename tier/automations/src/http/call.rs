@@ -5,8 +5,8 @@ use super::event;
 use super::settings::{Auth, SIGNING_SECRET, Settings, is_free_header, joined};
 use crate::attempt::{Shown, Subject};
 use crate::connection::{Connection, Tested};
+use crate::http_client::{HttpClient, Outgoing, Reply};
 use crate::text::{self, ELLIPSIS};
-use crate::wire::{Outgoing, Reply, Wire};
 use channels::app::webhook::sign;
 use channels::{Cause, Checklist, Fault};
 use flows::action;
@@ -24,7 +24,8 @@ const HEADER_BYTES_MAX: usize = 2_000;
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct Call {
-    deed: String,
+    #[serde(rename = "deed")]
+    action_run: String,
     method: action::Method,
     path: String,
     headers: BTreeMap<String, String>,
@@ -51,7 +52,7 @@ pub(crate) fn prepare(action: &action::Call, context: &Context, subject: Subject
             Some(action.body.iter().map(|(name, template)| (name, json!(context.value(template)))).collect())
         }
     };
-    Ok(Call { deed: subject.deed.to_owned(), method: action.method, path, headers, body })
+    Ok(Call { action_run: subject.action_run.to_owned(), method: action.method, path, headers, body })
 }
 
 impl Call {
@@ -81,27 +82,31 @@ impl Call {
         }
         if let Some(secret) = connection.credentials.get(SIGNING_SECRET) {
             // With its signature, a reader of the log could send the call again.
-            let signature = sign(secret, &self.deed, timestamp, &outgoing.shown.body);
+            let signature = sign(secret, &self.action_run, timestamp, &outgoing.shown.body);
             outgoing = outgoing.secret_header("webhook-signature", &signature);
         }
         outgoing
-            .header("webhook-id", &self.deed)
+            .header("webhook-id", &self.action_run)
             .header("webhook-timestamp", timestamp)
-            .header("Idempotency-Key", &self.deed)
+            .header("Idempotency-Key", &self.action_run)
     }
 
-    async fn send(&self, wire: &mut Wire<'_>, connection: &Connection) -> Result<Reply, Fault> {
+    async fn send(&self, http_client: &mut HttpClient<'_>, connection: &Connection) -> Result<Reply, Fault> {
         let settings: Settings = connection.read();
-        let outgoing = self.outgoing(connection, &settings, &(wire.outside.now / 1_000).to_string());
+        let outgoing = self.outgoing(connection, &settings, &(http_client.outside.now / 1_000).to_string());
         match token_endpoint(connection, &settings) {
-            Some(tokens) => wire.send_as(&tokens, |_| Ok(outgoing.clone())).await,
-            None => wire.send(outgoing).await,
+            Some(tokens) => http_client.send_as(&tokens, |_| Ok(outgoing.clone())).await,
+            None => http_client.send(outgoing).await,
         }
     }
 }
 
-pub(crate) async fn perform(wire: &mut Wire<'_>, connection: &Connection, call: &Call) -> Result<(), Fault> {
-    let reply = call.send(wire, connection).await?;
+pub(crate) async fn perform(
+    http_client: &mut HttpClient<'_>,
+    connection: &Connection,
+    call: &Call,
+) -> Result<(), Fault> {
+    let reply = call.send(http_client, connection).await?;
     match reply.status {
         status if status.is_success() => Ok(()),
         // Form handlers answer so after their work, and login pages without it: a repeat may do it again.
@@ -113,15 +118,15 @@ pub(crate) async fn perform(wire: &mut Wire<'_>, connection: &Connection, call: 
 
 /// A GET, since anything else may set something off. An address that only takes other requests passes in part.
 pub(crate) async fn test(
-    wire: &mut Wire<'_>,
+    http_client: &mut HttpClient<'_>,
     connection: &Connection,
     checklist: &mut Checklist,
 ) -> Result<Tested, Fault> {
     if let Some(tokens) = token_endpoint(connection, &connection.read()) {
-        checklist.verify("http.token", tokens.verify(wire.outside.http).await)?;
+        checklist.verify("http.token", tokens.verify(http_client.outside.http).await)?;
     }
-    let call = Call { deed: store::new_id(), method: action::Method::Get, ..Call::default() };
-    let reply = checklist.verify("http.reachable", call.send(wire, connection).await)?;
+    let call = Call { action_run: store::new_id(), method: action::Method::Get, ..Call::default() };
+    let reply = checklist.verify("http.reachable", call.send(http_client, connection).await)?;
     let is_partial = !reply.status.is_success();
     if !is_partial {
         checklist.verified("http.accepted");

@@ -41,7 +41,7 @@ pub(super) fn standard(context: &Context, subject: Subject<'_>) -> serde_json::V
         disposition: &context.disposition,
     };
     serde_json::json!(Standard {
-        id: subject.deed,
+        id: subject.action_run,
         event: context.event,
         link: &context.link,
         conversation: (!is_of_queue).then_some(about),

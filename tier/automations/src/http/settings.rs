@@ -1,13 +1,13 @@
 //! The settings of an address.
 
-use crate::typed;
+use crate::settings_input;
 use base64::prelude::{BASE64_STANDARD, Engine};
 use channels::form::{self, Choice, Control, Credentials, Field, Values};
 use channels::oauth::ClientAuth;
 use hyper::header::HeaderName;
 use percent_encoding::{AsciiSet, CONTROLS, utf8_percent_encode};
 use serde::{Deserialize, Serialize};
-use store::{Error, Result, input as limits};
+use store::{Error, Result, validation as limits};
 
 /// The name of the credential that signs an address's calls. No form has it: it is [made](new_signing_secret).
 pub const SIGNING_SECRET: &str = "signing_secret";
@@ -116,7 +116,7 @@ pub(crate) fn check_credentials(credentials: &Credentials) -> Result {
 
 /// It keeps its query and its last slash, which some servers insist on.
 fn address(given: &str) -> Result<String> {
-    let whole = typed::with_scheme(given.split('#').next().unwrap_or_default());
+    let whole = settings_input::with_scheme(given.split('#').next().unwrap_or_default());
     limits::required("address", whole.get(..1).unwrap_or_default())?;
     form::request_address("address", &whole)
 }
@@ -144,7 +144,7 @@ pub(super) fn is_free_header(name: &str) -> bool {
 /// A new value of [`SIGNING_SECRET`].
 #[must_use]
 pub fn new_signing_secret() -> String {
-    format!("whsec_{}", BASE64_STANDARD.encode(store::seal::random::<24>()))
+    format!("whsec_{}", BASE64_STANDARD.encode(store::encryption::random::<24>()))
 }
 
 /// A connection's address with a path, which cannot change the host. Each of them may have a query.

@@ -3,7 +3,7 @@
 use super::errors::{explained, refusal};
 use super::settings::Settings;
 use crate::connection::Connection;
-use crate::wire::{Outgoing, Wire};
+use crate::http_client::{HttpClient, Outgoing};
 use channels::http::{encoded, target};
 use channels::oauth::{Access, ClientAuth, TokenEndpoint};
 use channels::{Cause, Fault};
@@ -12,7 +12,7 @@ use serde::Deserialize;
 use serde::de::DeserializeOwned;
 
 pub(super) struct Api<'a, 'w> {
-    wire: &'a mut Wire<'w>,
+    http_client: &'a mut HttpClient<'w>,
     tokens: TokenEndpoint,
     pub(super) settings: Settings,
     /// The requests of the last 24 hours and their limit, such as `25/5000`, if the last answer had them.
@@ -32,7 +32,7 @@ impl Settings {
 }
 
 impl<'a, 'w> Api<'a, 'w> {
-    pub(super) fn new(wire: &'a mut Wire<'w>, connection: &Connection) -> Self {
+    pub(super) fn new(http_client: &'a mut HttpClient<'w>, connection: &Connection) -> Self {
         let settings: Settings = connection.read();
         let tokens = TokenEndpoint {
             url: format!("{}/services/oauth2/token", settings.address),
@@ -41,17 +41,17 @@ impl<'a, 'w> Api<'a, 'w> {
             client_auth: ClientAuth::Body,
             ..TokenEndpoint::default()
         };
-        Self { wire, tokens, settings, usage: None }
+        Self { http_client, tokens, settings, usage: None }
     }
 
     pub(super) async fn verify_credentials(&self) -> Result<(), Fault> {
-        self.tokens.verify(self.wire.outside.http).await.map_err(explained)
+        self.tokens.verify(self.http_client.outside.http).await.map_err(explained)
     }
 
     pub(super) async fn send<T: DeserializeOwned>(&mut self, outgoing: Outgoing) -> Result<T, Fault> {
         let own = &self.settings.address;
         let at_instance = |access: &Access| Ok(outgoing.clone().at(instance(&access.instance_url, own)?));
-        let reply = self.wire.send_as(&self.tokens, at_instance).await.map_err(explained)?;
+        let reply = self.http_client.send_as(&self.tokens, at_instance).await.map_err(explained)?;
         let mut limits = reply.header("sforce-limit-info").unwrap_or_default().split([',', ';']);
         self.usage = limits.find_map(|limit| limit.trim().strip_prefix("api-usage=")).map(str::to_owned);
         if reply.status.is_success() { reply.json() } else { Err(refusal(&reply, &self.settings)) }

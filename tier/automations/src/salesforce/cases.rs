@@ -4,11 +4,11 @@ use super::api::{Api, Id};
 use super::contacts;
 use super::settings::Settings;
 use super::soql::quoted;
-use crate::attempt::{Link, Proven, Shown, Subject};
+use crate::attempt::{Link, Shown, Subject, Verified};
 use crate::connection::Connection;
+use crate::http_client::{HttpClient, Outgoing};
+use crate::settings_input;
 use crate::text::{self, ELLIPSIS};
-use crate::typed;
-use crate::wire::{Outgoing, Wire};
 use channels::form::Values;
 use channels::{Cause, Fault};
 use flows::action::Case;
@@ -32,7 +32,8 @@ pub struct Upsert {
     fields: Values,
     /// The fields that only a new case gets, such as what the customer says about themselves.
     supplied: Values,
-    proven: Proven,
+    #[serde(rename = "proven")]
+    verified: Verified,
 }
 
 #[derive(Deserialize)]
@@ -56,7 +57,7 @@ pub(crate) fn prepare(action: &Case, context: &Context, subject: Subject<'_>) ->
     set(&mut fields, "Status", line(&action.status, LINE_MAX));
     set(&mut fields, "Origin", line(&action.origin, LINE_MAX));
     for (name, template) in &action.fields {
-        if !typed::is_field(name.trim()) {
+        if !settings_input::is_field(name.trim()) {
             return Err(
                 Cause::Unsendable.with(format!("'{name}' is no field's API name: it looks like Order__c"))
             );
@@ -65,7 +66,7 @@ pub(crate) fn prepare(action: &Case, context: &Context, subject: Subject<'_>) ->
         set(&mut fields, name.trim(), value.as_str().map(paragraphs).unwrap_or(value));
     }
 
-    let Proven { emails, phones, .. } = subject.proven;
+    let Verified { emails, phones, .. } = subject.verified;
     let mut addresses = emails.iter().map(String::as_str).chain([subject.claimed_email.trim()]);
     let email = addresses.find(|email| text::is_email(email) && email.len() <= SUPPLIED_MAX);
     set(&mut supplied, "SuppliedName", line("{contact.name}", SUPPLIED_MAX));
@@ -75,7 +76,7 @@ pub(crate) fn prepare(action: &Case, context: &Context, subject: Subject<'_>) ->
         conversation: subject.conversation.to_owned(),
         fields,
         supplied,
-        proven: subject.proven.clone(),
+        verified: subject.verified.clone(),
     })
 }
 
@@ -110,17 +111,17 @@ impl Upsert {
 }
 
 pub(crate) async fn perform(
-    wire: &mut Wire<'_>,
+    http_client: &mut HttpClient<'_>,
     connection: &Connection,
     upsert: &Upsert,
 ) -> Result<Link, Fault> {
-    let mut api = Api::new(wire, connection);
+    let mut api = Api::new(http_client, connection);
     // No link tells of a case whose answer was lost, nor of the contact that somebody has given it.
     let condition = format!("{} = {}", api.settings.external_id_field, quoted(&upsert.conversation));
     let existing: Vec<Existing> =
         api.query(&format!("SELECT Id, ContactId FROM Case WHERE {condition} LIMIT 2")).await?;
     let has_contact = existing.iter().any(|case| case.contact.is_some());
-    let contact = if has_contact { None } else { contacts::only_id(&mut api, &upsert.proven).await? };
+    let contact = if has_contact { None } else { contacts::only_id(&mut api, &upsert.verified).await? };
     let Written { id: Id(id) } =
         api.send(upsert.outgoing(&api.settings, existing.is_empty(), contact)).await?;
     Ok(Link { place: String::new(), url: api.settings.url("Case", &id), id })

@@ -3,10 +3,10 @@
 use super::api::{Api, Id};
 use super::settings::Settings;
 use super::soql::{any_of, quoted};
-use crate::attempt::Proven;
+use crate::attempt::Verified;
 use crate::connection::Connection;
-use crate::record::{self, ADDRESSES_MAX, Found, OPEN_MAX, OpenItem, Record, RecordField};
-use crate::wire::Wire;
+use crate::crm_record::{self, ADDRESSES_MAX, Found, OPEN_MAX, OpenItem, Record, RecordField};
+use crate::http_client::HttpClient;
 use channels::Fault;
 use channels::form::Values;
 use rlibphonenumber::{PhoneNumber, PhoneNumberFormat};
@@ -36,18 +36,18 @@ impl Row {
     }
 
     fn text(&self, name: &str) -> String {
-        record::plain(self.field(name))
+        crm_record::plain(self.field(name))
     }
 }
 
 pub(crate) async fn find(
-    wire: &mut Wire<'_>,
+    http_client: &mut HttpClient<'_>,
     connection: &Connection,
-    proven: &Proven,
+    verified: &Verified,
 ) -> Result<Found, Fault> {
-    let mut api = Api::new(wire, connection);
+    let mut api = Api::new(http_client, connection);
     let columns = shown_columns(&api.settings);
-    match &matching(&mut api, &columns, proven).await?[..] {
+    match &matching(&mut api, &columns, verified).await?[..] {
         [] => Ok(Found::None),
         [contact] => record(&mut api, contact).await.map(Found::One),
         _ => Ok(Found::Several),
@@ -55,8 +55,8 @@ pub(crate) async fn find(
 }
 
 /// The id of the contact with one of these addresses, if there is exactly one.
-pub(super) async fn only_id(api: &mut Api<'_, '_>, proven: &Proven) -> Result<Option<Id>, Fault> {
-    let mut contacts = matching(api, "Id", proven).await?;
+pub(super) async fn only_id(api: &mut Api<'_, '_>, verified: &Verified) -> Result<Option<Id>, Fault> {
+    let mut contacts = matching(api, "Id", verified).await?;
     Ok(contacts.pop().filter(|_| contacts.is_empty()).map(|contact| contact.id))
 }
 
@@ -96,11 +96,11 @@ async fn record(api: &mut Api<'_, '_>, contact: &Row) -> Result<Record, Fault> {
 }
 
 /// Two at most. The surest kind of address that any contact has decides.
-async fn matching(api: &mut Api<'_, '_>, columns: &str, proven: &Proven) -> Result<Vec<Row>, Fault> {
-    let phones: Vec<String> = first(&proven.phones).iter().flat_map(|phone| spellings(phone)).collect();
+async fn matching(api: &mut Api<'_, '_>, columns: &str, verified: &Verified) -> Result<Vec<Row>, Fault> {
+    let phones: Vec<String> = first(&verified.phones).iter().flat_map(|phone| spellings(phone)).collect();
     let conditions = [
-        any_of(&[&api.settings.contact_id_field], first(&proven.ids)),
-        any_of(&["Email"], first(&proven.emails)),
+        any_of(&[&api.settings.contact_id_field], first(&verified.ids)),
+        any_of(&["Email"], first(&verified.emails)),
         any_of(&["Phone", "MobilePhone"], &phones),
     ];
     for condition in conditions.into_iter().flatten() {

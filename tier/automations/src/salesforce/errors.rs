@@ -1,7 +1,7 @@
 //! The meaning of Salesforce's refusals.
 
 use super::settings::Settings;
-use crate::wire::Reply;
+use crate::http_client::Reply;
 use channels::{Cause, ErrorRow, ErrorTable, Fault};
 use serde::Deserialize;
 

@@ -1,9 +1,9 @@
 //! The settings of a Salesforce org.
 
-use crate::typed;
+use crate::settings_input;
 use channels::form::{self, Control, Field, Values};
 use serde::{Deserialize, Serialize};
-use store::{Error, Result, input as limits};
+use store::{Error, Result, validation as limits};
 
 const VERSION: &str = "v68.0";
 const EXTERNAL_ID_FIELD: &str = "Centralita_Id__c";
@@ -62,21 +62,21 @@ pub(crate) fn check(values: &Values) -> Result<Values> {
     let given: Settings = form::read(&form::filled(FORM, values))?;
     let contact_id_field = match given.contact_id_field.trim() {
         "" => String::new(),
-        name => typed::field(name, "Customer_Id__c")?,
+        name => settings_input::field(name, "Customer_Id__c")?,
     };
     Ok(form::write(&Settings {
         address: address(&limits::required("address", &given.address)?)?,
         client_id: limits::required("client id", &given.client_id)?,
-        external_id_field: typed::field(&given.external_id_field, EXTERNAL_ID_FIELD)?,
+        external_id_field: settings_input::field(&given.external_id_field, EXTERNAL_ID_FIELD)?,
         contact_id_field,
         version: version(&given.version)?,
-        shown_fields: typed::shown_fields(&given.shown_fields, "Account.Name")?,
+        shown_fields: settings_input::shown_fields(&given.shown_fields, "Account.Name")?,
     }))
 }
 
 /// From the name of the My Domain, or from the address of any page of the org.
 fn address(given: &str) -> Result<String> {
-    let host = typed::host(given);
+    let host = settings_input::host(given);
     if ["login.salesforce.com", "test.salesforce.com"].contains(&host.as_str()) {
         return Err(Error::invalid(wording!(
             "not_my_domain",
@@ -85,9 +85,9 @@ fn address(given: &str) -> Result<String> {
         )));
     }
     let name = OWN_DOMAINS.iter().find_map(|ending| host.strip_suffix(ending));
-    match name.or(typed::is_bare_name(given).then_some(&host)) {
-        Some(name) => typed::base(&format!("{name}.my.salesforce.com")),
-        None => typed::base(given),
+    match name.or(settings_input::is_bare_name(given).then_some(&host)) {
+        Some(name) => settings_input::base(&format!("{name}.my.salesforce.com")),
+        None => settings_input::base(given),
     }
 }
 

@@ -3,8 +3,8 @@
 use super::api::Api;
 use super::contacts::shown_columns;
 use crate::connection::{Connection, Tested};
-use crate::typed;
-use crate::wire::Wire;
+use crate::http_client::HttpClient;
+use crate::settings_input;
 use channels::{Cause, Checklist, Fault};
 use hyper::Method;
 use serde::Deserialize;
@@ -45,11 +45,11 @@ impl DescribedField {
 }
 
 pub(crate) async fn test(
-    wire: &mut Wire<'_>,
+    http_client: &mut HttpClient<'_>,
     connection: &Connection,
     checklist: &mut Checklist,
 ) -> Result<Tested, Fault> {
-    let mut api = Api::new(wire, connection);
+    let mut api = Api::new(http_client, connection);
     checklist.verify("salesforce.credentials", api.verify_credentials().await)?;
     let case = checklist.verify("salesforce.cases", writable_case(&mut api).await)?;
     checklist.verify("salesforce.external_id", check_external_id(&case, &api.settings.external_id_field))?;
@@ -60,7 +60,7 @@ pub(crate) async fn test(
         checklist.found(usage);
     }
     checklist.not_verified("salesforce.write");
-    Ok(Tested { account: typed::host(&api.settings.address), is_partial: false })
+    Ok(Tested { account: settings_input::host(&api.settings.address), is_partial: false })
 }
 
 async fn writable_case(api: &mut Api<'_, '_>) -> Result<Described, Fault> {

@@ -1,7 +1,7 @@
 //! The meaning of Slack's answers. Whatever may have posted has the cause [`Cause::NoAnswer`].
 
 use super::errors::refusal;
-use crate::wire::Reply;
+use crate::http_client::Reply;
 use channels::{Cause, Fault};
 use serde::Deserialize;
 

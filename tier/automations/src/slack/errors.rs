@@ -1,6 +1,6 @@
 //! The meaning of Slack's refusals.
 
-use crate::wire::Reply;
+use crate::http_client::Reply;
 use channels::{Cause, ErrorRow, ErrorTable, Fault};
 
 /// The errors of the Web API and of incoming webhooks.

@@ -4,8 +4,8 @@ use super::settings::{self, Settings, Way};
 use super::{answer, markup};
 use crate::attempt::{Link, Shown, Subject};
 use crate::connection::Connection;
+use crate::http_client::{HttpClient, Outgoing};
 use crate::text::{self, ELLIPSIS};
-use crate::wire::{Outgoing, Wire};
 use channels::{Cause, Fault};
 use flows::action::Slack;
 use flows::rule::Context;
@@ -105,30 +105,30 @@ pub(super) fn to_api(connection: &Connection, settings: &Settings, method: &str)
 
 /// Returns the link of a new thread.
 pub(crate) async fn perform(
-    wire: &mut Wire<'_>,
+    http_client: &mut HttpClient<'_>,
     connection: &Connection,
     post: &Post,
     links: &[Link],
 ) -> Result<Option<Link>, Fault> {
     let settings: Settings = connection.read();
-    let sent = send(wire, connection, post, links).await;
+    let sent = send(http_client, connection, post, links).await;
     let is_unknown = sent.as_ref().is_err_and(|fault| fault.trace.code == "channel_not_found");
     match settings::as_name(post.channel(&settings)) {
         Some(channel) if is_unknown && settings.way == Way::Bot => {
-            send(wire, connection, &Post { channel, ..post.clone() }, links).await
+            send(http_client, connection, &Post { channel, ..post.clone() }, links).await
         }
         _ => sent,
     }
 }
 
 async fn send(
-    wire: &mut Wire<'_>,
+    http_client: &mut HttpClient<'_>,
     connection: &Connection,
     post: &Post,
     links: &[Link],
 ) -> Result<Option<Link>, Fault> {
     let settings: Settings = connection.read();
-    let reply = wire.send(post.outgoing(connection, links)).await?;
+    let reply = http_client.send(post.outgoing(connection, links)).await?;
     if settings.way == Way::Webhook {
         return answer::of_webhook(&reply).map(|()| None);
     }

@@ -1,10 +1,10 @@
 //! The settings of a Slack workspace.
 
 use crate::connection::Service;
-use crate::{text, typed};
+use crate::{settings_input, text};
 use channels::form::{self, Choice, Control, Credentials, Field, Values};
 use serde::{Deserialize, Serialize};
-use store::{Error, Result, input as limits};
+use store::{Error, Result, validation as limits};
 
 const ADDRESS: &str = "https://slack.com";
 const WAYS: &[Choice] = &[Choice::new("bot", "slack.by_bot"), Choice::new("webhook", "slack.by_webhook")];
@@ -46,8 +46,9 @@ pub(super) struct Settings {
 pub(crate) fn check(values: &Values) -> Result<Values> {
     let given: Settings = form::read(&form::filled(FORM, values))?;
     // A webhook's address or a workspace's page, pasted here, is not stored.
-    let is_usual = given.address.trim().is_empty() || typed::host(&given.address).ends_with(".slack.com");
-    let address = if is_usual { ADDRESS.to_owned() } else { typed::base(&given.address)? };
+    let is_usual =
+        given.address.trim().is_empty() || settings_input::host(&given.address).ends_with(".slack.com");
+    let address = if is_usual { ADDRESS.to_owned() } else { settings_input::base(&given.address)? };
     Ok(form::write(&Settings {
         way: given.way,
         address: address.trim_end_matches("/api").to_owned(),

@@ -4,8 +4,8 @@ use super::answer;
 use super::post::{to_api, to_webhook};
 use super::settings::{Settings, Way};
 use crate::connection::{Connection, Tested};
+use crate::http_client::HttpClient;
 use crate::text;
-use crate::wire::Wire;
 use channels::{Cause, Checklist, Fault};
 use serde_json::json;
 
@@ -14,24 +14,24 @@ const WORKSPACE_NAME_MAX: usize = 80;
 const EMPTY_POST: [&str; 3] = ["no_text", "invalid_payload", "missing_text_or_fallback_or_attachments"];
 
 pub(crate) async fn test(
-    wire: &mut Wire<'_>,
+    http_client: &mut HttpClient<'_>,
     connection: &Connection,
     checklist: &mut Checklist,
 ) -> Result<Tested, Fault> {
     let tested = match connection.read::<Settings>().way {
-        Way::Webhook => test_webhook(wire, connection, checklist).await?,
-        Way::Bot => test_bot(wire, connection, checklist).await?,
+        Way::Webhook => test_webhook(http_client, connection, checklist).await?,
+        Way::Bot => test_bot(http_client, connection, checklist).await?,
     };
     checklist.not_verified("slack.channel");
     Ok(tested)
 }
 
 async fn test_webhook(
-    wire: &mut Wire<'_>,
+    http_client: &mut HttpClient<'_>,
     connection: &Connection,
     checklist: &mut Checklist,
 ) -> Result<Tested, Fault> {
-    let reply = wire.send(to_webhook(connection).json(&json!({}))).await;
+    let reply = http_client.send(to_webhook(connection).json(&json!({}))).await;
     let reply = checklist.verify("slack.reachable", reply)?;
     if EMPTY_POST.contains(&reply.text().as_str()) {
         checklist.verified("slack.webhook");
@@ -45,12 +45,12 @@ async fn test_webhook(
 }
 
 async fn test_bot(
-    wire: &mut Wire<'_>,
+    http_client: &mut HttpClient<'_>,
     connection: &Connection,
     checklist: &mut Checklist,
 ) -> Result<Tested, Fault> {
     let request = to_api(connection, &connection.read(), "auth.test").json(&json!({}));
-    let reply = checklist.verify("slack.reachable", wire.send(request).await)?;
+    let reply = checklist.verify("slack.reachable", http_client.send(request).await)?;
     let identity = checklist.verify("slack.token", answer::of_api(&reply))?;
     let account = text::cut(&identity.team, WORKSPACE_NAME_MAX);
     checklist.found(&account);

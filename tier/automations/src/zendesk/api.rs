@@ -3,7 +3,7 @@
 use super::errors;
 use super::settings::Settings;
 use crate::connection::Connection;
-use crate::wire::{Outgoing, Reply, Wire};
+use crate::http_client::{HttpClient, Outgoing, Reply};
 use channels::Fault;
 use channels::http::encoded;
 use channels::oauth::{ClientAuth, TokenEndpoint};
@@ -17,7 +17,7 @@ const SCOPE: &str = "read write";
 const TOKEN_LIFETIME: (&str, &str) = ("expires_in", "1800");
 
 pub(super) struct Api<'a, 'w> {
-    wire: &'a mut Wire<'w>,
+    http_client: &'a mut HttpClient<'w>,
     tokens: TokenEndpoint,
     pub(super) settings: Settings,
 }
@@ -33,7 +33,7 @@ impl Settings {
 }
 
 impl<'a, 'w> Api<'a, 'w> {
-    pub(super) fn new(wire: &'a mut Wire<'w>, connection: &Connection) -> Self {
+    pub(super) fn new(http_client: &'a mut HttpClient<'w>, connection: &Connection) -> Self {
         let settings: Settings = connection.read();
         let tokens = TokenEndpoint {
             url: format!("{}/oauth/tokens", settings.address),
@@ -43,11 +43,11 @@ impl<'a, 'w> Api<'a, 'w> {
             client_auth: ClientAuth::Body,
             extra_parameters: &[TOKEN_LIFETIME],
         };
-        Self { wire, tokens, settings }
+        Self { http_client, tokens, settings }
     }
 
     pub(super) async fn verify_credentials(&self) -> Result<(), Fault> {
-        self.tokens.verify(self.wire.outside.http).await
+        self.tokens.verify(self.http_client.outside.http).await
     }
 
     /// The key under which the answer from a path is cached for these credentials.
@@ -56,11 +56,11 @@ impl<'a, 'w> Api<'a, 'w> {
     }
 
     pub(super) fn now(&self) -> i64 {
-        self.wire.outside.now
+        self.http_client.outside.now
     }
 
     pub(super) async fn send(&mut self, outgoing: Outgoing) -> Result<Reply, Fault> {
-        self.wire.send_as(&self.tokens, |_| Ok(outgoing.clone())).await
+        self.http_client.send_as(&self.tokens, |_| Ok(outgoing.clone())).await
     }
 
     pub(super) async fn get<T: DeserializeOwned>(

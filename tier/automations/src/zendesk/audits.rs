@@ -4,7 +4,7 @@ use super::api::{Api, Paging};
 use super::change::Change;
 use channels::Fault;
 use serde::{Deserialize, Serialize};
-use store::seal;
+use store::encryption;
 
 /// An audit holds its comment three times, and a page of the longest ones must fit into an answer.
 const PAGE_SIZE: &str = "20";
@@ -49,14 +49,14 @@ struct Metadata {
 impl Mark {
     pub(super) fn of(change: &Change) -> Self {
         Self {
-            request_id: change.deed.clone(),
+            request_id: change.action_run.clone(),
             partial: change.is_status_refused.then(|| comment_hash(change)),
         }
     }
 
     fn progress(&self, change: &Change) -> Progress {
         match &self.partial {
-            None if self.request_id == change.deed => Progress::Complete,
+            None if self.request_id == change.action_run => Progress::Complete,
             Some(hash) if self.is_of_same_action(change) && *hash == comment_hash(change) => {
                 Progress::CommentSaved
             }
@@ -66,13 +66,13 @@ impl Mark {
 
     /// The usual fix for a refused status is to edit the action, which gives its request's id a new suffix.
     fn is_of_same_action(&self, change: &Change) -> bool {
-        let edited = change.deed.rsplit_once('-').filter(|(_, edition)| edition.parse::<u16>().is_ok());
-        self.request_id.starts_with(edited.map_or(change.deed.as_str(), |(original, _)| original))
+        let edited = change.action_run.rsplit_once('-').filter(|(_, edition)| edition.parse::<u16>().is_ok());
+        self.request_id.starts_with(edited.map_or(change.action_run.as_str(), |(original, _)| original))
     }
 }
 
 fn comment_hash(change: &Change) -> String {
-    seal::hash(serde_json::json!(change.comment).to_string())
+    encryption::hash(serde_json::json!(change.comment).to_string())
 }
 
 pub(super) async fn progress(api: &mut Api<'_, '_>, ticket: u64, change: &Change) -> Result<Progress, Fault> {

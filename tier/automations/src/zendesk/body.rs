@@ -5,8 +5,8 @@ use super::change::{Change, CustomField};
 use super::html;
 use super::references::{Reference, References};
 use super::settings::Settings;
+use crate::http_client::Outgoing;
 use crate::text;
-use crate::wire::Outgoing;
 use hyper::Method;
 use serde::{Deserialize, Serialize};
 
@@ -98,7 +98,7 @@ struct Requester<'a> {
 impl Change {
     /// Only a proven address: Zendesk would write to any other, and show its owner the ticket.
     pub(super) fn requester_email(&self) -> Option<&str> {
-        self.proven.emails.iter().map(String::as_str).find(|email| text::is_email(email))
+        self.verified.emails.iter().map(String::as_str).find(|email| text::is_email(email))
     }
 
     /// Creates the conversation's first ticket. `user` is the requester of a customer without a proven e-mail address.
@@ -116,7 +116,7 @@ impl Change {
             settings,
             references,
             Body { requester, requester_id: user, ..self.body(references, &[]) },
-            &self.deed,
+            &self.action_run,
         )
     }
 
@@ -132,7 +132,7 @@ impl Change {
             requester_id: closed.requester_id,
             ..self.body(references, &closed.tags)
         };
-        self.new_ticket(settings, references, body, &format!("{}-{}", self.deed, closed.id))
+        self.new_ticket(settings, references, body, &format!("{}-{}", self.action_run, closed.id))
     }
 
     /// Fails with 409 if the ticket has changed since it was read: so no tag is lost, and no comment is added twice.

@@ -1,7 +1,7 @@
 //! What an action wants of a conversation's ticket.
 
 use super::html::COMMENT_BYTES_MAX;
-use crate::attempt::{Proven, Subject};
+use crate::attempt::{Subject, Verified};
 use crate::text;
 use channels::{Cause, Fault};
 use flows::action::Ticket;
@@ -17,7 +17,8 @@ const TAG_MAX: usize = 80;
 #[serde(default)]
 pub struct Change {
     pub(super) conversation: String,
-    pub(super) deed: String,
+    #[serde(rename = "deed")]
+    pub(super) action_run: String,
     pub(super) subject: Option<String>,
     pub(super) replaces_subject: bool,
     pub(super) comment: Option<Comment>,
@@ -33,7 +34,8 @@ pub struct Change {
     pub(super) tags: Vec<String>,
     pub(super) fields: Vec<CustomField>,
     pub(super) customer_name: String,
-    pub(super) proven: Proven,
+    #[serde(rename = "proven")]
+    pub(super) verified: Verified,
     /// Set within an attempt, for the write that leaves out a status which Zendesk has refused.
     #[serde(skip)]
     pub(super) is_status_refused: bool,
@@ -69,7 +71,7 @@ pub(crate) fn prepare(action: &Ticket, context: &Context, subject: Subject<'_>) 
     }
     Ok(Change {
         conversation: subject.conversation.to_owned(),
-        deed: subject.deed.to_owned(),
+        action_run: subject.action_run.to_owned(),
         subject: text::given(&line(&context.text(&action.subject))),
         replaces_subject: action.replaces_subject,
         comment: comment.map(|body| Comment { body, public: action.is_public }),
@@ -85,7 +87,7 @@ pub(crate) fn prepare(action: &Ticket, context: &Context, subject: Subject<'_>) 
         tags: action.tags.iter().filter_map(|template| tag(&context.text(template))).collect(),
         fields,
         customer_name: line(&context.text("{contact.name}")),
-        proven: subject.proven.clone(),
+        verified: subject.verified.clone(),
         is_status_refused: false,
     })
 }

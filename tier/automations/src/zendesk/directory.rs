@@ -3,8 +3,8 @@
 use super::api::{Api, Paging};
 use super::cache::{Cache, LIFETIME_MS};
 use crate::connection::Connection;
+use crate::http_client::HttpClient;
 use crate::text;
-use crate::wire::Wire;
 use channels::{Cause, Fault};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
@@ -89,11 +89,11 @@ impl ZendeskList {
 }
 
 pub(crate) async fn names(
-    wire: &mut Wire<'_>,
+    http_client: &mut HttpClient<'_>,
     connection: &Connection,
     list: ZendeskList,
 ) -> Result<Vec<ZendeskName>, Fault> {
-    Ok(read(&mut Api::new(wire, connection), list).await?.names.clone())
+    Ok(read(&mut Api::new(http_client, connection), list).await?.names.clone())
 }
 
 /// The id for a name, an e-mail address or an id. A repeat may follow a correction in Zendesk, so it always looks again

@@ -1,6 +1,6 @@
 //! The meaning of Zendesk's refusals.
 
-use crate::wire::Reply;
+use crate::http_client::Reply;
 use channels::{Cause, ErrorRow, ErrorTable, Fault};
 use serde_json::Value;
 

@@ -28,8 +28,8 @@ struct NewUser<'a> {
 
 impl<'a> NewUser<'a> {
     fn of(change: &'a Change) -> Option<Self> {
-        let id = change.proven.ids.first();
-        let phone = change.proven.phones.first();
+        let id = change.verified.ids.first();
+        let phone = change.verified.phones.first();
         let address = phone.or(id)?;
         Some(Self {
             name: line(if change.customer_name.is_empty() { address } else { &change.customer_name }),
@@ -50,7 +50,7 @@ impl<'a> NewUser<'a> {
 /// ticket is then created all the same.
 pub(super) async fn find_or_create(api: &mut Api<'_, '_>, change: &Change) -> Result<Option<u64>, Fault> {
     let Some(new_user) = NewUser::of(change) else { return Ok(None) };
-    match &users::matching(api, &change.proven).await?[..] {
+    match &users::matching(api, &change.verified).await?[..] {
         [] => create(api, &new_user).await,
         [user] => Ok(Some(user.id)),
         _ => Ok(None),

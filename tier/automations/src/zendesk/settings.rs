@@ -1,9 +1,9 @@
 //! The settings of a Zendesk account.
 
-use crate::typed;
+use crate::settings_input;
 use channels::form::{self, Control, Field, Values};
 use serde::{Deserialize, Serialize};
-use store::{Result, input as limits};
+use store::{Result, validation as limits};
 
 pub(crate) const FORM: &[Field] = &[
     Field::new("address", "zendesk.address", Control::Server).hint("zendesk.address_hint").required(),
@@ -25,18 +25,18 @@ pub(crate) fn check(values: &Values) -> Result<Values> {
     Ok(form::write(&Settings {
         address: address(&limits::required("address", &given.address)?)?,
         client_id: limits::required("client id", &given.client_id)?,
-        shown_fields: typed::shown_fields(&given.shown_fields, "time_zone")?,
+        shown_fields: settings_input::shown_fields(&given.shown_fields, "time_zone")?,
     }))
 }
 
 /// From the subdomain, or from the address of any page of the account.
 fn address(given: &str) -> Result<String> {
-    let host = typed::host(given);
-    if typed::is_bare_name(given) {
-        typed::base(&format!("{host}.zendesk.com"))
+    let host = settings_input::host(given);
+    if settings_input::is_bare_name(given) {
+        settings_input::base(&format!("{host}.zendesk.com"))
     } else if host.ends_with(".zendesk.com") {
-        typed::base(&host)
+        settings_input::base(&host)
     } else {
-        typed::base(given)
+        settings_input::base(given)
     }
 }

@@ -3,8 +3,8 @@
 use super::api::Api;
 use super::cache::{Cache, LIFETIME_MS};
 use crate::connection::{Connection, Tested};
+use crate::http_client::HttpClient;
 use crate::text;
-use crate::wire::Wire;
 use channels::{Cause, Checklist, Fault};
 use serde::Deserialize;
 use serde::de::IgnoredAny;
@@ -60,11 +60,11 @@ pub(super) async fn own_user_id(api: &mut Api<'_, '_>) -> Result<u64, Fault> {
 }
 
 pub(crate) async fn test(
-    wire: &mut Wire<'_>,
+    http_client: &mut HttpClient<'_>,
     connection: &Connection,
     checklist: &mut Checklist,
 ) -> Result<Tested, Fault> {
-    let mut api = Api::new(wire, connection);
+    let mut api = Api::new(http_client, connection);
     checklist.verify("zendesk.credentials", api.verify_credentials().await)?;
     let user = checklist.verify("zendesk.agent", read_own_user(&mut api).await)?;
     let account = text::cut(&user.name, NAME_MAX);

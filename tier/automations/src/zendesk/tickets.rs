@@ -12,8 +12,8 @@ use super::settings::Settings;
 use super::{errors, requester, setup};
 use crate::attempt::{Attempt, Link, Shown};
 use crate::connection::Connection;
+use crate::http_client::HttpClient;
 use crate::text::ELLIPSIS;
-use crate::wire::Wire;
 use channels::{Cause, Fault};
 use flows::action::TICKET_STATUSES;
 use hyper::{Method, StatusCode};
@@ -76,12 +76,12 @@ fn linked(settings: &Settings, links: &[Link]) -> Option<u64> {
 }
 
 pub(crate) async fn perform(
-    wire: &mut Wire<'_>,
+    http_client: &mut HttpClient<'_>,
     connection: &Connection,
     change: &Change,
     attempt: Attempt<'_>,
 ) -> Result<Saved, Fault> {
-    let mut api = Api::new(wire, connection);
+    let mut api = Api::new(http_client, connection);
     let linked = linked(&api.settings, attempt.links);
     let mut written = write(&mut api, change, linked, attempt.is_repeat).await;
     for _ in 0..COLLISIONS_MAX {

@@ -2,11 +2,11 @@
 
 use super::api::Api;
 use super::body::Ticket;
-use crate::attempt::Proven;
+use crate::attempt::Verified;
 use crate::connection::Connection;
-use crate::record::{self, ADDRESSES_MAX, Found, OPEN_MAX, OpenItem, Record, RecordField};
+use crate::crm_record::{self, ADDRESSES_MAX, Found, OPEN_MAX, OpenItem, Record, RecordField};
+use crate::http_client::HttpClient;
 use crate::text;
-use crate::wire::Wire;
 use channels::Fault;
 use channels::form::Values;
 use serde::Deserialize;
@@ -64,12 +64,12 @@ struct Requested {
 }
 
 pub(crate) async fn find(
-    wire: &mut Wire<'_>,
+    http_client: &mut HttpClient<'_>,
     connection: &Connection,
-    proven: &Proven,
+    verified: &Verified,
 ) -> Result<Found, Fault> {
-    let mut api = Api::new(wire, connection);
-    let user = match &matching(&mut api, proven).await?[..] {
+    let mut api = Api::new(http_client, connection);
+    let user = match &matching(&mut api, verified).await?[..] {
         [] => return Ok(Found::None),
         [user] => record(&mut api, user).await?,
         _ => return Ok(Found::Several),
@@ -84,12 +84,12 @@ async fn record(api: &mut Api<'_, '_>, user: &User) -> Result<Record, Fault> {
     let open = tickets.into_iter().filter(|ticket| !ticket.is_closed() && ticket.status != "solved");
     let item = |ticket: Ticket| OpenItem {
         number: ticket.id.to_string(),
-        subject: record::plain(&ticket.subject.into()),
-        status: record::plain(&ticket.status.into()),
+        subject: crm_record::plain(&ticket.subject.into()),
+        status: crm_record::plain(&ticket.status.into()),
         url: settings.ticket_url(ticket.id),
     };
     Ok(Record {
-        name: record::plain(user.field("name")),
+        name: crm_record::plain(user.field("name")),
         url: format!("{}/agent/users/{}", settings.address, user.id),
         fields: settings
             .shown_fields
@@ -101,21 +101,21 @@ async fn record(api: &mut Api<'_, '_>, user: &User) -> Result<Record, Fault> {
 }
 
 /// The surest kind of address that any user has decides. Zendesk's search is loose, so each result is compared.
-pub(super) async fn matching(api: &mut Api<'_, '_>, proven: &Proven) -> Result<Vec<User>, Fault> {
+pub(super) async fn matching(api: &mut Api<'_, '_>, verified: &Verified) -> Result<Vec<User>, Fault> {
     let mut users = Vec::new();
-    for id in proven.ids.iter().take(ADDRESSES_MAX) {
+    for id in verified.ids.iter().take(ADDRESSES_MAX) {
         // This parameter knows no search syntax.
         let found = search(api, "external_id", id).await?;
         users.extend(found.into_iter().filter(|user| user.text("external_id") == id));
     }
     if users.is_empty() {
         // The syntax has no escapes. An address that passes has no quote, space, colon or wildcard.
-        for email in proven.emails.iter().filter(|email| text::is_email(email)).take(ADDRESSES_MAX) {
+        for email in verified.emails.iter().filter(|email| text::is_email(email)).take(ADDRESSES_MAX) {
             users.extend(with_email(api, email).await?);
         }
     }
     if users.is_empty() {
-        for phone in proven
+        for phone in verified
             .phones
             .iter()
             .map(|phone| digits(phone))

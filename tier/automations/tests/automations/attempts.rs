@@ -1,8 +1,8 @@
 //! The requests of an attempt, by what the service already has.
 
 use crate::server::{Answer, Seen, Server, ok};
-use crate::{CASE, CONVERSATION, Caller, DEED, connection, outside, perform, prepared, usual, verdict};
-use automations::{Attempt, Link, Outcome, Proven, SIGNING_SECRET, Service};
+use crate::{ACTION_RUN, CASE, CONVERSATION, Caller, connection, outside, perform, prepared, usual, verdict};
+use automations::{Attempt, Link, Outcome, SIGNING_SECRET, Service, Verified};
 use flows::rule::Context;
 use serde_json::{Value, json};
 
@@ -18,9 +18,8 @@ fn listed(tickets: &[Value]) -> Answer {
     ok(json!({ "tickets": tickets }))
 }
 
-fn marked(deed: &str, next_page: Option<&str>) -> Answer {
-    let audits =
-        json!([{ "metadata": { "custom": { "centralita_deed": deed } } }, { "metadata": { "custom": {} } }]);
+fn marked(action_run: &str, next_page: Option<&str>) -> Answer {
+    let audits = json!([{ "metadata": { "custom": { "centralita_deed": action_run } } }, { "metadata": { "custom": {} } }]);
     ok(json!({ "audits": audits, "meta": { "has_more": next_page.is_some(), "after_cursor": next_page } }))
 }
 
@@ -39,7 +38,7 @@ async fn an_update_is_private_marked_and_safe_and_keeps_the_tags() {
     let (verdict, writes) = at_zendesk(false, [one(1, "open"), one(1, "open")]).await;
     let expected = json!({ "ticket": {
         "comment": { "html_body": "<p>Hello</p>", "public": false }, "tags": ["from_chat", "vip"],
-        "metadata": { "centralita_deed": DEED }, "safe_update": true, "updated_stamp": "noon",
+        "metadata": { "centralita_deed": ACTION_RUN }, "safe_update": true, "updated_stamp": "noon",
     } });
     assert_eq!((&*verdict, &*writes[0].path, writes[0].json()), ("done 1", "/api/v2/tickets/1", expected));
 }
@@ -47,12 +46,13 @@ async fn an_update_is_private_marked_and_safe_and_keeps_the_tags() {
 #[tokio::test]
 async fn a_comment_that_has_arrived_is_not_added_again() {
     let (verdict, writes) =
-        at_zendesk(true, [one(1, "open"), marked("other", Some("2")), marked(DEED, None)]).await;
+        at_zendesk(true, [one(1, "open"), marked("other", Some("2")), marked(ACTION_RUN, None)]).await;
     assert_eq!((&*verdict, writes.len()), ("done 1", 0));
 
     // An earlier attempt arrives between this one's read and its write.
     let collision = (409, "{}".to_owned());
-    let answers = [one(1, "open"), marked("other", None), collision, one(1, "open"), marked(DEED, None)];
+    let answers =
+        [one(1, "open"), marked("other", None), collision, one(1, "open"), marked(ACTION_RUN, None)];
     let (verdict, writes) = at_zendesk(true, answers).await;
     assert_eq!((&*verdict, writes.len()), ("done 1", 1));
 }
@@ -68,11 +68,11 @@ async fn a_closed_ticket_gets_one_follow_up_and_a_deleted_one_is_made_anew() {
     );
 
     let both = listed(&[ticket(1, "closed"), ticket(2, "new")]);
-    let (verdict, writes) = at_zendesk(true, [one(1, "closed"), both, marked(DEED, None)]).await;
+    let (verdict, writes) = at_zendesk(true, [one(1, "closed"), both, marked(ACTION_RUN, None)]).await;
     assert_eq!((&*verdict, writes.len()), ("done 2", 0));
 
     let (verdict, writes) = at_zendesk(false, [(404, "{}".to_owned()), listed(&[]), one(3, "new")]).await;
-    assert_eq!((&*verdict, &*writes[0].headers["idempotency-key"]), ("done 3", DEED));
+    assert_eq!((&*verdict, &*writes[0].headers["idempotency-key"]), ("done 3", ACTION_RUN));
 }
 
 #[test]
@@ -87,7 +87,7 @@ fn a_link_of_another_account_and_an_unproven_requester_are_not_used() {
 #[tokio::test]
 async fn a_case_is_assigned_once_and_linked_only_to_a_sole_contact() {
     let contact = json!({ "Id": "003000000000001AAA" });
-    let proven = Proven { phones: vec!["+14155550100".to_owned()], ..Proven::default() };
+    let verified = Verified { phones: vec!["+14155550100".to_owned()], ..Verified::default() };
     let new = json!({
         "Subject": "Hi",
         "Status": "New",
@@ -119,7 +119,7 @@ async fn a_case_is_assigned_once_and_linked_only_to_a_sole_contact() {
         let action = json!({ "kind": "case", "subject": "Hi", "status": "New", "fields": { "centralita_id__c": "x", "Empty__c": "{notes}" } });
         perform(
             &connection,
-            &prepared(&connection, action, &Context::default(), &proven).unwrap(),
+            &prepared(&connection, action, &Context::default(), &verified).unwrap(),
             false,
             &[],
         )
@@ -139,7 +139,7 @@ async fn each_channel_has_its_own_thread() {
         [("", None), (" #Support", Some("1.10")), ("C012345678", Some("1.10")), ("sales", None)]
     {
         let action = json!({ "kind": "slack", "channel": channel, "text": "Hi" });
-        let request = prepared(&connection, action, &Context::default(), &Proven::default()).unwrap();
+        let request = prepared(&connection, action, &Context::default(), &Verified::default()).unwrap();
         let Outcome::Done { link } = perform(&connection, &request, false, &links).await.outcome else {
             panic!()
         };
@@ -155,13 +155,13 @@ async fn a_call_is_signed_and_is_sent_as_it_is_shown() {
     let mut connection = connection(Service::Http, &server.address, json!({ "auth": "bearer" }));
     connection.credentials.insert(SIGNING_SECRET.to_owned(), "whsec_c2VjcmV0".to_owned());
     let action = json!({ "kind": "call", "body": { "priority": "{conversation.priority}" } });
-    let request = prepared(&connection, action, &Context::default(), &Proven::default()).unwrap();
+    let request = prepared(&connection, action, &Context::default(), &Verified::default()).unwrap();
     perform(&connection, &request, false, &[]).await;
     let (sent, shown) = (server.take().remove(0), request.shown(&connection, &[]));
     assert_eq!([&sent.body, &shown.body], [r#"{"priority":0}"#; 2]);
     // From `openssl dgst -sha256 -hmac secret`.
     assert_eq!(sent.headers["webhook-signature"], "v1,cxXYkmkM2Oc+3GK513/JsD8pfdewdEwDRc4OgNKFT+8=");
-    assert_eq!([&sent.headers["webhook-id"], &sent.headers["idempotency-key"]], [DEED; 2]);
+    assert_eq!([&sent.headers["webhook-id"], &sent.headers["idempotency-key"]], [ACTION_RUN; 2]);
     assert_eq!(
         [&sent.headers["authorization"], &shown.headers["Authorization"]],
         ["Bearer open/sesame", "Bearer …"]
@@ -199,8 +199,8 @@ async fn a_loose_search_finds_only_the_user_with_the_very_address() {
     .await;
     let connection =
         connection(Service::Zendesk, &server.address, json!({ "shown_fields": ["support_plan, notes"] }));
-    let proven = Proven { emails: vec!["ana@example.com".to_owned()], ..Proven::default() };
-    let found = json!(automations::find_record(&outside(), &connection, &proven).await.unwrap());
+    let verified = Verified { emails: vec!["ana@example.com".to_owned()], ..Verified::default() };
+    let found = json!(automations::find_record(&outside(), &connection, &verified).await.unwrap());
     assert_eq!(found["url"], format!("{}/agent/users/2", server.address));
     assert_eq!(found["fields"], json!([{ "label": "Support plan", "value": "Gold" }]));
     let numbers: Vec<_> = found["open"].as_array().unwrap().iter().map(|open| &open["number"]).collect();

@@ -11,8 +11,8 @@ fn tables() -> impl Iterator<Item = &'static ErrorTable> {
     let of_channels = [
         &channels::sms::twilio::ERRORS,
         &channels::whatsapp::ERRORS,
-        &channels::email::smtp::smtp_errors::ERRORS,
-        &channels::email::imap::imap_errors::ERRORS,
+        &channels::email::smtp::errors::ERRORS,
+        &channels::email::imap::errors::ERRORS,
         &channels::voice::ERRORS,
         &channels::oauth::ERRORS,
     ];

@@ -2,7 +2,7 @@
 
 use crate::server::{Server, ok};
 use crate::{connection, outside, perform, prepared};
-use automations::{Proven, Service};
+use automations::{Service, Verified};
 use flows::rule::Context;
 use rand::seq::IndexedRandom;
 use rand::{RngExt, SeedableRng};
@@ -68,8 +68,8 @@ fn saying(message: &str, name: &str) -> Context {
 
 fn body(service: Service, action: Value, context: &Context) -> Value {
     let connection = connection(service, "http://127.0.0.1:1", json!({}));
-    let proven = Proven { emails: vec!["ana@example.com".to_owned()], ..Proven::default() };
-    let request = prepared(&connection, action, context, &proven).unwrap();
+    let verified = Verified { emails: vec!["ana@example.com".to_owned()], ..Verified::default() };
+    let request = prepared(&connection, action, context, &verified).unwrap();
     serde_json::from_str(&request.shown(&connection, &[]).body).unwrap()
 }
 
@@ -178,22 +178,22 @@ async fn a_query_keeps_its_shape() {
     let salesforce =
         connection(Service::Salesforce, &server.address, json!({ "contact_id_field": "Ours__c" }));
     let zendesk = connection(Service::Zendesk, &server.address, json!({}));
-    let known = Proven { emails: vec![r"o'b\x".to_owned()], ..Proven::default() };
+    let known = Verified { emails: vec![r"o'b\x".to_owned()], ..Verified::default() };
     automations::find_record(&outside(), &salesforce, &known).await.unwrap();
     assert_eq!(server.take()[0].query["q"], r"SELECT Id, Name FROM Contact WHERE Email = 'o\'b\\x' LIMIT 2");
 
     let mut searches = 0;
     for seed in 0..200 {
         let text = format!("a{}", hostile(seed).message);
-        let proven = Proven {
+        let verified = Verified {
             ids: vec![text.clone()],
             emails: vec![format!("{text}@example.com")],
             phones: vec![text.clone()],
         };
-        automations::find_record(&outside(), &salesforce, &proven).await.unwrap();
+        automations::find_record(&outside(), &salesforce, &verified).await.unwrap();
         let expected = [
             ("Ours__c = ?", vec![text.clone()]),
-            ("Email = ?", proven.emails.clone()),
+            ("Email = ?", verified.emails.clone()),
             ("Phone = ? OR MobilePhone = ?", vec![text.clone(); 2]),
         ];
         assert_eq!(
@@ -205,7 +205,7 @@ async fn a_query_keeps_its_shape() {
             "seed {seed}"
         );
 
-        automations::find_record(&outside(), &zendesk, &proven).await.unwrap();
+        automations::find_record(&outside(), &zendesk, &verified).await.unwrap();
         let seen = server.take();
         assert_eq!(seen[0].query, [("external_id".to_owned(), text)].into(), "seed {seed}");
         for query in seen[1..].iter().map(|seen| &seen.query["query"]) {
@@ -226,11 +226,13 @@ async fn a_call_keeps_its_path_query_headers_and_fields() {
     let server = Server::granting(|_| ok(json!({}))).await;
     let connection = connection(Service::Http, &server.address, json!({}));
     let action = |path| json!({ "kind": "call", "path": path, "headers": { "X-Said": "a{message}" }, "body": { "said": "{message}" } });
-    assert!(prepared(&connection, action("/v1/{message}/x"), &saying("..", ""), &Proven::default()).is_err());
+    assert!(
+        prepared(&connection, action("/v1/{message}/x"), &saying("..", ""), &Verified::default()).is_err()
+    );
     for seed in 0..300 {
         let context = hostile(seed);
         let request =
-            prepared(&connection, action("/v1/a{message}?q={message}"), &context, &Proven::default());
+            prepared(&connection, action("/v1/a{message}?q={message}"), &context, &Verified::default());
         perform(&connection, &request.unwrap(), false, &[]).await;
         let (seen, message) = (server.take().remove(0), context.message);
         let segment = seen.path.strip_prefix("/v1/a").filter(|segment| !segment.contains('/')).unwrap();

@@ -1,7 +1,7 @@
 //! Mail, against a server that answers by a script.
 
 use crate::{Caller, OPEN, outside, prepared, verdict};
-use automations::{Attempt, Connection, Proven, Request, Service};
+use automations::{Attempt, Connection, Request, Service, Verified};
 use channels::email::read;
 use channels::{Cause, Fault};
 use flows::rule::Context;
@@ -35,7 +35,7 @@ fn request(to: &[&str], message: &str) -> Result<Request, Fault> {
     let action = json!({ "kind": "mail", "to": to, "subject": "Re {message}", "text": "{message}" });
     let mut context = Context { message: message.to_owned(), ..Context::default() };
     "eva@shop.test".clone_into(&mut context.agent.email);
-    prepared(&connection(25), action, &context, &Proven::default())
+    prepared(&connection(25), action, &context, &Verified::default())
 }
 
 fn header(request: &Request, name: &str) -> String {

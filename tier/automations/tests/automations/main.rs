@@ -13,7 +13,7 @@ mod sizes;
 mod tokens;
 
 use automations::{
-    Attempt, Connection, Gate, Link, Outcome, Outside, Performed, Proven, Request, Service, Subject,
+    Attempt, Connection, Gate, Link, Outcome, Outside, Performed, Request, Service, Subject, Verified,
 };
 use channels::{Cause, Fault, Vault};
 use flows::rule::Context;
@@ -22,7 +22,7 @@ use std::sync::LazyLock;
 use std::time::Duration;
 
 const CONVERSATION: &str = "conversation-1";
-const DEED: &str = "deed-1";
+const ACTION_RUN: &str = "deed-1";
 const CASE: &str = "500000000000001AAA";
 
 static HTTP: LazyLock<access::http::Client> = LazyLock::new(|| {
@@ -59,7 +59,7 @@ fn connection(service: Service, address: &str, more: Value) -> Connection {
     let mut typed = json!({ "address": address, "client_id": "us", "channel": "support" });
     typed.as_object_mut().unwrap().extend(more.as_object().cloned().unwrap_or_default());
     let credentials = [
-        ("client_secret", store::seal::token()),
+        ("client_secret", store::encryption::token()),
         ("token", "xoxb-0123456789".to_owned()),
         ("secret", "open/sesame".to_owned()),
         ("webhook", format!("{address}/services/T1/B1/KeyOfTheHook")),
@@ -77,10 +77,14 @@ fn prepared(
     connection: &Connection,
     action: Value,
     context: &Context,
-    proven: &Proven,
+    verified: &Verified,
 ) -> Result<Request, Fault> {
-    let subject =
-        Subject { conversation: CONVERSATION, deed: DEED, proven, claimed_email: "claimed@example.com" };
+    let subject = Subject {
+        conversation: CONVERSATION,
+        action_run: ACTION_RUN,
+        verified,
+        claimed_email: "claimed@example.com",
+    };
     let request =
         automations::prepare(connection, &serde_json::from_value(action).unwrap(), context, subject)?;
     Ok(serde_json::from_str(&json!(request).to_string()).unwrap())
@@ -94,7 +98,7 @@ fn usual(connection: &Connection) -> Request {
         Service::Slack => json!({ "kind": "slack", "text": "Hello" }),
         _ => json!({ "kind": "call" }),
     };
-    prepared(connection, action, &Context::default(), &Proven::default()).unwrap()
+    prepared(connection, action, &Context::default(), &Verified::default()).unwrap()
 }
 
 async fn perform(connection: &Connection, request: &Request, is_repeat: bool, links: &[Link]) -> Performed {

@@ -24,7 +24,7 @@ const SUPPORT: &Mailbox = &Mailbox("support");
 fn signed_in(server: &Server) -> Client {
     Client {
         token_url: format!("{}/oauth", server.address),
-        secret: store::seal::token(),
+        secret: store::encryption::token(),
         refresh_token: "first".to_owned(),
         ..Client::default()
     }
@@ -32,9 +32,10 @@ fn signed_in(server: &Server) -> Client {
 
 #[tokio::test]
 async fn a_mailbox_shares_its_token_between_sends_but_with_no_other_mailbox() {
-    let server =
-        Server::start(|_| ok(json!({ "access_token": store::seal::token(), "refresh_token": "rotated" })))
-            .await;
+    let server = Server::start(|_| {
+        ok(json!({ "access_token": store::encryption::token(), "refresh_token": "rotated" }))
+    })
+    .await;
     let client = signed_in(&server);
     for asked in [1, 2] {
         let refused = client.kept_token(SUPPORT);

@@ -1,10 +1,10 @@
 //! The replies of the built-in bot.
 
-mod course;
+mod dialogue;
 mod phrases;
-mod words;
+mod small_talk;
 
-pub use course::{Course, Dialogue};
+pub use dialogue::{Course, Dialogue};
 
 use crate::learn::{Decision, plain};
 use crate::{Answer, Knowledge, Phrases};

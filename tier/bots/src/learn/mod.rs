@@ -2,16 +2,16 @@
 
 mod calibration;
 mod decision;
-mod letters;
-mod meanings;
-mod pieces;
+mod embedding_model;
+mod ngram_model;
+mod ngrams;
 mod svm;
 mod vocabulary;
 
 pub use decision::{Decision, Ranking, Scored};
-pub use letters::Letters;
-pub use meanings::{Embedding, Meanings};
-pub(crate) use pieces::plain;
+pub use embedding_model::{Embedding, EmbeddingModel};
+pub use ngram_model::NgramModel;
+pub(crate) use ngrams::plain;
 
 use crate::Answer;
 

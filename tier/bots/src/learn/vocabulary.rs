@@ -1,6 +1,6 @@
 //! Texts as vectors: TF-IDF of their pieces.
 
-use super::pieces::{Piece, pieces};
+use super::ngrams::{Piece, pieces};
 use std::collections::HashMap;
 
 /// One dimension of a sparse vector.

@@ -2,9 +2,9 @@
 
 pub mod embeddings;
 pub mod errors;
-mod fit;
 pub mod openai;
 pub mod rasa;
+mod reply_limits;
 mod retry_after;
 mod server;
 pub mod webhook;

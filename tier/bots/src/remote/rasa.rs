@@ -1,6 +1,6 @@
 //! Rasa's REST channel. Rasa keeps each conversation's state, so no request is repeated.
 
-use super::fit;
+use super::reply_limits;
 use super::server::{self, BODY_MAX, Server};
 use crate::{Cause, Failure, Turn};
 use channels::Channel;
@@ -87,7 +87,7 @@ fn read(body: &[u8]) -> Result<Reply, Failure> {
         }
     }
     // Rasa makes an item of each paragraph.
-    Ok(Reply { messages: fit::messages(reply.messages), ..reply })
+    Ok(Reply { messages: reply_limits::messages(reply.messages), ..reply })
 }
 
 /// An attachment's title and link, as far as it has them.

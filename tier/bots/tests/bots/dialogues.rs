@@ -2,7 +2,7 @@
 
 use crate::knowledge;
 use bots::built_in::Dialogue;
-use bots::learn::Letters;
+use bots::learn::NgramModel;
 use bots::{Confirmation, Knowledge, Line, Settings, Turn};
 
 const PERSON: &str = "I am passing you to a person.";
@@ -20,7 +20,7 @@ fn bank() -> Knowledge {
 
 /// The bot's reply to the last of these messages.
 fn reply_of(settings: &Settings, knowledge: &Knowledge, messages: &[&str]) -> String {
-    let model = Letters::learn(knowledge);
+    let model = NgramModel::learn(knowledge);
     let mut turn = Turn::default();
     for message in messages {
         turn.text = (*message).to_owned();

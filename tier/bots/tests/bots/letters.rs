@@ -1,5 +1,5 @@
 use crate::knowledge;
-use bots::learn::{Decision, Letters};
+use bots::learn::{Decision, NgramModel};
 use bots::{Knowledge, Phrases, Strictness, built_in};
 use flows::reply::Next;
 
@@ -10,7 +10,7 @@ const DELIVERY: (&str, &str) = ("delivery", "where is my parcel|how long does de
 /// The names of the answers that are given or offered.
 fn decided(knowledge: &Knowledge, question: &str, strictness: Strictness) -> String {
     let name = |answer: usize| knowledge.answers[answer].name.clone();
-    match Letters::learn(knowledge).rank(question).decide(strictness) {
+    match NgramModel::learn(knowledge).rank(question).decide(strictness) {
         Decision::Answer(answer) => name(answer),
         Decision::Offer(answers) => answers.into_iter().map(name).collect::<Vec<_>>().join(" or ") + "?",
         Decision::HandOver => "a person".to_owned(),
@@ -99,7 +99,8 @@ fn strictness_moves_the_threshold() {
 
 #[test]
 fn the_same_examples_give_the_same_scores() {
-    let scores = || Letters::learn(&knowledge(&[HOURS, RETURNS, DELIVERY])).rank("return my parcel").scored;
+    let scores =
+        || NgramModel::learn(&knowledge(&[HOURS, RETURNS, DELIVERY])).rank("return my parcel").scored;
     assert_eq!(scores(), scores());
 }
 

@@ -1,5 +1,5 @@
 use crate::knowledge;
-use bots::learn::{Decision, Embedding, Meanings};
+use bots::learn::{Decision, Embedding, EmbeddingModel};
 use bots::{Cause, Strictness};
 
 /// A direction for each of two topics and for all else, one for the wording, and `common` in a last one.
@@ -16,8 +16,8 @@ fn the_threshold_holds_for_a_model_whose_embeddings_are_all_alike() {
     let knowledge =
         knowledge(&[("hours", "open?|open now?|open on Sunday?"), ("returns", "back|send back|money back")]);
     for common in [0.0, 3.0] {
-        let embeddings = Meanings::texts(&knowledge).map(|text| (text.to_owned(), embed(text, common)));
-        let model = Meanings::learn(&knowledge, &embeddings.collect()).unwrap();
+        let embeddings = EmbeddingModel::texts(&knowledge).map(|text| (text.to_owned(), embed(text, common)));
+        let model = EmbeddingModel::learn(&knowledge, &embeddings.collect()).unwrap();
         let decide = |text| model.rank(&embed(text, common)).unwrap().decide(Strictness::Normal);
         assert_eq!(decide("take it back please"), Decision::Answer(1), "{common}");
         assert_eq!(decide("my brakes squeak"), Decision::HandOver, "{common}");

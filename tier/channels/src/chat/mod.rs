@@ -7,7 +7,7 @@ pub use site::site;
 use crate::form::{self, Choice, Control, Field, Values};
 use crate::{Buttons, Capabilities, Channel, Connector, TEXT_MAX, Transport};
 use serde::{Deserialize, Serialize};
-use store::input::{self as limits, FIELDS_MAX, Fields};
+use store::validation::{self as limits, FIELDS_MAX, Fields};
 use store::{Error, Result};
 
 /// The chat.

@@ -1,7 +1,6 @@
 //! The sites that may show a chat.
 
-use store::input as limits;
-use store::{Error, Result};
+use store::{Error, Result, validation as limits};
 
 /// The host and port of a site, without `www.`. The result is safe in a header.
 pub fn site(typed: &str) -> Result<String> {

@@ -1,7 +1,7 @@
 //! The test of a mailbox or mail connection. It sends no mail and changes nothing.
 
-use super::account::Account;
 use super::imap::sent_copy;
+use super::login::Account;
 use super::settings::Settings;
 use crate::{Cause, Checklist, Fault};
 

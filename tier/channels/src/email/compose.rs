@@ -1,7 +1,7 @@
 //! An answer as a mail. Users' texts stay texts: none makes a header or markup.
 
 use super::settings::Settings;
-use super::{file_types, header_text, token};
+use super::{file_types, header_text, thread_token};
 use crate::incoming::Envelope;
 use crate::{Outgoing, OutgoingFile, Quoted, html};
 use mail_builder::MessageBuilder;
@@ -11,7 +11,7 @@ use mail_builder::mime::MimePart;
 
 /// A mail, with its sender and recipients for SMTP.
 #[derive(Debug)]
-pub(super) struct Letter {
+pub(super) struct ComposedEmail {
     pub(super) sender: String,
     pub(super) recipients: Vec<String>,
     /// It asks for no bounce, and so can start no loop.
@@ -109,9 +109,9 @@ impl Content {
     }
 }
 
-pub(super) fn letter(settings: &Settings, message: Outgoing) -> Letter {
+pub(super) fn letter(settings: &Settings, message: Outgoing) -> ComposedEmail {
     let Outgoing { envelope, text, html, files, quoted, is_automatic, .. } = message;
-    let id = token::message_id(&envelope.id, &settings.address);
+    let id = thread_token::message_id(&envelope.id, &settings.address);
     // The automatic reply is stored as its plain text. Other automatic mails have their own words.
     let is_auto_reply = is_automatic && text == html::to_text(&settings.auto_reply);
     let html = match html {
@@ -124,7 +124,7 @@ pub(super) fn letter(settings: &Settings, message: Outgoing) -> Letter {
     if let Some(quoted) = quoted {
         content.quote(quoted, settings, &id);
     }
-    let last_line = token::last_line(&envelope.id);
+    let last_line = thread_token::last_line(&envelope.id);
     content.text += &format!("\n\n{last_line}\n");
     content.html += &format!("<p style=\"color:#767676;font-size:11px\">{last_line}</p>");
 
@@ -139,7 +139,7 @@ pub(super) fn letter(settings: &Settings, message: Outgoing) -> Letter {
     recipients.sort();
     recipients.dedup();
     let bytes = mail.write_to_vec().expect("memory does not fail");
-    Letter { sender: settings.address.clone(), recipients, is_automatic, is_from_alias, bytes }
+    ComposedEmail { sender: settings.address.clone(), recipients, is_automatic, is_from_alias, bytes }
 }
 
 fn heading(settings: &Settings, envelope: &Envelope) -> MessageBuilder<'static> {
@@ -154,7 +154,8 @@ fn heading(settings: &Settings, envelope: &Envelope) -> MessageBuilder<'static> 
     }
     let is_plain = |id: &&String| id.bytes().all(|byte| byte.is_ascii_graphic() && !b"<>".contains(&byte));
     let references = envelope.references.iter().filter(is_plain);
-    let references: Vec<String> = references.map(|id| token::message_id(id, &settings.address)).collect();
+    let references: Vec<String> =
+        references.map(|id| thread_token::message_id(id, &settings.address)).collect();
     if let Some(parent) = references.last().cloned() {
         mail = mail.in_reply_to(parent).references(references);
     }

@@ -2,14 +2,14 @@
 
 use super::read::{self, Automatic, Bounce, Defect, Mail, Mailbox};
 use super::settings::{Settings, Trust};
-use super::{relayed, token};
+use super::{relayed, thread_token};
 use crate::incoming::{
     AutoReply, Envelope, Event, Mark, Media, Message, Original, Report, Sender, SetAsideReason, Source,
     Status, ThreadKey,
 };
 use crate::{AddressKind, Cause, html};
 use std::panic::{AssertUnwindSafe, catch_unwind};
-use store::seal;
+use store::encryption;
 
 /// The ids by which a mail's thread is sought. Each may repeat its sender's address.
 const REFERENCES_MAX: usize = 100;
@@ -80,20 +80,21 @@ fn referred(mail: &Mail) -> impl Iterator<Item = &String> {
 
 /// Our ids in a mail, the nearest first.
 fn own_ids(mail: &Mail) -> impl Iterator<Item = String> {
-    referred(mail).chain([&mail.subject, &mail.text]).flat_map(|text| token::found_in(text))
+    referred(mail).chain([&mail.subject, &mail.text]).flat_map(|text| thread_token::found_in(text))
 }
 
 /// The same with the ids that SES may have given to our mails.
 fn sent_ids(mail: &Mail) -> impl Iterator<Item = String> {
-    let in_headers = referred(mail).flat_map(|id| token::found_in(id).chain(token::ses_id_in_reference(id)));
-    in_headers.chain(token::found_in(&mail.subject)).chain(token::found_in(&mail.text))
+    let in_headers =
+        referred(mail).flat_map(|id| thread_token::found_in(id).chain(thread_token::ses_id_in_reference(id)));
+    in_headers.chain(thread_token::found_in(&mail.subject)).chain(thread_token::found_in(&mail.text))
 }
 
 /// The connection whose mail it is, or whose mail a program answers with it.
 fn echoed_connection(mail: &Mail) -> Option<&str> {
     let answered = referred(mail).take(1).filter(|_| mail.automatic.is_some());
     let mut marks = mail.loop_marks.iter().chain([&mail.message_id]).chain(answered);
-    marks.find_map(|mark| token::marked_connection(mark))
+    marks.find_map(|mark| thread_token::marked_connection(mark))
 }
 
 fn failure(mail: &Mail, Bounce { recipients, status, reason, .. }: &Bounce) -> Option<Event> {
@@ -116,21 +117,21 @@ fn sender(settings: &Settings, mail: &Mail) -> Sender {
         // The receiving server checks only `From`.
         return Sender { kind: AddressKind::Email, address, name, ..Sender::default() };
     }
-    let is_proven = match settings.trust {
+    let is_verified = match settings.trust {
         Trust::Never => false,
         Trust::Header => mail
             .authentication
             .as_ref()
-            .is_some_and(|result| result.proves_sender && result.server == settings.checker),
+            .is_some_and(|result| result.verifies_sender && result.server == settings.checker),
         Trust::Always => mail.from.len() == 1,
     };
     let Mailbox { name, address } = mail.from.first().cloned().unwrap_or_default();
-    Sender { kind: AddressKind::Email, address, name, is_proven, ..Sender::default() }
+    Sender { kind: AddressKind::Email, address, name, is_verified, ..Sender::default() }
 }
 
 /// Others' ids may be guessed. So an unverified mail finds, and is found by, only unverified ones of the same customer.
 fn alias(from: &Sender, id: &str) -> String {
-    if from.is_proven {
+    if from.is_verified {
         format!("proven {id}")
     } else {
         format!("unproven {} {id}", from.address.to_lowercase())
@@ -141,13 +142,13 @@ fn alias(from: &Sender, id: &str) -> String {
 /// some programs repeat it.
 fn identity(mail: &Mail, raw: &[u8]) -> String {
     if mail.message_id.is_empty() || !mail.defects.is_empty() {
-        return seal::hash(raw);
+        return encryption::hash(raw);
     }
     let files: Vec<String> =
-        mail.attachments.iter().map(|file| file.file_name() + &seal::hash(&file.bytes)).collect();
+        mail.attachments.iter().map(|file| file.file_name() + &encryption::hash(&file.bytes)).collect();
     let Mail { message_id, from, subject, date, text, .. } = mail;
     let senders: Vec<&String> = from.iter().map(|from| &from.address).collect();
-    seal::hash(serde_json::json!([message_id, senders, subject, date, text, files]).to_string())
+    encryption::hash(serde_json::json!([message_id, senders, subject, date, text, files]).to_string())
 }
 
 fn marks(mail: &Mail, is_cut: bool) -> Vec<Mark> {

@@ -1,26 +1,26 @@
 //! E-mail, by IMAP and SMTP.
 
-mod account;
 mod check;
 mod compose;
+mod error_lookup;
 mod events;
 mod file_types;
 mod form;
 mod header_text;
 pub mod imap;
+mod login;
 mod rate_limits;
 pub mod read;
-mod refusal;
 mod relayed;
 mod server;
 mod set_aside;
 mod settings;
 pub mod simulated;
 pub mod smtp;
-mod token;
+mod thread_token;
 
 pub use rate_limits::throttle;
-pub use smtp::postbox::{Announced, Enclosure, Postbox, RichMail};
+pub use smtp::system_mailer::{Announced, Enclosure, RichMail, SystemMailer};
 
 use crate::form::Credentials;
 use crate::{
@@ -28,9 +28,9 @@ use crate::{
     Outgoing, Provider, STREAMED_BYTES_MAX, Setup, Sink, Transport, Vault, oauth,
 };
 use access::http::Client;
-use account::Account;
 use async_trait::async_trait;
 use imap::sent_copy::SentMail;
+use login::Account;
 use settings::Settings;
 use std::sync::{Arc, Mutex, PoisonError};
 
@@ -45,7 +45,7 @@ pub static CONNECTOR: Connector = Connector {
     is_offered: true,
     file_types: file_types::DEFAULT,
     line: |values| Line { throttle: Some(throttle(values)), ..Line::default() },
-    letterhead: settings::letterhead,
+    sender_identity: settings::sender_identity,
     check: settings::check,
     ..Connector::PLAIN
 };
@@ -105,7 +105,7 @@ impl Provider for Mailbox {
     async fn prepare<'a>(&'a self, message: Outgoing) -> Result<Departure<'a>, Fault> {
         let mut session = self.account().submission().await?;
         let settings = self.settings.clone();
-        let message_id = token::message_id(&message.envelope.id, &settings.address);
+        let message_id = thread_token::message_id(&message.envelope.id, &settings.address);
         let letter = tokio::task::spawn_blocking(move || compose::letter(&settings, message)).await;
         let letter = letter.map_err(|error| Cause::Rejected.with(error))?;
         session.announce(&letter).await?;

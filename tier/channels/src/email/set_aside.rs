@@ -5,7 +5,7 @@ use super::read::{Automatic, Mail};
 use super::settings::Settings;
 use crate::AddressKind;
 use crate::incoming::{Event, Mark, Message, Sender, SetAsideReason, ThreadKey};
-use store::seal;
+use store::encryption;
 
 const GMAIL_REACTION: &str = "text/vnd.google.email-reaction+json";
 
@@ -25,7 +25,7 @@ pub(super) fn doubt_bounce(mail: &mut Mail) {
     let is_mail_system = matches!(sender.split('@').next(), Some("" | "mailer-daemon" | "postmaster"));
     let has_no_evidence =
         mail.bounce.as_ref().is_some_and(|bounce| bounce.status.is_empty() && bounce.message_id.is_empty());
-    if has_no_evidence && !is_mail_system && super::token::found_in(&mail.text).next().is_none() {
+    if has_no_evidence && !is_mail_system && super::thread_token::found_in(&mail.text).next().is_none() {
         mail.bounce = None;
         mail.automatic = Some(Automatic::Generated);
     }
@@ -45,7 +45,7 @@ pub(super) fn placeholder(settings: &Settings, id: String, headers: Vec<u8>, arr
 /// Stands for a mail that could not be read, with the sender and subject if its header could.
 pub(super) fn unreadable(arrival: &Arrival, of_header: Option<Message>) -> Message {
     Message {
-        id: seal::hash(&arrival.raw),
+        id: encryption::hash(&arrival.raw),
         received_at: Some(arrival.arrived_at),
         marks: vec![Mark::Unreadable],
         set_aside: Some(SetAsideReason::Unreadable),

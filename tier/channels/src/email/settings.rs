@@ -3,9 +3,9 @@
 use super::form::{FORM, SENDER_FORM};
 use super::server::{Security, Server};
 use crate::form::{self, Credentials, Values};
-use crate::{Letterhead, oauth};
+use crate::{SenderIdentity, oauth};
 use serde::{Deserialize, Serialize};
-use store::input::{self as limits, VALUE_MAX};
+use store::validation::{self as limits, VALUE_MAX};
 use store::{Error, Result};
 
 const BLOCKED_MAX: usize = 1_000;
@@ -192,9 +192,9 @@ fn entries(lines: &[String]) -> impl Iterator<Item = &str> {
     lines.iter().flat_map(|line| line.split([',', ';'])).filter(|one| !one.trim().is_empty())
 }
 
-pub(super) fn letterhead(values: &Values) -> Letterhead {
+pub(super) fn sender_identity(values: &Values) -> SenderIdentity {
     let Settings { address, aliases, signature, .. } = form::read(values).unwrap_or_default();
-    Letterhead { address, aliases, signature }
+    SenderIdentity { address, aliases, signature }
 }
 
 pub(super) fn check(values: &Values) -> Result<Values> {

@@ -38,7 +38,7 @@ pub static CONNECTOR: Connector = Connector {
     hook: None,
     is_offered: false,
     file_types: file_types::DEFAULT,
-    letterhead: settings::letterhead,
+    sender_identity: settings::sender_identity,
     check: |values| Ok(form::write(&form::read::<Settings>(values)?.checked_letters()?)),
     ..Connector::PLAIN
 };

@@ -138,10 +138,10 @@ causes! {
     QuotaUsed = "quota_used", Account, Automatic,
         "wait until the limit resets, or ask the provider for a higher one";
     /// A telephone exchange does not answer.
-    ExchangeDown = "exchange_down", Account, Automatic,
+    PbxDown = "exchange_down", Account, Automatic,
         "check the exchange's address, port and transport, and the firewall between";
     /// A telephone exchange refuses the account for another reason than its password.
-    ExchangeRefuses = "exchange_refuses", Account, AfterFix,
+    PbxRefuses = "exchange_refuses", Account, AfterFix,
         "check the user and the domain, and that the exchange allows our address";
     /// Our port for SIP cannot be opened.
     PortTaken = "port_taken", Account, Automatic,

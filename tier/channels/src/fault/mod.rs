@@ -10,7 +10,7 @@ pub use trace::Trace;
 
 use crate::form::Credentials;
 use base64::prelude::{BASE64_STANDARD, Engine};
-use store::jobs::Setback;
+use store::jobs::JobError;
 
 const DETAIL_MAX: usize = 300;
 /// A word with so many digits may be a phone number.
@@ -48,8 +48,8 @@ impl Fault {
 
     /// The same as a job stores it.
     #[must_use]
-    pub fn setback(&self) -> Setback {
-        Setback { cause: self.cause.word().to_owned(), detail: self.detail.clone() }
+    pub fn job_error(&self) -> JobError {
+        JobError { cause: self.cause.word().to_owned(), detail: self.detail.clone() }
     }
 
     /// The same for a request that carried no message, so that a lost answer does no harm.

@@ -1,6 +1,6 @@
 //! The limits within which the cleaner is quick.
 
-use super::effort;
+use super::parse_cost;
 use super::tokens::tag_at;
 
 /// Bytes of a message's HTML.
@@ -15,7 +15,7 @@ const TAG_BYTES_MAX: usize = 2 * BYTES_MAX;
 /// Whether a document is within the limits for [`clean`](super::clean).
 #[must_use]
 pub fn fits(html: &str) -> bool {
-    html.len() <= BYTES_MAX && has_few_tags(html) && has_few_attributes(html) && effort::is_modest(html)
+    html.len() <= BYTES_MAX && has_few_tags(html) && has_few_attributes(html) && parse_cost::is_modest(html)
 }
 
 fn has_few_tags(html: &str) -> bool {

@@ -1,14 +1,14 @@
 //! The HTML of messages: cleaned for a frame, whose sandbox is the second guard, or turned into text.
 
-mod clean;
-mod effort;
-mod fold;
 mod limits;
-mod sheet;
+mod parse_cost;
+mod quotes;
+mod sanitise;
+mod style_sheet;
 mod text;
 pub(crate) mod tokens;
 
-pub use clean::{clean, clean_answer};
-pub use fold::clean_folded;
 pub use limits::{BYTES_MAX, fits};
+pub use quotes::clean_folded;
+pub use sanitise::{clean, clean_answer};
 pub use text::to_text;

@@ -1,6 +1,6 @@
 //! The plain twin of a document.
 
-use super::clean::is_link;
+use super::sanitise::is_link;
 use super::tokens::{Tag, Token, tokens, unescape};
 
 /// Deeper quotes and lists are written like these.

@@ -2,7 +2,7 @@
 
 use crate::form::{self, Control, Field, Values};
 use crate::meta::{self, Api};
-use crate::{Line, line};
+use crate::{Line, provider_address};
 use serde::{Deserialize, Serialize};
 use store::{DAY_MS, Result};
 
@@ -14,11 +14,11 @@ pub(super) const FORM: &[Field] = &[
     meta::APP_SECRET_FIELD,
     Field::new(meta::TOKEN, "messenger.token", Control::Secret).hint("messenger.token_hint"),
     Field::new("human_agent", "messenger.human_agent", Control::Checkbox).hint("messenger.human_agent_hint"),
-    line::RATE_FIELD,
+    provider_address::RATE_FIELD,
     crate::rate_limits::CONNECTIONS_FIELD,
-    line::SILENCE_FIELD,
-    line::SERVER_FIELD,
-    line::VERSION_FIELD,
+    provider_address::SILENCE_FIELD,
+    provider_address::SERVER_FIELD,
+    provider_address::VERSION_FIELD,
     Field::new("sign_in_server", "messenger.sign_in_server", Control::Text).advanced(),
 ];
 
@@ -67,8 +67,8 @@ pub(super) fn line(values: &Values) -> Line {
         link: format!("https://m.me/{page_id}"),
         addresses: vec![page_id],
         reply_window_ms: human_agent.then_some(HUMAN_AGENT_WINDOW_MS),
-        throttle: Some(line::throttle(values, per_second)),
-        silence_ms: line::silence_ms(silence_hours),
+        throttle: Some(provider_address::throttle(values, per_second)),
+        silence_ms: provider_address::silence_ms(silence_hours),
         ..Line::default()
     }
 }

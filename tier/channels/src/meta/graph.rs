@@ -2,7 +2,7 @@
 
 use super::{APP_SECRET, Lenient, TOKEN, errors, usage};
 use crate::http::{self, Multipart};
-use crate::{Cause, Fault, Setup, form, reply};
+use crate::{Cause, Fault, Setup, form, send_response};
 use access::http::Client;
 use hyper::header::CONTENT_TYPE;
 use hyper::{HeaderMap, Method, Request, StatusCode};
@@ -156,5 +156,5 @@ pub(crate) fn outcome(status: StatusCode, body: &[u8]) -> Result<Value, Fault> {
 
 /// The id in the answer to a send, of either channel.
 pub(crate) fn message_id(answer: &Value) -> Result<String, Fault> {
-    reply::named(answer.pointer("/messages/0/id").unwrap_or(&answer["message_id"]).text())
+    send_response::named(answer.pointer("/messages/0/id").unwrap_or(&answer["message_id"]).text())
 }

@@ -3,7 +3,7 @@
 use crate::{Cause, Fault};
 use serde::de::DeserializeOwned;
 use serde_json::Value;
-use store::input::NAME_MAX;
+use store::validation::NAME_MAX;
 
 /// A time below this is in seconds.
 const FIRST_MS: f64 = 1e11;
@@ -73,24 +73,24 @@ pub(super) fn unreadable(error: &serde_json::Error) -> Fault {
 /// A name or a text that was cut within an emoji leaves half of its escaped pair.
 fn without_lone_surrogates(json: &str) -> String {
     let unit = |text: &str| u16::from_str_radix(text.strip_prefix("\\u")?.get(..4)?, 16).ok();
-    let (mut mended, mut rest) = (String::new(), json);
+    let (mut fixed, mut rest) = (String::new(), json);
     while let Some(at) = rest.find('\\') {
-        mended += &rest[..at];
+        fixed += &rest[..at];
         rest = &rest[at..];
         let length = match unit(rest) {
             Some(0xd800..0xdc00) if matches!(unit(&rest[6..]), Some(0xdc00..0xe000)) => 12,
             Some(0xd800..0xe000) => {
-                mended.push(char::REPLACEMENT_CHARACTER);
+                fixed.push(char::REPLACEMENT_CHARACTER);
                 rest = &rest[6..];
                 continue;
             }
             _ if rest.starts_with("\\\\") => 2,
             _ => 1,
         };
-        mended += &rest[..length];
+        fixed += &rest[..length];
         rest = &rest[length..];
     }
-    mended + rest
+    fixed + rest
 }
 
 #[cfg(test)]

@@ -15,9 +15,9 @@ pub(crate) use json::{Lenient, parse};
 pub(crate) use scan::{Step, ids_at};
 
 use crate::form::{Control, Field};
-use crate::hook::parameter;
 use crate::incoming::{Card, CardKind};
-use crate::reply::Reply;
+use crate::incoming_webhook::parameter;
+use crate::send_response::Reply;
 use crate::{Cause, Fault, Handshake, Webhook};
 use ring::hmac;
 

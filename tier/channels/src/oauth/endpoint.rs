@@ -10,7 +10,7 @@ use hyper::Request;
 use hyper::header::{ACCEPT, AUTHORIZATION, CONTENT_TYPE};
 use serde::{Deserialize, Serialize};
 use std::time::Duration;
-use store::seal;
+use store::encryption;
 
 const ANSWER_BYTES_MAX: usize = 64 << 10;
 
@@ -82,7 +82,7 @@ impl TokenEndpoint {
     /// A hash that only the holders of the same credentials share.
     #[must_use]
     pub fn cache_key(&self) -> String {
-        seal::hash(format!("{:?}", [&self.url, &self.client_id, &self.client_secret, &self.scope]))
+        encryption::hash(format!("{:?}", [&self.url, &self.client_id, &self.client_secret, &self.scope]))
     }
 
     pub(super) async fn client_grant(&self, http: &Client) -> Result<Grant, Fault> {

@@ -12,7 +12,7 @@ use crate::http::encoded;
 use crate::{Cause, Fault, Vault};
 use async_trait::async_trait;
 use endpoint::Grant;
-use store::seal;
+use store::encryption;
 
 /// The name of the credential that a sign-in gives.
 pub(crate) const REFRESH_TOKEN: &str = "refresh_token";
@@ -81,7 +81,7 @@ impl SignIn for Client {
     }
 
     fn address(&self, Attempt { callback, verifier }: Attempt<'_>, state: &str) -> String {
-        let challenge = seal::hash(verifier);
+        let challenge = encryption::hash(verifier);
         let mut parameters = vec![
             ("response_type", "code"),
             ("client_id", &self.id),
@@ -161,7 +161,7 @@ impl Client {
     fn cache_key(&self, vault: &dyn Vault) -> String {
         let owner = vault.owner().unwrap_or(&self.refresh_token);
         let is_signed_in = !self.refresh_token.is_empty();
-        seal::hash(format!("{:?}", (self.endpoint().cache_key(), owner, &self.user, is_signed_in)))
+        encryption::hash(format!("{:?}", (self.endpoint().cache_key(), owner, &self.user, is_signed_in)))
     }
 
     fn endpoint(&self) -> TokenEndpoint {

@@ -4,7 +4,7 @@ use crate::form::{Control, Field};
 use crate::incoming::{Keyword, Wish};
 use crate::update::Update;
 use serde::{Deserialize, Serialize};
-use store::{Result, input as limits};
+use store::{Result, validation as limits};
 
 /// Carriers require these, so they hold whatever the settings say.
 const STANDARD_STOP: &str = "STOP, STOPALL, UNSUBSCRIBE, CANCEL, END, QUIT, OPTOUT, REVOKE";

@@ -1,4 +1,4 @@
-//! The segments that an SMS is billed in. `tier/pages/lib/segments.js` counts the same way as the agent types.
+//! The segments that an SMS is billed in. `tier/pages/lib/messages/sms-segments.js` counts the same way as the agent types.
 
 use serde::Serialize;
 use unicode_segmentation::UnicodeSegmentation;

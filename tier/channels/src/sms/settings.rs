@@ -2,9 +2,9 @@
 
 use super::keywords::{self, Language};
 use crate::form::{self, Control, Field, Values};
-use crate::{Cause, Line, Refusals, line, phone};
+use crate::{Cause, Line, Refusals, phone, provider_address};
 use serde::{Deserialize, Serialize};
-use store::{Error, Result, input as limits};
+use store::{Error, Result, validation as limits};
 
 pub(super) const NUMBER_FIELD: Field =
     Field::new("number", "line.number", Control::Text).hint("sms.number_hint").required();
@@ -93,8 +93,8 @@ pub(super) fn line(values: &Values) -> Line {
     let Settings { number, per_second, silence_hours, .. } = form::stored(values);
     Line {
         addresses: vec![number],
-        throttle: Some(line::throttle(values, per_second)),
-        silence_ms: line::silence_ms(silence_hours),
+        throttle: Some(provider_address::throttle(values, per_second)),
+        silence_ms: provider_address::silence_ms(silence_hours),
         ..Line::default()
     }
 }

@@ -1,5 +1,5 @@
 //! A made-up service with HTML, a reply window and delivery states: the model for a new connector, in debug builds alone.
-//! `tier/tests/harness/test-provider.js` plays its other side.
+//! `tier/tests/harness/messaging/test-provider.js` plays its other side.
 
 mod receive;
 

@@ -85,7 +85,7 @@ fn event(entry: Entry) -> Option<Event> {
 }
 
 fn sender(address: String) -> Sender {
-    Sender { kind: AddressKind::Email, address, is_proven: true, ..Sender::default() }
+    Sender { kind: AddressKind::Email, address, is_verified: true, ..Sender::default() }
 }
 
 fn message(written: Written) -> Message {
@@ -94,7 +94,7 @@ fn message(written: Written) -> Message {
         id: written.id,
         from: Sender {
             name: written.name,
-            is_proven: !written.unverified,
+            is_verified: !written.unverified,
             ..sender(written.envelope.from.clone())
         },
         thread: written.references.map_or(ThreadKey::Sender, ThreadKey::References),

@@ -2,7 +2,7 @@
 
 use crate::phone;
 use rlibphonenumber::{PhoneNumber, PhoneNumberFormat};
-use store::{Error, Result, input as limits};
+use store::{Error, Result, validation as limits};
 
 const PREFIX_MAX: usize = 16;
 const PREFIXES_MAX: usize = 300;

@@ -29,14 +29,10 @@ pub static ERRORS: ErrorTable = ErrorTable {
             Cause::NoCommonCodec,
             "None of the offered codecs is accepted.",
         ),
-        ErrorRow::new(
-            &["421"],
-            Cause::ExchangeRefuses,
-            "The exchange requires a SIP extension, such as PRACK.",
-        ),
+        ErrorRow::new(&["421"], Cause::PbxRefuses, "The exchange requires a SIP extension, such as PRACK."),
         ErrorRow::new(
             &["500", "502", "504"],
-            Cause::ExchangeDown,
+            Cause::PbxDown,
             "The exchange, or the one behind it, has failed.",
         ),
         ErrorRow::new(

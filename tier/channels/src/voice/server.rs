@@ -5,7 +5,7 @@ use access::http::{Client, Failure};
 use std::fmt;
 use std::net::{Ipv6Addr, SocketAddr};
 use std::time::Duration;
-use store::{Error, Result, input as limits};
+use store::{Error, Result, validation as limits};
 
 const LOOKUP_MAX: Duration = Duration::from_secs(10);
 
@@ -41,8 +41,8 @@ impl Server {
             Ok(Err(Failure::Private)) => {
                 Err(fault(Cause::PrivateAddress, &"an operator must list it in --webhook-networks"))
             }
-            Ok(Err(failure)) => Err(fault(Cause::ExchangeDown, &failure)),
-            Err(_) => Err(fault(Cause::ExchangeDown, &"the name server does not answer")),
+            Ok(Err(failure)) => Err(fault(Cause::PbxDown, &failure)),
+            Err(_) => Err(fault(Cause::PbxDown, &"the name server does not answer")),
         }
     }
 }

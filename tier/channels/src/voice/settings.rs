@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 use std::net::SocketAddr;
 use std::ops::RangeInclusive;
 use std::sync::Arc;
-use store::{Error, Result, input as limits};
+use store::{Error, Result, validation as limits};
 use tokio_rustls::rustls::ClientConfig;
 
 /// Ports below it need privileges.

@@ -3,10 +3,10 @@
 use super::customer;
 use crate::form::{self, Control, Field, Values};
 use crate::meta::{self, Api};
-use crate::{Cause, Line, Refusals, line, phone};
+use crate::{Cause, Line, Refusals, phone, provider_address};
 use serde::{Deserialize, Serialize};
 use store::jobs::throttle::Rate;
-use store::{Error, Result, input as limits};
+use store::{Error, Result, validation as limits};
 
 /// Meta's limit for one customer.
 const CUSTOMER_RATE: Rate = Rate { every_us: 6_000_000, burst: 45 };
@@ -23,11 +23,11 @@ pub(super) const FORM: &[Field] = &[
         .hint("whatsapp.messaging_account_id_hint")
         .advanced(),
     Field::new("blocked", "whatsapp.blocked", Control::Lines).hint("whatsapp.blocked_hint").advanced(),
-    line::RATE_FIELD,
+    provider_address::RATE_FIELD,
     crate::rate_limits::CONNECTIONS_FIELD,
-    line::SILENCE_FIELD,
-    line::SERVER_FIELD,
-    line::VERSION_FIELD,
+    provider_address::SILENCE_FIELD,
+    provider_address::SERVER_FIELD,
+    provider_address::VERSION_FIELD,
 ];
 
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -102,9 +102,9 @@ pub(super) fn line(values: &Values) -> Line {
     Line {
         link: format!("https://wa.me/{}", number.trim_start_matches('+')),
         addresses: vec![number, number_id],
-        throttle: Some(line::throttle(values, per_second)),
+        throttle: Some(provider_address::throttle(values, per_second)),
         customer_rate: Some(CUSTOMER_RATE),
-        silence_ms: line::silence_ms(silence_hours),
+        silence_ms: provider_address::silence_ms(silence_hours),
         ..Line::default()
     }
 }

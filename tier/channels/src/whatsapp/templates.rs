@@ -2,7 +2,7 @@
 
 use super::send::{IMAGE, VIDEO};
 use crate::meta::Lenient;
-use crate::templates::{Blank, Filled, Placement, Template, replace_blanks};
+use crate::templates::{Filled, Placeholder, Placement, Template, replace_placeholders};
 use serde_json::{Value, json};
 
 const HEADER: &str = "header ";
@@ -35,7 +35,7 @@ pub(super) fn read(listed: &Value) -> Option<Template> {
     Some(Template { text: paragraphs.join("\n\n"), ..template })
 }
 
-fn add_blank(template: &mut Template, blank: Blank) -> String {
+fn add_placeholder(template: &mut Template, blank: Placeholder) -> String {
     let written = format!("{{{{{}}}}}", blank.key);
     if !template.blanks.iter().any(|known| known.key == blank.key) {
         template.blanks.push(blank);
@@ -55,9 +55,12 @@ fn with_keys(template: &mut Template, part: &Value, prefix: &str, examples: &str
             found.map(|one| one["example"].text()).unwrap_or_default()
         }
     };
-    replace_blanks(&part["text"].text(), |name| {
+    replace_placeholders(&part["text"].text(), |name| {
         let key = format!("{prefix}{name}");
-        Some(add_blank(template, Blank { key, example: example(name), placement: Placement::Text }))
+        Some(add_placeholder(
+            template,
+            Placeholder { key, example: example(name), placement: Placement::Text },
+        ))
     })
 }
 
@@ -81,8 +84,8 @@ fn buttons(template: &mut Template, all: &[Value]) -> Option<String> {
 
 fn link(template: &mut Template, address: &str, index: usize) -> String {
     let placement = if address.contains("={{") { Placement::LinkParameter } else { Placement::LinkEnd };
-    let blank = Blank { key: format!("{BUTTON}{}", index + 1), example: String::new(), placement };
-    replace_blanks(address, |_| Some(add_blank(template, blank.clone())))
+    let blank = Placeholder { key: format!("{BUTTON}{}", index + 1), example: String::new(), placement };
+    replace_placeholders(address, |_| Some(add_placeholder(template, blank.clone())))
 }
 
 /// The field `template` of a message. `media` is the parameter of its header's file.

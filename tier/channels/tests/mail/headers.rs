@@ -48,7 +48,7 @@ fn only_the_topmost_results_for_the_only_senders_domain_prove_it() {
         let checks =
             received(&format!("Authentication-Results: {results}\nFrom: ana@a.test\n\n")).authentication;
         let checks = checks.unwrap();
-        assert_eq!((checks.server.as_str(), checks.proves_sender), (server, proves), "{results}");
+        assert_eq!((checks.server.as_str(), checks.verifies_sender), (server, proves), "{results}");
     }
 }
 

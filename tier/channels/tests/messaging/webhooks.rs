@@ -115,7 +115,7 @@ fn a_message_without_a_sender_is_set_aside() {
             assert_eq!((message.id.as_str(), message.text.as_str()), (id, "Hi"));
             assert_eq!(message.set_aside, Some(SetAsideReason::Unreadable));
             assert_eq!(message.thread, ThreadKey::References(Vec::new()));
-            assert!(!message.from.is_proven);
+            assert!(!message.from.is_verified);
         }
     }
 }

@@ -5,7 +5,7 @@ use crate::Fault;
 use crate::check::settings::{Check, is_path};
 use crate::facts::Fields;
 use crate::limits::{ENTRIES_MAX, NAME_MAX, RECIPIENTS_MAX, TEXT_MAX};
-use crate::name::is_identifier;
+use crate::variable_name::is_identifier;
 use std::collections::BTreeMap;
 
 /// The client signs each call with these.

@@ -7,8 +7,8 @@ mod texts;
 
 use crate::facts::Fields;
 use crate::format::{choice, part};
+use crate::rule_variables::{NOTES, TRANSCRIPT};
 use crate::template::Template;
-use crate::terms::{NOTES, TRANSCRIPT};
 use serde::{Deserialize, Serialize};
 
 /// The kind and settings of an action.

@@ -1,8 +1,8 @@
 //! The texts of an action that may have blanks, each with the name of its field.
 
 use super::{Action, Call, Case, Mail, Note, Slack, Tag, Ticket};
-use crate::name::Scope;
 use crate::template::{Budget, Template, TooLong};
+use crate::variable_name::Scope;
 
 /// One list for both kinds of borrowing.
 macro_rules! texts {

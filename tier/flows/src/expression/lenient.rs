@@ -1,10 +1,10 @@
 //! An expression as a rule reads it. A flow has the exit `error` for a value that is missing or of another type; a rule
 //! has none, and meets every kind of conversation.
 
-use super::{DEPTH_MAX, Expression, joins, path};
+use super::{DEPTH_MAX, Expression, path, size_limits};
 use crate::facts::{Figures, Value};
-use crate::name::{Name, Scope};
-use crate::terms::TAGS;
+use crate::rule_variables::TAGS;
+use crate::variable_name::{Name, Scope};
 use cel::common::ast::{CallExpr, EntryExpr, Expr, IdedExpr, ListExpr, LiteralValue, operators};
 
 const ORDERINGS: [&str; 4] =
@@ -14,7 +14,7 @@ const EQUALITIES: [&str; 2] = [operators::EQUALS, operators::NOT_EQUALS];
 impl Expression {
     /// Its value by the terms of [`Context::holds`](crate::rule::Context::holds).
     pub(crate) fn lenient_value(&self, scope: Scope<'_>) -> Result<Value, String> {
-        joins::check(&self.tree, scope)?;
+        size_limits::check(&self.tree, scope)?;
         let mut tree = self.tree.clone();
         put_values(&mut tree, scope);
         self.resolve(&tree, scope, &Figures::default())

@@ -1,15 +1,15 @@
 //! CEL without macros. It has no loops, and its joined texts and its patterns have limits, so its cost is bounded.
 
-mod joins;
 mod lenient;
 mod pattern;
+mod size_limits;
 
 use crate::Fault;
 use crate::facts::{Figures, Value};
 use crate::limits::{EXPRESSION_BYTES_MAX, PATTERNS_SIZE_MAX};
-use crate::name::{CONTACT_FIELDS, MAPS, Name, QUEUE_FIELDS, Scope, TEXTS};
 use crate::plain::{cut, plain};
-use crate::terms::Term;
+use crate::rule_variables::Term;
+use crate::variable_name::{CONTACT_FIELDS, MAPS, Name, QUEUE_FIELDS, Scope, TEXTS};
 use cel::common::ast::{CallExpr, EntryExpr, Expr, IdedExpr, LiteralValue, operators};
 use cel::extractors::This;
 use cel::parser::PrattParser;
@@ -144,7 +144,7 @@ impl Expression {
 
     /// Its value. An error is never false.
     pub(crate) fn value(&self, scope: Scope<'_>, figures: &Figures) -> Result<Value, String> {
-        joins::check(&self.tree, scope)?;
+        size_limits::check(&self.tree, scope)?;
         self.resolve(&self.tree, scope, figures)
     }
 

@@ -8,8 +8,8 @@ use crate::context::{Context, Event};
 use crate::expression::Expression;
 use crate::facts::Value;
 use crate::limits::{ACTIONS_MAX, NAME_MAX, OVERDUE_MIN_S, THRESHOLD_MAX, WAIT_MAX_S, WATCHED_QUEUES_MAX};
+use crate::rule_variables::Term;
 use crate::template::Template;
-use crate::terms::Term;
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,12 +1,12 @@
 //! Rules: a trigger, a condition and actions, in the language of flows.
 
 mod check;
-mod reading;
+mod evaluation;
 mod renaming;
 
 pub use crate::action::Needs;
 pub use crate::context::{Agent, Context, Conversation, Event, Queue, Rating, Record};
-pub use crate::terms::{TERMS, Term, TermKind};
+pub use crate::rule_variables::{TERMS, Term, TermKind};
 pub use check::{Known, RuleProblem, check};
 pub use renaming::{QUEUE_NAMES, TOUCHPOINT_NAMES};
 

@@ -2,7 +2,7 @@
 
 use super::machine::{Course, Machine, exit};
 use super::state::Phase;
-use super::{Effect, Errand};
+use super::{ActionRequest, Effect};
 use crate::exits::NEXT;
 use crate::facts::Value;
 use crate::format::{Act, Action};
@@ -17,7 +17,7 @@ impl Machine<'_> {
         self.check_variables()?;
         let is_awaited = act.wait_s > 0;
         self.run.turn += i64::from(is_awaited);
-        self.effects.push(Effect::Act(Box::new(Errand {
+        self.effects.push(Effect::Act(Box::new(ActionRequest {
             action: act.action.clone(),
             variables: self.run.variables.clone(),
             turn: is_awaited.then_some(self.run.turn),

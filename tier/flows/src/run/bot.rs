@@ -3,12 +3,12 @@
 use super::machine::{Course, Machine, Move, exit};
 use super::state::Phase;
 use super::{Input, Request, Speech};
+use crate::agent_request;
 use crate::check::uses::BOT_QUEUE;
 use crate::exits::{HAND_OVER, SILENCE, SOLVED};
 use crate::facts::Value;
 use crate::format::Bot;
 use crate::limits::{BOT_MESSAGES_MAX, CHOICES_MAX, FRAGMENTS_MAX, TEXT_MAX};
-use crate::person;
 use crate::plain::cut;
 use crate::reply::{Next, Reply};
 
@@ -27,7 +27,7 @@ impl Machine<'_> {
             self.say(speech, Vec::new());
             self.run.unheard.clear();
         }
-        if self.run.unheard.iter().any(|text| person::is_asked_for(text, &bot.person)) {
+        if self.run.unheard.iter().any(|text| agent_request::is_asked_for(text, &bot.person)) {
             self.run.unheard.clear();
             return exit(HAND_OVER);
         }
@@ -41,7 +41,7 @@ impl Machine<'_> {
             _ => (0, false),
         };
         match input {
-            Input::Says(_) if person::is_asked_for(&self.run.message, &bot.person) => {
+            Input::Says(_) if agent_request::is_asked_for(&self.run.message, &bot.person) => {
                 self.run.unheard.clear();
                 exit(HAND_OVER)
             }

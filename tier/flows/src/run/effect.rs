@@ -20,7 +20,7 @@ pub enum Effect {
     /// The run's [request](super::Run::request) is made.
     Request,
     /// An action is carried out.
-    Act(Box<Errand>),
+    Act(Box<ActionRequest>),
     /// The conversation goes to agents. [`super::Input::Taken`], `Timeout` or `Failure` follows.
     Assign(Assign),
     /// The caller gets an SMS, whose blanks are filled, and the call ends. [`super::Input::Done`] or `Failure` follows.
@@ -36,7 +36,7 @@ pub enum Effect {
 
 /// An action of a run. Its blanks are filled when it is carried out.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Errand {
+pub struct ActionRequest {
     /// The action, with its connection's name.
     pub action: Action,
     /// The run's variables at its step.

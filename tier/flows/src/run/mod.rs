@@ -14,7 +14,7 @@ mod recording;
 mod state;
 
 pub use call::keeps_place;
-pub use effect::{Effect, Errand, LookUpRequest, Request, Speech};
+pub use effect::{ActionRequest, Effect, LookUpRequest, Request, Speech};
 pub use input::{Input, Response};
 pub use machine::{Unfit, step};
 pub use prompt::Prompt;

@@ -7,7 +7,7 @@ use crate::answer::confirmation::agreement;
 use crate::format::{Action, Expected, Question};
 use crate::limits::{FRAGMENTS_MAX, REPEATS_MAX, TEXT_MAX};
 use crate::plain::{cut, words};
-use crate::{Program, person};
+use crate::{Program, agent_request};
 
 /// The question or confirmation that a customer's message would answer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -29,7 +29,7 @@ impl Run {
     /// None if the run asks nothing, or the text is a wish for a person, which counts at any time.
     #[must_use]
     pub fn prompt(&self, program: &Program, text: &str) -> Option<Prompt> {
-        if self.question(program)?.expects != Expected::Text && person::is_wished(text) {
+        if self.question(program)?.expects != Expected::Text && agent_request::is_wished(text) {
             return None;
         }
         if let Some(doubt) = self.doubt.as_ref().filter(|_| agreement(text).is_some()) {

@@ -3,13 +3,13 @@
 use super::machine::{Course, Machine, exit};
 use super::state::{Doubt, Phase};
 use super::{Input, Speech};
+use crate::agent_request;
 use crate::answer::confirmation::{Confirmation, agreement, without_refusal};
 use crate::answer::{Language, Reader, Reading};
 use crate::exits::{ANSWERED, INVALID, TIMEOUT};
 use crate::facts::Value;
 use crate::format::{Expected, Question};
 use crate::limits::{FRAGMENTS_MAX, SUGGESTIONS_MAX};
-use crate::person;
 use crate::reply::Choice;
 
 impl Machine<'_> {
@@ -62,7 +62,7 @@ impl Machine<'_> {
                     if let Reading::Sure(value) = self.read(question, &fragments) {
                         return self.accept(question, value);
                     }
-                    if person::is_wished(&self.run.message) {
+                    if agent_request::is_wished(&self.run.message) {
                         return self.give_up(fragments);
                     }
                 }

@@ -3,8 +3,8 @@
 use super::{Input, Recording, Request};
 use crate::facts::{Facts, Value, Variables};
 use crate::limits::OPENING_S;
-use crate::name::Scope;
 use crate::reply::Choice;
+use crate::variable_name::Scope;
 use serde::{Deserialize, Serialize};
 
 /// A step of a flow or of one of its sub-flows.

@@ -2,11 +2,11 @@
 
 use crate::{play, program, says, way};
 use flows::Program;
-use flows::cases::{self, Case, Line};
 use flows::facts::{Facts, Value};
 use flows::limits::RUN_ACTIONS_MAX;
 use flows::replay::{End, replay};
 use flows::run::{self, Effect, Ending, Input, Run};
+use flows::test_cases::{self, Case, Line};
 use serde_json::json;
 
 fn ticket(wait_s: u32) -> Program {
@@ -43,7 +43,7 @@ fn an_action_without_a_wait_has_the_variables_of_its_moment() {
 
 #[test]
 fn a_trial_shows_the_action_and_a_replay_takes_a_new_one_to_succeed() {
-    let trial = cases::run(&ticket(0), &Case { inputs: vec![says("Hi")], ..Case::default() });
+    let trial = test_cases::run(&ticket(0), &Case { inputs: vec![says("Hi")], ..Case::default() });
     let Line::Action(action) = &trial.lines[1] else { panic!("{:?}", trial.lines) };
     assert_eq!(json!(action)["subject"], "1: Hi {link}");
 

@@ -1,11 +1,11 @@
 //! Flows on calls.
 
 use crate::{flow, program, says};
-use flows::cases::{self, Case, Line, Trial};
 use flows::check::{self, CHAT, Kind, LINK, Reference, SMS};
 use flows::facts::{CALLER, Facts, Figures};
 use flows::replay::{End, replay};
 use flows::run::{self, Effect, Ending, Input, Outcome, Run, keeps_place};
+use flows::test_cases::{self, Case, Line, Trial};
 use flows::{Fault, Program};
 use serde_json::{Value, json};
 
@@ -72,7 +72,7 @@ fn a_call_begins_at_once_hears_no_text_and_answers_no_question() {
 #[test]
 fn a_link_needs_a_call_with_a_number() {
     let program = program(&json!([link()]));
-    let trial = cases::run(&program, &case(ROSA, &[]));
+    let trial = test_cases::run(&program, &case(ROSA, &[]));
     assert_eq!(story(&trial), "link> | link_sent WhatsApp");
     assert!(matches!(&trial.lines[..], [Line::Link(send)] if send.text == "About 2:"), "{:?}", trial.lines);
 
@@ -81,7 +81,10 @@ fn a_link_needs_a_call_with_a_number() {
         (case(ROSA, &[Input::Failure("opted out".to_owned())]), "opted out"),
         (Case { inputs: vec![says("Hi")], ..Case::default() }, "this step needs a call"),
     ] {
-        assert_eq!(story(&cases::run(&program, &case)), format!("link>error{cause} | fallback Fallback"));
+        assert_eq!(
+            story(&test_cases::run(&program, &case)),
+            format!("link>error{cause} | fallback Fallback")
+        );
     }
 }
 
@@ -94,7 +97,7 @@ fn a_callback_is_booked_where_the_call_has_waited_unless_it_names_a_queue() {
     ] {
         let program = wait_before(json!({ "kind": "callback", "queue": queue }));
         let inputs: Vec<Input> = [Input::Timeout].into_iter().chain(next).collect();
-        let trial = cases::run(&program, &case(ROSA, &inputs));
+        let trial = test_cases::run(&program, &case(ROSA, &inputs));
         assert_eq!(story(&trial), format!("wait>timeout | instead> | {expected}"));
         assert_eq!(keeps_place(&program, &run_of(&program, ROSA, &[]).0), queue.is_empty());
         assert!(!keeps_place(&program, &run_of(&program, "", &[]).0));
@@ -104,7 +107,7 @@ fn a_callback_is_booked_where_the_call_has_waited_unless_it_names_a_queue() {
 #[test]
 fn a_domain_without_callbacks_says_where_to_enable_them() {
     let case = Case { figures: Figures { has_callbacks: false, ..Figures::default() }, ..case(ROSA, &[]) };
-    let trial = cases::run(&program(&json!([{ "name": "back", "kind": "callback" }])), &case);
+    let trial = test_cases::run(&program(&json!([{ "name": "back", "kind": "callback" }])), &case);
     let cause = "callbacks are disabled: enable them under Administration → Settings";
     assert_eq!(story(&trial), format!("back>error{cause} | fallback Fallback"));
 }

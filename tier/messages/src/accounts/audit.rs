@@ -3,7 +3,7 @@
 
 use crate::base::limits::PAGE;
 use crate::sql::{Parameter, Statement, marks};
-use crate::staff::guesses;
+use crate::staff::login_attempts;
 use crate::staff::users::User;
 use crate::{DAY_MS, Db, Result, Store, Tx, new_id};
 use std::collections::{BTreeMap, BTreeSet};
@@ -53,7 +53,9 @@ pub async fn add(tx: &Tx, user: &User, action: &str, subject: &str, outcome: &st
 /// Stores a failed sign-in from a client's address, unless the user has had too many.
 pub async fn add_failed_sign_in(tx: &Tx, user: &User, action: &str, client: &str, reason: &str) -> Result {
     let subject =
-        match guesses::count_within(tx, &format!("audit {}", user.id), FAILED_SIGN_INS_PERIOD_MS).await? {
+        match login_attempts::count_within(tx, &format!("audit {}", user.id), FAILED_SIGN_INS_PERIOD_MS)
+            .await?
+        {
             ..FAILED_SIGN_INS_MAX => client.to_owned(),
             FAILED_SIGN_INS_MAX => format!("{client}, further failures are left out for up to an hour"),
             _ => return Ok(()),

@@ -1,6 +1,6 @@
 //! The accounts and domains that the tier serves, and its position in each domain's events.
 
-use crate::accounts::signs::{PrioritySign, Sounds};
+use crate::accounts::sounds_and_icons::{PrioritySign, Sounds};
 use crate::base::limits::{self, FIELDS_MAX};
 use crate::base::signals::Topic;
 use crate::customers::address;

@@ -1,8 +1,8 @@
 //! Rules that act on events, their runs, and their connections to other systems.
 
-pub mod automations;
 pub mod connections;
-pub mod firings;
-pub(crate) mod obstacle;
-pub mod occasion;
+pub(crate) mod rule_failure;
+pub mod rule_runs;
+pub mod rules;
+pub mod trigger_event;
 pub(crate) mod triggers;

@@ -2,9 +2,9 @@
 //!
 //! Without a rule for its event, a fact costs one look into an index. All threads here are locked.
 
-use crate::automations::occasion::{Event, Occasion, Undelivered};
+use crate::automations::trigger_event::{Event, TriggerEvent, Undelivered};
 use crate::base::jobs;
-use crate::conversations::conversations::{self, Conversation};
+use crate::conversations::conversation::{self, Conversation};
 use crate::delivery::outbox::Task;
 use crate::{ConversationId, Result, ThreadId, Tx};
 
@@ -13,31 +13,34 @@ pub(crate) async fn fire(tx: &mut Tx, conversation: &Conversation, event: Event,
     if conversation.is_enquiry {
         return Ok(());
     }
-    raise(tx, Occasion::of(conversation, event, at)).await
+    raise(tx, TriggerEvent::of(conversation, event, at)).await
 }
 
 /// Notes that a message has not arrived. A notice that an app has missed is no such message.
 pub(crate) async fn fire_undelivered(tx: &mut Tx, thread: &ThreadId, number: i64, cause: &str) -> Result {
     let sql = "SELECT conversation FROM message WHERE thread = $1 AND number = $2 AND kind = 'text'";
     let Some(id) = tx.one::<ConversationId>(sql, args![thread, number]).await? else { return Ok(()) };
-    let occasion = Occasion::of(&conversations::get(tx, &id).await?, Event::DeliveryFailed, tx.now());
+    let trigger_event = TriggerEvent::of(&conversation::get(tx, &id).await?, Event::DeliveryFailed, tx.now());
     let undelivered = Some(Undelivered { number, cause: cause.to_owned() });
-    raise(tx, Occasion { undelivered, ..occasion }).await
+    raise(tx, TriggerEvent { undelivered, ..trigger_event }).await
 }
 
 /// Queues the decision about an occasion, if a rule waits for its event.
-pub(crate) async fn raise(tx: &mut Tx, occasion: Occasion) -> Result {
+pub(crate) async fn raise(tx: &mut Tx, trigger_event: TriggerEvent) -> Result {
     let sql =
         "SELECT id FROM rule WHERE domain = $1 AND event = $2 AND is_enabled = 1 AND armed_at <= $3 LIMIT 1";
-    if tx.any(sql, args![occasion.domain, occasion.event.word(), occasion.armed_by(tx.now())]).await? {
+    if tx
+        .any(sql, args![trigger_event.domain, trigger_event.event.word(), trigger_event.armed_by(tx.now())])
+        .await?
+    {
         // A conversation's first message is stored after its start.
-        tx.write_last("decisions".to_owned(), |tx| Box::pin(queue(tx, occasion)));
+        tx.write_last("decisions".to_owned(), |tx| Box::pin(queue(tx, trigger_event)));
     }
     Ok(())
 }
 
-async fn queue(tx: &mut Tx, occasion: Occasion) -> Result {
-    let task = Task::Decide(Box::new(occasion.clone().with_last_number(tx).await?));
-    let place = task.place_for(tx, &occasion, &occasion.domain).await?;
+async fn queue(tx: &mut Tx, trigger_event: TriggerEvent) -> Result {
+    let task = Task::EvaluateRules(Box::new(trigger_event.clone().with_last_number(tx).await?));
+    let place = task.place_for(tx, &trigger_event, &trigger_event.domain).await?;
     jobs::push(tx, &place, &task, None).await
 }

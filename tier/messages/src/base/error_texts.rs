@@ -4,7 +4,7 @@
 
 use crate::base::limits::PAGE;
 use crate::conversations::threads;
-use crate::seal::Key;
+use crate::encryption::Key;
 use crate::{Db, Error, Result, ThreadId, Tx};
 use base64::prelude::{BASE64_STANDARD, Engine};
 use channels::Cause;
@@ -38,13 +38,13 @@ pub(crate) fn encrypt(key: &Key, owner: &str, text: &str) -> String {
     if text.is_empty() {
         return String::new();
     }
-    format!("{PREFIX}{owner}:{}", BASE64_STANDARD.encode(key.seal(PLACE, text.as_bytes())))
+    format!("{PREFIX}{owner}:{}", BASE64_STANDARD.encode(key.encrypt(PLACE, text.as_bytes())))
 }
 
 /// A text in clear is returned as it is. A damaged one reads as empty, so that it does not hide its message.
 pub(crate) fn decrypt(key: &Key, stored: &str) -> String {
     let Some((_, encoded)) = parts(stored) else { return stored.to_owned() };
-    let bytes = BASE64_STANDARD.decode(encoded).ok().and_then(|bytes| key.open(PLACE, bytes).ok());
+    let bytes = BASE64_STANDARD.decode(encoded).ok().and_then(|bytes| key.decrypt(PLACE, bytes).ok());
     String::from_utf8_lossy(&bytes.unwrap_or_default()).into_owned()
 }
 

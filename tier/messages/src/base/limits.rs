@@ -1,7 +1,7 @@
 //! Limits on input, and their checks.
 
 pub use channels::{FILE_BYTES_MAX, FILES_MAX, STREAMED_BYTES_MAX, TEXT_MAX};
-pub use store::input::*;
+pub use store::validation::*;
 
 /// Earlier messages that an app may bring along.
 pub const EARLIER_MAX: usize = 200;

@@ -3,10 +3,10 @@
 pub(crate) mod error_texts;
 pub(crate) mod folding;
 pub(crate) mod ids;
+pub(crate) mod job_lanes;
 pub mod jobs;
-pub(crate) mod lane;
 pub mod limits;
-pub(crate) mod names;
+pub(crate) mod name_comparison;
 pub mod refusals;
 pub(crate) mod schema;
 pub mod signals;

@@ -1,6 +1,6 @@
 //! The store's tables. Each migration is in the folder of the release that first had it, and is then never edited.
 
-use crate::customers::repair;
+use crate::customers::backfill;
 use store::schema::{Migration, Schema, Script, Wrapped};
 use store::sql::Dialect;
 
@@ -18,7 +18,7 @@ pub static SCHEMA: Schema = Schema {
                 Script::Only(Dialect::Postgres, "LOCK TABLE follower, thread"),
                 Script::Both(include_str!("../../migrations/6142e26c/0002-addresses-and-marks.sql")),
             ],
-            backfills: repair::BACKFILLS,
+            backfills: backfill::BACKFILLS,
             oldest_reader: 2,
         },
         Migration {

@@ -1,9 +1,9 @@
 //! The stored files of messages.
 
 use crate::blobs::{self, Blob, Reader};
-use crate::content::files::File;
+use crate::content::uploads::File;
 use crate::conversations::threads::Thread;
-use crate::seal::Key;
+use crate::encryption::Key;
 use crate::sql::Value;
 use crate::{Db, Error, Result, ThreadId, Tx};
 
@@ -28,7 +28,7 @@ pub(crate) fn place(thread: &ThreadId, number: i64, position: i64) -> String {
 pub(crate) async fn add(tx: &Tx, thread: &ThreadId, key: &Key, number: i64, parts: &[Part]) -> Result {
     for Part { position, blob } in parts {
         blobs::keep(tx, blob).await?;
-        let wrapped = key.seal_json(&place(thread, number, *position), blob);
+        let wrapped = key.encrypt_json(&place(thread, number, *position), blob);
         let sql = "INSERT INTO attachment (thread, number, position, blob, wrapped_key) VALUES ($1, $2, $3, $4, $5)";
         tx.run(sql, args![thread, number, position, blob.id, wrapped]).await?;
     }
@@ -75,7 +75,7 @@ pub(crate) async fn open(
     let sql = "SELECT wrapped_key FROM attachment WHERE thread = $1 AND number = $2 AND position = $3";
     let source = match db.one(sql, args![thread.id, number, position]).await? {
         Some(wrapped) => {
-            let blob: Blob = key.open_json(&place(&thread.id, number, position), wrapped)?;
+            let blob: Blob = key.decrypt_json(&place(&thread.id, number, position), wrapped)?;
             Source::Blob(Box::new(Reader::open(db, blob).await?))
         }
         None => {
@@ -107,8 +107,8 @@ impl Content {
         };
         let Some(FileRow { db, key, thread, number }) = row.map(|row| *row) else { return Ok(None) };
         let sql = "SELECT bytes FROM file WHERE thread = $1 AND number = $2";
-        let sealed = db.one(sql, args![thread, number]).await?.ok_or(Error::Unknown("file"))?;
-        key.open(&format!("{thread}/{number}/file"), sealed).map(Some)
+        let encrypted = db.one(sql, args![thread, number]).await?.ok_or(Error::Unknown("file"))?;
+        key.decrypt(&format!("{thread}/{number}/file"), encrypted).map(Some)
     }
 
     /// All its bytes.

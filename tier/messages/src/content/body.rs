@@ -1,7 +1,7 @@
 //! The sealed part of a message.
 
-use crate::content::files::File;
-use crate::seal::Key;
+use crate::content::uploads::File;
+use crate::encryption::Key;
 use crate::{Result, ThreadId};
 use channels::incoming::{Amendment, Card, Envelope, Mark};
 use channels::templates::Filled;
@@ -138,8 +138,8 @@ impl Body {
     }
 
     /// Unseals a stored body, which has either `file` or `files`.
-    pub(crate) fn open(key: &Key, thread: &ThreadId, number: i64, sealed: Vec<u8>) -> Result<Self> {
-        let mut body: Self = key.open_json(&place(thread, number), sealed)?;
+    pub(crate) fn open(key: &Key, thread: &ThreadId, number: i64, encrypted: Vec<u8>) -> Result<Self> {
+        let mut body: Self = key.decrypt_json(&place(thread, number), encrypted)?;
         body.files.extend(body.file.take());
         body.file = body.files.first().cloned();
         Ok(body)

@@ -1,17 +1,17 @@
 //! Messages. A message's number is its place in its thread.
 
 pub use crate::content::body::{Body, place};
-pub use crate::content::files::File;
-pub use crate::conversations::conversations::Author;
+pub use crate::content::uploads::File;
+pub use crate::conversations::conversation::Author;
 pub use channels::incoming::Mark;
 
 use crate::base::limits::{self, FILES_MAX, PAGE, TEXT_MAX};
 use crate::content::attachments::{self, Content, Part};
-use crate::content::files::Upload;
-use crate::conversations::conversations::{Conversation, Stage};
+use crate::content::uploads::Upload;
+use crate::conversations::conversation::{Conversation, Stage};
 use crate::conversations::threads::Thread;
-use crate::delivery::deliveries::{self, Delivery, State};
-use crate::delivery::outlet::{self, Passed};
+use crate::delivery::delivery_status::{self, Delivery, State};
+use crate::delivery::dispatch::{self, Passed};
 use crate::reporting::facts::traffic;
 use crate::sql::Statement;
 use crate::{ConversationId, Db, Error, Result, Tx};
@@ -194,7 +194,7 @@ pub(crate) async fn append(
         drop(span);
     });
     let key = thread.key(tx)?;
-    let body = key.seal_json(&place(&thread.id, number), &draft.body);
+    let body = key.encrypt_json(&place(&thread.id, number), &draft.body);
     let sent_at = tx.now();
     let row =
         args![thread.id, number, conversation.id, sent_at, draft.author, draft.kind, draft.sender_id, body];
@@ -211,8 +211,13 @@ pub(crate) async fn append(
     attachments::add(tx, &thread.id, &key, number, &draft.parts).await?;
     if author != Author::Customer && matches!(draft.kind, Kind::Text | Kind::Notice) {
         let id = draft.body.envelope.map_or_else(|| place(&thread.id, number), |envelope| envelope.id);
-        outlet::pass(tx, thread, conversation, Passed { number, is_notice: draft.kind == Kind::Notice, id })
-            .await?;
+        dispatch::pass(
+            tx,
+            thread,
+            conversation,
+            Passed { number, is_notice: draft.kind == Kind::Notice, id },
+        )
+        .await?;
     }
     thread.wake(tx);
     Ok(number)
@@ -260,13 +265,13 @@ async fn select(
         db.all(&format!("{} ORDER BY number LIMIT {PAGE}", select.sql), select.parameters).await?;
     let mut states = match (rows.first(), rows.last()) {
         (Some((first, _)), Some((last, _))) if thread.last_change > 0 => {
-            deliveries::between(db, thread, first.number, last.number).await?
+            delivery_status::between(db, thread, first.number, last.number).await?
         }
         _ => Default::default(),
     };
     let key = thread.key(db)?;
-    let open = |(head, sealed): (Head, Vec<u8>)| {
-        let body = Body::open(&key, &thread.id, head.number, sealed)?;
+    let open = |(head, encrypted): (Head, Vec<u8>)| {
+        let body = Body::open(&key, &thread.id, head.number, encrypted)?;
         let is_shown =
             |delivery: &Delivery| head.author == Author::Customer || delivery.state != State::Received;
         Ok(Message { delivery: states.remove(&head.number).filter(is_shown), head, body })
@@ -309,7 +314,7 @@ pub async fn changed(
     }
     // A reader that is ahead of a restored store begins again.
     let after = if after > thread.last_change { 0 } else { after };
-    let changes = deliveries::changes(db, thread, after, last_number).await?;
+    let changes = delivery_status::changes(db, thread, after, last_number).await?;
     if let Some(last) = changes.get(PAGE - 1) {
         changed.change = last.change.min(thread.last_change);
     }

@@ -2,8 +2,8 @@
 
 pub mod attachments;
 pub(crate) mod body;
-pub(crate) mod courtesy;
-pub mod files;
 pub mod message;
-pub(crate) mod passages;
+pub(crate) mod redacted_passages;
 pub mod redaction;
+pub(crate) mod thanks_detection;
+pub mod uploads;

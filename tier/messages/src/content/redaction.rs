@@ -1,14 +1,14 @@
 //! The removal of a message's content, or of a passage in it, for good.
 
-use crate::automations::firings;
+use crate::automations::rule_runs;
 use crate::content::attachments::{self, Part};
 use crate::content::message::{self, Author, Body, Kind, Message, View, place};
-use crate::content::passages::{BAR, Passages};
-use crate::conversations::conversations;
-use crate::conversations::conversations::Conversation;
+use crate::content::redacted_passages::{BAR, Passages};
+use crate::conversations::conversation;
+use crate::conversations::conversation::Conversation;
 use crate::conversations::threads::Thread;
 use crate::customers::contacts;
-use crate::delivery::deliveries;
+use crate::delivery::delivery_status;
 use crate::lists::word_index;
 use crate::self_service::runs;
 use crate::{ConversationId, Error, Result, Tx};
@@ -17,7 +17,7 @@ use std::collections::BTreeSet;
 /// Removes a passage of a message; with an empty one, the whole content with its files. Copies in the rest of the
 /// conversation go too.
 pub async fn redact(tx: &mut Tx, id: &ConversationId, number: i64, passage: &str, by: &str) -> Result {
-    let (thread, conversation) = conversations::lock(tx, id).await?;
+    let (thread, conversation) = conversation::lock(tx, id).await?;
     let Message { head, body, .. } = message::get(tx, &thread, View::Staff(id), number).await?;
     if matches!(head.kind, Kind::Notice | Kind::Event) && body.text.is_empty() {
         return Err(Error::Unknown("message"));
@@ -63,7 +63,7 @@ pub async fn redact(tx: &mut Tx, id: &ConversationId, number: i64, passage: &str
     if conversation.has_run && copies.is_distinct() {
         remove_from_properties(tx, &thread, &copies).await?;
     }
-    firings::forget_texts(tx, id).await?;
+    rule_runs::forget_texts(tx, id).await?;
     word_index::renew(tx, id).await?;
     conversation.wake(tx);
     tx.purges = true;
@@ -125,13 +125,13 @@ fn without(mut body: Body, passage: &str) -> Result<Body> {
 
 async fn replace(tx: &mut Tx, thread: &Thread, number: i64, body: &Body) -> Result {
     let stored = Body { file: None, ..body.clone() };
-    let sealed = thread.key(tx)?.seal_json(&place(&thread.id, number), &stored);
+    let encrypted = thread.key(tx)?.encrypt_json(&place(&thread.id, number), &stored);
     tx.run(
         "UPDATE message SET body = $3 WHERE thread = $1 AND number = $2",
-        args![thread.id, number, sealed],
+        args![thread.id, number, encrypted],
     )
     .await?;
-    deliveries::note_change(tx, thread, number).await
+    delivery_status::note_change(tx, thread, number).await
 }
 
 /// The conversation and its thread each keep the subject and the answers of a form.
@@ -146,7 +146,7 @@ async fn remove_from_details(
         ("thread", thread.id.to_string(), thread.details(tx)?),
     ] {
         if copies.remove_from(details.form.values_mut().chain([&mut details.subject])) {
-            let encrypted = thread.key(tx)?.seal_json(&thread.id, &details);
+            let encrypted = thread.key(tx)?.encrypt_json(&thread.id, &details);
             tx.run(&format!("UPDATE {table} SET details = $2 WHERE id = $1"), args![id, encrypted]).await?;
         }
     }

@@ -2,21 +2,21 @@
 
 use crate::base::{limits, refusals};
 use crate::content::message::{self, Draft, Kind};
-use crate::conversations::conversations::{self, Conversation};
-use crate::conversations::details::SenderCheck;
+use crate::conversations::conversation::{self, Conversation};
+use crate::conversations::thread_details::SenderCheck;
 use crate::conversations::threads::{self, Details, Thread};
 use crate::customers::address::Address;
-use crate::customers::consent;
 use crate::customers::contacts::{self, Authority, unverified};
+use crate::customers::opt_outs;
 use crate::maintenance::erasure;
-use crate::touchpoints::entrances::{self, Entrance};
+use crate::touchpoints::touchpoint_configs::{self, TouchpointConfig};
 use crate::{ContactId, ConversationId, Db, Error, Result, Tx};
 
 /// Makes the person with this address the unverified customer of a live conversation's thread. `by` is the user's name.
 pub async fn apply(tx: &mut Tx, id: &ConversationId, address: &Address, name: &str, by: &str) -> Result {
     let name = limits::name("name", if name.trim().is_empty() { &address.normal } else { name })?;
-    let (former, conversation) = conversations::lock(tx, id).await?;
-    let entrance = mailbox(tx, &former).await?;
+    let (former, conversation) = conversation::lock(tx, id).await?;
+    let touchpoint_config = mailbox(tx, &former).await?;
     if !former.is_open_for(id) {
         return Err(refusals::ended());
     }
@@ -24,7 +24,7 @@ pub async fn apply(tx: &mut Tx, id: &ConversationId, address: &Address, name: &s
     if details.reply_to == address.normal {
         return Ok(());
     }
-    let customer = unverified::contact(tx, &entrance.account, address, &name).await?;
+    let customer = unverified::contact(tx, &touchpoint_config.account, address, &name).await?;
     let mut thread = move_thread(tx, &former, &customer, &name).await?;
     let details = Details {
         reply_to: address.normal.clone(),
@@ -34,16 +34,16 @@ pub async fn apply(tx: &mut Tx, id: &ConversationId, address: &Address, name: &s
     };
     thread.set_details(tx, &details).await?;
     unverified::limit_reach(tx, &thread.id, address).await?;
-    consent::bind(tx, &entrance, &mut thread, &address.normal).await?;
+    opt_outs::bind(tx, &touchpoint_config, &mut thread, &address.normal).await?;
     let event = Draft::event(Kind::Event, "customer_changed", by, &address.normal);
     message::append(tx, &thread, &conversation, event).await?;
     conversation.wake(tx);
     erasure::delete_if_anonymous(tx, &former.contact).await
 }
 
-async fn mailbox(db: &Db, thread: &Thread) -> Result<Entrance> {
-    match entrances::get(db, &thread.touchpoint).await? {
-        Some(entrance) if entrance.capabilities()?.has_letters => Ok(entrance),
+async fn mailbox(db: &Db, thread: &Thread) -> Result<TouchpointConfig> {
+    match touchpoint_configs::get(db, &thread.touchpoint).await? {
+        Some(touchpoint_config) if touchpoint_config.capabilities()?.has_letters => Ok(touchpoint_config),
         _ => Err(Error::invalid("only the customer of an e-mail can be changed: merge the contacts instead")),
     }
 }

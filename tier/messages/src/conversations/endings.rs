@@ -1,11 +1,11 @@
 //! The end of the contact with a customer, and of a conversation that the cluster does not have.
 
-use crate::automations::occasion::Event;
+use crate::automations::trigger_event::Event;
 use crate::automations::triggers;
 use crate::content::message::{self, Draft, Kind};
-use crate::conversations::conversations::{Conversation, Ending, Stage};
+use crate::conversations::conversation::{Conversation, Ending, Stage};
 use crate::conversations::threads::Thread;
-use crate::voice::call;
+use crate::voice::call_record;
 use crate::{Result, Tx};
 
 /// Ends the contact with the customer: the next message begins a new conversation.
@@ -31,7 +31,7 @@ pub(crate) async fn end_contact_with(
         "UPDATE conversation SET waits_since = NULL, answered_at = NULL, snoozed_until = NULL WHERE id = $1";
     tx.run(sql, args![conversation.id]).await?;
     let notice = if conversation.is_call {
-        let call = call::close(tx, conversation).await?;
+        let call = call_record::close(tx, conversation).await?;
         if was_open {
             crate::accounts::daily_limits::count_call_minutes(tx, &call).await?;
         }

@@ -1,28 +1,32 @@
 //! The beginning of a conversation, and its end from the customer's side.
 
-use crate::automations::occasion::{Event, Occasion};
+use crate::automations::trigger_event::{Event, TriggerEvent};
 use crate::automations::triggers;
 use crate::content::message::{Draft, Kind};
-use crate::conversations::conversations::{self, Conversation, Ending, Origin, Stage};
+use crate::conversations::conversation::{self, Conversation, Ending, Origin, Stage};
 use crate::conversations::endings::{end_contact_with, end_unrouted, end_unseen};
 use crate::conversations::threads::Thread;
 use crate::customers::blocks;
 use crate::delivery::outbox::{self, Start, Task};
 use crate::self_service::runs::{self, Moment};
-use crate::touchpoints::entrances::Entrance;
-use crate::voice::call::{self, Direction};
+use crate::touchpoints::touchpoint_configs::TouchpointConfig;
+use crate::voice::call_record::{self, Direction};
 use crate::{Db, Result, Tx};
 
 /// Begins a customer's conversation: in its touchpoint's flow, or else with a start at the cluster.
-pub(crate) async fn begin(tx: &mut Tx, entrance: &Entrance, thread: &mut Thread) -> Result<Conversation> {
-    let former = conversations::find(tx, &thread.conversation).await?;
-    let mut conversation = insert(tx, entrance, thread, Origin::Inbound).await?;
-    if entrance.capabilities()?.has_calls {
-        call::insert(tx, &mut conversation, Direction::Inbound, "").await?;
+pub(crate) async fn begin(
+    tx: &mut Tx,
+    touchpoint_config: &TouchpointConfig,
+    thread: &mut Thread,
+) -> Result<Conversation> {
+    let former = conversation::find(tx, &thread.conversation).await?;
+    let mut conversation = insert(tx, touchpoint_config, thread, Origin::Inbound).await?;
+    if touchpoint_config.capabilities()?.has_calls {
+        call_record::insert(tx, &mut conversation, Direction::Inbound, "").await?;
     }
-    let start = plain_start(tx, entrance, thread, former)?;
+    let start = plain_start(tx, touchpoint_config, thread, former)?;
     fire_started(tx, &conversation, &start).await?;
-    if !runs::begin(tx, entrance, thread, &mut conversation).await? {
+    if !runs::begin(tx, touchpoint_config, thread, &mut conversation).await? {
         outbox::push_start(tx, &conversation, start).await?;
     }
     Ok(conversation)
@@ -31,16 +35,16 @@ pub(crate) async fn begin(tx: &mut Tx, entrance: &Entrance, thread: &mut Thread)
 /// The same without a flow, for a customer who has been through it. The route that it chose then holds again.
 pub(crate) async fn begin_again(
     tx: &mut Tx,
-    entrance: &Entrance,
+    touchpoint_config: &TouchpointConfig,
     thread: &mut Thread,
 ) -> Result<Conversation> {
     let chosen = runs::former_start(tx, &thread.conversation).await?;
-    let former = conversations::find(tx, &thread.conversation).await?;
-    let mut start = plain_start(tx, entrance, thread, former)?;
+    let former = conversation::find(tx, &thread.conversation).await?;
+    let mut start = plain_start(tx, touchpoint_config, thread, former)?;
     if let Some(Start { route, assignment, .. }) = chosen {
         (start.route, start.assignment) = (route, assignment);
     }
-    let conversation = insert(tx, entrance, thread, Origin::Inbound).await?;
+    let conversation = insert(tx, touchpoint_config, thread, Origin::Inbound).await?;
     fire_started(tx, &conversation, &start).await?;
     outbox::push_start(tx, &conversation, start).await?;
     Ok(conversation)
@@ -49,43 +53,54 @@ pub(crate) async fn begin_again(
 /// Begins a conversation for an agent and its epoch. It continues the given conversation, or else the thread's last.
 pub(crate) async fn begin_outbound(
     tx: &mut Tx,
-    entrance: &Entrance,
+    touchpoint_config: &TouchpointConfig,
     thread: &mut Thread,
     desk: (String, u64),
     continues: Option<Conversation>,
 ) -> Result<Conversation> {
-    let former = continues.or(conversations::find(tx, &thread.conversation).await?);
+    let former = continues.or(conversation::find(tx, &thread.conversation).await?);
     let continues = former.as_ref().map(|former| former.id.clone()).unwrap_or_default();
-    let mut conversation = insert(tx, entrance, thread, Origin::Outbound).await?;
-    if entrance.capabilities()?.has_calls {
-        call::insert(tx, &mut conversation, Direction::Outbound, &desk.0).await?;
+    let mut conversation = insert(tx, touchpoint_config, thread, Origin::Outbound).await?;
+    if touchpoint_config.capabilities()?.has_calls {
+        call_record::insert(tx, &mut conversation, Direction::Outbound, &desk.0).await?;
     }
-    let start = Start { desk: Some(desk), ..plain_start(tx, entrance, thread, former)? };
+    let start = Start { desk: Some(desk), ..plain_start(tx, touchpoint_config, thread, former)? };
     fire_started(tx, &conversation, &start).await?;
     outbox::push_start(tx, &conversation, start).await?;
     tx.run("UPDATE conversation SET continues = $2 WHERE id = $1", args![conversation.id, continues]).await?;
     Ok(Conversation { continues, ..conversation })
 }
 
-async fn insert(tx: &Tx, entrance: &Entrance, thread: &mut Thread, origin: Origin) -> Result<Conversation> {
-    conversations::insert(tx, thread, &entrance.domain, entrance.channel, origin, tx.now()).await
+async fn insert(
+    tx: &Tx,
+    touchpoint_config: &TouchpointConfig,
+    thread: &mut Thread,
+    origin: Origin,
+) -> Result<Conversation> {
+    conversation::insert(tx, thread, &touchpoint_config.domain, touchpoint_config.channel, origin, tx.now())
+        .await
 }
 
 /// Rules see the queue and the priority that its route has chosen, and the agent who begins it.
 async fn fire_started(tx: &mut Tx, conversation: &Conversation, start: &Start) -> Result {
-    let occasion = Occasion {
+    let trigger_event = TriggerEvent {
         queue: start.route.queue.clone(),
         priority: start.route.priority.unwrap_or(0).into(),
         agent: start.desk.as_ref().map(|(agent, _)| agent.clone()).unwrap_or_default(),
-        ..Occasion::of(conversation, Event::Started, conversation.started_at)
+        ..TriggerEvent::of(conversation, Event::Started, conversation.started_at)
     };
-    triggers::raise(tx, occasion).await
+    triggers::raise(tx, trigger_event).await
 }
 
 /// A start by the touchpoint's routes.
-fn plain_start(db: &Db, entrance: &Entrance, thread: &Thread, former: Option<Conversation>) -> Result<Start> {
-    let former = former.filter(|former| former.domain == entrance.domain);
-    let route = entrance.settings.route(&thread.details(db)?).cloned().unwrap_or_default();
+fn plain_start(
+    db: &Db,
+    touchpoint_config: &TouchpointConfig,
+    thread: &Thread,
+    former: Option<Conversation>,
+) -> Result<Start> {
+    let former = former.filter(|former| former.domain == touchpoint_config.domain);
+    let route = touchpoint_config.settings.route(&thread.details(db)?).cloned().unwrap_or_default();
     Ok(Start {
         continues: former.map(|former| former.routing).unwrap_or_default(),
         route,
@@ -94,8 +109,12 @@ fn plain_start(db: &Db, entrance: &Entrance, thread: &Thread, former: Option<Con
 }
 
 /// Gives a new thread a conversation that has ended already, and that the cluster never sees.
-pub(crate) async fn begin_ended(tx: &mut Tx, entrance: &Entrance, thread: &mut Thread) -> Result {
-    let mut conversation = insert(tx, entrance, thread, Origin::Inbound).await?;
+pub(crate) async fn begin_ended(
+    tx: &mut Tx,
+    touchpoint_config: &TouchpointConfig,
+    thread: &mut Thread,
+) -> Result {
+    let mut conversation = insert(tx, touchpoint_config, thread, Origin::Inbound).await?;
     end_unseen(tx, &mut conversation, Ending::Automatic).await?;
     thread.open = false;
     tx.run("UPDATE thread SET open = 0 WHERE id = $1", args![thread.id]).await

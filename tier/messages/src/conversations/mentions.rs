@@ -2,9 +2,9 @@
 
 use crate::base::signals::Topic;
 use crate::content::message::{self, View};
-use crate::conversations::conversations::Conversation;
+use crate::conversations::conversation::Conversation;
 use crate::conversations::threads;
-use crate::customers::contacts::search::fold::fold;
+use crate::customers::contacts::search::spellings::fold;
 use crate::staff::users::User;
 use crate::{ConversationId, Db, Result, ThreadId, Tx};
 

@@ -1,19 +1,19 @@
 //! Threads and conversations, from their start to their rating.
 
-pub(crate) mod afterword;
-pub mod agent;
-pub mod conversations;
-pub mod customer;
+pub mod agent_actions;
+pub(crate) mod closing_message;
+pub mod conversation;
+pub mod customer_actions;
 pub mod customer_change;
-pub(crate) mod details;
 pub(crate) mod endings;
+pub mod inactivity_timeouts;
 pub(crate) mod lifecycle;
 pub mod mentions;
 pub(crate) mod notices;
 pub mod outbound;
 pub mod ratings;
-pub mod routing;
+pub mod routing_events;
 pub mod snoozes;
 pub mod tags;
+pub(crate) mod thread_details;
 pub mod threads;
-pub mod time_outs;

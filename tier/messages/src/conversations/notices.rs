@@ -1,11 +1,11 @@
 //! The words to a customer whose conversation is closed, or moves to an inbox.
 
 use crate::content::message::{self, Draft, Kind};
-use crate::conversations::conversations::{Conversation, Stage};
+use crate::conversations::conversation::{Conversation, Stage};
 use crate::conversations::threads::Thread;
-use crate::conversations::{afterword, endings};
+use crate::conversations::{closing_message, endings};
 use crate::self_service::runs;
-use crate::touchpoints::entrances;
+use crate::touchpoints::touchpoint_configs;
 use crate::{Result, Tx};
 use channels::Connector;
 use flows::format::Accept;
@@ -33,18 +33,19 @@ pub(crate) async fn close(
     conversation: &Conversation,
     Reason { for_customer, .. }: &Reason<'_>,
 ) -> Result {
-    let entrance = entrances::get(tx, &thread.touchpoint).await?;
-    let at_provider = entrance.filter(|entrance| entrance.connector().is_ok_and(Connector::has_provider));
+    let touchpoint_config = touchpoint_configs::get(tx, &thread.touchpoint).await?;
+    let at_provider = touchpoint_config
+        .filter(|touchpoint_config| touchpoint_config.connector().is_ok_and(Connector::has_provider));
     let text = if at_provider.is_some() { "" } else { for_customer };
     let mut notice = Draft::event(Kind::Notice, "ended", "", text);
     notice.body.is_closed = true;
     endings::end_contact_with(tx, thread, conversation, notice).await?;
-    if let Some(entrance) = at_provider
+    if let Some(touchpoint_config) = at_provider
         && !for_customer.is_empty()
         && conversation.is_written()
     {
-        let former = crate::maintenance::replays::enter_ending(tx, &conversation.id).await?;
-        afterword::send(tx, &entrance, thread, conversation, for_customer, Vec::new()).await?;
+        let former = crate::maintenance::rerouting::enter_ending(tx, &conversation.id).await?;
+        closing_message::send(tx, &touchpoint_config, thread, conversation, for_customer, Vec::new()).await?;
         tx.set_replay(former);
     }
     Ok(())
@@ -57,7 +58,7 @@ pub(crate) async fn enter_inbox(tx: &mut Tx, thread: &Thread, conversation: &Con
         || conversation.stage == Stage::Inbox
         || !conversation.is_written()
         || !thread.is_open_for(&conversation.id)
-        || entrances::connector(tx, &thread.touchpoint).await?.is_none_or(Connector::has_provider)
+        || touchpoint_configs::connector(tx, &thread.touchpoint).await?.is_none_or(Connector::has_provider)
     {
         return Ok(());
     }

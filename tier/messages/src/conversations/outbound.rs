@@ -1,17 +1,17 @@
 //! Conversations that an agent begins.
 
-use crate::accounts::resources;
+use crate::accounts::cluster_config;
 use crate::base::{limits, refusals};
 use crate::content::message::{self, Body, Draft};
-use crate::conversations::conversations::{self, Conversation};
+use crate::conversations::conversation::{self, Conversation};
 use crate::conversations::lifecycle;
 use crate::conversations::threads::{self, Details, Thread};
 use crate::customers::address::{Address, Kind};
-use crate::customers::consent;
-use crate::customers::contacts::{self, Authority, Identity, vouching};
+use crate::customers::contacts::{self, Authority, Identity, trusted_identity};
+use crate::customers::opt_outs;
 use crate::delivery::ingest::Slot;
-use crate::delivery::{senders, sending};
-use crate::touchpoints::entrances::Entrance;
+use crate::delivery::{sender_threads, sending};
+use crate::touchpoints::touchpoint_configs::TouchpointConfig;
 use crate::{ContactId, ConversationId, Error, Result, Tx, new_id};
 use channels::Cause;
 
@@ -31,48 +31,63 @@ pub struct Opening {
 }
 
 /// The root contact that has a typed number or e-mail address. It is made if there is none.
-pub async fn contact_of(tx: &mut Tx, entrance: &Entrance, typed: &str, by: Authority) -> Result<ContactId> {
-    let kind = entrance.capabilities()?.address_kind;
+pub async fn contact_of(
+    tx: &mut Tx,
+    touchpoint_config: &TouchpointConfig,
+    typed: &str,
+    by: Authority,
+) -> Result<ContactId> {
+    let kind = touchpoint_config.capabilities()?.address_kind;
     if !matches!(kind, Kind::Phone | Kind::Email) {
         return Err(Error::invalid(wording!(
             "needs_contact",
             "this touchpoint writes to contacts alone: choose one"
         )));
     }
-    let address = Address::read(kind, typed, &vouching::country(tx, entrance).await?)?;
-    if let Some(holder) = contacts::holder(tx, &entrance.account, &address).await? {
+    let address = Address::read(kind, typed, &trusted_identity::country(tx, touchpoint_config).await?)?;
+    if let Some(holder) = contacts::holder(tx, &touchpoint_config.account, &address).await? {
         return Ok(contacts::get(tx, &holder).await?.root);
     }
     let identity = Identity { name: address.normal.clone(), addresses: Vec::new() };
-    let contact = contacts::resolve(tx, &entrance.account, &identity).await?;
+    let contact = contacts::resolve(tx, &touchpoint_config.account, &identity).await?;
     contacts::attach(tx, &contact, &address, by).await.map(|()| contact)
 }
 
 /// Begins it. A letter has a thread of its own; otherwise a customer has one conversation at a time at a touchpoint.
-pub async fn begin(tx: &mut Tx, entrance: &Entrance, opening: Opening) -> Result<Conversation> {
+pub async fn begin(
+    tx: &mut Tx,
+    touchpoint_config: &TouchpointConfig,
+    opening: Opening,
+) -> Result<Conversation> {
     let subject = limits::name("subject", &opening.subject)?;
-    let (mut thread, details) = match entrance.capabilities()?.address_kind {
-        Kind::Id => in_app(tx, entrance, &opening.contact).await?,
-        Kind::Email => by_letter(tx, entrance, &opening).await?,
-        Kind::Phone | Kind::User => by_message(tx, entrance, &opening).await?,
+    let (mut thread, details) = match touchpoint_config.capabilities()?.address_kind {
+        Kind::Id => in_app(tx, touchpoint_config, &opening.contact).await?,
+        Kind::Email => by_letter(tx, touchpoint_config, &opening).await?,
+        Kind::Phone | Kind::User => by_message(tx, touchpoint_config, &opening).await?,
     };
     thread.set_details(tx, &Details { subject, ..details }).await?;
-    match sending::barrier(tx, entrance, &thread, &Body::default()).await? {
-        Some(Cause::WindowClosed) if entrance.capabilities()?.has_templates => {}
+    match sending::barrier(tx, touchpoint_config, &thread, &Body::default()).await? {
+        Some(Cause::WindowClosed) if touchpoint_config.capabilities()?.has_templates => {}
         Some(cause) => return Err(refusals::barred(cause)),
         None => {}
     }
-    lifecycle::begin_outbound(tx, entrance, &mut thread, opening.desk, opening.continues).await
+    lifecycle::begin_outbound(tx, touchpoint_config, &mut thread, opening.desk, opening.continues).await
 }
 
 /// Notes in a conversation that it goes on at another touchpoint.
 pub async fn note_continued(tx: &mut Tx, id: &ConversationId, touchpoint: &str) -> Result {
-    let (thread, conversation) = conversations::lock(tx, id).await?;
-    let event = Draft::event(message::Kind::Event, "continued", &resources::name(tx, touchpoint).await?, "");
+    let (thread, conversation) = conversation::lock(tx, id).await?;
+    let event =
+        Draft::event(message::Kind::Event, "continued", &cluster_config::name(tx, touchpoint).await?, "");
     message::append(tx, &thread, &conversation, event).await.map(drop)
 }
 
-async fn enter(tx: &mut Tx, entrance: &Entrance, handle: &str, address: Address) -> Result<Thread> {
+async fn enter(
+    tx: &mut Tx,
+    touchpoint_config: &TouchpointConfig,
+    handle: &str,
+    address: Address,
+) -> Result<Thread> {
     let slot = Slot::lock(tx, handle).await?;
     if slot.is_open() {
         return Err(Error::conflict(wording!(
@@ -81,14 +96,18 @@ async fn enter(tx: &mut Tx, entrance: &Entrance, handle: &str, address: Address)
         )));
     }
     let identity = Identity { addresses: vec![address], ..Identity::default() };
-    slot.enter(tx, entrance, &identity, &Details::default()).await
+    slot.enter(tx, touchpoint_config, &identity, &Details::default()).await
 }
 
-async fn in_app(tx: &mut Tx, entrance: &Entrance, root: &ContactId) -> Result<(Thread, Details)> {
-    let address = customer_id(tx, root, &entrance.touchpoint).await?;
-    let handle = threads::handle(&entrance.touchpoint, "outbound", &address.normal);
+async fn in_app(
+    tx: &mut Tx,
+    touchpoint_config: &TouchpointConfig,
+    root: &ContactId,
+) -> Result<(Thread, Details)> {
+    let address = customer_id(tx, root, &touchpoint_config.touchpoint).await?;
+    let handle = threads::handle(&touchpoint_config.touchpoint, "outbound", &address.normal);
     let details = Details { customer_id: address.normal.clone(), ..Details::default() };
-    Ok((enter(tx, entrance, &handle, address).await?, details))
+    Ok((enter(tx, touchpoint_config, &handle, address).await?, details))
 }
 
 /// A contact's only id, or the only one that has used this app. A guess could reach another customer.
@@ -110,8 +129,13 @@ async fn customer_id(tx: &Tx, root: &ContactId, touchpoint: &str) -> Result<Addr
 }
 
 /// The contact's addresses of a kind; of these, the typed one alone.
-async fn candidates(tx: &Tx, entrance: &Entrance, opening: &Opening, kind: Kind) -> Result<Vec<Address>> {
-    let country = vouching::country(tx, entrance).await?;
+async fn candidates(
+    tx: &Tx,
+    touchpoint_config: &TouchpointConfig,
+    opening: &Opening,
+    kind: Kind,
+) -> Result<Vec<Address>> {
+    let country = trusted_identity::country(tx, touchpoint_config).await?;
     let wanted =
         Address::read(kind, &opening.address, &country).map(|address| address.normal).unwrap_or_default();
     let mut addresses = contacts::addresses(tx, &opening.contact).await?;
@@ -119,8 +143,13 @@ async fn candidates(tx: &Tx, entrance: &Entrance, opening: &Opening, kind: Kind)
     Ok(addresses)
 }
 
-async fn by_letter(tx: &mut Tx, entrance: &Entrance, opening: &Opening) -> Result<(Thread, Details)> {
-    let Ok([address]) = <[Address; 1]>::try_from(candidates(tx, entrance, opening, Kind::Email).await?)
+async fn by_letter(
+    tx: &mut Tx,
+    touchpoint_config: &TouchpointConfig,
+    opening: &Opening,
+) -> Result<(Thread, Details)> {
+    let Ok([address]) =
+        <[Address; 1]>::try_from(candidates(tx, touchpoint_config, opening, Kind::Email).await?)
     else {
         return Err(Error::conflict(wording!(
             "no_one_email",
@@ -128,28 +157,32 @@ async fn by_letter(tx: &mut Tx, entrance: &Entrance, opening: &Opening) -> Resul
         )));
     };
     let details = Details { reply_to: address.normal.clone(), ..Details::default() };
-    Ok((enter(tx, entrance, &new_id(), address).await?, details))
+    Ok((enter(tx, touchpoint_config, &new_id(), address).await?, details))
 }
 
 /// In the thread that the customer's own messages go to.
-async fn by_message(tx: &mut Tx, entrance: &Entrance, opening: &Opening) -> Result<(Thread, Details)> {
-    let address = recipient(tx, entrance, opening).await?;
+async fn by_message(
+    tx: &mut Tx,
+    touchpoint_config: &TouchpointConfig,
+    opening: &Opening,
+) -> Result<(Thread, Details)> {
+    let address = recipient(tx, touchpoint_config, opening).await?;
     let reply_to = address.normal.clone();
-    let handle = senders::handle(tx, &entrance.touchpoint, &[&reply_to]).await?;
-    let mut thread = enter(tx, entrance, &handle, address).await?;
-    senders::bind(tx, &thread, &[&reply_to]).await?;
-    consent::bind(tx, entrance, &mut thread, &reply_to).await?;
+    let handle = sender_threads::handle(tx, &touchpoint_config.touchpoint, &[&reply_to]).await?;
+    let mut thread = enter(tx, touchpoint_config, &handle, address).await?;
+    sender_threads::bind(tx, &thread, &[&reply_to]).await?;
+    opt_outs::bind(tx, touchpoint_config, &mut thread, &reply_to).await?;
     Ok((thread, Details { reply_to, ..Details::default() }))
 }
 
 /// A number; or else the id under which the contact has written to this touchpoint.
-async fn recipient(tx: &Tx, entrance: &Entrance, opening: &Opening) -> Result<Address> {
-    let takes_numbers = entrance.capabilities()?.address_kind == Kind::Phone;
-    if takes_numbers && let [number] = &candidates(tx, entrance, opening, Kind::Phone).await?[..] {
+async fn recipient(tx: &Tx, touchpoint_config: &TouchpointConfig, opening: &Opening) -> Result<Address> {
+    let takes_numbers = touchpoint_config.capabilities()?.address_kind == Kind::Phone;
+    if takes_numbers && let [number] = &candidates(tx, touchpoint_config, opening, Kind::Phone).await?[..] {
         return Ok(number.clone());
     }
-    for user in candidates(tx, entrance, opening, Kind::User).await? {
-        if senders::find(tx, &entrance.touchpoint, &[&user.normal]).await?.is_some() {
+    for user in candidates(tx, touchpoint_config, opening, Kind::User).await? {
+        if sender_threads::find(tx, &touchpoint_config.touchpoint, &[&user.normal]).await?.is_some() {
             return Ok(user);
         }
     }

@@ -1,10 +1,10 @@
 //! Conversations that their owner has put off. Meanwhile they weigh as if they awaited their customer.
 
-use crate::accounts::resources;
+use crate::accounts::cluster_config;
 use crate::base::limits::PAGE;
 use crate::base::refusals;
 use crate::content::message::{self, Draft, Kind};
-use crate::conversations::{agent, conversations};
+use crate::conversations::{agent_actions, conversation};
 use crate::delivery::outbox::{self, Task};
 use crate::{ConversationId, DAY_MS, Error, Result, Store, Tx};
 
@@ -12,8 +12,8 @@ const DAYS_MAX: i64 = 30;
 
 /// Puts a conversation off until a time; without one, ends that at once.
 pub async fn set(tx: &mut Tx, id: &ConversationId, agent: &str, until: Option<i64>) -> Result {
-    let (thread, conversation) = conversations::lock(tx, id).await?;
-    agent::check_serves(tx, &thread, &conversation, agent).await?;
+    let (thread, conversation) = conversation::lock(tx, id).await?;
+    agent_actions::check_serves(tx, &thread, &conversation, agent).await?;
     if conversation.is_call {
         return Err(refusals::spoken());
     }
@@ -34,11 +34,12 @@ pub async fn set(tx: &mut Tx, id: &ConversationId, agent: &str, until: Option<i6
         "UPDATE conversation SET snoozed_until = $2, idle_due = $3, answered_at = NULL, warned_at = NULL
         WHERE id = $1";
     tx.run(sql, args![id, until, idle_due]).await?;
-    let event = Draft::event(Kind::Event, "snoozed", &resources::name(tx, agent).await?, &until.to_string());
+    let event =
+        Draft::event(Kind::Event, "snoozed", &cluster_config::name(tx, agent).await?, &until.to_string());
     message::append(tx, &thread, &conversation, event).await.map(drop)
 }
 
-async fn end(tx: &mut Tx, conversation: &conversations::Conversation) -> Result {
+async fn end(tx: &mut Tx, conversation: &conversation::Conversation) -> Result {
     if conversation.snoozed_until.is_none() {
         return Ok(());
     }
@@ -55,10 +56,10 @@ pub async fn wake_due(store: &Store) -> Result<bool> {
     let due: Vec<ConversationId> = store.all(&sql, args![store.now()]).await?;
     for id in &due {
         let mut tx = store.begin().await?;
-        let (thread, conversation) = conversations::lock(&tx, id).await?;
+        let (thread, conversation) = conversation::lock(&tx, id).await?;
         if conversation.snoozed_until.is_some_and(|until| until <= tx.now()) {
             end(&mut tx, &conversation).await?;
-            conversations::await_answer(&tx, id, tx.now()).await?;
+            conversation::await_answer(&tx, id, tx.now()).await?;
             conversation.wake(&mut tx);
             let event = Draft::event(Kind::Event, "snooze_ended", "", "");
             message::append(&mut tx, &thread, &conversation, event).await?;

@@ -2,14 +2,14 @@
 
 use crate::accounts::domains;
 use crate::base::limits;
-use crate::conversations::conversations;
+use crate::conversations::conversation;
 use crate::reporting::facts::taggings;
 use crate::{ConversationId, Error, Result, Tx};
 
 /// Gives and takes tags. One that has left the domain's list can still be taken.
 pub async fn change(tx: &mut Tx, id: &ConversationId, add: &[String], remove: &[String]) -> Result {
     limits::count("tags", add.len().max(remove.len()), limits::TAGS_MAX)?;
-    let (thread, conversation) = conversations::lock(tx, id).await?;
+    let (thread, conversation) = conversation::lock(tx, id).await?;
     let listed = domains::get(tx, &conversation.domain).await?.settings.0.tags;
     for name in remove {
         tx.run("DELETE FROM tag WHERE conversation = $1 AND name = $2", args![id, name]).await?;

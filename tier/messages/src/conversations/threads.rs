@@ -1,10 +1,10 @@
 //! Threads: all messages of one customer at one touchpoint, across conversations.
 
-pub use crate::conversations::details::Details;
+pub use crate::conversations::thread_details::Details;
 
 use crate::base::signals::Topic;
 use crate::customers::contacts;
-use crate::seal::{self, Key};
+use crate::encryption::{self, Key};
 use crate::{ContactId, ConversationId, Db, Error, Result, ThreadId, Tx, new_id};
 
 record! {
@@ -38,7 +38,7 @@ impl Thread {
 
     /// Its context.
     pub fn details(&self, db: &Db) -> Result<Details> {
-        self.key(db)?.open_json(&self.id, self.details.clone())
+        self.key(db)?.decrypt_json(&self.id, self.details.clone())
     }
 
     /// Replaces its context, and that of its open conversation.
@@ -46,7 +46,7 @@ impl Thread {
         if self.details(tx)? == *details {
             return Ok(());
         }
-        self.details = details.sealed(&self.key(tx)?, &self.id)?;
+        self.details = details.encrypted(&self.key(tx)?, &self.id)?;
         self.wake(tx);
         if self.open {
             let sql = "UPDATE conversation SET details = $2, is_indexed = 0 WHERE id = $1";
@@ -70,7 +70,7 @@ impl Thread {
 /// The handle of a thread, from the kind and value of the customer's name for it.
 #[must_use]
 pub fn handle(touchpoint: &str, kind: &str, name: &str) -> String {
-    seal::hash(format!("{touchpoint} {kind} {name}"))
+    encryption::hash(format!("{touchpoint} {kind} {name}"))
 }
 
 /// A thread by its id.
@@ -115,9 +115,9 @@ pub async fn create(
     details: &Details,
 ) -> Result<Thread> {
     let id = ThreadId::from(new_id());
-    let sealed = details.sealed(&contacts::get(tx, contact).await?.key(tx)?, &id)?;
+    let encrypted = details.encrypted(&contacts::get(tx, contact).await?.key(tx)?, &id)?;
     let sql = "INSERT INTO thread (id, handle, touchpoint, contact, details) VALUES ($1, $2, $3, $4, $5)";
-    tx.run(sql, args![id, handle, touchpoint, contact, sealed]).await?;
+    tx.run(sql, args![id, handle, touchpoint, contact, encrypted]).await?;
     get(tx, &id).await
 }
 

@@ -1,9 +1,9 @@
 //! Who customers are: contacts, their addresses, verification, blocks and opt-outs.
 
 pub mod address;
+pub mod backfill;
 pub mod blocks;
-pub mod claims;
-pub mod consent;
+pub mod contact_access;
 pub mod contacts;
-pub mod reach;
-pub mod repair;
+pub mod opt_outs;
+pub mod sender_verification;

@@ -1,17 +1,17 @@
 //! How messages come in from customers and go out to them.
 
-pub mod arrivals;
-pub mod deliveries;
-pub(crate) mod feed;
+pub(crate) mod app_feed;
+pub mod app_updates;
+pub(crate) mod auto_reply_limits;
+pub mod delivery_status;
+pub(crate) mod dispatch;
+pub mod email_replies;
 pub mod ingest;
-pub mod letters;
 pub mod outbox;
-pub(crate) mod outlet;
-pub(crate) mod prepared;
+pub(crate) mod prepared_message;
 pub(crate) mod provider_ids;
-pub(crate) mod reply_counts;
-pub(crate) mod senders;
+pub(crate) mod sender_threads;
 pub mod sending;
 pub mod set_aside;
-pub mod unread;
-pub mod updates;
+pub mod stored_webhooks;
+pub mod unread_reminders;

@@ -2,11 +2,11 @@
 
 pub use channels::Cause;
 
-use crate::automations::occasion::Occasion;
-use crate::base::jobs::{self, Place, Setback};
-use crate::conversations::conversations::Conversation;
-use crate::maintenance::replays;
-use crate::touchpoints::entrances::{Entrance, Route};
+use crate::automations::trigger_event::TriggerEvent;
+use crate::base::jobs::{self, JobError, Place};
+use crate::conversations::conversation::Conversation;
+use crate::maintenance::rerouting;
+use crate::touchpoints::touchpoint_configs::{Route, TouchpointConfig};
 use crate::{Result, Tx};
 use flows::format::{Accept, Assign};
 use serde::{Deserialize, Serialize};
@@ -21,7 +21,8 @@ pub struct Fetch {
     /// Its place there, from 0.
     pub position: usize,
     /// The provider's reference, under the contact's key.
-    pub(crate) sealed_reference: Vec<u8>,
+    #[serde(rename = "sealed_reference")]
+    pub(crate) encrypted_reference: Vec<u8>,
 }
 
 /// The answers that a chat's visitor may not have read.
@@ -74,11 +75,13 @@ pub enum Task {
     /// A visitor gets unread answers by mail.
     Mail(Unread),
     /// The stored webhook with this id is worked on. It has no conversation.
-    Read(String),
+    #[serde(rename = "Read")]
+    ProcessWebhook(String),
     /// The customer is told that the message with this number was read.
     Receipt(i64),
     /// The provider is asked for the customer's name.
-    Name,
+    #[serde(rename = "Name")]
+    FetchName,
     /// A touchpoint's credentials are tried. It has no conversation.
     Check,
     /// The test message of the round trip with this id is sent. It has no conversation.
@@ -90,54 +93,67 @@ pub enum Task {
     /// It becomes a callback, unless its run is past this turn.
     CallBack(i64),
     /// It has started, and moves into the inbox of this assignment.
-    Shelve(Box<Assign>),
+    #[serde(rename = "Shelve")]
+    MoveToInbox(Box<Assign>),
     /// It gets this priority.
     Prioritise(i64),
     /// The rules are tested for an occasion.
-    Decide(Box<Occasion>),
+    #[serde(rename = "Decide")]
+    EvaluateRules(Box<TriggerEvent>),
     /// The deed with this id, a flow's tag, priority or note, is done.
-    Act(String),
+    #[serde(rename = "Act")]
+    RunLocalAction(String),
     /// The request of the deed with this id is made.
-    Perform(String),
+    #[serde(rename = "Perform")]
+    RunRemoteAction(String),
 }
 
 impl Task {
     fn lane(&self) -> Lane {
         match self {
             Self::Start(_) | Self::Idle | Self::Wake | Self::Leave => Lane::Cluster,
-            Self::TakeBack(_) | Self::CallBack(_) | Self::Shelve(_) | Self::Prioritise(_) => Lane::Cluster,
-            Self::Decide(_) | Self::Act(_) => Lane::Rule,
-            Self::Perform(_) => Lane::Automation,
+            Self::TakeBack(_) | Self::CallBack(_) | Self::MoveToInbox(_) | Self::Prioritise(_) => {
+                Lane::Cluster
+            }
+            Self::EvaluateRules(_) | Self::RunLocalAction(_) => Lane::Rule,
+            Self::RunRemoteAction(_) => Lane::Automation,
             Self::Request(_) => Lane::Flow,
             Self::Deliver(_) | Self::Redeliver(_) | Self::Publish(_) => Lane::Webhook,
             Self::Send(_) => Lane::Provider,
-            Self::Read(_) => Lane::Intake,
-            Self::Fetch(_) | Self::Receipt(_) | Self::Name | Self::Check | Self::RoundTrip(_) => Lane::Media,
+            Self::ProcessWebhook(_) => Lane::Intake,
+            Self::Fetch(_) | Self::Receipt(_) | Self::FetchName | Self::Check | Self::RoundTrip(_) => {
+                Lane::Media
+            }
             Self::Warn | Self::Mail(_) => Lane::Notice,
         }
     }
 
     /// The place of a task that has no conversation.
-    pub(crate) fn place_at(&self, entrance: &Entrance) -> Place {
+    pub(crate) fn place_at(&self, touchpoint_config: &TouchpointConfig) -> Place {
         Place {
             lane: self.lane().word().to_owned(),
-            account: entrance.account.clone(),
-            domain: entrance.domain.clone(),
-            destination: entrance.touchpoint.clone(),
+            account: touchpoint_config.account.clone(),
+            domain: touchpoint_config.domain.clone(),
+            destination: touchpoint_config.touchpoint.clone(),
             ..Place::default()
         }
     }
 
     /// The place of a task of rules, whose destination is a connection or the domain.
-    pub(crate) async fn place_for(&self, tx: &Tx, occasion: &Occasion, destination: &str) -> Result<Place> {
-        let account = tx.one("SELECT account FROM domain WHERE id = $1", args![occasion.domain]).await?;
+    pub(crate) async fn place_for(
+        &self,
+        tx: &Tx,
+        trigger_event: &TriggerEvent,
+        destination: &str,
+    ) -> Result<Place> {
+        let account = tx.one("SELECT account FROM domain WHERE id = $1", args![trigger_event.domain]).await?;
         Ok(Place {
             lane: self.lane().word().to_owned(),
             account: account.unwrap_or_default(),
-            domain: occasion.domain.clone(),
+            domain: trigger_event.domain.clone(),
             destination: destination.to_owned(),
-            thread: occasion.thread.to_string(),
-            subject: occasion.conversation.to_string(),
+            thread: trigger_event.thread.to_string(),
+            subject: trigger_event.conversation.to_string(),
         })
     }
 }
@@ -155,25 +171,25 @@ impl jobs::Task for Task {
             Self::Fetch(_) => "fetch",
             Self::Warn => "warn",
             Self::Mail(_) => "mail",
-            Self::Read(_) => "read",
+            Self::ProcessWebhook(_) => "read",
             Self::Receipt(_) => "receipt",
-            Self::Name => "name",
+            Self::FetchName => "name",
             Self::Check => "check",
             Self::RoundTrip(_) => "round_trip",
             Self::Request(_) => "request",
             Self::TakeBack(_) => "take_back",
             Self::CallBack(_) => "call_back",
-            Self::Shelve(_) => "shelve",
+            Self::MoveToInbox(_) => "shelve",
             Self::Prioritise(_) => "prioritise",
-            Self::Decide(_) => "decide",
-            Self::Act(_) => "act",
-            Self::Perform(_) => "perform",
+            Self::EvaluateRules(_) => "decide",
+            Self::RunLocalAction(_) => "act",
+            Self::RunRemoteAction(_) => "perform",
         }
     }
 
     /// A deed may wait for days, and its connection's health tells why.
     fn is_quiet(&self) -> bool {
-        matches!(self, Self::Perform(_))
+        matches!(self, Self::RunRemoteAction(_))
     }
 }
 
@@ -183,7 +199,7 @@ pub type Job = jobs::Job<Task>;
 /// Queues a task of a conversation whose thread is locked.
 pub(crate) async fn push(tx: &mut Tx, conversation: &Conversation, task: Task) -> Result {
     if tx.replay().is_some() && matches!(task, Task::Start(_) | Task::Leave) {
-        replays::mark_conversation(tx, &conversation.id).await?;
+        rerouting::mark_conversation(tx, &conversation.id).await?;
     }
     let place = place(tx, conversation, &task).await?;
     jobs::push(tx, &place, &task, None).await
@@ -200,7 +216,7 @@ pub(crate) async fn push_start(tx: &mut Tx, conversation: &Conversation, start: 
     let for_inbox = start.assignment.clone().filter(|assign| assign.accept == Accept::Inbox);
     push(tx, conversation, Task::Start(start)).await?;
     match for_inbox {
-        Some(assign) => push(tx, conversation, Task::Shelve(assign)).await,
+        Some(assign) => push(tx, conversation, Task::MoveToInbox(assign)).await,
         None => Ok(()),
     }
 }
@@ -208,12 +224,12 @@ pub(crate) async fn push_start(tx: &mut Tx, conversation: &Conversation, start: 
 /// Takes back both calls.
 pub(crate) async fn withdraw_start(tx: &mut Tx, conversation: &Conversation) -> Result {
     withdraw(tx, conversation, &Task::Start(Start::default())).await?;
-    withdraw(tx, conversation, &Task::Shelve(Box::default())).await
+    withdraw(tx, conversation, &Task::MoveToInbox(Box::default())).await
 }
 
 /// Lists a task of a conversation among the failures.
-pub(crate) async fn fail(tx: &Tx, conversation: &Conversation, task: Task, setback: &Setback) -> Result {
-    jobs::failures::add(tx, place(tx, conversation, &task).await?, task, setback).await
+pub(crate) async fn fail(tx: &Tx, conversation: &Conversation, task: Task, job_error: &JobError) -> Result {
+    jobs::failures::add(tx, place(tx, conversation, &task).await?, task, job_error).await
 }
 
 async fn place(tx: &Tx, conversation: &Conversation, task: &Task) -> Result<Place> {

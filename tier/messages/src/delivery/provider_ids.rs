@@ -1,7 +1,7 @@
 //! The ids that providers give to messages.
 
 use crate::base::error_texts;
-use crate::delivery::deliveries::Delivery;
+use crate::delivery::delivery_status::Delivery;
 use crate::sql::Value;
 use crate::{DAY_MS, Result, Store, ThreadId, Tx};
 

@@ -1,15 +1,15 @@
 //! Answers on their way to a provider: the rules that stop one, its content, and its outcome.
 
-use crate::base::jobs::Setback;
+use crate::base::jobs::JobError;
 use crate::content::message::{self, Author, Body, Mark, Message, View};
-use crate::conversations::conversations;
+use crate::conversations::conversation;
 use crate::conversations::threads::{self, Thread};
-use crate::customers::consent;
-use crate::delivery::deliveries::{self, Delivery, Source, State};
+use crate::customers::opt_outs;
+use crate::delivery::delivery_status::{self, Delivery, Source, State};
 use crate::delivery::outbox::{self, Task};
 use crate::delivery::provider_ids::{self, ProviderId};
-use crate::touchpoints::entrances::{self, Entrance};
-use crate::touchpoints::silence;
+use crate::touchpoints::provider_watch;
+use crate::touchpoints::touchpoint_configs::{self, TouchpointConfig};
 use crate::{DAY_MS, Db, Result, Store, Tx};
 use channels::incoming::Envelope;
 use channels::{Cause, Fault, Outgoing, OutgoingFile, Quoted, Refusals};
@@ -18,23 +18,28 @@ use channels::{Cause, Fault, Outgoing, OutgoingFile, Quoted, Refusals};
 const EARLY_STATUS_KEPT_MS: i64 = 3_600_000;
 
 /// The rule that forbids an answer now.
-pub async fn barrier(db: &Db, entrance: &Entrance, thread: &Thread, answer: &Body) -> Result<Option<Cause>> {
-    barrier_for(db, entrance, thread, answer, answer.marks.contains(&Mark::Automatic)).await
+pub async fn barrier(
+    db: &Db,
+    touchpoint_config: &TouchpointConfig,
+    thread: &Thread,
+    answer: &Body,
+) -> Result<Option<Cause>> {
+    barrier_for(db, touchpoint_config, thread, answer, answer.marks.contains(&Mark::Automatic)).await
 }
 
 async fn barrier_for(
     db: &Db,
-    entrance: &Entrance,
+    touchpoint_config: &TouchpointConfig,
     thread: &Thread,
     answer: &Body,
     is_automatic: bool,
 ) -> Result<Option<Cause>> {
-    if !answer.marks.contains(&Mark::Keyword) && consent::is_withheld(db, thread).await? {
+    if !answer.marks.contains(&Mark::Keyword) && opt_outs::is_withheld(db, thread).await? {
         return Ok(Some(Cause::OptedOut));
     }
-    let Refusals { messages, files } = entrance.refusals(&thread.details(db)?.reply_to);
+    let Refusals { messages, files } = touchpoint_config.refusals(&thread.details(db)?.reply_to);
     let is_over = |window_ms| thread.customer_at.is_none_or(|at| at + window_ms <= db.now());
-    let windows = ReplyWindows::of(entrance)?;
+    let windows = ReplyWindows::of(touchpoint_config)?;
     let window_ms = if is_automatic { windows.standard_ms } else { windows.agents_ms };
     let is_closed = answer.template.is_none() && window_ms.is_some_and(is_over);
     Ok(messages.or(is_closed.then_some(Cause::WindowClosed)).or(files.filter(|_| !answer.files.is_empty())))
@@ -48,10 +53,10 @@ struct ReplyWindows {
 }
 
 impl ReplyWindows {
-    fn of(entrance: &Entrance) -> Result<Self> {
+    fn of(touchpoint_config: &TouchpointConfig) -> Result<Self> {
         Ok(Self {
-            standard_ms: entrance.connector()?.capabilities.reply_window_ms,
-            agents_ms: entrance.capabilities()?.reply_window_ms,
+            standard_ms: touchpoint_config.connector()?.capabilities.reply_window_ms,
+            agents_ms: touchpoint_config.capabilities()?.reply_window_ms,
         })
     }
 }
@@ -87,8 +92,13 @@ impl Answer {
     }
 
     /// The rule that forbids sending it now.
-    pub async fn barrier(&self, db: &Db, entrance: &Entrance, thread: &Thread) -> Result<Option<Cause>> {
-        barrier_for(db, entrance, thread, self.body(), is_automatic(&self.message)).await
+    pub async fn barrier(
+        &self,
+        db: &Db,
+        touchpoint_config: &TouchpointConfig,
+        thread: &Thread,
+    ) -> Result<Option<Cause>> {
+        barrier_for(db, touchpoint_config, thread, self.body(), is_automatic(&self.message)).await
     }
 
     /// Whether a status has shown that an earlier attempt arrived.
@@ -118,7 +128,7 @@ impl Answer {
             subject: details.subject,
             ..Envelope::default()
         });
-        if let Some(alias) = details.data.get(crate::conversations::details::MAILBOX) {
+        if let Some(alias) = details.data.get(crate::conversations::thread_details::MAILBOX) {
             envelope.from.clone_from(alias);
         }
         let quoted = match quoted {
@@ -181,7 +191,7 @@ async fn files(db: &Db, thread: &Thread, message: &Message) -> Result<Vec<Outgoi
 /// Notes that an attempt begins.
 pub async fn depart(tx: &mut Tx, thread: &Thread, number: i64) -> Result {
     let thread = threads::lock(tx, &thread.id).await?;
-    deliveries::note_attempt(tx, &thread, number).await
+    delivery_status::note_attempt(tx, &thread, number).await
 }
 
 /// Notes that the provider has taken an answer under these ids. A status may have come before.
@@ -193,7 +203,7 @@ pub async fn accept(tx: &mut Tx, thread: &Thread, number: i64, ids: &[String]) -
     let thread = threads::lock(tx, &thread.id).await?;
     // Retention may have deleted it meanwhile.
     message::get(tx, &thread, View::All, number).await?;
-    deliveries::record(tx, &thread, number, &Delivery::of(State::Sent), Source::Provider).await?;
+    delivery_status::record(tx, &thread, number, &Delivery::of(State::Sent), Source::Provider).await?;
     for id in locked {
         id.bind(tx, &thread.id, number).await?;
         for status in id.take_early(tx).await? {
@@ -204,7 +214,7 @@ pub async fn accept(tx: &mut Tx, thread: &Thread, number: i64, ids: &[String]) -
     if !ids.is_empty()
         && let Some(left_at) = tx.one(sql, args![thread.id, number]).await?
     {
-        silence::expect_webhook(tx, &thread.touchpoint, left_at);
+        provider_watch::expect_webhook(tx, &thread.touchpoint, left_at);
     }
     Ok(())
 }
@@ -214,7 +224,7 @@ pub async fn refuse(tx: &mut Tx, thread: &Thread, number: i64, state: State, fau
     settle(tx, thread, number, &Delivery::after(state, fault)).await?;
     let refused = message::get(tx, thread, View::All, number).await?;
     match fault.cause {
-        Cause::OptedOut => consent::set(tx, &thread.address, false, refused.head.sent_at).await,
+        Cause::OptedOut => opt_outs::set(tx, &thread.address, false, refused.head.sent_at).await,
         Cause::WindowClosed => close_window(tx, thread, &refused).await,
         _ => Ok(()),
     }
@@ -225,8 +235,10 @@ pub async fn refuse(tx: &mut Tx, thread: &Thread, number: i64, state: State, fau
 /// A message that was sent under the standard window says nothing about the agents' longer one. Its refusal only shows
 /// that the customer's last message is at least as old as the standard window.
 async fn close_window(tx: &Tx, thread: &Thread, refused: &Message) -> Result {
-    let Some(entrance) = entrances::get(tx, &thread.touchpoint).await? else { return Ok(()) };
-    let ReplyWindows { standard_ms, agents_ms } = ReplyWindows::of(&entrance)?;
+    let Some(touchpoint_config) = touchpoint_configs::get(tx, &thread.touchpoint).await? else {
+        return Ok(());
+    };
+    let ReplyWindows { standard_ms, agents_ms } = ReplyWindows::of(&touchpoint_config)?;
     let written_at = refused.head.sent_at;
     let customer_at = match (thread.customer_at, standard_ms) {
         (Some(at), Some(window_ms)) if agents_ms > standard_ms => {
@@ -242,7 +254,7 @@ async fn close_window(tx: &Tx, thread: &Thread, refused: &Message) -> Result {
 /// Notes a provider's word on an answer in a locked thread, and returns whether it is news. A failure that no agent will
 /// see goes to the administrators.
 pub(crate) async fn report(tx: &mut Tx, thread: &Thread, number: i64, status: &Delivery) -> Result<bool> {
-    let is_news = deliveries::record(tx, thread, number, status, Source::Provider).await?;
+    let is_news = delivery_status::record(tx, thread, number, status, Source::Provider).await?;
     if !is_news || status.state != State::Failed {
         return Ok(is_news);
     }
@@ -252,8 +264,8 @@ pub(crate) async fn report(tx: &mut Tx, thread: &Thread, number: i64, status: &D
     }
     let head = &refused.head;
     if !thread.is_open_for(&head.conversation) && !is_automatic(&refused) {
-        let setback = Setback { cause: status.cause.clone(), detail: status.detail.clone() };
-        outbox::fail(tx, &conversations::get(tx, &head.conversation).await?, Task::Send(number), &setback)
+        let job_error = JobError { cause: status.cause.clone(), detail: status.detail.clone() };
+        outbox::fail(tx, &conversation::get(tx, &head.conversation).await?, Task::Send(number), &job_error)
             .await?;
     }
     Ok(true)
@@ -264,7 +276,7 @@ pub async fn settle(tx: &mut Tx, thread: &Thread, number: i64, outcome: &Deliver
     let thread = threads::lock(tx, &thread.id).await?;
     // Retention may have deleted it meanwhile.
     message::get(tx, &thread, View::All, number).await?;
-    deliveries::record(tx, &thread, number, outcome, Source::Job).await.map(drop)
+    delivery_status::record(tx, &thread, number, outcome, Source::Job).await.map(drop)
 }
 
 /// Deletes the statuses that have found no message, old ids, and the counts of old automatic replies.

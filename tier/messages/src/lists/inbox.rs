@@ -1,6 +1,6 @@
 //! The index of the inboxes. A page and a count cost the same with any backlog.
 
-use crate::conversations::conversations::{Conversation, Stage};
+use crate::conversations::conversation::{Conversation, Stage};
 use crate::sql::{Json, Statement};
 use crate::{Db, Result, Tx};
 use channels::Channel;

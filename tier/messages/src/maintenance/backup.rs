@@ -2,9 +2,9 @@
 
 use crate::blobs::Reader;
 use crate::content::{attachments, message};
-use crate::seal::Key;
+use crate::encryption::Key;
 use crate::sql::{Column, Connection, Dialect, Purpose};
-use crate::{Clock, Db, Error, Location, Result, SCHEMA, ThreadId, master};
+use crate::{Clock, Db, Error, Location, Result, SCHEMA, ThreadId, master_key};
 use std::collections::BTreeMap;
 use std::path::Path;
 use store::Keys;
@@ -14,7 +14,7 @@ const ROWS_PER_PAGE: usize = 500;
 const FILES_PER_PAGE: usize = 4;
 
 record! {
-    pub struct SealedContact { id: String, wrapped_key: Vec<u8>, properties: Vec<u8> }
+    pub struct EncryptedContact { id: String, wrapped_key: Vec<u8>, properties: Vec<u8> }
 }
 
 /// The contents of a sound backup.
@@ -77,7 +77,7 @@ fn broken(place: &str) -> Error {
 }
 
 async fn open_seals(db: &Db, backup: &Location, has_blobs: bool) -> Result {
-    if master::checked_key(db).await?.is_none() {
+    if master_key::checked_key(db).await?.is_none() {
         return Err(Error::Unusable(format!("{backup} is sealed with another key: give its own key file")));
     }
     let sql = format!(
@@ -85,13 +85,13 @@ async fn open_seals(db: &Db, backup: &Location, has_blobs: bool) -> Result {
     );
     let mut after = String::new();
     loop {
-        let contacts: Vec<SealedContact> = db.all(&sql, args![after]).await?;
+        let contacts: Vec<EncryptedContact> = db.all(&sql, args![after]).await?;
         if contacts.is_empty() {
             return Ok(());
         }
-        for SealedContact { id: contact, wrapped_key, properties } in contacts {
+        for EncryptedContact { id: contact, wrapped_key, properties } in contacts {
             let key = db.keys.unwrap_key(&contact, &wrapped_key).map_err(|_| broken(&contact))?;
-            key.open("properties", properties).map_err(|_| broken(&contact))?;
+            key.decrypt("properties", properties).map_err(|_| broken(&contact))?;
             open_threads(db, &contact, &key).await?;
             if has_blobs {
                 open_blobs(db, &contact, &key).await?;
@@ -105,7 +105,7 @@ async fn open_threads(db: &Db, contact: &str, key: &Key) -> Result {
     let threads: Vec<(ThreadId, Vec<u8>)> =
         db.all("SELECT id, details FROM thread WHERE contact = $1", args![contact]).await?;
     for (thread, details) in threads {
-        key.open(&thread, details).map_err(|_| broken(&thread))?;
+        key.decrypt(&thread, details).map_err(|_| broken(&thread))?;
         for (table, column, page, suffix) in
             [("message", "body", ROWS_PER_PAGE, ""), ("file", "bytes", FILES_PER_PAGE, "/file")]
         {
@@ -116,9 +116,9 @@ async fn open_threads(db: &Db, contact: &str, key: &Key) -> Result {
             while has_more {
                 let rows: Vec<(i64, Vec<u8>)> = db.all(&sql, args![thread, after]).await?;
                 has_more = rows.len() == page;
-                for (number, sealed) in rows {
+                for (number, encrypted) in rows {
                     let place = message::place(&thread, number) + suffix;
-                    key.open(&place, sealed).map_err(|_| broken(&place))?;
+                    key.decrypt(&place, encrypted).map_err(|_| broken(&place))?;
                     after = number;
                 }
             }
@@ -139,7 +139,7 @@ async fn open_blobs(db: &Db, contact: &str, key: &Key) -> Result {
     for Attachment { thread, number, position, wrapped_key } in db.all(sql, args![contact]).await? {
         let place = attachments::place(&thread, number, position);
         let broken = |_| broken(&format!("{thread}/{number}/file"));
-        let blob = key.open_json(&place, wrapped_key).map_err(broken)?;
+        let blob = key.decrypt_json(&place, wrapped_key).map_err(broken)?;
         let mut reader = Reader::open(db, blob).await?;
         while reader.next().await.map_err(broken)?.is_some() {}
     }

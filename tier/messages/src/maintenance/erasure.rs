@@ -2,7 +2,7 @@
 
 use crate::base::limits::PAGE;
 use crate::content::attachments;
-use crate::conversations::{conversations, threads};
+use crate::conversations::{conversation, threads};
 use crate::customers::contacts;
 use crate::delivery::provider_ids;
 use crate::{ContactId, ConversationId, Error, Result, Store, ThreadId, Tx};
@@ -135,7 +135,7 @@ pub async fn expire(store: &Store, domain: &str, before: i64) -> Result<bool> {
 
 /// A thread goes with its last conversation, and an anonymous contact with its last thread.
 async fn delete(tx: &mut Tx, id: &ConversationId) -> Result {
-    let (thread, _) = conversations::lock(tx, id).await?;
+    let (thread, _) = conversation::lock(tx, id).await?;
     let own =
         "thread = $1 AND number IN (SELECT number FROM message WHERE thread = $1 AND conversation = $2)";
     attachments::delete(tx, own, args![thread.id, id]).await?;

@@ -3,6 +3,6 @@
 pub mod backup;
 pub mod contact_retention;
 pub mod erasure;
-pub mod held;
-pub(crate) mod replays;
-pub mod restored;
+pub mod held_messages;
+pub(crate) mod rerouting;
+pub mod restore;

@@ -1,5 +1,5 @@
 //! What reports and the live view read.
 
 pub mod facts;
-pub mod figures;
+pub mod legacy_live;
 pub mod live;

@@ -1,12 +1,12 @@
 //! The people who work in the centre: their sign-ins, desks, signatures and reply templates.
 
-pub mod desks;
-pub mod guesses;
+pub mod desk_locks;
 pub mod imports;
+pub mod login_attempts;
+pub mod oidc_subjects;
 pub mod people;
 pub mod phones;
+pub mod reply_templates;
 pub mod sessions;
 pub mod signatures;
-pub mod subjects;
-pub mod templates;
 pub mod users;

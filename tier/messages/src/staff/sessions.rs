@@ -3,7 +3,7 @@
 use crate::base::limits::NAME_MAX;
 use crate::base::signals::Topic;
 use crate::staff::users::User;
-use crate::{DAY_MS, Db, Error, Result, Store, Tx, seal};
+use crate::{DAY_MS, Db, Error, Result, Store, Tx, encryption};
 
 /// The life of a session.
 pub const SESSION_MS: i64 = 7 * DAY_MS;
@@ -18,13 +18,13 @@ record! {
 
 /// Begins a session, and returns its secret.
 pub async fn begin(tx: &Tx, user: &str, browser: &str) -> Result<String> {
-    let (secret, browser) = (seal::token(), browser.chars().take(NAME_MAX).collect::<String>());
+    let (secret, browser) = (encryption::token(), browser.chars().take(NAME_MAX).collect::<String>());
     let sql = "DELETE FROM session WHERE staff = $1 AND id NOT IN (SELECT id FROM session WHERE staff = $1
         ORDER BY created_at DESC LIMIT $2)";
     tx.run(sql, args![user, SESSIONS_MAX - 1]).await?;
     tx.run(
         "INSERT INTO session (id, staff, browser, created_at, expires_at) VALUES ($1, $2, $3, $4, $4 + $5)",
-        args![seal::hash(&secret), user, browser, tx.now(), SESSION_MS],
+        args![encryption::hash(&secret), user, browser, tx.now(), SESSION_MS],
     )
     .await?;
     Ok(secret)
@@ -64,11 +64,11 @@ pub async fn end_others(tx: &mut Tx, user: &str, kept: &str) -> Result {
 
 /// The secret of a link that is valid for a day. `subject` is the id of its [`Purpose`].
 pub async fn link(store: &Store, subject: &str, uses: i64) -> Result<String> {
-    let (secret, tx) = (seal::token(), store.begin().await?);
+    let (secret, tx) = (encryption::token(), store.begin().await?);
     tx.run("DELETE FROM link WHERE expires_at < $1", args![store.now()]).await?;
     tx.run(
         "INSERT INTO link (id, staff, uses, expires_at) VALUES ($1, $2, $3, $4)",
-        args![seal::hash(&secret), subject, uses, store.now() + DAY_MS],
+        args![encryption::hash(&secret), subject, uses, store.now() + DAY_MS],
     )
     .await?;
     tx.commit().await?;
@@ -96,7 +96,7 @@ pub enum Purpose {
 /// The purpose of a valid link.
 pub async fn check_link(db: &Db, secret: &str) -> Result<Purpose> {
     let sql = format!("SELECT staff FROM link WHERE {VALID}");
-    let id: String = db.one(&sql, args![seal::hash(secret), db.now()]).await?.ok_or_else(spent)?;
+    let id: String = db.one(&sql, args![encryption::hash(secret), db.now()]).await?.ok_or_else(spent)?;
     Ok(if id.is_empty() || id.starts_with("acct_") { Purpose::Setup(id) } else { Purpose::SignIn(id) })
 }
 
@@ -104,12 +104,12 @@ pub async fn check_link(db: &Db, secret: &str) -> Result<Purpose> {
 pub async fn user_of_link(db: &Db, secret: &str) -> Result<Option<User>> {
     let sql =
         format!("SELECT {} FROM link l JOIN staff u ON u.id = l.staff WHERE l.id = $1", User::columns("u"));
-    db.one(&sql, args![seal::hash(secret)]).await
+    db.one(&sql, args![encryption::hash(secret)]).await
 }
 
 /// Uses a link once. Its user's other links end, such as the setup links that other instances printed.
 pub async fn use_link(tx: &Tx, secret: &str) -> Result {
-    let id = seal::hash(secret);
+    let id = encryption::hash(secret);
     let user: String = tx
         .one(&format!("UPDATE link SET uses = uses - 1 WHERE {VALID} RETURNING staff"), args![id, tx.now()])
         .await?

@@ -2,11 +2,11 @@
 
 use crate::base::limits;
 use crate::base::signals::Topic;
-use crate::customers::repair;
-use crate::pool::{Pool, Shares};
+use crate::customers::backfill;
+use crate::fair_pool::{Pool, Shares};
 use crate::sql::Json;
-use crate::staff::subjects;
-use crate::{Db, Error, Result, Store, Tx, new_id, seal};
+use crate::staff::oidc_subjects;
+use crate::{Db, Error, Result, Store, Tx, encryption, new_id};
 use argon2::Argon2;
 use argon2::password_hash::{PasswordHasher, PasswordVerifier, phc::PasswordHash};
 use tokio::sync::Semaphore;
@@ -72,7 +72,7 @@ pub async fn get(db: &Db, account: &str, id: &str) -> Result<User> {
 
 /// The user with an e-mail address.
 pub async fn find(db: &Db, email: &str) -> Result<Option<User>> {
-    Ok(by(db, "email", &repair::stored_email(db, email).await?).await?.pop())
+    Ok(by(db, "email", &backfill::stored_email(db, email).await?).await?.pop())
 }
 
 /// The user bound to a provider's id.
@@ -91,7 +91,8 @@ pub async fn list(db: &Db, account: &str) -> Result<Vec<User>> {
 
 /// Creates or replaces a user, and returns the id. An account keeps at least one administrator.
 pub async fn save(tx: &mut Tx, user: &User) -> Result<String> {
-    let (email, name) = (repair::stored_email(tx, &user.email).await?, limits::required("name", &user.name)?);
+    let (email, name) =
+        (backfill::stored_email(tx, &user.email).await?, limits::required("name", &user.name)?);
     tx.exclusively("users").await?;
     let id = if user.id.is_empty() { new_id() } else { get(tx, &user.account, &user.id).await?.id };
     if tx.any("SELECT id FROM staff WHERE email = $2 AND id <> $1", args![id, email]).await? {
@@ -109,7 +110,7 @@ pub async fn save(tx: &mut Tx, user: &User) -> Result<String> {
     // With another address the user may be another person.
     let has_moved = tx.any("SELECT id FROM staff WHERE id = $1 AND email <> $2", args![id, email]).await?;
     if has_moved {
-        subjects::forget(tx, &id).await?;
+        oidc_subjects::forget(tx, &id).await?;
     }
     if has_moved || user.disabled {
         end_password_links(tx, &id).await?;
@@ -196,14 +197,14 @@ pub async fn set_password(tx: &Tx, id: &str, hash: &str) -> Result {
 pub async fn password_stamp(db: &Db, email: &str) -> Result<String> {
     let sql = "SELECT password_hash FROM staff WHERE email = $1 AND disabled = 0";
     let hash: String = db.one(sql, args![email]).await?.unwrap_or_default();
-    Ok(seal::hash(format!("{email} {hash}")))
+    Ok(encryption::hash(format!("{email} {hash}")))
 }
 
 /// The id of the user with these credentials. An unknown address takes as long as a wrong password.
 ///
 /// `asker` is as for [`hash_password`].
 pub async fn verify(db: &Db, asker: &str, email: &str, password: &str) -> Result<Option<String>> {
-    let email = repair::stored_email(db, email).await?;
+    let email = backfill::stored_email(db, email).await?;
     let row =
         db.one("SELECT id, password_hash FROM staff WHERE email = $1 AND disabled = 0", args![email]).await?;
     let (id, hash): (String, String) = row.unwrap_or_default();

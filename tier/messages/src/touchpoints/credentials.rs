@@ -1,12 +1,12 @@
 //! The passwords and tokens of connectors, under the master key.
 
-use crate::{Db, Result, Tx, master};
+use crate::{Db, Result, Tx, master_key};
 use channels::form::Credentials;
 
 /// A touchpoint's credentials.
 pub async fn get(db: &Db, touchpoint: &str) -> Result<Credentials> {
     match db.one::<Vec<u8>>("SELECT sealed FROM credential WHERE touchpoint = $1", args![touchpoint]).await? {
-        Some(sealed) => db.keys.with_any(|key| key.open_json(touchpoint, sealed.clone())),
+        Some(encrypted) => db.keys.with_any(|key| key.decrypt_json(touchpoint, encrypted.clone())),
         None => Ok(Credentials::new()),
     }
 }
@@ -15,10 +15,10 @@ pub(crate) async fn save(tx: &Tx, touchpoint: &str, credentials: &Credentials) -
     if credentials.is_empty() {
         return tx.run("DELETE FROM credential WHERE touchpoint = $1", args![touchpoint]).await;
     }
-    let sealed = master::sealing(tx).await?.seal_json(touchpoint, credentials);
+    let encrypted = master_key::sealing(tx).await?.encrypt_json(touchpoint, credentials);
     let sql = "INSERT INTO credential (touchpoint, sealed) VALUES ($1, $2)
         ON CONFLICT (touchpoint) DO UPDATE SET sealed = $2";
-    tx.run(sql, args![touchpoint, sealed]).await
+    tx.run(sql, args![touchpoint, encrypted]).await
 }
 
 /// Sets one of a touchpoint's credentials. With `former`, only while it still has that value.

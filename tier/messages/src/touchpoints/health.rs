@@ -1,11 +1,11 @@
 //! A touchpoint's health, and the short log of its exchanges with the outside. Neither holds a customer's data.
 
-use crate::base::jobs::{self, Place, Setback};
+use crate::base::jobs::{self, JobError, Place};
 use crate::base::signals::Topic;
 use crate::delivery::outbox::Task;
 use crate::sql::Json;
-use crate::touchpoints::entrances::Entrance;
-use crate::touchpoints::evidence::{self, Evidence};
+use crate::touchpoints::health_evidence::{self, Evidence};
+use crate::touchpoints::touchpoint_configs::TouchpointConfig;
 use crate::{Db, Result, Tx};
 use channels::{Cause, Fault, Scope, Trace, Transport};
 use opentelemetry::KeyValue;
@@ -78,8 +78,8 @@ impl Kind {
     }
 
     /// What its success shows.
-    fn evidence(self, entrance: &Entrance) -> Evidence {
-        match entrance.connector().map(|connector| connector.transport) {
+    fn evidence(self, touchpoint_config: &TouchpointConfig) -> Evidence {
+        match touchpoint_config.connector().map(|connector| connector.transport) {
             Ok(Transport::Provider(_)) if self.is_test() => Evidence::SignedIn,
             Ok(Transport::Calls(_)) if self.is_test() => Evidence::Nothing,
             _ if self == Self::RoundTrip => Evidence::TestMessage,
@@ -119,7 +119,7 @@ record! {
 record! {
     /// An entry of the log. Without a cause it succeeded.
     #[derive(ts_rs::TS)]
-    pub struct Exchange {
+    pub struct LoggedRequest {
         pub made_at: i64,
         pub kind: Kind,
         pub cause: String,
@@ -186,7 +186,7 @@ impl Health {
             return;
         }
         if self.direction == Direction::Out && !kind.is_test() {
-            evidence::add_failure(&mut self.traffic_cause, fault.cause);
+            health_evidence::add_failure(&mut self.traffic_cause, fault.cause);
         }
         let since = *self.failing_since.get_or_insert(at);
         self.failures_in_a_row += 1;
@@ -204,8 +204,8 @@ static EXCHANGES: LazyLock<Counter<u64>> = LazyLock::new(|| {
 });
 
 /// Records an exchange at the commit. Its fault must be without credentials.
-pub fn record(tx: &mut Tx, entrance: &Entrance, kind: Kind, fault: Option<&Fault>) {
-    record_measured(tx, entrance, kind, fault, Measurement::default());
+pub fn record(tx: &mut Tx, touchpoint_config: &TouchpointConfig, kind: Kind, fault: Option<&Fault>) {
+    record_measured(tx, touchpoint_config, kind, fault, Measurement::default());
 }
 
 /// What diagnostics keep of an exchange besides its fault.
@@ -240,20 +240,20 @@ impl Measurement {
 /// As [`record`], with a measurement.
 pub fn record_measured(
     tx: &mut Tx,
-    entrance: &Entrance,
+    touchpoint_config: &TouchpointConfig,
     kind: Kind,
     fault: Option<&Fault>,
     measurement: Measurement,
 ) {
     let measurement = measurement.with_trace_of(fault);
-    let evidence = kind.evidence(entrance);
+    let evidence = kind.evidence(touchpoint_config);
     let is_about_message = matches!(kind, Kind::Send | Kind::Fetch | Kind::RoundTrip);
     let fault = fault.map(if is_about_message { Fault::codes_only } else { Fault::anonymous });
     let outcome = fault.as_ref().map_or("ok", |fault| fault.cause.word());
-    let labels = [("channel", entrance.channel.word()), ("kind", kind.word()), ("outcome", outcome)];
+    let labels = [("channel", touchpoint_config.channel.word()), ("kind", kind.word()), ("outcome", outcome)];
     tx.after_commit(move || EXCHANGES.add(1, &labels.map(|(name, value)| KeyValue::new(name, value))));
-    let place = Task::Warn.place_at(entrance);
-    tx.write_last(format!("health {}", entrance.touchpoint), move |tx| {
+    let place = Task::Warn.place_at(touchpoint_config);
+    tx.write_last(format!("health {}", touchpoint_config.touchpoint), move |tx| {
         Box::pin(async move { write(tx, &place, kind, evidence, fault.as_ref(), measurement).await })
     });
 }
@@ -322,7 +322,7 @@ async fn write(
 
     let slot =
         if fault.is_some() { health.failures % FAILURE_SLOTS } else { health.successes % SUCCESS_SLOTS };
-    let setback = fault.map(Fault::setback).unwrap_or_default();
+    let job_error = fault.map(Fault::job_error).unwrap_or_default();
     let sql = "INSERT INTO exchange (touchpoint, direction, has_failed, slot, made_at, kind, cause, detail, trace, duration_ms)
         VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10) ON CONFLICT (touchpoint, direction, has_failed, slot)
         DO UPDATE SET made_at = $5, kind = $6, cause = $7, detail = $8, trace = $9, duration_ms = $10";
@@ -335,8 +335,8 @@ async fn write(
             slot,
             tx.now(),
             kind,
-            setback.cause,
-            setback.detail,
+            job_error.cause,
+            job_error.detail,
             Json(measurement.trace),
             measurement.duration_ms
         ],
@@ -351,12 +351,12 @@ pub async fn reset(tx: &Tx, touchpoint: &str) -> Result {
 }
 
 /// Takes an administrator's word that a touchpoint's standing is good again, and that its messages or calls can succeed.
-pub async fn settle(tx: &mut Tx, entrance: &Entrance) -> Result {
-    tx.wake(Topic::Directory(&entrance.domain));
+pub async fn settle(tx: &mut Tx, touchpoint_config: &TouchpointConfig) -> Result {
+    tx.wake(Topic::Directory(&touchpoint_config.domain));
     let sql = format!(
         "UPDATE health SET {MENDED} WHERE touchpoint = $1 AND (direction = 'standing' OR traffic_cause <> '')"
     );
-    tx.run(&sql, args![entrance.touchpoint]).await
+    tx.run(&sql, args![touchpoint_config.touchpoint]).await
 }
 
 async fn select(db: &Db, condition: &str, value: &str) -> Result<Vec<Health>> {
@@ -379,7 +379,7 @@ pub async fn of(db: &Db, touchpoint: &str) -> Result<Vec<Health>> {
 }
 
 /// The failures that remain after a test has passed, because it cannot verify them.
-pub async fn unresolved(db: &Db, touchpoint: &str) -> Result<Vec<Setback>> {
+pub async fn unresolved(db: &Db, touchpoint: &str) -> Result<Vec<JobError>> {
     let is_beyond_test = |health: &Health| match Cause::from_word(&health.cause) {
         None => false,
         Some(Cause::Signature | Cause::Unreadable | Cause::Silent) => true,
@@ -387,7 +387,7 @@ pub async fn unresolved(db: &Db, touchpoint: &str) -> Result<Vec<Setback>> {
         Some(_) => health.direction != Direction::In,
     };
     let failing = of(db, touchpoint).await?.into_iter().filter(is_beyond_test);
-    Ok(failing.map(|Health { cause, detail, .. }| Setback { cause, detail }).collect())
+    Ok(failing.map(|Health { cause, detail, .. }| JobError { cause, detail }).collect())
 }
 
 /// The lasting failures of a domain; without one, of all.
@@ -396,10 +396,10 @@ pub async fn lasting(db: &Db, domain: Option<&str>) -> Result<Vec<Health>> {
 }
 
 /// A touchpoint's log, newest first.
-pub async fn log(db: &Db, touchpoint: &str) -> Result<Vec<Exchange>> {
+pub async fn log(db: &Db, touchpoint: &str) -> Result<Vec<LoggedRequest>> {
     let sql = format!(
         "SELECT {} FROM exchange e WHERE touchpoint = $1 ORDER BY made_at DESC",
-        Exchange::columns("e")
+        LoggedRequest::columns("e")
     );
     db.all(&sql, args![touchpoint]).await
 }

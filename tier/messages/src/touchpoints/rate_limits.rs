@@ -5,7 +5,7 @@ use crate::base::jobs::Lane;
 use crate::base::jobs::throttle::{self, Rate};
 use crate::conversations::threads::Thread;
 use crate::sql::Json;
-use crate::touchpoints::entrances::{self, Entrance};
+use crate::touchpoints::touchpoint_configs::{self, TouchpointConfig};
 use crate::{Result, Store, Tx};
 use automations::Service;
 use channels::form::Values;
@@ -26,14 +26,14 @@ pub(crate) async fn limit_connection(tx: &Tx, id: &str, service: Service, settin
 }
 
 async fn limit_stored_touchpoints(tx: &Tx, after: String) -> Result<Option<String>> {
-    let columns = Entrance::columns("e");
+    let columns = TouchpointConfig::columns("e");
     let sql =
         format!("SELECT {columns} FROM entrance e WHERE touchpoint > $1 ORDER BY touchpoint LIMIT {BATCH}");
-    let mut entrances: Vec<Entrance> = tx.all(&sql, args![after]).await?;
-    for entrance in &entrances {
-        entrances::apply_rate_limits(tx, entrance).await?;
+    let mut touchpoint_configs: Vec<TouchpointConfig> = tx.all(&sql, args![after]).await?;
+    for touchpoint_config in &touchpoint_configs {
+        touchpoint_configs::apply_rate_limits(tx, touchpoint_config).await?;
     }
-    Ok(entrances.pop().map(|last| last.touchpoint))
+    Ok(touchpoint_configs.pop().map(|last| last.touchpoint))
 }
 
 record! {

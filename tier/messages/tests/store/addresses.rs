@@ -191,11 +191,11 @@ fn a_text_that_is_not_one_mailbox_is_refused_with_an_example() {
 
 #[test]
 fn a_provider_may_name_either_form_of_a_host_but_no_look_alike() {
-    for vouched in ["Kim@müller.example", "kim@XN--mller-kva.example"] {
-        assert!(email::is_same("kim@müller.example", vouched), "{vouched}");
+    for trusted in ["Kim@müller.example", "kim@XN--mller-kva.example"] {
+        assert!(email::is_same("kim@müller.example", trusted), "{trusted}");
     }
-    for vouched in ["\u{212a}im@müller.example", "kim@muller.example", "<kim@müller.example>"] {
-        assert!(!email::is_same("kim@müller.example", vouched), "{vouched}");
+    for trusted in ["\u{212a}im@müller.example", "kim@muller.example", "<kim@müller.example>"] {
+        assert!(!email::is_same("kim@müller.example", trusted), "{trusted}");
     }
 }
 

@@ -1,20 +1,20 @@
 //! Rules over days, with frozen instances and after a restore. The tests stand in for the workers and the services.
 
 use crate::harness::{DOMAIN, Shop, draft, shops};
-use automations::{Exchange, Outcome, Performed, Service};
+use automations::{LoggedRequest, Outcome, Performed, Service};
 use channels::{Cause, Fault};
 use messages::DAY_MS;
-use messages::accounts::resources::{self, Resource};
-use messages::automations::automations::attempts::{self, Departure};
-use messages::automations::automations::{decide, expire, retry, rules, watches};
+use messages::accounts::cluster_config::{self, Resource};
 use messages::automations::connections;
+use messages::automations::rules::attempts::{self, Departure};
+use messages::automations::rules::{decide, definitions, expire, retry, time_triggers};
 use messages::base::jobs::{self, Limits, failures};
 use messages::content::redaction;
-use messages::conversations::routing::{self, Arrival, Change, End, Wait};
+use messages::conversations::routing_events::{self, Arrival, Change, End, Wait};
 use messages::conversations::threads::Thread;
-use messages::conversations::{agent, conversations};
+use messages::conversations::{agent_actions, conversation};
 use messages::delivery::outbox::{Job, Lane, Task};
-use messages::maintenance::{erasure, restored};
+use messages::maintenance::{erasure, restore};
 use serde_json::{Value, json};
 
 const URL: &str = "https://desk.example";
@@ -30,9 +30,9 @@ fn note(text: &str) -> Value {
     json!({ "kind": "note", "text": text })
 }
 
-fn deed_of(job: &Job) -> &str {
-    let Task::Perform(deed) = &job.task else { panic!("{job:?} makes no request") };
-    deed
+fn action_run_of(job: &Job) -> &str {
+    let Task::RunRemoteAction(action_run) = &job.task else { panic!("{job:?} makes no request") };
+    action_run
 }
 
 fn body(departure: &Departure, shop: &Shop) -> String {
@@ -54,10 +54,11 @@ impl Shop {
     /// Without an id it is a new one.
     async fn rule(&self, id: &str, trigger: Value, actions: &[Value]) -> String {
         let rule = json!({ "name": messages::new_id(), "trigger": trigger, "actions": actions });
-        let revision = rules::get(&self.store, DOMAIN, id).await.map_or(0, |former| former.revision);
+        let revision = definitions::get(&self.store, DOMAIN, id).await.map_or(0, |former| former.revision);
         let rule = serde_json::from_value(rule).unwrap();
-        let change = rules::Change { id: id.into(), revision, rule, is_enabled: true, is_manual: false };
-        let saved = change!(self, rules::save(DOMAIN, "Ana", change)).unwrap();
+        let change =
+            definitions::Change { id: id.into(), revision, rule, is_enabled: true, is_manual: false };
+        let saved = change!(self, definitions::save(DOMAIN, "Ana", change)).unwrap();
         assert!(saved.problems.is_empty(), "{:?}", saved.problems);
         saved.id
     }
@@ -78,10 +79,10 @@ impl Shop {
                 return self.due(Lane::Automation).await;
             }
             for job in decisions {
-                let Task::Decide(occasion) = &job.task else { panic!("{job:?} is no decision") };
+                let Task::EvaluateRules(trigger_event) = &job.task else { panic!("{job:?} is no decision") };
                 // The second is an instance that wakes after its lease.
                 for _ in 0..2 {
-                    decide(&self.store, &job, occasion, URL).await.unwrap();
+                    decide(&self.store, &job, trigger_event, URL).await.unwrap();
                 }
             }
         }
@@ -93,12 +94,12 @@ impl Shop {
     }
 
     async fn depart(&self, job: &Job) -> Option<Departure> {
-        attempts::begin(&self.store, job, deed_of(job), URL).await.unwrap()
+        attempts::begin(&self.store, job, action_run_of(job), URL).await.unwrap()
     }
 
     async fn settle(&self, job: &Job, outcome: Outcome) {
-        let performed = Performed { outcome, exchanges: vec![Exchange::default()] };
-        attempts::settle(&self.store, job, deed_of(job), performed, 1_000, URL).await.unwrap();
+        let performed = Performed { outcome, exchanges: vec![LoggedRequest::default()] };
+        attempts::settle(&self.store, job, action_run_of(job), performed, 1_000, URL).await.unwrap();
     }
 
     /// Ends the one request that is due in this way, and returns its body.
@@ -109,20 +110,20 @@ impl Shop {
         body(&departure, self)
     }
 
-    async fn deeds(&self) -> Vec<String> {
+    async fn action_runs(&self) -> Vec<String> {
         self.lines("SELECT kind, state, cause, tries FROM deed ORDER BY firing, position").await
     }
 
-    async fn firings_after(&self, ms: i64) -> i64 {
+    async fn rule_runs_after(&self, ms: i64) -> i64 {
         self.clock.advance(ms);
-        let (one, other) = tokio::join!(watches::look(&self.store), watches::look(&self.store));
+        let (one, other) = tokio::join!(time_triggers::look(&self.store), time_triggers::look(&self.store));
         one.and(other).unwrap();
         self.requests().await;
         self.rows("firing").await
     }
 
     async fn close(&self, thread: &Thread) {
-        let end = End { ending: conversations::Ending::Completed, ..End::default() };
+        let end = End { ending: conversation::Ending::Completed, ..End::default() };
         self.decide(thread, Change::Ended(end), self.store.now()).await;
     }
 }
@@ -143,20 +144,20 @@ async fn an_outage_holds_up_its_own_connection_and_firing_alone_and_is_no_late_j
         }
         assert_eq!(shop.requests().await, []);
         let waiting = ["slack waiting provider_down 1", "note waiting 0", "slack done 1", "slack waiting 0"];
-        assert_eq!(shop.deeds().await, waiting);
+        assert_eq!(shop.action_runs().await, waiting);
         assert_eq!(shop.lines("SELECT detail FROM job WHERE detail <> ''").await, [""; 0]);
 
         shop.clock.advance(3 * DAY_MS);
         assert_eq!(failures::late(&shop.store, DOMAIN).await, Ok(0));
         assert!(shop.answer(Outcome::Again(Cause::ProviderDown.with(""))).await.contains("first"));
         assert!(shop.answer(DONE).await.contains("second"));
-        assert_eq!(shop.deeds().await[..2], ["slack failed provider_down 2", "note done 1"]);
+        assert_eq!(shop.action_runs().await[..2], ["slack failed provider_down 2", "note done 1"]);
         assert_eq!(shop.lines("SELECT state FROM firing ORDER BY id").await, ["failed", "done"]);
 
-        for (ms, firings) in [(27 * DAY_MS, 2), (1, 0)] {
+        for (ms, rule_runs) in [(27 * DAY_MS, 2), (1, 0)] {
             shop.clock.advance(ms);
             expire(&shop.store).await.unwrap();
-            assert_eq!((shop.rows("firing").await, shop.rows("deed").await), (firings, 2 * firings));
+            assert_eq!((shop.rows("firing").await, shop.rows("deed").await), (rule_runs, 2 * rule_runs));
         }
     }
 }
@@ -172,7 +173,7 @@ async fn a_pause_and_bad_credentials_hold_deeds_and_a_retry_takes_the_mended_rul
         assert!(shop.depart(&shop.request().await).await.is_none());
         shop.clock.advance(59_999);
         assert_eq!(shop.requests().await, []);
-        assert_eq!(shop.deeds().await, ["slack waiting provider_busy 0"; 2]);
+        assert_eq!(shop.action_runs().await, ["slack waiting provider_busy 0"; 2]);
 
         shop.clock.advance(10 * DAY_MS);
         let mut jobs = shop.requests().await;
@@ -181,16 +182,16 @@ async fn a_pause_and_bad_credentials_hold_deeds_and_a_retry_takes_the_mended_rul
             shop.depart(job).await.unwrap();
             shop.settle(job, Outcome::Refused(cause.with(""))).await;
         }
-        assert_eq!(shop.deeds().await, ["slack waiting credentials 1", "slack failed declined 1"]);
+        assert_eq!(shop.action_runs().await, ["slack waiting credentials 1", "slack failed declined 1"]);
 
         shop.rule(&rule, json!({ "kind": "started" }), &[note("new"), post(&slack, "mended")]).await;
         for is_queued in [true, false] {
-            assert_eq!(change!(shop, retry(DOMAIN, deed_of(&jobs[1]), URL)), Ok(is_queued));
+            assert_eq!(change!(shop, retry(DOMAIN, action_run_of(&jobs[1]), URL)), Ok(is_queued));
         }
         assert!(shop.answer(DONE).await.contains("mended"));
-        change!(shop, rules::delete(DOMAIN, &rule)).unwrap();
+        change!(shop, definitions::delete(DOMAIN, &rule)).unwrap();
         assert!(shop.depart(&shop.request().await).await.is_none());
-        assert_eq!(shop.deeds().await, ["slack failed rule_off 1", "slack done 2"]);
+        assert_eq!(shop.action_runs().await, ["slack failed rule_off 1", "slack done 2"]);
     }
 }
 
@@ -208,25 +209,25 @@ async fn a_frozen_instance_neither_sends_nor_overwrites_and_a_restore_repeats_no
             assert!(attempts::pass(&shop.store, &frozen, is_unrepeatable).await.is_err());
         }
         shop.settle(&frozen, Outcome::Refused(Cause::Declined.with(""))).await;
-        assert_eq!(shop.deeds().await, ["slack waiting 2"]);
+        assert_eq!(shop.action_runs().await, ["slack waiting 2"]);
         attempts::pass(&shop.store, &dying, true).await.unwrap();
         shop.clock.advance(LIMITS.lease_ms);
         assert!(shop.depart(&shop.request().await).await.is_none());
-        assert_eq!(shop.deeds().await, ["slack unclear no_answer 2"]);
+        assert_eq!(shop.action_runs().await, ["slack unclear no_answer 2"]);
 
         // One post was queued in the backup, and one decision.
         shop.write("queued", draft("Hi")).await;
         shop.request().await;
         shop.write("undecided", draft("Hi")).await;
         shop.clock.advance(LIMITS.lease_ms);
-        restored::mark(&shop.location).await.unwrap();
+        restore::mark(&shop.location).await.unwrap();
         // That has the system's time.
         let sql = "UPDATE mark SET made_at = $1 WHERE name = 'restore'";
         shop.store.write(sql, messages::args![shop.store.now()]).await.unwrap();
         for job in shop.requests().await {
             assert!(shop.depart(&job).await.is_none());
         }
-        assert_eq!(shop.deeds().await[1..], ["slack unclear restored 1"; 2]);
+        assert_eq!(shop.action_runs().await[1..], ["slack unclear restored 1"; 2]);
     }
 }
 
@@ -235,7 +236,7 @@ async fn a_try_under_way_brings_back_neither_a_redacted_text_nor_an_erased_conta
     for shop in shops().await {
         shop.on("started", &[post(&shop.slack("slack").await, "{transcript}")]).await;
         let thread = shop.assigned("one", "My card is 4111").await;
-        change!(shop, agent::answer(&thread.conversation, "ana", draft("Too late"))).unwrap();
+        change!(shop, agent_actions::answer(&thread.conversation, "ana", draft("Too late"))).unwrap();
         let job = shop.request().await;
         assert!(body(&shop.depart(&job).await.unwrap(), &shop).contains("\"Customer: My card is 4111\""));
         change!(shop, redaction::redact(&thread.conversation, 1, "4111", "Ana")).unwrap();
@@ -265,15 +266,15 @@ async fn each_limit_fires_once_for_a_wait_and_not_for_the_past() {
         for after_s in [60, 600] {
             shop.rule("", json!({ "kind": "overdue", "after_s": after_s }), &[note("Late")]).await;
         }
-        assert_eq!(shop.firings_after(59_999).await, 0);
-        assert_eq!(shop.firings_after(1).await, 1);
+        assert_eq!(shop.rule_runs_after(59_999).await, 0);
+        assert_eq!(shop.rule_runs_after(1).await, 1);
         shop.write("one", draft("Hello?")).await;
-        assert_eq!(shop.firings_after(539_999).await, 1);
-        assert_eq!(shop.firings_after(DAY_MS).await, 2);
-        change!(shop, agent::answer(&thread.conversation, "ana", draft("Sorry"))).unwrap();
-        assert_eq!(shop.firings_after(DAY_MS).await, 2);
+        assert_eq!(shop.rule_runs_after(539_999).await, 1);
+        assert_eq!(shop.rule_runs_after(DAY_MS).await, 2);
+        change!(shop, agent_actions::answer(&thread.conversation, "ana", draft("Sorry"))).unwrap();
+        assert_eq!(shop.rule_runs_after(DAY_MS).await, 2);
         shop.write("one", draft("And now?")).await;
-        assert_eq!(shop.firings_after(DAY_MS).await, 4);
+        assert_eq!(shop.rule_runs_after(DAY_MS).await, 4);
     }
 }
 
@@ -281,13 +282,13 @@ async fn each_limit_fires_once_for_a_wait_and_not_for_the_past() {
 async fn a_queue_fires_again_only_after_a_fall_and_a_rest() {
     for shop in shops().await {
         let queue = Resource { id: "queue_1_1".into(), domain: DOMAIN.into(), ..Resource::default() };
-        change!(shop, resources::save(&queue)).unwrap();
+        change!(shop, cluster_config::save(&queue)).unwrap();
         let trigger = json!({ "kind": "queue", "measure": "waiting", "above": 1 });
         shop.rule("", trigger, &[post(&shop.slack("slack").await, "{queue.waiting} wait")]).await;
         let enter = async |handle: &str| {
             let thread = shop.assigned(handle, "Hi").await;
             let wait = Wait {
-                stage: conversations::Stage::Queued,
+                stage: conversation::Stage::Queued,
                 queues: vec![queue.id.clone()],
                 ..Wait::default()
             };
@@ -295,19 +296,19 @@ async fn a_queue_fires_again_only_after_a_fall_and_a_rest() {
             thread
         };
         enter("one").await;
-        assert_eq!(shop.firings_after(1).await, 0);
+        assert_eq!(shop.rule_runs_after(1).await, 0);
         let second = enter("two").await;
-        assert_eq!(shop.firings_after(1).await, 1);
-        assert_eq!(shop.firings_after(DAY_MS).await, 1);
+        assert_eq!(shop.rule_runs_after(1).await, 1);
+        assert_eq!(shop.rule_runs_after(DAY_MS).await, 1);
         shop.close(&second).await;
-        assert_eq!(shop.firings_after(1).await, 1);
+        assert_eq!(shop.rule_runs_after(1).await, 1);
         let third = enter("three").await;
-        assert_eq!(shop.firings_after(1).await, 2);
+        assert_eq!(shop.rule_runs_after(1).await, 2);
         shop.close(&third).await;
-        assert_eq!(shop.firings_after(1).await, 2);
+        assert_eq!(shop.rule_runs_after(1).await, 2);
         enter("four").await;
-        assert_eq!(shop.firings_after(299_998).await, 2);
-        assert_eq!(shop.firings_after(1).await, 3);
+        assert_eq!(shop.rule_runs_after(299_998).await, 2);
+        assert_eq!(shop.rule_runs_after(1).await, 3);
     }
 }
 
@@ -340,20 +341,20 @@ async fn an_enquiry_fires_no_rule_but_a_call_that_continues_an_ended_one_does() 
             continues: continues.into(),
             ..Arrival::default()
         };
-        change!(shop, routing::arrive(&shop.domain, &call("first", ""), now)).unwrap();
-        change!(shop, routing::follow("first", Change::Assigned("ana".into()), now)).unwrap();
-        change!(shop, routing::arrive(&shop.domain, &call("enquiry", "first"), now)).unwrap();
-        assert_eq!(shop.firings_after(0).await, 1);
+        change!(shop, routing_events::arrive(&shop.domain, &call("first", ""), now)).unwrap();
+        change!(shop, routing_events::follow("first", Change::Assigned("ana".into()), now)).unwrap();
+        change!(shop, routing_events::arrive(&shop.domain, &call("enquiry", "first"), now)).unwrap();
+        assert_eq!(shop.rule_runs_after(0).await, 1);
         change!(
             shop,
-            routing::follow(
+            routing_events::follow(
                 "first",
-                Change::Ended(End { ending: conversations::Ending::Completed, ..End::default() }),
+                Change::Ended(End { ending: conversation::Ending::Completed, ..End::default() }),
                 now
             )
         )
         .unwrap();
-        change!(shop, routing::arrive(&shop.domain, &call("second", "first"), now)).unwrap();
-        assert_eq!(shop.firings_after(0).await, 2);
+        change!(shop, routing_events::arrive(&shop.domain, &call("second", "first"), now)).unwrap();
+        assert_eq!(shop.rule_runs_after(0).await, 2);
     }
 }

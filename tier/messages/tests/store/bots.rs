@@ -1,5 +1,5 @@
 use crate::harness::{DOMAIN, NOW, Shop, draft, shops};
-use messages::conversations::routing::{Change, End};
+use messages::conversations::routing_events::{Change, End};
 use messages::maintenance::erasure;
 use messages::self_service::bots::{self, Bot, unanswered};
 use messages::{DAY_MS, args};

@@ -1,30 +1,32 @@
-use crate::harness::{NOW, Shop, draft, entrance, shops};
+use crate::harness::{NOW, Shop, draft, shops, touchpoint_config};
 use channels::Channel;
 use messages::accounts::daily_limits::{self, Kind, Limit};
 use messages::automations::connections;
 use messages::content::message::{self, View};
-use messages::conversations::conversations::{self, Conversation, Ending};
-use messages::conversations::routing::{self, Arrival, Change};
-use messages::conversations::{agent, snoozes, threads};
-use messages::customers::reach::Reach;
-use messages::lists::lists;
+use messages::conversations::conversation::{self, Conversation, Ending};
+use messages::conversations::routing_events::{self, Arrival, Change};
+use messages::conversations::{agent_actions, snoozes, threads};
+use messages::customers::contact_access::Reach;
+use messages::lists::conversation_lists;
 use messages::maintenance::erasure;
-use messages::touchpoints::entrances::{self, Entrance};
+use messages::touchpoints::touchpoint_configs::{self, TouchpointConfig};
 use messages::voice::calls::{self, Decision, End, Incoming, Outcome, Outgoing, Progress, Side, State};
 use messages::{Error, leases};
 
 const LINE: &str = "touch_1_2";
 const NUMBER: &str = "+34600111222";
 
-async fn line(shop: &Shop) -> Entrance {
+async fn line(shop: &Shop) -> TouchpointConfig {
     save_line(shop, true).await
 }
 
-async fn save_line(shop: &Shop, is_enabled: bool) -> Entrance {
-    let mut change =
-        entrances::Change { connector: "simulated_phone".into(), ..entrance(LINE, Channel::Voice) };
+async fn save_line(shop: &Shop, is_enabled: bool) -> TouchpointConfig {
+    let mut change = touchpoint_configs::Change {
+        connector: "simulated_phone".into(),
+        ..touchpoint_config(LINE, Channel::Voice)
+    };
     change.settings.own.insert("is_enabled".into(), is_enabled.into());
-    change!(shop, entrances::save(&shop.domain, change)).unwrap()
+    change!(shop, touchpoint_configs::save(&shop.domain, change)).unwrap()
 }
 
 fn incoming(key: &str, number: &str) -> Incoming {
@@ -39,21 +41,26 @@ async fn route(shop: &Shop, call: &Conversation) {
         customer: call.contact.to_string(),
         ..Arrival::default()
     };
-    change!(shop, routing::arrive(&shop.domain, &arrival, shop.store.now())).unwrap();
+    change!(shop, routing_events::arrive(&shop.domain, &arrival, shop.store.now())).unwrap();
 }
 
-async fn waiting(shop: &Shop, line: &Entrance, key: &str) -> Conversation {
+async fn waiting(shop: &Shop, line: &TouchpointConfig, key: &str) -> Conversation {
     let call = change!(shop, calls::arrive(line, incoming(key, NUMBER), "first")).unwrap();
     route(shop, &call).await;
     call
 }
 
 async fn decide(shop: &Shop, call: &Conversation, change: Change) {
-    change!(shop, routing::apply(&call.id, change, shop.store.now())).unwrap();
+    change!(shop, routing_events::apply(&call.id, change, shop.store.now())).unwrap();
 }
 
 async fn complete(shop: &Shop, call: &Conversation) {
-    decide(shop, call, Change::Ended(routing::End { ending: Ending::Completed, ..Default::default() })).await;
+    decide(
+        shop,
+        call,
+        Change::Ended(routing_events::End { ending: Ending::Completed, ..Default::default() }),
+    )
+    .await;
 }
 
 /// Reports a state at so many seconds after the test's beginning.
@@ -70,7 +77,7 @@ async fn a_number_finds_its_contact_and_proves_nothing() {
         let first = Incoming { name: "Rosa".into(), headers, ..incoming("a", "0034600111222") };
         let call = change!(shop, calls::arrive(&line, first.clone(), "first")).unwrap();
         assert_eq!(change!(shop, calls::arrive(&line, first, "first")).unwrap().id, call.id);
-        let summary = lists::summary(&shop.store, &call.id).await.unwrap();
+        let summary = conversation_lists::summary(&shop.store, &call.id).await.unwrap();
         assert_eq!(
             [&summary.number, &summary.labels.name, &summary.unverified_name],
             [NUMBER, NUMBER, "Rosa"]
@@ -79,7 +86,7 @@ async fn a_number_finds_its_contact_and_proves_nothing() {
             [&summary.details.data["menu_choice"], &summary.details.data["dialled"]],
             ["2 X-Other: 1", "900"]
         );
-        assert!(connections::proven(&shop.store, &call).await.unwrap().phones.is_empty());
+        assert!(connections::verified(&shop.store, &call).await.unwrap().phones.is_empty());
 
         let second = change!(shop, calls::arrive(&line, incoming("b", "34600111222"), "first")).unwrap();
         assert!(second.contact == call.contact && second.thread != call.thread);
@@ -97,7 +104,7 @@ async fn a_number_finds_its_contact_and_proves_nothing() {
         let another = change!(shop, calls::arrive(&line, incoming("d", ""), "first")).unwrap();
         assert_ne!(withheld.contact, another.contact);
 
-        change!(shop, agent::block(&call.id, 0, "Sue")).unwrap();
+        change!(shop, agent_actions::block(&call.id, 0, "Sue")).unwrap();
         let refusal = change!(shop, calls::arrive(&line, incoming("e", NUMBER), "first"));
         assert!(matches!(refusal, Err(Error::Refused { reason: "CONTACT_BLOCKED", .. })));
     }
@@ -109,7 +116,7 @@ async fn each_leg_has_its_own_talk_and_hold() {
         let call = waiting(&shop, &line(&shop).await, "a").await;
         decide(&shop, &call, Change::Assigned("ana".into())).await;
         report_at(&shop, 2, &call, Progress::Talking("ana".into())).await;
-        assert!(change!(shop, agent::answer(&call.id, "ana", draft("Hello"))).is_err());
+        assert!(change!(shop, agent_actions::answer(&call.id, "ana", draft("Hello"))).is_err());
         assert!(change!(shop, snoozes::set(&call.id, "ana", Some(NOW + 60_000))).is_err());
         assert!(change!(shop, calls::hold(&call.id, "ben", true)).is_err());
         change!(shop, calls::hold(&call.id, "ana", true)).unwrap();
@@ -156,7 +163,7 @@ async fn a_double_click_makes_one_call_and_its_leg_has_the_outcome() {
     for shop in shops().await {
         let line = line(&shop).await;
         let chat = shop.assigned("rosa", "Call me").await;
-        let former = conversations::get(&shop.store, &chat.conversation).await.unwrap();
+        let former = conversation::get(&shop.store, &chat.conversation).await.unwrap();
         let to = |number: &str| Outgoing {
             contact: chat.contact.clone(),
             number: number.into(),
@@ -186,7 +193,7 @@ async fn a_call_ends_with_its_switchboard_and_a_callback_outlives_it() {
         let line = line(&shop).await;
         let (plain, booked) = (waiting(&shop, &line, "a").await, waiting(&shop, &line, "b").await);
         let lost = waiting(&shop, &line, "c").await;
-        change!(shop, routing::lose(&lost.id, NOW)).unwrap();
+        change!(shop, routing_events::lose(&lost.id, NOW)).unwrap();
         assert_eq!(shop.rows("conversation").await, 3);
         change!(shop, calls::follow(&booked.id, Decision::Booked(String::new()))).unwrap();
         let hung_up = End { outcome: Outcome::Abandoned, by: Side::Customer, at: NOW };
@@ -207,7 +214,7 @@ async fn a_call_ends_with_its_switchboard_and_a_callback_outlives_it() {
         assert_eq!(calls::unheld(&shop.store, LINE).await.unwrap(), std::slice::from_ref(&booked.id));
 
         waiting(&shop, &line, "d").await;
-        leases::take::<()>(&shop.store, entrances::SWITCHBOARDS, LINE).await.unwrap().unwrap();
+        leases::take::<()>(&shop.store, touchpoint_configs::SWITCHBOARDS, LINE).await.unwrap().unwrap();
         shop.clock.advance(16_000);
         assert_eq!(calls::interrupt_deserted(&shop.store).await, Ok(0));
         shop.clock.advance(5_000);

@@ -93,10 +93,10 @@ async fn thread_of(shop: &Shop, addresses: &[&str]) -> Thread {
     thread
 }
 
-async fn proven(shop: &Shop, thread: &Thread) -> String {
+async fn verified(shop: &Shop, thread: &Thread) -> String {
     let details = thread.details(&shop.store).unwrap();
     let addresses =
-        contacts::proven_addresses(&shop.store, &thread.contact, &thread.id, &details).await.unwrap();
+        contacts::verified_addresses(&shop.store, &thread.contact, &thread.id, &details).await.unwrap();
     addresses.into_iter().map(|address| address.normal).collect::<Vec<_>>().join(" ")
 }
 
@@ -105,21 +105,21 @@ async fn only_the_word_of_a_channel_or_the_company_proves_an_address() {
     for shop in shops().await {
         let ana = thread_of(&shop, &["c-1", "ana@a.test"]).await;
         change!(shop, contacts::resolve(ACCOUNT, &identity("", &["c-1", "new@a.test"]))).unwrap();
-        assert_eq!(proven(&shop, &ana).await, "new@a.test c-1 ana@a.test");
+        assert_eq!(verified(&shop, &ana).await, "new@a.test c-1 ana@a.test");
 
         let sharing = thread_of(&shop, &["c-2", "ana@a.test"]).await;
-        assert_eq!(proven(&shop, &sharing).await, "ana@a.test c-2");
+        assert_eq!(verified(&shop, &sharing).await, "ana@a.test c-2");
 
         for (by, expected) in [(Authority::Agent, ""), (Authority::Company, "ana@a.test new@a.test c-1")] {
             let visitor = thread_of(&shop, &[]).await;
             change!(shop, contacts::merge(&visitor.contact, &ana.contact, by)).unwrap();
-            assert_eq!(proven(&shop, &visitor).await, expected);
+            assert_eq!(verified(&shop, &visitor).await, expected);
         }
 
         let attached = Address::guess("ben@b.test", "").unwrap();
         change!(shop, contacts::attach(&ana.contact, &attached, Authority::Agent)).unwrap();
-        assert_eq!(proven(&shop, &ana).await, "new@a.test c-1 ana@a.test");
-        assert_eq!(proven(&shop, &thread_of(&shop, &["ben@b.test"]).await).await, "ben@b.test");
+        assert_eq!(verified(&shop, &ana).await, "new@a.test c-1 ana@a.test");
+        assert_eq!(verified(&shop, &thread_of(&shop, &["ben@b.test"]).await).await, "ben@b.test");
     }
 }
 

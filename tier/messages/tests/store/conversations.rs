@@ -4,15 +4,15 @@ use messages::accounts::domains;
 use messages::accounts::domains::{EVENTS, Position};
 use messages::base::jobs::{self, Limits};
 use messages::content::message::View;
-use messages::conversations::conversations::{Ending, Stage};
+use messages::conversations::conversation::{Ending, Stage};
 use messages::conversations::outbound::{self, Opening};
-use messages::conversations::routing::{self, Arrival, Change, End, Wait};
-use messages::conversations::{agent, threads};
+use messages::conversations::routing_events::{self, Arrival, Change, End, Wait};
+use messages::conversations::{agent_actions, threads};
 use messages::customers::contacts;
 use messages::delivery::outbox::Task;
 use messages::leases::{self, LEASE_MS};
-use messages::lists::lists::{self, Filter, Scope};
-use messages::reporting::figures;
+use messages::lists::conversation_lists::{self, Filter, Scope};
+use messages::reporting::legacy_live;
 use messages::{ContactId, Error};
 
 #[tokio::test]
@@ -50,7 +50,8 @@ async fn a_dropped_transaction_leaves_nothing_and_spares_its_neighbours() {
 async fn a_former_owner_is_refused_but_its_retry_is_recognised() {
     for shop in shops().await {
         let thread = shop.assigned("one", "hello").await;
-        let answer = async |text| change!(shop, agent::answer(&thread.conversation, "ana", draft(text)));
+        let answer =
+            async |text| change!(shop, agent_actions::answer(&thread.conversation, "ana", draft(text)));
         let number = answer("in time").await.unwrap();
         shop.decide(&thread, Change::Released, NOW).await;
         assert!(matches!(answer("late").await, Err(Error::Refused { reason: "NOT_OWNER", .. })));
@@ -79,10 +80,10 @@ async fn an_answered_message_stays_although_the_leaders_clock_is_behind() {
         for (handle, last_words, moved) in [("served", None, 0), ("unanswered", Some("wait!"), 1)] {
             let first = shop.assigned(handle, "hello").await;
             shop.write(handle, draft("my parcel")).await;
-            change!(shop, agent::answer(&first.conversation, "ana", draft("on its way"))).unwrap();
+            change!(shop, agent_actions::answer(&first.conversation, "ana", draft("on its way"))).unwrap();
             if let Some(text) = last_words {
                 shop.write(handle, draft(text)).await;
-                change!(shop, agent::note(&first.conversation, "Ana", draft("no answer"))).unwrap();
+                change!(shop, agent_actions::note(&first.conversation, "Ana", draft("no answer"))).unwrap();
             }
             let before = shop.rows("conversation").await;
             shop.decide(&first, Change::ContactEnded, NOW - 60_000).await;
@@ -99,9 +100,11 @@ async fn an_answered_message_stays_although_the_leaders_clock_is_behind() {
 async fn a_pause_costs_two_calls_which_leave_in_order_and_to_one_taker() {
     for shop in shops().await {
         let thread = shop.assigned("one", "hello").await;
-        for (text, silence) in [("brief", agent::IDLE_AFTER_MS / 2), ("long", agent::IDLE_AFTER_MS)] {
-            change!(shop, agent::answer(&thread.conversation, "ana", draft(text))).unwrap();
-            agent::mark_idle(&shop.store, NOW + silence).await.unwrap();
+        for (text, silence) in
+            [("brief", agent_actions::IDLE_AFTER_MS / 2), ("long", agent_actions::IDLE_AFTER_MS)]
+        {
+            change!(shop, agent_actions::answer(&thread.conversation, "ana", draft(text))).unwrap();
+            agent_actions::mark_idle(&shop.store, NOW + silence).await.unwrap();
             shop.write("one", draft(text)).await;
         }
         for task in [Task::Idle, Task::Wake] {
@@ -166,7 +169,7 @@ async fn each_leg_counts_in_its_queue() {
         ] {
             shop.decide(&thread, change, at).await;
         }
-        let figures = figures::since(&shop.store, DOMAIN, 0).await.unwrap();
+        let figures = legacy_live::since(&shop.store, DOMAIN, 0).await.unwrap();
         let figures: Vec<_> = figures
             .iter()
             .map(|of| (of.arrived, of.answered, of.abandoned, of.mean_wait, of.mean_handling))
@@ -181,14 +184,18 @@ async fn calls_of_another_service_are_listed_page_by_page_under_one_contact() {
         for number in 0..130 {
             let customer = ["+34600111222", "0034 600 111 222"][number % 2].into();
             let call = Arrival { routing: format!("conv_1_{number}"), customer, ..Arrival::default() };
-            change!(shop, routing::arrive(&shop.domain, &call, 5)).unwrap();
+            change!(shop, routing_events::arrive(&shop.domain, &call, 5)).unwrap();
         }
         assert_eq!(shop.rows("contact").await, 1);
         let filter = Filter { search: "111 222".into(), newest_first: true, ..Filter::default() };
-        let first = lists::page(&shop.store, Scope::Live(DOMAIN), &filter).await.unwrap();
-        let second = lists::page(&shop.store, Scope::Live(DOMAIN), &Filter { after: first.next, ..filter })
-            .await
-            .unwrap();
+        let first = conversation_lists::page(&shop.store, Scope::Live(DOMAIN), &filter).await.unwrap();
+        let second = conversation_lists::page(
+            &shop.store,
+            Scope::Live(DOMAIN),
+            &Filter { after: first.next, ..filter },
+        )
+        .await
+        .unwrap();
         let listed = first.rows.into_iter().chain(second.rows).map(|row| row.conversation.routing);
         assert!(listed.eq((0..130).rev().map(|number| format!("conv_1_{number}"))) && second.next.is_none());
     }
@@ -204,7 +211,7 @@ async fn the_last_domain_counts_in_whatever_order_arrivals_are_followed() {
                 let (reference, customer) = (thread.conversation.clone(), thread.contact.to_string());
                 let arrival =
                     Arrival { routing: messages::new_id(), reference, customer, hop, ..Arrival::default() };
-                change!(shop, routing::arrive(&domain, &arrival, 0)).unwrap();
+                change!(shop, routing_events::arrive(&domain, &arrival, 0)).unwrap();
             }
         }
         assert_eq!(
@@ -231,11 +238,11 @@ async fn outbound_conversations_keep_their_subjects_and_guess_no_customer() {
         assert!(matches!(begin(&contact(&["x", "y"]).await, "").await, Err(Error::Conflict(_))));
         let (known, caller) = (contact(&["C-1"]).await, contact(&["600111222"]).await);
         let first = begin(&known, "first").await.unwrap();
-        change!(shop, routing::apply(&first.id, Change::Ended(End::default()), NOW)).unwrap();
+        change!(shop, routing_events::apply(&first.id, Change::Ended(End::default()), NOW)).unwrap();
         change!(shop, contacts::merge(&caller, &known, contacts::Authority::Agent)).unwrap();
         for (conversation, subject) in [(begin(&known, "second").await.unwrap(), "second"), (first, "first")]
         {
-            let details = lists::summary(&shop.store, &conversation.id).await.unwrap().details;
+            let details = conversation_lists::summary(&shop.store, &conversation.id).await.unwrap().details;
             assert_eq!((details.subject.as_str(), details.customer_id.as_str()), (subject, "C-1"));
         }
     }

@@ -1,8 +1,8 @@
 use crate::harness::{DOMAIN, NOW, Shop, draft, shops};
 use messages::base::limits::Fields;
 use messages::content::message::{self, View};
-use messages::conversations::agent;
-use messages::conversations::routing::{Change, End};
+use messages::conversations::agent_actions;
+use messages::conversations::routing_events::{Change, End};
 use messages::customers::contacts;
 use messages::maintenance::erasure;
 use messages::{DAY_MS, Error, Location, SCHEMA, copy};
@@ -19,7 +19,7 @@ async fn a_backup_is_one_whole_file_without_clear_text() {
         let thread = shop.write("one", secret(0).await).await;
         for id in 1..10 {
             let note = secret(id).await;
-            change!(shop, agent::note(&thread.conversation, "Ana", note)).unwrap();
+            change!(shop, agent_actions::note(&thread.conversation, "Ana", note)).unwrap();
         }
         change!(
             shop,
@@ -81,7 +81,7 @@ async fn erasure_takes_merged_contacts_along_and_no_others() {
         shop.assigned("other", "hello").await;
         let before = counts().await;
         let (one, two) = (shop.assigned("one", "hello").await, shop.assigned("two", "hello").await);
-        change!(shop, agent::see(&one.conversation, "ana", 1)).unwrap();
+        change!(shop, agent_actions::see(&one.conversation, "ana", 1)).unwrap();
         change!(
             shop,
             contacts::attach(

@@ -8,7 +8,7 @@ use messages::base::jobs::Place;
 use messages::base::jobs::failures::{self, Selection};
 use messages::content::message::{self, View};
 use messages::conversations::threads;
-use messages::delivery::deliveries::State;
+use messages::delivery::delivery_status::State;
 use messages::delivery::outbox::Task;
 use messages::delivery::sending;
 use messages::touchpoints::health::{self, Kind};
@@ -48,7 +48,7 @@ async fn texts_in_clear_are_encrypted_at_the_upgrade_and_stay_readable() {
         let place = Place { thread: thread.id.to_string(), ..Place::default() };
         let mut tx = shop.store.begin().await.unwrap();
         sending::refuse(&mut tx, &thread, 1, State::Queued, &fault).await.unwrap();
-        failures::add(&tx, place, Task::Send(1), &fault.setback()).await.unwrap();
+        failures::add(&tx, place, Task::Send(1), &fault.job_error()).await.unwrap();
         health::record(&mut tx, &shop.app, Kind::Send, Some(&fault));
         tx.commit().await.unwrap();
         for table in TABLES {

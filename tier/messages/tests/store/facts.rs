@@ -1,15 +1,15 @@
 use crate::harness::{DOMAIN, NOW, Shop, draft, shops};
 use messages::DAY_MS;
+use messages::accounts::cluster_config::{self, Resource};
 use messages::accounts::domains;
-use messages::accounts::resources::{self, Resource};
-use messages::conversations::agent;
-use messages::conversations::conversations::{Ending, Stage};
-use messages::conversations::routing::{Change, End, Wait};
+use messages::conversations::agent_actions;
+use messages::conversations::conversation::{Ending, Stage};
+use messages::conversations::routing_events::{Change, End, Wait};
 use messages::conversations::threads::{self, Thread};
 use messages::maintenance::erasure;
 use messages::reporting::facts::legs::Cause;
 use messages::reporting::facts::offers::{self, Offer, Outcome};
-use messages::reporting::facts::{self, closures, presence};
+use messages::reporting::facts::{self, closed_hours, presence};
 
 const MINUTE: i64 = 60_000;
 const TABLES: [&str; 3] = ["leg", "offer", "traffic"];
@@ -37,11 +37,11 @@ impl Shop {
     async fn two_legs(&self) -> Thread {
         for (id, target_ms) in [("a", 20_000), ("b", 30_000)] {
             let queue = Resource { id: id.into(), target_ms: Some(target_ms), ..Resource::default() };
-            change!(self, resources::save(&queue)).unwrap();
+            change!(self, cluster_config::save(&queue)).unwrap();
         }
         let thread = self.write("one", draft("hello")).await;
         let answer = async |agent, text| {
-            change!(self, agent::answer(&thread.conversation, agent, draft(text))).unwrap()
+            change!(self, agent_actions::answer(&thread.conversation, agent, draft(text))).unwrap()
         };
         self.decide(&thread, wait("a", Cause::default()), self.at(0)).await;
         self.decide(&thread, offer("1", "ben", "a"), self.at(1)).await;
@@ -53,7 +53,7 @@ impl Shop {
         self.at(5);
         answer("ana", "yes").await;
         answer("ana", "one moment").await;
-        change!(self, agent::note(&thread.conversation, "Ana", draft("a note"))).unwrap();
+        change!(self, agent_actions::note(&thread.conversation, "Ana", draft("a note"))).unwrap();
         self.decide(&thread, Change::Released, self.at(6)).await;
         self.write("one", draft("hello?")).await;
         self.decide(&thread, wait("a", Cause::DeskLost), self.at(6)).await;
@@ -112,7 +112,7 @@ async fn business_time_leaves_out_a_weekend() {
     let (closes, opens, answered) = (30, 65 * 60 + 30, 65 * 60 + 45);
     for shop in shops().await {
         let set_open = async |is_open, minutes| {
-            change!(shop, closures::set_open(DOMAIN, "a", is_open, NOW + minutes * MINUTE)).unwrap();
+            change!(shop, closed_hours::set_open(DOMAIN, "a", is_open, NOW + minutes * MINUTE)).unwrap();
         };
         set_open(false, -1_410).await;
         set_open(true, -450).await;
@@ -123,7 +123,7 @@ async fn business_time_leaves_out_a_weekend() {
         set_open(true, opens).await;
         shop.decide(&thread, Change::Assigned("ana".into()), shop.at(answered)).await;
         shop.at(answered + 2);
-        change!(shop, agent::answer(&thread.conversation, "ana", draft("hello"))).unwrap();
+        change!(shop, agent_actions::answer(&thread.conversation, "ana", draft("hello"))).unwrap();
         set_open(false, answered + 10).await;
         shop.decide(&thread, end(Ending::Completed), shop.at(answered + 100)).await;
         let sql = format!(
@@ -154,7 +154,7 @@ async fn a_refusal_counts_and_a_late_message_counts_in_the_next_conversation() {
 async fn presence_is_a_chain_of_spans_and_a_gap_marks_all_that_is_open() {
     for shop in shops().await {
         let agent = Resource { id: "ana".into(), presence: "available".into(), ..Resource::default() };
-        change!(shop, resources::save(&agent)).unwrap();
+        change!(shop, cluster_config::save(&agent)).unwrap();
         for (at, online, presence) in [
             (1, Some(true), None),
             (2, None, Some("available")),

@@ -1,12 +1,12 @@
-use crate::harness::{DOMAIN, NOW, Shop, entrance, shops};
+use crate::harness::{DOMAIN, NOW, Shop, shops, touchpoint_config};
 use channels::Channel;
-use messages::content::files::{Receiver, Rules, Upload};
 use messages::content::message::{self, Draft, View};
-use messages::conversations::agent;
-use messages::conversations::routing::{Change, End};
+use messages::content::uploads::{Receiver, Rules, Upload};
+use messages::conversations::agent_actions;
+use messages::conversations::routing_events::{Change, End};
 use messages::conversations::threads::Thread;
 use messages::maintenance::erasure;
-use messages::touchpoints::entrances::{self, Settings};
+use messages::touchpoints::touchpoint_configs::{self, Settings};
 use messages::{Error, blobs};
 
 const CHUNK: usize = 256 << 10;
@@ -66,7 +66,7 @@ async fn an_upload_serves_one_message_within_an_hour_and_is_then_swept() {
         let thread = shop.assigned("one", "hello").await;
         let answer = async |id, uploads: &[&Upload]| {
             let draft = Draft::new(id, "", uploads.iter().copied().cloned().collect()).unwrap();
-            change!(shop, agent::answer(&thread.conversation, "ana", draft))
+            change!(shop, agent_actions::answer(&thread.conversation, "ana", draft))
         };
         let (sent, late) = (shop.upload("a", b"a").await, shop.upload("b", b"b").await);
         let mut dropped = Receiver::new(&shop.store, Rules::default(), "c").unwrap();
@@ -113,8 +113,8 @@ async fn a_touchpoints_rules_are_read_as_typed_and_refuse_with_their_cause() {
     let save = async |file_mib, types: &[&str]| {
         let file_types = types.iter().map(|line| (*line).to_owned()).collect();
         let settings = Settings { file_mib, file_types, ..Settings::default() };
-        let change = entrances::Change { settings, ..entrance("touch_1_2", Channel::Chat) };
-        change!(shop, entrances::save(&shop.domain, change))
+        let change = touchpoint_configs::Change { settings, ..touchpoint_config("touch_1_2", Channel::Chat) };
+        change!(shop, touchpoint_configs::save(&shop.domain, change))
     };
     for (mib, types, cause) in [
         (0, "", "1 to 25 MiB"),

@@ -1,13 +1,13 @@
 use channels::Channel;
 use messages::accounts::domains::{self, Domain};
 use messages::content::message::{self, Draft, View};
-use messages::conversations::routing::{self, Arrival, Change};
+use messages::conversations::routing_events::{self, Arrival, Change};
 use messages::conversations::threads::{Details, Thread};
 use messages::customers::address::Address;
 use messages::customers::contacts::Identity;
 use messages::delivery::ingest::{self, Slot};
 use messages::sql::{FromRow, Row, Value};
-use messages::touchpoints::entrances::{self, Entrance};
+use messages::touchpoints::touchpoint_configs::{self, TouchpointConfig};
 use messages::{Clock, Location, Store};
 use std::os::unix::fs::MetadataExt;
 use std::os::unix::process::CommandExt;
@@ -85,7 +85,7 @@ pub struct Shop {
     pub clock: Clock,
     pub location: Location,
     pub domain: Domain,
-    pub app: Entrance,
+    pub app: TouchpointConfig,
     pub folder: TempDir,
     _server: Option<Postgres>,
 }
@@ -104,8 +104,8 @@ pub fn identity(name: &str, addresses: &[&str]) -> Identity {
 }
 
 /// An entrance with the default settings.
-pub fn entrance(touchpoint: &str, channel: Channel) -> entrances::Change {
-    entrances::Change { touchpoint: touchpoint.into(), channel: Some(channel), ..Default::default() }
+pub fn touchpoint_config(touchpoint: &str, channel: Channel) -> touchpoint_configs::Change {
+    touchpoint_configs::Change { touchpoint: touchpoint.into(), channel: Some(channel), ..Default::default() }
 }
 
 /// Its text is its id.
@@ -135,7 +135,9 @@ impl Shop {
         domains::add_account(&tx, ACCOUNT, "Shop").await.unwrap();
         domains::add(&tx, DOMAIN, ACCOUNT, "Shop").await.unwrap();
         let domain = domains::get(&tx, DOMAIN).await.unwrap();
-        let app = entrances::save(&mut tx, &domain, entrance("touch_1_1", Channel::App)).await.unwrap();
+        let app = touchpoint_configs::save(&mut tx, &domain, touchpoint_config("touch_1_1", Channel::App))
+            .await
+            .unwrap();
         tx.commit().await.unwrap();
         Self { store, clock, location, domain, app, folder, _server }
     }
@@ -177,7 +179,7 @@ impl Shop {
             ..Arrival::default()
         };
         assert_eq!(
-            change!(self, routing::arrive(&self.domain, &arrival, self.store.now())),
+            change!(self, routing_events::arrive(&self.domain, &arrival, self.store.now())),
             Ok(Some(thread.conversation.clone()))
         );
         self.decide(&thread, Change::Assigned("ana".into()), self.store.now()).await;
@@ -185,7 +187,7 @@ impl Shop {
     }
 
     pub async fn decide(&self, thread: &Thread, change: Change, at: i64) {
-        change!(self, routing::apply(&thread.conversation, change, at)).unwrap();
+        change!(self, routing_events::apply(&thread.conversation, change, at)).unwrap();
     }
 
     pub async fn texts(&self, thread: &Thread, view: View<'_>) -> Vec<String> {

@@ -1,35 +1,35 @@
 //! Who the customer of an e-mail is, and how long a contact is kept.
 
-use crate::harness::{ACCOUNT, DOMAIN, Shop, entrance, identity, shops};
+use crate::harness::{ACCOUNT, DOMAIN, Shop, identity, shops, touchpoint_config};
 use channels::Channel;
 use channels::email::simulated;
 use messages::accounts::domains;
 use messages::content::message::View;
-use messages::conversations::conversations::Ending;
-use messages::conversations::routing::{self, Arrival, Change, End};
+use messages::conversations::conversation::Ending;
+use messages::conversations::routing_events::{self, Arrival, Change, End};
 use messages::conversations::threads::{self, Thread};
-use messages::conversations::{conversations, customer_change};
+use messages::conversations::{conversation, customer_change};
 use messages::customers::address::Address;
-use messages::customers::claims;
+use messages::customers::contact_access::Reach;
 use messages::customers::contacts::{self, Authority};
-use messages::customers::reach::Reach;
+use messages::customers::sender_verification;
 use messages::delivery::ingest;
 use messages::maintenance::{contact_retention, erasure};
 use messages::self_service::runs;
-use messages::touchpoints::entrances::{self, Entrance};
+use messages::touchpoints::touchpoint_configs::{self, TouchpointConfig};
 use messages::{DAY_MS, ThreadId};
 
-async fn mailbox(shop: &Shop, trust: &str) -> Entrance {
-    let mut change = entrance("touch_1_2", Channel::Email);
+async fn mailbox(shop: &Shop, trust: &str) -> TouchpointConfig {
+    let mut change = touchpoint_config("touch_1_2", Channel::Email);
     change.connector = "email_simulated".into();
     change.settings.own.insert("address".into(), "help@shop.test".into());
-    let mut mailbox = change!(shop, entrances::save(&shop.domain, change)).unwrap();
+    let mut mailbox = change!(shop, touchpoint_configs::save(&shop.domain, change)).unwrap();
     mailbox.settings.0.own.insert("trust".into(), trust.into());
     mailbox
 }
 
 /// Delivers a mail with these headers, and returns the newest thread.
-async fn receive(shop: &Shop, mailbox: &Entrance, headers: &str) -> Thread {
+async fn receive(shop: &Shop, mailbox: &TouchpointConfig, headers: &str) -> Thread {
     let raw = format!("{headers}\nSubject: {}\n\nMy lamp is broken.\n", messages::new_id());
     for event in simulated::receive(&mailbox.settings.own, raw.into_bytes(), shop.store.now()).unwrap() {
         ingest::take(&shop.store, mailbox, event).await.unwrap();
@@ -69,7 +69,8 @@ async fn the_writer_of_a_relayed_mail_is_the_customer() {
     ] {
         let thread = receive(&shop, &mailbox, headers).await;
         let address = thread.details(&shop.store).unwrap().reply_to;
-        let check = claims::of(&shop.store, &thread).await.unwrap().map_or("verified", |_| "unverified");
+        let check =
+            sender_verification::of(&shop.store, &thread).await.unwrap().map_or("verified", |_| "unverified");
         assert_eq!(format!("{} {address} {check}", name(&shop, &thread).await), expected);
     }
 }
@@ -88,19 +89,19 @@ async fn an_unverified_mail_unlocks_nothing_until_it_is_confirmed() {
         assert_ne!(redirected.contact, ida);
 
         shop.decide(&second, Change::Assigned("ana".into()), store.now()).await;
-        let earlier = conversations::get(store, &first.conversation).await.unwrap();
+        let earlier = conversation::get(store, &first.conversation).await.unwrap();
         assert!(Reach::of(store, "ana", &ida).await.unwrap().proves(&earlier));
         let unlocked = async || {
             let thread = threads::get(store, &second.id).await.unwrap();
             let id_in_flows = runs::contact(store, &thread).await.unwrap().id;
             let details = threads::get(store, &thread.id).await.unwrap().details(store).unwrap();
-            let for_crm = contacts::proven_addresses(store, &ida, &thread.id, &details).await.unwrap();
+            let for_crm = contacts::verified_addresses(store, &ida, &thread.id, &details).await.unwrap();
             (id_in_flows, for_crm.len(), Reach::of(store, "ana", &ida).await.unwrap().may_change())
         };
         assert_eq!(unlocked().await, (String::new(), 0, false));
-        change!(shop, claims::confirm(&second, Authority::Agent)).unwrap();
+        change!(shop, sender_verification::confirm(&second, Authority::Agent)).unwrap();
         assert_eq!(unlocked().await, ("c-7".into(), 0, false));
-        change!(shop, claims::confirm(&second, Authority::Company)).unwrap();
+        change!(shop, sender_verification::confirm(&second, Authority::Company)).unwrap();
         assert_eq!(unlocked().await, ("c-7".into(), 2, true));
     }
 }
@@ -122,7 +123,7 @@ async fn a_thread_with_a_changed_customer_belongs_to_that_customer_alone() {
             customer: forwarded.contact.to_string(),
             ..Arrival::default()
         };
-        let arrived = change!(shop, routing::arrive(&shop.domain, &arrival, shop.store.now()));
+        let arrived = change!(shop, routing_events::arrive(&shop.domain, &arrival, shop.store.now()));
         assert_eq!(
             arrived,
             Ok(Some(thread.conversation.clone())),

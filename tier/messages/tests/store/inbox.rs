@@ -2,10 +2,10 @@ use crate::harness::{DOMAIN, NOW, Shop, draft, shops};
 use channels::Channel;
 use messages::Store;
 use messages::base::limits::PAGE;
-use messages::conversations::agent;
-use messages::conversations::conversations::Stage;
-use messages::conversations::routing::{self, Arrival, Change, End, Wait};
-use messages::lists::lists::{self, Filter, Scope, Summary};
+use messages::conversations::agent_actions;
+use messages::conversations::conversation::Stage;
+use messages::conversations::routing_events::{self, Arrival, Change, End, Wait};
+use messages::lists::conversation_lists::{self, Filter, Scope, Summary};
 use proptest::prelude::*;
 use proptest::strategy::ValueTree;
 use proptest::test_runner::TestRunner;
@@ -24,7 +24,7 @@ pub fn wait(stage: Stage, queues: &[&str]) -> Change {
 pub async fn whole(db: &Store, scope: Scope<'_>, filter: &Filter) -> Vec<Summary> {
     let (mut rows, mut filter) = (Vec::new(), filter.clone());
     loop {
-        let page = lists::page(db, scope, &filter).await.unwrap();
+        let page = conversation_lists::page(db, scope, &filter).await.unwrap();
         rows.extend(page.rows);
         if page.next.is_none() {
             return rows;
@@ -57,9 +57,9 @@ impl Shop {
                 touchpoint: format!("touch_1_{}", 2 + number % 3),
                 ..Arrival::default()
             };
-            routing::arrive(&mut tx, &self.domain, &arrival, number as i64 % 17).await.unwrap();
+            routing_events::arrive(&mut tx, &self.domain, &arrival, number as i64 % 17).await.unwrap();
             for change in changes {
-                routing::follow(&mut tx, &arrival.routing, change, NOW).await.unwrap();
+                routing_events::follow(&mut tx, &arrival.routing, change, NOW).await.unwrap();
             }
         }
         tx.commit().await.unwrap();
@@ -89,13 +89,16 @@ async fn pages_and_counts_agree_with_the_list_of_all_live_conversations() {
                 });
                 let scope = Scope::Inbox(DOMAIN, &own);
                 assert!(whole(&shop.store, scope, filter).await == expected, "{own:?} {filter:?}");
-                assert_eq!(lists::count(&shop.store, scope, filter).await, Ok(expected.len() as i64));
+                assert_eq!(
+                    conversation_lists::count(&shop.store, scope, filter).await,
+                    Ok(expected.len() as i64)
+                );
                 longest = longest.max(expected.len());
             }
         }
         assert!(longest > PAGE);
-        for one in routing::all_live(&shop.store, DOMAIN).await.unwrap() {
-            change!(shop, routing::apply(&one.id, Change::Ended(End::default()), NOW)).unwrap();
+        for one in routing_events::all_live(&shop.store, DOMAIN).await.unwrap() {
+            change!(shop, routing_events::apply(&one.id, Change::Ended(End::default()), NOW)).unwrap();
         }
         assert_eq!((shop.rows("conversation_queue").await, shop.rows("inbox_count").await), (0, 0));
     }
@@ -105,8 +108,10 @@ async fn pages_and_counts_agree_with_the_list_of_all_live_conversations() {
 async fn a_conversation_that_is_sent_back_counts_the_texts_that_its_agent_has_not_seen() {
     for shop in shops().await {
         let thread = shop.assigned("one", "hello").await;
-        let unread = async || lists::summary(&shop.store, &thread.conversation).await.unwrap().labels.unread;
-        change!(shop, agent::see(&thread.conversation, "ana", 2)).unwrap();
+        let unread = async || {
+            conversation_lists::summary(&shop.store, &thread.conversation).await.unwrap().labels.unread
+        };
+        change!(shop, agent_actions::see(&thread.conversation, "ana", 2)).unwrap();
         shop.decide(&thread, wait(Stage::Inbox, &["a"]), NOW).await;
         assert_eq!(unread().await, 0);
         for text in ["one", "two"] {
@@ -127,13 +132,13 @@ async fn an_agents_work_and_its_ids_are_those_of_its_page() {
         }
         shop.write("unowned", draft("hello")).await;
         let rows = whole(&shop.store, Scope::Work("ana"), &Filter::default()).await;
-        assert_eq!((rows.len(), &lists::work(&shop.store, "ana").await.unwrap()), (3, &rows));
-        assert!(lists::work(&shop.store, "").await.unwrap().is_empty());
+        assert_eq!((rows.len(), &conversation_lists::work(&shop.store, "ana").await.unwrap()), (3, &rows));
+        assert!(conversation_lists::work(&shop.store, "").await.unwrap().is_empty());
         for newest_first in [false, true] {
             let filter = Filter { newest_first, ..Filter::default() };
             let rows = whole(&shop.store, Scope::Work("ana"), &filter).await;
             let ids: Vec<_> = rows.into_iter().map(|row| row.conversation.id).collect();
-            assert_eq!(lists::ids_of_work(&shop.store, "ana", &filter).await.unwrap(), ids);
+            assert_eq!(conversation_lists::ids_of_work(&shop.store, "ana", &filter).await.unwrap(), ids);
         }
     }
 }

@@ -1,11 +1,11 @@
 use crate::harness::{DOMAIN, NOW, Shop, draft, shops};
 use messages::base::jobs::failures::{self, LATE_MS, PAGE, Selection};
 use messages::base::jobs::{self, Limits, Place};
-use messages::conversations::routing::{Change, End};
+use messages::conversations::routing_events::{Change, End};
 use messages::delivery::outbox::{Cause, Job, Task};
 use messages::maintenance::erasure;
-use messages::touchpoints::entrances;
-use messages::{DAY_MS, rotation};
+use messages::touchpoints::touchpoint_configs;
+use messages::{DAY_MS, key_rotation};
 
 const LIMITS: Limits =
     Limits { places: 7, per_account: 3, per_destination: 2, lease_ms: 20_000, is_throttled: false };
@@ -91,15 +91,15 @@ async fn a_job_waits_for_its_time_and_remembers_a_send_without_a_result() {
         shop.clock.advance(1);
         let mut next = shop.take().await.remove(0);
         assert_eq!((next.may_be_sent, next.attempts), (true, 2));
-        let setback = Cause::Throttled.with("429").setback();
+        let job_error = Cause::Throttled.with("429").job_error();
         assert!(change!(shop, jobs::mark_sending(&frozen)).is_err());
-        assert_eq!(change!(shop, jobs::retry(&frozen, &setback, 0)), Ok(false));
-        assert_eq!(change!(shop, failures::give_up(&frozen, &setback)), Ok(false));
-        assert_eq!(change!(shop, jobs::retry(&next, &setback, 0)), Ok(true));
+        assert_eq!(change!(shop, jobs::retry(&frozen, &job_error, 0)), Ok(false));
+        assert_eq!(change!(shop, failures::give_up(&frozen, &job_error)), Ok(false));
+        assert_eq!(change!(shop, jobs::retry(&next, &job_error, 0)), Ok(true));
         next = shop.take().await.remove(0);
         assert!(next.may_be_sent, "a retry keeps the mark");
         next.may_be_sent = false;
-        assert_eq!(change!(shop, jobs::retry(&next, &setback, 0)), Ok(true));
+        assert_eq!(change!(shop, jobs::retry(&next, &job_error, 0)), Ok(true));
         assert!(!shop.take().await[0].may_be_sent, "its sender has cleared it");
     }
 }
@@ -112,18 +112,21 @@ async fn failures_are_counted_paged_and_retried_in_their_order() {
         let mut ids = Vec::new();
         for _ in 0..COUNT {
             let job = shop.take().await.remove(0);
-            assert_eq!(change!(shop, failures::give_up(&job, &Cause::Gone.with("410").setback())), Ok(true));
+            assert_eq!(
+                change!(shop, failures::give_up(&job, &Cause::Gone.with("410").job_error())),
+                Ok(true)
+            );
             ids.push(job.id);
         }
         shop.push(&place("b1", "two"), 0..2).await;
         let pausing = shop.take().await.remove(0);
-        change!(shop, jobs::retry(&pausing, &Cause::Refused.with("404").setback(), DAY_MS)).unwrap();
+        change!(shop, jobs::retry(&pausing, &Cause::Refused.with("404").job_error(), DAY_MS)).unwrap();
         shop.clock.advance(LATE_MS);
 
         let all = Selection { domain: DOMAIN, ..Selection::default() };
         let troubles = failures::troubles(&shop.store, all).await.unwrap();
         let troubles: Vec<_> =
-            troubles.iter().map(|one| (one.late, one.given_up, &*one.setback.cause)).collect();
+            troubles.iter().map(|one| (one.late, one.given_up, &*one.job_error.cause)).collect();
         assert_eq!(troubles, [(0, COUNT, "gone"), (2, 0, "refused")]);
         let first = failures::page(&shop.store, all, "").await.unwrap();
         let second = failures::page(&shop.store, all, &first[PAGE - 1].id).await.unwrap();
@@ -155,7 +158,7 @@ async fn failures_go_with_their_contact_and_after_thirty_days() {
         shop.push(&place("a1", &thread.id), 0..1).await;
         shop.push(&place("a1", ""), 0..1).await;
         for job in shop.take().await {
-            change!(shop, failures::give_up(&job, &Cause::Gone.with("410").setback())).unwrap();
+            change!(shop, failures::give_up(&job, &Cause::Gone.with("410").job_error())).unwrap();
         }
         shop.decide(&thread, Change::Ended(End::default()), NOW).await;
         change!(shop, erasure::erase(&thread.contact)).unwrap();
@@ -171,9 +174,16 @@ async fn failures_go_with_their_contact_and_after_thirty_days() {
 async fn a_former_secret_signs_for_a_day_on_request_and_follows_the_master_key() {
     for shop in shops().await {
         let touchpoint = &shop.app.touchpoint;
-        let renew = async |overlap| change!(shop, entrances::renew_secrets(touchpoint, overlap)).unwrap().1;
+        let renew =
+            async |overlap| change!(shop, touchpoint_configs::renew_secrets(touchpoint, overlap)).unwrap().1;
         let signing = async |store: &messages::Store| {
-            entrances::get(store, touchpoint).await.unwrap().unwrap().webhook_secrets(store).await.unwrap()
+            touchpoint_configs::get(store, touchpoint)
+                .await
+                .unwrap()
+                .unwrap()
+                .webhook_secrets(store)
+                .await
+                .unwrap()
         };
         renew(true).await;
         let former = renew(false).await;
@@ -181,10 +191,10 @@ async fn a_former_secret_signs_for_a_day_on_request_and_follows_the_master_key()
         let present = renew(true).await;
 
         let key_file = shop.folder.path().join("key");
-        rotation::add(&key_file).unwrap();
+        key_rotation::add(&key_file).unwrap();
         let store = shop.open_at(&shop.location).await.unwrap();
-        rotation::rewrap(&store).await.unwrap();
-        rotation::retire(&store, &key_file, &shop.folder.path().join("old")).await.unwrap();
+        key_rotation::rewrap(&store).await.unwrap();
+        key_rotation::retire(&store, &key_file, &shop.folder.path().join("old")).await.unwrap();
         let store = shop.open_at(&shop.location).await.unwrap();
         assert_eq!(signing(&store).await, [present.as_str(), &former]);
         shop.clock.advance(DAY_MS);

@@ -1,10 +1,10 @@
-//! Rows in the tables of schema 1 reach today's. `tier/tests/released-stores.test.js` opens the release's own stores.
+//! Rows in the tables of schema 1 reach today's. `tier/tests/released/stores.test.js` opens the release's own stores.
 
 use crate::harness::{DOMAIN, NOW, Shop, draft, shops};
 use crate::inbox::{wait, whole};
 use messages::accounts::domains::{EVENTS, Position};
-use messages::conversations::conversations::Stage;
-use messages::lists::lists::{self, Filter, Scope};
+use messages::conversations::conversation::Stage;
+use messages::lists::conversation_lists::{self, Filter, Scope};
 use messages::sql::Purpose;
 use messages::{Location, SCHEMA, args, copy, leases};
 
@@ -64,7 +64,7 @@ async fn a_migration_that_fails_changes_nothing_and_the_next_one_is_whole() {
         let queues = ["b".to_owned()];
         let inbox = Scope::Inbox(DOMAIN, &queues);
         assert_eq!(whole(&shop.store, inbox, &Filter::default()).await.len(), 1);
-        assert_eq!(lists::count(&shop.store, inbox, &Filter::default()).await, Ok(1));
+        assert_eq!(conversation_lists::count(&shop.store, inbox, &Filter::default()).await, Ok(1));
     }
 }
 

@@ -1,26 +1,30 @@
 //! What a test may clear in a touchpoint's health, the limits of round trips, and the size of a connection's log.
 
-use crate::harness::{DOMAIN, Shop, entrance, shops};
+use crate::harness::{DOMAIN, Shop, shops, touchpoint_config};
 use automations::Service;
 use channels::incoming::{Event, Media, Message, Sender, Source};
 use channels::{Cause, Channel};
 use messages::DAY_MS;
 use messages::automations::connections;
 use messages::delivery::ingest;
-use messages::touchpoints::entrances::{self, Entrance};
 use messages::touchpoints::health::{self, Kind};
-use messages::touchpoints::round_trips::{self, Language, Origin};
+use messages::touchpoints::test_messages::{self, Language, Origin};
+use messages::touchpoints::touchpoint_configs::{self, TouchpointConfig};
 use serde_json::json;
 
 const HOUR_MS: i64 = 3_600_000;
 
 /// Records exchanges in order, and compares the cause that health shows after each.
-async fn assert_causes(shop: &Shop, entrance: &Entrance, steps: &[(Kind, Option<Cause>, &str)]) {
+async fn assert_causes(
+    shop: &Shop,
+    touchpoint_config: &TouchpointConfig,
+    steps: &[(Kind, Option<Cause>, &str)],
+) {
     for (step, (kind, cause, expected)) in steps.iter().enumerate() {
         let mut tx = shop.store.begin().await.unwrap();
-        health::record(&mut tx, entrance, *kind, cause.map(|cause| cause.with("")).as_ref());
+        health::record(&mut tx, touchpoint_config, *kind, cause.map(|cause| cause.with("")).as_ref());
         tx.commit().await.unwrap();
-        let all = health::of(&shop.store, &entrance.touchpoint).await.unwrap();
+        let all = health::of(&shop.store, &touchpoint_config.touchpoint).await.unwrap();
         assert_eq!(all.into_iter().map(|one| one.cause).collect::<String>(), *expected, "step {step}");
     }
 }
@@ -52,11 +56,11 @@ async fn a_success_clears_only_the_failures_that_it_refutes() {
 #[tokio::test]
 async fn only_a_call_or_an_administrator_clears_the_refusal_of_calls() {
     for shop in shops().await {
-        let mut change = entrance("touch_1_3", Channel::Voice);
+        let mut change = touchpoint_config("touch_1_3", Channel::Voice);
         change.connector = "simulated_phone".into();
-        let line = change!(shop, entrances::save(&shop.domain, change)).unwrap();
+        let line = change!(shop, touchpoint_configs::save(&shop.domain, change)).unwrap();
         let steps = [
-            (Kind::Test, Some(Cause::ExchangeDown), "exchange_down"),
+            (Kind::Test, Some(Cause::PbxDown), "exchange_down"),
             (Kind::Register, None, ""),
             (Kind::Call, Some(Cause::Credentials), "credentials"),
             (Kind::Register, None, "credentials"),
@@ -71,54 +75,55 @@ async fn only_a_call_or_an_administrator_clears_the_refusal_of_calls() {
 }
 
 /// Starts a round trip, and returns its code.
-async fn start(shop: &Shop, entrance: &Entrance) -> messages::Result<String> {
-    let origin = Origin::Touchpoint(Box::new(entrance.clone()));
-    let progress = change!(shop, round_trips::start(&origin, "", Language::English))?;
+async fn start(shop: &Shop, touchpoint_config: &TouchpointConfig) -> messages::Result<String> {
+    let origin = Origin::Touchpoint(Box::new(touchpoint_config.clone()));
+    let progress = change!(shop, test_messages::start(&origin, "", Language::English))?;
     Ok(json!(progress)["code"].as_str().unwrap().to_owned())
 }
 
-async fn is_stored(shop: &Shop, entrance: &Entrance, text: &str, media: Vec<Media>) -> bool {
+async fn is_stored(shop: &Shop, touchpoint_config: &TouchpointConfig, text: &str, media: Vec<Media>) -> bool {
     let before = shop.rows("message").await;
-    let from = Sender { address: "eva@customer.test".into(), is_proven: true, ..Sender::default() };
+    let from = Sender { address: "eva@customer.test".into(), is_verified: true, ..Sender::default() };
     let message = Message { from, text: text.to_owned(), media, ..Message::default() };
-    ingest::take(&shop.store, entrance, Event::Message(Box::new(message))).await.unwrap();
+    ingest::take(&shop.store, touchpoint_config, Event::Message(Box::new(message))).await.unwrap();
     shop.rows("message").await > before
 }
 
 #[tokio::test]
 async fn only_the_bare_code_of_a_current_round_trip_is_kept_from_the_agents() {
     for shop in shops().await {
-        let entrance = shop.test_channel().await;
-        let expired = start(&shop, &entrance).await.unwrap();
+        let touchpoint_config = shop.test_channel().await;
+        let expired = start(&shop, &touchpoint_config).await.unwrap();
         shop.clock.advance(HOUR_MS / 2);
-        let code = start(&shop, &entrance).await.unwrap();
+        let code = start(&shop, &touchpoint_config).await.unwrap();
         for text in [&code, &format!("{}.\n", code.to_lowercase())] {
-            assert!(!is_stored(&shop, &entrance, text, Vec::new()).await, "{text}");
+            assert!(!is_stored(&shop, &touchpoint_config, text, Vec::new()).await, "{text}");
         }
         assert_eq!((shop.rows("job").await, shop.rows("contact").await), (1, 0));
         for text in [&expired, "TEST-00000000", "Hello", "TESTé", &format!("{code} Where is my order?")] {
-            assert!(is_stored(&shop, &entrance, text, Vec::new()).await, "{text}");
+            assert!(is_stored(&shop, &touchpoint_config, text, Vec::new()).await, "{text}");
         }
         let file = Media { name: "a.txt".into(), source: Source::Bytes(b"a".into()) };
-        assert!(is_stored(&shop, &entrance, &code, vec![file]).await);
+        assert!(is_stored(&shop, &touchpoint_config, &code, vec![file]).await);
     }
 }
 
 #[tokio::test]
 async fn a_test_message_is_sent_once_and_its_recipient_is_not_stored_in_clear() {
     for shop in shops().await {
-        let entrance = shop.test_channel().await;
-        is_stored(&shop, &entrance, &start(&shop, &entrance).await.unwrap(), Vec::new()).await;
+        let touchpoint_config = shop.test_channel().await;
+        is_stored(&shop, &touchpoint_config, &start(&shop, &touchpoint_config).await.unwrap(), Vec::new())
+            .await;
         let row = shop.store.one("SELECT id, state FROM round_trip", Vec::new()).await;
         let (id, state): (String, Vec<u8>) = row.unwrap().unwrap();
         assert!(!String::from_utf8_lossy(&state).contains("eva@"));
 
-        let origin = Origin::Touchpoint(Box::new(entrance));
+        let origin = Origin::Touchpoint(Box::new(touchpoint_config));
         for expected in [Some("eva@customer.test"), None] {
-            let message = change!(shop, round_trips::begin_send(&origin, &id)).unwrap();
+            let message = change!(shop, test_messages::begin_send(&origin, &id)).unwrap();
             assert_eq!(message.map(|message| message.to).as_deref(), expected);
         }
-        let progress = change!(shop, round_trips::latest(&origin)).unwrap();
+        let progress = change!(shop, test_messages::latest(&origin)).unwrap();
         assert_eq!(json!(progress)["failure"]["cause"], "no_answer");
     }
 }
@@ -126,14 +131,14 @@ async fn a_test_message_is_sent_once_and_its_recipient_is_not_stored_in_clear() 
 #[tokio::test]
 async fn round_trips_are_limited_to_ten_an_hour_and_deleted_after_a_day() {
     for shop in shops().await {
-        let entrance = shop.test_channel().await;
+        let touchpoint_config = shop.test_channel().await;
         for count in 1..=11 {
-            assert_eq!(start(&shop, &entrance).await.is_ok(), count <= 10);
+            assert_eq!(start(&shop, &touchpoint_config).await.is_ok(), count <= 10);
         }
         shop.clock.advance(HOUR_MS);
-        start(&shop, &entrance).await.unwrap();
+        start(&shop, &touchpoint_config).await.unwrap();
         shop.clock.advance(DAY_MS);
-        round_trips::expire(&shop.store).await.unwrap();
+        test_messages::expire(&shop.store).await.unwrap();
         assert_eq!(shop.rows("round_trip").await, 1);
     }
 }

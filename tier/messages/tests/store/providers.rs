@@ -1,42 +1,42 @@
-//! What needs a stopped clock or the tables themselves. `tier/tests/channels.test.js` has the rest.
+//! What needs a stopped clock or the tables themselves. `tier/tests/channels/connectors.test.js` has the rest.
 
-use crate::harness::{ACCOUNT, DOMAIN, NOW, Shop, draft, entrance, identity, shops};
+use crate::harness::{ACCOUNT, DOMAIN, NOW, Shop, draft, identity, shops, touchpoint_config};
 use channels::incoming::{Event, Media, Message, Sender, Source, Status};
 use channels::{Cause, Channel};
 use messages::base::jobs::throttle::{self, Rate, Throttle};
 use messages::base::refusals;
-use messages::content::files::Missing;
 use messages::content::message::{self, View};
-use messages::conversations::agent;
-use messages::conversations::conversations::Ending;
-use messages::conversations::routing::{self, Change, End};
+use messages::content::uploads::Missing;
+use messages::conversations::agent_actions;
+use messages::conversations::conversation::Ending;
+use messages::conversations::routing_events::{self, Change, End};
 use messages::conversations::threads::{self, Thread};
 use messages::customers::contacts;
 use messages::delivery::{ingest, sending};
 use messages::maintenance::erasure;
-use messages::touchpoints::entrances::{self, Entrance};
 use messages::touchpoints::health::{self, Kind};
+use messages::touchpoints::touchpoint_configs::{self, TouchpointConfig};
 use messages::touchpoints::{credentials, rate_limits};
 use messages::{DAY_MS, Location, SCHEMA, copy};
 use std::time::Duration;
 
 impl Shop {
-    pub(crate) async fn test_channel(&self) -> Entrance {
-        let mut change = entrance("touch_1_2", Channel::Email);
+    pub(crate) async fn test_channel(&self) -> TouchpointConfig {
+        let mut change = touchpoint_config("touch_1_2", Channel::Email);
         change.connector = "test".into();
         change.settings.own.insert("server".into(), "https://provider.test".into());
         change.settings.file_mib = Some(1);
         change.credentials.insert("token".into(), "SECRET".into());
-        change!(self, entrances::save(&self.domain, change)).unwrap()
+        change!(self, touchpoint_configs::save(&self.domain, change)).unwrap()
     }
 
     /// A message of Eva, in a conversation that Ana owns.
-    async fn receive(&self, entrance: &Entrance, message: Message) -> Thread {
-        let from = Sender { address: "eva".into(), is_proven: true, ..Sender::default() };
-        ingest::take(&self.store, entrance, Event::Message(Box::new(Message { from, ..message })))
+    async fn receive(&self, touchpoint_config: &TouchpointConfig, message: Message) -> Thread {
+        let from = Sender { address: "eva".into(), is_verified: true, ..Sender::default() };
+        ingest::take(&self.store, touchpoint_config, Event::Message(Box::new(Message { from, ..message })))
             .await
             .unwrap();
-        let handle = threads::handle(&entrance.touchpoint, "sender", "eva");
+        let handle = threads::handle(&touchpoint_config.touchpoint, "sender", "eva");
         let thread = threads::find(&self.store, &handle).await.unwrap().unwrap();
         self.decide(&thread, Change::Assigned("ana".into()), self.store.now()).await;
         thread
@@ -53,13 +53,16 @@ impl Shop {
 #[tokio::test]
 async fn the_window_runs_from_the_senders_time() {
     for shop in shops().await {
-        let entrance = shop.test_channel().await;
-        let thread =
-            shop.receive(&entrance, Message { written_at: Some(NOW - 1_000), ..Message::default() }).await;
+        let touchpoint_config = shop.test_channel().await;
+        let thread = shop
+            .receive(&touchpoint_config, Message { written_at: Some(NOW - 1_000), ..Message::default() })
+            .await;
         shop.clock.advance(DAY_MS - 1_001);
-        let number = change!(shop, agent::answer(&thread.conversation, "ana", draft("last"))).unwrap();
+        let number =
+            change!(shop, agent_actions::answer(&thread.conversation, "ana", draft("last"))).unwrap();
         shop.clock.advance(1);
-        let answer = async |text| change!(shop, agent::answer(&thread.conversation, "ana", draft(text)));
+        let answer =
+            async |text| change!(shop, agent_actions::answer(&thread.conversation, "ana", draft(text)));
         assert_eq!(answer("late").await, Err(refusals::barred(Cause::WindowClosed)));
         assert_eq!(answer("last").await, Ok(number), "a retry learns that it was stored");
     }
@@ -117,29 +120,31 @@ async fn a_failure_is_lasting_after_five_minutes_or_at_once_if_it_needs_an_admin
 #[tokio::test]
 async fn the_new_tables_are_copied_erased_and_deleted_with_their_touchpoint() {
     for shop in shops().await {
-        let entrance = shop.test_channel().await;
+        let touchpoint_config = shop.test_channel().await;
         let media =
             [Source::Bytes(b"a".into()), Source::Bytes(vec![0; 2 << 20]), Source::Reference("b".into())];
         let media = media.map(|source| Media { name: "a.txt".into(), source }).into();
-        let thread =
-            shop.receive(&entrance, Message { html: "<b>a</b>".into(), media, ..Message::default() }).await;
-        let number = change!(shop, agent::answer(&thread.conversation, "ana", draft("answer"))).unwrap();
+        let thread = shop
+            .receive(&touchpoint_config, Message { html: "<b>a</b>".into(), media, ..Message::default() })
+            .await;
+        let number =
+            change!(shop, agent_actions::answer(&thread.conversation, "ana", draft("answer"))).unwrap();
         change!(shop, sending::accept(&thread, number, &["out".to_owned()])).unwrap();
         let status = Event::status("foreign".into(), Status::Read);
         let consent =
             Event::Consent { id: String::new(), from: Sender::default(), at: NOW, is_allowed: false };
         for event in [status, consent] {
-            ingest::take(&shop.store, &entrance, event).await.unwrap();
+            ingest::take(&shop.store, &touchpoint_config, event).await.unwrap();
         }
         shop.exchange(Kind::Send, None).await;
         let limits = Throttle { rate: Rate::per_second(1), connections: 1 };
-        change!(shop, throttle::set("provider", &entrance.touchpoint, limits)).unwrap();
+        change!(shop, throttle::set("provider", &touchpoint_config.touchpoint, limits)).unwrap();
 
         let (backup, target) =
             (Location::File(shop.folder.path().join("backup")), shop.empty_location().await);
         copy::copy(&SCHEMA, &shop.location, None, &backup).await.unwrap();
         copy::copy(&SCHEMA, &backup, None, &target).await.unwrap();
-        messages::maintenance::restored::mark(&target).await.unwrap();
+        messages::maintenance::restore::mark(&target).await.unwrap();
         let restored = shop.open_at(&target).await.unwrap();
         let marked = restored.all("SELECT kind FROM job WHERE may_be_sent = 1", Vec::new()).await;
         assert_eq!(marked, Ok(vec!["send".to_owned()]));
@@ -159,7 +164,7 @@ async fn the_new_tables_are_copied_erased_and_deleted_with_their_touchpoint() {
         shop.decide(&thread, Change::Ended(End { ending: Ending::Closed, ..End::default() }), NOW + 1).await;
         change!(shop, erasure::erase(&thread.contact)).unwrap();
         for touchpoint in ["touch_1_1", "touch_1_2"] {
-            change!(shop, routing::delete_resource(DOMAIN, touchpoint, NOW)).unwrap();
+            change!(shop, routing_events::delete_resource(DOMAIN, touchpoint, NOW)).unwrap();
         }
         shop.clock.advance(DAY_MS);
         sending::expire(&shop.store).await.unwrap();
@@ -211,14 +216,14 @@ async fn a_failure_that_comes_and_goes_causes_one_mail_an_hour() {
 #[tokio::test]
 async fn sending_counts_as_working_only_after_a_message() {
     for shop in shops().await {
-        let entrance = shop.test_channel().await;
+        let touchpoint_config = shop.test_channel().await;
         for (kind, expected) in
             [(Kind::Test, true), (Kind::Fetch, true), (Kind::Send, false), (Kind::Check, false)]
         {
             let mut tx = shop.store.begin().await.unwrap();
-            health::record(&mut tx, &entrance, kind, None);
+            health::record(&mut tx, &touchpoint_config, kind, None);
             tx.commit().await.unwrap();
-            let health = health::of(&shop.store, &entrance.touchpoint).await.unwrap();
+            let health = health::of(&shop.store, &touchpoint_config.touchpoint).await.unwrap();
             assert_eq!(health[0].is_only_tested, expected, "{kind:?}");
         }
     }

@@ -2,10 +2,10 @@
 
 use crate::harness::{ACCOUNT, NOW, Shop, identity, shops};
 use crate::search::found;
-use messages::conversations::routing::{self, Arrival};
+use messages::conversations::routing_events::{self, Arrival};
 use messages::customers::address::Kind;
+use messages::customers::backfill::{self, BATCH};
 use messages::customers::contacts;
-use messages::customers::repair::{self, BATCH};
 use messages::{ContactId, Location, SCHEMA, Store, args, copy};
 
 /// The state of an address, with its normal form.
@@ -141,10 +141,10 @@ async fn a_caller_whose_text_is_no_address_is_still_recognised() {
             customer: "sip:ana@example.com".into(),
             ..Arrival::default()
         };
-        change!(shop, routing::arrive(&shop.domain, &arrival(), NOW)).unwrap();
+        change!(shop, routing_events::arrive(&shop.domain, &arrival(), NOW)).unwrap();
         shop.store.write("UPDATE address SET kind = 'email'", args![]).await.unwrap();
         shop.repair().await;
-        change!(shop, routing::arrive(&shop.domain, &arrival(), NOW)).unwrap();
+        change!(shop, routing_events::arrive(&shop.domain, &arrival(), NOW)).unwrap();
         assert_eq!((shop.rows("contact").await, shop.rows("unattached_address").await), (1, 0));
     }
 }
@@ -213,7 +213,7 @@ async fn users_get_the_normal_form_unless_another_has_it() {
         shop.repair().await;
         for (id, stored, right) in table {
             assert_eq!(messages::staff::users::get(&shop.store, ACCOUNT, id).await.unwrap().email, right);
-            assert_eq!(repair::stored_email(&shop.store, &stored.to_uppercase()).await.unwrap(), right);
+            assert_eq!(backfill::stored_email(&shop.store, &stored.to_uppercase()).await.unwrap(), right);
         }
     }
 }

@@ -1,18 +1,18 @@
 //! Runs of flows at their deadlines, and after a restore.
 
-use crate::harness::{DOMAIN, Shop, draft, entrance, shops};
+use crate::harness::{DOMAIN, Shop, draft, shops, touchpoint_config};
 use channels::Channel;
 use channels::incoming::{Amendment, Event, Message, Sender, ThreadKey};
 use flows::Flow;
-use messages::accounts::resources::{self, Resource};
+use messages::accounts::cluster_config::{self, Resource};
 use messages::content::message::View;
 use messages::conversations::threads::Thread;
-use messages::conversations::{routing, threads};
+use messages::conversations::{routing_events, threads};
 use messages::delivery::{ingest, sending};
 use messages::self_service::flows::{self as stored, Draft, Names};
 use messages::self_service::runs;
 use messages::sql::Json;
-use messages::touchpoints::entrances;
+use messages::touchpoints::touchpoint_configs;
 
 const FLOW: &str = r#"{ "name": "Ask", "fallback_queue": "Support", "start": "ask", "steps": [
     { "name": "ask", "kind": "question", "text": "How many?", "expects": "number", "timeout_s": 60,
@@ -31,14 +31,14 @@ async fn with_flow_of(mut shop: Shop, file: &str) -> Shop {
         name: "Support".into(),
         ..Resource::default()
     };
-    change!(shop, resources::save(&queue)).unwrap();
+    change!(shop, cluster_config::save(&queue)).unwrap();
     let draft = Draft { draft: Json(Flow::read(file).unwrap()), ..Draft::default() };
     let id = change!(shop, stored::save(DOMAIN, "Ana", draft)).unwrap().id;
     let names = Names::of(&shop.store, DOMAIN, Vec::new()).await.unwrap();
     stored::publish(&shop.store, DOMAIN, &names, "Ana", &id, 1).await.unwrap();
-    let mut change = entrance("touch_1_1", Channel::App);
+    let mut change = touchpoint_config("touch_1_1", Channel::App);
     change.settings.flow = id;
-    shop.app = change!(shop, entrances::save(&shop.domain, change)).unwrap();
+    shop.app = change!(shop, touchpoint_configs::save(&shop.domain, change)).unwrap();
     shop
 }
 
@@ -71,7 +71,7 @@ async fn a_conversation_that_the_cluster_has_lost_keeps_its_route_and_is_not_ask
         let shop = with_flow(shop).await;
         shop.write("eva", draft("Hi")).await;
         let thread = shop.assigned("eva", "3").await;
-        change!(shop, routing::lose(&thread.conversation, shop.store.now() + 1)).unwrap();
+        change!(shop, routing_events::lose(&thread.conversation, shop.store.now() + 1)).unwrap();
         assert_eq!(wake_after(&shop, 600_000, &thread).await, ["Hi", "How many?", "3"]);
         let starts = shop.lines("SELECT task FROM job WHERE kind = 'start'").await;
         assert!(starts.len() == 1 && starts[0].contains(r#""priority":7"#), "{starts:?}");
@@ -103,15 +103,15 @@ async fn only_a_message_that_follows_the_sent_question_answers_it() {
         { "name": "end", "kind": "close", "text": "{vars.a}+{vars.b}" }] }"#;
     for shop in shops().await {
         let shop = with_flow_of(shop, TWO_QUESTIONS).await;
-        let mut change = entrance("touch_1_2", Channel::Email);
+        let mut change = touchpoint_config("touch_1_2", Channel::Email);
         change.connector = "test".into();
         change.settings.flow = shop.app.settings.flow.clone();
         change.settings.own.insert("server".into(), "https://provider.test".into());
         change.credentials.insert("token".into(), "SECRET".into());
-        let line = change!(shop, entrances::save(&shop.domain, change)).unwrap();
+        let line = change!(shop, touchpoint_configs::save(&shop.domain, change)).unwrap();
         let write = async |text: &str, message: Message| {
             shop.clock.advance(2_000);
-            let from = Sender { address: "eva".into(), is_proven: true, ..Sender::default() };
+            let from = Sender { address: "eva".into(), is_verified: true, ..Sender::default() };
             let message = Message {
                 id: text.into(),
                 text: text.into(),

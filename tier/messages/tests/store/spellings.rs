@@ -6,7 +6,7 @@ use messages::ConversationId;
 use messages::customers::address::{Address, Kind};
 use messages::customers::contacts;
 use messages::delivery::ingest;
-use messages::lists::lists::{self, Filter, Scope};
+use messages::lists::conversation_lists::{self, Filter, Scope};
 use messages::lists::word_index;
 use std::collections::BTreeMap;
 
@@ -18,7 +18,7 @@ async fn index(shop: &Shop) {
 
 async fn found(shop: &Shop, search: &str) -> Vec<ConversationId> {
     let filter = Filter { search: search.into(), ..Filter::default() };
-    let page = lists::page(&shop.store, Scope::Live(DOMAIN), &filter).await.unwrap();
+    let page = conversation_lists::page(&shop.store, Scope::Live(DOMAIN), &filter).await.unwrap();
     page.rows.into_iter().map(|row| row.conversation.id).collect()
 }
 

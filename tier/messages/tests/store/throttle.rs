@@ -1,5 +1,5 @@
 use crate::harness::{DOMAIN, NOW, Shop, shops};
-use automations::{Exchange, Outcome, Performed, Service, Shown};
+use automations::{LoggedRequest, Outcome, Performed, Service, Shown};
 use messages::base::jobs::failures::{self, Selection};
 use messages::base::jobs::throttle::{self, Rate, Throttle};
 use messages::base::jobs::{self, Limits, Place};
@@ -131,9 +131,9 @@ fn typed_limits_replace_the_defaults_of_the_sending_server() {
 #[test]
 fn an_action_with_many_requests_counts_as_several() {
     for (methods, turns) in [("", 1), ("GET PUT", 1), ("GET GET GET PUT", 2), ("POST POST PUT", 3)] {
-        let exchange = |method: &str| Exchange {
+        let exchange = |method: &str| LoggedRequest {
             request: Shown { method: method.into(), ..Shown::default() },
-            ..Exchange::default()
+            ..LoggedRequest::default()
         };
         let exchanges = methods.split_whitespace().map(exchange).collect();
         assert_eq!(

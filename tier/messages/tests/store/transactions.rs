@@ -1,6 +1,6 @@
 use crate::harness::{DOMAIN, Shop, shops};
 use futures::FutureExt;
-use messages::accounts::backlog;
+use messages::accounts::follower_lag;
 use messages::base::signals::Topic;
 use messages::sql::Value;
 use messages::{Result, Tx};
@@ -68,8 +68,8 @@ async fn no_commit_succeeds_after_a_query_that_was_dropped_with_writes_aboard() 
 #[tokio::test]
 async fn a_backlog_is_of_one_domain_and_lapses() {
     for shop in shops().await {
-        change!(shop, backlog::note(DOMAIN)).unwrap();
-        let exists = async |domain| backlog::exists(&shop.store, domain).await.unwrap();
+        change!(shop, follower_lag::note(DOMAIN)).unwrap();
+        let exists = async |domain| follower_lag::exists(&shop.store, domain).await.unwrap();
         assert!(exists(DOMAIN).await && !exists("dom_2").await);
         shop.clock.advance(2_001);
         assert!(!exists(DOMAIN).await);

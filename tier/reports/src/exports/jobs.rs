@@ -3,9 +3,9 @@
 //! A job is a stored request. Its file is written when it is fetched, so there is none that an erasure must find, that a
 //! backup would carry, or that a killed instance leaves half done.
 
-use crate::keys::Key;
+use crate::api_keys::Key;
+use crate::file_formats::{Format, Separator};
 use crate::rows::{List, RowQuery};
-use crate::sheets::{Format, Separator};
 use crate::{Period, time_zone};
 use jiff::Timestamp;
 use messages::accounts::domains;

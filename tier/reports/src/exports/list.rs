@@ -1,8 +1,8 @@
 //! A list's file, page by page. Its memory is that of one page.
 
+use crate::file_formats::{Encoder, Heading, ListCells, Style};
 use crate::rows::{self, LIMIT_MAX, List, ListRow, RowQuery};
-use crate::sheets::{Encoder, Heading, ListCells, Style};
-use crate::{Rights, pace};
+use crate::{Rights, throttle};
 use messages::{Result, Store};
 
 /// The request for a list's file.
@@ -101,7 +101,7 @@ impl ListFile {
         self.rows += page.rows.len();
         let is_last = self.is_cut || page.next.is_none();
         query.cursor = page.next;
-        let (bytes, writer) = pace::compute(move || Ok(writer.write(page.rows, is_last))).await?;
+        let (bytes, writer) = throttle::compute(move || Ok(writer.write(page.rows, is_last))).await?;
         self.writer = writer;
         Ok(Some(bytes))
     }

@@ -5,7 +5,7 @@ use crate::period::{YEARS, timestamp};
 use channels::Channel;
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
-use messages::conversations::conversations::Ending;
+use messages::conversations::conversation::Ending;
 use messages::{Error, Result};
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 

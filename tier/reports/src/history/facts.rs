@@ -2,8 +2,8 @@
 
 use super::bulk::{insert, row};
 use channels::Channel;
-use messages::conversations::conversations::{Author, Origin};
-use messages::reporting::facts::journeys::BotOutcome;
+use messages::conversations::conversation::{Author, Origin};
+use messages::reporting::facts::flow_runs::BotOutcome;
 use messages::reporting::facts::{changes, offers};
 use messages::{Result, Tx};
 use std::ops::{Range, RangeInclusive};

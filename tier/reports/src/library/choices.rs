@@ -2,7 +2,7 @@
 
 use super::{Reader, Scope};
 use crate::{Dimension, Key};
-use messages::accounts::resources::{self, Kind, Resource};
+use messages::accounts::cluster_config::{self, Kind, Resource};
 use messages::self_service::{bots, flows};
 use messages::{Db, Result};
 use std::collections::{BTreeMap, BTreeSet};
@@ -11,8 +11,8 @@ impl Reader<'_> {
     /// The values within the user's rights, by dimension. Deleted queues, agents and touchpoints come last.
     pub async fn choices(self, db: &Db) -> Result<BTreeMap<Dimension, Vec<Key>>> {
         let (user, domain) = (self.user, self.domain);
-        let mut queues = resources::told_apart(resources::list(db, &domain.id, Kind::Queue).await?);
-        let mut agents = resources::told_apart(resources::list(db, &domain.id, Kind::Agent).await?);
+        let mut queues = cluster_config::told_apart(cluster_config::list(db, &domain.id, Kind::Queue).await?);
+        let mut agents = cluster_config::told_apart(cluster_config::list(db, &domain.id, Kind::Agent).await?);
         match self.scope() {
             Scope::Own => agents.retain(|agent| agent.id == user.agent),
             Scope::Queues => {
@@ -31,7 +31,7 @@ impl Reader<'_> {
             (Dimension::Agent, keys_of_resources(agents)),
             (
                 Dimension::Touchpoint,
-                keys_of_resources(resources::list(db, &domain.id, Kind::Touchpoint).await?),
+                keys_of_resources(cluster_config::list(db, &domain.id, Kind::Touchpoint).await?),
             ),
             (Dimension::Tag, keys_of_words(&domain.settings.tags)),
             (Dimension::DeclineReason, keys_of_words(&domain.settings.reject_reasons)),

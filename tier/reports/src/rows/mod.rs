@@ -15,8 +15,8 @@ pub use query::{LIMIT_MAX, ListRow, Page, RowQuery};
 use crate::dictionary::{Formula, Series};
 use crate::facts::Source;
 use crate::names::Names;
-use crate::pace::{self, IdList};
 use crate::selection::Selection;
+use crate::throttle::{self, IdList};
 use crate::timeline::Timeline;
 use crate::{Dimension, Filter, Language, Rights};
 use column::Column;
@@ -50,7 +50,7 @@ impl List {
     pub fn check(self, query: &RowQuery) -> Result {
         query.period.check()?;
         Filter::check_all(&query.filters)?;
-        store::input::count("rows", query.limit.unwrap_or(0), LIMIT_MAX)?;
+        store::validation::count("rows", query.limit.unwrap_or(0), LIMIT_MAX)?;
         let (fact, _) = self.subject(query);
         let has = |dimension: Dimension| dimension.is_time() || Dimension::of(fact).contains(&dimension);
         let foreign_dimension = filters_of(query).into_iter().find(|filter| !has(filter.dimension));
@@ -106,14 +106,14 @@ pub async fn page(
     let customers = customers::read(store, &conversations, disclosure, language).await?;
     let names = Arc::new(Names::read(store, &rights.domain, Dimension::ALL).await?);
     let rows = match list {
-        List::Traffic => pace::compute(move || traffic::rows(facts, &customers, &names)).await?,
+        List::Traffic => throttle::compute(move || traffic::rows(facts, &customers, &names)).await?,
         List::Legs => {
             let legs = legs::read(store, &conversations).await?;
             let notes =
                 if query.hides_customers { HashMap::new() } else { notes::read(store, &customers).await? };
             let (sources, rights) =
                 (legs::Sources { legs, customers, notes, names }, Selection::of_rights(rights));
-            pace::compute(move || Ok(leg_rows(&sources, &facts, &rights))).await?
+            throttle::compute(move || Ok(leg_rows(&sources, &facts, &rights))).await?
         }
     };
     Ok(Page { rows, next: next.map(|cursor| cursor.text()) })
@@ -128,7 +128,7 @@ async fn scan(db: &Db, rights: &Rights, list: List, query: &RowQuery) -> Result<
         return Ok(Scanned { facts: Vec::new(), next: None });
     };
     let mut stretches = match filters.iter().any(|filter| filter.dimension.is_time()) {
-        true => pace::compute(move || Ok(Timeline::new(&period, &[], &filters)?.stretches())).await?,
+        true => throttle::compute(move || Ok(Timeline::new(&period, &[], &filters)?.stretches())).await?,
         false => vec![period.range()?],
     };
     if let Some(within) = &query.within {
@@ -161,10 +161,10 @@ fn list_row<Subject>(
 async fn select_in<T: FromRow>(db: &Db, sql: &str, ids: &[String]) -> Result<Vec<T>> {
     let distinct: Vec<&String> = ids.iter().collect::<BTreeSet<_>>().into_iter().collect();
     let mut rows = Vec::new();
-    for IdList { marks, values } in pace::id_lists(&distinct) {
+    for IdList { marks, values } in throttle::id_lists(&distinct) {
         let mut select = Statement::default();
         select.push(&format!("{sql} IN {marks}"), values);
-        let _turn = pace::turn().await;
+        let _turn = throttle::turn().await;
         rows.extend(db.all::<T>(&select.sql, select.parameters).await?);
     }
     Ok(rows)

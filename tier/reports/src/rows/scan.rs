@@ -4,7 +4,7 @@
 use crate::dictionary::Formula;
 use crate::facts::{Line, Source, Values};
 use crate::selection::Selection;
-use crate::{Dimension, pace};
+use crate::{Dimension, throttle};
 use messages::reporting::facts::Fact;
 use messages::sql::{FromRow, Parameter, Statement, Value, marks};
 use messages::{DAY_MS, Db, Error, Result};
@@ -122,7 +122,7 @@ impl Scan<'_> {
             after.unwrap_or(Cursor::before(if self.is_newest_first { i64::MAX } else { i64::MIN }));
         let mut facts: Vec<Found> = Vec::new();
         for _ in 0..STATEMENTS_MAX {
-            let _turn = pace::turn().await;
+            let _turn = throttle::turn().await;
             let time = match self.is_newest_first {
                 true => self.time_before(db, place.end_of_past()).await?,
                 false => self.time_from(db, place.at).await?,

@@ -1,8 +1,8 @@
 //! One instance's attempt at the copies of a mailing.
 
-use super::mailing::{self, COLUMNS, MailCopy, MailState, Mailing, Obstacle};
+use super::mailing::{self, COLUMNS, MailCopy, MailState, Mailing, MailingFailure};
 use super::schedule::{self, Schedule};
-use messages::maintenance::restored;
+use messages::maintenance::restore;
 use messages::sql::Json;
 use messages::{Error, Result, Store, args};
 use std::fmt::Display;
@@ -24,20 +24,20 @@ const _: () = assert!(FIRST_PAUSE_MS << (ATTEMPTS_MAX - 1) < messages::DAY_MS);
 
 /// Why a copy has not left, or may not have.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Setback {
-    obstacle: Obstacle,
+pub struct MailingError {
+    obstacle: MailingFailure,
     detail: String,
 }
 
-impl Obstacle {
+impl MailingFailure {
     /// A setback with the words of the mail server or of a refusal.
-    pub fn with(self, detail: impl Display) -> Setback {
-        Setback { obstacle: self, detail: format!("{:.DETAIL_MAX$}", detail.to_string()) }
+    pub fn with(self, detail: impl Display) -> MailingError {
+        MailingError { obstacle: self, detail: format!("{:.DETAIL_MAX$}", detail.to_string()) }
     }
 }
 
-impl From<Obstacle> for Setback {
-    fn from(obstacle: Obstacle) -> Self {
+impl From<MailingFailure> for MailingError {
+    fn from(obstacle: MailingFailure) -> Self {
         obstacle.with("")
     }
 }
@@ -48,11 +48,11 @@ pub enum Outcome {
     /// The mail server has taken it.
     Sent,
     /// It has not left, and a later attempt may succeed.
-    Postponed(Setback),
+    Postponed(MailingError),
     /// It may have left.
-    Unclear(Setback),
+    Unclear(MailingError),
     /// It has not left, and never will.
-    Failed(Setback),
+    Failed(MailingError),
 }
 
 /// A mailing while one instance works on it.
@@ -76,7 +76,7 @@ impl Attempt {
         let due = format!(
             "SELECT m.schedule, m.occasion FROM {DUE} AND d.account = $2 ORDER BY m.is_trial DESC, m.due_at LIMIT 1"
         );
-        let Some((schedule, occasion)): Option<(String, String)> =
+        let Some((schedule, trigger_event)): Option<(String, String)> =
             store.one(&due, args![store.now(), account]).await?
         else {
             return Ok(None);
@@ -86,19 +86,19 @@ impl Attempt {
             "UPDATE report_mailing SET attempts = attempts + 1, due_at = $4
             WHERE schedule = $1 AND occasion = $2 AND due_at <= $3 RETURNING attempts, {COLUMNS}"
         );
-        let taken = tx.one(&sql, args![schedule, occasion, tx.now(), tx.now() + LEASE_MS]).await?;
+        let taken = tx.one(&sql, args![schedule, trigger_event, tx.now(), tx.now() + LEASE_MS]).await?;
         let schedule = schedule::find(&tx, &schedule).await?;
-        let restored_at = restored::last_at(&tx).await?;
+        let restored_at = restore::last_at(&tx).await?;
         tx.commit().await?;
         let Some(((number, mailing), schedule)) = taken.zip(schedule) else { return Ok(None) };
 
         let mut attempt = Self { schedule, mailing, number };
-        attempt.settle_all(MailState::Sending, &Outcome::Unclear(Obstacle::Interrupted.into()));
+        attempt.settle_all(MailState::Sending, &Outcome::Unclear(MailingFailure::Interrupted.into()));
         if restored_at.is_some_and(|restored_at| restored_at > attempt.mailing.made_at) {
-            attempt.settle_all(MailState::Waiting, &Outcome::Unclear(Obstacle::Restored.into()));
+            attempt.settle_all(MailState::Waiting, &Outcome::Unclear(MailingFailure::Restored.into()));
         }
         if number > ATTEMPTS_MAX {
-            attempt.settle_all(MailState::Waiting, &Outcome::Failed(Obstacle::Interrupted.into()));
+            attempt.settle_all(MailState::Waiting, &Outcome::Failed(MailingFailure::Interrupted.into()));
         }
         Ok(Some(attempt))
     }
@@ -165,14 +165,14 @@ impl Attempt {
 }
 
 fn settle(copy: &mut MailCopy, outcome: &Outcome, is_last_attempt: bool) {
-    let (state, setback) = match outcome {
+    let (state, job_error) = match outcome {
         Outcome::Sent => (MailState::Sent, None),
-        Outcome::Postponed(setback) if !is_last_attempt => (MailState::Waiting, Some(setback)),
-        Outcome::Postponed(setback) | Outcome::Failed(setback) => (MailState::Failed, Some(setback)),
-        Outcome::Unclear(setback) => (MailState::Unclear, Some(setback)),
+        Outcome::Postponed(job_error) if !is_last_attempt => (MailState::Waiting, Some(job_error)),
+        Outcome::Postponed(job_error) | Outcome::Failed(job_error) => (MailState::Failed, Some(job_error)),
+        Outcome::Unclear(job_error) => (MailState::Unclear, Some(job_error)),
     };
     copy.state = state;
-    copy.obstacle = setback.map(|setback| setback.obstacle);
-    copy.detail = setback.map(|setback| setback.detail.clone()).unwrap_or_default();
+    copy.obstacle = job_error.map(|job_error| job_error.obstacle);
+    copy.detail = job_error.map(|job_error| job_error.detail.clone()).unwrap_or_default();
     mailing::count(state, 1);
 }

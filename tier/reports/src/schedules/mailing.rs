@@ -1,10 +1,10 @@
 //! The mail of one period, with a copy for each recipient.
 
-use super::plan::read_day;
 use super::schedule::{self, Schedule};
+use super::settings::read_day;
 use crate::Period;
 use messages::accounts::domains;
-use messages::maintenance::restored;
+use messages::maintenance::restore;
 use messages::sql::{FromRow, Json, Parameter, Row, Statement, marks};
 use messages::staff::users::{self, User};
 use messages::{Db, Error, Result, Store, Tx, args, new_id, wording};
@@ -39,7 +39,7 @@ store::words! {
     /// The cause for which a copy has not left. Pages have its text as `mail_obstacle.WORD`.
     #[derive(ts_rs::TS)]
     #[ts(rename = "MailObstacle")]
-    pub enum Obstacle {
+    pub enum MailingFailure {
         /// The tier has no SMTP account.
         NoMailServer = "no_mail_server",
         /// The mail server is away, or refuses the mail.
@@ -82,7 +82,7 @@ pub struct MailCopy {
     /// How far it has come.
     pub state: MailState,
     /// The cause of the last setback, unless it was sent.
-    pub obstacle: Option<Obstacle>,
+    pub obstacle: Option<MailingFailure>,
     /// The words of the mail server or of the refusal; optional.
     pub detail: String,
 }
@@ -160,10 +160,10 @@ async fn queue_if_due(tx: &Tx, schedule: &Schedule) -> Result {
     let sql = "UPDATE report_schedule SET due_on = $2, due_at = $3 WHERE id = $1";
     tx.run(sql, args![schedule.id, next.day.to_string(), next.at]).await?;
 
-    let (state, obstacle) = if restored::last_at(tx).await?.is_some_and(|restored_at| restored_at > due_at) {
-        (MailState::Unclear, Some(Obstacle::Restored))
+    let (state, obstacle) = if restore::last_at(tx).await?.is_some_and(|restored_at| restored_at > due_at) {
+        (MailState::Unclear, Some(MailingFailure::Restored))
     } else if next.at <= tx.now() {
-        (MailState::Failed, Some(Obstacle::Missed))
+        (MailState::Failed, Some(MailingFailure::Missed))
     } else {
         (MailState::Waiting, None)
     };

@@ -4,18 +4,18 @@
 //! each copy as `sending` before it leaves: after a crash the copy is unclear, and is never sent twice.
 
 mod attempt;
-mod letter;
+mod email;
 mod mailing;
-mod plan;
-mod rhythm;
+mod recurrence;
 mod schedule;
+mod settings;
 #[cfg(test)]
 mod tests;
 
-pub use attempt::{Attempt, Outcome, Setback};
-pub use letter::{Letter, Order};
-pub use mailing::{MailCopy, MailState, Mailing, Obstacle, mailings, queue_due, queue_trial};
-pub use plan::{Attachment, Plan};
-pub use rhythm::Rhythm;
+pub use attempt::{Attempt, MailingError, Outcome};
+pub use email::{Order, ReportEmail};
+pub use mailing::{MailCopy, MailState, Mailing, MailingFailure, mailings, queue_due, queue_trial};
+pub use recurrence::Recurrence;
 pub(crate) use schedule::delete_of_report;
 pub use schedule::{Draft, Schedule, delete, get, list, lock, save};
+pub use settings::{Attachment, Plan};

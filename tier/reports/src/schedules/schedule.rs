@@ -1,7 +1,7 @@
 //! Stored schedules.
 
 use super::Plan;
-use super::plan::read_day;
+use super::settings::read_day;
 use messages::base::limits;
 use messages::sql::{Json, Statement};
 use messages::{Db, Error, Result, Tx, args, new_id, wording};

@@ -14,7 +14,7 @@ fn ms(moment: &str) -> i64 {
     moment.parse::<Timestamp>().unwrap().as_millisecond()
 }
 
-fn plan(rhythm: Rhythm, hour: u8, zone: &str) -> Plan {
+fn plan(rhythm: Recurrence, hour: u8, zone: &str) -> Plan {
     Plan {
         rhythm,
         hour,
@@ -28,7 +28,7 @@ fn plan(rhythm: Rhythm, hour: u8, zone: &str) -> Plan {
 fn turns(plan: &Plan, now: &str, count: usize) -> Vec<String> {
     let first = plan.first_turn(ms(now)).unwrap();
     let turns = std::iter::successors(Some(first), |turn| plan.turn_after(turn.day).ok());
-    let describe = |turn: plan::Turn| {
+    let describe = |turn: settings::Turn| {
         let period = plan.period_before(turn.day);
         format!("{} {}/{}", Timestamp::from_millisecond(turn.at).unwrap(), period.from, period.to)
     };
@@ -37,7 +37,7 @@ fn turns(plan: &Plan, now: &str, count: usize) -> Vec<String> {
 
 #[test]
 fn a_mail_keeps_its_hour_through_summer_time() {
-    let at_two = plan(Rhythm::Daily, 2, "Europe/Madrid");
+    let at_two = plan(Recurrence::Daily, 2, "Europe/Madrid");
     assert_eq!(
         turns(&at_two, "2026-03-28T00:00:00Z", 3),
         [
@@ -52,7 +52,7 @@ fn a_mail_keeps_its_hour_through_summer_time() {
     );
     // Nuuk skips the last hour of a Saturday, so that day's mail leaves on Sunday.
     assert_eq!(
-        turns(&plan(Rhythm::Daily, 23, "America/Nuuk"), "2026-03-28T12:00:00Z", 2),
+        turns(&plan(Recurrence::Daily, 23, "America/Nuuk"), "2026-03-28T12:00:00Z", 2),
         ["2026-03-29T01:00:00Z 2026-03-27/2026-03-27", "2026-03-30T00:00:00Z 2026-03-28/2026-03-28"]
     );
 }
@@ -60,11 +60,11 @@ fn a_mail_keeps_its_hour_through_summer_time() {
 #[test]
 fn weeks_and_months_are_those_of_the_zone() {
     assert_eq!(
-        turns(&plan(Rhythm::Weekly, 7, "Pacific/Auckland"), "2026-12-27T17:00:00Z", 2),
+        turns(&plan(Recurrence::Weekly, 7, "Pacific/Auckland"), "2026-12-27T17:00:00Z", 2),
         ["2026-12-27T18:00:00Z 2026-12-21/2026-12-27", "2027-01-03T18:00:00Z 2026-12-28/2027-01-03"]
     );
     assert_eq!(
-        turns(&plan(Rhythm::Monthly, 0, "America/Lima"), "2028-01-01T05:00:00Z", 2),
+        turns(&plan(Recurrence::Monthly, 0, "America/Lima"), "2028-01-01T05:00:00Z", 2),
         ["2028-02-01T05:00:00Z 2028-01-01/2028-01-31", "2028-03-01T05:00:00Z 2028-02-01/2028-02-29"]
     );
 }
@@ -88,8 +88,11 @@ impl Office {
         let user =
             User { account, name, email: ANA.to_owned(), role: Role::Administrator, ..User::default() };
         let owner = users::save(&mut tx, &user).await.unwrap();
-        let draft =
-            Draft { report: "overview".to_owned(), plan: plan(Rhythm::Daily, 7, "UTC"), ..Draft::default() };
+        let draft = Draft {
+            report: "overview".to_owned(),
+            plan: plan(Recurrence::Daily, 7, "UTC"),
+            ..Draft::default()
+        };
         let schedule = save(&tx, DOMAIN, &owner, draft).await.unwrap();
         tx.commit().await.unwrap();
         Self { store, clock, schedule, _folder: folder }
@@ -152,7 +155,10 @@ async fn attempts_end_within_a_day() {
     let mut attempts = 0;
     while let Some(attempt) = office.take().await {
         attempts += 1;
-        attempt.finish_with(&office.store, &Outcome::Postponed(Obstacle::MailServer.into())).await.unwrap();
+        attempt
+            .finish_with(&office.store, &Outcome::Postponed(MailingFailure::MailServer.into()))
+            .await
+            .unwrap();
         let retry_at = office.mailings().await[0].retry_at;
         office.pass(retry_at.map_or(0, |at| at - office.store.now())).await;
     }
@@ -173,12 +179,12 @@ async fn after_an_outage_only_the_newest_period_is_mailed() {
 async fn a_changed_plan_neither_skips_nor_repeats_a_period() {
     let mut office = Office::new().await;
     office.pass(18 * HOUR_MS).await;
-    office.replan(plan(Rhythm::Daily, 5, "UTC")).await;
+    office.replan(plan(Recurrence::Daily, 5, "UTC")).await;
     office.pass(0).await;
     office.take().await.unwrap().finish_with(&office.store, &Outcome::Sent).await.unwrap();
 
-    office.replan(Plan { is_paused: true, ..plan(Rhythm::Daily, 9, "UTC") }).await;
-    office.replan(plan(Rhythm::Daily, 9, "UTC")).await;
+    office.replan(Plan { is_paused: true, ..plan(Recurrence::Daily, 9, "UTC") }).await;
+    office.replan(plan(Recurrence::Daily, 9, "UTC")).await;
     office.pass(4 * HOUR_MS).await;
     assert_eq!(office.outcomes().await, ["2026-06-01 sent sent"]);
 }

@@ -1,15 +1,17 @@
 //! Facts and questions, briefly.
 
 use crate::harness::{DOMAIN, NOW, Shop, draft};
-use messages::accounts::resources::{self, Kind, Resource};
-use messages::conversations::conversations::{Ending, Stage};
-use messages::conversations::routing::{Change, End, Wait};
+use messages::accounts::cluster_config::{self, Kind, Resource};
+use messages::conversations::conversation::{Ending, Stage};
+use messages::conversations::routing_events::{Change, End, Wait};
 use messages::conversations::threads::Thread;
 use messages::reporting::facts::changes;
 use messages::reporting::facts::legs::Cause;
 use messages::sql::{Json, Statement, marks};
 use messages::{args, new_id};
-use reports::{Answer, DataSet, Dimension, Filter, Language, Measure, Period, Question, Rights, Time, sums};
+use reports::{
+    Answer, DataSet, Dimension, Filter, Language, Measure, Period, Question, Rights, Time, aggregates,
+};
 
 pub const SECOND: i64 = 1_000;
 pub const MINUTE: i64 = 60 * SECOND;
@@ -125,13 +127,13 @@ impl Shop {
             short_abandon_ms,
             ..Resource::default()
         };
-        change!(self, resources::save(&Resource { name: id.to_uppercase(), ..queue })).unwrap();
+        change!(self, cluster_config::save(&Resource { name: id.to_uppercase(), ..queue })).unwrap();
     }
 
     pub async fn add_agent(&self, id: &str, queue: &str) {
         let agent =
             Resource { id: id.into(), domain: DOMAIN.into(), kind: Kind::Agent, ..Resource::default() };
-        change!(self, resources::save(&Resource { queues: Json(vec![queue.into()]), ..agent })).unwrap();
+        change!(self, cluster_config::save(&Resource { queues: Json(vec![queue.into()]), ..agent })).unwrap();
     }
 
     /// A new conversation that waits from now on.
@@ -142,7 +144,7 @@ impl Shop {
     }
 
     pub async fn ask_as(&self, rights: &Rights, question: &Question) -> Answer {
-        sums::catch_up(&self.store, DOMAIN).await.unwrap();
+        aggregates::catch_up(&self.store, DOMAIN).await.unwrap();
         reports::answer(&self.store, rights, question, Language::English).await.unwrap()
     }
 
@@ -159,10 +161,10 @@ impl Shop {
     pub async fn assert_sums_equal_rebuilt_ones(&self) {
         let sql = "SELECT fact || ' ' || cut || ' ' || began_at, cells, spreads FROM fact_sum ORDER BY fact, cut, began_at";
         let read = async || self.store.all::<(String, (Vec<u8>, Vec<u8>))>(sql, Vec::new()).await.unwrap();
-        sums::catch_up(&self.store, DOMAIN).await.unwrap();
+        aggregates::catch_up(&self.store, DOMAIN).await.unwrap();
         let running = read().await;
         self.store.write("DELETE FROM fact_sum", Vec::new()).await.unwrap();
-        sums::rebuild(&self.store, DOMAIN).await.unwrap();
+        aggregates::rebuild(&self.store, DOMAIN).await.unwrap();
         let rebuilt = read().await;
         assert!(!rebuilt.is_empty());
         assert_eq!(running.iter().zip(&rebuilt).find(|(one, other)| one != other), None);

@@ -1,9 +1,9 @@
 use crate::asking::{MINUTE, PastLeg, SECOND, end, filter, lines, question, shown, wait};
 use crate::harness::{DOMAIN, NOW, Shop, draft, shops};
 use messages::DAY_MS;
-use messages::conversations::agent;
-use messages::conversations::conversations::Ending;
-use messages::conversations::routing::Change;
+use messages::conversations::agent_actions;
+use messages::conversations::conversation::Ending;
+use messages::conversations::routing_events::Change;
 use messages::reporting::facts::legs::Cause;
 use messages::reporting::facts::offers::{self, Offer, Outcome};
 use messages::reporting::facts::presence;
@@ -81,7 +81,7 @@ async fn the_service_level_is_that_of_the_core_and_conversations_count_once() {
 
         assert_eq!(shop.totals(&[FirstReplyMeanMs, NoReply]).await, "- 3");
         shop.at(80);
-        change!(shop, agent::answer(&threads[2].conversation, "ana", draft("yes"))).unwrap();
+        change!(shop, agent_actions::answer(&threads[2].conversation, "ana", draft("yes"))).unwrap();
         assert_eq!(shop.totals(&[FirstReplyMeanMs, FirstReplyAcceptedMeanMs]).await, "80000 60000");
         let business = Question { time: Time::Business, ..question(&[InTime, FirstReplyMeanMs], &[]) };
         assert_eq!(shown(&shop.ask(&business).await.totals), "2 80000");

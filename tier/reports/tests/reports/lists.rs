@@ -2,9 +2,9 @@ use crate::asking::{PastLeg, SECOND, TODAY, end, filter, lines, period, question
 use crate::harness::{DOMAIN, NOW, Shop, draft, shops};
 use messages::DAY_MS;
 use messages::accounts::domains;
-use messages::conversations::conversations::Ending;
-use messages::conversations::routing::Change;
-use messages::conversations::{agent, tags};
+use messages::conversations::conversation::Ending;
+use messages::conversations::routing_events::Change;
+use messages::conversations::{agent_actions, tags};
 use messages::maintenance::erasure;
 use messages::reporting::facts::legs::Cause;
 use messages::reporting::facts::offers::{self, Offer, Outcome};
@@ -52,8 +52,8 @@ async fn a_row_has_its_customer_until_erasure_and_rights_hold_behind_every_figur
         shop.decide(&thread, Change::Offered(offer), shop.at(1)).await;
         change!(shop, offers::end(DOMAIN, "1", Outcome::Declined, "", shop.at(2))).unwrap();
         shop.decide(&thread, Change::Assigned("ana".into()), shop.at(3)).await;
-        change!(shop, agent::answer(&thread.conversation, "ana", draft("yes"))).unwrap();
-        change!(shop, agent::note(&thread.conversation, "Ana", draft("a note"))).unwrap();
+        change!(shop, agent_actions::answer(&thread.conversation, "ana", draft("yes"))).unwrap();
+        change!(shop, agent_actions::note(&thread.conversation, "Ana", draft("a note"))).unwrap();
         shop.decide(&thread, wait("b", Cause::default()), shop.at(5)).await;
         shop.decide(&thread, Change::Assigned("eva".into()), shop.at(6)).await;
         assert_eq!(lines(&shop.ask(&question(&[Arrived], &[Tag])).await), [": 2"]);

@@ -1,23 +1,23 @@
 //! The facts of flows, bots, deliveries and ratings, from the store's own functions.
 
 use crate::asking::{end, lines, question, wait};
-use crate::harness::{DOMAIN, Shop, draft, entrance, shops};
+use crate::harness::{DOMAIN, Shop, draft, shops, touchpoint_config};
 use channels::incoming::{Event, Message, Sender};
 use channels::{Cause, Channel};
-use messages::conversations::agent;
-use messages::conversations::conversations::Ending;
+use messages::conversations::agent_actions;
+use messages::conversations::conversation::Ending;
 use messages::conversations::ratings::{self, Rating};
-use messages::conversations::routing::Change;
+use messages::conversations::routing_events::Change;
 use messages::conversations::threads::{self, Thread};
-use messages::delivery::deliveries::State;
+use messages::delivery::delivery_status::State;
 use messages::delivery::{ingest, sending};
 use messages::maintenance::erasure;
 use messages::self_service::bots::{self, Bot};
 use messages::self_service::flows::{self, Draft, Names};
 use messages::self_service::runs;
 use messages::sql::Json;
-use messages::touchpoints::entrances;
-use messages::touchpoints::survey::Survey;
+use messages::touchpoints::rating_settings::Survey;
+use messages::touchpoints::touchpoint_configs;
 use reports::Dimension;
 use reports::Measure::*;
 use serde_json::{Value, json};
@@ -35,9 +35,9 @@ impl Shop {
         let id = change!(self, flows::save(DOMAIN, "Ana", draft)).unwrap().id;
         let names = Names::of(&self.store, DOMAIN, Vec::new()).await.unwrap();
         assert!(flows::publish(&self.store, DOMAIN, &names, "Ana", &id, 1).await.unwrap().number.is_some());
-        let mut change = entrance("touch_1_1", Channel::App);
+        let mut change = touchpoint_config("touch_1_1", Channel::App);
         change.settings.flow = id;
-        self.app = change!(self, entrances::save(&self.domain, change)).unwrap();
+        self.app = change!(self, touchpoint_configs::save(&self.domain, change)).unwrap();
     }
 
     async fn end_turn(&self, thread: &Thread, result: Value) {
@@ -84,12 +84,12 @@ async fn a_bot_solves_hands_over_is_left_or_fails() {
 #[tokio::test]
 async fn a_delivery_counts_as_failed_until_it_is_sent_again() {
     for shop in shops().await {
-        let mut change = entrance("touch_1_2", Channel::Email);
+        let mut change = touchpoint_config("touch_1_2", Channel::Email);
         change.connector = "test".into();
         change.settings.own.insert("server".into(), "https://provider.test".into());
         change.credentials.insert("token".into(), "SECRET".into());
-        let line = change!(shop, entrances::save(&shop.domain, change)).unwrap();
-        let from = Sender { address: "eva".into(), is_proven: true, ..Sender::default() };
+        let line = change!(shop, touchpoint_configs::save(&shop.domain, change)).unwrap();
+        let from = Sender { address: "eva".into(), is_verified: true, ..Sender::default() };
         let message = Event::Message(Box::new(Message { from, ..Message::default() }));
         ingest::take(&shop.store, &line, message).await.unwrap();
         let thread = threads::find(&shop.store, &threads::handle("touch_1_2", "sender", "eva"))
@@ -97,8 +97,8 @@ async fn a_delivery_counts_as_failed_until_it_is_sent_again() {
             .unwrap()
             .unwrap();
         shop.decide(&thread, Change::Assigned("ana".into()), shop.at(0)).await;
-        let number = change!(shop, agent::answer(&thread.conversation, "ana", draft("one"))).unwrap();
-        change!(shop, agent::answer(&thread.conversation, "ana", draft("two"))).unwrap();
+        let number = change!(shop, agent_actions::answer(&thread.conversation, "ana", draft("one"))).unwrap();
+        change!(shop, agent_actions::answer(&thread.conversation, "ana", draft("two"))).unwrap();
         assert_eq!(shop.totals(&[Deliveries, FailedDeliveries]).await, "2 0");
 
         shop.at(7_200);
@@ -116,13 +116,13 @@ async fn a_delivery_counts_as_failed_until_it_is_sent_again() {
 #[tokio::test]
 async fn the_response_rate_counts_a_late_rating_at_its_question() {
     let shop = Shop::on_sqlite().await;
-    let mut change = entrance("touch_1_1", Channel::App);
+    let mut change = touchpoint_config("touch_1_1", Channel::App);
     change.settings.rating = Some(Survey::default());
-    change!(shop, entrances::save(&shop.domain, change)).unwrap();
+    change!(shop, touchpoint_configs::save(&shop.domain, change)).unwrap();
     let mut threads = Vec::new();
     for handle in ["one", "two", "three", "four"] {
         let thread = shop.assigned(handle, "hello").await;
-        change!(shop, agent::answer(&thread.conversation, "ana", draft("yes"))).unwrap();
+        change!(shop, agent_actions::answer(&thread.conversation, "ana", draft("yes"))).unwrap();
         shop.decide(&thread, end(Ending::Completed), shop.store.now()).await;
         threads.push(thread);
     }

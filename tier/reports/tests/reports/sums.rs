@@ -2,14 +2,14 @@ use crate::asking::{MINUTE, PastLeg, SECOND, filter, lines, period, question, sh
 use crate::harness::{DOMAIN, NOW, Shop, draft, shops};
 use jiff::Timestamp;
 use messages::DAY_MS;
-use messages::conversations::agent;
+use messages::conversations::agent_actions;
 use messages::reporting::facts;
 use rand::seq::IndexedRandom;
 use rand::{RngExt, SeedableRng};
 use rand_chacha::ChaCha8Rng;
 use reports::Dimension::{self, *};
 use reports::Measure::{self, *};
-use reports::{Language, Question, Rights, sums};
+use reports::{Language, Question, Rights, aggregates};
 use std::collections::BTreeMap;
 
 const MEASURES: [Measure; 7] =
@@ -124,7 +124,7 @@ async fn every_cut_and_level_equals_a_plain_count_of_the_facts() {
         // The last of them change single hours of days that have sums already.
         for batch in [&legs[..590]].into_iter().chain(legs[590..].chunks(1)) {
             shop.add_past(batch).await;
-            sums::catch_up(&shop.store, DOMAIN).await.unwrap();
+            aggregates::catch_up(&shop.store, DOMAIN).await.unwrap();
         }
         for _ in 0..120 {
             compare(&shop, &legs, &draw_question(draw, &legs)).await;
@@ -143,7 +143,7 @@ async fn answers_say_while_sums_are_built_and_sums_go_with_their_facts() {
             .await
             .unwrap()
     };
-    while sums::advance(&shop.store, DOMAIN).await.unwrap() == sums::Progress::Behind {
+    while aggregates::advance(&shop.store, DOMAIN).await.unwrap() == aggregates::Progress::Behind {
         let answer = ask(3).await;
         assert!(!answer.is_complete || shown(&answer.totals) == "3");
     }
@@ -161,7 +161,7 @@ async fn a_change_that_commits_after_later_ones_is_counted() {
     let Some(shop) = Shop::on_postgres().await else { return };
     let thread = shop.assigned("one", "hello").await;
     let mut slow = shop.store.begin().await.unwrap();
-    agent::answer(&mut slow, &thread.conversation, "ana", draft("yes")).await.unwrap();
+    agent_actions::answer(&mut slow, &thread.conversation, "ana", draft("yes")).await.unwrap();
     shop.at(7_200);
     shop.write("two", draft("hello")).await;
     assert_eq!(shop.totals(&[Messages]).await, "2");
@@ -177,7 +177,7 @@ async fn two_writers_at_once_leave_the_same_sums_as_one() {
     let write = async |legs: &[PastLeg]| {
         for batch in legs.chunks(10) {
             shop.add_past(batch).await;
-            sums::catch_up(&shop.store, DOMAIN).await.unwrap();
+            aggregates::catch_up(&shop.store, DOMAIN).await.unwrap();
         }
     };
     tokio::join!(write(&legs[..50]), write(&legs[50..]));
@@ -191,7 +191,7 @@ async fn an_hour_that_is_read_in_slices_equals_a_plain_count() {
     let in_hour = |leg: PastLeg| PastLeg { at: hour + leg.at % (60 * MINUTE), handling_ms: SECOND, ..leg };
     let legs: Vec<PastLeg> = (0..10_500).map(|_| draw_leg(draw)).map(in_hour).collect();
     shop.add_past(&legs).await;
-    sums::catch_up(&shop.store, DOMAIN).await.unwrap();
+    aggregates::catch_up(&shop.store, DOMAIN).await.unwrap();
     // Kathmandu's hours begin at a quarter past, and so part the slices.
     for (zone, groupings) in [("UTC", [Day, Agent]), ("Asia/Kathmandu", [HourOfDay, Queue])] {
         let mut question = question(&MEASURES, &groupings);

@@ -1,8 +1,8 @@
 use crate::asking::{MINUTE, PastLeg, end, filter, lines, period, question, shown, time, wait};
 use crate::harness::{DOMAIN, Shop, draft};
-use messages::conversations::conversations::Ending;
-use messages::conversations::routing::Change;
-use messages::reporting::facts::closures;
+use messages::conversations::conversation::Ending;
+use messages::conversations::routing_events::Change;
+use messages::reporting::facts::closed_hours;
 use messages::reporting::facts::legs::Cause;
 use reports::Dimension::{Day, Hour, HourOfDay, QuarterHour, Weekday};
 use reports::Measure::{Arrived, ResolutionMeanMs, WaitMeanMs};
@@ -66,8 +66,8 @@ async fn a_weekend_across_the_end_of_summer_time_is_65_hours_and_45_minutes_or_4
     shop.clock.advance(asked - shop.clock.now());
     let thread = shop.write("one", draft("hello")).await;
     shop.decide(&thread, wait("a", Cause::default()), asked).await;
-    change!(shop, closures::set_open(DOMAIN, "a", false, time("2026-10-23T17:00+02:00"))).unwrap();
-    change!(shop, closures::set_open(DOMAIN, "a", true, time("2026-10-26T09:00+01:00"))).unwrap();
+    change!(shop, closed_hours::set_open(DOMAIN, "a", false, time("2026-10-23T17:00+02:00"))).unwrap();
+    change!(shop, closed_hours::set_open(DOMAIN, "a", true, time("2026-10-26T09:00+01:00"))).unwrap();
     shop.clock.advance(answered - asked);
     shop.decide(&thread, Change::Assigned("ana".into()), answered).await;
     shop.decide(&thread, end(Ending::Completed), answered).await;

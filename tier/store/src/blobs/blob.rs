@@ -1,6 +1,6 @@
 //! A blob's row, and its life.
 
-use crate::seal::{KEY_BYTES, Key};
+use crate::encryption::{KEY_BYTES, Key};
 use crate::{Db, Error, Result, Tx, wording};
 use serde::{Deserialize, Serialize};
 

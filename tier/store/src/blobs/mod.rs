@@ -4,13 +4,13 @@
 //! that record's transaction [keeps](keep) it.
 
 mod blob;
+mod maintenance;
 mod read;
-mod upkeep;
-mod whole;
 mod write;
+mod write_inline;
 
 pub use blob::{Blob, keep, release};
+pub use maintenance::{offload, sweep};
 pub use read::Reader;
-pub use upkeep::{offload, sweep};
-pub use whole::write_whole;
 pub use write::Writer;
+pub use write_inline::write_whole;

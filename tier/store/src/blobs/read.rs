@@ -30,13 +30,13 @@ impl Reader {
         if number == self.layout.chunks {
             return Ok(None);
         }
-        let mut sealed = if self.layout.has_rows { blob::row(&self.db, id, number).await? } else { None };
+        let mut encrypted = if self.layout.has_rows { blob::row(&self.db, id, number).await? } else { None };
         // Its rows may have moved to the bucket since it was opened.
-        if sealed.is_none() && blob::layout(&self.db, id).await?.is_some_and(|layout| layout.has_objects) {
-            sealed = self.db.needed_bucket()?.get(id, number).await?;
+        if encrypted.is_none() && blob::layout(&self.db, id).await?.is_some_and(|layout| layout.has_objects) {
+            encrypted = self.db.needed_bucket()?.get(id, number).await?;
         }
-        let sealed = sealed.ok_or(Error::Unknown("file"))?;
+        let encrypted = encrypted.ok_or(Error::Unknown("file"))?;
         self.next += 1;
-        self.blob.key().open(&self.blob.place(number), sealed).map(Some)
+        self.blob.key().decrypt(&self.blob.place(number), encrypted).map(Some)
     }
 }

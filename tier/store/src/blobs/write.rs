@@ -2,7 +2,7 @@
 
 use super::blob::Blob;
 use crate::sql::Value;
-use crate::{Bucket, Error, Result, Store, new_id, seal};
+use crate::{Bucket, Error, Result, Store, encryption, new_id};
 use std::time::Duration;
 use tokio::time::{Instant, sleep, timeout};
 
@@ -34,7 +34,7 @@ impl Writer {
         let skips_bucket = store.bucket().is_some_and(Bucket::is_skipped);
         Self {
             store: if skips_bucket { store.clone().with_bucket(None) } else { store.clone() },
-            blob: Blob { id: new_id(), key: seal::random() },
+            blob: Blob { id: new_id(), key: encryption::random() },
             buffer: Vec::new(),
             chunks: 0,
         }
@@ -96,26 +96,26 @@ impl Writer {
     }
 
     async fn add_row(&mut self, chunk: &[u8]) -> Result {
-        let sealed = self.encrypt(chunk);
-        if sealed.len() <= SMALL_BYTES {
-            self.count(Some(sealed)).await?;
+        let encrypted = self.encrypt(chunk);
+        if encrypted.len() <= SMALL_BYTES {
+            self.count(Some(encrypted)).await?;
         } else {
-            self.insert_in_turn(sealed).await?;
+            self.insert_in_turn(encrypted).await?;
         }
         self.chunks += 1;
         Ok(())
     }
 
     fn encrypt(&self, chunk: &[u8]) -> Vec<u8> {
-        self.blob.key().seal(&self.blob.place(self.chunks), chunk)
+        self.blob.key().encrypt(&self.blob.place(self.chunks), chunk)
     }
 
     /// After a full row the database rests for as long as it has worked, which leaves half of its time to messages.
-    async fn insert_in_turn(&self, sealed: Vec<u8>) -> Result {
+    async fn insert_in_turn(&self, encrypted: Vec<u8>) -> Result {
         let _turn = self.store.chunk_turns.acquire().await;
         let start = Instant::now();
-        let is_full = sealed.len() >= ROW_BYTES;
-        self.count(Some(sealed)).await?;
+        let is_full = encrypted.len() >= ROW_BYTES;
+        self.count(Some(encrypted)).await?;
         if is_full {
             sleep(start.elapsed().min(REST_MAX)).await;
         }
@@ -135,8 +135,8 @@ impl Writer {
                 return Err(Error::invalid("the upload took over an hour: send it again"));
             }
         }
-        if let Some(sealed) = row {
-            let row = vec![Value::Text(id.clone()), Value::Int(self.chunks), Value::Blob(sealed)];
+        if let Some(encrypted) = row {
+            let row = vec![Value::Text(id.clone()), Value::Int(self.chunks), Value::Blob(encrypted)];
             tx.run("INSERT INTO chunk (blob, number, bytes) VALUES ($1, $2, $3)", row).await?;
         }
         tx.commit().await

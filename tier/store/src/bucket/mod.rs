@@ -12,7 +12,7 @@ pub use name::BucketName;
 use self::environment::Environment;
 use self::errors::{Cause, Failure};
 use self::renewal::RenewedCredentials;
-use crate::{Clock, Error, Result, new_id, seal};
+use crate::{Clock, Error, Result, encryption, new_id};
 use access::http::Client;
 use bytes::Bytes;
 use hyper::{Method, Request};
@@ -78,7 +78,7 @@ impl Bucket {
 
     /// Writes, reads and deletes a small object. The error names the cause and its remedy.
     pub async fn check(&self) -> Result {
-        let written = Bytes::from(seal::token());
+        let written = Bytes::from(encryption::token());
         self.send(Action::Put(written.clone()), &self.trial_object).await?;
         let read = self.send(Action::Get, &self.trial_object).await?;
         if read != Some(written) {
@@ -122,8 +122,8 @@ impl Bucket {
         format!("{}{blob}/{chunk}", self.prefix)
     }
 
-    pub(crate) async fn put(&self, blob: &str, chunk: i64, sealed: Vec<u8>) -> Result {
-        self.send(Action::Put(sealed.into()), &self.object(blob, chunk)).await.map(drop)
+    pub(crate) async fn put(&self, blob: &str, chunk: i64, encrypted: Vec<u8>) -> Result {
+        self.send(Action::Put(encrypted.into()), &self.object(blob, chunk)).await.map(drop)
     }
 
     /// `None` if the bucket lacks it.

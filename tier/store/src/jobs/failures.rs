@@ -1,6 +1,6 @@
 //! Jobs that keep failing, and jobs that were given up. The latter stay until they are retried, dismissed or too old.
 
-use super::job::{Job, Place, Setback, Task};
+use super::job::{Job, JobError, Place, Task};
 use super::queue::{self, Queued, Stored, Timing};
 use crate::sql::{Json, Statement};
 use crate::{DAY_MS, Db, Result, Store, Tx};
@@ -12,18 +12,18 @@ pub const PAGE: usize = 100;
 const KEPT_MS: i64 = 30 * DAY_MS;
 
 /// Moves a job to the failures. False if another instance has taken it meanwhile.
-pub async fn give_up<T: Task>(tx: &Tx, job: &Job<T>, setback: &Setback) -> Result<bool> {
+pub async fn give_up<T: Task>(tx: &Tx, job: &Job<T>, job_error: &JobError) -> Result<bool> {
     if !tx
         .any("DELETE FROM job WHERE id = $1 AND attempts = $2 RETURNING id", args![job.id, job.attempts])
         .await?
     {
         return Ok(false);
     }
-    insert(tx, job, setback).await.map(|()| true)
+    insert(tx, job, job_error).await.map(|()| true)
 }
 
 /// Adds the failure of a task whose job had seemed to succeed.
-pub async fn add<T: Task>(tx: &Tx, place: Place, task: T, setback: &Setback) -> Result {
+pub async fn add<T: Task>(tx: &Tx, place: Place, task: T, job_error: &JobError) -> Result {
     let id = crate::new_id();
     let job = Job {
         request_id: id.clone(),
@@ -36,17 +36,17 @@ pub async fn add<T: Task>(tx: &Tx, place: Place, task: T, setback: &Setback) -> 
         replay: None,
         turn_at: None,
     };
-    insert(tx, &job, setback).await
+    insert(tx, &job, job_error).await
 }
 
-async fn insert<T: Task>(tx: &Tx, job: &Job<T>, setback: &Setback) -> Result {
+async fn insert<T: Task>(tx: &Tx, job: &Job<T>, job_error: &JobError) -> Result {
     let Place { lane, account, domain, destination, thread, subject } = &job.place;
     let sql = "INSERT INTO failed_job (id, lane, account, domain, destination, thread, subject,
             kind, task, request_id, attempts, failed_at, cause, detail)
         VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14)";
     let place = args![job.id, lane, account, domain, destination, thread, subject];
     let task = args![job.task.kind(), Json(&job.task), job.request_id];
-    let failure = args![job.attempts, tx.now(), setback.cause, setback.detail];
+    let failure = args![job.attempts, tx.now(), job_error.cause, job_error.detail];
     tx.run(sql, [place, task, failure].concat()).await
 }
 
@@ -110,7 +110,7 @@ pub struct Trouble {
     pub since: i64,
     /// The setback of its newest late job that has had one, or else of its newest failure.
     #[serde(flatten)]
-    pub setback: Setback,
+    pub job_error: JobError,
 }
 
 record! {
@@ -134,8 +134,8 @@ pub async fn troubles(db: &Db, selection: Selection<'_>) -> Result<Vec<Trouble>>
     let mut troubles = Vec::new();
     for Sums { lane, destination, late, given_up, since, newest } in db.all(&sql, select.parameters).await? {
         let sql = "SELECT cause, detail FROM job WHERE id = $1 UNION ALL SELECT cause, detail FROM failed_job WHERE id = $1";
-        let setback = db.one(sql, args![newest]).await?.unwrap_or_default();
-        troubles.push(Trouble { lane, destination, late, given_up, since, setback });
+        let job_error = db.one(sql, args![newest]).await?.unwrap_or_default();
+        troubles.push(Trouble { lane, destination, late, given_up, since, job_error });
     }
     Ok(troubles)
 }

@@ -1,6 +1,6 @@
 //! Jobs that wait for something other than their own pause. No worker looks at them meanwhile.
 
-use super::job::{Place, Setback, Task};
+use super::job::{JobError, Place, Task};
 use super::queue::{self, Queued, Stored, Timing};
 use crate::{Result, Tx, new_id};
 
@@ -31,11 +31,11 @@ pub async fn release(tx: &mut Tx, id: &str) -> Result {
 }
 
 /// Lets all waiting jobs with the lane and destination of a place rest until a time, for a setback that they would share.
-pub async fn put_off(tx: &Tx, place: &Place, setback: &Setback, until: i64) -> Result {
+pub async fn put_off(tx: &Tx, place: &Place, job_error: &JobError, until: i64) -> Result {
     let locking = tx.dialect.locking("FOR UPDATE SKIP LOCKED");
     let sql = format!(
         "UPDATE job SET due_at = $3, cause = $4, detail = $5 WHERE id IN
             (SELECT id FROM job WHERE lane = $1 AND destination = $2 AND due_at < $3 AND is_running = 0 {locking})"
     );
-    tx.run(&sql, args![place.lane, place.destination, until, setback.cause, setback.detail]).await
+    tx.run(&sql, args![place.lane, place.destination, until, job_error.cause, job_error.detail]).await
 }

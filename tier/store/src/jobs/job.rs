@@ -83,7 +83,7 @@ impl<T: Task> FromRow for Job<T> {
 record! {
     /// The reason why an attempt failed.
     #[derive(ts_rs::TS)]
-    pub struct Setback {
+    pub struct JobError {
         /// A code, which pages translate.
         pub cause: String,
         /// The outside party's status, or the system's words.

@@ -1,6 +1,6 @@
 //! The queue: jobs enter it, come back for another attempt, and leave it.
 
-use super::job::{Job, Place, Setback, Task};
+use super::job::{Job, JobError, Place, Task};
 use crate::signals::Topic;
 use crate::sql::Json;
 use crate::{Db, Error, Result, Store, Tx, new_id};
@@ -104,12 +104,12 @@ pub async fn finish<T: Task>(tx: &Tx, job: &Job<T>) -> Result {
 }
 
 /// Stores a job's task, request id and mark for a later attempt. False if another instance has taken it meanwhile.
-pub async fn retry<T: Task>(tx: &Tx, job: &Job<T>, setback: &Setback, after_ms: i64) -> Result<bool> {
+pub async fn retry<T: Task>(tx: &Tx, job: &Job<T>, job_error: &JobError, after_ms: i64) -> Result<bool> {
     let sql = "UPDATE job SET due_at = $3, kind = $4, task = $5, request_id = $6, cause = $7, detail = $8,
             is_running = 0, may_be_sent = $9
         WHERE id = $1 AND attempts = $2 RETURNING id";
     let attempt = args![job.id, job.attempts, tx.now() + after_ms];
-    let next = args![job.task.kind(), Json(&job.task), job.request_id, setback.cause, setback.detail];
+    let next = args![job.task.kind(), Json(&job.task), job.request_id, job_error.cause, job_error.detail];
     tx.any(sql, [attempt, next, args![job.may_be_sent]].concat()).await
 }
 

@@ -1,6 +1,6 @@
 //! The key file: one key a line, in base64, oldest first.
 
-use crate::seal::{KEY_BYTES, Key, random};
+use crate::encryption::{KEY_BYTES, Key, random};
 use crate::{Error, Result};
 use base64::prelude::{BASE64_STANDARD, Engine};
 use std::fs::{self, File};

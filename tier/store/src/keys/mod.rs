@@ -2,7 +2,7 @@
 
 pub(crate) mod file;
 
-use crate::seal::Key;
+use crate::encryption::Key;
 use crate::{Error, Result};
 use access::Watched;
 use std::path::Path;

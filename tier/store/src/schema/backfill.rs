@@ -3,7 +3,7 @@
 //! Each batch commits with the progress, which is a row of `mark`. So a killed instance loses one batch at most, and
 //! instances that start together take turns.
 
-use crate::seal::Key;
+use crate::encryption::Key;
 use crate::signals::Signals;
 use crate::sql::{Database, Json};
 use crate::{Db, Result, Tx};

@@ -12,18 +12,19 @@ macro_rules! args {
 }
 
 /// A structure whose fields are columns of the same names.
+/// `field as "column": Type` declares a field whose column and JSON key have another name.
 #[macro_export]
 macro_rules! record {
-    ($(#[$meta:meta])* pub struct $name:ident { $($(#[$about:meta])* $vis:vis $field:ident: $type:ty),* $(,)? }) => {
+    ($(#[$meta:meta])* pub struct $name:ident { $($(#[$about:meta])* $vis:vis $field:ident $(as $column:literal)?: $type:ty),* $(,)? }) => {
         #[derive(Debug, Clone, Default, PartialEq, serde::Serialize)]
         #[allow(missing_docs, reason = "the migrations describe the columns")]
         $(#[$meta])*
-        pub struct $name { $($(#[$about])* $vis $field: $type),* }
+        pub struct $name { $($(#[$about])* $(#[serde(rename = $column)])? $vis $field: $type),* }
 
         impl $name {
             #[allow(dead_code, reason = "records of computed columns have no table")]
             pub(crate) fn columns(table: &str) -> String {
-                [$(stringify!($field)),*].map(|column| format!("{table}.{column}")).join(", ")
+                [$([$($column,)? stringify!($field)][0]),*].map(|column| format!("{table}.{column}")).join(", ")
             }
         }
 

@@ -12,7 +12,7 @@ use tokio_util::task::TaskTracker;
 use super::engine::{Engine, Inbox};
 use super::input::{Command, Reply};
 use super::registration::Keeper;
-use super::serving;
+use super::server_transactions;
 use super::sockets::Sockets;
 use crate::{Dialer, EVENTS_MAX, Events, Fault, Party, Prefixes, Reason, Refusal, Ring, SavedDialog};
 
@@ -43,7 +43,7 @@ impl SipDialer {
         let (commands, commanded) = mpsc::channel(WAITING_MAX);
         let (teller, events) = mpsc::channel(EVENTS_MAX);
         let (registered, leaving) = oneshot::channel();
-        stack.spawn(serving::serve(stack.clone(), requests, inputs.clone()));
+        stack.spawn(server_transactions::serve(stack.clone(), requests, inputs.clone()));
         match purpose {
             Purpose::Line => {
                 stack.spawn(stack.unfinished.track_future(Keeper::new(sockets, inputs.clone()).run(leaving)));

@@ -8,8 +8,8 @@ use rsipstack::sip::{Header, Headers, Host, HostWithPort, Method, Request, Respo
 use rsipstack::transaction::random_text;
 
 use super::address::{self, Address};
-use super::link::Link;
-use super::wire::{value, values};
+use super::parser::{value, values};
+use super::transport::Link;
 
 pub const SDP: &str = "application/sdp";
 pub const ALLOWED: &str = "INVITE, ACK, CANCEL, BYE, OPTIONS, UPDATE, INFO";
@@ -186,6 +186,6 @@ pub fn cancel_of(invite: &Request) -> Request {
     let mut cancel = Request { method: Method::Cancel, body: Vec::new(), ..invite.clone() };
     let kept = ["Via", "Route", "Max-Forwards", "From", "To", "Call-ID"];
     cancel.headers.retain(|header| kept.contains(&header.name()));
-    cancel.headers.push(make_header("CSeq", format!("{} CANCEL", super::wire::sequence(invite))));
+    cancel.headers.push(make_header("CSeq", format!("{} CANCEL", super::parser::sequence(invite))));
     cancel
 }

@@ -9,9 +9,9 @@ use rsipstack::transaction::transaction::{TransactionEvent, TransactionEventSend
 use tokio_util::sync::DropGuard;
 
 use super::dialog::{ALLOWED, SDP, USER_AGENT, tagged};
-use super::link::Link;
 use super::stack::Stack;
-use super::{address, wire};
+use super::transport::Link;
+use super::{address, parser};
 
 /// A request that waits for its final response.
 pub struct Incoming {
@@ -34,17 +34,17 @@ impl Incoming {
     /// `answered` is dropped with the final response.
     pub fn new(transaction: &Transaction, link: Link, stack: Arc<Stack>, answered: DropGuard) -> Self {
         let request = transaction.original.clone();
-        let to = wire::value(&request.headers, "To");
+        let to = parser::value(&request.headers, "To");
         let to = if address::tag(to).is_some() { to.to_owned() } else { tagged(to) };
         Self { request, link, to, stack, transaction: transaction.tu_sender.clone(), _answered: answered }
     }
 
     pub fn header(&self, name: &str) -> &str {
-        wire::value(&self.request.headers, name)
+        parser::value(&self.request.headers, name)
     }
 
     pub fn sequence(&self) -> u32 {
-        wire::sequence(&self.request)
+        parser::sequence(&self.request)
     }
 
     /// Says that the answer will take a moment.

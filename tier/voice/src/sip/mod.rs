@@ -7,28 +7,28 @@
 mod account;
 mod ack;
 mod address;
+mod caller_id;
 mod dialer;
 mod dialog;
 mod digest;
 mod engine;
-mod identity;
 mod incoming;
 mod input;
-mod link;
+mod offer_answer;
+mod outgoing_invite;
+mod parser;
 mod registration;
 mod response;
-mod ringing;
 mod sdp;
-mod serving;
-mod session;
+mod server_transactions;
 mod sockets;
 mod stack;
 mod status;
 mod test_call;
 #[cfg(test)]
 mod tests;
+mod transport;
 mod unknown_senders;
-mod wire;
 
 use std::net::SocketAddr;
 use std::sync::Arc;

@@ -14,7 +14,7 @@ use super::dialog::Dialog;
 use super::input::Input;
 use super::sockets::Sockets;
 use super::stack::Stack;
-use super::{digest, wire};
+use super::{digest, parser};
 use crate::Fault;
 
 /// An exchange that has restarted has forgotten us for this long at most. It also keeps a NAT's mapping open.
@@ -64,7 +64,7 @@ impl Registration {
         }
         let mut response = self.register().await?;
         if response.status_code.code() == 423 {
-            let least = wire::value(&response.headers, "Min-Expires").parse().unwrap_or(EXPIRES_S);
+            let least = parser::value(&response.headers, "Min-Expires").parse().unwrap_or(EXPIRES_S);
             self.expires_s = least.clamp(EXPIRES_S, EXPIRES_S_MAX);
             response = self.register().await?;
         }
@@ -87,10 +87,10 @@ impl Registration {
     fn granted_s(&self, response: &Response) -> Option<u32> {
         let own = self.stack.contact();
         let mut contacts =
-            wire::values(&response.headers, "Contact").flat_map(address::list).map(Address::parse);
+            parser::values(&response.headers, "Contact").flat_map(address::list).map(Address::parse);
         let ours =
             contacts.find(|contact| contact.uri == own).and_then(|contact| contact.parameter("expires"));
-        ours.unwrap_or(wire::value(&response.headers, "Expires")).parse().ok()
+        ours.unwrap_or(parser::value(&response.headers, "Expires")).parse().ok()
     }
 
     /// Without `+sip.instance`, which would remove a successor's registration.

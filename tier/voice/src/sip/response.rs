@@ -5,7 +5,7 @@ use std::time::Duration;
 use rsipstack::sip::{Headers, Response};
 
 use super::address;
-use super::wire::{value, values};
+use super::parser::{value, values};
 use crate::Attempt;
 
 const DESCRIPTION_CHARS_MAX: usize = 300;

@@ -15,10 +15,10 @@ use tokio_rustls::TlsConnector;
 use tokio_util::sync::CancellationToken;
 
 use super::input::Input;
-use super::link::Link;
+use super::parser::{self, MESSAGE_BYTES_MAX};
 use super::stack::Stack;
+use super::transport::Link;
 use super::unknown_senders::UnknownSenders;
-use super::wire::{self, MESSAGE_BYTES_MAX};
 use super::{Account, Transport};
 use crate::Fault;
 
@@ -194,7 +194,7 @@ async fn read_stream(
     loop {
         let len = timeout(IDLE_TIME, reader.read(&mut chunk)).await.ok()?.ok().filter(|len| *len > 0)?;
         buffer.extend_from_slice(&chunk[..len]);
-        while let Some(frame) = wire::take_frame(&mut buffer).ok()? {
+        while let Some(frame) = parser::take_frame(&mut buffer).ok()? {
             stack.receive(&frame, link.clone(), peer).await;
         }
     }

@@ -21,8 +21,8 @@ use tracing::instrument::WithSubscriber;
 use super::ack::AckRepair;
 use super::dialog::{ALLOWED, Draft, USER_AGENT};
 use super::digest::Credentials;
-use super::link::{Link, Nowhere};
-use super::{Account, Transport, address, wire};
+use super::transport::{Link, Nowhere};
+use super::{Account, Transport, address, parser};
 use crate::PARTIES_MAX;
 
 /// Time for which a request is repeated, and its answer awaited: 64 times T1.
@@ -121,7 +121,7 @@ impl Stack {
 
     /// Hands what a peer has sent to its transaction. What is malformed is dropped.
     pub async fn receive(&self, bytes: &[u8], link: Link, peer: SocketAddr) {
-        let Some(message) = wire::parse(bytes) else { return };
+        let Some(message) = parser::parse(bytes) else { return };
         let Ok(message) = SipConnection::update_msg_received(message, peer, link.0.transport()) else {
             return;
         };

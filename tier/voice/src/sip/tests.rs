@@ -4,10 +4,10 @@ use std::net::Ipv4Addr;
 
 use rsipstack::sip::SipMessage;
 
+use super::offer_answer::{Hearing, Session};
+use super::parser::{self, MESSAGE_BYTES_MAX, Unframed};
 use super::sdp::{Description, Origin};
-use super::session::{Hearing, Session};
-use super::wire::{self, MESSAGE_BYTES_MAX, Unframed};
-use super::{identity, status};
+use super::{caller_id, status};
 use crate::{Arrival, End, Number, Party, Prefixes};
 
 fn number(text: &str) -> Number {
@@ -16,11 +16,11 @@ fn number(text: &str) -> Number {
 
 fn arrival(target: &str, headers: &[u8]) -> Arrival {
     let start = format!("INVITE {target} SIP/2.0\r\nCSeq: 1 INVITE\r\nTo: <sip:+34910000000@pbx>\r\n");
-    let Some(SipMessage::Request(invite)) = wire::parse(&[start.as_bytes(), headers, b"\r\n\r\n"].concat())
+    let Some(SipMessage::Request(invite)) = parser::parse(&[start.as_bytes(), headers, b"\r\n\r\n"].concat())
     else {
         panic!("not read: {target}");
     };
-    identity::arrival(Party(1), &invite, &number("centre"))
+    caller_id::arrival(Party(1), &invite, &number("centre"))
 }
 
 #[test]
@@ -113,13 +113,13 @@ fn prefixes_allow_what_they_name() {
 fn a_stream_is_cut_into_messages() {
     let message = b"BYE sip:a SIP/2.0\r\nl : 2\r\n\r\nab";
     let mut buffer = [b"\r\n\r\n", &message[..], &message[..message.len() - 1]].concat();
-    assert_eq!(wire::take_frame(&mut buffer), Ok(Some(message.to_vec())));
-    assert_eq!(wire::take_frame(&mut buffer), Ok(None));
+    assert_eq!(parser::take_frame(&mut buffer), Ok(Some(message.to_vec())));
+    assert_eq!(parser::take_frame(&mut buffer), Ok(None));
     for length in ["-1", "x", "16384", "18446744073709551615"] {
         let mut buffer = format!("BYE sip:a SIP/2.0\r\nContent-Length: {length}\r\n\r\n").into_bytes();
-        assert_eq!(wire::take_frame(&mut buffer), Err(Unframed), "{length}");
+        assert_eq!(parser::take_frame(&mut buffer), Err(Unframed), "{length}");
     }
-    assert_eq!(wire::take_frame(&mut vec![b'a'; MESSAGE_BYTES_MAX + 1]), Err(Unframed));
+    assert_eq!(parser::take_frame(&mut vec![b'a'; MESSAGE_BYTES_MAX + 1]), Err(Unframed));
 }
 
 /// Lines are parted by `|` here.

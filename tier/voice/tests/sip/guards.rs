@@ -8,8 +8,8 @@ use rand_chacha::ChaCha8Rng;
 use tokio::net::UdpSocket;
 use voice::{Caller, Event, Name, Number, PARTIES_MAX, Prefixes, Reason, Refusal, Ring};
 
-use crate::exchange::{Exchange, LOOPBACK, ring, soon};
 use crate::message::{Message, Phone, sound};
+use crate::pbx::{LOOPBACK, Pbx, ring, soon};
 
 const SEED: u64 = 51;
 
@@ -18,38 +18,38 @@ async fn calls_are_taken_from_the_exchange_and_its_other_addresses_alone() {
     let stranger = std::net::UdpSocket::bind("127.0.0.2:0").unwrap();
     let other = UdpSocket::bind("127.0.0.2:0").await.unwrap();
     let peer = other.local_addr().unwrap().to_string().parse().unwrap();
-    let mut exchange = Exchange::with(|account| account.other_peers = vec![peer]).await;
+    let mut pbx = Pbx::with(|account| account.other_peers = vec![peer]).await;
     let invite = |who: &str| Phone::new().request("INVITE", "").with(&format!("X-Who: {who}")).0;
-    stranger.send_to(invite("stranger").as_bytes(), exchange.address).unwrap();
-    other.send_to(invite("other").as_bytes(), exchange.address).await.unwrap();
+    stranger.send_to(invite("stranger").as_bytes(), pbx.address).unwrap();
+    other.send_to(invite("other").as_bytes(), pbx.address).await.unwrap();
 
-    let Event::Arrived(arrival) = exchange.event().await else { panic!("no arrival") };
+    let Event::Arrived(arrival) = pbx.event().await else { panic!("no arrival") };
     assert_eq!(arrival.headers[0].value, "other");
     let mut buffer = [0; 2_048];
     soon("ringing", other.recv(&mut buffer)).await.unwrap();
     assert!(buffer.starts_with(b"SIP/2.0 180"));
     stranger.set_nonblocking(true).unwrap();
     assert_eq!(stranger.recv(&mut buffer).unwrap_err().kind(), ErrorKind::WouldBlock);
-    assert_eq!(exchange.dialer.parties(), 1);
+    assert_eq!(pbx.dialer.parties(), 1);
 }
 
 #[tokio::test]
 async fn only_allowed_prefixes_are_dialled() {
-    let exchange = Exchange::new().await;
-    assert_eq!(exchange.dialer.ring(ring("+4420")).await, Err(Refusal::Forbidden));
-    assert_eq!(exchange.dialer.ring(ring("252611234567")).await, Err(Refusal::Forbidden));
-    exchange.dialer.allow(Prefixes::new(["+44"]));
-    assert!(exchange.dialer.ring(ring("+4420")).await.is_ok());
-    assert_eq!(exchange.dialer.ring(ring("+34600")).await, Err(Refusal::Forbidden));
+    let pbx = Pbx::new().await;
+    assert_eq!(pbx.dialer.ring(ring("+4420")).await, Err(Refusal::Forbidden));
+    assert_eq!(pbx.dialer.ring(ring("252611234567")).await, Err(Refusal::Forbidden));
+    pbx.dialer.allow(Prefixes::new(["+44"]));
+    assert!(pbx.dialer.ring(ring("+4420")).await.is_ok());
+    assert_eq!(pbx.dialer.ring(ring("+34600")).await, Err(Refusal::Forbidden));
 }
 
 #[tokio::test]
 async fn a_callers_number_is_asserted_to_an_extension_alone() {
-    let mut exchange = Exchange::new().await;
+    let mut pbx = Pbx::new().await;
     let shown = Caller { number: Number::new("+4420").ok(), name: None };
     for (to, asserted) in [("201", "+4420"), ("+34600", "+34910000000")] {
-        exchange.dialer.ring(Ring { shown: shown.clone(), ..ring(to) }).await.unwrap();
-        let invite = exchange.answer("INVITE", 486, "").await;
+        pbx.dialer.ring(Ring { shown: shown.clone(), ..ring(to) }).await.unwrap();
+        let invite = pbx.answer("INVITE", 486, "").await;
         let identity = format!("\"+4420\" <sip:{asserted}@pbx>");
         assert_eq!(invite.header("P-Asserted-Identity"), identity);
         assert!(invite.header("From").starts_with(&identity));
@@ -61,7 +61,7 @@ async fn parties_are_bounded() {
     // With no connection to be had, the rings wait and send nothing. The clock stands, so that none ends.
     let closed = tokio::net::TcpSocket::new_v4().unwrap();
     closed.bind(LOOPBACK.parse().unwrap()).unwrap();
-    let mut account = crate::exchange::account(closed.local_addr().unwrap());
+    let mut account = crate::pbx::account(closed.local_addr().unwrap());
     account.transport = voice::sip::Transport::Tcp;
     tokio::time::pause();
     let (dialer, _events) = voice::sip::open(account).await.unwrap();
@@ -73,25 +73,25 @@ async fn parties_are_bounded() {
 
 #[tokio::test]
 async fn malformed_and_huge_invites_make_no_call() {
-    let mut exchange = Exchange::new().await;
+    let mut pbx = Pbx::new().await;
     let invite = || Phone::new().request("INVITE", &sound(4000, "sendrecv"));
     let without = |name: &str| Message(invite().0.replace(&format!("\n{name}: "), "\nSubject: "));
     for name in ["Via", "From", "To", "Call-ID", "CSeq"] {
-        exchange.send(&without(name)).await;
+        pbx.send(&without(name)).await;
     }
-    exchange.send(&invite().with(&format!("Subject: {}", "a".repeat(17_000)))).await;
-    exchange.send(&invite().with("Subject: a\rVia: b")).await;
-    exchange.send(&invite().with("Content-Length: 9999")).await;
-    exchange.send(&Message(invite().0.replace("1 INVITE", "1 BYE"))).await;
-    exchange.ask(&without("Contact"), 400).await;
-    exchange.ask(&invite().with("Require: 100rel"), 420).await;
-    exchange.ask(&Phone::new().request("INVITE", "no description"), 488).await;
-    assert_eq!(exchange.dialer.parties(), 0);
+    pbx.send(&invite().with(&format!("Subject: {}", "a".repeat(17_000)))).await;
+    pbx.send(&invite().with("Subject: a\rVia: b")).await;
+    pbx.send(&invite().with("Content-Length: 9999")).await;
+    pbx.send(&Message(invite().0.replace("1 INVITE", "1 BYE"))).await;
+    pbx.ask(&without("Contact"), 400).await;
+    pbx.ask(&invite().with("Require: 100rel"), 420).await;
+    pbx.ask(&Phone::new().request("INVITE", "no description"), 488).await;
+    assert_eq!(pbx.dialer.parties(), 0);
 }
 
 #[tokio::test]
 async fn no_garbled_message_stops_the_dialer() {
-    let mut exchange = Exchange::new().await;
+    let mut pbx = Pbx::new().await;
     let mut random = ChaCha8Rng::seed_from_u64(SEED);
     let pieces =
         ["", "<", ">", "\"", ";", ":", "@", "[", "]", ",", "=", "%", " ", "\r\n", "é", "99999999999"];
@@ -103,15 +103,15 @@ async fn no_garbled_message_stops_the_dialer() {
                 let end = start + random.random_range(0..8);
                 bytes.splice(start..end, pieces.choose(&mut random).unwrap().bytes());
             }
-            exchange.send_bytes(&bytes).await;
+            pbx.send_bytes(&bytes).await;
         }
-        exchange.ask(&Phone::new().request("OPTIONS", ""), 200).await;
+        pbx.ask(&Phone::new().request("OPTIONS", ""), 200).await;
     }
 }
 
 #[tokio::test]
 async fn no_typed_number_or_name_makes_a_header() {
-    let mut exchange = Exchange::new().await;
+    let mut pbx = Pbx::new().await;
     let mut random = ChaCha8Rng::seed_from_u64(SEED);
     let mut pieces =
         vec!["\r\nEvil: 1", "\n", "\r", "\0", "\u{85}", "\"", "\\", "<", ">", "@", ";", "?", "%0A", " "];
@@ -126,15 +126,15 @@ async fn no_typed_number_or_name_makes_a_header() {
             .map(|line| line.split([':', '=']).next().unwrap().to_owned())
             .collect()
     };
-    exchange.dialer.ring(ring("201")).await.unwrap();
-    let plain = names(&exchange.answer("INVITE", 486, "").await);
+    pbx.dialer.ring(ring("201")).await.unwrap();
+    let plain = names(&pbx.answer("INVITE", 486, "").await);
     for _ in 0..200 {
         let [to, shown, name] = [format!("2{}", typed()), typed(), typed()];
         let case = format!("seed {SEED}: {to:?}, {shown:?}, {name:?}");
         let to = Number::new(&to).unwrap_or(ring("201").to);
         let shown = Caller { number: Number::new(&shown).ok(), name: Name::new(&name) };
-        let party = exchange.dialer.ring(Ring { to, shown, with: None }).await.unwrap();
-        let invite = exchange.answer("INVITE", 486, "").await;
+        let party = pbx.dialer.ring(Ring { to, shown, with: None }).await.unwrap();
+        let invite = pbx.answer("INVITE", 486, "").await;
         assert_eq!(names(&invite), plain, "{case}");
         let count = |header: &str| {
             ["\"", "<", ">", "@", ";", "\\", "?"].map(|sign| invite.header(header).matches(sign).count())
@@ -145,6 +145,6 @@ async fn no_typed_number_or_name_makes_a_header() {
             "{case}"
         );
         assert_eq!(count("To"), [0, 1, 1, 1, 0, 0, 0], "{case}");
-        exchange.dialer.hang_up(party, Reason::Busy).await;
+        pbx.dialer.hang_up(party, Reason::Busy).await;
     }
 }

@@ -10,37 +10,36 @@ use tokio_rustls::rustls::{ClientConfig, RootCertStore, ServerConfig, crypto};
 use voice::sip::{self, Account, Transport};
 use voice::{Event, Fault};
 
-use crate::exchange::{Exchange, LOOPBACK, account, skip, soon};
 use crate::message::{Message, Phone};
+use crate::pbx::{LOOPBACK, Pbx, account, skip, soon};
 
 const CHALLENGE: &str = "WWW-Authenticate: Digest realm=\"pbx\", nonce=\"1\"";
 
 #[tokio::test]
 async fn a_registration_is_renewed_and_withdrawn() {
-    let mut exchange = Exchange::with(|account| account.registers = true).await;
-    let first = exchange.expect("REGISTER sip:pbx ").await;
-    exchange.send(&first.reply(423, "").with("Min-Expires: 300")).await;
-    let second = exchange.expect("REGISTER").await;
-    exchange.send(&second.reply(401, "").with(CHALLENGE)).await;
-    exchange
-        .answer("REGISTER", 200, "")
+    let mut pbx = Pbx::with(|account| account.registers = true).await;
+    let first = pbx.expect("REGISTER sip:pbx ").await;
+    pbx.send(&first.reply(423, "").with("Min-Expires: 300")).await;
+    let second = pbx.expect("REGISTER").await;
+    pbx.send(&second.reply(401, "").with(CHALLENGE)).await;
+    pbx.answer("REGISTER", 200, "")
         .await
         .has(&["Expires: 300", "response=\"0387dc4e60bacbd80417448efa624b2d\""]);
-    assert_eq!(exchange.events.recv().await, Some(Event::Registered));
+    assert_eq!(pbx.events.recv().await, Some(Event::Registered));
     skip(16).await;
-    assert_eq!(exchange.answer("REGISTER", 200, "").await.header("Call-ID"), first.header("Call-ID"));
-    exchange.dialer.stop().await;
-    exchange.expect("REGISTER").await.has(&["Expires: 0"]);
+    assert_eq!(pbx.answer("REGISTER", 200, "").await.header("Call-ID"), first.header("Call-ID"));
+    pbx.dialer.stop().await;
+    pbx.expect("REGISTER").await.has(&["Expires: 0"]);
 }
 
 #[tokio::test]
 async fn a_wrong_password_is_tried_once() {
-    let mut exchange = Exchange::with(|account| account.registers = true).await;
+    let mut pbx = Pbx::with(|account| account.registers = true).await;
     for _ in 0..2 {
-        let register = exchange.expect("REGISTER").await;
-        exchange.send(&register.reply(401, "").with(CHALLENGE)).await;
+        let register = pbx.expect("REGISTER").await;
+        pbx.send(&register.reply(401, "").with(CHALLENGE)).await;
     }
-    assert_eq!(exchange.events.recv().await, Some(Event::Unreachable(Fault::Credentials)));
+    assert_eq!(pbx.events.recv().await, Some(Event::Unreachable(Fault::Credentials)));
 }
 
 /// The next message, which has no body.

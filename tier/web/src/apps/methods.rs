@@ -6,15 +6,15 @@ use crate::http::Client;
 use crate::{Problem, Result, Tier};
 use messages::base::limits::{self, PAGE};
 use messages::base::signals::Topic;
-use messages::content::files::Upload;
 use messages::content::message::{self, Author, Draft, File, Message, View};
-use messages::conversations::customer;
+use messages::content::uploads::Upload;
+use messages::conversations::customer_actions;
 use messages::conversations::ratings::{self, Rating};
 use messages::conversations::threads::{self, Details, Thread};
 use messages::customers::contacts::Identity;
-use messages::customers::contacts::vouching::Customer;
-use messages::delivery::{ingest, updates};
-use messages::touchpoints::entrances::{self, Entrance};
+use messages::customers::contacts::trusted_identity::Customer;
+use messages::delivery::{app_updates, ingest};
+use messages::touchpoints::touchpoint_configs::{self, TouchpointConfig};
 use messages::{Error, Tx};
 use std::sync::Arc;
 use std::time::Duration;
@@ -28,32 +28,37 @@ const STOPPING: &str = "this instance is stopping: continue from your cursor";
 pub(super) struct App {
     tier: Arc<Tier>,
     key: String,
-    entrance: Entrance,
+    touchpoint_config: TouchpointConfig,
 }
 
 impl App {
     /// Counts the call.
     pub(super) async fn admit(tier: &Arc<Tier>, key: &str) -> Result<Self> {
         let app = Self::of(tier, key).await?;
-        tier.admit(&app.entrance.account, &app.entrance.touchpoint, tier.config.limits.app_calls)?;
+        tier.admit(
+            &app.touchpoint_config.account,
+            &app.touchpoint_config.touchpoint,
+            tier.config.limits.app_calls,
+        )?;
         Ok(app)
     }
 
     async fn of(tier: &Arc<Tier>, key: &str) -> Result<Self> {
-        let entrance = entrances::by_api_key(&tier.store, key).await?;
-        let entrance = entrance.filter(|entrance| entrance.connector == channels::app::CONNECTOR.name);
-        let entrance = entrance.ok_or_else(|| {
+        let touchpoint_config = touchpoint_configs::by_api_key(&tier.store, key).await?;
+        let touchpoint_config = touchpoint_config
+            .filter(|touchpoint_config| touchpoint_config.connector == channels::app::CONNECTOR.name);
+        let touchpoint_config = touchpoint_config.ok_or_else(|| {
             Problem::unauthenticated("the API key is missing or wrong: send `authorization: Bearer KEY`")
         })?;
-        Ok(Self { tier: Arc::clone(tier), key: key.to_owned(), entrance })
+        Ok(Self { tier: Arc::clone(tier), key: key.to_owned(), touchpoint_config })
     }
 
     pub(super) fn client(&self) -> Client {
-        Client::app(&self.entrance.account, &self.entrance.touchpoint)
+        Client::app(&self.touchpoint_config.account, &self.touchpoint_config.touchpoint)
     }
 
     fn own(&self, thread: Thread) -> Result<Thread> {
-        if thread.touchpoint == self.entrance.touchpoint {
+        if thread.touchpoint == self.touchpoint_config.touchpoint {
             Ok(thread)
         } else {
             Err(Problem::unknown("thread"))
@@ -68,7 +73,7 @@ impl App {
 
     async fn identity(&self, customer: v1::Customer) -> Result<Identity> {
         let v1::Customer { id, name, email, phone } = &customer;
-        Ok(Customer { id, name, email, phone }.identity(&self.tier.store, &self.entrance).await?)
+        Ok(Customer { id, name, email, phone }.identity(&self.tier.store, &self.touchpoint_config).await?)
     }
 
     pub(super) async fn start(&self, request: v1::StartRequest) -> Result<v1::Thread> {
@@ -78,8 +83,8 @@ impl App {
         let before = before.iter().map(earlier).collect::<Result<_>>()?;
         let customer_id = identity.addresses[0].normal.clone();
         let handle = match interaction_id.as_str() {
-            "" => threads::handle(&self.entrance.touchpoint, "customer", &customer_id),
-            id => threads::handle(&self.entrance.touchpoint, "interaction", id),
+            "" => threads::handle(&self.touchpoint_config.touchpoint, "customer", &customer_id),
+            id => threads::handle(&self.touchpoint_config.touchpoint, "interaction", id),
         };
         let details = Details {
             subject,
@@ -90,7 +95,7 @@ impl App {
             ..Details::default()
         };
         let Admitted { mut tx, locked: slot, place: _place } =
-            admission::enter(&self.tier, &self.entrance, &handle).await?;
+            admission::enter(&self.tier, &self.touchpoint_config, &handle).await?;
         if let Some(known) = &slot.known {
             if known.details(&tx)?.customer_id != details.customer_id {
                 return Err(
@@ -101,9 +106,9 @@ impl App {
                 return commit(tx, known.clone(), 0).await;
             }
         }
-        let mut thread = slot.enter(&mut tx, &self.entrance, &identity, &details).await?;
+        let mut thread = slot.enter(&mut tx, &self.touchpoint_config, &identity, &details).await?;
         thread.set_details(&mut tx, &details).await?;
-        customer::begin(&mut tx, &self.entrance, &mut thread, before).await?;
+        customer_actions::begin(&mut tx, &self.touchpoint_config, &mut thread, before).await?;
         commit(tx, thread, 0).await
     }
 
@@ -112,21 +117,21 @@ impl App {
         let file = request.file.filter(|file| *file != v1::File::default());
         let mut uploads = Vec::new();
         if let Some(file) = file {
-            let rules = self.entrance.settings.file_rules();
+            let rules = self.touchpoint_config.settings.file_rules();
             let upload = Upload::of(&self.tier.store, &rules, &file.name, &file.data).await?;
             uploads.push(upload.declaring(&file.media_type));
         }
         let draft = Draft::new(&request.id, &request.text, uploads)?;
         let lock = || self.lock(request.thread.clone());
         let Admitted { mut tx, locked: mut thread, place: _place } =
-            admission::enter_by(&self.tier, &self.entrance, lock, |thread| thread.open).await?;
-        let number = ingest::write(&mut tx, &self.entrance, &mut thread, draft).await?;
+            admission::enter_by(&self.tier, &self.touchpoint_config, lock, |thread| thread.open).await?;
+        let number = ingest::write(&mut tx, &self.touchpoint_config, &mut thread, draft).await?;
         commit(tx, thread, number).await
     }
 
     pub(super) async fn close(&self, request: v1::CloseRequest) -> Result<v1::Thread> {
         let (mut tx, mut thread) = self.lock(request.thread).await?;
-        customer::leave(&mut tx, &mut thread).await?;
+        customer_actions::leave(&mut tx, &mut thread).await?;
         commit(tx, thread, 0).await
     }
 
@@ -158,7 +163,7 @@ impl App {
     }
 
     pub(super) async fn poll(&self, request: v1::UpdatesRequest) -> Result<v1::Updates> {
-        let (touchpoint, deadline) = (&self.entrance.touchpoint, Instant::now() + POLL_MAX);
+        let (touchpoint, deadline) = (&self.touchpoint_config.touchpoint, Instant::now() + POLL_MAX);
         let _slot = self.tier.limiter.hold(
             self.tier.config.limits.client_streams,
             "polls and streams",
@@ -172,14 +177,14 @@ impl App {
                 () = self.tier.stop.cancelled() => return Err(Problem::unavailable(STOPPING)),
             }
             // The key may have been replaced meanwhile.
-            let last = Self::of(&self.tier, &self.key).await?.entrance.last_position;
+            let last = Self::of(&self.tier, &self.key).await?.touchpoint_config.last_position;
             if request.after > last {
                 let message = format!(
                     "the cursor is beyond the last update, {last}, as after a restore: continue from an earlier one"
                 );
                 return Err(Problem::new(tonic::Code::OutOfRange, "CURSOR_AHEAD", message));
             }
-            let entries = updates::after(&self.tier.store, touchpoint, request.after, PAGE).await?;
+            let entries = app_updates::after(&self.tier.store, touchpoint, request.after, PAGE).await?;
             if !entries.is_empty() {
                 return Ok(v1::Updates { updates: entries.into_iter().map(update).collect() });
             }
@@ -219,7 +224,9 @@ fn write_message(Message { head, body, .. }: Message) -> v1::Message {
     }
 }
 
-pub(super) fn update(updates::Entry { position, thread, details, message }: updates::Entry) -> v1::Update {
+pub(super) fn update(
+    app_updates::Entry { position, thread, details, message }: app_updates::Entry,
+) -> v1::Update {
     let Details { interaction_id, customer_id, subject, .. } = details;
     v1::Update {
         cursor: position,

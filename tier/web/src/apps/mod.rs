@@ -1,7 +1,7 @@
 //! The API for a company's own app, by gRPC and as JSON.
 
 pub(crate) mod grpc;
-mod lenient;
+mod lenient_json;
 mod methods;
 mod webhook;
 
@@ -55,7 +55,7 @@ async fn room_for_answer(tier: &Tier, client: &Client, method: &MethodDescriptor
 }
 
 fn from_json<T: prost::Message + Default>(kind: MessageDescriptor, Input(mut input): Input) -> Result<T> {
-    lenient::mend(&kind, &mut input);
+    lenient_json::fix(&kind, &mut input);
     let message = json::read(kind, &input)?;
     drop(input);
     message.transcode_to().map_err(Problem::invalid)

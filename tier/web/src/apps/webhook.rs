@@ -6,39 +6,50 @@ use channels::Fault;
 use channels::app::Settings;
 use channels::app::webhook::Post;
 use messages::content::message::Author;
-use messages::delivery::updates::Entry;
+use messages::delivery::app_updates::Entry;
 use messages::new_id;
-use messages::touchpoints::entrances::Entrance;
+use messages::touchpoints::touchpoint_configs::TouchpointConfig;
 
 type Outcome = std::result::Result<(), Fault>;
 
-pub(crate) fn has_webhook(entrance: &Entrance) -> bool {
-    entrance.settings.own().is_ok_and(|Settings { webhook }| !webhook.is_empty())
+pub(crate) fn has_webhook(touchpoint_config: &TouchpointConfig) -> bool {
+    touchpoint_config.settings.own().is_ok_and(|Settings { webhook }| !webhook.is_empty())
 }
 
 /// Posts an entry of the feed.
-pub(crate) async fn post(tier: &Tier, entrance: &Entrance, id: &str, entry: Entry) -> Result<Outcome> {
-    send(tier, entrance, id, &methods::update(entry)).await
+pub(crate) async fn post(
+    tier: &Tier,
+    touchpoint_config: &TouchpointConfig,
+    id: &str,
+    entry: Entry,
+) -> Result<Outcome> {
+    send(tier, touchpoint_config, id, &methods::update(entry)).await
 }
 
 /// Posts an update with the event `test`, and without a cursor or thread.
-pub(crate) async fn post_test(tier: &Tier, entrance: &Entrance) -> Result<Outcome> {
+pub(crate) async fn post_test(tier: &Tier, touchpoint_config: &TouchpointConfig) -> Result<Outcome> {
     let message = v1::Message {
         sent_at_ms: tier.store.now(),
         author: Author::System.word().to_owned(),
         event: "test".to_owned(),
         ..Default::default()
     };
-    send(tier, entrance, &new_id(), &v1::Update { message: Some(message), ..Default::default() }).await
+    send(tier, touchpoint_config, &new_id(), &v1::Update { message: Some(message), ..Default::default() })
+        .await
 }
 
-async fn send(tier: &Tier, entrance: &Entrance, id: &str, update: &v1::Update) -> Result<Outcome> {
+async fn send(
+    tier: &Tier,
+    touchpoint_config: &TouchpointConfig,
+    id: &str,
+    update: &v1::Update,
+) -> Result<Outcome> {
     let kind = API.get_message_by_name("centralita.apps.v1.Update").expect("a message of the API");
     let post = Post {
-        address: entrance.settings.own::<Settings>()?.webhook,
+        address: touchpoint_config.settings.own::<Settings>()?.webhook,
         id: id.to_owned(),
         at: tier.store.now(),
-        secrets: entrance.webhook_secrets(&tier.store).await?,
+        secrets: touchpoint_config.webhook_secrets(&tier.store).await?,
         body: to_json(kind, update).to_string(),
     };
     Ok(post.send(&tier.outgoing).await)

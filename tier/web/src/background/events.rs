@@ -3,13 +3,13 @@
 use super::jobs::assignments::SHELVER;
 use crate::calls::REQUEUER;
 use crate::cluster::directory;
+use messages::accounts::cluster_config;
 use messages::accounts::domains::Domain;
-use messages::accounts::resources;
-use messages::conversations::conversations::{Ending, Stage};
-use messages::conversations::routing::{self, Arrival, Change, End, Wait};
+use messages::conversations::conversation::{Ending, Stage};
+use messages::conversations::routing_events::{self, Arrival, Change, End, Wait};
 use messages::reporting::facts::legs::{self, Cause};
 use messages::reporting::facts::offers::{self, Offer, Outcome};
-use messages::reporting::facts::{closures, presence};
+use messages::reporting::facts::{closed_hours, presence};
 use messages::voice::calls::{self, Decision, Side};
 use messages::{Result, Tx};
 use proto::v1::{
@@ -60,14 +60,14 @@ pub(super) async fn apply(tx: &mut Tx, domain: &Domain, event: Event) -> Result 
     }
     match kind {
         Kind::QueueDeleted(_) | Kind::AgentDeleted(_) | Kind::TouchpointDeleted(_) => {
-            routing::delete_resource(tx, &domain.id, subject, at).await
+            routing_events::delete_resource(tx, &domain.id, subject, at).await
         }
         Kind::QueueHours(hours) => {
-            closures::set_open(tx, &domain.id, subject, is_in_hours(hours.state()), at).await?;
-            resources::set_online(tx, subject, hours.state() != State::Closed).await
+            closed_hours::set_open(tx, &domain.id, subject, is_in_hours(hours.state()), at).await?;
+            cluster_config::set_online(tx, subject, hours.state() != State::Closed).await
         }
         Kind::HoursChanged(hours) if hours.schedule.is_none() => {
-            closures::set_open(tx, &domain.id, subject, true, at).await
+            closed_hours::set_open(tx, &domain.id, subject, true, at).await
         }
         Kind::AgentCreated(_) => {
             let change = presence::Change { online: Some(false), presence: None };
@@ -77,33 +77,35 @@ pub(super) async fn apply(tx: &mut Tx, domain: &Domain, event: Event) -> Result 
             let online = matches!(kind, Kind::SessionOpened(_));
             let change = presence::Change { online: Some(online), presence: None };
             presence::record(tx, &domain.id, subject, change, at).await?;
-            resources::set_online(tx, subject, online).await
+            cluster_config::set_online(tx, subject, online).await
         }
         Kind::PresenceChanged(changed) => {
             let intent = directory::presence(changed.intent);
             let change = presence::Change { online: None, presence: Some(&intent) };
             presence::record(tx, &domain.id, subject, change, at).await?;
-            resources::set_presence(tx, subject, &intent).await
+            cluster_config::set_presence(tx, subject, &intent).await
         }
         // Its capacity may be another.
         Kind::AgentChanged(_) => {
             presence::record(tx, &domain.id, subject, presence::Change::default(), at).await
         }
         Kind::Assigned(assigned) => {
-            routing::follow(tx, &event.conversation, Change::Assigned(assigned.agent), at).await?;
+            routing_events::follow(tx, &event.conversation, Change::Assigned(assigned.agent), at).await?;
             legs::weigh(tx, &event.conversation, assigned.weight.into()).await
         }
         Kind::OfferEnded(ended) => end_offer(tx, &domain.id, ended, at).await,
         Kind::Arrived(arrived) => {
             let mut arrival = arrival!(arrived, conversation, 0);
             arrival.continues = arrived.continues.unwrap_or_default();
-            routing::arrive(tx, domain, &arrival, at).await.map(drop)
+            routing_events::arrive(tx, domain, &arrival, at).await.map(drop)
         }
         Kind::ArrivedFrom(arrived) => {
-            routing::arrive(tx, domain, &arrival!(arrived, conversation, arrived.hop), at).await.map(drop)
+            routing_events::arrive(tx, domain, &arrival!(arrived, conversation, arrived.hop), at)
+                .await
+                .map(drop)
         }
         other => match change(other, |log_us| wall_time(log_us, event.at_us, at)) {
-            Some(change) => routing::follow(tx, &event.conversation, change, at).await,
+            Some(change) => routing_events::follow(tx, &event.conversation, change, at).await,
             None => Ok(()),
         },
     }

@@ -1,14 +1,14 @@
 //! One instance at a time follows a domain's events. Their effects and the position are one transaction.
 
-use super::{events, picture};
+use super::{events, snapshot};
 use crate::cluster::{Actor, Cluster, directory};
 use crate::{Result, Tier};
 use client::{Follow, Followed};
 use futures::FutureExt;
 use messages::accounts::domains::{self, EVENTS, Position};
-use messages::accounts::{backlog, resources};
+use messages::accounts::{cluster_config, follower_lag};
 use messages::leases::{self, LEASE_MS, Lease};
-use messages::maintenance::restored;
+use messages::maintenance::restore;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::{Instant, timeout};
@@ -77,20 +77,20 @@ impl Follower {
             let mut tx = self.tier.store.begin().await?;
             self.lease.advance(&tx, &place, lag).await?;
             for resource in changed.iter().flatten() {
-                messages::automations::automations::follow_rename(&mut tx, resource).await?;
-                resources::save(&mut tx, resource).await?;
+                messages::automations::rules::follow_rename(&mut tx, resource).await?;
+                cluster_config::save(&mut tx, resource).await?;
             }
             let began = Instant::now();
             for followed in batch {
                 match followed {
                     Followed::Event(event) => events::apply(&mut tx, &domain, *event).await?,
-                    Followed::Picture(whole) => picture::apply(&mut tx, &domain, *whole).await?,
+                    Followed::Picture(whole) => snapshot::apply(&mut tx, &domain, *whole).await?,
                 }
             }
             // The commit is not counted: a smaller batch would not shorten it.
             self.batch_size = batch_size_after(self.batch_size, count, began.elapsed());
             if unbroken >= BATCH_MAX && lag > BACKLOG_MS {
-                backlog::note(&tx, &self.domain).await?;
+                follower_lag::note(&tx, &self.domain).await?;
             }
             tx.commit().await?;
             self.place = place;
@@ -100,11 +100,11 @@ impl Follower {
     /// Once after the upgrade from a release that did not store targets and capacities.
     async fn complete_resources(&self, cluster: &Cluster) -> Result {
         let store = &self.tier.store;
-        for id in resources::incomplete(store, &self.domain).await? {
+        for id in cluster_config::incomplete(store, &self.domain).await? {
             let Some(resource) = directory::fetch(cluster, &id).await? else { continue };
             let mut tx = store.begin().await?;
             self.lease.advance(&tx, &self.place, 0).await?;
-            resources::save(&mut tx, &resource).await?;
+            cluster_config::save(&mut tx, &resource).await?;
             tx.commit().await?;
         }
         Ok(())
@@ -113,17 +113,17 @@ impl Follower {
     /// After a restore of the store, before the events that came since its backup.
     async fn mark_gaps(&self) -> Result {
         let store = &self.tier.store;
-        let Some(conversations) = restored::unmarked(store, &self.domain).await? else { return Ok(()) };
+        let Some(conversations) = restore::unmarked(store, &self.domain).await? else { return Ok(()) };
         for batch in conversations.chunks(BATCH_MAX) {
             let mut tx = store.begin().await?;
             self.lease.advance(&tx, &self.place, 0).await?;
             for id in batch {
-                restored::mark_gap(&mut tx, id).await?;
+                restore::mark_gap(&mut tx, id).await?;
             }
             tx.commit().await?;
         }
         let tx = store.begin().await?;
-        restored::finish(&tx, &self.domain).await?;
+        restore::finish(&tx, &self.domain).await?;
         Ok(tx.commit().await?)
     }
 

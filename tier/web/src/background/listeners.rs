@@ -10,8 +10,8 @@ use messages::base::signals::Topic;
 use messages::delivery::ingest;
 use messages::leases::{self, LEASE_MS, Lease};
 use messages::touchpoints::credentials;
-use messages::touchpoints::entrances::{self, Entrance, LISTENERS};
 use messages::touchpoints::health::{self, Kind};
+use messages::touchpoints::touchpoint_configs::{self, LISTENERS, TouchpointConfig};
 use std::convert::Infallible;
 use std::sync::atomic::{AtomicI64, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
@@ -80,32 +80,33 @@ impl Listener {
         }
     }
 
-    async fn entrance(&self) -> Result<Entrance> {
-        entrances::get(&self.tier.store, &self.lease.subject)
+    async fn touchpoint_config(&self) -> Result<TouchpointConfig> {
+        touchpoint_configs::get(&self.tier.store, &self.lease.subject)
             .await?
             .ok_or_else(|| Problem::unknown("touchpoint"))
     }
 
     async fn listen(&self) -> Result<Infallible> {
         loop {
-            let entrance = self.entrance().await?;
-            let opened = Opened::of(&self.tier, &entrance).await?;
+            let touchpoint_config = self.touchpoint_config().await?;
+            let opened = Opened::of(&self.tier, &touchpoint_config).await?;
             tokio::select! {
-                ended = self.attempt(&entrance, &opened) => ended?,
-                changed = self.changed(&entrance, &opened) => changed?,
+                ended = self.attempt(&touchpoint_config, &opened) => ended?,
+                changed = self.changed(&touchpoint_config, &opened) => changed?,
             }
         }
     }
 
     /// Listens until that fails, and pauses.
-    async fn attempt(&self, entrance: &Entrance, opened: &Opened) -> Result {
+    async fn attempt(&self, touchpoint_config: &TouchpointConfig, opened: &Opened) -> Result {
         let failures_before = self.failures.fetch_add(1, Ordering::Relaxed);
-        let fault =
-            opened.redact(opened.provider.listen(&self.cursor(), &Intake { listener: self, entrance }).await);
+        let fault = opened.redact(
+            opened.provider.listen(&self.cursor(), &Intake { listener: self, touchpoint_config }).await,
+        );
         let failures = self.failures.load(Ordering::Relaxed);
         // Servers end good sessions now and then.
         if failures > failures_before || fault.wait_ms > 0 {
-            self.log(entrance, Some(&fault)).await?;
+            self.log(touchpoint_config, Some(&fault)).await?;
         }
         let pause_max_ms =
             if fault.cause.retry() == Retry::AfterFix { SETUP_PAUSE_MAX_MS } else { PAUSE_MAX_MS };
@@ -115,12 +116,13 @@ impl Listener {
     }
 
     /// Returns when the touchpoint has other settings or credentials.
-    async fn changed(&self, entrance: &Entrance, opened: &Opened) -> Result {
-        let mut changes = self.tier.store.subscribe(Topic::Directory(&entrance.domain));
+    async fn changed(&self, touchpoint_config: &TouchpointConfig, opened: &Opened) -> Result {
+        let mut changes = self.tier.store.subscribe(Topic::Directory(&touchpoint_config.domain));
         loop {
             changes.changed().await;
-            if self.entrance().await?.settings != entrance.settings
-                || credentials::get(&self.tier.store, &entrance.touchpoint).await? != opened.credentials
+            if self.touchpoint_config().await?.settings != touchpoint_config.settings
+                || credentials::get(&self.tier.store, &touchpoint_config.touchpoint).await?
+                    != opened.credentials
             {
                 self.failures.store(0, Ordering::Relaxed);
                 return Ok(());
@@ -128,29 +130,29 @@ impl Listener {
         }
     }
 
-    async fn log(&self, entrance: &Entrance, fault: Option<&Fault>) -> messages::Result {
+    async fn log(&self, touchpoint_config: &TouchpointConfig, fault: Option<&Fault>) -> messages::Result {
         let mut tx = self.tier.store.begin().await?;
-        health::record(&mut tx, entrance, Kind::Receive, fault);
+        health::record(&mut tx, touchpoint_config, Kind::Receive, fault);
         tx.commit().await
     }
 }
 
 struct Intake<'a> {
     listener: &'a Listener,
-    entrance: &'a Entrance,
+    touchpoint_config: &'a TouchpointConfig,
 }
 
 #[async_trait]
 impl Sink for Intake<'_> {
     fn account(&self) -> &str {
-        &self.entrance.account
+        &self.touchpoint_config.account
     }
 
     async fn take(&self, events: Vec<Event>, cursor: String) -> std::result::Result<(), Fault> {
-        let Self { listener, entrance } = self;
-        ingest::take_all(&listener.tier.store, entrance, events).await.map_err(store_fault)?;
+        let Self { listener, touchpoint_config } = self;
+        ingest::take_all(&listener.tier.store, touchpoint_config, events).await.map_err(store_fault)?;
         *listener.cursor.lock().unwrap_or_else(PoisonError::into_inner) = cursor;
         listener.failures.store(0, Ordering::Relaxed);
-        listener.log(entrance, None).await.map_err(store_fault)
+        listener.log(touchpoint_config, None).await.map_err(store_fault)
     }
 }

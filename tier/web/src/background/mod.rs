@@ -6,9 +6,9 @@ mod events;
 mod follower;
 pub(crate) mod jobs;
 mod listeners;
-mod picture;
-mod sums;
-mod upkeep;
+mod periodic_tasks;
+mod report_aggregates;
+mod snapshot;
 
 pub(crate) use activity::Activity;
 pub use diagnostics::Diagnostics;
@@ -18,27 +18,27 @@ use crate::{Result, Tier};
 use futures::FutureExt;
 use messages::accounts::domains::Domain;
 use messages::accounts::{audit, domains};
-use messages::automations::automations;
+use messages::automations::rules;
 use messages::base::jobs::failures;
-use messages::conversations::agent;
+use messages::conversations::agent_actions;
 use messages::delivery::outbox::Lane;
-use messages::delivery::{arrivals, sending};
+use messages::delivery::{sending, stored_webhooks};
 use messages::maintenance::erasure;
 use messages::reporting::facts;
 use messages::self_service::runs;
-use messages::staff::guesses;
-use messages::touchpoints::{rate_limits, silence};
+use messages::staff::login_attempts;
+use messages::touchpoints::{provider_watch, rate_limits};
 use messages::{DAY_MS, Store, blobs};
+use periodic_tasks::{clean_up, clean_up_accounts, clean_up_domains, repeat};
 use std::sync::Arc;
 use std::time::Duration;
-use upkeep::{clean_up, clean_up_accounts, clean_up_domains, repeat};
 
 pub(crate) fn start(tier: &Arc<Tier>) {
     tier.activity.export();
     tier.spawn(crate::health::watch(Arc::clone(tier)));
     tier.spawn(crate::calls::take_over(Arc::clone(tier)));
     for lane in Lane::ALL {
-        tier.spawn(jobs::jobs::work(Arc::clone(tier), lane));
+        tier.spawn(jobs::workers::work(Arc::clone(tier), lane));
     }
     repeat(tier, "leases", Duration::from_millis(500), follower::take_over);
     repeat(tier, "listeners", Duration::from_millis(500), listeners::take_over);
@@ -53,7 +53,7 @@ pub(crate) fn start(tier: &Arc<Tier>) {
     repeat(tier, "thresholds", Duration::from_secs(2), watch_thresholds);
     repeat(tier, "words", Duration::from_secs(2), index_words);
     tier.activity.mark_continuous("sums");
-    repeat(tier, "sums", Duration::from_secs(2), sums::keep);
+    repeat(tier, "sums", Duration::from_secs(2), report_aggregates::keep);
     repeat(tier, "report mails", Duration::from_secs(5), crate::report_mails::mail_due);
     repeat(tier, "lines", Duration::from_secs(10), watch_lines);
     repeat(tier, "checks", Duration::from_secs(10), queue_checks);
@@ -82,7 +82,7 @@ async fn measure_store(tier: Arc<Tier>) -> Result {
 
 async fn mark_idle(tier: Arc<Tier>) -> Result {
     let at = tier.store.now();
-    while agent::mark_idle(&tier.store, at).await? {}
+    while agent_actions::mark_idle(&tier.store, at).await? {}
     Ok(())
 }
 
@@ -92,11 +92,11 @@ async fn end_snoozes(tier: Arc<Tier>) -> Result {
 }
 
 async fn time_out(tier: Arc<Tier>) -> Result {
-    Ok(messages::conversations::time_outs::enforce(&tier.store).await?)
+    Ok(messages::conversations::inactivity_timeouts::enforce(&tier.store).await?)
 }
 
 async fn watch_thresholds(tier: Arc<Tier>) -> Result {
-    Ok(automations::watches::look(&tier.store).await?)
+    Ok(rules::time_triggers::look(&tier.store).await?)
 }
 
 /// Older conversations get their turn when no newer one is due.
@@ -112,11 +112,11 @@ async fn wake_runs(tier: Arc<Tier>) -> Result {
 }
 
 async fn watch_lines(tier: Arc<Tier>) -> Result {
-    Ok(silence::report(&tier.store).await?)
+    Ok(provider_watch::report(&tier.store).await?)
 }
 
 async fn queue_checks(tier: Arc<Tier>) -> Result {
-    Ok(silence::queue_checks(&tier.store).await?)
+    Ok(provider_watch::queue_checks(&tier.store).await?)
 }
 
 /// A failure in one account does not stop the others.
@@ -131,14 +131,14 @@ async fn find_domains(tier: Arc<Tier>) -> Result {
 /// Starts the clean-ups, each as a task of its own.
 fn expire(tier: &Arc<Tier>) {
     clean_up(tier, "old audit entries", |store| audit::expire(store).boxed());
-    clean_up(tier, "old sign-in attempts", |store| guesses::expire(store).boxed());
+    clean_up(tier, "old sign-in attempts", |store| login_attempts::expire(store).boxed());
     clean_up(tier, "old failures", |store| failures::expire(store).boxed());
     clean_up(tier, "old statuses", |store| sending::expire(store).boxed());
-    clean_up(tier, "old webhooks", |store| arrivals::expire(store).boxed());
+    clean_up(tier, "old webhooks", |store| stored_webhooks::expire(store).boxed());
     clean_up(tier, "old send rates", |store| rate_limits::expire(store).boxed());
-    clean_up(tier, "old round trips", |store| messages::touchpoints::round_trips::expire(store).boxed());
+    clean_up(tier, "old round trips", |store| messages::touchpoints::test_messages::expire(store).boxed());
     clean_up(tier, "old messages set aside", |store| messages::delivery::set_aside::expire(store).boxed());
-    clean_up(tier, "old rule runs", |store| automations::expire(store).boxed());
+    clean_up(tier, "old rule runs", |store| rules::expire(store).boxed());
     clean_up_domains(tier, "retention", expire_conversations);
     clean_up_domains(tier, "retention of facts", expire_facts);
     clean_up_accounts(tier, "retention of contacts", expire_contacts);

@@ -1,8 +1,8 @@
 //! One revision of a bot in memory, and its way to a reply by its kind.
 
 use super::Outcome;
-use super::learning::{Embeddings, Learning, Lesson, Model};
 use super::rate_limit::SharedPauses;
+use super::training::{Embeddings, Learning, Lesson, Model};
 use crate::Tier;
 use ::bots::built_in::Dialogue;
 use ::bots::learn::Ranking;
@@ -122,8 +122,8 @@ impl Loaded {
     async fn rank(&self, tier: &Tier, server: Server<'_>, question: &str) -> Result<Ranking, Failure> {
         let model = timeout_at(server.deadline, self.learn(tier)).await;
         match &*model.map_err(|_| Cause::Late.with("it is still learning its examples"))?? {
-            Model::Letters(letters) => Ok(letters.rank(question)),
-            Model::Meanings { meanings, .. } => {
+            Model::NgramModel(letters) => Ok(letters.rank(question)),
+            Model::EmbeddingModel { meanings, .. } => {
                 meanings.rank(&embeddings::fetch(server, &[question]).await?[0])
             }
         }

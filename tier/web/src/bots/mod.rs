@@ -2,10 +2,10 @@
 
 mod cache;
 mod daily_limit;
-mod learning;
 mod loaded;
 mod metrics;
 mod rate_limit;
+mod training;
 
 pub(crate) use ::bots::{Line, Turn};
 

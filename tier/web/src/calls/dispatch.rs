@@ -1,9 +1,9 @@
 //! The two ways in which a call comes to a switchboard: from the exchange, and from the store.
 
-use super::board::{Board, PAUSE};
 use super::call::Call;
 use super::log::Entry;
 use super::records::Record;
+use super::shared::{Board, PAUSE};
 use crate::Result;
 use channels::Cause;
 use messages::base::signals::Topic;
@@ -35,7 +35,7 @@ pub(super) fn receive(board: &Arc<Board>, arrival: Arrival, is_enabled: bool) {
 
 /// Begins a task for each outbound call, and for each callback that is offered.
 pub(super) async fn adopt(board: &Arc<Board>) -> Infallible {
-    let touchpoint = &board.touchpoint().entrance.touchpoint;
+    let touchpoint = &board.touchpoint().touchpoint_config.touchpoint;
     let mut signals = board.tier.store.subscribe(Topic::Calls(touchpoint)).at_most_every(ADOPT_EVERY);
     loop {
         signals.changed().await;
@@ -52,7 +52,7 @@ async fn adopt_page(board: &Arc<Board>, touchpoint: &str) -> Result<usize> {
     let store = &board.tier.store;
     let unheld = calls::unheld(store, touchpoint).await?;
     for id in &unheld {
-        let thread = messages::conversations::conversations::get(store, id).await?.thread;
+        let thread = messages::conversations::conversation::get(store, id).await?.thread;
         let (claimed, call, id) = (Arc::clone(board), Call::new(board, None), id.clone());
         let (done, is_done) = tokio::sync::oneshot::channel();
         // In the call's own task: a dialer that closes meanwhile must not leave it claimed and without one.

@@ -1,7 +1,7 @@
 //! Writes a line's calls to its touchpoint's log in the background, so that no phone waits for the store.
 
-use super::board::{Board, in_time};
-use crate::{Result, exchange};
+use super::shared::{Board, in_time};
+use crate::{Result, pbx};
 use channels::form::Credentials;
 use channels::{Cause, Fault, Trace};
 use messages::ConversationId;
@@ -30,7 +30,7 @@ impl Entry {
         fault: Option<Fault>,
         conversation: Option<ConversationId>,
     ) -> Self {
-        Self { kind: Kind::Call, fault, measurement: exchange::measurement(attempt), conversation }
+        Self { kind: Kind::Call, fault, measurement: pbx::measurement(attempt), conversation }
     }
 
     /// A call that has failed without a response of the exchange.
@@ -71,12 +71,12 @@ pub(super) async fn write_all(board: &Board, mut entries: mpsc::Receiver<Entry>,
 }
 
 async fn write(board: &Board, Entry { kind, fault, measurement, conversation }: Entry) -> Result {
-    let entrance = &board.touchpoint().entrance;
+    let touchpoint_config = &board.touchpoint().touchpoint_config;
     if let Some(fault) = &fault {
         let Trace { status, code, request_id } = &measurement.trace;
         let cause = fault.cause.word();
         tracing::info!(
-            touchpoint = entrance.touchpoint,
+            touchpoint = touchpoint_config.touchpoint,
             cause,
             status,
             code,
@@ -88,6 +88,6 @@ async fn write(board: &Board, Entry { kind, fault, measurement, conversation }: 
     if let (Some(id), Some(fault)) = (&conversation, &fault) {
         calls::note_refusal(&mut tx, id, &fault.detail).await?;
     }
-    health::record_measured(&mut tx, entrance, kind, fault.as_ref(), measurement);
+    health::record_measured(&mut tx, touchpoint_config, kind, fault.as_ref(), measurement);
     Ok(tx.commit().await?)
 }

@@ -3,22 +3,22 @@
 //! One instance at a time holds a touchpoint's [`switchboard`], which keeps a dialer open. Each [`call`] is a task. After
 //! every event and signal it reads the store and the cluster, and asks the pure [`decision`] for its next step.
 
-mod board;
 mod call;
 mod decision;
+mod dial_rate;
+mod dialer_lifecycle;
 mod dispatch;
+mod known_state;
 mod log;
 mod metrics;
-mod opening;
 mod orphans;
-mod outlook;
-mod pacer;
-mod parties;
+mod party_events;
+mod party_states;
 mod records;
 mod refusals;
 mod routing;
+mod shared;
 mod switchboard;
-mod wire;
 
 pub(crate) use metrics::Metrics;
 pub(crate) use routing::REQUEUER;

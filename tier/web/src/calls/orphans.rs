@@ -1,7 +1,7 @@
 //! Hangs up the parties that a dead instance has left connected. Music never hangs up by itself, and a trunk bills it.
 
-use super::board::{Board, PAUSE, in_time};
 use super::records::Record;
+use super::shared::{Board, PAUSE, in_time};
 use crate::Result;
 use messages::voice::calls::dialogs::{self, Orphan};
 use voice::SavedDialog;
@@ -14,7 +14,7 @@ pub(super) async fn hang_up_all(board: &Board) {
 }
 
 async fn hang_up_page(board: &Board) -> Result<usize> {
-    let touchpoint = &board.touchpoint().entrance.touchpoint;
+    let touchpoint = &board.touchpoint().touchpoint_config.touchpoint;
     let orphans = dialogs::orphans(&board.tier.store, touchpoint, &board.holder).await?;
     let count = orphans.len();
     for Orphan { conversation, dialogs } in orphans {

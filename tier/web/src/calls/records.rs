@@ -1,12 +1,12 @@
 //! A call's writes to the store. Each may be repeated.
 
-use super::board::{Board, persist};
 use super::decision::Ending;
-use super::outlook::Outlook;
+use super::known_state::KnownState;
 use super::routing::{Routed, Word};
+use super::shared::{Board, persist};
 use crate::Result;
 use messages::ConversationId;
-use messages::conversations::conversations::Conversation;
+use messages::conversations::conversation::Conversation;
 use messages::voice::calls::{self, End, Incoming, Outcome, Progress, Side};
 use std::time::Duration;
 use voice::{Arrival, Number, Party};
@@ -31,7 +31,7 @@ pub(super) async fn arrive(board: &Board, arrival: Arrival) -> Result<Conversati
     persist(&board.tier, ARRIVAL_PATIENCE, || async {
         let mut tx = board.tier.store.begin().await?;
         let conversation =
-            calls::arrive(&mut tx, &touchpoint.entrance, incoming.clone(), &board.holder).await?;
+            calls::arrive(&mut tx, &touchpoint.touchpoint_config, incoming.clone(), &board.holder).await?;
         tx.commit().await?;
         Ok(conversation)
     })
@@ -81,13 +81,13 @@ impl Record<'_> {
     }
 
     /// Tells the cluster and the store of an ending at the time `at`. `talker` is an agent whom the customer has heard.
-    pub(super) async fn settle(&self, outlook: &Outlook, ending: &Ending, talker: Option<&str>, at: i64) {
+    pub(super) async fn settle(&self, known: &KnownState, ending: &Ending, talker: Option<&str>, at: i64) {
         let tier = &self.board.tier;
-        if let Some((agent, word)) = last_word(outlook, ending, talker) {
-            let account = &self.board.touchpoint().entrance.account;
+        if let Some((agent, word)) = last_word(known, ending, talker) {
+            let account = &self.board.touchpoint().touchpoint_config.account;
             // Without it the store's own job ends the contact, and an offer runs out.
             if let Err(problem) =
-                (Routed { tier, account, id: &outlook.standing.routing }).tell(agent, &word).await
+                (Routed { tier, account, id: &known.call_state.routing }).tell(agent, &word).await
             {
                 tracing::debug!(conversation = %self.id, %problem, "the cluster has not taken a call's last word");
             }
@@ -125,14 +125,14 @@ impl Record<'_> {
 }
 
 /// The command that an agent's desk would give for an ending.
-fn last_word<'a>(outlook: &'a Outlook, ending: &'a Ending, talker: Option<&str>) -> Option<(&'a str, Word)> {
+fn last_word<'a>(known: &'a KnownState, ending: &'a Ending, talker: Option<&str>) -> Option<(&'a str, Word)> {
     match ending {
         // A call that was shorter than its second step was answered all the same.
-        Ending::Here(Outcome::Completed, Side::Customer) if !outlook.routing.is_callback => {
-            let offer = outlook.routing.offers.iter().find(|offer| Some(offer.agent.as_str()) == talker)?;
+        Ending::Here(Outcome::Completed, Side::Customer) if !known.routing.is_callback => {
+            let offer = known.routing.offers.iter().find(|offer| Some(offer.agent.as_str()) == talker)?;
             Some((&offer.agent, Word::Connected { offer: offer.id.clone() }))
         }
-        Ending::Here(_, Side::Agent) => Some((&outlook.routing.owner.as_ref()?.agent, Word::EndContact)),
+        Ending::Here(_, Side::Agent) => Some((&known.routing.owner.as_ref()?.agent, Word::EndContact)),
         Ending::Unreached(offer, cause) => {
             Some((&offer.agent, Word::ConnectFailed { offer: offer.id.clone(), cause: *cause }))
         }

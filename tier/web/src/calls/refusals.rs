@@ -2,8 +2,8 @@
 //!
 //! The status alone does not tell. A trunk answers 503 at its limit, and Asterisk does for a phone that is switched off.
 
-use super::wire::Role;
-use crate::exchange;
+use super::party_states::Role;
+use crate::pbx;
 use channels::{Cause, Fault, Scope};
 use voice::Attempt;
 
@@ -59,7 +59,7 @@ impl Refusals {
             Role::Phone(_) => &mut self.of_agents,
             Role::Music => &mut Streak::default(),
         };
-        let Some(mut fault) = exchange::refusal(attempt) else {
+        let Some(mut fault) = pbx::refusal(attempt) else {
             *streak = Streak::default();
             return None;
         };
@@ -75,7 +75,7 @@ impl Refusals {
         let culprit = streak.culprit(role, &fault, attempt);
         let is_repeated = streak.count >= REPEATED;
         if is_repeated && fault.cause == Cause::CallRefused {
-            fault.cause = Cause::ExchangeRefuses;
+            fault.cause = Cause::PbxRefuses;
         }
         streak.is_failing |=
             fault.cause.alerts_at_once() || is_repeated && fault.cause.scope() == Scope::Account;
@@ -96,7 +96,7 @@ impl Streak {
         let has_only_status = attempt.status.is_some() && attempt.twilio_code.is_none() && fault.wait_ms == 0;
         let are_all_refused = self.has_several_numbers && self.count >= REPEATED;
         match fault.cause {
-            Cause::CallLimit | Cause::ExchangeDown if has_only_status && !self.has_several_numbers => {
+            Cause::CallLimit | Cause::PbxDown if has_only_status && !self.has_several_numbers => {
                 Culprit::Unknown
             }
             Cause::CallRefused if are_all_refused && *role != Role::Customer => Culprit::Line,

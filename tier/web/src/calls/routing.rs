@@ -1,10 +1,10 @@
 //! A call at the cluster. It is read there and not in the store, which lags, and may show half of a decision.
 
-use super::wire::Cause;
+use super::party_states::Cause;
 use crate::cluster::{Actor, Cluster, domain_of};
 use crate::{Result, Tier};
 use access::token::Role;
-use messages::conversations::conversations::Ending;
+use messages::conversations::conversation::Ending;
 use messages::self_service::runs;
 use proto::v1::agent_desk_client::AgentDeskClient;
 use proto::v1::routing_client::RoutingClient;

@@ -1,12 +1,12 @@
 //! One instance at a time carries a touchpoint's calls. They live in its memory, so its lease outlasts an outage of the store.
 
-use super::board::{PAUSE, in_time};
-use super::opening::{Opening, Setup};
+use super::dialer_lifecycle::{Opening, Setup};
+use super::shared::{PAUSE, in_time};
 use crate::{Problem, Result, Tier};
 use channels::Retry;
 use messages::base::signals::Topic;
 use messages::leases::{self, LEASE_MS, Lease};
-use messages::touchpoints::entrances::SWITCHBOARDS;
+use messages::touchpoints::touchpoint_configs::SWITCHBOARDS;
 use messages::voice::calls;
 use std::collections::HashMap;
 use std::sync::Arc;
@@ -158,7 +158,7 @@ impl Switchboard {
 
     /// Returns when the touchpoint has other settings or credentials, or after a pause.
     async fn await_change(&self, former: &Setup, pause: Duration) {
-        let mut changes = self.tier.store.subscribe(Topic::Directory(&former.entrance.domain));
+        let mut changes = self.tier.store.subscribe(Topic::Directory(&former.touchpoint_config.domain));
         let change = async {
             loop {
                 changes.changed().await;

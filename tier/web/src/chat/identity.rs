@@ -5,7 +5,7 @@ use crate::{Problem, Result};
 use base64::prelude::{BASE64_URL_SAFE_NO_PAD, Engine};
 use messages::base::limits::{self, NAME_MAX};
 use messages::customers::address::{Address, Kind};
-use messages::customers::contacts::vouching::Customer;
+use messages::customers::contacts::trusted_identity::Customer;
 use ring::hmac;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;

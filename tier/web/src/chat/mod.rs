@@ -1,14 +1,14 @@
 //! The chat widget's frame and its calls. A visitor leaves no row in the store before the first message.
 
 mod browser;
+mod cluster_cache;
 mod identity;
-mod recent;
+mod queue_status;
 pub(crate) mod socket;
-mod standing;
-mod ticket;
-mod visit;
+mod visitor_presence;
+mod visitor_token;
 
-pub(crate) use standing::Standings;
+pub(crate) use queue_status::QueueStatuses;
 
 use crate::admission::{self, Admitted};
 use crate::api::{InlineFile, Nothing, Sent, Written, requests};
@@ -21,16 +21,16 @@ use channels::chat::{CONNECTOR, Settings};
 use messages::accounts::daily_limits;
 use messages::base::limits::Fields;
 use messages::content::message::{self, View};
-use messages::conversations::customer;
+use messages::conversations::customer_actions;
 use messages::conversations::ratings::{self, Rating};
 use messages::conversations::threads::{self, Details, Thread};
 use messages::customers::contacts::Identity;
 use messages::delivery::ingest;
-use messages::touchpoints::entrances::{self, Entrance};
-use messages::voice::call_links::{self, Clue};
+use messages::touchpoints::touchpoint_configs::{self, TouchpointConfig};
+use messages::voice::sms_links::{self, Clue};
 use messages::{Db, Tx};
 use serde_json::json;
-use ticket::Ticket;
+use visitor_token::Ticket;
 
 const MESSAGES: Rate = Rate(60, "messages");
 const FILES: Rate = Rate(10, "files");
@@ -83,21 +83,20 @@ requests! {
 
 #[cfg(test)]
 pub(crate) fn declare(types: &mut crate::typescript::Types) {
-    types.call::<ticket::SessionRequest, ticket::ChatSession>("ChatCalls", "session");
+    types.call::<visitor_token::SessionRequest, visitor_token::ChatSession>("ChatCalls", "session");
     types.call::<VisitorMessage, Sent>("ChatCalls", "send");
     types.call::<Context, Nothing>("ChatCalls", "context");
     types.call::<Receipt, Nothing>("ChatCalls", "received");
-    types.call::<Nothing, standing::ChatStanding>("ChatCalls", "standing");
+    types.call::<Nothing, queue_status::ChatQueueStatus>("ChatCalls", "standing");
     types.call::<VisitorRating, Nothing>("ChatCalls", "rate");
     types.call::<Nothing, Nothing>("ChatCalls", "end");
     ts_rs::TypeVisitor::visit::<socket::ChatNews>(types);
 }
 
 pub(crate) async fn page(Path(key): Path<String>, request: Request) -> Result<Response> {
-    let entrance = find(&request.tier.store, &key).await?;
-    let settings: Settings = entrance.settings.own()?;
-    let data =
-        json!({ "options": settings.widget, "form": settings.form, "files": entrance.settings.file_rules() });
+    let touchpoint_config = find(&request.tier.store, &key).await?;
+    let settings: Settings = touchpoint_config.settings.own()?;
+    let data = json!({ "options": settings.widget, "form": settings.form, "files": touchpoint_config.settings.file_rules() });
     Ok(Page {
         module: "widget/main.js",
         styles: &["thread", "widget"],
@@ -122,37 +121,42 @@ fn ancestors(sites: &[String]) -> String {
     hosts.map(|host| format!("http://{host} https://{host}")).collect::<Vec<_>>().join(" ")
 }
 
-async fn find(db: &Db, key: &str) -> Result<Entrance> {
-    let entrance = entrances::by_public_key(db, key).await?;
-    entrance.filter(|entrance| entrance.connector == CONNECTOR.name).ok_or_else(|| Problem::unknown("chat"))
+async fn find(db: &Db, key: &str) -> Result<TouchpointConfig> {
+    let touchpoint_config = touchpoint_configs::by_public_key(db, key).await?;
+    touchpoint_config
+        .filter(|touchpoint_config| touchpoint_config.connector == CONNECTOR.name)
+        .ok_or_else(|| Problem::unknown("chat"))
 }
 
-async fn admit(request: &Request, key: &str) -> Result<Entrance> {
+async fn admit(request: &Request, key: &str) -> Result<TouchpointConfig> {
     request.check_origin()?;
     request.tier.limiter.take(CALLS_PER_CLIENT, &request.client())?;
     find(&request.tier.store, key).await
 }
 
 pub(crate) async fn session(Path(key): Path<String>, mut request: Request) -> Result<Response> {
-    let entrance = admit(&request, &key).await?;
+    let touchpoint_config = admit(&request, &key).await?;
     let asked = request.read(BODY_MAX).await?;
-    Ok(http::reply(&ticket::issue(&request.tier.store, &entrance, asked).await?))
+    Ok(http::reply(&visitor_token::issue(&request.tier.store, &touchpoint_config, asked).await?))
 }
 
 /// The sender of a call with a valid ticket.
 struct Visitor {
-    entrance: Entrance,
+    touchpoint_config: TouchpointConfig,
     ticket: Ticket,
 }
 
 impl Visitor {
     /// From here on the request's body counts for the chat's account too.
     async fn of(request: &mut Request, key: &str) -> Result<Self> {
-        let entrance = admit(request, key).await?;
-        let ticket =
-            Ticket::read(&request.tier.store, &entrance, http::bearer(request.header("authorization")))?;
-        request.sender.account.clone_from(&entrance.account);
-        Ok(Self { entrance, ticket })
+        let touchpoint_config = admit(request, key).await?;
+        let ticket = Ticket::read(
+            &request.tier.store,
+            &touchpoint_config,
+            http::bearer(request.header("authorization")),
+        )?;
+        request.sender.account.clone_from(&touchpoint_config.account);
+        Ok(Self { touchpoint_config, ticket })
     }
 
     fn count_file(&self, request: &Request) -> Result {
@@ -183,7 +187,7 @@ pub(crate) async fn send(Path(key): Path<String>, mut request: Request) -> Resul
 pub(crate) async fn stream(Path(key): Path<String>, mut request: Request) -> Result<Response> {
     let visitor = Visitor::of(&mut request, &key).await?;
     visitor.count_file(&request)?;
-    http::upload::receive(&mut request, &visitor.entrance).await
+    http::upload::receive(&mut request, &visitor.touchpoint_config).await
 }
 
 /// A message with its file in base64.
@@ -210,7 +214,7 @@ pub(crate) async fn context(Path(key): Path<String>, mut request: Request) -> Re
     let context: Context = request.read(BODY_MAX).await?;
     let (mut tx, mut thread) = visitor.lock(&request).await?;
     let details = context.over(thread.details(&tx)?, &request);
-    customer::describe(&mut tx, &visitor.entrance, &mut thread, &details).await?;
+    customer_actions::describe(&mut tx, &visitor.touchpoint_config, &mut thread, &details).await?;
     done(tx).await
 }
 
@@ -226,7 +230,7 @@ pub(crate) async fn standing(Path(key): Path<String>, mut request: Request) -> R
     let visitor = Visitor::of(&mut request, &key).await?;
     let Nothing {} = request.read(BODY_MAX).await?;
     let thread = threads::find(&request.tier.store, &visitor.ticket.handle).await?;
-    Ok(http::reply(&standing::read(&request.tier, &visitor.entrance, thread.as_ref()).await?))
+    Ok(http::reply(&queue_status::read(&request.tier, &visitor.touchpoint_config, thread.as_ref()).await?))
 }
 
 pub(crate) async fn rate(Path(key): Path<String>, mut request: Request) -> Result<Response> {
@@ -242,37 +246,39 @@ pub(crate) async fn end(Path(key): Path<String>, mut request: Request) -> Result
     let visitor = Visitor::of(&mut request, &key).await?;
     let Nothing {} = request.read(BODY_MAX).await?;
     let (mut tx, mut thread) = visitor.lock(&request).await?;
-    customer::leave(&mut tx, &mut thread).await?;
+    customer_actions::leave(&mut tx, &mut thread).await?;
     done(tx).await
 }
 
 async fn write(
     request: &Request,
-    Visitor { entrance, ticket }: &Visitor,
+    Visitor { touchpoint_config, ticket }: &Visitor,
     message: VisitorMessage,
 ) -> Result<Response> {
     let VisitorMessage { id, text, file, uploads, form, page, data, language, call } = message;
     let tier = &request.tier;
     tier.limiter.take(MESSAGES, &ticket.handle)?;
     if let Some(InlineFile { data: Some(base64), .. }) = &file {
-        daily_limits::require_upload(&tier.store, entrance, &request.client(), base64.len() / 4 * 3).await?;
+        daily_limits::require_upload(&tier.store, touchpoint_config, &request.client(), base64.len() / 4 * 3)
+            .await?;
     }
-    let draft = Written { id, text, file, uploads }.draft(&tier.store, entrance).await?;
+    let draft = Written { id, text, file, uploads }.draft(&tier.store, touchpoint_config).await?;
     let Admitted { mut tx, locked: slot, place: _place } =
-        admission::enter(tier, entrance, &ticket.handle).await?;
+        admission::enter(tier, touchpoint_config, &ticket.handle).await?;
     let mut identity = Identity::default();
     if !slot.is_open() {
-        let chats_max = entrance.settings.own::<Settings>()?.chats_per_minute.unwrap_or(CHATS_PER_TOUCHPOINT);
+        let chats_max =
+            touchpoint_config.settings.own::<Settings>()?.chats_per_minute.unwrap_or(CHATS_PER_TOUCHPOINT);
         tier.limiter.take(CHATS_PER_CLIENT, &request.client())?;
-        tier.limiter.take(Rate(chats_max, "new chats"), &entrance.touchpoint)?;
-        identity = ticket.identity(&tx, entrance).await?;
+        tier.limiter.take(Rate(chats_max, "new chats"), &touchpoint_config.touchpoint)?;
+        identity = ticket.identity(&tx, touchpoint_config).await?;
     }
-    let mut thread = slot.enter(&mut tx, entrance, &identity, &Details::default()).await?;
+    let mut thread = slot.enter(&mut tx, touchpoint_config, &identity, &Details::default()).await?;
     let details = Context { form, page, data, language }.over(thread.details(&tx)?, request);
-    customer::describe(&mut tx, entrance, &mut thread, &details).await?;
-    let number = ingest::write(&mut tx, entrance, &mut thread, draft).await?;
+    customer_actions::describe(&mut tx, touchpoint_config, &mut thread, &details).await?;
+    let number = ingest::write(&mut tx, touchpoint_config, &mut thread, draft).await?;
     if !call.is_empty() && thread.open {
-        call_links::follow(&mut tx, &thread, Clue::Token(&call)).await?;
+        sms_links::follow(&mut tx, &thread, Clue::Token(&call)).await?;
     }
     tx.commit().await?;
     Ok(http::reply(&Sent { number }))

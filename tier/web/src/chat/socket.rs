@@ -1,6 +1,6 @@
 //! A visitor's socket. The widget sends its ticket, its thread and its last number once; then messages flow to it.
 
-use super::visit::Visit;
+use super::visitor_presence::Visit;
 use super::{CALLS_PER_CLIENT, Ticket};
 use crate::api::{answers, requests};
 use crate::http::Request;
@@ -53,11 +53,14 @@ enum Order {
 pub(crate) async fn open(Path(key): Path<String>, request: Request) -> Result<Response> {
     request.tier.limiter.take(CALLS_PER_CLIENT, &request.client())?;
     let tier = std::sync::Arc::clone(&request.tier);
-    let entrance = super::find(&tier.store, &key).await?;
-    let slot = tier.limiter.hold(tier.config.limits.account_streams, "visitors", &entrance.account)?;
+    let touchpoint_config = super::find(&tier.store, &key).await?;
+    let slot =
+        tier.limiter.hold(tier.config.limits.account_streams, "visitors", &touchpoint_config.account)?;
     let run = async move |mut socket: Socket| {
         let mut visit = None;
-        let outcome = serve(&mut socket, &tier, &entrance.domain, &entrance.public_key, &mut visit).await;
+        let outcome =
+            serve(&mut socket, &tier, &touchpoint_config.domain, &touchpoint_config.public_key, &mut visit)
+                .await;
         if let Some(visit) = visit {
             visit.end().await;
         }

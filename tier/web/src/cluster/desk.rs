@@ -5,7 +5,7 @@ use super::directory;
 use crate::{Problem, Result};
 use client::Client;
 use messages::Store;
-use messages::staff::desks::{self, Holder};
+use messages::staff::desk_locks::{self, Holder};
 use proto::v1::agent_desk_client::AgentDeskClient;
 use proto::v1::{self, desk_request, desk_response, notice::Notice};
 use std::time::Duration;
@@ -32,7 +32,7 @@ pub(crate) struct Claim {
 
 impl Claim {
     pub(crate) async fn holder(&self) -> Result<Holder> {
-        Ok(desks::holder(&self.store, &self.agent, &self.window, &self.socket).await?)
+        Ok(desk_locks::holder(&self.store, &self.agent, &self.window, &self.socket).await?)
     }
 }
 
@@ -139,7 +139,7 @@ struct Link {
 
 impl Link {
     async fn keep(mut self) {
-        let (first, mut pause) = (usize::from(messages::seal::random::<1>()[0]), PAUSE_MIN);
+        let (first, mut pause) = (usize::from(messages::encryption::random::<1>()[0]), PAUSE_MIN);
         let mut node = self.client.channel(&self.agent);
         for next in first.. {
             let outcome = self.stream(node).await;

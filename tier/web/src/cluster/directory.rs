@@ -3,8 +3,8 @@
 use super::{Actor, Cluster, domain_of};
 use crate::{Result, Tier};
 use channels::Channel;
+use messages::accounts::cluster_config::{Kind, Resource};
 use messages::accounts::domains;
-use messages::accounts::resources::{Kind, Resource};
 use messages::sql::Json;
 use proto::v1::admin_client::AdminClient;
 use proto::v1::{self, intent::Intent, queue_hours::State, touchpoint_settings::Mode};

@@ -1,7 +1,7 @@
 //! The tier's use of connections.
 
+mod crm_records;
 mod opened;
-mod records;
 
+pub(crate) use crm_records::{Finding, Records};
 pub(crate) use opened::Opened;
-pub(crate) use records::{Finding, Records};

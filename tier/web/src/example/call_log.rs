@@ -3,7 +3,7 @@
 use super::company::{self, DOMAIN, MESSENGER};
 use crate::{Problem, Result, Tier, Web};
 use futures::future::BoxFuture;
-use messages::accounts::resources::{self, Kind};
+use messages::accounts::cluster_config::{self, Kind};
 use reports::history::{CallLog, Ids, Load, Note, Progress, Source};
 use serde_json::json;
 use std::collections::HashMap;
@@ -25,7 +25,7 @@ impl Web {
                 let ids = set_up(&self.tier, log).await?;
                 Load::new(store, DOMAIN, progress).call_log(log, &ids).await?;
             }
-            reports::sums::catch_up(store, DOMAIN).await?;
+            reports::aggregates::catch_up(store, DOMAIN).await?;
             Ok(Note { is_complete: true, ..log.note() })
         })
     }
@@ -70,6 +70,6 @@ async fn set_up(tier: &Tier, log: &CallLog) -> Result<Ids> {
 }
 
 async fn by_name(tier: &Tier, kind: Kind) -> Result<HashMap<String, String>> {
-    let known = resources::list(&tier.store, DOMAIN, kind).await?.into_iter();
+    let known = cluster_config::list(&tier.store, DOMAIN, kind).await?.into_iter();
     Ok(known.filter(|one| !one.deleted).map(|one| (one.name, one.id)).collect())
 }

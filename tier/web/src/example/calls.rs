@@ -11,7 +11,7 @@ use proto::v1::agent_desk_client::AgentDeskClient;
 use proto::v1::{Channel, GetDeskRequest};
 use std::sync::Arc;
 use std::time::Duration;
-use voice::simulated::{self, Exchange, Phone, Stage};
+use voice::simulated::{self, Pbx, Phone, Stage};
 use voice::{Caller, Header, Number};
 
 const ACTS: Rate = Rate(120, "calls");
@@ -68,25 +68,24 @@ pub(crate) async fn call(mut request: Request) -> Result<Response> {
     request.check_origin()?;
     let SimulatedCallUse { number, dialled, headers, act } = request.read(BODY_MAX).await?;
     let number = number.as_deref().unwrap_or(CUSTOMER_NUMBER);
-    let Some(exchange) = simulated::exchange(LINE) else {
+    let Some(pbx) = simulated::pbx(LINE) else {
         return Ok(http::reply(&SimulatedCall { state: SimulatedCallState::NoLine }));
     };
-    match (act, phone_of(&exchange, number)) {
+    match (act, phone_of(&pbx, number)) {
         (Some(SimulatedCallAct::Call), None) => {
             request.tier.limiter.take(ACTS, LINE)?;
             let caller = Caller { number: Number::new(number).ok(), name: None };
             limits::fields(&headers)?;
             let headers =
                 headers.into_iter().map(|(name, value)| Header { name: name.to_lowercase(), value });
-            exchange
-                .call(caller, Number::new(&dialled).ok(), headers.collect())
+            pbx.call(caller, Number::new(&dialled).ok(), headers.collect())
                 .map_err(|refusal| Problem::unavailable(refusal.to_string()))?;
         }
-        (Some(SimulatedCallAct::PickUp), Some(phone)) => exchange.pick_up(phone.party),
-        (Some(SimulatedCallAct::HangUp), Some(phone)) => exchange.put_down(phone.party),
+        (Some(SimulatedCallAct::PickUp), Some(phone)) => pbx.pick_up(phone.party),
+        (Some(SimulatedCallAct::HangUp), Some(phone)) => pbx.put_down(phone.party),
         _ => {}
     }
-    let state = match phone_of(&exchange, number).map(|phone| phone.stage) {
+    let state = match phone_of(&pbx, number).map(|phone| phone.stage) {
         None => SimulatedCallState::Idle,
         Some(Stage::Calling) => SimulatedCallState::Calling,
         Some(Stage::Ringing) => SimulatedCallState::Ringing,
@@ -96,9 +95,9 @@ pub(crate) async fn call(mut request: Request) -> Result<Response> {
     Ok(http::reply(&SimulatedCall { state }))
 }
 
-fn phone_of(exchange: &Exchange, number: &str) -> Option<Phone> {
+fn phone_of(pbx: &Pbx, number: &str) -> Option<Phone> {
     let number = Number::new(number).ok();
-    exchange.phones().into_iter().find(|phone| phone.number == number)
+    pbx.phones().into_iter().find(|phone| phone.number == number)
 }
 
 /// Is Ana's hand at her phone.
@@ -113,8 +112,8 @@ pub(super) async fn attend(tier: Arc<Tier>) {
 
 /// Picks her phone up when it rings for her own call, or for an offer that she has answered at the desk.
 async fn pick_up(tier: &Tier) -> Result {
-    let Some(exchange) = simulated::exchange(LINE) else { return Ok(()) };
-    let Some(phone) = phone_of(&exchange, EXTENSION).filter(|phone| phone.stage == Stage::Ringing) else {
+    let Some(pbx) = simulated::pbx(LINE) else { return Ok(()) };
+    let Some(phone) = phone_of(&pbx, EXTENSION).filter(|phone| phone.stage == Stage::Ringing) else {
         return Ok(());
     };
     let get = |node| async move {
@@ -122,7 +121,7 @@ async fn pick_up(tier: &Tier) -> Result {
     };
     let offers = tier.cluster.client.call(DOMAIN, get).await?.agent.unwrap_or_default().offers;
     if offers.iter().all(|offer| offer.channel() != Channel::Voice || offer.connecting) {
-        exchange.pick_up(phone.party);
+        pbx.pick_up(phone.party);
     }
     Ok(())
 }

@@ -3,11 +3,11 @@
 use super::company::{COLLEAGUE, DOMAIN};
 use crate::cluster::desk::{Session, State};
 use crate::{Result, Tier};
-use messages::accounts::resources;
+use messages::accounts::cluster_config;
 use messages::content::message::{self, Author, Draft, Kind, View};
-use messages::conversations::conversations::{Conversation, Stage};
-use messages::conversations::{agent, threads};
-use messages::lists::lists::{self, Filter, Scope};
+use messages::conversations::conversation::{Conversation, Stage};
+use messages::conversations::{agent_actions, threads};
+use messages::lists::conversation_lists::{self, Filter, Scope};
 use messages::new_id;
 use messages::voice::calls::Call;
 use serde_json::json;
@@ -39,10 +39,10 @@ async fn look(tier: &Tier, state: &State) -> Result {
     let written = state.offers.iter().filter(|(offer, _)| offer.channel() != proto::v1::Channel::Voice);
     let mut calls: Vec<_> =
         written.map(|(offer, _)| ("AgentDesk/Accept", json!({ "offer": offer.id }))).collect();
-    for row in lists::page(&tier.store, Scope::Work(COLLEAGUE), &Filter::default()).await?.rows {
+    for row in conversation_lists::page(&tier.store, Scope::Work(COLLEAGUE), &Filter::default()).await?.rows {
         let conversation = row.conversation;
         if conversation.stage == Stage::Wrapping {
-            let queue = resources::get(&tier.store, &conversation.queue).await?;
+            let queue = cluster_config::get(&tier.store, &conversation.queue).await?;
             calls.push((
                 "AgentDesk/Complete",
                 json!({ "conversation": conversation.routing, "disposition": queue.dispositions.first() }),
@@ -78,7 +78,8 @@ async fn answer(tier: &Tier, conversation: &Conversation) -> Result<bool> {
     if let Some(text) = ANSWERS.get(said).filter(|_| last.head.author != Author::Agent && silence > TYPING_MS)
     {
         let mut tx = tier.store.begin().await?;
-        agent::answer(&mut tx, &conversation.id, COLLEAGUE, Draft::new(&new_id(), text, Vec::new())?).await?;
+        agent_actions::answer(&mut tx, &conversation.id, COLLEAGUE, Draft::new(&new_id(), text, Vec::new())?)
+            .await?;
         tx.commit().await?;
     }
     Ok(said < ANSWERS.len() && silence < PATIENCE_MS)

@@ -2,12 +2,12 @@
 
 use crate::staff::auth::sign_in::open_account;
 use crate::{Problem, Result, Tier};
-use messages::accounts::{domains, resources};
+use messages::accounts::{cluster_config, domains};
 use messages::lists::word_index;
 use messages::staff::phones::{self, Phone};
-use messages::staff::templates;
+use messages::staff::reply_templates;
 use messages::staff::users::{self, User};
-use messages::touchpoints::entrances;
+use messages::touchpoints::touchpoint_configs;
 use serde_json::Value;
 use std::time::Duration;
 
@@ -34,8 +34,9 @@ struct Company {
     settings: domains::Settings,
     /// Each method of the cluster with its request.
     calls: Vec<(String, Value)>,
-    entrances: Vec<entrances::Change>,
-    templates: Vec<templates::Template>,
+    #[serde(rename = "entrances")]
+    touchpoint_configs: Vec<touchpoint_configs::Change>,
+    templates: Vec<reply_templates::Template>,
 }
 
 #[derive(serde::Deserialize)]
@@ -59,11 +60,11 @@ pub(super) async fn found(tier: &Tier) -> Result {
     domains::add_account(&tx, ACCOUNT, &company.name).await?;
     domains::configure(&mut tx, DOMAIN, company.settings).await?;
     word_index::enable(&mut tx, ACCOUNT, true).await?;
-    for entrance in company.entrances {
-        entrances::save(&mut tx, &domain, entrance).await?;
+    for touchpoint_config in company.touchpoint_configs {
+        touchpoint_configs::save(&mut tx, &domain, touchpoint_config).await?;
     }
     for template in company.templates {
-        templates::save(&mut tx, DOMAIN, &template).await?;
+        reply_templates::save(&mut tx, DOMAIN, &template).await?;
     }
     for Person { user, phone } in company.people {
         let id = users::save(&mut tx, &User { account: ACCOUNT.to_owned(), ..user }).await?;
@@ -75,7 +76,7 @@ pub(super) async fn found(tier: &Tier) -> Result {
 /// Waits for a new queue, agent or touchpoint: the store's copy follows the cluster by a moment.
 pub(super) async fn await_copy(tier: &Tier, id: &str) -> Result {
     for _ in 0..3_000 {
-        if !resources::get(&tier.store, id).await?.id.is_empty() {
+        if !cluster_config::get(&tier.store, id).await?.id.is_empty() {
             return Ok(());
         }
         tokio::time::sleep(Duration::from_millis(20)).await;

@@ -2,13 +2,13 @@
 
 use crate::{Problem, Result, Tier};
 use messages::content::message::{self, Author, Draft, View};
-use messages::conversations::customer;
+use messages::conversations::customer_actions;
 use messages::conversations::threads::{self, Details, Thread};
 use messages::customers::address::Address;
 use messages::customers::contacts::Identity;
 use messages::delivery::ingest::{self, Slot};
 use messages::new_id;
-use messages::touchpoints::entrances;
+use messages::touchpoints::touchpoint_configs;
 use serde::Deserialize;
 use std::sync::{Arc, LazyLock};
 use std::time::Duration;
@@ -71,7 +71,7 @@ async fn act(tier: &Tier, script: &Script, handle: &str) -> Result {
         None => script.lines.first(),
     };
     let Some(line) = line else { return Ok(()) };
-    let entrance = entrances::get(&tier.store, &script.touchpoint)
+    let touchpoint_config = touchpoint_configs::get(&tier.store, &script.touchpoint)
         .await?
         .ok_or_else(|| Problem::unknown("touchpoint"))?;
     let identity = Identity {
@@ -80,15 +80,15 @@ async fn act(tier: &Tier, script: &Script, handle: &str) -> Result {
     };
     let mut tx = tier.store.begin().await?;
     let slot = Slot::lock(&tx, handle).await?;
-    let mut thread = slot.enter(&mut tx, &entrance, &identity, &script.details).await?;
+    let mut thread = slot.enter(&mut tx, &touchpoint_config, &identity, &script.details).await?;
     if !thread.open {
         let turns = script.earlier.iter().zip([Author::Customer, Author::Bot].into_iter().cycle());
         let earlier = turns
             .map(|(text, author)| Ok(Draft::new("earlier", text, Vec::new())?.by(author, "")))
             .collect::<Result<_>>()?;
-        customer::begin(&mut tx, &entrance, &mut thread, earlier).await?;
+        customer_actions::begin(&mut tx, &touchpoint_config, &mut thread, earlier).await?;
     }
     threads::acknowledge(&mut tx, &thread, thread.last_number, true).await?;
-    ingest::write(&mut tx, &entrance, &mut thread, Draft::new(&new_id(), line, Vec::new())?).await?;
+    ingest::write(&mut tx, &touchpoint_config, &mut thread, Draft::new(&new_id(), line, Vec::new())?).await?;
     Ok(tx.commit().await?)
 }

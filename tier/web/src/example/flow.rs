@@ -7,7 +7,7 @@ use messages::accounts::domains;
 use messages::self_service::bots;
 use messages::self_service::flows::{self as stored, Draft, Names};
 use messages::sql::Json;
-use messages::touchpoints::entrances::{self, Change, Settings};
+use messages::touchpoints::touchpoint_configs::{self, Change, Settings};
 use std::time::Duration;
 
 const AUTHOR: &str = "Ana";
@@ -24,11 +24,15 @@ pub(super) async fn set_up(tier: &Tier) -> Result {
     publish(tier, &id, revision).await?;
 
     let (domain, chat) =
-        (domains::get(store, DOMAIN).await?, entrances::get(store, CHAT).await?.unwrap_or_default());
+        (domains::get(store, DOMAIN).await?, touchpoint_configs::get(store, CHAT).await?.unwrap_or_default());
     let settings = Settings { flow: id, ..chat.settings.0 };
     let mut tx = store.begin().await?;
-    entrances::save(&mut tx, &domain, Change { touchpoint: chat.touchpoint, settings, ..Change::default() })
-        .await?;
+    touchpoint_configs::save(
+        &mut tx,
+        &domain,
+        Change { touchpoint: chat.touchpoint, settings, ..Change::default() },
+    )
+    .await?;
     Ok(tx.commit().await?)
 }
 

@@ -8,10 +8,10 @@ use jiff::civil::Weekday;
 use jiff::tz::TimeZone;
 use jiff::{Timestamp, ToSpan};
 use messages::Store;
+use messages::accounts::cluster_config::{self, Kind, Resource};
 use messages::accounts::domains;
-use messages::accounts::resources::{self, Kind, Resource};
 use messages::self_service::bots;
-use messages::touchpoints::entrances;
+use messages::touchpoints::touchpoint_configs;
 use reports::history::{Agent, Centre, Flow, Load, Note, Progress, Queue, Source, Touchpoint};
 use std::sync::Arc;
 
@@ -86,7 +86,7 @@ async fn centre(store: &Store, note: Note) -> Result<Centre> {
 }
 
 async fn in_order(store: &Store, kind: Kind) -> Result<impl Iterator<Item = Resource>> {
-    let mut all = resources::list(store, DOMAIN, kind).await?;
+    let mut all = cluster_config::list(store, DOMAIN, kind).await?;
     all.sort_by(|one, other| one.id.cmp(&other.id));
     Ok(all.into_iter())
 }
@@ -99,7 +99,7 @@ async fn touchpoints(store: &Store) -> Result<Vec<Touchpoint>> {
         weight,
         flow: None,
     };
-    let flow = entrances::get(store, CHAT).await?.unwrap_or_default().settings.0.flow;
+    let flow = touchpoint_configs::get(store, CHAT).await?.unwrap_or_default().settings.0.flow;
     let bot = bots::list(store, DOMAIN).await?.into_iter().next();
     let flow = bot.map(|bot| Flow { id: flow, bot: bot.id });
     Ok(vec![

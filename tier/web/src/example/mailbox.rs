@@ -9,7 +9,7 @@ use channels::email::read::Mail;
 use channels::email::simulated;
 use messages::base::limits;
 use messages::delivery::ingest;
-use messages::touchpoints::entrances;
+use messages::touchpoints::touchpoint_configs;
 
 const MAILS: Rate = Rate(30, "messages");
 
@@ -52,17 +52,18 @@ pub(crate) async fn call(mut request: Request) -> Result<Response> {
         let store = &request.tier.store;
         request.tier.limiter.take(MAILS, company::MAILBOX)?;
         limits::length("message", &text, limits::TEXT_MAX)?;
-        let entrance = entrances::get(store, company::MAILBOX).await?;
-        let entrance = entrance.filter(|entrance| entrance.connector == simulated::CONNECTOR.name);
-        let entrance = entrance.ok_or_else(|| Problem::unknown("touchpoint"))?;
+        let touchpoint_config = touchpoint_configs::get(store, company::MAILBOX).await?;
+        let touchpoint_config = touchpoint_config
+            .filter(|touchpoint_config| touchpoint_config.connector == simulated::CONNECTOR.name);
+        let touchpoint_config = touchpoint_config.ok_or_else(|| Problem::unknown("touchpoint"))?;
         let events = simulated::write(
-            &entrance.settings.own,
+            &touchpoint_config.settings.own,
             &limits::name("subject", &subject)?,
             &text,
             &answers,
             store.now(),
         )?;
-        ingest::take_all(store, &entrance, events).await?;
+        ingest::take_all(store, &touchpoint_config, events).await?;
     }
     let mails = simulated::mails().into_iter().map(shown).collect();
     Ok(http::reply(&SimulatedMailbox { address: simulated::CUSTOMER, mails }))

@@ -8,7 +8,7 @@ mod customers;
 mod flow;
 mod history;
 pub(crate) mod mailbox;
-mod past;
+mod past_conversations;
 pub(crate) mod phone;
 pub(crate) mod services;
 mod set_aside;
@@ -19,7 +19,7 @@ use crate::http::{Request, no_such_call};
 use crate::{PROVIDER_MAX, Result, Tier};
 use axum::response::Response;
 use messages::staff::{sessions, users};
-use messages::touchpoints::entrances;
+use messages::touchpoints::touchpoint_configs;
 use serde_json::json;
 use std::sync::Arc;
 
@@ -46,7 +46,7 @@ pub(crate) async fn start(tier: &Arc<Tier>, customers: u32) -> Result<String> {
     }
     let staff = users::list(&tier.store, company::ACCOUNT).await?;
     let administrator = staff.iter().find(|user| user.role == users::Role::Administrator && !user.disabled);
-    let chat = entrances::get(&tier.store, company::CHAT).await?.unwrap_or_default();
+    let chat = touchpoint_configs::get(&tier.store, company::CHAT).await?.unwrap_or_default();
     let loopback = ["127.0.0.0/8", "::1"].into_iter().filter_map(|network| network.parse().ok());
     let networks = tier.config.webhook_networks.iter().copied().chain(loopback).collect();
     let client =
@@ -62,7 +62,7 @@ pub(crate) async fn start(tier: &Arc<Tier>, customers: u32) -> Result<String> {
     }
     // After the rules, so that these conversations fill the log.
     if is_new && customers > 0 {
-        past::write(tier).await?;
+        past_conversations::write(tier).await?;
     }
     tier.spawn(colleague::work(Arc::clone(tier)));
     tier.spawn(calls::attend(Arc::clone(tier)));

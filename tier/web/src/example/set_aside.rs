@@ -4,7 +4,7 @@ use super::company;
 use crate::{Result, Tier};
 use channels::email::simulated;
 use messages::delivery::ingest;
-use messages::touchpoints::entrances;
+use messages::touchpoints::touchpoint_configs;
 
 const MAILS: [&str; 2] = [
     "From: Jon Arana <jon@customer.example>\nSubject: Automatic reply: Spring service offer\n\
@@ -15,7 +15,7 @@ const MAILS: [&str; 2] = [
 ];
 
 pub(super) async fn receive(tier: &Tier) -> Result {
-    let Some(mailbox) = entrances::get(&tier.store, company::MAILBOX).await? else { return Ok(()) };
+    let Some(mailbox) = touchpoint_configs::get(&tier.store, company::MAILBOX).await? else { return Ok(()) };
     for mail in MAILS {
         let events = simulated::receive(&mailbox.settings.own, mail.into(), tier.store.now())?;
         ingest::take_all(&tier.store, &mailbox, events).await?;

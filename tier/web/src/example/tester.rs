@@ -4,7 +4,7 @@ use super::phone::CUSTOMER_NUMBER;
 use crate::Tier;
 use crate::api::answers;
 use channels::email::simulated;
-use messages::touchpoints::entrances::Entrance;
+use messages::touchpoints::touchpoint_configs::TouchpointConfig;
 
 answers! {
     pub(crate) struct SimulatedTester {
@@ -15,12 +15,12 @@ answers! {
 }
 
 /// `None` outside the example, and for a touchpoint with a real provider.
-pub(crate) fn at(tier: &Tier, entrance: &Entrance) -> Option<SimulatedTester> {
+pub(crate) fn at(tier: &Tier, touchpoint_config: &TouchpointConfig) -> Option<SimulatedTester> {
     tier.example.get()?;
-    if entrance.connector == simulated::CONNECTOR.name {
+    if touchpoint_config.connector == simulated::CONNECTOR.name {
         return Some(SimulatedTester { address: simulated::CUSTOMER, page: "/try/mailbox".to_owned() });
     }
-    let is_simulated = entrance.settings.own.get("server")?.as_str()?.starts_with(&tier.url);
-    let page = format!("/try/phone?channel={}", entrance.channel.word());
+    let is_simulated = touchpoint_config.settings.own.get("server")?.as_str()?.starts_with(&tier.url);
+    let page = format!("/try/phone?channel={}", touchpoint_config.channel.word());
     is_simulated.then_some(SimulatedTester { address: CUSTOMER_NUMBER, page })
 }

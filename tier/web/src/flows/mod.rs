@@ -1,9 +1,9 @@
 //! The outside of flows: the results of a run's requests.
 
-mod figures;
-pub(crate) mod later;
+pub(crate) mod async_replies;
+pub(crate) mod bot_turns;
 mod look_up;
-pub(crate) mod turns;
+mod queue_statistics;
 
 use crate::bots::{self, Asked, Turn};
 use crate::{Result, Tier};
@@ -37,10 +37,10 @@ impl Asker<'_> {
     /// Makes a request. `turn` has its id and channel, and for a bot all else. An error asks for another attempt.
     pub(crate) async fn ask(&self, request: &Request, turn: &Turn) -> Result<Answer> {
         let input = match request {
-            Request::Figures { queues, agent, has_waits } => {
-                Input::Figures(figures::read(self, queues, agent, has_waits.then_some(turn.channel)).await?)
-            }
-            Request::Callbacks => Input::Figures(figures::of_callbacks(self).await?),
+            Request::Figures { queues, agent, has_waits } => Input::Figures(
+                queue_statistics::read(self, queues, agent, has_waits.then_some(turn.channel)).await?,
+            ),
+            Request::Callbacks => Input::Figures(queue_statistics::of_callbacks(self).await?),
             Request::LookUp(request) => look_up::make(self, request, &turn.id).await?,
             Request::Bot { bot, .. } => return self.ask_bot(bot, turn).await,
         };

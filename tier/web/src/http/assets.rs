@@ -25,7 +25,7 @@ await new Promise(() => {});
 
 /// In every address, so that browsers may keep the files for ever.
 static VERSION: LazyLock<String> = LazyLock::new(|| {
-    messages::seal::hash(FILES.iter().map(|(_, text)| *text).collect::<String>())[..10].to_owned()
+    messages::encryption::hash(FILES.iter().map(|(_, text)| *text).collect::<String>())[..10].to_owned()
 });
 
 static COMPRESSED: LazyLock<HashMap<&str, Bytes>> =

@@ -1,7 +1,7 @@
 //! Downloads. With the server's default headers a file is never a page of this origin.
 
 use super::Client;
-use super::paced::in_pieces;
+use super::streamed_response::in_pieces;
 use crate::{Result, Tier};
 use axum::body::{Body, Bytes};
 use axum::http::header;

@@ -1,27 +1,27 @@
 //! The server, and the parts that all requests share.
 
 pub(crate) mod assets;
-mod bodies;
+mod body_budget;
 pub(crate) mod download;
-mod incoming;
 mod input;
-mod limiter;
-mod paced;
 pub(crate) mod page;
+mod rate_limiter;
 mod request;
+mod request_body;
 mod routes;
 mod server;
 pub(crate) mod socket;
+mod streamed_response;
 pub(crate) mod upload;
 
 pub(crate) use access::header::bearer;
-pub(crate) use bodies::{BODY_MAX, Bodies, CAP_MIB_MIN, Client, FILE_BODY_MAX, VALUES_MAX};
-pub(crate) use incoming::{Framing, Incoming, Whole, too_slow};
+pub(crate) use body_budget::{BODY_MAX, Bodies, CAP_MIB_MIN, Client, FILE_BODY_MAX, VALUES_MAX};
 pub(crate) use input::{Input, mistyped};
-pub(crate) use limiter::{Limiter, Rate};
-pub(crate) use paced::paced;
+pub(crate) use rate_limiter::{Limiter, Rate};
 pub(crate) use request::{Port, Request, apart, apart_for};
+pub(crate) use request_body::{Framing, Incoming, Whole, too_slow};
 pub(crate) use server::serve;
+pub(crate) use streamed_response::paced;
 
 use crate::{Problem, Result, Tier};
 use access::tls::Peer;

@@ -7,7 +7,7 @@ use access::tls::Peer;
 use axum::extract::FromRequest;
 use axum::http::request::Parts;
 use axum::http::uri::Authority;
-use messages::pool::{Pool, Shares};
+use messages::fair_pool::{Pool, Shares};
 use serde::de::DeserializeOwned;
 use std::convert::Infallible;
 use std::net::IpAddr;

@@ -2,7 +2,7 @@
 
 use super::upload::UPLOAD_MAX;
 use super::{Port, REQUEST_MAX, Request, admit, assets, no_such_call};
-use crate::{Problem, Tier, apps, chat, example, file_links, health, hooks, staff};
+use crate::{Problem, Tier, apps, chat, example, file_links, health, staff, webhooks};
 use access::tls::Peer;
 use axum::Router;
 use axum::extract::{Extension, State};
@@ -57,8 +57,8 @@ fn of_customers() -> Router<Arc<Tier>> {
         .route("/chat/{key}/rate", post(chat::rate))
         .route("/chat/{key}/end", post(chat::end))
         .route("/apps/v1/{method}", post(apps::call))
-        .route("/hooks/{key}", get(hooks::receive).post(hooks::receive))
-        .route("/hooks/bots/{turn}", post(crate::flows::later::receive))
+        .route("/hooks/{key}", get(webhooks::receive).post(webhooks::receive))
+        .route("/hooks/bots/{turn}", post(crate::flows::async_replies::receive))
         .route("/hooks/files/{token}", get(file_links::serve))
 }
 
@@ -74,7 +74,7 @@ fn of_staff() -> Router<Arc<Tier>> {
         .route("/api/socket", get(staff::desk::socket::open).connect(staff::desk::socket::open))
         .route("/api/live/socket", get(staff::live::socket::open).connect(staff::live::socket::open))
         .route("/api/reports/file", get(staff::reports::report_files::download))
-        .merge(crate::reporting::routes())
+        .merge(crate::reporting_api::routes())
         .route("/api/download/{what}", get(staff::history::export::download))
         .route("/api/oauth/{step}", get(staff::touchpoints::oauth::step))
         .route("/api/chat-preview", get(chat::preview))
@@ -88,8 +88,8 @@ fn of_staff() -> Router<Arc<Tier>> {
         .route("/try/help-desk/oauth/tokens", post(example::services::help_desk::token))
         .route("/try/help-desk/api/v2/{*path}", any(example::services::help_desk::api))
         .route("/try/help-desk/agent/{kind}/{id}", get(example::services::help_desk::page))
-        .route("/try/team/api/{method}", post(example::services::team::api))
-        .route("/try/team/archives/{channel}/{post}", get(example::services::team::page))
+        .route("/try/team/api/{method}", post(example::services::team_chat::api))
+        .route("/try/team/archives/{channel}/{post}", get(example::services::team_chat::page))
         .route("/try/{*rest}", get(example::site))
 }
 

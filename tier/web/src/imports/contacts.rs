@@ -6,7 +6,7 @@ use super::sheet::{Column, FIELD_PREFIX, Record, tidy};
 use super::{Job, Part, Row, Seen, Step};
 use crate::{Problem, Result};
 use messages::base::limits::{self, ADDRESSES_MAX};
-use messages::customers::address::{Address, Kind, cell};
+use messages::customers::address::{Address, Kind, spreadsheet_cell};
 use messages::customers::contacts::bulk::{self, Values};
 use messages::{ContactId, wording};
 use tokio::time::{Instant, sleep};
@@ -104,7 +104,9 @@ fn read(record: &Record, country: &str, notes: &mut Vec<Problem>) -> Result<Valu
     let mut addresses: Vec<Address> = Vec::new();
     for (kind, column) in ADDRESS_COLUMNS {
         for text in record.all(column) {
-            for cell::Reading { address, has_lost_plus } in cell::read(kind, text, country)? {
+            for spreadsheet_cell::Reading { address, has_lost_plus } in
+                spreadsheet_cell::read(kind, text, country)?
+            {
                 if has_lost_plus {
                     note_lost_plus(notes, record.line, &address.normal);
                 }
@@ -142,7 +144,7 @@ fn has(addresses: &[Address], wanted: &Address) -> bool {
 /// Takes the decimals off an id such as `1001.0`, unless a contact has the id in that very form.
 async fn restore_ids(job: &Job<'_>, given: &mut Values) -> Result {
     for address in std::mem::take(&mut given.addresses) {
-        let whole = cell::without_decimals(&address.normal);
+        let whole = spreadsheet_cell::without_decimals(&address.normal);
         let has_gained_decimals = address.kind == Kind::Id
             && whole != address.normal
             && bulk::holder(job.store, &job.domain.account, &address).await?.is_none();

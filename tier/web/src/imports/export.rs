@@ -12,8 +12,8 @@ use messages::Store;
 use messages::accounts::domains::Domain;
 use messages::base::limits;
 use messages::customers::contacts::bulk::{self, Listed};
-use messages::staff::templates;
-use reports::sheets::formula;
+use messages::staff::reply_templates;
+use reports::file_formats::formula;
 use std::collections::BTreeSet;
 
 /// A file's bytes, part by part.
@@ -70,7 +70,7 @@ async fn people(office: &Office<'_>) -> Result<Parts> {
 }
 
 async fn texts(store: &Store, domain: &str) -> Result<Parts> {
-    let rows = stream::iter(templates::list(store, domain).await?).map(|template| {
+    let rows = stream::iter(reply_templates::list(store, domain).await?).map(|template| {
         let texts = template.texts.iter();
         Ok(csv(texts
             .map(|text| [&template.name, &template.collection, &text.channel, &text.language, &text.text])))

@@ -6,9 +6,9 @@ use super::{Job, Key, Part, Row, Seen, Step};
 use crate::people::{Member, Office};
 use crate::{Problem, Result};
 use futures::future::join_all;
-use messages::accounts::resources::Resource;
+use messages::accounts::cluster_config::Resource;
 use messages::base::limits;
-use messages::customers::address::{Address, Kind, cell};
+use messages::customers::address::{Address, Kind, spreadsheet_cell};
 use messages::staff::people::fold;
 use messages::staff::phones::{self, Phone};
 use messages::staff::users::{self, Role};
@@ -220,7 +220,7 @@ impl Judge<'_> {
             member.role = role(typed)?;
         }
         if let Some(typed) = record.all(Column::Phone).next() {
-            let phone = Phone::read(cell::extension(typed)?, &self.job.domain.settings.country)?;
+            let phone = Phone::read(spreadsheet_cell::extension(typed)?, &self.job.domain.settings.country)?;
             if phone.normal != member.phone.normal {
                 member.phone = phone;
             }

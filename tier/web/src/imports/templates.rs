@@ -5,7 +5,7 @@ use super::sheet::{Column, Record, tidy, word_of};
 use super::{Job, Key, Outcome, Part, Row, Seen, Step};
 use crate::{Problem, Result};
 use messages::base::limits::{self, FIELDS_MAX, TEXT_MAX};
-use messages::staff::templates::{self, TEMPLATES_MAX, Template, Text};
+use messages::staff::reply_templates::{self, TEMPLATES_MAX, Template, Text};
 use messages::wording;
 
 const ALL_CHANNELS: &str = "all any todos cualquiera";
@@ -18,7 +18,7 @@ pub(super) async fn run(
     part: &mut Part,
 ) -> Result {
     // It follows the rows, so that a new template's second text finds the first.
-    let mut all = templates::list(job.store, &job.domain.id).await?;
+    let mut all = reply_templates::list(job.store, &job.domain.id).await?;
     for record in records {
         let mut row = Row::of(record);
         let mut judged = judge(&mut all, record, &mut row, seen);
@@ -42,7 +42,7 @@ struct Write {
 
 async fn store(job: &Job<'_>, Write { collection, name, text }: &Write) -> Result {
     let mut tx = job.store.begin().await?;
-    templates::save_text(&mut tx, &job.domain.id, collection, name, text).await?;
+    reply_templates::save_text(&mut tx, &job.domain.id, collection, name, text).await?;
     Ok(tx.commit().await?)
 }
 

@@ -7,7 +7,7 @@ use jiff::civil::Date;
 use jiff::tz::TimeZone;
 use jiff::{Timestamp, ToSpan};
 use messages::Store;
-use messages::reporting::live::tallies::{self, AgentTally, Arrivals, QueueTally};
+use messages::reporting::live::recent_totals::{self, AgentTally, Arrivals, QueueTally};
 use std::collections::BTreeMap;
 use std::ops::Range;
 use std::sync::Arc;
@@ -49,13 +49,17 @@ impl Day {
             Arc::clone(&self.former_curves)
         } else {
             let former = span_of(date.saturating_sub(1.week()), zone)?;
-            self.former_curves.next(curves(tallies::arrivals(store, domain, former).await?, zone)?)
+            self.former_curves.next(curves(recent_totals::arrivals(store, domain, former).await?, zone)?)
         };
         Ok(Self {
             date: Some(date),
-            agent_tallies: self.agent_tallies.next(tallies::of_agents(store, domain, today.start).await?),
-            queue_tallies: self.queue_tallies.next(tallies::of_queues(store, domain, today.start).await?),
-            curves: self.curves.next(curves(tallies::arrivals(store, domain, today).await?, zone)?),
+            agent_tallies: self
+                .agent_tallies
+                .next(recent_totals::of_agents(store, domain, today.start).await?),
+            queue_tallies: self
+                .queue_tallies
+                .next(recent_totals::of_queues(store, domain, today.start).await?),
+            curves: self.curves.next(curves(recent_totals::arrivals(store, domain, today).await?, zone)?),
             former_curves,
         })
     }
@@ -96,7 +100,7 @@ mod tests {
     /// The half hours of a day with one arrival in each quarter-hour.
     fn steady(date: Date, zone: &str) -> Vec<i64> {
         let zone = TimeZone::get(zone).unwrap();
-        let quarter_hours = span_of(date, &zone).unwrap().step_by(tallies::QUARTER_HOUR_MS as usize);
+        let quarter_hours = span_of(date, &zone).unwrap().step_by(recent_totals::QUARTER_HOUR_MS as usize);
         let arrivals = quarter_hours.map(|began_at| Arrivals { began_at, arrived: 1, ..Arrivals::default() });
         curves(arrivals.collect(), &zone).unwrap().remove(0).arrived
     }

@@ -3,15 +3,15 @@
 //! A domain has a board while it has watchers. The board's task computes a picture with the parts that they wish
 //! for, and each watcher sends its page the rows that have changed and that it may see.
 
-mod board;
 pub(crate) mod capacity;
 mod day;
-mod painter;
-mod picture;
+mod publisher;
 mod rows;
-mod sight;
+mod snapshot;
+mod snapshot_builder;
 mod table;
+mod viewer_filter;
 
-pub(crate) use board::{Boards, Watch};
-pub(crate) use picture::{Period, Wish};
-pub(crate) use sight::{Changes, Rights, Sight};
+pub(crate) use publisher::{Publishers, Watch};
+pub(crate) use snapshot::{Period, Wish};
+pub(crate) use viewer_filter::{Changes, Rights, ViewerFilter};

@@ -6,11 +6,11 @@ use crate::Result;
 use crate::cluster::{Cluster, directory};
 use channels::Channel;
 use messages::Store;
-use messages::accounts::resources::{self, Kind, Resource};
+use messages::accounts::cluster_config::{self, Kind, Resource};
 use messages::base::jobs::failures::{self, Selection};
-use messages::lists::lists::Summary;
-use messages::reporting::live::present::{self, Load};
-use messages::reporting::live::tallies::{AgentTally, QueueTally};
+use messages::lists::conversation_lists::Summary;
+use messages::reporting::live::current::{self, Load};
+use messages::reporting::live::recent_totals::{AgentTally, QueueTally};
 use messages::self_service::runs::Census;
 use messages::touchpoints::health::{self, Health};
 use proto::v1::{self, admin_client::AdminClient};
@@ -120,7 +120,7 @@ async fn fetch_service(cluster: &Cluster, domain: &str) -> Result<HashMap<String
 }
 
 async fn existing(store: &Store, domain: &str, kind: Kind) -> Result<Vec<Resource>> {
-    let mut all = resources::list(store, domain, kind).await?;
+    let mut all = cluster_config::list(store, domain, kind).await?;
     all.retain(|resource| !resource.deleted);
     Ok(all)
 }
@@ -135,11 +135,11 @@ pub(super) async fn queues(store: &Store, domain: &str, routing: &Routing) -> Re
         target_percent: queue.target_percent,
         target_ms: queue.target_ms,
     };
-    Ok(resources::told_apart(existing(store, domain, Kind::Queue).await?).into_iter().map(row).collect())
+    Ok(cluster_config::told_apart(existing(store, domain, Kind::Queue).await?).into_iter().map(row).collect())
 }
 
 pub(super) async fn agents(store: &Store, domain: &str, routing: &Routing) -> Result<Vec<Agent>> {
-    let presences = present::presences(store, domain).await?;
+    let presences = current::presences(store, domain).await?;
     let row = |agent: Resource| Agent {
         since: presences.get(&agent.id).copied(),
         load: routing.loads.get(&agent.id).cloned(),
@@ -154,7 +154,7 @@ pub(super) async fn agents(store: &Store, domain: &str, routing: &Routing) -> Re
 
 /// Those that carry messages.
 pub(super) async fn touchpoints(store: &Store, domain: &str) -> Result<Vec<Touchpoint>> {
-    let channels = present::channels(store, domain).await?;
+    let channels = current::channels(store, domain).await?;
     let healths = health::list(store, domain).await?;
     let troubles = failures::troubles(store, Selection { domain, ..Selection::default() }).await?;
     let failure = |health: &Health| {

@@ -1,8 +1,8 @@
 //! The mails that bring a user the link for choosing a password.
 
-use crate::{Postbox, Problem, Result};
+use crate::{Problem, Result, SystemMailer};
 use messages::staff::people::Language;
-use messages::staff::people::links::Occasion;
+use messages::staff::people::password_links::TriggerEvent;
 use messages::staff::users::User;
 use messages::wording;
 use std::time::Duration;
@@ -18,7 +18,7 @@ pub(crate) fn address(pages: &str, secret: &str, language: Language) -> String {
 /// A mail to a user.
 pub(crate) struct Mail<'a> {
     pub(crate) to: &'a User,
-    pub(crate) occasion: Occasion,
+    pub(crate) trigger_event: TriggerEvent,
     pub(crate) language: Language,
     /// The name of the domain that an invitation is to.
     pub(crate) company: &'a str,
@@ -28,30 +28,30 @@ pub(crate) struct Mail<'a> {
 impl Mail<'_> {
     fn subject(&self) -> String {
         let company = self.company;
-        match (self.occasion, self.language) {
-            (Occasion::Invitation, Language::English) => format!("Your invitation to {company}"),
-            (Occasion::Invitation, Language::Spanish) => format!("Tu invitación a {company}"),
-            (Occasion::Reset, Language::English) => "A new password for Centralita".to_owned(),
-            (Occasion::Reset, Language::Spanish) => "Una contraseña nueva para Centralita".to_owned(),
+        match (self.trigger_event, self.language) {
+            (TriggerEvent::Invitation, Language::English) => format!("Your invitation to {company}"),
+            (TriggerEvent::Invitation, Language::Spanish) => format!("Tu invitación a {company}"),
+            (TriggerEvent::Reset, Language::English) => "A new password for Centralita".to_owned(),
+            (TriggerEvent::Reset, Language::Spanish) => "Una contraseña nueva para Centralita".to_owned(),
         }
     }
 
     fn text(&self) -> String {
         let Self { to: User { name, email, .. }, company, link, .. } = self;
-        match (self.occasion, self.language) {
-            (Occasion::Invitation, Language::English) => format!(
+        match (self.trigger_event, self.language) {
+            (TriggerEvent::Invitation, Language::English) => format!(
                 "Hello {name},\n\n{company} invites you to its contact centre. Choose a password to begin:\n\n\
                  {link}\n\nThe link works once, within 7 days. You will sign in as {email}.\n"
             ),
-            (Occasion::Invitation, Language::Spanish) => format!(
+            (TriggerEvent::Invitation, Language::Spanish) => format!(
                 "Hola, {name}:\n\n{company} te invita a su centro de contacto. Elige una contraseña para empezar:\n\n\
                  {link}\n\nEl enlace sirve una vez, durante 7 días. Iniciarás sesión como {email}.\n"
             ),
-            (Occasion::Reset, Language::English) => format!(
+            (TriggerEvent::Reset, Language::English) => format!(
                 "Hello {name},\n\nChoose a new password for {email}:\n\n{link}\n\n\
                  The link works once, within an hour. If you do not need it, ignore this mail: your password stays.\n"
             ),
-            (Occasion::Reset, Language::Spanish) => format!(
+            (TriggerEvent::Reset, Language::Spanish) => format!(
                 "Hola, {name}:\n\nElige una contraseña nueva para {email}:\n\n{link}\n\n\
                  El enlace sirve una vez, durante una hora. Si no lo necesitas, ignora este correo: tu contraseña no \
                  cambia.\n"
@@ -59,10 +59,9 @@ impl Mail<'_> {
         }
     }
 
-    pub(crate) async fn send(&self, postbox: &Postbox) -> Result {
+    pub(crate) async fn send(&self, mailer: &SystemMailer) -> Result {
         let (subject, text) = (self.subject(), self.text());
-        let cause = match tokio::time::timeout(SEND_MAX, postbox.send(&self.to.email, &subject, &text)).await
-        {
+        let cause = match tokio::time::timeout(SEND_MAX, mailer.send(&self.to.email, &subject, &text)).await {
             Ok(Ok(())) => return Ok(()),
             Ok(Err(fault)) => fault.detail,
             Err(late) => late.to_string(),

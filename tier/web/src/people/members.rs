@@ -4,7 +4,7 @@ use super::Office;
 use crate::cluster::{directory, domain_of};
 use crate::{Problem, Result};
 use messages::base::limits;
-use messages::customers::repair;
+use messages::customers::backfill;
 use messages::staff::phones::{self, Phone};
 use messages::staff::users::{self, Role, User};
 use messages::wording;
@@ -75,7 +75,8 @@ impl Office<'_> {
 
     /// The account's user with an address, or a new one.
     async fn user_with(&self, email: &str) -> Result<User> {
-        let (email, account) = (repair::stored_email(self.store, email).await?, self.domain.account.clone());
+        let (email, account) =
+            (backfill::stored_email(self.store, email).await?, self.domain.account.clone());
         match users::find(self.store, &email).await? {
             Some(user) if user.account == account => Ok(user),
             Some(_) => Err(Problem::wrong(wording!("email_taken", "another user has this e-mail address"))),

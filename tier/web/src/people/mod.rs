@@ -13,8 +13,8 @@ pub(crate) use members::Member;
 
 use crate::Result;
 use crate::cluster::Cluster;
+use messages::accounts::cluster_config::{self, Resource};
 use messages::accounts::domains::Domain;
-use messages::accounts::resources::{self, Resource};
 use messages::{Store, wording};
 use proto::v1;
 use std::time::Duration;
@@ -52,7 +52,7 @@ impl<'a> Office<'a> {
     /// Waits briefly until the store's copy shows a change, so that the list which a page reads next has it.
     async fn await_copy(&self, id: &str, shows_change: impl Fn(&Resource) -> bool) -> Result {
         let end = *self.patience.get_or_init(|| Instant::now() + COPY_WAIT_MAX);
-        while Instant::now() < end && !shows_change(&resources::get(self.store, id).await?) {
+        while Instant::now() < end && !shows_change(&cluster_config::get(self.store, id).await?) {
             sleep(COPY_POLL).await;
         }
         Ok(())

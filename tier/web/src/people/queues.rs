@@ -3,7 +3,7 @@
 use super::Office;
 use crate::Result;
 use crate::cluster::directory;
-use messages::accounts::resources::Resource;
+use messages::accounts::cluster_config::Resource;
 use messages::base::limits;
 use messages::staff::people::fold;
 use proto::v1::{self, admin_client::AdminClient};

@@ -28,7 +28,7 @@ pub(super) async fn wait(tier: &Tier, domain: &Domain) -> Result {
         }
         sleep(POLL).await;
     }
-    Ok(reports::sums::catch_up(&tier.store, &domain.id).await?)
+    Ok(reports::aggregates::catch_up(&tier.store, &domain.id).await?)
 }
 
 /// The first event that the store lacks.

@@ -8,11 +8,11 @@ use access::limit::Slot;
 use channels::{Cause, Fault};
 use messages::accounts::audit;
 use messages::accounts::domains::{self, Domain};
-use messages::pool::{Pool, Shares};
+use messages::fair_pool::{Pool, Shares};
 use messages::staff::people;
 use messages::staff::users::{self, Role, User};
 use reports::library::Reader;
-use reports::schedules::{self, Attempt, Letter, Obstacle, Order, Outcome};
+use reports::schedules::{self, Attempt, MailingFailure, Order, Outcome, ReportEmail};
 use std::sync::Arc;
 
 /// The audit log's name for the mailing of rows that name customers.
@@ -60,12 +60,12 @@ async fn mail_for_account(tier: Arc<Tier>, account: String, _slot: Slot) -> Resu
         let Some(attempt) = Attempt::take(&tier.store, &account).await? else { return Ok(()) };
         let domain = domains::get(&tier.store, &attempt.schedule.domain).await?;
         let owner = users::get(&tier.store, &domain.account, &attempt.schedule.owner).await?;
-        Errand { tier: &tier, domain, owner, attempt }.run().await?;
+        MailingJob { tier: &tier, domain, owner, attempt }.run().await?;
     }
 }
 
 /// An attempt, with its owner's present rights.
-struct Errand<'a> {
+struct MailingJob<'a> {
     tier: &'a Tier,
     domain: Domain,
     owner: User,
@@ -73,9 +73,9 @@ struct Errand<'a> {
 }
 
 /// A failure of the store or the cluster may pass; a refusal does not.
-fn outcome_of(problem: Problem, obstacle: Obstacle) -> Outcome {
+fn outcome_of(problem: Problem, obstacle: MailingFailure) -> Outcome {
     if problem.is_passing() {
-        Outcome::Postponed(Obstacle::Behind.with(problem))
+        Outcome::Postponed(MailingFailure::Behind.with(problem))
     } else {
         Outcome::Failed(obstacle.with(problem))
     }
@@ -83,14 +83,16 @@ fn outcome_of(problem: Problem, obstacle: Obstacle) -> Outcome {
 
 fn outcome_of_fault(Fault { cause, detail, .. }: Fault) -> Outcome {
     match cause {
-        Cause::NoAnswer => Outcome::Unclear(Obstacle::MailServer.with(detail)),
-        Cause::NoRecipient => Outcome::Failed(Obstacle::Address.with(detail)),
-        _ if cause.retry() == channels::Retry::Never => Outcome::Failed(Obstacle::MailServer.with(detail)),
-        _ => Outcome::Postponed(Obstacle::MailServer.with(detail)),
+        Cause::NoAnswer => Outcome::Unclear(MailingFailure::MailServer.with(detail)),
+        Cause::NoRecipient => Outcome::Failed(MailingFailure::Address.with(detail)),
+        _ if cause.retry() == channels::Retry::Never => {
+            Outcome::Failed(MailingFailure::MailServer.with(detail))
+        }
+        _ => Outcome::Postponed(MailingFailure::MailServer.with(detail)),
     }
 }
 
-impl Errand<'_> {
+impl MailingJob<'_> {
     fn reader(&self) -> Reader<'_> {
         Reader { user: &self.owner, domain: &self.domain }
     }
@@ -100,8 +102,8 @@ impl Errand<'_> {
         if self.attempt.waiting().is_empty() {
             return Ok(self.attempt.finish(store).await?);
         }
-        let Some(postbox) = &self.tier.config.smtp else {
-            return self.end(Outcome::Postponed(Obstacle::NoMailServer.into())).await;
+        let Some(mailer) = &self.tier.config.smtp else {
+            return self.end(Outcome::Postponed(MailingFailure::NoMailServer.into())).await;
         };
         let letter = match self.prepare().await {
             Ok(letter) => letter,
@@ -109,10 +111,12 @@ impl Errand<'_> {
         };
         for address in self.attempt.waiting() {
             if !self.may_mail(&address).await? {
-                self.attempt.note(store, &address, &Outcome::Failed(Obstacle::Recipient.into())).await?;
+                self.attempt
+                    .note(store, &address, &Outcome::Failed(MailingFailure::Recipient.into()))
+                    .await?;
                 continue;
             }
-            match postbox.announce(&address, &letter.mail).await {
+            match mailer.announce(&address, &letter.mail).await {
                 Ok(announced) => {
                     if letter.names_customers {
                         self.audit(&address).await?;
@@ -136,17 +140,17 @@ impl Errand<'_> {
         Ok(self.attempt.finish_with(&self.tier.store, &outcome).await?)
     }
 
-    async fn prepare(&self) -> std::result::Result<Letter, Outcome> {
+    async fn prepare(&self) -> std::result::Result<ReportEmail, Outcome> {
         if self.owner.disabled || !has_domain(&self.owner, &self.domain) {
-            return Err(Outcome::Failed(Obstacle::Owner.into()));
+            return Err(Outcome::Failed(MailingFailure::Owner.into()));
         }
-        let behind = |problem| Outcome::Postponed(Obstacle::Behind.with(problem));
+        let behind = |problem| Outcome::Postponed(MailingFailure::Behind.with(problem));
         catching_up::wait(self.tier, &self.domain).await.map_err(behind)?;
-        let letter = self.write().await.map_err(|problem| outcome_of(problem, Obstacle::Report))?;
-        if letter.is_complete { Ok(letter) } else { Err(Outcome::Postponed(Obstacle::Behind.into())) }
+        let letter = self.write().await.map_err(|problem| outcome_of(problem, MailingFailure::Report))?;
+        if letter.is_complete { Ok(letter) } else { Err(Outcome::Postponed(MailingFailure::Behind.into())) }
     }
 
-    async fn write(&self) -> Result<Letter> {
+    async fn write(&self) -> Result<ReportEmail> {
         let store = &self.tier.store;
         let order = Order {
             owner: self.reader(),

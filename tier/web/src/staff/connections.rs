@@ -12,10 +12,10 @@ use channels::{Cause, Check, Checklist, Trace};
 use messages::ConversationId;
 use messages::automations::connections::health::{self, Health};
 use messages::automations::connections::{self, Change, Connection, Saved, User, Uses};
-use messages::base::jobs::Setback;
+use messages::base::jobs::JobError;
 use messages::base::jobs::failures::{self, Selection};
-use messages::touchpoints::evidence::Evidence;
-use messages::touchpoints::health::{Exchange, Measurement};
+use messages::touchpoints::health::{LoggedRequest, Measurement};
+use messages::touchpoints::health_evidence::Evidence;
 use std::time::Duration;
 
 /// Less than the time for which a page waits.
@@ -65,12 +65,12 @@ answers! {
 
     pub(crate) struct ConnectionTest {
         /// One of the two is present.
-        failure: Option<Setback>,
+        failure: Option<JobError>,
         tested: Option<Tested>,
         /// The identifiers of the exchange that has failed.
         trace: Option<Trace>,
         /// The failures of real traffic that remain although the test has passed.
-        unresolved: Vec<Setback>,
+        unresolved: Vec<JobError>,
         checks: Vec<Check>,
     }
 
@@ -168,7 +168,7 @@ pub(crate) async fn resume(caller: &Caller, Id { id }: Id) -> Result<Nothing> {
     Ok(Nothing {})
 }
 
-pub(crate) async fn log(caller: &Caller, Id { id }: Id) -> Result<Vec<Exchange>> {
+pub(crate) async fn log(caller: &Caller, Id { id }: Id) -> Result<Vec<LoggedRequest>> {
     Ok(connections::log(caller.store(), &own(caller, &id).await?.id).await?)
 }
 
@@ -197,11 +197,11 @@ pub(crate) async fn test(caller: &Caller, Id { id }: Id) -> Result<ConnectionTes
     let mut unresolved = Vec::new();
     if fault.is_none() {
         let Health { cause, detail, failing_since, .. } = health::of(caller.store(), &id).await?;
-        unresolved.extend(failing_since.map(|_| Setback { cause, detail }));
+        unresolved.extend(failing_since.map(|_| JobError { cause, detail }));
         resume(caller, Id { id }).await?;
     }
     Ok(ConnectionTest {
-        failure: fault.map(channels::Fault::setback),
+        failure: fault.map(channels::Fault::job_error),
         trace: fault.map(|fault| fault.trace.clone()),
         unresolved,
         tested: outcome.ok(),

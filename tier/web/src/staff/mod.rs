@@ -1,34 +1,34 @@
 //! The pages of agents, supervisors and administrators, and their calls.
 
+#[cfg(test)]
+mod access_table;
 pub(crate) mod auth;
-mod calls;
+mod cluster_proxy;
 mod connections;
 pub(crate) mod desk;
+mod endpoints;
 pub(crate) mod flows;
 pub(crate) mod history;
 pub(crate) mod live;
 pub(crate) mod people;
-mod proxy;
 pub(crate) mod reports;
 mod rules;
 pub(crate) mod settings;
-#[cfg(test)]
-mod table;
 pub(crate) mod touchpoints;
 
 use self::auth::access::Caller;
-use self::calls::CALLS;
+use self::endpoints::CALLS;
 use crate::Result;
 use crate::api::{Nothing, answers};
 use crate::http::page::Page;
 use crate::http::{self, BODY_MAX, FILE_BODY_MAX, Request};
 use axum::extract::Path;
 use axum::response::{IntoResponse, Redirect, Response};
-use channels::{Capabilities, Channel, Letterhead};
+use channels::{Capabilities, Channel, SenderIdentity};
+use messages::accounts::cluster_config::{self, Kind, Resource};
 use messages::accounts::domains::{self, Domain};
-use messages::accounts::resources::{self, Kind, Resource};
 use messages::automations::connections::health::Notice;
-use messages::content::files::Rules;
+use messages::content::uploads::Rules;
 use messages::staff::users::{Role, User};
 use messages::touchpoints::health::{self, Health};
 use std::collections::BTreeMap;
@@ -49,11 +49,11 @@ answers! {
         /// The touchpoints at which an agent can begin a written conversation.
         apps: Vec<String>,
         /// The lines at which the user's agent can call, its likeliest first.
-        lines: Vec<desk::lines::CallLine>,
+        lines: Vec<desk::phone_lines::CallLine>,
         /// The user's extension or number, as it was typed; optional.
         phone: String,
         /// By touchpoint, where it has a connector.
-        carriage: BTreeMap<String, Carriage>,
+        carriage: BTreeMap<String, TouchpointCapabilities>,
         /// The channels whose conversations can wait in an inbox.
         inbox_channels: Vec<Channel>,
         /// For administrators: the touchpoints with a lasting failure.
@@ -67,7 +67,7 @@ answers! {
         /// Whether a search finds the words of messages.
         searches_messages: bool,
         #[serde(flatten)]
-        rules: messages::automations::automations::rules::Usage,
+        rules: messages::automations::rules::definitions::Usage,
         public_url: Option<String>,
         now: i64,
         /// The version of the pages.
@@ -75,7 +75,7 @@ answers! {
     }
 
     /// What a touchpoint carries.
-    struct Carriage {
+    struct TouchpointCapabilities {
         #[serde(flatten)]
         capabilities: Capabilities,
         channel: Channel,
@@ -83,7 +83,7 @@ answers! {
         /// The link by which a customer begins to write to it; optional.
         link: String,
         #[serde(flatten)]
-        letterhead: Letterhead,
+        sender_identity: SenderIdentity,
     }
 }
 
@@ -94,7 +94,7 @@ pub(crate) fn declare(types: &mut crate::typescript::Types) {
     live::declare(types);
     types.visit::<Directory>();
     types.visit::<crate::api::Uploaded>();
-    types.visit::<desk::desk::DeskView>();
+    types.visit::<desk::session::DeskView>();
     types.visit::<desk::socket::ThreadView>();
 }
 
@@ -102,7 +102,7 @@ pub(crate) async fn call(Path(name): Path<String>, mut request: Request) -> Resu
     request.check_origin()?;
     let caller = Caller::of(&request).await?;
     let own = CALLS.iter().find(|call| call.name == name);
-    caller.require(own.map_or_else(|| proxy::role(&name), |call| Ok(call.role))?)?;
+    caller.require(own.map_or_else(|| cluster_proxy::role(&name), |call| Ok(call.role))?)?;
     request.sender = http::Client::user(&caller.user);
     let is_large = matches!(
         name.as_str(),
@@ -118,7 +118,7 @@ pub(crate) async fn call(Path(name): Path<String>, mut request: Request) -> Resu
     let subject = settings::audit::subject(&caller, &name, &input).await?;
     let act = match own {
         Some(call) => (call.run)(&caller, input),
-        None => Box::pin(proxy::call(&caller, &name, input)),
+        None => Box::pin(cluster_proxy::call(&caller, &name, input)),
     };
     match subject {
         Some(subject) => settings::audit::record(caller.store(), &caller.user, &name, &subject, act).await,
@@ -131,9 +131,9 @@ pub(crate) async fn upload(mut request: Request) -> Result<Response> {
     request.check_origin()?;
     let caller = Caller::of(&request).await?;
     request.sender = http::Client::user(&caller.user);
-    let entrance =
-        desk::conversations::entrance_for_files(&caller, &request.query("conversation").into()).await?;
-    http::upload::receive(&mut request, &entrance).await
+    let touchpoint_config =
+        desk::conversations::config_for_files(&caller, &request.query("conversation").into()).await?;
+    http::upload::receive(&mut request, &touchpoint_config).await
 }
 
 /// One page holds all screens, so that the desk stays signed on while its agent looks elsewhere.
@@ -155,18 +155,18 @@ async fn directory(caller: &Caller) -> Result<Directory> {
     let mut domains = domains::list(store, &caller.user.account).await?;
     domains.retain(|domain| auth::access::has_domain(&caller.user, domain));
     let mut carriage = BTreeMap::new();
-    let entrances = messages::touchpoints::entrances::list(store, domain).await?;
-    let lines = desk::lines::list(caller, &entrances).await?;
-    for entrance in entrances {
-        let Ok(connector) = entrance.connector() else { continue };
-        let carried = Carriage {
-            capabilities: entrance.capabilities()?,
-            channel: entrance.channel,
-            files: entrance.settings.file_rules(),
-            link: entrance.line().link,
-            letterhead: (connector.letterhead)(&entrance.settings.own),
+    let touchpoint_configs = messages::touchpoints::touchpoint_configs::list(store, domain).await?;
+    let lines = desk::phone_lines::list(caller, &touchpoint_configs).await?;
+    for touchpoint_config in touchpoint_configs {
+        let Ok(connector) = touchpoint_config.connector() else { continue };
+        let carried = TouchpointCapabilities {
+            capabilities: touchpoint_config.capabilities()?,
+            channel: touchpoint_config.channel,
+            files: touchpoint_config.settings.file_rules(),
+            link: touchpoint_config.line().link,
+            sender_identity: (connector.sender_identity)(&touchpoint_config.settings.own),
         };
-        carriage.insert(entrance.touchpoint, carried);
+        carriage.insert(touchpoint_config.touchpoint, carried);
     }
     let is_administrator = caller.user.role == Role::Administrator;
     Ok(Directory {
@@ -175,8 +175,8 @@ async fn directory(caller: &Caller) -> Result<Directory> {
         agent: caller.agent().to_owned(),
         domain: caller.domain.clone(),
         domains,
-        queues: resources::told_apart(resources::list(store, domain, Kind::Queue).await?),
-        touchpoints: resources::list(store, domain, Kind::Touchpoint).await?,
+        queues: cluster_config::told_apart(cluster_config::list(store, domain, Kind::Queue).await?),
+        touchpoints: cluster_config::list(store, domain, Kind::Touchpoint).await?,
         apps: carriage
             .iter()
             .filter(|(_, one)| one.capabilities.agent_may_begin && !one.capabilities.has_calls)
@@ -201,7 +201,7 @@ async fn directory(caller: &Caller) -> Result<Directory> {
         searches_messages: messages::lists::word_index::setting(store, &caller.user.account)
             .await?
             .is_enabled,
-        rules: messages::automations::automations::rules::usage(store, domain).await?,
+        rules: messages::automations::rules::definitions::usage(store, domain).await?,
         public_url: caller.tier.public_url.clone(),
         now: store.now(),
         version: http::assets::version().to_owned(),

@@ -7,7 +7,7 @@ pub(super) use words::line;
 use super::client::Client;
 use super::output::{Output, table};
 use super::settings::from_file;
-use super::{get, parts};
+use super::{get, partial_update};
 use crate::failure::{Failure, Kind};
 use proto::v1;
 use proto::v1::admin_client::AdminClient;
@@ -57,11 +57,11 @@ impl ChannelRules {
         let all = from_file("ChannelRules", self.file.as_deref())?;
         // What is wrong with the rules does not need a node to say so.
         self.over(v1::ChannelRules::default())?;
-        let done = parts::change(|| async {
+        let done = partial_update::change(|| async {
             let found = get::domain(client, &self.domain).await?;
             let present = found.channel_rules.unwrap_or_default();
             let request = v1::SetChannelRulesRequest {
-                mutation: parts::mutation_of(found.version),
+                mutation: partial_update::mutation_of(found.version),
                 supervisor: supervisor.clone(),
                 domain: self.domain.clone(),
                 rules: Some(all.clone().map_or_else(|| self.over(present), Ok)?),

@@ -8,7 +8,7 @@ pub(super) use words::{level, standing, under};
 use super::client::Client;
 use super::output::{Output, facts, note, seconds, table};
 use super::settings::from_file;
-use super::{get, parts, queue_name};
+use super::{get, partial_update, queue_name};
 use crate::failure::{Failure, Kind};
 use clap::ValueEnum;
 use proto::v1;
@@ -100,12 +100,12 @@ impl Policy {
         // What is wrong with the rules does not need a node to say so.
         self.over(v1::Policy::default())?;
         self.resolve_names(client).await?;
-        let (done, policy) = parts::change(|| async {
+        let (done, policy) = partial_update::change(|| async {
             let found = get::queue(client, &self.queue).await?;
             let present = found.policy.and_then(|state| state.policy).unwrap_or_default();
             let policy = all.clone().map_or_else(|| self.over(present), Ok)?;
             let request = v1::SetPolicyRequest {
-                mutation: parts::mutation_of(found.version),
+                mutation: partial_update::mutation_of(found.version),
                 supervisor: supervisor.clone(),
                 queue: self.queue.clone(),
                 policy: Some(policy.clone()),

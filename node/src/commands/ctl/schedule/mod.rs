@@ -5,7 +5,7 @@ mod words;
 use super::client::Client;
 use super::output::{Output, facts, table};
 use super::settings::from_file;
-use super::{get, parts};
+use super::{get, partial_update};
 use crate::failure::{Failure, Kind};
 use jiff::Timestamp;
 use proto::v1;
@@ -69,7 +69,7 @@ impl Schedule {
             return out.print("KnownSchedule", &known, shown);
         }
         let all: Option<v1::Schedule> = from_file("Schedule", self.file.as_deref())?;
-        let done = parts::change(|| async {
+        let done = partial_update::change(|| async {
             // The version first: what changes after it is refused.
             let version = get::domain(client, &self.domain).await?.version;
             let schedule = if self.none {
@@ -82,7 +82,7 @@ impl Schedule {
                 Some(self.over(known.and_then(|known| known.schedule))?)
             };
             let request = v1::SetScheduleRequest {
-                mutation: parts::mutation_of(version),
+                mutation: partial_update::mutation_of(version),
                 supervisor: supervisor.clone(),
                 domain: self.domain.clone(),
                 name: self.name.clone(),

@@ -6,7 +6,7 @@ mod paths;
 use super::client::Client;
 use super::json::{descriptor, from_json, to_json};
 use super::output::{self, Output};
-use super::{get, parts, queue_name};
+use super::{get, partial_update, queue_name};
 use crate::convert::{domain, mask, queue};
 use crate::failure::{Failure, Kind};
 use crate::terminal;
@@ -80,7 +80,7 @@ impl Set {
             }
             settings.write(client, &self.id, mask, supervisor.clone()).await
         };
-        out.done(&parts::change(attempt).await?)
+        out.done(&partial_update::change(attempt).await?)
     }
 }
 
@@ -171,7 +171,8 @@ impl Settings {
         mask: Vec<String>,
         supervisor: String,
     ) -> Result<v1::Receipt, Failure> {
-        let (mutation, id, json) = (parts::mutation_of(self.version), id.to_owned(), self.values.to_string());
+        let (mutation, id, json) =
+            (partial_update::mutation_of(self.version), id.to_owned(), self.values.to_string());
         let admin = || AdminClient::new(client.channel());
         if self.message == DOMAIN {
             let settings = Some(from_json(DOMAIN, &json)?);

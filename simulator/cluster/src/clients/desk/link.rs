@@ -1,6 +1,6 @@
 //! The stream between a desk and a node.
 
-use crate::clients::way::Way;
+use crate::clients::typed_channel::Way;
 use consensus::NodeId;
 use proto::v1;
 use proto::v1::agent_desk_client::AgentDeskClient;

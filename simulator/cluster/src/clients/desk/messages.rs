@@ -5,9 +5,9 @@ use super::link::{Link, Lost};
 use super::state::{Due, Fate, Held, Line};
 use super::{BEAT, Desk, End, SOON_MS};
 use crate::checks::{Outcome, Said, Shown};
-use crate::clients::answered::Answered;
 use crate::clients::caller::outcome;
-use crate::clients::seen;
+use crate::clients::observations;
+use crate::clients::responses::Answered;
 use proto::v1;
 use proto::v1::desk_response::Message;
 use proto::v1::notice::Notice as Told;
@@ -47,11 +47,11 @@ impl Desk {
     fn welcome(&mut self, welcome: v1::Welcome, link: &Link, first: bool) -> Result<(), End> {
         let now = Instant::now();
         let agent = welcome.agent.unwrap_or_default();
-        let Some(known) = seen::agent(&agent) else {
+        let Some(known) = observations::agent(&agent) else {
             self.realm.history.found("alarm", format!("a welcome cannot be read: {agent:?}"));
             return Err(End::Lost);
         };
-        let offers: Vec<Shown> = agent.offers.iter().filter_map(seen::offer).collect();
+        let offers: Vec<Shown> = agent.offers.iter().filter_map(observations::offer).collect();
         self.state.hello = None;
         self.state.epoch = Some(welcome.epoch);
         self.state.available = known.available;
@@ -269,7 +269,7 @@ impl Desk {
         let now = Instant::now();
         match notice.notice {
             Some(Told::Offered(offer)) => {
-                if let Some(offer) = seen::offer(&offer) {
+                if let Some(offer) = observations::offer(&offer) {
                     self.sight(link, Said::Offered(offer));
                     self.offered(offer);
                 }
@@ -319,9 +319,9 @@ impl Desk {
                 }
             }
             Some(Told::Presence(intent)) => {
-                self.state.available = seen::is_available(Some(&intent));
+                self.state.available = observations::is_available(Some(&intent));
                 self.sight(link, Said::Presence(self.state.available));
-                if seen::is_missed(&intent) && self.plays() && self.caller.draw.chance(0.5) {
+                if observations::is_missed(&intent) && self.plays() && self.caller.draw.chance(0.5) {
                     // It makes the break its own, and longer than the domain would have it.
                     let after = self.caller.draw.millis(50, 1_500);
                     self.state.plan(now + after, Due::OwnBreak);

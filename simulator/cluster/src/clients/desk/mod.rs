@@ -9,7 +9,7 @@ mod tab;
 
 use super::Phase;
 use super::caller::{Caller, Manner, Settled, timed};
-use super::realm::Realm;
+use super::domain::Realm;
 use super::request::{request_id, text};
 use crate::checks::{Asked, Call, Outcome, Said, Sight, now_us};
 use crate::determinism::Draw;

@@ -3,8 +3,8 @@
 use super::link::Link;
 use crate::checks::{Said, Shown, Sight, now_us};
 use crate::clients::caller::Caller;
+use crate::clients::observations;
 use crate::clients::request::{request_id, text};
-use crate::clients::seen;
 use proto::v1;
 use proto::v1::desk_response::Message;
 use proto::v1::notice::Notice as Told;
@@ -29,17 +29,17 @@ pub(super) async fn run(agent: AgentId, mut caller: Caller) {
             Some(Message::Welcome(welcome)) => {
                 epoch = welcome.epoch;
                 let shown = welcome.agent.unwrap_or_default();
-                let offers: Vec<Shown> = shown.offers.iter().filter_map(seen::offer).collect();
-                let Some(known) = seen::agent(&shown) else { return };
+                let offers: Vec<Shown> = shown.offers.iter().filter_map(observations::offer).collect();
+                let Some(known) = observations::agent(&shown) else { return };
                 caller.history.count("desk_did", "tab_welcomed");
                 Said::Welcome(Box::new(known), offers)
             }
             Some(Message::Notice(notice)) => match notice.notice {
-                Some(Told::Offered(offer)) => match seen::offer(&offer) {
+                Some(Told::Offered(offer)) => match observations::offer(&offer) {
                     Some(offer) => Said::Offered(offer),
                     None => continue,
                 },
-                Some(Told::Presence(intent)) => Said::Presence(seen::is_available(Some(&intent))),
+                Some(Told::Presence(intent)) => Said::Presence(observations::is_available(Some(&intent))),
                 Some(Told::Assigned(assigned)) => match assigned.conversation.parse() {
                     Ok(id) => Said::Assigned(id),
                     Err(_) => continue,

@@ -1,11 +1,11 @@
-mod double;
+mod fake_world;
 mod healing;
 mod kinds;
 mod outages;
 
 use super::Director;
 use crate::plan::{FaultKind, FaultPlan, Plan, StackKind};
-use double::Double;
+use fake_world::Double;
 use std::time::Duration;
 
 /// Between two steps of the director.

@@ -1,9 +1,9 @@
 //! The fast stack: everything in one paused runtime, frames and requests passed in the process.
 
-mod carry;
-mod door;
-mod fabric;
-mod line;
+mod client_connection;
+mod delivery;
+mod endpoint;
+mod network;
 mod peers;
 mod world;
 
@@ -11,8 +11,8 @@ use crate::determinism::set_origin;
 use crate::report::Report;
 use crate::run::{Course, Parts};
 use crate::world::World;
-use fabric::Fabric;
-use line::FabricReach;
+use client_connection::FabricReach;
+use network::Fabric;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::runtime::{Builder, RngSeed};

@@ -1,7 +1,7 @@
 //! How nodes reach each other: pipes with the fabric between.
 
-use super::carry::carry;
-use super::fabric::{Fabric, Way};
+use super::delivery::carry;
+use super::network::{Fabric, Way};
 use crate::machine::{Life, peer_of};
 use crate::world::Place;
 use consensus::{Dial, NodeId, Pipe, Wire};

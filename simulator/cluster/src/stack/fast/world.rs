@@ -1,7 +1,7 @@
 //! Faults, done to tasks of one runtime.
 
-use super::door::Door;
-use super::fabric::Fabric;
+use super::endpoint::Door;
+use super::network::Fabric;
 use super::peers::FabricDial;
 use crate::determinism::elapsed;
 use crate::machine::{Life, Machine, SimClock, boot};

@@ -1,8 +1,8 @@
 //! The hosts: nodes and places of clients.
 
+use super::client_connection::TurmoilReach;
 use super::connections::Connections;
 use super::dial::TurmoilDial;
-use super::reach::TurmoilReach;
 use crate::machine::{Machine, PORT, boot};
 use crate::run::Parts;
 use crate::world::Place;

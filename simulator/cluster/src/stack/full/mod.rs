@@ -1,9 +1,9 @@
 //! The full stack: turmoil's hosts and TCP, real tonic and HTTP/2.
 
+mod client_connection;
 mod connections;
 mod dial;
 mod host;
-mod reach;
 mod world;
 
 use crate::report::Report;

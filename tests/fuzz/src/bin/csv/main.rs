@@ -13,7 +13,7 @@ mod imports;
 mod stand_ins;
 
 use stand_ins::{Problem, Result, address, people, sheets};
-use store::{input as limits, wording};
+use store::{validation as limits, wording};
 
 const EXAMPLES_MAX: usize = 1_000;
 

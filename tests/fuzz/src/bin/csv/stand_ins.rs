@@ -4,7 +4,7 @@
 mod email;
 #[path = "../../../../../tier/messages/src/base/folding.rs"]
 mod folding;
-#[path = "../../../../../tier/reports/src/sheets/formula.rs"]
+#[path = "../../../../../tier/reports/src/file_formats/formula.rs"]
 pub mod formula;
 
 pub type Result<T = ()> = std::result::Result<T, Problem>;

@@ -8,17 +8,17 @@ mod address;
 mod dialog;
 #[path = "../../../../../tier/voice/src/sip/digest.rs"]
 mod digest;
-#[path = "../../../../../tier/voice/src/sip/identity.rs"]
+#[path = "../../../../../tier/voice/src/sip/caller_id.rs"]
 mod identity;
-#[path = "../../../../../tier/voice/src/sip/link.rs"]
+#[path = "../../../../../tier/voice/src/sip/transport.rs"]
 mod link;
 #[path = "../../../../../tier/voice/src/sip/response.rs"]
 mod response;
 #[path = "../../../../../tier/voice/src/sip/sdp.rs"]
 mod sdp;
-#[path = "../../../../../tier/voice/src/sip/session.rs"]
+#[path = "../../../../../tier/voice/src/sip/offer_answer.rs"]
 mod session;
-#[path = "../../../../../tier/voice/src/sip/wire.rs"]
+#[path = "../../../../../tier/voice/src/sip/parser.rs"]
 mod wire;
 
 use account::{Account, Transport};

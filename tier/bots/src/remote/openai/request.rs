@@ -187,7 +187,7 @@ fn tool(name: &str, description: &str, parameters: &Value) -> Value {
 mod tests {
     use super::*;
     use crate::Line;
-    use crate::learn::Letters;
+    use crate::learn::NgramModel;
 
     #[test]
     fn nothing_is_sent_that_was_not_set() {
@@ -231,7 +231,7 @@ mod tests {
         let knowledge = Knowledge { answers, ..Knowledge::default() };
         let settings = Settings { knowledge_max: 30, ..Settings::default() };
         assert!(!fits(&knowledge, &settings) && fits(&knowledge, &Settings::default()));
-        let ranking = Letters::learn_with_texts(&knowledge).rank("where is my refund");
+        let ranking = NgramModel::learn_with_texts(&knowledge).rank("where is my refund");
         assert_eq!(select(&knowledge, &settings, &ranking), [&knowledge.answers[1]]);
     }
 }

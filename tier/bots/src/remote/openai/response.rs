@@ -1,7 +1,7 @@
 //! A chat completion as a reply.
 
 use super::{CLOSE, HAND_OVER};
-use crate::remote::{fit, server};
+use crate::remote::{reply_limits, server};
 use crate::{Cause, Failure, Phrases};
 use flows::reply::{Next, Reply, Said};
 use serde::Deserialize;
@@ -98,7 +98,7 @@ fn carry_out(text: &str, calls: Vec<Call>, phrases: &Phrases) -> Result<Reply, F
     if reply.next == Next::HandOver && reply.messages.is_empty() {
         add_message(&mut reply.messages, &phrases.hand_over);
     }
-    Ok(Reply { messages: fit::messages(reply.messages), ..reply })
+    Ok(Reply { messages: reply_limits::messages(reply.messages), ..reply })
 }
 
 /// A model may put the same words into its text and its call. They are said once.

@@ -1,6 +1,6 @@
 //! A mailbox's inbox. Reading changes nothing there, not even a flag.
 
-use super::imap::{Completion, Connection};
+use super::connection::{Completion, Connection};
 use crate::email::server::TRANSFER_MAX;
 use crate::{Cause, Fault};
 use async_imap::imap_proto::{AttributeValue, Capability, Envelope, Response};

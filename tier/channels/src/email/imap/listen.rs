@@ -2,16 +2,16 @@
 //!
 //! A mail that the server does not hand over is set aside and asked for again later, so it holds up no other.
 
-use super::imap;
+use super::connection;
 use super::inbox::{Inbox, Items};
 use crate::email::events::{self, Arrival};
 use crate::email::set_aside;
 use crate::email::settings::Settings;
 use crate::incoming::Event;
-use crate::{Cause, Fault, Sink, memory};
+use crate::{Cause, Fault, Sink, memory_budget};
 use serde::{Deserialize, Serialize};
 use std::convert::Infallible;
-use store::pool::Pool;
+use store::fair_pool::Pool;
 use store::{Clock, DAY_MS};
 
 /// Mails whose sizes are asked for at once.
@@ -22,7 +22,7 @@ const BATCH_BYTES_MAX: u32 = 4 << 20;
 const MAIL_BYTES_MAX: u32 = 50 << 20;
 const BEGINNING_BYTES: u32 = 256 << 10;
 /// The mails that an instance reads at once, over all mailboxes. Each is in memory about three times.
-static READING_MIB: Pool = Pool::new(memory::SHARES);
+static READING_MIB: Pool = Pool::new(memory_budget::SHARES);
 /// Mails do not get their UIDs in the exact order of their arrival.
 const DISORDER_MS: i64 = 600_000;
 
@@ -92,7 +92,7 @@ impl Cursor {
             return format!("UID {next}:*");
         }
         // The server compares whole days, in its own zone.
-        let day = imap::day(self.old_since - DAY_MS);
+        let day = connection::day(self.old_since - DAY_MS);
         format!("UID {next}:* OR SINCE {day} UID {}:*", self.first_new_uid)
     }
 
@@ -240,7 +240,7 @@ async fn list(inbox: &mut Inbox, uids: &[u32]) -> Result<Vec<Listed>, Fault> {
 }
 
 fn mib_of(batch: &[Listed]) -> usize {
-    memory::mib(batch.iter().map(|one| one.bytes.min(MAIL_BYTES_MAX) as usize).sum())
+    memory_budget::mib(batch.iter().map(|one| one.bytes.min(MAIL_BYTES_MAX) as usize).sum())
 }
 
 async fn read(settings: &Settings, arrivals: Vec<Arrival>) -> Result<Vec<Event>, Fault> {

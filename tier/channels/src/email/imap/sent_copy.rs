@@ -3,14 +3,14 @@
 //! Each attempt first searches the folder, so neither the server's own copy nor a retry makes a double. The copies that
 //! wait at one instance take turns on one connection.
 
-use super::imap::Connection;
-use crate::email::account::Account;
+use super::connection::Connection;
+use crate::email::login::Account;
 use crate::{Cause, Fault, Retry};
 use async_imap::imap_proto::{MailboxDatum, NameAttribute, Response};
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, PoisonError, Weak};
 use std::time::Duration;
-use store::{Clock, DAY_MS, seal};
+use store::{Clock, DAY_MS, encryption};
 use tokio::time::Instant;
 
 /// The time that a server gets to save its own copy.
@@ -66,7 +66,7 @@ fn pause_after(fault: &Fault) -> Duration {
 }
 
 fn writer_of(account: Account<'_>) -> Arc<tokio::sync::Mutex<Writer>> {
-    let key = seal::hash(serde_json::json!([account.settings, account.credentials]).to_string());
+    let key = encryption::hash(serde_json::json!([account.settings, account.credentials]).to_string());
     let mut writers = WRITERS.lock().unwrap_or_else(PoisonError::into_inner);
     writers.retain(|_, writer| writer.strong_count() > 0);
     let writer = writers.get(&key).and_then(Weak::upgrade).unwrap_or_default();
@@ -114,7 +114,7 @@ impl Folder {
 
     async fn add(&mut self, mail: &SentMail) -> Result<(), Fault> {
         // The date spares the server a search through years of mail.
-        let since = super::imap::day(Clock::system().now() - 2 * DAY_MS);
+        let since = super::connection::day(Clock::system().now() - 2 * DAY_MS);
         // A query must be ASCII, and the part before the domain is already unique.
         let id: String = format!("<{}>", mail.message_id).chars().take_while(char::is_ascii).collect();
         self.connection.refresh().await?;

@@ -9,8 +9,8 @@ pub fn of(headers: &Headers, from: &[Mailbox]) -> Option<Authentication> {
     let first_word = bare.split(';').next()?.split_whitespace().next().unwrap_or_default();
     let server = if first_word.contains('=') { "" } else { first_word };
     let domain = only_domain(headers, from);
-    let proves_sender = domain.is_some_and(|domain| bare.split(';').any(|result| proves(result, &domain)));
-    Some(Authentication { server: server.to_owned(), proves_sender })
+    let verifies_sender = domain.is_some_and(|domain| bare.split(';').any(|result| proves(result, &domain)));
+    Some(Authentication { server: server.to_owned(), verifies_sender })
 }
 
 fn only_domain(headers: &Headers, from: &[Mailbox]) -> Option<String> {

@@ -101,7 +101,7 @@ fn is_placeholder(plain: &str, text_of_html: &str) -> bool {
 fn tidy(text: &str) -> String {
     let lines = text.replace("\r\n", "\n").replace('\r', "\n");
     let is_printable = |letter: &char| !letter.is_control() || matches!(letter, '\n' | '\t');
-    let printable: String = lines.chars().map(charset::mend).filter(is_printable).collect();
+    let printable: String = lines.chars().map(charset::fix).filter(is_printable).collect();
     printable.trim_start_matches('\n').trim_end().to_owned()
 }
 

@@ -116,10 +116,10 @@ fn is_text(part: &Part) -> bool {
 }
 
 fn is_encrypted(root: &Part) -> bool {
-    let is_sealed = |part: &Part| {
+    let is_encrypted = |part: &Part| {
         let is_smime = part.media_type().ends_with("pkcs7-mime")
             && part.content_type.word("smime-type") != "signed-data";
         is_smime || part.media_type() == "multipart/encrypted"
     };
-    root.find(&is_sealed).is_some()
+    root.find(&is_encrypted).is_some()
 }

@@ -130,7 +130,7 @@ pub struct Authentication {
     /// The name that the server gives itself, in lower case. Microsoft 365 gives none.
     pub server: String,
     /// Whether DMARC, or DKIM of that very domain, has passed for the mail's only `From`.
-    pub proves_sender: bool,
+    pub verifies_sender: bool,
 }
 
 /// The reason why a part of a mail is missing.

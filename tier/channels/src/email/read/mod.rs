@@ -2,7 +2,7 @@
 
 mod attached;
 mod authentication;
-mod automatic;
+mod auto_reply_detection;
 mod body;
 mod bounce;
 mod budget;
@@ -10,15 +10,15 @@ mod calendar;
 mod content;
 mod file_types;
 mod flowed;
-mod fold;
+mod inline_images;
 mod mail;
 mod mime;
-mod pictures;
+mod quotes;
 mod relay;
 mod tnef;
 
-pub(crate) use fold::announces_forward;
 pub use mail::*;
+pub(crate) use quotes::announces_forward;
 pub use relay::Relay;
 
 use body::Body;
@@ -36,15 +36,15 @@ pub fn read(raw: &[u8]) -> Mail {
     let mut content = Content::of(&root, &mut budget);
     mail.authentication = authentication::of(&root.headers, &mail.from);
     mail.bounce = bounce::of(&root, &mail, &content.body.text);
-    mail.declares_automatic_reply = automatic::declares_reply(&root, &mail);
-    mail.automatic = automatic::kind(&root, &mail);
-    mail.auto_reply_to = automatic::reply_address(&root.headers, &mail);
+    mail.declares_automatic_reply = auto_reply_detection::declares_reply(&root, &mail);
+    mail.automatic = auto_reply_detection::kind(&root, &mail);
+    mail.auto_reply_to = auto_reply_detection::reply_address(&root.headers, &mail);
     let is_report = mail.automatic == Some(Automatic::Report);
     let attached_text = if is_report { String::new() } else { attached::text(&content.files) };
     content.body.append(Body::of_text(&attached_text));
-    mail.html = pictures::numbered(content.body.html(), &content.files);
+    mail.html = inline_images::numbered(content.body.html(), &content.files);
     mail.text = content.body.text;
-    mail.fold_at = if attached_text.is_empty() { fold::at(&mail) } else { mail.text.len() };
+    mail.fold_at = if attached_text.is_empty() { quotes::at(&mail) } else { mail.text.len() };
     mail.attachments = content.files.into_iter().map(|file| file.attachment).collect();
     mail.defects = budget.defects;
     mail

@@ -1,7 +1,7 @@
 //! The headers of a mail that a web form, a group address or a marketplace has passed on.
 
 use super::mime::Headers;
-use super::{Mailbox, automatic};
+use super::{Mailbox, auto_reply_detection};
 
 /// What a mail's headers say about the service that passed it on.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -30,6 +30,6 @@ impl Relay {
     /// Whether a program may answer the writer. It does not matter that the service itself takes no replies.
     #[must_use]
     pub fn allows_reply_to(&self, writer: &str) -> bool {
-        !self.suppresses_replies && !automatic::is_deaf(writer)
+        !self.suppresses_replies && !auto_reply_detection::is_deaf(writer)
     }
 }

@@ -1,6 +1,6 @@
 //! Sending e-mail by SMTP.
 
-pub(super) mod postbox;
+pub mod errors;
 pub mod sender;
-pub(super) mod smtp;
-pub mod smtp_errors;
+pub(super) mod session;
+pub(super) mod system_mailer;

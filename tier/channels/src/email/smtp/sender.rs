@@ -2,10 +2,10 @@
 
 pub use crate::email::form::SENDER_FORM as FORM;
 
-use crate::email::account::Account;
-use crate::email::compose::{self, Letter};
+use crate::email::compose::{self, ComposedEmail};
+use crate::email::login::Account;
 use crate::email::settings::{self, Settings};
-use crate::email::{Announced, header_text, token};
+use crate::email::{Announced, header_text, thread_token};
 use crate::form::{self, Credentials, Values};
 use crate::{Checklist, Fault, Vault, oauth};
 use access::http::Client;
@@ -80,7 +80,7 @@ impl<'a> Sender<'a> {
     #[must_use]
     pub fn message_id(&self, id: &str) -> String {
         let domain = self.address().rsplit('@').next().unwrap_or_default();
-        format!("{}.{id}@{domain}", token::mark(self.connection))
+        format!("{}.{id}@{domain}", thread_token::mark(self.connection))
     }
 
     /// A notice as it is sent.
@@ -93,7 +93,7 @@ impl<'a> Sender<'a> {
             .header("Subject", header_text::subject(&notice.subject))
             .message_id(compose::line(&notice.id))
             // Some servers replace the id.
-            .header("X-Loop", Raw::new(token::mark(self.connection)));
+            .header("X-Loop", Raw::new(thread_token::mark(self.connection)));
         for (name, value) in AUTOMATIC_HEADERS {
             mail = mail.header(name, Raw::new(value));
         }
@@ -107,7 +107,7 @@ impl<'a> Sender<'a> {
         vault: &dyn Vault,
         notice: &Notice,
     ) -> Result<Announced, Fault> {
-        let letter = Letter {
+        let letter = ComposedEmail {
             sender: self.address().to_owned(),
             recipients: notice.to.clone(),
             // With a sender, so that a bounce reaches the company.

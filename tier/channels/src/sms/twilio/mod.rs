@@ -11,12 +11,12 @@ pub use signature::signed_text;
 
 use super::{Gateway, settings};
 use crate::form::{self, Control, Field, Values};
-use crate::hook::parameter;
-use crate::reply::{self, Reply};
+use crate::incoming_webhook::parameter;
+use crate::send_response::{self, Reply};
 use crate::update::Update;
 use crate::{
     Arrival, Checklist, Connector, Download, Fault, Hook, Outgoing, Provider, Setup, Transport, Webhook,
-    http, line,
+    http, provider_address,
 };
 use access::http::Client;
 use async_trait::async_trait;
@@ -42,11 +42,11 @@ const FORM: &[Field] = &[
     settings::LANGUAGES_FIELD,
     settings::PROVIDER_ANSWERS_FIELD,
     settings::MMS_FIELD,
-    line::RATE_FIELD,
+    provider_address::RATE_FIELD,
     crate::rate_limits::CONNECTIONS_FIELD,
-    line::SILENCE_FIELD,
-    line::SERVER_FIELD,
-    line::VERSION_FIELD,
+    provider_address::SILENCE_FIELD,
+    provider_address::SERVER_FIELD,
+    provider_address::VERSION_FIELD,
 ];
 
 /// A number at Twilio.
@@ -127,7 +127,7 @@ fn message_id(status: StatusCode, body: &[u8]) -> Result<String, Fault> {
     }
     errors::check_answer(status, body)?;
     let Created { sid } = serde_json::from_slice(body).unwrap_or_default();
-    reply::named(sid)
+    send_response::named(sid)
 }
 
 /// Reads the answer to a send.

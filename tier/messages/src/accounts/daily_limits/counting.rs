@@ -6,7 +6,7 @@ use crate::automations::connections::Connection;
 use crate::base::jobs::{self, Place};
 use crate::base::signals::Topic;
 use crate::delivery::outbox::{Lane, Task};
-use crate::touchpoints::entrances::Entrance;
+use crate::touchpoints::touchpoint_configs::TouchpointConfig;
 use crate::{DAY_MS, Db, Result, Store, Tx};
 use opentelemetry::KeyValue;
 use opentelemetry::metrics::Counter;
@@ -101,10 +101,15 @@ impl<'a> Spending<'a> {
         Self { subject: domain, domain, kind: Kind::LookUps, customers: &[], amount: 1 }
     }
 
-    pub(crate) fn at(entrance: &'a Entrance, kind: Kind, customers: &'a [&'a str], amount: usize) -> Self {
+    pub(crate) fn at(
+        touchpoint_config: &'a TouchpointConfig,
+        kind: Kind,
+        customers: &'a [&'a str],
+        amount: usize,
+    ) -> Self {
         Self {
-            subject: &entrance.touchpoint,
-            domain: &entrance.domain,
+            subject: &touchpoint_config.touchpoint,
+            domain: &touchpoint_config.domain,
             kind,
             customers,
             amount: amount as i64,

@@ -2,10 +2,10 @@
 
 use super::counting::{Row, today};
 use super::{Kind, Limit};
-use crate::accounts::{domains, resources};
+use crate::accounts::{cluster_config, domains};
 use crate::automations::connections;
 use crate::base::signals::Topic;
-use crate::touchpoints::entrances;
+use crate::touchpoints::touchpoint_configs;
 use crate::{DAY_MS, Db, Error, Result, Tx};
 use automations::Service;
 use serde::{Deserialize, Serialize};
@@ -55,12 +55,12 @@ async fn defaults(db: &Db, domain: &str) -> Result<Vec<Entry>> {
         ..Entry::default()
     };
     let mut entries = vec![entry(domain, &domains::get(db, domain).await?.name, Kind::LookUps)];
-    let touchpoints = resources::list(db, domain, resources::Kind::Touchpoint).await?;
-    for entrance in entrances::list(db, domain).await? {
-        let id = &entrance.touchpoint;
+    let touchpoints = cluster_config::list(db, domain, cluster_config::Kind::Touchpoint).await?;
+    for touchpoint_config in touchpoint_configs::list(db, domain).await? {
+        let id = &touchpoint_config.touchpoint;
         // The name of a new touchpoint may not have come from the cluster yet.
         let name = touchpoints.iter().find(|one| one.id == *id).map_or(id, |one| &one.name);
-        entries.extend(Kind::of_touchpoint(&entrance).into_iter().map(|kind| entry(id, name, kind)));
+        entries.extend(Kind::of_touchpoint(&touchpoint_config).into_iter().map(|kind| entry(id, name, kind)));
     }
     for bot in crate::self_service::bots::list(db, domain).await? {
         if !bot.settings.address.is_empty() {

@@ -4,9 +4,9 @@ use super::counting::{add_to_total, has_room};
 use super::{Kind, Spending, spend, spend_now};
 use crate::automations::connections::Connection;
 use crate::conversations::threads::Thread;
-use crate::delivery::unread;
-use crate::touchpoints::entrances::{self, Entrance};
-use crate::voice::call::{Call, Direction};
+use crate::delivery::unread_reminders;
+use crate::touchpoints::touchpoint_configs::{self, TouchpointConfig};
+use crate::voice::call_record::{Call, Direction};
 use crate::{Error, Result, Store, Tx};
 use channels::email::smtp::sender;
 use channels::{Channel, Connector, registry};
@@ -18,23 +18,31 @@ const MINUTE_MS: usize = 60_000;
 
 /// One key for all spellings of an address.
 fn recipient(address: &str) -> String {
-    if address.contains('@') { unread::mailbox(&address.to_lowercase()) } else { address.to_owned() }
+    if address.contains('@') {
+        unread_reminders::mailbox(&address.to_lowercase())
+    } else {
+        address.to_owned()
+    }
 }
 
 /// Counts automatic messages to an address. Those that need no provider are free.
 pub(crate) async fn admit_automatic(
     tx: &mut Tx,
-    entrance: &Entrance,
+    touchpoint_config: &TouchpointConfig,
     address: &str,
     count: usize,
 ) -> Result<bool> {
-    if !entrance.connector()?.has_provider() {
+    if !touchpoint_config.connector()?.has_provider() {
         return Ok(true);
     }
-    if entrance.refusals(address).messages.is_some() {
+    if touchpoint_config.refusals(address).messages.is_some() {
         return Ok(false);
     }
-    spend(tx, Spending::at(entrance, Kind::automatic(entrance), &[&recipient(address)], count)).await
+    spend(
+        tx,
+        Spending::at(touchpoint_config, Kind::automatic(touchpoint_config), &[&recipient(address)], count),
+    )
+    .await
 }
 
 /// Counts the messages of one step of a flow.
@@ -47,48 +55,54 @@ pub(crate) async fn admit_flow_messages(
     if count == 0 || !registry::of_channel(channel, "").is_some_and(Connector::has_provider) {
         return Ok(true);
     }
-    let Some(entrance) = entrances::get(tx, &thread.touchpoint).await? else { return Ok(true) };
+    let Some(touchpoint_config) = touchpoint_configs::get(tx, &thread.touchpoint).await? else {
+        return Ok(true);
+    };
     // By e-mail, they leave as one.
-    let count = if entrance.connector()?.capabilities.has_letters { 1 } else { count };
+    let count = if touchpoint_config.connector()?.capabilities.has_letters { 1 } else { count };
     let address = thread.details(tx)?.reply_to;
-    admit_automatic(tx, &entrance, &address, count).await
+    admit_automatic(tx, &touchpoint_config, &address, count).await
 }
 
 /// Counts an agent's messages, if the touchpoint has a limit for them.
 pub(crate) async fn require_agent_messages(
     tx: &mut Tx,
-    entrance: &Entrance,
+    touchpoint_config: &TouchpointConfig,
     thread: &Thread,
     count: usize,
 ) -> Result {
-    if !entrance.limits_agents {
+    if !touchpoint_config.limits_agents {
         return Ok(());
     }
     let customer = recipient(&thread.details(tx)?.reply_to);
-    require(spend(tx, Spending::at(entrance, Kind::AgentMessages, &[&customer], count)).await?)
+    require(spend(tx, Spending::at(touchpoint_config, Kind::AgentMessages, &[&customer], count)).await?)
 }
 
 /// Counts an outgoing call or a callback, unless the day's calls or their minutes are used up.
-pub(crate) async fn admit_call(tx: &mut Tx, entrance: &Entrance, number: &str) -> Result<bool> {
-    Ok(has_room(tx, &entrance.touchpoint, Kind::CallMinutes).await?
-        && spend(tx, Spending::at(entrance, Kind::Calls, &[number], 1)).await?)
+pub(crate) async fn admit_call(
+    tx: &mut Tx,
+    touchpoint_config: &TouchpointConfig,
+    number: &str,
+) -> Result<bool> {
+    Ok(has_room(tx, &touchpoint_config.touchpoint, Kind::CallMinutes).await?
+        && spend(tx, Spending::at(touchpoint_config, Kind::Calls, &[number], 1)).await?)
 }
 
 /// Counts the minutes of an outgoing call or a callback that has ended. As on a bill, a minute that has begun counts.
 pub(crate) async fn count_call_minutes(tx: &mut Tx, call: &Call) -> Result {
     let Some((answered_at, ended_at)) = call.answered_at.zip(call.ended_at) else { return Ok(()) };
     if call.direction != Direction::Inbound
-        && let Some(entrance) = entrances::get(tx, &call.touchpoint).await?
+        && let Some(touchpoint_config) = touchpoint_configs::get(tx, &call.touchpoint).await?
     {
         let minutes = ((ended_at - answered_at).max(1) as usize).div_ceil(MINUTE_MS);
-        add_to_total(tx, Spending::at(&entrance, Kind::CallMinutes, &[], minutes));
+        add_to_total(tx, Spending::at(&touchpoint_config, Kind::CallMinutes, &[], minutes));
     }
     Ok(())
 }
 
 /// Counts an agent's call.
-pub(crate) async fn require_call(tx: &mut Tx, entrance: &Entrance, number: &str) -> Result {
-    require(admit_call(tx, entrance, number).await?)
+pub(crate) async fn require_call(tx: &mut Tx, touchpoint_config: &TouchpointConfig, number: &str) -> Result {
+    require(admit_call(tx, touchpoint_config, number).await?)
 }
 
 fn require(is_admitted: bool) -> Result {
@@ -104,11 +118,11 @@ fn require(is_admitted: bool) -> Result {
 /// Counts a visitor's file before it is stored. Anyone can become a new visitor, so the network address counts.
 pub async fn require_upload(
     store: &Store,
-    entrance: &Entrance,
+    touchpoint_config: &TouchpointConfig,
     network_address: &str,
     bytes: usize,
 ) -> Result {
-    if spend_now(store, Spending::at(entrance, Kind::Uploads, &[network_address], bytes)).await? {
+    if spend_now(store, Spending::at(touchpoint_config, Kind::Uploads, &[network_address], bytes)).await? {
         return Ok(());
     }
     let message = "no more files can be taken today: send the message without its files";

@@ -6,7 +6,7 @@ use crate::base::signals::Topic;
 use crate::base::{jobs, limits};
 use crate::sql::Json;
 use crate::touchpoints::rate_limits;
-use crate::{Error, Result, Tx, master, new_id};
+use crate::{Error, Result, Tx, master_key, new_id};
 use automations::{SIGNING_SECRET, Service, new_signing_secret};
 use channels::form::{self, Credentials, Values};
 
@@ -64,12 +64,12 @@ pub async fn save(tx: &mut Tx, domain: &str, change: Change) -> Result<Saved> {
     }
 
     let id = former.map_or_else(new_id, |former| former.id.clone());
-    let sealed = master::sealing(tx).await?.seal_json(&id, &credentials);
+    let encrypted = master_key::sealing(tx).await?.encrypt_json(&id, &credentials);
     let shows_records = change.shows_records && service.has_records();
     let sql = "INSERT INTO connection (id, domain, name, service, settings, credentials, shows_records)
         VALUES ($1, $2, $3, $4, $5, $6, $7)
         ON CONFLICT (id) DO UPDATE SET name = $3, settings = $5, credentials = $6, shows_records = $7";
-    tx.run(sql, args![id, domain, name, service, Json(&settings), sealed, shows_records]).await?;
+    tx.run(sql, args![id, domain, name, service, Json(&settings), encrypted, shows_records]).await?;
     rate_limits::limit_connection(tx, &id, service, &settings).await?;
     if former.is_some_and(|former| *former.settings != settings || stored != credentials) {
         resume(tx, &id).await?;
@@ -140,8 +140,8 @@ pub async fn replace_credential(
         return Ok(());
     }
     credentials.insert(name.to_owned(), new.to_owned());
-    let sealed = master::sealing(tx).await?.seal_json(&present.id, &credentials);
-    tx.run("UPDATE connection SET credentials = $2 WHERE id = $1", args![present.id, sealed]).await
+    let encrypted = master_key::sealing(tx).await?.encrypt_json(&present.id, &credentials);
+    tx.run("UPDATE connection SET credentials = $2 WHERE id = $1", args![present.id, encrypted]).await
 }
 
 /// Deletes a connection that no rule and no published flow uses.

@@ -23,7 +23,7 @@ record! {
 impl Connection {
     /// Its credentials in clear.
     pub fn credentials(&self, db: &Db) -> Result<Credentials> {
-        db.keys.with_any(|key| key.open_json(&self.id, self.credentials.clone()))
+        db.keys.with_any(|key| key.decrypt_json(&self.id, self.credentials.clone()))
     }
 
     /// The same connection as its service takes it.

@@ -2,16 +2,16 @@
 //!
 //! Thousands of deeds share one row, so they only read it, unless it changes.
 
-pub use super::standing::Health;
+pub use super::health_change::Health;
 
-use super::log::Entry;
-use super::standing::Sign;
-use crate::automations::obstacle::Obstacle;
+use super::health_change::Sign;
+use super::request_log::Entry;
+use crate::automations::rule_failure::RuleFailure;
 use crate::base::jobs::{self, Place};
 use crate::base::signals::Topic;
 use crate::delivery::outbox::{Lane, Task};
-use crate::touchpoints::evidence::Evidence;
-use crate::touchpoints::health::{Kind as ExchangeKind, Measurement};
+use crate::touchpoints::health::{Kind as RequestKind, Measurement};
+use crate::touchpoints::health_evidence::Evidence;
 use crate::{Db, Result, Store, Tx};
 use channels::Fault;
 use std::collections::BTreeMap;
@@ -129,7 +129,7 @@ impl Subject {
 pub fn record(
     tx: &mut Tx,
     connection: &str,
-    kind: ExchangeKind,
+    kind: RequestKind,
     fault: Option<&Fault>,
     measurement: Measurement,
 ) {
@@ -141,7 +141,7 @@ pub fn record(
 pub async fn note(store: &Store, connection: &str, fault: Option<&Fault>) -> Result {
     let subject = Subject::connection(connection);
     let sign = if fault.is_none() { Some(Sign::Read) } else { Sign::of_work(fault) };
-    let entry = Entry::new(ExchangeKind::LookUp, fault, Measurement::default());
+    let entry = Entry::new(RequestKind::LookUp, fault, Measurement::default());
     if !subject.needs_write(store, sign.as_ref(), Some(&entry)).await? {
         return Ok(());
     }
@@ -157,7 +157,7 @@ pub fn record_test(
     outcome: std::result::Result<Evidence, &Fault>,
     measurement: Measurement,
 ) {
-    let entry = Entry::new(ExchangeKind::Test, outcome.err(), measurement);
+    let entry = Entry::new(RequestKind::Test, outcome.err(), measurement);
     Subject::connection(connection).record(tx, Some(Sign::of_test(outcome)), Some(entry));
 }
 
@@ -167,8 +167,8 @@ pub fn record_action(tx: &mut Tx, rule: &str, position: i64, fault: Option<&Faul
 }
 
 /// The same for a rule's condition, or for an action that needs no connection.
-pub(crate) fn record_obstacle(tx: &mut Tx, rule: &str, position: i64, obstacle: Option<Obstacle>) {
-    let sign = obstacle.map_or(Sign::Success, Sign::Obstacle);
+pub(crate) fn record_rule_failure(tx: &mut Tx, rule: &str, position: i64, obstacle: Option<RuleFailure>) {
+    let sign = obstacle.map_or(Sign::Success, Sign::RuleFailure);
     Subject { kind: Kind::Rule, id: rule.to_owned(), position }.record(tx, Some(sign), None);
 }
 

@@ -3,13 +3,13 @@
 mod changes;
 mod connection;
 pub mod health;
-mod log;
-mod proven;
-mod standing;
+mod health_change;
+mod request_log;
 mod uses;
+mod verified_addresses;
 
 pub use changes::{Change, Saved, delete, renew_signing_secret, replace_credential, save};
 pub use connection::{Connection, get, list, lock, open, pause, resume};
-pub use log::log;
-pub use proven::proven;
+pub use request_log::log;
 pub use uses::{User, Uses};
+pub use verified_addresses::verified;

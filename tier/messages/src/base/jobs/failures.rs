@@ -2,20 +2,20 @@
 
 pub use store::jobs::failures::*;
 
-use super::{Job, Place, Setback, Task, encrypted};
+use super::{Job, JobError, Place, Task, encrypted};
 use crate::base::error_texts;
 use crate::{Db, Result, Tx};
 use store::jobs::failures as stored;
 
 /// As [`stored::give_up`].
-pub async fn give_up<T: Task>(tx: &Tx, job: &Job<T>, setback: &Setback) -> Result<bool> {
-    stored::give_up(tx, job, &encrypted(tx, &job.place, setback).await?).await
+pub async fn give_up<T: Task>(tx: &Tx, job: &Job<T>, job_error: &JobError) -> Result<bool> {
+    stored::give_up(tx, job, &encrypted(tx, &job.place, job_error).await?).await
 }
 
 /// As [`stored::add`].
-pub async fn add<T: Task>(tx: &Tx, place: Place, task: T, setback: &Setback) -> Result {
-    let setback = encrypted(tx, &place, setback).await?;
-    stored::add(tx, place, task, &setback).await
+pub async fn add<T: Task>(tx: &Tx, place: Place, task: T, job_error: &JobError) -> Result {
+    let job_error = encrypted(tx, &place, job_error).await?;
+    stored::add(tx, place, task, &job_error).await
 }
 
 /// As [`stored::page`].
@@ -30,8 +30,8 @@ pub async fn page(db: &Db, selection: Selection<'_>, before: &str) -> Result<Vec
 /// As [`stored::troubles`].
 pub async fn troubles(db: &Db, selection: Selection<'_>) -> Result<Vec<Trouble>> {
     let mut troubles = stored::troubles(db, selection).await?;
-    for Trouble { setback, .. } in &mut troubles {
-        setback.detail = error_texts::read(db, &setback.detail).await?;
+    for Trouble { job_error, .. } in &mut troubles {
+        job_error.detail = error_texts::read(db, &job_error.detail).await?;
     }
     Ok(troubles)
 }

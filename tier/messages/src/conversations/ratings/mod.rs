@@ -2,18 +2,18 @@
 
 mod reply;
 
-use crate::automations::occasion::Event;
+use crate::automations::trigger_event::Event;
 use crate::automations::triggers;
 use crate::base::limits::{self, VALUE_MAX};
-use crate::content::courtesy::{self, Names};
 use crate::content::message::{self, Draft, Kind, Mark};
-use crate::conversations::afterword;
-use crate::conversations::conversations::{self, Author, Conversation, Origin};
+use crate::content::thanks_detection::{self, Names};
+use crate::conversations::closing_message;
+use crate::conversations::conversation::{self, Author, Conversation, Origin};
 use crate::conversations::threads::Thread;
 use crate::customers::contacts;
 use crate::reporting::facts;
-use crate::touchpoints::entrances::{self, Entrance};
-use crate::touchpoints::survey::Survey;
+use crate::touchpoints::rating_settings::Survey;
+use crate::touchpoints::touchpoint_configs::{self, TouchpointConfig};
 use crate::{ConversationId, DAY_MS, Db, Error, Result, Tx};
 use opentelemetry::KeyValue;
 use opentelemetry::metrics::Counter;
@@ -64,15 +64,17 @@ pub(crate) async fn ask(tx: &mut Tx, thread: &Thread, conversation: &Conversatio
     if thread.open || !conversation.is_written() {
         return Ok(());
     }
-    let Some(entrance) = entrances::get(tx, &thread.touchpoint).await? else { return Ok(()) };
-    let Some(survey) = &entrance.settings.rating else { return Ok(()) };
+    let Some(touchpoint_config) = touchpoint_configs::get(tx, &thread.touchpoint).await? else {
+        return Ok(());
+    };
+    let Some(survey) = &touchpoint_config.settings.rating else { return Ok(()) };
     if !has_dialogue(tx, conversation).await? || was_asked_lately(tx, thread, survey).await? {
         return Ok(());
     }
-    if entrance.connector()?.has_provider() {
+    if touchpoint_config.connector()?.has_provider() {
         let question = if survey.question.is_empty() { QUESTION } else { &survey.question };
         let buttons = SCORES.rev().map(reply::label).collect();
-        if !afterword::send(tx, &entrance, thread, conversation, question, buttons).await? {
+        if !closing_message::send(tx, &touchpoint_config, thread, conversation, question, buttons).await? {
             return Ok(());
         }
     } else {
@@ -142,7 +144,7 @@ pub async fn give(tx: &mut Tx, thread: &Thread, Rating { score, comment }: Ratin
     if request.is_answered {
         return Ok(false);
     }
-    let conversation = conversations::get(tx, &request.conversation).await?;
+    let conversation = conversation::get(tx, &request.conversation).await?;
     tx.run("UPDATE rating_request SET is_answered = 1 WHERE conversation = $1", args![conversation.id])
         .await?;
     facts::ratings::add(tx, &conversation, score).await?;
@@ -157,24 +159,29 @@ pub async fn give(tx: &mut Tx, thread: &Thread, Rating { score, comment }: Ratin
 /// The rating in a message from a provider, if it answers the question.
 pub(crate) async fn in_reply(db: &Db, thread: Option<&Thread>, draft: &Draft) -> Result<Option<Reply>> {
     let body = &draft.body;
-    let is_plain = !courtesy::has_own_files(body) && !body.marks.contains(&Mark::ThirdParty);
+    let is_plain = !thanks_detection::has_own_files(body) && !body.marks.contains(&Mark::ThirdParty);
     let Some(thread) = thread.filter(|_| is_plain && reply::begins_with_score(&body.text)) else {
         return Ok(None);
     };
     let Some(request) = present_request(db, thread).await? else { return Ok(None) };
-    let conversation = conversations::get(db, &request.conversation).await?;
+    let conversation = conversation::get(db, &request.conversation).await?;
     let reply = reply::read(&body.text, &Names::of(db, &conversation, body).await?);
     // After the first answer any text is a message. A bare score is not: a button may be pressed twice.
     Ok(reply.filter(|reply| !request.is_answered || reply.rating.comment.is_empty()))
 }
 
 /// Stores such a rating. The first one gets the touchpoint's thanks, unless an agent is going to answer it.
-pub(crate) async fn take_reply(tx: &mut Tx, entrance: &Entrance, thread: &Thread, reply: Reply) -> Result {
+pub(crate) async fn take_reply(
+    tx: &mut Tx,
+    touchpoint_config: &TouchpointConfig,
+    thread: &Thread,
+    reply: Reply,
+) -> Result {
     let is_first = give(tx, thread, reply.rating).await?;
-    let thanks = entrance.settings.rating.as_ref().map_or("", |survey| &survey.thanks);
+    let thanks = touchpoint_config.settings.rating.as_ref().map_or("", |survey| &survey.thanks);
     if is_first && !reply.needs_agent && !thanks.is_empty() {
-        let conversation = conversations::get(tx, &thread.conversation).await?;
-        afterword::send(tx, entrance, thread, &conversation, thanks, Vec::new()).await?;
+        let conversation = conversation::get(tx, &thread.conversation).await?;
+        closing_message::send(tx, touchpoint_config, thread, &conversation, thanks, Vec::new()).await?;
     }
     Ok(())
 }

@@ -2,7 +2,7 @@
 
 use super::{Rating, SCORES};
 use crate::base::limits::VALUE_MAX;
-use crate::content::courtesy::{self, Names};
+use crate::content::thanks_detection::{self, Names};
 
 const STARS: [char; 2] = ['★', '⭐'];
 /// Follows a character that is shown as an emoji.
@@ -66,7 +66,7 @@ pub(super) fn read(text: &str, names: &Names) -> Option<Reply> {
     let goes_on_counting = comment.starts_with(char::is_numeric) || comment.contains("\n2.");
     let asks = comment.split_whitespace().any(|word| word.ends_with(['?', '？']));
     let is_amount = comment.starts_with(['€', '$', '£', '%']);
-    let is_opinion = courtesy::is_opinion(after_unit, names);
+    let is_opinion = thanks_detection::is_opinion(after_unit, names);
     if goes_on_counting || asks || is_amount || !(is_opinion || is_apart) {
         return None;
     }

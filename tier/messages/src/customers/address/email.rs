@@ -28,12 +28,12 @@ pub(crate) fn normal(typed: &str) -> Option<String> {
 /// Whether an address that a provider vouches for is a stored one, with its host in either form. Unlike typed text, it
 /// gets no benefit of the doubt: a look-alike is another person's mailbox.
 #[must_use]
-pub fn is_same(stored: &str, vouched: &str) -> bool {
+pub fn is_same(stored: &str, trusted: &str) -> bool {
     let ascii = || {
         let (user, host) = stored.split_once('@')?;
         Some(format!("{user}@{}", ascii_host(host)?))
     };
-    stored.eq_ignore_ascii_case(vouched) || ascii().is_some_and(|ascii| ascii.eq_ignore_ascii_case(vouched))
+    stored.eq_ignore_ascii_case(trusted) || ascii().is_some_and(|ascii| ascii.eq_ignore_ascii_case(trusted))
 }
 
 /// Undoes the typography of phones and word processors.

@@ -1,8 +1,8 @@
 //! Addresses of contacts, and their normal forms.
 
-pub mod cell;
 pub mod email;
 pub(crate) mod phone;
+pub mod spreadsheet_cell;
 
 pub use channels::AddressKind as Kind;
 

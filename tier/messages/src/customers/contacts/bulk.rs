@@ -5,7 +5,7 @@ use super::record::{self, Authority, Contact};
 use super::search;
 use crate::base::limits::Fields;
 use crate::customers::address::{Address, Kind};
-use crate::{ContactId, Db, Error, Result, Tx, master, new_id, wording};
+use crate::{ContactId, Db, Error, Result, Tx, master_key, new_id, wording};
 use std::collections::{BTreeSet, HashMap};
 
 /// Contacts that an export reads at once.
@@ -72,11 +72,12 @@ pub async fn add(tx: &Tx, account: &str, contacts: &[&Values]) -> Result {
     let count = contacts.len() as i64;
     let sql = "UPDATE account SET last_visitor = last_visitor + $2 WHERE id = $1 RETURNING last_visitor";
     let last_visitor: i64 = tx.one(sql, args![account, count]).await?.ok_or(Error::Unknown("account"))?;
-    let master = master::sealing(tx).await?;
+    let master = master_key::sealing(tx).await?;
     for (values, visitor) in contacts.iter().zip(last_visitor - count + 1..) {
         let id = ContactId::from(new_id());
         let wrapped = master.wrap_new(&id);
-        let properties = master.unwrap_key(&id, wrapped.clone())?.seal_json("properties", &values.properties);
+        let properties =
+            master.unwrap_key(&id, wrapped.clone())?.encrypt_json("properties", &values.properties);
         let sql = "INSERT INTO contact (id, root, account, visitor, name, link, properties, wrapped_key)
             VALUES ($1, $1, $2, $3, $4, $5, $6, $7)";
         tx.run(sql, args![id, account, visitor, values.name, values.link, properties, wrapped]).await?;

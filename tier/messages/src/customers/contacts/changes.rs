@@ -4,13 +4,13 @@ use super::record::{
     Authority, Contact, Identity, addresses, family, get, holder, insert_address, lock_root, owners,
     properties,
 };
-use super::{search, vouching};
+use super::{search, trusted_identity};
 use crate::base::limits::{self, ADDRESSES_MAX, Fields, MERGED_MAX};
 use crate::base::refusals;
 use crate::base::signals::Topic;
 use crate::customers::address::Address;
 use crate::sql::Json;
-use crate::{ContactId, Db, Error, Result, ThreadId, Tx, new_id, seal};
+use crate::{ContactId, Db, Error, Result, ThreadId, Tx, encryption, new_id};
 
 /// The id of an identity's contact, which is made if it is new.
 pub async fn resolve(tx: &mut Tx, account: &str, identity: &Identity) -> Result<ContactId> {
@@ -23,7 +23,7 @@ pub async fn resolve(tx: &mut Tx, account: &str, identity: &Identity) -> Result<
         None => create(tx, account, None).await?,
     };
     let contact = get(tx, &id).await?;
-    vouching::apply(tx, &contact, identity).await?;
+    trusted_identity::apply(tx, &contact, identity).await?;
     changed(tx, &contact.root).await?;
     Ok(id)
 }
@@ -34,7 +34,7 @@ async fn unchanged(tx: &Tx, account: &str, identity: &Identity) -> Result<Option
     let columns = Contact::columns("contact");
     let sql = format!("SELECT {columns} FROM contact WHERE id = $1 {}", tx.dialect.locking("FOR KEY SHARE"));
     let contact: Option<Contact> = tx.one(&sql, args![id]).await?;
-    Ok(contact.filter(|contact| vouching::is_applied(contact, identity)).map(|contact| contact.id))
+    Ok(contact.filter(|contact| trusted_identity::is_applied(contact, identity)).map(|contact| contact.id))
 }
 
 async fn find(db: &Db, account: &str, identity: &Identity) -> Result<Option<ContactId>> {
@@ -46,7 +46,7 @@ async fn find(db: &Db, account: &str, identity: &Identity) -> Result<Option<Cont
 
 /// Applies a returning customer's identity, unless staff have since given its id to another contact.
 pub(crate) async fn refresh(tx: &mut Tx, id: &ContactId, identity: &Identity) -> Result {
-    if identity.addresses.is_empty() || vouching::is_applied(&get(tx, id).await?, identity) {
+    if identity.addresses.is_empty() || trusted_identity::is_applied(&get(tx, id).await?, identity) {
         return Ok(());
     }
     let root = lock_root(tx, id).await?;
@@ -55,7 +55,7 @@ pub(crate) async fn refresh(tx: &mut Tx, id: &ContactId, identity: &Identity) ->
     if named.root != root.id {
         return Ok(());
     }
-    vouching::apply(tx, &named, identity).await?;
+    trusted_identity::apply(tx, &named, identity).await?;
     changed(tx, &root.id).await
 }
 
@@ -64,7 +64,7 @@ pub(crate) async fn note_address(tx: &Tx, thread: &ThreadId, account: &str, iden
     let Some(address) = identity.addresses.first() else { return Ok(()) };
     let sql = "UPDATE thread SET agent_address = $2 WHERE id = $1 AND EXISTS
         (SELECT 1 FROM address WHERE account = $3 AND kind = $4 AND normal IN ($5, $6) AND attached_by = 'agent')";
-    let hash = seal::hash(&address.normal);
+    let hash = encryption::hash(&address.normal);
     tx.run(sql, args![thread, hash, account, address.kind, address.normal, address.other_form()]).await
 }
 
@@ -86,14 +86,14 @@ pub(crate) async fn create(tx: &Tx, account: &str, key_of: Option<&Contact>) -> 
     let sql = "UPDATE account SET last_visitor = last_visitor + 1 WHERE id = $1 RETURNING last_visitor";
     let visitor: i64 = tx.one(sql, args![account]).await?.ok_or(Error::Unknown("account"))?;
     let id = ContactId::from(new_id());
-    let master = crate::master::sealing(tx).await?;
+    let master = crate::master_key::sealing(tx).await?;
     let wrapped = match key_of {
         Some(other) => {
-            master.seal(&id, &tx.keys.with_any(|key| key.open(&other.id, other.wrapped_key.clone()))?)
+            master.encrypt(&id, &tx.keys.with_any(|key| key.decrypt(&other.id, other.wrapped_key.clone()))?)
         }
         None => master.wrap_new(&id),
     };
-    let properties = tx.keys.unwrap_key(&id, &wrapped)?.seal_json("properties", &Fields::new());
+    let properties = tx.keys.unwrap_key(&id, &wrapped)?.encrypt_json("properties", &Fields::new());
     let sql = "INSERT INTO contact (id, root, account, visitor, name, properties, wrapped_key)
         VALUES ($1, $1, $2, $3, '', $4, $5)";
     tx.run(sql, args![id, account, visitor, properties, wrapped]).await?;
@@ -144,9 +144,9 @@ pub(crate) async fn set_property(tx: &mut Tx, id: &ContactId, name: &str, value:
 }
 
 async fn save(tx: &Tx, contact: &Contact, name: &str, link: &str, properties: &Fields) -> Result {
-    let sealed = contact.key(tx)?.seal_json("properties", properties);
+    let encrypted = contact.key(tx)?.encrypt_json("properties", properties);
     let sql = "UPDATE contact SET name = $2, link = $3, properties = $4, is_provisional = 0, retained_since = 0 WHERE id = $1";
-    tx.run(sql, args![contact.id, name, link, sealed]).await
+    tx.run(sql, args![contact.id, name, link, encrypted]).await
 }
 
 /// Gives a contact an address.

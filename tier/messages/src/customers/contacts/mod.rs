@@ -2,14 +2,14 @@
 
 pub mod bulk;
 mod changes;
-mod proven;
 mod record;
 pub mod related;
 pub mod search;
+pub mod trusted_identity;
 pub(crate) mod unverified;
-pub mod vouching;
+mod verified;
 
 pub use changes::*;
-pub(crate) use proven::proved_contact;
-pub use proven::proven_addresses;
 pub use record::*;
+pub(crate) use verified::proved_contact;
+pub use verified::verified_addresses;

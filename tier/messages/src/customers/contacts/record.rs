@@ -2,7 +2,7 @@
 
 use crate::base::limits::Fields;
 use crate::customers::address::Address;
-use crate::seal::Key;
+use crate::encryption::Key;
 use crate::sql::Json;
 use crate::{ContactId, Db, Error, Result, Tx};
 use serde::{Deserialize, Serialize};
@@ -10,13 +10,13 @@ use serde::{Deserialize, Serialize};
 /// Hashes of the values that the company last gave for a contact.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
-pub(crate) struct Vouched {
+pub(crate) struct TrustedIdentity {
     pub(super) name: String,
     pub(super) addresses: Vec<String>,
 }
 
 words! {
-    /// The source of a merge or an address. [`crate::customers::reach`] has the consequences.
+    /// The source of a merge or an address. [`crate::customers::contact_access`] has the consequences.
     pub enum Authority {
         /// An agent, or a supervisor of some queues.
         Agent = "agent",
@@ -43,7 +43,7 @@ record! {
         #[serde(skip)]
         pub(crate) merged_by: Authority,
         #[serde(skip)]
-        pub(crate) vouched: Json<Vouched>,
+        pub(crate) trusted as "vouched": Json<TrustedIdentity>,
         #[serde(skip)]
         pub(crate) is_provisional: bool,
         #[serde(skip)]
@@ -59,7 +59,7 @@ impl Contact {
     }
 
     pub(super) fn properties(&self, db: &Db) -> Result<Fields> {
-        self.key(db)?.open_json("properties", self.properties.clone())
+        self.key(db)?.decrypt_json("properties", self.properties.clone())
     }
 
     /// The same with its empty texts taken from the first of other contacts that has them.

@@ -1,7 +1,7 @@
 //! Other contacts that may be the same person. An administrator decides whether an erasure or an export covers them.
 
 use super::record::{self, Contact};
-use super::{search, vouching};
+use super::{search, trusted_identity};
 use crate::base::limits::PAGE;
 use crate::customers::address::{Address, Kind};
 use crate::{ContactId, ConversationId, Db, Result};
@@ -55,7 +55,7 @@ pub async fn find(db: &Db, root: &Contact) -> Result<RelatedContacts> {
 /// A root contact's e-mail addresses and phone numbers, including the unverified and the unattached ones.
 pub async fn all_addresses(db: &Db, root: &Contact) -> Result<Vec<Address>> {
     let mut addresses = record::addresses(db, &root.id).await?;
-    addresses.extend(vouching::unattached(db, root).await?.into_iter().map(|one| one.address));
+    addresses.extend(trusted_identity::unattached(db, root).await?.into_iter().map(|one| one.address));
     for contact in record::family(db, &root.id).await? {
         addresses.extend(contact.unverified_addresses.iter().filter_map(|text| Address::guess(text, "")));
     }

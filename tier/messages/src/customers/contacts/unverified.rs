@@ -1,10 +1,10 @@
 //! The contact of an e-mail whose sender is not verified. Staff see it, but the e-mail can neither read nor change it.
 
 use super::changes::{changed, create};
-use super::record::{self, Authority, Vouched};
+use super::record::{self, Authority, TrustedIdentity};
 use crate::customers::address::Address;
 use crate::sql::Json;
-use crate::{ContactId, Result, ThreadId, Tx, seal};
+use crate::{ContactId, Result, ThreadId, Tx, encryption};
 
 /// The contact that has an address. If there is none, a provisional one is created with this name.
 pub(crate) async fn contact(tx: &mut Tx, account: &str, address: &Address, name: &str) -> Result<ContactId> {
@@ -27,13 +27,16 @@ pub(crate) async fn contact(tx: &mut Tx, account: &str, address: &Address, name:
 
 /// The name is recorded as given by a channel, so that the first verified message can replace it.
 async fn set_provisional_name(tx: &Tx, id: &ContactId, name: &str) -> Result {
-    let given = Vouched { name: seal::hash(name), addresses: Vec::new() };
+    let given = TrustedIdentity { name: encryption::hash(name), addresses: Vec::new() };
     let sql = "UPDATE contact SET name = $2, vouched = $3, is_provisional = 1 WHERE id = $1";
     tx.run(sql, args![id, name, Json(given)]).await
 }
 
-/// Limits what a thread opens to its agent: see [`crate::customers::reach`].
+/// Limits what a thread opens to its agent: see [`crate::customers::contact_access`].
 pub(crate) async fn limit_reach(tx: &Tx, thread: &ThreadId, address: &Address) -> Result {
-    tx.run("UPDATE thread SET agent_address = $2 WHERE id = $1", args![thread, seal::hash(&address.normal)])
-        .await
+    tx.run(
+        "UPDATE thread SET agent_address = $2 WHERE id = $1",
+        args![thread, encryption::hash(&address.normal)],
+    )
+    .await
 }

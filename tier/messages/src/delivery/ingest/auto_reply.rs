@@ -1,11 +1,11 @@
 //! The automatic reply to a conversation's first message.
 
 use crate::content::message::{self, Body, Draft, Mark};
-use crate::conversations::conversations;
+use crate::conversations::conversation;
 use crate::conversations::threads::Thread;
-use crate::delivery::letters;
-use crate::delivery::reply_counts::{self, Limit};
-use crate::touchpoints::entrances::Entrance;
+use crate::delivery::auto_reply_limits::{self, Limit};
+use crate::delivery::email_replies;
+use crate::touchpoints::touchpoint_configs::TouchpointConfig;
 use crate::{Result, Tx};
 use channels::incoming::{AutoReply, Envelope};
 
@@ -14,25 +14,25 @@ const LIMIT: Limit = Limit { of: "", hour_max: 3, day_max: 10 };
 /// Queues it, unless its recipient has had enough.
 pub(super) async fn send(
     tx: &mut Tx,
-    entrance: &Entrance,
+    touchpoint_config: &TouchpointConfig,
     thread: &Thread,
     parent: &Envelope,
     reply: AutoReply,
 ) -> Result {
-    if !reply_counts::admit(tx, entrance, &reply.to, &LIMIT).await?
-        || !crate::accounts::daily_limits::admit_automatic(tx, entrance, &reply.to, 1).await?
+    if !auto_reply_limits::admit(tx, touchpoint_config, &reply.to, &LIMIT).await?
+        || !crate::accounts::daily_limits::admit_automatic(tx, touchpoint_config, &reply.to, 1).await?
     {
         return Ok(());
     }
     let envelope = Envelope {
-        id: letters::new_id(),
-        subject: letters::reply_subject(&parent.subject),
+        id: email_replies::new_id(),
+        subject: email_replies::reply_subject(&parent.subject),
         to: vec![reply.to],
-        references: letters::references_to(parent),
+        references: email_replies::references_to(parent),
         ..Envelope::default()
     };
     let body =
         Body { text: reply.text, envelope: Some(envelope), marks: vec![Mark::Automatic], ..Body::default() };
-    let conversation = conversations::get(tx, &thread.conversation).await?;
+    let conversation = conversation::get(tx, &thread.conversation).await?;
     message::append(tx, thread, &conversation, Draft { body, ..Draft::default() }).await.map(drop)
 }

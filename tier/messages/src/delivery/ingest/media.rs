@@ -1,13 +1,13 @@
 //! Files that a job fetches from their provider, after their message is stored.
 
 use crate::content::attachments::{self, Part};
-use crate::content::files::{File, Missing, Upload};
 use crate::content::message::{self, View};
-use crate::conversations::conversations;
+use crate::content::uploads::{File, Missing, Upload};
+use crate::conversations::conversation;
 use crate::conversations::threads::{self, Thread};
-use crate::delivery::deliveries::{self, Delivery, Source, State};
+use crate::delivery::delivery_status::{self, Delivery, Source, State};
 use crate::delivery::outbox::{self, Fetch, Task};
-use crate::delivery::prepared::Reference;
+use crate::delivery::prepared_message::Reference;
 use crate::{Db, Error, Result, ThreadId, Tx};
 
 fn place(thread: &Thread, number: i64) -> String {
@@ -16,9 +16,9 @@ fn place(thread: &Thread, number: i64) -> String {
 
 pub(super) async fn queue(tx: &mut Tx, thread: &Thread, number: i64, references: Vec<Reference>) -> Result {
     for Reference { position, reference } in references {
-        let sealed_reference = thread.key(tx)?.seal_json(&place(thread, number), &reference);
-        let conversation = conversations::get(tx, &thread.conversation).await?;
-        outbox::push(tx, &conversation, Task::Fetch(Fetch { number, position, sealed_reference })).await?;
+        let encrypted_reference = thread.key(tx)?.encrypt_json(&place(thread, number), &reference);
+        let conversation = conversation::get(tx, &thread.conversation).await?;
+        outbox::push(tx, &conversation, Task::Fetch(Fetch { number, position, encrypted_reference })).await?;
     }
     Ok(())
 }
@@ -36,7 +36,7 @@ pub async fn wanted(db: &Db, thread: &Thread, fetch: &Fetch) -> Result<Wanted> {
     let files = message::get(db, thread, View::All, fetch.number).await?.body.files;
     let File { name, .. } = files.into_iter().nth(fetch.position).ok_or(Error::Unknown("file"))?;
     let reference =
-        thread.key(db)?.open_json(&place(thread, fetch.number), fetch.sealed_reference.clone())?;
+        thread.key(db)?.decrypt_json(&place(thread, fetch.number), fetch.encrypted_reference.clone())?;
     Ok(Wanted { name, reference })
 }
 
@@ -62,11 +62,11 @@ pub async fn settle(
         Err(missing) => file.missing = Some(missing),
     }
     body.file = None;
-    let sealed = key.seal_json(&message::place(&thread.id, number), &body);
+    let encrypted = key.encrypt_json(&message::place(&thread.id, number), &body);
     tx.run(
         "UPDATE message SET body = $3 WHERE thread = $1 AND number = $2",
-        args![thread.id, number, sealed],
+        args![thread.id, number, encrypted],
     )
     .await?;
-    deliveries::record(tx, &thread, number, &Delivery::of(State::Received), Source::Job).await.map(drop)
+    delivery_status::record(tx, &thread, number, &Delivery::of(State::Received), Source::Job).await.map(drop)
 }

@@ -3,15 +3,15 @@
 mod auto_reply;
 mod batch;
 mod events;
-mod farewell;
-mod fit;
-mod keywords;
 pub mod media;
+mod opt_out_keywords;
+mod provider_message;
 mod release;
 mod sender;
+mod size_limits;
 mod statuses;
+mod thanks_after_close;
 mod thread;
-mod written;
 
 pub use batch::{only_customer, take_all, take_all_in_order};
 pub use events::take;

@@ -1,17 +1,18 @@
 //! Passes a message that was set aside to the agents.
 
-use super::written::deliver_released;
+use super::provider_message::deliver_released;
 use crate::blobs::{Blob, Reader, Writer};
-use crate::content::files::Missing;
 use crate::content::message::Mark;
+use crate::content::uploads::Missing;
 use crate::delivery::set_aside::{Action, Entry, remove_one};
-use crate::touchpoints::entrances;
+use crate::touchpoints::touchpoint_configs;
 use crate::{ConversationId, Error, Result, Store};
 
 /// Moves a message into its thread's open conversation, or into a new one, and returns that conversation.
 pub async fn release(store: &Store, domain: &str, id: &str) -> Result<ConversationId> {
     let entry = Entry::get(store, domain, id).await?;
-    let entrance = entrances::get(store, &entry.touchpoint).await?.ok_or(Error::Unknown("touchpoint"))?;
+    let touchpoint_config =
+        touchpoint_configs::get(store, &entry.touchpoint).await?.ok_or(Error::Unknown("touchpoint"))?;
     let (mut message, _) = entry.read(store).await?;
     // A blob has one owner, and these belong to the entry or to the message in the ended conversation.
     for part in &mut message.parts {
@@ -25,7 +26,7 @@ pub async fn release(store: &Store, domain: &str, id: &str) -> Result<Conversati
     body.amendment = None;
 
     let thread = Some(&entry.thread).filter(|thread| !thread.is_empty());
-    let (mut tx, conversation) = deliver_released(store, &entrance, message, thread).await?;
+    let (mut tx, conversation) = deliver_released(store, &touchpoint_config, message, thread).await?;
     // If a colleague released it at the same time, this fails and the whole transaction is rolled back.
     remove_one(&mut tx, domain, id, Action::Released).await?;
     tx.commit().await?;

@@ -1,17 +1,17 @@
 //! A sender, as far as its channel proves it.
 
-use super::fit;
+use super::size_limits;
 use super::thread::Slot;
-use crate::conversations::details::{MAILBOX, SenderCheck};
+use crate::conversations::thread_details::{MAILBOX, SenderCheck};
 use crate::conversations::threads::{self, Details, Thread};
-use crate::conversations::{conversations, customer};
+use crate::conversations::{conversation, customer_actions};
 use crate::customers::address::{Address, Kind};
-use crate::customers::consent;
-use crate::customers::contacts::{self, Identity, unverified, vouching};
-use crate::delivery::senders;
-use crate::touchpoints::entrances::Entrance;
+use crate::customers::contacts::{self, Identity, trusted_identity, unverified};
+use crate::customers::opt_outs;
+use crate::delivery::sender_threads;
+use crate::touchpoints::touchpoint_configs::TouchpointConfig;
 use crate::{Db, Result, Store, Tx};
-use channels::Letterhead;
+use channels::SenderIdentity;
 use channels::incoming::{Envelope, Sender};
 
 pub(super) struct Customer {
@@ -19,7 +19,7 @@ pub(super) struct Customer {
     pub(super) address: String,
     /// Its id at the provider, beside a number; optional.
     user: String,
-    pub(super) is_proven: bool,
+    pub(super) is_verified: bool,
     identity: Identity,
     /// The address of an unverified e-mail, which chooses the contact without changing it.
     unverified_address: Option<Address>,
@@ -28,32 +28,41 @@ pub(super) struct Customer {
 }
 
 impl Customer {
-    pub(super) async fn of(store: &Store, entrance: &Entrance, sender: &Sender) -> Result<Self> {
-        let name = fit::line(&sender.name);
-        let read =
-            Address::read(sender.kind, &sender.address, &vouching::country(store, entrance).await?).ok();
-        let address =
-            read.as_ref().map_or_else(|| fit::line(&sender.address), |address| address.normal.clone());
+    pub(super) async fn of(
+        store: &Store,
+        touchpoint_config: &TouchpointConfig,
+        sender: &Sender,
+    ) -> Result<Self> {
+        let name = size_limits::line(&sender.name);
+        let read = Address::read(
+            sender.kind,
+            &sender.address,
+            &trusted_identity::country(store, touchpoint_config).await?,
+        )
+        .ok();
+        let address = read
+            .as_ref()
+            .map_or_else(|| size_limits::line(&sender.address), |address| address.normal.clone());
         let user = Address::read(Kind::User, &sender.user, "").ok();
         let mut customer = Self {
             details: Details { reply_to: address.clone(), ..Details::default() },
             identity: Identity::default(),
             unverified_address: None,
-            is_proven: sender.is_proven,
+            is_verified: sender.is_verified,
             user: user.as_ref().map(|user| user.normal.clone()).unwrap_or_default(),
             address,
         };
         let addresses: Vec<Address> = user.into_iter().chain(read.clone()).collect();
-        if sender.is_proven && !addresses.is_empty() {
-            customer.identity = identity(store, &entrance.account, name, addresses).await?;
+        if sender.is_verified && !addresses.is_empty() {
+            customer.identity = identity(store, &touchpoint_config.account, name, addresses).await?;
         } else {
             let name = if name.is_empty() { customer.address.clone() } else { name };
             let field = if sender.kind == Kind::Id { "address" } else { sender.kind.word() };
             let claims = [("name".to_owned(), name), (field.to_owned(), customer.address.clone())];
             customer.details.form.extend(claims.into_iter().filter(|(_, claim)| !claim.is_empty()));
             // A web form may send all its customers' requests from the mailbox's own address.
-            if entrance.connector()?.capabilities.has_letters
-                && !own_addresses(entrance)?.contains(&customer.address)
+            if touchpoint_config.connector()?.capabilities.has_letters
+                && !own_addresses(touchpoint_config)?.contains(&customer.address)
             {
                 customer.details.sender_check = read.is_some().then_some(SenderCheck::Unverified);
                 customer.unverified_address = read;
@@ -63,9 +72,13 @@ impl Customer {
     }
 
     /// Records which address the customer wrote to, if the mailbox has aliases.
-    pub(super) fn writing_to(mut self, entrance: &Entrance, envelope: Option<&Envelope>) -> Result<Self> {
+    pub(super) fn writing_to(
+        mut self,
+        touchpoint_config: &TouchpointConfig,
+        envelope: Option<&Envelope>,
+    ) -> Result<Self> {
         let Some(envelope) = envelope else { return Ok(self) };
-        let own = own_addresses(entrance)?;
+        let own = own_addresses(touchpoint_config)?;
         if let [main, _, ..] = &own[..] {
             let mut recipients = envelope.to.iter().chain(&envelope.cc);
             let used = recipients.find_map(|to| own.iter().find(|own| own.eq_ignore_ascii_case(to)));
@@ -79,18 +92,18 @@ impl Customer {
         [&*self.user, &self.address].into_iter().filter(|key| !key.is_empty()).collect()
     }
 
-    pub(super) async fn handle(&self, tx: &Tx, entrance: &Entrance) -> Result<String> {
-        if self.is_proven {
-            return senders::handle(tx, &entrance.touchpoint, &self.keys()).await;
+    pub(super) async fn handle(&self, tx: &Tx, touchpoint_config: &TouchpointConfig) -> Result<String> {
+        if self.is_verified {
+            return sender_threads::handle(tx, &touchpoint_config.touchpoint, &self.keys()).await;
         }
-        Ok(threads::handle(&entrance.touchpoint, "unproven", &self.address))
+        Ok(threads::handle(&touchpoint_config.touchpoint, "unproven", &self.address))
     }
 
     /// A thread keeps the customer who began it, and takes the subject of each conversation's first message.
     pub(super) async fn enter(
         &self,
         tx: &mut Tx,
-        entrance: &Entrance,
+        touchpoint_config: &TouchpointConfig,
         slot: Slot,
         subject: String,
     ) -> Result<Thread> {
@@ -98,27 +111,30 @@ impl Customer {
         if is_new && let Some(address) = &self.unverified_address {
             let details = Details { subject, ..self.details.clone() };
             let contact =
-                unverified::contact(tx, &entrance.account, address, &details.unverified_name()).await?;
+                unverified::contact(tx, &touchpoint_config.account, address, &details.unverified_name())
+                    .await?;
             let mut thread =
-                threads::create(tx, &slot.handle, &entrance.touchpoint, &contact, &details).await?;
+                threads::create(tx, &slot.handle, &touchpoint_config.touchpoint, &contact, &details).await?;
             unverified::limit_reach(tx, &thread.id, address).await?;
-            consent::bind(tx, entrance, &mut thread, &self.address).await?;
+            opt_outs::bind(tx, touchpoint_config, &mut thread, &self.address).await?;
             return Ok(thread);
         }
-        let mut thread = slot.enter(tx, entrance, &self.identity, &Details::default()).await?;
+        let mut thread = slot.enter(tx, touchpoint_config, &self.identity, &Details::default()).await?;
         if is_new {
-            consent::bind(tx, entrance, &mut thread, &self.address).await?;
+            opt_outs::bind(tx, touchpoint_config, &mut thread, &self.address).await?;
         }
         if !thread.open {
             let former = if is_new { self.details.clone() } else { thread.details(tx)? };
-            customer::describe(tx, entrance, &mut thread, &Details { subject, ..former }).await?;
+            customer_actions::describe(tx, touchpoint_config, &mut thread, &Details { subject, ..former })
+                .await?;
         }
         Ok(thread)
     }
 
     /// Lets its addresses lead to its thread. The contact learns those that are new.
     pub(super) async fn bind(&self, tx: &mut Tx, thread: &mut Thread) -> Result {
-        if self.is_proven && (senders::bind(tx, thread, &self.keys()).await? || thread.customer_at.is_none())
+        if self.is_verified
+            && (sender_threads::bind(tx, thread, &self.keys()).await? || thread.customer_at.is_none())
         {
             contacts::refresh(tx, &thread.contact, &self.identity).await?;
         }
@@ -136,8 +152,9 @@ impl Customer {
 }
 
 /// A mailbox's address, followed by its aliases.
-fn own_addresses(entrance: &Entrance) -> Result<Vec<String>> {
-    let Letterhead { address, aliases, .. } = (entrance.connector()?.letterhead)(&entrance.settings.own);
+fn own_addresses(touchpoint_config: &TouchpointConfig) -> Result<Vec<String>> {
+    let SenderIdentity { address, aliases, .. } =
+        (touchpoint_config.connector()?.sender_identity)(&touchpoint_config.settings.own);
     Ok([address].into_iter().chain(aliases).collect())
 }
 
@@ -158,10 +175,15 @@ async fn identity(db: &Db, account: &str, name: String, mut addresses: Vec<Addre
 }
 
 /// Gives a thread's contact the name that its provider has told.
-pub async fn name_sender(tx: &mut Tx, entrance: &Entrance, thread: &Thread, name: &str) -> Result {
+pub async fn name_sender(
+    tx: &mut Tx,
+    touchpoint_config: &TouchpointConfig,
+    thread: &Thread,
+    name: &str,
+) -> Result {
     let user = Address::read(Kind::User, &thread.details(tx)?.reply_to, "")?;
-    let identity = identity(tx, &entrance.account, fit::line(name), vec![user]).await?;
+    let identity = identity(tx, &touchpoint_config.account, size_limits::line(name), vec![user]).await?;
     threads::lock(tx, &thread.id).await?.wake(tx);
-    conversations::get(tx, &thread.conversation).await?.wake(tx);
+    conversation::get(tx, &thread.conversation).await?.wake(tx);
     contacts::refresh(tx, &thread.contact, &identity).await
 }

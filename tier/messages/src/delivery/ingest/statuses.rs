@@ -1,24 +1,26 @@
 //! A provider's word on our answers.
 
 use crate::conversations::threads;
-use crate::delivery::deliveries::{self, Delivery};
+use crate::delivery::delivery_status::{self, Delivery};
 use crate::delivery::provider_ids::ProviderId;
-use crate::delivery::{senders, sending};
-use crate::touchpoints::entrances::Entrance;
+use crate::delivery::{sender_threads, sending};
 use crate::touchpoints::health::{self, Kind};
-use crate::touchpoints::round_trips;
+use crate::touchpoints::test_messages;
+use crate::touchpoints::touchpoint_configs::TouchpointConfig;
 use crate::{Result, Store};
 use channels::incoming::{Report, Sender, Status};
 
 pub(super) async fn take(
     store: &Store,
-    entrance: &Entrance,
+    touchpoint_config: &TouchpointConfig,
     Report { id, own_id, to, status }: Report,
 ) -> Result {
     let mut tx = store.begin().await?;
-    let id = ProviderId::lock(&tx, &entrance.touchpoint, &id).await?;
+    let id = ProviderId::lock(&tx, &touchpoint_config.touchpoint, &id).await?;
     let place = match id.find(&tx).await? {
-        None if !own_id.is_empty() => ProviderId::new(&tx, &entrance.touchpoint, &own_id).find(&tx).await?,
+        None if !own_id.is_empty() => {
+            ProviderId::new(&tx, &touchpoint_config.touchpoint, &own_id).find(&tx).await?
+        }
         place => place,
     };
     let Some(place) = place else {
@@ -33,11 +35,11 @@ pub(super) async fn take(
     match (&status, &to) {
         // The log gets every failure with its code. Health counts only those of the account.
         (Status::Failed(fault), _) => {
-            health::record(&mut tx, entrance, Kind::Send, Some(fault));
+            health::record(&mut tx, touchpoint_config, Kind::Send, Some(fault));
         }
         // A first reply may come under another form of the typed number, or without any.
         (_, Some(to)) if thread.customer_at.is_none() => {
-            senders::bind(&tx, &thread, &[to.key(), &to.address]).await?;
+            sender_threads::bind(&tx, &thread, &[to.key(), &to.address]).await?;
         }
         _ => {}
     }
@@ -46,22 +48,22 @@ pub(super) async fn take(
 
 pub(super) async fn take_all_until(
     store: &Store,
-    entrance: &Entrance,
+    touchpoint_config: &TouchpointConfig,
     to: &Sender,
     until: i64,
     status: &Status,
 ) -> Result {
     let mut tx = store.begin().await?;
     let mut numbers = Vec::new();
-    if let Some(thread) = senders::find(&tx, &entrance.touchpoint, &[to.key()]).await? {
+    if let Some(thread) = sender_threads::find(&tx, &touchpoint_config.touchpoint, &[to.key()]).await? {
         let thread = threads::lock(&tx, &thread.id).await?;
-        numbers = deliveries::left_until(&tx, &thread, until).await?;
+        numbers = delivery_status::left_until(&tx, &thread, until).await?;
         for number in &numbers {
             sending::report(&mut tx, &thread, *number, &Delivery::from(status)).await?;
         }
     }
     if numbers.is_empty() {
-        round_trips::take_watermark(&mut tx, entrance, to, until, status).await?;
+        test_messages::take_watermark(&mut tx, touchpoint_config, to, until, status).await?;
     }
     tx.commit().await
 }

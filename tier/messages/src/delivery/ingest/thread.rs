@@ -1,15 +1,15 @@
 //! A customer's thread, and a message's place in it.
 
-use super::farewell;
+use super::thanks_after_close;
 use crate::content::message::{self, Author, Draft, Mark};
-use crate::conversations::conversations::{HAS_NEW_WORDS, Stage};
+use crate::conversations::conversation::{HAS_NEW_WORDS, Stage};
 use crate::conversations::threads::{self, Details, Thread};
-use crate::conversations::{conversations, lifecycle};
+use crate::conversations::{conversation, lifecycle};
 use crate::customers::blocks;
 use crate::customers::contacts::{self, Identity};
 use crate::delivery::outbox::{self, Task};
 use crate::self_service::runs;
-use crate::touchpoints::entrances::Entrance;
+use crate::touchpoints::touchpoint_configs::TouchpointConfig;
 use crate::{Result, Tx};
 
 /// The locked place of a thread, which may not exist yet.
@@ -35,7 +35,7 @@ impl Slot {
     pub async fn enter(
         self,
         tx: &mut Tx,
-        entrance: &Entrance,
+        touchpoint_config: &TouchpointConfig,
         identity: &Identity,
         details: &Details,
     ) -> Result<Thread> {
@@ -43,10 +43,11 @@ impl Slot {
             Some(thread) if thread.open => Ok(thread),
             Some(ended) => contacts::refresh(tx, &ended.contact, identity).await.map(|()| ended),
             None => {
-                let contact = contacts::resolve(tx, &entrance.account, identity).await?;
+                let contact = contacts::resolve(tx, &touchpoint_config.account, identity).await?;
                 let thread =
-                    threads::create(tx, &self.handle, &entrance.touchpoint, &contact, details).await?;
-                contacts::note_address(tx, &thread.id, &entrance.account, identity).await?;
+                    threads::create(tx, &self.handle, &touchpoint_config.touchpoint, &contact, details)
+                        .await?;
+                contacts::note_address(tx, &thread.id, &touchpoint_config.account, identity).await?;
                 Ok(thread)
             }
         }
@@ -54,27 +55,32 @@ impl Slot {
 }
 
 /// Stores a customer's message in a locked thread once, and returns its number. After an end it begins a new conversation.
-pub async fn write(tx: &mut Tx, entrance: &Entrance, thread: &mut Thread, draft: Draft) -> Result<i64> {
+pub async fn write(
+    tx: &mut Tx,
+    touchpoint_config: &TouchpointConfig,
+    thread: &mut Thread,
+    draft: Draft,
+) -> Result<i64> {
     let draft = draft.by(Author::Customer, "");
     if let Some(number) = message::repeated(tx, thread, &draft).await? {
         return Ok(number);
     }
     if !thread.open {
         // A provider cannot be told of a refusal.
-        if entrance.connector()?.has_provider() && blocks::of(tx, &thread.contact).await?.is_some() {
-            return put_aside(tx, entrance, thread, draft).await;
+        if touchpoint_config.connector()?.has_provider() && blocks::of(tx, &thread.contact).await?.is_some() {
+            return put_aside(tx, touchpoint_config, thread, draft).await;
         }
         blocks::refuse(tx, &thread.contact).await?;
-        if let Some(ended) = farewell::answered(tx, thread, &draft.body).await? {
+        if let Some(ended) = thanks_after_close::answered(tx, thread, &draft.body).await? {
             ended.wake(tx);
             return message::append(tx, thread, &ended, draft).await;
         }
     }
     let is_own = !draft.body.marks.contains(&Mark::ThirdParty);
     let mut conversation = match (thread.open, is_own) {
-        (true, _) => conversations::get(tx, &thread.conversation).await?,
-        (false, true) => lifecycle::begin(tx, entrance, thread).await?,
-        (false, false) => lifecycle::begin_again(tx, entrance, thread).await?,
+        (true, _) => conversation::get(tx, &thread.conversation).await?,
+        (false, true) => lifecycle::begin(tx, touchpoint_config, thread).await?,
+        (false, false) => lifecycle::begin_again(tx, touchpoint_config, thread).await?,
     };
     let heard =
         (is_own && conversation.has_run && conversation.agent.is_empty()).then(|| runs::Heard::of(&draft));
@@ -101,14 +107,14 @@ pub async fn write(tx: &mut Tx, entrance: &Entrance, thread: &mut Thread, draft:
 /// Adds a message to a thread's last conversation, which it neither wakes nor begins again.
 pub(super) async fn put_aside(
     tx: &mut Tx,
-    entrance: &Entrance,
+    touchpoint_config: &TouchpointConfig,
     thread: &mut Thread,
     draft: Draft,
 ) -> Result<i64> {
-    if conversations::find(tx, &thread.conversation).await?.is_none() {
-        lifecycle::begin_ended(tx, entrance, thread).await?;
+    if conversation::find(tx, &thread.conversation).await?.is_none() {
+        lifecycle::begin_ended(tx, touchpoint_config, thread).await?;
     }
-    let conversation = conversations::get(tx, &thread.conversation).await?;
+    let conversation = conversation::get(tx, &thread.conversation).await?;
     let author = if draft.body.marks.contains(&Mark::Elsewhere) { Author::Agent } else { Author::Customer };
     message::append(tx, thread, &conversation, Draft { kind: message::Kind::Aside, ..draft.by(author, "") })
         .await

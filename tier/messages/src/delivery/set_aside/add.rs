@@ -5,40 +5,45 @@ use super::entry::{address_key, source_key};
 use super::metrics::{self, Action};
 use crate::content::message::Body;
 use crate::customers::address::{Address, email};
-use crate::customers::contacts::vouching;
-use crate::delivery::prepared::Prepared;
+use crate::customers::contacts::trusted_identity;
+use crate::delivery::prepared_message::Prepared;
 use crate::delivery::provider_ids::{Place, ProviderId};
 use crate::sql::Json;
-use crate::touchpoints::entrances::Entrance;
 use crate::touchpoints::health;
-use crate::{Result, Tx, blobs, master, new_id};
+use crate::touchpoints::touchpoint_configs::TouchpointConfig;
+use crate::{Result, Tx, blobs, master_key, new_id};
 use channels::{Cause, Fault};
 
 /// The addresses of one message by which an erasure finds it.
 const ADDRESSES_MAX: usize = 30;
 
 /// Keeps a message that is in no conversation. A repeat changes nothing, even after the entry was deleted.
-pub(crate) async fn add(tx: &mut Tx, entrance: &Entrance, reason: Reason, message: &Prepared) -> Result {
-    if !ProviderId::is_first(tx, &entrance.touchpoint, &format!("set aside {}", message.id)).await? {
+pub(crate) async fn add(
+    tx: &mut Tx,
+    touchpoint_config: &TouchpointConfig,
+    reason: Reason,
+    message: &Prepared,
+) -> Result {
+    if !ProviderId::is_first(tx, &touchpoint_config.touchpoint, &format!("set aside {}", message.id)).await? {
         return Ok(());
     }
     for part in &message.parts {
         blobs::keep(tx, &part.blob).await?;
     }
-    health::record(tx, entrance, health::Kind::Receive, Some(&log_entry(reason)));
-    insert(tx, entrance, reason, message, Place::default()).await
+    health::record(tx, touchpoint_config, health::Kind::Receive, Some(&log_entry(reason)));
+    insert(tx, touchpoint_config, reason, message, Place::default()).await
 }
 
 /// Lists a message that was stored in an ended conversation, where no agent would notice it.
 pub(crate) async fn add_link(
     tx: &mut Tx,
-    entrance: &Entrance,
+    touchpoint_config: &TouchpointConfig,
     reason: Reason,
     message: &Prepared,
     place: Place,
 ) -> Result {
     let without_content = Prepared { body: Body::default(), parts: Vec::new(), ..message.clone() };
-    insert(tx, entrance, reason, &without_content, place).await
+    insert(tx, touchpoint_config, reason, &without_content, place).await
 }
 
 fn log_entry(reason: Reason) -> Fault {
@@ -57,20 +62,20 @@ fn log_entry(reason: Reason) -> Fault {
 
 async fn insert(
     tx: &mut Tx,
-    entrance: &Entrance,
+    touchpoint_config: &TouchpointConfig,
     reason: Reason,
     message: &Prepared,
     place: Place,
 ) -> Result {
     let Prepared { from, body, parts, .. } = message;
     let id = new_id();
-    let content = master::sealing(tx).await?.seal_json(&id, message);
-    let country = vouching::country(tx, entrance).await?;
+    let content = master_key::sealing(tx).await?.encrypt_json(&id, message);
+    let country = trusted_identity::country(tx, touchpoint_config).await?;
     let sender = Address::read(from.kind, &from.address, &country);
     let sender = sender.map_or_else(|_| from.address.clone(), |address| address.normal);
 
-    let hash = |address: &String| tx.fingerprint(&address_key(&entrance.account, address));
-    let mailbox = (entrance.connector()?.letterhead)(&entrance.settings.own).address;
+    let hash = |address: &String| tx.fingerprint(&address_key(&touchpoint_config.account, address));
+    let mailbox = (touchpoint_config.connector()?.sender_identity)(&touchpoint_config.settings.own).address;
     let mut addresses = [vec![sender.clone(), from.user.clone()], other_addresses(reason, body)].concat();
     addresses.retain(|address| !address.is_empty() && !address.eq_ignore_ascii_case(&mailbox));
     let addresses: Vec<String> = addresses.iter().take(ADDRESSES_MAX).map(hash).collect();
@@ -78,12 +83,19 @@ async fn insert(
     let blobs: Vec<&String> = parts.iter().map(|part| &part.blob.id).collect();
     let files = body.files.iter().chain(&body.html).chain(&body.original);
     let bytes = (content.len() + files.map(|file| file.size).sum::<usize>()) as i64;
-    let source = tx.fingerprint(&source_key(&entrance.touchpoint, &message.id));
+    let source = tx.fingerprint(&source_key(&touchpoint_config.touchpoint, &message.id));
     let sql = "INSERT INTO set_aside (id, account, domain, touchpoint, reason, received_at,
             source, sender, addresses, thread, number, blobs, bytes, content)
         VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14)";
     let row = [
-        args![id, entrance.account, entrance.domain, entrance.touchpoint, reason, tx.now()],
+        args![
+            id,
+            touchpoint_config.account,
+            touchpoint_config.domain,
+            touchpoint_config.touchpoint,
+            reason,
+            tx.now()
+        ],
         args![source, hash(&sender), addresses.join(" "), place.thread, place.number],
         args![Json(blobs), bytes, content],
     ];

@@ -5,7 +5,7 @@ use crate::content::attachments::{self, Part};
 use crate::content::message::{self, View};
 use crate::conversations::threads;
 use crate::customers::contacts;
-use crate::delivery::prepared::Prepared;
+use crate::delivery::prepared_message::Prepared;
 use crate::{ContactId, ConversationId, Db, Error, Result, ThreadId};
 use std::collections::BTreeSet;
 
@@ -33,7 +33,8 @@ impl Entry {
 
     /// Decrypts its message. Also returns the ended conversation that holds the message, if one does.
     pub(crate) async fn read(&self, db: &Db) -> Result<(Prepared, Option<ConversationId>)> {
-        let mut prepared: Prepared = db.keys.with_any(|key| key.open_json(&self.id, self.content.clone()))?;
+        let mut prepared: Prepared =
+            db.keys.with_any(|key| key.decrypt_json(&self.id, self.content.clone()))?;
         if self.thread.is_empty() {
             return Ok((prepared, None));
         }
@@ -45,7 +46,7 @@ impl Entry {
         let sql = "SELECT position, wrapped_key FROM attachment WHERE thread = $1 AND number = $2";
         for (position, wrapped) in db.all::<(i64, Vec<u8>)>(sql, args![thread.id, self.number]).await? {
             let place = attachments::place(&thread.id, self.number, position);
-            prepared.parts.push(Part { position, blob: thread.key(db)?.open_json(&place, wrapped)? });
+            prepared.parts.push(Part { position, blob: thread.key(db)?.decrypt_json(&place, wrapped)? });
         }
         Ok((prepared, Some(stored.head.conversation)))
     }

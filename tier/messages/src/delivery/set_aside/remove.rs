@@ -7,7 +7,7 @@ use crate::accounts::domains;
 use crate::base::limits::PAGE;
 use crate::customers::contacts;
 use crate::sql::{Json, Value};
-use crate::touchpoints::entrances::Entrance;
+use crate::touchpoints::touchpoint_configs::TouchpointConfig;
 use crate::{ContactId, DAY_MS, Result, Store, Tx, blobs};
 
 const KEPT_DAYS: u16 = 30;
@@ -42,10 +42,15 @@ pub async fn delete(tx: &mut Tx, domain: &str, id: &str) -> Result {
 }
 
 /// Deletes the entry of a withheld mail that has arrived after all.
-pub(crate) async fn remove_recovered(store: &Store, entrance: &Entrance, id: &str) -> Result {
+pub(crate) async fn remove_recovered(
+    store: &Store,
+    touchpoint_config: &TouchpointConfig,
+    id: &str,
+) -> Result {
     let mut tx = store.begin().await?;
-    let source = tx.fingerprint(&source_key(&entrance.touchpoint, id));
-    remove(&mut tx, "domain = $1 AND source = $2", args![entrance.domain, source], Action::Deleted).await?;
+    let source = tx.fingerprint(&source_key(&touchpoint_config.touchpoint, id));
+    remove(&mut tx, "domain = $1 AND source = $2", args![touchpoint_config.domain, source], Action::Deleted)
+        .await?;
     tx.commit().await
 }
 

@@ -4,8 +4,8 @@ use super::spellings;
 use super::words::{self, Part};
 use crate::base::limits::PAGE;
 use crate::content::message::{self, Kind, Message, View};
-use crate::conversations::conversations::{self, Conversation};
-use crate::conversations::details::Details;
+use crate::conversations::conversation::{self, Conversation};
+use crate::conversations::thread_details::Details;
 use crate::conversations::threads::Thread;
 use crate::sql::Statement;
 use crate::{ConversationId, Error, Result, Store, Tx};
@@ -60,7 +60,7 @@ pub async fn index_due(store: &Store) -> Result<bool> {
 }
 
 async fn index(tx: &Tx, id: &ConversationId) -> Result {
-    let (thread, conversation) = conversations::lock(tx, id).await?;
+    let (thread, conversation) = conversation::lock(tx, id).await?;
     // The row's lock orders this and a change of the setting.
     let sql = format!(
         "SELECT a.id, a.searches_messages, c.indexed_number
@@ -72,7 +72,7 @@ async fn index(tx: &Tx, id: &ConversationId) -> Result {
     if progress.indexed_number == 0 {
         forget(tx, id).await?;
     }
-    let details: Details = thread.key(tx)?.open_json(&thread.id, conversation.details.clone())?;
+    let details: Details = thread.key(tx)?.decrypt_json(&thread.id, conversation.details.clone())?;
     insert(tx, &progress.account, id, Part::Subject, spellings::of_text(&details.subject)).await?;
     let mut number = thread.last_number;
     if progress.searches_messages {

@@ -1,6 +1,6 @@
 //! The words of a text, and their hashes.
 
-use crate::customers::contacts::search::fold::{fold, is_unspaced};
+use crate::customers::contacts::search::spellings::{fold, is_unspaced};
 use std::collections::BTreeSet;
 
 /// Characters of a word that count.

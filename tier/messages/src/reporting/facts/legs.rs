@@ -1,8 +1,8 @@
 //! Legs: one wait and the work of one agent. A transfer begins the next.
 
 use super::changes::{self, Fact, ONWARDS};
-use super::closures;
-use crate::conversations::conversations::Conversation;
+use super::closed_hours;
+use crate::conversations::conversation::Conversation;
 use crate::{ConversationId, Result, Tx};
 
 words! {
@@ -67,7 +67,7 @@ pub(crate) async fn answer(tx: &Tx, conversation: &Conversation, agent: &str, at
     let Conversation { id, domain, .. } = conversation;
     let sql = format!("SELECT queue, waiting_at FROM leg WHERE {IS_OPEN}");
     let Some((queue, waiting_at)) = tx.one::<(String, i64)>(&sql, args![id]).await? else { return Ok(()) };
-    let hours = closures::since(tx, &queue, waiting_at).await?;
+    let hours = closed_hours::since(tx, &queue, waiting_at).await?;
     share_time(tx, domain, agent, at).await?;
     let sql = format!(
         "UPDATE leg SET agent = $2, answered_at = $3, business_wait_ms = $4, shared_ms = 0, shared_until = $3
@@ -146,7 +146,7 @@ pub(crate) async fn end(
     let Some(leg) = tx.one::<Ended>(&sql, args![conversation, outcome, disposition, at]).await? else {
         return Ok(());
     };
-    let hours = closures::since(tx, &leg.queue, leg.waiting_at).await?;
+    let hours = closed_hours::since(tx, &leg.queue, leg.waiting_at).await?;
     let wait_ms = leg.answered_at.map(|answered_at| hours.open_ms(answered_at));
     let reply_ms = leg.first_reply_at.map(|replied_at| hours.open_ms(replied_at));
     let sql = "UPDATE leg SET business_wait_ms = $3, business_reply_ms = $4, business_ms = $5
@@ -160,7 +160,7 @@ pub(crate) async fn resolve(tx: &Tx, conversation: &Conversation, at: i64) -> Re
     let Conversation { id, started_at, .. } = conversation;
     let last = format!("conversation = $1 AND part = {PRESENT_PART} - 1");
     let queue: Option<String> = tx.one(&format!("SELECT queue FROM leg WHERE {last}"), args![id]).await?;
-    let hours = closures::since(tx, &queue.unwrap_or_default(), *started_at).await?;
+    let hours = closed_hours::since(tx, &queue.unwrap_or_default(), *started_at).await?;
     let sql = format!("UPDATE leg SET resolution_ms = $2, business_resolution_ms = $3 WHERE {last}");
     tx.run(&sql, args![id, (at - started_at).max(0), hours.open_ms(at)]).await
 }

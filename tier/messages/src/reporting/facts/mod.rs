@@ -2,11 +2,11 @@
 //! conversations leave them alone, and past totals stay the same.
 
 pub mod changes;
-pub mod closures;
-pub mod journeys;
+pub mod closed_hours;
+pub mod flow_runs;
+pub mod flow_steps;
 pub mod legs;
 pub mod offers;
-pub mod passages;
 pub mod presence;
 pub mod ratings;
 pub(crate) mod taggings;

@@ -3,7 +3,7 @@
 use super::changes::{self, Fact};
 use super::legs::PRESENT_PART;
 use crate::base::limits::NAME_MAX;
-use crate::conversations::conversations::Conversation;
+use crate::conversations::conversation::Conversation;
 use crate::{Result, Tx};
 
 /// An offer that rings.

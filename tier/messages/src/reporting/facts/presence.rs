@@ -1,7 +1,7 @@
 //! The spans of each agent's session and presence.
 
 use super::changes::{self, Fact, ONWARDS};
-use crate::accounts::resources;
+use crate::accounts::cluster_config;
 use crate::{Result, Tx};
 
 /// A change of an agent. An absent part stays as it is.
@@ -9,7 +9,7 @@ use crate::{Result, Tx};
 pub struct Change<'a> {
     /// Whether it has a session.
     pub online: Option<bool>,
-    /// Its presence, as in [`resources::Resource::presence`].
+    /// Its presence, as in [`cluster_config::Resource::presence`].
     pub presence: Option<&'a str>,
 }
 
@@ -34,7 +34,7 @@ pub async fn record(tx: &Tx, domain: &str, agent: &str, change: Change<'_>, at: 
     let sql = "SELECT online, intent, reason, capacity FROM presence
         WHERE agent = $1 AND number = (SELECT MAX(number) FROM presence WHERE agent = $1) AND ended_at IS NULL";
     let former: Option<State> = tx.one(sql, args![agent]).await?;
-    let stored = resources::get(tx, agent).await?;
+    let stored = cluster_config::get(tx, agent).await?;
     let mut next = match &former {
         Some(former) => former.clone().with(change),
         None => {

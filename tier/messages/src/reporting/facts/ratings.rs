@@ -1,7 +1,7 @@
 //! A row for each question for a rating, and one for each rating, without its comment.
 
 use super::changes::{self, Fact};
-use crate::conversations::conversations::Conversation;
+use crate::conversations::conversation::Conversation;
 use crate::{Result, Tx};
 
 /// Notes that a conversation's customer is asked for a rating.

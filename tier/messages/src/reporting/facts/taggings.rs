@@ -1,7 +1,7 @@
 //! The tags of conversations, as facts. They come from a domain's list, so they say nothing of a customer by themselves.
 
 use super::changes::{self, Fact};
-use crate::conversations::conversations::Conversation;
+use crate::conversations::conversation::Conversation;
 use crate::{Result, Tx};
 
 /// Makes them equal to the tags that a conversation has now.

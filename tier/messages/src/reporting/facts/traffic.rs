@@ -1,9 +1,9 @@
 //! A row for each message, without its text.
 
 use super::changes::{self, Fact};
-use super::closures;
+use super::closed_hours;
 use super::legs::PRESENT_PART;
-use crate::conversations::conversations::{Author, Conversation};
+use crate::conversations::conversation::{Author, Conversation};
 use crate::{Result, ThreadId, Tx};
 
 /// A message as reports count it.
@@ -47,7 +47,7 @@ async fn note_if_first_reply(tx: &Tx, conversation: &Conversation, number: i64, 
     let Some((queue, waiting_at)) = tx.one::<(String, i64)>(sql, args![id, number]).await? else {
         return Ok(());
     };
-    let hours = closures::since(tx, &queue, waiting_at).await?;
+    let hours = closed_hours::since(tx, &queue, waiting_at).await?;
     let sql = "UPDATE traffic SET business_ms = $3 WHERE conversation = $1 AND number = $2";
     tx.run(sql, args![id, number, hours.open_ms(sent_at)]).await?;
     changes::note(tx, domain, Fact::Leg, waiting_at..=waiting_at).await

@@ -1,7 +1,7 @@
 //! Many lists of a domain's live conversations from one reading, however their filters differ.
 
 use crate::base::limits::PAGE;
-use crate::lists::lists::{self, Filter, Page, Scope, Summary};
+use crate::lists::conversation_lists::{self, Filter, Page, Scope, Summary};
 use crate::sql::Json;
 use crate::{ConversationId, Result, Store};
 use channels::Channel;
@@ -107,8 +107,8 @@ async fn entries(store: &Store, domain: &str) -> Result<Option<Vec<Entry>>> {
 
 async fn query(store: &Store, domain: &str, filter: &Filter) -> Result<Listing> {
     Ok(Listing {
-        page: lists::page(store, Scope::Live(domain), filter).await?,
-        count: lists::count(store, Scope::Live(domain), filter).await?,
+        page: conversation_lists::page(store, Scope::Live(domain), filter).await?,
+        count: conversation_lists::count(store, Scope::Live(domain), filter).await?,
     })
 }
 
@@ -120,7 +120,7 @@ pub async fn listings(store: &Store, domain: &str, filters: &[&Filter]) -> Resul
     let choices: Vec<Option<Choice<'_>>> = filters.iter().map(choose).collect();
     let chosen = choices.iter().flatten().flat_map(|choice| &choice.page);
     let ids: BTreeSet<ConversationId> = chosen.map(|entry| entry.id.clone()).collect();
-    let summaries = lists::summaries(store, &Vec::from_iter(ids)).await?;
+    let summaries = conversation_lists::summaries(store, &Vec::from_iter(ids)).await?;
     let summaries = summaries.into_iter().map(|one| (one.conversation.id.clone(), one)).collect();
     let mut listings = Vec::new();
     for (filter, choice) in filters.iter().zip(&choices) {

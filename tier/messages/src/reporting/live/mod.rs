@@ -1,6 +1,6 @@
 //! The store's part of the live view.
 
+pub mod current;
 pub mod index;
 pub mod layouts;
-pub mod present;
-pub mod tallies;
+pub mod recent_totals;

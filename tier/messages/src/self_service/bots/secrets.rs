@@ -1,16 +1,16 @@
 //! The key of a bot's server, or the secret that signs its webhooks, under the master key.
 
 use crate::base::limits::{self, VALUE_MAX};
-use crate::touchpoints::entrances;
-use crate::{Db, Error, Result, Tx, master};
+use crate::touchpoints::touchpoint_configs;
+use crate::{Db, Error, Result, Tx, master_key};
 
 /// A bot's secret at a revision; empty if it has none. `None` if the bot has changed, and with it perhaps its address.
 pub async fn get(db: &Db, bot: &str, revision: &str) -> Result<Option<String>> {
     let sql = "SELECT sealed FROM bot LEFT JOIN bot_secret ON bot_secret.bot = bot.id WHERE id = $1 AND revision = $2";
     match db.one::<Vec<u8>>(sql, args![bot, revision]).await? {
         None => Ok(None),
-        Some(sealed) if sealed.is_empty() => Ok(Some(String::new())),
-        Some(sealed) => db.keys.with_any(|key| key.open_json(bot, sealed.clone())).map(Some),
+        Some(encrypted) if encrypted.is_empty() => Ok(Some(String::new())),
+        Some(encrypted) => db.keys.with_any(|key| key.decrypt_json(bot, encrypted.clone())).map(Some),
     }
 }
 
@@ -27,15 +27,15 @@ pub async fn set(tx: &Tx, bot: &str, key: &str) -> Result {
             "the key has a blank or a foreign character: copy it again"
         )));
     }
-    let sealed = master::sealing(tx).await?.seal_json(bot, &key);
+    let encrypted = master_key::sealing(tx).await?.encrypt_json(bot, &key);
     let sql =
         "INSERT INTO bot_secret (bot, sealed) VALUES ($1, $2) ON CONFLICT (bot) DO UPDATE SET sealed = $2";
-    tx.run(sql, args![bot, sealed]).await
+    tx.run(sql, args![bot, encrypted]).await
 }
 
 /// Gives a bot a new signing secret, and returns it. Call it as [`set`].
 pub async fn make(tx: &Tx, bot: &str) -> Result<String> {
-    let secret = entrances::new_secret();
+    let secret = touchpoint_configs::new_secret();
     set(tx, bot, &secret).await?;
     Ok(secret)
 }

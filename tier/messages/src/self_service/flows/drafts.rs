@@ -3,7 +3,7 @@
 use super::uses::{check_unused, lock};
 use crate::base::limits;
 use crate::sql::Json;
-use crate::touchpoints::entrances;
+use crate::touchpoints::touchpoint_configs;
 use crate::{Db, Error, Result, Tx, new_id};
 use flows::Flow;
 use flows::limits::{FLOW_BYTES_MAX, NAME_MAX};
@@ -89,7 +89,11 @@ pub async fn save(
 pub async fn delete(tx: &mut Tx, domain: &str, id: &str) -> Result {
     get(tx, domain, id).await?;
     check_unused(tx, domain, id).await?;
-    if entrances::list(tx, domain).await?.iter().any(|entrance| entrance.settings.flow == id) {
+    if touchpoint_configs::list(tx, domain)
+        .await?
+        .iter()
+        .any(|touchpoint_config| touchpoint_config.settings.flow == id)
+    {
         return Err(Error::conflict(wording!(
             "flow_in_use",
             "a touchpoint has this flow: give it another first"

@@ -1,7 +1,7 @@
 //! The queues, agents, bots, connections, flows, tags and touchpoints that a flow can name.
 
 use crate::accounts::domains;
-use crate::touchpoints::entrances::{self, Entrance};
+use crate::touchpoints::touchpoint_configs::{self, TouchpointConfig};
 use crate::{Db, Result};
 use channels::Transport;
 use flows::check::{self, Kind, Reference};
@@ -58,12 +58,12 @@ pub async fn find(
 
 /// The use that the step `send_link` has for a touchpoint.
 #[must_use]
-pub fn service_of(entrance: &Entrance) -> Option<&'static str> {
-    let connector = entrance.connector().ok()?;
+pub fn service_of(touchpoint_config: &TouchpointConfig) -> Option<&'static str> {
+    let connector = touchpoint_config.connector().ok()?;
     match connector.transport {
         _ if connector.capabilities.has_segments => Some(check::SMS),
         Transport::Widget => Some(check::CHAT),
-        _ => (!entrance.line().link.is_empty()).then_some(check::LINK),
+        _ => (!touchpoint_config.line().link.is_empty()).then_some(check::LINK),
     }
 }
 
@@ -86,8 +86,11 @@ impl Names {
         }
         let mut services: Vec<(String, String)> =
             db.all("SELECT id, service FROM connection WHERE domain = $1", args![domain]).await?;
-        for entrance in entrances::list(db, domain).await? {
-            services.extend(service_of(&entrance).map(|service| (entrance.touchpoint, service.to_owned())));
+        for touchpoint_config in touchpoint_configs::list(db, domain).await? {
+            services.extend(
+                service_of(&touchpoint_config)
+                    .map(|service| (touchpoint_config.touchpoint, service.to_owned())),
+            );
         }
         Ok(Self { things: all, services: services.into_iter().collect() })
     }

@@ -5,10 +5,10 @@ use super::names::{Binding, Names};
 use super::programs::compile;
 use super::uses;
 use crate::sql::Json;
-use crate::touchpoints::entrances;
+use crate::touchpoints::touchpoint_configs;
 use crate::{Db, Error, Result, Store, new_id};
-use flows::cases::Report;
 use flows::check::{self, Note, OptOutLabel, Reference};
+use flows::test_cases::Report;
 use flows::{Flow, Problem};
 use serde::Serialize;
 
@@ -88,9 +88,11 @@ pub async fn review(db: &Db, domain: &str, names: &Names, flow: Flow, bound: Vec
 async fn answers_calls(db: &Db, domain: &str, flow: &Flow) -> Result<bool> {
     let sql = "SELECT id FROM flow WHERE domain = $1 AND name = $2";
     let Some(id) = db.one::<String>(sql, args![domain, flow.name]).await? else { return Ok(false) };
-    let entrances = entrances::list(db, domain).await?;
-    let users = entrances.iter().filter(|entrance| entrance.settings.flow == id);
-    Ok(users.filter_map(|entrance| entrance.capabilities().ok()).any(|capabilities| capabilities.has_calls))
+    let touchpoint_configs = touchpoint_configs::list(db, domain).await?;
+    let users = touchpoint_configs.iter().filter(|touchpoint_config| touchpoint_config.settings.flow == id);
+    Ok(users
+        .filter_map(|touchpoint_config| touchpoint_config.capabilities().ok())
+        .any(|capabilities| capabilities.has_calls))
 }
 
 /// A flow's versions, the newest first.

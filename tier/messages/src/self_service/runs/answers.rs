@@ -1,9 +1,9 @@
 //! Whether a customer's message is meant for the question that its run asks.
 
-use super::live::{Live, Row};
+use super::locked_run::{Live, Row};
 use crate::content::message::{Author, Draft};
 use crate::conversations::threads::Thread;
-use crate::delivery::deliveries::State;
+use crate::delivery::delivery_status::State;
 use crate::{Result, Tx};
 use channels::incoming::{Keyword, Wish};
 use flows::run::Prompt;

@@ -1,14 +1,14 @@
 //! The steps that end a call instead of letting it wait: a link by SMS, and a callback.
 
-use super::live::Live;
+use super::locked_run::Live;
 use crate::Result;
 use crate::accounts::daily_limits;
 use crate::customers::address::phone;
+use crate::delivery::auto_reply_limits;
 use crate::delivery::outbox::{self, Task};
-use crate::delivery::reply_counts;
-use crate::touchpoints::entrances::{self, Entrance};
-use crate::voice::call::{self, End, Outcome};
-use crate::voice::call_links::{self, Link};
+use crate::touchpoints::touchpoint_configs::{self, TouchpointConfig};
+use crate::voice::call_record::{self, End, Outcome};
+use crate::voice::sms_links::{self, Link};
 use channels::voice::Settings;
 use flows::check::Kind;
 use flows::facts::Figures;
@@ -17,8 +17,8 @@ use flows::run::{self, Awaited, Input};
 use rlibphonenumber::PhoneNumberType::PremiumRate;
 
 /// A caller's number can be forged, so that a stranger is called.
-const CALLBACKS_OF_NUMBER: reply_counts::Limit =
-    reply_counts::Limit { of: "callbacks ", hour_max: 3, day_max: 6 };
+const CALLBACKS_OF_NUMBER: auto_reply_limits::Limit =
+    auto_reply_limits::Limit { of: "callbacks ", hour_max: 3, day_max: 6 };
 const FORBIDDEN: &str =
     "the caller's number is outside the allowed prefixes, incomplete, premium-rate or our own";
 
@@ -28,15 +28,21 @@ impl Live<'_> {
         let Some((_, number)) = self.allowed_caller().await? else {
             return Ok(Input::Failure(FORBIDDEN.to_owned()));
         };
-        let Some(sender) = self.entrance(&send.sender).await? else { return Ok(gone(&send.sender)) };
-        let Some(target) = self.entrance(&send.leads_to).await? else { return Ok(gone(&send.leads_to)) };
+        let Some(sender) = self.touchpoint_config(&send.sender).await? else { return Ok(gone(&send.sender)) };
+        let Some(target) = self.touchpoint_config(&send.leads_to).await? else {
+            return Ok(gone(&send.leads_to));
+        };
         let link =
             Link { sender: &sender, target: &target, page: &send.page, number: &number, text: &send.text };
-        if let Err(cause) = call_links::send(self.tx, self.thread, self.conversation, link).await? {
+        if let Err(cause) = sms_links::send(self.tx, self.thread, self.conversation, link).await? {
             return Ok(Input::Failure(cause.to_owned()));
         }
-        call::conclude(self.tx, &self.conversation.id, End::by_system(Outcome::TextSent, self.tx.now()))
-            .await?;
+        call_record::conclude(
+            self.tx,
+            &self.conversation.id,
+            End::by_system(Outcome::TextSent, self.tx.now()),
+        )
+        .await?;
         self.close().await.map(|()| Input::Done(String::new()))
     }
 
@@ -84,7 +90,7 @@ impl Live<'_> {
     /// Counts a callback, or gives the cause against it.
     async fn admit_callback(&mut self) -> Result<Option<&'static str>> {
         let Some((line, number)) = self.allowed_caller().await? else { return Ok(Some(FORBIDDEN)) };
-        if !reply_counts::admit(self.tx, &line, &number, &CALLBACKS_OF_NUMBER).await? {
+        if !auto_reply_limits::admit(self.tx, &line, &number, &CALLBACKS_OF_NUMBER).await? {
             return Ok(Some("the hourly or daily limit of callbacks to this number is reached"));
         }
         let is_admitted = daily_limits::admit_call(self.tx, &line, &number).await?;
@@ -92,8 +98,8 @@ impl Live<'_> {
     }
 
     /// The call's touchpoint with the caller's number, if that may be called or texted.
-    async fn allowed_caller(&self) -> Result<Option<(Entrance, String)>> {
-        let Some(line) = entrances::get(self.tx, &self.conversation.touchpoint).await? else {
+    async fn allowed_caller(&self) -> Result<Option<(TouchpointConfig, String)>> {
+        let Some(line) = touchpoint_configs::get(self.tx, &self.conversation.touchpoint).await? else {
             return Ok(None);
         };
         let settings: Settings = line.settings.own()?;
@@ -101,9 +107,9 @@ impl Live<'_> {
         Ok(number.map(|number| (line, number.to_owned())))
     }
 
-    async fn entrance(&self, name: &str) -> Result<Option<Entrance>> {
+    async fn touchpoint_config(&self, name: &str) -> Result<Option<TouchpointConfig>> {
         let touchpoint = self.find(Kind::Touchpoint, name).await?.unwrap_or_default();
-        entrances::get(self.tx, &touchpoint).await
+        touchpoint_configs::get(self.tx, &touchpoint).await
     }
 }
 

@@ -1,21 +1,21 @@
 //! The effects of a step, as rows.
 
-use super::live::Live;
-use super::speech;
+use super::locked_run::Live;
+use super::outgoing_messages;
 use crate::accounts::daily_limits;
-use crate::automations::firings;
+use crate::automations::rule_runs;
 use crate::base::limits;
-use crate::conversations::conversations::{self, Ending, Stage};
+use crate::conversations::conversation::{self, Ending, Stage};
 use crate::conversations::endings;
 use crate::conversations::threads::Thread;
 use crate::customers::contacts;
 use crate::delivery::outbox::{self, Start, Task};
-use crate::touchpoints::entrances::Route;
+use crate::touchpoints::touchpoint_configs::Route;
 use crate::{Error, Result, Tx};
 use channels::Channel;
 use flows::check::Kind;
 use flows::format::{Accept, Assign};
-use flows::run::{Awaited, Effect, Errand, Input};
+use flows::run::{ActionRequest, Awaited, Effect, Input};
 
 impl Live<'_> {
     /// Returns the next input if one fails, or has its result at once.
@@ -37,7 +37,7 @@ impl Live<'_> {
                 *effect = Effect::Fallback;
             }
         }
-        let is_said = speech::say(self.tx, self.thread, self.conversation, speeches).await?;
+        let is_said = outgoing_messages::say(self.tx, self.thread, self.conversation, speeches).await?;
         for effect in others {
             match effect {
                 Effect::Property { name, value } => self.set_property(&name, &value).await?,
@@ -98,12 +98,12 @@ impl Live<'_> {
     }
 
     /// An action whose connection is gone fails like any other, in the log.
-    async fn queue(&mut self, Errand { mut action, variables, turn }: Errand) -> Result {
+    async fn queue(&mut self, ActionRequest { mut action, variables, turn }: ActionRequest) -> Result {
         if let Some(connection) = action.connection_mut() {
             *connection = self.find(Kind::Connection, connection).await?.unwrap_or_default();
         }
-        let step = firings::Step { flow: &self.row.flow, action, variables: &variables, turn };
-        firings::queue_for_flow(self.tx, self.thread, self.conversation, step).await
+        let step = rule_runs::Step { flow: &self.row.flow, action, variables: &variables, turn };
+        rule_runs::queue_for_flow(self.tx, self.thread, self.conversation, step).await
     }
 
     /// The id for a name of the flow.
@@ -135,7 +135,7 @@ impl Live<'_> {
     }
 
     async fn start(&mut self, mut start: Start) -> Result {
-        let former = conversations::find(self.tx, &self.conversation.continues).await?;
+        let former = conversation::find(self.tx, &self.conversation.continues).await?;
         let former = former.filter(|former| former.domain == self.conversation.domain);
         start.continues = former.map(|former| former.routing).unwrap_or_default();
         self.row.start.0.clone_from(&start);

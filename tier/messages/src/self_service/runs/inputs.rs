@@ -1,17 +1,17 @@
 //! The ways in which a run begins and gets its inputs.
 
 use super::answers::Heard;
-use super::facts;
-use super::live::{Live, Row};
+use super::locked_run::{Live, Row};
+use super::variables;
 use crate::base::limits::PAGE;
-use crate::conversations::conversations::{self, Conversation, Stage};
+use crate::conversations::conversation::{self, Conversation, Stage};
 use crate::conversations::threads::Thread;
+use crate::delivery::auto_reply_limits;
 use crate::delivery::outbox::{self, Start, Task};
-use crate::delivery::reply_counts;
-use crate::reporting::facts::journeys;
+use crate::reporting::facts::flow_runs;
 use crate::self_service::flows::Edition;
 use crate::sql::Json;
-use crate::touchpoints::entrances::Entrance;
+use crate::touchpoints::touchpoint_configs::TouchpointConfig;
 use crate::{ConversationId, Db, Error, Result, Store, Tx};
 use flows::check::Kind;
 use flows::run::{Awaited, Ending, Input, Request, Run};
@@ -20,40 +20,42 @@ use futures::{StreamExt, stream};
 /// The reason with which the cluster closes a conversation that goes back to its flow.
 pub const TAKE_BACK_REASON: &str = "flow: its wait has run out";
 /// Another program may answer each end of a flow with a message that begins the next.
-const RUNS_OF_ADDRESS: reply_counts::Limit = reply_counts::Limit { of: "runs ", hour_max: 10, day_max: 50 };
+const RUNS_OF_ADDRESS: auto_reply_limits::Limit =
+    auto_reply_limits::Limit { of: "runs ", hour_max: 10, day_max: 50 };
 /// Due runs that are woken at once. PostgreSQL's pool must keep room for other work.
 const WOKEN_AT_ONCE: usize = 8;
 
 /// Puts a new conversation into its touchpoint's flow. False if there is none.
 pub(crate) async fn begin(
     tx: &mut Tx,
-    entrance: &Entrance,
+    touchpoint_config: &TouchpointConfig,
     thread: &mut Thread,
     conversation: &mut Conversation,
 ) -> Result<bool> {
-    let flow = &entrance.settings.flow;
+    let flow = &touchpoint_config.settings.flow;
     let edition = if flow.is_empty() { None } else { Edition::published(tx, flow).await? };
     let Some(Edition { version, sub_versions }) = edition else { return Ok(false) };
     (conversation.stage, conversation.has_run) = (Stage::Flow, true);
     let sql = "UPDATE conversation SET stage = $2, has_run = 1 WHERE id = $1";
     tx.run(sql, args![conversation.id, conversation.stage]).await?;
 
-    let run = Run::new(facts::first(tx, entrance, thread).await?, tx.now());
+    let run = Run::new(variables::first(tx, touchpoint_config, thread).await?, tx.now());
     let place = Row { conversation: conversation.id.clone(), ..Row::default() }.place();
-    let state = thread.key(tx)?.seal_json(&place, &run);
+    let state = thread.key(tx)?.encrypt_json(&place, &run);
     let sql =
         "INSERT INTO run (conversation, flow, version, sub_versions, turn, start, started_at, due_at, state)
         VALUES ($1, $2, $3, $4, 0, $5, $6, $7, $8)";
     let versions = args![conversation.id, flow, version, Json(sub_versions)];
     tx.run(sql, [versions, args![Json(Start::default()), tx.now(), run.due_at, state]].concat()).await?;
-    journeys::begin(tx, conversation, flow).await?;
+    flow_runs::begin(tx, conversation, flow).await?;
 
     if let Some(input) = run.opening_input() {
         if let Some(mut live) = Live::of(tx, thread, conversation).await? {
             live.give(input).await?;
         }
-    } else if entrance.connector()?.has_provider()
-        && !reply_counts::admit(tx, entrance, &thread.details(tx)?.reply_to, &RUNS_OF_ADDRESS).await?
+    } else if touchpoint_config.connector()?.has_provider()
+        && !auto_reply_limits::admit(tx, touchpoint_config, &thread.details(tx)?.reply_to, &RUNS_OF_ADDRESS)
+            .await?
         && let Some(mut live) = Live::of(tx, thread, conversation).await?
     {
         live.give(Input::Interrupted("this address has begun too many runs: it may be a program".to_owned()))
@@ -75,7 +77,7 @@ pub(crate) async fn hear(
     }
     // The facts of a run without a step yet are fresh.
     let reads_contact = live.compiled.program.reads_contact && !live.run.place.step.is_empty();
-    let mut facts = facts::renewed(live.tx, live.thread, live.run.facts.clone(), reads_contact).await?;
+    let mut facts = variables::renewed(live.tx, live.thread, live.run.facts.clone(), reads_contact).await?;
     if live.compiled.program.asks_dates {
         facts.set_now(live.tx.now());
     }
@@ -120,7 +122,7 @@ pub(crate) async fn note(
         // The store was restored to a time before the assignment.
         _ if !matches!(live.run.awaited(), Some(Awaited::Agent | Awaited::Callback)) => {
             outbox::withdraw(live.tx, live.conversation, &Task::Request(0)).await?;
-            journeys::end(live.tx, &live.row.conversation, Ending::Assigned).await?;
+            flow_runs::end(live.tx, &live.row.conversation, Ending::Assigned).await?;
             let sql = "UPDATE run SET due_at = NULL, ended_at = $2 WHERE conversation = $1";
             live.tx.run(sql, args![live.row.conversation, live.tx.now()]).await
         }
@@ -152,7 +154,7 @@ pub(crate) async fn former_start(db: &Db, conversation: &ConversationId) -> Resu
 
 /// Gives a run the result of a turn. False if that turn is over.
 pub async fn answer(tx: &mut Tx, id: &ConversationId, turn: i64, result: Input) -> Result<bool> {
-    let (mut thread, mut conversation) = conversations::lock(tx, id).await?;
+    let (mut thread, mut conversation) = conversation::lock(tx, id).await?;
     match Live::of(tx, &mut thread, &mut conversation).await? {
         Some(mut live) if live.run.turn == turn => {
             live.resume_replay();
@@ -176,7 +178,7 @@ pub async fn acted(
 
 /// Gives a turn's result, which will come by itself, a deadline.
 pub async fn postpone(tx: &mut Tx, id: &ConversationId, turn: i64, within_ms: i64) -> Result {
-    let (mut thread, mut conversation) = conversations::lock(tx, id).await?;
+    let (mut thread, mut conversation) = conversation::lock(tx, id).await?;
     match Live::of(tx, &mut thread, &mut conversation).await? {
         Some(mut live) if live.run.turn == turn && live.run.request().is_some() => {
             live.run.due_at = Some(live.tx.now() + within_ms);
@@ -188,7 +190,7 @@ pub async fn postpone(tx: &mut Tx, id: &ConversationId, turn: i64, within_ms: i6
 
 /// Tells a run that the cluster has refused its assignment. False if the run is over.
 pub async fn refuse(tx: &mut Tx, id: &ConversationId, reason: &str) -> Result<bool> {
-    let (mut thread, mut conversation) = conversations::lock(tx, id).await?;
+    let (mut thread, mut conversation) = conversation::lock(tx, id).await?;
     let live = Live::of(tx, &mut thread, &mut conversation).await?;
     let Some(mut live) = live.filter(|live| live.conversation.stage == Stage::Starting) else {
         return Ok(false);
@@ -201,7 +203,7 @@ pub async fn refuse(tx: &mut Tx, id: &ConversationId, reason: &str) -> Result<bo
 
 /// Takes a conversation out of its flow, into the fallback queue.
 pub async fn interrupt(tx: &mut Tx, id: &ConversationId, user: &str) -> Result {
-    let (mut thread, mut conversation) = conversations::lock(tx, id).await?;
+    let (mut thread, mut conversation) = conversation::lock(tx, id).await?;
     if let Some(mut live) = Live::of(tx, &mut thread, &mut conversation).await?
         && live.give(Input::Interrupted(format!("{user} has handed it to a person"))).await?
     {
@@ -222,7 +224,7 @@ pub async fn wake_due(store: &Store) -> Result<bool> {
 
 async fn wake(store: &Store, id: ConversationId) -> Result {
     let mut tx = store.begin().await?;
-    let (mut thread, mut conversation) = conversations::lock(&tx, &id).await?;
+    let (mut thread, mut conversation) = conversation::lock(&tx, &id).await?;
     let now = tx.now();
     let mut live = Live::of(&mut tx, &mut thread, &mut conversation).await?;
     if let Some(Live { tx, row, .. }) = &mut live {

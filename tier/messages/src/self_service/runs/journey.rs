@@ -1,8 +1,8 @@
 //! The facts of a run's steps, for reports.
 
-use super::live::Live;
+use super::locked_run::Live;
 use crate::Result;
-use crate::reporting::facts::journeys::{self, BotOutcome, BotTalk};
+use crate::reporting::facts::flow_runs::{self, BotOutcome, BotTalk};
 use flows::check::Kind;
 use flows::exits::{ERROR, HAND_OVER, SILENCE, SOLVED};
 use flows::format::Action;
@@ -29,7 +29,7 @@ impl Live<'_> {
             let bot = self.find(Kind::Bot, &step.bot).await?.unwrap_or_default();
             let talk =
                 BotTalk { position: position as i64, flow: &self.row.flow, bot: &bot, began_at, outcome };
-            journeys::add_bot_talk(self.tx, self.conversation, talk).await?;
+            flow_runs::add_bot_talk(self.tx, self.conversation, talk).await?;
         }
         // Reports tell only whether agents got the conversation.
         let ending = match ending {
@@ -38,6 +38,6 @@ impl Live<'_> {
             Some(ending) => ending,
             None => return Ok(()),
         };
-        journeys::end(self.tx, &self.conversation.id, ending).await
+        flow_runs::end(self.tx, &self.conversation.id, ending).await
     }
 }

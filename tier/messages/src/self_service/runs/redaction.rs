@@ -1,7 +1,7 @@
 //! The removal of a redacted passage from a run's variables and recorded inputs.
 
-use super::live::Row;
-use crate::content::passages::Passages;
+use super::locked_run::Row;
+use crate::content::redacted_passages::Passages;
 use crate::conversations::threads::Thread;
 use crate::{ConversationId, Result, Tx};
 use flows::run::Run;
@@ -23,7 +23,7 @@ pub(crate) async fn redact(tx: &Tx, thread: &Thread, id: &ConversationId, passag
         // The passage may also be a word of the run's own format, which has to stay readable.
         run = Run::deserialize(&state).unwrap_or(run);
     }
-    let state = key.seal_json(&row.place(), &run);
+    let state = key.encrypt_json(&row.place(), &run);
     tx.run("UPDATE run SET state = $2 WHERE conversation = $1", args![id, state]).await
 }
 

@@ -1,9 +1,9 @@
 //! The list of a domain's people. It is searched and sorted here, since the two databases differ on accents and case.
 
 use super::fold;
-use super::links::INVITATION_MS;
+use super::password_links::INVITATION_MS;
+use crate::accounts::cluster_config::{self, Kind};
 use crate::accounts::domains::Domain;
-use crate::accounts::resources::{self, Kind};
 use crate::base::limits;
 use crate::sql::Json;
 use crate::staff::users::Role;
@@ -179,7 +179,7 @@ fn has_words(person: &Person, queues: &QueueNames, words: &str) -> bool {
 /// The people that a filter admits, in its order.
 pub async fn find(db: &Db, domain: &Domain, filter: &Filter) -> Result<Vec<Person>> {
     let words = fold(&limits::name("name", &filter.search)?);
-    let queues = resources::list(db, &domain.id, Kind::Queue).await?;
+    let queues = cluster_config::list(db, &domain.id, Kind::Queue).await?;
     let queues = QueueNames(queues.into_iter().map(|queue| (queue.id, fold(&queue.name))).collect());
     let mut people = all(db, domain).await?;
     people.retain(|person| filter.admits(person) && (words.is_empty() || has_words(person, &queues, &words)));

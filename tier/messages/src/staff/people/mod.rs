@@ -1,10 +1,10 @@
 //! People: a user together with the agent that is its desk, or an agent that no user works as.
 
-pub mod first_steps;
-pub mod links;
 pub mod list;
+pub mod onboarding;
+pub mod password_links;
 
-pub use crate::base::names::fold;
+pub use crate::base::name_comparison::fold;
 
 use crate::{Db, Result, Tx};
 

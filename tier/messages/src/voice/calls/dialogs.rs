@@ -1,7 +1,7 @@
 //! The SIP dialogs of a call that would stay up if its instance died, such as that of the music.
 
 use crate::base::limits::PAGE;
-use crate::conversations::{conversations, threads};
+use crate::conversations::{conversation, threads};
 use crate::{ConversationId, Db, Result, Tx};
 
 /// The dialogs of a call whose switchboard is gone.
@@ -18,8 +18,8 @@ pub async fn save(tx: &Tx, id: &ConversationId, dialogs: &[String]) -> Result {
     let encrypted = if dialogs.is_empty() {
         Vec::new()
     } else {
-        let (thread, _) = conversations::lock(tx, id).await?;
-        thread.key(tx)?.seal_json(&place(id), &dialogs)
+        let (thread, _) = conversation::lock(tx, id).await?;
+        thread.key(tx)?.encrypt_json(&place(id), &dialogs)
     };
     tx.run("UPDATE call SET dialogs = $2 WHERE conversation = $1", args![id, encrypted]).await
 }
@@ -32,10 +32,10 @@ pub async fn orphans(db: &Db, touchpoint: &str, holder: &str) -> Result<Vec<Orph
     );
     let mut orphans = Vec::new();
     for (id, encrypted) in db.all::<(ConversationId, Vec<u8>)>(&sql, args![touchpoint, holder]).await? {
-        let thread = threads::get(db, &conversations::get(db, &id).await?.thread).await?;
+        let thread = threads::get(db, &conversation::get(db, &id).await?.thread).await?;
         // One row that cannot be decrypted must not hold up the others.
         let dialogs =
-            thread.key(db).and_then(|key| key.open_json(&place(&id), encrypted)).unwrap_or_default();
+            thread.key(db).and_then(|key| key.decrypt_json(&place(&id), encrypted)).unwrap_or_default();
         orphans.push(Orphan { conversation: id, dialogs });
     }
     Ok(orphans)

@@ -1,10 +1,10 @@
 //! The states of a call's phones, as its switchboard reports them, and its owner's hold.
 
-use crate::accounts::resources;
+use crate::accounts::cluster_config;
 use crate::base::signals::Topic;
 use crate::content::message::{self, Draft, Kind};
-use crate::conversations::{agent, conversations, lifecycle};
-use crate::voice::call::{self, End, Outcome, State};
+use crate::conversations::{agent_actions, conversation, lifecycle};
+use crate::voice::call_record::{self, End, Outcome, State};
 use crate::{ConversationId, Error, Result, Tx};
 
 /// A new state of a live call.
@@ -50,8 +50,8 @@ impl Progress {
 
 /// Stores a call's new state, with its event. The same state again, or any after the end, changes nothing.
 pub async fn report(tx: &mut Tx, id: &ConversationId, progress: Progress) -> Result {
-    let (thread, conversation) = conversations::lock(tx, id).await?;
-    let mut call = call::get(tx, id).await?;
+    let (thread, conversation) = conversation::lock(tx, id).await?;
+    let mut call = call_record::get(tx, id).await?;
     let former = call.state;
     if call.is_over() || former == progress.state() {
         return Ok(());
@@ -70,7 +70,7 @@ pub async fn report(tx: &mut Tx, id: &ConversationId, progress: Progress) -> Res
         Progress::RingingAgent(agent) | Progress::Talking(agent) => agent,
         _ => &conversation.owner,
     };
-    let event = Draft::event(Kind::Event, event, &resources::name(tx, agent).await?, "");
+    let event = Draft::event(Kind::Event, event, &cluster_config::name(tx, agent).await?, "");
     message::append(tx, &thread, &conversation, event).await.map(drop)
 }
 
@@ -79,13 +79,13 @@ pub async fn report(tx: &mut Tx, id: &ConversationId, progress: Progress) -> Res
 /// After the end it changes nothing, but for an outbound call that was taken as cancelled for want of a better word. A
 /// caller who hangs up leaves a booked callback in its line.
 pub async fn end(tx: &mut Tx, id: &ConversationId, end: End) -> Result {
-    let (mut thread, conversation) = conversations::lock(tx, id).await?;
-    let mut call = call::get(tx, id).await?;
+    let (mut thread, conversation) = conversation::lock(tx, id).await?;
+    let mut call = call_record::get(tx, id).await?;
     if call.is_booked && end.outcome == Outcome::Abandoned {
         return Ok(());
     }
     if !call.is_over() {
-        call::conclude(tx, id, end).await?;
+        call_record::conclude(tx, id, end).await?;
         return lifecycle::abandon(tx, &mut thread, conversation, "ended").await;
     }
     if call.outcome == Outcome::Cancelled && end.outcome != Outcome::Cancelled {
@@ -99,23 +99,23 @@ pub async fn end(tx: &mut Tx, id: &ConversationId, end: End) -> Result {
 
 /// Tells staff why an attempt to call back has not reached the customer.
 pub async fn note_attempt(tx: &mut Tx, id: &ConversationId, outcome: Outcome) -> Result {
-    let (thread, conversation) = conversations::lock(tx, id).await?;
+    let (thread, conversation) = conversation::lock(tx, id).await?;
     let event = Draft::event(Kind::Event, "call_tried", "", outcome.word());
     message::append(tx, &thread, &conversation, event).await.map(drop)
 }
 
 /// Shows staff the exchange's response to a call that it did not put through.
 pub async fn note_refusal(tx: &mut Tx, id: &ConversationId, response: &str) -> Result {
-    let (thread, conversation) = conversations::lock(tx, id).await?;
+    let (thread, conversation) = conversation::lock(tx, id).await?;
     let event = Draft::event(Kind::Event, "call_refused", "", response);
     message::append(tx, &thread, &conversation, event).await.map(drop)
 }
 
 /// Notes that the owner wants the customer on hold, or back. The switchboard follows.
 pub async fn hold(tx: &mut Tx, id: &ConversationId, agent: &str, is_held: bool) -> Result {
-    let (thread, conversation) = conversations::lock(tx, id).await?;
-    agent::check_serves(tx, &thread, &conversation, agent).await?;
-    let mut call = call::get(tx, id).await?;
+    let (thread, conversation) = conversation::lock(tx, id).await?;
+    agent_actions::check_serves(tx, &thread, &conversation, agent).await?;
+    let mut call = call_record::get(tx, id).await?;
     if is_held && call.answered_at.is_none() {
         return Err(Error::conflict(wording!(
             "call_unanswered",

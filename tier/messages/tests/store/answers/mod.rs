@@ -3,9 +3,9 @@
 //! The sets are model-written and model-labelled, without a look at the code. `expected` is null where the flow
 //! should ask again. Some of their phone numbers may be in use: never contact them.
 
-use flows::cases::{self, Case};
 use flows::facts::Facts;
 use flows::run::Input;
+use flows::test_cases::{self, Case};
 use flows::{Flow, Program};
 use messages::self_service::flows::ADDRESSES;
 use serde::Deserialize;
@@ -47,12 +47,12 @@ fn answer(mut question: Value, channel: &str, country: &str, typed: &str) -> Out
     };
     let play = |texts: &[&str]| {
         let inputs = texts.iter().map(|text| Input::Says((*text).to_owned())).collect();
-        cases::run(&program, &Case { facts: facts.clone(), inputs, ..Case::default() })
+        test_cases::run(&program, &Case { facts: facts.clone(), inputs, ..Case::default() })
     };
     let trial = play(&["Hi", typed]);
     match (trial.variables.get("answer"), trial.lines.last()) {
         (Some(value), _) => Outcome::Taken(value.to_string()),
-        (None, Some(cases::Line::Speech(speech))) if speech.text != "…" => {
+        (None, Some(test_cases::Line::Speech(speech))) if speech.text != "…" => {
             Outcome::Suggested(play(&["Hi", typed, "yes"]).variables["answer"].to_string())
         }
         _ => Outcome::AskedAgain,

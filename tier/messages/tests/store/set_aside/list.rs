@@ -5,7 +5,7 @@ use crate::harness::{ACCOUNT, DOMAIN, Shop, identity, shops};
 use channels::Channel;
 use channels::incoming::{Media, Message, Source};
 use messages::content::message::{self, View};
-use messages::conversations::agent;
+use messages::conversations::agent_actions;
 use messages::customers::contacts;
 use messages::delivery::set_aside::{self, Filter, Reason};
 use messages::maintenance::erasure;
@@ -76,7 +76,7 @@ async fn a_message_is_released_once_and_keeps_its_files() {
         let line = connect(&shop, Channel::Sms).await;
         receive(&shop, &line, text_message(1, "Abuse")).await;
         let ended = newest_thread(&shop).await.conversation;
-        change!(shop, agent::block(&ended, 0, "Nora")).unwrap();
+        change!(shop, agent_actions::block(&ended, 0, "Nora")).unwrap();
         let media = vec![Media { name: "receipt.txt".into(), source: Source::Bytes(b"paid".into()) }];
         receive(&shop, &line, Message { media, ..text_message(1, "Sorry") }).await;
         let row = listed(&shop).await.remove(0);

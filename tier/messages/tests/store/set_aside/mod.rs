@@ -4,25 +4,25 @@ mod last_words;
 mod list;
 mod property;
 
-use crate::harness::{Shop, entrance};
+use crate::harness::{Shop, touchpoint_config};
 use channels::email::simulated;
 use channels::incoming::{Event, Message, Sender};
 use channels::{AddressKind, Channel};
-use messages::conversations::agent;
-use messages::conversations::conversations::Ending;
-use messages::conversations::routing::{Change, End};
+use messages::conversations::agent_actions;
+use messages::conversations::conversation::Ending;
+use messages::conversations::routing_events::{Change, End};
 use messages::conversations::threads::{self, Thread};
 use messages::delivery::ingest;
 use messages::delivery::set_aside::{self, Filter, Listed};
-use messages::touchpoints::entrances::{self, Entrance};
+use messages::touchpoints::touchpoint_configs::{self, TouchpointConfig};
 use messages::{ThreadId, args};
 use serde_json::json;
 
 const ANSWER: &str = "The new bell is on its way. Anything else?";
 
 /// A touchpoint that asks for ratings. No test here runs the jobs that would call its provider.
-async fn connect(shop: &Shop, channel: Channel) -> Entrance {
-    let mut change = entrance(&format!("touch_1_{}", channel.word()), channel);
+async fn connect(shop: &Shop, channel: Channel) -> TouchpointConfig {
+    let mut change = touchpoint_config(&format!("touch_1_{}", channel.word()), channel);
     let mut settings = match channel {
         Channel::Email => json!({ "address": "help@shop.test", "blocked": ["@spam.test"] }),
         Channel::Sms => json!({ "number": "+34600000001", "account_sid": format!("AC{}", "1".repeat(32)) }),
@@ -38,10 +38,10 @@ async fn connect(shop: &Shop, channel: Channel) -> Entrance {
     if channel == Channel::Email {
         change.connector = simulated::CONNECTOR.name.into();
     }
-    change!(shop, entrances::save(&shop.domain, change)).unwrap()
+    change!(shop, touchpoint_configs::save(&shop.domain, change)).unwrap()
 }
 
-async fn mail(shop: &Shop, mailbox: &Entrance, raw: &str) {
+async fn mail(shop: &Shop, mailbox: &TouchpointConfig, raw: &str) {
     let events = simulated::receive(&mailbox.settings.own, raw.into(), shop.store.now()).unwrap();
     ingest::take_all(&shop.store, mailbox, events).await.unwrap();
 }
@@ -52,13 +52,13 @@ fn text_message(customer: usize, text: &str) -> Message {
         kind: AddressKind::Phone,
         address,
         name: "Luis Prado".into(),
-        is_proven: true,
+        is_verified: true,
         ..Sender::default()
     };
     Message { id: messages::new_id(), from, text: text.into(), ..Message::default() }
 }
 
-async fn receive(shop: &Shop, line: &Entrance, message: Message) {
+async fn receive(shop: &Shop, line: &TouchpointConfig, message: Message) {
     ingest::take(&shop.store, line, Event::Message(Box::new(message))).await.unwrap();
 }
 
@@ -82,7 +82,7 @@ async fn serve(shop: &Shop, thread: &Thread) {
     shop.store.write(sql, args![shop.domain.id]).await.unwrap();
     shop.decide(thread, Change::Assigned("nora".into()), shop.store.now()).await;
     let answer = messages::content::message::Draft::new(&messages::new_id(), ANSWER, Vec::new()).unwrap();
-    change!(shop, agent::answer(&thread.conversation, "nora", answer)).unwrap();
+    change!(shop, agent_actions::answer(&thread.conversation, "nora", answer)).unwrap();
     shop.clock.advance(1);
     shop.decide(thread, Change::ContactEnded, shop.store.now()).await;
     let end = End { ending: Ending::Completed, ..End::default() };

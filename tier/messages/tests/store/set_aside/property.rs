@@ -7,13 +7,13 @@ use channels::Channel;
 use channels::incoming::{Amendment, Message};
 use messages::Error;
 use messages::content::message::{self, Author, Draft, Kind, View};
-use messages::conversations::agent;
+use messages::conversations::agent_actions;
 use messages::conversations::threads::Details;
 use messages::customers::blocks;
 use messages::customers::contacts::Identity;
 use messages::delivery::ingest::{self, Slot};
 use messages::delivery::set_aside;
-use messages::touchpoints::entrances::Entrance;
+use messages::touchpoints::touchpoint_configs::TouchpointConfig;
 use proptest::prelude::*;
 use proptest::sample::select;
 use proptest::strategy::ValueTree;
@@ -67,12 +67,18 @@ fn step() -> impl Strategy<Value = Step> {
 }
 
 /// False if a chat or an app refuses the message, which its sender sees.
-async fn write_directly(shop: &Shop, entrance: &Entrance, customer: usize, text: &str) -> bool {
+async fn write_directly(
+    shop: &Shop,
+    touchpoint_config: &TouchpointConfig,
+    customer: usize,
+    text: &str,
+) -> bool {
     let mut tx = shop.store.begin().await.unwrap();
-    let slot = Slot::lock(&tx, &format!("{} {customer}", entrance.touchpoint)).await.unwrap();
-    let mut thread = slot.enter(&mut tx, entrance, &Identity::default(), &Details::default()).await.unwrap();
+    let slot = Slot::lock(&tx, &format!("{} {customer}", touchpoint_config.touchpoint)).await.unwrap();
+    let mut thread =
+        slot.enter(&mut tx, touchpoint_config, &Identity::default(), &Details::default()).await.unwrap();
     let draft = Draft::new(&messages::new_id(), text, Vec::new()).unwrap();
-    let outcome = ingest::write(&mut tx, entrance, &mut thread, draft).await;
+    let outcome = ingest::write(&mut tx, touchpoint_config, &mut thread, draft).await;
     if matches!(outcome, Err(Error::Refused { reason: "CONTACT_BLOCKED", .. })) {
         return false;
     }
@@ -82,17 +88,17 @@ async fn write_directly(shop: &Shop, entrance: &Entrance, customer: usize, text:
 }
 
 /// Returns the text of the message that was accepted, if one was. Providers deliver each message twice.
-async fn run(shop: &Shop, touchpoints: &[Entrance], number: usize, step: &Step) -> Option<String> {
+async fn run(shop: &Shop, touchpoints: &[TouchpointConfig], number: usize, step: &Step) -> Option<String> {
     let numbered = |text: &str| text.replace('#', &format!("#{number}"));
     match *step {
         Step::Write { channel, customer, text } => {
-            let (entrance, text) = (&touchpoints[channel], numbered(text));
-            if !entrance.connector().unwrap().has_provider() {
-                return write_directly(shop, entrance, customer, &text).await.then_some(text);
+            let (touchpoint_config, text) = (&touchpoints[channel], numbered(text));
+            if !touchpoint_config.connector().unwrap().has_provider() {
+                return write_directly(shop, touchpoint_config, customer, &text).await.then_some(text);
             }
             let message = text_message(customer, &text);
-            receive(shop, entrance, message.clone()).await;
-            receive(shop, entrance, message).await;
+            receive(shop, touchpoint_config, message.clone()).await;
+            receive(shop, touchpoint_config, message).await;
             return Some(text);
         }
         Step::Mail { headers, is_reply, text } => {
@@ -123,7 +129,7 @@ async fn run(shop: &Shop, touchpoints: &[Entrance], number: usize, step: &Step) 
         }
         Step::Block(index) => {
             let thread = all_threads(shop).await.into_iter().nth(index)?;
-            change!(shop, agent::block(&thread.conversation, 0, "Nora")).unwrap();
+            change!(shop, agent_actions::block(&thread.conversation, 0, "Nora")).unwrap();
         }
         Step::UnblockAll => {
             for blocked in blocks::list(&shop.store, &shop.domain.account).await.unwrap() {

@@ -1,18 +1,18 @@
 //! The flow and the bot before the queue.
 
 use super::calendar::SECOND_MS;
-use super::dice::Dice;
-use super::visit::Visit;
+use super::conversation::Visit;
+use super::random::Random;
 use crate::history::facts::{BotTalk, Journey, JourneyOutcome};
-use messages::conversations::conversations::Author;
-use messages::reporting::facts::journeys::BotOutcome;
+use messages::conversations::conversation::Author;
+use messages::reporting::facts::flow_runs::BotOutcome;
 
 /// The ends of a talk, with their weights.
 const OUTCOMES: [(BotOutcome, u32); 4] =
     [(BotOutcome::Solved, 31), (BotOutcome::HandedOver, 59), (BotOutcome::Left, 8), (BotOutcome::Failed, 2)];
 
 /// Returns the time at which the visit joins its queue, unless it ends here.
-pub(super) fn serve(visit: &mut Visit<'_>, dice: &mut Dice) -> Option<i64> {
+pub(super) fn serve(visit: &mut Visit<'_>, dice: &mut Random) -> Option<i64> {
     let (touchpoint, began_at) = (visit.touchpoint, visit.started_at);
     let Some(flow) = &touchpoint.flow else { return Some(began_at) };
     let mut at = began_at + dice.about(SECOND_MS);

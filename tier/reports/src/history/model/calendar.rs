@@ -1,7 +1,7 @@
 //! A day's opening hours, and the times at which its customers come.
 
 use super::Centre;
-use super::dice::Dice;
+use super::random::Random;
 use jiff::civil::{Date, Time};
 use messages::{DAY_MS, Error, Result};
 
@@ -57,7 +57,7 @@ impl Day {
     }
 
     /// A Poisson process whose rate changes each hour.
-    pub(super) fn arrivals(&self, mean: u32, dice: &mut Dice) -> Vec<i64> {
+    pub(super) fn arrivals(&self, mean: u32, dice: &mut Random) -> Vec<i64> {
         let expected = f64::from(mean) * WEEKDAYS[self.weekday()] * if self.is_bad { BAD_DAY } else { 1.0 };
         let per_weight = expected / f64::from(HOURS.iter().sum::<u32>());
         let mut arrivals = Vec::new();

@@ -1,7 +1,7 @@
 //! An agent's day: a shift, its pauses, and the conversations that it holds.
 
 use super::calendar::{Day, HOUR_MS, MINUTE_MS, day_number};
-use super::dice::Dice;
+use super::random::Random;
 use super::{Agent, Centre};
 use crate::history::Presence;
 
@@ -48,7 +48,7 @@ pub(super) struct Desk<'a> {
 }
 
 /// The desks of the agents who work on a day.
-pub(super) fn roster<'a>(centre: &'a Centre, day: &Day, dice: &mut Dice) -> Vec<Desk<'a>> {
+pub(super) fn roster<'a>(centre: &'a Centre, day: &Day, dice: &mut Random) -> Vec<Desk<'a>> {
     let places_a_day = (centre.agents.len() * PLACES) as f64 * WORKING_DAYS / 7.0;
     let handling_ms = LOAD * places_a_day * SHIFT_MS as f64 / f64::from(centre.conversations_a_day.max(1));
     let handling_ms = handling_ms.min(12.0 * MINUTE_MS as f64);
@@ -67,7 +67,7 @@ fn works(number: usize, day: &Day) -> bool {
 }
 
 impl<'a> Desk<'a> {
-    fn new(agent: &'a Agent, number: usize, day: &Day, handling_ms: f64, dice: &mut Dice) -> Self {
+    fn new(agent: &'a Agent, number: usize, day: &Day, handling_ms: f64, dice: &mut Random) -> Self {
         let begins_at = day.opens_at + SHIFTS[number % SHIFTS.len()];
         let ends_at = begins_at + SHIFT_MS;
         // Teams take their pauses in turn.

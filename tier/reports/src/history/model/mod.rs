@@ -4,29 +4,29 @@
 mod bot;
 mod calendar;
 mod centre;
+mod concurrent_handling;
+mod conversation;
 mod desk;
-mod dice;
-mod floor;
-mod shares;
+mod queueing;
+mod random;
 #[cfg(test)]
 mod tests;
-mod visit;
 
 pub use centre::{Agent, Centre, Flow, Queue, Touchpoint};
 
 use super::{Closure, Facts};
 use calendar::Day;
-use dice::Dice;
-use floor::Floor;
+use conversation::Visit;
 use jiff::civil::Date;
 use messages::Result;
+use queueing::Floor;
+use random::Random;
 use std::collections::BTreeMap;
-use visit::Visit;
 
 /// The facts of a day, which depends on no other. Conversations that have not ended at `until` are left out.
 pub fn simulate(centre: &Centre, date: Date, until: i64) -> Result<Facts> {
     let day = Day::new(centre, date)?;
-    let mut dice = Dice::new(centre.seed, date);
+    let mut dice = Random::new(centre.seed, date);
     let mut floor = Floor::new(centre, day, &mut dice);
 
     let mut ended = BTreeMap::new();
@@ -55,7 +55,7 @@ pub fn simulate(centre: &Centre, date: Date, until: i64) -> Result<Facts> {
             facts.append(visit.facts);
         }
     }
-    shares::divide(&mut facts.legs);
+    concurrent_handling::divide(&mut facts.legs);
     facts.presence = floor.presence(until);
     facts.closures = closures(centre, day, until);
     Ok(facts)

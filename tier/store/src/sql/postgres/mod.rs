@@ -1,14 +1,14 @@
 //! PostgreSQL: a pool that follows a failover, and one more connection for signals.
 
 mod address;
-mod dial;
-mod exchange;
-mod link;
+mod connect;
+mod listener;
 mod pool;
+mod shared_state;
 mod tls;
 mod transaction;
 mod value;
-mod witness;
+mod watchdog;
 
 pub(crate) use address::Address;
 
@@ -16,9 +16,9 @@ use super::{Connection, Database, Dialect, Purpose, Transaction, Value};
 use crate::signals::Signals;
 use crate::{Error, Result};
 use async_trait::async_trait;
-use dial::{Backend, Dialer, ServerRun};
-use link::Link;
+use connect::{Backend, Dialer, ServerRun};
 use pool::Pool;
+use shared_state::Link;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::mpsc;
@@ -62,7 +62,7 @@ impl Postgres {
         }
         let server = first_contact(&dialer).await?;
         let pool = Pool::new(Link::new(dialer, purpose, Some(server)), true)?;
-        let topics = exchange::start(pool.clone(), signals);
+        let topics = listener::start(pool.clone(), signals);
         Ok(Self { pool, limits: SERVING, topics: Some(topics) })
     }
 
@@ -76,10 +76,10 @@ async fn first_contact(dialer: &Dialer) -> Result<ServerRun> {
     let limit = dialer.first_connect_max;
     let first = dialer.dial_within(limit, None).await?;
     let second = dialer.dial_within(limit, None).await?;
-    let late = |_| Error::Database(dial::no_answer(limit));
+    let late = |_| Error::Database(connect::no_answer(limit));
     let first_again = tokio::time::timeout(limit, Backend::of(&first.client)).await.map_err(late)??;
     if first.backend == second.backend || first.backend != first_again {
-        return Err(Error::invalid(link::SESSION_MODE));
+        return Err(Error::invalid(shared_state::SESSION_MODE));
     }
     Ok(first.backend.server)
 }
@@ -87,7 +87,7 @@ async fn first_contact(dialer: &Dialer) -> Result<ServerRun> {
 /// Whether an instance of any release has the store open.
 pub(crate) async fn is_in_use(database: &dyn Database) -> Result<bool> {
     let sql = "SELECT pid FROM pg_stat_activity WHERE datname = current_database() AND application_name = $1";
-    Ok(!database.query(sql, args![dial::SERVING]).await?.is_empty())
+    Ok(!database.query(sql, args![connect::SERVING]).await?.is_empty())
 }
 
 #[async_trait]

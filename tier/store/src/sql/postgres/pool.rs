@@ -1,7 +1,7 @@
 //! The pool, and a connection that is on loan from it.
 
-use super::dial::Session;
-use super::link::{Era, Link};
+use super::connect::Session;
+use super::shared_state::{Era, Link};
 use super::value::{bound, type_of, values};
 use crate::sql::Value;
 use crate::{Error, Result};

@@ -10,9 +10,9 @@ use super::Engine;
 use super::party::{PROBE_EVERY, Partner, PartyState, Phase, Turn};
 use crate::sip::dialog::{Dialog, Draft, SDP};
 use crate::sip::input::{Command, Progress, Reply};
-use crate::sip::ringing::Ringing;
+use crate::sip::offer_answer::Hearing;
+use crate::sip::outgoing_invite::Ringing;
 use crate::sip::sdp::Description;
-use crate::sip::session::Hearing;
 use crate::sip::{Account, address, response, status};
 use crate::{Attempt, End, Event, Name, Party, Reason, Refusal, Ring, SavedDialog};
 

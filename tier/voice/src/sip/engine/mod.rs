@@ -1,9 +1,9 @@
 //! The one task that knows the parties. It waits for nothing but its inputs: whatever takes time has a task of its own.
 
 mod commands;
+mod media;
 mod party;
 mod requests;
-mod sound;
 
 use std::collections::{HashMap, VecDeque};
 use std::sync::Arc;
@@ -19,8 +19,8 @@ use party::{Partner, PartyState, Phase, Turn};
 
 use super::dialog::Dialog;
 use super::input::{Command, Input, Progress};
+use super::offer_answer::Session;
 use super::sdp::Origin;
-use super::session::Session;
 use super::stack::Stack;
 use crate::{End, Event, PARTIES_MAX, Party, Reason};
 

@@ -9,7 +9,7 @@ use crate::Party;
 use crate::sip::dialog::Dialog;
 use crate::sip::incoming::Incoming;
 use crate::sip::input::Reply;
-use crate::sip::session::{Hearing, Said, Session};
+use crate::sip::offer_answer::{Hearing, Said, Session};
 
 /// Time of quiet after which a re-INVITE asks whether a dialog is still there. OPTIONS would not tell: many phones
 /// answer it for any dialog.

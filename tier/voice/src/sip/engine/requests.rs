@@ -10,7 +10,7 @@ use super::{Engine, RINGING_EVERY};
 use crate::sip::dialog::{ALLOWED, Dialog};
 use crate::sip::incoming::{Incoming, Invite};
 use crate::sip::sdp::Description;
-use crate::sip::{address, identity, wire};
+use crate::sip::{address, caller_id, parser};
 use crate::{End, Event, Party};
 
 /// For a caller whose CANCEL was lost. Carriers end an unanswered call within minutes.
@@ -28,7 +28,7 @@ impl Engine {
             return incoming.reply_with(StatusCode::MethodNotAllowed, "Allow", ALLOWED);
         }
         // A session timer needs nothing of us: without one in our answer, the asker refreshes or does without.
-        let required = wire::values(&incoming.request.headers, "Require").flat_map(|list| list.split(','));
+        let required = parser::values(&incoming.request.headers, "Require").flat_map(|list| list.split(','));
         let unknown: Vec<_> = required.map(str::trim).filter(|name| !["timer", ""].contains(name)).collect();
         if !unknown.is_empty() && method != Method::Bye {
             let unknown = unknown.join(", ");
@@ -68,8 +68,8 @@ impl Engine {
         let phase = Phase::Waiting { until: now + WAITING_TIME_MAX };
         let turn = Turn::Owed { request: Box::new(incoming), before };
         let state = PartyState::new(dialog, phase, session, turn, now + RINGING_EVERY);
-        let party = self.add(PartyState { remote_sequence: wire::sequence(&invite), ..state });
-        self.tell(Event::Arrived(identity::arrival(party, &invite, &self.stack.account.user)));
+        let party = self.add(PartyState { remote_sequence: parser::sequence(&invite), ..state });
+        self.tell(Event::Arrived(caller_id::arrival(party, &invite, &self.stack.account.user)));
     }
 
     fn in_dialog(&mut self, party: Party, incoming: Incoming) {

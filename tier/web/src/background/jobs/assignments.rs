@@ -1,7 +1,7 @@
 //! A flow's assignment in the cluster's terms.
 
 use flows::format::{Accept, Assign};
-use messages::conversations::conversations::{Conversation, Stage};
+use messages::conversations::conversation::{Conversation, Stage};
 use serde_json::{Value, json};
 
 /// The time in which a desk confirms an automatic offer.

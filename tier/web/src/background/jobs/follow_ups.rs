@@ -3,43 +3,44 @@
 
 use crate::Tier;
 use crate::provider::Opened;
-use channels::{Cause, Fault, FollowUp, memory};
+use channels::{Cause, Fault, FollowUp, memory_budget};
 use futures::FutureExt;
 use messages::Store;
-use messages::pool::{Pool, Shares};
-use messages::touchpoints::entrances::Entrance;
+use messages::fair_pool::{Pool, Shares};
 use messages::touchpoints::health::{self, Kind};
+use messages::touchpoints::touchpoint_configs::TouchpointConfig;
 
 /// Each follow-up takes at least one unit, which also bounds their number.
 const UNIT_BYTES: usize = 64 << 10;
 const UNITS_PER_MIB: usize = (1 << 20) / UNIT_BYTES;
 static MEMORY: Pool = Pool::new(Shares {
-    total: memory::SHARES.total * UNITS_PER_MIB,
-    per_account: memory::SHARES.per_account * UNITS_PER_MIB,
-    per_destination: memory::SHARES.per_destination * UNITS_PER_MIB,
+    total: memory_budget::SHARES.total * UNITS_PER_MIB,
+    per_account: memory_budget::SHARES.per_account * UNITS_PER_MIB,
+    per_destination: memory_budget::SHARES.per_destination * UNITS_PER_MIB,
 });
 
 /// Starts the provider's follow-up, if it has one. A failure goes to the touchpoint's log.
-pub(crate) fn start(tier: &Tier, entrance: &Entrance, opened: &Opened) {
+pub(crate) fn start(tier: &Tier, touchpoint_config: &TouchpointConfig, opened: &Opened) {
     let Some(FollowUp { bytes, work }) = opened.provider.take_follow_up() else { return };
-    let (store, entrance, credentials) = (tier.store.clone(), entrance.clone(), opened.credentials.clone());
+    let (store, touchpoint_config, credentials) =
+        (tier.store.clone(), touchpoint_config.clone(), opened.credentials.clone());
     tier.tasks.spawn(async move {
         let units = bytes / UNIT_BYTES + 1;
-        let permit = MEMORY.take(&entrance.account, &entrance.touchpoint, units).now_or_never();
+        let permit = MEMORY.take(&touchpoint_config.account, &touchpoint_config.touchpoint, units).now_or_never();
         let outcome = match permit {
             Some(_held) => work.await,
             None => Err(Cause::NoSentCopy.with("too many copies are waiting")),
         };
         if let Err(fault) = outcome
-            && let Err(problem) = log(&store, &entrance, &fault.redacted(&credentials)).await
+            && let Err(problem) = log(&store, &touchpoint_config, &fault.redacted(&credentials)).await
         {
-            tracing::warn!(touchpoint = entrance.touchpoint, %problem, "a failed follow-up was not logged");
+            tracing::warn!(touchpoint = touchpoint_config.touchpoint, %problem, "a failed follow-up was not logged");
         }
     });
 }
 
-async fn log(store: &Store, entrance: &Entrance, fault: &Fault) -> messages::Result {
+async fn log(store: &Store, touchpoint_config: &TouchpointConfig, fault: &Fault) -> messages::Result {
     let mut tx = store.begin().await?;
-    health::record(&mut tx, entrance, Kind::Send, Some(fault));
+    health::record(&mut tx, touchpoint_config, Kind::Send, Some(fault));
     tx.commit().await
 }

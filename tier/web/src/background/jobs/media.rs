@@ -7,12 +7,12 @@ use channels::{Cause, Download, Fault, Retry};
 use futures::TryStreamExt;
 use messages::DAY_MS;
 use messages::base::jobs::{self, failures};
-use messages::content::files::{Missing, Receiver, Upload};
+use messages::content::uploads::{Missing, Receiver, Upload};
 use messages::conversations::threads;
 use messages::delivery::ingest::media;
 use messages::delivery::outbox::{Fetch, Job};
-use messages::touchpoints::entrances::{self, Entrance};
 use messages::touchpoints::health::{self, Kind};
+use messages::touchpoints::touchpoint_configs::{self, TouchpointConfig};
 
 /// Age at which a file is given up. WhatsApp keeps files this long.
 const PATIENCE_MS: i64 = 7 * DAY_MS;
@@ -32,17 +32,17 @@ enum Outcome {
 pub(crate) async fn fetch(tier: &Tier, job: &Job, fetch: &Fetch) -> Result {
     let store = &tier.store;
     let thread = threads::get(store, &job.place.thread.clone().into()).await?;
-    let Some(entrance) = entrances::get(store, &thread.touchpoint).await? else {
+    let Some(touchpoint_config) = touchpoint_configs::get(store, &thread.touchpoint).await? else {
         let mut tx = store.begin().await?;
         media::settle(&mut tx, &thread.id, fetch, Err(Missing::Lost)).await?;
         jobs::finish(&tx, job).await?;
         return Ok(tx.commit().await?);
     };
-    let opened = Opened::of(tier, &entrance).await?;
+    let opened = Opened::of(tier, &touchpoint_config).await?;
     let wanted = media::wanted(store, &thread, fetch).await?;
     let age_ms = store.now() - job.created_at;
     let outcome = match opened.provider.fetch(&wanted.reference).await {
-        Ok(download) => receive(tier, &entrance, &wanted.name, download).await?,
+        Ok(download) => receive(tier, &touchpoint_config, &wanted.name, download).await?,
         Err(fault) if is_gone(fault.cause, age_ms) => {
             Outcome::Failed(Fault { cause: Cause::FileGone, ..fault })
         }
@@ -55,14 +55,14 @@ pub(crate) async fn fetch(tier: &Tier, job: &Job, fetch: &Fetch) -> Result {
         Outcome::Unwanted(missing) => (Err(missing), None),
         Outcome::Failed(fault) => (Err(Missing::Lost), Some(opened.redact(fault))),
     };
-    health::record(&mut tx, &entrance, Kind::Fetch, fault.as_ref());
+    health::record(&mut tx, &touchpoint_config, Kind::Fetch, fault.as_ref());
     match fault {
         Some(fault) if may_succeed_later(fault.cause) && age_ms < PATIENCE_MS => {
             retry::later(&tx, job, &fault, retry::pause_after(&fault, job, PAUSE_MAX_MS)).await?;
         }
         Some(fault) => {
             media::settle(&mut tx, &thread.id, fetch, file).await?;
-            failures::give_up(&tx, job, &fault.setback()).await?;
+            failures::give_up(&tx, job, &fault.job_error()).await?;
         }
         None => {
             media::settle(&mut tx, &thread.id, fetch, file).await?;
@@ -81,8 +81,13 @@ fn may_succeed_later(cause: Cause) -> bool {
     cause.retry() != Retry::Never && cause != Cause::PrivateAddress
 }
 
-async fn receive(tier: &Tier, entrance: &Entrance, name: &str, mut download: Download) -> Result<Outcome> {
-    let rules = entrance.settings.file_rules();
+async fn receive(
+    tier: &Tier,
+    touchpoint_config: &TouchpointConfig,
+    name: &str,
+    mut download: Download,
+) -> Result<Outcome> {
+    let rules = touchpoint_config.settings.file_rules();
     let bytes_max = rules.bytes_max;
     // The rules may have changed since its message came.
     let Ok(mut receiver) = Receiver::new(&tier.store, rules, name) else {

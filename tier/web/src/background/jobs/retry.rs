@@ -3,7 +3,7 @@
 use channels::Fault;
 use messages::base::jobs;
 use messages::delivery::outbox::Job;
-use messages::{DAY_MS, Result, Store, Tx, seal};
+use messages::{DAY_MS, Result, Store, Tx, encryption};
 
 const FIRST_PAUSE_MS: i64 = 500;
 
@@ -11,7 +11,7 @@ const FIRST_PAUSE_MS: i64 = 500;
 /// come back apart.
 pub(crate) fn pause_ms(attempts: i64, max_ms: i64) -> i64 {
     let whole = (FIRST_PAUSE_MS << (attempts - 1).clamp(0, 20)).min(max_ms);
-    whole - whole * i64::from(seal::random::<1>()[0]) / 1_024
+    whole - whole * i64::from(encryption::random::<1>()[0]) / 1_024
 }
 
 /// The pause after a fault: no shorter than the outside party has asked for.
@@ -44,7 +44,7 @@ pub(crate) async fn later(tx: &Tx, job: &Job, fault: &Fault, pause_ms: i64) -> R
             "a call keeps failing"
         );
     }
-    jobs::retry(tx, job, &fault.setback(), pause_ms).await
+    jobs::retry(tx, job, &fault.job_error(), pause_ms).await
 }
 
 #[cfg(test)]

@@ -3,17 +3,17 @@
 use super::{follow_ups, retry};
 use crate::provider::Opened;
 use crate::{Result, Tier, file_links};
-use channels::{Capabilities, Cause, Fault, Retry, Scope, memory};
+use channels::{Capabilities, Cause, Fault, Retry, Scope, memory_budget};
 use messages::base::jobs::{self, failures, throttle};
 use messages::content::message::Mark;
 use messages::conversations::threads::{self, Thread};
-use messages::delivery::deliveries::{Delivery, State};
+use messages::delivery::delivery_status::{Delivery, State};
 use messages::delivery::outbox::Job;
 use messages::delivery::sending::{self, Answer};
-use messages::pool::Pool;
-use messages::touchpoints::entrances::{self, Entrance};
+use messages::fair_pool::Pool;
 use messages::touchpoints::health::{self, Kind, Measurement};
 use messages::touchpoints::rate_limits;
+use messages::touchpoints::touchpoint_configs::{self, TouchpointConfig};
 use messages::{DAY_MS, Tx};
 
 /// Age at which an answer is given up.
@@ -22,7 +22,7 @@ const PATIENCE_MS: i64 = DAY_MS;
 const ACCOUNT_PATIENCE_MS: i64 = 4 * DAY_MS;
 const PAUSE_MAX_MS: i64 = 300_000;
 /// The files that an instance has in memory for sends.
-static FILES_MIB: Pool = Pool::new(memory::SHARES);
+static FILES_MIB: Pool = Pool::new(memory_budget::SHARES);
 
 type Outcome = std::result::Result<Vec<String>, Fault>;
 
@@ -30,7 +30,7 @@ type Outcome = std::result::Result<Vec<String>, Fault>;
 pub(crate) async fn send(tier: &Tier, job: &mut Job, number: i64) -> Result {
     let store = &tier.store;
     let thread = threads::get(store, &job.place.thread.clone().into()).await?;
-    let Some(entrance) = entrances::get(store, &thread.touchpoint).await? else {
+    let Some(touchpoint_config) = touchpoint_configs::get(store, &thread.touchpoint).await? else {
         return end_unsent(tier, job, &thread, number, Cause::Rejected.with("the touchpoint was deleted"))
             .await;
     };
@@ -42,23 +42,23 @@ pub(crate) async fn send(tier: &Tier, job: &mut Job, number: i64) -> Result {
         return end_unsent(tier, job, &thread, number, Cause::NoAnswer.with("the attempt was cut short"))
             .await;
     }
-    if let Some(rate) = entrance.line().customer_rate
+    if let Some(rate) = touchpoint_config.line().customer_rate
         && let Some(wait_ms) = rate_limits::customer_wait_ms(store, rate, &thread).await?
     {
         return Ok(jobs::postpone(store, job, wait_ms).await?);
     }
-    if let Some(cause) = answer.barrier(store, &entrance, &thread).await? {
+    if let Some(cause) = answer.barrier(store, &touchpoint_config, &thread).await? {
         return end_unsent(tier, job, &thread, number, cause.with("")).await;
     }
     let answers_keyword = answer.body().marks.contains(&Mark::Keyword);
     let began_at = store.now();
-    let outcome = attempt(tier, job, &entrance, &thread, number, answer).await?;
+    let outcome = attempt(tier, job, &touchpoint_config, &thread, number, answer).await?;
     let measurement = Measurement::since(store, began_at);
     // The provider has clearly refused it, so it can be sent again.
     job.may_be_sent &= !outcome.as_ref().is_err_and(|fault| fault.cause != Cause::NoAnswer);
 
     let mut tx = store.begin().await?;
-    health::record_measured(&mut tx, &entrance, Kind::Send, outcome.as_ref().err(), measurement);
+    health::record_measured(&mut tx, &touchpoint_config, Kind::Send, outcome.as_ref().err(), measurement);
     match outcome {
         Ok(ids) => {
             sending::accept(&mut tx, &thread, number, &ids).await?;
@@ -67,7 +67,7 @@ pub(crate) async fn send(tier: &Tier, job: &mut Job, number: i64) -> Result {
         Err(fault) => {
             let patience_ms = if fault.cause.alerts_at_once() { ACCOUNT_PATIENCE_MS } else { PATIENCE_MS };
             let is_too_old = tx.now() - job.created_at >= patience_ms;
-            let state = state_after(&fault, &entrance.connector()?.capabilities, is_too_old);
+            let state = state_after(&fault, &touchpoint_config.connector()?.capabilities, is_too_old);
             sending::refuse(&mut tx, &thread, number, state, &fault).await?;
             let is_ours = match state {
                 State::Queued => {
@@ -78,7 +78,7 @@ pub(crate) async fn send(tier: &Tier, job: &mut Job, number: i64) -> Result {
                     jobs::finish(&tx, job).await.map(|()| true)?
                 }
                 State::Failed if fault.cause.retry() != Retry::Never || !is_attended(&tx, job).await? => {
-                    failures::give_up(&tx, job, &fault.setback()).await?
+                    failures::give_up(&tx, job, &fault.job_error()).await?
                 }
                 _ => jobs::finish(&tx, job).await.map(|()| true)?,
             };
@@ -86,7 +86,8 @@ pub(crate) async fn send(tier: &Tier, job: &mut Job, number: i64) -> Result {
                 return Ok(());
             }
             if fault.cause.scope() == Scope::Account && fault.wait_ms > 0 {
-                throttle::pause(&tx, &entrance.touchpoint, tx.now() + retry::asked_ms(&fault)).await?;
+                throttle::pause(&tx, &touchpoint_config.touchpoint, tx.now() + retry::asked_ms(&fault))
+                    .await?;
             }
         }
     }
@@ -96,14 +97,14 @@ pub(crate) async fn send(tier: &Tier, job: &mut Job, number: i64) -> Result {
 async fn attempt(
     tier: &Tier,
     job: &mut Job,
-    entrance: &Entrance,
+    touchpoint_config: &TouchpointConfig,
     thread: &Thread,
     number: i64,
     answer: Answer,
 ) -> Result<Outcome> {
-    let opened = Opened::of(tier, entrance).await?;
-    let mib = memory::mib(answer.file_bytes());
-    let _room = FILES_MIB.take(&entrance.account, &entrance.touchpoint, mib).await;
+    let opened = Opened::of(tier, touchpoint_config).await?;
+    let mib = memory_budget::mib(answer.file_bytes());
+    let _room = FILES_MIB.take(&touchpoint_config.account, &touchpoint_config.touchpoint, mib).await;
     let mut outgoing = answer.load(&tier.store, thread).await?;
     for file in &mut outgoing.files {
         file.link = file_links::address(tier, &thread.id, number, file);
@@ -112,7 +113,7 @@ async fn attempt(
         Ok(departure) => departure,
         Err(fault) => return Ok(Err(opened.redact(fault))),
     };
-    let is_marked = !entrance.connector()?.capabilities.repeats_are_safe;
+    let is_marked = !touchpoint_config.connector()?.capabilities.repeats_are_safe;
     let mut tx = tier.store.begin().await?;
     sending::depart(&mut tx, thread, number).await?;
     if is_marked {
@@ -121,7 +122,7 @@ async fn attempt(
     tx.commit().await?;
     job.may_be_sent = is_marked;
     let outcome = departure.await.map_err(|fault| opened.redact(fault));
-    follow_ups::start(tier, entrance, &opened);
+    follow_ups::start(tier, touchpoint_config, &opened);
     Ok(outcome)
 }
 
@@ -139,7 +140,7 @@ async fn end_unsent(tier: &Tier, job: &Job, thread: &Thread, number: i64, fault:
     let mut tx = tier.store.begin().await?;
     sending::settle(&mut tx, thread, number, &Delivery::after(state, &fault)).await?;
     if state == State::Failed && !is_attended(&tx, job).await? {
-        failures::give_up(&tx, job, &fault.setback()).await?;
+        failures::give_up(&tx, job, &fault.job_error()).await?;
     } else {
         jobs::finish(&tx, job).await?;
     }

@@ -1,12 +1,12 @@
 //! Dials a call's phones within the line's limits, and handles the exchange's refusals.
 
 use super::Call;
-use crate::calls::board::{PAUSE, in_time};
+use crate::calls::dial_rate::{DEFAULT_CALLS_PER_SECOND, Place};
 use crate::calls::log::Entry;
-use crate::calls::pacer::{DEFAULT_CALLS_PER_SECOND, Place};
+use crate::calls::party_states::{Cause, Line, Role};
 use crate::calls::refusals::{Culprit, Refusal};
-use crate::calls::wire::{Cause, Line, Role};
-use crate::{Problem, Result, exchange};
+use crate::calls::shared::{PAUSE, in_time};
+use crate::{Problem, Result, pbx};
 use channels::Retry;
 use messages::staff::phones;
 use std::sync::Arc;
@@ -29,7 +29,7 @@ impl Call {
 
     pub(super) async fn ring(&mut self, role: Role, offer: Option<String>) -> Result {
         if let Err(cause) = self.check_turn(&role) {
-            self.wire.add(role, Line::new(Err(cause), offer, Instant::now()));
+            self.party_states.add(role, Line::new(Err(cause), offer, Instant::now()));
             return Ok(());
         }
         let Some(number) = self.number_of(&role).await? else { return Ok(()) };
@@ -38,7 +38,7 @@ impl Call {
         if let Ok(party) = party {
             board.parties.follow(party, &self.address);
             if role != Role::Music && std::mem::take(&mut self.is_timed) {
-                board.tier.calls.rang(self.wire.began.elapsed());
+                board.tier.calls.rang(self.party_states.began.elapsed());
             }
         }
         if let (Role::Phone(agent), Err(Cause::Forbidden | Cause::NoNumber)) = (&role, party) {
@@ -46,12 +46,12 @@ impl Call {
             // The next call tells of it, if this one cannot.
             let _ = self.meanwhile(in_time(board.note_no_phone(agent))).await;
         }
-        self.wire.add(role, Line { number, ..Line::new(party, offer, Instant::now()) });
+        self.party_states.add(role, Line { number, ..Line::new(party, offer, Instant::now()) });
         Ok(())
     }
 
     fn place(&self, role: &Role) -> Place {
-        Place { is_music: *role == Role::Music, call_began: self.wire.began }
+        Place { is_music: *role == Role::Music, call_began: self.party_states.began }
     }
 
     fn calls_per_second(&self) -> u32 {
@@ -69,8 +69,8 @@ impl Call {
 
     /// An agent whose phone has waited for more than half of the offer's time could hardly answer before its end.
     fn needs_new_offer(&self, role: &Role, now: Instant) -> bool {
-        let routing = &self.outlook.routing;
-        let Some(line) = self.wire.line(role).filter(|line| line.delayed_until().is_some()) else {
+        let routing = &self.known.routing;
+        let Some(line) = self.party_states.line(role).filter(|line| line.delayed_until().is_some()) else {
             return false;
         };
         let Some(offer) = routing.offer(line.offer.as_ref()) else { return false };
@@ -81,7 +81,7 @@ impl Call {
     async fn number_of(&mut self, role: &Role) -> Result<Option<String>> {
         let board = Arc::clone(&self.board);
         match role {
-            Role::Customer => Ok(Some(self.outlook.standing.customer.number.clone())),
+            Role::Customer => Ok(Some(self.known.call_state.customer.number.clone())),
             Role::Music => Ok(Some(board.touchpoint().settings.music.clone())),
             Role::Phone(agent) => {
                 let phone =
@@ -94,10 +94,10 @@ impl Call {
 
     async fn dial(&self, role: &Role, number: &str) -> std::result::Result<Party, Cause> {
         let to = Number::new(number).map_err(|_| Cause::NoNumber)?;
-        if *role != Role::Music && !exchange::may_dial(&self.board.touchpoint().settings, number) {
+        if *role != Role::Music && !pbx::may_dial(&self.board.touchpoint().settings, number) {
             return Err(Cause::Forbidden);
         }
-        let customer = &self.outlook.standing.customer;
+        let customer = &self.known.call_state.customer;
         let shown = match role {
             Role::Phone(_) => {
                 Caller { number: Number::new(&customer.number).ok(), name: Name::new(&customer.name) }
@@ -119,21 +119,23 @@ impl Call {
     fn partner_of(&self, role: &Role) -> Option<Party> {
         match role {
             Role::Customer if self.is_agents_codec_refused => None,
-            Role::Customer => self.wire.phones.values().find(|line| line.is_up())?.party.ok(),
+            Role::Customer => self.party_states.phones.values().find(|line| line.is_up())?.party.ok(),
             // With the address of a connected customer, a phone could be heard before it is joined.
-            Role::Phone(_) if self.wire.is_customer_answered() => None,
-            Role::Phone(_) | Role::Music => self.wire.party(&Role::Customer),
+            Role::Phone(_) if self.party_states.is_customer_answered() => None,
+            Role::Phone(_) | Role::Music => self.party_states.party(&Role::Customer),
         }
     }
 
     /// Logs the outcome of a dialled phone. A refusal takes its line down before the party's `Ended` would.
     pub(super) fn note_attempt(&mut self, party: Party, attempt: &Attempt, now: Instant) {
-        let Some((role, line)) = self.wire.lines().find(|(_, line)| line.party == Ok(party)) else { return };
+        let Some((role, line)) = self.party_states.lines().find(|(_, line)| line.party == Ok(party)) else {
+            return;
+        };
         let lacks_codec =
-            exchange::refusal(attempt).is_some_and(|fault| fault.cause == channels::Cause::NoCommonCodec);
+            pbx::refusal(attempt).is_some_and(|fault| fault.cause == channels::Cause::NoCommonCodec);
         if lacks_codec && role == Role::Customer && !self.is_agents_codec_refused {
             self.is_agents_codec_refused = true;
-            return self.wire.fail(&role, Cause::Delayed(now), now);
+            return self.party_states.fail(&role, Cause::Delayed(now), now);
         }
         let refusal = self.board.refusals().judge(&role, &line.number, attempt);
         let Some(refusal) = refusal else {
@@ -145,7 +147,7 @@ impl Call {
         };
         if !attempt.has_rung && !attempt.is_wrong_number() {
             let cause = self.handle_refusal(&role, &refusal, now);
-            self.wire.fail(&role, cause, now);
+            self.party_states.fail(&role, cause, now);
         }
         let is_news = role != Role::Music && self.shown_statuses.insert(attempt.status);
         self.board.log(Entry::outgoing(attempt, Some(refusal.fault), is_news.then(|| self.id.clone())));
@@ -153,7 +155,7 @@ impl Call {
 
     /// Pauses the line if need be, and gives the new state of the refused phone.
     fn handle_refusal(&mut self, role: &Role, Refusal { fault, culprit }: &Refusal, now: Instant) -> Cause {
-        let Some(line) = self.wire.line_mut(role) else { return Cause::Refused };
+        let Some(line) = self.party_states.line_mut(role) else { return Cause::Refused };
         let pause = Duration::from_millis(fault.wait_ms.unsigned_abs());
         let is_offered = matches!(role, Role::Phone(_)) && line.offer.is_some();
         match culprit {

@@ -3,11 +3,11 @@
 mod dialling;
 mod steps;
 
-use super::board::{Board, PAUSE, in_time};
 use super::decision::{Ending, Moment, Step, View};
-use super::outlook::Outlook;
+use super::known_state::KnownState;
+use super::party_states::{PartyStates, Role};
 use super::records::{self, Record};
-use super::wire::{Role, Wire};
+use super::shared::{Board, PAUSE, in_time};
 use crate::Result;
 use messages::ConversationId;
 use messages::base::signals::{Subscription, Topic};
@@ -25,11 +25,11 @@ const UNPROMPTED: Duration = Duration::from_secs(5);
 pub(super) struct Call {
     board: Arc<Board>,
     id: ConversationId,
-    wire: Wire,
+    party_states: PartyStates,
     events: UnboundedReceiver<Event>,
     /// The way to `events`.
     address: UnboundedSender<Event>,
-    outlook: Outlook,
+    known: KnownState,
     /// The time of the next reading without a signal.
     read_at: Instant,
     /// After a failure, the store and the cluster are left alone until then.
@@ -57,10 +57,10 @@ impl Call {
         Self {
             board: Arc::clone(board),
             id: ConversationId::default(),
-            wire: Wire::new(caller, now),
+            party_states: PartyStates::new(caller, now),
             events,
             address,
-            outlook: Outlook::default(),
+            known: KnownState::default(),
             read_at: now,
             calm_until: now,
             reported: Progress::Waiting,
@@ -99,33 +99,34 @@ impl Call {
         let signals = board.tier.store.subscribe(Topic::Thread(thread));
         let ending = board.closing.run_until_cancelled(self.steer(signals)).await;
         let at = board.tier.store.now();
-        let keeps_sound = ending.is_none() && self.wire.talker().is_some();
+        let keeps_sound = ending.is_none() && self.party_states.talker().is_some();
         let ending = ending.unwrap_or(Ending::Here(Outcome::Interrupted, Side::System));
-        for (role, line) in self.wire.lines() {
-            let is_kept = keeps_sound && (role == Role::Customer || self.wire.joined.as_ref() == Some(&role));
+        for (role, line) in self.party_states.lines() {
+            let is_kept =
+                keeps_sound && (role == Role::Customer || self.party_states.joined.as_ref() == Some(&role));
             if let (Ok(party), false) = (line.party, is_kept) {
                 board.dialer.hang_up(party, self.reason(&ending)).await;
             }
         }
         self.events.close();
         self.slot = None;
-        let talker = self.wire.phones.iter().find(|(_, line)| line.was_joined);
+        let talker = self.party_states.phones.iter().find(|(_, line)| line.was_joined);
         let record = Record { board: &board, id: &self.id };
-        record.settle(&self.outlook, &ending, talker.map(|(agent, _)| agent.as_str()), at).await;
+        record.settle(&self.known, &ending, talker.map(|(agent, _)| agent.as_str()), at).await;
         if self.saved_parties != Some(Vec::new()) {
             // If this fails, the next switchboard sends a needless BYE.
             let _ = in_time(record.save_dialogs(&[])).await;
         }
-        board.tier.calls.ended(self.outlook.standing.call.direction, self.outcome(&ending));
+        board.tier.calls.ended(self.known.call_state.call.direction, self.outcome(&ending));
     }
 
     /// `None` for a callback that goes on.
     fn outcome(&self, ending: &Ending) -> Option<Outcome> {
-        let calls::Call { outcome, direction, .. } = self.outlook.standing.call;
+        let calls::Call { outcome, direction, .. } = self.known.call_state.call;
         match *ending {
             Ending::Here(outcome, _) => Some(outcome),
             Ending::Elsewhere if outcome != Outcome::Live => Some(outcome),
-            Ending::Elsewhere if self.wire.has_talked => Some(Outcome::Completed),
+            Ending::Elsewhere if self.party_states.has_talked => Some(Outcome::Completed),
             Ending::Elsewhere if direction == calls::Direction::Outbound => Some(Outcome::Cancelled),
             Ending::Elsewhere => Some(Outcome::Closed),
             Ending::Postponed | Ending::Unreached(..) => None,
@@ -151,9 +152,9 @@ impl Call {
                 self.read().await;
             }
             let now = Instant::now();
-            let (view, is_calm) = (self.outlook.view(&self.board), now >= self.calm_until);
+            let (view, is_calm) = (self.known.view(&self.board), now >= self.calm_until);
             let view = View { may_tell: view.may_tell && is_calm, ..view };
-            let moment = Moment { view: &view, wire: &self.wire, now };
+            let moment = Moment { view: &view, party_states: &self.party_states, now };
             let (step, progress) = (moment.next(), moment.progress());
             let done = match step {
                 Some(Step::Finish(ending)) => return ending,
@@ -161,8 +162,8 @@ impl Call {
                     self.wait(&mut signals).await
                 }
                 Some(step) => self.take(step).await,
-                None if self.has_unsaved_parties() && self.outlook.has_store => self.save_parties().await,
-                None if progress != self.reported && self.outlook.has_store => self.report(progress).await,
+                None if self.has_unsaved_parties() && self.known.has_store => self.save_parties().await,
+                None if progress != self.reported && self.known.has_store => self.report(progress).await,
                 None => self.wait(&mut signals).await,
             };
             if let Err(problem) = done {
@@ -177,7 +178,7 @@ impl Call {
         let now = Instant::now();
         if let Event::Attempted(party, attempt) = event {
             self.note_attempt(*party, attempt, now);
-        } else if self.wire.note(event, now) {
+        } else if self.party_states.note(event, now) {
             self.read_at = now;
         }
     }
@@ -185,7 +186,7 @@ impl Call {
     /// Waits for an event, a signal, or the next look at the clock.
     async fn wait(&mut self, signals: &mut Subscription) -> Result {
         let now = Instant::now();
-        let redials = self.wire.lines().filter_map(|(_, line)| line.delayed_until());
+        let redials = self.party_states.lines().filter_map(|(_, line)| line.delayed_until());
         let wake_at = redials.filter(|at| *at > now).fold(now + PAUSE, Instant::min);
         tokio::select! {
             Some(event) = self.events.recv() => self.note(&event),
@@ -198,7 +199,7 @@ impl Call {
     /// Takes events while work is under way, and gives that up when the customer has gone.
     async fn meanwhile<T>(&mut self, work: impl Future<Output = T>) -> Option<T> {
         let mut work = std::pin::pin!(work);
-        while !self.wire.has_lost_customer() {
+        while !self.party_states.has_lost_customer() {
             tokio::select! {
                 biased;
                 done = &mut work => return Some(done),
@@ -212,25 +213,25 @@ impl Call {
         let (board, id) = (Arc::clone(&self.board), self.id.clone());
         let began = Instant::now();
         self.read_at = began + UNPROMPTED;
-        let Some(outlook) = self.meanwhile(self.outlook.clone().read_again(&board, &id)).await else {
+        let Some(known) = self.meanwhile(self.known.clone().read_again(&board, &id)).await else {
             return;
         };
-        if !(outlook.has_store && outlook.has_cluster) {
+        if !(known.has_store && known.has_cluster) {
             self.read_at = Instant::now() + PAUSE;
         }
-        self.is_timed &= outlook.standing.routing.is_empty() || !outlook.routing.offers.is_empty();
-        self.outlook = outlook;
+        self.is_timed &= known.call_state.routing.is_empty() || !known.routing.offers.is_empty();
+        self.known = known;
     }
 
     fn has_unsaved_parties(&self) -> bool {
-        self.saved_parties != Some(self.wire.waiting_parties())
+        self.saved_parties != Some(self.party_states.waiting_parties())
     }
 
     async fn save_parties(&mut self) -> Result {
         let board = Arc::clone(&self.board);
         let id = self.id.clone();
         let record = Record { board: &board, id: &id };
-        let parties = self.wire.waiting_parties();
+        let parties = self.party_states.waiting_parties();
         self.saved_parties = None;
         let saved = self.meanwhile(in_time(record.save_dialogs(&parties))).await.transpose()?;
         self.saved_parties = saved.map(|()| parties);

@@ -2,11 +2,11 @@
 
 use super::Call;
 use crate::Result;
-use crate::calls::board::PAUSE;
 use crate::calls::decision::Step;
 use crate::calls::log::Entry;
+use crate::calls::party_states::{Cause, Role};
 use crate::calls::routing::{Routed, Word};
-use crate::calls::wire::{Cause, Role};
+use crate::calls::shared::PAUSE;
 use std::sync::Arc;
 use std::time::Instant;
 use voice::{Reason, Refusal};
@@ -16,10 +16,10 @@ impl Call {
     pub(super) async fn take(&mut self, step: Step) -> Result {
         match step {
             Step::Ring { role, offer } => self.ring(role, offer).await?,
-            Step::GiveUp(role) => self.hang_up(&role, self.wire.timeout_cause(&role)).await,
+            Step::GiveUp(role) => self.hang_up(&role, self.party_states.timeout_cause(&role)).await,
             Step::Drop(role) => {
                 self.hang_up(&role, Cause::HungUp).await;
-                self.wire.forget(&role, Instant::now());
+                self.party_states.forget(&role, Instant::now());
             }
             Step::Join(role) => self.join(role).await,
             Step::Park => self.park().await,
@@ -31,20 +31,22 @@ impl Call {
     }
 
     async fn hang_up(&mut self, role: &Role, cause: Cause) {
-        if let Some(party) = self.wire.party(role) {
+        if let Some(party) = self.party_states.party(role) {
             self.board.dialer.hang_up(party, Reason::Unavailable).await;
         }
-        self.wire.fail(role, cause, Instant::now());
+        self.party_states.fail(role, cause, Instant::now());
     }
 
     async fn join(&mut self, role: Role) {
-        let Some((customer, other)) = self.wire.party(&Role::Customer).zip(self.wire.party(&role)) else {
+        let Some((customer, other)) =
+            self.party_states.party(&Role::Customer).zip(self.party_states.party(&role))
+        else {
             return;
         };
         let dialer = Arc::clone(&self.board.dialer);
-        let was_answered = self.wire.is_customer_answered();
+        let was_answered = self.party_states.is_customer_answered();
         let joined = self.meanwhile(dialer.join(customer, other)).await.unwrap_or(Err(Refusal::Gone));
-        let Err(refusal) = joined else { return self.wire.join(role, Instant::now()) };
+        let Err(refusal) = joined else { return self.party_states.join(role, Instant::now()) };
         if refusal == Refusal::NoSound {
             self.board.log(Entry::failure(channels::Cause::NoCommonCodec.with(refusal)));
         }
@@ -52,40 +54,42 @@ impl Call {
             // An event tells which of the two it is.
             self.meanwhile(tokio::time::sleep(PAUSE)).await;
         }
-        if !self.wire.has_lost_customer() {
-            if self.wire.party(&role).is_some() {
+        if !self.party_states.has_lost_customer() {
+            if self.party_states.party(&role).is_some() {
                 tracing::warn!(conversation = %self.id, %refusal, "two phones were not joined");
                 self.hang_up(&role, Cause::Failed).await;
             }
             self.park().await;
-        } else if self.wire.is_customer_answered() && !was_answered {
+        } else if self.party_states.is_customer_answered() && !was_answered {
             // The caller had the answer, and hung up at once.
-            self.wire.join(role, Instant::now());
+            self.party_states.join(role, Instant::now());
         }
     }
 
     async fn park(&mut self) {
-        let Some(customer) = self.wire.party(&Role::Customer) else { return };
+        let Some(customer) = self.party_states.party(&Role::Customer) else { return };
         let dialer = Arc::clone(&self.board.dialer);
         if let Some(Err(refusal)) = self.meanwhile(dialer.park(customer)).await {
             tracing::debug!(conversation = %self.id, %refusal, "a phone was not parked");
         }
-        self.wire.park(Instant::now());
+        self.party_states.park(Instant::now());
     }
 
     async fn requeue(&mut self, queue: &str) -> Result {
         let board = Arc::clone(&self.board);
-        let id = self.outlook.standing.routing.clone();
-        let routed = Routed { tier: &board.tier, account: &board.touchpoint().entrance.account, id: &id };
+        let id = self.known.call_state.routing.clone();
+        let routed =
+            Routed { tier: &board.tier, account: &board.touchpoint().touchpoint_config.account, id: &id };
         let outcome = self.meanwhile(routed.requeue(queue)).await.unwrap_or(Ok(()));
         self.read_at = Instant::now();
-        self.outlook.is_requeue_refused = outcome.as_ref().is_err_and(|problem| !problem.is_passing());
+        self.known.is_requeue_refused = outcome.as_ref().is_err_and(|problem| !problem.is_passing());
         outcome
     }
 
     async fn tell(&mut self, agent: String, word: &Word) -> Result {
-        let (board, id) = (Arc::clone(&self.board), self.outlook.standing.routing.clone());
-        let routed = Routed { tier: &board.tier, account: &board.touchpoint().entrance.account, id: &id };
+        let (board, id) = (Arc::clone(&self.board), self.known.call_state.routing.clone());
+        let routed =
+            Routed { tier: &board.tier, account: &board.touchpoint().touchpoint_config.account, id: &id };
         let told = self.meanwhile(routed.tell(&agent, word)).await;
         self.read_at = Instant::now();
         match (told, word) {
@@ -93,7 +97,7 @@ impl Call {
             (Some(Err(problem)), Word::Accept { .. })
                 if matches!(&*problem.reason, "WRONG_STATE" | "OFFER_OVER") => {}
             (Some(Err(problem)), Word::GiveBack { .. }) if !problem.is_passing() => {
-                self.outlook.stuck_with = Some(agent);
+                self.known.stuck_with = Some(agent);
             }
             (told, _) => told.unwrap_or(Ok(()))?,
         }

@@ -1,14 +1,14 @@
 //! The steps for phones that wait to be dialled, because the line is at its limit or refuses calls.
 
 use super::{DEADLINE_MARGIN, Moment, Step};
+use crate::calls::party_states::{Cause, Line, Role};
 use crate::calls::routing::Offer;
-use crate::calls::wire::{Cause, Line, Role};
 
 impl Moment<'_> {
     pub(super) fn redial(&self) -> Option<Step> {
         let is_due = |line: &Line| line.delayed_until().is_some_and(|until| until <= self.now);
         let is_wanted = |role: &Role| *role != Role::Customer || self.attendant().is_some();
-        let (role, line) = self.wire.lines().find(|(role, line)| is_due(line) && is_wanted(role))?;
+        let (role, line) = self.party_states.lines().find(|(role, line)| is_due(line) && is_wanted(role))?;
         Some(Step::Ring { role, offer: line.offer.clone() })
     }
 
@@ -18,7 +18,7 @@ impl Moment<'_> {
             Some(offer) => self.is_running_out(offer),
             None => self.has_passed(self.view.ring_max, line.wanted_since),
         };
-        let (role, _) = self.wire.lines().find(|(_, line)| line.is_held_up() && is_over(line))?;
+        let (role, _) = self.party_states.lines().find(|(_, line)| line.is_held_up() && is_over(line))?;
         Some(Step::GiveUp(role))
     }
 
@@ -27,7 +27,8 @@ impl Moment<'_> {
         let routing = &self.view.routing;
         let is_undialled = |offer: &&Offer| self.failure(&offer.agent) == Some(Cause::LineUnavailable);
         let offer = routing.offers.iter().find(is_undialled)?;
-        let is_due = self.is_running_out(offer) || self.wire.phones.values().all(|line| line.party.is_err());
+        let is_due =
+            self.is_running_out(offer) || self.party_states.phones.values().all(|line| line.party.is_err());
         routing
             .queue
             .clone()

@@ -1,8 +1,8 @@
 //! The endings of a call: their conditions, and their outcomes for the store.
 
 use super::Moment;
+use crate::calls::party_states::Cause;
 use crate::calls::routing::Offer;
-use crate::calls::wire::Cause;
 use messages::voice::calls::{Outcome, Side};
 use std::time::Duration;
 
@@ -53,12 +53,12 @@ impl Moment<'_> {
         if !(routing.is_callback && self.view.is_booked) {
             return None;
         }
-        let Some(customer) = &self.wire.customer else {
+        let Some(customer) = &self.party_states.customer else {
             return routing.offers.is_empty().then_some(Ending::Postponed);
         };
         match (routing.offer(customer.offer.as_ref()), customer.failure()) {
             (None, _) => Some(Ending::Postponed),
-            (Some(offer), Some(cause)) if !self.wire.has_talked => {
+            (Some(offer), Some(cause)) if !self.party_states.has_talked => {
                 Some(Ending::Unreached(offer.clone(), cause))
             }
             (Some(_), _) => None,
@@ -66,12 +66,12 @@ impl Moment<'_> {
     }
 
     fn by_customer(&self) -> Option<Ending> {
-        let customer = self.wire.customer.as_ref()?;
+        let customer = self.party_states.customer.as_ref()?;
         Some(match customer.failure()? {
-            cause if !self.wire.is_incoming && !customer.is_answered => {
+            cause if !self.party_states.is_incoming && !customer.is_answered => {
                 Ending::Here(cause.outcome(), Side::System)
             }
-            Cause::HungUp if self.wire.has_talked => Ending::Here(Outcome::Completed, Side::Customer),
+            Cause::HungUp if self.party_states.has_talked => Ending::Here(Outcome::Completed, Side::Customer),
             Cause::HungUp => Ending::Here(Outcome::Abandoned, Side::Customer),
             _ => Ending::Here(Outcome::Failed, Side::System),
         })
@@ -82,9 +82,9 @@ impl Moment<'_> {
         let routing = &self.view.routing;
         let owner = self.owner().filter(|_| routing.offers.is_empty())?;
         let cause = self.failure(owner)?;
-        let can_wait = self.wire.has_customer() && routing.queue.is_some() && !self.view.is_stuck;
+        let can_wait = self.party_states.has_customer() && routing.queue.is_some() && !self.view.is_stuck;
         match cause {
-            Cause::HungUp if self.wire.phones[owner].was_joined => {
+            Cause::HungUp if self.party_states.phones[owner].was_joined => {
                 Some(Ending::Here(Outcome::Completed, Side::Agent))
             }
             _ if can_wait => None,
@@ -95,9 +95,11 @@ impl Moment<'_> {
     }
 
     fn by_time(&self) -> Option<Ending> {
-        let wire = self.wire;
-        let is_forgotten = wire.talker().is_none() && self.has_passed(WAIT_MAX, wire.alone_since);
-        let outcome = if wire.has_talked { Outcome::Completed } else { Outcome::Closed };
-        (is_forgotten || self.has_passed(CALL_MAX, wire.began)).then_some(Ending::Here(outcome, Side::System))
+        let party_states = self.party_states;
+        let is_forgotten =
+            party_states.talker().is_none() && self.has_passed(WAIT_MAX, party_states.alone_since);
+        let outcome = if party_states.has_talked { Outcome::Completed } else { Outcome::Closed };
+        (is_forgotten || self.has_passed(CALL_MAX, party_states.began))
+            .then_some(Ending::Here(outcome, Side::System))
     }
 }

@@ -13,8 +13,8 @@ mod table_test;
 
 pub(super) use ending::Ending;
 
+use super::party_states::{Cause, Line, PartyStates, Role};
 use super::routing::{Offer, Routing, Word};
-use super::wire::{Cause, Line, Role, Wire};
 use messages::voice::calls::Progress;
 use std::time::{Duration, Instant};
 
@@ -73,7 +73,7 @@ pub(super) enum Step {
 /// A call at one moment.
 pub(super) struct Moment<'a> {
     pub(super) view: &'a View,
-    pub(super) wire: &'a Wire,
+    pub(super) party_states: &'a PartyStates,
     pub(super) now: Instant,
 }
 
@@ -94,10 +94,11 @@ impl Moment<'_> {
 
     /// The state that staff see.
     pub(super) fn progress(&self) -> Progress {
-        let wire = self.wire;
-        let is_dialling = !wire.is_incoming && wire.customer.as_ref().is_some_and(Line::is_ringing);
-        match (wire.talker(), wire.phones.iter().find(|(_, line)| line.party.is_ok())) {
-            (Some(agent), _) if wire.phones[agent].is_held => Progress::Held,
+        let party_states = self.party_states;
+        let is_dialling =
+            !party_states.is_incoming && party_states.customer.as_ref().is_some_and(Line::is_ringing);
+        match (party_states.talker(), party_states.phones.iter().find(|(_, line)| line.party.is_ok())) {
+            (Some(agent), _) if party_states.phones[agent].is_held => Progress::Held,
             (Some(agent), _) => Progress::Talking(agent.to_owned()),
             _ if is_dialling => Progress::RingingCustomer,
             _ if self.attendant().is_some_and(|agent| self.is_held_by(agent)) => Progress::Held,
@@ -125,7 +126,7 @@ impl Moment<'_> {
     /// The agent who is on the phone for the customer. In a transfer the owner is, until the colleague has answered.
     fn attendant(&self) -> Option<&str> {
         let agents = self.accepted().map(|offer| offer.agent.as_str()).into_iter().chain(self.owner());
-        agents.into_iter().find(|agent| self.wire.phones.get(*agent).is_some_and(Line::is_up))
+        agents.into_iter().find(|agent| self.party_states.phones.get(*agent).is_some_and(Line::is_up))
     }
 
     fn awaits_second_try(line: &Line) -> bool {
@@ -134,7 +135,7 @@ impl Moment<'_> {
 
     /// The cause, if an agent's phone is down for good.
     fn failure(&self, agent: &str) -> Option<Cause> {
-        self.wire.phones.get(agent).filter(|line| !Self::awaits_second_try(line))?.failure()
+        self.party_states.phones.get(agent).filter(|line| !Self::awaits_second_try(line))?.failure()
     }
 
     /// An owner who hangs up during a transfer has not ended the call, and is rung again if the transfer fails.
@@ -144,7 +145,7 @@ impl Moment<'_> {
             true => line.party.is_ok() || routing.offers.is_empty(),
             false => routing.offer(line.offer.as_ref()).is_some(),
         };
-        let (agent, _) = self.wire.phones.iter().find(|(agent, line)| !is_wanted(agent, line))?;
+        let (agent, _) = self.party_states.phones.iter().find(|(agent, line)| !is_wanted(agent, line))?;
         Some(Step::Drop(Role::Phone(agent.clone())))
     }
 
@@ -152,7 +153,7 @@ impl Moment<'_> {
     fn give_up(&self) -> Option<Step> {
         let View { routing, ring_max, .. } = self.view;
         let has_rung_out = |role: &Role, line: &Line| match role {
-            Role::Customer if self.wire.is_incoming => false,
+            Role::Customer if self.party_states.is_incoming => false,
             Role::Customer => {
                 let offer = routing.offer(line.offer.as_ref());
                 self.has_passed(*ring_max, line.began)
@@ -164,29 +165,31 @@ impl Moment<'_> {
             }),
         };
         let (role, _) =
-            self.wire.lines().find(|(role, line)| line.is_ringing() && has_rung_out(role, line))?;
+            self.party_states.lines().find(|(role, line)| line.is_ringing() && has_rung_out(role, line))?;
         Some(Step::GiveUp(role))
     }
 
     fn sound(&self) -> Option<Step> {
-        let wire = self.wire;
-        if !wire.has_customer() {
+        let party_states = self.party_states;
+        if !party_states.has_customer() {
             return None;
         }
         match self.attendant().filter(|agent| !self.is_held_by(agent)) {
-            Some(agent) if wire.talker() != Some(agent) => Some(Step::Join(Role::Phone(agent.to_owned()))),
-            Some(_) => wire.music.as_ref().map(|_| Step::Drop(Role::Music)),
-            None if wire.talker().is_some() => Some(Step::Park),
+            Some(agent) if party_states.talker() != Some(agent) => {
+                Some(Step::Join(Role::Phone(agent.to_owned())))
+            }
+            Some(_) => party_states.music.as_ref().map(|_| Step::Drop(Role::Music)),
+            None if party_states.talker().is_some() => Some(Step::Park),
             None => self.music(),
         }
     }
 
     fn music(&self) -> Option<Step> {
-        let wire = self.wire;
-        let is_due = wire.has_talked || self.has_passed(MUSIC_AFTER, wire.began);
-        match &wire.music {
+        let party_states = self.party_states;
+        let is_due = party_states.has_talked || self.has_passed(MUSIC_AFTER, party_states.began);
+        match &party_states.music {
             None if self.view.has_music && is_due => Some(Step::Ring { role: Role::Music, offer: None }),
-            Some(music) if music.is_up() && wire.joined.is_none() => Some(Step::Join(Role::Music)),
+            Some(music) if music.is_up() && party_states.joined.is_none() => Some(Step::Join(Role::Music)),
             Some(music) if music.failure().is_some() && self.has_passed(MUSIC_EVERY, music.began) => {
                 Some(Step::Drop(Role::Music))
             }
@@ -196,7 +199,7 @@ impl Moment<'_> {
 
     /// A customer is rung only when an agent is on the phone.
     fn ring_customer(&self) -> Option<Step> {
-        let is_due = self.wire.customer.is_none() && self.attendant().is_some();
+        let is_due = self.party_states.customer.is_none() && self.attendant().is_some();
         is_due.then(|| Step::Ring {
             role: Role::Customer,
             offer: self.accepted().map(|offer| offer.id.clone()),
@@ -208,7 +211,8 @@ impl Moment<'_> {
         let owner = self.owner().filter(|_| offers.is_empty()).map(|agent| (agent, None));
         let mut wanted = offers.iter().map(|offer| (offer.agent.as_str(), Some(&offer.id))).chain(owner);
         let is_due = |line: &Line| Self::awaits_second_try(line) && self.has_passed(BUSY_PAUSE, line.began);
-        let (agent, offer) = wanted.find(|(agent, _)| self.wire.phones.get(*agent).is_none_or(is_due))?;
+        let (agent, offer) =
+            wanted.find(|(agent, _)| self.party_states.phones.get(*agent).is_none_or(is_due))?;
         Some(Step::Ring { role: Role::Phone(agent.to_owned()), offer: offer.cloned() })
     }
 
@@ -231,10 +235,10 @@ impl Moment<'_> {
             (Some(Cause::LineUnavailable), _) if self.view.routing.may_requeue => None,
             (Some(cause), false) => Some(Word::Reject { offer, cause }),
             // `ConnectFailed` would cost the customer an attempt. The offer runs out instead, as the agent's miss.
-            (Some(_), true) if self.view.routing.is_callback && self.wire.customer.is_none() => None,
+            (Some(_), true) if self.view.routing.is_callback && self.party_states.customer.is_none() => None,
             (Some(cause), true) => Some(Word::ConnectFailed { offer, cause }),
-            (None, false) => self.wire.phones.get(agent)?.is_up().then_some(Word::Accept { offer }),
-            (None, true) => (self.wire.talker() == Some(agent)).then_some(Word::Connected { offer }),
+            (None, false) => self.party_states.phones.get(agent)?.is_up().then_some(Word::Accept { offer }),
+            (None, true) => (self.party_states.talker() == Some(agent)).then_some(Word::Connected { offer }),
         }
     }
 }

@@ -1,8 +1,8 @@
 //! A call without tasks: a small cluster and dialer around the real decision.
 
 use super::{Ending, Moment, Step, View};
+use crate::calls::party_states::{Cause, Line, PartyStates, Role};
 use crate::calls::routing::{Offer, Owner, Word};
-use crate::calls::wire::{Cause, Line, Role, Wire};
 use std::collections::BTreeSet;
 use std::time::{Duration, Instant};
 use voice::{End, Event, Party};
@@ -37,7 +37,7 @@ pub(super) enum Happening {
 
 pub(super) struct Model {
     pub(super) view: View,
-    pub(super) wire: Wire,
+    pub(super) party_states: PartyStates,
     pub(super) has_second_step: bool,
     /// The parties that the dialer has.
     pub(super) live: BTreeSet<Party>,
@@ -59,12 +59,12 @@ impl Model {
         let (now, caller) = (Instant::now(), is_incoming.then_some(Party(0)));
         let mut view = View { may_tell: true, ring_max: Duration::from_secs(RING_S), ..View::default() };
         view.routing.queue = Some("sales".to_owned());
-        let (wire, live) = (Wire::new(caller, now), caller.into_iter().collect());
-        Self { view, wire, has_second_step: true, live, ending: None, now, last_id: 0 }
+        let (party_states, live) = (PartyStates::new(caller, now), caller.into_iter().collect());
+        Self { view, party_states, has_second_step: true, live, ending: None, now, last_id: 0 }
     }
 
     pub(super) fn moment(&self) -> Moment<'_> {
-        Moment { view: &self.view, wire: &self.wire, now: self.now }
+        Moment { view: &self.view, party_states: &self.party_states, now: self.now }
     }
 
     /// Returns the steps that follow.
@@ -104,10 +104,10 @@ impl Model {
                 self.view.held_by = routing.owner.clone().filter(|_| is_held).map(|owner| owner.agent);
             }
             Happening::ClusterAway(is_away) => self.view.may_tell = !is_away,
-            Happening::Delayed("customer", _) if self.wire.is_incoming => {}
+            Happening::Delayed("customer", _) if self.party_states.is_incoming => {}
             Happening::Delayed(name, seconds) => self.delay(&role(name), seconds),
             Happening::Rings(name) => self.tell(name, Event::Ringing),
-            Happening::Answers("customer") if self.wire.is_incoming => {}
+            Happening::Answers("customer") if self.party_states.is_incoming => {}
             Happening::Answers(name) => self.tell(name, Event::Answered),
             Happening::Ends(name, end) => self.tell(name, |party| Event::Ended { party, end }),
             Happening::Seconds(seconds) => {
@@ -118,17 +118,17 @@ impl Model {
     }
 
     fn tell(&mut self, name: &str, event: impl Fn(Party) -> Event) {
-        if let Some(party) = self.wire.party(&role(name))
-            && self.wire.note(&event(party), self.now)
+        if let Some(party) = self.party_states.party(&role(name))
+            && self.party_states.note(&event(party), self.now)
         {
             self.live.remove(&party);
         }
     }
 
     fn delay(&mut self, role: &Role, seconds: u64) {
-        if self.wire.line(role).is_some_and(Line::is_ringing) {
+        if self.party_states.line(role).is_some_and(Line::is_ringing) {
             self.hang_up(role);
-            self.wire.fail(role, Cause::Delayed(self.now + Duration::from_secs(seconds)), self.now);
+            self.party_states.fail(role, Cause::Delayed(self.now + Duration::from_secs(seconds)), self.now);
         }
     }
 
@@ -150,7 +150,7 @@ impl Model {
     }
 
     fn hang_up(&mut self, role: &Role) {
-        if let Some(party) = self.wire.party(role) {
+        if let Some(party) = self.party_states.party(role) {
             assert!(self.live.remove(&party), "{role:?} was hung up twice");
         }
     }
@@ -158,27 +158,27 @@ impl Model {
     fn take(&mut self, step: Step) {
         match step {
             Step::Ring { role, offer } => {
-                assert_eq!(self.wire.party(&role), None, "{role:?} is rung twice");
+                assert_eq!(self.party_states.party(&role), None, "{role:?} is rung twice");
                 self.last_id += 1;
                 self.live.insert(Party(self.last_id));
-                self.wire.add(role, Line::new(Ok(Party(self.last_id)), offer, self.now));
+                self.party_states.add(role, Line::new(Ok(Party(self.last_id)), offer, self.now));
             }
             Step::GiveUp(role) => {
                 self.hang_up(&role);
-                self.wire.fail(&role, self.wire.timeout_cause(&role), self.now);
+                self.party_states.fail(&role, self.party_states.timeout_cause(&role), self.now);
             }
             Step::Drop(role) => {
                 self.hang_up(&role);
-                self.wire.forget(&role, self.now);
+                self.party_states.forget(&role, self.now);
             }
-            Step::Join(role) => self.wire.join(role, self.now),
-            Step::Park => self.wire.park(self.now),
+            Step::Join(role) => self.party_states.join(role, self.now),
+            Step::Park => self.party_states.park(self.now),
             Step::Tell { word: Word::Accept { .. }, .. } => self.accept(),
             Step::Tell { word: Word::Connected { .. }, agent } => self.assign(agent),
             Step::Tell { word: Word::GiveBack { .. }, .. } => self.happen(Happening::Requeued),
             Step::Tell { .. } | Step::Requeue(_) => self.happen(Happening::OfferEnds),
             Step::Finish(ending) => {
-                let roles: Vec<Role> = self.wire.lines().map(|(role, _)| role).collect();
+                let roles: Vec<Role> = self.party_states.lines().map(|(role, _)| role).collect();
                 roles.iter().for_each(|role| self.hang_up(role));
                 self.ending = Some(ending);
             }

@@ -26,21 +26,21 @@ fn happening() -> impl Strategy<Value = Happening> {
 }
 
 fn check(model: &Model) {
-    let (routing, wire) = (&model.view.routing, &model.wire);
+    let (routing, party_states) = (&model.view.routing, &model.party_states);
     let offer_of = |agent: &str| routing.offers.iter().find(|offer| offer.agent == agent);
-    if let Some(agent) = wire.talker() {
+    if let Some(agent) = party_states.talker() {
         let is_connecting = offer_of(agent).is_some_and(|offer| offer.is_accepted);
         assert!(routing.is_owner(agent) || is_connecting, "the customer hears {agent}");
         assert!(
             is_connecting || model.view.held_by.as_deref() != Some(agent),
             "a held customer hears {agent}"
         );
-        assert!(wire.music.is_none(), "the music plays on");
+        assert!(party_states.music.is_none(), "the music plays on");
     }
-    for agent in wire.phones.keys() {
+    for agent in party_states.phones.keys() {
         assert!(routing.is_owner(agent) || offer_of(agent).is_some(), "{agent} has a phone without cause");
     }
-    let known = wire.lines().filter_map(|(_, line)| line.party.ok()).collect();
+    let known = party_states.lines().filter_map(|(_, line)| line.party.ok()).collect();
     assert_eq!(model.live, known, "the dialer has other parties than the call");
 }
 

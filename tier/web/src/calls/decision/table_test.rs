@@ -4,8 +4,8 @@ use super::ending::{CALL_MAX, WAIT_MAX};
 use super::model::Happening::{self, *};
 use super::model::{Model, OFFER_S, RING_S};
 use super::{Ending, Step};
+use crate::calls::party_states::Role;
 use crate::calls::routing::Word;
-use crate::calls::wire::Role;
 use messages::voice::calls::Progress;
 use voice::End::{Busy, Cancelled, Declined, HungUp, NoAnswer, Unreachable, WrongNumber};
 
@@ -186,7 +186,7 @@ fn the_owner_talks_until_the_colleague_has_answered() {
     );
     run(in_one_step(transferring()), &[(DeskAccepts, "drop ana"), (Answers("ben"), "join ben")]);
     let kept = run(transferring(), &[(Ends("ben", Declined), "ben rejects: Declined, drop ben")]);
-    assert_eq!(kept.wire.talker(), Some("ana"));
+    assert_eq!(kept.party_states.talker(), Some("ana"));
     run(with_music(talking()), &[(Requeued, "drop ana, ring music")]);
 }
 

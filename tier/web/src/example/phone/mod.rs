@@ -19,7 +19,7 @@ use channels::Channel;
 use messages::accounts::domains;
 use messages::base::limits;
 use messages::touchpoints::credentials;
-use messages::touchpoints::entrances::{self, Change};
+use messages::touchpoints::touchpoint_configs::{self, Change};
 use provider::PROVIDER_PATH;
 use webhooks::{File, Update};
 
@@ -51,8 +51,8 @@ enum SimulatedAct {
 /// Points the example's numbers and Page at the simulated providers, whose port may differ with each start.
 pub(super) async fn connect(tier: &Tier) -> Result {
     let domain = domains::get(&tier.store, company::DOMAIN).await?;
-    for entrance in entrances::list(&tier.store, company::DOMAIN).await? {
-        let mut settings = entrance.settings.0;
+    for touchpoint_config in touchpoint_configs::list(&tier.store, company::DOMAIN).await? {
+        let mut settings = touchpoint_config.settings.0;
         let server = settings.own.get_mut("server");
         let Some(server) =
             server.filter(|server| server.as_str().is_some_and(|text| text.ends_with(PROVIDER_PATH)))
@@ -61,9 +61,10 @@ pub(super) async fn connect(tier: &Tier) -> Result {
         };
         *server = format!("{}{PROVIDER_PATH}", tier.url).into();
         let mut tx = tier.store.begin().await?;
-        let credentials = credentials::get(&tx, &entrance.touchpoint).await?;
-        let change = Change { touchpoint: entrance.touchpoint, settings, credentials, ..Change::default() };
-        entrances::save(&mut tx, &domain, change).await?;
+        let credentials = credentials::get(&tx, &touchpoint_config.touchpoint).await?;
+        let change =
+            Change { touchpoint: touchpoint_config.touchpoint, settings, credentials, ..Change::default() };
+        touchpoint_configs::save(&mut tx, &domain, change).await?;
         tx.commit().await?;
     }
     Ok(())

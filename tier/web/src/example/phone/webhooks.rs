@@ -6,7 +6,7 @@ use crate::{Problem, Result, Tier};
 use base64::prelude::{BASE64_STANDARD, Engine};
 use channels::Channel;
 use channels::sms::twilio;
-use messages::touchpoints::{entrances, lines};
+use messages::touchpoints::{provider_addresses, touchpoint_configs};
 use ring::hmac;
 use serde_json::{Value, json};
 
@@ -66,10 +66,10 @@ pub(super) async fn address(tier: &Tier, channel: Channel) -> Result<String> {
         Channel::Messenger => PAGE_ID,
         _ => NUMBER,
     };
-    let touchpoint = lines::touchpoint(&tier.store, channel, line).await?.unwrap_or_default();
-    let entrance =
-        entrances::get(&tier.store, &touchpoint).await?.filter(|one| one.domain == company::DOMAIN);
-    Ok(hook_address(tier, &entrance.ok_or_else(|| Problem::unknown("touchpoint"))?))
+    let touchpoint = provider_addresses::touchpoint(&tier.store, channel, line).await?.unwrap_or_default();
+    let touchpoint_config =
+        touchpoint_configs::get(&tier.store, &touchpoint).await?.filter(|one| one.domain == company::DOMAIN);
+    Ok(hook_address(tier, &touchpoint_config.ok_or_else(|| Problem::unknown("touchpoint"))?))
 }
 
 pub(super) async fn post(tier: &Tier, channel: Channel, update: Update<'_>) -> Result {

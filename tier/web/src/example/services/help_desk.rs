@@ -3,7 +3,7 @@
 use super::Services;
 use super::customers::{Customer, Customers};
 use super::directory::{self, AGENTS, BRANDS, FORMS, GROUPS, OWN_USER};
-use super::sheet::{self, SimulatedEntry, SimulatedService, SimulatedSheet};
+use super::page::{self, SimulatedEntry, SimulatedService, SimulatedSheet};
 use super::tickets::{Change, Ticket};
 use crate::http::{self, BODY_MAX, Request, no_such_call};
 use crate::{Problem, Result};
@@ -96,7 +96,7 @@ pub(crate) async fn page(Path((kind, id)): Path<(String, String)>, request: Requ
             .get(id)
             .map(|one| customer_sheet(one, tickets.all(|ticket| ticket.requester_id == Some(id)))),
     };
-    sheet::render(&request, SimulatedService::HelpDesk, sheet).await
+    page::render(&request, SimulatedService::HelpDesk, sheet).await
 }
 
 fn title(ticket: &Ticket) -> String {

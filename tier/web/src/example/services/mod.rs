@@ -3,19 +3,19 @@
 mod customers;
 mod directory;
 pub(crate) mod help_desk;
-mod sheet;
-pub(crate) mod team;
+mod page;
+pub(crate) mod team_chat;
 mod tickets;
 
 #[cfg(test)]
-pub(crate) use sheet::SimulatedSheet;
+pub(crate) use page::SimulatedSheet;
 
 use super::company::DOMAIN;
 use crate::http::{Request, no_such_call};
 use crate::{Problem, Result, Tier};
-use messages::automations::automations::rules;
 use messages::automations::connections;
-use messages::seal;
+use messages::automations::rules::definitions;
+use messages::encryption;
 
 const AUTHOR: &str = "Ana";
 
@@ -23,7 +23,7 @@ const AUTHOR: &str = "Ana";
 #[derive(serde::Deserialize)]
 struct Company {
     connections: Vec<connections::Change>,
-    rules: Vec<rules::Change>,
+    rules: Vec<definitions::Change>,
 }
 
 /// What the services remember, until the process ends.
@@ -32,16 +32,16 @@ pub(super) struct Services {
     secret: String,
     customers: customers::Customers,
     tickets: tickets::Tickets,
-    posts: team::Posts,
+    posts: team_chat::Posts,
 }
 
 impl Services {
     pub(super) fn new() -> Self {
         Self {
-            secret: seal::token(),
+            secret: encryption::token(),
             customers: customers::Customers::default(),
             tickets: tickets::Tickets::default(),
-            posts: team::Posts::default(),
+            posts: team_chat::Posts::default(),
         }
     }
 
@@ -54,7 +54,7 @@ impl Services {
     }
 
     fn check_secret(&self, given: &str) -> Result {
-        let is_right = seal::hash(given) == seal::hash(&self.secret);
+        let is_right = encryption::hash(given) == encryption::hash(&self.secret);
         is_right
             .then_some(())
             .ok_or_else(|| Problem::unauthenticated("the simulated service has another credential"))
@@ -78,7 +78,7 @@ pub(super) async fn set_up(tier: &Tier) -> Result {
         for connection in change.rule.actions.iter_mut().filter_map(|action| action.connection_mut()) {
             *connection = ids.get(connection).cloned().unwrap_or_default();
         }
-        if let Some(problem) = rules::save(&mut tx, DOMAIN, AUTHOR, change).await?.problems.first() {
+        if let Some(problem) = definitions::save(&mut tx, DOMAIN, AUTHOR, change).await?.problems.first() {
             return Err(Problem::invalid(format!("a rule of the example is faulty: {problem}")));
         }
     }

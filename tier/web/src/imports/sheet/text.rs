@@ -4,7 +4,7 @@ use super::faults;
 use super::split::is_break;
 use crate::Result;
 use encoding_rs::{UTF_16BE, UTF_16LE, WINDOWS_1252};
-use reports::sheets::formula;
+use reports::file_formats::formula;
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
 use unicode_normalization::UnicodeNormalization;

@@ -5,17 +5,17 @@ use crate::cluster::{Actor, Cluster, directory, domain_of};
 use crate::http::Request;
 use crate::{Problem, Result, Tier};
 use access::token;
+use messages::accounts::cluster_config;
 use messages::accounts::domains::{self, Domain};
-use messages::accounts::resources;
-use messages::conversations::conversations::{Conversation, Stage};
-use messages::conversations::{agent, mentions};
+use messages::conversations::conversation::{Conversation, Stage};
+use messages::conversations::{agent_actions, mentions};
+use messages::customers::contact_access::Reach;
 use messages::customers::contacts::{self, Authority, Contact};
-use messages::customers::reach::Reach;
-use messages::lists::lists::{self, Filter, Scope, Summary};
+use messages::lists::conversation_lists::{self, Filter, Scope, Summary};
 use messages::staff::sessions;
 use messages::staff::users::{Role, User};
 use messages::voice::calls;
-use messages::{ContactId, ConversationId, Store, seal, wording};
+use messages::{ContactId, ConversationId, Store, encryption, wording};
 use std::sync::Arc;
 
 /// A user at work in one domain.
@@ -35,7 +35,7 @@ pub(crate) fn has_domain(user: &User, domain: &Domain) -> bool {
 
 impl Caller {
     pub(crate) async fn of(request: &Request) -> Result<Self> {
-        let session = seal::hash(request.secret(COOKIE));
+        let session = encryption::hash(request.secret(COOKIE));
         let caller = Self::load(Arc::clone(&request.tier), session, &request.query("domain")).await?;
         caller.tier.admit(&caller.user.account, &caller.user.id, caller.tier.config.limits.user_calls)?;
         Ok(caller)
@@ -112,8 +112,10 @@ impl Caller {
     pub(crate) async fn check_supervised(&self, id: &str) -> Result {
         let allowed = id.is_empty()
             || self.supervises(id)
-            || resources::get(self.store(), id).await?.queues.iter().any(|queue| self.supervises(queue))
-            || lists::count(self.store(), Scope::Routed(id), &self.confine(Filter::default())).await? > 0;
+            || cluster_config::get(self.store(), id).await?.queues.iter().any(|queue| self.supervises(queue))
+            || conversation_lists::count(self.store(), Scope::Routed(id), &self.confine(Filter::default()))
+                .await?
+                > 0;
         allowed
             .then_some(())
             .ok_or_else(|| Problem::forbidden(wording!("outside_queues", "this is outside your queues")))
@@ -142,7 +144,7 @@ impl Caller {
     }
 
     pub(crate) async fn queues(&self) -> Result<Vec<String>> {
-        Ok(resources::get(self.store(), self.agent()).await?.queues.0)
+        Ok(cluster_config::get(self.store(), self.agent()).await?.queues.0)
     }
 
     /// The weight of the user's merges and addresses.
@@ -192,7 +194,8 @@ impl Caller {
     }
 
     async fn has_in_history(&self, id: &ConversationId) -> Result<bool> {
-        Ok(self.domain.settings.own_history && agent::has_handled(self.store(), id, self.agent()).await?)
+        Ok(self.domain.settings.own_history
+            && agent_actions::has_handled(self.store(), id, self.agent()).await?)
     }
 
     /// Whether it is a call that goes on in a conversation of the agent, as after a link by SMS.
@@ -204,7 +207,7 @@ impl Caller {
     /// A conversation that the user may read. Supervisors read their queues'; agents their own, their inboxes' where the
     /// preview is enabled, and ended ones of their history or by [`Self::reads_past`]. A mention opens one too.
     pub(crate) async fn readable(&self, id: &ConversationId) -> Result<Summary> {
-        let summary = lists::summary(self.store(), id).await?;
+        let summary = conversation_lists::summary(self.store(), id).await?;
         let conversation = &summary.conversation;
         if conversation.domain != self.domain.id {
             return Err(Problem::unknown("conversation"));
@@ -225,7 +228,7 @@ impl Caller {
             _ if allowed => Ok(summary),
             Stage::Ended => Err(messages::base::refusals::ended().into()),
             _ => Err(messages::base::refusals::not_owner(
-                resources::name(self.store(), &conversation.owner).await?,
+                cluster_config::name(self.store(), &conversation.owner).await?,
             )
             .into()),
         }

@@ -6,12 +6,12 @@ use crate::http::{Rate, Request};
 use crate::people::mails::{self, Mail};
 use crate::problem::Refusal;
 use crate::staff::Caller;
-use crate::staff::people::people::Somebody;
-use crate::staff::people::people_in_bulk::{has_no_sign_in, look_up};
+use crate::staff::people::bulk::{has_no_sign_in, look_up};
+use crate::staff::people::person::Somebody;
 use crate::{Problem, Result, Tier};
 use futures::future::join_all;
 use messages::accounts::audit;
-use messages::staff::people::links::{self, Occasion};
+use messages::staff::people::password_links::{self, TriggerEvent};
 use messages::staff::people::{self, Language};
 use messages::staff::{sessions, users};
 use messages::wording;
@@ -67,17 +67,21 @@ answers! {
 
 /// Those who have signed in before are passed over.
 pub(crate) async fn invite(caller: &Caller, request: Recipients) -> Result<Vec<GivenLink>> {
-    give_links(caller, request, Occasion::Invitation).await
+    give_links(caller, request, TriggerEvent::Invitation).await
 }
 
 pub(crate) async fn reset(caller: &Caller, request: Recipients) -> Result<Vec<GivenLink>> {
-    give_links(caller, request, Occasion::Reset).await
+    give_links(caller, request, TriggerEvent::Reset).await
 }
 
-async fn give_links(caller: &Caller, request: Recipients, occasion: Occasion) -> Result<Vec<GivenLink>> {
+async fn give_links(
+    caller: &Caller,
+    request: Recipients,
+    trigger_event: TriggerEvent,
+) -> Result<Vec<GivenLink>> {
     let mut givings = Vec::new();
     for somebody in look_up(caller, &request.people, RECIPIENTS_MAX).await? {
-        givings.push(give_link(caller, somebody, occasion, request.language));
+        givings.push(give_link(caller, somebody, trigger_event, request.language));
     }
     join_all(givings).await.into_iter().filter_map(Result::transpose).collect()
 }
@@ -85,7 +89,7 @@ async fn give_links(caller: &Caller, request: Recipients, occasion: Occasion) ->
 async fn give_link(
     caller: &Caller,
     somebody: Somebody,
-    occasion: Occasion,
+    trigger_event: TriggerEvent,
     usual: Language,
 ) -> Result<Option<GivenLink>> {
     let tier = &caller.tier;
@@ -95,7 +99,7 @@ async fn give_link(
     };
     given.email.clone_from(&user.email);
     let profile = people::profile(&tier.store, &user.id).await?;
-    if occasion == Occasion::Invitation && profile.signed_in_at.is_some() {
+    if trigger_event == TriggerEvent::Invitation && profile.signed_in_at.is_some() {
         return Ok(None);
     }
     if user.disabled {
@@ -104,15 +108,15 @@ async fn give_link(
         return Ok(Some(GivenLink { refusal: Some(problem.refusal()), ..given }));
     }
     let tx = tier.store.begin().await?;
-    let secret = links::give(&tx, &user.id, occasion).await?;
+    let secret = password_links::give(&tx, &user.id, trigger_event).await?;
     tx.commit().await?;
 
     let language = profile.language().unwrap_or(usual);
     let link = mails::address(&tier.url, &secret, language);
-    let Some(postbox) = &tier.config.smtp else { return Ok(Some(GivenLink { link, ..given })) };
-    let mail = Mail { to: &user, occasion, language, company: &caller.domain.name, link: &link };
+    let Some(mailer) = &tier.config.smtp else { return Ok(Some(GivenLink { link, ..given })) };
+    let mail = Mail { to: &user, trigger_event, language, company: &caller.domain.name, link: &link };
     let sent = match tier.limiter.take(MAILS_PER_ACCOUNT, &user.account) {
-        Ok(()) => mail.send(postbox).await,
+        Ok(()) => mail.send(mailer).await,
         refused => refused,
     };
     Ok(Some(match sent {
@@ -134,7 +138,7 @@ pub(crate) fn forgot(request: &Request, Forgotten { email }: Forgotten) -> Resul
 }
 
 async fn mail_reset(tier: &Tier, email: &str, client: &str, usual: Language) -> Result {
-    let Some(postbox) = &tier.config.smtp else { return Ok(()) };
+    let Some(mailer) = &tier.config.smtp else { return Ok(()) };
     let user = match users::find(&tier.store, email).await {
         Ok(Some(user)) if !user.disabled => user,
         Ok(_) | Err(messages::Error::Invalid(_)) => return Ok(()),
@@ -142,16 +146,18 @@ async fn mail_reset(tier: &Tier, email: &str, client: &str, usual: Language) -> 
     };
     let language = people::profile(&tier.store, &user.id).await?.language().unwrap_or(usual);
     let tx = tier.store.begin().await?;
-    let Some(secret) = links::request(&tx, &user.id).await? else { return Ok(()) };
+    let Some(secret) = password_links::request(&tx, &user.id).await? else { return Ok(()) };
     audit::add(&tx, &user, "sign-in/forgot", client, "OK").await?;
     tx.commit().await?;
     let link = mails::address(&tier.url, &secret, language);
-    Mail { to: &user, occasion: Occasion::Reset, language, company: "", link: &link }.send(postbox).await
+    Mail { to: &user, trigger_event: TriggerEvent::Reset, language, company: "", link: &link }
+        .send(mailer)
+        .await
 }
 
 /// Reading a link does not use it up: mail scanners open links.
 pub(crate) async fn holder(tier: &Tier, PasswordLink { link }: PasswordLink) -> Result<Holder> {
-    let user = links::user(&tier.store, &link).await?;
+    let user = password_links::user(&tier.store, &link).await?;
     let is_invited = people::profile(&tier.store, &user.id).await?.signed_in_at.is_none();
     Ok(Holder { name: user.name, email: user.email, is_invited })
 }
@@ -159,12 +165,12 @@ pub(crate) async fn holder(tier: &Tier, PasswordLink { link }: PasswordLink) -> 
 /// Sets the password, ends the user's sessions, and begins a new one.
 pub(crate) async fn choose(request: &Request, given: NewPassword) -> Result<SetCookie> {
     let store = &request.tier.store;
-    let user = links::user(store, &given.link).await?;
+    let user = password_links::user(store, &given.link).await?;
     request.tier.limiter.take(sign_in::PER_USER, &user.email)?;
     let is_invited = people::profile(store, &user.id).await?.signed_in_at.is_none();
     let hash = users::hash_password(&request.client(), &given.password).await?;
     let mut tx = store.begin().await?;
-    links::spend(&tx, &given.link).await?;
+    password_links::spend(&tx, &given.link).await?;
     users::set_password(&tx, &user.id, &hash).await?;
     sessions::end_others(&mut tx, &user.id, "").await?;
     sign_in::begin_session(request, tx, &user, if is_invited { Way::Invitation } else { Way::Reset }).await

@@ -14,8 +14,8 @@ use messages::customers::address::{Address, Kind};
 use messages::staff::people::{self, Language};
 use messages::staff::sessions::Purpose;
 use messages::staff::users::{self, Role, User};
-use messages::staff::{guesses, sessions};
-use messages::{Tx, seal, wording};
+use messages::staff::{login_attempts, sessions};
+use messages::{Tx, encryption, wording};
 use serde_json::{Value, json};
 use tonic::Code;
 
@@ -141,12 +141,12 @@ pub(crate) async fn refuse(request: &Request, tx: Tx, user: &User, way: Way, ref
 
 async fn by_password(request: &Request, given: Credentials) -> Result<SetCookie> {
     let Tier { store, limiter, .. } = &*request.tier;
-    let email = messages::customers::repair::stored_email(store, &given.email).await?;
+    let email = messages::customers::backfill::stored_email(store, &given.email).await?;
     // Guesses count against one password, so a new one ends the wait at every instance.
     let target = users::password_stamp(store, &email).await?;
     // By address too, so that a stranger's guesses do not lock the user out.
-    let guesser = seal::hash(format!("{} {target}", request.client()));
-    if let Some(wait) = guesses::wait(store, &guesser).await? {
+    let guesser = encryption::hash(format!("{} {target}", request.client()));
+    if let Some(wait) = login_attempts::wait(store, &guesser).await? {
         return Err(Problem::too_many("wrong passwords", wait));
     }
     limiter.take(PER_USER, &guesser)?;
@@ -156,7 +156,7 @@ async fn by_password(request: &Request, given: Credentials) -> Result<SetCookie>
 
     // One commit in every case, so that its time does not show which addresses have a user.
     let tx = store.begin().await?;
-    guesses::count(&tx, &guesser, verified.is_some()).await?;
+    login_attempts::count(&tx, &guesser, verified.is_some()).await?;
     let wrong =
         Problem::new(Code::Unauthenticated, "WRONG_PASSWORD", "the e-mail address or the password is wrong");
     match user {

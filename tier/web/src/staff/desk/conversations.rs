@@ -1,19 +1,19 @@
 //! Calls about conversations: list, write, begin.
 
-use super::approved;
 use super::inboxes::Listing;
+use super::provider_templates;
 use crate::api::{InlineFile, Sent, Written, answers, requests};
 use crate::staff::Caller;
 use crate::{Problem, Result};
 use channels::templates::Filled;
 use messages::base::refusals;
-use messages::conversations::conversations::{self, Conversation, Origin};
-use messages::conversations::{agent, mentions, threads};
-use messages::delivery::letters::{self, Letter};
-use messages::lists::lists::{self, Filter, Page, Scope, Summary};
+use messages::conversations::conversation::{self, Conversation, Origin};
+use messages::conversations::{agent_actions, mentions, threads};
+use messages::delivery::email_replies::{self, EmailReply};
+use messages::lists::conversation_lists::{self, Filter, Page, Scope, Summary};
 use messages::staff::users::Role;
-use messages::touchpoints::entrances;
-use messages::touchpoints::entrances::Entrance;
+use messages::touchpoints::touchpoint_configs;
+use messages::touchpoints::touchpoint_configs::TouchpointConfig;
 use messages::{ConversationId, wording};
 
 /// A longer history is not counted to its end.
@@ -35,7 +35,7 @@ requests! {
         /// The users that a note names.
         mentions: Vec<String>,
         /// For a touchpoint with letters; without it, a reply to the customer.
-        letter: Option<Letter>,
+        letter: Option<EmailReply>,
         /// In place of a text, for a touchpoint with approved templates.
         template: Option<Filled>,
     }
@@ -69,13 +69,13 @@ pub(crate) async fn inbox(caller: &Caller, ListRequest { filter }: ListRequest) 
     let queues = caller.queues().await?;
     let unowned = Filter { subjects_only: !caller.domain.settings.preview, ..filter.clone() };
     let listing = caller.tier.inboxes.read(caller.store(), &caller.domain.id, &queues, &unowned).await?;
-    let mine = lists::ids_of_work(caller.store(), caller.agent(), &filter).await?;
+    let mine = conversation_lists::ids_of_work(caller.store(), caller.agent(), &filter).await?;
     Ok(Inbox { listing, mine, queues })
 }
 
 pub(crate) async fn history(caller: &Caller, request: ListRequest) -> Result<Page> {
     let filter = Filter { newest_first: true, ..caller.confine(request.filter) };
-    Ok(lists::page(caller.store(), Scope::Ended(&caller.domain.id), &filter).await?)
+    Ok(conversation_lists::page(caller.store(), Scope::Ended(&caller.domain.id), &filter).await?)
 }
 
 /// A filter within the conversations that the caller's agent has handled.
@@ -91,19 +91,20 @@ fn own(caller: &Caller, filter: Filter) -> Result<Filter> {
 
 pub(crate) async fn own_history(caller: &Caller, request: ListRequest) -> Result<Page> {
     let filter = Filter { newest_first: true, ..own(caller, request.filter)? };
-    Ok(lists::page(caller.store(), Scope::Ended(&caller.domain.id), &filter).await?)
+    Ok(conversation_lists::page(caller.store(), Scope::Ended(&caller.domain.id), &filter).await?)
 }
 
 /// The length of the caller's history. It is a call of its own, since it may take longer than a page.
 pub(crate) async fn total(caller: &Caller, ListRequest { filter }: ListRequest) -> Result<HistoryTotal> {
     let filter = if caller.user.role == Role::Agent { own(caller, filter)? } else { caller.confine(filter) };
     let count =
-        lists::count_up_to(caller.store(), Scope::Ended(&caller.domain.id), &filter, TOTAL_MAX).await?;
+        conversation_lists::count_up_to(caller.store(), Scope::Ended(&caller.domain.id), &filter, TOTAL_MAX)
+            .await?;
     Ok(HistoryTotal { count: count.unwrap_or(TOTAL_MAX), has_more: count.is_none() })
 }
 
 pub(crate) async fn find(caller: &Caller, id: &ConversationId) -> Result<Conversation> {
-    let conversation = conversations::get(caller.store(), id).await?;
+    let conversation = conversation::get(caller.store(), id).await?;
     if conversation.domain == caller.domain.id {
         Ok(conversation)
     } else {
@@ -119,17 +120,20 @@ async fn check_may_note(caller: &Caller, conversation: &Conversation) -> Result 
     if mentions::names(caller.store(), conversation, &caller.user.id).await? {
         return Ok(());
     }
-    Err(refusals::not_owner(messages::accounts::resources::name(caller.store(), &conversation.owner).await?)
-        .into())
+    Err(refusals::not_owner(
+        messages::accounts::cluster_config::name(caller.store(), &conversation.owner).await?,
+    )
+    .into())
 }
 
 /// The entrance whose rules hold for the caller's files in a conversation; without one, the defaults.
-pub(crate) async fn entrance_for_files(caller: &Caller, id: &ConversationId) -> Result<Entrance> {
+pub(crate) async fn config_for_files(caller: &Caller, id: &ConversationId) -> Result<TouchpointConfig> {
     let conversation = find(caller, id).await?;
     check_may_note(caller, &conversation).await?;
-    let mut entrance = entrances::get(caller.store(), &conversation.touchpoint).await?.unwrap_or_default();
-    entrance.touchpoint = conversation.touchpoint;
-    Ok(entrance)
+    let mut touchpoint_config =
+        touchpoint_configs::get(caller.store(), &conversation.touchpoint).await?.unwrap_or_default();
+    touchpoint_config.touchpoint = conversation.touchpoint;
+    Ok(touchpoint_config)
 }
 
 pub(crate) async fn send(caller: &Caller, message: StaffMessage) -> Result<Sent> {
@@ -150,34 +154,36 @@ pub(crate) async fn send(caller: &Caller, message: StaffMessage) -> Result<Sent>
         check_may_note(caller, &conversation).await?;
         super::mentions::check(caller, &named).await?;
     }
-    let connector = entrances::connector(caller.store(), &conversation.touchpoint).await?;
+    let connector = touchpoint_configs::connector(caller.store(), &conversation.touchpoint).await?;
     let is_letter = !is_note
         && conversation.origin != Origin::External
         && connector.is_some_and(|connector| connector.capabilities.has_letters);
     let stores_parts = is_letter || template.is_some() || file.is_some() || !uploads.is_empty();
-    let entrance = if stores_parts { entrance_for_files(caller, id).await? } else { Entrance::default() };
+    let touchpoint_config =
+        if stores_parts { config_for_files(caller, id).await? } else { TouchpointConfig::default() };
     let text = match &letter {
         Some(letter) if is_letter => letter.text(text)?,
         _ => text,
     };
     let written = Written { id: own_id, text, file, uploads };
     let mut draft = match template {
-        Some(template) => approved::draft(caller, &entrance, template, written).await?,
-        None => written.draft(caller.store(), &entrance).await?,
+        Some(template) => provider_templates::draft(caller, &touchpoint_config, template, written).await?,
+        None => written.draft(caller.store(), &touchpoint_config).await?,
     };
     if is_letter {
         let thread = threads::get(caller.store(), &conversation.thread).await?;
-        draft = letters::address(caller.store(), &entrance, &thread, id, letter, draft).await?;
+        draft =
+            email_replies::address(caller.store(), &touchpoint_config, &thread, id, letter, draft).await?;
     }
     let mut tx = caller.store().begin().await?;
     let number = if is_note {
-        let number = agent::note(&mut tx, id, &caller.user.name, draft).await?;
+        let number = agent_actions::note(&mut tx, id, &caller.user.name, draft).await?;
         for user in &named {
             mentions::add(&mut tx, &conversation, number, user).await?;
         }
         number
     } else {
-        agent::answer(&mut tx, id, caller.agent(), draft).await?
+        agent_actions::answer(&mut tx, id, caller.agent(), draft).await?
     };
     tx.commit().await?;
     Ok(Sent { number })

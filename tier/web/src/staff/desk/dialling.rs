@@ -1,13 +1,13 @@
 //! Calls about telephone calls: begin one, hold it, and an agent's phone.
 
 use super::conversations::find;
-use super::lines::Line;
 use super::outbound;
+use super::phone_lines::Line;
 use crate::api::{Id, Nothing, answers, requests};
 use crate::staff::{Caller, done};
 use crate::{Problem, Result};
-use messages::conversations::conversations::{self, Stage};
-use messages::lists::lists::Summary;
+use messages::conversations::conversation::{self, Stage};
+use messages::lists::conversation_lists::Summary;
 use messages::staff::phones::{self, Phone};
 use messages::staff::users::{self, Role};
 use messages::voice::calls::{self, Begun, Call, End, Outcome, Outgoing};
@@ -68,13 +68,19 @@ pub(crate) async fn start(caller: &Caller, request: StartCall) -> Result<Id<Conv
 
     let mut tx = store.begin().await?;
     let contact = if root.is_empty() {
-        messages::conversations::outbound::contact_of(&mut tx, &line.entrance, &number, caller.authority())
-            .await?
+        messages::conversations::outbound::contact_of(
+            &mut tx,
+            &line.touchpoint_config,
+            &number,
+            caller.authority(),
+        )
+        .await?
     } else {
         root
     };
     let outgoing = Outgoing { contact, number, desk, continues: former.map(|former| former.conversation) };
-    let Begun { conversation, is_new } = calls::begin_outbound(&mut tx, &line.entrance, outgoing).await?;
+    let Begun { conversation, is_new } =
+        calls::begin_outbound(&mut tx, &line.touchpoint_config, outgoing).await?;
     tx.commit().await?;
     let id = outbound::started(store, conversation).await?;
     if is_new {
@@ -87,7 +93,7 @@ pub(crate) async fn start(caller: &Caller, request: StartCall) -> Result<Id<Conv
 async fn readable(caller: &Caller, id: &ConversationId) -> Result<Summary> {
     let conversation = find(caller, id).await?;
     if conversation.is_call && caller.is(&conversation.agent) {
-        return Ok(messages::lists::lists::summary(caller.store(), id).await?);
+        return Ok(messages::lists::conversation_lists::summary(caller.store(), id).await?);
     }
     caller.readable(id).await
 }
@@ -95,7 +101,7 @@ async fn readable(caller: &Caller, id: &ConversationId) -> Result<Summary> {
 /// Notes a call in the conversation that it continues. One that the cluster has not taken must not ring minutes later.
 async fn confirm(caller: &Caller, id: &ConversationId, continues: &ConversationId) -> Result {
     let mut tx = caller.store().begin().await?;
-    if conversations::get(&tx, id).await?.stage == Stage::Starting {
+    if conversation::get(&tx, id).await?.stage == Stage::Starting {
         calls::end(&mut tx, id, End::by_system(Outcome::Failed, caller.store().now())).await?;
         tx.commit().await?;
         return Err(Problem::unavailable("the routing cluster has not taken the call: try again"));

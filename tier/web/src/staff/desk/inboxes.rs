@@ -4,7 +4,7 @@ use crate::Result;
 use crate::api::answers;
 use messages::Store;
 use messages::base::signals::{Subscription, Topic};
-use messages::lists::lists::{self, Filter, Page, Scope, Summary};
+use messages::lists::conversation_lists::{self, Filter, Page, Scope, Summary};
 use serde_json::value::RawValue;
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex, PoisonError};
@@ -30,12 +30,12 @@ answers! {
 impl Listing {
     /// Writing the rows as JSON costs more than all else in an answer, so that is shared too.
     async fn read(store: &Store, scope: Scope<'_>, filter: &Filter) -> Result<Self> {
-        let Page { mut rows, next } = lists::page(store, scope, filter).await?;
+        let Page { mut rows, next } = conversation_lists::page(store, scope, filter).await?;
         if filter.subjects_only {
             rows.iter_mut().for_each(|row| row.preview.clear());
         }
         let rows = serde_json::value::to_raw_value(&rows).expect("summaries have text keys");
-        Ok(Self { rows, next, count: lists::count(store, scope, filter).await? })
+        Ok(Self { rows, next, count: conversation_lists::count(store, scope, filter).await? })
     }
 }
 

@@ -7,7 +7,7 @@ use crate::{Problem, Result};
 use messages::ConversationId;
 use messages::base::limits;
 use messages::conversations::mentions::{self, Mention};
-use messages::lists::lists::{self, Summary};
+use messages::lists::conversation_lists::{self, Summary};
 use messages::staff::users::{self, User};
 
 const COLLEAGUES_MAX: usize = 20;
@@ -62,7 +62,7 @@ pub(crate) async fn list(caller: &Caller, _: Nothing) -> Result<Vec<ListedMentio
     let mut listed = Vec::new();
     for mention in mentions::list(caller.store(), &caller.domain.id, &caller.user.id).await? {
         listed.push(ListedMention {
-            summary: lists::summary(caller.store(), &mention.conversation).await?,
+            summary: conversation_lists::summary(caller.store(), &mention.conversation).await?,
             mention,
         });
     }

@@ -5,10 +5,10 @@ use crate::staff::Caller;
 use crate::{Problem, Result, cluster};
 use messages::base::signals::Topic;
 use messages::content::message::{self, View};
-use messages::conversations::conversations::{self, Conversation, Ending, Stage};
+use messages::conversations::conversation::{self, Conversation, Ending, Stage};
 use messages::conversations::outbound::{self, Opening};
 use messages::conversations::threads;
-use messages::touchpoints::entrances;
+use messages::touchpoints::touchpoint_configs;
 use messages::{ContactId, ConversationId, Error, Store};
 
 requests! {
@@ -36,12 +36,12 @@ pub(crate) async fn start(caller: &Caller, request: Outbound) -> Result<Id<Conve
         Some(caller.contact(&contact).await?.id)
     };
     caller.check_id(&touchpoint)?;
-    let entrance = entrances::get(store, &touchpoint).await?.filter(|entrance| {
-        entrance.connector().is_ok_and(|connector| {
+    let touchpoint_config = touchpoint_configs::get(store, &touchpoint).await?.filter(|touchpoint_config| {
+        touchpoint_config.connector().is_ok_and(|connector| {
             connector.capabilities.agent_may_begin && !connector.capabilities.has_calls
         })
     });
-    let entrance = entrance.ok_or_else(|| Problem::unknown("app"))?;
+    let touchpoint_config = touchpoint_config.ok_or_else(|| Problem::unknown("app"))?;
     let desk = (caller.require_agent()?.to_owned(), epoch);
     caller.check_own_touchpoint(&touchpoint).await?;
     let former = if continues.is_empty() { None } else { Some(caller.readable(&continues).await?) };
@@ -52,11 +52,11 @@ pub(crate) async fn start(caller: &Caller, request: Outbound) -> Result<Id<Conve
     let mut tx = store.begin().await?;
     let contact = match known {
         Some(contact) => contact,
-        None => outbound::contact_of(&mut tx, &entrance, &address, caller.authority()).await?,
+        None => outbound::contact_of(&mut tx, &touchpoint_config, &address, caller.authority()).await?,
     };
     let opening =
         Opening { contact, address, subject, desk, continues: former.map(|former| former.conversation) };
-    let conversation = outbound::begin(&mut tx, &entrance, opening).await?;
+    let conversation = outbound::begin(&mut tx, &touchpoint_config, opening).await?;
     tx.commit().await?;
     let id = started(store, conversation).await?;
     if !continues.is_empty() {
@@ -74,7 +74,7 @@ pub(crate) async fn started(store: &Store, mut conversation: Conversation) -> Re
     while conversation.stage < Stage::Assigned
         && tokio::time::timeout_at(deadline, changes.changed()).await.is_ok()
     {
-        conversation = conversations::get(store, &conversation.id).await?;
+        conversation = conversation::get(store, &conversation.id).await?;
     }
     if conversation.ending == Ending::Refused {
         let thread = threads::get(store, &conversation.thread).await?;

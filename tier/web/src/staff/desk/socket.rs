@@ -2,8 +2,8 @@
 //!
 //! Any failure closes the socket, and the page resumes from the numbers that it has.
 
-use super::desk::{Desk, DeskNews};
-use super::paced::{Pace, Paced};
+use super::session::{Desk, DeskNews};
+use super::staggered_signal::{Pace, Paced};
 use crate::api::answers;
 use crate::http::Request;
 use crate::http::socket::{self, Heard, Socket, Throttle};
@@ -17,14 +17,14 @@ use futures::FutureExt;
 use messages::base::limits::{self, PAGE};
 use messages::base::signals::{Signs, Subscription, Topic};
 use messages::content::message::{self, Author, Message, View};
-use messages::conversations::agent;
-use messages::conversations::conversations::{Conversation, Stage};
+use messages::conversations::agent_actions;
+use messages::conversations::conversation::{Conversation, Stage};
 use messages::conversations::threads::{self, Details};
-use messages::customers::consent;
-use messages::lists::lists::Summary;
+use messages::customers::opt_outs;
+use messages::lists::conversation_lists::Summary;
 use messages::staff::phones;
 use messages::staff::users::Role;
-use messages::touchpoints::entrances;
+use messages::touchpoints::touchpoint_configs;
 use messages::voice::calls::{self, Sequel};
 use messages::{ConversationId, ThreadId};
 use serde::{Deserialize, Serialize};
@@ -287,7 +287,7 @@ impl Window {
             Order::Unwatch { tag } => self.watches.retain(|watch| watch.tag != tag),
             Order::Seen { conversation, number } => {
                 let mut tx = self.caller.store().begin().await?;
-                agent::see(&mut tx, &conversation, self.caller.require_agent()?, number).await?;
+                agent_actions::see(&mut tx, &conversation, self.caller.require_agent()?, number).await?;
                 tx.commit().await?;
             }
             Order::Typing { conversation } => {
@@ -360,7 +360,7 @@ impl Window {
     async fn watch(&mut self, tag: i64, conversation: ConversationId, after: i64, change: i64) -> Result {
         self.watches.retain(|watch| watch.tag != tag);
         limits::count("conversations in one window", self.watches.len() + 1, WATCHES_MAX)?;
-        let thread = messages::conversations::conversations::find(self.caller.store(), &conversation)
+        let thread = messages::conversations::conversation::find(self.caller.store(), &conversation)
             .await?
             .unwrap_or_default()
             .thread;
@@ -440,9 +440,14 @@ impl Watch {
         caller.tier.metrics.delivered(&messages, self.since, store.now());
         let span = crate::metrics::delivery_span(&summary.conversation.routing, &messages);
         let address = &summary.details.reply_to;
-        let entrance =
-            if address.is_empty() { None } else { entrances::get(store, &thread.touchpoint).await? };
-        let refusals = entrance.map(|entrance| entrance.refusals(address)).unwrap_or_default();
+        let touchpoint_config = if address.is_empty() {
+            None
+        } else {
+            touchpoint_configs::get(store, &thread.touchpoint).await?
+        };
+        let refusals = touchpoint_config
+            .map(|touchpoint_config| touchpoint_config.refusals(address))
+            .unwrap_or_default();
         let view = ThreadView {
             refusal: refusals.messages,
             file_refusal: refusals.files,
@@ -453,7 +458,7 @@ impl Watch {
             changed: changed.messages,
             change: self.change,
             customer_at: thread.customer_at,
-            is_opted_out: consent::is_withheld(store, &thread).await?,
+            is_opted_out: opt_outs::is_withheld(store, &thread).await?,
             open: thread.is_open_for(&self.conversation),
             delivered: thread.delivered_number,
             read: thread.read_number,

@@ -1,5 +1,5 @@
 //! The endpoints of the flow editor and of bots.
 
 pub(crate) mod bots;
-pub(crate) mod flows;
-pub(crate) mod rehearsals;
+pub(crate) mod editor;
+pub(crate) mod test_runs;

@@ -6,11 +6,11 @@ use crate::staff::{Caller, done};
 use crate::{Problem, Result};
 use messages::base::limits;
 use messages::customers::address::{Address, Kind};
+use messages::customers::contact_access::Reach;
 use messages::customers::contacts::search::{self, Match};
-use messages::customers::contacts::vouching::{self, Unattached};
+use messages::customers::contacts::trusted_identity::{self, Unattached};
 use messages::customers::contacts::{self, Contact, Identity};
-use messages::customers::reach::Reach;
-use messages::lists::lists::{self, Filter, Scope, Summary};
+use messages::lists::conversation_lists::{self, Filter, Scope, Summary};
 use messages::{ContactId, Tx, wording};
 
 /// Pages of a contact's past that are searched for the conversations that the caller may read.
@@ -109,7 +109,7 @@ pub(crate) async fn get(caller: &Caller, Id { id }: Id<ContactId>) -> Result<Car
     let is_held = caller.supervises_all() || reach.holds();
     Ok(Card {
         addresses: contacts::addresses(store, &contact.id).await?,
-        unattached: vouching::unattached(store, &contact).await?,
+        unattached: trusted_identity::unattached(store, &contact).await?,
         block: messages::customers::blocks::of(store, &contact.id).await?,
         held: if is_held { Some(held(caller, &contact.id, &reach).await?) } else { None },
         contact,
@@ -136,7 +136,7 @@ async fn former(caller: &Caller, root: &ContactId, reach: &Reach) -> Result<Vec<
     let mut filter = Filter { contact: root.to_owned(), newest_first: true, ..Filter::default() };
     let mut former = Vec::new();
     for _ in 0..PAST_PAGES_MAX {
-        let page = lists::page(caller.store(), Scope::Ended(&caller.domain.id), &filter).await?;
+        let page = conversation_lists::page(caller.store(), Scope::Ended(&caller.domain.id), &filter).await?;
         former
             .extend(page.rows.into_iter().filter(|row| caller.reads_past(reach, &queues, &row.conversation)));
         filter.after = page.next;
@@ -191,9 +191,12 @@ pub(crate) async fn update(caller: &Caller, request: UpdateContact) -> Result<No
 
 pub(crate) async fn attach(caller: &Caller, request: Attach) -> Result<Nothing> {
     caller.check_id(&request.touchpoint)?;
-    let entrance = messages::touchpoints::entrances::get(caller.store(), &request.touchpoint).await?;
-    let country =
-        entrance.as_ref().map(|entrance| &entrance.settings.country).filter(|country| !country.is_empty());
+    let touchpoint_config =
+        messages::touchpoints::touchpoint_configs::get(caller.store(), &request.touchpoint).await?;
+    let country = touchpoint_config
+        .as_ref()
+        .map(|touchpoint_config| &touchpoint_config.settings.country)
+        .filter(|country| !country.is_empty());
     let address =
         Address::read(request.kind, &request.address, country.unwrap_or(&caller.domain.settings.country))?;
     let mut tx = change(caller, &request.id).await?;

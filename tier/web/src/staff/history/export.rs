@@ -12,7 +12,7 @@ use futures::{StreamExt, stream};
 use messages::Store;
 use messages::content::message::{self, Author, File, Kind, Message, View};
 use messages::conversations::threads::{self, Thread};
-use messages::lists::lists::{self, Filter, Scope, Summary};
+use messages::lists::conversation_lists::{self, Filter, Scope, Summary};
 use messages::staff::users::Role;
 use reports::exports::times::{self, Times};
 
@@ -137,7 +137,7 @@ fn history(store: Store, domain: String, filter: Filter) -> Body {
     let first = (store, domain, Some(Filter { newest_first: true, ..filter }));
     let pages = stream::try_unfold(first, |(store, domain, filter)| async move {
         let Some(filter) = filter else { return Ok(None) };
-        let page = lists::page(&store, Scope::Ended(&domain), &filter).await?;
+        let page = conversation_lists::page(&store, Scope::Ended(&domain), &filter).await?;
         let ids: Vec<_> = page.rows.iter().map(|row| row.conversation.id.clone()).collect();
         let times = times::of(&store, &ids).await?;
         let row = |summary: Summary| {

@@ -7,11 +7,11 @@ use super::Caller;
 use super::desk::conversations::ListRequest;
 use crate::Result;
 use crate::api::{Nothing, answers, requests};
+use messages::accounts::cluster_config::{self, Kind, Resource};
 use messages::accounts::domains;
-use messages::accounts::resources::{self, Kind, Resource};
 use messages::base::jobs::failures;
-use messages::lists::lists::{self, Page, Scope};
-use messages::reporting::figures::{self, Figures, Load};
+use messages::lists::conversation_lists::{self, Page, Scope};
+use messages::reporting::legacy_live::{self, Figures, Load};
 use messages::reporting::live::layouts::{self, Layout};
 use messages::{DAY_MS, leases};
 
@@ -36,17 +36,18 @@ answers! {
 }
 
 pub(super) async fn agents(caller: &Caller, _: Nothing) -> Result<Vec<Resource>> {
-    Ok(resources::list(caller.store(), &caller.domain.id, Kind::Agent).await?)
+    Ok(cluster_config::list(caller.store(), &caller.domain.id, Kind::Agent).await?)
 }
 
 pub(super) async fn overview(caller: &Caller, request: ListRequest) -> Result<Overview> {
     let (store, domain) = (caller.store(), &caller.domain.id);
-    let mut load = figures::load(store, domain).await?;
+    let mut load = legacy_live::load(store, domain).await?;
     load.retain(|row| caller.supervises(&row.queue));
     Ok(Overview {
-        conversations: lists::page(store, Scope::Live(domain), &caller.confine(request.filter)).await?,
+        conversations: conversation_lists::page(store, Scope::Live(domain), &caller.confine(request.filter))
+            .await?,
         load,
-        held: figures::held(store, domain).await?,
+        held: legacy_live::held(store, domain).await?,
         lag_ms: leases::lag(store, domains::EVENTS, Some(domain)).await?,
         delayed: failures::late(store, domain).await?,
     })
@@ -54,7 +55,7 @@ pub(super) async fn overview(caller: &Caller, request: ListRequest) -> Result<Ov
 
 pub(super) async fn figures(caller: &Caller, period: Period) -> Result<Vec<Figures>> {
     let since = period.since.max(caller.store().now() - 2 * DAY_MS);
-    let mut figures = figures::since(caller.store(), &caller.domain.id, since).await?;
+    let mut figures = legacy_live::since(caller.store(), &caller.domain.id, since).await?;
     figures.retain(|row| caller.supervises(&row.queue));
     Ok(figures)
 }

@@ -4,14 +4,14 @@
 
 use crate::http::Request;
 use crate::http::socket::{self, Heard, Socket};
-use crate::live::{Changes, Period, Rights, Sight, Watch, Wish};
+use crate::live::{Changes, Period, Rights, ViewerFilter, Watch, Wish};
 use crate::staff::Caller;
 use crate::{Problem, Result};
 use axum::response::Response;
 use futures::FutureExt;
 use messages::base::limits;
 use messages::base::signals::Topic;
-use messages::lists::lists::Filter;
+use messages::lists::conversation_lists::Filter;
 use messages::staff::users::Role;
 use serde::{Deserialize, Serialize};
 use tokio::sync::Semaphore;
@@ -66,7 +66,7 @@ pub(crate) async fn open(request: Request) -> Result<Response> {
 
 async fn serve(mut socket: Socket, caller: Result<Caller>) {
     let mut watcher = match caller {
-        Ok(caller) => Watcher { socket, caller, watch: None, tag: 0, shown: Sight::default() },
+        Ok(caller) => Watcher { socket, caller, watch: None, tag: 0, shown: ViewerFilter::default() },
         Err(problem) => return socket.close(Err(problem)).await,
     };
     let outcome = watcher.run().await;
@@ -80,7 +80,7 @@ struct Watcher {
     watch: Option<Watch>,
     tag: i64,
     /// The sight that the page has.
-    shown: Sight,
+    shown: ViewerFilter,
 }
 
 impl Watcher {
@@ -91,7 +91,7 @@ impl Watcher {
                 biased;
                 _ = user.changed() => self.review().await?,
                 heard = self.socket.hear() => self.hear(heard?).await?,
-                sight = next_sight(&mut self.watch) => self.show(sight?).await?,
+                viewer_filter = next_filter(&mut self.watch) => self.show(viewer_filter?).await?,
             }
         }
     }
@@ -127,14 +127,14 @@ impl Watcher {
         Ok(())
     }
 
-    async fn show(&mut self, sight: Sight) -> Result {
-        let changes = sight.since(&self.shown, Rights(&self.caller.user.queues));
-        self.shown = sight;
+    async fn show(&mut self, viewer_filter: ViewerFilter) -> Result {
+        let changes = viewer_filter.since(&self.shown, Rights(&self.caller.user.queues));
+        self.shown = viewer_filter;
         self.socket.send(News::Changes { tag: self.tag, changes }).await
     }
 }
 
-async fn next_sight(watch: &mut Option<Watch>) -> Result<Sight> {
+async fn next_filter(watch: &mut Option<Watch>) -> Result<ViewerFilter> {
     match watch {
         Some(watch) => watch.next().await,
         None => std::future::pending().await,

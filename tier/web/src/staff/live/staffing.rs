@@ -4,7 +4,7 @@ use crate::api::{Nothing, answers, requests};
 use crate::cluster::{Actor, directory};
 use crate::live::capacity::{self, Load, Rules};
 use crate::staff::Caller;
-use crate::staff::people::people::office;
+use crate::staff::people::person::office;
 use crate::{Problem, Result};
 use access::token;
 use messages::base::limits;

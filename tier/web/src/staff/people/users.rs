@@ -10,7 +10,7 @@ use messages::base::limits;
 use messages::staff::people::{self, Language};
 use messages::staff::phones::{self, Phone};
 use messages::staff::users::{self, User};
-use messages::staff::{sessions, subjects};
+use messages::staff::{oidc_subjects, sessions};
 use messages::wording;
 use std::collections::HashSet;
 
@@ -48,7 +48,7 @@ answers! {
 
 pub(crate) async fn list(caller: &Caller, _: Nothing) -> Result<Vec<ListedUser>> {
     let (store, account) = (caller.store(), &caller.user.account);
-    let bound: HashSet<String> = subjects::bound_users(store, account).await?.into_iter().collect();
+    let bound: HashSet<String> = oidc_subjects::bound_users(store, account).await?.into_iter().collect();
     let users = users::list(store, account).await?.into_iter();
     Ok(users.map(|user| ListedUser { sso: bound.contains(&user.id), user }).collect())
 }
@@ -113,7 +113,7 @@ pub(crate) async fn store(caller: &Caller, user: &User, extras: Extras) -> Resul
         phones::set(&mut tx, &id, phone).await?;
     }
     if extras.reset_sso {
-        subjects::forget(&tx, &id).await?;
+        oidc_subjects::forget(&tx, &id).await?;
         let saved = users::get(&tx, &user.account, &id).await?;
         audit::add(&tx, &caller.user, "users/reset-sso", &saved.email, "OK").await?;
     }
@@ -130,7 +130,7 @@ pub(crate) async fn store(caller: &Caller, user: &User, extras: Extras) -> Resul
 /// The user is out in any case: if the cluster is away, the conversations return after the grace time.
 async fn hand_back(caller: &Caller, user: &User) {
     if !user.agent.is_empty()
-        && let Err(problem) = crate::staff::desk::desk::log_out(caller, &user.agent).await
+        && let Err(problem) = crate::staff::desk::session::log_out(caller, &user.agent).await
     {
         tracing::warn!(agent = user.agent, %problem, "a signed-out user's conversations were not handed back");
     }

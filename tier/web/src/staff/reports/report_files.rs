@@ -2,14 +2,14 @@
 
 use crate::Result;
 use crate::http::{Input, Request};
-use crate::reporting::{Turn, read_word};
+use crate::reporting_api::{Turn, read_word};
 use crate::staff::Caller;
 use crate::staff::settings::audit;
 use axum::response::Response;
 use messages::base::limits;
 use reports::exports::Listing;
+use reports::file_formats::{Format, Reader, Separator, Style};
 use reports::rows::{List, RowQuery};
-use reports::sheets::{Format, Reader, Separator, Style};
 use reports::{Language, Question};
 use serde::Deserialize;
 use strum::VariantArray;

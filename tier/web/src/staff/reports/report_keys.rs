@@ -3,7 +3,7 @@
 use crate::Result;
 use crate::api::{Id, Nothing, requests};
 use crate::staff::{Caller, done};
-use reports::keys::{self, Key, Made, Settings};
+use reports::api_keys::{self, Key, Made, Settings};
 
 requests! {
     pub(crate) struct ReportingKeyChange {
@@ -14,24 +14,24 @@ requests! {
 }
 
 pub(crate) async fn list(caller: &Caller, _: Nothing) -> Result<Vec<Key>> {
-    Ok(keys::list(caller.store(), &caller.domain.id).await?)
+    Ok(api_keys::list(caller.store(), &caller.domain.id).await?)
 }
 
 pub(crate) async fn create(caller: &Caller, settings: Settings) -> Result<Made> {
     let tx = caller.store().begin().await?;
-    let made = keys::create(&tx, &caller.domain.id, settings).await?;
+    let made = api_keys::create(&tx, &caller.domain.id, settings).await?;
     tx.commit().await?;
     Ok(made)
 }
 
 pub(crate) async fn change(caller: &Caller, request: ReportingKeyChange) -> Result<Nothing> {
     let tx = caller.store().begin().await?;
-    keys::change(&tx, &caller.domain.id, &request.id, request.settings).await?;
+    api_keys::change(&tx, &caller.domain.id, &request.id, request.settings).await?;
     done(tx).await
 }
 
 pub(crate) async fn revoke(caller: &Caller, Id { id }: Id) -> Result<Nothing> {
     let tx = caller.store().begin().await?;
-    keys::revoke(&tx, &caller.domain.id, &id).await?;
+    api_keys::revoke(&tx, &caller.domain.id, &id).await?;
     done(tx).await
 }

@@ -7,13 +7,13 @@ use crate::staff::desk::conversations::find;
 use automations::Service;
 use flows::action::Action;
 use messages::ConversationId;
-use messages::accounts::resources;
-use messages::automations::automations::log::{self, Entry, Filter};
-use messages::automations::automations::rules::StoredRule;
-use messages::automations::automations::{links, manual};
+use messages::accounts::cluster_config;
 use messages::automations::connections;
+use messages::automations::rules::definitions::StoredRule;
+use messages::automations::rules::log::{self, Entry, Filter};
+use messages::automations::rules::{links, manual_rules};
 use messages::base::refusals;
-use messages::conversations::conversations::Conversation;
+use messages::conversations::conversation::Conversation;
 
 /// Runs that a desk shows.
 const RUNS_MAX: usize = 20;
@@ -70,8 +70,11 @@ pub(in crate::staff) async fn automations(
 ) -> Result<ConversationAutomations> {
     let (store, domain) = (caller.store(), &caller.domain.id);
     let conversation = caller.readable(&request.conversation).await?.conversation;
-    let offered =
-        if may_run_rules(caller, &conversation) { manual::offered(store, domain).await? } else { Vec::new() };
+    let offered = if may_run_rules(caller, &conversation) {
+        manual_rules::offered(store, domain).await?
+    } else {
+        Vec::new()
+    };
     let filter = Filter { conversation: request.conversation, ..Filter::default() };
     Ok(ConversationAutomations {
         // Before the links, so that a run that is done has its link.
@@ -98,10 +101,12 @@ pub(in crate::staff) async fn run_rule(
 ) -> Result<Id> {
     let conversation = find(caller, &conversation).await?;
     if !may_run_rules(caller, &conversation) {
-        return Err(refusals::not_owner(resources::name(caller.store(), &conversation.owner).await?).into());
+        return Err(
+            refusals::not_owner(cluster_config::name(caller.store(), &conversation.owner).await?).into()
+        );
     }
     let mut tx = caller.store().begin().await?;
-    let id = manual::run(&mut tx, &rule, &conversation.id, &caller.user.name, &caller.tier.url).await?;
+    let id = manual_rules::run(&mut tx, &rule, &conversation.id, &caller.user.name, &caller.tier.url).await?;
     tx.commit().await?;
     Ok(Id { id })
 }

@@ -4,8 +4,8 @@ use crate::Result;
 use crate::api::Id;
 use crate::staff::Caller;
 use crate::staff::settings::audit;
-use messages::automations::automations::log::{self, Filter, Opened, Page};
-use messages::automations::automations::retries::{self, Retried, Selection};
+use messages::automations::rules::log::{self, Filter, Opened, Page};
+use messages::automations::rules::retries::{self, Retried, Selection};
 use messages::base::limits::PAGE;
 
 pub(in crate::staff) async fn list(caller: &Caller, filter: Filter) -> Result<Page> {

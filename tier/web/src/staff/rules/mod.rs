@@ -12,15 +12,15 @@ use automations::Service;
 use channels::Channel;
 use flows::rule::{Event, Rule, RuleProblem, TERMS, Term};
 use messages::ConversationId;
-use messages::accounts::resources::{self, Kind};
-use messages::automations::automations::log::Named;
-use messages::automations::automations::rules::{self, Change, Saved, StoredRule};
-use messages::automations::automations::tallies::{self, Tally};
-use messages::automations::automations::trial::{self, Trial};
-use messages::automations::automations::watches;
+use messages::accounts::cluster_config::{self, Kind};
 use messages::automations::connections;
-use messages::automations::occasion::Occasion;
-use messages::lists::lists::{self, Filter, Scope, Summary};
+use messages::automations::rules::definitions::{self, Change, Saved, StoredRule};
+use messages::automations::rules::dry_run::{self, Trial};
+use messages::automations::rules::log::Named;
+use messages::automations::rules::log_counts::{self, Tally};
+use messages::automations::rules::time_triggers;
+use messages::automations::trigger_event::TriggerEvent;
+use messages::lists::conversation_lists::{self, Filter, Scope, Summary};
 
 /// Live conversations that are offered for a trial, and as many ended ones.
 const SAMPLES_MAX: usize = 10;
@@ -106,9 +106,9 @@ impl From<Summary> for RuleSample {
 
 pub(super) async fn list(caller: &Caller, _: Nothing) -> Result<RuleList> {
     let (store, domain) = (caller.store(), &caller.domain.id);
-    let mut tallies = tallies::of_rules(store, domain).await?;
+    let mut tallies = log_counts::of_rules(store, domain).await?;
     let row = |stored: StoredRule| RuleRow { tally: tallies.remove(&stored.id).unwrap_or_default(), stored };
-    let rules = rules::list(store, domain).await?.into_iter().map(row).collect();
+    let rules = definitions::list(store, domain).await?.into_iter().map(row).collect();
     let connections = connections::list(store, domain).await?.into_iter();
     let connections =
         connections.map(|one| RuleConnection { id: one.id, name: one.name, service: one.service });
@@ -116,32 +116,32 @@ pub(super) async fn list(caller: &Caller, _: Nothing) -> Result<RuleList> {
 }
 
 pub(super) async fn check(caller: &Caller, CheckRule { rule }: CheckRule) -> Result<RuleReview> {
-    Ok(RuleReview { problems: rules::review(caller.store(), &caller.domain.id, &rule).await? })
+    Ok(RuleReview { problems: definitions::review(caller.store(), &caller.domain.id, &rule).await? })
 }
 
 pub(super) async fn save(caller: &Caller, change: Change) -> Result<Saved> {
     let mut tx = caller.store().begin().await?;
-    let saved = rules::save(&mut tx, &caller.domain.id, &caller.user.name, change).await?;
+    let saved = definitions::save(&mut tx, &caller.domain.id, &caller.user.name, change).await?;
     tx.commit().await?;
     Ok(saved)
 }
 
 pub(super) async fn enable(caller: &Caller, EnableRule { id, is_enabled }: EnableRule) -> Result<Saved> {
     let mut tx = caller.store().begin().await?;
-    let saved = rules::enable(&mut tx, &caller.domain.id, &caller.user.name, &id, is_enabled).await?;
+    let saved = definitions::enable(&mut tx, &caller.domain.id, &caller.user.name, &id, is_enabled).await?;
     tx.commit().await?;
     Ok(saved)
 }
 
 pub(super) async fn delete(caller: &Caller, Id { id }: Id) -> Result<Nothing> {
     let mut tx = caller.store().begin().await?;
-    rules::delete(&mut tx, &caller.domain.id, &id).await?;
+    definitions::delete(&mut tx, &caller.domain.id, &id).await?;
     done(tx).await
 }
 
 pub(super) async fn reorder(caller: &Caller, MoveRule { id, before }: MoveRule) -> Result<Nothing> {
     let mut tx = caller.store().begin().await?;
-    rules::reorder(&mut tx, &caller.domain.id, &id, &before).await?;
+    definitions::reorder(&mut tx, &caller.domain.id, &id, &before).await?;
     done(tx).await
 }
 
@@ -149,7 +149,7 @@ pub(super) async fn recent(caller: &Caller, FindSamples { search }: FindSamples)
     let filter = Filter { search: search.trim().to_owned(), newest_first: true, ..Filter::default() };
     let mut samples = Vec::new();
     for scope in [Scope::Live(&caller.domain.id), Scope::Ended(&caller.domain.id)] {
-        let page = lists::page(caller.store(), scope, &filter).await?;
+        let page = conversation_lists::page(caller.store(), scope, &filter).await?;
         samples.extend(page.rows.into_iter().take(SAMPLES_MAX).map(RuleSample::from));
     }
     samples.sort_by_key(|sample| std::cmp::Reverse(sample.ended_at.unwrap_or(sample.started_at)));
@@ -157,27 +157,30 @@ pub(super) async fn recent(caller: &Caller, FindSamples { search }: FindSamples)
 }
 
 pub(super) async fn try_out(caller: &Caller, request: TryRule) -> Result<Trial> {
-    let problems = rules::review(caller.store(), &caller.domain.id, &request.rule).await?;
+    let problems = definitions::review(caller.store(), &caller.domain.id, &request.rule).await?;
     if !problems.is_empty() {
         return Ok(Trial { problems, ..Trial::default() });
     }
-    let occasion = occasion(caller, &request).await?;
-    Ok(trial::run(caller.store(), &request.rule, &occasion, &caller.tier.url).await?)
+    let trigger_event = trigger_event(caller, &request).await?;
+    Ok(dry_run::run(caller.store(), &request.rule, &trigger_event, &caller.tier.url).await?)
 }
 
 /// The rule's event: the conversation's start, or any other as if it happened now.
-async fn occasion(caller: &Caller, TryRule { rule, conversation, queue }: &TryRule) -> Result<Occasion> {
+async fn trigger_event(
+    caller: &Caller,
+    TryRule { rule, conversation, queue }: &TryRule,
+) -> Result<TriggerEvent> {
     let (store, domain) = (caller.store(), &caller.domain.id);
     let event = rule.trigger.event();
     if event != Event::Queue {
         let conversation = find(caller, conversation).await?;
         return Ok(match event {
-            Event::Started => Occasion::start(store, &conversation).await?,
-            _ => Occasion::present(store, &conversation, event).await?,
+            Event::Started => TriggerEvent::start(store, &conversation).await?,
+            _ => TriggerEvent::present(store, &conversation, event).await?,
         });
     }
-    if !resources::list(store, domain, Kind::Queue).await?.iter().any(|own| own.id == *queue) {
+    if !cluster_config::list(store, domain, Kind::Queue).await?.iter().any(|own| own.id == *queue) {
         return Err(Problem::unknown("queue"));
     }
-    Ok(watches::queue_occasion(store, domain, queue).await?)
+    Ok(time_triggers::queue_event(store, domain, queue).await?)
 }

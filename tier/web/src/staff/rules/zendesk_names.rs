@@ -7,7 +7,7 @@ use crate::{Problem, Result};
 use automations::{Service, ZendeskList, ZendeskName};
 use channels::{Cause, Fault};
 use messages::automations::connections::{self, Connection};
-use messages::base::jobs::Setback;
+use messages::base::jobs::JobError;
 use std::time::Duration;
 
 /// Less than the time for which a page waits.
@@ -25,13 +25,13 @@ answers! {
     pub(crate) struct ZendeskNames {
         names: Vec<ZendeskName>,
         /// Present if the list could not be read.
-        failure: Option<Setback>,
+        failure: Option<JobError>,
     }
 }
 
 impl ZendeskNames {
     fn failed(fault: &Fault) -> Self {
-        Self { names: Vec::new(), failure: Some(fault.setback()) }
+        Self { names: Vec::new(), failure: Some(fault.job_error()) }
     }
 }
 

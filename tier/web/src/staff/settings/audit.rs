@@ -7,7 +7,7 @@ use crate::staff::Caller;
 use messages::Store;
 use messages::accounts::audit;
 use messages::base::limits;
-use messages::lists::lists;
+use messages::lists::conversation_lists;
 use messages::staff::users::User;
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -110,7 +110,9 @@ async fn stored_conversation(caller: &Caller, name: &str, input: &Input) -> Resu
     if !name.starts_with("Supervisor/") || routing.is_empty() || caller.check_id(routing).is_err() {
         return Ok(None);
     }
-    Ok(lists::routed(caller.store(), routing).await?.map(|summary| summary.conversation.id.to_string()))
+    Ok(conversation_lists::routed(caller.store(), routing)
+        .await?
+        .map(|summary| summary.conversation.id.to_string()))
 }
 
 /// Makes an act, unless its entry cannot be stored.

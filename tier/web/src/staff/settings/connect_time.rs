@@ -3,7 +3,7 @@
 use crate::Result;
 use crate::cluster::{Cluster, directory};
 use crate::staff::Caller;
-use messages::touchpoints::entrances::{self, Entrance};
+use messages::touchpoints::touchpoint_configs::{self, TouchpointConfig};
 use proto::v1::admin_client::AdminClient;
 use proto::v1::{self, Channel};
 
@@ -11,8 +11,8 @@ const CONNECT_MS: u64 = 30_000;
 
 /// Gives the domain one, as a touchpoint begins to carry calls. It stays without one while another service carries
 /// calls in it: that service's desks may lack the second step, and would miss every offer.
-pub(crate) async fn provide(caller: &Caller, entrance: &Entrance) -> Result {
-    let channel = directory::routed_as(entrance.channel);
+pub(crate) async fn provide(caller: &Caller, touchpoint_config: &TouchpointConfig) -> Result {
+    let channel = directory::routed_as(touchpoint_config.channel);
     let (cluster, domain) = (caller.cluster(caller.user.role)?, &caller.domain.id);
     let request = &v1::GetDomainRequest { domain: domain.clone() };
     let get = |node| async move { AdminClient::new(node).get_domain(request.clone()).await };
@@ -43,8 +43,8 @@ pub(crate) async fn provide(caller: &Caller, entrance: &Entrance) -> Result {
 
 /// Whether a voice touchpoint has no connector.
 async fn has_external_calls(caller: &Caller, cluster: &Cluster, channel: Channel) -> Result<bool> {
-    let carried = entrances::list(caller.store(), &caller.domain.id).await?;
-    let is_carried = |id: &str| carried.iter().any(|entrance| entrance.touchpoint == id);
+    let carried = touchpoint_configs::list(caller.store(), &caller.domain.id).await?;
+    let is_carried = |id: &str| carried.iter().any(|touchpoint_config| touchpoint_config.touchpoint == id);
     let is_voice = |settings: &v1::TouchpointSettings| settings.channel() == channel;
     let touchpoints = directory::touchpoints(cluster, &caller.domain.id).await?;
     Ok(touchpoints.iter().any(|one| one.settings.as_ref().is_some_and(is_voice) && !is_carried(&one.id)))

@@ -4,9 +4,9 @@ use crate::Result;
 use crate::api::{answers, requests};
 use crate::staff::Caller;
 use messages::ConversationId;
-use messages::automations::automations::tallies;
+use messages::automations::rules::log_counts;
 use messages::base::jobs::failures::{self, Failure, PAGE, Selection, Trouble};
-use messages::lists::lists::{self, Filter, Scope, Summary};
+use messages::lists::conversation_lists::{self, Filter, Scope, Summary};
 use std::collections::BTreeSet;
 
 requests! {
@@ -23,7 +23,7 @@ answers! {
     pub(crate) struct Failures {
         troubles: Vec<Trouble>,
         /// The deeds of rules and flows, which have a log of their own.
-        connections: Vec<tallies::Trouble>,
+        connections: Vec<log_counts::Trouble>,
         rows: Vec<Failure>,
         /// The rows' conversations, unless they have moved to another domain.
         conversations: Vec<Summary>,
@@ -46,11 +46,13 @@ pub(crate) async fn list(caller: &Caller, jobs: Jobs) -> Result<Failures> {
     let next = rows.get(PAGE - 1).map(|last| last.id.clone());
     let mut conversations = Vec::new();
     for id in rows.iter().map(|row| ConversationId::from(row.subject.clone())).collect::<BTreeSet<_>>() {
-        conversations.extend(lists::page(caller.store(), Scope::One(&id), &Filter::default()).await?.rows);
+        conversations.extend(
+            conversation_lists::page(caller.store(), Scope::One(&id), &Filter::default()).await?.rows,
+        );
     }
     conversations.retain(|one| one.conversation.domain == caller.domain.id);
     let troubles = failures::troubles(caller.store(), jobs.of(caller)).await?;
-    let connections = tallies::troubles(caller.store(), &caller.domain.id).await?;
+    let connections = log_counts::troubles(caller.store(), &caller.domain.id).await?;
     Ok(Failures { troubles, connections, rows, conversations, next })
 }
 

@@ -14,11 +14,11 @@ use channels::oauth::{Attempt, SignIn};
 use messages::accounts::domains;
 use messages::automations::connections::{self, Connection};
 use messages::base::signals::Topic;
-use messages::seal;
+use messages::encryption;
 use messages::staff::users::Role;
 use messages::touchpoints::credentials;
-use messages::touchpoints::entrances::{self, Entrance};
 use messages::touchpoints::health::{self, Kind};
+use messages::touchpoints::touchpoint_configs::{self, TouchpointConfig};
 use serde::{Deserialize, Serialize};
 
 const LIFE_MS: i64 = 600_000;
@@ -44,7 +44,7 @@ struct State {
 
 /// The thing that gets the token.
 enum Holder {
-    Touchpoint(Box<Entrance>),
+    Touchpoint(Box<TouchpointConfig>),
     Connection(Box<Connection>),
 }
 
@@ -69,7 +69,7 @@ pub(crate) async fn step(Path(step): Path<String>, request: Request) -> Result<R
     }
 }
 
-fn key(caller: &Caller) -> seal::Key {
+fn key(caller: &Caller) -> encryption::Key {
     caller.store().tickets.derive("oauth")
 }
 
@@ -82,19 +82,19 @@ async fn start(caller: &Caller, request: &Request, callback: &str) -> Result<Res
     let state = State {
         target,
         token_url: client.token_url(),
-        verifier: seal::token(),
+        verifier: encryption::token(),
         expires_at: caller.store().now() + LIFE_MS,
     };
-    let sealed = BASE64_URL_SAFE_NO_PAD.encode(key(caller).seal_json(&caller.session, &state));
-    Ok(Redirect::to(&client.address(Attempt { callback, verifier: &state.verifier }, &sealed))
+    let encrypted = BASE64_URL_SAFE_NO_PAD.encode(key(caller).encrypt_json(&caller.session, &state));
+    Ok(Redirect::to(&client.address(Attempt { callback, verifier: &state.verifier }, &encrypted))
         .into_response())
 }
 
 async fn finish(caller: &Caller, request: &Request, callback: &str) -> Result<Response> {
     let expired =
         || Problem::invalid("this sign-in has expired, or was begun in another session: begin it again");
-    let sealed = BASE64_URL_SAFE_NO_PAD.decode(request.query("state")).unwrap_or_default();
-    let state: State = key(caller).open_json(&caller.session, sealed).map_err(|_| expired())?;
+    let encrypted = BASE64_URL_SAFE_NO_PAD.decode(request.query("state")).unwrap_or_default();
+    let state: State = key(caller).decrypt_json(&caller.session, encrypted).map_err(|_| expired())?;
     let Account { holder, client, credentials } = Account::of(caller, &state.target).await?;
     if state.expires_at <= caller.store().now() || state.token_url != client.token_url() {
         return Err(expired());
@@ -111,8 +111,8 @@ async fn finish(caller: &Caller, request: &Request, callback: &str) -> Result<Re
         let token = token.map_err(|fault| fault.redacted(&credentials));
         let name = client.credential();
         match &holder {
-            Holder::Touchpoint(entrance) => {
-                keep_at_touchpoint(caller, entrance, name, token.as_deref()).await?
+            Holder::Touchpoint(touchpoint_config) => {
+                keep_at_touchpoint(caller, touchpoint_config, name, token.as_deref()).await?
             }
             Holder::Connection(connection) => {
                 keep_at_connection(caller, connection, name, token.as_deref()).await?
@@ -121,7 +121,9 @@ async fn finish(caller: &Caller, request: &Request, callback: &str) -> Result<Re
         token.map(drop).map_err(|fault| Problem::unauthenticated(fault.detail))
     };
     let (kind, domain, id) = match &holder {
-        Holder::Touchpoint(entrance) => ("touchpoint", &entrance.domain, &entrance.touchpoint),
+        Holder::Touchpoint(touchpoint_config) => {
+            ("touchpoint", &touchpoint_config.domain, &touchpoint_config.touchpoint)
+        }
         Holder::Connection(connection) => ("connection", &connection.domain, &connection.id),
     };
     let subject = format!("{domain}, {id}");
@@ -140,13 +142,13 @@ impl Account {
     }
 
     async fn of_touchpoint(caller: &Caller, id: &str) -> Result<Self> {
-        let entrance = entrances::get(caller.store(), id).await?;
-        let entrance = entrance
+        let touchpoint_config = touchpoint_configs::get(caller.store(), id).await?;
+        let touchpoint_config = touchpoint_config
             .filter(|one| one.account == caller.user.account)
             .ok_or_else(|| Problem::unknown("touchpoint"))?;
-        let Opened { provider, credentials } = Opened::of(&caller.tier, &entrance).await?;
+        let Opened { provider, credentials } = Opened::of(&caller.tier, &touchpoint_config).await?;
         let client = provider.sign_in().ok_or_else(|| without_page("touchpoint"))?;
-        Ok(Self { holder: Holder::Touchpoint(Box::new(entrance)), client, credentials })
+        Ok(Self { holder: Holder::Touchpoint(Box::new(touchpoint_config)), client, credentials })
     }
 
     async fn of_connection(caller: &Caller, id: &str) -> Result<Self> {
@@ -167,22 +169,22 @@ fn without_page(what: &str) -> Problem {
 /// Stores the token; or the fault, in the touchpoint's log.
 async fn keep_at_touchpoint(
     caller: &Caller,
-    entrance: &Entrance,
+    touchpoint_config: &TouchpointConfig,
     name: &str,
     token: std::result::Result<&str, &Fault>,
 ) -> Result {
     let mut tx = caller.store().begin().await?;
     match token {
         Ok(token) => {
-            credentials::replace(&tx, &entrance.touchpoint, name, None, token).await?;
-            entrances::note_connected(&tx, &entrance.touchpoint, &caller.user.name).await?;
-            health::reset(&tx, &entrance.touchpoint).await?;
-            tx.wake(Topic::Directory(&entrance.domain));
+            credentials::replace(&tx, &touchpoint_config.touchpoint, name, None, token).await?;
+            touchpoint_configs::note_connected(&tx, &touchpoint_config.touchpoint, &caller.user.name).await?;
+            health::reset(&tx, &touchpoint_config.touchpoint).await?;
+            tx.wake(Topic::Directory(&touchpoint_config.domain));
         }
-        Err(fault) => health::record(&mut tx, entrance, Kind::Test, Some(fault)),
+        Err(fault) => health::record(&mut tx, touchpoint_config, Kind::Test, Some(fault)),
     }
     tx.commit().await?;
-    super::entrances::hasten(caller, entrance).await
+    super::settings::hasten(caller, touchpoint_config).await
 }
 
 /// Stores the token; or the fault, in the connection's health.

@@ -1,6 +1,6 @@
 //! Calls about the company's profile at a touchpoint's provider.
 
-use super::entrances::{OfTouchpoint, own};
+use super::settings::{OfTouchpoint, own};
 use crate::api::{Nothing, requests};
 use crate::provider::Opened;
 use crate::staff::Caller;

@@ -1,17 +1,17 @@
 //! An administrator's test call from a phone line to a typed number.
 
-use super::entrances;
+use super::settings;
 use crate::api::{answers, requests};
 use crate::staff::Caller;
-use crate::{Problem, Result, Tier, exchange};
+use crate::{Problem, Result, Tier, pbx};
 use channels::voice::{Carrier, Settings};
 use channels::{Check, Checklist, Fault, Trace, Transport};
-use messages::base::jobs::Setback;
-use messages::customers::contacts::vouching;
+use messages::base::jobs::JobError;
+use messages::customers::contacts::trusted_identity;
 use messages::staff::phones::Phone;
 use messages::touchpoints::credentials;
-use messages::touchpoints::entrances::Entrance;
 use messages::touchpoints::health::{self, Kind};
+use messages::touchpoints::touchpoint_configs::TouchpointConfig;
 use messages::voice::calls;
 use messages::wording;
 use std::time::Duration;
@@ -31,7 +31,7 @@ requests! {
 answers! {
     pub(crate) struct TestCallResult {
         /// Absent if the exchange has put the call through.
-        failure: Option<Setback>,
+        failure: Option<JobError>,
         checks: Vec<Check>,
         trace: Trace,
     }
@@ -39,34 +39,39 @@ answers! {
 
 pub(crate) async fn make(caller: &Caller, request: MakeTestCall) -> Result<TestCallResult> {
     let store = caller.store();
-    let entrance = entrances::own(caller, &request.touchpoint).await?;
-    let number = allowed_number(caller, &entrance, &request.number).await?;
+    let touchpoint_config = settings::own(caller, &request.touchpoint).await?;
+    let number = allowed_number(caller, &touchpoint_config, &request.number).await?;
     let mut tx = store.begin().await?;
-    calls::count_test_call(&mut tx, &entrance, number.as_str()).await?;
+    calls::count_test_call(&mut tx, &touchpoint_config, number.as_str()).await?;
     tx.commit().await?;
 
-    let (fault, attempt) = match dial(&caller.tier, &entrance, number).await {
-        Ok(attempt) => (exchange::refusal(&attempt), attempt),
+    let (fault, attempt) = match dial(&caller.tier, &touchpoint_config, number).await {
+        Ok(attempt) => (pbx::refusal(&attempt), attempt),
         Err(fault) => (Some(fault), Attempt::default()),
     };
-    let credentials = credentials::get(store, &entrance.touchpoint).await?;
+    let credentials = credentials::get(store, &touchpoint_config.touchpoint).await?;
     let fault = fault.map(|fault| fault.redacted(&credentials));
-    let measurement = exchange::measurement(&attempt);
+    let measurement = pbx::measurement(&attempt);
     let mut tx = store.begin().await?;
-    health::record_measured(&mut tx, &entrance, Kind::Call, fault.as_ref(), measurement.clone());
+    health::record_measured(&mut tx, &touchpoint_config, Kind::Call, fault.as_ref(), measurement.clone());
     tx.commit().await?;
 
     let checks = checks(&attempt, fault.as_ref());
-    Ok(TestCallResult { failure: fault.map(|fault| fault.setback()), checks, trace: measurement.trace })
+    Ok(TestCallResult { failure: fault.map(|fault| fault.job_error()), checks, trace: measurement.trace })
 }
 
-async fn allowed_number(caller: &Caller, entrance: &Entrance, typed: &str) -> Result<Number> {
-    if !matches!(entrance.connector()?.transport, Transport::Calls(Carrier::Sip)) {
+async fn allowed_number(
+    caller: &Caller,
+    touchpoint_config: &TouchpointConfig,
+    typed: &str,
+) -> Result<Number> {
+    if !matches!(touchpoint_config.connector()?.transport, Transport::Calls(Carrier::Sip)) {
         return Err(Problem::invalid("only a SIP line can make a test call"));
     }
-    let settings: Settings = entrance.settings.own()?;
-    let number = Phone::read(typed, &vouching::country(caller.store(), entrance).await?)?.normal;
-    let allowed = Number::new(&number).ok().filter(|_| exchange::may_dial(&settings, &number));
+    let settings: Settings = touchpoint_config.settings.own()?;
+    let number =
+        Phone::read(typed, &trusted_identity::country(caller.store(), touchpoint_config).await?)?.normal;
+    let allowed = Number::new(&number).ok().filter(|_| pbx::may_dial(&settings, &number));
     allowed.ok_or_else(|| {
         Problem::wrong(wording!(
             "forbidden_test_number",
@@ -76,9 +81,13 @@ async fn allowed_number(caller: &Caller, entrance: &Entrance, typed: &str) -> Re
     })
 }
 
-async fn dial(tier: &Tier, entrance: &Entrance, number: Number) -> std::result::Result<Attempt, Fault> {
-    let account = exchange::account(tier, entrance).await?;
-    voice::sip::test_call(account, number, RING_TIME).await.map_err(|fault| exchange::fault(&fault))
+async fn dial(
+    tier: &Tier,
+    touchpoint_config: &TouchpointConfig,
+    number: Number,
+) -> std::result::Result<Attempt, Fault> {
+    let account = pbx::account(tier, touchpoint_config).await?;
+    voice::sip::test_call(account, number, RING_TIME).await.map_err(|fault| pbx::fault(&fault))
 }
 
 fn checks(attempt: &Attempt, fault: Option<&Fault>) -> Vec<Check> {

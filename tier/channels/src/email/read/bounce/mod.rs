@@ -4,7 +4,7 @@ mod prose;
 mod status;
 
 use super::mime::Part;
-use super::{Bounce, Mail, automatic};
+use super::{Bounce, Mail, auto_reply_detection};
 
 /// The bytes of a report's text, of its status part and of the returned mail that are searched.
 const SEARCHED_BYTES_MAX: usize = 64 << 10;
@@ -62,8 +62,9 @@ fn is_status_part(part: &Part) -> bool {
 }
 
 fn is_from_mail_system(root: &Part, mail: &Mail, has_status: bool) -> bool {
-    let sender = mail.from.first().map(|sender| automatic::local_part(&sender.address)).unwrap_or_default();
-    let may_be = sender == "postmaster" || automatic::is_from_nobody(&root.headers);
+    let sender =
+        mail.from.first().map(|sender| auto_reply_detection::local_part(&sender.address)).unwrap_or_default();
+    let may_be = sender == "postmaster" || auto_reply_detection::is_from_nobody(&root.headers);
     sender == "mailer-daemon"
         || root.headers.has("x-failed-recipients")
         || (may_be && (has_status || has_bounce_subject(mail)))

@@ -34,7 +34,7 @@ pub fn decode_html(bytes: &[u8], declared: &str) -> String {
 }
 
 /// The sign that was meant by a control character, where Windows' bytes were once taken for Latin-1.
-pub fn mend(letter: char) -> char {
+pub fn fix(letter: char) -> char {
     match u8::try_from(letter) {
         Ok(byte @ 0x80..=0x9f) => decode_as(&[byte], WESTERN).chars().next().unwrap_or(letter),
         _ => letter,

@@ -1,10 +1,10 @@
 //! Search for contacts by the beginning of any part of a name or of an address, or by either end of a phone number.
 
-pub(crate) mod fold;
-mod reading;
+mod query;
+pub(crate) mod spellings;
 mod terms;
 
-pub(crate) use reading::Reading;
+pub(crate) use query::Reading;
 pub use terms::{NAME_TERMS_MAX, TERM_MAX, WORDS_BYTES_MAX, terms};
 
 use super::record::{self, Contact};

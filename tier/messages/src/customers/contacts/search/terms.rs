@@ -1,6 +1,6 @@
 //! The terms under which a contact is indexed.
 
-use super::fold::{fold, is_unspaced, spellings};
+use super::spellings::{fold, is_unspaced, spellings};
 use crate::customers::address::{Address, Kind, phone};
 use std::collections::BTreeSet;
 

@@ -14,9 +14,9 @@ use crate::http::{Request, no_such_call};
 use crate::{Problem, Result};
 use axum::extract::Path;
 use axum::response::{AppendHeaders, IntoResponse, Redirect, Response};
-use messages::staff::subjects;
+use messages::staff::oidc_subjects;
 use messages::staff::users::{self, User};
-use messages::{Store, seal};
+use messages::{Store, encryption};
 use tonic::Code;
 
 const COOKIE: &str = "centralita_sso";
@@ -40,7 +40,7 @@ pub(crate) async fn step(Path(step): Path<String>, request: Request) -> Result<R
 }
 
 async fn begin(oidc: &Oidc, request: &Request) -> Result<Response> {
-    let secret = seal::token();
+    let secret = encryption::token();
     let address = oidc.authorization_address(&flow(request, &secret)?).await?;
     Ok(([request.set_secret(COOKIE, &secret, FLOW_MAX_S)], Redirect::to(&address)).into_response())
 }
@@ -73,7 +73,7 @@ async fn recognise(oidc: &Oidc, request: &Request, grant: &Grant) -> Result<User
         let message = "the provider has not verified the user's e-mail address: verify it there, or see \
                        oidc_trust_email if the provider sends no email_verified";
         Problem::new(Code::Unauthenticated, "UNVERIFIED_ADDRESS", message)
-    } else if user.disabled || subjects::bind(store, &user.id, oidc.issuer(), &grant.person.sub).await? {
+    } else if user.disabled || oidc_subjects::bind(store, &user.id, oidc.issuer(), &grant.person.sub).await? {
         return Ok(user);
     } else {
         let message = "the user is bound to another person at the provider: an administrator can reset the user's \
@@ -95,7 +95,7 @@ async fn user_with(store: &Store, address: &str) -> Result<User> {
 
 fn flow(request: &Request, secret: &str) -> Result<Flow> {
     let origin = request.own_origin().ok_or_else(|| Problem::invalid("single sign-on needs web_url"))?;
-    let derive = |purpose: &str| seal::hash(format!("{purpose} {secret}"));
+    let derive = |purpose: &str| encryption::hash(format!("{purpose} {secret}"));
     Ok(Flow {
         callback: origin + "/sign-in/callback",
         state: derive("state"),

@@ -8,7 +8,7 @@ use access::token::Keys;
 use access::{Watched, http};
 use base64::prelude::{BASE64_STANDARD, Engine};
 use form_urlencoded::{Serializer, byte_serialize};
-use messages::seal;
+use messages::encryption;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use std::fmt::Display;
@@ -143,7 +143,7 @@ impl Oidc {
             ("redirect_uri", &flow.callback),
             ("state", &flow.state),
             ("nonce", &flow.nonce),
-            ("code_challenge", &seal::hash(&flow.verifier)),
+            ("code_challenge", &encryption::hash(&flow.verifier)),
             ("code_challenge_method", "S256"),
         ]);
         Ok(format!("{endpoint}{}{query}", if endpoint.contains('?') { '&' } else { '?' }))

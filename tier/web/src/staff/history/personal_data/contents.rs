@@ -5,17 +5,17 @@ use crate::staff::history::export::transcript;
 use crate::{Problem, Result};
 use flows::facts::Variables;
 use futures::TryStreamExt;
-use messages::automations::automations;
+use messages::automations::rules;
 use messages::base::limits::Fields;
 use messages::content::attachments::Content;
 use messages::content::message::{self, Message, View};
 use messages::conversations::threads::{self, Details, Thread};
 use messages::customers::address::Address;
 use messages::customers::blocks::{self, Block};
-use messages::customers::consent;
-use messages::customers::contacts::{self, Contact, related, vouching};
+use messages::customers::contacts::{self, Contact, related, trusted_identity};
+use messages::customers::opt_outs;
 use messages::delivery::set_aside;
-use messages::lists::lists::{self, Summary};
+use messages::lists::conversation_lists::{self, Summary};
 use messages::self_service::runs;
 use messages::{ContactId, ConversationId, Store};
 use serde::Serialize;
@@ -72,7 +72,7 @@ async fn contact_file(store: &Store, id: &ContactId) -> Result<ContactFile> {
         records.push(ContactRecord { contact, properties });
     }
     let mut addresses = contacts::addresses(store, id).await?;
-    addresses.extend(vouching::unattached(store, &root).await?.into_iter().map(|one| one.address));
+    addresses.extend(trusted_identity::unattached(store, &root).await?.into_iter().map(|one| one.address));
     let mut unverified = related::all_addresses(store, &root).await?;
     unverified.retain(|address| !addresses.contains(address));
     addresses.extend(unverified);
@@ -80,16 +80,16 @@ async fn contact_file(store: &Store, id: &ContactId) -> Result<ContactFile> {
 }
 
 async fn add_conversation(archive: &mut Archive, store: &Store, folder: &str, id: &ConversationId) -> Result {
-    let summary = lists::summary(store, id).await?;
+    let summary = conversation_lists::summary(store, id).await?;
     let thread = threads::get(store, &summary.conversation.thread).await?;
-    let links = automations::links(store, id).await?;
+    let links = rules::links(store, id).await?;
     let external_links = links.into_iter().map(|link| link.url).collect();
     let file = ConversationFile {
         summary: &summary,
         details: &summary.details,
         flow_variables: runs::variables(store, &thread, id).await?,
         external_links,
-        has_opted_out: consent::is_withheld(store, &thread).await?,
+        has_opted_out: opt_outs::is_withheld(store, &thread).await?,
     };
     archive.add_json(&format!("{folder}/conversation.json"), &file).await?;
 

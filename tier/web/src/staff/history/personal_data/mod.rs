@@ -6,7 +6,7 @@ mod contents;
 use crate::Result;
 use crate::api::{Id, Nothing, requests};
 use crate::http::Request;
-use crate::reporting::Turn;
+use crate::reporting_api::Turn;
 use crate::staff::Caller;
 use crate::staff::settings::audit;
 use axum::response::Response;

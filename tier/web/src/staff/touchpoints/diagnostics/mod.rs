@@ -4,17 +4,15 @@
 
 mod settings;
 
-use super::entrances;
-use super::entrances::OfTouchpoint;
+use super::settings::OfTouchpoint;
 use crate::Result;
 use crate::api::{Id, answers};
-use crate::staff::Caller;
-use crate::staff::connections;
+use crate::staff::{Caller, connections};
 use channels::Trace;
 use channels::form::Values;
 use messages::accounts::daily_limits::{self, Limit};
-use messages::touchpoints::health::{self, Direction, Exchange};
-use messages::touchpoints::workload::{self, AppliedLimits, JobCount};
+use messages::touchpoints::health::{self, Direction, LoggedRequest};
+use messages::touchpoints::queued_work::{self, AppliedLimits, JobCount};
 
 answers! {
     /// Times are Unix milliseconds.
@@ -32,7 +30,7 @@ answers! {
         queued: Vec<JobCount>,
         given_up: Vec<JobCount>,
         /// Newest first.
-        exchanges: Vec<DiagnosedExchange>,
+        exchanges: Vec<DiagnosedRequest>,
     }
 
     struct DiagnosedLimit {
@@ -50,7 +48,7 @@ answers! {
         cause: String,
     }
 
-    struct DiagnosedExchange {
+    struct DiagnosedRequest {
         made_at: i64,
         kind: health::Kind,
         /// Empty if it succeeded.
@@ -67,23 +65,23 @@ struct Subject {
     provider: &'static str,
     settings: Values,
     health: Vec<DiagnosedHealth>,
-    log: Vec<Exchange>,
+    log: Vec<LoggedRequest>,
     paused_until: Option<i64>,
 }
 
 pub(crate) async fn of_touchpoint(caller: &Caller, request: OfTouchpoint) -> Result<ProviderDiagnostics> {
     let store = caller.store();
-    let entrance = entrances::own(caller, &request.touchpoint).await?;
-    let connector = entrance.connector()?;
-    let credentials = messages::touchpoints::credentials::get(store, &entrance.touchpoint).await?;
+    let touchpoint_config = super::settings::own(caller, &request.touchpoint).await?;
+    let connector = touchpoint_config.connector()?;
+    let credentials = messages::touchpoints::credentials::get(store, &touchpoint_config.touchpoint).await?;
     let diagnosed = |health::Health { direction, succeeded_at, failing_since, is_lasting, cause, .. }| {
         DiagnosedHealth { direction, succeeded_at, failing_since, is_lasting, cause }
     };
     let subject = Subject {
         provider: connector.name,
-        settings: settings::shown(connector.form, &entrance.settings.own, &credentials),
-        health: health::of(store, &entrance.touchpoint).await?.into_iter().map(diagnosed).collect(),
-        log: health::log(store, &entrance.touchpoint).await?,
+        settings: settings::shown(connector.form, &touchpoint_config.settings.own, &credentials),
+        health: health::of(store, &touchpoint_config.touchpoint).await?.into_iter().map(diagnosed).collect(),
+        log: health::log(store, &touchpoint_config.touchpoint).await?,
         paused_until: None,
         id: request.touchpoint,
     };
@@ -117,7 +115,7 @@ pub(crate) async fn of_connection(caller: &Caller, Id { id }: Id) -> Result<Prov
 async fn collect(caller: &Caller, subject: Subject) -> Result<ProviderDiagnostics> {
     let Subject { id, provider, settings, health, log, paused_until } = subject;
     let store = caller.store();
-    let mut rate_limits = workload::limits(store, &id).await?;
+    let mut rate_limits = queued_work::limits(store, &id).await?;
     if let Some(limits) = &mut rate_limits {
         limits.paused_until = limits.paused_until.max(paused_until);
     }
@@ -129,7 +127,7 @@ async fn collect(caller: &Caller, subject: Subject) -> Result<ProviderDiagnostic
         default,
         used,
     };
-    let exchange = |Exchange { made_at, kind, cause, trace, duration_ms, .. }| DiagnosedExchange {
+    let exchange = |LoggedRequest { made_at, kind, cause, trace, duration_ms, .. }| DiagnosedRequest {
         made_at,
         kind,
         cause,
@@ -144,8 +142,8 @@ async fn collect(caller: &Caller, subject: Subject) -> Result<ProviderDiagnostic
         rate_limits,
         daily_limits: limits.into_iter().map(limit).collect(),
         health,
-        queued: workload::queued(store, &id).await?,
-        given_up: workload::given_up(store, &id).await?,
+        queued: queued_work::queued(store, &id).await?,
+        given_up: queued_work::given_up(store, &id).await?,
         exchanges: log.into_iter().map(exchange).collect(),
         id,
     })

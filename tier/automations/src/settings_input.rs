@@ -1,0 +1,63 @@
+//! Settings as people type and paste them.
+
+use crate::crm_record::SHOWN_FIELDS_MAX;
+use channels::form;
+use store::{Error, Result, validation as limits};
+
+/// A server's address, with `https://` if it has no scheme.
+pub(crate) fn with_scheme(typed: &str) -> String {
+    let typed = typed.trim();
+    if typed.is_empty() || typed.contains("://") { typed.to_owned() } else { format!("https://{typed}") }
+}
+
+/// The host of an address or of a bare name, in lower case.
+pub(crate) fn host(typed: &str) -> String {
+    let rest = typed.split_once("://").map_or(typed, |(_, rest)| rest);
+    rest.split(['/', '?', '#']).next().unwrap_or_default().trim().to_ascii_lowercase()
+}
+
+/// Whether it is an account's name alone, such as `acme`.
+pub(crate) fn is_bare_name(typed: &str) -> bool {
+    !typed.is_empty() && typed.chars().all(|c| c.is_ascii_alphanumeric() || c == '-')
+}
+
+/// The address that an API's paths are added to.
+pub(crate) fn base(typed: &str) -> Result<String> {
+    form::server(&with_scheme(typed.split(['?', '#']).next().unwrap_or_default()))
+}
+
+/// Whether it is a field's name in an API, so that it can be part of a query or a path.
+pub(crate) fn is_field(name: &str) -> bool {
+    let is_part =
+        |part: &str| !part.is_empty() && part.chars().all(|c| c.is_ascii_alphanumeric() || c == '_');
+    name.split('.').all(is_part)
+}
+
+/// A field's name in an API.
+pub(crate) fn field(typed: &str, example: &str) -> Result<String> {
+    let name = limits::name("name of a field", typed)?;
+    if is_field(&name) {
+        return Ok(name);
+    }
+    Err(Error::invalid(wording!(
+        "no_api_name",
+        "'{name}' is no field's API name: it looks like {example}",
+        name,
+        example
+    )))
+}
+
+/// The fields that the desk shows, in lines or with commas, each once.
+pub(crate) fn shown_fields(lines: &[String], example: &str) -> Result<Vec<String>> {
+    let mut fields: Vec<String> = Vec::new();
+    for entry in
+        lines.iter().flat_map(|line| line.split([',', ';', '\n'])).filter(|entry| !entry.trim().is_empty())
+    {
+        let name = field(entry, example)?;
+        if !fields.iter().any(|other| other.eq_ignore_ascii_case(&name)) {
+            fields.push(name);
+        }
+        limits::count("fields", fields.len(), SHOWN_FIELDS_MAX)?;
+    }
+    Ok(fields)
+}

@@ -1,0 +1,157 @@
+//! What the built-in bot does with a turn. It keeps no state: its last message tells what it is waiting for.
+
+use super::small_talk::{Courtesy, Words};
+use super::{ANSWER, NONE, guarded, pressed, reply, say};
+use crate::learn::{Decision, Ranking};
+use crate::limits::SMALL_BOT_EXAMPLES;
+use crate::{Knowledge, Phrases, Settings, Turn};
+use flows::reply::{Choice, Next, Reply, Said};
+
+/// The bot's reaction to a turn.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Course {
+    /// It answers, offers choices, or hands over.
+    Decided(Decision),
+    /// It asks whether the customer means this answer.
+    Confirm(usize),
+    /// It hands over because the customer objects to what it said.
+    GiveUp,
+    /// It asks for the customer's question.
+    AskForQuestion,
+    /// It replies to thanks, and waits.
+    Acknowledge,
+}
+
+impl Course {
+    /// Whether the bot had no sure answer to a question.
+    #[must_use]
+    pub fn is_unanswered(&self) -> bool {
+        matches!(self, Self::Confirm(_) | Self::Decided(Decision::Offer(_) | Decision::HandOver))
+    }
+}
+
+/// A bot together with the turn that it has to answer.
+pub struct Dialogue<'a> {
+    settings: &'a Settings,
+    knowledge: &'a Knowledge,
+    turn: &'a Turn,
+    phrases: Phrases,
+    words: Words,
+}
+
+impl<'a> Dialogue<'a> {
+    /// Reads the turn.
+    #[must_use]
+    pub fn new(settings: &'a Settings, knowledge: &'a Knowledge, turn: &'a Turn) -> Self {
+        // The last line is the label of a pressed button, and so not the customer's own words.
+        let typed = match pressed(&turn.payload, knowledge) {
+            Some(_) => turn.text.rsplit_once('\n').unwrap_or_default().0,
+            None => &turn.text,
+        };
+        Self { settings, knowledge, turn, phrases: settings.phrases.completed(), words: Words::of(typed) }
+    }
+
+    /// The course if it needs no scores: for a listed word, a pressed button, or the reply to a confirmation.
+    #[must_use]
+    pub fn without_scores(&self) -> Option<Course> {
+        if self.words.has_listed(&self.settings.hand_over_words) {
+            return Some(Course::Decided(Decision::HandOver));
+        }
+        if let Some(decision) = pressed(&self.turn.payload, self.knowledge) {
+            return Some(Course::Decided(decision));
+        }
+        let proposed = self.proposed_answer()?;
+        if self.words.begins_with_no() {
+            Some(Course::GiveUp)
+        } else if self.words.is_yes() || self.words == Words::of(&self.knowledge.answers[proposed].name) {
+            Some(Course::Decided(Decision::Answer(proposed)))
+        } else {
+            self.words.courtesy().map(|_| Course::Confirm(proposed))
+        }
+    }
+
+    /// The course for any other turn. The administrator's examples take precedence over our lists of words.
+    #[must_use]
+    pub fn with_scores(&self, ranking: &Ranking) -> Course {
+        let decision = ranking.decide(self.settings.strictness);
+        if self.examples_behind(&decision).any(|example| example == self.words) {
+            return Course::Decided(decision);
+        }
+        if self.words.is_protest() {
+            return Course::GiveUp;
+        }
+        if let Some(courtesy) = self.words.courtesy() {
+            return self.after_courtesy(courtesy, decision);
+        }
+        let confirms = self.settings.confirmation.applies_to(self.knowledge);
+        match guarded(decision, &self.turn.text, self.knowledge) {
+            Decision::Answer(answer) if confirms && !self.only_hands_over(answer) => Course::Confirm(answer),
+            Decision::Offer(answers) if answers.len() == 1 => Course::Confirm(answers[0]),
+            decision => Course::Decided(decision),
+        }
+    }
+
+    /// The reply that carries out a course.
+    #[must_use]
+    pub fn reply(&self, course: &Course) -> Reply {
+        match course {
+            Course::Decided(decision) => reply(decision, self.knowledge, &self.phrases),
+            Course::Confirm(answer) => self.confirmation(&self.knowledge.answers[*answer].name),
+            Course::GiveUp => reply(&Decision::HandOver, self.knowledge, &self.phrases),
+            Course::AskForQuestion => say(&self.phrases.greeting, Next::Continue),
+            Course::Acknowledge => say(&self.phrases.thanks, Next::Continue),
+        }
+    }
+
+    fn after_courtesy(&self, courtesy: Courtesy, decision: Decision) -> Course {
+        let has_own_answer = matches!(decision, Decision::Answer(_))
+            && self.examples_behind(&decision).any(|example| example.courtesy() == Some(courtesy));
+        let has_answered = self.knowledge.answers.iter().any(|answer| self.has_just_said(&answer.text));
+        if has_own_answer {
+            Course::Decided(decision)
+        } else if courtesy != Courtesy::Greeting && (has_answered || self.has_just_said(&self.phrases.thanks))
+        {
+            Course::Acknowledge
+        } else {
+            Course::AskForQuestion
+        }
+    }
+
+    fn confirmation(&self, name: &str) -> Reply {
+        let yes = Choice { label: self.phrases.yes.clone(), payload: format!("{ANSWER}{name}") };
+        let no = Choice { label: self.phrases.no.clone(), payload: NONE.to_owned() };
+        let said = Said { text: self.phrases.confirmation_of(name), choices: vec![yes, no] };
+        Reply { messages: vec![said], ..Reply::default() }
+    }
+
+    /// The answer that the bot's last message asked the customer to confirm. One name may be a part of another.
+    fn proposed_answer(&self) -> Option<usize> {
+        let answers = self.knowledge.answers.iter().enumerate();
+        let named =
+            answers.filter(|(_, answer)| self.has_just_said(&self.phrases.confirmation_of(&answer.name)));
+        named.max_by_key(|(_, answer)| answer.name.len()).map(|(place, _)| place)
+    }
+
+    /// A channel may have added the bot's name or a numbered menu to the text.
+    fn has_just_said(&self, text: &str) -> bool {
+        let last = self.turn.history.iter().rfind(|line| !line.is_customer);
+        !text.is_empty() && last.is_some_and(|line| line.text.contains(text))
+    }
+
+    /// The examples of a decision's best answer, or the questions for a person. Their number bounds a turn's work.
+    fn examples_behind(&self, decision: &Decision) -> impl Iterator<Item = Words> {
+        let best = match decision {
+            Decision::Answer(answer) => Some(answer),
+            Decision::Offer(answers) => answers.first(),
+            Decision::HandOver => None,
+        };
+        let examples =
+            best.map_or(&self.knowledge.out_of_scope, |best| &self.knowledge.answers[*best].examples);
+        examples.iter().take(SMALL_BOT_EXAMPLES).map(|example| Words::of(example))
+    }
+
+    fn only_hands_over(&self, answer: usize) -> bool {
+        let answer = &self.knowledge.answers[answer];
+        answer.text.is_empty() && answer.then != Next::Close
+    }
+}

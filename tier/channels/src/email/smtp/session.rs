@@ -1,0 +1,234 @@
+//! A session with the server that takes our mails.
+
+use super::errors::{Context, Step};
+use crate::email::compose::ComposedEmail;
+use crate::email::server::{Login, STEP_MAX, Secret, Security, Server, TRANSFER_MAX};
+use crate::email::thread_token;
+use crate::{Cause, Fault};
+use lettre::Address;
+use lettre::transport::smtp::Error;
+use lettre::transport::smtp::authentication::{Credentials, Mechanism};
+use lettre::transport::smtp::client::{AsyncSmtpConnection, Certificate, TlsParameters};
+use lettre::transport::smtp::commands::{Auth, Data, Ehlo, Mail, Rcpt};
+use lettre::transport::smtp::extension::{ClientId, MailBodyParameter, MailParameter};
+use lettre::transport::smtp::response::Response;
+use std::error::Error as _;
+use std::fmt::Display;
+use std::time::Duration;
+
+/// A mail's outcome is stored only after this wait, so it is short.
+const QUIT_MAX: Duration = Duration::from_secs(2);
+
+pub(in crate::email) struct Session {
+    server: Server,
+    connection: AsyncSmtpConnection,
+    /// The server's `SIZE`, if it has a limit.
+    bytes_max: Option<usize>,
+    pub(in crate::email) is_signed_in: bool,
+}
+
+/// The fault of a refusal or a broken connection. `what` names the step for the administrator.
+fn judge(server: &Server, context: Context<'_>, what: &str, error: &Error) -> Fault {
+    if let Some(status) = error.status() {
+        let text = error.source().map(ToString::to_string).unwrap_or_default();
+        let Fault { cause, wait_ms, trace, .. } = context.classify(status.into(), &text);
+        return Fault { wait_ms, trace, ..server.fault(cause, what, error) };
+    }
+    let is_of_tls = std::iter::successors(Some(error as &dyn std::error::Error), |error| (*error).source())
+        .any(|error| {
+            error
+                .downcast_ref::<std::io::Error>()
+                .is_some_and(|io| io.kind() == std::io::ErrorKind::InvalidData)
+        });
+    let cause = if error.is_client() {
+        context.step.usual_cause(true)
+    } else if error.is_tls() || is_of_tls {
+        Cause::Encryption
+    } else {
+        Cause::ProviderDown
+    };
+    server.fault(cause, what, error)
+}
+
+/// Runs a step of opening a session.
+async fn run<T>(
+    server: &Server,
+    step: Step,
+    work: impl Future<Output = Result<T, Error>>,
+) -> Result<T, Fault> {
+    let context = Context { step, is_signed_in: false, letter: None };
+    server
+        .within(step.name(), STEP_MAX, work)
+        .await?
+        .map_err(|error| judge(server, context, step.name(), &error))
+}
+
+/// We greet with the sender's domain, since Google's relay refuses generic names. A greeting must be ASCII.
+fn greeting_name(sender: &str) -> ClientId {
+    match sender.rsplit_once('@') {
+        Some((_, domain)) if domain.is_ascii() => ClientId::Domain(domain.to_owned()),
+        _ => ClientId::Ipv4(std::net::Ipv4Addr::LOCALHOST),
+    }
+}
+
+/// A server refuses a token with a challenge, and gives its reason after an empty answer. The library would stop at
+/// the challenge.
+async fn present_token(
+    connection: &mut AsyncSmtpConnection,
+    credentials: Credentials,
+) -> Result<Response, Error> {
+    let command = Auth::new(Mechanism::Xoauth2, credentials, None)?;
+    let response = connection.command(command).await?;
+    if response.has_code(334) { connection.command("\r\n").await } else { Ok(response) }
+}
+
+fn tls(server: &Server) -> Result<TlsParameters, Error> {
+    let mut parameters = TlsParameters::builder(server.host.clone());
+    for certificate in crate::tls::certificates(&server.authority) {
+        parameters = parameters.add_root_certificate(Certificate::from_der(certificate.to_vec())?);
+    }
+    parameters.build_rustls()
+}
+
+fn size_limit(greeting: &Response) -> Option<usize> {
+    let limit = greeting
+        .message()
+        .find_map(|line| line.to_ascii_uppercase().strip_prefix("SIZE ")?.trim().parse().ok());
+    limit.filter(|bytes| *bytes > 0)
+}
+
+impl Session {
+    pub(in crate::email) async fn open(
+        client: &access::http::Client,
+        server: Server,
+        sender: &str,
+        login: Option<Login>,
+    ) -> Result<Self, Fault> {
+        let addresses = server.resolve(client).await?;
+        let tls = tls(&server).map_err(|error| server.fault(Cause::Encryption, "TLS", error))?;
+        let at_once = (server.security == Security::Tls).then(|| tls.clone());
+        let name = greeting_name(sender);
+        let connect = AsyncSmtpConnection::connect_tokio1(&*addresses, Some(STEP_MAX), &name, at_once, None);
+        let mut connection = run(&server, Step::Connecting, connect).await?;
+        if server.security == Security::StartTls {
+            run(&server, Step::StartTls, connection.starttls(tls, &name)).await?;
+        }
+        // Once more, since the library does not keep the limit.
+        let greeting = run(&server, Step::Connecting, connection.command(Ehlo::new(name))).await?;
+        let mut session = Self { server, connection, bytes_max: size_limit(&greeting), is_signed_in: false };
+        // A relay within a company's network may know its clients by their addresses.
+        let offers_sign_in = greeting.message().any(|line| line.to_ascii_uppercase().starts_with("AUTH"));
+        if let Some(login) = login.filter(|_| offers_sign_in) {
+            session.sign_in(login).await?;
+        }
+        Ok(session)
+    }
+
+    async fn sign_in(&mut self, Login { user, secret }: Login) -> Result<(), Fault> {
+        let Self { server, connection, .. } = self;
+        let step = Step::SigningIn;
+        let (mechanisms, way, secret) = match secret {
+            Secret::Password(password) => (&[Mechanism::Plain, Mechanism::Login][..], "password", password),
+            Secret::Token(token) => (&[Mechanism::Xoauth2][..], "OAuth", token),
+        };
+        let credentials = Credentials::new(user, secret);
+        match connection.server_info().get_auth_mechanism(mechanisms) {
+            Some(Mechanism::Xoauth2) => run(server, step, present_token(connection, credentials)).await?,
+            Some(_) => run(server, step, connection.auth(mechanisms, &credentials)).await?,
+            None => {
+                let detail = format!("the server offers no sign-in by {way}");
+                return Err(server.fault(Cause::ProtocolDisabled, step.name(), detail));
+            }
+        };
+        self.is_signed_in = true;
+        Ok(())
+    }
+
+    async fn command(
+        &mut self,
+        step: Step,
+        what: &str,
+        letter: Option<&ComposedEmail>,
+        command: impl Display,
+    ) -> Result<(), Fault> {
+        let context = Context { step, is_signed_in: self.is_signed_in, letter };
+        let reply = self.server.within(what, STEP_MAX, self.connection.command(command)).await?;
+        reply.map(drop).map_err(|error| judge(&self.server, context, what, &error))
+    }
+
+    fn address(&self, cause: Cause, text: &str) -> Result<Address, Fault> {
+        text.parse().map_err(|error| self.server.fault(cause, &format!("the address {text}"), error))
+    }
+
+    /// Tries whether mails may come from an address, and sends none. Some servers say so only at the first recipient.
+    pub(in crate::email) async fn try_sender(mut self, address: &str) -> Result<(), Fault> {
+        let own = self.address(Cause::BadAddress, address)?;
+        let step = Step::Sender;
+        self.command(step, step.name(), None, Mail::new(Some(own.clone()), Vec::new())).await?;
+        self.command(step, step.name(), None, Rcpt::new(own, Vec::new())).await?;
+        self.close().await;
+        Ok(())
+    }
+
+    /// Names a mail's sender and recipients: it goes to all or to none.
+    pub(in crate::email) async fn announce(&mut self, letter: &ComposedEmail) -> Result<(), Fault> {
+        if let Some(max) = self.bytes_max.filter(|max| letter.bytes.len() > *max) {
+            let [bytes, max] = [letter.bytes.len(), max].map(|bytes| bytes as f64 / 1e6);
+            return Err(
+                Cause::TooLarge.with(format!("the mail has {bytes:.1} MB, and the server takes {max:.1} MB"))
+            );
+        }
+        self.name_sender(letter).await?;
+        for recipient in &letter.recipients {
+            let address = self.address(Cause::NoRecipient, recipient)?;
+            self.command(
+                Step::Recipient,
+                &format!("to {recipient}"),
+                Some(letter),
+                Rcpt::new(address, Vec::new()),
+            )
+            .await?;
+        }
+        self.command(Step::Content, "sending", Some(letter), Data).await
+    }
+
+    /// Sends the announced mail. Returns the id that the server has given it in place of ours, if it has.
+    pub(in crate::email) async fn transfer(
+        mut self,
+        letter: &ComposedEmail,
+    ) -> Result<Option<String>, Fault> {
+        let context = Context { step: Step::Content, is_signed_in: self.is_signed_in, letter: Some(letter) };
+        let reply = match tokio::time::timeout(TRANSFER_MAX, self.connection.message(&letter.bytes)).await {
+            Ok(Ok(reply)) => reply,
+            Ok(Err(error)) if error.status().is_some() => {
+                return Err(judge(&self.server, context, "sending", &error));
+            }
+            Ok(Err(error)) => return Err(self.server.fault(Cause::NoAnswer, "sending", error)),
+            Err(_) => return Err(self.server.fault(Cause::NoAnswer, "sending", "no answer in time")),
+        };
+        self.close().await;
+        Ok(reply.first_line().and_then(thread_token::ses_id_in_reply))
+    }
+
+    /// An automatic mail names no sender, unless the server insists.
+    async fn name_sender(&mut self, letter: &ComposedEmail) -> Result<(), Fault> {
+        let mut options = Vec::new();
+        if !letter.recipients.iter().chain([&letter.sender]).all(|address| address.is_ascii()) {
+            options = vec![MailParameter::SmtpUtfEight, MailParameter::Body(MailBodyParameter::EightBitMime)];
+        }
+        let step = if options.is_empty() { Step::Sender } else { Step::International };
+        if letter.is_automatic {
+            match self.command(step, step.name(), Some(letter), Mail::new(None, options.clone())).await {
+                Err(fault) if fault.wait_ms == 0 || fault.cause == Cause::UnverifiedSender => {}
+                outcome => return outcome,
+            }
+        }
+        let sender = self.address(Cause::BadAddress, &letter.sender)?;
+        self.command(step, step.name(), Some(letter), Mail::new(Some(sender), options)).await
+    }
+
+    /// The server counts the connection until it is closed, so the next mail must not start earlier.
+    async fn close(mut self) {
+        let _ = tokio::time::timeout(QUIT_MAX, self.connection.abort()).await;
+    }
+}

@@ -1,0 +1,155 @@
+//! The store's copy of queues, agents and touchpoints: pages read it without a call to the cluster.
+
+use crate::base::name_comparison::fold;
+use crate::base::signals::Topic;
+use crate::sql::Json;
+use crate::{Db, Result, Tx};
+use std::collections::HashMap;
+
+words! {
+    /// The kind of a resource.
+    pub enum Kind { Queue = "queue", Agent = "agent", Touchpoint = "touchpoint" }
+}
+
+record! {
+    /// A queue, agent or touchpoint.
+    #[derive(ts_rs::TS)]
+    pub struct Resource {
+        pub id: String,
+        #[serde(skip)]
+        pub domain: String,
+        #[serde(skip)]
+        pub kind: Kind,
+        pub name: String,
+        pub queues: Json<Vec<String>>,
+        pub dispositions: Json<Vec<String>>,
+        pub disposition_required: bool,
+        /// `available`, `draining`, or `unavailable:` and the reason.
+        pub presence: String,
+        pub online: bool,
+        pub paused: bool,
+        /// The agent whose own line a touchpoint is.
+        pub dedicated_agent: String,
+        pub deleted: bool,
+        /// A queue's service target: this percentage is answered within this time.
+        #[serde(skip)]
+        pub target_percent: Option<i64>,
+        #[serde(skip)]
+        pub target_ms: Option<i64>,
+        #[serde(skip)]
+        pub short_abandon_ms: Option<i64>,
+        /// An agent's points.
+        #[serde(skip)]
+        pub capacity: Option<i64>,
+    }
+}
+
+/// A resource; an empty one if it is not known.
+pub async fn get(db: &Db, id: &str) -> Result<Resource> {
+    Ok(db
+        .one(&format!("SELECT {} FROM resource r WHERE id = $1", Resource::columns("r")), args![id])
+        .await?
+        .unwrap_or_default())
+}
+
+/// A resource's name; empty if it is not known.
+pub async fn name(db: &Db, id: &str) -> Result<String> {
+    Ok(db.one("SELECT name FROM resource WHERE id = $1", args![id]).await?.unwrap_or_default())
+}
+
+/// A domain's resources of one kind, deleted ones too, by name.
+pub async fn list(db: &Db, domain: &str, kind: Kind) -> Result<Vec<Resource>> {
+    let sql = format!(
+        "SELECT {} FROM resource r WHERE domain = $1 AND kind = $2 ORDER BY LOWER(name), id",
+        Resource::columns("r")
+    );
+    db.all(&sql, args![domain, kind]).await
+}
+
+/// Adds its number to each live resource that shares its name with another: `Billing #7`.
+#[must_use]
+pub fn told_apart(mut resources: Vec<Resource>) -> Vec<Resource> {
+    let mut counts: HashMap<String, usize> = HashMap::new();
+    for resource in resources.iter().filter(|resource| !resource.deleted) {
+        *counts.entry(fold(&resource.name)).or_default() += 1;
+    }
+    for resource in resources.iter_mut().filter(|resource| !resource.deleted) {
+        if counts[&fold(&resource.name)] > 1 {
+            let number = resource.id.rsplit('_').next().unwrap_or_default();
+            resource.name = format!("{} #{number}", resource.name);
+        }
+    }
+    resources
+}
+
+/// Creates or replaces a resource.
+pub async fn save(tx: &mut Tx, resource: &Resource) -> Result {
+    let Resource {
+        id, domain, kind, name, queues, dispositions, disposition_required, presence, online, ..
+    } = resource;
+    tx.wake(if *kind == Kind::Agent { Topic::Inbox(domain) } else { Topic::Directory(domain) });
+    let sql = "INSERT INTO resource (id, domain, kind, name, queues, dispositions, disposition_required,
+            presence, online, paused, dedicated_agent, deleted, target_percent, target_ms, short_abandon_ms, capacity)
+        VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, 0, $12, $13, $14, $15) ON CONFLICT (id) DO UPDATE
+        SET name = $4, queues = $5, dispositions = $6, disposition_required = $7,
+            presence = $8, online = $9, paused = $10, dedicated_agent = $11, deleted = 0,
+            target_percent = $12, target_ms = $13, short_abandon_ms = $14, capacity = $15";
+    let settings = args![id, domain, kind, name, queues, dispositions, disposition_required];
+    let state = args![presence, online, resource.paused, resource.dedicated_agent];
+    let service = args![resource.target_percent, resource.target_ms, resource.short_abandon_ms];
+    tx.run(sql, [settings, state, service, args![resource.capacity]].concat()).await
+}
+
+/// The queues without service targets and the agents without capacity, as an earlier release stored them.
+pub async fn incomplete(db: &Db, domain: &str) -> Result<Vec<String>> {
+    let sql = "SELECT id FROM resource
+        WHERE domain = $1 AND deleted = 0 AND (kind = 'queue' AND short_abandon_ms IS NULL OR kind = 'agent' AND capacity IS NULL)";
+    db.all(sql, args![domain]).await
+}
+
+/// Marks a resource as deleted. Its entrance goes, and its user has no desk any more.
+pub async fn delete(tx: &mut Tx, domain: &str, id: &str) -> Result {
+    tx.wake(Topic::Directory(domain));
+    tx.run("DELETE FROM daily_limit WHERE subject = $1", args![id]).await?;
+    store::jobs::throttle::remove(tx, id).await?;
+    for table in ["entrance", "former_secret", "credential", "feed", "health", "exchange", "line"] {
+        tx.run(&format!("DELETE FROM {table} WHERE touchpoint = $1"), args![id]).await?;
+    }
+    for kind in [
+        crate::touchpoints::touchpoint_configs::LISTENERS,
+        crate::touchpoints::touchpoint_configs::SWITCHBOARDS,
+    ] {
+        tx.run("DELETE FROM lease WHERE kind = $1 AND subject = $2", args![kind, id]).await?;
+    }
+    if let Some(user) =
+        tx.one::<String>("UPDATE staff SET agent = '' WHERE agent = $1 RETURNING id", args![id]).await?
+    {
+        tx.wake(Topic::User(&user));
+    }
+    tx.run("UPDATE resource SET deleted = 1, online = 0 WHERE id = $1", args![id]).await
+}
+
+/// Notes whether an agent has a session, or a queue is within its hours.
+pub async fn set_online(tx: &Tx, id: &str, online: bool) -> Result {
+    tx.run("UPDATE resource SET online = $2 WHERE id = $1", args![id, online]).await
+}
+
+/// Notes an agent's presence.
+pub async fn set_presence(tx: &Tx, id: &str, presence: &str) -> Result {
+    tx.run("UPDATE resource SET presence = $2 WHERE id = $1", args![id, presence]).await
+}
+
+/// Whether one of these queues is open and not paused. For offers it also needs an available agent; an inbox does not.
+/// Work for a dedicated agent, in no queue, counts as served.
+pub(crate) async fn are_served(db: &Db, domain: &str, queues: &[String], by_offers: bool) -> Result<bool> {
+    let open = "SELECT id FROM resource WHERE id = $1 AND online = 1 AND paused = 0";
+    let staffed = "SELECT id FROM resource
+        WHERE domain = $1 AND kind = 'agent' AND online = 1 AND presence = 'available'
+        AND queues LIKE '%\"' || $2 || '\"%' LIMIT 1";
+    for queue in queues {
+        if db.any(open, args![queue]).await? && (!by_offers || db.any(staffed, args![domain, queue]).await?) {
+            return Ok(true);
+        }
+    }
+    Ok(queues.is_empty())
+}

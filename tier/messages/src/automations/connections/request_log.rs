@@ -1,0 +1,48 @@
+//! The short log of a connection's exchanges: its last failures and tests, and one successful request a minute.
+
+use crate::sql::Json;
+use crate::touchpoints::health::{FAILURE_SLOTS, Kind, LoggedRequest, Measurement, SUCCESS_SLOTS};
+use crate::{Db, Result, Tx, new_id};
+use channels::{Cause, Fault};
+
+/// An exchange without the service's words, which may quote a customer.
+pub(super) struct Entry {
+    kind: Kind,
+    cause: Option<Cause>,
+    measurement: Measurement,
+}
+
+impl Entry {
+    pub(super) fn new(kind: Kind, fault: Option<&Fault>, measurement: Measurement) -> Self {
+        Self { kind, cause: fault.map(|fault| fault.cause), measurement: measurement.with_trace_of(fault) }
+    }
+
+    /// Such an exchange is logged only when health is written anyway.
+    pub(super) fn is_routine(&self) -> bool {
+        self.cause.is_none() && !self.kind.is_manual()
+    }
+
+    /// Adds it and deletes the oldest. The caller holds the lock of the connection's health.
+    pub(super) async fn add(&self, tx: &Tx, connection: &str) -> Result {
+        let has_failed = self.cause.is_some();
+        let cause = self.cause.map_or("", Cause::word);
+        let Measurement { trace, duration_ms } = self.measurement.clone();
+        let sql = "INSERT INTO connection_exchange (connection, has_failed, id, made_at, kind, cause, trace, duration_ms)
+            VALUES ($1, $2, $3, $4, $5, $6, $7, $8)";
+        let row =
+            args![connection, has_failed, new_id(), tx.now(), self.kind, cause, Json(trace), duration_ms];
+        tx.run(sql, row).await?;
+
+        let kept = if has_failed { FAILURE_SLOTS } else { SUCCESS_SLOTS };
+        let alike = "FROM connection_exchange WHERE connection = $1 AND has_failed = $2";
+        let sql = format!("DELETE {alike} AND id NOT IN (SELECT id {alike} ORDER BY id DESC LIMIT {kept})");
+        tx.run(&sql, args![connection, has_failed]).await
+    }
+}
+
+/// A connection's log, newest first.
+pub async fn log(db: &Db, connection: &str) -> Result<Vec<LoggedRequest>> {
+    let sql = "SELECT made_at, kind, cause, '', trace, duration_ms FROM connection_exchange
+        WHERE connection = $1 ORDER BY id DESC";
+    db.all(sql, args![connection]).await
+}

@@ -1,0 +1,168 @@
+//! Deeds.
+
+use super::encryption::LogCipher;
+use super::rule_run::RuleRun;
+use super::state::State;
+use crate::base::jobs::{self, JobError};
+use crate::delivery::outbox::Task;
+use crate::sql::Json;
+use crate::{ConversationId, Db, Result, Tx, new_id};
+use automations::{LoggedRequest, Request};
+use flows::action::Action;
+
+/// The last exchanges that a deed keeps.
+const EXCHANGES_MAX: usize = 12;
+/// A post or mail that waits for another service holds up later ones no longer than this: they may be alerts.
+const HOLDS_UP_MS_MAX: i64 = 60_000;
+
+record! {
+    /// One action of a firing.
+    pub struct ActionRun {
+        pub id: String,
+        pub rule_run as "firing": String,
+        pub position: i64,
+        pub domain: String,
+        pub rule: String,
+        pub conversation: ConversationId,
+        pub connection: String,
+        pub kind: String,
+        pub action: Json<Action>,
+        pub state: State,
+        pub cause: String,
+        pub job: String,
+        pub waits_for: String,
+        pub(crate) edition: i64,
+        pub(crate) request_key: String,
+        pub tries: i64,
+        pub queued_at: i64,
+        pub ended_at: Option<i64>,
+        detail: Vec<u8>,
+        request: Vec<u8>,
+        exchanges: Vec<u8>,
+    }
+}
+
+impl ActionRun {
+    /// One that is not stored yet.
+    pub(crate) fn new(rule_run: &RuleRun, position: i64) -> Self {
+        Self {
+            id: new_id(),
+            rule_run: rule_run.id.clone(),
+            position,
+            domain: rule_run.domain.clone(),
+            rule: rule_run.rule.clone(),
+            conversation: rule_run.conversation.clone(),
+            ..Self::default()
+        }
+    }
+
+    /// A deed by its id, unless it has expired or was erased.
+    pub async fn find(db: &Db, id: &str) -> Result<Option<Self>> {
+        db.one(&format!("SELECT {} FROM deed WHERE id = $1", Self::columns("deed")), args![id]).await
+    }
+
+    /// The deeds that wait for this one.
+    pub(crate) async fn followers(&self, db: &Db) -> Result<Vec<Self>> {
+        let columns = Self::columns("deed");
+        let sql =
+            format!("SELECT {columns} FROM deed WHERE firing = $1 AND waits_for = $2 ORDER BY position");
+        db.all(&sql, args![self.rule_run, self.id]).await
+    }
+
+    /// The service's words on its last setback.
+    pub fn detail(&self, cipher: &LogCipher) -> Result<String> {
+        Ok(cipher.decrypt(&self.id, "detail", &self.detail)?.unwrap_or_default())
+    }
+
+    /// Its request, from its first try on.
+    pub fn request(&self, cipher: &LogCipher) -> Result<Option<Request>> {
+        cipher.decrypt(&self.id, "request", &self.request)
+    }
+
+    /// Its last exchanges, oldest first.
+    pub fn exchanges(&self, cipher: &LogCipher) -> Result<Vec<LoggedRequest>> {
+        Ok(cipher.decrypt(&self.id, "exchanges", &self.exchanges)?.unwrap_or_default())
+    }
+
+    /// Whether it needs no connection.
+    pub(crate) fn is_local(&self) -> bool {
+        self.action.connection().is_none()
+    }
+
+    /// Whether it is a post or a mail. Its service cannot recognise a repeat.
+    pub(crate) fn is_announcement(&self) -> bool {
+        matches!(*self.action, Action::Slack(_) | Action::Mail(_))
+    }
+
+    /// The id by which a service knows a repeat. A changed action is no repeat.
+    pub(crate) fn request_id(&self) -> String {
+        let key = if self.request_key.is_empty() { &self.id } else { &self.request_key };
+        match self.edition {
+            0 => key.clone(),
+            edition => format!("{key}-{edition}"),
+        }
+    }
+
+    pub(crate) fn has_request(&self) -> bool {
+        !self.request.is_empty()
+    }
+
+    pub(crate) fn set_request(&mut self, cipher: &LogCipher, request: &Request) {
+        self.request = cipher.encrypt(&self.id, "request", request);
+    }
+
+    pub(crate) fn set_job_error(&mut self, cipher: &LogCipher, JobError { cause, detail }: JobError) {
+        self.cause = cause;
+        self.detail =
+            if detail.is_empty() { Vec::new() } else { cipher.encrypt(&self.id, "detail", &detail) };
+    }
+
+    pub(crate) fn add_exchanges(&mut self, cipher: &LogCipher, new: Vec<LoggedRequest>) -> Result {
+        let mut all = self.exchanges(cipher)?;
+        all.extend(new);
+        self.exchanges =
+            cipher.encrypt(&self.id, "exchanges", &&all[all.len().saturating_sub(EXCHANGES_MAX)..]);
+        Ok(())
+    }
+
+    /// Stores it as waiting to do an action, after another deed if `waits_for` has an id.
+    ///
+    /// A request gets its job at once, but held: so a connection gets a thread's requests in the order of their occasions.
+    pub(crate) async fn queue(
+        &mut self,
+        tx: &mut Tx,
+        rule_run: &RuleRun,
+        action: Action,
+        waits_for: &str,
+    ) -> Result {
+        action.kind().clone_into(&mut self.kind);
+        action.connection().unwrap_or_default().clone_into(&mut self.connection);
+        waits_for.clone_into(&mut self.waits_for);
+        self.action = Json(action);
+        self.request.clear();
+        (self.state, self.queued_at, self.ended_at) = (State::Waiting, tx.now(), None);
+        (self.cause, self.detail) = Default::default();
+        if !self.is_local() {
+            let task = Task::RunRemoteAction(self.id.clone());
+            let place = task.place_for(tx, &rule_run.trigger_event, &self.connection).await?;
+            let yields_at = self.is_announcement().then(|| tx.now() + HOLDS_UP_MS_MAX);
+            self.job = jobs::push_held(tx, &place, &task, yields_at).await?;
+        }
+        self.save(tx).await
+    }
+
+    pub(crate) async fn save(&self, tx: &Tx) -> Result {
+        let sql =
+            "INSERT INTO deed (id, firing, position, domain, rule, conversation, connection, kind, action,
+                state, cause, job, waits_for, tries, queued_at, ended_at, detail, request, exchanges, edition, request_key)
+            VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19, $20, $21)
+            ON CONFLICT (id) DO UPDATE SET connection = $7, kind = $8, action = $9, state = $10, cause = $11,
+                job = $12, waits_for = $13, tries = $14, queued_at = $15, ended_at = $16,
+                detail = $17, request = $18, exchanges = $19, edition = $20";
+        let place = args![self.id, self.rule_run, self.position, self.domain, self.rule, self.conversation];
+        let work = args![self.connection, self.kind, self.action, self.state, self.cause];
+        let progress = args![self.job, self.waits_for, self.tries, self.queued_at, self.ended_at];
+        let encrypted = args![self.detail, self.request, self.exchanges];
+        tx.run(sql, [place, work, progress, encrypted, args![self.edition, self.request_key]].concat()).await
+    }
+}

@@ -1,0 +1,36 @@
+//! Rules at work.
+//!
+//! A fact queues an occasion (`triggers`). Its decision makes firings and deeds ([`crate::automations::rule_runs`]). A tag, priority or
+//! note is done in the transaction that ends the deed before it; a request is a job, whose tries are [`attempts`].
+
+pub mod attempts;
+pub mod context;
+pub mod definitions;
+pub mod dry_run;
+mod enabled;
+mod evaluation;
+mod local_actions;
+pub mod log;
+pub mod log_counts;
+mod log_filter;
+mod log_retention;
+mod loop_limits;
+mod manual_control;
+pub mod manual_rules;
+mod metrics;
+mod overdue;
+mod progress;
+mod queue_thresholds;
+mod renames;
+pub mod requests;
+pub mod retries;
+mod ticket_links;
+pub mod time_triggers;
+mod transcript;
+
+pub use evaluation::{act, decide};
+pub use log_retention::expire;
+pub use manual_control::{fire_by_hand, hasten, retry};
+pub(crate) use metrics::start_counting;
+pub use renames::follow_rename;
+pub use ticket_links::{StoredLink, links};

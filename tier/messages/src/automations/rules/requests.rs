@@ -1,0 +1,36 @@
+//! The request of an action. A real try and the editor's *Try* build it alike.
+
+use crate::automations::connections;
+use crate::conversations::conversation::{self, Conversation};
+use crate::conversations::threads;
+use crate::customers::contacts;
+use crate::{ConversationId, Db, Result};
+use automations::{Connection, Request, Subject, Verified};
+use channels::Fault;
+use flows::action::Action;
+use flows::rule::Context;
+
+/// Builds the request of the deed with an id. The conversation's id is empty for a queue's trigger.
+pub async fn build(
+    db: &Db,
+    connection: &Connection,
+    action: &Action,
+    context: &Context,
+    conversation: &ConversationId,
+    action_run: &str,
+) -> Result<std::result::Result<Request, Fault>> {
+    let (verified, claimed_email) = match conversation::find(db, conversation).await? {
+        Some(found) => (connections::verified(db, &found).await?, claimed_email(db, &found).await?),
+        None => (Verified::default(), String::new()),
+    };
+    let subject = Subject { conversation, action_run, verified: &verified, claimed_email: &claimed_email };
+    Ok(automations::prepare(connection, action, context, subject))
+}
+
+/// The sender of a mail, or the address in a visitor's form; optional.
+async fn claimed_email(db: &Db, conversation: &Conversation) -> Result<String> {
+    let thread = threads::get(db, &conversation.thread).await?;
+    let sender = conversation.details(db, &thread)?.reply_to;
+    let typed = contacts::get(db, &conversation.contact).await?.unverified_addresses.0;
+    Ok([sender].into_iter().chain(typed).find(|address| address.contains('@')).unwrap_or_default())
+}

@@ -1,0 +1,52 @@
+//! A conversation's tickets, cases and threads in Slack. They last as long as it does.
+
+use crate::automations::rule_runs::ActionRun;
+use crate::{ConversationId, Db, Result, Tx};
+use automations::Link;
+
+record! {
+    /// A link, with its connection and the kind of the action that has made it.
+    pub struct StoredLink {
+        pub connection: String,
+        pub place: String,
+        pub kind: String,
+        pub id: String,
+        pub url: String,
+    }
+}
+
+impl StoredLink {
+    /// The same as its service takes it.
+    #[must_use]
+    pub fn link(&self) -> Link {
+        Link { place: self.place.clone(), id: self.id.clone(), url: self.url.clone() }
+    }
+}
+
+/// A conversation's links, oldest first.
+pub async fn links(db: &Db, conversation: &ConversationId) -> Result<Vec<StoredLink>> {
+    let columns = StoredLink::columns("l");
+    let sql =
+        format!("SELECT {columns} FROM outside_link l WHERE conversation = $1 ORDER BY made_at, connection");
+    db.all(&sql, args![conversation]).await
+}
+
+/// Those at a deed's connection.
+pub(super) async fn of_action_run(db: &Db, action_run: &ActionRun) -> Result<Vec<Link>> {
+    let all = links(db, &action_run.conversation).await?;
+    Ok(all.iter().filter(|one| one.connection == action_run.connection).map(StoredLink::link).collect())
+}
+
+/// Keeps the link that a deed has made or changed. A queue's deed has no conversation to keep it for.
+pub(super) async fn save(tx: &Tx, action_run: &ActionRun, Link { place, id, url }: &Link) -> Result {
+    if action_run.conversation.is_empty() {
+        return Ok(());
+    }
+    let sql = "INSERT INTO outside_link (conversation, connection, place, kind, id, url, made_at)
+        VALUES ($1, $2, $3, $4, $5, $6, $7) ON CONFLICT (conversation, connection, place) DO UPDATE SET id = $5, url = $6";
+    tx.run(
+        sql,
+        args![action_run.conversation, action_run.connection, place, action_run.kind, id, url, tx.now()],
+    )
+    .await
+}

@@ -1,0 +1,29 @@
+//! The triggers that no fact sets off, but the passing of time. Every instance looks, and a row decides which one fires.
+
+pub use super::queue_thresholds::queue_event;
+
+use super::enabled::EnabledRule;
+use super::{overdue, queue_thresholds};
+use crate::automations::trigger_event::Event;
+use crate::{Result, Store};
+use std::collections::BTreeMap;
+
+/// Fires for the waits and the queues that have passed a threshold. A failure in one domain does not stop the others.
+pub async fn look(store: &Store) -> Result {
+    let mut outcome = Ok(());
+    for (domain, rules) in by_domain(EnabledRule::all(store, Event::Overdue).await?) {
+        outcome = outcome.and(overdue::watch(store, &domain, &rules).await);
+    }
+    for (domain, rules) in by_domain(EnabledRule::all(store, Event::Queue).await?) {
+        outcome = outcome.and(queue_thresholds::watch(store, &domain, &rules).await);
+    }
+    outcome
+}
+
+fn by_domain(rules: Vec<EnabledRule>) -> BTreeMap<String, Vec<EnabledRule>> {
+    let mut domains: BTreeMap<String, Vec<EnabledRule>> = BTreeMap::new();
+    for rule in rules {
+        domains.entry(rule.domain.clone()).or_default().push(rule);
+    }
+    domains
+}

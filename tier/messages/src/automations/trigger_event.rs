@@ -1,0 +1,108 @@
+//! The moment for which rules are tested.
+
+pub use flows::rule::Event;
+
+use crate::conversations::conversation::Conversation;
+use crate::{ConversationId, Db, Result, ThreadId};
+use serde::{Deserialize, Serialize};
+
+/// The cluster's clock may be behind the store's by so much.
+const SKEW_MS: i64 = 5_000;
+
+/// An event, with the state that it found: a late job sees that, and not the present. It has ids and numbers alone.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct TriggerEvent {
+    /// Its kind.
+    pub event: Event,
+    /// Its time.
+    pub at: i64,
+    /// The domain whose rules it concerns.
+    pub domain: String,
+    /// Empty for a queue's.
+    pub thread: ThreadId,
+    /// Empty for a queue's.
+    pub conversation: ConversationId,
+    /// The conversation's queue, or the one that has passed a threshold.
+    pub queue: String,
+    /// The conversation's present or last owner.
+    pub agent: String,
+    /// Its priority.
+    pub priority: i64,
+    /// The number of its thread's last message.
+    pub last_number: i64,
+    /// The message that has not arrived.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub undelivered: Option<Undelivered>,
+    /// The limit that a wait for a reply has passed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub overdue_s: Option<u32>,
+    /// The threshold that a queue has passed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub alarm: Option<Alarm>,
+}
+
+/// A message that has not arrived.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Undelivered {
+    /// Its number.
+    pub number: i64,
+    /// The word of the cause.
+    pub cause: String,
+}
+
+/// A queue's figures as it passed a rule's threshold.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Alarm {
+    /// That rule's id.
+    pub rule: String,
+    /// Its waiting conversations.
+    pub waiting: i64,
+    /// The wait of the oldest.
+    pub longest_wait_s: i64,
+    /// Its available agents.
+    pub available: i64,
+}
+
+impl TriggerEvent {
+    /// An event of a conversation, still without the number of the last message.
+    pub(crate) fn of(conversation: &Conversation, event: Event, at: i64) -> Self {
+        Self {
+            event,
+            at,
+            domain: conversation.domain.clone(),
+            thread: conversation.thread.clone(),
+            conversation: conversation.id.clone(),
+            queue: conversation.queue.clone(),
+            agent: conversation.agent.clone(),
+            priority: conversation.priority,
+            ..Self::default()
+        }
+    }
+
+    /// An event of a conversation as it is now.
+    pub async fn present(db: &Db, conversation: &Conversation, event: Event) -> Result<Self> {
+        Self::of(conversation, event, db.now()).with_last_number(db).await
+    }
+
+    /// The start of a conversation, as a rule would have found it.
+    pub async fn start(db: &Db, conversation: &Conversation) -> Result<Self> {
+        let sql = "SELECT COALESCE(MIN(number), 0) FROM message WHERE thread = $1 AND conversation = $2 AND kind = 'text'";
+        Ok(Self {
+            queue: String::new(),
+            agent: String::new(),
+            last_number: db.one(sql, args![conversation.thread, conversation.id]).await?.unwrap_or(0),
+            ..Self::of(conversation, Event::Started, conversation.started_at)
+        })
+    }
+
+    pub(crate) async fn with_last_number(self, db: &Db) -> Result<Self> {
+        let last_number = db.one("SELECT last_number FROM thread WHERE id = $1", args![self.thread]).await?;
+        Ok(Self { last_number: last_number.unwrap_or(0), ..self })
+    }
+
+    /// The time by which a rule must have been enabled, if the store noted the event at `noted_at`.
+    pub(crate) fn armed_by(&self, noted_at: i64) -> i64 {
+        if self.event == Event::Overdue { self.at } else { noted_at.min(self.at + SKEW_MS) }
+    }
+}

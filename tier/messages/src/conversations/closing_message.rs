@@ -1,0 +1,60 @@
+//! An automatic text after a conversation's end, for a customer whom no notice reaches.
+
+use crate::base::limits::PAGE;
+use crate::content::message::{self, Body, Draft, Kind, Mark, View};
+use crate::conversations::conversation::{Author, Conversation};
+use crate::conversations::threads::Thread;
+use crate::delivery::{email_replies, sending};
+use crate::touchpoints::touchpoint_configs::TouchpointConfig;
+use crate::{Db, Result, Tx};
+use channels::incoming::Envelope;
+
+/// Queues it at a provider, with its buttons if the channel has them. False if the customer must not get it.
+pub(crate) async fn send(
+    tx: &mut Tx,
+    touchpoint_config: &TouchpointConfig,
+    thread: &Thread,
+    conversation: &Conversation,
+    text: &str,
+    buttons: Vec<String>,
+) -> Result<bool> {
+    let capabilities = touchpoint_config.capabilities()?;
+    let mut body = Body { text: text.to_owned(), marks: vec![Mark::Automatic], ..Body::default() };
+    if buttons.len() <= capabilities.buttons.count_max {
+        body.buttons = buttons;
+    }
+    if capabilities.has_letters {
+        let Some(envelope) = reply_envelope(tx, thread).await? else { return Ok(false) };
+        body.envelope = Some(envelope);
+    }
+    if sending::barrier(tx, touchpoint_config, thread, &body).await?.is_some() {
+        return Ok(false);
+    }
+    let address = thread.details(tx)?.reply_to;
+    if !crate::accounts::daily_limits::admit_automatic(tx, touchpoint_config, &address, 1).await? {
+        return Ok(false);
+    }
+    message::append(tx, thread, conversation, Draft { body, ..Draft::default() }).await.map(|_| true)
+}
+
+/// The heading of a reply to the customer's last letter. A mailing list, or an address that takes no replies, gets none.
+async fn reply_envelope(db: &Db, thread: &Thread) -> Result<Option<Envelope>> {
+    let details = thread.details(db)?;
+    let recent = message::after(db, thread, View::All, thread.last_number - PAGE as i64).await?;
+    let parent = recent.into_iter().rfind(|one| {
+        one.head.kind == Kind::Text
+            && one.head.author == Author::Customer
+            && !email_replies::is_with_others(one)
+    });
+    let Some(parent) = parent.filter(|parent| !parent.body.takes_no_replies && !details.reply_to.is_empty())
+    else {
+        return Ok(None);
+    };
+    Ok(Some(Envelope {
+        id: email_replies::new_id(),
+        subject: email_replies::reply_subject(&details.subject),
+        to: vec![details.reply_to],
+        references: parent.body.envelope.as_ref().map(email_replies::references_to).unwrap_or_default(),
+        ..Envelope::default()
+    }))
+}

@@ -1,0 +1,120 @@
+//! The part of a contact that is open to an agent.
+//!
+//! A conversation that the customer began opens the past of that *person*: the contacts that the company's word joins. An
+//! agent's own acts (starting, merging, attaching an address) prove nothing, and open only the agent's own queues. Nor does a
+//! caller's number, which anybody can show: a call opens only a contact that it has made. An unverified e-mail
+//! opens the other unverified e-mails from its address.
+
+use crate::conversations::conversation::Conversation;
+use crate::customers::contacts::{self, Contact, proved_contact};
+use crate::{ContactId, Db, Result, ThreadId, encryption};
+use std::collections::HashMap;
+
+/// A customer, as far as the company's word proves it.
+#[derive(Debug, Clone, PartialEq, Eq)]
+struct Person {
+    /// The last contact of a chain of the company's merges.
+    contact: ContactId,
+    /// The thread's `agent_address`: two customers may have been led to one contact.
+    agent_address: String,
+}
+
+record! {
+    /// A live conversation of the agent.
+    pub struct Held { contact: ContactId, thread: ThreadId, is_unverified: bool }
+}
+
+/// An agent's rights to one root contact.
+#[derive(Debug)]
+pub struct Reach {
+    root: ContactId,
+    family: Vec<Contact>,
+    /// By thread, where there is one.
+    agent_addresses: HashMap<ThreadId, String>,
+    holds: bool,
+    proved: Vec<Person>,
+    may_change: bool,
+}
+
+impl Reach {
+    /// Reads an agent's rights to a root contact.
+    pub async fn of(db: &Db, agent: &str, root: &ContactId) -> Result<Self> {
+        let family = "SELECT id FROM contact WHERE root = $1";
+        let sql = format!(
+            "SELECT contact, thread, CASE WHEN origin = 'outbound' OR k.has_new_contact = 0 THEN 1 ELSE 0 END
+             FROM conversation c LEFT JOIN call k ON k.conversation = c.id
+             WHERE contact IN ({family}) AND stage <> 'ended' AND owner = $2 AND owner <> ''"
+        );
+        let held: Vec<Held> = db.all(&sql, args![root, agent]).await?;
+        let sql = format!(
+            "SELECT id, agent_address FROM thread WHERE contact IN ({family}) AND agent_address <> ''"
+        );
+        let mut reach = Self {
+            root: root.to_owned(),
+            family: contacts::family(db, root).await?,
+            agent_addresses: db.all::<(ThreadId, String)>(&sql, args![root]).await?.into_iter().collect(),
+            holds: !held.is_empty(),
+            proved: Vec::new(),
+            may_change: false,
+        };
+        let proofs = held.iter().filter(|held| !held.is_unverified);
+        reach.proved = proofs.map(|held| reach.person(&held.contact, &held.thread)).collect();
+        for person in reach.proved.iter().filter(|person| person.contact == *root) {
+            // Through an agent's address, only a contact that no other customer has used, such as one made by hand.
+            let sql = "SELECT id FROM thread WHERE contact = $1 AND agent_address <> $2 LIMIT 1";
+            reach.may_change |= person.agent_address.is_empty()
+                || !db.any(sql, args![root, person.agent_address]).await?
+                    && !is_company_address(db, root, &person.agent_address).await?;
+        }
+        Ok(reach)
+    }
+
+    fn person(&self, contact: &ContactId, thread: &ThreadId) -> Person {
+        let agent_address = self.agent_addresses.get(thread).cloned().unwrap_or_default();
+        Person { contact: proved_contact(&self.family, contact).to_owned(), agent_address }
+    }
+
+    /// Whether the agent owns a live conversation of the contact.
+    #[must_use]
+    pub fn holds(&self) -> bool {
+        self.holds
+    }
+
+    /// Whether a conversation is of a customer who began one that the agent owns.
+    #[must_use]
+    pub fn proves(&self, conversation: &Conversation) -> bool {
+        self.proved.contains(&self.person(&conversation.contact, &conversation.thread))
+    }
+
+    /// Whether the agent may change the root contact.
+    #[must_use]
+    pub fn may_change(&self) -> bool {
+        self.may_change
+    }
+
+    /// Whether the agent may split a contact off. It may undo a merge of its own customer too.
+    #[must_use]
+    pub fn may_split(&self, id: &ContactId) -> bool {
+        self.may_change || *id != self.root && self.proved.iter().any(|person| person.contact == *id)
+    }
+
+    /// The contacts whose properties the agent may read, the root first.
+    #[must_use]
+    pub fn open_contacts(&self) -> Vec<Contact> {
+        let is_proved = |contact: &Contact| {
+            let own = Person {
+                contact: proved_contact(&self.family, &contact.id).to_owned(),
+                agent_address: String::new(),
+            };
+            self.proved.contains(&own)
+        };
+        self.family.iter().filter(|contact| self.may_change || is_proved(contact)).cloned().collect()
+    }
+}
+
+/// Whether the company gave a contact the address with this hash. A thread has such a hash only if it is unverified.
+async fn is_company_address(db: &Db, contact: &ContactId, hash: &str) -> Result<bool> {
+    let sql = "SELECT normal FROM address WHERE contact = $1 AND attached_by = 'company'";
+    let addresses: Vec<String> = db.all(sql, args![contact]).await?;
+    Ok(addresses.iter().any(|address| encryption::hash(address) == hash))
+}

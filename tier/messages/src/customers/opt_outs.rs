@@ -1,0 +1,45 @@
+//! Opt-outs. One holds for all of an account's touchpoints of a channel, and outlasts erasure.
+
+use crate::base::signals::Topic;
+use crate::conversations::threads::Thread;
+use crate::touchpoints::touchpoint_configs::TouchpointConfig;
+use crate::{Db, Result, ThreadId, Tx};
+
+/// The key of an address's consent.
+pub(crate) fn key(tx: &Tx, touchpoint_config: &TouchpointConfig, address: &str) -> String {
+    tx.fingerprint(&format!("{} {} {address}", touchpoint_config.account, touchpoint_config.channel.word()))
+}
+
+/// Stores a wish, unless a newer one is known.
+pub(crate) async fn set(tx: &mut Tx, key: &str, is_allowed: bool, given_at: i64) -> Result {
+    let sql = "INSERT INTO consent (address, is_allowed, given_at) VALUES ($1, $2, $3)
+        ON CONFLICT (address) DO UPDATE SET is_allowed = $2, given_at = $3 WHERE consent.given_at <= $3";
+    tx.run(sql, args![key, is_allowed, given_at]).await?;
+    let sql = "SELECT id FROM thread WHERE address = $1 AND address <> '' AND open = 1";
+    for thread in tx.all::<ThreadId>(sql, args![key]).await? {
+        tx.wake(Topic::Thread(&thread));
+    }
+    Ok(())
+}
+
+/// Whether the address with a key has forbidden messages.
+pub(crate) async fn forbids(db: &Db, key: &str) -> Result<bool> {
+    let sql = "SELECT address FROM consent WHERE address = $1 AND is_allowed = 0";
+    Ok(!key.is_empty() && db.any(sql, args![key]).await?)
+}
+
+/// Whether a thread's customer has forbidden messages.
+pub async fn is_withheld(db: &Db, thread: &Thread) -> Result<bool> {
+    forbids(db, &thread.address).await
+}
+
+/// Puts a new thread under the consent of its address.
+pub(crate) async fn bind(
+    tx: &Tx,
+    touchpoint_config: &TouchpointConfig,
+    thread: &mut Thread,
+    address: &str,
+) -> Result {
+    thread.address = key(tx, touchpoint_config, address);
+    tx.run("UPDATE thread SET address = $2 WHERE id = $1", args![thread.id, thread.address]).await
+}

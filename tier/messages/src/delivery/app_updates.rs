@@ -1,0 +1,65 @@
+//! The entries of an app's feed, as the app gets them.
+
+use crate::automations::triggers;
+use crate::content::message::{self, Draft, Kind, Message, View};
+use crate::conversations::conversation;
+use crate::conversations::threads::{self, Details};
+use crate::{Db, Result, ThreadId, Tx};
+use channels::Fault;
+
+/// An entry of a feed.
+#[derive(Debug, Clone)]
+pub struct Entry {
+    /// Its position, from 1.
+    pub position: i64,
+    /// The thread's id.
+    pub thread: ThreadId,
+    /// The conversation's context.
+    pub details: Details,
+    /// The message.
+    pub message: Message,
+}
+
+/// Up to `count` entries after a position.
+pub async fn after(db: &Db, touchpoint: &str, position: i64, count: usize) -> Result<Vec<Entry>> {
+    let sql = "SELECT position, thread, number FROM feed
+        WHERE touchpoint = $1 AND position > $2 ORDER BY position LIMIT $3";
+    let mut entries = Vec::new();
+    for (position, (thread, number)) in
+        db.all::<(i64, (ThreadId, i64))>(sql, args![touchpoint, position, count as i64]).await?
+    {
+        let thread = threads::get(db, &thread).await?;
+        let message = message::get(db, &thread, View::Customer, number).await?;
+        let details = conversation::get(db, &message.head.conversation).await?.details(db, &thread)?;
+        entries.push(Entry { position, details, thread: thread.id, message });
+    }
+    Ok(entries)
+}
+
+/// News for staff about a message's way to the app.
+#[derive(Debug, Clone, Copy)]
+pub enum Report<'a> {
+    /// Attempts fail for this reason, and go on.
+    Late(&'a str),
+    /// It was given up for this reason.
+    Failed(&'a Fault),
+    /// It has arrived after all.
+    Arrived,
+}
+
+/// Adds a report to a message's conversation.
+pub async fn report(tx: &mut Tx, message: &Message, report: Report<'_>) -> Result {
+    let (thread, conversation) = conversation::lock(tx, &message.head.conversation).await?;
+    let number = Some(message.head.number);
+    let (event, reason, about) = match report {
+        Report::Late(reason) => ("retrying", reason, None),
+        Report::Failed(fault) => ("undelivered", fault.detail.as_str(), number),
+        Report::Arrived => ("redelivered", "", number),
+    };
+    if let Report::Failed(fault) = report {
+        triggers::fire_undelivered(tx, &thread.id, message.head.number, fault.cause.word()).await?;
+    }
+    let mut draft = Draft::event(Kind::Event, event, "", reason);
+    draft.body.about = about;
+    message::append(tx, &thread, &conversation, draft).await.map(drop)
+}

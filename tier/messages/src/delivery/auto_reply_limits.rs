@@ -1,0 +1,32 @@
+//! The counts of automatic replies by address. Another program may answer each of ours with a new message, so they are
+//! counted over all conversations.
+
+use crate::customers::opt_outs;
+use crate::touchpoints::touchpoint_configs::TouchpointConfig;
+use crate::{DAY_MS, Result, Tx, new_id};
+
+/// The replies of one kind that an address may get.
+pub(crate) struct Limit {
+    /// The beginning of the kind's keys.
+    pub(crate) of: &'static str,
+    pub(crate) hour_max: i64,
+    pub(crate) day_max: i64,
+}
+
+/// Counts a reply, unless its recipient has had enough.
+pub(crate) async fn admit(
+    tx: &Tx,
+    touchpoint_config: &TouchpointConfig,
+    address: &str,
+    limit: &Limit,
+) -> Result<bool> {
+    let key = opt_outs::key(tx, touchpoint_config, &format!("{}{}", limit.of, address.to_lowercase()));
+    tx.exclusively(&key).await?;
+    let sql = "SELECT COUNT(*) FILTER (WHERE sent_at > $2), COUNT(*) FROM auto_reply WHERE address = $1 AND sent_at > $3";
+    let counts = tx.one::<(i64, i64)>(sql, args![key, tx.now() - DAY_MS / 24, tx.now() - DAY_MS]).await?;
+    if counts.is_some_and(|(in_hour, in_day)| in_hour >= limit.hour_max || in_day >= limit.day_max) {
+        return Ok(false);
+    }
+    let sql = "INSERT INTO auto_reply (address, sent_at, id) VALUES ($1, $2, $3)";
+    tx.run(sql, args![key, tx.now(), new_id()]).await.map(|()| true)
+}

@@ -1,0 +1,157 @@
+//! Answers with recipients, a subject and formatting.
+
+use crate::base::limits::{self, PAGE, TEXT_MAX};
+use crate::content::attachments::Part;
+use crate::content::message::{self, Draft, Mark, Message, View};
+use crate::content::uploads::Upload;
+use crate::conversations::threads::Thread;
+use crate::customers::address::{Address, Kind};
+use crate::touchpoints::touchpoint_configs::TouchpointConfig;
+use crate::{ConversationId, Error, Result, Store, encryption};
+use channels::html;
+use channels::incoming::Envelope;
+
+/// Recipients of a letter, in all.
+const RECIPIENTS_MAX: usize = 50;
+/// Characters of its HTML.
+const HTML_MAX: usize = 5 * TEXT_MAX;
+/// The ids that it names: the first of its thread, and the latest.
+const REFERENCES_MAX: usize = 20;
+
+/// A letter's heading and formatting.
+#[derive(Debug, Clone, Default, serde::Deserialize, ts_rs::TS)]
+#[serde(default)]
+pub struct EmailReply {
+    /// The number of the message that it quotes; 0: none.
+    pub about: i64,
+    /// Whether it passes that message on, with its files.
+    pub is_forward: bool,
+    /// Its subject.
+    pub subject: String,
+    /// Its recipients, as typed.
+    pub to: Vec<String>,
+    /// Those who get a copy.
+    pub cc: Vec<String>,
+    /// Those who get a blind copy.
+    pub bcc: Vec<String>,
+    /// Its formatted text, in which `cid:N` is its file at a position; optional.
+    pub html: String,
+}
+
+impl EmailReply {
+    /// Its plain text: that of its HTML, or else the given one. A forward needs none of its own.
+    pub fn text(&self, plain: String) -> Result<String> {
+        limits::length("message", &self.html, HTML_MAX)?;
+        let text = if self.html.is_empty() { plain } else { html::to_text(&html::clean_answer(&self.html)) };
+        Ok(if self.is_forward && text.trim().is_empty() { self.subject.clone() } else { text })
+    }
+}
+
+/// An id that nobody can guess: 24 hexadecimal digits.
+pub(crate) fn new_id() -> String {
+    encryption::random::<12>().iter().map(|byte| format!("{byte:02x}")).collect()
+}
+
+pub(crate) fn reply_subject(subject: &str) -> String {
+    let has_prefix = subject.get(..3).is_some_and(|start| start.eq_ignore_ascii_case("re:"));
+    if has_prefix { subject.to_owned() } else { format!("Re: {subject:.250}") }
+}
+
+/// The references of an answer to a message.
+pub(crate) fn references_to(parent: &Envelope) -> Vec<String> {
+    shortened(parent.references.iter().chain([&parent.id]).filter(|id| !id.is_empty()).cloned().collect())
+}
+
+pub(crate) fn shortened(mut references: Vec<String>) -> Vec<String> {
+    if references.len() > REFERENCES_MAX {
+        references.drain(1..=references.len() - REFERENCES_MAX);
+    }
+    references
+}
+
+/// Whether a message belongs to an exchange with others than the customer.
+pub(crate) fn is_with_others(message: &Message) -> bool {
+    message.body.marks.iter().any(|mark| matches!(mark, Mark::Forward | Mark::ThirdParty))
+}
+
+fn read_all(typed: &[String]) -> Result<Vec<String>> {
+    let given = typed.iter().filter(|text| !text.trim().is_empty());
+    let mut all: Vec<String> =
+        given.map(|text| Ok(Address::read(Kind::Email, text, "")?.normal)).collect::<Result<_>>()?;
+    let mut seen = std::collections::BTreeSet::new();
+    all.retain(|address| seen.insert(address.clone()));
+    Ok(all)
+}
+
+/// The last message between the company and the customer.
+async fn last_with_customer(store: &Store, thread: &Thread) -> Result<Option<Message>> {
+    let recent = message::after(store, thread, View::All, thread.last_number - PAGE as i64).await?;
+    Ok(recent.into_iter().rfind(|one| one.head.kind == message::Kind::Text && !is_with_others(one)))
+}
+
+/// Makes a draft a letter; without its parts, a reply to the customer. It stores the HTML, so call it outside any transaction.
+pub async fn address(
+    store: &Store,
+    touchpoint_config: &TouchpointConfig,
+    thread: &Thread,
+    conversation: &ConversationId,
+    letter: Option<EmailReply>,
+    mut draft: Draft,
+) -> Result<Draft> {
+    let details = thread.details(store)?;
+    let last = last_with_customer(store, thread).await?;
+    let letter = letter.unwrap_or_else(|| EmailReply {
+        to: vec![details.reply_to.clone()],
+        subject: if last.is_some() { reply_subject(&details.subject) } else { details.subject.clone() },
+        ..EmailReply::default()
+    });
+    limits::count("recipients", letter.to.len() + letter.cc.len() + letter.bcc.len(), RECIPIENTS_MAX)?;
+    let mut envelope = Envelope {
+        id: new_id(),
+        subject: limits::name("subject", &letter.subject)?,
+        to: read_all(&letter.to)?,
+        cc: read_all(&letter.cc)?,
+        bcc: read_all(&letter.bcc)?,
+        ..Envelope::default()
+    };
+    if envelope.to.is_empty() {
+        return Err(Error::invalid(wording!(
+            "no_recipient",
+            "the recipient is missing: give an address under To"
+        )));
+    }
+
+    let quoted = match letter.about {
+        0 => None,
+        number => Some(message::get(store, thread, View::Staff(conversation), number).await?),
+    };
+    if quoted
+        .as_ref()
+        .is_some_and(|quoted| !matches!(quoted.head.kind, message::Kind::Text | message::Kind::Aside))
+    {
+        return Err(Error::invalid("a note or an event cannot be quoted"));
+    }
+    let is_forward = letter.is_forward && quoted.is_some();
+    let forwarded = quoted.iter().filter(|_| is_forward).flat_map(|quoted| &quoted.body.files);
+    let bytes = draft.body.files.iter().chain(forwarded).map(|file| file.size).sum();
+    limits::count("bytes in the files", bytes, touchpoint_config.settings.file_rules().bytes_max)?;
+
+    let goes_to_customer = envelope.to.iter().chain(&envelope.cc).any(|address| *address == details.reply_to);
+    if !goes_to_customer && (is_forward || quoted.as_ref().is_none_or(is_with_others)) {
+        draft.body.marks.push(Mark::Forward);
+    }
+    let parent = quoted.as_ref().or(last.as_ref().filter(|_| goes_to_customer)).filter(|_| !is_forward);
+    envelope.references =
+        parent.and_then(|parent| parent.body.envelope.as_ref()).map(references_to).unwrap_or_default();
+    draft.body.envelope = Some(envelope);
+    draft.body.about = quoted.map(|quoted| quoted.head.number);
+    draft.body.is_forward = is_forward;
+
+    let cleaned = html::clean_answer(&letter.html);
+    if !cleaned.is_empty() {
+        let Upload { file, blob } = Upload::of_part(store, "message.html", cleaned.as_bytes()).await?;
+        draft.body.html = Some(file);
+        draft.parts.push(Part { position: Part::HTML, blob });
+    }
+    Ok(draft)
+}

@@ -1,0 +1,298 @@
+//! A message that a provider brings.
+
+use super::opt_out_keywords::{self, Effect};
+use super::sender::Customer;
+use super::size_limits::{self, Fitted};
+use super::thread::{Slot, put_aside, write};
+use super::{auto_reply, media};
+use crate::content::message::{self, Body, Draft, Mark, View};
+use crate::conversations::threads::{self, Thread};
+use crate::conversations::{conversation, lifecycle, ratings};
+use crate::customers::{blocks, contacts};
+use crate::delivery::email_replies;
+use crate::delivery::outbox::{self, Task};
+use crate::delivery::prepared_message::Prepared;
+use crate::delivery::provider_ids::{Place, ProviderId};
+use crate::delivery::set_aside::{self, Reason};
+use crate::touchpoints::touchpoint_configs::TouchpointConfig;
+use crate::voice::sms_links::{self, Clue};
+use crate::{ConversationId, Error, Result, Store, ThreadId, Tx, new_id};
+use channels::incoming::{AutoReply, CardKind, Keyword, Message, Sender, ThreadKey};
+use std::mem;
+
+/// References of a message that are looked up.
+const REFERENCES_MAX: usize = 100;
+/// Characters of a quoted message that are shown.
+const EXCERPT_MAX: usize = 200;
+
+/// What the provider says about the treatment of a message.
+struct Handling {
+    reply: Option<AutoReply>,
+    keyword: Option<Keyword>,
+    is_aside: bool,
+}
+
+/// Stores a message in a conversation, or in the list of messages that were set aside.
+pub(super) async fn take(
+    store: &Store,
+    touchpoint_config: &TouchpointConfig,
+    mut message: Message,
+) -> Result {
+    let is_loop = is_own_connection(store, touchpoint_config, &message.echo_of).await?;
+    let reason = message.set_aside.or(is_loop.then_some(Reason::Loop));
+    let handling = Handling {
+        reply: message.auto_reply.take(),
+        keyword: message.keyword.take(),
+        is_aside: message.is_aside,
+    };
+    let message = prepare(store, touchpoint_config, message).await?;
+    let reason = match reason {
+        Some(reason) => reason,
+        None => match deliver(store, touchpoint_config, &message, handling).await {
+            // Another attempt would be refused too, and the messages behind this one would wait for ever.
+            Err(Error::Invalid(_) | Error::Conflict(_) | Error::Refused { .. }) => Reason::Unreadable,
+            outcome => return outcome,
+        },
+    };
+    let mut tx = store.begin().await?;
+    if !ProviderId::lock(&tx, &touchpoint_config.touchpoint, &message.id).await?.is_known(&tx).await? {
+        set_aside::add(&mut tx, touchpoint_config, reason, &message).await?;
+    }
+    tx.commit().await
+}
+
+/// Stores the files that came along, so call it outside any transaction.
+async fn prepare(
+    store: &Store,
+    touchpoint_config: &TouchpointConfig,
+    mut message: Message,
+) -> Result<Prepared> {
+    let id = if message.id.is_empty() { new_id() } else { message.id.clone() };
+    let (alias, about) = (mem::take(&mut message.alias), mem::take(&mut message.about));
+    let mut key = mem::take(&mut message.thread);
+    if let ThreadKey::References(ids) = &mut key {
+        ids.truncate(REFERENCES_MAX);
+    }
+    let from = Sender { name: size_limits::line(&message.from.name), ..message.from.clone() };
+    let Fitted { draft, references } = size_limits::message(store, touchpoint_config, message).await?;
+    Ok(Prepared { id, alias, about, from, key, body: draft.body, parts: draft.parts, references })
+}
+
+async fn deliver(
+    store: &Store,
+    touchpoint_config: &TouchpointConfig,
+    message: &Prepared,
+    handling: Handling,
+) -> Result {
+    let Handling { reply, keyword, is_aside } = handling;
+    let customer = Customer::of(store, touchpoint_config, &message.from).await?;
+    let customer = customer.writing_to(touchpoint_config, message.body.envelope.as_ref())?;
+    let (key, mut draft) = (message.key.clone(), message.draft());
+    let envelope = draft.body.envelope.clone().unwrap_or_default();
+    let written_at = draft.body.written_at.unwrap_or(store.now());
+    let window_from = opens_window(&draft.body, is_aside).then_some(written_at);
+
+    let mut tx = store.begin().await?;
+    let id = ProviderId::lock(&tx, &touchpoint_config.touchpoint, &message.id).await?;
+    if id.is_known(&tx).await? {
+        return Ok(());
+    }
+    sms_links::note_referral(&tx, &touchpoint_config.touchpoint, &customer.address, &draft.body.cards)
+        .await?;
+    let handle = match &key {
+        ThreadKey::Sender => Some(customer.handle(&tx, touchpoint_config).await?),
+        ThreadKey::References(ids) => join(&tx, touchpoint_config, &customer, ids, &mut draft).await?,
+    };
+    let slot = Slot::lock(&tx, &handle.unwrap_or_else(new_id)).await?;
+    if is_aside && slot.known.is_none() {
+        if let Some(reason) = message.reason_without_thread() {
+            set_aside::add(&mut tx, touchpoint_config, reason, message).await?;
+        }
+        return tx.commit().await;
+    }
+    let keyword =
+        crate::self_service::runs::unless_offered(&tx, slot.known.as_ref(), &draft.body.text, keyword)
+            .await?;
+    let effect = match keyword {
+        Some(keyword) => {
+            opt_out_keywords::apply(&mut tx, touchpoint_config, &customer.address, keyword, written_at)
+                .await?
+        }
+        None => Effect::default(),
+    };
+    draft.body.marks.extend(effect.mark);
+    let is_aside = is_aside || effect.mark.is_some();
+    let rating = ratings::in_reply(&tx, slot.known.as_ref().filter(|_| !is_aside), &draft).await?;
+    // A reaction or a keyword is known to need no agent. For thanks and ratings that is a judgement.
+    let is_silent = is_aside;
+    let is_aside = is_aside || rating.as_ref().is_some_and(|reply| !reply.needs_agent);
+    let begins = !is_aside && !slot.is_open() && !draft.body.marks.contains(&Mark::ThirdParty);
+    let mut thread = match slot.known {
+        Some(thread) if is_aside => thread,
+        _ => customer.enter(&mut tx, touchpoint_config, slot, envelope.subject.clone()).await?,
+    };
+    if key == ThreadKey::Sender {
+        customer.bind(&mut tx, &mut thread).await?;
+    }
+    quote(&tx, &thread, &message.about, &mut draft.body).await?;
+    let former = thread.conversation.clone();
+    let number = if is_aside {
+        put_aside(&mut tx, touchpoint_config, &mut thread, draft).await?
+    } else {
+        write(&mut tx, touchpoint_config, &mut thread, draft).await?
+    };
+    extend_window(&tx, &thread, window_from).await?;
+    if begins {
+        ask_name(&mut tx, touchpoint_config, &thread).await?;
+    }
+    if begins && key == ThreadKey::Sender && customer.is_verified {
+        sms_links::follow(&mut tx, &thread, Clue::Sender(&customer.address)).await?;
+    }
+    if let Some(reply) = reply.filter(|_| begins && thread.open && touchpoint_config.settings.flow.is_empty())
+    {
+        auto_reply::send(&mut tx, touchpoint_config, &thread, &envelope, reply).await?;
+    }
+    effect.answer(&mut tx, &thread).await?;
+    if let Some(rating) = rating {
+        // With the reply window that this message has opened.
+        let thread = threads::get(&tx, &thread.id).await?;
+        ratings::take_reply(&mut tx, touchpoint_config, &thread, rating).await?;
+    }
+    if !thread.open {
+        let reason = match message.automatic_reason() {
+            None if is_silent => None,
+            None if blocks::of(&tx, &thread.contact).await?.is_some() => Some(Reason::Blocked),
+            None => (thread.conversation == former && message.has_signature()).then_some(Reason::Thanks),
+            automatic => automatic,
+        };
+        if let Some(reason) = reason {
+            let place = Place { thread: thread.id.clone(), number };
+            set_aside::add_link(&mut tx, touchpoint_config, reason, message, place).await?;
+        }
+    }
+    finish(&mut tx, message, &thread, number).await?;
+    tx.commit().await
+}
+
+/// Stores a message that staff have released, in a transaction that the caller commits. It goes to an agent, past any
+/// block or flow, and gets no automatic reply. `thread` is given if an ended conversation has the message already.
+pub(super) async fn deliver_released(
+    store: &Store,
+    touchpoint_config: &TouchpointConfig,
+    message: Prepared,
+    thread: Option<&ThreadId>,
+) -> Result<(Tx, ConversationId)> {
+    let customer = Customer::of(store, touchpoint_config, &message.from).await?;
+    let customer = customer.writing_to(touchpoint_config, message.body.envelope.as_ref())?;
+    let mut draft = message.draft();
+    let subject = draft.body.envelope.as_ref().map(|envelope| envelope.subject.clone()).unwrap_or_default();
+
+    let mut tx = store.begin().await?;
+    ProviderId::lock(&tx, &touchpoint_config.touchpoint, &message.id).await?;
+    let handle = match (thread, &message.key) {
+        (Some(thread), _) => Some(threads::get(&tx, thread).await?.handle),
+        (None, ThreadKey::Sender) => Some(customer.handle(&tx, touchpoint_config).await?),
+        (None, ThreadKey::References(ids)) => {
+            join(&tx, touchpoint_config, &customer, ids, &mut draft).await?
+        }
+    };
+    let is_senders_thread = thread.is_none() && message.key == ThreadKey::Sender;
+    let slot = Slot::lock(&tx, &handle.unwrap_or_else(new_id)).await?;
+    let mut thread = match slot.known {
+        // The sender may be a mail server, whose address the thread's contact must not get.
+        Some(thread) => thread,
+        None => customer.enter(&mut tx, touchpoint_config, slot, subject).await?,
+    };
+    if is_senders_thread {
+        customer.bind(&mut tx, &mut thread).await?;
+    }
+    if !thread.open {
+        lifecycle::begin_again(&mut tx, touchpoint_config, &mut thread).await?;
+    }
+    quote(&tx, &thread, &message.about, &mut draft.body).await?;
+    let number = write(&mut tx, touchpoint_config, &mut thread, draft).await?;
+    extend_window(&tx, &thread, message.body.written_at.filter(|_| opens_window(&message.body, false)))
+        .await?;
+    finish(&mut tx, &message, &thread, number).await?;
+    Ok((tx, thread.conversation))
+}
+
+async fn extend_window(tx: &Tx, thread: &Thread, from: Option<i64>) -> Result {
+    if from > thread.customer_at {
+        tx.run("UPDATE thread SET customer_at = $2 WHERE id = $1", args![thread.id, from]).await?;
+    }
+    Ok(())
+}
+
+/// Records the provider's ids of a stored message, and queues the download of its files.
+async fn finish(tx: &mut Tx, message: &Prepared, thread: &Thread, number: i64) -> Result {
+    ProviderId::new(tx, &thread.touchpoint, &message.id).bind(tx, &thread.id, number).await?;
+    if !message.alias.is_empty() {
+        ProviderId::new(tx, &thread.touchpoint, &message.alias).bind(tx, &thread.id, number).await?;
+    }
+    media::queue(tx, thread, number, message.references.clone()).await
+}
+
+/// The rules of another company may write to us like anybody else.
+async fn is_own_connection(store: &Store, touchpoint_config: &TouchpointConfig, id: &str) -> Result<bool> {
+    let sql =
+        "SELECT c.id FROM connection c JOIN domain d ON d.id = c.domain WHERE c.id = $1 AND d.account = $2";
+    Ok(!id.is_empty() && store.any(sql, args![id, touchpoint_config.account]).await?)
+}
+
+/// Whether the reply window runs anew from a message. Opening a chat by a link counts too.
+fn opens_window(body: &Body, is_aside: bool) -> bool {
+    let is_referral = body.cards.iter().any(|card| card.kind == CardKind::Referral);
+    (!is_aside || is_referral) && body.amendment.is_none() && !body.marks.contains(&Mark::Group)
+}
+
+/// The first known message among some ids.
+async fn referenced(tx: &Tx, touchpoint: &str, ids: &[String]) -> Result<Option<Place>> {
+    for id in ids {
+        if let Some(place) = ProviderId::new(tx, touchpoint, id).find(tx).await? {
+            return Ok(Some(place));
+        }
+    }
+    Ok(None)
+}
+
+/// The handle of the thread that a message refers to. Another's answer to a forward is marked as that.
+async fn join(
+    tx: &Tx,
+    touchpoint_config: &TouchpointConfig,
+    from: &Customer,
+    ids: &[String],
+    draft: &mut Draft,
+) -> Result<Option<String>> {
+    let Some(place) = referenced(tx, &touchpoint_config.touchpoint, ids).await? else { return Ok(None) };
+    let thread = threads::get(tx, &place.thread).await?;
+    let parent = message::get(tx, &thread, View::All, place.number).await?;
+    if email_replies::is_with_others(&parent) && thread.details(tx)?.reply_to != from.address {
+        draft.body.marks.push(Mark::ThirdParty);
+    }
+    draft.replies_to = Some(place.number);
+    Ok(Some(thread.handle))
+}
+
+/// Names the message of the same thread that one quotes or amends.
+async fn quote(tx: &Tx, thread: &Thread, id: &str, body: &mut Body) -> Result {
+    if id.is_empty() {
+        return Ok(());
+    }
+    let place = ProviderId::new(tx, &thread.touchpoint, id).find(tx).await?;
+    if let Some(Place { number, .. }) = place.filter(|place| place.thread == thread.id && place.number > 0) {
+        body.about = Some(number);
+        body.excerpt =
+            format!("{:.EXCERPT_MAX$}", message::get(tx, thread, View::All, number).await?.body.gist());
+    }
+    Ok(())
+}
+
+async fn ask_name(tx: &mut Tx, touchpoint_config: &TouchpointConfig, thread: &Thread) -> Result {
+    if touchpoint_config.connector()?.capabilities.asks_names
+        && contacts::get(tx, &thread.contact).await?.name.is_empty()
+    {
+        outbox::push(tx, &conversation::get(tx, &thread.conversation).await?, Task::FetchName).await?;
+    }
+    Ok(())
+}

@@ -1,0 +1,58 @@
+//! Webhooks between their answer and the work on them.
+
+use crate::base::jobs;
+use crate::customers::opt_outs;
+use crate::delivery::outbox::Task;
+use crate::encryption::Key;
+use crate::touchpoints::touchpoint_configs::TouchpointConfig;
+use crate::{DAY_MS, Result, Store, Tx, new_id};
+use channels::Arrival;
+
+/// As long as the failure of its job is kept.
+const KEPT_MS: i64 = 31 * DAY_MS;
+
+fn key(store: &Store) -> Key {
+    store.tickets.derive("arrivals")
+}
+
+/// Stores a webhook with its job. The jobs of one `customer`, who is optional, run in their order.
+pub async fn keep(
+    store: &Store,
+    touchpoint_config: &TouchpointConfig,
+    arrival: &Arrival,
+    customer: &str,
+) -> Result {
+    let id = new_id();
+    let body = key(store).encrypt(&id, &arrival.body);
+    let mut tx = store.begin().await?;
+    let sql = "INSERT INTO arrival (id, touchpoint, query, came_at, body) VALUES ($1, $2, $3, $4, $5)";
+    tx.run(sql, args![id, touchpoint_config.touchpoint, arrival.query, arrival.came_at, body]).await?;
+    let task = Task::ProcessWebhook(id);
+    let mut place = task.place_at(touchpoint_config);
+    if !customer.is_empty() {
+        place.thread = opt_outs::key(&tx, touchpoint_config, customer);
+    }
+    jobs::push(&mut tx, &place, &task, None).await?;
+    tx.commit().await
+}
+
+record! {
+    pub struct Stored { query: String, came_at: i64, body: Vec<u8> }
+}
+
+/// A webhook, unless it was worked on already.
+pub async fn get(store: &Store, id: &str) -> Result<Option<Arrival>> {
+    let stored = store.one("SELECT query, came_at, body FROM arrival WHERE id = $1", args![id]).await?;
+    let Some(Stored { query, came_at, body }) = stored else { return Ok(None) };
+    Ok(Some(Arrival { query, came_at, body: key(store).decrypt(id, body)? }))
+}
+
+/// Deletes a webhook whose events are stored.
+pub async fn delete(tx: &Tx, id: &str) -> Result {
+    tx.run("DELETE FROM arrival WHERE id = $1", args![id]).await
+}
+
+/// Deletes the webhooks whose jobs were given up long ago.
+pub async fn expire(store: &Store) -> Result {
+    store.write("DELETE FROM arrival WHERE came_at < $1", args![store.now() - KEPT_MS]).await
+}

@@ -1,0 +1,421 @@
+//! Lists of conversations: an agent's work, the inbox, the live view, the history.
+
+use crate::accounts::cluster_config::{self, Kind};
+use crate::base::limits::PAGE;
+use crate::base::name_comparison::fold;
+use crate::content::message::Body;
+use crate::conversations::conversation::{Conversation, Stage};
+use crate::conversations::thread_details::Details;
+use crate::lists::inbox::Inboxes;
+use crate::lists::list_search::Search;
+use crate::online_status::OnlineStatus;
+use crate::sql::{Statement, marks};
+use crate::voice::call_record::{self, Call};
+use crate::{ContactId, ConversationId, Error, Result, Store};
+use channels::{Transport, registry};
+use serde::{Deserialize, Serialize};
+
+const PREVIEW_CHARS: usize = 120;
+/// An agent's work is one page.
+const WORK_MAX: usize = 1_000;
+/// The agents whose conversations a search of their names finds.
+const NAMED_AGENTS_MAX: usize = 200;
+
+record! {
+    /// The names and counts that a list shows with a conversation.
+    #[derive(ts_rs::TS)]
+    pub struct Labels {
+        pub root: ContactId,
+        pub name: String,
+        pub visitor: i64,
+        pub agent_name: String,
+        pub queue_name: String,
+        pub touchpoint_name: String,
+        pub unread: i64,
+        pub unread_notes: i64,
+        #[serde(skip)]
+        tag_lines: String,
+        #[serde(skip)]
+        connector: String,
+        #[serde(skip)]
+        wrapped_key: Vec<u8>,
+        #[serde(skip)]
+        last_body: Vec<u8>,
+    }
+}
+
+/// Unread are the customer's texts that the owner has not seen; in an inbox, those that no former owner has.
+const LABELS: &str = "root.id,
+    CASE WHEN root.name <> '' THEN root.name
+      ELSE (SELECT name FROM contact WHERE contact.root = root.id AND name <> '' ORDER BY id LIMIT 1) END,
+    root.visitor,
+    (SELECT name FROM resource WHERE id = c.agent), (SELECT name FROM resource WHERE id = c.queue),
+    (SELECT name FROM resource WHERE id = c.touchpoint),
+    CASE WHEN c.owner = '' AND c.stage <> 'inbox' THEN 0 ELSE (SELECT COUNT(*) FROM message m
+      WHERE m.thread = c.thread AND m.conversation = c.id AND m.author = 'customer' AND m.kind = 'text'
+      AND m.number > COALESCE((SELECT MAX(number) FROM seen WHERE conversation = c.id AND c.owner IN ('', agent)), 0)) END,
+    CASE WHEN c.owner = '' THEN 0 ELSE (SELECT COUNT(*) FROM message m
+      WHERE m.thread = c.thread AND m.conversation = c.id AND m.kind = 'note'
+      AND m.number > COALESCE((SELECT number FROM seen WHERE conversation = c.id AND agent = c.owner), 0)) END,
+    (SELECT string_agg(name, '\n' ORDER BY name) FROM tag WHERE conversation = c.id),
+    (SELECT connector FROM entrance WHERE touchpoint = c.touchpoint),
+    own.wrapped_key,
+    (SELECT body FROM message WHERE thread = c.thread AND number = c.last_text)";
+const FROM: &str =
+    "FROM conversation c JOIN contact own ON own.id = c.contact JOIN contact root ON root.id = own.root";
+
+/// A conversation as a list shows it.
+#[derive(Debug, Clone, PartialEq, Serialize, ts_rs::TS)]
+pub struct Summary {
+    /// The conversation.
+    #[serde(flatten)]
+    pub conversation: Conversation,
+    /// Names and counts.
+    #[serde(flatten)]
+    pub labels: Labels,
+    /// Its context, which lists do not send.
+    #[serde(skip)]
+    pub details: Details,
+    /// The name in the visitor's form.
+    pub unverified_name: String,
+    /// Its subject.
+    pub subject: String,
+    /// The beginning of the last text.
+    pub preview: String,
+    /// Its tags.
+    pub tags: Vec<String>,
+    /// Whether its customer is here, while it is live and a widget shows that.
+    #[serde(rename = "attendance")]
+    pub online_status: Option<OnlineStatus>,
+    /// Its call, if it is one.
+    pub call: Option<Call>,
+    /// The number of a call's customer; empty if it is withheld.
+    pub number: String,
+}
+
+/// The conversations that a list is taken from.
+#[derive(Debug, Clone, Copy)]
+pub enum Scope<'a> {
+    /// The conversation with this id.
+    One(&'a ConversationId),
+    /// Those with these ids, which fit into a page.
+    Several(&'a [ConversationId]),
+    /// The live one with this id of the cluster.
+    Routed(&'a str),
+    /// Those that this agent owns.
+    Work(&'a str),
+    /// The inboxes of these queues of a domain.
+    Inbox(&'a str, &'a [String]),
+    /// A domain's live ones.
+    Live(&'a str),
+    /// A domain's ended ones, ordered by their end.
+    Ended(&'a str),
+}
+
+/// Optional conditions, order and page.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Hash, Deserialize, ts_rs::TS)]
+#[serde(default)]
+pub struct Filter {
+    /// A search for the contact, or for whole words of the subject and the messages; in the live list also for the owner.
+    pub search: String,
+    /// Whether the reader must not learn of the messages' words.
+    #[serde(skip)]
+    pub subjects_only: bool,
+    /// A tag.
+    pub tag: String,
+    /// Whether only those count whose customer waits for an answer.
+    pub waiting: bool,
+    /// A root contact.
+    pub contact: ContactId,
+    /// A channel's short name.
+    pub channel: String,
+    /// A touchpoint.
+    pub touchpoint: String,
+    /// The present queue; of ended conversations, that of any leg.
+    pub queue: String,
+    /// The queues that the reader is bound to, of which one must be the present or last; empty: all.
+    #[serde(skip)]
+    pub within: Vec<String>,
+    /// The owner; of ended conversations, that of any leg.
+    pub agent: String,
+    /// A disposition.
+    pub disposition: String,
+    /// The earliest time: of the end for ended conversations, else of the start.
+    pub from: Option<i64>,
+    /// The first time that is too late.
+    pub until: Option<i64>,
+    /// Reverses the order.
+    pub newest_first: bool,
+    /// `next` of the former page.
+    pub after: Option<(i64, String)>,
+}
+
+/// A page of a list.
+#[derive(Debug, Clone, Serialize, ts_rs::TS)]
+pub struct Page {
+    /// Its conversations.
+    pub rows: Vec<Summary>,
+    /// The position of the next page, if there is one.
+    pub next: Option<(i64, String)>,
+}
+
+fn time_of(scope: Scope<'_>) -> &'static str {
+    if matches!(scope, Scope::Ended(_)) { "c.ended_at" } else { "c.started_at" }
+}
+
+/// The same list in the terms of the inboxes' index, if that knows all its conditions.
+fn indexed<'a>(scope: Scope<'a>, filter: &'a Filter) -> Option<Inboxes<'a>> {
+    let Scope::Inbox(_, own) = scope else { return None };
+    let Filter {
+        search,
+        tag,
+        waiting,
+        contact,
+        channel,
+        touchpoint,
+        queue,
+        within,
+        agent,
+        disposition,
+        from,
+        until,
+        ..
+    } = filter;
+    let has_other_conditions = [search, tag, agent, disposition].iter().any(|text| !text.is_empty())
+        || *waiting
+        || !contact.is_empty()
+        || !within.is_empty()
+        || from.or(*until).is_some();
+    let queues =
+        if queue.is_empty() { own } else { std::slice::from_ref(own.iter().find(|own| *own == queue)?) };
+    let fits = !has_other_conditions && (1..=Inboxes::QUEUES_MAX).contains(&queues.len());
+    fits.then_some(Inboxes { queues, channel, touchpoint })
+}
+
+async fn search(store: &Store, scope: Scope<'_>, filter: &Filter) -> Result<Option<Search>> {
+    let (sql, id) = match scope {
+        _ if filter.search.is_empty() => return Ok(None),
+        Scope::One(_) | Scope::Several(_) | Scope::Routed(_) => return Ok(None),
+        Scope::Work(agent) => {
+            ("SELECT account FROM domain WHERE id = (SELECT domain FROM resource WHERE id = $1)", agent)
+        }
+        Scope::Inbox(domain, _) | Scope::Live(domain) | Scope::Ended(domain) => {
+            ("SELECT account FROM domain WHERE id = $1", domain)
+        }
+    };
+    match store.one(sql, args![id]).await? {
+        Some(account) => Search::read(store, account, &filter.search, filter.subjects_only).await,
+        None => Ok(None),
+    }
+}
+
+/// The agents in whose name each word of a search begins a word.
+async fn agents_named(store: &Store, domain: &str, search: &str) -> Result<Vec<String>> {
+    let search = fold(search);
+    let is_found = |name: String| {
+        search.split_whitespace().all(|wanted| name.split_whitespace().any(|word| word.starts_with(wanted)))
+    };
+    let agents = cluster_config::list(store, domain, Kind::Agent).await?.into_iter();
+    let found = agents.filter(|agent| !agent.deleted && is_found(fold(&agent.name)));
+    Ok(found.take(NAMED_AGENTS_MAX).map(|agent| agent.id).collect())
+}
+
+async fn select(store: &Store, columns: &str, scope: Scope<'_>, filter: &Filter) -> Result<Statement> {
+    let search = search(store, scope, filter).await?;
+    let narrow = search.as_ref().filter(|search| search.is_narrow);
+    let mut select = Statement::default();
+    select.push(&format!("SELECT {columns} {FROM} WHERE"), args![]);
+    match scope {
+        Scope::One(id) => select.push("c.id = ?", args![id]),
+        Scope::Several(ids) => select
+            .push(&format!("c.id IN ({})", marks(ids.len())), ids.iter().flat_map(|id| args![id]).collect()),
+        Scope::Routed(id) => select.push("c.routing = ? AND c.ended_at IS NULL", args![id]),
+        Scope::Work(agent) => {
+            select.push("c.owner = ? AND c.owner <> '' AND c.ended_at IS NULL", args![agent])
+        }
+        Scope::Live(domain) => select.push("c.domain = ? AND c.ended_at IS NULL", args![domain]),
+        // By the stage, so that a narrower index is used than that of all ended conversations.
+        Scope::Ended(domain) if !filter.contact.is_empty() || narrow.is_some() => {
+            select.push("c.domain = ? AND c.stage = 'ended'", args![domain])
+        }
+        Scope::Ended(domain) => select.push("c.domain = ? AND c.ended_at IS NOT NULL", args![domain]),
+        // With conditions that the inboxes' index lacks, walking by age finds a page soonest.
+        Scope::Inbox(domain, queues) => {
+            select
+                .push("c.domain = ? AND c.ended_at IS NULL AND c.stage = 'inbox' AND (FALSE", args![domain]);
+            for queue in queues {
+                select.push("OR c.queues LIKE ?", args![format!("%\"{queue}\"%")]);
+            }
+            select.push(")", args![]);
+        }
+    }
+    if matches!(scope, Scope::Ended(_)) {
+        select.filter(
+            "(c.queue = ? OR EXISTS (SELECT 1 FROM leg WHERE conversation = c.id AND queue = ?))",
+            &filter.queue,
+        );
+        select.filter("EXISTS (SELECT 1 FROM leg WHERE conversation = c.id AND agent = ?)", &filter.agent);
+        narrow.iter().for_each(|search| search.push_candidates(&mut select));
+    } else {
+        select.filter("c.queues LIKE '%\"' || ? || '\"%'", &filter.queue);
+        select.filter("c.owner = ?", &filter.agent);
+    }
+    if let Some(search) = &search {
+        select.push("AND (TRUE", args![]);
+        search.push_condition(&mut select);
+        if let Scope::Live(domain) = scope {
+            for agent in agents_named(store, domain, &filter.search).await? {
+                select.push("OR c.owner = ?", args![agent]);
+            }
+        }
+        select.push(")", args![]);
+    }
+    if filter.waiting {
+        select.push("AND c.waits_since IS NOT NULL AND c.snoozed_until IS NULL", args![]);
+    }
+    select.filter("EXISTS (SELECT 1 FROM tag WHERE conversation = c.id AND name = ?)", &filter.tag);
+    if !filter.within.is_empty() {
+        let queues = filter.within.iter().flat_map(|queue| args![queue]).collect();
+        select.push(&format!("AND c.queue IN ({})", marks(filter.within.len())), queues);
+    }
+    select.filter("own.root = ?", &filter.contact);
+    select.filter("c.channel = ?", &filter.channel);
+    select.filter("c.touchpoint = ?", &filter.touchpoint);
+    select.filter("c.disposition = ?", filter.disposition.trim());
+    for (comparison, time) in [(">=", filter.from), ("<", filter.until)] {
+        if time.is_some() {
+            select.push(&format!("AND {} {comparison} ?", time_of(scope)), args![time]);
+        }
+    }
+    Ok(select)
+}
+
+/// The length of a list.
+pub async fn count(store: &Store, scope: Scope<'_>, filter: &Filter) -> Result<i64> {
+    if let (Scope::Inbox(domain, _), Some(inboxes)) = (scope, indexed(scope, filter)) {
+        return inboxes.count(store, domain).await;
+    }
+    let select = select(store, "COUNT(*)", scope, filter).await?;
+    Ok(store.one(&select.sql, select.parameters).await?.unwrap_or(0))
+}
+
+/// The length of a list, if it is `max` at most. A longer one is not read to its end.
+pub async fn count_up_to(store: &Store, scope: Scope<'_>, filter: &Filter, max: i64) -> Result<Option<i64>> {
+    let select = select(store, "c.id", scope, filter).await?;
+    let sql = format!("SELECT COUNT(*) FROM ({} LIMIT {}) found", select.sql, max + 1);
+    Ok(store.one(&sql, select.parameters).await?.filter(|count| *count <= max))
+}
+
+/// The ids of an agent's conversations that match a filter.
+pub async fn ids_of_work(store: &Store, agent: &str, filter: &Filter) -> Result<Vec<ConversationId>> {
+    if *filter == Filter::default() {
+        return live_ids(store, "owner", agent).await;
+    }
+    let select = select(store, "c.id", Scope::Work(agent), filter).await?;
+    let order = if filter.newest_first { "DESC" } else { "ASC" };
+    let sql = format!("{} ORDER BY c.started_at {order}, c.id {order} LIMIT {WORK_MAX}", select.sql);
+    store.all(&sql, select.parameters).await
+}
+
+/// An agent's conversations, oldest first.
+pub async fn work(store: &Store, agent: &str) -> Result<Vec<Summary>> {
+    let mut work = summaries(store, &live_ids(store, "owner", agent).await?).await?;
+    // One may have left since its id was read.
+    work.retain(|Summary { conversation, .. }| {
+        conversation.owner == agent && conversation.ended_at.is_none()
+    });
+    Ok(work)
+}
+
+/// The live conversation with an id of the cluster.
+pub async fn routed(store: &Store, routing: &str) -> Result<Option<Summary>> {
+    Ok(summaries(store, &live_ids(store, "routing", routing).await?).await?.pop())
+}
+
+/// Most rows share one value in these columns, so PostgreSQL plans anew for each value. That is quick for ids alone, while a
+/// page's plan takes longer than its reading.
+async fn live_ids(store: &Store, column: &str, value: &str) -> Result<Vec<ConversationId>> {
+    if value.is_empty() {
+        return Ok(Vec::new());
+    }
+    let sql = format!(
+        "SELECT id FROM conversation WHERE {column} = $1 AND ended_at IS NULL ORDER BY started_at, id LIMIT {WORK_MAX}"
+    );
+    store.all(&sql, args![value]).await
+}
+
+/// A page of a list.
+pub async fn page(store: &Store, scope: Scope<'_>, filter: &Filter) -> Result<Page> {
+    let columns = format!("{}, {LABELS}", Conversation::columns("c"));
+    let (time, limit) = (time_of(scope), if matches!(scope, Scope::Work(_)) { WORK_MAX } else { PAGE });
+    let mut select = match indexed(scope, filter) {
+        Some(inboxes) => {
+            let mut select = Statement::default();
+            select.push(&format!("SELECT {columns} {FROM} WHERE c.id IN ("), args![]);
+            inboxes.push_page(&mut select, filter.after.as_ref(), filter.newest_first, limit + 1);
+            select.push(")", args![]);
+            select
+        }
+        None => select(store, &columns, scope, filter).await?,
+    };
+    let (comparison, order) = if filter.newest_first { ("<", "DESC") } else { (">", "ASC") };
+    if let Some((at, id)) = &filter.after {
+        select.push(&format!("AND ({time}, c.id) {comparison} (?, ?)"), args![at, id]);
+    }
+    let sql = format!("{} ORDER BY {time} {order}, c.id {order} LIMIT {}", select.sql, limit + 1);
+    let rows: Vec<(Conversation, Labels)> = store.all(&sql, select.parameters).await?;
+    let next = (rows.len() > limit)
+        .then(|| &rows[limit - 1].0)
+        .map(|last| (last.ended_at.unwrap_or(last.started_at), last.id.to_string()));
+    let mut calls =
+        call_record::of_all(store, rows.iter().map(|(conversation, _)| conversation).collect()).await?;
+    let summaries = rows.into_iter().take(limit).map(|(conversation, labels)| {
+        let call = calls.remove(&conversation.id);
+        summarise(store, conversation, labels, call)
+    });
+    Ok(Page { rows: summaries.collect::<Result<_>>()?, next })
+}
+
+/// One conversation as a list shows it.
+pub async fn summary(store: &Store, id: &ConversationId) -> Result<Summary> {
+    page(store, Scope::One(id), &Filter::default()).await?.rows.pop().ok_or(Error::Unknown("conversation"))
+}
+
+/// Those of some conversations that exist, as a list shows them.
+pub(crate) async fn summaries(store: &Store, ids: &[ConversationId]) -> Result<Vec<Summary>> {
+    let mut summaries = Vec::new();
+    for ids in ids.chunks(PAGE) {
+        summaries.extend(page(store, Scope::Several(ids), &Filter::default()).await?.rows);
+    }
+    Ok(summaries)
+}
+
+fn summarise(
+    store: &Store,
+    conversation: Conversation,
+    mut labels: Labels,
+    call: Option<Call>,
+) -> Result<Summary> {
+    use std::mem::take;
+    let key = store.keys.unwrap_key(&conversation.contact, &take(&mut labels.wrapped_key))?;
+    let details: Details = key.decrypt_json(&conversation.thread, conversation.details.clone())?;
+    let last: Body = match take(&mut labels.last_body) {
+        none if none.is_empty() => Body::default(),
+        encrypted => Body::open(&key, &conversation.thread, conversation.last_text, encrypted)?,
+    };
+    let has_widget =
+        registry::named(&labels.connector).is_some_and(|one| matches!(one.transport, Transport::Widget));
+    let is_attended = has_widget && !matches!(conversation.stage, Stage::Wrapping | Stage::Ended);
+    Ok(Summary {
+        online_status: store.online_status().of(&conversation.thread).filter(|_| is_attended),
+        tags: labels.tag_lines.lines().map(str::to_owned).collect(),
+        number: if call.is_some() { details.reply_to.clone() } else { String::new() },
+        call,
+        conversation,
+        labels,
+        unverified_name: details.unverified_name(),
+        subject: details.subject.clone(),
+        details,
+        preview: last.gist().chars().take(PREVIEW_CHARS).collect(),
+    })
+}

@@ -1,0 +1,336 @@
+//! Entrances: a touchpoint's connector, with its settings and secrets.
+
+use crate::accounts::domains::Domain;
+use crate::base::job_lanes::Lane;
+use crate::base::limits::{self, FIELDS_MAX, FILE_BYTES_MAX};
+use crate::base::signals::Topic;
+use crate::content::uploads::{self, Rules};
+use crate::conversations::thread_details::Details;
+use crate::customers::address;
+use crate::sql::Json;
+use crate::touchpoints::rating_settings::Survey;
+use crate::touchpoints::{credentials, provider_addresses};
+use crate::{DAY_MS, Db, Error, Result, Tx, encryption, leases};
+use base64::prelude::{BASE64_STANDARD, Engine};
+use channels::form::{self, Credentials, Values};
+use channels::{Capabilities, Channel, Connector, Line, Refusals, registry, voice};
+use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
+use store::jobs::throttle;
+use unicode_normalization::UnicodeNormalization;
+
+/// The kind of the leases under which one instance listens at a touchpoint.
+pub const LISTENERS: &str = "listener";
+/// The kind of the leases under which one instance carries the calls of a voice touchpoint, enabled or not.
+pub const SWITCHBOARDS: &str = "switchboard";
+
+record! {
+    /// A touchpoint's way in.
+    pub struct TouchpointConfig {
+        pub touchpoint: String,
+        pub account: String,
+        pub domain: String,
+        pub channel: Channel,
+        pub connector: String,
+        pub public_key: String,
+        pub settings: Json<Settings>,
+        pub last_position: i64,
+        pub connected_by: String,
+        pub connected_at: Option<i64>,
+        #[serde(skip)]
+        pub limits_agents: bool,
+        #[serde(skip)]
+        secret: Vec<u8>,
+    }
+}
+
+impl TouchpointConfig {
+    /// Its connector. A store from another build may name one that this build lacks.
+    pub fn connector(&self) -> Result<&'static Connector> {
+        registry::named(&self.connector).ok_or(Error::Unknown("connector"))
+    }
+
+    /// Its connector's capabilities, as its settings change them.
+    pub fn capabilities(&self) -> Result<Capabilities> {
+        let usual = self.connector()?.capabilities;
+        Ok(Capabilities { reply_window_ms: self.line().reply_window_ms.or(usual.reply_window_ms), ..usual })
+    }
+
+    /// Its number or Page.
+    #[must_use]
+    pub fn line(&self) -> Line {
+        self.connector().map(|connector| (connector.line)(&self.settings.own)).unwrap_or_default()
+    }
+
+    /// The settings of its calls, if it carries calls and is enabled.
+    #[must_use]
+    pub fn calls(&self) -> Option<voice::Settings> {
+        self.connector().ok().filter(|connector| connector.capabilities.has_calls)?;
+        self.settings.own().ok().filter(|settings: &voice::Settings| settings.is_enabled)
+    }
+
+    /// What it cannot send to an address.
+    #[must_use]
+    pub fn refusals(&self, address: &str) -> Refusals {
+        self.connector()
+            .map(|connector| (connector.refusals)(&self.settings.own, address))
+            .unwrap_or_default()
+    }
+
+    /// The secret that signs webhooks and visitors' identities.
+    pub fn secret(&self, db: &Db) -> Result<String> {
+        db.keys.with_any(|key| key.decrypt_json(&self.touchpoint, self.secret.clone()))
+    }
+
+    /// The secret, and the former one while it still signs webhooks.
+    pub async fn webhook_secrets(&self, db: &Db) -> Result<Vec<String>> {
+        let mut secrets = vec![self.secret(db)?];
+        let sql = "SELECT secret FROM former_secret WHERE touchpoint = $1 AND expires_at > $2";
+        if let Some(encrypted) = db.one::<Vec<u8>>(sql, args![self.touchpoint, db.now()]).await? {
+            secrets.push(db.keys.with_any(|key| key.decrypt_json(&self.touchpoint, encrypted.clone()))?);
+        }
+        Ok(secrets)
+    }
+}
+
+/// The settings of an entrance.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ts_rs::TS)]
+#[serde(default)]
+#[ts(rename = "EntranceSettings")]
+pub struct Settings {
+    /// The id of a flow, in place of routes; optional.
+    pub flow: String,
+    /// Routes; the first that matches counts.
+    pub routes: Vec<Route>,
+    /// The country of national phone numbers.
+    pub country: String,
+    /// The largest file, in MiB; 10 by default.
+    pub file_mib: Option<u16>,
+    /// The endings of the files that customers and agents may send; empty: all.
+    pub file_types: Vec<String>,
+    /// The question for a rating after a conversation; absent: none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub rating: Option<Survey>,
+    /// Those of its connector.
+    #[serde(flatten)]
+    #[ts(skip)]
+    pub own: Values,
+}
+
+/// Other routing than the touchpoint's, for a value in the form or the data.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ts_rs::TS)]
+#[serde(default)]
+pub struct Route {
+    /// The field's name.
+    pub field: String,
+    /// Its value, in any case.
+    pub value: String,
+    /// An optional queue.
+    pub queue: String,
+    /// An optional priority.
+    pub priority: Option<u8>,
+    /// An optional skill that is required for the first minute.
+    pub skill: String,
+}
+
+impl Settings {
+    /// Those of its connector, in the connector's structure.
+    pub fn own<T: DeserializeOwned>(&self) -> Result<T> {
+        form::read(&self.own)
+    }
+
+    pub(crate) fn route(&self, details: &Details) -> Option<&Route> {
+        let plain = |text: &str| text.trim().to_lowercase().nfc().collect::<String>();
+        let same = |one: &str, other: &str| plain(one) == plain(other);
+        let fields = || details.form.iter().chain(&details.data);
+        self.routes
+            .iter()
+            .find(|route| fields().any(|(name, value)| same(name, &route.field) && same(value, &route.value)))
+    }
+
+    /// The files that it takes.
+    #[must_use]
+    pub fn file_rules(&self) -> Rules {
+        let bytes_max = self.file_mib.map_or(FILE_BYTES_MAX, |mib| usize::from(mib) << 20);
+        Rules { bytes_max, types: uploads::with_synonyms(&self.file_types) }
+    }
+
+    fn checked(mut self, connector: &Connector) -> Result<Self> {
+        let Capabilities { file_bytes_max, file_bytes_default, .. } = connector.capabilities;
+        if self.file_mib.is_none() && file_bytes_default != FILE_BYTES_MAX {
+            self.file_mib = u16::try_from(file_bytes_default >> 20).ok();
+        }
+        if !(1..=file_bytes_max).contains(&self.file_rules().bytes_max) {
+            let max = file_bytes_max >> 20;
+            return Err(Error::invalid(wording!(
+                "file_limit",
+                "the largest file must be from 1 to {max} MiB",
+                max
+            )));
+        }
+        self.file_types = uploads::endings(&self.file_types)?;
+        limits::count("routes", self.routes.len(), FIELDS_MAX)?;
+        self.rating.iter().try_for_each(Survey::check)?;
+        self.country = address::country(&self.country)?;
+        let rate_limits =
+            if connector.has_provider() { channels::rate_limits::check(&self.own)? } else { Values::new() };
+        self.own = (connector.check)(&self.own)?;
+        self.own.extend(rate_limits);
+        Ok(self)
+    }
+}
+
+async fn by(db: &Db, column: &str, value: &str) -> Result<Vec<TouchpointConfig>> {
+    db.all(
+        &format!("SELECT {} FROM entrance e WHERE {column} = $1", TouchpointConfig::columns("e")),
+        args![value],
+    )
+    .await
+}
+
+/// A touchpoint's entrance.
+pub async fn get(db: &Db, touchpoint: &str) -> Result<Option<TouchpointConfig>> {
+    Ok(by(db, "touchpoint", touchpoint).await?.pop())
+}
+
+/// A domain's entrances.
+pub async fn list(db: &Db, domain: &str) -> Result<Vec<TouchpointConfig>> {
+    by(db, "domain", domain).await
+}
+
+/// The entrance with a public key.
+pub async fn by_public_key(db: &Db, key: &str) -> Result<Option<TouchpointConfig>> {
+    Ok(by(db, "public_key", key).await?.pop())
+}
+
+/// The entrance with an API key.
+pub async fn by_api_key(db: &Db, key: &str) -> Result<Option<TouchpointConfig>> {
+    Ok(by(db, "api_key_hash", &encryption::hash(key)).await?.pop())
+}
+
+/// A touchpoint's connector, if it has one.
+pub async fn connector(db: &Db, touchpoint: &str) -> Result<Option<&'static Connector>> {
+    let name =
+        db.one::<String>("SELECT connector FROM entrance WHERE touchpoint = $1", args![touchpoint]).await?;
+    Ok(name.and_then(|name| registry::named(&name)))
+}
+
+/// The settings that an administrator gives a touchpoint.
+#[derive(Default, Deserialize, ts_rs::TS)]
+#[serde(default)]
+#[ts(rename = "SaveEntrance")]
+pub struct Change {
+    /// The touchpoint.
+    pub touchpoint: String,
+    /// Its channel; for a new entrance.
+    pub channel: Option<Channel>,
+    /// Its connector; for a new entrance, and optional.
+    pub connector: String,
+    /// All its settings.
+    pub settings: Settings,
+    /// An empty or missing one stays as it is.
+    pub credentials: Credentials,
+}
+
+/// Creates an entrance, or replaces its settings.
+pub async fn save(tx: &mut Tx, domain: &Domain, mut change: Change) -> Result<TouchpointConfig> {
+    let touchpoint = &change.touchpoint;
+    tx.exclusively(touchpoint).await?;
+    let former = get(tx, touchpoint).await?;
+    let connector = match &former {
+        Some(former) => former.connector()?,
+        None => {
+            change.channel.and_then(|channel| registry::of_channel(channel, &change.connector)).ok_or_else(
+                || Error::invalid("this channel has no such connector: the call `connectors` lists them"),
+            )?
+        }
+    };
+    if former.is_none() && change.settings.file_types.is_empty() {
+        change.settings.file_types = connector.file_types.iter().map(|ending| (*ending).to_owned()).collect();
+    }
+    let settings = change.settings.checked(connector)?;
+    let published = "SELECT id FROM flow WHERE domain = $1 AND id = $2 AND published <> ''";
+    if !settings.flow.is_empty() && !tx.any(published, args![domain.id, settings.flow]).await? {
+        return Err(Error::invalid(wording!(
+            "flow_unpublished",
+            "this flow does not exist, or is not published yet"
+        )));
+    }
+    let owner = provider_addresses::Owner {
+        account: domain.account.clone(),
+        channel: connector.channel,
+        touchpoint: touchpoint.clone(),
+    };
+    provider_addresses::claim(tx, &owner, &(connector.line)(&settings.own).addresses).await?;
+    let keeps_server = former
+        .is_some_and(|former| !form::changes_server(connector.form, &former.settings.own, &settings.own));
+    let kept = if keeps_server { credentials::get(tx, touchpoint).await? } else { Credentials::new() };
+    credentials::save(
+        tx,
+        touchpoint,
+        &form::credentials(connector.form, &settings.own, &change.credentials, &kept)?,
+    )
+    .await?;
+
+    let secret = crate::master_key::sealing(tx).await?.encrypt_json(touchpoint, &new_secret());
+    let sql = "INSERT INTO entrance
+            (touchpoint, account, domain, channel, connector, public_key, api_key_hash, secret, settings, checked_at)
+        VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10) ON CONFLICT (touchpoint) DO UPDATE SET settings = $9";
+    let place = args![touchpoint, domain.account, domain.id, connector.channel, connector.name];
+    let keys = args![encryption::token()[..16], encryption::token(), secret];
+    tx.run(sql, [place, keys, args![Json(settings), tx.now()]].concat()).await?;
+    if connector.capabilities.has_calls {
+        leases::add(tx, SWITCHBOARDS, touchpoint).await?;
+    } else if connector.hook.is_none() {
+        leases::add(tx, LISTENERS, touchpoint).await?;
+    }
+    tx.wake(Topic::Directory(&domain.id));
+    let touchpoint_config = get(tx, touchpoint).await?.ok_or(Error::Unknown("touchpoint"))?;
+    apply_rate_limits(tx, &touchpoint_config).await?;
+    Ok(touchpoint_config)
+}
+
+/// Gives the job queue the limits in a touchpoint's settings.
+pub(crate) async fn apply_rate_limits(tx: &Tx, touchpoint_config: &TouchpointConfig) -> Result {
+    let Some(limits) = touchpoint_config.line().throttle else { return Ok(()) };
+    throttle::set(tx, Lane::Provider.word(), &touchpoint_config.touchpoint, limits).await
+}
+
+/// Notes the name of the user who has given a touchpoint credentials.
+pub async fn note_connected(tx: &Tx, touchpoint: &str, user: &str) -> Result {
+    let sql = "UPDATE entrance SET connected_by = $2, connected_at = $3 WHERE touchpoint = $1";
+    tx.run(sql, args![touchpoint, user, tx.now()]).await
+}
+
+pub(crate) fn new_secret() -> String {
+    format!("whsec_{}", BASE64_STANDARD.encode(encryption::random::<24>()))
+}
+
+/// Replaces the API key and the signing secret, and returns both. With `overlap` the former secret signs webhooks too,
+/// for a day.
+pub async fn renew_secrets(tx: &mut Tx, touchpoint: &str, overlap: bool) -> Result<(String, String)> {
+    let former = get(tx, touchpoint).await?.ok_or(Error::Unknown("touchpoint"))?.secret(tx)?;
+    tx.run("DELETE FROM former_secret WHERE touchpoint = $1", args![touchpoint]).await?;
+    if overlap {
+        let encrypted = crate::master_key::sealing(tx).await?.encrypt_json(touchpoint, &former);
+        let sql = "INSERT INTO former_secret (touchpoint, secret, expires_at) VALUES ($1, $2, $3)
+            ON CONFLICT DO NOTHING";
+        tx.run(sql, args![touchpoint, encrypted, tx.now() + DAY_MS]).await?;
+    }
+    let (api_key, secret) = (format!("app_{}", encryption::token()), new_secret());
+    let sql = "UPDATE entrance SET api_key_hash = $2, secret = $3 WHERE touchpoint = $1 RETURNING domain";
+    let domain: Option<String> = tx
+        .one(
+            sql,
+            args![
+                touchpoint,
+                encryption::hash(&api_key),
+                crate::master_key::sealing(tx).await?.encrypt_json(touchpoint, &secret)
+            ],
+        )
+        .await?;
+    tx.wake(Topic::Feed(touchpoint));
+    tx.wake(Topic::Directory(&domain.ok_or(Error::Unknown("touchpoint"))?));
+    Ok((api_key, secret))
+}

@@ -1,0 +1,44 @@
+//! The conversations that go on from another, such as a call from a chat.
+
+use crate::conversations::conversation::Conversation;
+use crate::voice::call_record::{self, Call};
+use crate::{ConversationId, Db, Result};
+use channels::Channel;
+
+/// The most sequels that a conversation lists.
+const SEQUELS_MAX: usize = 20;
+
+/// A conversation that continues another.
+#[derive(Debug, Clone, PartialEq, serde::Serialize, ts_rs::TS)]
+pub struct Sequel {
+    /// Its id.
+    pub id: ConversationId,
+    /// Its channel.
+    pub channel: Channel,
+    /// Its beginning.
+    pub started_at: i64,
+    /// Its call, if it is one.
+    pub call: Option<Call>,
+    /// The agent who owns it.
+    #[serde(skip)]
+    pub owner: String,
+}
+
+/// The newest conversations of the same domain that continue one, oldest first.
+pub async fn sequels(db: &Db, former: &Conversation) -> Result<Vec<Sequel>> {
+    let sql = format!(
+        "SELECT {} FROM conversation c WHERE continues = $1 AND continues <> '' AND domain = $2
+        ORDER BY id DESC LIMIT {SEQUELS_MAX}",
+        Conversation::columns("c")
+    );
+    let conversations: Vec<Conversation> = db.all(&sql, args![former.id, former.domain]).await?;
+    let mut calls = call_record::of_all(db, conversations.iter().collect()).await?;
+    let sequel = |Conversation { id, channel, started_at, owner, .. }| Sequel {
+        call: calls.remove(&id),
+        id,
+        channel,
+        started_at,
+        owner,
+    };
+    Ok(conversations.into_iter().rev().map(sequel).collect())
+}

@@ -1,0 +1,187 @@
+//! The beginning of a call, by a customer or by an agent.
+
+use crate::accounts::cluster_config;
+use crate::base::limits::{self, FIELDS_MAX, Fields, NAME_MAX};
+use crate::base::signals::Topic;
+use crate::content::message::{self, Draft};
+use crate::conversations::conversation::{self, Conversation};
+use crate::conversations::lifecycle;
+use crate::conversations::threads::{self, Details};
+use crate::customers::address::{Address, Kind, phone};
+use crate::customers::blocks;
+use crate::customers::contacts::{self, Identity, trusted_identity};
+use crate::touchpoints::touchpoint_configs::TouchpointConfig;
+use crate::voice::call_record::{self, Call};
+use crate::{ContactId, ConversationId, Db, Error, Result, Tx, new_id};
+use channels::Channel;
+
+/// The field of the data that has the number which the caller has dialled.
+const DIALLED: &str = "dialled";
+
+/// A call from the exchange. All of it is the network's word.
+#[derive(Debug, Clone, Default)]
+pub struct Incoming {
+    /// A name that no other call of the touchpoint has ever had. An arrival that is repeated with it adds nothing.
+    pub key: String,
+    /// The caller's number; empty if it is withheld.
+    pub number: String,
+    /// The caller's name; optional.
+    pub name: String,
+    /// The number that the caller has dialled.
+    pub dialled: String,
+    /// The exchange's headers, by name and value. `X-Menu-Choice` becomes the field `menu_choice`.
+    pub headers: Vec<(String, String)>,
+}
+
+impl Incoming {
+    fn details(&self, address: Option<&Address>) -> Details {
+        let reply_to = address.map_or_else(|| line(&self.number), |address| address.normal.clone());
+        let headers = self.headers.iter().take(FIELDS_MAX - 1);
+        let mut data: Fields = headers.map(|(name, value)| (field_name(name), line(value))).collect();
+        data.insert(DIALLED.to_owned(), line(&self.dialled));
+        let mut form = Fields::new();
+        // Exchanges repeat the number where they have no name.
+        if self.name.contains(char::is_alphabetic) {
+            form.insert("name".to_owned(), line(&self.name));
+        } else if address.is_none() && !reply_to.is_empty() {
+            form.insert("name".to_owned(), reply_to.clone());
+        }
+        Details { reply_to, form, data, ..Details::default() }
+    }
+}
+
+fn line(text: &str) -> String {
+    limits::name("name", &format!("{text:.NAME_MAX$}")).unwrap_or_default()
+}
+
+fn field_name(header: &str) -> String {
+    let name = line(&header.to_ascii_lowercase());
+    name.strip_prefix("x-").unwrap_or(&name).replace('-', "_")
+}
+
+/// A caller's whole number. An extension has none.
+fn address_of(number: &str, country: &str) -> Option<Address> {
+    // Trunks send international numbers without their plus.
+    let international = || phone::read(&format!("+{}", phone::dialled(number)?), None);
+    let read = phone::guess(number, phone::region(country));
+    let normal = read.or_else(|| international().filter(|number| number.is_valid()))?.to_string();
+    Some(Address { kind: Kind::Phone, typed: normal.clone(), normal })
+}
+
+/// Begins an incoming call, in its touchpoint's flow or at the cluster. A blocked caller is refused as `CONTACT_BLOCKED`.
+pub async fn arrive(
+    tx: &mut Tx,
+    touchpoint_config: &TouchpointConfig,
+    incoming: Incoming,
+    holder: &str,
+) -> Result<Conversation> {
+    let handle = threads::handle(&touchpoint_config.touchpoint, "call", &incoming.key);
+    if let Some(thread) = threads::find(tx, &handle).await? {
+        return conversation::get(tx, &thread.conversation).await;
+    }
+    let address = address_of(&incoming.number, &trusted_identity::country(tx, touchpoint_config).await?);
+    let details = incoming.details(address.as_ref());
+    let is_known = match &address {
+        Some(address) => contacts::holder(tx, &touchpoint_config.account, address).await?.is_some(),
+        None => false,
+    };
+    // A whole number is the name of a new contact alone. Without one the contact is anonymous, and goes with its call.
+    let name = address.iter().filter(|_| !is_known).map(|address| address.normal.clone()).collect();
+    let identity = Identity { name, addresses: address.into_iter().collect() };
+    let contact = contacts::resolve(tx, &touchpoint_config.account, &identity).await?;
+    if is_known {
+        blocks::refuse(tx, &contact).await?;
+    }
+    let mut thread = threads::create(tx, &handle, &touchpoint_config.touchpoint, &contact, &details).await?;
+    contacts::note_address(tx, &thread.id, &touchpoint_config.account, &identity).await?;
+    let conversation = lifecycle::begin(tx, touchpoint_config, &mut thread).await?;
+    let sql = "UPDATE call SET holder = $2, has_new_contact = $3 WHERE conversation = $1";
+    tx.run(sql, args![conversation.id, holder, !is_known]).await?;
+    Ok(conversation)
+}
+
+/// The call that an agent asks for.
+#[derive(Debug, Clone, Default)]
+pub struct Outgoing {
+    /// A root contact.
+    pub contact: ContactId,
+    /// The number, in its normal form. The contact need not have it.
+    pub number: String,
+    /// The agent, and its session's epoch.
+    pub desk: (String, u64),
+    /// The conversation from which the agent calls. It stays open.
+    pub continues: Option<Conversation>,
+}
+
+/// An agent's call that has begun.
+#[derive(Debug, Clone)]
+pub struct Begun {
+    /// Its conversation.
+    pub conversation: Conversation,
+    /// False for a repeated request.
+    pub is_new: bool,
+}
+
+/// Whether a contact has a live call in a channel. An offer may come before the store knows its conversation by the cluster's id.
+pub async fn is_calling(db: &Db, contact: &str, channel: Channel) -> Result<bool> {
+    let sql = "SELECT id FROM conversation WHERE contact = $1 AND channel = $2 AND is_call = 1 AND stage <> 'ended'";
+    db.any(sql, args![contact, channel]).await
+}
+
+/// The call that an agent has begun or owns, while it is live.
+pub async fn live_of(db: &Db, agent: &str) -> Result<Option<Call>> {
+    let sql = format!(
+        "SELECT {} FROM call k WHERE ended_at IS NULL AND conversation IN (
+            SELECT id FROM conversation WHERE owner = $1 AND ended_at IS NULL AND is_call = 1
+            UNION ALL SELECT own.conversation FROM call own JOIN conversation c ON c.id = own.conversation
+            WHERE own.begun_by = $1 AND own.ended_at IS NULL AND c.agent = '')",
+        Call::columns("k")
+    );
+    db.one(&sql, args![agent]).await
+}
+
+/// Begins an agent's call. While that one is still being set up, the same request gives it again.
+pub async fn begin_outbound(
+    tx: &mut Tx,
+    touchpoint_config: &TouchpointConfig,
+    outgoing: Outgoing,
+) -> Result<Begun> {
+    let Outgoing { contact, number, desk, continues } = outgoing;
+    tx.exclusively(&format!("calls {}", desk.0)).await?;
+    if let Some(live) = live_of(tx, &desk.0).await? {
+        let conversation = conversation::get(tx, &live.conversation).await?;
+        let dialled = threads::get(tx, &conversation.thread).await?.details(tx)?.reply_to;
+        if live.begun_by == desk.0 && live.answered_at.is_none() && dialled == number {
+            return Ok(Begun { conversation, is_new: false });
+        }
+        return Err(Error::conflict(wording!(
+            "on_a_call",
+            "you are on a call: hang up before you make another"
+        )));
+    }
+    crate::accounts::daily_limits::require_call(tx, touchpoint_config, &number).await?;
+    let mut details = Details { reply_to: number, ..Details::default() };
+    // A visitor stays listed under the name of the form.
+    if let Some(former) = &continues {
+        let mut form = former.details(tx, &threads::get(tx, &former.thread).await?)?.form;
+        details.form.extend(form.remove_entry("name"));
+    }
+    let mut thread =
+        threads::create(tx, &new_id(), &touchpoint_config.touchpoint, &contact, &details).await?;
+    let conversation = lifecycle::begin_outbound(tx, touchpoint_config, &mut thread, desk, continues).await?;
+    tx.wake(Topic::Calls(&touchpoint_config.touchpoint));
+    Ok(Begun { conversation, is_new: true })
+}
+
+/// Notes in a conversation that this call has begun from it.
+pub async fn note_called(tx: &mut Tx, id: &ConversationId, call: &ConversationId) -> Result {
+    let agent = cluster_config::name(tx, &call_record::get(tx, call).await?.begun_by).await?;
+    let (thread, conversation) = conversation::lock(tx, id).await?;
+    let event = Draft::event(message::Kind::Event, "called", &agent, "");
+    message::append(tx, &thread, &conversation, event).await.map(drop)
+}
+
+/// Counts an administrator's test call, or refuses it if a daily limit is reached.
+pub async fn count_test_call(tx: &mut Tx, touchpoint_config: &TouchpointConfig, number: &str) -> Result {
+    crate::accounts::daily_limits::require_call(tx, touchpoint_config, number).await
+}

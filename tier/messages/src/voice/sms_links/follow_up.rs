@@ -1,0 +1,68 @@
+//! The conversation that follows a link. Its clues are kept like the ids of messages, and go with the call's thread.
+
+use crate::content::message::{self, Draft, Kind};
+use crate::conversations::conversation;
+use crate::conversations::threads::{self, Thread};
+use crate::delivery::provider_ids::ProviderId;
+use crate::{DAY_MS, Result, ThreadId, Tx};
+use channels::incoming::{Card, CardKind};
+
+/// The time after a call in which its link joins a conversation to it.
+const GOOD_FOR_MS: i64 = DAY_MS;
+const NO_MESSAGE: i64 = 0;
+
+/// The thing by which a touchpoint knows a former caller.
+#[derive(Debug, Clone, Copy)]
+pub enum Clue<'a> {
+    /// The number, or the id at a provider, from which the customer writes.
+    Sender(&'a str),
+    /// The token in the link.
+    Token(&'a str),
+}
+
+impl Clue<'_> {
+    fn id(self, tx: &Tx, touchpoint: &str) -> ProviderId {
+        match self {
+            Self::Sender(address) => ProviderId::new(tx, touchpoint, &format!("caller {address}")),
+            Self::Token(token) => ProviderId::new(tx, touchpoint, &format!("call {token}")),
+        }
+    }
+
+    /// Lets it lead to a call's thread, in place of any former one.
+    pub(super) async fn lay(self, tx: &Tx, touchpoint: &str, call: &ThreadId) -> Result {
+        let id = self.id(tx, touchpoint);
+        id.forget(tx).await?;
+        id.bind(tx, call, NO_MESSAGE).await
+    }
+
+    /// The call's thread. A clue serves once.
+    async fn take(self, tx: &Tx, touchpoint: &str) -> Result<Option<ThreadId>> {
+        let id = self.id(tx, touchpoint);
+        let Some(place) = id.find(tx).await? else { return Ok(None) };
+        id.forget(tx).await.map(|()| Some(place.thread))
+    }
+}
+
+/// Messenger tells of an opened link apart from the first message. From then on the sender is the clue.
+pub(crate) async fn note_referral(tx: &Tx, touchpoint: &str, sender: &str, cards: &[Card]) -> Result {
+    let referrals = cards.iter().filter(|card| card.kind == CardKind::Referral);
+    for token in referrals.filter_map(|card| card.lines.last()) {
+        if let Some(call) = Clue::Token(token).take(tx, touchpoint).await? {
+            Clue::Sender(sender).lay(tx, touchpoint, &call).await?;
+        }
+    }
+    Ok(())
+}
+
+/// Lets a locked thread's present conversation continue the call that a clue leads to, if there is one.
+pub async fn follow(tx: &mut Tx, thread: &Thread, clue: Clue<'_>) -> Result {
+    let Some(call) = clue.take(tx, &thread.touchpoint).await? else { return Ok(()) };
+    let call = conversation::get(tx, &threads::get(tx, &call).await?.conversation).await?;
+    if call.ended_at.is_none_or(|at| at + GOOD_FOR_MS <= tx.now()) {
+        return Ok(());
+    }
+    let conversation = conversation::get(tx, &thread.conversation).await?;
+    tx.run("UPDATE conversation SET continues = $2 WHERE id = $1", args![conversation.id, call.id]).await?;
+    let event = Draft::event(Kind::Event, "call_followed", "", "");
+    message::append(tx, thread, &conversation, event).await.map(drop)
+}

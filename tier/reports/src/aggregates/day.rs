@@ -1,0 +1,224 @@
+//! The sums of some hours of one day, made anew from the facts. Nothing is ever added to a stored sum, so running sums
+//! equal rebuilt ones.
+
+use super::grouping_set::{Cut, Level};
+use super::layout::{FORMAT, Sum};
+use super::table::Table;
+use crate::facts::{AgentTime, Line, Source, Values};
+use crate::period::{HOUR_MS, floor};
+use crate::throttle;
+use messages::reporting::facts::Fact;
+use messages::sql::{FromRow, Statement, Value, marks};
+use messages::{DAY_MS, Db, Result, Tx};
+use std::collections::BTreeSet;
+use std::ops::{Range, RangeInclusive};
+
+/// More facts are read hour by hour, and an hour with more in slices.
+const FACTS_AT_ONCE: i64 = 10_000;
+const ROWS_AT_ONCE: usize = 24;
+
+/// Hours of one day, by their beginnings.
+#[derive(Debug, Clone, Default)]
+pub(super) struct Hours(BTreeSet<i64>);
+
+impl Hours {
+    /// Adds those of a day that touch some time.
+    pub(super) fn add(&mut self, day: i64, time: RangeInclusive<i64>) {
+        let first = floor(*time.start(), HOUR_MS).max(day);
+        self.0.extend((first..=(*time.end()).min(day + DAY_MS - 1)).step_by(HOUR_MS as usize));
+    }
+
+    fn stretches(&self) -> Vec<Range<i64>> {
+        let hours: Vec<i64> = self.0.iter().copied().collect();
+        let runs = hours.chunk_by(|one, next| one + HOUR_MS == *next);
+        runs.map(|run| run[0]..run[0] + run.len() as i64 * HOUR_MS).collect()
+    }
+}
+
+/// The rows that replace those of some hours, and of their day.
+pub(super) struct Renewal {
+    fact: Fact,
+    day: i64,
+    hours: Hours,
+    is_over: bool,
+    rows: Vec<(Cut, Sum)>,
+}
+
+impl Renewal {
+    /// Reads and adds up. The time of agents counts up to `as_of`.
+    pub(super) async fn make(
+        db: &Db,
+        domain: &str,
+        fact: Fact,
+        day: i64,
+        hours: Hours,
+        as_of: i64,
+    ) -> Result<Self> {
+        let mut rows = Vec::new();
+        for stretch in hours.stretches() {
+            match Source::of(fact) {
+                Some(source) => rows.extend(sum_hours(db, domain, source, stretch).await?),
+                None => rows.extend(sum_time(db, domain, stretch.start..stretch.end.min(as_of)).await?),
+            }
+        }
+        let mut renewal = Self { fact, day, hours, is_over: day + DAY_MS <= as_of, rows };
+        if renewal.is_over {
+            let kept = renewal.kept_hours(db, domain).await?;
+            renewal = throttle::compute(move || renewal.with_day(&kept)).await?;
+        }
+        Ok(renewal)
+    }
+
+    pub(super) fn is_empty(&self) -> bool {
+        self.rows.is_empty()
+    }
+
+    /// The day's other hours, with all dimensions.
+    async fn kept_hours(&self, db: &Db, domain: &str) -> Result<Vec<Sum>> {
+        if self.hours.0.len() as i64 == DAY_MS / HOUR_MS {
+            return Ok(Vec::new());
+        }
+        let sql = "SELECT began_at, cells, spreads FROM fact_sum
+            WHERE domain = $1 AND fact = $2 AND cut = $3 AND began_at >= $4 AND began_at < $5 AND format = $6";
+        let row = args![domain, self.fact, Cut::whole(self.fact).number, self.day, self.day + DAY_MS, FORMAT];
+        let mut stored: Vec<Sum> = db.all(sql, row).await?;
+        stored.retain(|sum| !self.hours.0.contains(&sum.began_at));
+        Ok(stored)
+    }
+
+    fn with_day(mut self, kept: &[Sum]) -> Result<Self> {
+        let renewed = self.rows.iter().filter(|(cut, _)| *cut == Cut::whole(self.fact));
+        let mut table = Table::new(self.fact);
+        for hour in renewed.map(|(_, sum)| sum).chain(kept) {
+            table.add_hour(hour)?;
+        }
+        let days = rows_of(&table, self.fact, Level::Day);
+        self.rows.extend(days);
+        Ok(self)
+    }
+
+    pub(super) async fn store(self, tx: &Tx, domain: &str) -> Result {
+        let delete = async |level, time: Range<i64>| {
+            let cuts: Vec<String> =
+                Cut::all(self.fact, level).iter().map(|cut| cut.number.to_string()).collect();
+            let sql = format!(
+                "DELETE FROM fact_sum WHERE domain = $1 AND fact = $2 AND cut IN ({}) AND began_at >= $3 AND began_at < $4",
+                cuts.join(", ")
+            );
+            tx.run(&sql, args![domain, self.fact, time.start, time.end]).await
+        };
+        for stretch in self.hours.stretches() {
+            delete(Level::Hour, stretch).await?;
+        }
+        if self.is_over {
+            delete(Level::Day, self.day..self.day + DAY_MS).await?;
+        }
+        let mut rows = self.rows.into_iter().peekable();
+        while rows.peek().is_some() {
+            let mut insert = Statement::default();
+            insert.push(
+                "INSERT INTO fact_sum (domain, fact, cut, began_at, format, cells, spreads) VALUES",
+                args![],
+            );
+            for (index, (cut, Sum { began_at, cells, spreads })) in
+                rows.by_ref().take(ROWS_AT_ONCE).enumerate()
+            {
+                let mut row = args![domain, cut.fact, cut.number, began_at, FORMAT];
+                row.extend([Value::Blob(cells), Value::Blob(spreads)]);
+                insert.push(&format!("{}({})", if index == 0 { "" } else { "," }, marks(row.len())), row);
+            }
+            tx.run(&insert.sql, insert.parameters).await?;
+        }
+        Ok(())
+    }
+}
+
+fn rows_of(table: &Table<'_>, fact: Fact, level: Level) -> Vec<(Cut, Sum)> {
+    let of_cut = |cut| table.sums(cut).into_iter().map(move |sum| (cut, sum));
+    Cut::all(fact, level).into_iter().flat_map(of_cut).collect()
+}
+
+async fn count(db: &Db, domain: &str, fact: Fact, within: &Range<i64>) -> Result<i64> {
+    let (table, time) = (fact.word(), fact.time_column());
+    let sql = format!("SELECT COUNT(*) FROM {table} WHERE domain = $1 AND {time} >= $2 AND {time} < $3");
+    Ok(db.one(&sql, args![domain, within.start, within.end]).await?.unwrap_or(0))
+}
+
+async fn sum_hours(db: &Db, domain: &str, source: Source, hours: Range<i64>) -> Result<Vec<(Cut, Sum)>> {
+    let (fact, mut rows) = (source.fact, Vec::new());
+    let of_hours = move |table: &Table<'_>| rows_of(table, fact, Level::Hour);
+    match count(db, domain, fact, &hours).await? {
+        0 => return Ok(rows),
+        1..=FACTS_AT_ONCE => return sum_facts(db, domain, source, hours, of_hours).await,
+        _ => {}
+    }
+    for hour in hours.step_by(HOUR_MS as usize).map(|hour| hour..hour + HOUR_MS) {
+        rows.extend(match count(db, domain, fact, &hour).await? {
+            0 => continue,
+            1..=FACTS_AT_ONCE => sum_facts(db, domain, source, hour, of_hours).await?,
+            facts => sum_in_slices(db, domain, source, hour, facts / FACTS_AT_ONCE + 1).await?,
+        });
+    }
+    Ok(rows)
+}
+
+/// A busy hour. Only one slice's facts are in memory at a time.
+async fn sum_in_slices(
+    db: &Db,
+    domain: &str,
+    source: Source,
+    hour: Range<i64>,
+    slices: i64,
+) -> Result<Vec<(Cut, Sum)>> {
+    let (fact, mut sums) = (source.fact, Vec::new());
+    let border = |slice: i64| hour.start + HOUR_MS * slice / slices;
+    for slice in 0..slices {
+        let whole = move |table: &Table<'_>| table.sums(Cut::whole(fact));
+        sums.extend(sum_facts(db, domain, source, border(slice)..border(slice + 1), whole).await?);
+    }
+    throttle::compute(move || {
+        let mut table = Table::new(fact);
+        for sum in &sums {
+            table.add_hour(sum)?;
+        }
+        Ok(rows_of(&table, fact, Level::Hour))
+    })
+    .await
+}
+
+async fn sum_facts<T: Send + 'static>(
+    db: &Db,
+    domain: &str,
+    source: Source,
+    within: Range<i64>,
+    sum: impl FnOnce(&Table<'_>) -> T + Send + 'static,
+) -> Result<T> {
+    let (time, rest) = (source.time(), source.keys_and_columns());
+    let sql = format!("SELECT {time}, {rest} WHERE f.domain = $1 AND {time} >= $2 AND {time} < $3");
+    let lines: Vec<Line> = db.all(&sql, args![domain, within.start, within.end]).await?;
+    throttle::compute(move || {
+        let (mut table, mut values) = (Table::new(source.fact), Values::default());
+        for line in lines {
+            let row = &mut line.0.into_iter();
+            let at = i64::from_row(row)?;
+            let keys = source.read_keys(row)?;
+            source.observe(row, &mut values)?;
+            table.add_fact(at, &keys, &values);
+        }
+        Ok(sum(&table))
+    })
+    .await
+}
+
+async fn sum_time(db: &Db, domain: &str, time: Range<i64>) -> Result<Vec<(Cut, Sum)>> {
+    if time.is_empty() {
+        return Ok(Vec::new());
+    }
+    let agents = AgentTime::read(db, domain, time).await?;
+    throttle::compute(move || {
+        let mut table = Table::new(Fact::Presence);
+        agents.observe(|at, keys, values| table.add_fact(at, &keys, values));
+        Ok(rows_of(&table, Fact::Presence, Level::Hour))
+    })
+    .await
+}

@@ -1,0 +1,144 @@
+//! The bytes of a row of sums. They are columns, so that an answer decodes only those that it needs.
+//!
+//! `cells` is a list of sections. The first has a byte for each cell: its quarter of the hour, or 0 in a day. Then one for each
+//! dimension of the cut: the number of its names, the names, and each cell's index among them. Then one for each series of the
+//! fact, empty if no cell has a value. A cell with one value has twice that value plus 1; any other has twice its count, and
+//! then its sum unless the count is 0.
+//!
+//! `spreads` has a section for each series. Within it, each cell with several values has a section: see [`Part::spread`].
+
+use super::grouping_set::Cut;
+use super::tally::{Part, Tally};
+use super::varint::{Reader, Writer};
+use crate::Dimension;
+use crate::dictionary::Series;
+use messages::{Error, Result};
+
+/// The version of these bytes, of the cuts, and of the meaning of series. Sums of another are built anew.
+pub(crate) const FORMAT: i64 = 2;
+
+record! {
+    /// A row of sums. An answer that needs no histogram reads no `spreads`.
+    pub struct Sum { pub(crate) began_at: i64, pub(crate) cells: Vec<u8>, pub(crate) spreads: Vec<u8> }
+}
+
+/// Writes a row's sections, in their order.
+pub(super) struct Encoder {
+    cells: Writer,
+    spreads: Writer,
+}
+
+impl Encoder {
+    pub(super) fn new(quarters: &[u8]) -> Self {
+        let mut cells = Writer::default();
+        cells.section(quarters);
+        Self { cells, spreads: Writer::default() }
+    }
+
+    pub(super) fn add_keys(&mut self, names: &[&str], indexes: impl Iterator<Item = usize>) {
+        let mut keys = Writer::default();
+        keys.number(names.len() as u64);
+        names.iter().for_each(|name| keys.section(name.as_bytes()));
+        indexes.for_each(|index| keys.number(index as u64));
+        self.cells.section(&keys.0);
+    }
+
+    pub(super) fn add_series(&mut self, tallies: impl Iterator<Item = Tally>) {
+        let (mut counts, mut spreads, mut has_values) = (Writer::default(), Writer::default(), false);
+        for Tally { count, sum, spread } in tallies {
+            has_values |= count > 0;
+            counts.number(if count == 1 { sum << 1 | 1 } else { count << 1 });
+            if count > 1 {
+                counts.number(sum);
+            }
+            let Some(spread) = spread.filter(|_| count > 1) else { continue };
+            let (mut own, mut former) = (Writer::default(), 0);
+            own.number(spread.max);
+            for (bucket, count) in spread.histogram.buckets() {
+                own.number((bucket - former).into());
+                own.number(count.into());
+                former = bucket;
+            }
+            spreads.section(&own.0);
+        }
+        self.cells.section(if has_values { &counts.0 } else { &[] });
+        self.spreads.section(&spreads.0);
+    }
+
+    pub(super) fn finish(self, began_at: i64) -> Sum {
+        Sum { began_at, cells: self.cells.0, spreads: self.spreads.0 }
+    }
+}
+
+/// The keys of all cells in one dimension.
+pub(crate) struct Keys<'a> {
+    pub(crate) names: Vec<&'a str>,
+    /// For each cell, into `names`.
+    pub(crate) indexes: Vec<usize>,
+}
+
+/// A row, split into its sections.
+pub(crate) struct Sections<'a> {
+    cut: Cut,
+    /// For each cell.
+    pub(crate) quarters: &'a [u8],
+    keys: Vec<&'a [u8]>,
+    series: Vec<&'a [u8]>,
+    spreads: Vec<&'a [u8]>,
+}
+
+fn damaged() -> Error {
+    Error::Unusable("the sums of reports cannot be read: run `centralita store rebuild-sums`".to_owned())
+}
+
+fn split(bytes: &[u8]) -> Vec<&[u8]> {
+    let mut reader = Reader(bytes);
+    std::iter::from_fn(|| reader.section()).collect()
+}
+
+impl<'a> Sections<'a> {
+    pub(crate) fn of(sum: &'a Sum, cut: Cut) -> Result<Self> {
+        let mut keys = split(&sum.cells);
+        if keys.len() != 1 + cut.dimensions.len() + Series::of(cut.fact).len() {
+            return Err(damaged());
+        }
+        let quarters = keys.remove(0);
+        let series = keys.split_off(cut.dimensions.len());
+        Ok(Self { cut, quarters, keys, series, spreads: split(&sum.spreads) })
+    }
+
+    pub(crate) fn keys(&self, dimension: Dimension) -> Result<Keys<'a>> {
+        let read = || {
+            let position = self.cut.dimensions.iter().position(|own| *own == dimension)?;
+            let mut reader = Reader(self.keys[position]);
+            let count = reader.number()?;
+            let names = (0..count).map(|_| str::from_utf8(reader.section()?).ok()).collect::<Option<_>>()?;
+            let mut index = || reader.number().filter(|index| *index < count).map(|index| index as usize);
+            Some(Keys { names, indexes: self.quarters.iter().map(|_| index()).collect::<Option<_>>()? })
+        };
+        read().ok_or_else(damaged)
+    }
+
+    /// Appends a part for each cell; none if the series has no values here.
+    pub(crate) fn read_parts(&self, series: Series, parts: &mut Vec<Part<'a>>) -> Result {
+        let mut read = || {
+            let position = Series::of(self.cut.fact).iter().position(|own| *own == series)?;
+            let mut counts = Reader(self.series[position]);
+            let mut spreads = Reader(self.spreads.get(position).copied().unwrap_or_default());
+            let cells = if counts.0.is_empty() { 0 } else { self.quarters.len() };
+            for _ in 0..cells {
+                parts.push(match counts.number()? {
+                    0 => Part::default(),
+                    head if head & 1 == 1 => Part::single(head >> 1),
+                    head => Part {
+                        count: head >> 1,
+                        sum: counts.number()?,
+                        spread: spreads.section().unwrap_or_default(),
+                    },
+                });
+            }
+            Some(())
+        };
+        read().ok_or_else(damaged)
+    }
+}

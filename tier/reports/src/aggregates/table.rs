@@ -1,0 +1,139 @@
+//! Facts or finer sums in memory, on their way into the rows of a cut.
+
+use super::grouping_set::{Cut, Level};
+use super::layout::{Encoder, Sections, Sum};
+use super::tally::{Part, Tally};
+use crate::Dimension;
+use crate::dictionary::Series;
+use crate::facts::Values;
+use crate::interner::Interner;
+use crate::period::{QUARTER_MS, floor};
+use messages::Result;
+use messages::reporting::facts::Fact;
+
+/// The most that a fact has.
+const DIMENSIONS_MAX: usize = 9;
+
+/// The time and the keys of an entry or a cell.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct Place {
+    at: i64,
+    keys: [u32; DIMENSIONS_MAX],
+}
+
+/// An entry's index, with its place in a cut.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct Placed {
+    place: Place,
+    entry: usize,
+}
+
+/// Entries of one kind of fact, with all its dimensions.
+pub(super) struct Table<'a> {
+    fact: Fact,
+    names: Interner,
+    places: Vec<Place>,
+    /// For each series, a part for each entry, up to the last that has a value.
+    columns: Vec<Vec<Part<'a>>>,
+}
+
+impl<'a> Table<'a> {
+    pub(super) fn new(fact: Fact) -> Self {
+        let columns = vec![Vec::new(); Series::of(fact).len()];
+        Self { fact, names: Interner::default(), places: Vec::new(), columns }
+    }
+
+    pub(super) fn add_fact(&mut self, at: i64, names: &[impl AsRef<str>], values: &Values) {
+        let first = Series::of(self.fact)[0] as usize;
+        for (series, value) in values.iter() {
+            let column = &mut self.columns[series as usize - first];
+            column.resize(self.places.len(), Part::default());
+            column.push(Part::single(value));
+        }
+        let mut keys = [0; DIMENSIONS_MAX];
+        for (key, name) in keys.iter_mut().zip(names) {
+            *key = self.names.number(name.as_ref());
+        }
+        self.places.push(Place { at, keys });
+    }
+
+    /// Adds the cells of a row of [`Cut::whole`].
+    pub(super) fn add_hour(&mut self, sum: &'a Sum) -> Result {
+        let sections = Sections::of(sum, Cut::whole(self.fact))?;
+        let before = self.places.len();
+        for (series, column) in Series::of(self.fact).iter().zip(&mut self.columns) {
+            let mut parts = Vec::new();
+            sections.read_parts(*series, &mut parts)?;
+            if !parts.is_empty() {
+                column.resize(before, Part::default());
+                column.append(&mut parts);
+            }
+        }
+        let place = |quarter: &u8| Place {
+            at: sum.began_at + i64::from(*quarter) * QUARTER_MS,
+            keys: [0; DIMENSIONS_MAX],
+        };
+        self.places.extend(sections.quarters.iter().map(place));
+        for (position, dimension) in Dimension::of(self.fact).iter().enumerate() {
+            let keys = sections.keys(*dimension)?;
+            let numbers: Vec<u32> = keys.names.iter().map(|name| self.names.number(name)).collect();
+            for (place, index) in self.places[before..].iter_mut().zip(keys.indexes) {
+                place.keys[position] = numbers[index];
+            }
+        }
+        Ok(())
+    }
+
+    /// A row for each hour or day that has entries. The bytes do not depend on the order of the entries.
+    pub(super) fn sums(&self, cut: Cut) -> Vec<Sum> {
+        let ranked = self.names.ranked();
+        let all = Dimension::of(self.fact);
+        let positions: Vec<usize> =
+            cut.dimensions.iter().filter_map(|own| all.iter().position(|it| it == own)).collect();
+        let grain_ms = if cut.level == Level::Hour { QUARTER_MS } else { cut.level.ms() };
+        let in_cut = |(entry, place): (usize, &Place)| {
+            let mut keys = [0; DIMENSIONS_MAX];
+            for (key, position) in keys.iter_mut().zip(&positions) {
+                *key = ranked.ranks[place.keys[*position] as usize];
+            }
+            Placed { place: Place { at: floor(place.at, grain_ms), keys }, entry }
+        };
+        let mut entries: Vec<Placed> = self.places.iter().enumerate().map(in_cut).collect();
+        entries.sort_unstable();
+        let row_of = |entry: &Placed| floor(entry.place.at, cut.level.ms());
+        let rows = entries.chunk_by(|one, other| row_of(one) == row_of(other));
+        rows.map(|row| self.encode(cut, row_of(&row[0]), row, &ranked.texts)).collect()
+    }
+
+    fn encode(&self, cut: Cut, began_at: i64, entries: &[Placed], names: &[&str]) -> Sum {
+        let cells: Vec<&[Placed]> = entries.chunk_by(|one, other| one.place == other.place).collect();
+        let places = || cells.iter().map(|cell| &cell[0].place);
+        let quarters: Vec<u8> = places().map(|place| ((place.at - began_at) / QUARTER_MS) as u8).collect();
+        let mut encoder = Encoder::new(&quarters);
+        for position in 0..cut.dimensions.len() {
+            let mut used: Vec<u32> = places().map(|place| place.keys[position]).collect();
+            used.sort_unstable();
+            used.dedup();
+            let own_names: Vec<&str> = used.iter().map(|rank| names[*rank as usize]).collect();
+            let indexes = places().map(|place| used.partition_point(|rank| *rank < place.keys[position]));
+            encoder.add_keys(&own_names, indexes);
+        }
+        for (series, column) in Series::of(self.fact).iter().zip(&self.columns) {
+            let has_spread = series.has_spread();
+            let cells = if column.is_empty() { &[] } else { &cells[..] };
+            encoder.add_series(cells.iter().map(|cell| tally_of(cell, column, has_spread)));
+        }
+        encoder.finish(began_at)
+    }
+}
+
+/// A cell's values of one series. A single value is its own spread.
+fn tally_of(cell: &[Placed], column: &[Part<'_>], has_spread: bool) -> Tally {
+    let mut tally = Tally::default();
+    for placed in cell {
+        if let Some(part) = column.get(placed.entry) {
+            tally.add(*part, has_spread && (cell.len() > 1 || part.count > 1));
+        }
+    }
+    tally
+}

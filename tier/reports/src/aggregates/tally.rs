@@ -1,0 +1,67 @@
+//! The values of a series, added up.
+
+use super::histogram::{Histogram, bucket_of};
+use super::varint::Reader;
+
+/// The values of one series in one cell, as they are stored.
+#[derive(Debug, Clone, Copy, Default)]
+pub(crate) struct Part<'a> {
+    pub(crate) count: u64,
+    pub(super) sum: u64,
+    /// Of several values: their maximum, then the steps from bucket to bucket, each with a count.
+    pub(super) spread: &'a [u8],
+}
+
+impl Part<'_> {
+    pub(super) fn single(value: u64) -> Self {
+        Self { count: 1, sum: value, spread: &[] }
+    }
+}
+
+#[derive(Debug, Clone, Default)]
+pub(super) struct Spread {
+    pub(super) max: u64,
+    pub(super) histogram: Histogram,
+}
+
+/// Any number of parts together.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Tally {
+    pub(crate) count: u64,
+    pub(crate) sum: u64,
+    pub(super) spread: Option<Box<Spread>>,
+}
+
+impl Tally {
+    pub(crate) fn add(&mut self, part: Part<'_>, keeps_spread: bool) {
+        self.count += part.count;
+        self.sum = self.sum.saturating_add(part.sum);
+        if keeps_spread && part.count > 0 {
+            self.spread.get_or_insert_default().add(part);
+        }
+    }
+
+    pub(crate) fn max(&self) -> Option<u64> {
+        self.spread.as_ref().map(|spread| spread.max)
+    }
+
+    /// By the nearest rank.
+    pub(crate) fn percentile(&self, percent: u8) -> Option<u64> {
+        self.spread.as_ref()?.histogram.value_of_rank((self.count * u64::from(percent)).div_ceil(100))
+    }
+}
+
+impl Spread {
+    fn add(&mut self, part: Part<'_>) {
+        if part.count == 1 {
+            self.max = self.max.max(part.sum);
+            return self.histogram.add(bucket_of(part.sum), 1);
+        }
+        let (mut reader, mut bucket) = (Reader(part.spread), 0_u16);
+        self.max = self.max.max(reader.number().unwrap_or(0));
+        while let (Some(step), Some(count)) = (reader.number(), reader.number()) {
+            bucket = bucket.saturating_add(step as u16);
+            self.histogram.add(bucket, count as u32);
+        }
+    }
+}

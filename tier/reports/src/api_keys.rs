@@ -1,0 +1,151 @@
+//! The keys of the reporting API. A key's secret is shown once, and stored as its hash.
+
+use messages::accounts::cluster_config::{self, Kind};
+use messages::base::limits;
+use messages::sql::Json;
+use messages::{Db, Error, Result, Store, Tx, encryption, new_id};
+
+/// Keys of a domain, without the revoked ones.
+pub const KEYS_MAX: usize = 100;
+/// Queues that a key is bound to.
+const QUEUES_MAX: usize = 1_000;
+/// Lets a scanner for leaked secrets know one.
+const PREFIX: &str = "crk_";
+const ENDING_CHARS: usize = 4;
+/// A use is written this seldom, so that reading stays reading.
+const USE_EVERY_MS: i64 = 60_000;
+
+words! {
+    /// The data that a key opens.
+    #[derive(ts_rs::TS)]
+    #[ts(rename = "ReportingKeyAccess")]
+    pub enum Access {
+        /// Reports, and the data sets without customers' data.
+        Figures = "figures",
+        /// Also customers' data, and the content of conversations.
+        Customers = "customers",
+    }
+}
+
+record! {
+    /// A key, without its secret.
+    #[derive(ts_rs::TS)]
+    #[ts(rename = "ReportingKey")]
+    pub struct Key {
+        pub id: String,
+        #[serde(skip)]
+        pub domain: String,
+        pub name: String,
+        /// The secret's last characters.
+        pub ending: String,
+        pub access: Access,
+        /// Empty: all.
+        pub queues: Json<Vec<String>>,
+        pub made_at: i64,
+        pub used_at: Option<i64>,
+    }
+}
+
+/// The parts of a key that an administrator chooses.
+#[derive(Debug, Clone, Default, serde::Deserialize, ts_rs::TS)]
+#[serde(default)]
+#[ts(rename = "ReportingKeySettings")]
+pub struct Settings {
+    /// The name of the system that has it.
+    pub name: String,
+    /// The data that it opens.
+    pub access: Access,
+    /// The queues that it is bound to; empty: all.
+    pub queues: Vec<String>,
+}
+
+impl Settings {
+    async fn checked(mut self, db: &Db, domain: &str) -> Result<Self> {
+        self.name = limits::required("name", &self.name)?;
+        limits::count("queues", self.queues.len(), QUEUES_MAX)?;
+        self.queues.sort();
+        self.queues.dedup();
+        let known = cluster_config::list(db, domain, Kind::Queue).await?;
+        let is_known = |id: &String| known.iter().any(|queue| queue.id == *id);
+        if self.queues.iter().all(is_known) { Ok(self) } else { Err(Error::Unknown("queue")) }
+    }
+}
+
+fn select(condition: &str) -> String {
+    format!("SELECT {} FROM report_key k WHERE revoked_at IS NULL AND {condition}", Key::columns("k"))
+}
+
+/// A domain's keys, by name.
+pub async fn list(db: &Db, domain: &str) -> Result<Vec<Key>> {
+    db.all(&select("domain = $1 ORDER BY LOWER(name), id"), args![domain]).await
+}
+
+/// A key that has just been made.
+#[derive(Debug, Clone, serde::Serialize, ts_rs::TS)]
+#[ts(rename = "NewReportingKey")]
+pub struct Made {
+    /// Its id.
+    pub id: String,
+    /// Its secret, which cannot be read again.
+    pub secret: String,
+}
+
+/// Makes a key.
+pub async fn create(tx: &Tx, domain: &str, settings: Settings) -> Result<Made> {
+    let Settings { name, access, queues } = settings.checked(tx, domain).await?;
+    tx.exclusively(&format!("report keys {domain}")).await?;
+    let others = list(tx, domain).await?;
+    limits::count("keys", others.len() + 1, KEYS_MAX)?;
+    check_name(&name, others.iter())?;
+    let (id, secret) = (new_id(), format!("{PREFIX}{}", encryption::token()));
+    let ending = secret[secret.len() - ENDING_CHARS..].to_owned();
+    let sql = "INSERT INTO report_key (id, domain, name, hash, ending, access, queues, made_at)
+        VALUES ($1, $2, $3, $4, $5, $6, $7, $8)";
+    tx.run(sql, args![id, domain, name, encryption::hash(&secret), ending, access, Json(queues), tx.now()])
+        .await?;
+    Ok(Made { id, secret })
+}
+
+/// Changes a key's settings. Its secret stays.
+pub async fn change(tx: &Tx, domain: &str, id: &str, settings: Settings) -> Result {
+    let Settings { name, access, queues } = settings.checked(tx, domain).await?;
+    tx.exclusively(&format!("report keys {domain}")).await?;
+    check_name(&name, list(tx, domain).await?.iter().filter(|other| other.id != id))?;
+    let sql = "UPDATE report_key SET name = $3, access = $4, queues = $5
+        WHERE id = $1 AND domain = $2 AND revoked_at IS NULL RETURNING id";
+    let is_found = tx.any(sql, args![id, domain, name, access, Json(queues)]).await?;
+    is_found.then_some(()).ok_or(Error::Unknown("key"))
+}
+
+/// The audit log tells keys apart by their names.
+fn check_name<'a>(name: &str, mut others: impl Iterator<Item = &'a Key>) -> Result {
+    if others.any(|other| other.name.to_lowercase() == name.to_lowercase()) {
+        return Err(Error::conflict(wording!(
+            "report_key_name",
+            "another key has this name: choose another"
+        )));
+    }
+    Ok(())
+}
+
+/// Ends a key and its jobs.
+pub async fn revoke(tx: &Tx, domain: &str, id: &str) -> Result {
+    let sql = "UPDATE report_key SET revoked_at = COALESCE(revoked_at, $3) WHERE id = $1 AND domain = $2 RETURNING id";
+    if !tx.any(sql, args![id, domain, tx.now()]).await? {
+        return Err(Error::Unknown("key"));
+    }
+    tx.run("DELETE FROM report_job WHERE report_key = $1", args![id]).await
+}
+
+/// The key with a secret, unless it is revoked.
+pub async fn with_secret(db: &Db, secret: &str) -> Result<Option<Key>> {
+    db.one(&select("hash = $1"), args![encryption::hash(secret)]).await
+}
+
+/// Notes that a key is in use.
+pub async fn note_use(store: &Store, key: &Key) -> Result {
+    if key.used_at.is_some_and(|used_at| store.now() - used_at < USE_EVERY_MS) {
+        return Ok(());
+    }
+    store.write("UPDATE report_key SET used_at = $2 WHERE id = $1", args![key.id, store.now()]).await
+}

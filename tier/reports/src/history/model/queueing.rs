@@ -1,0 +1,190 @@
+//! The queues and desks of a day: who takes a waiting customer, and when.
+
+use super::calendar::{Day, MINUTE_MS, SECOND_MS};
+use super::conversation::Visit;
+use super::desk::{self, Desk, PLACES};
+use super::random::Random;
+use super::{Centre, Queue};
+use crate::history::facts::CAPACITY;
+use crate::history::{Leg, Offer, Presence};
+use messages::conversations::conversation::Ending;
+use messages::reporting::facts::legs::Cause;
+use messages::reporting::facts::offers::Outcome;
+use std::collections::HashMap;
+
+/// The mean of a customer who stays for the answer.
+const PATIENCE_MS: f64 = 5.0 * MINUTE_MS as f64;
+/// A first leg that has waited so long within the opening hours moves to another queue.
+const OVERFLOW_MS: i64 = 20 * MINUTE_MS;
+const RING_MS: i64 = 30 * SECOND_MS;
+/// The mean time in which a free agent notices work in the inbox.
+const PICK_UP_MS: i64 = 40 * SECOND_MS;
+const PARTS_MAX: i64 = 3;
+/// The desk's own, the most usual first.
+const DECLINE_REASONS: [&str; 3] = ["busy", "wrong-skill", "leaving"];
+
+pub(super) struct Floor<'a> {
+    centre: &'a Centre,
+    day: Day,
+    desks: Vec<Desk<'a>>,
+    /// By their ids.
+    queues: HashMap<&'a str, Staffed<'a>>,
+}
+
+struct Staffed<'a> {
+    queue: &'a Queue,
+    desks: Vec<usize>,
+}
+
+/// A free place of a desk.
+#[derive(Clone, Copy)]
+struct Turn {
+    desk: usize,
+    at: i64,
+}
+
+impl<'a> Floor<'a> {
+    pub(super) fn new(centre: &'a Centre, day: Day, dice: &mut Random) -> Self {
+        let desks = desk::roster(centre, &day, dice);
+        let staffed = |queue: &'a Queue| {
+            let members = (0..desks.len()).filter(|desk| desks[*desk].agent.queues.contains(&queue.id));
+            (queue.id.as_str(), Staffed { queue, desks: members.collect() })
+        };
+        let queues = centre.queues.iter().map(staffed).collect();
+        Self { centre, day, desks, queues }
+    }
+
+    pub(super) fn presence(&self, until: i64) -> Vec<Presence> {
+        self.desks.iter().flat_map(|desk| desk.presence(until)).collect()
+    }
+
+    /// Plays the leg that begins at a time. Returns the beginning of the next, if there is one.
+    pub(super) fn serve(&mut self, visit: &mut Visit<'a>, at: i64, dice: &mut Random) -> Option<i64> {
+        let queue = self.queues.get(visit.queue)?.queue;
+        let mut leg = visit.wait(queue, at);
+        let other_queue = self.other_queue(queue, dice).filter(|_| leg.part < PARTS_MAX);
+
+        let leaves_at = visit.is_live().then(|| at + dice.until_next(PATIENCE_MS));
+        let overflows_at =
+            other_queue.filter(|_| leg.part == 1).map(|_| at.max(self.day.opens_at) + OVERFLOW_MS);
+        let gives_up_at = leaves_at.into_iter().chain(overflows_at).min().unwrap_or(i64::MAX);
+        let Some(turn) = self.find_agent(visit, &mut leg, gives_up_at, dice) else {
+            let ended_at = gives_up_at.min(self.day.closes_at.max(at));
+            let overflow = other_queue.filter(|_| overflows_at == Some(ended_at));
+            let outcome = match overflow {
+                Some(_) => Cause::Overflow.word(),
+                None if leaves_at == Some(ended_at) => Ending::Abandoned.word(),
+                None => Ending::Closed.word(),
+            };
+            visit.end(Leg { ended_at, outcome, ..leg });
+            visit.queue = overflow?;
+            return Some(ended_at);
+        };
+
+        let transfer =
+            other_queue.filter(|_| dice.chance(0.07) && turn.at < self.day.closes_at - OVERFLOW_MS);
+        let leg = self.handle(visit, leg, turn, transfer.is_some(), dice);
+        let ended_at = leg.ended_at;
+        if let Some(next_queue) = transfer {
+            visit.end(Leg { outcome: Cause::Transferred.word(), ..leg });
+            visit.queue = next_queue;
+            return Some(ended_at);
+        }
+        let disposition = dice.by_rank(&queue.dispositions).cloned().unwrap_or_default();
+        visit.resolve(Leg { outcome: Ending::Completed.word(), disposition, ..leg }, &self.centre.tags, dice);
+        None
+    }
+
+    fn other_queue(&self, queue: &Queue, dice: &mut Random) -> Option<&'a str> {
+        let queues = &self.centre.queues;
+        let first = dice.between(0..queues.len() as i64) as usize;
+        let other = queues[first..].iter().chain(queues).find(|other| other.id != queue.id)?;
+        Some(&other.id)
+    }
+
+    /// The turn of the agent who will accept the leg, if it comes in time. Before it, a colleague may let an offer go.
+    fn find_agent(
+        &self,
+        visit: &mut Visit<'_>,
+        leg: &mut Leg,
+        until: i64,
+        dice: &mut Random,
+    ) -> Option<Turn> {
+        let noticed_ms = if visit.is_live() { 0 } else { dice.about(PICK_UP_MS) };
+        let first =
+            self.first_turn(&leg.queue, leg.waiting_at + noticed_ms, None).filter(|turn| turn.at < until)?;
+        if !visit.is_live() || !dice.chance(0.12) {
+            return Some(first);
+        }
+        let (outcome, reason, ring_ms) = match dice.by_rank(&DECLINE_REASONS).filter(|_| dice.chance(0.6)) {
+            Some(reason) => (Outcome::Declined, *reason, dice.about(5 * SECOND_MS)),
+            None => (Outcome::Missed, "", RING_MS),
+        };
+        let ended_at = first.at + ring_ms;
+        let second = self.first_turn(&leg.queue, ended_at, Some(first.desk));
+        let Some(second) = second.filter(|turn| turn.at < until && turn.at < ended_at + RING_MS) else {
+            return Some(first);
+        };
+        leg.offered_at = Some(first.at);
+        let offer = Offer { ended_at, outcome, reason, ..self.offer(visit, leg, first) };
+        visit.facts.offers.push(offer);
+        Some(second)
+    }
+
+    /// Of the desks that are free first, the one that has been idle longest.
+    fn first_turn(&self, queue: &str, at: i64, except: Option<usize>) -> Option<Turn> {
+        let desks = self.queues.get(queue)?.desks.iter().copied().filter(|desk| Some(*desk) != except);
+        let turns = desks.filter_map(|desk| Some(Turn { desk, at: self.desks[desk].next_free(at)? }));
+        turns.min_by_key(|turn| (turn.at, self.desks[turn.desk].idle_from()))
+    }
+
+    fn offer(&self, visit: &Visit<'_>, leg: &Leg, turn: Turn) -> Offer {
+        Offer {
+            conversation: visit.id.clone(),
+            id: format!("{}-{}", visit.id, visit.facts.offers.len() + 1),
+            part: leg.part,
+            queue: leg.queue.clone(),
+            agent: self.desks[turn.desk].agent.id.clone(),
+            offered_at: turn.at,
+            ..Offer::default()
+        }
+    }
+
+    /// The agent's work, from its turn to the end of the leg.
+    fn handle(
+        &mut self,
+        visit: &mut Visit<'_>,
+        mut leg: Leg,
+        turn: Turn,
+        transfers: bool,
+        dice: &mut Random,
+    ) -> Leg {
+        let mut answered_at = turn.at;
+        if visit.is_live() {
+            answered_at += dice.about(7 * SECOND_MS);
+            leg.offered_at.get_or_insert(turn.at);
+            let offer =
+                Offer { ended_at: answered_at, outcome: Outcome::Accepted, ..self.offer(visit, &leg, turn) };
+            visit.facts.offers.push(offer);
+        }
+        let desk = &mut self.desks[turn.desk];
+        let handling_ms = dice.about(desk.handling_ms);
+        let (contact_ms, wrap_up_ms) = if transfers {
+            (handling_ms / 3, 0)
+        } else {
+            (handling_ms * 9 / 10, dice.about(desk.handling_ms / 10))
+        };
+        let contact_ended_at = answered_at + contact_ms;
+        let ended_at = contact_ended_at + wrap_up_ms;
+        visit.talk(answered_at..contact_ended_at, dice);
+        desk.take(turn.at, ended_at);
+        Leg {
+            agent: desk.agent.id.clone(),
+            points: Some(CAPACITY / PLACES as i64),
+            answered_at: Some(answered_at),
+            contact_ended_at: Some(contact_ended_at),
+            ended_at,
+            ..leg
+        }
+    }
+}

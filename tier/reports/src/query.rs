@@ -1,0 +1,109 @@
+//! Questions: measures over a period, grouped and filtered.
+
+use crate::{DataSet, Dimension, Measure, Period};
+use messages::{Error, Result};
+use serde::{Deserialize, Serialize};
+use store::validation::{self, VALUE_MAX};
+use ts_rs::TS;
+
+/// Groupings of a question.
+pub const GROUPINGS_MAX: usize = 3;
+const FILTERS_MAX: usize = 16;
+const FILTER_VALUES_MAX: usize = 1_000;
+
+words! {
+    /// The clock of waits and replies.
+    #[derive(TS)]
+    #[ts(rename = "ReportTime")]
+    pub enum Time {
+        Calendar = "calendar",
+        /// Only the time within a queue's opening hours. Measures without that form stay as they are.
+        Business = "business",
+    }
+}
+
+/// Keeps the facts that have one of some values. Several filters must all hold.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[ts(rename = "ReportFilter")]
+pub struct Filter {
+    /// The dimension.
+    pub dimension: Dimension,
+    /// The ids of its keys. The empty id is "none"; an empty list filters nothing.
+    pub values: Vec<String>,
+}
+
+impl Filter {
+    /// Refuses too many or too long filters, and a time that is none.
+    pub fn check_all(filters: &[Self]) -> Result {
+        validation::count("filters", filters.len(), FILTERS_MAX)?;
+        for Self { dimension, values } in filters {
+            validation::count("values of a filter", values.len(), FILTER_VALUES_MAX)?;
+            for value in values {
+                validation::length("value of a filter", value, VALUE_MAX)?;
+                if dimension.is_time() {
+                    dimension.read_time(value)?;
+                }
+            }
+        }
+        Ok(())
+    }
+}
+
+/// A question for [`crate::result`].
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[ts(rename = "ReportQuestion")]
+pub struct Question {
+    /// The data set, which has the measures and dimensions.
+    pub data_set: DataSet,
+    /// The figures of each row.
+    pub measures: Vec<Measure>,
+    /// A row for each combination of their keys.
+    #[serde(default)]
+    pub groupings: Vec<Dimension>,
+    /// The filters.
+    #[serde(default)]
+    pub filters: Vec<Filter>,
+    /// The period.
+    pub period: Period,
+    /// The clock.
+    #[serde(default)]
+    pub time: Time,
+    /// Whether the answer has the former period too.
+    #[serde(default)]
+    pub compares: bool,
+}
+
+impl Question {
+    /// Refuses a question that cannot be answered.
+    pub fn check(&self) -> Result {
+        self.period.check()?;
+        Filter::check_all(&self.filters)?;
+        validation::count("groupings", self.groupings.len(), GROUPINGS_MAX)?;
+        if self.measures.is_empty() {
+            return Err(Error::invalid(wording!("report_no_measure", "choose at least one measure")));
+        }
+        let set = self.data_set;
+        let filtered = self.filters.iter().map(|filter| filter.dimension);
+        let mut dimensions = self.groupings.iter().copied().chain(filtered);
+        let foreign_measure = self.measures.iter().find(|measure| !set.measures().contains(measure));
+        let foreign_dimension = dimensions.find(|dimension| !set.has(*dimension));
+        if let Some(name) = foreign_measure.map(|it| it.word()).or(foreign_dimension.map(Dimension::word)) {
+            let data_set = set.word();
+            return Err(Error::invalid(wording!(
+                "report_not_in_data_set",
+                "the data set '{data_set}' has no '{name}': leave it out, or choose another data set",
+                data_set,
+                name
+            )));
+        }
+        let repeated_measure = repeated(&self.measures).map(Measure::word);
+        match repeated_measure.or(repeated(&self.groupings).map(Dimension::word)) {
+            Some(name) => Err(Error::invalid(wording!("report_repeated", "choose '{name}' only once", name))),
+            None => Ok(()),
+        }
+    }
+}
+
+fn repeated<T: Copy + PartialEq>(items: &[T]) -> Option<T> {
+    items.iter().enumerate().find(|(index, item)| items[..*index].contains(item)).map(|(_, item)| *item)
+}

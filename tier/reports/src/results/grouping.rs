@@ -1,0 +1,173 @@
+//! Rows of sums, added into the groups of an answer.
+
+use super::groups::{Groups, TOTAL};
+use crate::aggregates::{Cut, Keys, Part, Sections, Sum, Tally};
+use crate::dictionary::{Formula, Series};
+use crate::period::QUARTER_MS;
+use crate::selection::{Selection, values_in};
+use crate::timeline::Timeline;
+use crate::{Dimension, GROUPINGS_MAX};
+use messages::Result;
+use messages::reporting::facts::Fact;
+use std::collections::BTreeMap;
+
+/// A series that some measure needs.
+#[derive(Default)]
+struct Tallies {
+    keeps_spread: bool,
+    /// By the group's number, up to the last that has values.
+    of_groups: Vec<Tally>,
+}
+
+/// A cell that counts in a group.
+struct Target {
+    cell: usize,
+    group: usize,
+}
+
+/// A grouping that is no time, within one row of sums.
+struct Grouped<'a> {
+    position: usize,
+    keys: Keys<'a>,
+    /// For each name: one code, or one for each tag.
+    codes: Vec<Vec<i64>>,
+}
+
+/// An answer for one period, in the making.
+pub(super) struct Fold {
+    pub(super) timeline: Timeline,
+    pub(super) groupings: Vec<Dimension>,
+    pub(super) groups: Groups,
+    series: BTreeMap<Series, Tallies>,
+}
+
+impl Fold {
+    pub(super) fn new(
+        timeline: Timeline,
+        groupings: &[Dimension],
+        formulas: &[Formula],
+        rows_max: usize,
+    ) -> Self {
+        let mut series: BTreeMap<Series, Tallies> = BTreeMap::new();
+        for formula in formulas {
+            series.entry(formula.subject()).or_default().keeps_spread |= formula.needs_spread();
+            for other in formula.divisor().into_iter().chain([formula.subject().every_fact()]) {
+                series.entry(other).or_default();
+            }
+        }
+        let groups = Groups::new(timeline.time.clone(), rows_max);
+        let mut fold = Self { timeline, groupings: groupings.to_vec(), groups, series };
+        if fold.is_by_time_alone() {
+            for slot in &fold.timeline.slots {
+                fold.groups.number(slot.codes, slot);
+            }
+        }
+        fold
+    }
+
+    pub(super) fn is_by_time_alone(&self) -> bool {
+        !self.groupings.is_empty() && self.groupings.iter().all(|grouping| grouping.is_time())
+    }
+
+    /// Whether facts have all groupings. Others count in the total alone.
+    pub(super) fn has_rows_of(&self, fact: Fact) -> bool {
+        let has = |grouping: &Dimension| grouping.is_time() || Dimension::of(fact).contains(grouping);
+        !self.groupings.is_empty() && self.groupings.iter().all(has)
+    }
+
+    /// The dimensions that a cut must have.
+    pub(super) fn needs(&self, fact: Fact, selection: &Selection) -> Vec<Dimension> {
+        let grouped = self.groupings.iter().filter(|grouping| !grouping.is_time() && self.has_rows_of(fact));
+        grouped.copied().chain(selection.0.iter().map(|condition| condition.dimension)).collect()
+    }
+
+    pub(super) fn needs_spreads(&self, fact: Fact) -> bool {
+        self.series.iter().any(|(series, tallies)| tallies.keeps_spread && series.fact() == fact)
+    }
+
+    /// A series' values in a group, if it has any.
+    pub(super) fn tally(&self, series: Series, group: usize) -> Option<&Tally> {
+        self.series.get(&series)?.of_groups.get(group).filter(|tally| tally.count > 0)
+    }
+
+    pub(super) fn add(&mut self, sum: &Sum, cut: Cut, selection: &Selection) -> Result {
+        let sections = Sections::of(sum, cut)?;
+        let targets = self.targets(&sections, sum.began_at, cut.fact, selection)?;
+        if targets.is_empty() {
+            return Ok(());
+        }
+        let own = Series::of(cut.fact);
+        let mut parts: Vec<Part<'_>> = Vec::with_capacity(sections.quarters.len());
+        for (series, tallies) in self.series.range_mut(own[0]..=own[own.len() - 1]) {
+            parts.clear();
+            sections.read_parts(*series, &mut parts)?;
+            tallies.of_groups.resize_with(self.groups.all.len(), Tally::default);
+            for Target { cell, group } in &targets {
+                let Some(part) = parts.get(*cell) else { break };
+                tallies.of_groups[*group].add(*part, tallies.keeps_spread);
+            }
+        }
+        Ok(())
+    }
+
+    fn targets(
+        &mut self,
+        sections: &Sections<'_>,
+        began_at: i64,
+        fact: Fact,
+        selection: &Selection,
+    ) -> Result<Vec<Target>> {
+        let slot_of = |quarter: &u8| self.timeline.slot_at(began_at + i64::from(*quarter) * QUARTER_MS);
+        let mut slots: Vec<Option<usize>> = sections.quarters.iter().map(slot_of).collect();
+        for condition in &selection.0 {
+            let keys = sections.keys(condition.dimension)?;
+            let holds: Vec<bool> = keys.names.iter().map(|name| condition.holds(name)).collect();
+            for (slot, index) in slots.iter_mut().zip(keys.indexes) {
+                *slot = slot.filter(|_| holds[index]);
+            }
+        }
+        let has_rows = self.has_rows_of(fact);
+        let grouped = if has_rows { self.grouped(sections, selection)? } else { Vec::new() };
+        let mut targets = Vec::new();
+        let mut combinations: Vec<[i64; GROUPINGS_MAX]> = Vec::new();
+        for (cell, slot) in slots.into_iter().enumerate() {
+            let Some(slot) = slot.map(|number| &self.timeline.slots[number]) else { continue };
+            targets.push(Target { cell, group: TOTAL });
+            combinations.clear();
+            combinations.extend(has_rows.then_some(slot.codes));
+            for Grouped { position, keys, codes } in &grouped {
+                let former = combinations.len();
+                for (index, code) in (0..former)
+                    .flat_map(|index| codes[keys.indexes[cell]].iter().map(move |code| (index, code)))
+                {
+                    let mut combination = combinations[index];
+                    combination[*position] = *code;
+                    combinations.push(combination);
+                }
+                combinations.drain(..former);
+            }
+            let groups = combinations.iter().filter_map(|codes| self.groups.number(*codes, slot));
+            targets.extend(groups.map(|group| Target { cell, group }));
+        }
+        Ok(targets)
+    }
+
+    fn grouped<'a>(&mut self, sections: &Sections<'a>, selection: &Selection) -> Result<Vec<Grouped<'a>>> {
+        let mut grouped = Vec::new();
+        for (position, dimension) in self.groupings.iter().enumerate().filter(|(_, it)| !it.is_time()) {
+            let keys = sections.keys(*dimension)?;
+            let codes_of = |name: &&str| {
+                // Under a filter of tags, the other tags of its legs get no rows.
+                let is_asked = |value: &&str| {
+                    let mut conditions = selection.on(*dimension).peekable();
+                    conditions.peek().is_none() || conditions.any(|condition| condition.holds(value))
+                };
+                let values = values_in(*dimension, name).filter(is_asked);
+                values.map(|value| i64::from(self.groups.keys.number(value))).collect()
+            };
+            let codes = keys.names.iter().map(codes_of).collect();
+            grouped.push(Grouped { position, keys, codes });
+        }
+        Ok(grouped)
+    }
+}

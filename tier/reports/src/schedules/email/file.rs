@@ -1,0 +1,121 @@
+//! The file that comes with a mail.
+
+use super::locale_format::Notation;
+use super::{Answered, Order};
+use crate::Language;
+use crate::dictionary::Words;
+use crate::exports::Listing;
+use crate::file_formats::{self, Format, Style, Titled};
+use crate::library::{Content, Named, RowList};
+use crate::schedules::Attachment;
+use channels::email::Enclosure;
+use messages::staff::people::fold;
+use messages::{Result, Store};
+
+/// Rows of a list in a file.
+const ROWS_MAX: usize = 20_000;
+/// In base64 it stays below 10 MB, the default limit of many mail servers.
+const BYTES_MAX: usize = 7_000_000;
+/// Characters of the report's name in the file's.
+const NAME_MAX: usize = 40;
+
+/// A mail's file, if it has one, and what the mail must say about it.
+#[derive(Default)]
+pub(super) struct Attached {
+    pub(super) file: Option<Enclosure>,
+    pub(super) remark: Option<String>,
+}
+
+struct Written {
+    bytes: Vec<u8>,
+    /// The number of its rows, if further ones are left out.
+    cut_at: Option<usize>,
+}
+
+pub(super) async fn attach(
+    store: &Store,
+    order: &Order<'_>,
+    report: &Named,
+    answers: &[Answered],
+) -> Result<Attached> {
+    let plan = &order.schedule.plan;
+    let format = match plan.attachment {
+        Attachment::Excel => Format::Xlsx,
+        Attachment::Csv => Format::Csv,
+        Attachment::None => return Ok(Attached::default()),
+    };
+    let style =
+        Style { format, separator: plan.separator, reader: file_formats::Reader::Person(order.language) };
+    let Written { bytes, cut_at } = match &report.content {
+        Content::Rows(list) => of_rows(store, order, &report.name, list, style).await?,
+        _ => of_answers(&report.name, answers, style)?,
+    };
+    if bytes.len() > BYTES_MAX {
+        let words = Words(
+            "The file is too large for a mail. Download it at the link.",
+            "El archivo es demasiado grande para un correo. Descárgalo en el enlace.",
+        );
+        return Ok(Attached { file: None, remark: Some(order.say(words).to_owned()) });
+    }
+    let remark = cut_at.map(|rows| {
+        let rows = Notation(order.language).number(rows as f64, 0);
+        match order.language {
+            Language::English => {
+                format!("The file has only the first {rows} rows. Open the report for more.")
+            }
+            Language::Spanish => {
+                format!("El archivo solo tiene las primeras {rows} filas. Abre el informe para ver más.")
+            }
+        }
+    });
+    let name =
+        format!("{}_{}_{}.{}", stem(&report.name), order.period.from, order.period.to, style.extension());
+    Ok(Attached { file: Some(Enclosure { name, media_type: style.media_type(), bytes }), remark })
+}
+
+async fn of_rows(
+    store: &Store,
+    order: &Order<'_>,
+    title: &str,
+    list: &RowList,
+    style: Style,
+) -> Result<Written> {
+    let listing = Listing {
+        list: list.rows,
+        query: list.query(&order.view()),
+        rights: order.owner.rights(),
+        style,
+        title: title.to_owned(),
+        origin: order.pages.to_owned(),
+    };
+    let mut excerpt = listing.clone().excerpt(store, ROWS_MAX).await?;
+    if excerpt.bytes.len() > BYTES_MAX {
+        // Rows differ in length, so it aims a tenth lower.
+        let fitting = excerpt.rows * BYTES_MAX / excerpt.bytes.len() * 9 / 10;
+        excerpt = listing.excerpt(store, fitting).await?;
+    }
+    Ok(Written { cut_at: excerpt.is_cut.then_some(excerpt.rows), bytes: excerpt.bytes })
+}
+
+fn of_answers(name: &str, answers: &[Answered], style: Style) -> Result<Written> {
+    let tables: Vec<Titled<'_>> = answers
+        .iter()
+        .map(|Answered { tile, shown }| Titled {
+            title: if tile.title.is_empty() { name } else { &tile.title },
+            answer: &shown.answer,
+        })
+        .collect();
+    let cut = tables.iter().find(|table| table.answer.is_cut);
+    Ok(Written {
+        bytes: file_formats::answers(&tables, style)?,
+        cut_at: cut.map(|table| table.answer.rows.len()),
+    })
+}
+
+/// A report's name in the letters that every mail client and file system takes.
+fn stem(name: &str) -> String {
+    let folded = fold(name);
+    let words: Vec<&str> =
+        folded.split(|c: char| !c.is_ascii_alphanumeric()).filter(|word| !word.is_empty()).collect();
+    if words.is_empty() { "report".to_owned() } else { format!("{:.NAME_MAX$}", words.join("-")) }
+}

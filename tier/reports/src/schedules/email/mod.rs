@@ -1,0 +1,186 @@
+//! The mail of a report for one period.
+
+mod drawing;
+mod file;
+mod html;
+mod layout;
+mod locale_format;
+mod text;
+
+use self::drawing::Drawing;
+use self::layout::{Block, Layout, Section};
+use self::locale_format::Notation;
+use super::Schedule;
+use crate::dictionary::Words;
+use crate::library::{Content, Named, Reader, Shown, Tile, View};
+use crate::{Dimension, Filter, Language, Measure, Period, Time, Unit, history};
+use channels::email::RichMail;
+use messages::{Db, Result, Store};
+
+/// Rows of a table in the mail: of a lone report, and of a dashboard's tile.
+const ROWS_MAX: usize = 60;
+const TILE_ROWS_MAX: usize = 15;
+/// Values that the line about a filter names.
+const FILTER_NAMES_MAX: usize = 10;
+
+/// What a mail is made from.
+pub struct Order<'a> {
+    /// The user whose rights it has.
+    pub owner: Reader<'a>,
+    /// Its schedule.
+    pub schedule: &'a Schedule,
+    /// Its days.
+    pub period: &'a Period,
+    /// Its language.
+    pub language: Language,
+    /// The address of the staff's pages.
+    pub pages: &'a str,
+    /// That of the report, with this period.
+    pub link: String,
+}
+
+/// A written mail.
+pub struct ReportEmail {
+    /// The same for every recipient.
+    pub mail: RichMail,
+    /// Whether its figures count all of the period.
+    pub is_complete: bool,
+    /// Whether its file has customers' data.
+    pub names_customers: bool,
+}
+
+/// A tile with its answer.
+struct Answered {
+    tile: Tile,
+    shown: Shown,
+}
+
+impl Order<'_> {
+    /// Asks the report, and writes its mail.
+    pub async fn write(&self, store: &Store) -> Result<ReportEmail> {
+        let report = self.owner.find(store, &self.schedule.report, self.language).await?;
+        let tiles = report.content.tiles();
+        let view = self.view().shared_by(tiles.len());
+        let mut answers = Vec::new();
+        for tile in tiles {
+            let shown = tile.report.show(store, &self.owner.rights(), &view).await?;
+            answers.push(Answered { tile, shown });
+        }
+        let attached = file::attach(store, self, &report, &answers).await?;
+        let mut sections: Vec<Section> =
+            answers.iter().map(|answered| self.section(&report, answered)).collect();
+        if let Some(remark) = attached.remark {
+            sections.push(Section { title: String::new(), blocks: vec![Block::Remark(remark)] });
+        }
+        let layout = Layout {
+            language: self.language.word(),
+            title: report.name.clone(),
+            lead: self.lead(store, &answers).await?,
+            sections,
+            overflow: self.say(Words("The report goes on at the link.", "El informe sigue en el enlace.")),
+            link: self.link.clone(),
+            link_text: self.say(Words("Open the report", "Abrir el informe")),
+            small_print: self.small_print(&answers),
+        };
+        let is_whole = |answered: &Answered| answered.shown.answer.is_complete;
+        let mail = RichMail {
+            subject: format!("{}, {}", report.name, Notation(self.language).period(self.period)),
+            text: text::write(&layout),
+            html: html::write(&layout),
+            files: Vec::from_iter(attached.file),
+        };
+        let names_customers = matches!(report.content, Content::Rows(_)) && !mail.files.is_empty();
+        Ok(ReportEmail { mail, is_complete: answers.iter().all(is_whole), names_customers })
+    }
+
+    fn view(&self) -> View {
+        View { filters: self.schedule.plan.filters.clone(), ..View::of(self.period.clone(), self.language) }
+    }
+
+    fn say(&self, words: Words) -> &'static str {
+        words.in_language(self.language)
+    }
+
+    fn section(&self, report: &Named, Answered { tile, shown }: &Answered) -> Section {
+        let is_tile = matches!(report.content, Content::Dashboard { .. });
+        let rows_max = if is_tile { TILE_ROWS_MAX } else { ROWS_MAX };
+        let mut blocks =
+            Drawing { shown, chart: tile.report.chart, language: self.language, rows_max }.blocks();
+        if shown.question.time == Time::Business {
+            let words =
+                Words("Times count opening hours alone.", "Los tiempos solo cuentan el horario de atención.");
+            blocks.push(Block::Remark(self.say(words).to_owned()));
+        }
+        Section { title: tile.title.clone(), blocks }
+    }
+
+    /// The lines that say what the figures are about.
+    async fn lead(&self, db: &Db, answers: &[Answered]) -> Result<Vec<String>> {
+        let notation = Notation(self.language);
+        let domain = self.owner.domain;
+        let mut lines =
+            vec![format!("{} · {} · {}", notation.period(self.period), self.period.zone, domain.name)];
+        if let Some(former) = answers.iter().find_map(|answered| answered.shown.answer.former.as_ref()) {
+            let compared = self.say(Words("Compared with", "Comparado con"));
+            lines.push(format!("{compared} {}", notation.period(&former.period)));
+        }
+        lines.extend(self.filter_lines(db).await?);
+        let is_simulated = |note: &history::Note| {
+            note.source == history::Source::Simulated
+                && self.period.from <= note.to.into()
+                && self.period.to >= note.from.into()
+        };
+        if history::note(db, &domain.id).await?.is_some_and(|note| is_simulated(&note)) {
+            let words = Words(
+                "These figures include simulated history.",
+                "Estas cifras incluyen historial simulado.",
+            );
+            lines.push(self.say(words).to_owned());
+        }
+        Ok(lines)
+    }
+
+    /// The owner's queues or agent, and the schedule's filters: a recipient cannot know them.
+    async fn filter_lines(&self, db: &Db) -> Result<Vec<String>> {
+        let choices = self.owner.choices(db).await?;
+        let line = |Filter { dimension, values }: &Filter| {
+            let name =
+                |id: &String| match choices.get(dimension).into_iter().flatten().find(|key| key.id == *id) {
+                    Some(key) => key.name.clone(),
+                    None => dimension.name_of(id, self.language).to_owned(),
+                };
+            let mut names: Vec<String> = values.iter().take(FILTER_NAMES_MAX).map(name).collect();
+            if values.len() > names.len() {
+                names.push(format!("+{}", values.len() - names.len()));
+            }
+            format!("{}: {}", dimension.title(self.language), names.join(", "))
+        };
+        let rights = self.owner.rights();
+        let limits = [
+            Filter { dimension: Dimension::Queue, values: rights.queues.unwrap_or_default() },
+            Filter { dimension: Dimension::Agent, values: Vec::from_iter(rights.agent) },
+        ];
+        let filters = limits.iter().chain(&self.schedule.plan.filters);
+        Ok(filters.filter(|filter| !filter.values.is_empty()).map(line).collect())
+    }
+
+    /// The formulas of the shares, which every product defines in its own way, and the way to end the mails.
+    fn small_print(&self, answers: &[Answered]) -> Vec<String> {
+        let is_shown =
+            |measure: &Measure| answers.iter().any(|one| one.shown.answer.measures.contains(measure));
+        let shares = Measure::ALL.iter().filter(|measure| measure.unit() == Unit::Share && is_shown(measure));
+        let formula = |measure: &Measure| {
+            format!("{}: {}", measure.title(self.language), measure.formula(self.language))
+        };
+        let (name, email) = (&self.owner.user.name, &self.owner.user.email);
+        let origin = match self.language {
+            Language::English => {
+                format!("{name} ({email}) has scheduled this mail, and can change or end it.")
+            }
+            Language::Spanish => {
+                format!("{name} ({email}) ha programado este correo, y puede cambiarlo o anularlo.")
+            }
+        };
+        shares.map(formula).chain([origin]).collect()
+    }
+}

@@ -1,0 +1,32 @@
+//! The days on which mails leave, and the periods that they cover.
+
+use jiff::ToSpan;
+use jiff::civil::{Date, Weekday};
+
+store::words! {
+    /// The length of a mail's period. Its mail leaves on the day after: each day, on Monday, or on the first.
+    #[derive(ts_rs::TS)]
+    #[ts(rename = "MailRhythm")]
+    pub enum Recurrence { Daily = "daily", Weekly = "weekly", Monthly = "monthly" }
+}
+
+impl Recurrence {
+    /// The first day of the period that has this day.
+    pub(super) fn beginning(self, day: Date) -> Date {
+        match self {
+            Self::Daily => day,
+            Self::Weekly => day - day.weekday().since(Weekday::Monday).days(),
+            Self::Monthly => day.first_of_month(),
+        }
+    }
+
+    /// The first day of the period after the one that has this day.
+    pub(super) fn next_beginning(self, day: Date) -> Date {
+        let length = match self {
+            Self::Daily => 1.day(),
+            Self::Weekly => 1.week(),
+            Self::Monthly => 1.month(),
+        };
+        self.beginning(day) + length
+    }
+}

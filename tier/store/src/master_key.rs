@@ -1,0 +1,26 @@
+//! The master key that seals. The store names it, not the key file, so instances agree even while their files differ.
+
+use crate::encryption::Key;
+use crate::sql::Dialect;
+use crate::{Db, Result, Tx};
+
+/// The place of the row in `key_check`, and the name of its lock.
+pub(crate) const CHECK: &str = "key check";
+
+pub(crate) async fn check(db: &Db) -> Result<Vec<u8>> {
+    Ok(db.one("SELECT sealed FROM key_check", args![]).await?.unwrap_or_default())
+}
+
+/// The key in `key_check`. `None` if the key file is another store's.
+pub async fn checked_key(db: &Db) -> Result<Option<Key>> {
+    Ok(db.keys.unwrap_key(CHECK, &check(db).await?).ok())
+}
+
+/// The key that seals. It stays so until the transaction ends.
+pub async fn sealing(tx: &Tx) -> Result<Key> {
+    if tx.dialect == Dialect::Postgres {
+        tx.any("SELECT pg_advisory_xact_lock_shared(hashtextextended($1, 0))", args![CHECK]).await?;
+    }
+    let encrypted = check(tx).await?;
+    tx.keys.with_any(|key| key.decrypt(CHECK, encrypted.clone()).map(|_| key.clone()))
+}

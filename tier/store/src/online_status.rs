@@ -1,0 +1,146 @@
+//! The parties that have a socket at some instance. This passes between instances as signals, and is never stored.
+
+use crate::Clock;
+use std::collections::HashMap;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::time::{Duration, Instant};
+
+/// A party that is here says so this often.
+pub const REPEATED_EVERY: Duration = Duration::from_secs(20);
+/// A party that is silent for this long has left, or its instance has died.
+const SILENCE_MAX: Duration = Duration::from_secs(50);
+const _: () = assert!(2 * REPEATED_EVERY.as_secs() < SILENCE_MAX.as_secs());
+/// With more parties, those that have left are forgotten.
+const PARTIES_MAX: usize = 500_000;
+/// Between two sweeps of a full register.
+const SWEEP_PAUSE: Duration = Duration::from_secs(60);
+
+/// A signal about a party, by its id.
+#[derive(Debug, Clone, Copy)]
+pub enum Sighting<'a> {
+    /// It has a socket.
+    Here(&'a str),
+    /// One of its sockets has closed. Any other answers with [`Self::Here`].
+    Gone(&'a str),
+}
+
+impl Sighting<'_> {
+    pub(crate) fn topic(self) -> String {
+        match self {
+            Self::Here(party) => format!("here:{party}"),
+            Self::Gone(party) => format!("gone:{party}"),
+        }
+    }
+}
+
+/// A party's state.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize, ts_rs::TS)]
+#[serde(tag = "state", rename_all = "lowercase")]
+pub enum OnlineStatus {
+    /// It has a socket.
+    Here,
+    /// It has none.
+    Left {
+        /// The time; unknown if it was before this instance listened.
+        at: Option<i64>,
+    },
+}
+
+struct LastSign {
+    is_here: bool,
+    at: i64,
+    heard: Instant,
+}
+
+impl LastSign {
+    fn holds(&self) -> bool {
+        self.is_here && self.heard.elapsed() < SILENCE_MAX
+    }
+}
+
+struct Parties {
+    last_signs: HashMap<String, LastSign>,
+    /// The last time at which signals may have been lost.
+    gap: Instant,
+    swept: Instant,
+}
+
+/// The last sign of each party, as this instance has heard it. Cheap to clone.
+#[derive(Clone)]
+pub struct Register {
+    parties: Arc<Mutex<Parties>>,
+    clock: Clock,
+}
+
+impl Default for Register {
+    fn default() -> Self {
+        Self::new(Clock::system())
+    }
+}
+
+impl Register {
+    pub(crate) fn new(clock: Clock) -> Self {
+        let parties = Parties { last_signs: HashMap::new(), gap: Instant::now(), swept: Instant::now() };
+        Self { parties: Arc::new(Mutex::new(parties)), clock }
+    }
+
+    fn parties(&self) -> MutexGuard<'_, Parties> {
+        self.parties.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// Takes in a signal, if it is a sighting.
+    pub(crate) fn hear(&self, topic: &str) {
+        let (is_here, party) = match topic.split_once(':') {
+            Some(("here", party)) => (true, party),
+            Some(("gone", party)) => (false, party),
+            _ => return,
+        };
+        let mut parties = self.parties();
+        if parties.last_signs.len() >= PARTIES_MAX && parties.swept.elapsed() >= SWEEP_PAUSE {
+            parties.last_signs.retain(|_, sign| sign.holds());
+            parties.swept = Instant::now();
+        }
+        if parties.last_signs.len() >= PARTIES_MAX && !parties.last_signs.contains_key(party) {
+            parties.gap = Instant::now();
+            return;
+        }
+        let sign = LastSign { is_here, at: self.clock.now(), heard: Instant::now() };
+        parties.last_signs.insert(party.to_owned(), sign);
+    }
+
+    pub(crate) fn note_gap(&self) {
+        self.parties().gap = Instant::now();
+    }
+
+    /// A party's state. After a start or lost signals, silence proves nothing for a while: then it is `None`.
+    #[must_use]
+    pub fn of(&self, party: &str) -> Option<OnlineStatus> {
+        let parties = self.parties();
+        match parties.last_signs.get(party) {
+            Some(sign) if sign.holds() => Some(OnlineStatus::Here),
+            Some(sign) if !sign.is_here => Some(OnlineStatus::Left { at: Some(sign.at) }),
+            _ if parties.gap.elapsed() < SILENCE_MAX => None,
+            silent => Some(OnlineStatus::Left { at: silent.map(|sign| sign.at) }),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn silence_counts_as_leaving_only_without_a_recent_gap() {
+        let register = Register::new(Clock::stopped_at(7));
+        let long_ago = Instant::now().checked_sub(SILENCE_MAX).unwrap();
+        for sighting in [Sighting::Here("present"), Sighting::Here("silent"), Sighting::Gone("gone")] {
+            register.hear(&sighting.topic());
+        }
+        register.parties().last_signs.get_mut("silent").unwrap().heard = long_ago;
+        let all = || ["present", "gone", "silent", "unheard"].map(|party| register.of(party));
+        let (here, left) = (Some(OnlineStatus::Here), |at| Some(OnlineStatus::Left { at }));
+        assert_eq!(all(), [here, left(Some(7)), None, None]);
+        register.parties().gap = long_ago;
+        assert_eq!(all(), [here, left(Some(7)), left(Some(7)), left(None)]);
+    }
+}

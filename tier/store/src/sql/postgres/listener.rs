@@ -1,0 +1,93 @@
+//! The connection that exchanges signals with the other instances. It is never idle for long, so it notices a lost
+//! server; and it is the one that looks for the next.
+
+use super::connect::{Listener, Session};
+use super::pool::Pool;
+use super::shared_state::{Era, Link};
+use crate::Result;
+use crate::signals::Signals;
+use std::sync::Arc;
+use std::time::Duration;
+use tokio::sync::mpsc;
+use tokio::time::sleep;
+
+/// Topics of one notification, whose limit is 8,000 bytes.
+const TOPICS_PER_NOTIFICATION: usize = 100;
+const TOPICS_WAITING_MAX: usize = 100_000;
+/// Between notifications, so that a busy instance sends full ones.
+const GATHER: Duration = Duration::from_millis(5);
+const HEARTBEAT: Duration = Duration::from_secs(1);
+const RECONNECT: Duration = Duration::from_millis(250);
+/// The topic that stands for all, after some may have been lost.
+const ALL: &str = "*";
+
+struct SignalListener {
+    /// Marks this instance's notifications.
+    own: String,
+    signals: Signals,
+    outgoing: mpsc::Receiver<String>,
+}
+
+/// Returns the way in for topics. The exchange ends when that is dropped.
+pub(super) fn start(pool: Pool, signals: Signals) -> mpsc::Sender<String> {
+    let (topics, outgoing) = mpsc::channel(TOPICS_WAITING_MAX);
+    tokio::spawn(SignalListener { own: crate::new_id(), signals, outgoing }.keep_connected(pool));
+    topics
+}
+
+impl SignalListener {
+    async fn keep_connected(mut self, pool: Pool) {
+        let listener = self.listener();
+        while !self.outgoing.is_closed() {
+            match pool.link.dialer.dial(Some(&listener)).await {
+                Ok(session) => {
+                    let era = pool.link.reached(session.backend.server);
+                    if let Err(error) = self.run(&pool.link, era, &session).await {
+                        tracing::debug!(%error, "the connection for signals broke");
+                    }
+                }
+                Err(error) => pool.link.unreachable(error),
+            }
+            pool.close_outdated();
+            if !self.outgoing.is_closed() {
+                sleep(RECONNECT).await;
+            }
+        }
+    }
+
+    fn listener(&self) -> Listener {
+        let (own, signals) = (self.own.clone(), self.signals.clone());
+        Arc::new(move |payload| {
+            let mut words = payload.split(' ');
+            if words.next() != Some(&own) {
+                words.for_each(|topic| if topic == ALL { signals.wake_all() } else { signals.wake(topic) });
+            }
+        })
+    }
+
+    /// Signals follow their commit: a `NOTIFY` within a transaction makes all commits of the server take turns.
+    async fn run(&mut self, link: &Link, era: Era, session: &Session) -> Result {
+        let client = &session.client;
+        link.run(era, session, client.batch_execute("LISTEN centralita")).await?;
+        self.signals.wake_all();
+        let notify = link.run(era, session, client.prepare("SELECT pg_notify('centralita', $1)")).await?;
+        let mut topics = vec![ALL.to_owned()];
+        loop {
+            if topics.is_empty() {
+                link.run(era, session, client.batch_execute("SELECT 1")).await?;
+            } else {
+                let payload = format!("{} {}", self.own, topics.join(" "));
+                link.run(era, session, client.execute(&notify, &[&payload])).await?;
+                topics.clear();
+                sleep(GATHER).await;
+            }
+            tokio::select! {
+                count = self.outgoing.recv_many(&mut topics, TOPICS_PER_NOTIFICATION) => if count == 0 {
+                    return Ok(());
+                },
+                error = link.ended(era) => return Err(error),
+                () = sleep(HEARTBEAT) => {}
+            }
+        }
+    }
+}

@@ -1,0 +1,146 @@
+//! The state that all connections share. One connection that is lost, read-only or at another server ends the *era*:
+//! every statement under way fails at once, and no connection of that era is used again.
+
+use super::connect::{Dialer, ServerRun, Session};
+use super::watchdog::Watchdog;
+use crate::sql::Purpose;
+use crate::{Error, Result};
+use std::sync::Arc;
+use std::sync::atomic::{AtomicU64, Ordering};
+use std::time::Duration;
+use tokio::sync::watch;
+use tokio_postgres::error::SqlState;
+
+/// Seconds without an answer and without a sign of work, after which a statement is lost.
+const SERVING_SILENCE_MAX_S: u32 = 5;
+const MAINTAINING_SILENCE_MAX_S: u32 = 60;
+/// A call's wait for the next era.
+const RETURN_MAX: Duration = Duration::from_millis(500);
+
+pub(super) const SESSION_MODE: &str = "the store's address leads to a pooler in transaction mode: use session mode (PgBouncer: pool_mode = session), \
+     or the database's own port";
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) struct Era {
+    number: u64,
+    /// `None` if any server will do.
+    server: Option<ServerRun>,
+}
+
+pub(super) struct Link {
+    pub(super) dialer: Arc<Dialer>,
+    watchdog: Watchdog,
+    silence_max_s: u32,
+    /// The present era, or the reason why there is none.
+    state: watch::Sender<Result<Era>>,
+    last_number: AtomicU64,
+}
+
+impl Link {
+    pub(super) fn new(dialer: Dialer, purpose: Purpose, server: Option<ServerRun>) -> Self {
+        let dialer = Arc::new(dialer);
+        let serves = purpose == Purpose::Serve;
+        Self {
+            watchdog: Watchdog::start(Arc::clone(&dialer)),
+            dialer,
+            silence_max_s: if serves { SERVING_SILENCE_MAX_S } else { MAINTAINING_SILENCE_MAX_S },
+            state: watch::Sender::new(Ok(Era { number: 0, server })),
+            last_number: AtomicU64::new(0),
+        }
+    }
+
+    /// The present era. Between eras it fails soon, so that calls do not pile up.
+    pub(super) async fn era(&self) -> Result<Era> {
+        if self.state.borrow().is_err() {
+            let _ = tokio::time::timeout(RETURN_MAX, self.state.subscribe().wait_for(Result::is_ok)).await;
+        }
+        self.state.borrow().clone()
+    }
+
+    pub(super) fn is_in(&self, era: Era) -> bool {
+        self.state.borrow().as_ref() == Ok(&era)
+    }
+
+    /// Takes note of a server that accepts writes. The era goes on if it is the same one.
+    pub(super) fn reached(&self, server: ServerRun) -> Era {
+        if let Ok(era) = *self.state.borrow()
+            && era.server == Some(server)
+        {
+            return era;
+        }
+        let era = Era { number: self.last_number.fetch_add(1, Ordering::Relaxed) + 1, server: Some(server) };
+        tracing::info!("connected to the store's database again");
+        let _ = self.state.send_replace(Ok(era));
+        era
+    }
+
+    /// Takes note that no server accepts writes.
+    pub(super) fn unreachable(&self, error: Error) {
+        if self.state.send_replace(Err(error.clone())).is_ok() {
+            tracing::warn!(%error, "dropped all connections to the store's database");
+        }
+    }
+
+    fn end(&self, era: Era, error: Error) -> Error {
+        let ended = self.state.send_if_modified(|state| {
+            let is_present = state.as_ref() == Ok(&era);
+            if is_present {
+                *state = Err(error.clone());
+            }
+            is_present
+        });
+        if ended {
+            tracing::warn!(%error, "dropped all connections to the store's database");
+        }
+        error
+    }
+
+    /// Returns when an era is over, with the reason.
+    pub(super) async fn ended(&self, era: Era) -> Error {
+        let mut states = self.state.subscribe();
+        let next = states.wait_for(|state| state.as_ref() != Ok(&era)).await;
+        next.ok().and_then(|state| state.clone().err()).unwrap_or_else(another_server)
+    }
+
+    /// A new connection of an era.
+    pub(super) async fn dial(&self, era: Era) -> Result<Session> {
+        let session = self.dialer.dial(None).await?;
+        if era.server.is_some_and(|server| server != session.backend.server) {
+            return Err(self.end(era, another_server()));
+        }
+        Ok(session)
+    }
+
+    /// Awaits a statement for as long as the server works at it. It is never cancelled at the server: that would end a
+    /// commit's wait for its standby, and show rows that a failover can lose.
+    pub(super) async fn run<T>(
+        &self,
+        era: Era,
+        session: &Session,
+        statement: impl Future<Output = std::result::Result<T, tokio_postgres::Error>>,
+    ) -> Result<T> {
+        tokio::select! {
+            biased;
+            error = self.ended(era) => Err(error),
+            done = statement => done.map_err(|error| self.failed(era, error)),
+            () = self.watchdog.silence(session.backend, self.silence_max_s) => {
+                let silent = format!("the database has been silent for {} s", self.silence_max_s);
+                Err(self.end(era, Error::Database(silent)))
+            }
+        }
+    }
+
+    fn failed(&self, era: Era, error: tokio_postgres::Error) -> Error {
+        match error.code() {
+            Some(&SqlState::READ_ONLY_SQL_TRANSACTION) => self.end(era, Error::database(error)),
+            Some(&SqlState::INVALID_SQL_STATEMENT_NAME | &SqlState::DUPLICATE_PSTATEMENT) => {
+                Error::Database(format!("{}: {SESSION_MODE}", crate::error::with_cause(&error)))
+            }
+            _ => Error::database(error),
+        }
+    }
+}
+
+fn another_server() -> Error {
+    Error::Database("the database has restarted, or its address leads to another server now".to_owned())
+}

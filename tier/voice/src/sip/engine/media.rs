@@ -1,0 +1,209 @@
+//! Brings what each party was told into line with what it is to hear.
+//!
+//! Joining, parking, a phone's hold and a probe are all the same to it: after any change, [`Engine::settle`] compares the
+//! two and makes the next move. A party's offer is answered once its partner has taken it.
+
+use std::time::Duration;
+
+use rsipstack::sip::{Method, Response, StatusCode};
+use tokio::time::Instant;
+
+use super::Engine;
+use super::party::{PROBE_EVERY, Partner, PartyState, Phase, Turn};
+use crate::sip::dialog::SDP;
+use crate::sip::input::Input;
+use crate::sip::offer_answer::Hearing;
+use crate::sip::sdp::Description;
+use crate::sip::stack::TRANSACTION_TIME;
+use crate::{End, Event, Party, Refusal};
+
+/// Two phones that each change their sound with every answer would never settle.
+const OFFERS_MAX: u8 = 6;
+
+impl Engine {
+    pub(super) fn settle(&mut self, party: Party) {
+        let partner = self.parties.get(&party).and_then(PartyState::joined_to);
+        // The partner's move may be what the party's waits for.
+        for party in [Some(party), partner, Some(party)].into_iter().flatten() {
+            self.advance(party);
+        }
+        for party in [Some(party), partner].into_iter().flatten() {
+            self.report(party);
+        }
+    }
+
+    fn partner_of(&self, state: &PartyState) -> Option<&PartyState> {
+        self.parties.get(&state.joined_to()?)
+    }
+
+    fn wanted(&self, state: &PartyState) -> Hearing {
+        match (state.partner, self.partner_of(state)) {
+            (_, Some(partner)) => partner.session.said.heard(),
+            (Partner::Parked, _) => Hearing::SILENCE,
+            _ if matches!(state.turn, Turn::Owed { .. }) => Hearing::SILENCE,
+            _ => state.session.told.clone(),
+        }
+    }
+
+    fn is_settled(&self, state: &PartyState) -> bool {
+        matches!(state.turn, Turn::Nobody | Turn::Accepted { offered: None, .. })
+            && state.session.told == self.wanted(state)
+    }
+
+    fn advance(&mut self, party: Party) {
+        let now = Instant::now();
+        if let Some(state) = self.parties.get_mut(&party)
+            && matches!(state.turn, Turn::Pause(until) if until <= now)
+        {
+            state.turn = Turn::Nobody;
+        }
+        let Some(state) = self.parties.get(&party) else { return };
+        let partner = self.partner_of(state);
+        let wanted = self.wanted(state);
+        match &state.turn {
+            Turn::Owed { before, .. } => {
+                let has_taken_it = |partner: &PartyState| {
+                    before.is_none() || self.is_settled(partner) || matches!(partner.turn, Turn::Owed { .. })
+                };
+                if partner.map_or(state.is_connected(), has_taken_it) {
+                    self.accept(party, wanted);
+                }
+            }
+            Turn::Nobody if state.session.told != wanted || state.due <= now => {
+                let is_changing = |partner: &PartyState| {
+                    matches!(partner.turn, Turn::Offered(_) | Turn::Accepted { offered: Some(_), .. })
+                };
+                if !partner.is_some_and(is_changing) {
+                    self.offer(party, wanted);
+                }
+            }
+            _ => {}
+        }
+    }
+
+    /// Sends the 200 that a party waits for: with our answer, or with our offer if it has made none.
+    fn accept(&mut self, party: Party, hearing: Hearing) {
+        let Some(state) = self.parties.get_mut(&party) else { return };
+        let has_offered = matches!(state.turn, Turn::Owed { before: Some(_), .. });
+        let offered = (!has_offered).then(|| hearing.clone());
+        let body =
+            if has_offered { state.session.answer(hearing) } else { Some(state.session.offer(&hearing)) };
+        let Some(body) = body else { return self.disagree(party) };
+        let Turn::Owed { request, .. } = state.take_turn() else { return };
+        if request.request.method == Method::Invite {
+            state.turn = Turn::Accepted { sequence: request.sequence(), offered };
+        }
+        state.phase = Phase::Connected;
+        state.due = Instant::now() + PROBE_EVERY;
+        request.accept(body);
+    }
+
+    fn offer(&mut self, party: Party, hearing: Hearing) {
+        let Some(state) = self.parties.get_mut(&party) else { return };
+        if state.session.told == hearing {
+            state.offers = 0;
+        }
+        if state.offers == OFFERS_MAX {
+            state.due = Instant::now() + PROBE_EVERY;
+            return self.disagree(party);
+        }
+        state.offers += 1;
+        let invite = state.dialog.draft(Method::Invite).with_body(SDP, state.session.offer(&hearing));
+        state.turn = Turn::Offered(hearing);
+        let (stack, inputs) = (self.stack.clone(), self.inputs.clone());
+        self.stack.spawn(async move {
+            let response = stack.ask(&invite, TRANSACTION_TIME).await;
+            inputs.send(Input::Reinvited { party, response }).await.ok();
+        });
+    }
+
+    pub(super) fn on_reinvited(&mut self, party: Party, response: Option<Response>) {
+        let Some(state) = self.parties.get_mut(&party) else { return };
+        let Turn::Offered(hearing) = state.take_turn() else { return };
+        let is_probe = hearing == state.session.told;
+        let has_missed_probe = std::mem::take(&mut state.has_missed_probe);
+        state.due = Instant::now() + PROBE_EVERY;
+        let status = response.as_ref().map_or(408, |response| response.status_code.code());
+        match (status, response) {
+            (200..=299, Some(response)) => {
+                state.dialog.retarget(&response.headers);
+                match Description::parse(&response.body) {
+                    Some(answer) => state.session.take_answer(hearing, answer),
+                    None => self.disagree(party),
+                }
+            }
+            // Its BYE was lost.
+            (481, _) => self.end(party, End::HungUp),
+            // The sound outlives an exchange that restarts.
+            (408 | 502..=504, _) if is_probe && !has_missed_probe => state.has_missed_probe = true,
+            (408 | 502..=504, _) => self.send_bye(party, End::Unreachable),
+            (491 | 500, _) => state.turn = Turn::Pause(Instant::now() + yield_time(party, state.offers)),
+            _ if is_probe => {}
+            (415 | 488 | 606, _) => match self.partner_to_adapt(party) {
+                Some(partner) => self.advance(partner),
+                None => self.disagree(party),
+            },
+            _ => self.disagree(party),
+        }
+        self.settle(party);
+    }
+
+    /// The partner of a party that has refused its codec, unless it was asked already. A phone may answer with one codec
+    /// of several (RFC 3264, section 6.1), so it may well have the party's.
+    fn partner_to_adapt(&self, party: Party) -> Option<Party> {
+        let state = self.parties.get(&party)?;
+        let partner = self.partner_of(state)?;
+        let own_sound = state.session.said.heard().sound?;
+        let has_common_codec = partner.session.said.heard().sound?.answering(&own_sound).is_some();
+        let is_unasked =
+            partner.offers == 0 && matches!(partner.turn, Turn::Nobody) && !self.is_settled(partner);
+        state.joined_to().filter(|_| is_unasked && !has_common_codec)
+    }
+
+    /// A party does not take what it is to hear. An offer that caused it is refused, and a `join` fails.
+    fn disagree(&mut self, party: Party) {
+        let Some(state) = self.parties.get(&party) else { return };
+        let wanted = self.wanted(state);
+        let both: Vec<_> = [Some(party), state.joined_to()].into_iter().flatten().collect();
+        let mut is_withdrawn = false;
+        let mut joining = None;
+        for party in &both {
+            let Some(state) = self.parties.get_mut(party) else { continue };
+            joining = joining.or(state.joining.take());
+            if let Some(request) = state.withdraw_offer() {
+                request.reply(StatusCode::NotAcceptableHere);
+                is_withdrawn = true;
+            }
+        }
+        if let Some(joining) = joining {
+            joining.send(Err(Refusal::NoSound)).ok();
+            self.park_all(&both);
+        } else if !is_withdrawn {
+            // Asking again would change nothing.
+            self.parties.entry(party).and_modify(|state| state.session.told = wanted);
+        }
+    }
+
+    /// Tells of a `join` that is done, and of a phone's hold.
+    fn report(&mut self, party: Party) {
+        let Some(state) = self.parties.get(&party) else { return };
+        let is_joined =
+            self.is_settled(state) && self.partner_of(state).is_some_and(|other| self.is_settled(other));
+        let Some(state) = self.parties.get_mut(&party) else { return };
+        if let Some(joining) = state.joining.take_if(|_| is_joined) {
+            joining.send(Ok(())).ok();
+        }
+        let is_held = state.session.said.is_holding;
+        if is_held != state.is_told_holding && !matches!(state.turn, Turn::Owed { .. }) {
+            state.is_told_holding = is_held;
+            self.untold.retain(|event| !matches!(event, Event::Held { party: held, .. } if *held == party));
+            self.tell(Event::Held { party, is_held });
+        }
+    }
+}
+
+/// The pause after crossed offers (RFC 3261, section 14.1). It differs from try to try, so that two cannot keep in step,
+/// and is always of the shorter range, since somebody waits to be heard.
+fn yield_time(party: Party, offers: u8) -> Duration {
+    Duration::from_millis(200 + (party.0 + u64::from(offers)) * 700 % 1_800)
+}

@@ -1,0 +1,111 @@
+//! The task of an INVITE that begins a dialog: its challenges, its CANCEL, and the answers that nobody wants any more.
+
+use std::sync::Arc;
+
+use rsipstack::sip::{Method, Request, Response, SipMessage};
+use rsipstack::transaction::Transaction;
+use tokio::sync::{mpsc, watch};
+use tokio::time::{sleep, timeout};
+use tokio_util::sync::CancellationToken;
+
+use super::dialog::{self, Draft};
+use super::digest::Credentials;
+use super::input::{Input, Progress};
+use super::stack::{Stack, TRANSACTION_TIME, final_response};
+use super::transport::Link;
+use crate::Party;
+
+/// The phones that may answer one INVITE at the same moment, and are hung up but for the first.
+const FORKS_MAX: usize = 8;
+
+/// One phone being rung.
+pub struct Ringing {
+    pub stack: Arc<Stack>,
+    pub party: Party,
+    pub invite: Draft,
+    /// Cancelled when the engine no longer waits for an answer.
+    pub unwanted: CancellationToken,
+    pub inputs: mpsc::Sender<Input>,
+}
+
+/// An INVITE that has had a provisional response and no final one. Only then may it be cancelled.
+type Cancellable = Option<(Request, Link)>;
+
+impl Ringing {
+    pub fn start(self) {
+        let unfinished = self.stack.unfinished.token();
+        self.stack.clone().spawn(async move {
+            let cancellable = watch::Sender::new(None);
+            let outcome = tokio::select! {
+                outcome = self.invite(&cancellable) => outcome,
+                () = self.cancel(cancellable.subscribe()) => None,
+            };
+            match outcome {
+                Some((transaction, link, response)) if response.status_code.code() < 300 => {
+                    let dialog = self.invite.dialog.answered(&response, link.clone());
+                    let first = dialog.remote_tag().map(str::to_owned);
+                    self.tell(Progress::Answered { dialog: Box::new(dialog), response: Box::new(response) })
+                        .await;
+                    drop(unfinished);
+                    self.hang_up_forks(transaction, link, first).await;
+                }
+                Some((.., response)) => self.tell(Progress::Refused(Box::new(response))).await,
+                None => self.tell(Progress::NoResponse).await,
+            }
+        });
+    }
+
+    async fn tell(&self, progress: Progress) {
+        self.inputs.send(Input::Rung { party: self.party, progress }).await.ok();
+    }
+
+    /// Gives the final response that is no challenge.
+    async fn invite(
+        &self,
+        cancellable: &watch::Sender<Cancellable>,
+    ) -> Option<(Transaction, Link, Response)> {
+        let mut credentials = Credentials::default();
+        loop {
+            let link = self.unwanted.run_until_cancelled(self.stack.link_for(&self.invite)).await??;
+            let mut transaction = self.stack.send(&self.invite, &credentials, &link).await?;
+            let response = loop {
+                let SipMessage::Response(response) = transaction.receive().await? else { continue };
+                let status = response.status_code.code();
+                if status >= 200 {
+                    break response;
+                }
+                cancellable.send_replace(Some((transaction.original.clone(), link.clone())));
+                self.tell(if status == 100 { Progress::Trying } else { Progress::Ringing }).await;
+            };
+            cancellable.send_replace(None);
+            if !credentials.answer(&self.stack.account, Method::Invite, &self.invite.dialog.target, &response)
+            {
+                return Some((transaction, link, response));
+            }
+        }
+    }
+
+    /// Ends when an unwanted INVITE has had its time for a final response.
+    async fn cancel(&self, mut cancellable: watch::Receiver<Cancellable>) {
+        self.unwanted.cancelled().await;
+        let cancelling = async {
+            let (invite, link) = cancellable.wait_for(Option::is_some).await.ok()?.clone()?;
+            final_response(&mut self.stack.begin(dialog::cancel_of(&invite), &link).await?).await
+        };
+        timeout(TRANSACTION_TIME, cancelling).await.ok();
+        sleep(TRANSACTION_TIME).await;
+    }
+
+    /// The transaction acknowledges each further 2xx, until its timer ends it.
+    async fn hang_up_forks(&self, mut transaction: Transaction, link: Link, first: Option<String>) {
+        let mut tags = vec![first];
+        while let Some(response) = final_response(&mut transaction).await {
+            let fork = self.invite.dialog.answered(&response, link.clone());
+            let tag = fork.remote_tag().map(str::to_owned);
+            if !tags.contains(&tag) && tags.len() < FORKS_MAX {
+                tags.push(tag);
+                self.stack.tell(fork.draft(Method::Bye));
+            }
+        }
+    }
+}

@@ -1,0 +1,111 @@
+//! The jobs that tell administrators by mail of a touchpoint, connection or rule that keeps failing, and of a daily
+//! limit that is reached.
+
+use super::retry;
+use crate::{Result, Tier};
+use channels::{Cause, Retry};
+use messages::DAY_MS;
+use messages::accounts::{cluster_config, daily_limits};
+use messages::automations::connections;
+use messages::automations::connections::health::{Kind, Notice};
+use messages::base::jobs::{Place, failures};
+use messages::delivery::outbox::Job;
+use messages::staff::users::{self, Role};
+use messages::touchpoints::health::{self, Health};
+
+const PATIENCE_MS: i64 = DAY_MS;
+const PAUSE_MAX_MS: i64 = 300_000;
+
+struct Warning {
+    subject: String,
+    text: String,
+}
+
+/// Sends the mails while the failure lasts. After a setback, those who have theirs get it again.
+pub(crate) async fn send(tier: &Tier, job: &Job) -> Result {
+    let (store, place) = (&tier.store, &job.place);
+    let warning = match daily_limits::Kind::from_word(&place.subject) {
+        Some(kind) => about_daily_limit(tier, place, kind).await?,
+        None => match about_touchpoint(tier, place).await? {
+            None => about_automation(tier, place).await?,
+            found => found,
+        },
+    };
+    let Some((mailer, Warning { subject, text })) = tier.config.smtp.as_ref().zip(warning) else {
+        return retry::never(store, job).await;
+    };
+    for user in users::list(store, &place.account).await? {
+        if user.role != Role::Administrator || user.disabled {
+            continue;
+        }
+        let fault = match mailer.send(&user.email, &subject, &text).await {
+            Err(fault) if fault.cause.retry() != Retry::Never => fault,
+            _ => continue,
+        };
+        let tx = store.begin().await?;
+        if tx.now() - job.created_at < PATIENCE_MS {
+            retry::later(&tx, job, &fault, retry::pause_after(&fault, job, PAUSE_MAX_MS)).await?;
+        } else {
+            failures::give_up(&tx, job, &fault.job_error()).await?;
+        }
+        return Ok(tx.commit().await?);
+    }
+    retry::never(store, job).await
+}
+
+async fn about_daily_limit(tier: &Tier, place: &Place, kind: daily_limits::Kind) -> Result<Option<Warning>> {
+    let limits = daily_limits::list(&tier.store, &place.domain).await?;
+    let reached =
+        limits.into_iter().find(|one| one.id == place.destination && one.kind == kind && one.is_reached);
+    let Some(daily_limits::Entry { name, .. }) = reached else { return Ok(None) };
+    let counted = kind.label();
+    let link = format!("{}/admin/daily-limits?domain={}", tier.url, place.domain);
+    let text = format!(
+        "{name} has reached its daily limit of {counted}. They are stopped until midnight UTC.\n\n\
+         Check that today's traffic is genuine. If it is, raise the limit:\n\n{link}\n"
+    );
+    Ok(Some(Warning { subject: format!("{name} has reached a daily limit"), text }))
+}
+
+async fn about_touchpoint(tier: &Tier, place: &Place) -> Result<Option<Warning>> {
+    let lasting = health::lasting(&tier.store, Some(&place.domain)).await?;
+    let failures = lasting.into_iter().filter(|one| one.touchpoint == place.destination);
+    let Some(Health { cause, detail, .. }) = failures.max_by_key(|one| one.failing_since) else {
+        return Ok(None);
+    };
+    let name = cluster_config::name(&tier.store, &place.destination).await?;
+    let remedy = Cause::from_word(&cause).unwrap_or_default().remedy();
+    let cause = cause.replace('_', " ");
+    let link = format!("{}/admin/touchpoints?domain={}", tier.url, place.domain);
+    let text = format!(
+        "The touchpoint {name} keeps failing, so messages may not leave or arrive.\n\nCause: {cause} {detail}\nRemedy: {remedy}\n\n{link}\n"
+    );
+    Ok(Some(Warning { subject: format!("{name} is failing"), text }))
+}
+
+async fn about_automation(tier: &Tier, Place { domain, destination, .. }: &Place) -> Result<Option<Warning>> {
+    let lasting = connections::health::lasting(&tier.store, Some(domain)).await?;
+    let Some(Notice { kind, id, name, cause, detail }) =
+        lasting.into_iter().find(|one| one.id == *destination)
+    else {
+        return Ok(None);
+    };
+    let (effect, remedy, page) = match kind {
+        Kind::Connection => (
+            "so the rules and flows that use it cannot do their work",
+            "press Test, and mend what it names; waiting runs then go on",
+            format!("connections?domain={domain}&connection={id}"),
+        ),
+        Kind::Rule => (
+            "since its condition or one of its actions fails each time",
+            "read the cause in a failed run, and change the rule",
+            format!("runs?domain={domain}&rule={id}"),
+        ),
+    };
+    let cause = format!("{} {detail}", cause.replace('_', " "));
+    let (kind, cause, url) = (kind.word(), cause.trim_end(), &tier.url);
+    let text = format!(
+        "The {kind} {name} keeps failing, {effect}.\n\nCause: {cause}\nRemedy: {remedy}\n\n{url}/admin/{page}\n"
+    );
+    Ok(Some(Warning { subject: format!("{name} is failing"), text }))
+}

@@ -1,0 +1,234 @@
+//! The outbox's calls to the cluster. They carry ids alone: no text, name or address.
+
+use super::{assignments, retry};
+use crate::cluster::{Actor, Cluster};
+use crate::{Problem, Result, Tier};
+use access::token::Role;
+use channels::{Cause, Connector};
+use messages::base::jobs;
+use messages::base::signals::Topic;
+use messages::conversations::conversation::{self, Conversation, Ending, Origin, Stage};
+use messages::conversations::routing_events::{self, Change, End};
+use messages::delivery::outbox::{Job, Start, Task};
+use messages::self_service::runs;
+use messages::touchpoints::touchpoint_configs::{self, Route};
+use messages::voice::calls;
+use serde_json::{Value, json};
+use std::time::Duration;
+use tokio::time::{Instant, timeout_at};
+use tracing::{Instrument, Span};
+
+/// Time for which a route's skill is required.
+const SKILL_MS: u64 = 60_000;
+/// Between the starts of a conversation that the cluster refuses.
+const REFUSED_PAUSE_MAX_MS: i64 = 60_000;
+/// From a start's answer to its event. After that the job gives its place to others, and the start is repeated.
+const ARRIVAL_MAX: Duration = Duration::from_millis(250);
+
+/// Makes a job's call, and ends the job. An error asks for another attempt.
+pub(crate) async fn make(tier: &Tier, job: &mut Job) -> Result {
+    let conversation = &conversation::get(&tier.store, &job.place.subject.clone().into()).await?;
+    if let Task::TakeBack(turn) | Task::CallBack(turn) = job.task
+        && !runs::is_at_turn(&tier.store, &conversation.id, turn).await?
+    {
+        return retry::never(&tier.store, job).await;
+    }
+    let is_booked = conversation.is_call && calls::get(&tier.store, &conversation.id).await?.is_booked;
+    let refusal = match request(&job.task, conversation, is_booked)? {
+        Some((method, mut request)) => {
+            request["mutation"] = json!({ "request_id": job.request_id });
+            let cluster = acting(tier, &job.task, &conversation.domain).await?;
+            let span = match conversation.routing.as_str() {
+                "" => Span::none(),
+                id => tracing::debug_span!(target: "conversation", "outbox.call", conversation = %id, method),
+            };
+            match cluster.command(&conversation.domain, method, request).instrument(span).await {
+                Ok(()) if matches!(job.task, Task::Start(_)) => {
+                    return await_arrival(tier, job, conversation).await;
+                }
+                Ok(()) => None,
+                Err(problem) => judge(tier, job, conversation, problem).await?,
+            }
+        }
+        None => None,
+    };
+    let mut tx = tier.store.begin().await?;
+    if let Some(reason) = refusal {
+        if let Task::Start(start) = &mut job.task
+            && start.assignment.take().is_some()
+        {
+            // Without a run to choose anew, the touchpoint's own routing is left.
+            if !runs::refuse(&mut tx, &conversation.id, &reason).await? {
+                job.request_id = client::request_id();
+                retry::later(&tx, job, &Cause::NotRouted.with(reason), 0).await?;
+            }
+            return Ok(tx.commit().await?);
+        }
+        // A provider's customer who has written would not learn of an end, so the conversation waits for any agent.
+        let has_written = conversation.origin == Origin::Inbound || conversation.last_text > 0;
+        if has_written
+            && touchpoint_configs::connector(&tx, &conversation.touchpoint)
+                .await?
+                .is_some_and(Connector::has_provider)
+        {
+            if let Task::Start(start) = &mut job.task {
+                start.desk = None;
+            }
+            let fault = Cause::NotRouted.with(reason);
+            job.request_id = client::request_id();
+            retry::later(&tx, job, &fault, retry::pause_after(&fault, job, REFUSED_PAUSE_MAX_MS)).await?;
+            return Ok(tx.commit().await?);
+        }
+        let end = End { ending: Ending::Refused, reason, ..End::default() };
+        routing_events::apply(&mut tx, &conversation.id, Change::Ended(end), tier.store.now()).await?;
+    }
+    jobs::finish(&tx, job).await?;
+    Ok(tx.commit().await?)
+}
+
+/// The follower ends a start's job. A write of that job would wait for the follower's commit, with a connection of the store.
+async fn await_arrival(tier: &Tier, job: &Job, conversation: &Conversation) -> Result {
+    let mut changes = tier.store.subscribe(Topic::Thread(&conversation.thread));
+    let deadline = Instant::now() + ARRIVAL_MAX;
+    while timeout_at(deadline, changes.changed()).await.is_ok() {
+        if !jobs::exists(&tier.store, job).await? {
+            return Ok(());
+        }
+    }
+    Err(not_arrived())
+}
+
+async fn service(tier: &Tier, domain: &str) -> Result<Actor> {
+    let domain = messages::accounts::domains::get(&tier.store, domain).await?;
+    Ok(Actor { domain: Some(domain.id), ..Actor::service(&domain.account) })
+}
+
+/// The cluster, with the least role that a task needs.
+async fn acting(tier: &Tier, task: &Task, domain: &str) -> Result<Cluster> {
+    let service = service(tier, domain).await?;
+    Ok(tier.cluster.acting(match task {
+        Task::Start(Start { desk: Some((agent, _)), .. }) => {
+            Actor { role: Role::Agent, agent: Some(agent.clone()), ..service }
+        }
+        Task::Idle | Task::MoveToInbox(_) | Task::Prioritise(_) => {
+            Actor { role: Role::Supervisor, ..service }
+        }
+        _ => service,
+    }))
+}
+
+fn not_arrived() -> Problem {
+    Problem::unavailable("its arrival is not among the followed events yet")
+}
+
+/// `None` if the task is out of date. `is_booked` marks a callback.
+fn request(
+    task: &Task,
+    conversation: &Conversation,
+    is_booked: bool,
+) -> Result<Option<(&'static str, Value)>> {
+    let about = json!({ "conversation": conversation.routing });
+    Ok(match (task, conversation.stage) {
+        (Task::Start(start), Stage::Starting) => Some(start_request(start, conversation)),
+        (Task::Start(_), _) | (_, Stage::Flow | Stage::Wrapping | Stage::Ended) => None,
+        // Its next wait asks again.
+        (Task::Prioritise(_), Stage::Starting | Stage::Assigned | Stage::Transferring) => None,
+        (_, Stage::Starting | Stage::Transferring) => {
+            return Err(not_arrived());
+        }
+        (Task::Idle, _) => Some((
+            "Supervisor/SetIdle",
+            json!({ "conversation": conversation.routing, "supervisor": "web", "idle": true }),
+        )),
+        (Task::Wake, _) => Some(("Routing/Wake", about)),
+        (Task::Leave, _) if is_booked => Some(("Routing/CancelCallback", about)),
+        (Task::Leave, _) => Some(("Routing/Abandon", about)),
+        (Task::TakeBack(_), _) => Some((
+            "Routing/Close",
+            json!({ "conversation": conversation.routing, "reason": runs::TAKE_BACK_REASON }),
+        )),
+        (Task::CallBack(_), _) => Some(("Routing/RequestCallback", about)),
+        (Task::MoveToInbox(assign), _) => assignments::shelving(assign, conversation),
+        (Task::Prioritise(priority), _) => Some((
+            "Supervisor/Reprioritise",
+            json!({ "conversation": conversation.routing, "supervisor": "rule", "priority": priority }),
+        )),
+        // The other lanes have their own workers.
+        _ => None,
+    })
+}
+
+fn start_request(
+    Start { continues, route, desk, assignment }: &Start,
+    conversation: &Conversation,
+) -> (&'static str, Value) {
+    let Conversation { id, touchpoint, contact, .. } = conversation;
+    let mut request =
+        json!({ "touchpoint": touchpoint, "customer": contact, "reference": id, "continues": continues });
+    if let Some((agent, epoch)) = desk {
+        (request["agent"], request["epoch"]) = (json!(agent), json!(epoch));
+        return ("AgentDesk/Start", request);
+    }
+    request["priority"] = json!(route.priority);
+    if !route.queue.is_empty() {
+        request["queues"] = json!([route.queue]);
+    }
+    if !route.skill.is_empty() {
+        request["criteria"] =
+            json!({ "steps": [{ "required": [{ "name": route.skill, "level": 1 }], "lasts_ms": SKILL_MS }] });
+    }
+    if let Some(assign) = assignment {
+        assignments::add_to_start(&mut request, assign);
+    }
+    ("Routing/Start", request)
+}
+
+/// An error asks for another attempt; a text is the reason why the start is refused.
+async fn judge(
+    tier: &Tier,
+    job: &mut Job,
+    conversation: &Conversation,
+    problem: Problem,
+) -> Result<Option<String>> {
+    match (problem.reason.as_str(), &mut job.task) {
+        ("REQUEST_TOO_OLD", Task::Start(_)) if has_started(tier, conversation).await? => {
+            return Err(not_arrived());
+        }
+        ("FULL", Task::Start(_)) => return Ok(Some(problem.to_string())),
+        // The cluster would repeat these refusals for the same id.
+        ("REQUEST_TOO_OLD" | "REQUEST_ID_REUSED" | "FULL" | "LEVEL_TOO_LOW" | "QUARANTINED", _) => {}
+        _ if problem.is_passing() => return Err(problem),
+        // The conversation has ended or moved, and the store will say which.
+        ("WRONG_STATE" | "UNKNOWN_CONVERSATION", Task::Leave) => {}
+        // An agent is being connected, which ends the run unless it fails.
+        ("WRONG_STATE", Task::CallBack(_)) => {}
+        // Its flow goes on, and takes the exit `error`.
+        (_, &mut Task::CallBack(turn)) => job.task = Task::TakeBack(turn),
+        (_, Task::Start(start)) if start.route != Route::default() => {
+            tracing::warn!(touchpoint = conversation.touchpoint, %problem, "a refused route is skipped");
+            start.route = Route::default();
+        }
+        (_, Task::Start(start)) => {
+            if !start.assignment.as_deref_mut().is_some_and(assignments::offer_instead) {
+                return Ok(Some(problem.to_string()));
+            }
+        }
+        _ => return Ok(None),
+    }
+    job.request_id = client::request_id();
+    Err(problem)
+}
+
+async fn has_started(tier: &Tier, Conversation { id, domain, .. }: &Conversation) -> Result<bool> {
+    let cluster = tier.cluster.acting(service(tier, domain).await?);
+    let mut after = json!("");
+    loop {
+        let request = json!({ "domain": domain, "reference": id, "after": after });
+        let mut page = cluster.call(domain, "Supervisor/ListConversations", request).await?;
+        let found = page["conversations"].get(0).is_some();
+        after = page["next"].take();
+        if found || after == "" {
+            return Ok(found);
+        }
+    }
+}

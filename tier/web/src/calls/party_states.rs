@@ -1,0 +1,281 @@
+//! The parties of one call, as far as the dialer has told.
+
+use std::collections::BTreeMap;
+use std::time::Instant;
+use voice::{End, Event, Party};
+
+/// A party's role in its call.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(super) enum Role {
+    Customer,
+    Music,
+    /// The phone of this agent.
+    Phone(String),
+}
+
+/// The cause of a line that is down.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Cause {
+    HungUp,
+    Busy,
+    Declined,
+    NoAnswer,
+    WrongNumber,
+    /// There is no number to dial.
+    NoNumber,
+    /// The number begins with none of the allowed prefixes.
+    Forbidden,
+    /// The exchange has refused this call.
+    Refused,
+    /// It waits for its turn to be dialled, and asks again at this time. This is no failure yet.
+    Delayed(Instant),
+    /// The exchange takes no calls, or this one's turn did not come in time.
+    LineUnavailable,
+    Failed,
+}
+
+impl From<End> for Cause {
+    fn from(end: End) -> Self {
+        match end {
+            End::HungUp | End::Cancelled => Self::HungUp,
+            End::Busy => Self::Busy,
+            End::Declined => Self::Declined,
+            End::NoAnswer => Self::NoAnswer,
+            End::WrongNumber => Self::WrongNumber,
+            End::Unreachable | End::Failed(_) => Self::Failed,
+        }
+    }
+}
+
+/// One attempt to reach a phone, or a caller.
+#[derive(Debug, Clone)]
+pub(super) struct Line {
+    /// Its party, or why it has none.
+    pub(super) party: Result<Party, Cause>,
+    pub(super) began: Instant,
+    /// The number that was dialled.
+    pub(super) number: String,
+    /// The time at which it was first to be dialled, before any delay.
+    pub(super) wanted_since: Instant,
+    /// The refusals since then that may be the phone's own.
+    pub(super) refusals: u32,
+    /// The offer for which it was rung.
+    pub(super) offer: Option<String>,
+    pub(super) has_rung: bool,
+    pub(super) is_answered: bool,
+    pub(super) was_joined: bool,
+    /// By the phone's own key.
+    pub(super) is_held: bool,
+    pub(super) is_second_try: bool,
+}
+
+impl Line {
+    pub(super) fn new(party: Result<Party, Cause>, offer: Option<String>, now: Instant) -> Self {
+        Self {
+            party,
+            began: now,
+            number: String::new(),
+            wanted_since: now,
+            refusals: 0,
+            offer,
+            has_rung: false,
+            is_answered: false,
+            was_joined: false,
+            is_held: false,
+            is_second_try: false,
+        }
+    }
+
+    /// The time of its next attempt, while it waits to be dialled.
+    pub(super) fn delayed_until(&self) -> Option<Instant> {
+        match self.party {
+            Err(Cause::Delayed(until)) => Some(until),
+            _ => None,
+        }
+    }
+
+    /// Whether it was delayed, and has still not rung: it may have been dialled again at an exchange that is silent.
+    pub(super) fn is_held_up(&self) -> bool {
+        let was_delayed = self.wanted_since < self.began;
+        self.delayed_until().is_some() || was_delayed && self.is_ringing() && !self.has_rung
+    }
+
+    /// The cause, if it is down and does not wait to be dialled.
+    pub(super) fn failure(&self) -> Option<Cause> {
+        self.party.err().filter(|_| self.delayed_until().is_none())
+    }
+
+    pub(super) fn is_ringing(&self) -> bool {
+        self.party.is_ok() && !self.is_answered
+    }
+
+    pub(super) fn is_up(&self) -> bool {
+        self.party.is_ok() && self.is_answered
+    }
+}
+
+/// A call's lines.
+#[derive(Debug, Clone)]
+pub(super) struct PartyStates {
+    pub(super) began: Instant,
+    pub(super) customer: Option<Line>,
+    /// Whether the customer has called us.
+    pub(super) is_incoming: bool,
+    pub(super) music: Option<Line>,
+    /// By agent.
+    pub(super) phones: BTreeMap<String, Line>,
+    /// The role that the customer hears.
+    pub(super) joined: Option<Role>,
+    pub(super) has_talked: bool,
+    /// The last moment at which the customer heard an agent, or else the beginning.
+    pub(super) alone_since: Instant,
+}
+
+impl PartyStates {
+    pub(super) fn new(caller: Option<Party>, now: Instant) -> Self {
+        Self {
+            began: now,
+            customer: caller.map(|party| Line::new(Ok(party), None, now)),
+            is_incoming: caller.is_some(),
+            music: None,
+            phones: BTreeMap::new(),
+            joined: None,
+            has_talked: false,
+            alone_since: now,
+        }
+    }
+
+    pub(super) fn lines(&self) -> impl Iterator<Item = (Role, &Line)> {
+        let customer = self.customer.iter().map(|line| (Role::Customer, line));
+        let music = self.music.iter().map(|line| (Role::Music, line));
+        let phones = self.phones.iter().map(|(agent, line)| (Role::Phone(agent.clone()), line));
+        customer.chain(music).chain(phones)
+    }
+
+    pub(super) fn line(&self, role: &Role) -> Option<&Line> {
+        self.lines().find(|(other, _)| other == role).map(|(_, line)| line)
+    }
+
+    pub(super) fn line_mut(&mut self, role: &Role) -> Option<&mut Line> {
+        match role {
+            Role::Customer => self.customer.as_mut(),
+            Role::Music => self.music.as_mut(),
+            Role::Phone(agent) => self.phones.get_mut(agent),
+        }
+    }
+
+    /// A role's party, unless it has ended.
+    pub(super) fn party(&self, role: &Role) -> Option<Party> {
+        self.line(role)?.party.ok()
+    }
+
+    /// The agent whom the customer hears.
+    pub(super) fn talker(&self) -> Option<&str> {
+        match &self.joined {
+            Some(Role::Phone(agent)) => Some(agent),
+            _ => None,
+        }
+    }
+
+    /// The connected parties besides a customer and an agent who talk. Those two can go on without us.
+    pub(super) fn waiting_parties(&self) -> Vec<Party> {
+        let talks = |role: &Role| {
+            self.talker().is_some() && (*role == Role::Customer || self.joined.as_ref() == Some(role))
+        };
+        let waiting = self.lines().filter(|(role, line)| line.is_up() && !talks(role));
+        waiting.filter_map(|(_, line)| line.party.ok()).collect()
+    }
+
+    /// Whether the customer can be joined.
+    pub(super) fn has_customer(&self) -> bool {
+        self.customer.as_ref().is_some_and(|line| line.is_up() || self.is_incoming && line.is_ringing())
+    }
+
+    pub(super) fn is_customer_answered(&self) -> bool {
+        self.customer.as_ref().is_some_and(|line| line.is_answered)
+    }
+
+    pub(super) fn has_lost_customer(&self) -> bool {
+        self.customer.as_ref().is_some_and(|line| line.failure().is_some())
+    }
+
+    /// Adds a line, in place of one that is down.
+    pub(super) fn add(&mut self, role: Role, mut line: Line) {
+        match self.line(&role) {
+            Some(former) if former.delayed_until().is_some() => {
+                line.wanted_since = former.wanted_since;
+                line.refusals = former.refusals;
+                line.is_second_try = former.is_second_try;
+            }
+            former => line.is_second_try = former.is_some(),
+        }
+        match role {
+            Role::Customer => self.customer = Some(line),
+            Role::Music => self.music = Some(line),
+            Role::Phone(agent) => drop(self.phones.insert(agent, line)),
+        }
+    }
+
+    pub(super) fn forget(&mut self, role: &Role, now: Instant) {
+        self.fail(role, Cause::HungUp, now);
+        match role {
+            Role::Customer => self.customer = None,
+            Role::Music => self.music = None,
+            Role::Phone(agent) => drop(self.phones.remove(agent)),
+        }
+    }
+
+    /// The cause with which a role fails when its time is up.
+    pub(super) fn timeout_cause(&self, role: &Role) -> Cause {
+        if self.line(role).is_some_and(Line::is_held_up) { Cause::LineUnavailable } else { Cause::NoAnswer }
+    }
+
+    /// Takes a line down. Its first cause stands.
+    pub(super) fn fail(&mut self, role: &Role, cause: Cause, now: Instant) {
+        if *role == Role::Customer || self.joined.as_ref() == Some(role) {
+            self.park(now);
+        }
+        if let Some(line) = self.line_mut(role) {
+            line.party = Err(line.failure().unwrap_or(cause));
+        }
+    }
+
+    pub(super) fn park(&mut self, now: Instant) {
+        if let Some(Role::Phone(_)) = self.joined.take() {
+            self.alone_since = now;
+        }
+    }
+
+    /// Notes that the customer hears this role.
+    pub(super) fn join(&mut self, role: Role, now: Instant) {
+        self.park(now);
+        self.has_talked |= role != Role::Music;
+        for joined in [&Role::Customer, &role] {
+            if let Some(line) = self.line_mut(joined) {
+                line.is_answered = true;
+                line.was_joined = true;
+            }
+        }
+        // Either may have hung up meanwhile.
+        if self.party(&Role::Customer).and(self.party(&role)).is_some() {
+            self.joined = Some(role);
+        }
+    }
+
+    /// Takes in an event. True if it has taken a line down.
+    pub(super) fn note(&mut self, event: &Event, now: Instant) -> bool {
+        let Some(party) = event.party() else { return false };
+        let Some((role, _)) = self.lines().find(|(_, line)| line.party == Ok(party)) else { return false };
+        match (event, self.line_mut(&role)) {
+            (Event::Ringing(_), Some(line)) => line.has_rung = true,
+            (Event::Answered(_), Some(line)) => line.is_answered = true,
+            (Event::Held { is_held, .. }, Some(line)) => line.is_held = *is_held,
+            (Event::Ended { end, .. }, Some(line)) => {
+                line.is_answered |= *end == End::HungUp;
+                self.fail(&role, Cause::from(*end), now);
+            }
+            _ => {}
+        }
+        matches!(event, Event::Ended { .. })
+    }
+}

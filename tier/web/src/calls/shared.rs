@@ -1,0 +1,106 @@
+//! The state that the calls of one open dialer share.
+
+use super::dial_rate::Pacer;
+use super::log::Entry;
+use super::party_events::Parties;
+use super::refusals::Refusals;
+use crate::{Problem, Result, Tier};
+use channels::Cause;
+use channels::voice::Settings;
+use messages::accounts::cluster_config;
+use messages::touchpoints::health::{self, Kind};
+use messages::touchpoints::touchpoint_configs::TouchpointConfig;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::time::{Duration, Instant};
+use tokio::sync::{mpsc, watch};
+use tokio::time::{sleep, timeout};
+use tokio_util::sync::CancellationToken;
+use tokio_util::task::TaskTracker;
+use tokio_util::task::task_tracker::TaskTrackerToken;
+use voice::Dialer;
+
+/// Time for one attempt at the store or the cluster.
+const ATTEMPT_MAX: Duration = Duration::from_secs(10);
+/// The pause between attempts while the store or the cluster is away.
+pub(super) const PAUSE: Duration = Duration::from_millis(500);
+
+/// A touchpoint that is enabled.
+pub(super) struct Touchpoint {
+    pub(super) touchpoint_config: TouchpointConfig,
+    pub(super) settings: Settings,
+}
+
+pub(super) struct Board {
+    pub(super) tier: Arc<Tier>,
+    /// The switchboard's name in the store.
+    pub(super) holder: String,
+    pub(super) dialer: Arc<dyn Dialer>,
+    pub(super) parties: Parties,
+    /// As it was last enabled.
+    pub(super) touchpoint: watch::Sender<Arc<Touchpoint>>,
+    pub(super) calls: TaskTracker,
+    /// Has a token for each call that counts towards the limit of concurrent calls.
+    pub(super) slots: TaskTracker,
+    pub(super) pacer: Mutex<Pacer>,
+    pub(super) refusals: Mutex<Refusals>,
+    pub(super) log: mpsc::Sender<Entry>,
+    /// The dialer is about to stop.
+    pub(super) closing: CancellationToken,
+}
+
+impl Board {
+    pub(super) fn touchpoint(&self) -> Arc<Touchpoint> {
+        Arc::clone(&self.touchpoint.borrow())
+    }
+
+    pub(super) fn pacer(&self) -> MutexGuard<'_, Pacer> {
+        self.pacer.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    pub(super) fn refusals(&self) -> MutexGuard<'_, Refusals> {
+        self.refusals.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// Counts a call until the token is dropped. `None` at the limit of concurrent calls.
+    pub(super) fn take_slot(&self) -> Option<TaskTrackerToken> {
+        let slot = self.slots.token();
+        let limit = self.touchpoint().settings.concurrent_calls;
+        limit.is_none_or(|limit| self.slots.len() <= limit as usize).then_some(slot)
+    }
+
+    pub(super) fn log(&self, entry: Entry) {
+        let _ = self.log.try_send(entry);
+    }
+
+    /// Tells administrators, in the touchpoint's log, why calls pass an agent by.
+    pub(super) async fn note_no_phone(&self, agent: &str) -> Result {
+        let mut tx = self.tier.store.begin().await?;
+        let fault = Cause::NoPhone.with(cluster_config::name(&tx, agent).await?);
+        health::record(&mut tx, &self.touchpoint().touchpoint_config, Kind::Ring, Some(&fault));
+        Ok(tx.commit().await?)
+    }
+}
+
+/// Bounds the wait for a store that has stalled.
+pub(super) async fn in_time<T>(attempt: impl Future<Output = Result<T>>) -> Result<T> {
+    timeout(ATTEMPT_MAX, attempt).await.map_err(Problem::unavailable)?
+}
+
+/// Repeats an attempt through an outage: until its patience is over, or the tier stops.
+pub(super) async fn persist<T, F: Future<Output = Result<T>>>(
+    tier: &Tier,
+    patience: Duration,
+    attempt: impl Fn() -> F,
+) -> Result<T> {
+    let began = Instant::now();
+    loop {
+        match in_time(attempt()).await {
+            Err(problem)
+                if problem.is_passing() && began.elapsed() < patience && !tier.stop.is_cancelled() =>
+            {
+                sleep(PAUSE).await;
+            }
+            outcome => return outcome,
+        }
+    }
+}

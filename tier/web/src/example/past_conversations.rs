@@ -1,0 +1,68 @@
+//! The ended conversations with which the example's History begins. The cluster never sees them.
+
+use super::company::{APP, COLLEAGUE, DOMAIN, ORDERS, await_copy};
+use crate::{Problem, Result, Tier};
+use messages::accounts::domains;
+use messages::content::message::Draft;
+use messages::conversations::conversation::{Ending, Stage};
+use messages::conversations::routing_events::{self, Arrival, Change, End, Wait};
+use messages::conversations::threads::Details;
+use messages::conversations::{agent_actions, customer_actions, tags};
+use messages::customers::contacts::Identity;
+use messages::delivery::ingest::{self, Slot};
+use messages::new_id;
+use messages::touchpoints::touchpoint_configs;
+
+#[derive(serde::Deserialize)]
+struct Script {
+    name: String,
+    subject: String,
+    /// Of the customer and of the agent, in turn.
+    lines: Vec<String>,
+    tags: Vec<String>,
+    disposition: String,
+}
+
+pub(super) async fn write(tier: &Tier) -> Result {
+    let scripts: Vec<Script> = serde_json::from_str(include_str!("past.json")).map_err(Problem::invalid)?;
+    // Answers bear the agent's name, which the store learns from the cluster's events.
+    await_copy(tier, COLLEAGUE).await?;
+    for script in scripts {
+        play(tier, script).await?;
+    }
+    Ok(())
+}
+
+/// In one transaction, so that its start is withdrawn before a worker can see it.
+async fn play(tier: &Tier, script: Script) -> Result {
+    let domain = domains::get(&tier.store, DOMAIN).await?;
+    let touchpoint_config =
+        touchpoint_configs::get(&tier.store, APP).await?.ok_or_else(|| Problem::unknown("touchpoint"))?;
+    let identity = Identity { name: script.name, addresses: Vec::new() };
+    let details = Details { subject: script.subject, ..Details::default() };
+    let mut tx = tier.store.begin().await?;
+    let slot = Slot::lock(&tx, &new_id()).await?;
+    let mut thread = slot.enter(&mut tx, &touchpoint_config, &identity, &details).await?;
+    let id = customer_actions::begin(&mut tx, &touchpoint_config, &mut thread, Vec::new()).await?.id;
+
+    let now = tx.now();
+    let arrival =
+        Arrival { reference: id.clone(), customer: thread.contact.to_string(), ..Arrival::default() };
+    routing_events::arrive(&mut tx, &domain, &arrival, now).await?;
+    let wait = Wait { stage: Stage::Inbox, queues: vec![ORDERS.to_owned()], ..Wait::default() };
+    routing_events::apply(&mut tx, &id, Change::Waiting(wait), now).await?;
+    routing_events::apply(&mut tx, &id, Change::Assigned(COLLEAGUE.to_owned()), now).await?;
+    for (turn, line) in script.lines.iter().enumerate() {
+        let draft = Draft::new(&new_id(), line, Vec::new())?;
+        if turn % 2 == 0 {
+            ingest::write(&mut tx, &touchpoint_config, &mut thread, draft).await?;
+        } else {
+            agent_actions::answer(&mut tx, &id, COLLEAGUE, draft).await?;
+        }
+    }
+    tags::change(&mut tx, &id, &script.tags, &[]).await?;
+    let end = End { ending: Ending::Completed, disposition: script.disposition, ..End::default() };
+    let after_all_lines = tx.now() + 1;
+    routing_events::apply(&mut tx, &id, Change::Ended(end), after_all_lines).await?;
+    Ok(tx.commit().await?)
+}

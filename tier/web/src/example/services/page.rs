@@ -1,0 +1,47 @@
+//! The page of a simulated service: a ticket, a customer or a channel.
+
+use crate::Result;
+use crate::api::answers;
+use crate::http::Request;
+use crate::http::page::Page;
+use crate::staff::auth::sign_in::COOKIE;
+use axum::response::{IntoResponse, Redirect, Response};
+use messages::encryption;
+use messages::staff::sessions;
+use serde_json::json;
+
+#[derive(serde::Serialize)]
+#[serde(rename_all = "snake_case")]
+pub(super) enum SimulatedService {
+    HelpDesk,
+    Team,
+}
+
+answers! {
+    pub(crate) struct SimulatedSheet {
+        pub(super) title: String,
+        /// Each with the word for its label.
+        pub(super) facts: Vec<(String, String)>,
+        /// Newest first.
+        pub(super) entries: Vec<SimulatedEntry>,
+    }
+
+    pub(super) struct SimulatedEntry {
+        pub(super) at: Option<i64>,
+        pub(super) text: String,
+    }
+}
+
+/// For the company's staff alone, since tickets quote conversations. Without a sheet it says that it has forgotten it.
+pub(super) async fn render(
+    request: &Request,
+    service: SimulatedService,
+    sheet: Option<SimulatedSheet>,
+) -> Result<Response> {
+    let user = sessions::user(&request.tier.store, &encryption::hash(request.secret(COOKIE))).await?;
+    if user.is_none_or(|user| user.account != crate::example::company::ACCOUNT) {
+        return Ok(Redirect::to("/sign-in").into_response());
+    }
+    let data = json!({ "service": service, "sheet": sheet });
+    Ok(Page { module: "example/sheet.js", styles: &["example"], data, ancestors: "" }.render(request))
+}

@@ -1,0 +1,142 @@
+//! The boards of the domains that are watched, and the pace of their pictures.
+
+use super::snapshot::{Snapshot, Wish};
+use super::snapshot_builder::SnapshotBuilder;
+use super::viewer_filter::ViewerFilter;
+use crate::{Problem, Result, Tier};
+use messages::accounts::domains::Domain;
+use messages::base::signals::Topic;
+use opentelemetry::metrics::Histogram;
+use std::collections::HashMap;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
+use std::time::Duration;
+use tokio::sync::{Notify, watch};
+use tokio::time::{Instant, sleep};
+
+/// The pause after a picture is a multiple of the time that it took, within these bounds.
+const PAUSE_MIN: Duration = Duration::from_secs(1);
+const PAUSE_MAX: Duration = Duration::from_secs(5);
+const PAUSE_FACTOR: u32 = 10;
+/// A nudge shortens the pause to this part of it.
+const NUDGED_PART: u32 = 5;
+/// The time for the store to follow the change behind a nudge.
+const SETTLING: Duration = Duration::from_millis(40);
+const COMPUTATION_BOUNDS_S: [f64; 9] = [0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 5.0];
+
+fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
+    mutex.lock().unwrap_or_else(PoisonError::into_inner)
+}
+
+/// The watchers' side of a board's task.
+#[derive(Default)]
+struct Demand {
+    wishes: Mutex<Vec<Weak<Wish>>>,
+    nudges: Notify,
+}
+
+impl Demand {
+    fn add(&self, wish: Wish) -> Arc<Wish> {
+        let wish = Arc::new(wish);
+        let mut wishes = lock(&self.wishes);
+        wishes.retain(|wish| wish.strong_count() > 0);
+        wishes.push(Arc::downgrade(&wish));
+        self.nudges.notify_one();
+        wish
+    }
+
+    fn present(&self) -> Vec<Arc<Wish>> {
+        lock(&self.wishes).iter().filter_map(Weak::upgrade).collect()
+    }
+}
+
+/// Its watchers hold it, and its task ends with the last of them.
+struct Publisher {
+    demand: Arc<Demand>,
+    pictures: watch::Receiver<Arc<Snapshot>>,
+}
+
+pub(crate) struct Publishers {
+    by_domain: Mutex<HashMap<String, Weak<Publisher>>>,
+    computation: Histogram<f64>,
+}
+
+impl Default for Publishers {
+    fn default() -> Self {
+        let computation = opentelemetry::global::meter("centralita")
+            .f64_histogram("centralita.live.computation")
+            .with_unit("s")
+            .with_description("Time of one picture of a domain, for all who watch its live view.")
+            .with_boundaries(COMPUTATION_BOUNDS_S.into())
+            .build();
+        Self { by_domain: Mutex::default(), computation }
+    }
+}
+
+impl Publishers {
+    /// Brings a domain's next picture forward, if somebody watches.
+    pub(crate) fn nudge(&self, domain: &str) {
+        if let Some(board) = lock(&self.by_domain).get(domain).and_then(Weak::upgrade) {
+            board.demand.nudges.notify_one();
+        }
+    }
+}
+
+/// One watcher's place at a board.
+pub(crate) struct Watch {
+    board: Arc<Publisher>,
+    pictures: watch::Receiver<Arc<Snapshot>>,
+    wish: Arc<Wish>,
+}
+
+impl Watch {
+    pub(crate) fn begin(tier: &Arc<Tier>, domain: &Domain, wish: Wish) -> Self {
+        let mut boards = lock(&tier.boards.by_domain);
+        boards.retain(|_, board| board.strong_count() > 0);
+        let board = boards.get(&domain.id).and_then(Weak::upgrade).unwrap_or_else(|| {
+            let (sender, pictures) = watch::channel(Arc::default());
+            let demand = Arc::new(Demand::default());
+            tier.spawn(keep(Arc::clone(tier), domain.clone(), Arc::clone(&demand), sender));
+            Arc::new(Publisher { demand, pictures })
+        });
+        boards.insert(domain.id.clone(), Arc::downgrade(&board));
+        Self { pictures: board.pictures.clone(), wish: board.demand.add(wish), board }
+    }
+
+    pub(crate) fn change(&mut self, wish: Wish) {
+        self.wish = self.board.demand.add(wish);
+        self.pictures.mark_changed();
+    }
+
+    /// The newest sight that it has not had: a slow reader skips some. Safe to cancel.
+    pub(crate) async fn next(&mut self) -> Result<ViewerFilter> {
+        loop {
+            self.pictures.changed().await.map_err(|_| Problem::unavailable("the live view has stopped"))?;
+            if let Some(viewer_filter) = ViewerFilter::of(&self.pictures.borrow_and_update(), &self.wish) {
+                return Ok(viewer_filter);
+            }
+        }
+    }
+}
+
+/// Without the store no picture comes, and pages tell their age.
+async fn keep(tier: Arc<Tier>, domain: Domain, demand: Arc<Demand>, pictures: watch::Sender<Arc<Snapshot>>) {
+    let mut directory = tier.store.overhear(Topic::Directory(&domain.id));
+    let mut builder = SnapshotBuilder::new(Arc::clone(&tier), domain);
+    while !pictures.is_closed() {
+        let began = Instant::now();
+        let former = Arc::clone(&pictures.borrow());
+        match builder.build(&former, &demand.present()).await {
+            Ok(snapshot) => drop(pictures.send_replace(Arc::new(snapshot))),
+            Err(problem) => tracing::debug!(%problem, "the live view has no new picture"),
+        }
+        tier.boards.computation.record(began.elapsed().as_secs_f64(), &[]);
+        let pause = (began.elapsed() * PAUSE_FACTOR).clamp(PAUSE_MIN, PAUSE_MAX);
+        let least = pause / NUDGED_PART;
+        sleep(least).await;
+        tokio::select! {
+            () = sleep(pause - least) => {}
+            () = demand.nudges.notified() => sleep(SETTLING).await,
+            () = directory.next() => {}
+        }
+    }
+}

@@ -1,0 +1,121 @@
+//! A domain at one moment, with the parts that its watchers wish for.
+
+use super::day::Day;
+use super::rows::{Agent, Queue, Touchpoint};
+use super::table::Table;
+use crate::Problem;
+use messages::ConversationId;
+use messages::lists::conversation_lists::{Filter, Summary};
+use messages::reporting::live::current::Load;
+use messages::reporting::live::index::Listing;
+use messages::reporting::live::recent_totals::QueueTally;
+use messages::self_service::runs::Census;
+use serde::{Deserialize, Serialize};
+use std::collections::HashMap;
+use std::sync::Arc;
+use ts_rs::TS;
+
+/// The period of the queues' tallies.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash, Deserialize, TS)]
+#[ts(rename = "LivePeriod")]
+pub(crate) enum Period {
+    #[default]
+    #[serde(rename = "15")]
+    QuarterHour,
+    #[serde(rename = "30")]
+    HalfHour,
+    #[serde(rename = "60")]
+    Hour,
+    #[serde(rename = "today")]
+    Today,
+}
+
+impl Period {
+    /// `None` for today, whose length depends on the zone.
+    pub(super) fn length_ms(self) -> Option<i64> {
+        let minutes = match self {
+            Self::QuarterHour => 15,
+            Self::HalfHour => 30,
+            Self::Hour => 60,
+            Self::Today => return None,
+        };
+        Some(minutes * 60_000)
+    }
+}
+
+/// The parts of a picture in which watchers differ. Equal parts are computed once.
+#[derive(Debug, Clone)]
+pub(crate) struct Wish {
+    /// The time zone of "today".
+    pub(crate) zone: String,
+    pub(crate) period: Period,
+    /// The list of conversations, within the watcher's rights; optional.
+    pub(crate) list: Option<Filter>,
+}
+
+/// The age of a picture's sources.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Serialize, TS)]
+#[ts(rename = "LiveStatus")]
+pub(super) struct Status {
+    /// The time of the computation.
+    pub(super) at: i64,
+    /// The delay of the store behind the cluster.
+    pub(super) lag_ms: i64,
+    /// The number of late jobs.
+    pub(super) delayed: i64,
+    /// Without the cluster's answer, loads and service levels are missing.
+    pub(super) has_routing: bool,
+}
+
+/// The parts that all watchers get.
+#[derive(Clone, Default)]
+pub(super) struct Common {
+    pub(super) status: Status,
+    pub(super) queues: Arc<Table<Queue>>,
+    pub(super) agents: Arc<Table<Agent>>,
+    pub(super) loads: Arc<Table<Load>>,
+    pub(super) touchpoints: Arc<Table<Touchpoint>>,
+}
+
+/// The parts that take longer, and may be some seconds older.
+#[derive(Clone, Default)]
+pub(super) struct Figures {
+    pub(super) flows: Arc<Table<Census>>,
+    /// By time zone.
+    pub(super) days: HashMap<String, Day>,
+    pub(super) recent: HashMap<Period, Arc<Table<QueueTally>>>,
+}
+
+/// A page of conversations.
+#[derive(Clone, Default)]
+pub(super) struct List {
+    pub(super) rows: Arc<Table<Summary>>,
+    pub(super) outline: Arc<Outline>,
+    /// The refusal of its filter.
+    pub(super) problem: Option<Problem>,
+}
+
+impl List {
+    pub(super) fn next(&self, Listing { page, count }: Listing) -> Self {
+        let ids = page.rows.iter().map(|row| row.conversation.id.clone()).collect();
+        let outline = Arc::new(Outline { ids, count, next: page.next });
+        Self { rows: self.rows.next(page.rows), outline, problem: None }
+    }
+}
+
+/// The order of a page, and its place in the list.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, TS)]
+#[ts(rename = "LiveOutline")]
+pub(super) struct Outline {
+    pub(super) ids: Vec<ConversationId>,
+    /// The length of the whole list.
+    pub(super) count: i64,
+    pub(super) next: Option<(i64, String)>,
+}
+
+#[derive(Clone, Default)]
+pub(super) struct Snapshot {
+    pub(super) common: Common,
+    pub(super) figures: Figures,
+    pub(super) lists: HashMap<Filter, List>,
+}

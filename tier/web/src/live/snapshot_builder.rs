@@ -1,0 +1,111 @@
+//! The computation of a domain's pictures.
+
+use super::rows::{self, Routing};
+use super::snapshot::{Common, Figures, List, Snapshot, Status, Wish};
+use crate::cluster::Actor;
+use crate::{Problem, Result, Tier};
+use messages::accounts::domains::{self, Domain};
+use messages::base::jobs::failures;
+use messages::leases;
+use messages::lists::conversation_lists::Filter;
+use messages::reporting::live::{current, index, recent_totals};
+use messages::self_service::runs;
+use std::collections::{HashMap, HashSet};
+use std::sync::Arc;
+use std::time::Duration;
+use tokio::time::{Instant, timeout};
+
+/// A picture does not wait longer for the cluster.
+const ROUTING_MAX: Duration = Duration::from_secs(3);
+/// Figures serve for this many times as long as they took, up to a limit.
+const FIGURES_LIFE_FACTOR: u32 = 100;
+const FIGURES_LIFE_MAX: Duration = Duration::from_secs(5);
+
+pub(super) struct SnapshotBuilder {
+    tier: Arc<Tier>,
+    domain: Domain,
+    figures_due: Instant,
+}
+
+impl SnapshotBuilder {
+    pub(super) fn new(tier: Arc<Tier>, domain: Domain) -> Self {
+        Self { tier, domain, figures_due: Instant::now() }
+    }
+
+    /// The picture after a former one, with which it shares the tables that have not changed.
+    pub(super) async fn build(&mut self, former: &Snapshot, wishes: &[Arc<Wish>]) -> Result<Snapshot> {
+        let common = self.common(&former.common).await?;
+        let lists = self.lists(&former.lists, wishes).await;
+        let began = Instant::now();
+        let are_due = began >= self.figures_due;
+        let figures = self.figures(&former.figures, wishes, are_due).await?;
+        if are_due {
+            self.figures_due = began + FIGURES_LIFE_MAX.min(began.elapsed() * FIGURES_LIFE_FACTOR);
+        }
+        Ok(Snapshot { common, figures, lists })
+    }
+
+    async fn common(&self, former: &Common) -> Result<Common> {
+        let (store, domain) = (&self.tier.store, &self.domain.id);
+        let cluster = self.tier.cluster.acting(Actor::service(&self.domain.account));
+        let routing = timeout(ROUTING_MAX, Routing::fetch(&cluster, domain)).await.ok().and_then(Result::ok);
+        let status = Status {
+            at: store.now(),
+            lag_ms: leases::lag(store, domains::EVENTS, Some(domain)).await?,
+            delayed: failures::late(store, domain).await?,
+            has_routing: routing.is_some(),
+        };
+        let routing = routing.unwrap_or_default();
+        Ok(Common {
+            status,
+            queues: former.queues.next(rows::queues(store, domain, &routing).await?),
+            agents: former.agents.next(rows::agents(store, domain, &routing).await?),
+            loads: former.loads.next(current::load(store, domain).await?),
+            touchpoints: former.touchpoints.next(rows::touchpoints(store, domain).await?),
+        })
+    }
+
+    /// Until they are due, only those of new wishes are read.
+    async fn figures(&self, former: &Figures, wishes: &[Arc<Wish>], are_due: bool) -> Result<Figures> {
+        let (store, domain) = (&self.tier.store, &self.domain.id);
+        let mut figures = if are_due {
+            Figures { flows: former.flows.next(runs::census(store, domain).await?), ..Figures::default() }
+        } else {
+            former.clone()
+        };
+        for wish in wishes {
+            if !figures.days.contains_key(&wish.zone) {
+                let day = former.days.get(&wish.zone).cloned().unwrap_or_default();
+                figures.days.insert(wish.zone.clone(), day.next(store, domain, &wish.zone).await?);
+            }
+            if let Some(length_ms) = wish.period.length_ms()
+                && !figures.recent.contains_key(&wish.period)
+            {
+                let rows = recent_totals::of_queues(store, domain, store.now() - length_ms).await?;
+                let table = former.recent.get(&wish.period).cloned().unwrap_or_default();
+                figures.recent.insert(wish.period, table.next(rows));
+            }
+        }
+        Ok(figures)
+    }
+
+    /// A list that cannot be read has its problem, and holds no other part up.
+    async fn lists(&self, former: &HashMap<Filter, List>, wishes: &[Arc<Wish>]) -> HashMap<Filter, List> {
+        let filters: HashSet<&Filter> = wishes.iter().filter_map(|wish| wish.list.as_ref()).collect();
+        let filters = Vec::from_iter(filters);
+        let listings = match index::listings(&self.tier.store, &self.domain.id, &filters).await {
+            Ok(listings) => listings.into_iter().map(|listing| listing.map_err(Problem::from)).collect(),
+            Err(error) => vec![Err(Problem::from(error)); filters.len()],
+        };
+        let mut lists = HashMap::new();
+        for (filter, listing) in filters.into_iter().zip(listings) {
+            let former = former.get(filter).cloned().unwrap_or_default();
+            let list = match listing {
+                Ok(listing) => former.next(listing),
+                Err(problem) => List { problem: Some(problem), ..List::default() },
+            };
+            lists.insert(filter.clone(), list);
+        }
+        lists
+    }
+}

@@ -1,0 +1,108 @@
+//! One watcher's part of a picture, and the changes that its page gets.
+
+use super::day::{Curve, Day};
+use super::rows::{Agent, Queue, Touchpoint};
+use super::snapshot::{Common, List, Outline, Period, Snapshot, Status, Wish};
+use super::table::{Rows, Table};
+use crate::Problem;
+use crate::problem::Refusal;
+use messages::lists::conversation_lists::Summary;
+use messages::reporting::live::current::Load;
+use messages::reporting::live::recent_totals::{AgentTally, QueueTally};
+use messages::self_service::runs::Census;
+use std::sync::Arc;
+
+/// The queues that a watcher is bound to; empty: all.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct Rights<'a>(pub(crate) &'a [String]);
+
+impl Rights<'_> {
+    fn have(self, queue: &String) -> bool {
+        self.0.is_empty() || self.0.contains(queue)
+    }
+
+    fn have_any(self, queues: &[String]) -> bool {
+        self.0.is_empty() || queues.iter().any(|queue| self.0.contains(queue))
+    }
+}
+
+/// The tables of one wish. The default is that of a page which has nothing yet.
+#[derive(Default)]
+pub(crate) struct ViewerFilter {
+    common: Common,
+    flows: Arc<Table<Census>>,
+    day: Day,
+    queue_tallies: Arc<Table<QueueTally>>,
+    list: List,
+}
+
+/// A page's news. A part without changes is null.
+#[derive(serde::Serialize, ts_rs::TS)]
+#[ts(rename = "LiveChanges")]
+pub(crate) struct Changes {
+    status: Status,
+    queues: Option<Rows<Queue>>,
+    agents: Option<Rows<Agent>>,
+    loads: Option<Rows<Load>>,
+    touchpoints: Option<Rows<Touchpoint>>,
+    flows: Option<Rows<Census>>,
+    queue_tallies: Option<Rows<QueueTally>>,
+    agent_tallies: Option<Rows<AgentTally>>,
+    curves: Option<Rows<Curve>>,
+    former_curves: Option<Rows<Curve>>,
+    conversations: Option<Rows<Summary>>,
+    outline: Option<Outline>,
+    /// For as long as the list's filter is refused.
+    list_problem: Option<Refusal>,
+}
+
+impl ViewerFilter {
+    /// `None` if the picture is older than the wish.
+    pub(super) fn of(snapshot: &Snapshot, wish: &Wish) -> Option<Self> {
+        let day = snapshot.figures.days.get(&wish.zone)?;
+        let queue_tallies = match wish.period {
+            Period::Today => &day.queue_tallies,
+            period => snapshot.figures.recent.get(&period)?,
+        };
+        let list = match &wish.list {
+            Some(filter) => snapshot.lists.get(filter)?.clone(),
+            None => List::default(),
+        };
+        Some(Self {
+            common: snapshot.common.clone(),
+            flows: Arc::clone(&snapshot.figures.flows),
+            day: day.clone(),
+            queue_tallies: Arc::clone(queue_tallies),
+            list,
+        })
+    }
+
+    /// The changes for a page that has a former sight under the same rights.
+    pub(crate) fn since(&self, former: &Self, rights: Rights<'_>) -> Changes {
+        let (now, then) = (&self.common, &former.common);
+        let (day, former_day) = (&self.day, &former.day);
+        let sees_flow = |row: &Census| {
+            rights.have_any(now.touchpoints.get(&row.touchpoint).map_or(&[], |touchpoint| &touchpoint.queues))
+        };
+        Changes {
+            status: now.status,
+            queues: now.queues.since(&then.queues, |row| rights.have(&row.id)),
+            agents: now.agents.since(&then.agents, |row| rights.have_any(&row.queues)),
+            loads: now
+                .loads
+                .since(&then.loads, |row| rights.have(&row.queue) || rights.have_any(&row.queues)),
+            touchpoints: now.touchpoints.since(&then.touchpoints, |row| rights.have_any(&row.queues)),
+            flows: self.flows.since(&former.flows, sees_flow),
+            queue_tallies: self.queue_tallies.since(&former.queue_tallies, |row| rights.have(&row.queue)),
+            agent_tallies: day.agent_tallies.since(&former_day.agent_tallies, |row| rights.have(&row.queue)),
+            curves: day.curves.since(&former_day.curves, |row| rights.have(&row.queue)),
+            former_curves: day.former_curves.since(&former_day.former_curves, |row| rights.have(&row.queue)),
+            conversations: self
+                .list
+                .rows
+                .since(&former.list.rows, |row| rights.have(&row.conversation.queue)),
+            outline: (self.list.outline != former.list.outline).then(|| Outline::clone(&self.list.outline)),
+            list_problem: self.list.problem.as_ref().map(Problem::refusal),
+        }
+    }
+}

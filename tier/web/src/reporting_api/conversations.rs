@@ -1,0 +1,217 @@
+//! A conversation's content. These types are the API's own, so that those of the pages stay free to change.
+
+use super::BASE;
+use super::client::Client;
+use super::parameters::Parameters;
+use crate::http::{Request, download};
+use crate::{Problem, Result};
+use axum::extract::Path;
+use axum::response::Response;
+use channels::incoming::{Card, Envelope};
+use jiff::Timestamp;
+use jiff::tz::TimeZone;
+use messages::ConversationId;
+use messages::base::limits::PAGE;
+use messages::content::message::{self, Author, Kind, Message, View};
+use messages::conversations::threads;
+use messages::lists::conversation_lists::{self, Summary};
+use reports::file_formats::rfc_3339;
+use serde::Serialize;
+
+const ACTION: &str = "reporting/conversation";
+
+#[derive(Serialize)]
+struct Content {
+    id: ConversationId,
+    channel: &'static str,
+    direction: &'static str,
+    touchpoint: Option<Named>,
+    queue: Option<Named>,
+    agent: Option<Named>,
+    customer: Customer,
+    subject: Option<String>,
+    started_at: String,
+    ended_at: Option<String>,
+    outcome: Option<String>,
+    disposition: Option<String>,
+    tags: Vec<String>,
+    messages: Vec<Entry>,
+    /// The `after` of the next page.
+    next: Option<i64>,
+}
+
+#[derive(Serialize)]
+struct Named {
+    id: String,
+    name: String,
+}
+
+#[derive(Serialize)]
+struct Customer {
+    id: String,
+    name: Option<String>,
+    unverified_name: Option<String>,
+    visitor: i64,
+}
+
+#[derive(Serialize)]
+struct Entry {
+    number: i64,
+    sent_at: String,
+    kind: Kind,
+    author: Author,
+    name: Option<String>,
+    text: Option<String>,
+    event: Option<String>,
+    rating: Option<u8>,
+    delivery: Option<&'static str>,
+    is_redacted: bool,
+    mail: Option<Mail>,
+    cards: Vec<ShownCard>,
+    files: Vec<File>,
+}
+
+#[derive(Serialize)]
+struct Mail {
+    subject: String,
+    from: String,
+    to: Vec<String>,
+    cc: Vec<String>,
+    bcc: Vec<String>,
+}
+
+#[derive(Serialize)]
+struct ShownCard {
+    kind: &'static str,
+    title: Option<String>,
+    lines: Vec<String>,
+    link: Option<String>,
+}
+
+#[derive(Serialize)]
+struct File {
+    name: String,
+    media_type: String,
+    size: usize,
+    /// `None` if the file is not stored.
+    path: Option<String>,
+}
+
+fn known(text: impl Into<String>) -> Option<String> {
+    Some(text.into()).filter(|text| !text.is_empty())
+}
+
+fn named(id: String, name: String) -> Option<Named> {
+    known(id).map(|id| Named { id, name })
+}
+
+fn time(unix_ms: i64, zone: &TimeZone) -> String {
+    rfc_3339(Timestamp::from_millisecond(unix_ms).unwrap_or_default(), zone)
+}
+
+fn entry(Message { head, body, delivery }: Message, zone: &TimeZone) -> Entry {
+    let folder = format!("{BASE}/conversations/{}/messages/{}/files", head.conversation, head.number);
+    let file = |(position, file): (usize, message::File)| File {
+        path: file.missing.is_none().then(|| format!("{folder}/{position}")),
+        name: file.name,
+        media_type: file.media_type,
+        size: file.size,
+    };
+    let card = |Card { kind, title, lines, link }| ShownCard {
+        kind: kind.word(),
+        title: known(title),
+        lines,
+        link: known(link),
+    };
+    Entry {
+        number: head.number,
+        sent_at: time(head.sent_at, zone),
+        kind: head.kind,
+        author: head.author,
+        name: known(body.name),
+        text: known(body.text),
+        event: known(body.event),
+        rating: body.rating,
+        delivery: delivery.map(|delivery| delivery.state.word()),
+        is_redacted: !body.redacted_by.is_empty(),
+        mail: body.envelope.map(|Envelope { subject, from, to, cc, bcc, .. }| Mail {
+            subject,
+            from,
+            to,
+            cc,
+            bcc,
+        }),
+        cards: body.cards.into_iter().map(card).collect(),
+        files: body.files.into_iter().enumerate().map(file).collect(),
+    }
+}
+
+/// A key reads the conversations that a supervisor of its queues reads. Others do not exist for it.
+async fn readable(client: &Client, id: &ConversationId) -> Result<Summary> {
+    if !client.reads_customers() {
+        return Err(Problem::forbidden(
+            "this key opens figures only: ask an administrator to give it access to customers' data",
+        ));
+    }
+    let summary = conversation_lists::summary(client.store(), id).await?;
+    let is_in_queues =
+        client.rights().queues.is_none_or(|queues| queues.contains(&summary.conversation.queue));
+    let is_own = summary.conversation.domain == client.domain.id && is_in_queues;
+    if is_own { Ok(summary) } else { Err(Problem::unknown("conversation")) }
+}
+
+async fn read(client: &Client, id: &ConversationId, after: i64, zone: &TimeZone) -> Result<Content> {
+    let Summary { conversation, labels, unverified_name, subject, tags, .. } = readable(client, id).await?;
+    let thread = threads::get(client.store(), &conversation.thread).await?;
+    let page = message::after(client.store(), &thread, View::Staff(id), after).await?;
+    Ok(Content {
+        id: conversation.id,
+        channel: conversation.channel.word(),
+        direction: conversation.origin.word(),
+        touchpoint: named(conversation.touchpoint, labels.touchpoint_name),
+        queue: named(conversation.queue, labels.queue_name),
+        agent: named(conversation.agent, labels.agent_name),
+        customer: Customer {
+            id: labels.root.to_string(),
+            name: known(labels.name),
+            unverified_name: known(unverified_name),
+            visitor: labels.visitor,
+        },
+        subject: known(subject),
+        started_at: time(conversation.started_at, zone),
+        ended_at: conversation.ended_at.map(|ended_at| time(ended_at, zone)),
+        outcome: known(conversation.ending.word()),
+        disposition: known(conversation.disposition),
+        tags,
+        next: page.get(PAGE - 1).map(|last| last.head.number),
+        messages: page.into_iter().map(|message| entry(message, zone)).collect(),
+    })
+}
+
+pub(super) async fn content(Path(id): Path<String>, request: Request) -> Result<Response> {
+    let client = Client::of(&request, "conversation").await?;
+    let parameters = Parameters::of(&request, &[&["after", "zone"]])?;
+    let after = parameters.number("after", 0, i32::MAX as usize)?.unwrap_or(0) as i64;
+    let zone = reports::time_zone(parameters.get("zone")?.unwrap_or("UTC"))?;
+    let (subject, id) = (format!("{id:.64}"), id.into());
+    let content = client.audited(ACTION, &subject, read(&client, &id, after, &zone)).await?;
+    client.reply(content).await
+}
+
+pub(super) async fn file(
+    Path((id, number, position)): Path<(String, String, String)>,
+    request: Request,
+) -> Result<Response> {
+    let client = Client::of(&request, "conversation").await?;
+    Parameters::of(&request, &[])?;
+    let (Ok(number), Ok(position)) = (number.parse(), position.parse()) else {
+        return Err(Problem::unknown("file"));
+    };
+    let (subject, id) = (format!("{id:.64}"), id.into());
+    let send = async {
+        let thread = threads::get(client.store(), &readable(&client, &id).await?.conversation.thread).await?;
+        let content = message::file(client.store(), &thread, View::Staff(&id), number, position).await?;
+        download::file(&client.tier, &client.sender(), content).await
+    };
+    client.audited(ACTION, &subject, send).await
+}

@@ -1,0 +1,156 @@
+//! Jobs in Talkdesk's manner: ask, poll until done, fetch the file.
+
+use super::client::Client;
+use super::parameters::Parameters;
+use super::{BASE, lists, names};
+use crate::http::{self, BODY_MAX, Request};
+use crate::{Problem, Result};
+use axum::extract::Path;
+use axum::http::{StatusCode, header};
+use axum::response::{IntoResponse, Response};
+use jiff::Timestamp;
+use jiff::civil::{Date, DateTime};
+use jiff::tz::TimeZone;
+use reports::exports::jobs::{self, Job, KEPT_MS, Order};
+use reports::file_formats::{Format, Reader, Separator, Style, rfc_3339};
+use reports::rows::List;
+use serde::{Deserialize, Serialize};
+use tonic::Code;
+
+/// Ours, then Talkdesk's.
+pub(super) const LISTS: [(&str, List); 4] = [
+    ("contacts", List::Legs),
+    ("traffic", List::Traffic),
+    ("messaging_contacts", List::Legs),
+    ("messaging_traffic", List::Traffic),
+];
+
+fn list(name: &str) -> Result<List> {
+    let found = LISTS.iter().find(|(known, _)| *known == name).map(|(_, list)| *list);
+    found.ok_or_else(|| {
+        let message = names::refusal("data set of a job", name, LISTS.map(|(known, _)| known));
+        Problem::new(Code::NotFound, "UNKNOWN", message)
+    })
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Asked {
+    #[serde(default)]
+    format: Format,
+    #[serde(default)]
+    separator: Separator,
+    timezone: Option<String>,
+    timespan: Timespan,
+    /// Talkdesk's clients send one.
+    #[serde(default, rename = "name")]
+    _name: String,
+}
+
+#[derive(Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Timespan {
+    from: String,
+    to: String,
+}
+
+/// Unix milliseconds of a time with an offset, or of a time or day in the zone.
+fn moment(text: &str, zone: &TimeZone, of_day: fn(Date) -> Option<Date>) -> Result<i64> {
+    let local = match Date::strptime("%Y-%m-%d", text) {
+        Ok(day) => of_day(day).map(DateTime::from),
+        Err(_) => text.parse().ok(),
+    };
+    let time = text.parse().ok().or_else(|| zone.to_timestamp(local?).ok());
+    time.map(Timestamp::as_millisecond).ok_or_else(|| {
+        Problem::invalid(format!(
+            "'{text:.40}' is no time: write it as 2026-10-25T09:00:00+01:00, or as 2026-10-25"
+        ))
+    })
+}
+
+impl Asked {
+    fn order(self, list: List) -> Result<Order> {
+        let Self { format, separator, timezone, timespan, .. } = self;
+        let name = timezone.unwrap_or_else(|| "UTC".to_owned());
+        let zone = reports::time_zone(&name)?;
+        let within =
+            moment(&timespan.from, &zone, Some)?..moment(&timespan.to, &zone, |day| day.tomorrow().ok())?;
+        if within.is_empty() {
+            return Err(Problem::invalid("the timespan is empty: give a 'from' that is before its 'to'"));
+        }
+        Ok(Order { list, format, separator, zone: name, within })
+    }
+}
+
+#[derive(Serialize)]
+#[serde(rename_all = "snake_case")]
+enum Status {
+    Processing,
+    Done,
+}
+
+#[derive(Serialize)]
+struct Shown {
+    id: String,
+    status: Status,
+    format: Format,
+    timezone: String,
+    timespan: Timespan,
+    created_at: String,
+    expires_at: String,
+    /// The path of its file, once it is done.
+    file: Option<String>,
+}
+
+async fn show(client: &Client, name: &str, job: Job) -> Result<Shown> {
+    let is_done = job.is_done(client.store(), &client.domain.id).await?;
+    let Job { id, order, made_at } = job;
+    let zone = reports::time_zone(&order.zone)?;
+    let time = |unix_ms| rfc_3339(Timestamp::from_millisecond(unix_ms).unwrap_or_default(), &zone);
+    Ok(Shown {
+        status: if is_done { Status::Done } else { Status::Processing },
+        format: order.format,
+        timespan: Timespan { from: time(order.within.start), to: time(order.within.end) },
+        timezone: order.zone,
+        created_at: time(made_at),
+        expires_at: time(made_at + KEPT_MS),
+        file: is_done.then(|| format!("{BASE}/reports/{name}/files/{id}")),
+        id,
+    })
+}
+
+pub(super) async fn create(Path(name): Path<String>, mut request: Request) -> Result<Response> {
+    let client = Client::of(&request, "job").await?;
+    Parameters::of(&request, &[])?;
+    request.sender = client.sender();
+    let list = list(&name)?;
+    let order = request.read::<Asked>(BODY_MAX).await?.order(list)?;
+    let tx = client.store().begin().await?;
+    let job = jobs::create(&tx, &client.key, order).await?;
+    tx.commit().await?;
+    let location = [(header::LOCATION, format!("{BASE}/reports/{name}/jobs/{}", job.id))];
+    Ok((StatusCode::ACCEPTED, location, http::reply(&show(&client, &name, job).await?)).into_response())
+}
+
+pub(super) async fn poll(Path((name, id)): Path<(String, String)>, request: Request) -> Result<Response> {
+    let client = Client::of(&request, "job").await?;
+    Parameters::of(&request, &[])?;
+    let job = jobs::get(client.store(), &client.key, list(&name)?, &id).await?;
+    Ok(http::reply(&show(&client, &name, job).await?))
+}
+
+pub(super) async fn file(Path((name, id)): Path<(String, String)>, request: Request) -> Result<Response> {
+    let client = Client::of(&request, "job_file").await?;
+    Parameters::of(&request, &[])?;
+    let job = jobs::get(client.store(), &client.key, list(&name)?, &id).await?;
+    if !job.is_done(client.store(), &client.domain.id).await? {
+        return Err(Problem::new(
+            Code::FailedPrecondition,
+            "CONFLICT",
+            "this job is processing: poll until it is done",
+        ));
+    }
+    let Order { list, format, separator, .. } = job.order;
+    let style = Style { format, separator, reader: Reader::Program };
+    lists::file(&client, &name, list, job.order.query()?, style).await
+}

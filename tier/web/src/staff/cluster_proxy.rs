@@ -1,0 +1,122 @@
+//! The cluster's methods as JSON, at `POST /api/SERVICE/METHOD`. A method that is not listed is refused.
+
+use super::Caller;
+use crate::cluster::{Call, directory};
+use crate::http::{Input, no_such_call};
+use crate::{Problem, Result};
+use axum::response::Response;
+use messages::lists::conversation_lists;
+use messages::staff::users::Role;
+use messages::wording;
+
+pub(super) const METHODS: &[(Role, &str, &str)] = &[
+    (
+        Role::Agent,
+        "AgentDesk",
+        "Accept Connected Reject Assign EndContact Complete ExtendWrapUp Transfer Close SetPresence",
+    ),
+    (
+        Role::Supervisor,
+        "Supervisor",
+        "Transfer ForceClose SetPresence LogOut Reprioritise PauseQueue ExplainWait",
+    ),
+    (Role::Administrator, "Supervisor", "SetSkills"),
+    (Role::Administrator, "Admin", "GetDomain CreateDomain ChangeDomain ListSchedules SetSchedule"),
+    (Role::Administrator, "Admin", "ListQueues CreateQueue ChangeQueue DeleteQueue"),
+    (Role::Administrator, "Admin", "ListAgents CreateAgent UpdateAgent DeleteAgent"),
+    (Role::Administrator, "Admin", "ListTouchpoints CreateTouchpoint UpdateTouchpoint DeleteTouchpoint"),
+];
+
+/// The fields by which the cluster finds a call's domain. It refuses ids of other domains deeper in a request.
+const SUBJECTS: [&str; 6] = ["id", "queue", "agent", "touchpoint", "conversation", "offer"];
+
+/// The least role that may call a method.
+pub(super) fn role(name: &str) -> Result<Role> {
+    let (service, method) = name.split_once('/').unwrap_or_default();
+    let listed = METHODS
+        .iter()
+        .find(|(_, of, methods)| *of == service && methods.split(' ').any(|listed| listed == method));
+    Ok(listed.ok_or_else(no_such_call)?.0)
+}
+
+pub(super) async fn call(caller: &Caller, name: &str, input: Input) -> Result<Response> {
+    let (service, method) = name.split_once('/').unwrap_or_default();
+    let cluster = caller.cluster(role(name)?)?;
+    let mut call = Call::new(name, &input.0)?;
+    call.set("account", &caller.user.account);
+    call.set("domain", &caller.domain.id);
+    call.set("supervisor", &caller.user.email);
+    // Notes belong in the store, where they can be erased.
+    call.set("notes", "");
+    if service == "AgentDesk" {
+        call.set("agent", caller.require_agent()?);
+    }
+    for id in SUBJECTS.iter().filter_map(|field| call.request.get_field_by_name(field)) {
+        let id = id.as_str().unwrap_or_default();
+        caller.check_id(id)?;
+        if service == "Supervisor" {
+            caller.check_supervised(id).await?;
+        }
+    }
+    if method == "DeleteTouchpoint" {
+        check_unused(caller, input.0["id"].as_str().unwrap_or_default()).await?;
+    }
+    if method == "Transfer" && input.0["target"]["inbox"].is_string() {
+        check_no_call(caller, input.0["conversation"].as_str().unwrap_or_default()).await?;
+    }
+    let answer = cluster.send(&caller.domain.id, &call).await?;
+    if service == "Supervisor" {
+        caller.tier.boards.nudge(&caller.domain.id);
+    }
+    if method == "CreateDomain" {
+        let text = |pointer| answer.pointer(pointer).and_then(serde_json::Value::as_str).unwrap_or_default();
+        directory::save_domain(&caller.tier, &caller.user.account, text("/id"), text("/settings/name"))
+            .await?;
+    }
+    if method == "ChangeDomain" {
+        directory::sync_domains(&caller.tier, &caller.user.account).await?;
+    }
+    Ok(crate::http::reply(&answer))
+}
+
+/// The cluster would leave a caller on the line in an inbox, where no phone rings.
+async fn check_no_call(caller: &Caller, routing: &str) -> Result {
+    if conversation_lists::routed(caller.store(), routing).await?.is_some_and(|row| row.conversation.is_call)
+    {
+        return Err(Problem::wrong(wording!(
+            "call_to_inbox",
+            "a call cannot wait in an inbox: choose a queue or an agent"
+        )));
+    }
+    Ok(())
+}
+
+/// The cluster can go on with the conversations of a deleted touchpoint, but their messages cannot.
+async fn check_unused(caller: &Caller, touchpoint: &str) -> Result {
+    match messages::conversations::routing_events::carried_at(caller.store(), &caller.domain.id, touchpoint)
+        .await?
+        .len()
+    {
+        0 => Ok(()),
+        count => {
+            let message = format!("this touchpoint has live conversations ({count}): end them first");
+            Err(Problem::new(tonic::Code::FailedPrecondition, "TOUCHPOINT_IN_USE", message).about(count))
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_listed_method_has_a_field_that_confines_it() {
+        for (_, service, methods) in METHODS {
+            for method in methods.split(' ') {
+                let call = Call::new(&format!("{service}/{method}"), &serde_json::json!({})).expect(method);
+                let has = |field: &&str| call.request.get_field_by_name(field).is_some();
+                assert!(SUBJECTS.iter().chain(&["account", "domain"]).any(has), "{method}");
+            }
+        }
+    }
+}

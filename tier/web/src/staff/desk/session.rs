@@ -1,0 +1,170 @@
+//! A window's hold on its agent's desk.
+
+use super::conversations;
+use crate::api::{Nothing, answers};
+use crate::cluster::desk::{Claim, Session};
+use crate::cluster::{Actor, directory, domain_of};
+use crate::staff::Caller;
+use crate::{Problem, Result};
+use messages::base::limits;
+use messages::lists::conversation_lists::{self, Summary};
+use messages::new_id;
+use messages::staff::desk_locks::{self, Holder};
+use messages::staff::users::Role;
+use messages::voice::calls;
+use serde_json::json;
+use tokio::time::Instant;
+
+answers! {
+    /// The desk of a window that holds it.
+    pub(crate) struct DeskView {
+        epoch: u64,
+        presence: String,
+        offers: Vec<Offer>,
+        work: Vec<Summary>,
+    }
+
+    struct Offer {
+        id: String,
+        /// The cluster's id of its conversation.
+        routing: String,
+        automatic: bool,
+        consult: bool,
+        transfer: bool,
+        is_call: bool,
+        is_callback: bool,
+        /// Whether a call is accepted, and waits for its phones. The time is then that of the connection.
+        is_accepted: bool,
+        left_ms: u64,
+        total_ms: u64,
+        /// Absent until the store knows the conversation.
+        summary: Option<Summary>,
+    }
+}
+
+#[derive(serde::Serialize)]
+pub(crate) struct DeskNews {
+    /// `here`, `connecting`, or the reason why the window has no desk.
+    status: String,
+    #[serde(flatten)]
+    view: Option<DeskView>,
+}
+
+pub(crate) enum Desk {
+    /// Not asked for; or, with a reason, lost or elsewhere: then the window stays quiet until its user asks again.
+    Off(String),
+    Here {
+        session: Session,
+        claim: Box<Claim>,
+    },
+}
+
+impl Desk {
+    pub(crate) async fn claim(caller: &Caller, window: &str, force: bool) -> Result<Self> {
+        let claim = Claim {
+            store: caller.store().clone(),
+            agent: caller.require_agent()?.to_owned(),
+            window: limits::required("window's id", window)?,
+            socket: new_id(),
+        };
+        if desk_locks::claim(caller.store(), &caller.user, &claim.window, &claim.socket, force).await? {
+            let client = caller.cluster(Role::Agent)?.client;
+            let session = Session::open(client, claim.agent.clone(), Some(claim.clone()));
+            return Ok(Self::Here { session, claim: Box::new(claim) });
+        }
+        Ok(Self::Off("elsewhere".to_owned()))
+    }
+
+    /// True if another window has taken the desk. Another socket of this window fails it: a page that is still here then
+    /// connects again, and takes its desk back.
+    pub(crate) async fn review(&mut self) -> Result<bool> {
+        let Self::Here { claim, .. } = self else { return Ok(false) };
+        match claim.holder().await? {
+            Holder::Socket => Ok(false),
+            Holder::Window => Err(Problem::unavailable("the window has another socket")),
+            Holder::Other => {
+                *self = Self::Off("replaced".to_owned());
+                Ok(true)
+            }
+        }
+    }
+
+    pub(crate) async fn release(&mut self, caller: &Caller, reason: String) -> Result {
+        if let Self::Here { claim, .. } = std::mem::replace(self, Self::Off(reason)) {
+            desk_locks::release(caller.store(), &caller.user, &claim.socket).await?;
+        }
+        Ok(())
+    }
+
+    pub(crate) fn beat(&self, active: bool) {
+        if let Self::Here { session, .. } = self {
+            session.beat(active);
+        }
+    }
+
+    /// Waits for news of the session, and returns the reason if it has ended. Safe to cancel.
+    pub(crate) async fn changed(&mut self) -> Option<String> {
+        let Self::Here { session, .. } = self else { return std::future::pending().await };
+        let closed = session.state.changed().await.is_err();
+        session.state.borrow().ended.clone().or_else(|| closed.then(|| "logged_out".to_owned()))
+    }
+
+    /// The whole state of the desk, for the page.
+    pub(crate) async fn show(&self, caller: &Caller) -> Result<DeskNews> {
+        let state = match self {
+            Self::Off(reason) => return Ok(DeskNews { status: reason.clone(), view: None }),
+            Self::Here { session, .. } => session.state.borrow().clone(),
+        };
+        let mut offers = Vec::new();
+        for (offer, deadline) in state.offers {
+            let mut summary = conversation_lists::routed(caller.store(), &offer.conversation).await?;
+            summary.iter_mut().for_each(|summary| conversations::hide_preview(caller, summary));
+            let call = summary.as_ref().and_then(|summary| summary.call.as_ref());
+            let is_call = match &summary {
+                Some(_) => call.is_some(),
+                None => {
+                    calls::is_calling(caller.store(), &offer.customer, directory::channel(offer.channel()))
+                        .await?
+                }
+            };
+            if offer.connecting && !is_call {
+                continue;
+            }
+            offers.push(Offer {
+                is_call,
+                is_callback: offer.call_back.is_some() || call.is_some_and(|call| call.is_booked),
+                is_accepted: offer.connecting,
+                automatic: offer.automatic,
+                consult: offer.consult,
+                transfer: offer.queue.is_empty() && !offer.dedicated,
+                left_ms: deadline.saturating_duration_since(Instant::now()).as_millis() as u64,
+                total_ms: offer.deadline_us.saturating_sub(offer.made_at_us) / 1_000,
+                id: offer.id,
+                routing: offer.conversation,
+                summary,
+            });
+        }
+        let work = conversation_lists::work(caller.store(), caller.agent()).await?;
+        let status = if state.connected { "here" } else { "connecting" };
+        let view = DeskView { epoch: state.epoch, presence: state.presence, offers, work };
+        Ok(DeskNews { status: status.to_owned(), view: Some(view) })
+    }
+}
+
+/// Ends the caller's session at the cluster: its conversations wait again at once, instead of after the grace time.
+pub(crate) async fn hand_back(caller: &Caller, _: Nothing) -> Result<Nothing> {
+    log_out(caller, caller.require_agent()?).await?;
+    Ok(Nothing {})
+}
+
+/// The caller has checked its right to this agent.
+pub(crate) async fn log_out(caller: &Caller, agent: &str) -> Result {
+    let actor = Actor {
+        role: access::token::Role::Supervisor,
+        name: caller.user.email.clone(),
+        domain: Some(domain_of(agent)),
+        ..Actor::service(&caller.user.account)
+    };
+    let request = json!({ "agent": agent, "supervisor": caller.user.email });
+    caller.tier.cluster.acting(actor).call(agent, "Supervisor/LogOut", request).await.map(drop)
+}

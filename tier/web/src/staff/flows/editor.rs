@@ -1,0 +1,234 @@
+//! Calls about flows: drafts, versions and their review; and about one conversation's run.
+
+use crate::Result;
+use crate::api::{Id, Nothing, answers, requests};
+use crate::cluster::directory;
+use crate::staff::{Caller, done};
+use automations::Service;
+use flows::Flow;
+use flows::check::{CHAT, Kind};
+use flows::compare::{self, Difference};
+use flows::format::Action;
+use flows::rule::{TERMS, Term};
+use messages::ConversationId;
+use messages::automations::connections;
+use messages::reporting::facts::flow_steps::{self, Count};
+use messages::self_service::flows::{
+    self as stored, Binding, Draft, Listed, Names, Publication, Review, Version,
+};
+use messages::self_service::runs;
+use messages::sql::Json;
+use messages::touchpoints::touchpoint_configs;
+
+requests! {
+    pub(crate) struct SaveFlow {
+        /// Empty for a new one.
+        id: String,
+        /// That of the draft which it replaces.
+        revision: i64,
+        flow: Flow,
+    }
+
+    pub(crate) struct CheckFlow {
+        flow: Flow,
+    }
+
+    pub(crate) struct OfVersion {
+        id: String,
+        /// 0: the draft.
+        number: i64,
+    }
+
+    pub(crate) struct CompareVersions {
+        id: String,
+        /// 0: the draft.
+        from: i64,
+        to: i64,
+    }
+}
+
+/// A state of a draft.
+#[derive(Default, serde::Serialize, serde::Deserialize, ts_rs::TS)]
+#[serde(default)]
+pub(crate) struct FlowRevision {
+    id: String,
+    revision: i64,
+}
+
+answers! {
+    pub(crate) struct FlowRow {
+        #[serde(flatten)]
+        listed: Listed,
+        /// Those that have it.
+        touchpoints: Vec<String>,
+    }
+
+    /// The names that a flow can use.
+    pub(crate) struct FlowNames {
+        queues: Vec<String>,
+        agents: Vec<String>,
+        skills: Vec<String>,
+        bots: Vec<String>,
+        connections: Vec<FlowConnection>,
+        flows: Vec<String>,
+        /// The touchpoints that send a link, or that one leads to.
+        touchpoints: Vec<FlowTouchpoint>,
+        /// Those for the blanks of actions.
+        terms: Vec<Term>,
+    }
+
+    struct FlowConnection {
+        name: String,
+        service: Service,
+    }
+
+    struct FlowTouchpoint {
+        name: String,
+        /// `sms`, `link` or `chat`.
+        service: &'static str,
+        /// For a chat: the address of its own page.
+        page: String,
+    }
+
+    pub(crate) struct OpenedFlow {
+        #[serde(flatten)]
+        draft: Draft,
+        versions: Vec<Version>,
+        /// Of the last week.
+        counts: Vec<Count>,
+    }
+}
+
+pub(crate) async fn list(caller: &Caller, _: Nothing) -> Result<Vec<FlowRow>> {
+    let touchpoint_configs = touchpoint_configs::list(caller.store(), &caller.domain.id).await?;
+    let row = |listed: Listed| {
+        let users = touchpoint_configs
+            .iter()
+            .filter(|touchpoint_config| touchpoint_config.settings.flow == listed.id);
+        FlowRow {
+            touchpoints: users.map(|touchpoint_config| touchpoint_config.touchpoint.clone()).collect(),
+            listed,
+        }
+    };
+    Ok(stored::list(caller.store(), &caller.domain.id).await?.into_iter().map(row).collect())
+}
+
+async fn all_names(caller: &Caller) -> Result<Names> {
+    let skills = directory::skills(&caller.cluster(caller.user.role)?, &caller.domain.id).await?;
+    Ok(Names::of(caller.store(), &caller.domain.id, skills).await?)
+}
+
+/// The same without a call to the cluster, unless a flow has skills: going back must work in an outage too.
+async fn names_for(caller: &Caller, flow: &Flow) -> Result<Names> {
+    if flow
+        .steps
+        .iter()
+        .any(|step| matches!(&step.action, Action::Assign(assign) if !assign.skills.is_empty()))
+    {
+        return all_names(caller).await;
+    }
+    Ok(Names::of(caller.store(), &caller.domain.id, Vec::new()).await?)
+}
+
+pub(crate) async fn names(caller: &Caller, _: Nothing) -> Result<FlowNames> {
+    let names = match all_names(caller).await {
+        Err(problem) if problem.is_passing() => names_for(caller, &Flow::default()).await?,
+        names => names?,
+    };
+    let connections = connections::list(caller.store(), &caller.domain.id).await?.into_iter();
+    Ok(FlowNames {
+        queues: names.list(Kind::Queue),
+        agents: names.list(Kind::Agent),
+        skills: names.list(Kind::Skill),
+        bots: names.list(Kind::Bot),
+        connections: connections.map(|one| FlowConnection { name: one.name, service: one.service }).collect(),
+        flows: names.list(Kind::Flow),
+        touchpoints: touchpoints(caller).await?,
+        terms: TERMS.to_vec(),
+    })
+}
+
+async fn touchpoints(caller: &Caller) -> Result<Vec<FlowTouchpoint>> {
+    let touchpoint_configs = touchpoint_configs::list(caller.store(), &caller.domain.id).await?;
+    let describe = |Binding { id, name, .. }| {
+        let touchpoint_config =
+            touchpoint_configs.iter().find(|touchpoint_config| touchpoint_config.touchpoint == id)?;
+        let service = stored::service_of(touchpoint_config)?;
+        let page = (service == CHAT)
+            .then(|| format!("{}/chat/{}", caller.tier.customers_url(), touchpoint_config.public_key));
+        Some(FlowTouchpoint { name, service, page: page.unwrap_or_default() })
+    };
+    let named = stored::of_kind(caller.store(), &caller.domain.id, Kind::Touchpoint).await?;
+    Ok(named.into_iter().filter_map(describe).collect())
+}
+
+pub(crate) async fn get(caller: &Caller, Id { id }: Id) -> Result<OpenedFlow> {
+    let store = caller.store();
+    Ok(OpenedFlow {
+        draft: stored::get(store, &caller.domain.id, &id).await?,
+        versions: stored::versions(store, &id).await?,
+        counts: flow_steps::counts(store, &id).await?,
+    })
+}
+
+pub(crate) async fn save(caller: &Caller, SaveFlow { id, revision, flow }: SaveFlow) -> Result<FlowRevision> {
+    let mut tx = caller.store().begin().await?;
+    let draft = Draft { id, revision, draft: Json(flow) };
+    let Draft { id, revision, .. } =
+        stored::save(&mut tx, &caller.domain.id, &caller.user.name, draft).await?;
+    tx.commit().await?;
+    Ok(FlowRevision { id, revision })
+}
+
+pub(crate) async fn check(caller: &Caller, CheckFlow { flow }: CheckFlow) -> Result<Review> {
+    let names = names_for(caller, &flow).await?;
+    Ok(stored::review(caller.store(), &caller.domain.id, &names, flow, Vec::new()).await?)
+}
+
+pub(crate) async fn publish(
+    caller: &Caller,
+    FlowRevision { id, revision }: FlowRevision,
+) -> Result<Publication> {
+    let (store, domain) = (caller.store(), &caller.domain.id);
+    let names = names_for(caller, &stored::content(store, domain, &id, 0).await?).await?;
+    Ok(stored::publish(store, domain, &names, &caller.user.name, &id, revision).await?)
+}
+
+pub(crate) async fn go_back(caller: &Caller, OfVersion { id, number }: OfVersion) -> Result<Publication> {
+    let (store, domain) = (caller.store(), &caller.domain.id);
+    let names = names_for(caller, &stored::content(store, domain, &id, number).await?).await?;
+    Ok(stored::go_back(store, domain, &names, &id, number).await?)
+}
+
+pub(crate) async fn version(caller: &Caller, OfVersion { id, number }: OfVersion) -> Result<Flow> {
+    Ok(stored::content(caller.store(), &caller.domain.id, &id, number).await?)
+}
+
+pub(crate) async fn compare(
+    caller: &Caller,
+    CompareVersions { id, from, to }: CompareVersions,
+) -> Result<Vec<Difference>> {
+    let content = |number| stored::content(caller.store(), &caller.domain.id, &id, number);
+    Ok(compare::differences(&content(from).await?, &content(to).await?))
+}
+
+pub(crate) async fn delete(caller: &Caller, Id { id }: Id) -> Result<Nothing> {
+    let mut tx = caller.store().begin().await?;
+    stored::delete(&mut tx, &caller.domain.id, &id).await?;
+    done(tx).await
+}
+
+pub(crate) async fn run(caller: &Caller, Id { id }: Id<ConversationId>) -> Result<runs::View> {
+    let conversation = caller.readable(&id).await?.conversation;
+    if conversation.ended_at.is_some() {
+        crate::staff::settings::audit::note_reading(caller, "conversations/run", &id).await?;
+    }
+    Ok(runs::view(caller.store(), &conversation).await?)
+}
+
+pub(crate) async fn leave(caller: &Caller, Id { id }: Id<ConversationId>) -> Result<Nothing> {
+    caller.readable(&id).await?;
+    let mut tx = caller.store().begin().await?;
+    runs::interrupt(&mut tx, &id, &caller.user.name).await?;
+    done(tx).await
+}

@@ -1,0 +1,201 @@
+//! Calls about single people, and their list.
+
+use super::users::{self as user_calls, Extras};
+use crate::Result;
+use crate::api::{Id, Nothing, answers, requests};
+use crate::cluster::{Cluster, domain_of};
+use crate::people::{Desk, Office};
+use crate::staff::Caller;
+use messages::accounts::cluster_config;
+use messages::staff::oidc_subjects;
+use messages::staff::people::list::{self, Filter, Person};
+use messages::staff::people::onboarding::{self, FirstSteps};
+use messages::staff::people::{self, Language};
+use messages::staff::phones::{self, Phone};
+use messages::staff::users::{self, Role, User};
+
+/// Rows of a page.
+const PAGE: usize = 50;
+
+requests! {
+    pub(crate) struct ListPeople {
+        filter: Filter,
+        /// From 0.
+        page: usize,
+    }
+
+    pub(crate) struct SavePerson {
+        /// Absent: the agent stays without a user. Its `agent` is not read.
+        user: Option<User>,
+        /// The agent that had no user so far; optional.
+        agent: String,
+        /// Absent: the person has no desk in this domain, and a former one is deleted.
+        desk: Option<Desk>,
+        /// Empty: a new user has none, and that of another stays.
+        password: String,
+        language: Option<Language>,
+        /// The user's extension or number. Empty: none; absent: it stays.
+        phone: Option<String>,
+        /// Unbinds the user from the identity provider.
+        reset_sso: bool,
+    }
+
+    pub(crate) struct AddQueues {
+        names: Vec<String>,
+    }
+}
+
+answers! {
+    pub(crate) struct PeoplePage {
+        rows: Vec<Person>,
+        /// The number of all that the filter admits.
+        total: usize,
+        /// The wanted page, or else the last.
+        page: usize,
+    }
+
+    pub(crate) struct PersonName {
+        id: String,
+        name: String,
+        email: String,
+    }
+
+    pub(crate) struct PersonDetails {
+        user: Option<User>,
+        desk: Option<Desk>,
+        language: Option<Language>,
+        phone: String,
+        /// Whether the user is bound to a person at the identity provider.
+        sso: bool,
+    }
+
+    pub(crate) struct AddedQueues {
+        added: usize,
+    }
+}
+
+pub(crate) fn office<'a>(caller: &'a Caller, cluster: &'a Cluster) -> Office<'a> {
+    Office::new(caller.store(), cluster, &caller.domain).led_by(&caller.user.email)
+}
+
+/// The one whom an id of the list names.
+pub(crate) enum Somebody {
+    User(User),
+    /// An agent that no user works as.
+    Agent(cluster_config::Resource),
+}
+
+impl Somebody {
+    pub(crate) async fn of(caller: &Caller, id: &str) -> Result<Self> {
+        if !id.starts_with("agent_") {
+            return Ok(Self::User(users::get(caller.store(), &caller.user.account, id).await?));
+        }
+        caller.check_id(id)?;
+        let agent = cluster_config::get(caller.store(), id).await?;
+        if agent.id.is_empty() || agent.deleted {
+            return Err(crate::Problem::unknown("user"));
+        }
+        Ok(Self::Agent(agent))
+    }
+
+    pub(crate) fn name(&self) -> &str {
+        match self {
+            Self::User(user) => &user.name,
+            Self::Agent(agent) => &agent.name,
+        }
+    }
+
+    /// The agent, in any domain; empty without one.
+    pub(crate) fn agent(&self) -> &str {
+        match self {
+            Self::User(user) => &user.agent,
+            Self::Agent(agent) => &agent.id,
+        }
+    }
+}
+
+pub(crate) async fn first_steps(caller: &Caller, _: Nothing) -> Result<FirstSteps> {
+    Ok(onboarding::of(caller.store(), &caller.domain.id).await?)
+}
+
+pub(crate) async fn list(caller: &Caller, request: ListPeople) -> Result<PeoplePage> {
+    let people = list::find(caller.store(), &caller.domain, &request.filter).await?;
+    let total = people.len();
+    let page = request.page.min(total.saturating_sub(1) / PAGE);
+    Ok(PeoplePage { rows: people.into_iter().skip(page * PAGE).take(PAGE).collect(), total, page })
+}
+
+/// All that a filter admits, for choosers and for a selection beyond one page.
+pub(crate) async fn names(caller: &Caller, filter: Filter) -> Result<Vec<PersonName>> {
+    let people = list::find(caller.store(), &caller.domain, &filter).await?;
+    Ok(people.into_iter().map(|Person { id, name, email, .. }| PersonName { id, name, email }).collect())
+}
+
+pub(crate) async fn get(caller: &Caller, Id { id }: Id) -> Result<PersonDetails> {
+    let (somebody, cluster) = (Somebody::of(caller, &id).await?, caller.cluster(Role::Administrator)?);
+    let is_here = domain_of(somebody.agent()) == caller.domain.id;
+    let desk = if is_here { office(caller, &cluster).desk(somebody.agent()).await? } else { None };
+    let Somebody::User(user) = somebody else {
+        return Ok(PersonDetails { user: None, desk, language: None, phone: String::new(), sso: false });
+    };
+    let language = people::profile(caller.store(), &user.id).await?.language();
+    let sso = oidc_subjects::bound_users(caller.store(), &user.account).await?.contains(&user.id);
+    let phone = phones::of_user(caller.store(), &user.id).await?.typed;
+    Ok(PersonDetails { user: Some(user), desk, language, phone, sso })
+}
+
+/// Answers with the person's id in the list.
+pub(crate) async fn save(caller: &Caller, request: SavePerson) -> Result<Id> {
+    let SavePerson { user, agent, desk, password, language, phone, reset_sso } = request;
+    caller.check_id(&agent)?;
+    let cluster = caller.cluster(Role::Administrator)?;
+    let office = office(caller, &cluster);
+    let Some(user) = user else {
+        return Ok(Id { id: set_desk(&office, &agent, Some(desk.unwrap_or_default())).await? });
+    };
+
+    // All that can be refused comes before the cluster's part, which cannot be rolled back.
+    let agent = match user.id.as_str() {
+        "" => agent,
+        id => users::get(caller.store(), &caller.user.account, id).await?.agent,
+    };
+    let mut user = user_calls::within_account(caller, User { agent, ..user }).await?;
+    users::check(caller.store(), &user).await?;
+    let phone = phone.map(|typed| Phone::read(&typed, &caller.domain.settings.country)).transpose()?;
+    let password_hash = if password.is_empty() {
+        None
+    } else {
+        Some(users::hash_password(&caller.user.account, &password).await?)
+    };
+
+    if desk.is_some() || domain_of(&user.agent) == caller.domain.id {
+        user.agent = set_desk(&office, &user.agent, desk).await?;
+    }
+    let user = user_calls::within_account(caller, user).await?;
+    let id = user_calls::store(caller, &user, Extras { password_hash, reset_sso, language, phone }).await?;
+    Ok(Id { id })
+}
+
+/// Deletes an agent. A user is never deleted, so that the audit log keeps its names.
+pub(crate) async fn delete(caller: &Caller, Id { id }: Id) -> Result<Nothing> {
+    caller.check_id(&id)?;
+    let cluster = caller.cluster(Role::Administrator)?;
+    office(caller, &cluster).remove_desk(&id).await?;
+    Ok(Nothing {})
+}
+
+/// Makes, replaces or deletes a desk, and returns its agent.
+async fn set_desk(office: &Office<'_>, agent: &str, wanted: Option<Desk>) -> Result<String> {
+    let Some(wanted) = wanted else {
+        office.remove_desk(agent).await?;
+        return Ok(String::new());
+    };
+    let saved = office.save_desk(agent, &wanted.name, |desk| desk.clone_from(&wanted)).await?;
+    office.await_desk(&saved).await?;
+    Ok(saved.agent)
+}
+
+pub(crate) async fn add_queues(caller: &Caller, request: AddQueues) -> Result<AddedQueues> {
+    let cluster = caller.cluster(Role::Administrator)?;
+    Ok(AddedQueues { added: office(caller, &cluster).add_queues(&request.names).await? })
+}
