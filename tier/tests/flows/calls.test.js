@@ -266,12 +266,12 @@ describe("flows on calls", () => {
     async () => {
       const page = await admin.page("/flows");
       await press(page, "New flow");
-      await submit(page, { Name: "Calls", "Begin with": "Instead of waiting (calls)" }, "Create");
+      await submit(page, { Name: "Calls", "Start with": "A callback instead of waiting (calls)" }, "Create");
       await page.locator(".face:focus").waitFor();
       await press(page, "Test");
-      await press(page, "Let the wait run out");
+      await press(page, "Simulate timeout");
       await see(page, "Callback booked");
-      await press(page, "Circumstances");
+      await press(page, "Test settings");
       await fill(page, { "Caller’s number": "" });
       await press(page, "Apply");
       await see(page, "the caller's number is withheld");
@@ -282,7 +282,7 @@ describe("flows on calls", () => {
       await publish(shop, { ...draft, start: "Hi", steps: [say("Hi", "Hello", draft.start), ...draft.steps] }, id);
       await page.reload();
       await press(page, /^Problems/);
-      await see(page, "A call skips this step");
+      await see(page, "Calls skip this step");
     },
   );
 });

@@ -143,7 +143,7 @@ async function buildByKeyboard(page) {
   await pick("The flow starts with", "question");
   await enter("Name", "Topic");
   await enter("Text", "What is it about?");
-  await enter("Kind of answer", "A choice");
+  await enter("Answer type", "A choice");
   await push(button(page, "Add a choice"));
   await enter("Choice", "Invoice");
   await push(button(page, "Add a choice"));
@@ -151,7 +151,7 @@ async function buildByKeyboard(page) {
   await enter("Variable", "topic");
 
   await keys("Alt+U");
-  await see(dialog(page), "The exit “Invalid” leads nowhere");
+  await see(dialog(page), "The exit “Invalid” is not connected");
   await assertAccessible(page);
   await keys("Escape");
   await dialog(page).waitFor({ state: "detached" });
@@ -163,7 +163,7 @@ async function buildByKeyboard(page) {
   await lead("Nothing", "close");
   await enter("Text", "Bye from the first version");
   await lead("Invalid", "To billing");
-  await lead("Time is up", "Close");
+  await lead("Timeout", "Close");
 
   await keys("Alt+T");
   await enter("Write as the customer", "Hi");
@@ -172,13 +172,13 @@ async function buildByKeyboard(page) {
   await see(log(page), "Assigned: Billing");
   await page.locator(".present", { hasText: "To billing" }).waitFor();
   await assertAccessible(page);
-  await push(button(page, "Save as a case"));
+  await push(button(page, "Save as test case"));
   await enter("Name", "An invoice");
   await keys("Enter");
   await dialog(page).waitFor({ state: "detached" });
   await keys("Alt+C");
-  await see(page.getByRole("group", { name: "An invoice" }), "Passes");
-  await see(page, "3 exits are not covered by a case");
+  await see(page.getByRole("group", { name: "An invoice" }), "Passed");
+  await see(page, "3 exits are not covered by a test case");
 }
 
 async function publishByKeyboard(page, number) {
@@ -223,12 +223,12 @@ describe("flows in a browser", needsBrowser, () => {
 
     await press(page, "Versions");
     await see(dialog(page), "No differences.");
-    assert.equal(await page.locator("tr:has(.good) [data-label='Live runs']").textContent(), "2");
+    assert.equal(await page.locator("tr:has(.good) [data-label='Active runs']").textContent(), "2");
     await fill(page, { Compare: "Version 1" });
     await see(dialog(page).locator("del"), "Bye from the first version");
     await assertAccessible(page);
-    await press(page, "Go back to it");
-    await press(page.getByRole("dialog", { name: "Go back to it" }), "Go back to it");
+    await press(page, "Roll back");
+    await press(page.getByRole("dialog", { name: "Roll back" }), "Roll back");
     await see(page, "Published: version 1");
 
     await line.write(early, "2");
@@ -244,7 +244,7 @@ describe("flows in a browser", needsBrowser, () => {
     const card = desk.getByRole("region", { name: "Contact" });
     await see(card, "Welcome · Version 2");
     await see(card.getByRole("definition"), "Invoice");
-    await card.getByText("The way that it took").click();
+    await card.getByText("Path", { exact: true }).click();
     await see(card, "Topic → Invoice");
     await assertAccessible(desk);
 
@@ -263,7 +263,7 @@ describe("flows in a browser", needsBrowser, () => {
     await admin.goto(admin.url().replace("/admin/touchpoints", `/live/${id}`));
     await see(admin, "Now at “Topic”");
     assert.equal(await button(admin, "Transfer").count(), 0);
-    await press(admin, "Hand to a person");
+    await press(admin, "Hand over to an agent");
     await see(admin, "Fallback queue: Support");
     await button(admin, "Transfer").waitFor();
   });
@@ -271,7 +271,7 @@ describe("flows in a browser", needsBrowser, () => {
   it("the flows to start from pass their cases and are published, in both languages", async () => {
     const firm = await company(account);
     const languages = [
-      { locale: "en-GB", add: "New flow", name: "Name", begin: "Begin with", create: "Create", list: "All flows" },
+      { locale: "en-GB", add: "New flow", name: "Name", begin: "Start with", create: "Create", list: "All flows" },
       {
         locale: "es-ES",
         add: "Nuevo flujo",
@@ -441,7 +441,7 @@ describe("flows in a browser", needsBrowser, () => {
     await pick("leads to", "insert: condition");
     await fill(page, { Field: "Available agents", Operator: "≥" });
     await see(step(page, "Condition"), "Available agents (Billing) ≥ 0");
-    await fill(page, { Field: "Data of the site, app or call", "Its name": "plan", Operator: "is", Value: "Gold" });
+    await fill(page, { Field: "Site, app or call data", "Field name": "plan", Operator: "is", Value: "Gold" });
     await press(panel(page), /^Branch 1/);
     await pick("leads to", "Goodbye");
     await see(step(page, "Condition"), "plan is “Gold”");
@@ -493,29 +493,29 @@ describe("flows in a browser", needsBrowser, () => {
     await page.getByRole("link", { name: "All flows" }).click();
     await page.getByRole("link", { name: "Connections" }).click();
     await press(page, "New connection");
-    await press(page, /^HTTP address/);
-    await fill(page, { Name: "Shop", Address: address, Authentication: "Bearer token", "Token, key or password": "7" });
+    await press(page, /^HTTP endpoint/);
+    await fill(page, { Name: "Shop", URL: address, Authentication: "Bearer token", "Token, key or password": "7" });
     await press(page, "Save");
     await press(page, "Done");
     await page.getByRole("link", { name: "Flows", exact: true }).click();
     await page.getByRole("link", { name: "Orders" }).click();
     await press(page, "Test");
-    await press(page, "Circumstances");
+    await press(page, "Test settings");
     await press(page.getByRole("group", { name: "From the site or app" }), "Add");
     await assertAccessible(page);
     await submit(page, { Field: "order", Value: "A1" }, "Apply");
     await labelled(page, "Write as the customer").fill("Hi");
     await press(page, "Send");
-    await press(page, "Call it for real");
+    await press(page, "Send real request");
     await see(log(page), "It is /orders/A1 for Bearer 7");
-    await press(page, "Take back");
-    await press(page, "Make up a result");
-    const skeleton = await labelled(page, "JSON of the response").inputValue();
-    await submit(page, { "JSON of the response": skeleton.replace('""', '"lost"') }, "Apply");
+    await press(page, "Step back");
+    await press(page, "Simulate result");
+    const skeleton = await labelled(page, "Response body (JSON)").inputValue();
+    await submit(page, { "Response body (JSON)": skeleton.replace('""', '"lost"') }, "Apply");
     await see(log(page), "It is lost");
     await hasFocus(labelled(page, "Write as the customer"));
-    await press(page, "Take back");
-    await press(page, "Let it fail");
+    await press(page, "Step back");
+    await press(page, "Simulate failure");
     await see(log(page), "Fallback queue: Support");
   });
 
@@ -524,7 +524,7 @@ describe("flows in a browser", needsBrowser, () => {
     const flow = largeFlow();
     const page = await firm.admin.page("/flows");
     await press(page, "New flow");
-    await fill(page, { "Begin with": "A bot first, and a person on request" });
+    await fill(page, { "Start with": "A bot first, and an agent on request" });
     await dialog(page).getByRole("link", { name: "Create a bot" }).waitFor();
     await press(page, "Cancel");
     await press(page, "Import");
