@@ -139,7 +139,7 @@ describe("entrances", () => {
       [() => save({ webhook: "https://app.example/my hook" }), /without blanks/],
       [() => save({ webhook: "http://" }), /needs a host/],
       [() => save({ webhook: "https://app.example:70000/" }), /port/],
-      [() => link("https://crm.example/{Email}"), /'\{Email\}'.*\{id\}, \{email\}, \{phone\}/],
+      [() => link("https://crm.example/{Email}"), /'\{Email\}'.*\{contact.id\}, \{contact.email\}, \{contact.phone\}/],
       [() => link("https://crm.example/{id}/{order"), /'\{order'/],
     ]) {
       await assert.rejects(attempt(), { status: 400, message }, String(attempt));
@@ -147,6 +147,7 @@ describe("entrances", () => {
     await save({ sites: ["https://one.example/a?b=1,2"] });
     await save({ webhook: "https://[2001:db8::1]:8443/in?key=a@b" });
     await link("https://crm.example/find?q={email}&or={phone}#{id}");
+    await link("https://crm.example/find?q={contact.email}&or={contact.phone}#{contact.id}");
   });
 
   it("a route matches however its accents are encoded", async () => {

@@ -368,10 +368,10 @@ describe("the pages of e-mail", { skip: needsBrowser.skip || needsMail.skip }, (
     await press(admin, "New template");
     await fill(admin, { Name: "Ready", Text: "Dear {{contact}}, ", Channel: "E-mail" });
     await admin.getByRole("textbox", { name: "Text" }).click();
-    await typeAll(admin, "Control+End", " ", "Control+b", "{{thing}}", "Control+b", " is ready.");
+    await typeAll(admin, "Control+End", " ", "Control+b", "{vars.thing}", "Control+b", " is ready.");
     await assertAccessible(admin);
     await submit(admin);
-    await see(admin, "Dear {{contact}}, {{thing}} is ready.");
+    await see(admin, "Dear {{contact}}, {vars.thing} is ready.");
 
     await press(page, "New conversation");
     await page.getByRole("dialog").getByRole("searchbox").fill("Ben");

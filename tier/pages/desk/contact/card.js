@@ -3,6 +3,7 @@
 import "../load-styles.js";
 import { h, patch, webLink } from "../../lib/dom.js";
 import { coalesce } from "../../lib/net.js";
+import { fillContactLink } from "../../lib/placeholders.js";
 import { dateTime, isolated, language, moment, span, t, word } from "../../lib/text.js";
 import { attempt, button, facts, iconButton } from "../../lib/ui.js";
 import { avatar, CHANNELS, channel, nameOf } from "../../shell/labels.js";
@@ -18,11 +19,7 @@ const loadChanges = () => import("./dialogs.js");
 
 /** The contact's own link, or the domain's pattern if the contact has the addresses for it. @param {Card} card */
 function ownSystem({ contact, addresses }) {
-  const filled = directory.domain.settings.contact_link.replace(/\{(\w+)\}/g, (blank, wanted) => {
-    const address = addresses.find(({ kind }) => kind === wanted);
-    return address ? encodeURIComponent(address.normal) : blank;
-  });
-  const link = contact.link || (filled.includes("{") ? "" : filled);
+  const link = contact.link || fillContactLink(directory.domain.settings.contact_link, addresses);
   return link && webLink(link, t("open_in_system"));
 }
 

@@ -8,7 +8,9 @@ import { field } from "../../lib/form.js";
 import { fileError } from "../../lib/messages/composer.js";
 import { fill, t, word } from "../../lib/text.js";
 import { call, directory } from "../../shell/session.js";
-import { PLACEHOLDER } from "./reply-templates.js";
+
+/** The provider's own syntax, such as `{{1}}`. */
+const PLACEHOLDER = /\{\{([^{}]+)\}\}/g;
 
 /** A key is a blank's name, after the part that it is in. @param {string} key */
 function label(key) {
@@ -41,7 +43,7 @@ export async function fillApproved(touchpoint) {
   /** @param {string[]} typed */
   const filled = (typed) => Object.fromEntries(blanks.map(({ key }, at) => [key, typed[at].trim()]));
   /** @param {Fields} values */
-  const textWith = (values) => template.text.replace(PLACEHOLDER, (blank, key) => values[key] || blank);
+  const textWith = (values) => template.text.replace(PLACEHOLDER, (source, key) => values[key] || source);
   const asked = ask(name, {
     fields: [
       ...blanks.map(({ key, example }, at) => ({

@@ -1,24 +1,14 @@
+// The choice of a reply template, and the values of its variables.
+
 import "../load-styles.js";
 import { ask, pick } from "../../lib/dialog.js";
 import { fold } from "../../lib/folding.js";
+import { fillTemplate, keyOf, knownValues, placeholdersIn } from "../../lib/placeholders.js";
 import { t } from "../../lib/text.js";
 import { call, directory } from "../../shell/session.js";
 
-export const PLACEHOLDER = /\{\{([^{}]+)\}\}/g;
-
-/** Names of blanks and fields match without regard to case. @param {string} name */
-const keyOf = (name) => name.trim().normalize().toLowerCase();
-
-/** The links to touchpoints, by their names; and by a channel's name, that of its first. @returns {[string, string][]} */
-function links() {
-  return directory.touchpoints.toReversed().flatMap(({ id, name }) => {
-    const { link, channel } = directory.carriage[id] ?? {};
-    return link ? [channel, keyOf(`link ${name}`)].map((key) => /** @type {[string, string]} */ ([key, link])) : [];
-  });
-}
-
 /**
- * Asks for a template and for its blanks. Nothing if the agent cancels. Those of its `html` are still to be filled.
+ * Asks for a template and for its missing values. Returns nothing if the agent cancels. The caller fills in `html`.
  * @param {Summary} one @param {Details} details
  */
 export async function chooseTemplate(one, details) {
@@ -41,22 +31,28 @@ export async function chooseTemplate(one, details) {
   const { text, html } = chosen;
 
   // The agent's name is the one that customers see; the user's own name is private.
-  const certain = new Map([["agent", one.agent_name], ["contact", one.name], ...links()]);
+  const names = { agent: one.agent_name, contact: one.name };
+  const touchpoints = directory.touchpoints.map(({ id, name }) => ({ ...directory.carriage[id], name }));
+  const known = knownValues(names, touchpoints);
   const given = Object.entries({ ...details.data, ...details.form, contact: details.form.name });
   const suggested = new Map(given.map(([name, value]) => [keyOf(name), value]));
-  const labels = new Map(Array.from(text.matchAll(PLACEHOLDER), ([, name]) => [keyOf(name), name.trim()]));
-  const blanks = [...labels.keys()].filter((key) => !certain.get(key));
+
+  // The agent checks each value that the customer gave. A default is used where there is no such value.
+  const open = placeholdersIn(text).filter(({ key }) => !known.get(key));
+  const toAsk = open.filter(({ key, fallback }) => fallback === undefined || suggested.get(key));
+  const labels = new Map(toAsk.map(({ key, label }) => [key, label]));
+  const keys = [...labels.keys()];
   const values =
-    blanks.length === 0 ||
+    keys.length === 0 ||
     (await ask(t("fill_variables"), {
       text,
-      fields: blanks.map((key, at) => ({ name: String(at), label: labels.get(key) ?? key, required: true })),
-      values: blanks.map((key) => suggested.get(key)),
+      fields: [...labels.values()].map((label, at) => ({ name: String(at), label, required: true })),
+      values: keys.map((key) => suggested.get(key)),
       verb: t("insert"),
       action() {},
     }));
   if (!values) return;
-  /** @param {string} name @returns {string} */
-  const filled = (name) => certain.get(keyOf(name)) || (values[blanks.indexOf(keyOf(name))] ?? "");
-  return { text: text.replace(PLACEHOLDER, (_, name) => filled(name)), html, filled };
+  /** @param {import("../../lib/placeholders.js").Placeholder} placeholder @returns {string} */
+  const filled = ({ key, fallback = "" }) => known.get(key) || (values[keys.indexOf(key)] ?? fallback);
+  return { text: fillTemplate(text, filled), html, filled };
 }

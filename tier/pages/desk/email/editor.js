@@ -7,10 +7,10 @@ import { icon } from "../../lib/icons.js";
 import { fileError, PLAIN_RULES } from "../../lib/messages/composer.js";
 import { escaped, fromPlain, parse, reduce, toPlain } from "../../lib/messages/html-sanitizer.js";
 import { richText, withControl } from "../../lib/messages/rich-text.js";
+import { fillTemplate } from "../../lib/placeholders.js";
 import { isolated, moment, number, t } from "../../lib/text.js";
 import { attempt, button, iconButton } from "../../lib/ui.js";
 import { directory } from "../../shell/session.js";
-import { PLACEHOLDER } from "../editor/reply-templates.js";
 import { deleteEmailDraft, knownImage, loadEmailDraft, saveEmailDraft, showImage, toMessage } from "./drafts.js";
 import { defaultHeaders, isWithThirdParty, replyHeaders } from "./reply-headers.js";
 
@@ -249,12 +249,9 @@ export function emailEditor(conversation, reader, on) {
     /** @param {Awaited<ReturnType<typeof import("../editor/reply-templates.js").chooseTemplate>>} template */
     insert(template) {
       if (!template) return body.enter();
-      // Formatting may begin or end within a blank.
-      const tags = (/** @type {string} */ name) => (name.match(/<[^>]*>/g) ?? []).join("");
-      const html = template.html.replace(
-        PLACEHOLDER,
-        (_, name) => escaped(template.filled(toPlain(name))) + tags(name),
-      );
+      // Formatting may start or end within a placeholder, so its tags are kept.
+      const tags = (/** @type {string} */ source) => (source.match(/<[^>]*>/g) ?? []).join("");
+      const html = fillTemplate(template.html, (one, source) => escaped(template.filled(one)) + tags(source), toPlain);
       body.insert(html || fromPlain(template.text));
     },
     /** An editor that was not used follows new mails and signatures. */

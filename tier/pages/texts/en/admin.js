@@ -338,7 +338,7 @@ export const staff = {
   collection: "Collection",
   texts: "Texts",
   variables_in_templates_hint:
-    "{{contact}} and {{agent}} are filled automatically, and so are the links {{whatsapp}}, {{messenger}} and {{link Touchpoint’s name}}. The agent fills any other {{variable}}.",
+    "{contact.name} and {agent.name} are filled in automatically, and so are the links {link.whatsapp}, {link.messenger} and {link.Touchpoint name}. For a value that the agent enters, use a variable such as {vars.order}.",
   hours: "Opening hours",
   "about.hours": "A queue that has a schedule offers conversations to agents only while it is open.",
   new_schedule: "New schedule",
@@ -363,7 +363,8 @@ export const staff = {
   past_within_queues: "Agents read a contact's previous conversations only in their own queues",
   priority_numbers: "Show priorities as numbers",
   contact_link: "Link to customer records",
-  contact_link_hint: "For example, https://crm.example.com/{id}; also {email} or {phone}.",
+  contact_link_hint:
+    "For example, https://crm.example.com/{contact.id}. You can also use {contact.email} and {contact.phone}.",
   country: "Country",
   country_hint: "A code such as ES or GB. It applies to phone numbers that have no country code.",
   reject_reasons: "Reasons for rejecting an offer",

@@ -344,7 +344,7 @@ export const staff = {
   collection: "Colección",
   texts: "Textos",
   variables_in_templates_hint:
-    "{{contact}} y {{agent}} se rellenan solos, igual que los enlaces {{whatsapp}}, {{messenger}} y {{link Nombre del punto de contacto}}. El agente rellena cualquier otro {{variable}}.",
+    "{contact.name} y {agent.name} se rellenan automáticamente, igual que los enlaces {link.whatsapp}, {link.messenger} y {link.Nombre del punto de contacto}. Para un valor que introduce el agente, usa una variable como {vars.pedido}.",
   hours: "Horarios",
   "about.hours": "Una cola con horario solo ofrece conversaciones a los agentes mientras está abierta.",
   new_schedule: "Nuevo horario",
@@ -370,7 +370,8 @@ export const staff = {
   past_within_queues: "Los agentes leen las conversaciones anteriores de un contacto solo en sus colas",
   priority_numbers: "Mostrar las prioridades como números",
   contact_link: "Enlace a las fichas de clientes",
-  contact_link_hint: "Por ejemplo, https://crm.example.com/{id}; también {email} o {phone}.",
+  contact_link_hint:
+    "Por ejemplo, https://crm.example.com/{contact.id}. También puedes usar {contact.email} y {contact.phone}.",
   country: "País",
   country_hint: "Un código como ES o MX. Se aplica a los teléfonos sin prefijo internacional.",
   reject_reasons: "Motivos para rechazar una oferta",
