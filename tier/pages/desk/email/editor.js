@@ -1,4 +1,4 @@
-// The editor of a mail: recipients, subject, formatted text and files.
+// The editor of an e-mail: recipients, subject, formatted text and files.
 
 import "../load-styles.js";
 import { ask } from "../../lib/dialog.js";
@@ -20,137 +20,141 @@ const LINES = /** @type {const} */ (["to", "cc", "bcc", "subject"]);
 const EMPTY_LINE = "<div><br></div>";
 
 /**
+ * Everything that the editor shows except the body, which the browser edits in place.
+ * @typedef {object} State
+ * @property {import("./reply-headers.js").Heading} headers
+ * @property {File[]} files
+ * @property {boolean} isChosen whether the agent chose what to reply to; otherwise it is the customer's last e-mail
+ * @property {boolean} isTyped whether the agent typed in a header
+ * @property {boolean} showsCopies whether Cc and Bcc are shown
+ * @property {string} emptyBody the body of a new e-mail, which holds only the signatures
+ * @property {string} error
+ */
+
+/** @param {State["headers"]} headers */
+const withHeaders = (headers) => ({ headers, showsCopies: Boolean(headers.cc || headers.bcc) });
+
+/**
  * @param {string} conversation @param {import("../conversation/reader.js").Reader} reader
  * @param {{send(content: Omit<Outgoing, "id">): void, template(): Promise<void>}} on
  */
 export function emailEditor(conversation, reader, on) {
-  let heading = defaultHeaders([], undefined);
-  /** @type {File[]} */
-  let files = [];
-  /** Whether the heading was chosen or typed. Else it follows the customer's last mail. */
-  let isChosen = false;
-  let isTyped = false;
-  let blank = "";
-  const carriage = () => directory.carriage[reader.news?.summary.touchpoint ?? ""];
-  const rules = () => carriage() ?? PLAIN_RULES;
+  /** @type {State} */
+  const state = {
+    ...withHeaders(defaultHeaders([], undefined)),
+    files: [],
+    isChosen: false,
+    isTyped: false,
+    emptyBody: "",
+    error: "",
+  };
+  const capabilities = () => directory.carriage[reader.news?.summary.touchpoint ?? ""];
+  const rules = () => capabilities() ?? PLAIN_RULES;
 
   const body = richText({ label: t("mail_text"), picture: knownImage, onfiles: paste });
-  const inputs = LINES.map((name) =>
-    h("input", {
-      autocomplete: "off",
-      ...(name === "subject" ? { dir: "auto" } : { inputmode: "email", autocapitalize: "none", spellcheck: "false" }),
-      oninput: () => type(name),
-    }),
-  );
-  const lines = LINES.map((name, at) => h("label", "line", h("span", {}, t(name)), inputs[at]));
-  const copies = button(`${t("cc")}, ${t("bcc")}`, () => {
-    showCopies(true);
-    inputs[1].focus();
-  });
-  const about = h("p", { class: "answered", role: "status" });
-  const chosen = h("div", "chosen");
-  const error = h("p", { class: "bad", role: "alert" });
   const picker = h("input", { type: "file", multiple: true, hidden: true, onchange: () => attach(picker.files) });
-  const discard = iconButton("bin", t("discard"), askToDiscard);
-  const modes = h("div", "modes");
+  const [aboveBody, belowBody, modes, actions] = [h("div", "headers"), h("div"), h("div", "modes"), h("div", "ends")];
   const element = h(
     "form",
     { class: "composer email-editor", onsubmit: (event) => event.preventDefault() },
-    about,
-    h("div", "line", lines[0], copies),
-    lines.slice(1),
+    aboveBody,
     body.field,
-    chosen,
-    error,
-    h(
-      "div",
-      "tools",
-      modes,
-      body.toolbar,
-      picker,
-      h(
-        "div",
-        "ends",
-        discard,
-        iconButton("template", t("templates"), on.template, "Alt+P"),
-        iconButton("file", t("attach"), pick),
-        button(t("send"), send, { icon: "send", look: "icon primary" }),
-      ),
-    ),
+    belowBody,
+    h("div", "tools", modes, body.toolbar, picker, actions),
   );
-  element.querySelector(".primary")?.setAttribute("title", `${t("send")} (${withControl("Enter")})`);
+
+  /** @param {Partial<State>} changes */
+  function render(changes = {}) {
+    Object.assign(state, changes);
+    const copiesButton = !state.showsCopies && button(`${t("cc")}, ${t("bcc")}`, showCopies);
+    const [to, ...others] = LINES.map(headerLine);
+    patch(aboveBody, quoteNotice(), h("div", "line", to, copiesButton), others);
+    patch(
+      belowBody,
+      h("div", "chosen", state.files.map(fileButton)),
+      h("p", { class: "bad", role: "alert" }, state.error),
+    );
+    patch(actions, actionButtons());
+    if (body.read() === state.emptyBody) body.field.dataset.hint = t("write_reply");
+    else delete body.field.dataset.hint;
+  }
+
+  function quoteNotice() {
+    const { about, is_forward } = state.headers;
+    const mail = reader.mails.find((one) => one.number === about);
+    const isThirdParty = Boolean(mail && isWithThirdParty(mail));
+    const name = isolated(mail?.envelope?.from_name || mail?.envelope?.from || capabilities()?.address || "");
+    const quotes = isThirdParty ? "quotes_third_party" : "quotes";
+    const text = mail && t(is_forward ? "forwards" : quotes, { name, time: moment(mail.written_at ?? mail.sent_at) });
+    return h("p", { class: isThirdParty || is_forward ? "answered warm" : "answered", role: "status" }, text);
+  }
+
+  /** @param {(typeof LINES)[number]} name */
+  function headerLine(name) {
+    const input = h("input", {
+      autocomplete: "off",
+      ...(name === "subject" ? { dir: "auto" } : { inputmode: "email", autocapitalize: "none", spellcheck: "false" }),
+      value: state.headers[name],
+      oninput: () => edit({ headers: { ...state.headers, [name]: inputOf(name).value }, isTyped: true }),
+    });
+    const hidden = (name === "cc" || name === "bcc") && !state.showsCopies;
+    return h("label", { class: "line", hidden }, h("span", {}, t(name)), input);
+  }
+
+  /** @param {File} file */
+  function fileButton(file) {
+    function onclick() {
+      edit({ files: state.files.filter((other) => other !== file) });
+      body.enter();
+    }
+    return h(
+      "button",
+      { type: "button", "aria-label": `${t("remove")} ${file.name}`, onclick },
+      file.name,
+      icon("close"),
+    );
+  }
+
+  function actionButtons() {
+    const discardButton = iconButton("bin", t("discard"), askToDiscard);
+    discardButton.hidden = !hasDraft();
+    const sendButton = button(t("send"), send, { icon: "send", look: "icon primary" });
+    sendButton.title = `${t("send")} (${withControl("Enter")})`;
+    return [
+      discardButton,
+      iconButton("template", t("templates"), on.template, "Alt+P"),
+      iconButton("file", t("attach"), pick),
+      sendButton,
+    ];
+  }
+
+  /** @param {(typeof LINES)[number]} name */
+  const inputOf = (name) => aboveBody.querySelectorAll("input")[LINES.indexOf(name)];
 
   function signatures() {
-    const signed = [directory.signature, carriage()?.signature].filter(Boolean);
+    const signed = [directory.signature, capabilities()?.signature].filter(Boolean);
     return reduce(parse(EMPTY_LINE + signed.map((html) => `${EMPTY_LINE}<div>${html}</div>`).join("")));
   }
 
   function isUntouched() {
     const text = toPlain(body.read());
-    return (!text || text === toPlain(blank)) && !body.field.querySelector("img");
+    return (!text || text === toPlain(state.emptyBody)) && !body.field.querySelector("img");
   }
 
-  const isWritten = () => isTyped || files.length > 0 || !isUntouched();
+  const isWritten = () => state.isTyped || state.files.length > 0 || !isUntouched();
+  const hasDraft = () => state.isChosen || isWritten();
 
-  function save() {
-    error.textContent = "";
-    if (isChosen || isWritten())
-      saveEmailDraft(conversation, { heading, html: body.read(), isWritten: isWritten() }, files);
+  /** Shows a change that the agent made, and saves the draft. @param {Partial<State>} changes */
+  function edit(changes = {}) {
+    render({ error: "", ...changes });
+    const draft = { heading: state.headers, html: body.read(), isWritten: isWritten() };
+    if (hasDraft()) saveEmailDraft(conversation, draft, state.files);
     else deleteEmailDraft(conversation);
-    showState();
   }
 
-  function showState() {
-    discard.hidden = !isChosen && !isWritten();
-    if (body.read() === blank) body.field.dataset.hint = t("write_reply");
-    else delete body.field.dataset.hint;
-  }
-
-  /** @param {(typeof LINES)[number]} name */
-  function type(name) {
-    heading = { ...heading, [name]: inputs[LINES.indexOf(name)].value };
-    isTyped = true;
-    save();
-  }
-
-  /** @param {boolean} isShown */
-  function showCopies(isShown) {
-    lines[1].hidden = lines[2].hidden = !isShown;
-    copies.hidden = isShown;
-  }
-
-  function showHeading() {
-    for (const [at, name] of LINES.entries()) inputs[at].value = heading[name];
-    showCopies(Boolean(heading.cc || heading.bcc));
-    showAbout();
-  }
-
-  function showAbout() {
-    const mail = reader.mails.find((one) => one.number === heading.about);
-    const isAside = Boolean(mail && isWithThirdParty(mail));
-    const name = isolated(mail?.envelope?.from_name || mail?.envelope?.from || carriage()?.address || "");
-    const values = mail && { name, time: moment(mail.written_at ?? mail.sent_at) };
-    about.classList.toggle("warm", isAside || heading.is_forward);
-    patch(about, values && t(heading.is_forward ? "forwards" : isAside ? "quotes_third_party" : "quotes", values));
-  }
-
-  function showFiles() {
-    const remove = (/** @type {File} */ file) => {
-      files = files.filter((other) => other !== file);
-      showFiles();
-      save();
-      body.enter();
-    };
-    chosen.replaceChildren(
-      ...files.map((file) =>
-        h(
-          "button",
-          { type: "button", "aria-label": `${t("remove")} ${file.name}`, onclick: () => remove(file) },
-          file.name,
-          icon("close"),
-        ),
-      ),
-    );
+  function showCopies() {
+    render({ showsCopies: true });
+    inputOf("cc").focus();
   }
 
   function pick() {
@@ -163,15 +167,14 @@ export function emailEditor(conversation, reader, on) {
   /** @param {Iterable<File> | null | undefined} more @param {(file: File) => boolean} isInline */
   function attach(more, isInline = () => false) {
     const all = [...(more ?? [])];
-    const against = all.map((file) => fileError(file, rules(), t));
-    for (const file of all.filter((_, at) => !against[at])) {
+    const errors = all.map((file) => fileError(file, rules(), t));
+    const files = [...state.files];
+    for (const file of all.filter((_, at) => !errors[at])) {
       if (isInline(file)) body.insert(`<img src="${showImage(file)}">`);
-      else files = [...files, file];
+      else files.push(file);
     }
     picker.value = "";
-    showFiles();
-    save();
-    error.textContent = against.find(Boolean) ?? "";
+    edit({ files, error: errors.find(Boolean) ?? "" });
     body.enter();
   }
 
@@ -182,19 +185,19 @@ export function emailEditor(conversation, reader, on) {
 
   function load(problem = "") {
     const draft = loadEmailDraft(conversation);
-    blank = signatures();
-    heading = draft?.heading ?? defaultHeaders(reader.mails, reader.news?.details);
-    files = draft?.files ?? [];
-    body.write(draft?.html ?? blank);
-    isChosen = Boolean(draft);
-    isTyped = Boolean(draft?.isWritten) && isUntouched() && !files.length;
-    showHeading();
-    showFiles();
-    showState();
-    error.textContent = problem || (draft?.lost.length ? t("problem.FILE_LOST", { name: draft.lost.join(", ") }) : "");
+    const files = draft?.files ?? [];
+    state.emptyBody = signatures();
+    body.write(draft?.html ?? state.emptyBody);
+    render({
+      ...withHeaders(draft?.heading ?? defaultHeaders(reader.mails, reader.news?.details)),
+      files,
+      isChosen: Boolean(draft),
+      isTyped: Boolean(draft?.isWritten) && isUntouched() && !files.length,
+      error: problem || (draft?.lost.length ? t("problem.FILE_LOST", { name: draft.lost.join(", ") }) : ""),
+    });
   }
 
-  function startAnew() {
+  function reset() {
     deleteEmailDraft(conversation);
     load();
     body.enter();
@@ -202,11 +205,11 @@ export function emailEditor(conversation, reader, on) {
 
   async function askToDiscard() {
     const question = { text: t("discard_text"), verb: t("discard"), danger: true, action() {} };
-    if (!isWritten() || (await ask(t("discard"), question))) startAnew();
+    if (!isWritten() || (await ask(t("discard"), question))) reset();
   }
 
   /** @param {ReturnType<typeof toMessage>} message */
-  function reasonAgainst({ text, files: uploads, letter }) {
+  function validate({ text, files: uploads, letter }) {
     const { text_max, files_max } = rules();
     if (!letter.to.length) return t("no_recipient");
     if (isUntouched() && !uploads.length && !letter.is_forward) return t("nothing_written");
@@ -215,15 +218,15 @@ export function emailEditor(conversation, reader, on) {
   }
 
   function send() {
-    const message = toMessage({ heading, html: body.read() }, files);
-    error.textContent = reasonAgainst(message);
-    if (!message.letter.to.length) inputs[0].focus();
-    if (error.textContent) return;
+    const message = toMessage({ heading: state.headers, html: body.read() }, state.files);
+    render({ error: validate(message) });
+    if (!message.letter.to.length) inputOf("to").focus();
+    if (state.error) return;
     on.send(message);
-    startAnew();
+    reset();
   }
 
-  body.field.oninput = save;
+  body.field.oninput = () => edit();
   element.onkeydown = (event) => {
     if (event.isComposing) return;
     const isInLine = event.target instanceof HTMLInputElement;
@@ -256,18 +259,16 @@ export function emailEditor(conversation, reader, on) {
     },
     /** An editor that was not used follows new mails and signatures. */
     refresh() {
-      if (isChosen || !discard.hidden) return showAbout();
+      if (hasDraft()) return render();
       const usual = defaultHeaders(reader.mails, reader.news?.details);
-      if (usual.about !== heading.about || usual.to !== heading.to || signatures() !== blank) load();
+      if (usual.about !== state.headers.about || usual.to !== state.headers.to || signatures() !== state.emptyBody)
+        load();
     },
     /** The text that is written stays. @param {Message} mail @param {import("./reply-headers.js").Way} way */
     answer(mail, way) {
-      heading = replyHeaders(mail, way);
-      [isChosen, isTyped] = [true, false];
-      showHeading();
-      save();
-      if (heading.to) body.enter();
-      else inputs[0].focus();
+      edit({ ...withHeaders(replyHeaders(mail, way)), isChosen: true, isTyped: false });
+      if (state.headers.to) body.enter();
+      else inputOf("to").focus();
     },
   };
 }
