@@ -1,7 +1,7 @@
-// The pages' own types. Those of the server are generated, in api.d.ts.
+// The pages' own types. Those of the server are generated, in api.d.ts and cluster.d.ts.
 
 type Fields = Record<string, string>;
-/** A message of the cluster's API, or the values of a form. */
+/** A request to the cluster, or the values of a form. */
 // biome-ignore lint/suspicious/noExplicitAny: the .proto files and the form's fields give the shape
 type Json = any;
 type Child = Node | string | number | false | null | undefined | Child[];
@@ -48,11 +48,21 @@ type ThreadNews = Api.ThreadView & { problem?: Refusal };
 /** A request, in which the server gives missing fields their defaults. */
 type Sparse<T> = T extends unknown[] ? T : T extends object ? { [K in keyof T]?: Sparse<T[K]> } : T;
 /** A method of the cluster, such as `Admin/GetDomain`. */
-type ClusterMethod = `${"Admin" | "AgentDesk" | "Supervisor"}/${string}`;
+type ClusterMethod = keyof Cluster.Responses;
+/** The names of one service's methods, such as `GetDomain`. */
+type MethodOf<Service extends string, All = ClusterMethod> = All extends `${Service}/${infer Name}` ? Name : never;
+/** A row of one of the cluster's lists. It always has its settings. */
+type ListRow<Row> = Row & Required<Pick<Row, keyof Row & ("settings" | "schedule")>> & { id: string; name: string };
+interface ListRows {
+  Agents: Resource;
+  Queues: ListRow<Cluster.Responses["Admin/ListQueues"]["queues"][number]>;
+  Schedules: ListRow<Cluster.Responses["Admin/ListSchedules"]["schedules"][number]>;
+  Touchpoints: ListRow<Cluster.Responses["Admin/ListTouchpoints"]["touchpoints"][number]>;
+}
 type StaffCall = <Name extends keyof Api.Calls | ClusterMethod>(
   name: Name,
   input?: Name extends keyof Api.Calls ? Sparse<Api.Calls[Name]["request"]> : Json,
-) => Promise<Name extends keyof Api.Calls ? Api.Calls[Name]["answer"] : Json>;
+) => Promise<Name extends keyof Api.Calls ? Api.Calls[Name]["answer"] : Cluster.Responses[Name & ClusterMethod]>;
 
 /** A message on its way. */
 interface Outgoing {

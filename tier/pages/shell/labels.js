@@ -62,7 +62,7 @@ export function routeTags({ queues, touchpoint }) {
 export const queueTags = (ids) =>
   ids.map((id) => h("span", "tag", directory.queues.find((queue) => queue.id === id)?.name ?? id));
 
-/** @param {Resource[]} resources @returns {Choice[]} */
+/** @param {{id: string, name: string, deleted?: boolean}[]} resources @returns {Choice[]} */
 export const named = (resources) => resources.filter(({ deleted }) => !deleted).map(({ id, name }) => [id, name]);
 
 /** A filter's choices. @param {Choice[]} choices @returns {Partial<Field>} */

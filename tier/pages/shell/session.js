@@ -46,7 +46,11 @@ export function navigate(address) {
 /** @type {StaffCall} */
 export const call = (name, input) => post(url(`/api/${name}`), input ?? {});
 
-/** A command of this desk. @param {string} method @param {object} input */
+/**
+ * A command of this desk.
+ * @template {MethodOf<"AgentDesk">} Method
+ * @param {Method} method @param {Json} input
+ */
 export const command = (method, input) => call(`AgentDesk/${method}`, { ...input, epoch: desk.epoch });
 
 /** For lists that the next signal reads again. @param {unknown} error */

@@ -15,7 +15,8 @@ import { compare, matcher, searchable } from "./searchable-choices.js";
 
 /**
  * All rows of a list, each with a `name`, and sorted by it.
- * @param {"Queues" | "Agents" | "Touchpoints" | "Schedules"} kind @returns {Promise<Json[]>}
+ * @template {keyof ListRows} Kind
+ * @param {Kind} kind @returns {Promise<ListRows[Kind][]>}
  */
 export async function listAll(kind) {
   // Agents may be thousands, and their names are enough: the store's copy is much smaller than the cluster's list.
@@ -23,7 +24,7 @@ export async function listAll(kind) {
   return (kind === "Queues" ? toldApart(rows) : rows).sort((one, other) => compare(one.name, other.name));
 }
 
-/** @param {string} kind @returns {Promise<Json[]>} */
+/** @param {keyof ListRows} kind @returns {Promise<Json[]>} */
 async function fromCluster(kind) {
   const rows = [];
   let after = "";
@@ -33,7 +34,7 @@ async function fromCluster(kind) {
       limit: 1000,
       follows_next: kind === "Schedules" ? undefined : true,
     });
-    rows.push(...page[kind.toLowerCase()]);
+    rows.push(...Reflect.get(page, kind.toLowerCase()));
     after = page.next;
   } while (after);
   return rows.map((row) => ({ id: row.name, name: row.settings?.name ?? row.settings?.address, ...row }));

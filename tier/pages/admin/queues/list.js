@@ -31,7 +31,7 @@ async function checkFree(name, own) {
   if (others.some(({ settings }) => fold(settings.name) === fold(name))) throw new Error(t("name_taken"));
 }
 
-/** @param {Json} row @param {Choice[]} schedules @returns {import("../../lib/dialog.js").Question} */
+/** @param {ListRows["Queues"] | undefined} row @param {Choice[]} schedules @returns {import("../../lib/dialog.js").Question} */
 function edit(row, schedules) {
   let queue = row?.id;
   const wraps = (/** @type {Json} */ values) => values.wrap_up_max_ms > 0;
@@ -81,9 +81,10 @@ async function setHours(changeSelected, schedules) {
 }
 
 /** @param {boolean} paused */
-const pausing = (paused) => (/** @type {Json} */ row) => call("Supervisor/PauseQueue", { queue: row.id, paused });
+const pausing = (paused) => (/** @type {ListRows["Queues"]} */ row) =>
+  call("Supervisor/PauseQueue", { queue: row.id, paused });
 
-/** @param {Json} row */
+/** @param {ListRows["Queues"]} row */
 const membersLink = ({ id, agents }) =>
   h("a", { href: url(`/admin/queues/${id}`) }, t("member_count", { count: agents }));
 

@@ -78,7 +78,10 @@ const USUAL = {
 /** The schedules, each with the queues that keep to it. */
 async function load() {
   const [schedules, queues] = await Promise.all([listAll("Schedules"), listAll("Queues")]);
-  return schedules.map((row) => ({ ...row, queues: queues.filter(({ hours }) => hours?.hours.schedule === row.name) }));
+  return schedules.map((row) => ({
+    ...row,
+    queues: queues.filter(({ hours }) => hours?.hours?.schedule === row.name),
+  }));
 }
 
 /** @param {{queues: {name: string}[]}} row */

@@ -38,7 +38,7 @@ const toRule = (row) => ({
   [row.action]: row.action === "close" ? joinReason(row.reason, row.told) : (row[row.action] ?? true),
 });
 
-/** @param {Json} queue */
+/** @param {ListRows["Queues"]} queue */
 export async function editPolicy(queue) {
   const others = named(await listAll("Queues")).filter(([id]) => id !== queue.id);
   const argument = (/** @type {string} */ name) => ({

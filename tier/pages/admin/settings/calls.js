@@ -7,10 +7,10 @@ import { call } from "../../shell/session.js";
 const VOICE = "CHANNEL_VOICE";
 const CALLBACK = { attempts: 3, retry_after_ms: 600_000, dial_ms: 60_000, expires_after_ms: 14_400_000 };
 
-/** @param {Json} [handling] @returns {Json} */
-const ofVoice = (handling) => handling?.channels.find((/** @type {Json} */ { channel }) => channel === VOICE);
+/** @param {Cluster.Handling} [handling] */
+const ofVoice = (handling) => handling?.channels.find(({ channel }) => channel === VOICE);
 
-/** @param {Json} [handling] @returns {number | null} */
+/** @param {Cluster.Handling} [handling] @returns {number | null} */
 export const connectTime = (handling) => ofVoice(handling)?.connect_ms ?? null;
 
 /** @returns {{title: string, fields: Field[]}[]} */
@@ -58,9 +58,9 @@ export async function saveCallValues(before, values) {
   await call("Admin/ChangeDomain", { settings, mask: Object.keys(settings) });
 }
 
-/** @param {Json} handling @param {number | null} ms */
+/** @param {Cluster.Handling | undefined} handling @param {number | null} ms */
 function withConnectTime(handling, ms) {
-  const others = handling?.channels.filter((/** @type {Json} */ { channel }) => channel !== VOICE) ?? [];
+  const others = handling?.channels.filter(({ channel }) => channel !== VOICE) ?? [];
   const voice = { ...ofVoice(handling), channel: VOICE, connect_ms: ms || undefined };
   return { ...handling, channels: ms || "idle_weight" in voice ? [...others, voice] : others };
 }

@@ -14,8 +14,7 @@ import { showSearchSetting } from "./message-search.js";
 
 /** @param {HTMLElement} element */
 export async function weights(element) {
-  /** @type {{channel: string, points: number}[]} */
-  const present = (await call("Admin/GetDomain")).settings.weights;
+  const present = (await call("Admin/GetDomain")).settings?.weights ?? [];
   const channels = channelChoices.filter(([name]) => name !== "CHANNEL_VOICE");
   element.append(
     h(

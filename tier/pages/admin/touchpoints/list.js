@@ -80,11 +80,12 @@ function nextStep([first]) {
 /** @param {Json} row @param {Json} values @param {FlowChoice} flows */
 async function save(row, values, flows) {
   const settings = toSettings(values);
-  const { id = row.id } = await call(row ? "Admin/UpdateTouchpoint" : "Admin/CreateTouchpoint", {
+  const response = await call(row ? "Admin/UpdateTouchpoint" : "Admin/CreateTouchpoint", {
     mutation: row && unchanged(row),
     touchpoint: row?.id,
     settings,
   });
+  const id = "id" in response ? response.id : row.id;
   if (values.flow === (row?.entrance?.settings.flow ?? "")) return;
   // The touchpoint is saved, so its dialog closes, and a refusal of the flow shows after that.
   await flows.save(id, values).catch((error) => setTimeout(() => toast(explain(error))));

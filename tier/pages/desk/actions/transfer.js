@@ -66,7 +66,7 @@ export async function sendNote({ id }, text) {
   if (text) await call("conversations/send", { conversation: id, id: randomId(), text, note: true });
 }
 
-/** @param {Summary} one @param {(target: Target) => Promise<Json>} send */
+/** @param {Summary} one @param {(target: Target) => Promise<Cluster.Responses["AgentDesk/Transfer"]>} send */
 export async function transfer(one, send) {
   const chosen = await askTransfer([one], one.owner);
   if (!chosen) return;

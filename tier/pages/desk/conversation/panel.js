@@ -38,7 +38,10 @@ export function conversationPanel(id, go, signal) {
   let seen = 0;
   let shown = "";
 
-  /** @param {string} method @param {Json} input */
+  /**
+   * @template {MethodOf<"AgentDesk">} Method
+   * @param {Method} method @param {Json} input
+   */
   async function leave(method, input = {}) {
     await writing.flushed();
     const receipt = await command(method, { conversation: reader.news?.summary.routing, ...input });
