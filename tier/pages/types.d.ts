@@ -108,7 +108,7 @@ interface Field {
   /** The values that a change of this field writes into others. */
   fills?: (values: Json, former: Json) => Json;
   hint?: string;
-  /** A line below the field, for values that are valid but may be a slip. */
+  /** A line below the field, for values that are valid but may be a mistake. */
   remark?: (values: Json) => string;
   required?: boolean;
   min?: number;

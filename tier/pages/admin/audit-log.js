@@ -1,4 +1,4 @@
-// The audit log of the account, in sentences and names.
+// The account's audit log.
 
 import { pick } from "../lib/dialog.js";
 import { h, patch } from "../lib/dom.js";
@@ -30,7 +30,7 @@ function reference(action, id, domain) {
   const isAboutContact = action.startsWith("contacts/") || action === "download/person";
   if (isAboutContact) return h("a", { href: url(`/contacts/${id}`) }, t("contact"));
   if (!ABOUT_CONVERSATION.test(action)) return null;
-  // Another domain needs a page of its own.
+  // A link into another workspace needs a full page load.
   const target = domain === directory.domain.id ? null : "_self";
   return h("a", { href: url(`/history/${id}`, { domain }), target }, t("conversation"));
 }

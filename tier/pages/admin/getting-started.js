@@ -1,4 +1,4 @@
-// The way from an empty domain to its first conversation.
+// The checklist that leads from an empty workspace to its first conversation.
 
 import { h, patch } from "../lib/dom.js";
 import { icon } from "../lib/icons.js";

@@ -1,4 +1,4 @@
-// The agent's own phone: the one that rings for her calls.
+// The phone that rings for the agent's calls.
 
 import "./load-styles.js";
 import { ask } from "../lib/dialog.js";

@@ -26,7 +26,7 @@ function clock(ms) {
   return hours ? `${hours}:${padded(minutes)}:${padded(seconds)}` : `${minutes}:${padded(seconds)}`;
 }
 
-/** The time since the two were joined. @param {TrackedCall} one */
+/** The time since the call was connected. @param {TrackedCall} one */
 function timer({ call }) {
   if (!call?.answered_at) return null;
   const text = clock((call.ended_at ?? now()) - call.answered_at);
@@ -50,7 +50,7 @@ function words({ call, name, transfer, summary, isHeldAtPhone }) {
   );
 }
 
-/** One element for both ways, so that it keeps the focus. @param {string} conversation @param {boolean} isHeld */
+/** Hold and Resume share one element, so that it keeps the focus. @param {string} conversation @param {boolean} isHeld */
 function holdButton(conversation, isHeld) {
   const label = t(isHeld ? "call_resume" : "call_hold");
   const onclick = once(() => call("calls/hold", { conversation, is_held: !isHeld }));
@@ -84,13 +84,13 @@ function liveControls(summary, { state, is_held }, isHeldAtPhone) {
   ];
 }
 
-/** A wrong number is not dialled again unseen. @param {TrackedCall} one @param {Summary} summary */
+/** The agent must review a wrong number before it is dialled again. @param {TrackedCall} one @param {Summary} summary */
 function callAgain({ name, call }, { root, continues, number, touchpoint }) {
   const callee = { contact: root, continues };
   return call?.outcome === "wrong_number" ? callCustomer(callee, true) : dial(callee, name, { number, touchpoint });
 }
 
-/** A wrap-up holds the call's points, so it comes before another try. @param {TrackedCall} one */
+/** A wrap-up still uses the call's capacity, so it must be completed before the agent calls again. @param {TrackedCall} one */
 function controls(one) {
   const { id, summary, call, stage } = one;
   if (stage === "wrapping") return !isOpen(id) && button(t("call_wrap_up"), () => open(id), { look: "primary" });
@@ -117,7 +117,7 @@ function row(one) {
   );
 }
 
-/** An agent without a phone that a line may ring gets no calls, and nothing else would tell her. */
+/** An agent whose phone no line may dial gets no calls, and would not otherwise find out. */
 function phoneReminder() {
   const { phone, lines } = directory;
   const isReachable = phone && lines.some(({ may_ring_own }) => may_ring_own);

@@ -15,7 +15,7 @@ const UNFAILED = ["", "completed", "cancelled", "closed"];
 const TRANSFER_EVENTS = ["transfer", "transfer_failed", "joined"];
 
 export class TrackedCall {
-  /** The last that the agent was allowed to read. @type {Summary | undefined} */
+  /** The latest update that the agent was allowed to read. @type {Summary | undefined} */
   summary;
   /** @type {Api.Call | null | undefined} */
   call;
@@ -23,10 +23,10 @@ export class TrackedCall {
   transfer;
   /** Its stage while it is the agent's. @type {Summary["stage"] | undefined} */
   stage;
-  /** Somebody else has it now, or the agent has dismissed it. */
+  /** Another agent has the call now, or this agent has dismissed it. */
   isGone = false;
   #wasMine = false;
-  /** It outlasts `is_held` by the time that the exchange takes to resume. */
+  /** It outlasts `is_held` by the time that the PBX takes to resume. */
   #isHeldAtDesk = false;
   /** The time at which this page learnt of the end. */
   #endSeenAt = 0;
@@ -55,7 +55,7 @@ export class TrackedCall {
     return this.isGone || Boolean(this.#endSeenAt && !this.hasFailed && now() - this.#endSeenAt > ENDED_MS);
   }
 
-  /** The desk's list has a change of the contact, which the call's own news do not bring. @param {Summary} one */
+  /** Contact changes arrive with the desk's list, not with the call's own updates. @param {Summary} one */
   notice(one) {
     // A name that a visitor has typed stays with the chat.
     this.name = nameOf(desk.work.find(({ id }) => id === one.continues) ?? one);

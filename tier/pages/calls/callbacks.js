@@ -7,7 +7,7 @@ import { nameOf } from "../shell/labels.js";
 import { desk, line, on } from "../shell/session.js";
 import { followed } from "./call-tracker.js";
 
-/** The list follows an offer's end by the follower's lag. */
+/** The list is updated slightly after an offer ends, because routing events arrive with a delay. */
 const LAG_MS = 3000;
 
 /** The callbacks whose customers' phones ring. @type {Summary[]} */

@@ -1,4 +1,4 @@
-// Calls that an agent begins. The screen stays as it is: the bar shows the rest.
+// Calls that an agent starts. The screen stays as it is: the bar shows the rest.
 
 import "./load-styles.js";
 import { ask } from "../lib/dialog.js";

@@ -1,4 +1,4 @@
-// The frame of lines and standing bars: values upwards, places from left to right.
+// The axes of line charts and vertical bar charts.
 
 import { bandAt, label, svg, widest } from "./svg.js";
 import { ticks, tickText } from "./units.js";
@@ -12,7 +12,7 @@ const PX_PER_STEP = 32;
 const STRIDES = [1, 2, 3, 4, 6, 7, 8, 12, 14, 24, 28];
 
 /**
- * The names of as many places as have room.
+ * Labels as many categories as fit.
  * @param {ChartPlace[]} places @param {(place: number) => number} x @param {number} y @param {number} width
  */
 export function placeLabels(places, x, y, width) {

@@ -1,4 +1,4 @@
-// Bars: beside each other or stacked, standing or lying.
+// Bar charts: grouped or stacked, vertical or horizontal.
 
 import { axes } from "./axes.js";
 import { previousPeriodLine } from "./lines.js";
@@ -6,10 +6,10 @@ import { bandAt, clipped, label, svg, tone, widest } from "./svg.js";
 import { largest, written } from "./units.js";
 
 const STANDING_PX_MAX = 44;
-const LYING_PX = 14;
-const LYING_GROUPED_PX = 11;
+const HORIZONTAL_PX = 14;
+const HORIZONTAL_GROUPED_PX = 11;
 const GAP_PX = 10;
-/** So few lying bars get more room. */
+/** Up to this many horizontal bars get more space. */
 const FEW_PLACES = 7;
 
 /** Null where no list knows a value. @param {ChartPlace[]} places @param {(ChartValues | undefined)[]} lists @returns {ChartValues} */
@@ -109,7 +109,7 @@ function standing(chart, width) {
 function lying(chart, width) {
   const { places, unit } = chart;
   const { lanes, extent, most, marks, seriesAt } = arrange(chart);
-  const thickness = lanes.length > 1 ? LYING_GROUPED_PX : LYING_PX;
+  const thickness = lanes.length > 1 ? HORIZONTAL_GROUPED_PX : HORIZONTAL_PX;
   const pitch = thickness + 2;
   const gap = places.length > FEW_PLACES ? GAP_PX / 2 : 1.5 * GAP_PX;
   const band = lanes.length * pitch + gap;

@@ -1,4 +1,4 @@
-// A chart: its drawing at the present width, legend, tooltip and table. It follows pointer and keyboard.
+// A chart: its drawing at the current width, legend, tooltip and table. It follows pointer and keyboard.
 
 import { h, patch } from "../lib/dom.js";
 import { addStyles } from "../lib/styles.js";

@@ -1,4 +1,4 @@
-// Lines, with the former period dashed.
+// Lines, with the previous period dashed.
 
 import { axes } from "./axes.js";
 import { svg, tone } from "./svg.js";

@@ -11,7 +11,7 @@ interface ChartPlace {
   label: string;
   /** Its short form on the axis. An empty one leaves the place without. */
   tick?: string;
-  /** Its counterpart in the former period. */
+  /** Its counterpart in the previous period. */
   formerLabel?: string;
 }
 
@@ -38,11 +38,11 @@ interface ChartData {
   axis: string;
   places: ChartPlace[];
   series: ChartSeries[];
-  /** What `former` stands for, if not "Former period". */
+  /** What `former` stands for, if not "Previous period". */
   previousName?: string;
-  /** Bars lie, one below the other, which suits names. */
+  /** Horizontal bars, which suits names. */
   isLying?: boolean;
-  /** Of lines and standing bars. */
+  /** Of lines and vertical bars. */
   heightPx?: number;
   /** Follows a click or Enter. */
   open?(point: ChartPoint): unknown;

@@ -38,5 +38,5 @@ document.body.append(
   ),
 );
 await exchange();
-// The next look mends a failed one.
+// The next poll makes up for a failed one.
 setInterval(() => exchange().catch(() => {}), REFRESH_MS);

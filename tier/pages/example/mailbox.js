@@ -51,5 +51,5 @@ function write(answered) {
 document.body.append(h("main", "mailbox", h("h1", "unseen", t("try_mailbox")), about, editor, list));
 write();
 await exchange();
-// The next look mends a failed one.
+// The next poll makes up for a failed one.
 setInterval(() => exchange().catch(() => {}), REFRESH_MS);

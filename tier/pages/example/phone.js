@@ -61,5 +61,5 @@ document.body.append(
   h("main", "phone", h("h1", "unseen", t("try_phone")), h("p", "notice calm", t("try_phone_text")), list, form),
 );
 await exchange();
-// The next look mends a failed one.
+// The next poll makes up for a failed one.
 setInterval(() => exchange().catch(() => {}), REFRESH_MS);

@@ -28,7 +28,7 @@ function addNote(conversation) {
   return asked;
 }
 
-/** A supervisor's rarer acts. @param {Element} anchor @param {Summary} one @param {Reader} reader */
+/** A supervisor's rarer actions. @param {Element} anchor @param {Summary} one @param {Reader} reader */
 function showMore(anchor, one, reader) {
   const passage = selectedPassage(reader);
   openMenu(anchor, [

@@ -1,4 +1,4 @@
-// The search and filters of the history. They live in the address, so a link or a reload keeps them.
+// The search and filters of the history. They are in the URL, so a link or a reload keeps them.
 
 import { pickContact } from "../desk/contact/dialogs.js";
 import { h, patch } from "../lib/dom.js";

@@ -22,7 +22,7 @@ function* rangesIn(bubble, wanted) {
 }
 
 /**
- * Gives the function to call with each news. The thread opens at the first message that has one of the words.
+ * Returns the function to call on each update. The thread opens at the first matching message.
  * @param {import("../lib/messages/thread.js").Thread} thread @param {string} search @param {AbortSignal} signal
  */
 export function highlightWords(thread, search, signal) {

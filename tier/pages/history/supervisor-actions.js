@@ -1,4 +1,4 @@
-// A supervisor's acts on one conversation, or on many.
+// A supervisor's actions on one conversation, or on many.
 
 import { askTags, changeTags } from "../desk/actions/tags.js";
 import { askTransfer, sendNote, transfer } from "../desk/actions/transfer.js";
@@ -84,7 +84,7 @@ export function supervisorActions(one, look) {
 /** @param {Summary[]} rows @param {(failed: Summary[]) => unknown} finish */
 export function bulkActions(rows, finish) {
   /**
-   * One question, and then its answer for each conversation.
+   * Asks once, and applies the result to each conversation.
    * @template Answer
    * @param {() => Promise<Answer | undefined>} question @param {(one: Summary, answer: Answer) => Promise<unknown>} act
    */

@@ -1,6 +1,6 @@
 // Files in the browser's database, so that a draft keeps them over a reload. Where that is blocked or full, they are lost.
 
-/** Drafts go with their tab, which tells nobody. */
+/** Closing a tab discards its drafts without an event, so their files have to expire. */
 const KEPT_MS = 2 * 86_400_000;
 const NAME = "drafts";
 

@@ -22,7 +22,7 @@ function labelled({ label, hint, required, type }, input, read) {
   return { element: h("fieldset", { class: `field is-${type ?? "text"}`, role: "none" }, parts), read };
 }
 
-/** Blanks alone do not fill a required field. @param {HTMLInputElement | HTMLTextAreaElement} input */
+/** Whitespace alone does not fill a required field. @param {HTMLInputElement | HTMLTextAreaElement} input */
 function clearBlanks(input) {
   input.addEventListener("change", () => {
     if (!input.value.trim()) input.value = "";

@@ -1,10 +1,10 @@
-// Calls and the socket.
+// HTTP requests and the WebSocket.
 
 /** The server sends something every 3 s. */
 const SILENCE_MS = 10_000;
 const PROBE_MS = 3000;
 const CALL_MS = 15_000;
-/** The slowest line that an upload waits for. */
+/** The slowest connection that an upload allows for. */
 const BYTES_PER_MS = 100;
 
 export class Problem extends Error {

@@ -1,4 +1,4 @@
-// Sums over the rows of a picture.
+// Aggregates over the rows of a snapshot.
 
 import { now } from "../shell/session.js";
 

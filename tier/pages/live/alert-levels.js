@@ -1,4 +1,4 @@
-// Figures against their thresholds. A level shows as a colour with a sign and a word.
+// Figures against their thresholds. A level shows as a colour with an icon and a word.
 
 import { h } from "../lib/dom.js";
 import { icon } from "../lib/icons.js";

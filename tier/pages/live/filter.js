@@ -1,4 +1,4 @@
-// The one filter of all widgets. It lives in the address, so a link, a reload and the way back keep it.
+// The one filter of all widgets. It is in the URL, so a link, a reload and the way back keep it.
 
 import { h, patch } from "../lib/dom.js";
 import { field, fields } from "../lib/form.js";

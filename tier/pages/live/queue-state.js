@@ -42,7 +42,7 @@ export function loadsWithin(picture, filter) {
 }
 
 /**
- * The channel whose free places count: the filter's, else the busiest, else that of a touchpoint.
+ * The channel whose spare capacity is shown: the filter's, else the busiest, else that of a touchpoint.
  * @param {LiveFilter} filter @param {Api.LiveLoad[]} loads @param {Api.LiveTouchpoint[]} touchpoints
  */
 export const mainChannel = (filter, loads, touchpoints) =>

@@ -1,9 +1,9 @@
-// The page's copy of the server's picture, which a socket keeps.
+// The page's copy of the server's snapshot, which a socket keeps.
 
 import { connect } from "../lib/net.js";
 import { url } from "../shell/session.js";
 
-/** A picture comes every second, and at worst every eight. */
+/** A snapshot comes every second, and at worst every eight. */
 const STALE_MS = 15_000;
 
 /** @type {LiveTableName[]} */
@@ -43,9 +43,9 @@ function apply(picture, changes) {
 }
 
 export class Feed {
-  /** Until the first news there is none. @type {LivePicture | undefined} */
+  /** It is missing until the first update. @type {LivePicture | undefined} */
   picture;
-  /** The tag of the wish that the picture answers. */
+  /** The tag of the subscription that the snapshot belongs to. */
   answered = 0;
   #wish = { type: "wish", tag: 0, zone: Intl.DateTimeFormat().resolvedOptions().timeZone };
   #heardAt = performance.now();
@@ -54,7 +54,7 @@ export class Feed {
 
   /** @param {() => void} onchange @param {AbortSignal} signal */
   constructor(onchange, signal) {
-    // Each connection begins with nothing. The old picture shows until then.
+    // Each connection starts with nothing. The old snapshot shows until then.
     let copy = emptyPicture();
     this.#socket = connect(url("/api/live/socket"), {
       open: () => {

@@ -1,6 +1,6 @@
 // Keeps the rows of a list in their places while the pointer or the keyboard is in it.
 
-/** A pointer that was left lying must not hide new trouble for longer. */
+/** An idle pointer must not hide new problems for longer than this. */
 const IDLE_MS = 60_000;
 
 export class StableRowOrder {
@@ -40,7 +40,7 @@ export class StableRowOrder {
   }
 
   /**
-   * While it is held, the former rows stay where they were, with fresh values, and new ones follow them.
+   * While it is held, the previous rows stay where they were, with fresh values, and new ones follow them.
    * @template {{id: string}} Row
    * @param {Row[]} wanted @param {Row[]} all those that still exist
    */

@@ -43,7 +43,7 @@ export function changeQueues({ id: agent, name, queues: former }, picture) {
   const control = () => queueBoxes([...picture.queues.values()], new Set(former));
   return ask(t("live_queues_of", { name }), {
     fields: [{ name: "queues", label: t("queues"), control }],
-    // It joins first: an agent in none of a supervisor's queues is out of its reach.
+    // Queues are added first, because a supervisor cannot edit an agent who is in none of their queues.
     async action(/** @type {{queues: string[]}} */ { queues }) {
       const joined = queues.filter((queue) => !former.includes(queue));
       const left = former.filter((queue) => !queues.includes(queue));

@@ -1,4 +1,4 @@
-// The page's word on the age of its figures.
+// The notices that the figures are out of date or delayed.
 
 import { h } from "../lib/dom.js";
 import { moment, t } from "../lib/text.js";

@@ -1,6 +1,6 @@
 // The live view's own types.
 
-/** The server's picture of the domain, as far as this page has it. Its tables are by their rows' keys. */
+/** The server's snapshot of the domain, as far as this page has it. Its tables are by their rows' keys. */
 type LivePicture = { [Name in LiveTableName]: Map<string, LiveRow<Name>> } & {
   status: Api.LiveStatus;
   outline: Api.LiveOutline;
@@ -27,7 +27,7 @@ interface LiveScene {
   queues: LiveQueueState[];
 }
 
-/** The things that widgets can do to their screen. A wall has none. */
+/** The things that widgets can do to their screen. A wallboard has none. */
 interface LiveControls {
   /** Changes parts of the filter. */
   choose(parts: Partial<LiveFilter>): void;
@@ -46,7 +46,7 @@ interface LiveSlot {
   body: HTMLElement;
   steady: import("./stable-row-order.js").StableRowOrder;
   controls?: LiveControls;
-  /** Shows the widget anew, after a change of its own. */
+  /** Shows the widget again, after a change of its own. */
   redraw(): void;
 }
 

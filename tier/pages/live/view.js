@@ -34,7 +34,7 @@ async function showBoard(element, signal) {
   if (place.query !== location.search) place = { query: location.search, after: null, scrollTop: 0 };
   let stored = layout;
   let saving = Promise.resolve();
-  /** The tag of the wish whose rows are shown. */
+  /** The tag of the subscription whose rows are shown. */
   let answered = 0;
   let showsFilters = false;
 
@@ -72,7 +72,7 @@ async function showBoard(element, signal) {
     draw();
   }
 
-  /** It shows at once, and saves take their turns. A refused one is taken back. @param {Sparse<Api.LiveLayout>} wanted */
+  /** A change shows immediately, and saves run one at a time. A rejected change is undone. @param {Sparse<Api.LiveLayout>} wanted */
   function save(wanted) {
     const shown = { ...layout, widgets: wanted.widgets ?? layout.widgets };
     layout = shown;
@@ -136,7 +136,7 @@ async function showBoard(element, signal) {
   signal.addEventListener("abort", () => {
     place.scrollTop = element.scrollTop;
   });
-  // Waits grow also while no news come.
+  // Waiting times keep growing between updates.
   on(["second"], () => feed.silenceMs > 1000 && draw(), signal);
   wish();
 }

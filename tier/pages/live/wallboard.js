@@ -1,4 +1,4 @@
-// The live view for a screen on the wall: large, without controls, and without customers.
+// The wallboard: a large live view without controls or customer data.
 
 import { h, patch } from "../lib/dom.js";
 import { backOff, sleep } from "../lib/net.js";
@@ -30,7 +30,7 @@ function rowHeights(widgets) {
   return shares.map((share) => (share ? `minmax(0, ${share}fr)` : "auto")).join(" ");
 }
 
-/** It needs a press. Where the browser refuses the full screen, the wall fills the window. */
+/** Full screen needs a user gesture. If the browser denies it, the wallboard fills the window. */
 export function openWallboard() {
   document.documentElement.requestFullscreen?.().catch(() => {});
   navigate(address("/live/wall", { search: "", tag: "", waiting: "", agent: "" }));
@@ -45,7 +45,7 @@ function leaveAtEscape(signal) {
   signal.addEventListener("abort", () => document.fullscreenElement && document.exitFullscreen());
 }
 
-/** Nobody is at a wall to try again. @param {AbortSignal} signal */
+/** A wallboard is unattended, so it retries automatically. @param {AbortSignal} signal */
 async function awaitLayout(signal) {
   for (let attempt = 0; !signal.aborted; attempt++) {
     const layout = await call("live/layout").catch(unlessTemporary);

@@ -12,7 +12,7 @@ import { periodText } from "./time-labels.js";
 /** Browsers read a file's address some time after the click. */
 const KEPT_MS = 60_000;
 
-/** Spanish spreadsheets expect semicolons, with decimal commas. */
+/** In languages with a decimal comma, spreadsheets expect semicolons. */
 export const USUAL_SEPARATOR = (0.5).toLocaleString(language).includes(",") ? "semicolon" : "comma";
 
 /** @param {(values: Json) => boolean} when @returns {Field} */
@@ -31,7 +31,7 @@ function fileName({ headers }) {
   return encoded ? decodeURIComponent(encoded) : (/filename="([^"]+)"/.exec(disposition)?.[1] ?? "");
 }
 
-/** Unlike a link, this can tell a refusal and a broken file. @param {string} address @param {AbortSignal} signal */
+/** Unlike a link, this can detect an error response or an incomplete file. @param {string} address @param {AbortSignal} signal */
 async function save(address, signal) {
   try {
     const response = await fetch(address, { signal });

@@ -1,4 +1,4 @@
-// The home of reports: dashboards, default reports, own and shared ones, and the mails.
+// The home of reports: dashboards, default reports, own and shared ones, and the e-mails.
 
 import { h } from "../lib/dom.js";
 import { t, word } from "../lib/text.js";

@@ -1,4 +1,4 @@
-// The dictionary, and the reports that this user has. Each screen of reports reads them anew.
+// The dictionary, and the reports that this user has. Each screen of reports reads them again.
 
 import { addStyles } from "../lib/styles.js";
 import { addTexts, language, t } from "../lib/text.js";

@@ -93,7 +93,7 @@ export function slotText(step, slot, zone) {
 }
 
 /**
- * The short forms on an axis. Hours of more than two days show only where a day begins.
+ * The short forms on an axis. Hours of more than two days show only where a day starts.
  * @param {Dimension} step @param {number[]} slots @param {string} zone
  */
 export function slotTicks(step, slots, zone) {

@@ -1,4 +1,4 @@
-// The address holds all that a screen shows, so that a link or a reload keeps it. Each address remembers its place.
+// The URL holds a screen's state, so that a link or a reload keeps it. The scroll position is kept for each URL.
 
 import { focus } from "../lib/dom.js";
 import { url } from "../shell/session.js";
@@ -22,7 +22,7 @@ export function linkTo(path) {
   return address(`/reports${path}`, query);
 }
 
-/** A step below or above the present screen. @param {string} pathname */
+/** A step below or above the current screen. @param {string} pathname */
 export const withQuery = (pathname) => address(pathname, new URLSearchParams(location.search));
 
 /** @param {ReportFigure} figure */
@@ -90,7 +90,7 @@ export function changeAddress(changes) {
 /** @type {Map<string, Place>} */
 const places = new Map();
 
-/** What the reader has done at the present address. */
+/** What the reader has done at the current address. */
 export function place() {
   const key = withQuery(location.pathname);
   const found = places.get(key) ?? { scrollTop: 0, link: "", tables: {}, cursors: [] };

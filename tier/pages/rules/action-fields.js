@@ -24,7 +24,7 @@ import { zendeskName } from "./zendesk-names.js";
 const TICKET_STATES = ["", "new", "open", "pending", "hold", "solved", "closed"];
 const TICKET_PRIORITIES = ["", "low", "normal", "high", "urgent"];
 const METHODS = ["post", "put", "patch", "get", "delete"];
-/** A part of a typed list. A blank's default may hold a comma. */
+/** A part of a typed list. A placeholder's default may hold a comma. */
 const ENTRY = /(?:\{[^{}]*\}|[^,;])+/g;
 
 /** @param {Offer} offer @param {Api.Service} service @param {{read(): string}} choice gets the way to read it @returns {Field} */

@@ -1,4 +1,4 @@
-// The kinds of actions: their first settings, services, signs and sentences.
+// The kinds of actions: their first settings, services, icons and sentences.
 
 import { icon } from "../lib/icons.js";
 import { fill } from "../lib/text.js";

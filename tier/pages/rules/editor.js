@@ -33,7 +33,7 @@ function original(place, rules) {
 class Editor {
   #notice = h("div", { role: "alert" });
   #status = h("p", { class: "grow", role: "status" });
-  /** Empty fields are no problem before the first try to go on. */
+  /** Empty fields are not reported until the user first tries to save or test. */
   #isStrict = false;
   #timer = 0;
 

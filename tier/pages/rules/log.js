@@ -1,4 +1,4 @@
-// The log of runs. Its filters live in the address, so a link or a reload keeps them.
+// The log of runs. Its filters are in the URL, so a link or a reload keeps them.
 
 import { causeOf } from "../admin/connections/error-texts.js";
 import { ask, pick } from "../lib/dialog.js";

@@ -27,14 +27,14 @@ export function problemText({ field, fault }, label) {
   return fill(sentence, { ...fault, field: label });
 }
 
-/** The control that mends a problem. @param {Element} element @returns {HTMLElement | undefined} */
+/** The control that fixes a problem. @param {Element} element @returns {HTMLElement | undefined} */
 export function controlIn(element) {
   const usable = (/** @type {string} */ selector) =>
     /** @type {HTMLElement[]} */ ([...element.querySelectorAll(selector)]).find((one) => one.checkVisibility());
   return usable("input, select, textarea") ?? usable("button");
 }
 
-/** Shows a sentence at its place, and returns the way to take it away. @param {Place} place @param {string} text */
+/** Shows an error at its field, and returns a function that removes it. @param {Place} place @param {string} text */
 export function mark({ element }, text) {
   const sentence = h("p", { class: "bad problem", id: `problem-${++lastId}` }, text);
   const control = controlIn(element);

@@ -1,10 +1,10 @@
-// Requests, answers and causes, as text.
+// Requests, responses and causes, as text.
 
 import { causeOf, remedyOf } from "../admin/connections/error-texts.js";
 import { h } from "../lib/dom.js";
 import { t } from "./texts.js";
 
-/** A text, a sign of structure, or any other value. */
+/** A JSON token: a string, punctuation or any other value. */
 const TOKEN = /"(?:[^"\\]|\\.)*"|\{\s*\}|\[\s*\]|[{}[\],:]|[^\s"{}[\],:]+/g;
 const LINE_ENDS = ["\\n", "<br>"];
 

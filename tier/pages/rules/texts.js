@@ -1,4 +1,4 @@
-// The texts and styles of automations. The texts lie over those of flows, whose conditions and blanks rules share.
+// The texts and styles of automations. Missing texts come from flows, since both have conditions and variables.
 
 import * as ofFlows from "../flows/words.js";
 import { addStyles } from "../lib/styles.js";

@@ -1,4 +1,4 @@
-// The names that rules can read, as blanks and as the fields of a condition's rows.
+// The names that rules can read, as placeholders and as the fields of a condition's rows.
 
 import { compare } from "../admin/components/searchable-choices.js";
 import { readRows } from "../flows/rows.js";
@@ -45,7 +45,7 @@ const SORTS = {
 };
 const DIRECTIONS = ["inbound", "outbound", "external"];
 const ENDINGS = ["completed", "abandoned", "closed", "expired", "automatic", "owner_lost", "moved", "refused"];
-/** The picker begins with these. */
+/** The picker starts with these. */
 const COMMON_VARIABLES = ["contact.name", "contact.email", "link", "transcript", "message", "agent.name"];
 
 /** @param {string} name */

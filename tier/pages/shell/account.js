@@ -35,7 +35,7 @@ const countWork = async () =>
 /** @param {boolean} handsBack */
 async function endSession(handsBack) {
   if (handsBack) await call("me/hand-back");
-  // A forced presence must not prevent it.
+  // A forced status must not prevent it.
   else if (desk.status === "here")
     await command("SetPresence", { intent: { unavailable: { reason: "away" } } }).catch(() => {});
   socket.close();

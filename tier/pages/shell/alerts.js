@@ -14,7 +14,7 @@ export const inboxList = { isWhole: false };
 
 /** @type {Map<string, Summary> | undefined} */
 let work;
-/** The inbox's newest page. Rows that began before `since` may have been on its next one. @type {{rows: Map<string, Summary>, since: number} | undefined} */
+/** The inbox's newest page. Rows that started before `since` may have been on its next one. @type {{rows: Map<string, Summary>, since: number} | undefined} */
 let listed;
 /** @type {number | undefined} */
 let unseenMentions;

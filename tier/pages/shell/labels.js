@@ -1,4 +1,4 @@
-// The small parts by which all screens name contacts, channels, priorities and presences.
+// The labels that all screens use for contacts, channels, priorities and statuses.
 
 import { h } from "../lib/dom.js";
 import { icon } from "../lib/icons.js";
@@ -26,7 +26,7 @@ export function nameOf({ name, unverified_name, visitor }) {
   return unverified_name ? `${unverified_name} ${t("unverified")}` : t("visitor", { number: visitor });
 }
 
-/** An exchange is no provider, and has no sign-in. @template {string} Cause @param {Cause} cause */
+/** A PBX has its own wording for some causes, because it is not a provider and has no sign-in. @template {string} Cause @param {Cause} cause */
 export const pbxCause = (cause) => (cause === "credentials" ? "exchange_refuses" : cause);
 
 /** The same for one line: a long name is cut, and its mark is not. @param {Named} contact */

@@ -1,4 +1,4 @@
-// The frame of the staff's screens: navigation, presence, notices and shortcuts.
+// The frame of the staff's screens: navigation, status, notices and shortcuts.
 
 import { view as deskView } from "../desk/view.js";
 import { h, patch } from "../lib/dom.js";

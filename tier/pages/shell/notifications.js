@@ -10,7 +10,7 @@ import { desk, navigate, on, url } from "./session.js";
 
 const ICON = new URL("../styles/icon.svg", import.meta.url).href;
 
-/** By their tags. A later one with the same tag takes the place of the former. @type {Map<string, Notification>} */
+/** By their tags. A later one with the same tag takes the place of the previous. @type {Map<string, Notification>} */
 const shown = new Map();
 
 /** An offer rings on every screen, so its window is enough. @param {Alert} alert */

@@ -1,4 +1,4 @@
-// The sign of a priority.
+// The icon of a priority.
 
 import { h } from "../lib/dom.js";
 import { icon } from "../lib/icons.js";

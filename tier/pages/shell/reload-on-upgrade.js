@@ -1,4 +1,4 @@
-// A page reloads itself when the server has other pages, at a moment when that disturbs nothing.
+// Reloads the page after a server upgrade, at a moment when no work would be lost.
 
 import { inTab } from "../lib/storage.js";
 import { desk, directory, on } from "./session.js";

@@ -34,7 +34,7 @@ export function on(topics, listener, signal) {
     events.addEventListener(topic, (event) => listener(/** @type {CustomEvent} */ (event).detail), { signal });
 }
 
-/** An address within the present domain. @param {string} path @param {Fields} query */
+/** An address within the current domain. @param {string} path @param {Fields} query */
 export const url = (path, query = {}) => `${path}?${new URLSearchParams({ domain: directory.domain.id, ...query })}`;
 
 /** @param {string} address */

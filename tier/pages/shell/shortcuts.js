@@ -1,4 +1,4 @@
-// The list of all keys.
+// The list of keyboard shortcuts.
 
 import "../desk/load-styles.js";
 import { dialog } from "../lib/dialog.js";
@@ -8,7 +8,7 @@ import { directory } from "./session.js";
 
 const CONTROL = /Mac|iP/.test(navigator.platform) ? "⌘" : "Ctrl";
 
-/** Each act with its keys, of which any one does it. @typedef {[TextKey, [TextKey, ...string[]][]]} Group */
+/** Each action with its alternative keys. @typedef {[TextKey, [TextKey, ...string[]][]]} Group */
 
 /** @type {Group[]} */
 const GROUPS = [

@@ -1,4 +1,4 @@
-// The parts of the chat that follow the visitor's standing. It is asked for while the chat is in view.
+// The opening hours and the visitor's queue status, polled while the chat is visible.
 
 import { coalesce } from "../lib/net.js";
 import { emailForm } from "./email-form.js";

@@ -1,4 +1,4 @@
-// The address that answers are mailed to after the visitor has left.
+// The address that replies are mailed to after the visitor has left.
 
 import { h } from "../lib/dom.js";
 import { emailInput } from "../lib/email-input.js";

@@ -17,14 +17,14 @@ export function dropUnsent(handle) {
   for (const kind of ["draft", "outbox"]) inTab.set(`${kind}.${handle}`, null);
 }
 
-/** No answer could reach the visitor any more. A signed-in customer's conversation goes on. */
+/** No reply could reach the visitor any more. A signed-in customer's conversation goes on. */
 async function endAnonymousChat() {
   const { ticket, handle, has_thread } = await post(`${base}/session`, { visitor });
   dropUnsent(handle);
   if (has_thread) await post(`${base}/end`, {}, { authorization: `Bearer ${ticket}` });
 }
 
-/** Empties the frame and the stores at once, and then begins anew. */
+/** Empties the frame and the stores at once, and then starts again. */
 export async function forget() {
   if (isForgetting) return;
   isForgetting = true;
@@ -39,7 +39,7 @@ export async function forget() {
 export async function forgetIfEnded() {
   host.forget = "";
   const chat = await post(`${base}/session`, { visitor }).catch(Problem.of);
-  // The site keeps its order for the next attempt.
+  // The site keeps the request for the next attempt.
   if (chat instanceof Problem && chat.passing) return;
   if (chat.has_thread && !chat.is_open) await forget();
   else notifyHost({ type: "kept" });

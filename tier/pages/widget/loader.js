@@ -1,7 +1,7 @@
 // The script that a company pastes into its pages. It adds a button and a frame; the chat itself runs in the frame.
 // Styles are set on the elements: a site's policy may forbid style sheets, and Safari builds them only from 16.4.
 (() => {
-  /** A site that removes the chat again and again has its way. */
+  /** The chat gives up if a site keeps removing it. */
   const RETURNS_MAX = 100;
   const FORGET_S = 90 * 86_400;
   const CALLS = ["open", "close", "identify", "signOut", "forget", "setData", "hideButton", "showButton"];
@@ -210,7 +210,7 @@
   /** The site may have changed its title meanwhile, and keeps it. @param {string} prefix */
   function markTitle(prefix) {
     if (prefix === titlePrefix) return;
-    // A browser drops the blank at the end of a title.
+    // A browser trims the space at the end of a title.
     const mark = titlePrefix.trim();
     const own = mark ? document.title.replace(mark, "").trim() : document.title;
     document.title = prefix + own;
@@ -314,7 +314,7 @@
     setData: (/** @type {unknown} */ value) => change({ data: objectOf("the value of setData()", value) }),
     hideButton: () => setButton(false),
     showButton: () => setButton(true),
-    /** The script of a page that has replaced the former one brings its identity and data. @param {HTMLScriptElement} next */
+    /** The script of a page that has replaced the previous one brings its identity and data. @param {HTMLScriptElement} next */
     runAgain(next) {
       if (!script.isConnected) {
         const former = given;

@@ -88,7 +88,7 @@ function showChoices(labels) {
   const choose = (/** @type {string} */ label) => () => {
     thread.expect(sending.add({ text: label }));
     showChoices([]);
-    // A phone's keyboard would cover the answer.
+    // A phone's keyboard would cover the reply.
     (matchMedia("(pointer: coarse)").matches ? thread.element : box.field).focus();
   };
   choices.replaceChildren(...labels.map((label) => h("button", { dir: "auto", onclick: choose(label) }, label)));
@@ -103,7 +103,7 @@ function fail(error) {
   box.element.hidden = questions.element.hidden = true;
 }
 
-/** Tells the server of read messages and of the page. A failure is made up for at the next news. */
+/** Tells the server of read messages and of the page. A failure is made up for at the next update. */
 const report = coalesce(async () => {
   const inView = host.open && !document.hidden ? thread.seen : 0;
   const seen = answers.filter((number) => number <= inView).at(-1) ?? 0;

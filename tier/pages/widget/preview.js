@@ -17,7 +17,7 @@ import { applyTheme, greeting } from "./theme.js";
  * @property {{question: string}} [rating]
  */
 
-/** The visitor's words that each scene begins with. */
+/** The visitor's words that each scene starts with. */
 const asked = () => h("div", "message own", h("div", { class: "bubble", dir: "auto" }, text("preview_message")));
 
 /** @param {Preview} preview @returns {Child} */

@@ -15,7 +15,7 @@ AbortSignal.timeout ??= (ms) => {
 
 export const session = { ticket: "", handle: "", anonymous: "", has_thread: false };
 
-/** Another customer begins with a fresh frame, so nothing of the former one stays or is sent. */
+/** Another customer starts with a fresh frame, so nothing of the previous one stays or is sent. */
 export async function renew() {
   for (let attempt = 0; ; attempt++) {
     try {

@@ -34,7 +34,7 @@ export function applyTheme() {
 
 export const greeting = () => h("div", "message", h("div", { class: "bubble", dir: "auto" }, text("greeting")));
 
-/** Shows the number of unread answers on the site's button, and in the title of the tab. @param {number} unread */
+/** Shows the number of unread replies on the site's button, and in the title of the tab. @param {number} unread */
 export function showButton(unread) {
   const title = text("title");
   const titlePrefix = unread && isOn("tab_title") ? `(${unread}) ${text("new_message")} · ` : "";

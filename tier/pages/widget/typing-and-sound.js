@@ -1,4 +1,4 @@
-// Signs of life: the other side's typing, and the sound of an answer.
+// The typing indicator, and the sound of a reply.
 
 import { h } from "../lib/dom.js";
 import { isOn, text } from "./host.js";
@@ -48,7 +48,7 @@ function startAudio() {
   return audio.resume().catch(() => {});
 }
 
-/** Safari allows sound only if it has begun within a click or a key. */
+/** Safari allows sound only if it has started within a click or a key. */
 export function prepareChime() {
   if (isOn("sound") && audio?.state !== "running") startAudio();
 }

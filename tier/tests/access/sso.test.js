@@ -189,7 +189,7 @@ describe("single sign-on", () => {
     assert.equal(await isBound(zoe), false);
   });
 
-  it("a user who gets another address is closed to the former person", async () => {
+  it("a user who gets another address is closed to the previous person", async () => {
     const [ana, person, email] = [await newUser(), { sub: randomUUID() }, "successor@example.com"];
     assert.equal(await provider.signIn(verified(ana.email, person)), ana.email);
     await save({ ...ana, email });

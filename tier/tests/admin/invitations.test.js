@@ -43,7 +43,7 @@ describe("links for a password", { skip: needsMail.skip || needsBrowser.skip }, 
   const holder = (link) => post(`${web}/sign-in/password-link`, { link: secretOf(link) });
   const choose = (link, password = PASSWORD) => post(`${web}/sign-in/new-password`, { link: secretOf(link), password });
 
-  it("many are invited at once, each in their language; a mail that fails leaves its link to copy", async () => {
+  it("many are invited at once, each in their language; an e-mail that fails leaves its link to copy", async () => {
     await add("Ana", ANA, { language: "es" });
     await add("Ben", BEN);
     await add("Nobody", "nobody@customer.test");
@@ -93,7 +93,7 @@ describe("links for a password", { skip: needsMail.skip || needsBrowser.skip }, 
     );
   });
 
-  it("known and unknown addresses get one answer, and both the mails and the requests are limited", async () => {
+  it("known and unknown addresses get one answer, and both the e-mails and the requests are limited", async () => {
     const email = "desk@other.test";
     await add("Dan", email);
     async function ask(email) {

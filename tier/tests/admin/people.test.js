@@ -76,7 +76,7 @@ describe("people", () => {
     assert.equal((await firm.admin.call("people", { filter: { search: email } })).rows[0].state, "active");
   });
 
-  it("a half-done save is mended by the next, and a refused one leaves nothing", async () => {
+  it("a half-done save is fixed by the next, and a refused one leaves nothing", async () => {
     const [firm, email] = [await company(account), address("ana")];
     const save = (more, desk) =>
       firm.admin.call("people/save", {
@@ -224,7 +224,7 @@ describe("people", () => {
     await page.keyboard.type("admin@\n.example");
     await press(page, "Select all 40");
     await assertAccessible(page);
-    // The administrator gains a desk, so the page loads anew.
+    // The administrator gains a desk, so the page loads again.
     await Promise.all([page.waitForEvent("load"), press(page.getByRole("dialog"), "Add")]);
     await see(page, "1–41 of 41");
     await page.getByLabel("Admin: select").check();

@@ -1,4 +1,4 @@
-// The staff's calls about rules: changes, trials, the log, retries, and runs by hand.
+// The staff's calls about rules: changes, dry runs, the log, retries, and manual runs.
 
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
@@ -88,7 +88,7 @@ describe("the calls about rules", () => {
     assert.deepEqual(idsOf(await rulesOf(firm)), [c, b, a, ...rest, d]);
   });
 
-  it("a trial sends and stores nothing, shows the request that is then sent, and no secret shows", async () => {
+  it("a dry run sends and stores nothing, shows the request that is then sent, and no secret shows", async () => {
     const firm = await company(account);
     const { call } = firm.admin;
     const [desk, team] = [await connect(firm, await zendesk()), await connect(firm, await slack())];
@@ -113,9 +113,9 @@ describe("the calls about rules", () => {
         trial.actions[at].request,
         mockMessagingProvider.writes().at(-1),
       ];
-      // A trial asks Zendesk nothing, so it lacks the ids of the users there.
+      // A dry run asks Zendesk nothing, so it lacks the ids of the users there.
       const withoutUsers = sent.text.replace(/,"(requester|submitter|author)_id":\d+/g, "");
-      // A ticket's request carries its idempotency key, which a trial makes up.
+      // A ticket's request carries its idempotency key, which a dry run makes up.
       const madeUp = JSON.parse(body).ticket?.metadata.centralita_deed;
       const real = (text) => (madeUp ? text.replace(madeUp, sent.headers["idempotency-key"]) : text);
       assert.deepEqual(

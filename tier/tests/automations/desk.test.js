@@ -40,7 +40,7 @@ const row = (page, name) => page.getByRole("row", { name });
 describe("automations at the desk", needsBrowser, () => {
   const account = sharedAccount({ args: LOOPBACK });
 
-  /** Ana's desk. A customer of the app comes with an address that the company vouches for. */
+  /** Ana's desk. A customer of the app comes with an address that the company has verified. */
   async function atWork(firm) {
     const app = await firm.app({}, automatic(firm.support));
     const ana = await (await firm.agent("Ana")).page();
@@ -53,7 +53,7 @@ describe("automations at the desk", needsBrowser, () => {
     return { ana, addressOf, arrive };
   }
 
-  it("a record is found by a proven address alone, and its fields stay text", async () => {
+  it("a record is found by a verified address alone, and its fields stay text", async () => {
     const firm = await company(account);
     const crm = await showRecords(firm, await salesforce(), "CRM", { shown_fields: ["Title"] });
     const { ana, addressOf, arrive } = await atWork(firm);
@@ -113,7 +113,7 @@ describe("automations at the desk", needsBrowser, () => {
     await focused(editor(ana));
   });
 
-  it("a rule's ticket and note appear, and an agent runs a rule by hand", async () => {
+  it("a rule's ticket and note appear, and an agent runs a rule manually", async () => {
     const firm = await company(account);
     const { ana, arrive } = await atWork(firm);
     const requested = [];
@@ -171,7 +171,7 @@ describe("automations at the desk", needsBrowser, () => {
     assert.ok(address.endsWith(`conversation=${diego.id}`), address);
   });
 
-  it("an administrator adds connections, is told of one that fails, and mends it", async () => {
+  it("an administrator adds connections, is told of one that fails, and fixes it", async () => {
     const [firm, helpDesk, shop] = [await company(account), await zendesk(), await receiver()];
     const page = await firm.admin.page("/admin/connections");
     await press(page, "New connection");

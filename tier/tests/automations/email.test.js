@@ -1,4 +1,4 @@
-// The mails of rules, through real Postfix and Dovecot.
+// The e-mails of rules, through real Postfix and Dovecot.
 
 import assert from "node:assert/strict";
 import { before, describe, it } from "node:test";

@@ -117,7 +117,7 @@ describe("an outage", { concurrency: 3 }, () => {
 });
 
 describe("a lasting failure", { concurrency: 3 }, () => {
-  it("of a connection reaches the administrators once, and its work is done when it is mended", async () => {
+  it("of a connection reaches the administrators once, and its work is done when it is fixed", async () => {
     const firm = await companyWithApp(account);
     const tickets = await ruleAt(firm, "ticket");
     await tickets.save({}, { client_secret: "mistaken" });
@@ -165,7 +165,7 @@ describe("a lasting failure", { concurrency: 3 }, () => {
     assert.match((await warning("Tag in vain")).text, /Cause: unknown tag/);
   });
 
-  it("of a call that is redirected is not repeated, and the mended call has a new id", async () => {
+  it("of a call that is redirected is not repeated, and the fixed call has a new id", async () => {
     const firm = await companyWithApp(account);
     const hook = await connect(firm, await receiver());
     hook.fail(new Answer(302, "", { location: "/thanks" }));

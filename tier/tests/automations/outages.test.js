@@ -62,7 +62,7 @@ async function installation() {
   return { database, restart, firm: await company(await setUp(balancer.url, await tier[0].link()), DOMAIN) };
 }
 
-/** Each rule writes the ticket and the case, and posts. The last one also mails. */
+/** Each rule writes the ticket and the case, and posts. The last one also e-mails. */
 async function saveRules(firm, services) {
   const words = "{conversation.id} {event}";
   for (const event of EVENTS)
@@ -108,7 +108,7 @@ function grouped(items, keyOf) {
   return (key) => groups.get(key) ?? [];
 }
 
-/** A deed that is done has arrived once; any other is unclear, and has arrived once at most. Gives the unclear ones. */
+/** An action run that is done has arrived once; any other is unclear, and has arrived once at most. Gives the unclear ones. */
 function assertAtMostOnce(runs, kind, arrived) {
   const copiesOf = grouped(arrived, (text) => text);
   const deeds = runs.flatMap(({ conversation, event, deeds }) =>

@@ -73,7 +73,7 @@ describe("automations in a browser", needsBrowser, () => {
     await page.keyboard.press("Escape");
     assert.deepEqual(service.writes(), []);
 
-    // A rule can get a problem between its check and its trial.
+    // A rule can get a problem between its check and its dry run.
     await page.route("**/rules/try?*", (route) => route.fulfill({ json: { problems: [{ field: "connection" }] } }));
     await press(page, "Test");
     await dialog(page).getByText("1 problem", { exact: true }).waitFor();

@@ -1,4 +1,4 @@
-// Rules: their triggers on every kind of conversation, conditions, order, trials, loops and erasure.
+// Rules: their triggers on every kind of conversation, conditions, order, dry runs, loops and erasure.
 
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
@@ -239,7 +239,7 @@ describe("a rule", { concurrency: 3 }, () => {
     assert.doesNotMatch(JSON.stringify(await firm.shop.call("ListMessages", { thread })), /plan/);
   });
 
-  it("is tried without sending, and then sends the request that the trial showed", async () => {
+  it("is tried without sending, and then sends the request that the dry run showed", async () => {
     const { firm, hook } = await office();
     const conversation = await firm.talk('A "quoted" word', { customer: { name: "Ana/María" } });
     const call = action("call", hook, { method: "put", path: "/{contact.name}", body: { said: "{message}" } });
@@ -252,7 +252,7 @@ describe("a rule", { concurrency: 3 }, () => {
     assert.deepEqual([method, address, body], [sent.method, hook.url + sent.url, sent.text]);
   });
 
-  it("for the start is tried on a conversation as it began", async () => {
+  it("for the start is tried on a conversation as it started", async () => {
     const { firm, hook } = await office();
     const desk = await (await firm.agent("Ana")).desk();
     const { id, thread } = await firm.talk("First");
@@ -294,7 +294,7 @@ function stored() {
 const tablesWith = (...texts) =>
   Object.entries(stored()).flatMap(([table, rows]) => (texts.some((text) => rows.includes(text)) ? table : []));
 
-it("an erased contact is in no job, log or link, and neither a waiting deed nor one under way goes on", async () => {
+it("an erased contact is in no job, log or link, and neither a waiting action run nor one under way goes on", async () => {
   const { firm, hook } = await office();
   const [tickets, cases, chat] = await Promise.all(
     [zendesk, salesforce, slack].map(async (one) => connect(firm, await one())),

@@ -8,7 +8,7 @@ import { setUp } from "../harness/company.js";
 import { LOOPBACK } from "../harness/messaging/mock-provider.js";
 import { cleanUp } from "../harness/processes.js";
 
-/** Each round puts a mail on the desk, which watches 32 conversations at most. */
+/** Each round puts an e-mail on the desk, which watches 32 conversations at most. */
 const ROUNDS = 13;
 /** The neighbour's conversations that wait for its bot. The default is more than a touchpoint may run at once. */
 const conversations = Number(process.argv[2] ?? 300);

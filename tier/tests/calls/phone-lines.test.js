@@ -11,7 +11,7 @@ import { sharedAccount } from "../harness/shared-account.js";
 
 const SIMULATED = { channel: "voice", connector: "simulated_phone" };
 
-/** An exchange on loopback that gives every request the answer `status`. */
+/** A PBX on loopback that gives every request the answer `status`. */
 async function registrar() {
   const socket = createSocket("udp4").bind(0, "127.0.0.1");
   await once(socket, "listening");
@@ -24,7 +24,7 @@ async function registrar() {
   return exchange;
 }
 
-/** Tests again after another verdict: a stalled machine makes the exchange late. */
+/** Tests again after another verdict: a stalled machine makes the PBX late. */
 const tested = (steps, verdict) =>
   until(async () => {
     const said = await steps
@@ -69,7 +69,7 @@ describe("the administration of calls", () => {
     assert.ok(!(await handlingOf(mixed)));
   });
 
-  it("an exchange at a private address that the operator has not listed is not contacted", async () => {
+  it("a PBX at a private address that the operator has not listed is not contacted", async () => {
     const [firm, exchange] = [await company(account), await registrar()];
     const strict = await account.cluster.tier();
     const touchpoint = await voiceTouchpoint(firm, "Line");
@@ -80,7 +80,7 @@ describe("the administration of calls", () => {
     await strict.stop();
   });
 
-  it("an administrator connects an exchange, and sees its registration", needsBrowser, async () => {
+  it("an administrator connects a PBX, and sees its registration", needsBrowser, async () => {
     const [firm, exchange] = [await company(account), await registrar()];
     const page = await firm.admin.page("/admin/touchpoints");
     await press(page, "New touchpoint");

@@ -78,7 +78,7 @@ describe("a provider's channel", () => {
     assert.equal(desk.threads.length, 1);
   });
 
-  it("keeps an unproven sender out of the contact and its thread, unless it names a message", async () => {
+  it("keeps an unverified sender out of the contact and its thread, unless it names a message", async () => {
     const { desk, channel, texts, from, begin } = await office(account);
     await begin({ id: "first", name: "Eva" });
     await channel.write(from, "It is me", { unverified: true, name: "Eva" });

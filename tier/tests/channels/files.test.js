@@ -65,7 +65,7 @@ describe("files", () => {
     assert.equal(String(await visitor.fetch(answer.number)), "b");
   });
 
-  it("the rules hold at every door, with or without a length", async () => {
+  it("the rules hold at every endpoint, with or without a length", async () => {
     const firm = await company(account);
     const rules = { file_mib: 1, file_types: [".PDF"] };
     const [chat, app] = [await firm.chat(rules), await firm.app(rules)];

@@ -104,7 +104,7 @@ describe("the test channel's pages", () => {
     );
   });
 
-  it("HTML keeps its look, runs nothing, and loads pictures when asked", needsBrowser, async () => {
+  it("HTML keeps its look, runs nothing, and loads images when asked", needsBrowser, async () => {
     const { page, channel, from } = await atDesk();
     const asked = [];
     await page.route("https://pixel.test/*", (route) => asked.push(route.request().url()) && route.abort());

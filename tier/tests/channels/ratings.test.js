@@ -175,20 +175,24 @@ it("no question goes to a customer who has opted out, or past a reply window", a
   assert.equal(await asked(late), false);
 });
 
-it("a mail asks in its thread, takes the reply, and spares the same address in another thread", needsMail, async () => {
-  const [firm, mail] = [await company(account), await mailServer()];
-  const { serve, rated } = await office(firm);
-  await mail.touchpoint(firm, { rating: {}, auto_reply: "<p>We have your mail.</p>" });
-  await mail.send({ subject: "Bell" });
-  await serve();
-  const question = (await mail.expect(ANA, "Bell", 3)).find(({ text }) => text.includes("How did we do"));
-  assert.match(question.html, /How did we do/);
-  await mail.send({ ...mail.replyTo(question), text: "5\nVery kind\n\nOn Monday, Support wrote:\n> How did we do?" });
-  assert.deepEqual(await rated(), [5, "Very kind"]);
-  assert.deepEqual(await firm.live(), []);
+it(
+  "an e-mail asks in its thread, takes the reply, and spares the same address in another thread",
+  needsMail,
+  async () => {
+    const [firm, mail] = [await company(account), await mailServer()];
+    const { serve, rated } = await office(firm);
+    await mail.touchpoint(firm, { rating: {}, auto_reply: "<p>We have your mail.</p>" });
+    await mail.send({ subject: "Bell" });
+    await serve();
+    const question = (await mail.expect(ANA, "Bell", 3)).find(({ text }) => text.includes("How did we do"));
+    assert.match(question.html, /How did we do/);
+    await mail.send({ ...mail.replyTo(question), text: "5\nVery kind\n\nOn Monday, Support wrote:\n> How did we do?" });
+    assert.deepEqual(await rated(), [5, "Very kind"]);
+    assert.deepEqual(await firm.live(), []);
 
-  await mail.send({ subject: "Lamp" });
-  const { messages } = await serve();
-  await until(() => messages.some(({ event }) => event === "ended"));
-  assert.ok(!messages.some(({ text }) => text.includes("How did we do")));
-});
+    await mail.send({ subject: "Lamp" });
+    const { messages } = await serve();
+    await until(() => messages.some(({ event }) => event === "ended"));
+    assert.ok(!messages.some(({ text }) => text.includes("How did we do")));
+  },
+);

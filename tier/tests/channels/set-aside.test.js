@@ -16,7 +16,7 @@ const account = sharedAccount({ args: [...LOOPBACK, "--health", health] });
 const subjects = async (firm) => (await firm.live()).map(({ subject }) => subject).sort();
 const listed = async (firm) => (await firm.admin.call("set-aside")).rows;
 
-it("mails that the server withholds hold up no others, and come in when it hands them over", async () => {
+it("e-mails that the server withholds hold up no others, and come in when it hands them over", async () => {
   const firm = await company(account);
   const mailbox = await faultyMailbox(firm);
   const [first] = ["no body", "refused", "unlisted", "cut"].map((fault) => mailbox.add(fault, { fault }));

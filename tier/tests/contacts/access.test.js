@@ -49,7 +49,7 @@ describe("contacts", () => {
         await desk.command("Assign", { conversation: one.routing });
         return until(() => desk.work.find(({ id }) => id === one.id));
       },
-      /** The queues whose former conversation Ana reads; her card must list the same. */
+      /** The queues whose previous conversation Ana reads; her card must list the same. */
       async open() {
         const listed = (await card(ana, { root })).held?.former.map(({ id }) => id) ?? [];
         const open = [];
@@ -63,7 +63,7 @@ describe("contacts", () => {
     };
   }
 
-  it("a conversation that the customer began opens the whole past, unless a setting narrows it", async () => {
+  it("a conversation that the customer started opens the whole past, unless a setting narrows it", async () => {
     const { firm, customer, root, ana, take, open } = await stranger();
     assert.deepEqual(await open(), []);
     await take("Hello", customer);
@@ -113,7 +113,7 @@ describe("contacts", () => {
     await forbidden(ana.call("contacts/update", { id: root, name: "Renamed" }));
   });
 
-  it("reading a former conversation and changing a contact are audited", async () => {
+  it("reading a previous conversation and changing a contact are audited", async () => {
     const { firm, customer, former, root, ana, take } = await stranger();
     await take("Hello", customer);
     let read;

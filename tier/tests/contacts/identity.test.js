@@ -52,7 +52,7 @@ describe("the customer of an e-mail", needsMail, () => {
     assert.deepEqual((await firm.admin.call("contacts/get", { id })).held.properties, { plan: "gold" });
   });
 
-  it("a mail that was forwarded to an alias is routed by it, and answered to its writer", needsBrowser, async () => {
+  it("an e-mail that was forwarded to an alias is routed by it, and answered to its writer", needsBrowser, async () => {
     const { mail, firm, box, queued } = await office();
     const alias = SUPPORT.replace(/^\w+/, "invoices");
     await box.save({ aliases: [alias], routes: [{ field: "mailbox", value: alias, queue: firm.billing }] });
@@ -78,7 +78,7 @@ describe("the customer of an e-mail", needsMail, () => {
     assert.deepEqual([headers.from, text.includes("difficult")], [alias, false]);
   });
 
-  it("export and erasure cover a person's mails and chats, and nobody else's", needsBrowser, async () => {
+  it("export and erasure cover a person's e-mails and chats, and nobody else's", needsBrowser, async () => {
     const { mail, firm, queued } = await office();
     const email = "ida@customer.test";
     const { id } = await firm.admin.call("contacts/create", { name: "Ida Berg", email, phone: "+34600555111" });

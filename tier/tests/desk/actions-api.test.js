@@ -176,7 +176,7 @@ for (const store of ["SQLite", "PostgreSQL"]) {
     });
 
     // These come last: with the tier's clock ahead of the cluster's, messages seem to come after their end.
-    it("thanks after the end begin nothing, while a request or late thanks do", async () => {
+    it("thanks after the end start nothing, while a request or late thanks do", async () => {
       const { visitor, id } = await talk("One question");
       await finish(id);
       await visitor.write("Thanks, bye!");

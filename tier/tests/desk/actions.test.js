@@ -29,7 +29,7 @@ async function search(page, keys) {
   await page.keyboard.type(keys);
 }
 
-describe("acts at the desk", needsBrowser, () => {
+describe("actions at the desk", needsBrowser, () => {
   const account = sharedAccount();
 
   /** Ana's desk, with these customers assigned and the first of them open. */
@@ -226,7 +226,7 @@ describe("acts at the desk", needsBrowser, () => {
       await see(ana, "2 selected");
     }
     await selectMine();
-    // A selection that is made while an act runs outlasts it.
+    // A selection that is made while an action runs outlasts it.
     let release;
     const held = new Promise((resolve) => {
       release = resolve;
@@ -293,7 +293,7 @@ describe("acts at the desk", needsBrowser, () => {
     assert.equal((await bubbles(visitor)).at(-1), "Sent 🚚🚚 today");
   });
 
-  it("pictures are enlarged, zoomed, turned and downloaded", async () => {
+  it("images are enlarged, zoomed, turned and downloaded", async () => {
     const firm = await company(account);
     const ana = await (await firm.agent("Ana")).page();
     const visitor = await (await firm.chat()).visit();

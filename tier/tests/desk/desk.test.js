@@ -157,7 +157,7 @@ describe("the desk", needsBrowser, () => {
     assert.equal(await editor(loser).isVisible(), false);
   });
 
-  it("a former owner's late answer is refused and kept as a draft", async () => {
+  it("a previous owner's late answer is refused and kept as a draft", async () => {
     const firm = await company(account);
     const ana = await (await firm.agent("Ana")).page();
     const ben = await (await firm.agent("Ben", [firm.billing])).desk();

@@ -34,7 +34,7 @@ const lineServer = (greeting, session) =>
     }),
   );
 
-/** A mail without `raw` is announced with its size, and its download never ends. */
+/** An e-mail without `raw` is announced with its size, and its download never ends. */
 async function imapServer() {
   const mails = [];
   const server = { listed: 0, announce() {} };
@@ -96,7 +96,7 @@ async function smtpServer(hangs) {
   return server;
 }
 
-/** A mail with a file that is large enough to need a part of the memory for mails. */
+/** An e-mail with a file that is large enough to need a part of the memory for e-mails. */
 const rawMail = (to, text) =>
   [
     `From: ${CUSTOMER}\r\nTo: ${to}\r\nSubject: ${text}\r\nMessage-ID: <${text}@customer.test>`,

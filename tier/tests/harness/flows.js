@@ -9,7 +9,7 @@ export const step = (name, kind, settings = {}, exits = {}) => ({ name, kind, ..
 export const say = (name, text, next) => step(name, "message", { text }, { next });
 export const assign = (name, queue, more, exits) => step(name, "assign", { queues: [queue], ...more }, exits);
 
-/** It begins with its first step. */
+/** It starts with its first step. */
 export const flowOf = (steps, more) => ({
   name: randomUUID(),
   fallback_queue: "Support",

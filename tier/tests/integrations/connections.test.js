@@ -70,7 +70,7 @@ describe("connections", () => {
       await assert.rejects(stranger.call(`connections/${name}`, { id: hook.id, name: "Mine" }), { status: 404 });
   });
 
-  it("wrong credentials bring a notice, one mail and a metric, until they are mended", async () => {
+  it("wrong credentials bring a notice, one mail and a metric, until they are fixed", async () => {
     const { firm, hook, begin } = await calling();
     await hook.save({}, { secret: "mistaken" });
     await Promise.all(range(3).map(begin));
@@ -188,7 +188,7 @@ describe("connections", () => {
     assert.equal((await firm.live()).length, 2);
   });
 
-  /** A company with Zendesk at its desks. `visit` begins a chat, and `look` asks for its contact's record. */
+  /** A company with Zendesk at its desks. `visit` starts a chat, and `look` asks for its contact's record. */
   async function desks() {
     const firm = await company(account);
     const crm = await connect(firm, await zendesk(), { shows_records: true });
@@ -207,7 +207,7 @@ describe("connections", () => {
     return { firm, crm, email, visit, look, found };
   }
 
-  it("a record is found by a proven address alone, and by those who may read the conversation", async () => {
+  it("a record is found by a verified address alone, and by those who may read the conversation", async () => {
     const { firm, crm, email, visit, found } = await desks();
     const [ana, ben] = [await firm.agent("Ana"), await firm.agent("Ben", [firm.billing])];
     const desk = await ana.desk();

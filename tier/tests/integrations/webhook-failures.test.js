@@ -66,7 +66,7 @@ describe("jobs", () => {
 
   const command = (...args) => ["store", "--data", server.data, ...server.store, "failures", ...args];
 
-  it("a receiver that hangs with 300 threads holds only its own places", async () => {
+  it("a receiver that hangs with 300 threads holds only its own slots", async () => {
     const attempts = [];
     const port = await listen(createServer((request) => attempts.push(request.socket)));
     const other = await company(account);

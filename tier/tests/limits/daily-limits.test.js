@@ -161,7 +161,7 @@ describe("daily limits", { concurrency: 3 }, () => {
     await until(() => box.mails.some(({ text }) => text.includes("daily limit of look-ups without a connection")));
   });
 
-  it("a rule sends ten mails to an address that customers give, and any number to a fixed one", async () => {
+  it("a rule sends ten e-mails to an address that customers give, and any number to a fixed one", async () => {
     const firm = await companyWithApp(account);
     const server = await smtpSink();
     const settings = {

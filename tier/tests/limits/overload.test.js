@@ -66,7 +66,7 @@ describe("too many new conversations", needsPostgres, () => {
     assert.equal(await begin(app), "taken");
   });
 
-  it("none begins in a domain whose events wait for their follower", async () => {
+  it("none starts in a domain whose events wait for their follower", async () => {
     const [firm, other] = [await company(account), await company(account)];
     const [app, otherApp, chat] = [await firm.app(), await other.app(), await firm.chat()];
     const [open, ended] = [await app.begin("Ana", "Hello"), await app.begin("Ben", "Hello")];

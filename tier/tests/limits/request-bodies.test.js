@@ -29,7 +29,7 @@ describe("bodies", () => {
     return { web, held };
   }
 
-  it("JSON of too many values is refused at every door, and the longest honest lists pass", async () => {
+  it("JSON of too many values is refused at every endpoint, and the longest honest lists pass", async () => {
     const firm = await company(account);
     const [app, chat] = [await firm.app(), await firm.chat()];
     const visitor = await chat.visitor();

@@ -60,7 +60,7 @@ describe("e-mail", needsMail, () => {
       desk.threads
         .flatMap((thread) => thread.messages.map((one) => Object.assign(one, { thread })))
         .filter((one) => !one.event);
-    /** Waits for the message whose text begins so. */
+    /** Waits for the message whose text starts so. */
     const shown = (start) => until(() => all().find(({ text }) => text.startsWith(start)));
     return {
       mail,
@@ -126,7 +126,7 @@ describe("e-mail", needsMail, () => {
     );
   });
 
-  it("a mail gets one automatic reply, an answer to all makes one thread, and the reply comes back to it", async () => {
+  it("an e-mail gets one automatic reply, an answer to all makes one thread, and the reply comes back to it", async () => {
     const { mail, desk, all, shown, answer, download, upload, close } = await office({
       auto_reply: THANKS,
       name: "Shop",
@@ -241,7 +241,7 @@ describe("e-mail", needsMail, () => {
     );
   });
 
-  it("an agent begins a mail", async () => {
+  it("an agent starts an e-mail", async () => {
     const { mail, firm, desk, box } = await office();
     const { id: contact } = await firm.admin.call("contacts/create", { name: "Desk", email: "Desk@Other.test" });
     const agent = await firm.agent("Bea");
@@ -303,7 +303,7 @@ describe("e-mail", needsMail, () => {
     assert.deepEqual([await other.live(), (await firm.admin.call("entrances/log", box)).length > 0], [[], true]);
   });
 
-  it("a new mailbox begins with today's mail, and new UIDs repeat and lose none", async () => {
+  it("a new mailbox starts with today's mail, and new UIDs repeat and lose none", async () => {
     const { mail, firm, all, shown } = await office({
       auto_reply: THANKS,
       async before(mail) {

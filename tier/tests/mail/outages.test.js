@@ -49,7 +49,7 @@ async function twoInstances() {
   return tier;
 }
 
-/** An agent who is offered the mails to support. Those to sales wait in the inbox. */
+/** An agent who is offered the e-mails to support. Those to sales wait in the inbox. */
 async function office() {
   const [tier, mail] = [await twoInstances(), await mailServer()];
   const firm = await company(tier.account, { weights: [{ channel: "CHANNEL_EMAIL", points: 1 }] });
@@ -91,7 +91,7 @@ function customerMail(text, to, headers) {
 describe("e-mail through outages", { skip: needsMail.skip || needsPostgres.skip }, () => {
   afterEach(cleanUp);
 
-  it("1,000 mails come and 300 answers go: none is lost, stored twice or sent twice", async (t) => {
+  it("1,000 e-mails come and 300 answers go: none is lost, stored twice or sent twice", async (t) => {
     const { tier, mail, desk, texts, answer, inbox, received } = await office();
     const first = range(OPEN).map((number) => customerMail(`first ${number}`, SUPPORT));
     await mail.send(...first);

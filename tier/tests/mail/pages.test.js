@@ -32,7 +32,7 @@ const typeAll = async (page, ...parts) => {
     await (/^(Control|Enter)/.test(part) ? page.keyboard.press(part) : page.keyboard.type(part));
 };
 
-/** Each value is a text of that type, but a picture's is base64. */
+/** Each value is a text of that type, but an image's is base64. */
 const paste = (field, data) =>
   field.evaluate((element, data) => {
     const clipboardData = new DataTransfer();
@@ -253,7 +253,7 @@ describe("the pages of e-mail", { skip: needsBrowser.skip || needsMail.skip }, (
     assert.doesNotMatch(JSON.stringify(all), /fault|ours|private|other\.test/);
   });
 
-  it("a draft keeps its recipients, files and pictures through a reload and a refusal", async () => {
+  it("a draft keeps its recipients, files and images through a reload and a refusal", async () => {
     const desk = await mailbox({ signature: "The Shop" });
     const { mail, page } = desk;
     await receive(desk, { subject: "Lamp" });
@@ -360,7 +360,7 @@ describe("the pages of e-mail", { skip: needsBrowser.skip || needsMail.skip }, (
     await page.locator(".sender-notice").waitFor({ state: "detached" });
   });
 
-  it("an agent begins a mail from a formatted template", async () => {
+  it("an agent starts an e-mail from a formatted template", async () => {
     const { firm, mail, page } = await mailbox();
     const { id } = await firm.admin.call("contacts/create", { name: "Ben <Ruiz>", email: "ben@old.test" });
     await firm.admin.call("contacts/attach", { id, kind: "email", address: BEN });

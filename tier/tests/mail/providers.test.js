@@ -196,7 +196,7 @@ describe("mail providers", needsMail, () => {
     assert.deepEqual((await firm.admin.call("set-aside", { reason: "withheld" })).rows, []);
   });
 
-  it("a mail whose content the server withholds is set aside, and later mail comes in", async () => {
+  it("an e-mail whose content the server withholds is set aside, and later mail comes in", async () => {
     const other = await company(account);
     const mailbox = await faultyMailbox(other);
     mailbox.add("Withheld", { fault: "no body" });
@@ -269,7 +269,7 @@ describe("mail providers", needsMail, () => {
   const TURNED_OFF = /is turned off for the mailbox.*enable IMAP and authenticated SMTP.*app password/;
   const NOT_OURS = /may not send from our number or address.*Send As permission.*verify or register its domain/;
   const AT_LIMIT = /daily quota is used up.*send through a relay or raise its quota/;
-  /** A mistake that `needsAnswer` shows only when a mail is sent. */
+  /** A mistake that `needsAnswer` shows only when an e-mail is sent. */
   const MISTAKES = {
     Google: [
       google,

@@ -270,7 +270,7 @@ describe("SMS", () => {
     assert.equal((await until(() => other.sent[0])).from, other.number);
   });
 
-  it("an agent begins with a typed number, whose reply joins that conversation", async () => {
+  it("an agent starts with a typed number, whose reply joins that conversation", async () => {
     const { firm, desk, hears, start } = await office();
     const line = await smsLine(firm, { country: "ES" });
     const conversation = await start(line, { address: "600 111 222" });
@@ -373,7 +373,7 @@ describe("WhatsApp", () => {
     assert.deepEqual(await firm.admin.call("contacts/search", { query: "Forgotten" }), []);
   });
 
-  it("a template begins a conversation, and the reply opens the window under the id of its status", async () => {
+  it("a template starts a conversation, and the reply opens the window under the id of its status", async () => {
     const { firm, agent, desk, hears, start } = await office();
     const line = await whatsappLine(firm);
     const listed = await agent.call("templates/approved", { touchpoint: line.touchpoint });

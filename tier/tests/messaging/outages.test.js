@@ -82,7 +82,7 @@ it("2,000 webhooks and their statuses: each message once and in order, no state 
   await until(() => all("customer").length === CUSTOMERS);
   const conversationOf = (at) => all("customer").find(({ text }) => text === `message ${at % CUSTOMERS}`).conversation;
 
-  // Each act is put at a random place, and each webhook twice.
+  // Each action is put at a random place, and each webhook twice.
   const acts = [];
   const add = (act) => acts.splice(random(acts.length + 1), 0, act);
   const addTwice = (request) => [1, 2].map(() => add(() => persist(() => deliver(request).then(() => true))));

@@ -34,7 +34,7 @@ const attach = (page, name, bytes) =>
     .locator(".composer input[type=file]")
     .setInputFiles({ name, mimeType: "application/octet-stream", buffer: Buffer.alloc(bytes, 1) });
 
-/** A picture of one colour, as the browser encodes it. */
+/** An image of one colour, as the browser encodes it. */
 async function png(page, width, height) {
   const draw = ([width, height]) => {
     const canvas = Object.assign(document.createElement("canvas"), { width, height });

@@ -1,4 +1,4 @@
-// The rules of Twilio and Meta beyond a plain exchange: windows, limits, refusals, signatures and late files.
+// The rules of Twilio and Meta beyond plain messaging: windows, limits, refusals, signatures and late files.
 
 import assert from "node:assert/strict";
 import { after, afterEach, before, describe, it } from "node:test";

@@ -1,4 +1,4 @@
-// The chaos kit, with light loads and wide margins. The shipped scenarios have bounds in seconds, and are run by hand.
+// The chaos kit, with light loads and wide margins. The shipped scenarios have bounds in seconds, and are run manually.
 
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";

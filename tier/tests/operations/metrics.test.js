@@ -23,7 +23,7 @@ async function collector() {
     });
   }).listen(Number(address.split(":")[1]), "127.0.0.1");
   defer(() => server.close());
-  // In protobuf a span begins with its trace's id, its own, its parent's, and its name.
+  // In protobuf a span starts with its trace's id, its own, its parent's, and its name.
   const span = (name) => `0a10(.{32})1208.{16}2208.{16}2a..${Buffer.from(name).toString("hex")}`;
   return { url: `http://${address}`, traceOf: (name) => Buffer.concat(exports).toString("hex").match(span(name))?.[1] };
 }

@@ -43,7 +43,7 @@ it("a link ends at punctuation of any script, and keeps balanced brackets", () =
   }
 });
 
-it("an address with www. and a mail address are links too", () => {
+it("an address with www. and an e-mail address are links too", () => {
   for (const [text, ...targets] of [
     ["See www.b.example/a_(b), or (WWW.c.example).", "https://www.b.example/a_(b)", "https://WWW.c.example"],
     ["Write to zoë.o'neill+1@b.example.", "mailto:zoë.o'neill+1@b.example"],
@@ -82,7 +82,7 @@ it("marks format whole words, and stay within words, sums, masks and addresses",
     assert.equal(shown(plain), plain);
 });
 
-it("addresses are found whole, whatever the sentence around them", () => {
+it("addresses are found whole, regardless of the sentence around them", () => {
   const { one, some } = draws(SEED);
   const hosts = ["b.example", "ñu.example:8443", "例え.example", "192.0.2.1"];
   const segments = ["a", "x_(y)", "a.b,c", "%20", "q?l[]=1&m=2", "𠮷野家", "f((g))", "#top", ""];

@@ -62,7 +62,7 @@ describe("the reporting API and files", () => {
     return { ...own, ana, ended };
   }
 
-  /** A leg every 10 s from the beginning of the long day. */
+  /** A segment every 10 s from the beginning of the long day. */
   const addBulk = ({ domain, billing }) =>
     runSql(
       account.server,

@@ -22,7 +22,7 @@ async function bind(firm, user, queues) {
   await firm.admin.call("users/save", { user: { id, agent, email, name: "Sam", role: "supervisor", queues } });
 }
 
-/** Each customer writes when the former is routed. */
+/** Each customer writes when the previous is routed. */
 async function arrive(firm, app, ...customers) {
   for (const name of customers) {
     await app.begin(name, `I am ${name}`);
@@ -30,7 +30,7 @@ async function arrive(firm, app, ...customers) {
   }
 }
 
-describe("the live view's picture", () => {
+describe("the live view's snapshot", () => {
   it("has the core's places and service level, and sends only what changes", async () => {
     const firm = await company(account, { weights: [{ channel: "CHANNEL_DIGITAL_CONNECT", points: 40 }] });
     await setTarget(firm, firm.support, 80, 600_000);
@@ -183,7 +183,7 @@ describe("the live view's page", needsBrowser, () => {
   const firstCells = (page, list) => widget(page, list).locator("td:first-child :is(a, button)").allTextContents();
   const lists = (page, list, ...wanted) => until(async () => String(await firstCells(page, list)) === String(wanted));
 
-  it("shows the queue in trouble first, also on a phone, and mends it", async () => {
+  it("shows the queue in trouble first, also on a phone, and fixes it", async () => {
     const firm = await company(account);
     const trade = (await addQueues(firm.admin, 58)).get("Trade 5");
     await firm.admin.call("live/save-layout", { thresholds: { waiting: { warning: 1, critical: 3 }, wait_ms: {} } });
@@ -313,7 +313,7 @@ describe("the live view's page", needsBrowser, () => {
     await saved(({ widgets, own_thresholds }) => widgets.length === 10 && own_thresholds[firm.support]);
   });
 
-  it("on the wall has no customers and no controls, and tells when it is stale", async () => {
+  it("on the wallboard has no customers and no controls, and tells when it is stale", async () => {
     const firm = await company(account);
     const app = await firm.app();
     await arrive(firm, app, "Carla");

@@ -95,14 +95,14 @@ describe(`a random day, SEED=${SEED}`, needsPostgres, () => {
       assert.deepEqual(differences(running), []);
     });
 
-    it("an erasure of all former customers changes no figure", async () => {
+    it("an erasure of all previous customers changes no figure", async () => {
       const ended = (await centre.call("conversations/history")).rows;
       for (const id of new Set(ended.map(({ root }) => root))) await centre.call("contacts/erase", { id });
       assert.deepEqual((await centre.call("conversations/history")).rows, []);
       assert.deepEqual(values(await figures()), values(running));
     });
 
-    it("sums that are built anew equal the running ones", async () => {
+    it("aggregates that are rebuilt equal the running ones", async () => {
       // Without them, a rebuild that does nothing could not pass.
       await centre.database.sql("DELETE FROM fact_sum");
       await succeed("store", "rebuild-sums", ...centre.storeArguments);
@@ -113,7 +113,7 @@ describe(`a random day, SEED=${SEED}`, needsPostgres, () => {
 
 /**
  * The core times a wait in microseconds, and from its rule's deadline after an overflow. Facts have whole milliseconds of
- * the events. These are the legs that the core therefore counts beyond the facts: almost always none.
+ * the events. These are the segments that the core therefore counts beyond the facts: almost always none.
  */
 function closeCalls(legs) {
   const beyond = (byCore, byFacts) => legs.filter(byCore).length - legs.filter(byFacts).length;

@@ -8,7 +8,7 @@ import { cleanUp, freeAddress, needsPostgres, postgres, serve, succeed, until } 
 
 after(cleanUp);
 
-it("offers, presence, targets, closures and the causes of legs are recorded", needsPostgres, async () => {
+it("offers, presence, targets, closures and the causes of segments are recorded", needsPostgres, async () => {
   const [{ url }, address] = [await postgres(), await freeAddress()];
   const rows = (sql) => execFileSync("psql", ["-XAtF", " ", "-c", sql, url], { encoding: "utf8" }).trim().split("\n");
   const server = await serve({ address, args: ["--store", url] });

@@ -81,7 +81,7 @@ describe("scheduled reports", () => {
     assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390);
   });
 
-  it("a mail has its owner's language and present rights, and a name stays text", async () => {
+  it("an e-mail has its owner's language and present rights, and a name stays text", async () => {
     const mail = await postbox.mail(firm.lola.email);
     assert.ok(mail.subject.startsWith(`${NAME}, `));
     assert.ok(mail.html.includes("&lt;img src=x&gt; =1+1 &quot;Ñu&quot;") && !mail.html.includes("<img"));
@@ -128,7 +128,7 @@ describe("scheduled reports", () => {
     assert.deepEqual(counts, [1, 1, 0, 1, 1]);
   });
 
-  it("an account whose mails hang does not delay another's", async () => {
+  it("an account whose e-mails hang does not delay another's", async () => {
     const hourIn = (hours) => (new Date().getUTCHours() + aheadMs / HOUR_MS + hours) % 24;
     const daily = (who, hours, address) =>
       schedule(who.admin, "queues", { hour: hourIn(hours), zone: "UTC", addresses: [address] });

@@ -95,7 +95,7 @@ describe("the bucket", needsMinio, () => {
       cloud.rotateToken();
       cloud.areSourcesDown = false;
       await advance(1);
-      // While the tier's own check renews them, a request may still use the former ones.
+      // While the tier's own check renews them, a request may still use the previous ones.
       await until(async () => (await roundTrip()) && cloud.usedKeys.at(-1) === cloud.issued[1]?.AccessKeyId);
       assert.equal(cloud.issued.length, 2);
 

@@ -80,7 +80,7 @@ async function load({ tiers, app, send }) {
   await until(() => writers.every(({ acknowledged }) => acknowledged.length > 10));
   return {
     count: () => writers.reduce((sum, { acknowledged }) => sum + acknowledged.length, 0),
-    /** Returns when every writer has stored a message that it began after a time. */
+    /** Returns when every writer has stored a message that it started after a time. */
     worksAfter: (time) => until(() => writers.every(({ lastGoodStart }) => lastGoodStart > time), 30),
     async assertNothingIsLost() {
       isRunning = false;

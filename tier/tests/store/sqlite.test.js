@@ -62,7 +62,7 @@ describe("on SQLite", () => {
       assert.equal((await until(() => line.sent[0])).text, "On its way");
     });
 
-  it("a mail is answered", needsMail, async () => {
+  it("an e-mail is answered", needsMail, async () => {
     const [firm, mail] = [await company(account), await mailServer()];
     await mail.touchpoint(firm);
     await mail.send({ subject: "Parcel" });

@@ -69,7 +69,7 @@ describe("a voice touchpoint", needsPhones(), () => {
     await settles(async () => [portsOf(account.server), await pbx.portsOf(second.user)], [usual, []]);
   });
 
-  it("takes no call from another peer, even one that names the exchange", async () => {
+  it("takes no call from another peer, even one that names the PBX", async () => {
     const own = await centre({ other_peers: [TRUNK] });
     const { firm, line } = own;
     const strangers = [await sipPeer(line.port, "127.0.0.3"), await sipPeer(line.port, "127.0.0.4")];

@@ -44,7 +44,7 @@ let lastCaller = 0;
 const numbered = ({ agent, ...times }) => ({ number: `+3460${agent}${`${++lastCaller}`.padStart(6, "0")}`, ...times });
 const those = (events, ...kinds) => events.filter(({ what }) => kinds.includes(what));
 
-/** From a caller's INVITE to the first one at an agent's phone, with both ways through the exchange. */
+/** From a caller's INVITE to the first one at an agent's phone, with both ways through the PBX. */
 function delays(callers, agents) {
   const rung = new Map(
     those(agents, "rung")

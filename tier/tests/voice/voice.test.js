@@ -38,7 +38,7 @@ const ROSA = "+34600111222";
 const bar = (page) => page.getByRole("region", { name: "Call", exact: true });
 const offers = (page) => page.getByRole("region", { name: "Offers" });
 
-/** A contact's id. Contacts belong to the account, so a former test may have made it. */
+/** A contact's id. Contacts belong to the account, so a previous test may have made it. */
 const contactAt = ({ admin }, name, number) =>
   admin.call("contacts/create", { name, phone: number }).then(
     ({ id }) => id,
@@ -274,7 +274,7 @@ describe("calls", needsPhones(), () => {
     assert.deepEqual([call.direction, call.attempts], ["callback", 1]);
   });
 
-  it("a call outlasts a restart of the exchange, and the line registers again", async (t) => {
+  it("a call outlasts a restart of the PBX, and the line registers again", async (t) => {
     const { ana, rosa } = phones;
     const { firm, line, hire } = await centre();
     await silentDesk(await hire("Ana", ana));

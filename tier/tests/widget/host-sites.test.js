@@ -238,7 +238,7 @@ describe("the widget on a site", needsBrowser, () => {
     assert.equal(await editor(visitor).inputValue(), "Half");
   });
 
-  it("the form asks for all that the token lacks; blanks are no answer, and any script is", async () => {
+  it("the form asks for all that the token lacks; spaces are no answer, and any script is", async () => {
     const firm = await company(account);
     const chat = await firm.chat({ form: ["name", "email", "phone"].map((name) => ({ name, required: true })) });
     const ben = await (await firm.agent("Ben")).desk();

@@ -49,7 +49,7 @@ const lastFailure = ({ failure, failed_at, is_failing }) =>
     described(failure),
   );
 
-/** What keeps a built-in bot from giving a wrong answer. @param {Api.BotSummary} bot */
+/** Describes the safeguards against wrong answers of a built-in bot. @param {Api.BotSummary} bot */
 function safeguards({ settings, example_count }) {
   const isSmall = example_count < SMALL_BOT_EXAMPLES;
   const confirmation = {

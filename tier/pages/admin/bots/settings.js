@@ -117,7 +117,7 @@ function stored({ key: _, ...values }) {
     address: hasServer(values) ? values.address : "",
     phrases: Object.fromEntries([...PHRASES, ...OPTIONAL_PHRASES].map((name) => [name, values[name]])),
     extra_fields: values.kind === "openai" ? parseExtraFields(values.extra_fields) : {},
-    // What is no number goes as typed, and is refused.
+    // A value that is not a number is sent as typed, so that the server rejects it.
     temperature: values.temperature === "" ? null : Number.isNaN(temperature) ? values.temperature : temperature,
   };
 }

@@ -8,9 +8,9 @@ import { button, once } from "../../lib/ui.js";
 import { url } from "../../shell/session.js";
 import { closed } from "./settings.js";
 
-/** The lines that a turn takes along. */
+/** The number of earlier messages sent with each turn. */
 const HISTORY_MAX = 20;
-/** Time for a call, beyond the bot's own. */
+/** Extra time for the request, on top of the bot's timeout. */
 const MARGIN_MS = 10_000;
 
 /** @param {Api.BotFailure} failure */

@@ -1,4 +1,4 @@
-// The questions that a bot could not answer, and their way into its examples.
+// The questions that a bot could not answer. Each can be added as an example.
 
 import { dialog } from "../../lib/dialog.js";
 import { focus, h } from "../../lib/dom.js";
@@ -24,7 +24,7 @@ export async function showUnanswered(id) {
     const example = h("textarea", { rows: 2, dir: "auto", "aria-label": t("bot_question"), value });
     const options = answers.map(([name, label]) => h("option", { value: name }, label));
     const choice = h("select", { required: true, "aria-label": t("bot_answer") }, options);
-    /** The row goes, and the others keep what was typed. @param {string} answer */
+    /** Only this row is removed, so the others keep what was typed. @param {string} answer */
     async function settle(answer) {
       await call("bots/settle", { id, thread, number, answer, example: example.value });
       const row = example.closest("tr");

@@ -1,4 +1,4 @@
-// Work on many rows: in parts, with its progress, and a report of those that were left out.
+// Changes many rows in batches, shows the progress, and reports the rows that were skipped.
 
 import { dialog } from "../../lib/dialog.js";
 import { h } from "../../lib/dom.js";
@@ -12,7 +12,7 @@ import { explain, toast } from "../../lib/ui.js";
 export const causeOf = (refusal) => explain(new Problem(refusal));
 
 /**
- * Closing the dialog of the progress stops the work after the present part, and so does a part that fails.
+ * The work stops after the current batch if the user closes the dialog or a batch fails.
  * @template Result
  * @param {string} title @param {string[]} ids @param {number} size @param {(ids: string[]) => Promise<Result[]>} work
  * @returns {Promise<{results: Result[], done: number, stop: string}>} `stop` is the cause of an early end

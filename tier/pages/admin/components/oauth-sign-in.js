@@ -8,13 +8,13 @@ const LABELS = { google: "sign_in_google", microsoft: "sign_in_microsoft", messe
 /** @param {string} provider */
 export const signInLabel = (provider) => LABELS[provider] ?? "sign_in";
 
-/** The label of its button, and its act. @param {Api.Entrance} entrance @returns {[TextKey, () => unknown]} */
+/** The label of its button, and its action. @param {Api.Entrance} entrance @returns {[TextKey, () => unknown]} */
 export function signIn({ touchpoint, connector, settings }) {
   const leave = () => location.assign(url("/api/oauth/start", { touchpoint }));
   return [signInLabel(/** @type {Json} */ (settings).provider ?? connector), leave];
 }
 
-/** The provider's page leads back with the outcome in the address, where it is read once. @param {"touchpoint" | "connection"} kind */
+/** The provider redirects back with the result in the URL, which is read once. @param {"touchpoint" | "connection"} kind */
 export function signInOutcome(kind) {
   const query = new URLSearchParams(location.search);
   if (!query.get("signed_in")) return;

@@ -6,7 +6,7 @@ import { coalesce } from "../../lib/net.js";
 import { number, t } from "../../lib/text.js";
 import { attempt, button, iconButton } from "../../lib/ui.js";
 
-/** As the server's. */
+/** The same page size as the server's. */
 export const PAGE = 50;
 
 /**
@@ -197,7 +197,7 @@ export function listing({ title, columns, find, findIds, open, inBulk, isFiltere
       pager(),
     );
     patch(element, bar, h("div", { class: "card", key: "rows" }, table()));
-    // A box that was clicked no longer follows its attribute.
+    // Once a checkbox has been clicked, its attribute no longer controls it.
     for (const one of element.querySelectorAll("input")) {
       if (isTick(one)) one.checked = one.value ? selected.has(one.value) : isPageSelected();
     }

@@ -7,7 +7,7 @@ import { icon } from "../../lib/icons.js";
 import { language, number, t } from "../../lib/text.js";
 import { button } from "../../lib/ui.js";
 
-/** More boxes than these get a search. */
+/** A list with more checkboxes than this gets a search. */
 const BOXES_PLAIN_MAX = 12;
 const OPTIONS_PLAIN_MAX = 30;
 const BOXES_SHOWN = 100;
@@ -33,7 +33,7 @@ const searchIn = (label, handlers) =>
   h("input", { type: "search", placeholder: t("search"), "aria-label": t("search_in", { label }), ...handlers });
 
 /**
- * Several of many. Enter in the search ticks the first match, and the arrows walk the boxes.
+ * A multiple choice. Enter in the search selects the first match, and the arrow keys move between checkboxes.
  * @param {Field} field @param {string[] | undefined} value @returns {import("../../lib/form.js").Control}
  */
 export function chooser({ label, hint, choices = [] }, value) {

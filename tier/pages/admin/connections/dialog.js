@@ -112,7 +112,7 @@ function askSettings(service, former, presets = {}) {
     };
     const title = former?.name ?? `${t("connection_new")}: ${serviceName(service.service)}`;
     const element = dialog(title, form(question, [report, cancel]), "connection");
-    // A secret is given once, also to a dialog that was closed too early.
+    // The server returns a secret only once, so it is shown even if the dialog has been closed.
     element.addEventListener("close", () => Promise.allSettled([saving]).then(() => resolve(saved)));
   });
 }

@@ -8,7 +8,7 @@ await addTexts("health", "connections");
 /** @param {string} service */
 export const serviceName = (service) => word("service", service);
 
-/** Some causes are a touchpoint's too, and have other words there. @param {string} cause */
+/** Touchpoints share some causes, but describe them differently. @param {string} cause */
 export const causeOf = (cause) => word("connection_cause", cause, word("cause", cause));
 
 /** A service's own wording comes first. @param {string} cause @param {string} service */
@@ -18,7 +18,7 @@ export const remedyOf = (cause, service = "") =>
 /** @param {string} service @returns {import("../health/error-texts.js").ErrorTexts} */
 export const connectionErrorTexts = (service) => ({ cause: causeOf, remedy: (cause) => remedyOf(cause, service) });
 
-/** Our words for a failure, its remedy, and the service's own words. @param {Api.Setback} failure @param {string} service */
+/** Our description of a failure, how to fix it, and the service's own message. @param {Api.Setback} failure @param {string} service */
 export const explained = ({ cause, detail }, service) => [
   h("div", {}, `${causeOf(cause)}. ${remedyOf(cause, service)}`),
   detail && h("small", { lang: "en" }, detail),

@@ -59,7 +59,7 @@ export async function renewSecret(connection) {
   if (secret) await showSecret(connection, secret);
 }
 
-/** Its label, and its act. Another screen may hold an unsaved draft, so there it opens a tab. @param {Connection} connection */
+/** Its label, and its action. Another screen may hold an unsaved draft, so there it opens a tab. @param {Connection} connection */
 export function signInOf({ id, settings }) {
   const address = url("/api/oauth/start", { connection: id });
   return {

@@ -1,4 +1,4 @@
-// The last exchanges of a touchpoint or connection, and the download of its diagnostics.
+// The latest requests of a touchpoint or connection, and the download of its diagnostics.
 
 import { h } from "../../lib/dom.js";
 import { locale, number, t, word } from "../../lib/text.js";

@@ -1,4 +1,4 @@
-// A file's way through the server, slice by slice. The server keeps nothing between slices.
+// Sends a file to the server in slices. The server keeps no state between slices.
 
 import { toBase64 } from "../../lib/base64.js";
 import { backOff, Problem, post, sleep } from "../../lib/net.js";
@@ -11,12 +11,12 @@ const SLICE_TIMEOUT_MS = 90_000;
 /** As the server's `SLICE_BYTES`. */
 const SLICE_BYTES = 128_000;
 const ATTEMPTS_MAX = 6;
-/** New and changed rows that are kept for the screen. All bad ones are. */
+/** The number of new and changed rows kept for display. All invalid rows are kept. */
 const KEPT_MAX = 1000;
 
 /** @typedef {Api.ImportOutcome} Outcome */
 
-/** What the slices of a file have said so far. */
+/** The combined results of the slices so far. */
 export class Report {
   /** @type {Record<Outcome, number>} */
   counts = { new: 0, changed: 0, unchanged: 0, bad: 0 };
@@ -50,7 +50,7 @@ export class FileImport {
   /** For each slice, by its offset: its keys that earlier slices had. @type {Map<number, Api.EarlierKey[]>} */
   #earlier = new Map();
   #isStopped = false;
-  /** Gets the rows of the present pass so far. @type {(rows: number) => void} */
+  /** Gets the rows of the current pass so far. @type {(rows: number) => void} */
   onProgress = () => {};
 
   /**
@@ -77,7 +77,7 @@ export class FileImport {
     return { kind, options, assigned, name: file.name, size: file.size, cursor, data };
   }
 
-  /** Ends the present pass after its slice. */
+  /** Ends the current pass after its slice. */
   stop() {
     this.#isStopped = true;
   }
@@ -149,7 +149,7 @@ function repeatedKeys(row, lines) {
   return decisive ? [decisive] : repeats;
 }
 
-/** A browser refuses to read a file that was saved again after its choice. @param {File} file @param {number} offset */
+/** A browser cannot read a file that was saved again after the user chose it. @param {File} file @param {number} offset */
 async function read(file, offset) {
   try {
     const bytes = await file.slice(offset, offset + SLICE_BYTES).arrayBuffer();

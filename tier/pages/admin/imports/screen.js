@@ -174,7 +174,7 @@ class Screen {
     const input = h("input", { type: "file", accept: ".csv,.tsv,.txt,text/csv", hidden: true });
     input.onchange = () => {
       this.choose(input.files?.[0]);
-      // So that the same file, once mended, is a change too.
+      // This lets the user choose the same file again after correcting it.
       input.value = "";
     };
     /** @param {DragEvent} event */

@@ -1,4 +1,4 @@
-// Invitations and links for a new password. Those that no mail has carried are shown for copying.
+// Invitations and password reset links. A link that was not e-mailed is shown for copying.
 
 import { dialog } from "../../lib/dialog.js";
 import { h } from "../../lib/dom.js";
@@ -11,7 +11,7 @@ import { byCause, causeOf, inBatches } from "../components/bulk-changes.js";
 const PEOPLE_PER_CALL = 10;
 const LINKS_SHOWN = 20;
 
-/** The pages' language, for mails to those whose own is not known. */
+/** The pages' language, for e-mails to those whose own is not known. */
 export const ownLanguage = /** @type {Api.MailLanguage} */ (language);
 
 /** The focus scrolls a field to its caret, so that is put at the link's beginning. @param {string} link */

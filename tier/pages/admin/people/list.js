@@ -21,7 +21,7 @@ const LOOKS = { active: "", invited: "good", expired: "warm", new: "warm", no_si
 const INVITABLE = ["new", "invited", "expired"];
 
 /** @param {Person} person */
-const standing = ({ state, signed_in_at }) =>
+const signInStatus = ({ state, signed_in_at }) =>
   state === "active"
     ? h("span", "muted", moment(signed_in_at ?? 0))
     : h("span", `tag ${LOOKS[state]}`, word("person", state));
@@ -93,7 +93,7 @@ function peopleList({ title, filters, changes, none, onquery, hasCalls }, first)
       { label: t("role"), order: "role", cell: ({ role }) => role && word("role", role) },
       { label: t("queues"), order: "queues", cell: queuesOf, look: "prose" },
       ...(hasCalls ? [phone] : []),
-      { label: t("last_sign_in"), order: "state", cell: standing, look: "unbroken" },
+      { label: t("last_sign_in"), order: "state", cell: signInStatus, look: "unbroken" },
       { label: t("actions"), cell: controls, look: "controls" },
     ],
     find(query) {

@@ -58,7 +58,7 @@ const toSchedule = ({ zone, week, dates }) => ({
   })),
 });
 
-/** An opening past midnight may be a slip: 05:00 for 17:00. @param {Json} row */
+/** An opening past midnight may be a mistake: 05:00 for 17:00. @param {Json} row */
 function remarkOnNextDay(row) {
   if (!row.from || !row.until) return "";
   const { from_s, to_s } = toOpening(row);

@@ -42,7 +42,7 @@ export async function callValues() {
   return { ...CALLBACK, ...callback, has_callbacks: Boolean(callback), connect_ms: connectTime(handling) };
 }
 
-/** Each setting is replaced as a whole, so its other parts are read anew. @param {Json} before @param {Json} values */
+/** Each setting is replaced as a whole, so its other parts are read again. @param {Json} before @param {Json} values */
 export async function saveCallValues(before, values) {
   const hasChanged = (/** @type {string} */ name) => values[name] !== before[name];
   const changesCallback = ["has_callbacks", ...Object.keys(CALLBACK)].some(hasChanged);

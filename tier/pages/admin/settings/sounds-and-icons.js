@@ -1,4 +1,4 @@
-// The controls for sounds and for the signs of priorities, each with its preview.
+// The controls for sounds and for the icons of priorities, each with its preview.
 
 import { h, patch } from "../../lib/dom.js";
 import { field, fields } from "../../lib/form.js";
@@ -26,7 +26,7 @@ export function soundsControl({ hint }, sounds) {
   return { element: h("div", "stack tunes", h("small", {}, hint), element), read };
 }
 
-/** Each range of levels with its sign, as the desks show it. @param {Api.PrioritySign[]} signs by rising level */
+/** Each range of levels with its icon, as the desks show it. @param {Api.PrioritySign[]} signs by rising level */
 function ranges(signs) {
   const valid = signs.filter(({ level }) => level >= 1 && level <= LEVEL_MAX);
   const starts = [...new Set([1, ...valid.map(({ level }) => level)])];

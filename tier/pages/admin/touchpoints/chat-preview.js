@@ -5,7 +5,7 @@ import { language, t, word } from "../../lib/text.js";
 
 const SCENES = /** @type {const} */ (["start", "waiting", "end"]);
 
-/** @param {() => Json} settings those of the entrance, as the form has them now */
+/** @param {() => Json} settings those of the touchpoint, as the form has them now */
 export function chatPreview(settings) {
   /** @type {typeof SCENES[number]} */
   let scene = SCENES[0];

@@ -1,4 +1,4 @@
-// What a company gives to its site, its app or its provider.
+// The snippets, URLs and secrets that a company enters in its site, its app or its provider.
 
 import { ask, dialog } from "../../lib/dialog.js";
 import { h, patch } from "../../lib/dom.js";
@@ -118,7 +118,7 @@ const INSTRUCTIONS = {
   calls: lineSetUp,
 };
 
-/** An entrance that needs no settings is made at its first use. @param {Json} touchpoint @param {Api.Connector[]} candidates */
+/** A touchpoint that needs no settings gets its configuration on first use. @param {Json} touchpoint @param {Api.Connector[]} candidates */
 export async function install(touchpoint, candidates) {
   const entrance =
     (await touchpointConfigOf(touchpoint)) ??

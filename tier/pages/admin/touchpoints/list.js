@@ -161,7 +161,7 @@ async function load(connectors) {
 /** @param {Json} row */
 const needsSetUp = ({ connector, candidates }) => !connector && candidates[0]?.transport === "provider";
 
-/** A voice touchpoint without an exchange is whole: another service carries its calls. @param {Json} row */
+/** A voice touchpoint without a PBX is fully set up, because another service handles its calls. @param {Json} row */
 const isExternal = ({ connector, candidates }) => !connector && candidates[0]?.transport === "calls";
 
 /** A widget calls no server. @param {Json} row */

@@ -56,7 +56,7 @@ async function choose(candidates) {
 export const touchpointConfigOf = async ({ id }) => (await call("entrances")).find((one) => one.touchpoint === id);
 
 /**
- * A changed server loses its credentials. An exchange's password is optional, so the server would not refuse that.
+ * A changed server loses its credentials. A PBX's password is optional, so the server would not refuse that.
  * @param {Api.Entrance | undefined} entrance @param {Json} values
  */
 function dropsPassword(entrance, { server, password }) {

@@ -1,4 +1,4 @@
-// The seconds between End and the end, in which the agent can undo it. They run on when another conversation opens.
+// Delays ending a conversation for a few seconds, so the agent can undo it. Opening another one does not stop the timer.
 
 import "../load-styles.js";
 import { h } from "../../lib/dom.js";

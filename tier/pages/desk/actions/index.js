@@ -1,4 +1,4 @@
-// The dialogs and aids of an open conversation, and its menu. The desk fetches them when its first conversation opens.
+// The dialogs, editor tools and menu of an open conversation. They load when the first conversation opens.
 
 import "../load-styles.js";
 import { t } from "../../lib/text.js";

@@ -1,4 +1,4 @@
-// Removing a message, or a passage of it, for good.
+// Removing a message, or a passage of it, permanently.
 
 import "../load-styles.js";
 import { ask, pick } from "../../lib/dialog.js";

@@ -1,4 +1,4 @@
-// Running a rule by hand. Its result comes as a notice, also when the agent has gone on to another conversation.
+// Running a rule manually. Its result comes as a notice, also when the agent has gone on to another conversation.
 
 import { pick } from "../../lib/dialog.js";
 import { fold } from "../../lib/folding.js";
@@ -8,7 +8,7 @@ import { toast } from "../../lib/ui.js";
 import { call } from "../../shell/session.js";
 import { failureTexts } from "../contact/rule-runs.js";
 
-/** About two minutes. Later news are on the contact card alone. */
+/** About two minutes. Later results appear only on the contact card. */
 const LOOKS_MAX = 40;
 /** About five seconds. */
 const LOOKS_UNTIL_LATE = 5;
@@ -17,7 +17,7 @@ const LOOKS_UNTIL_LATE = 5;
 const report = (run) =>
   toast([fill(word("manual_run", run.state), { name: isolated(run.name) }), ...failureTexts(run)].join(" "));
 
-/** Says once that it waits, and then how it has ended. @param {string} conversation @param {string} id */
+/** Notifies the agent once that the run is waiting, and then of its result. @param {string} conversation @param {string} id */
 async function follow(conversation, id) {
   let isWaitTold = false;
   for (let look = 0; look < LOOKS_MAX; look++) {

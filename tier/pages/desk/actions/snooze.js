@@ -1,4 +1,4 @@
-// Putting a conversation off. It stays the agent's, at the end of the list, until its time or the customer's next message.
+// Snoozing. The conversation stays assigned, at the end of the list, until the snooze ends or the customer writes.
 
 import "../load-styles.js";
 import { ask, pick } from "../../lib/dialog.js";

@@ -1,4 +1,4 @@
-// Conversations that an agent begins: with a contact, with a typed address, or in place of one on another channel.
+// Conversations that an agent starts: with a contact, with a typed address, or in place of one on another channel.
 
 import "../load-styles.js";
 import { ask } from "../../lib/dialog.js";

@@ -1,4 +1,4 @@
-// A transfer to an agent, a queue or an inbox, with a note for whoever takes over.
+// A transfer to an agent, a queue or an inbox, with a note for the next agent.
 
 import "../load-styles.js";
 import { pick } from "../../lib/dialog.js";
@@ -13,7 +13,7 @@ import { call, directory } from "../../shell/session.js";
 /** @typedef {{agent: string} | {queue: string} | {inbox: string}} Target */
 
 /**
- * Agents with room come first, the emptiest at the top. A full one can still be chosen, where the domain allows it.
+ * Sorted by spare capacity. An agent at capacity can still be chosen if the workspace allows it.
  * @param {Summary[]} rows @param {string} owner @returns {Promise<{label: string, detail: string, value: Target}[]>}
  */
 async function listTargets(rows, owner) {

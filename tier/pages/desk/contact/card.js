@@ -1,4 +1,4 @@
-// The contact card, with the facts and notes of a conversation.
+// The contact card, with the details and notes of a conversation.
 
 import "../load-styles.js";
 import { h, patch, webLink } from "../../lib/dom.js";
@@ -30,7 +30,7 @@ const section = (title, content) => content.length > 0 && h("section", { key: ti
 const entry = (label, value, action) =>
   h("div", "bar entry", h("div", "grow", h("small", {}, label), h("div", {}, value)), action);
 
-/** A user's id at a provider begins with its channel. @param {string} address */
+/** A user's id at a provider starts with its channel. @param {string} address */
 function shownAddress(address) {
   const [prefix, ...rest] = address.split(":");
   return rest.length && CHANNELS.includes(prefix) ? `${word("channel", prefix)} ${rest.at(-1)}` : address;
@@ -111,7 +111,7 @@ export function contactCard(
   /** @param {(changes: Changes) => Promise<unknown>} change */
   const changing = (change) => () => loadChanges().then(change).then(load);
 
-  /** A visitor's own word names no contact until an agent confirms it. @param {Card} card @param {string} name @param {string} value */
+  /** What a visitor types does not identify a contact until an agent confirms it. @param {Card} card @param {string} name @param {string} value */
   function suggestion({ contact, addresses, held }, name, value) {
     const isAddress = name === "email" || name === "phone";
     const isNew = isAddress
@@ -175,7 +175,7 @@ export function contactCard(
     const mayChange = held?.may_change;
     const data = Object.entries(context?.details.data ?? {}).filter(([, value]) => value);
     const isFromNetwork = context?.summary.call && context.summary.call.direction !== "outbound";
-    // A mail's sender is confirmed above its thread.
+    // An e-mail's sender is confirmed above its thread.
     const typed = usesEmailEditor(context?.summary.touchpoint) ? {} : context?.details.form;
     const dataTitle = usesEmailEditor(context?.summary.touchpoint) ? "mail_data" : "site_data";
     const former = held?.former.filter((one) => one.id !== context?.summary.id) ?? [];

@@ -9,9 +9,9 @@ import { asyncSection } from "./async-section.js";
 
 /** @typedef {Api.Calls["conversations/records"]["answer"]} Finding */
 
-/** A browser has six lines to a server, and the desk needs the others. */
+/** A browser opens at most six connections to a server, and the desk needs the others. */
 const UNDER_WAY_MAX = 2;
-/** A look waits a few seconds for a search, which goes on for as long as these. */
+/** Each request waits a few seconds for the search, which can last for this many requests. */
 const LOOKS_MAX = 5;
 
 /** This window's look-ups that are under way, by connection. @type {Map<string, Promise<unknown>>} */
@@ -51,7 +51,7 @@ const shown = ({ name, url, fields, open }, service) => [
 ];
 
 /**
- * Gives the function that returns its section, and looks again when the customer's description changes.
+ * Returns the function that returns its section, and looks again when the customer's description changes.
  * @param {string} conversation @param {Directory["crms"][number]} crm
  */
 export function recordSection(conversation, { id, name, service }) {
@@ -61,7 +61,7 @@ export function recordSection(conversation, { id, name, service }) {
   const { element, draw } = asyncSection(`record ${id}`, name, () => finding && [h("h3", {}, name), content(finding)]);
 
   const load = coalesce(async () => {
-    // The card has the section only after this turn.
+    // The section is added to the card only after the current task.
     await Promise.resolve();
     for (let look = 0; look < LOOKS_MAX; look++) {
       finding = await lookUp(conversation, id, () => element.isConnected);

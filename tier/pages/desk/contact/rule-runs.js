@@ -22,7 +22,7 @@ const stateTag = (state, label = word("action_run_state", state)) => h("span", `
 const linkLine = ({ service, id, url, connection_name }) =>
   h("p", {}, webLink(url, fill(word("action_run_link", service, id), { id })), " ", h("small", {}, connection_name));
 
-/** The actions of a run that have met a setback, each with its cause. @param {Run} run */
+/** The actions of a run that had an error, each with its cause. @param {Run} run */
 export const failureTexts = ({ deeds }) =>
   deeds
     .filter(({ state, cause }) => state !== "done" && cause)
@@ -44,7 +44,7 @@ function warning(runs) {
   return state && stateTag(state);
 }
 
-/** Gives the function that returns its section, and reads again when the conversation's mark changes. @param {string} conversation */
+/** Returns the function that returns its section, and reads again when the conversation's mark changes. @param {string} conversation */
 export function runsSection(conversation) {
   /** @type {Automations | undefined} */
   let found;

@@ -1,4 +1,4 @@
-// The pictures of a conversation at the size of the window, or larger.
+// The images of a conversation at the size of the window, or larger.
 
 import "../load-styles.js";
 import { dialog } from "../../lib/dialog.js";
@@ -63,7 +63,7 @@ export function viewImages(pictures, first) {
     if (buttons === 1 && pointerType === "mouse") frame.scrollBy(-movementX, -movementY);
   }
 
-  /** In an enlarged picture the arrows scroll. @param {KeyboardEvent} event */
+  /** In an enlarged image the arrows scroll. @param {KeyboardEvent} event */
   function press(event) {
     /** @type {Record<string, (() => void) | false>} */
     const acts = {

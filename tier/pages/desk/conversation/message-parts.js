@@ -74,7 +74,7 @@ function player({ name, missing }, place) {
   );
 }
 
-/** Opens the viewer with all pictures of its thread. @param {Api.MessageFile} file */
+/** Opens the viewer with all images of its thread. @param {Api.MessageFile} file */
 function enlarger({ name }) {
   async function view() {
     const all = [...(element.closest(".thread")?.querySelectorAll("button.picture") ?? [])];
@@ -101,7 +101,7 @@ function amended({ amendment, text: emoji, excerpt = "…" }) {
   return t(key, { emoji, excerpt: isolated(excerpt) });
 }
 
-/** Our own mails have no colours, so they can take the page's. @param {HTMLElement} frame @param {HTMLElement} body */
+/** Our own e-mails have no colours, so they can take the page's. @param {HTMLElement} frame @param {HTMLElement} body */
 function blendIn(frame, body) {
   const { colorScheme, font } = getComputedStyle(document.documentElement);
   frame.style.colorScheme = colorScheme;

@@ -13,7 +13,7 @@ import { Reader } from "./reader.js";
 /** @type {typeof import("../actions/index.js") | undefined} */
 let acts;
 
-/** A browser remembers that a module has failed to load, so the page begins anew when its line is back. */
+/** A browser caches a failed module load, so the page reloads when the connection is back. */
 async function loadActs() {
   try {
     acts ??= await import("../actions/index.js");
@@ -105,7 +105,7 @@ export function conversationPanel(id, go, signal) {
     const listed = reader.problem?.about ? undefined : inbox.rows.find((row) => row.id === id);
     const one = reader.problem ? listed : reader.news?.summary;
     const mine = one?.owner === directory.agent ? one : undefined;
-    // The next one opens only at the agent's own act. Later, when a colleague accepts or the wrap-up's time runs out,
+    // The next one opens only at the agent's own action. Later, when a colleague accepts or the wrap-up's time runs out,
     // keys meant for this customer would reach another.
     const leaving = wrapping ? leftBy === "Complete" : leftBy;
     if (!mine && leaving && !writing.isUnsent()) return go.next();
@@ -132,7 +132,7 @@ export function conversationPanel(id, go, signal) {
       document.activeElement?.matches("textarea, .email-editor :is(input, .rich)") &&
       document.activeElement.checkVisibility();
     if (hadFocus && stage !== shown && !typing) {
-      // Never a button but Assign: a space that is being typed would press it.
+      // No button except Assign gets the focus, because typing a space would press it.
       const controls = reader.middle.querySelectorAll(".notice .primary, .foot select, .foot textarea, .foot .rich");
       focus([...controls].find((control) => control.checkVisibility()) ?? reader.element.parentElement);
     }

@@ -39,7 +39,7 @@ export async function readInDialog(id) {
 }
 
 export class Reader {
-  /** The last news that the user was allowed to read. @type {ThreadNews | undefined} */
+  /** The last update that the user was allowed to read. @type {ThreadNews | undefined} */
   news;
   /** @type {Problem | undefined} */
   problem;
@@ -156,7 +156,7 @@ export class Reader {
     );
   }
 
-  /** For a change of the contact, which the thread's own news do not bring. @param {Summary} summary */
+  /** Contact changes do not arrive with the thread's own updates. @param {Summary} summary */
   showSummary(summary) {
     if (!this.news) return;
     this.showTitle(summary);

@@ -1,4 +1,4 @@
-// The templates that a provider has approved: the choice of one, its blanks and its preview.
+// The templates that a provider has approved: the choice of one, its placeholders and its preview.
 
 import "../load-styles.js";
 import { ask, pick } from "../../lib/dialog.js";
@@ -12,7 +12,7 @@ import { call, directory } from "../../shell/session.js";
 /** The provider's own syntax, such as `{{1}}`. */
 const PLACEHOLDER = /\{\{([^{}]+)\}\}/g;
 
-/** A key is a blank's name, after the part that it is in. @param {string} key */
+/** A key is a placeholder's name, after the part that it is in. @param {string} key */
 function label(key) {
   const [name, part = ""] = key.split(" ").reverse();
   if (!part && Number.isNaN(Number(name))) return name.replaceAll("_", " ");

@@ -1,4 +1,4 @@
-// Reads a failed answer back from the server, so that the agent can correct it and send it as a new message.
+// Reads a failed reply back from the server, so that the agent can correct it and send it as a new message.
 
 import "../load-styles.js";
 import { fromPlain, parse, reduce } from "../../lib/messages/html-sanitizer.js";
@@ -14,7 +14,7 @@ async function download(path, query) {
   return content;
 }
 
-/** A mail's HTML as it was sent, in which `cid:N` is the file at a position. @param {Fields} place */
+/** An e-mail's HTML as it was sent, in which `cid:N` is the file at a position. @param {Fields} place */
 async function sentHtml(place) {
   const shown = await download("/api/html", place);
   return reduce(parse(await shown.text()), (source) => {

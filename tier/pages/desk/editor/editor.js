@@ -61,7 +61,7 @@ export const sending = outbox(`outbox.${directory.user.id}.${directory.domain.id
 /** @param {string} conversation @param {import("../conversation/reader.js").Reader} reader @param {AbortSignal} signal */
 export function editor(conversation, reader, signal) {
   let note = false;
-  let isLetter = false;
+  let isEmail = false;
   /** @type {typeof import("../actions/index.js") | undefined} */
   let aids;
   /** @type {ReturnType<typeof import("./length-counter.js").lengthCounter> | undefined} */
@@ -85,7 +85,7 @@ export function editor(conversation, reader, signal) {
   );
 
   function focus() {
-    if (isLetter) letter?.enter();
+    if (isEmail) letter?.enter();
     else box.field.focus();
   }
 
@@ -93,7 +93,7 @@ export function editor(conversation, reader, signal) {
     const one = desk.work.find(({ id }) => id === conversation);
     if (!one || !reader.news) return;
     const template = await aids?.chooseTemplate(one, reader.news.details);
-    if (isLetter) letter?.insert(template);
+    if (isEmail) letter?.insert(template);
     else box.insert(template?.text ?? "");
   }
 
@@ -160,8 +160,8 @@ export function editor(conversation, reader, signal) {
       mode.ariaDescription = hidesDraft ? t("has_draft") : null;
       mode.classList.toggle("drafted", hidesDraft);
     }
-    isLetter = wantsLetter();
-    if (isLetter) return showLetter(problem);
+    isEmail = wantsLetter();
+    if (isEmail) return showLetter(problem);
     if (!element.contains(box.element)) {
       timeLeft.before(segments);
       element.replaceChildren(box.element);
@@ -175,7 +175,7 @@ export function editor(conversation, reader, signal) {
   function showLetter(problem) {
     if (!mailModule) {
       element.replaceChildren();
-      attempt(() => loadMail().then(() => isLetter && showLetter(problem)));
+      attempt(() => loadMail().then(() => isEmail && showLetter(problem)));
       return;
     }
     letter ??= mailModule.emailEditor(conversation, reader, { send, template: insertTemplate });
@@ -216,7 +216,7 @@ export function editor(conversation, reader, signal) {
 
   return {
     element,
-    /** Adds the parts that load late. @param {typeof import("../actions/index.js")} loaded */
+    /** Adds the parts that load on demand. @param {typeof import("../actions/index.js")} loaded */
     equip(loaded) {
       aids = loaded;
       length = aids.lengthCounter();
@@ -229,8 +229,8 @@ export function editor(conversation, reader, signal) {
       const one = reader.news?.summary;
       modes[0].hidden = one?.origin === "external" || Boolean(one?.call);
       if (modes[0].hidden && !note) switchTo(true);
-      if (isLetter !== wantsLetter()) showMode(note);
-      else if (isLetter) letter?.refresh();
+      if (isEmail !== wantsLetter()) showMode(note);
+      else if (isEmail) letter?.refresh();
       element.hidden = !mayWrite && !hasDrafts();
       reader.middle.classList.toggle("writable", mayWrite);
       reader.middle.classList.toggle("answerable", mayWrite && usesEmailEditor(reader.news?.summary.touchpoint));

@@ -1,4 +1,4 @@
-// What keys do in the editor beyond writing: the customer's typing sign, formats, and mentions.
+// The editor's key handlers: the typing indicator, formatting shortcuts and mentions.
 
 import "../load-styles.js";
 import { pick } from "../../lib/dialog.js";

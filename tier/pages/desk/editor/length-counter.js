@@ -1,4 +1,4 @@
-// The line that tells how an answer will leave: in segments, or as several messages.
+// Shows whether a reply will be sent in segments or as several messages.
 
 import "../load-styles.js";
 import { h, patch } from "../../lib/dom.js";
@@ -10,7 +10,7 @@ const CHARACTERS_SHOWN = 3;
 /** Only a desk with SMS loads it. @type {typeof import("../../lib/messages/sms-segments.js") | undefined} */
 let counter;
 
-/** One that cannot be seen goes by its code. @param {string} character */
+/** An invisible character is shown as its code point. @param {string} character */
 function shown(character) {
   const code = character.codePointAt(0)?.toString(16).toUpperCase().padStart(4, "0");
   return /^[\s\p{C}]+$/u.test(character) ? `U+${code}` : `“${isolated(character)}”`;

@@ -1,4 +1,4 @@
-// Whether a channel takes an answer now: its reply window, the customer's opt-out, and the customer's country.
+// Whether a channel takes a reply now: its reply window, the customer's opt-out, and the customer's country.
 
 import { span, t, word } from "../../lib/text.js";
 import { directory, now } from "../../shell/session.js";

@@ -1,4 +1,4 @@
-// The drafts of mails. The first of a conversation is shown; a refused mail goes before it, and is never mixed with it.
+// The drafts of e-mails. The first of a conversation is shown; a refused mail goes before it, and is never mixed with it.
 
 import { dropFiles, keepFiles, keptFiles } from "../../lib/file-store.js";
 import { parse, reduce, toPlain } from "../../lib/messages/html-sanitizer.js";
@@ -10,15 +10,15 @@ import { draftsOf, keepDrafts, splitAddresses } from "./reply-headers.js";
  * @property {string} id
  * @property {import("./reply-headers.js").Heading} heading
  * @property {string} html
- * @property {string[]} names of its files and pictures, in case the browser loses them
+ * @property {string[]} names of its files and images, in case the browser loses them
  * @property {boolean} isWritten more than a choice of Reply or Forward
  */
 
-/** By draft: its files, and all that it has with its pictures. @type {Map<string, {files: File[], uploads: File[], isSaved?: boolean}>} */
+/** By draft: its files, and all that it has with its images. @type {Map<string, {files: File[], uploads: File[], isSaved?: boolean}>} */
 const attached = new Map();
 /** By the address under which the editor shows them. @type {Map<string, File>} */
 const pictures = new Map();
-/** The new addresses of the pictures from before a reload. @type {Map<string, string>} */
+/** The new addresses of the images from before a reload. @type {Map<string, string>} */
 const renewed = new Map();
 
 for (const kept of await keptFiles()) {
@@ -26,7 +26,7 @@ for (const kept of await keptFiles()) {
   attached.set(kept.id, { files: kept.files, uploads: [...kept.files, ...kept.pictures.map(([, file]) => file)] });
 }
 
-/** Returns the names of a draft's files and pictures. @param {string} id @param {string} html @param {File[]} files */
+/** Returns the names of a draft's files and images. @param {string} id @param {string} html @param {File[]} files */
 function attach(id, html, files) {
   const [{ uploads }, former] = [withImages(html, files), attached.get(id)?.uploads ?? []];
   if (
@@ -52,7 +52,7 @@ export function showImage(file) {
 /** @param {string} source */
 export const knownImage = (source) => (pictures.has(source) ? source : renewed.get(source));
 
-/** The HTML as it is sent, and its uploads: the files, then the pictures. @param {string} shown @param {File[]} files */
+/** The HTML as it is sent, and its uploads: the files, then the images. @param {string} shown @param {File[]} files */
 export function withImages(shown, files) {
   const uploads = [...files];
   const html = reduce(parse(shown), (source) => {

@@ -257,7 +257,7 @@ export function emailEditor(conversation, reader, on) {
       const html = fillTemplate(template.html, (one, source) => escaped(template.filled(one)) + tags(source), toPlain);
       body.insert(html || fromPlain(template.text));
     },
-    /** An editor that was not used follows new mails and signatures. */
+    /** An editor that was not used follows new e-mails and signatures. */
     refresh() {
       if (hasDraft()) return render();
       const usual = defaultHeaders(reader.mails, reader.news?.details);

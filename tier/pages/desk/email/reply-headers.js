@@ -1,10 +1,10 @@
-// What the desk knows of mails without their editor: whom an answer goes to, and whether there is a draft.
+// The recipients and subject of a reply, and whether a draft exists. The desk needs these before the editor loads.
 
 import { inTab } from "../../lib/storage.js";
 import { directory } from "../../shell/session.js";
 
 /** @typedef {"reply" | "reply_all" | "forward"} Way */
-/** The fields above a mail, as they are typed. @typedef {{about: number, is_forward: boolean, subject: string, to: string, cc: string, bcc: string}} Heading */
+/** The fields above an e-mail, as they are typed. @typedef {{about: number, is_forward: boolean, subject: string, to: string, cc: string, bcc: string}} Heading */
 
 /** @type {Heading} */
 const EMPTY = { about: 0, is_forward: false, subject: "", to: "", cc: "", bcc: "" };
@@ -24,7 +24,7 @@ export const hasEmailDraft = (conversation) => draftsOf(conversation).some(({ is
 /** @param {string | undefined} conversation @param {import("./drafts.js").Draft[]} drafts */
 export const keepDrafts = (conversation, drafts) => inTab.set(keyOf(conversation), drafts.length && drafts);
 
-/** A comma in a quoted name divides nothing. @param {string} typed */
+/** A comma inside a quoted name is not a separator. @param {string} typed */
 export const splitAddresses = (typed) =>
   (typed.match(/("(\\.|[^"\\])*"|[^,;\n])+/g) ?? []).map((one) => one.trim()).filter(Boolean);
 
@@ -40,7 +40,7 @@ const isOurs = (address) =>
     .flatMap((one) => [one.address, ...one.aliases])
     .some((own) => mailbox(own) === mailbox(address));
 
-/** Whether a mail names the conversation's customer as its writer. @param {Message} message @param {Details} details */
+/** Whether an e-mail names the conversation's customer as its writer. @param {Message} message @param {Details} details */
 export const isFromCustomer = ({ envelope }, { reply_to }) =>
   [envelope?.from ?? "", ...(envelope?.reply_to ?? [])].some((one) => bare(one) === reply_to);
 
@@ -62,7 +62,7 @@ const replySubject = (subject) => `Re: ${subject.replace(/^(\s*(re|aw|sv)\s*:)+/
 /** @param {string} subject */
 const forwardSubject = (subject) => `Fwd: ${subject.replace(/^(\s*(fwd?|rv|wg)\s*:)+/i, "").trim()}`.trim();
 
-/** An answer to our own mail goes to its recipients. @param {Message} message @param {Way} way @returns {Heading} */
+/** A reply to our own mail goes to its recipients. @param {Message} message @param {Way} way @returns {Heading} */
 export function replyHeaders({ number: about, author, envelope }, way) {
   const { subject = "", from = "", reply_to = [], to = [], cc = [] } = envelope ?? {};
   if (way === "forward") return { ...EMPTY, about, is_forward: true, subject: forwardSubject(subject) };
@@ -74,9 +74,9 @@ export function replyHeaders({ number: about, author, envelope }, way) {
   return { ...EMPTY, about, subject: replySubject(subject), to: first.join(", "), cc: copies.join(", ") };
 }
 
-/** Always to the customer, whoever wrote last. @param {Message[]} mails @param {Details | undefined} details @returns {Heading} */
+/** By default a reply goes to the customer, even if a third party wrote last. @param {Message[]} mails @param {Details | undefined} details @returns {Heading} */
 export function defaultHeaders(mails, details) {
-  // An unverified mail shows a contact's name, so it must not be able to send the answer to another address.
+  // An unverified mail shows a contact's name, so it must not be able to send the reply to another address.
   const isFixed = details?.sender_check !== undefined;
   const candidates = isFixed ? mails.filter((one) => isFromCustomer(one, details)) : mails;
   const last = candidates.findLast(

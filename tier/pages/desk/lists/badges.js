@@ -1,11 +1,11 @@
-// The marks of a conversation in any list: how long its customer has waited, whether the customer is there, its tags.
+// A conversation's badges in any list: the customer's wait, whether the customer is online, and the tags.
 
 import { h } from "../../lib/dom.js";
 import { icon } from "../../lib/icons.js";
 import { moment, span, t } from "../../lib/text.js";
 import { directory, now } from "../../shell/session.js";
 
-/** A visitor who moves to another page of the site is gone for less. */
+/** Moving to another page of the site takes less time than this. */
 const GONE_MS = 10_000;
 
 /** Whether the customer has waited beyond the channel's reply target. @param {Summary} one */
@@ -14,7 +14,7 @@ export function isOverdue({ waits_since, channel }) {
   return Boolean(waits_since && minutes && now() - waits_since > minutes * 60_000);
 }
 
-/** Nothing if the customer has an answer. @param {Summary} one */
+/** Nothing if the customer has a reply. @param {Summary} one */
 export function waitBadge(one) {
   if (!one.waits_since || one.snoozed_until || one.stage === "wrapping") return null;
   const isMine = one.owner && one.owner === directory.agent;
@@ -39,7 +39,7 @@ export function leftBadge({ attendance }) {
   return gone < GONE_MS ? null : h("span", "tag", t("customer_left", { time: span(gone) }));
 }
 
-/** "Here", or "Left 2 min ago". @param {Summary} one */
+/** "Online", or "Left 2 min ago". @param {Summary} one */
 export const onlineBadge = (one) => one.attendance && (leftBadge(one) ?? h("span", "tag good", t("customer_here")));
 
 /** The first tags, and the number of the others. @param {Summary} one */

@@ -1,4 +1,4 @@
-// The bar that takes the search's place while conversations are selected, and its acts.
+// The bar that takes the search's place while conversations are selected, and its actions.
 
 import "../load-styles.js";
 import { ask } from "../../lib/dialog.js";
@@ -14,7 +14,7 @@ import { askTransfer, sendNote } from "../actions/transfer.js";
 import { dispositionField, saveDisposition } from "../actions/wrap-up.js";
 import { applyToMany, Selection } from "./selection.js";
 
-/** The desk's list follows a command by the follower's lag. */
+/** The list is updated slightly after a command, because routing events arrive with a delay. */
 const LAG_MS = 10_000;
 const POLL_MS = 50;
 
@@ -50,7 +50,7 @@ async function close(one, chosen) {
   if (stageAtDesk(one) === "wrapping") await command("Complete", { ...about, disposition });
 }
 
-/** Each asks what it needs to know, and gives the act; or nothing if the agent cancels. @type {Record<string, (rows: Summary[]) => Promise<Act | undefined>>} */
+/** Each asks for its input and returns the action, or nothing if the agent cancels. @type {Record<string, (rows: Summary[]) => Promise<Act | undefined>>} */
 const PLANS = {
   assign: async () => take,
   async transfer(rows) {
@@ -87,7 +87,7 @@ export function bulkBar(listed, onchange) {
   const selection = new Selection(listed, onchange);
   const element = h("div", { class: "bar bulk", role: "group", "aria-label": t("selection") });
 
-  /** Rows that failed join the present selection. @param {(typeof PLANS)[string]} plan */
+  /** Rows that failed join the current selection. @param {(typeof PLANS)[string]} plan */
   const run = (plan) => async () => {
     const { rows } = selection;
     const act = await plan(rows);

@@ -1,4 +1,4 @@
-// The marks of a call in any list: its state or outcome, and whose number it shows.
+// A call's badges in any list: its state or outcome, and the caller ID.
 
 import { h } from "../../lib/dom.js";
 import { t, word } from "../../lib/text.js";
@@ -21,7 +21,7 @@ export function directionBadge({ call }) {
   return call?.direction === "callback" && h("span", "tag warm", t("callback"));
 }
 
-/** A caller's number is only the network's word, and so is the name that it finds. @param {Summary} one */
+/** Caller ID is not verified, so neither is the contact that it matches. @param {Summary} one */
 export const callerBadges = (one) => [
   directionBadge(one),
   one.call?.direction !== "outbound" && h("span", "tag", t(one.number ? "caller_id" : "caller_withheld")),

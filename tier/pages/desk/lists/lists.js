@@ -55,7 +55,7 @@ function describe(one) {
   ];
 }
 
-/** Rows keep their former order, and new ones follow. @param {Summary[]} rows @param {Summary[]} former */
+/** Rows keep their previous order, and new ones follow. @param {Summary[]} rows @param {Summary[]} former */
 function inFormerOrder(rows, former) {
   const places = new Map(former.map(({ id }, at) => [id, at]));
   const place = (/** @type {Summary} */ { id }) => places.get(id) ?? former.length;
@@ -157,7 +157,7 @@ export function lists(selected, open, signal) {
     );
   }
 
-  /** No row moves under the pointer or the keys. @param {Summary[]} rows */
+  /** Rows keep their order while the agent points at the list or moves through it. @param {Summary[]} rows */
   function arranged(rows) {
     const sorted = chosen.order ? rows : byWait(rows);
     return isPointedAt || both.contains(document.activeElement) ? inFormerOrder(sorted, shown) : sorted;
@@ -222,7 +222,7 @@ export function lists(selected, open, signal) {
   on(["inbox", "directory"], refresh, signal);
   on(["desk"], () => (isFiltered() || QUIET.includes(desk.status)) && refresh(), signal);
   on(["desk", "second", "arrivals"], show, signal);
-  // A pointer that rests on the list while the agent types holds nothing.
+  // A pointer that rests on the list while the agent types does not freeze the order.
   for (const sign of ["pointermove", "keydown"]) addEventListener(sign, followPointer, { signal });
   both.onpointerleave = followPointer;
   signal.addEventListener("abort", () => {

@@ -1,4 +1,4 @@
-// A selection among the rows of a list, and one act on many conversations.
+// A selection among the rows of a list, and one action on many conversations.
 
 import "../load-styles.js";
 import { dialog } from "../../lib/dialog.js";
@@ -12,7 +12,7 @@ const AT_ONCE = 4;
 export class Selection {
   /** @type {Set<string>} */
   #ids = new Set();
-  /** The row at which a range begins. */
+  /** The row at which a range starts. */
   #anchor = "";
 
   /** @param {() => Summary[]} listed the rows in their order on the screen @param {() => void} onchange */
@@ -21,7 +21,7 @@ export class Selection {
     this.onchange = onchange;
   }
 
-  /** Only those that are still listed, so that no act reaches a row out of sight. */
+  /** Only those that are still listed, so that no action reaches a row out of sight. */
   get rows() {
     return this.listed().filter(({ id }) => this.#ids.has(id));
   }
@@ -50,7 +50,7 @@ export class Selection {
 }
 
 /**
- * Runs an act on each conversation, a few at a time. It shows the progress, and then each failure with its cause.
+ * Runs an action on each conversation, a few at a time. It shows the progress, and then each failure with its cause.
  * @param {Summary[]} rows @param {(one: Summary) => Promise<unknown>} act @returns {Promise<Summary[]>} those that failed
  */
 export async function applyToMany(rows, act) {

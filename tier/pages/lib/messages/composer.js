@@ -8,7 +8,7 @@ import { number } from "../text.js";
 /** @typedef {Pick<Api.Carriage, "text_max" | "files_max" | "sends_files_apart" | "files"> & {file_kinds?: Api.FileKind[]}} Rules */
 /** @typedef {(key: "send" | "attach" | "too_long" | "too_many_files" | "too_large" | "empty_file" | "wrong_type", values?: Record<string, unknown>) => string} Texts */
 
-/** Those of a note, and of the widget but for its files. @type {Rules} */
+/** The limits of a note. The widget uses them too, with its own file limits. @type {Rules} */
 export const PLAIN_RULES = {
   text_max: 10_000,
   files_max: 10,
@@ -28,14 +28,14 @@ export function restoreDraft(key, { text, files }) {
 /** @param {string} key */
 export const hasDraft = (key) => Boolean(inTab.get(key)?.trim()) || filesOf.has(key);
 
-/** The endings that both the touchpoint and its provider take; none: all. @param {Rules} rules */
+/** The file extensions that both the touchpoint and its provider allow. An empty list allows all. @param {Rules} rules */
 function endingsOf({ files: { types }, file_kinds = [] }) {
   const sent = file_kinds.flatMap(({ endings }) => endings);
   const both = sent.filter((ending) => types.includes(ending));
   return both.length ? both : types.length ? types : sent;
 }
 
-/** A reason against a file, if there is one. @param {File} file @param {Rules} rules @param {Texts} text */
+/** Says why a file cannot be sent, if it cannot. @param {File} file @param {Rules} rules @param {Texts} text */
 export function fileError({ name, size }, rules, text) {
   const has = (/** @type {string[]} */ endings) => endings.some((one) => name.trim().toLowerCase().endsWith(`.${one}`));
   const [types, kind] = [endingsOf(rules), rules.file_kinds?.find(({ endings }) => has(endings))];
@@ -122,7 +122,7 @@ export function composer({ text, rules, send, tools, onchange }) {
     picker.value = "";
   }
 
-  /** Returns a reason against it, if there is one. @param {string} written */
+  /** Returns an error message if it cannot be sent. @param {string} written */
   function sendAll(written) {
     const { text_max, files_max, sends_files_apart } = rules();
     if ([...written].length > text_max) return text("too_long", { count: text_max });
@@ -157,7 +157,7 @@ export function composer({ text, rules, send, tools, onchange }) {
     // 229: Safari's Enter that confirms a composed character.
     if (event.key === "Enter" && !event.shiftKey && !event.isComposing && event.keyCode !== 229) submit(event);
   };
-  // Office programs put a picture of copied text on the clipboard too.
+  // Office programs put an image of copied text on the clipboard too.
   field.onpaste = (event) =>
     attach(event, event.clipboardData?.getData("text/plain") ? null : event.clipboardData?.files);
   picker.onchange = (event) => attach(event, picker.files);

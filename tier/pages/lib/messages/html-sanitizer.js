@@ -1,4 +1,4 @@
-// Formatted text as HTML. Whatever comes in is parsed apart from the page, and only the parts listed here come out.
+// Sanitises HTML. The input is parsed outside the page, and only the elements listed here are kept.
 
 /** @type {Fields} */
 const INLINE = { b: "b", strong: "b", i: "i", em: "i", u: "u" };
@@ -24,7 +24,7 @@ export function parse(html) {
   return new DOMParser().parseFromString(quiet, "text/html").body;
 }
 
-/** Word processors say it by styles, and one wraps all in a `b` that is not bold. @param {Element} element */
+/** Word processors format with styles, and one wraps everything in a `b` that is not bold. @param {Element} element */
 function emphases(element) {
   const style = element.getAttribute("data-style") ?? element.getAttribute("style") ?? "";
   const tags = new Set([INLINE[element.localName]]);
@@ -36,7 +36,7 @@ function emphases(element) {
 }
 
 /**
- * The HTML of a node's content: bold, italic, underline, links, lists, lines and pictures.
+ * The HTML of a node's content: bold, italic, underline, links, lists, lines and images.
  * @param {Node} parent @param {(source: string) => string | undefined} picture the source to give it; none drops it
  * @returns {string}
  */
@@ -61,7 +61,7 @@ export function reduce(parent, picture = () => undefined) {
   return [...parent.childNodes].map(one).join("");
 }
 
-/** The plain twin of reduced HTML. @param {string} html */
+/** The plain-text version of sanitised HTML. @param {string} html */
 export function toPlain(html) {
   let text = "";
   const endLine = () => {

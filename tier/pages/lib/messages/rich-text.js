@@ -34,7 +34,7 @@ const toLink = (typed) => (!typed || isLink(typed) ? typed : isEmail(typed) ? `m
 /**
  * @param {object} options
  * @param {string} options.label
- * @param {(source: string) => string | undefined} [options.picture] keeps a picture, as in `reduce`
+ * @param {(source: string) => string | undefined} [options.picture] keeps an image, as in `reduce`
  * @param {(files: File[]) => void} [options.onfiles] gets pasted files
  */
 export function richText({ label, picture, onfiles }) {
@@ -135,7 +135,7 @@ export function richText({ label, picture, onfiles }) {
   /** @param {DataTransfer | null} data */
   function take(data) {
     const [html, text] = ["text/html", "text/plain"].map((type) => data?.getData(type) ?? "");
-    // Office programs put a picture of copied text on the clipboard too.
+    // Office programs put an image of copied text on the clipboard too.
     if (data?.files.length && !text) onfiles?.([...data.files]);
     else if (html) insert(html);
     else if (text) run("insertText", text);
@@ -188,7 +188,7 @@ export function richText({ label, picture, onfiles }) {
 
 let lastId = 0;
 
-/** For a form's field. Its value is HTML without pictures. @type {NonNullable<Field["control"]>} */
+/** For a form's field. Its value is HTML without images. @type {NonNullable<Field["control"]>} */
 export function richControl({ label, hint }, value) {
   const { field, toolbar, enter, read, write } = richText({ label });
   const id = `rich-${++lastId}-hint`;

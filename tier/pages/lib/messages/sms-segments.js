@@ -1,11 +1,11 @@
 // The segments that an SMS is billed in, as tier/channels/src/sms/segments.rs counts them.
 
 const BASIC = /[\w@£$¥èéùìòÇ\nØø\rÅåΔΦΓΛΩΠΨΣΘΞÆæßÉ !"#¤%&'()*+,./:;<=>?¡ÄÖÑÜ§¿äöñüà-]/;
-/** These take two places. */
+/** These count as two characters. */
 const EXTENDED = /[\^{}\\[\]~|€\f]/;
 const segmenter = new Intl.Segmenter();
 
-/** Not a number outside GSM-7. @param {string} character */
+/** NaN for a character outside GSM-7. @param {string} character */
 const septets = (character) =>
   [...character].reduce((sum, one) => sum + (BASIC.test(one) ? 1 : EXTENDED.test(one) ? 2 : Number.NaN), 0);
 

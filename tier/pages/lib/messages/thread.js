@@ -168,7 +168,7 @@ export class Thread {
     this.#showUnseen();
   }
 
-  /** A message that comes late goes before those that were written after it. A mail's time is not trusted. @param {Message} message */
+  /** A message that comes late goes before those that were written after it. An e-mail's time is not trusted. @param {Message} message */
   #place(message) {
     const at = message.envelope ? undefined : message.written_at;
     const next = at === undefined ? -1 : this.#written.findIndex((other) => other.at > at);

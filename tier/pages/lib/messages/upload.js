@@ -12,7 +12,7 @@ const bytes = (files) => files.reduce((sum, { size }) => sum + size, 0);
 export const namesOf = (files) => files.map(({ name }) => name).join(", ");
 
 export class Upload {
-  /** The part that has left, from 0 to 1. */
+  /** The fraction that has been sent, from 0 to 1. */
   share = 0;
   /** The server's names for the files that it has. @type {string[]} */
   tokens = [];
@@ -63,7 +63,7 @@ export class Upload {
       this.tokens.push(/** @type {Api.Uploaded} */ (response).upload);
       return this.onprogress();
     }
-    // A file that was moved or changed since it was chosen fails like the network, but for ever.
+    // A file that was moved or changed after it was chosen looks like a network error, but never recovers.
     if (!status) await new Response(file.slice(0, 1)).arrayBuffer();
     if (status < 400) throw new Problem({});
     const waitMs = 1000 * Number(request.getResponseHeader("retry-after"));

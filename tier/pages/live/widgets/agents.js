@@ -1,4 +1,4 @@
-// The agents, with presence, load and today's figures.
+// The agents, with status, load and today's figures.
 
 import { h, patch } from "../../lib/dom.js";
 import { fold } from "../../lib/folding.js";

@@ -71,7 +71,7 @@ function columns(selection, steady) {
 /** @type {LiveWidgetMaker} */
 export function conversations(slot) {
   const { tools, body, steady, controls } = slot;
-  /** Without those that only keep their place. @type {Summary[]} */
+  /** Leaves out the rows that are kept only to stop the list from moving. @type {Summary[]} */
   let listed = [];
   const selection = new Selection(() => listed, slot.redraw);
   const table = new SortedTable(t("conversations"), columns(selection, steady), slot);

@@ -1,4 +1,4 @@
-// The widgets about the ways in: flows with their bots, and touchpoints.
+// The widgets for flows, with their bots, and for touchpoints.
 
 import { h, patch } from "../../lib/dom.js";
 import { number, span, t, word } from "../../lib/text.js";

@@ -13,7 +13,7 @@ import { addAgent } from "../staffing.js";
 import { editOwnThresholds } from "../thresholds.js";
 import { annotated, none, percent, pressable, segments, targetOf } from "../widget-parts.js";
 
-/** So few queues are never folded. */
+/** A list of up to this many queues is never collapsed. */
 const UNFOLDED_MAX = 6;
 
 /** @param {LiveQueueState} one */
@@ -30,7 +30,7 @@ const askPause = (one) =>
     action: () => setPaused(one, true),
   });
 
-/** The wait that is worse by its threshold; of two alike, that for an offer. @param {LiveQueueState} one */
+/** The wait with the higher alert level. On a tie, the wait for an offer. @param {LiveQueueState} one */
 function longestWait({ queuedMs, inboxMs, levels }) {
   const isInbox = inboxMs != null && (queuedMs == null || levels.inbox > levels.queued);
   const time = span(isInbox ? inboxMs : queuedMs, true);

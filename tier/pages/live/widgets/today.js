@@ -33,7 +33,7 @@ export function today({ tools, body, controls }) {
     const soFar = (name) => added(curves, name).map((value, at) => (at <= present ? value : null));
     const former = added(formerCurves, "arrived");
     const arrived = soFar("arrived");
-    // The running half hour of the former day counts in proportion.
+    // The running half hour of the previous day counts in proportion.
     const formerSoFar = sum(former.slice(0, present), Number) + (former[present] * (moment.getMinutes() % 30)) / 30;
     const totals = { count: sum(arrived, Number), former: number(Math.round(formerSoFar)) };
     patch(tools, h("small", {}, t(formerCurves.length ? "live_so_far_against" : "live_so_far", totals)));
@@ -48,7 +48,7 @@ export function today({ tools, body, controls }) {
       places: PLACES,
       series: [
         { name: t("arrived"), values: arrived, former: formerCurves.length ? former : undefined },
-        // The legend of several series has buttons, and a wall has none.
+        // The legend of several series has buttons, and a wallboard has none.
         ...(controls ? [{ name: t("ending.abandoned"), values: soFar("abandoned") }] : []),
       ],
       previousName: t("live_last_week"),

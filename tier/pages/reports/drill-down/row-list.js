@@ -1,4 +1,4 @@
-// A list of legs or messages, page by page. Each row leads to its conversation.
+// A list of segments or messages, page by page. Each row leads to its conversation.
 
 import { written } from "../../charts/units.js";
 import { h, patch } from "../../lib/dom.js";

@@ -233,7 +233,7 @@ export async function showEditor(element, start, signal) {
       answers.state(),
       body(),
     );
-    // The attribute stops to move a box once the user has clicked it.
+    // Once a checkbox has been clicked, its attribute no longer controls it.
     for (const input of frame.querySelectorAll("input")) input.checked = input.defaultChecked;
     const period = answers.latest?.period;
     if (period && draft.content.kind === "rows") rows?.follow({ period, filters: draft.content.filters });

@@ -1,4 +1,4 @@
-// An answer as charts.
+// A report's result as charts.
 
 import { sums } from "../../charts/bars.js";
 import { chart } from "../../charts/chart.js";
@@ -18,7 +18,7 @@ const NAMES_MAX = 30;
  * @typedef {object} Axis
  * @property {ChartPlace[]} places
  * @property {(id: string) => number | undefined} placeOf
- * @property {(place: number) => boolean} isAhead it has not begun, so it has no value
+ * @property {(place: number) => boolean} isAhead it has not started, so it has no value
  */
 
 /** @param {Dimension} step @param {Api.ReportPeriod} period @param {Api.ReportKey[]} keys @returns {Axis} */
@@ -67,7 +67,7 @@ function valuesAlong(answer, column, axis, rows) {
 function byMeasure({ question, answer }, axis) {
   const { former, groupings } = answer;
   const rows = rowsAlong(axis, answer.rows, 0);
-  // Steps of time meet by their number, and all else by its key.
+  // Time intervals are matched by position, and other groupings by key.
   const formerAxis = former && isStep(groupings[0]) ? axisOf(former, groupings, 0) : axis;
   const formerRows = former && rowsAlong(formerAxis, former.rows, 0);
   if (formerAxis !== axis) {

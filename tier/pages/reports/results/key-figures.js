@@ -1,4 +1,4 @@
-// Single figures: their change against the former period, and the way to what is behind them.
+// Key figures, with their change against the previous period and their drill-down links.
 
 import { written } from "../../charts/units.js";
 import { h } from "../../lib/dom.js";

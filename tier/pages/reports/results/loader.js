@@ -1,4 +1,4 @@
-// Asks for the figures of a screen, and again while they may change. It words their state.
+// Loads a screen's figures, reloads them while they may change, and describes their status.
 
 import { h } from "../../lib/dom.js";
 import { post } from "../../lib/net.js";
@@ -86,7 +86,7 @@ export class Answers {
       error = problem;
     }
     if (number !== this.#asked || this.#signal.aborted) return;
-    // Figures of the same question outlast a failure, and those of another would mislead.
+    // After a failure, earlier figures stay only if they are for the same query.
     if (answer || this.isStale) {
       this.latest = answer;
       this.#results = new Map(answer?.results.map((result, at) => [keys[at], result]));

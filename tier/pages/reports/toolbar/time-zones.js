@@ -1,4 +1,4 @@
-// Time zones. Browsers list many under names of the past, though they accept today's.
+// Time zones. Browsers list many under obsolete names, although they accept the current ones.
 
 import { pick } from "../../lib/dialog.js";
 import { fold } from "../../lib/folding.js";

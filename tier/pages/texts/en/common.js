@@ -76,7 +76,7 @@ export const staff = {
   domain: "Workspace",
   enable_sounds: "Enable sounds",
 
-  // Presence and offers
+  // Status and offers
   presence: "Status",
   "presence.available": "Available",
   "presence.draining": "Finishing up",

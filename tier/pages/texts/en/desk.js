@@ -148,7 +148,7 @@ export const staff = {
   keys_select_range: "Select up to here",
   keys_new_line: "New line",
 
-  // The editor of a mail
+  // The editor of an e-mail
   mail_text: "E-mail body",
   quotes: "Quotes the e-mail from {name}, {time}",
   quotes_third_party: "Quotes correspondence with a third party: the e-mail from {name}, {time}",

@@ -175,7 +175,7 @@ export const staff = {
   "reports_width.two_thirds": "Two thirds",
   "reports_width.full": "Full width",
 
-  // Mails
+  // E-mails
   reports_mail: "Send by e-mail…",
   reports_mail_name: "By e-mail: {name}",
   reports_mail_filters: "The e-mail has these filters: {filters}.",

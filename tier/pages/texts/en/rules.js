@@ -86,7 +86,7 @@ export const rules = {
   in_one_of_queues: "in one of {count} queues",
   in_queues: "in {names}",
 
-  // Names in conditions and blanks
+  // Names in conditions and placeholders
   "name.conversation.id": "Conversation ID",
   "name.conversation.queue": "Queue",
   "name.conversation.priority": "Priority",

@@ -77,7 +77,7 @@ export const staff = {
   domain: "Espacio de trabajo",
   enable_sounds: "Activar sonidos",
 
-  // Presence and offers
+  // Status and offers
   presence: "Estado",
   "presence.available": "Disponible",
   "presence.draining": "Terminando",

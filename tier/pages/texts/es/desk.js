@@ -145,7 +145,7 @@ export const staff = {
   keys_select_range: "Seleccionar hasta aquí",
   keys_new_line: "Línea nueva",
 
-  // The editor of a mail
+  // The editor of an e-mail
   mail_text: "Cuerpo del correo",
   quotes: "Cita el correo de {name}, {time}",
   quotes_third_party: "Cita la correspondencia con un tercero: el correo de {name}, {time}",

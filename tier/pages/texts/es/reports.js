@@ -177,7 +177,7 @@ export const staff = {
   "reports_width.two_thirds": "Dos tercios",
   "reports_width.full": "Todo el ancho",
 
-  // Mails
+  // E-mails
   reports_mail: "Enviar por correo…",
   reports_mail_name: "Por correo: {name}",
   reports_mail_filters: "El correo lleva estos filtros: {filters}.",

@@ -88,7 +88,7 @@ export const rules = {
   in_one_of_queues: "en una de {count} colas",
   in_queues: "en {names}",
 
-  // Names in conditions and blanks
+  // Names in conditions and placeholders
   "name.conversation.id": "ID de la conversación",
   "name.conversation.queue": "Cola",
   "name.conversation.priority": "Prioridad",

@@ -83,7 +83,7 @@ export const isWrite = ({ method, path }) => method !== "GET" && !path.includes(
  * | lost    | it is done, and then the connection breaks     |
  * | hang    | it waits for `release`, and is done after that |
  * | held    | it is done, and the answer waits for `release` |
- * | busy    | a pause of `pauseS` begins                     |
+ * | busy    | a pause of `pauseS` starts                     |
  * | expired | all tokens expire first                        |
  */
 export async function service({ serve, busy, tokens }) {

@@ -47,7 +47,7 @@ export const settledRuns = (firm, filter, count = 1) =>
     return runs.length >= count && runs.every(({ state }) => state !== "waiting") && runs;
   });
 
-/** A run's deeds, each as its state and the cause of its last setback. */
+/** A run's action runs, each as its state and the cause of its last error. */
 export const outcomes = ({ deeds }) =>
   deeds.map(({ state, cause }) => (state === "done" ? state : `${state}: ${cause}`));
 
@@ -65,7 +65,7 @@ export async function companyWithApp(account, appSettings) {
     return until(async () => (await firm.live()).find((row) => row.thread === thread && row.routing));
   }
 
-  /** Runs these actions by hand for a conversation, and gives the run's id. */
+  /** Runs these actions manually for a conversation, and gives the run's id. */
   async function begin({ id }, ...actions) {
     const rule = await saveRule(firm, "manual", actions, { is_manual: true });
     return (await firm.admin.call("conversations/run-rule", { conversation: id, rule })).id;

@@ -18,7 +18,7 @@ export const focused = (locator) => locator.and(locator.page().locator(":focus")
 /** A touchpoint's mode in which a queue's offers are accepted automatically. */
 export const automatic = (queue) => ({ to_queue: { queues: [queue], accept: { automatic: { confirm_ms: 30_000 } } } });
 
-/** Customers of an app write one after the other, each when the former is listed. */
+/** Customers of an app write one after the other, each when the previous is listed. */
 export async function arrive(app, page, list, ...customers) {
   for (const name of customers) {
     await app.begin(name, `I am ${name}`);

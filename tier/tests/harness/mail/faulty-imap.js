@@ -1,4 +1,4 @@
-// A small IMAP server that fails on single mails, which Dovecot cannot be made to do.
+// A small IMAP server that fails on single e-mails, which Dovecot cannot be made to do.
 
 import { createServer } from "node:net";
 import { createInterface } from "node:readline";
@@ -7,7 +7,7 @@ import { listen } from "../processes.js";
 const literal = (text) => `{${Buffer.byteLength(text)}}\r\n${text}`;
 
 /**
- * A mail's `fault` is "no body", which leaves out its content and headers; "refused", which ends the answer with NO;
+ * An e-mail's `fault` is "no body", which leaves out its content and headers; "refused", which ends the answer with NO;
  * "unlisted", which leaves it out of every answer; or "cut", which breaks the connection.
  */
 export async function faultyMailbox(firm, settings = {}) {

@@ -40,7 +40,7 @@ export async function mailSignIn(mail) {
       authorize_url: `http://127.0.0.1:${port}/authorize`,
       token_url: `http://127.0.0.1:${port}/token`,
     },
-    /** Begins a sign-in at our address. The result comes back with a code, and gives the page that follows. */
+    /** Starts a sign-in at our address. The result comes back with a code, and gives the page that follows. */
     async begin(address, cookie) {
       const asked = new URL(await visit(address, cookie)).searchParams;
       grant.challenge = asked.get("code_challenge");

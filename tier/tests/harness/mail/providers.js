@@ -102,7 +102,7 @@ async function serveSmtp(mail, rules, client) {
   }
 }
 
-/** Adds the servers to the rules' `settings`. A test may change the rules later, and reads the `accepted` mails. */
+/** Adds the servers to the rules' `settings`. A test may change the rules later, and reads the `accepted` e-mails. */
 async function start(mail, rules) {
   const portOf = (serve) =>
     listen(createServer({ noDelay: true }, (client) => serve(mail, rules, client).catch(() => client.destroy())));

@@ -1,4 +1,4 @@
-// A way to the real mail server that can fail. It takes plain SMTP, so that it sees where a mail ends.
+// A way to the real mail server that can fail. It takes plain SMTP, so that it sees where an e-mail ends.
 
 import { readFileSync } from "node:fs";
 import { createServer } from "node:net";

@@ -51,7 +51,7 @@ export async function mailServer(args = []) {
     stop,
     home,
     /**
-     * Delivers mails as from the internet, and returns their ids. Each may have from, to, cc, subject, text, html,
+     * Delivers e-mails as from the internet, and returns their ids. Each may have from, to, cc, subject, text, html,
      * files (by name), headers and returnPath; or raw bytes.
      */
     async send(...given) {
@@ -70,19 +70,19 @@ export async function mailServer(args = []) {
       await order({ mails });
       return mails.map(({ id }) => id);
     },
-    /** An account's mails, oldest first; optionally those with a word in their subject. */
+    /** An account's e-mails, oldest first; optionally those with a word in their subject. */
     read: (account, subject, folder) => order({ account, subject, folder }),
     /** The same, once there are so many. */
     expect: (account, subject, count = 1) =>
       until(() => mail.read(account, subject).then((mails) => mails.length >= count && mails)),
-    /** Puts a mail into an account's folder. */
+    /** Puts an e-mail into an account's folder. */
     append: (account, folder, raw) => order({ account, folder, append: base64(raw) }),
     /** Whether Postfix has delivered all that it has taken. */
     isIdle: () =>
       ["incoming", "active", "deferred"].every((queue) =>
         readdirSync(join(home, "queue", queue), { recursive: true, withFileTypes: true }).every((one) => !one.isFile()),
       ),
-    /** The parts of `send` that make a mail the answer to one that was read. */
+    /** The parts of `send` that make an e-mail the answer to one that was read. */
     replyTo: ({ headers }) => ({
       subject: headers.subject,
       headers: {
@@ -90,7 +90,7 @@ export async function mailServer(args = []) {
         References: `${headers.references ?? ""} ${headers["message-id"]}`.trim(),
       },
     }),
-    /** Gives an account's mails new UIDs, in a restart of the servers. */
+    /** Gives an account's e-mails new UIDs, in a restart of the servers. */
     async renumber(account) {
       // A delivery that the stop breaks would be repeated, or deferred for minutes.
       await until(mail.isIdle);

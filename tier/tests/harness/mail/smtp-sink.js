@@ -1,4 +1,4 @@
-// A plain SMTP server that keeps the product's own mails.
+// A plain SMTP server that keeps the product's own e-mails.
 
 import { createServer } from "node:net";
 import { createInterface } from "node:readline";

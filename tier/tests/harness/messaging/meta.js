@@ -83,7 +83,7 @@ export async function whatsapp() {
     }
   }
 
-  /** Meta, "Delete WABA alternate callback": a POST without an override removes the present one. */
+  /** Meta, "Delete WABA alternate callback": a POST without an override removes the current one. */
   function subscribedApps(method, body) {
     if (method === "POST") {
       provider.subscription = { override_callback_uri: JSON.parse(body).override_callback_uri };

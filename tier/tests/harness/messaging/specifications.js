@@ -12,7 +12,7 @@ const VALIDATOR = fileURLToPath(new URL("validate_requests.py", import.meta.url)
 const SERVERS = { twilio: "https://api.twilio.com", whatsapp: "https://graph.facebook.com" };
 const LIBRARIES = fileURLToPath(new URL("messaging_libraries.py", import.meta.url));
 const PYTHON = process.env.CENTRALITA_PYTHON ?? join(ROOT, ".venv/bin/python");
-/** The excerpts of the specifications lack these: accounts, apps, their numbers and subscriptions, and a picture's upload. */
+/** The excerpts of the specifications lack these: accounts, apps, their numbers and subscriptions, and an image's upload. */
 const UNSPECIFIED = {
   twilio: /\/(AC\w+|IncomingPhoneNumbers|ShortCodes)\.json/,
   whatsapp:

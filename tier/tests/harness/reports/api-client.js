@@ -49,7 +49,7 @@ export function reportingClient(web, secret) {
   return { secret, fetch: send, get: (path, query) => json(path, query), post: (path, input) => json(path, {}, input) };
 }
 
-/** The faults of exchanges. A field that the description lacks is one. */
+/** The schema errors of requests and responses. A field that the description lacks is one. */
 export function schemaErrorsAgainst(description, all) {
   const close = (_, value) => (value?.properties ? { ...value, additionalProperties: false } : value);
   return read([script("validate_answers.py")], JSON.stringify({ description, exchanges: all }, close));

@@ -15,7 +15,7 @@ export function watcher(web, domain, { cookie }, first = { list: {} }) {
     news: [],
     rows: (table) => Object.values(tables[table] ?? {}).filter(Boolean),
     row: (table, id) => tables[table]?.[id],
-    /** Resolves with the picture of the new wish. */
+    /** Resolves with the snapshot of the new subscription. */
     wish(parts) {
       wish = { ...wish, ...parts, tag: wish.tag + 1 };
       send(wish);

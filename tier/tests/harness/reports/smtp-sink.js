@@ -1,4 +1,4 @@
-// An SMTP server that a test can make fail, and that reads its mails with Python's own parser.
+// An SMTP server that a test can make fail, and that reads its e-mails with Python's own parser.
 
 import { execFileSync } from "node:child_process";
 import { createServer } from "node:net";

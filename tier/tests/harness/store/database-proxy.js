@@ -26,7 +26,7 @@ export async function databaseProxy(first) {
     leadTo(database) {
       target = database;
     },
-    /** The present connections stay open, and pass nothing more. */
+    /** The current connections stay open, and pass nothing more. */
     silence() {
       for (const call of calls) call.isSilent = true;
     },

@@ -1,4 +1,4 @@
-// A company with a voice touchpoint at the exchange, and agents with phones.
+// A company with a voice touchpoint at the PBX, and agents with phones.
 
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
@@ -6,7 +6,7 @@ import { isDeepStrictEqual } from "node:util";
 import { until } from "../processes.js";
 import { PBX } from "./pbx.js";
 
-/** The tier's flags for an exchange on loopback. */
+/** The tier's flags for a PBX on loopback. */
 export const AT_LOOPBACK = ["--webhook-networks", "127.0.0.0/8", "--sip-listen", "127.0.0.1"];
 export const OUR_NUMBER = "+34910000000";
 /** No offer, connection or phone runs out on a slow machine. */

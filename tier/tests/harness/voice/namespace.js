@@ -7,7 +7,7 @@ import { dirname, join } from "node:path";
 import { launch, onPath } from "../processes.js";
 
 const PROGRAMS = ["baresip", "kamailio", "sipp", "ip", "ss"];
-/** Whoever is not root gets the right to make one from a user namespace. */
+/** A user who is not root gets the right to make one from a user namespace. */
 const AS_USER = process.getuid() === 0 ? [] : ["--map-current-user", "--keep-caps"];
 const UNSHARE = ["--net", ...AS_USER, "sh", "-c", 'ip link set lo up && exec "$@"', "sh"];
 const isInside = process.env.TEST_NAMESPACE === "own";
@@ -25,7 +25,7 @@ export function needsPhones() {
   process.exit(spawnSync("unshare", [...UNSHARE, ...again], { stdio: "inherit", env }).status ?? 1);
 }
 
-/** Starts a phone, the exchange or sipp; nowhere but in the namespace. */
+/** Starts a phone, the PBX or sipp; nowhere but in the namespace. */
 export function launchPeer(name, args, options) {
   const routes = readFileSync("/proc/net/route", "utf8").trim().split("\n").slice(1);
   assert.ok(isInside && routes.length === 0, `${name} runs only after needsPhones()`);

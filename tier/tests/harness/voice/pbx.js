@@ -1,4 +1,4 @@
-// Kamailio as a company's exchange: phones register, calls are challenged and record-routed.
+// Kamailio as a company's PBX: phones register, calls are challenged and record-routed.
 
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";

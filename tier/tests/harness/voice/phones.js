@@ -1,4 +1,4 @@
-// baresip phones at the exchange. Each sends a tone of its own, and records what it hears.
+// baresip phones at the PBX. Each sends a tone of its own, and records what it hears.
 
 import assert from "node:assert/strict";
 import { once } from "node:events";
@@ -71,7 +71,7 @@ function record(home) {
   const tones = [];
   return () => {
     for (const name of files().sort()) {
-      // A file is named after its second, so the next call may write it anew.
+      // A file is named after its second, so the next call may write it again.
       const frames = framesIn(statSync(join(home, name)).size);
       const first = frames < read.get(name) ? 0 : (read.get(name) ?? 0);
       if (frames === first) continue;

@@ -1,4 +1,4 @@
-// SIP by hand, over UDP: for questions to the exchange, and for what no phone would send.
+// SIP by hand, over UDP: for questions to the PBX, and for what no phone would send.
 
 import { createHash, randomUUID } from "node:crypto";
 import { createSocket } from "node:dgram";

@@ -1,4 +1,4 @@
-// Many callers and many agents' phones, by sipp through the exchange. Both log what they see on the wire.
+// Many callers and many agents' phones, by sipp through the PBX. Both log what they see on the wire.
 
 import assert from "node:assert/strict";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";

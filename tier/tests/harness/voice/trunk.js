@@ -119,7 +119,7 @@ export async function sipTrunk({ password = "secret", refuse = () => {}, codecsO
     if (method === "SIP/2.0") return acknowledge(text);
     if (method === "ACK") return void trunk.acks.push(text);
     if (method === "BYE") trunk.hungUp.add(header(text, "Call-ID"));
-    // Many trunks do not serve OPTIONS, whatever the password.
+    // Many trunks do not serve OPTIONS, regardless of the password.
     if (method !== "INVITE") return respond(text, [method === "OPTIONS" ? "403 Forbidden" : "200 OK"]);
     const key = header(text, "Via");
     if (!responses.has(key)) responses.set(key, answerInvite(text));

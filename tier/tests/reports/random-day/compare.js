@@ -4,7 +4,7 @@ import { MEASURES } from "./measures.js";
 
 /** As the dictionary says: rounded down by less than this. */
 const PERCENTILE_ERROR = 0.025;
-/** The product stores each leg's shared time in whole milliseconds. */
+/** The product stores each segment's shared time in whole milliseconds. */
 const SHARED_ERROR_MS = 5;
 const FLOAT_ERROR = 1e-9;
 

@@ -27,7 +27,7 @@ export class Visit {
   /** In a flow: its `flow` and `ending`, its `bot` and `botOutcome`, and the times `endedAfter` and `endedBefore`. */
   run;
   direction = "inbound";
-  /** The cluster's id of a call, which another service has begun. */
+  /** The cluster's id of a call, which another service has started. */
   #call;
   #watched;
 
@@ -53,7 +53,7 @@ export class Visit {
     await this.#find(({ routing }) => routing === this.#call);
   }
 
-  /** An agent writes first to the customer of a former visit. */
+  /** An agent writes first to the customer of a previous visit. */
   async beginOutbound(desk, { touchpoint, contact }) {
     Object.assign(this, { touchpoint, contact, direction: "outbound", customer: {} });
     const start = () =>
@@ -150,7 +150,7 @@ export class Visit {
     await this.atDesk();
   }
 
-  /** Waits until the tier has followed its last assignment, so that the next message belongs to that leg. */
+  /** Waits until the tier has followed its last assignment, so that the next message belongs to that segment. */
   async atDesk() {
     const accepted = () => this.events("offer_ended").filter(({ end }) => end === "accepted");
     await until(() => accepted().every(({ offer }) => this.events("assigned").some((one) => one.offer === offer)));
@@ -194,7 +194,7 @@ export class Visit {
     this.tags.delete(name);
   }
 
-  /** `target` gives the destination anew for each attempt. */
+  /** `target` gives the destination again for each attempt. */
   async transfer(target) {
     const { desk } = this;
     await this.think();

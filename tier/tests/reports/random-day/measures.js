@@ -19,14 +19,14 @@ const has = (outcome) => (row) => row.outcome === outcome;
  * @property {"shortest" | "longest"} length Of runs and talks.
  */
 
-/** The time between two moments of a leg. */
+/** The time between two moments of a segment. */
 function elapsed(leg, from, to, { day, time }) {
   const closures = time === "business" ? day.closures.filter(({ queue }) => queue === leg.queue) : [];
   const closedMs = closures.map(({ beganAt, endedAt }) => Math.max(0, Math.min(to, endedAt) - Math.max(from, beganAt)));
   return to - from - sum(closedMs);
 }
 
-/** Cuts a span of an agent's time wherever the agent's legs change. */
+/** Cuts a span of an agent's time wherever the agent's segments change. */
 function slices(agent, from, to, { day, now }) {
   const own = day.legs.filter((leg) => leg.agent === agent);
   const inner = own.flatMap((leg) => [leg.answeredAt, leg.endedAt]).filter((at) => from < at && at < to);
@@ -48,7 +48,7 @@ const hasWaited = (leg) => isAnswered(leg) || leg.endedAt !== undefined;
 const isShortAbandon = (leg) => isAbandoned(leg) && leg.endedAt - leg.waitingAt < leg.shortAbandonMs;
 const isServed = (leg) => hasTarget(leg) && (isAnswered(leg) || (isAbandoned(leg) && !isShortAbandon(leg)));
 
-/** The lengths from one moment of the fitting legs to another, as far as they have come. */
+/** The lengths from one moment of the fitting segments to another, as far as they have come. */
 const lengths = (fits, from, to) => (legs, reading) =>
   legs.filter((leg) => fits(leg) && from(leg) && to(leg)).map((leg) => elapsed(leg, from(leg), to(leg), reading));
 const queued = (leg) => leg.waitingAt;
@@ -125,7 +125,7 @@ const OFFERS = {
   acceptance: (offers) => ratio(count(offers, has("accepted")), count(offers, isDecided)),
 };
 
-/** The sum over time of a figure of each moment, which `of` gives from the legs held and the span. */
+/** The sum over time of a figure of each moment, which `of` gives from the segments held and the span. */
 const overTime = (of) => (spans, reading) =>
   sum(
     spans.flatMap((span) =>

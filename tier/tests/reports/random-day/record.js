@@ -8,7 +8,7 @@ const OFFER_OUTCOMES = { accepted: "accepted", rejected: "declined", timed_out: 
 
 const placeOf = ({ touchpoint: { channel, touchpoint } }) => ({ channel, touchpoint });
 
-/** A leg is one wait and one agent's work. */
+/** A segment is one wait and one agent's work. */
 function legsOf(visit) {
   const { queues } = visit.centre;
   const legs = [];
@@ -55,7 +55,7 @@ function legsOf(visit) {
   return legs;
 }
 
-/** A message belongs to the leg of the agent who had joined last, and before that to the first. */
+/** A message belongs to the segment of the agent who had joined last, and before that to the first. */
 function messagesOf(visit, legs) {
   const joinings = legs.filter((leg) => leg.answeredAt);
   const messages = [];

@@ -16,7 +16,7 @@ const beginAnywhere = (visit) => visit.begin(visit.random.pick(STAFFED).toLowerC
 const answered = (visit) => beginAnywhere(visit).then(() => visit.accept());
 const botTexts = ({ messages }) => messages.filter(({ author, kind }) => author === "bot" && kind === "text");
 
-/** Begins in a flow with a bot, and waits for the bot's first answer. */
+/** Starts in a flow with a bot, and waits for the bot's first answer. */
 async function meetBot(visit, flow, botOutcome, ending) {
   visit.run = { flow: visit.centre.flows[flow], ending, bot: visit.centre.bot.id, botOutcome };
   await visit.begin(flow);
@@ -226,7 +226,7 @@ export const LAST_SCENARIOS = {
   },
 };
 
-/** An agent takes a break, at once or after the present work, and comes back. */
+/** An agent takes a break, at once or after the current work, and comes back. */
 export async function takeBreak(centre, random) {
   const desk = centre.desk(random.pick(["Ana", "Ben", "Cleo", "Dan"]));
   const reason = random.pick(["lunch", "training"]);
@@ -236,7 +236,7 @@ export async function takeBreak(centre, random) {
   await setPresence({ available: {} });
 }
 
-/** Sales is outside its hours while a customer begins to wait there. */
+/** Sales is outside its hours while a customer starts to wait there. */
 export async function outsideHours(visit) {
   const { centre } = visit;
   await centre.ctl("hours", centre.queues.Sales, "later");
