@@ -65,7 +65,7 @@ function arrange({ kind, places, series }) {
 }
 
 /** @param {ShownChart} chart @param {number} width @returns {ChartDrawing} */
-function standing(chart, width) {
+function vertical(chart, width) {
   const { lanes, extent, most, marks, seriesAt } = arrange(chart);
   const frame = axes(chart, most, width);
   const thickness = Math.min(STANDING_PX_MAX, (frame.band * 0.76) / lanes.length);
@@ -106,7 +106,7 @@ function standing(chart, width) {
 }
 
 /** @param {ShownChart} chart @param {number} width @returns {ChartDrawing} */
-function lying(chart, width) {
+function horizontal(chart, width) {
   const { places, unit } = chart;
   const { lanes, extent, most, marks, seriesAt } = arrange(chart);
   const thickness = lanes.length > 1 ? HORIZONTAL_GROUPED_PX : HORIZONTAL_PX;
@@ -152,4 +152,4 @@ function lying(chart, width) {
 }
 
 /** @param {ShownChart} chart @param {number} width */
-export const bars = (chart, width) => (chart.isLying ? lying : standing)(chart, width);
+export const bars = (chart, width) => (chart.isHorizontal ? horizontal : vertical)(chart, width);

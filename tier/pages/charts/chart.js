@@ -174,8 +174,8 @@ class ChartView extends HTMLElement {
   /** @param {KeyboardEvent} event */
   #key(event) {
     if (event.altKey || event.ctrlKey || event.metaKey) return;
-    const { places, series, isLying, kind } = this.#shown;
-    const [back, on, previous, next] = isLying
+    const { places, series, isHorizontal, kind } = this.#shown;
+    const [back, on, previous, next] = isHorizontal
       ? ["ArrowUp", "ArrowDown", "ArrowLeft", "ArrowRight"]
       : ["ArrowLeft", "ArrowRight", ...(kind === "stacked" ? ["ArrowDown", "ArrowUp"] : ["ArrowUp", "ArrowDown"])];
     const from = this.#point ?? { place: -1, series: 0 };

@@ -41,7 +41,7 @@ interface ChartData {
   /** What `former` stands for, if not "Previous period". */
   previousName?: string;
   /** Horizontal bars, which suits names. */
-  isLying?: boolean;
+  isHorizontal?: boolean;
   /** Of lines and vertical bars. */
   heightPx?: number;
   /** Follows a click or Enter. */

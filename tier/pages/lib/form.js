@@ -23,7 +23,7 @@ function labelled({ label, hint, required, type }, input, read) {
 }
 
 /** Whitespace alone does not fill a required field. @param {HTMLInputElement | HTMLTextAreaElement} input */
-function clearBlanks(input) {
+function clearWhitespace(input) {
   input.addEventListener("change", () => {
     if (!input.value.trim()) input.value = "";
   });
@@ -39,7 +39,7 @@ const CONTROLS = {
     const { type = "text", min, max, placeholder, autocomplete = "off" } = field;
     const attributes = { type, min, max, placeholder, autocomplete, value };
     const input = type === "email" ? emailInput(attributes, t("bad_email")) : h("input", attributes);
-    if (input.type === "text") clearBlanks(input);
+    if (input.type === "text") clearWhitespace(input);
     const number = () => (input.value === "" ? null : input.valueAsNumber);
     return labelled(
       field,
@@ -62,7 +62,7 @@ const CONTROLS = {
   },
   textarea(field, value) {
     const input = h("textarea", { rows: 3, value });
-    clearBlanks(input);
+    clearWhitespace(input);
     return labelled(field, input, () => input.value.trim());
   },
   lines(field, value) {

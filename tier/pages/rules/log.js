@@ -35,15 +35,17 @@ function addressOf(filter, run) {
   return url(run ? `/admin/runs/${run}` : "/admin/runs", Object.fromEntries(filled));
 }
 
-/** @param {Api.RuleDeed} deed */
-const deedLine = (deed) =>
+/** @param {Api.RuleDeed} actionRun */
+const actionRunLine = (actionRun) =>
   h(
     "div",
     "action-run-line",
-    actionIcon(deed.kind),
-    h("span", {}, deed.connection_name || actionName(deed.kind)),
-    linkOf(deed),
-    deed.state !== "done" && deed.cause && h("small", deed.state === "failed" ? "bad" : "", causeOf(deed.cause)),
+    actionIcon(actionRun.kind),
+    h("span", {}, actionRun.connection_name || actionName(actionRun.kind)),
+    linkOf(actionRun),
+    actionRun.state !== "done" &&
+      actionRun.cause &&
+      h("small", actionRun.state === "failed" ? "bad" : "", causeOf(actionRun.cause)),
   );
 
 /** @param {string} search */
@@ -163,7 +165,7 @@ export async function runs(element, opened, signal) {
       [t("state"), (run) => stateTag(run.state)],
       [t("made_at"), (run) => moment(run.at), "unbroken"],
       [t("run_about"), subjectOf],
-      [t("actions"), (run) => (run.cause ? causeOf(run.cause) : run.deeds.map(deedLine)), "prose"],
+      [t("actions"), (run) => (run.cause ? causeOf(run.cause) : run.deeds.map(actionRunLine)), "prose"],
     ];
     patch(
       results,

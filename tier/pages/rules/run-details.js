@@ -29,14 +29,14 @@ export function subjectOf({ conversation, contact, queue_name }) {
 export const triggerEventOf = ({ event, by_name }) =>
   by_name ? t("run_by", { name: by_name }) : word("run_event", event, word("trigger", event));
 
-/** @param {Api.RuleDeed} deed */
+/** @param {Api.RuleDeed} actionRun */
 export const linkOf = ({ kind, link }) =>
   link?.url && webLink(link.url, fill(word("linked", kind, t("open")), { id: link.id }));
 
 /** The actions whose requests the user has folded or unfolded, since a refresh draws them again. @type {Map<string, boolean>} */
 const unfolded = new Map();
 
-/** Folded once the action is done, so that a failure is in sight. @param {Api.RuleDeed} deed @param {Api.DeedTraffic | undefined} traffic */
+/** Folded once the action is done, so that a failure is in sight. @param {Api.RuleDeed} actionRun @param {Api.DeedTraffic | undefined} traffic */
 function trafficView({ id, state }, traffic) {
   if (!traffic?.request && !traffic?.exchanges.length) return null;
   const pairs = traffic.exchanges.map((one) => h("div", "run-request", requestView(one.request), responseView(one)));
@@ -48,9 +48,9 @@ function trafficView({ id, state }, traffic) {
   return h("details", { open }, h("summary", { onclick }, t("traffic")), h("div", "run-requests", content));
 }
 
-/** @param {Api.RuleDeed} deed @param {Api.OpenedRun} run @param {(deed: Api.RuleDeed) => unknown} retry */
-function deedView(deed, run, retry) {
-  const { id, kind, state, attempts, next_at } = deed;
+/** @param {Api.RuleDeed} actionRun @param {Api.OpenedRun} run @param {(actionRun: Api.RuleDeed) => unknown} retry */
+function actionRunView(actionRun, run, retry) {
+  const { id, kind, state, attempts, next_at } = actionRun;
   const traffic = run.traffic[id];
   const mayRetry = state === "failed" || state === "unclear";
   return h(
@@ -62,28 +62,28 @@ function deedView(deed, run, retry) {
       actionIcon(kind),
       h("h3", "grow", actionName(kind)),
       h("span", { role: "status" }, stateTag(state)),
-      mayRetry && button(t("retry_action"), () => retry(deed)),
+      mayRetry && button(t("retry_action"), () => retry(actionRun)),
     ),
     h(
       "p",
       "action-run-details",
-      deed.connection_name && h("a", { href: url("/admin/connections") }, deed.connection_name),
+      actionRun.connection_name && h("a", { href: url("/admin/connections") }, actionRun.connection_name),
       attempts > 0 && h("span", {}, t("tries_count", { count: attempts })),
       state === "waiting" && next_at && h("span", {}, t("next_try", { time: moment(next_at) })),
-      linkOf(deed),
+      linkOf(actionRun),
     ),
     state === "unclear"
       ? h("p", "notice", t("unclear_text"))
       : state !== "done" &&
           causeView(
-            { ...deed, detail: traffic?.detail ?? "" },
+            { ...actionRun, detail: traffic?.detail ?? "" },
             SERVICES[/** @type {import("./actions.js").Kind} */ (kind)],
           ),
-    trafficView(deed, traffic),
+    trafficView(actionRun, traffic),
   );
 }
 
-/** @param {Api.OpenedRun} run @param {(deed: Api.RuleDeed) => unknown} retry */
+/** @param {Api.OpenedRun} run @param {(actionRun: Api.RuleDeed) => unknown} retry */
 const runView = (run, retry) => [
   facts([
     [t("rule"), run.rule ? h("a", { href: url(`/admin/rules/${run.rule}`) }, run.name) : run.name],
@@ -95,7 +95,7 @@ const runView = (run, retry) => [
   h(
     "ol",
     "rule-actions",
-    run.deeds.map((deed) => deedView(deed, run, retry)),
+    run.deeds.map((actionRun) => actionRunView(actionRun, run, retry)),
   ),
 ];
 
@@ -117,10 +117,10 @@ export async function openRun(id, signal) {
     show();
   });
 
-  /** @param {Api.RuleDeed} deed */
-  async function retry(deed) {
-    const action = () => call("rules/retry", { deed: deed.id });
-    if (deed.state === "unclear")
+  /** @param {Api.RuleDeed} actionRun */
+  async function retry(actionRun) {
+    const action = () => call("rules/retry", { deed: actionRun.id });
+    if (actionRun.state === "unclear")
       await ask(t("send_again"), { text: t("send_again_text"), verb: t("send_again"), danger: true, action });
     else await action();
     await refresh();

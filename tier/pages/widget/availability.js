@@ -30,17 +30,17 @@ export function availability() {
   async function read() {
     hasNews = false;
     /** @type {Api.ChatStanding} */
-    const standing = await call("standing");
-    lines.show(standing);
-    rating.show(standing.asks_rating);
-    address.show(standing.asks_address);
-    const looksAgain = isFirst && !standing.hours;
+    const queueStatus = await call("standing");
+    lines.show(queueStatus);
+    rating.show(queueStatus.asks_rating);
+    address.show(queueStatus.asks_address);
+    const looksAgain = isFirst && !queueStatus.hours;
     isFirst = false;
     // The flow may have ended during this call, or so shortly before it that there is no place yet.
-    const mayBeQueueing = standing.awaits_place ? hasNews : awaitsPlace && !standing.place;
-    awaitsPlace = standing.awaits_place;
+    const mayBeQueueing = queueStatus.awaits_place ? hasNews : awaitsPlace && !queueStatus.place;
+    awaitsPlace = queueStatus.awaits_place;
     if (mayBeQueueing) return QUEUEING_MS;
-    return looksAgain ? SECOND_LOOK_MS : standing.again_ms;
+    return looksAgain ? SECOND_LOOK_MS : queueStatus.again_ms;
   }
 
   const look = coalesce(async () => {

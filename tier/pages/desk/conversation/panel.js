@@ -14,7 +14,7 @@ import { Reader } from "./reader.js";
 let acts;
 
 /** A browser caches a failed module load, so the page reloads when the connection is back. */
-async function loadActs() {
+async function loadActions() {
   try {
     acts ??= await import("../actions/index.js");
     return acts;
@@ -59,20 +59,20 @@ export function conversationPanel(id, go, signal) {
   /** @param {Summary} one */
   function more(one) {
     const open = async () =>
-      (await loadActs()).showMore(reader.actions.firstElementChild ?? reader.actions, one, reader, go.next);
+      (await loadActions()).showMore(reader.actions.firstElementChild ?? reader.actions, one, reader, go.next);
     const element = button(t("more_actions"), open, { icon: "more", look: "icon more", keys: "Alt+X" });
     element.ariaHasPopup = "menu";
     return element;
   }
 
   /** @param {Summary} one */
-  const transfer = async (one) => (await loadActs()).transfer(one, (target) => leave("Transfer", { target }));
+  const transfer = async (one) => (await loadActions()).transfer(one, (target) => leave("Transfer", { target }));
 
   /** @param {Summary} one */
-  const end = async (one) => (await loadActs()).endWithUndo(one, () => leave("EndContact"), endings);
+  const end = async (one) => (await loadActions()).endWithUndo(one, () => leave("EndContact"), endings);
 
   /** @param {Summary} one */
-  const dial = async (one) => (await loadActs()).callFrom(one, reader);
+  const dial = async (one) => (await loadActions()).callFrom(one, reader);
 
   /** A call's actions are in its bar. @param {Summary} one */
   const actions = (one) =>
@@ -158,7 +158,7 @@ export function conversationPanel(id, go, signal) {
   );
   on(["desk", "refused", "second", "ending"], show, signal);
   attempt(async () => {
-    writing.equip(await loadActs());
+    writing.equip(await loadActions());
     if (!signal.aborted) show();
   });
   on(

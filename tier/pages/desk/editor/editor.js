@@ -67,7 +67,8 @@ export function editor(conversation, reader, signal) {
   /** @type {ReturnType<typeof import("./length-counter.js").lengthCounter> | undefined} */
   let length;
   /** A draft shows even if the conversation can no longer be read. */
-  const wantsLetter = () => !note && (usesEmailEditor(reader.news?.summary.touchpoint) || hasEmailDraft(conversation));
+  const wantsEmailEditor = () =>
+    !note && (usesEmailEditor(reader.news?.summary.touchpoint) || hasEmailDraft(conversation));
   const holdsDraft = (/** @type {boolean} */ isNote) =>
     isNote ? hasDraft(draftKey({ conversation, note: true })) : hasReply(conversation);
   const hasDrafts = () => holdsDraft(false) || holdsDraft(true);
@@ -160,8 +161,8 @@ export function editor(conversation, reader, signal) {
       mode.ariaDescription = hidesDraft ? t("has_draft") : null;
       mode.classList.toggle("drafted", hidesDraft);
     }
-    isEmail = wantsLetter();
-    if (isEmail) return showLetter(problem);
+    isEmail = wantsEmailEditor();
+    if (isEmail) return showEmailEditor(problem);
     if (!element.contains(box.element)) {
       timeLeft.before(segments);
       element.replaceChildren(box.element);
@@ -172,10 +173,10 @@ export function editor(conversation, reader, signal) {
   }
 
   /** @param {string} problem */
-  function showLetter(problem) {
+  function showEmailEditor(problem) {
     if (!mailModule) {
       element.replaceChildren();
-      attempt(() => loadMail().then(() => isEmail && showLetter(problem)));
+      attempt(() => loadMail().then(() => isEmail && showEmailEditor(problem)));
       return;
     }
     letter ??= mailModule.emailEditor(conversation, reader, { send, template: insertTemplate });
@@ -229,7 +230,7 @@ export function editor(conversation, reader, signal) {
       const one = reader.news?.summary;
       modes[0].hidden = one?.origin === "external" || Boolean(one?.call);
       if (modes[0].hidden && !note) switchTo(true);
-      if (isEmail !== wantsLetter()) showMode(note);
+      if (isEmail !== wantsEmailEditor()) showMode(note);
       else if (isEmail) letter?.refresh();
       element.hidden = !mayWrite && !hasDrafts();
       reader.middle.classList.toggle("writable", mayWrite);

@@ -97,7 +97,7 @@ export function bulkBar(listed, onchange) {
     selection.set([...selection.rows, ...failed]);
   };
 
-  function showActs() {
+  function showActions() {
     const hasInbox = selection.rows.some((one) => !stageAtDesk(one));
     openMenu(element.lastElementChild ?? element, [
       hasInbox && { label: t("assign"), icon: "person", act: run(PLANS.assign) },
@@ -116,7 +116,7 @@ export function bulkBar(listed, onchange) {
       count > 0 && [
         iconButton("close", t("clear_selection"), () => selection.set([])),
         h("strong", { class: "grow clip", role: "status" }, t("selected_count", { count })),
-        Object.assign(button(t("actions"), showActs, { look: "primary", keys: "Alt+X" }), { ariaHasPopup: "menu" }),
+        Object.assign(button(t("actions"), showActions, { look: "primary", keys: "Alt+X" }), { ariaHasPopup: "menu" }),
       ],
     );
   }

@@ -159,7 +159,7 @@ export function plots(title, kind, result, heightPx) {
         places,
         axis: dimension.title,
         series: series.map((one) => ({ ...one, values: cut(one.values) ?? [], former: cut(one.former) })),
-        isLying: !dimension.is_time && dimension.id !== "score",
+        isHorizontal: !dimension.is_time && dimension.id !== "score",
         open,
         mayOpen: (point) => library.may_list_rows && Boolean(series[point.series].rows[point.place]),
       }),
