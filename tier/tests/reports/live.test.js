@@ -192,7 +192,7 @@ describe("the live view's page", needsBrowser, () => {
     const ana = await (await firm.agent("Ana")).desk();
     const page = await firm.admin.page("/live", { viewport: { width: 390, height: 740 } });
     await lists(page, "Queues", "Trade 5", "Support");
-    const burning = row(page, "Queues", /^Trade 5 Critical Nobody available Waiting 3 /);
+    const burning = row(page, "Queues", /^Trade 5 Critical No agents available Waiting 3 /);
     const { y, height } = await burning.boundingBox();
     assert.ok(y + height < 740, `it ends at ${y + height}`);
     await assertUsable(page);
