@@ -7,6 +7,45 @@ import { describe, it } from "node:test";
 const TEXTS = new URL("../../pages/texts/", import.meta.url);
 const LANGUAGES = JSON.parse(readFileSync(new URL("languages.json", TEXTS)));
 
+/** Words that the screens no longer use, each with its replacement. */
+const RETIRED = {
+  en: [
+    [/^arrived$/i, "Offered"],
+    [/\bmean handling\b/i, "average handle time"],
+    [/^speed of answer|^satisfaction/i, "ASA or CSAT"],
+    [/\bformer\b/i, "previous"],
+    [/\blegs?\b/i, "segment"],
+    [/\bpresence\b/i, "status"],
+    [/\bfree places\b/i, "spare capacity"],
+    [/\bwall\b/i, "wallboard"],
+    [/\b(blank|placeholder)s?\b/i, "variable"],
+    [/\bcall an address\b/i, "send webhook"],
+    [/\bcircumstances\b/i, "test settings"],
+    [/\btime is up\b/i, "timeout"],
+    [/(?<!SIP |My |its )\bdomains?\b(?! such as @)/i, "workspace"],
+    [/\bfacts\b/i, "reporting data"],
+    [/\bmend(s|ed)?\b/i, "fix or correct"],
+    [/\bexchanges?\b(?! Online)/i, "PBX or request"],
+    [/(?<!-)\bmails\b|\ba mail\b(?! server)/i, "e-mail"],
+    [/\bsealed\b/i, "encrypted"],
+    [/\b(prove[ns]?|vouch\w*)\b/i, "verify"],
+    [/\bfor good\b/i, "permanently"],
+    [/\bby hand\b/i, "manually"],
+    [/\b(whoever|somebody)\b/i, "the person's role"],
+  ],
+  es: [
+    [/gestión media/i, "TMO"],
+    [/\bllegadas\b/i, "Recibidas"],
+    [/\btramos?\b/i, "segmento"],
+    [/\bpresencia\b/i, "estado"],
+    [/\bplazas\b/i, "capacidad libre"],
+    [/\bmural\b/i, "wallboard"],
+    [/\bhuecos?\b/i, "variable"],
+    [/\bcircunstancias\b/i, "ajustes de la prueba"],
+    [/(?<!Mi |su |tu )\bdominios?\b(?! SIP| como @)/i, "espacio de trabajo"],
+  ],
+};
+
 const filesOf = (code) => readdirSync(new URL(code, TEXTS)).filter((name) => name.endsWith(".js"));
 const load = (code, file) => import(new URL(`${code}/${file}`, TEXTS));
 const textsOf = async (code, file) => Object.assign({}, ...Object.values(await load(code, file)));
@@ -59,6 +98,23 @@ for (const { code, staff } of LANGUAGES) {
     });
   });
 }
+
+it("no text uses a retired word", async () => {
+  const found = [];
+  for (const [code, retired] of Object.entries(RETIRED)) {
+    // The emoji's search words are everyday language.
+    for (const file of filesOf(code).filter((name) => name !== "emoji.js")) {
+      for (const [key, text] of Object.entries(await textsOf(code, file))) {
+        const words = formsOf(text)
+          .join(" ")
+          .replace(/\{\w+\}/g, "");
+        const used = retired.filter(([pattern]) => pattern.test(words));
+        found.push(...used.map(([, better]) => `${code}/${file}: ${key} should say: ${better}`));
+      }
+    }
+  }
+  assert.deepEqual(found, []);
+});
 
 it("t() chooses the plural form and formats the count", async () => {
   globalThis.document = { documentElement: { lang: "es", dataset: {} } };
