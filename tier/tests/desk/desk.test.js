@@ -320,7 +320,7 @@ print(services.RoutingStub(channel).Start(call, metadata=[("authorization", "Bea
     await button(ana, "Reject").waitFor();
     await keys(["Alt+r"], search);
     const rejected = ana.waitForResponse("**/Reject?*");
-    await keys(["subject\n"], ana.locator(".lists"));
+    await keys(["skills\n"], ana.locator(".lists"));
     assert.deepEqual(
       [(await rejected).status(), (await rejected).request().postDataJSON().reason],
       [200, "wrong-skill"],
