@@ -130,7 +130,7 @@ function columns(controls, scene) {
     count("in_progress", "working"),
     count("arrived", "arrived"),
     count("answered", "answered"),
-    count("ending.abandoned", "abandoned"),
+    count("live_abandoned", "abandoned"),
     time("live_answer_wait", "meanWaitMs"),
     time("average_handle_time", "meanHandlingMs"),
     { label: t("actions"), cell: actions, look: "controls" },

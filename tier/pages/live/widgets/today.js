@@ -49,7 +49,7 @@ export function today({ tools, body, controls }) {
       series: [
         { name: t("arrived"), values: arrived, former: formerCurves.length ? former : undefined },
         // The legend of several series has buttons, and a wallboard has none.
-        ...(controls ? [{ name: t("ending.abandoned"), values: soFar("abandoned") }] : []),
+        ...(controls ? [{ name: t("live_abandoned"), values: soFar("abandoned") }] : []),
       ],
       previousName: t("live_last_week"),
       heightPx: controls ? HEIGHTS_PX[height] : Math.max(FRAME_PX, body.clientHeight - FRAME_PX),

@@ -63,6 +63,7 @@ export const staff = {
   live_service: "Service level",
   live_spare_capacity: "Spare capacity",
   live_unanswered: "Unanswered",
+  live_abandoned: "Abandoned",
   live_answer_wait: "ASA",
   live_period: "Period for offered, answered and averages",
   live_paused: "Paused",

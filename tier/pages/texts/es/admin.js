@@ -10,7 +10,7 @@ export const staff = {
   "section.rules": "Automatizaciones",
   "about.rules":
     "Las reglas reaccionan a eventos. Pueden crear un ticket, publicar en Slack, enviar un correo o enviar un webhook.",
-  "section.runs": "Registro de automatizaciones",
+  "section.runs": "Registro de ejecuciones",
   "about.runs": "Todas las ejecuciones de reglas de los últimos 30 días, con sus peticiones y respuestas.",
   connections: "Conexiones",
   "about.connections":

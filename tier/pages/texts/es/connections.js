@@ -153,7 +153,7 @@ export const staff = {
     "El usuario es un agente light o solo ve algunos tickets, así que pueden rechazarse cambios. Crea el cliente como administrador.",
   "check.zendesk.write": "Se pueden crear y resolver tickets",
   "unverified.zendesk.write":
-    "La prueba no escribe nada. Ejecuta una regla en una conversación de prueba y mira el registro de automatizaciones.",
+    "La prueba no escribe nada. Ejecuta una regla en una conversación de prueba y mira el registro de ejecuciones.",
   "check.salesforce.credentials": "Salesforce acepta la clave y el secreto de la aplicación",
   "check.salesforce.cases": "El usuario de la aplicación puede crear y editar casos",
   "check.salesforce.external_id": "Los casos tienen un campo de Id. externo único",
@@ -161,7 +161,7 @@ export const staff = {
   "check.salesforce.quota": "Salesforce indica las peticiones a la API usadas en 24 horas",
   "check.salesforce.write": "Los casos cumplen tus reglas de validación",
   "unverified.salesforce.write":
-    "La prueba no escribe nada. Ejecuta una regla en una conversación de prueba y mira el registro de automatizaciones.",
+    "La prueba no escribe nada. Ejecuta una regla en una conversación de prueba y mira el registro de ejecuciones.",
   "check.slack.reachable": "El servidor responde",
   "check.slack.token": "Slack acepta el token",
   "check.slack.scope": "El token tiene el ámbito chat:write",
@@ -180,7 +180,7 @@ export const staff = {
     "Es normal si solo admite POST o necesita la ruta de una acción. Si no, comprueba la dirección y las credenciales.",
   "check.http.calls": "El servidor acepta los webhooks de las reglas",
   "unverified.http.calls":
-    "La prueba solo envía una petición GET. Ejecuta una regla en una conversación de prueba y mira el registro de automatizaciones.",
+    "La prueba solo envía una petición GET. Ejecuta una regla en una conversación de prueba y mira el registro de ejecuciones.",
 
   "remedy.zendesk.credentials":
     "Indica el identificador del cliente OAuth y su secreto completo. Zendesk solo lo muestra una vez, así que quizá tengas que regenerarlo.",
