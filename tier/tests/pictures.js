@@ -129,7 +129,7 @@ try {
   await press(page, "Accept");
   await see(log(page), "Canary");
   await page.getByRole("link", { name: "Live", exact: true }).click();
-  await see(page, "Speed of answer");
+  await see(page, /^ASA$/);
   await take(page, "live");
   await page.getByRole("link", { name: "Farid" }).waitFor({ state: "detached", timeout: 90_000 });
   await page.getByRole("link", { name: "Reports" }).click();

@@ -36,7 +36,9 @@ const SILENCE_MINUTES_MIN: u16 = 2;
 const FAREWELL_SECONDS_MAX: usize = 3_600;
 
 /// The parts of a contact link that a contact's addresses replace.
-const PLACEHOLDERS: [&str; 3] = ["{id}", "{email}", "{phone}"];
+const PLACEHOLDERS: [&str; 3] = ["{contact.id}", "{contact.email}", "{contact.phone}"];
+/// Their spellings in earlier releases.
+const SHORT_PLACEHOLDERS: [&str; 3] = ["{id}", "{email}", "{phone}"];
 
 record! {
     /// A domain of the cluster.
@@ -209,7 +211,8 @@ fn check_silence(settings: &mut Settings) -> Result {
 /// A link whose placeholders can all be filled.
 fn contact_link(typed: &str) -> Result<String> {
     let link = limits::link("contact link", typed)?;
-    let filled = PLACEHOLDERS.iter().fold(link.clone(), |link, placeholder| link.replace(placeholder, "x"));
+    let accepted = PLACEHOLDERS.iter().chain(&SHORT_PLACEHOLDERS);
+    let filled = accepted.fold(link.clone(), |link, placeholder| link.replace(placeholder, "x"));
     let Some(start) = filled.find(['{', '}']) else { return Ok(link) };
     let unknown = filled[start..].split_inclusive('}').next().unwrap_or_default();
     let (unknown, known) = (format!("{unknown:.40}"), PLACEHOLDERS.join(", "));

@@ -36,7 +36,7 @@ store::words! {
 }
 
 store::words! {
-    /// The cause for which a copy has not left. Pages have its text as `mail_obstacle.WORD`.
+    /// The cause for which a copy has not left. Pages have its text as `mail_failure.WORD`.
     #[derive(ts_rs::TS)]
     #[ts(rename = "MailObstacle")]
     pub enum MailingFailure {
