@@ -177,7 +177,7 @@ describe("a bot behind an address", () => {
   });
 
   it("the manual's webhook answers at once and later, but not after a hand-over", async () => {
-    const [, source] = readFileSync(join(ROOT, "docs/administer/bots.md"), "utf8").match(/```python\n(.*?)```/s);
+    const [, source] = readFileSync(join(ROOT, "docs/integrate/bot-webhooks.md"), "utf8").match(/```python\n(.*?)```/s);
     assert.ok(source.split("\n").length < 50);
     const [firm, address] = [await company(account), await freeAddress()];
     const bot = await newBot(firm, { kind: "webhook", address: `http://${address}/` });

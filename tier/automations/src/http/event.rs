@@ -1,4 +1,4 @@
-//! The body of a call whose action names no fields. `docs/administer/connections.md` describes it.
+//! The body of a call whose action names no fields. `docs/integrate/rule-webhooks.md` describes it.
 
 use crate::attempt::Subject;
 use flows::facts::Contact;

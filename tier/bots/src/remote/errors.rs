@@ -21,7 +21,7 @@ pub struct ErrorRow {
     pub phrases: &'static [&'static str],
 }
 
-/// The first row that matches decides. `docs/administer/bots.md` lists the same codes.
+/// The first row that matches decides. `docs/administer/language-models.md` lists the same codes.
 pub static ERRORS: &[ErrorRow] = &[
     ErrorRow {
         cause: Cause::Filtered,
@@ -187,7 +187,7 @@ mod tests {
 
     #[test]
     fn the_guide_lists_every_code() {
-        let guide = include_str!("../../../../docs/administer/bots.md");
+        let guide = include_str!("../../../../docs/administer/language-models.md");
         for code in ERRORS.iter().flat_map(|row| row.codes) {
             assert!(guide.contains(&format!("`{code}`")), "{code}");
         }
