@@ -7,7 +7,7 @@ from pathlib import Path
 from driver import contract
 from driver.checkout import ROOT
 
-PAGES = [*ROOT.glob("*.md"), *ROOT.glob("docs/**/*.md"), ROOT / "benches/README.md"]
+PAGES = [*ROOT.glob("*.md"), *ROOT.glob("docs/**/*.md"), *ROOT.glob("benches/*.md")]
 
 
 def prose(page: Path) -> str:
