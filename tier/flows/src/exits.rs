@@ -1,6 +1,6 @@
-//! The exits of each kind of step.
+//! The names of exits, and the step that an exit leads to.
 
-use crate::format::{Action, Expected, Step};
+use crate::format::Step;
 
 pub(crate) const NEXT: &str = "next";
 pub(crate) const ANSWERED: &str = "answered";
@@ -31,55 +31,26 @@ pub struct Exit<'a> {
     pub is_required: bool,
 }
 
+impl<'a> Exit<'a> {
+    pub(crate) fn required(name: &'a str) -> Self {
+        Self { name, is_required: true }
+    }
+
+    pub(crate) fn optional(name: &'a str) -> Self {
+        Self { name, is_required: false }
+    }
+}
+
 impl Step {
     /// All its exits, connected or not.
     #[must_use]
     pub fn possible_exits(&self) -> Vec<Exit<'_>> {
-        let required = |name| Exit { name, is_required: true };
-        let optional = |name| Exit { name, is_required: false };
-        match &self.action {
-            Action::Message(_) | Action::Wait(_) => vec![required(NEXT)],
-            Action::Question(question) => {
-                let labels = if question.expects == Expected::Choice { &question.choices[..] } else { &[] };
-                let is_covered = !labels.is_empty() && labels.iter().all(|label| self.next(label).is_some());
-                let answered = Exit { name: ANSWERED, is_required: !is_covered };
-                let choices = labels.iter().map(|label| optional(label));
-                choices.chain([answered, required(INVALID), required(TIMEOUT), optional(ERROR)]).collect()
-            }
-            Action::Condition(condition) => {
-                let branches = condition.branches.iter().map(|branch| required(&branch.name));
-                branches.chain([required(OTHERWISE), optional(ERROR)]).collect()
-            }
-            Action::Split(split) => split.shares.iter().map(|share| required(&share.name)).collect(),
-            Action::Hours(_) => vec![required(OPEN), required(CLOSED), optional(ERROR)],
-            Action::Set(_) => vec![required(NEXT), optional(ERROR)],
-            Action::LookUp(_) => vec![required(FOUND), required(REFUSED), optional(ERROR)],
-            Action::Act(act) if act.wait_s > 0 => vec![required(NEXT), optional(ERROR)],
-            Action::Act(_) => vec![required(NEXT)],
-            Action::Bot(_) => vec![required(SOLVED), required(HAND_OVER), required(SILENCE), optional(ERROR)],
-            Action::SubFlow(_) => vec![required(DONE), optional(ERROR)],
-            Action::Assign(assign) if assign.wait_s > 0 => {
-                vec![optional(NOBODY), required(TIMEOUT), optional(ERROR)]
-            }
-            Action::Assign(_) => vec![optional(NOBODY), optional(ERROR)],
-            Action::SendLink(_) | Action::Callback(_) => vec![optional(ERROR)],
-            Action::Return(_) | Action::Close(_) => Vec::new(),
-        }
+        self.kind.behaviour().exits(self)
     }
 
     /// The name of the step that an exit leads to.
     #[must_use]
     pub fn next(&self, exit: &str) -> Option<&str> {
         self.exits.get(exit).map(String::as_str).filter(|name| !name.is_empty())
-    }
-
-    /// Whether a run has waited for its customer, or for some time, when it takes an exit.
-    pub(crate) fn waits_before(&self, exit: &str) -> bool {
-        match self.action {
-            Action::Question(_) => exit != ERROR,
-            Action::Wait(_) | Action::Bot(_) => true,
-            Action::Assign(_) => exit == TIMEOUT,
-            _ => false,
-        }
     }
 }

@@ -113,6 +113,12 @@ part! {
     }
 }
 
+impl Figures {
+    pub(crate) fn queue(&self, name: &str) -> Result<&QueueFigures, String> {
+        self.queues.get(name).ok_or_else(|| format!("the queue '{name}' does not exist"))
+    }
+}
+
 impl Facts {
     /// Sets the time to a whole hour, so that a run's facts seldom change.
     pub fn set_now(&mut self, unix_ms: i64) {

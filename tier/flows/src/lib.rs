@@ -25,6 +25,7 @@ pub mod reply;
 pub mod rule;
 mod rule_variables;
 pub mod run;
+pub mod steps;
 mod template;
 pub mod test_cases;
 mod variable_name;

@@ -3,7 +3,7 @@
 use crate::answer::Addresses;
 use crate::check::uses::Uses;
 use crate::expression::Expression;
-use crate::format::{Action, Expected, Step};
+use crate::format::Step;
 use crate::run::Place;
 use crate::{Fault, Flow};
 use std::collections::BTreeMap;
@@ -30,9 +30,8 @@ impl Program {
         let mut reads_contact = false;
         let mut asks_dates = false;
         for step in sub_flows.values().chain([&main]).flat_map(|flow| &flow.steps) {
-            asks_dates |=
-                matches!(&step.action, Action::Question(question) if question.expects == Expected::Date);
             let uses = Uses::of(step);
+            asks_dates |= uses.needs_time;
             reads_contact |= uses.texts.iter().any(|text| text.contains("contact."));
             for source in uses.expressions {
                 let read = expressions.entry(source.to_owned()).or_insert_with(|| Expression::read(source));

@@ -3,7 +3,8 @@
 use super::only;
 use super::vocabulary::Words;
 use crate::Flow;
-use crate::format::{Action, Confirm, Question};
+use crate::check::uses::Uses;
+use crate::format::{Confirm, Question};
 use crate::plain::{cut, words};
 
 /// Characters of a flow's texts that are enough to tell their language.
@@ -34,7 +35,9 @@ impl Language {
             Confirm::Pt => Self::Portuguese,
             Confirm::Auto | Confirm::Never => {
                 Self::of_texts([&question.text, &question.retry].into_iter().chain(&question.choices))
-                    .or_else(|| Self::of_texts(flow.steps.iter().filter_map(|step| text_of(&step.action))))
+                    .or_else(|| {
+                        Self::of_texts(flow.steps.iter().filter_map(|step| Uses::of(step).language_sample))
+                    })
                     .or_else(|| Self::ALL.into_iter().find(|language| language.countries().has(country)))
                     .unwrap_or(Self::English)
             }
@@ -133,14 +136,5 @@ impl Language {
             }
         };
         names.split(' ')
-    }
-}
-
-fn text_of(action: &Action) -> Option<&String> {
-    match action {
-        Action::Message(message) => Some(&message.text),
-        Action::Question(question) => Some(&question.text),
-        Action::Close(close) => Some(&close.text),
-        _ => None,
     }
 }

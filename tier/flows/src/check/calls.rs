@@ -1,7 +1,8 @@
 //! The steps that do something else on a call than in writing. They are no faults: one flow may serve both.
 
+use super::uses::Uses;
 use crate::Flow;
-use crate::format::{Action, Step};
+use crate::format::Step;
 use serde::Serialize;
 
 /// A step that does not work as usual on a call.
@@ -32,22 +33,14 @@ pub enum OnCall {
 /// Whether a flow has a step or a case for calls.
 #[must_use]
 pub fn is_for_calls(flow: &Flow) -> bool {
-    let needs_call = |step: &Step| matches!(step.action, Action::SendLink(_) | Action::Callback(_));
+    let needs_call = |step: &Step| Uses::of(step).needs_call;
     flow.steps.iter().any(needs_call) || flow.cases.iter().any(|case| case.facts.is_call())
 }
 
 /// The notes on a flow that serves calls.
 #[must_use]
 pub fn notes(flow: &Flow) -> Vec<Note> {
-    let note = |step: &Step| Some(Note { step: step.name.clone(), on_call: on_call(&step.action)? });
+    let note =
+        |step: &Step| Some(Note { step: step.name.clone(), on_call: step.kind.behaviour().on_call()? });
     flow.steps.iter().filter_map(note).collect()
-}
-
-fn on_call(action: &Action) -> Option<OnCall> {
-    match action {
-        Action::Message(_) => Some(OnCall::Skipped),
-        Action::Question(_) | Action::Bot(_) => Some(OnCall::Fails),
-        Action::Close(close) if !close.text.trim().is_empty() => Some(OnCall::HangsUp),
-        _ => None,
-    }
 }

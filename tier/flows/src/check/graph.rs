@@ -11,7 +11,7 @@ pub(super) fn problems(flow: &Flow) -> Vec<Problem> {
             .push(Problem { step: String::new(), fault: Fault::UnknownStep { name: flow.start.clone() } });
     }
     let reachable = reach(flow, vec![&flow.start], |_, _| true);
-    let is_immediate = |step: &Step, exit: &str| !step.waits_before(exit);
+    let is_immediate = |step: &Step, exit: &str| !step.kind.behaviour().waits_before(exit);
     let mut in_reported_loop = BTreeSet::new();
     for step in &flow.steps {
         let mut faults = of_exits(flow, step);

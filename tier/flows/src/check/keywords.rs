@@ -1,7 +1,7 @@
 //! Labels that opt a customer out when they are typed in an SMS. They are no faults, since other channels can use them.
 
+use super::uses::Uses;
 use crate::Flow;
-use crate::format::{Action, Expected};
 use crate::plain::words;
 use serde::Serialize;
 
@@ -27,12 +27,7 @@ pub struct OptOutLabel {
 pub fn opt_out_labels(flow: &Flow) -> Vec<OptOutLabel> {
     let mut found = Vec::new();
     for step in &flow.steps {
-        let labels = match &step.action {
-            Action::Question(question) if question.expects == Expected::Choice => &question.choices[..],
-            Action::Message(message) => &message.buttons[..],
-            Action::Bot(bot) => std::slice::from_ref(&bot.person),
-            _ => &[],
-        };
+        let labels = Uses::of(step).labels;
         let keywords = labels.iter().filter(|label| OPT_OUT_WORDS.contains(&words(label).concat().as_str()));
         found.extend(keywords.map(|label| OptOutLabel { step: step.name.clone(), label: label.clone() }));
     }

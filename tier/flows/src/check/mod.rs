@@ -11,7 +11,7 @@ pub use keywords::{OptOutLabel, opt_out_labels};
 pub use uses::{CHAT, Kind, LINK, Reference, SMS};
 
 use crate::context::Event;
-use crate::format::{Action, FORMAT, Step};
+use crate::format::{FORMAT, Step};
 use crate::limits::{CASES_MAX, NAME_MAX, STEPS_MAX, SUB_FLOWS_MAX};
 use crate::rule_variables::Term;
 use crate::template::Template;
@@ -59,8 +59,14 @@ pub fn references(program: &Program) -> BTreeSet<Reference> {
 /// The names of the sub-flows that a flow calls itself.
 #[must_use]
 pub fn sub_flows(flow: &Flow) -> BTreeSet<String> {
+    names_in(flow, Kind::Flow)
+}
+
+/// The names of one kind in the settings of a flow's steps.
+#[must_use]
+pub fn names_in(flow: &Flow, kind: Kind) -> BTreeSet<String> {
     let references = flow.steps.iter().flat_map(|step| Uses::of(step).references);
-    references.filter(|one| one.kind == Kind::Flow).map(|one| one.name).collect()
+    references.filter(|one| one.kind == kind).map(|one| one.name).collect()
 }
 
 fn references_of(program: &Program, step: &Step) -> Vec<Reference> {
@@ -133,7 +139,7 @@ fn of_names(program: &Program, step: &Step, known: &BTreeSet<&str>, lookup: Look
         if let Some(variable) = name.strip_prefix("vars.").filter(|variable| !known.contains(variable)) {
             faults.push(Fault::UnknownVariable { name: variable.to_owned() });
         } else if let Some(term) = Term::of_rules(&name) {
-            if !matches!(step.action, Action::Act(_)) {
+            if !uses.allows_rule_variables {
                 faults.push(Fault::OnlyInActions { name });
             } else if !term.events.contains(&Event::Flow) {
                 faults.push(Fault::NoValue { name });

@@ -1,20 +1,13 @@
-//! The checks of one step's settings.
+//! The building blocks with which steps and actions check their settings.
 
 use crate::Fault;
-use crate::action::check::findings;
 use crate::facts::Fields;
-use crate::format::{Accept, Act, Action, Assign, Expected, LookUp, Question, SendLink, Step};
-use crate::limits::{
-    ACTION_MAX_S, CHOICES_MAX, ENTRIES_MAX, LINK_TEXT_MAX, LOOK_UP_MAX_S, NAME_MAX, PAGE_MAX, TARGETS_MAX,
-    TEXT_MAX, WAIT_MAX_S,
-};
-use crate::plain::plain;
+use crate::format::Step;
+use crate::limits::NAME_MAX;
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
-const PAUSE_S: RangeInclusive<u32> = 0..=60;
-/// Bytes of a skill's name in the cluster.
-const SKILL_MAX: usize = 64;
+pub(crate) const PAUSE_S: RangeInclusive<u32> = 0..=60;
 /// The client sets these.
 const OWN_HEADERS: [&str; 6] =
     ["host", "content-length", "content-type", "transfer-encoding", "connection", "idempotency-key"];
@@ -62,7 +55,7 @@ impl Check {
         }
     }
 
-    fn names<'a>(
+    pub(crate) fn names<'a>(
         &mut self,
         field: &'static str,
         names: impl ExactSizeIterator<Item = &'a String>,
@@ -71,32 +64,6 @@ impl Check {
         self.unless(names.len() > 0, Fault::Missing { field });
         self.count(field, names.len(), max);
         names.for_each(|name| self.text(field, name, NAME_MAX));
-    }
-
-    fn question(&mut self, question: &Question) {
-        self.text("text", &question.text, TEXT_MAX);
-        self.length("retry", &question.retry, TEXT_MAX);
-        self.range("tries", question.tries, 1..=10);
-        self.range("timeout_s", question.timeout_s, 1..=WAIT_MAX_S);
-        self.range("pause_s", question.pause_s, PAUSE_S);
-        self.unless(question.min.zip(question.max).is_none_or(|(min, max)| min <= max), Fault::EmptyRange);
-        if question.expects == Expected::Choice {
-            self.names("choices", question.choices.iter(), CHOICES_MAX);
-            self.distinct(question.choices.iter().map(|label| plain(label)));
-        }
-    }
-
-    fn look_up(&mut self, look_up: &LookUp) {
-        self.unless(has_fixed_host(look_up), Fault::BadAddress);
-        self.length("address", &look_up.address, TEXT_MAX);
-        self.range("timeout_s", look_up.timeout_s, 1..=LOOK_UP_MAX_S);
-        for (field, entries) in
-            [("headers", &look_up.headers), ("body", &look_up.body), ("save", &look_up.save)]
-        {
-            self.count(field, entries.len(), ENTRIES_MAX);
-            entries.values().for_each(|value| self.length(field, value, TEXT_MAX));
-        }
-        self.headers(&look_up.headers);
     }
 
     pub(crate) fn headers(&mut self, headers: &Fields) {
@@ -113,55 +80,12 @@ impl Check {
             self.unless(!is_secret, Fault::Secret { name: name.clone() });
         }
     }
-
-    fn act(&mut self, act: &Act) {
-        self.faults.extend(findings(&act.action).into_faults().map(|(_, fault)| fault));
-        self.range("wait_s", act.wait_s, 0..=ACTION_MAX_S);
-        self.unless(act.variable.is_empty() || act.wait_s > 0, Fault::VariableWithoutWait);
-    }
-
-    fn assign(&mut self, assign: &Assign) {
-        self.count("queues", assign.queues.len(), TARGETS_MAX);
-        self.count("skills", assign.skills.len(), TARGETS_MAX);
-        self.distinct(assign.queues.iter().cloned());
-        self.distinct(assign.skills.iter().cloned());
-        assign.queues.iter().for_each(|queue| self.text("queues", queue, usize::MAX));
-        assign.skills.iter().for_each(|skill| self.text("skills", skill, SKILL_MAX));
-        self.unless(assign.skills.is_empty() || assign.agent.is_empty(), Fault::SkillsAndAgent);
-        let is_for_all = assign.skills.is_empty() && assign.agent.is_empty();
-        self.unless(is_for_all || assign.accept != Accept::Inbox, Fault::InboxForAll);
-        self.range("insist_s", assign.insist_s, 0..=86_400);
-        self.range("ring_s", assign.ring_s, 1..=600);
-        self.range("wait_s", assign.wait_s, 0..=WAIT_MAX_S);
-    }
-
-    fn send_link(&mut self, send: &SendLink) {
-        self.text("sender", &send.sender, usize::MAX);
-        self.text("text", &send.text, LINK_TEXT_MAX);
-        self.text("leads_to", &send.leads_to, usize::MAX);
-        self.length("page", &send.page, PAGE_MAX);
-        self.unless(send.page.is_empty() || is_page(&send.page), Fault::BadPage);
-    }
-}
-
-/// The link's token becomes the address's fragment.
-fn is_page(address: &str) -> bool {
-    !host(address).is_empty() && !address.contains(char::is_whitespace) && !address.contains('#')
 }
 
 /// Empty unless the address is one of the web.
-fn host(address: &str) -> &str {
+pub(crate) fn host(address: &str) -> &str {
     let rest = address.strip_prefix("https://").or_else(|| address.strip_prefix("http://"));
     rest.and_then(|rest| rest.split(['/', '?']).next()).unwrap_or_default()
-}
-
-/// Whether no blank can choose the server.
-fn has_fixed_host(LookUp { connection, address, .. }: &LookUp) -> bool {
-    if !connection.is_empty() {
-        return is_path(address);
-    }
-    let host = host(address);
-    !has_spaces(address) && !host.is_empty() && !host.contains(['{', '@', '#'])
 }
 
 /// Whether a text can follow a connection's address.
@@ -171,7 +95,7 @@ pub(crate) fn is_path(text: &str) -> bool {
 }
 
 /// A blank may have spaces in its default.
-fn has_spaces(address: &str) -> bool {
+pub(crate) fn has_spaces(address: &str) -> bool {
     address.contains(char::is_whitespace) && !address.contains('{')
 }
 
@@ -179,51 +103,6 @@ pub(super) fn faults(step: &Step) -> Vec<Fault> {
     let mut check = Check::default();
     check.text("name", &step.name, NAME_MAX);
     check.distinct(step.possible_exits().iter().map(|exit| exit.name.to_owned()));
-    match &step.action {
-        Action::Message(message) => {
-            check.text("text", &message.text, TEXT_MAX);
-            if !message.buttons.is_empty() {
-                check.names("buttons", message.buttons.iter(), CHOICES_MAX);
-            }
-        }
-        Action::Question(question) => check.question(question),
-        Action::Condition(condition) => {
-            check.names("branches", condition.branches.iter().map(|branch| &branch.name), ENTRIES_MAX);
-            condition.branches.iter().for_each(|branch| check.text("when", &branch.when, usize::MAX));
-        }
-        Action::Split(split) => {
-            check.names("shares", split.shares.iter().map(|share| &share.name), ENTRIES_MAX);
-            let sum = split.shares.iter().fold(0, |sum, share| share.percent.saturating_add(sum));
-            check.unless(sum == 100, Fault::Shares { sum });
-        }
-        Action::Hours(hours) => check.text("queue", &hours.queue, usize::MAX),
-        Action::Set(set) => {
-            check.text("field", &set.field, NAME_MAX);
-            check.length("value", &set.value, TEXT_MAX);
-            check.unless(
-                !set.is_expression || !set.value.trim().is_empty(),
-                Fault::Missing { field: "value" },
-            );
-        }
-        Action::LookUp(look_up) => check.look_up(look_up),
-        Action::Act(act) => check.act(act),
-        Action::Wait(wait) => check.range("wait_s", wait.wait_s, 1..=WAIT_MAX_S),
-        Action::Bot(bot) => {
-            check.text("bot", &bot.bot, usize::MAX);
-            check.length("text", &bot.text, TEXT_MAX);
-            check.text("person", &bot.person, NAME_MAX);
-            check.range("turns_max", bot.turns_max, 1..=100);
-            check.range("timeout_s", bot.timeout_s, 1..=WAIT_MAX_S);
-            check.range("pause_s", bot.pause_s, PAUSE_S);
-        }
-        Action::SubFlow(sub_flow) => check.text("flow", &sub_flow.flow, usize::MAX),
-        Action::Assign(assign) => check.assign(assign),
-        Action::Close(close) => {
-            check.length("text", &close.text, TEXT_MAX);
-            check.length("disposition", &close.disposition, NAME_MAX);
-        }
-        Action::SendLink(send) => check.send_link(send),
-        Action::Callback(_) | Action::Return(_) => {}
-    }
+    step.kind.behaviour().check(&mut check);
     check.faults
 }

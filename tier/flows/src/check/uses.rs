@@ -1,9 +1,6 @@
 //! The texts, expressions and names in a step.
 
-use crate::format::{Act, Action, Step, Target};
-
-/// The variable that takes the queue which a virtual agent proposes.
-pub(crate) const BOT_QUEUE: &str = "bot_queue";
+use crate::format::Step;
 
 /// The kind of a thing of the installation that a flow names.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, serde::Serialize, serde::Deserialize)]
@@ -46,6 +43,7 @@ impl Reference {
     }
 }
 
+/// What a step's settings contain and need. The checks that apply to all steps read this.
 #[derive(Default)]
 pub(crate) struct Uses<'a> {
     /// Those that may have blanks.
@@ -55,71 +53,35 @@ pub(crate) struct Uses<'a> {
     pub(crate) sets: Vec<&'a str>,
     /// Without the queues in its expressions.
     pub(crate) references: Vec<Reference>,
+    /// The labels of the buttons or choices that the customer gets.
+    pub(crate) labels: &'a [String],
+    /// A text from which the flow's language can be detected.
+    pub(crate) language_sample: Option<&'a String>,
+    /// Whether the texts may use the variables of rules, such as `{transcript}`.
+    pub(crate) allows_rule_variables: bool,
+    /// Whether the step works only on a phone call.
+    pub(crate) needs_call: bool,
+    /// Whether the step reads the current time from the run's facts.
+    pub(crate) needs_time: bool,
 }
 
 impl<'a> Uses<'a> {
     pub(crate) fn of(step: &'a Step) -> Self {
-        let mut uses = Self::default();
-        match &step.action {
-            Action::Message(message) => uses.texts.push(&message.text),
-            Action::Question(question) => {
-                uses.texts.extend([question.text.as_str(), &question.retry]);
-                uses.sets.push(&question.variable);
-            }
-            Action::Condition(condition) => {
-                uses.expressions.extend(condition.branches.iter().map(|branch| branch.when.as_str()));
-            }
-            Action::Hours(hours) => uses.name(Kind::Queue, &hours.queue),
-            Action::Set(set) => {
-                if set.is_expression { &mut uses.expressions } else { &mut uses.texts }.push(&set.value);
-                uses.sets.extend((set.target == Target::Variable).then_some(set.field.as_str()));
-            }
-            Action::LookUp(look_up) => {
-                uses.of_service(Kind::Connection, &look_up.connection, Some("http"));
-                uses.texts.push(&look_up.address);
-                uses.texts.extend(look_up.headers.values().chain(look_up.body.values()).map(String::as_str));
-                uses.sets.extend(look_up.save.keys().map(String::as_str));
-            }
-            Action::Act(Act { action, variable, .. }) => {
-                uses.of_service(Kind::Connection, action.connection().unwrap_or_default(), action.service());
-                action.listed_tags().for_each(|tag| uses.name(Kind::Tag, tag));
-                uses.texts.extend(action.texts().into_iter().map(|(_, text)| text.as_str()));
-                uses.sets.push(variable);
-            }
-            Action::Bot(bot) => {
-                uses.name(Kind::Bot, &bot.bot);
-                uses.texts.push(&bot.text);
-                uses.sets.push(BOT_QUEUE);
-            }
-            Action::SubFlow(sub_flow) => uses.name(Kind::Flow, &sub_flow.flow),
-            Action::Assign(assign) => {
-                assign.queues.iter().for_each(|queue| uses.name(Kind::Queue, queue));
-                assign.skills.iter().for_each(|skill| uses.name(Kind::Skill, skill));
-                uses.name(Kind::Agent, &assign.agent);
-            }
-            Action::SendLink(send) => {
-                uses.of_service(Kind::Touchpoint, &send.sender, Some(SMS));
-                let service = if send.page.is_empty() { LINK } else { CHAT };
-                uses.of_service(Kind::Touchpoint, &send.leads_to, Some(service));
-                uses.texts.push(&send.text);
-            }
-            Action::Callback(callback) => uses.name(Kind::Queue, &callback.queue),
-            Action::Close(close) => uses.texts.push(&close.text),
-            Action::Split(_) | Action::Wait(_) | Action::Return(_) => {}
-        }
+        let mut uses = step.kind.behaviour().uses();
         uses.sets.retain(|name| !name.is_empty());
         uses
     }
 
-    fn name(&mut self, kind: Kind, name: &str) {
-        if !name.is_empty() {
-            self.references.push(Reference::new(kind, name));
-        }
+    /// Adds references to things in the workspace. Empty names are ignored.
+    pub(crate) fn naming(self, kind: Kind, names: impl IntoIterator<Item = &'a String>) -> Self {
+        names.into_iter().fold(self, |uses, name| uses.naming_service(kind, name, None))
     }
 
-    fn of_service(&mut self, kind: Kind, name: &str, service: Option<&'static str>) {
+    /// Adds a reference to a connection or touchpoint that must provide a service.
+    pub(crate) fn naming_service(mut self, kind: Kind, name: &str, service: Option<&'static str>) -> Self {
         if !name.is_empty() {
             self.references.push(Reference { service, ..Reference::new(kind, name) });
         }
+        self
     }
 }

@@ -3,24 +3,26 @@
 use super::state::{Phase, after};
 use super::{Awaited, Effect, Ending, Entry, Input, Outcome, Passage, Request, Run, Speech};
 use crate::Program;
-use crate::exits::{DONE, ERROR, NEXT, TIMEOUT};
+use crate::exits::{DONE, ERROR};
+use crate::expression::Expression;
 use crate::facts::Value;
-use crate::format::{Action, Step};
+use crate::format::Step;
 use crate::limits::{
     FRAGMENTS_MAX, REQUEST_MAX_S, RUN_MAX_S, RUN_STEPS_MAX, TEXT_MAX, UNANSWERED_MAX, VARIABLES_BYTES_MAX,
 };
 use crate::plain::cut;
 use crate::reply::Choice;
 use crate::template::{Budget, Template};
+use std::collections::BTreeSet;
 
 /// An input that the run does not wait for. It changes nothing.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Unfit;
 
 /// The course after a step has done something. An error is the cause of its exit `error`.
-pub(super) type Course = Result<Move, String>;
+pub(crate) type Course = Result<Move, String>;
 
-pub(super) enum Move {
+pub(crate) enum Move {
     /// The run waits, or has ended.
     Stay,
     Exit(String),
@@ -30,16 +32,16 @@ pub(super) enum Move {
     Return,
 }
 
-pub(super) fn exit(name: &str) -> Course {
+pub(crate) fn exit(name: &str) -> Course {
     Ok(Move::Exit(name.to_owned()))
 }
 
 /// A run during one input.
-pub(super) struct Machine<'a> {
-    pub(super) program: &'a Program,
-    pub(super) run: &'a mut Run,
-    pub(super) now: i64,
-    pub(super) effects: Vec<Effect>,
+pub(crate) struct Machine<'a> {
+    pub(crate) program: &'a Program,
+    pub(crate) run: &'a mut Run,
+    pub(crate) now: i64,
+    pub(crate) effects: Vec<Effect>,
 }
 
 /// Gives an input to a run, and returns its effects. Afterwards the run has ended, or waits.
@@ -76,7 +78,7 @@ fn fits(awaited: Awaited, input: &Input) -> bool {
 }
 
 impl<'a> Machine<'a> {
-    pub(super) fn step(&self) -> Result<&'a Step, String> {
+    pub(crate) fn step(&self) -> Result<&'a Step, String> {
         self.program.step(&self.run.place).ok_or_else(|| "this step does not exist".to_owned())
     }
 
@@ -102,27 +104,16 @@ impl<'a> Machine<'a> {
         if let Input::Says(text) = &input {
             self.hear(text.clone());
         }
-        match (&self.step()?.action, input) {
-            (Action::Question(question), input) => self.answer(question, &input),
-            (Action::Bot(bot), input) => self.talk(bot, input),
-            (_, Input::Says(_)) => {
+        self.step()?.kind.behaviour().resume(self, input)
+    }
+
+    /// Handles an input that a step has no use for. A message is kept for a later bot, and a timeout is an error.
+    pub(crate) fn resume_default(&mut self, input: &Input) -> Course {
+        match input {
+            Input::Says(_) => {
                 self.keep_unheard();
                 Ok(Move::Stay)
             }
-            (Action::Assign(assign), Input::Taken | Input::Left) => {
-                Ok(self.end_routed(Ending::Assigned, assign))
-            }
-            (Action::Assign(_), Input::Timeout) if self.run.phase == Phase::Queued => exit(TIMEOUT),
-            (Action::Wait(_), _) => exit(NEXT),
-            (Action::LookUp(look_up), Input::Response(response)) => self.take_response(look_up, &response),
-            (Action::Act(act), Input::Done(id)) => self.take_done(act, id),
-            (Action::SendLink(send), Input::Done(_)) => Ok(self.end_with_link(send)),
-            (Action::Callback(callback), Input::Done(_)) => Ok(self.end_callback(Ending::Callback, callback)),
-            (Action::Callback(callback), Input::Taken) => Ok(self.end_callback(Ending::Assigned, callback)),
-            (Action::Callback(_), Input::Timeout) if self.run.phase == Phase::Booking => {
-                Err("the cluster has refused the callback".to_owned())
-            }
-            (_, Input::Figures(figures)) => self.enter(Some(&figures)),
             _ => Err("no result came in time".to_owned()),
         }
     }
@@ -139,7 +130,7 @@ impl<'a> Machine<'a> {
         (self.run.message, self.run.payload, self.run.unanswered) = (label, payload, 0);
     }
 
-    pub(super) fn keep_unheard(&mut self) {
+    pub(crate) fn keep_unheard(&mut self) {
         if self.run.unheard.len() == FRAGMENTS_MAX {
             self.run.unheard.remove(0);
         }
@@ -147,7 +138,7 @@ impl<'a> Machine<'a> {
     }
 
     /// Goes to the first step of the main flow, or of a sub-flow.
-    pub(super) fn begin(&mut self, name: &str) -> Course {
+    pub(crate) fn begin(&mut self, name: &str) -> Course {
         let flow = self.program.flow(name).ok_or("the sub-flow does not exist")?;
         for (variable, value) in &flow.variables {
             self.run.variables.entry(variable.clone()).or_insert_with(|| value.clone());
@@ -166,7 +157,7 @@ impl<'a> Machine<'a> {
                 Ok(Move::Stay) => return,
                 Ok(Move::Enter) => match self.exceeded_limit() {
                     Some(cause) => return self.fall_back(cause),
-                    None => self.enter(None),
+                    None => self.step().and_then(|step| step.kind.behaviour().enter(self)),
                 },
                 Ok(Move::Exit(exit)) => match self.leave(&exit, String::new()) {
                     true => Ok(Move::Enter),
@@ -223,7 +214,7 @@ impl<'a> Machine<'a> {
     }
 
     /// Ends the run at its step.
-    pub(super) fn end(&mut self, ending: Ending, destination: String) {
+    pub(crate) fn end(&mut self, ending: Ending, destination: String) {
         self.pass("", String::new());
         self.finish(ending, destination);
     }
@@ -233,26 +224,57 @@ impl<'a> Machine<'a> {
         self.run.due_at = None;
     }
 
-    pub(super) fn wait(&mut self, phase: Phase, seconds: u32) -> Course {
+    pub(crate) fn wait(&mut self, phase: Phase, seconds: u32) -> Course {
         self.run.phase = phase;
         self.run.due_at = Some(after(self.now, seconds));
         Ok(Move::Stay)
     }
 
     /// `turns` counts a virtual agent's answers so far.
-    pub(super) fn request(&mut self, request: Request, turns: u32) -> Course {
+    pub(crate) fn request(&mut self, request: Request, turns: u32) -> Course {
         self.run.turn += 1;
         self.effects.push(Effect::Request);
         self.wait(Phase::Requesting { request, turns }, REQUEST_MAX_S)
     }
 
-    pub(super) fn fill(&self, template: &str) -> Result<String, String> {
+    /// The request for the queue statistics that some expressions read, if they read any.
+    pub(crate) fn figures_request(&self, sources: &[&str]) -> Result<Option<Request>, String> {
+        let mut queues = BTreeSet::new();
+        for source in sources {
+            queues.extend(self.expression(source)?.queues.iter().cloned());
+        }
+        if queues.is_empty() {
+            return Ok(None);
+        }
+        let has_waits = sources.iter().any(|source| source.contains("wait_s"));
+        Ok(Some(Request::Figures { queues: queues.into_iter().collect(), agent: String::new(), has_waits }))
+    }
+
+    pub(crate) fn expression(&self, source: &str) -> Result<&'a Expression, String> {
+        self.program.expression(source).map_err(|fault| fault.to_string())
+    }
+
+    pub(crate) fn caller(&self) -> Result<&str, String> {
+        if !self.run.facts.is_call() {
+            return Err("this step needs a call".to_owned());
+        }
+        self.run.facts.caller().ok_or_else(|| "the caller's number is withheld".to_owned())
+    }
+
+    pub(crate) fn require_written_channel(&self) -> Result<(), String> {
+        if self.run.facts.is_call() {
+            return Err("a caller cannot answer here: ask in the exchange's menu".to_owned());
+        }
+        Ok(())
+    }
+
+    pub(crate) fn fill(&self, template: &str) -> Result<String, String> {
         Ok(cut(read_template(template)?.text(self.run.scope(), &mut Budget::of_step())?.trim(), TEXT_MAX))
     }
 
     /// Says a text, unless it is empty or for a caller. Channels show the buttons of their last message alone, so a text
     /// without choices takes over those of the text right before it.
-    pub(super) fn say(&mut self, speech: Speech, mut choices: Vec<Choice>) {
+    pub(crate) fn say(&mut self, speech: Speech, mut choices: Vec<Choice>) {
         if speech.text.is_empty() || self.run.facts.is_call() {
             return;
         }
@@ -269,14 +291,14 @@ impl<'a> Machine<'a> {
     }
 
     /// Says a text of the flow itself.
-    pub(super) fn say_own(&mut self, template: &str, labels: &[String]) -> Result<(), String> {
+    pub(crate) fn say_own(&mut self, template: &str, labels: &[String]) -> Result<(), String> {
         let choices = labels.iter().map(|label| Choice { label: label.clone(), payload: String::new() });
         self.say(Speech { text: self.fill(template)?, ..Speech::default() }, choices.collect());
         Ok(())
     }
 
     /// Sets a variable, unless its name is empty.
-    pub(super) fn set(&mut self, name: &str, value: Value) -> Result<(), String> {
+    pub(crate) fn set(&mut self, name: &str, value: Value) -> Result<(), String> {
         let value = match value {
             Value::Text(text) => Value::Text(cut(&text, TEXT_MAX)),
             other => other,
@@ -300,6 +322,6 @@ impl<'a> Machine<'a> {
     }
 }
 
-pub(super) fn read_template(text: &str) -> Result<Template<'_>, String> {
+pub(crate) fn read_template(text: &str) -> Result<Template<'_>, String> {
     Template::read(text).map_err(|fault| fault.to_string())
 }

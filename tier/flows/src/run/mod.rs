@@ -1,19 +1,13 @@
 //! Runs: the state of one conversation in its flow, and the step that takes an input.
 
-mod act;
-mod bot;
-mod call;
 mod effect;
-mod enter;
 mod input;
-mod look_up;
-mod machine;
+pub(crate) mod machine;
 mod prompt;
-mod question;
 mod recording;
-mod state;
+pub(crate) mod state;
 
-pub use call::keeps_place;
+pub use crate::steps::callback::keeps_place;
 pub use effect::{ActionRequest, Effect, LookUpRequest, Request, Speech};
 pub use input::{Input, Response};
 pub use machine::{Unfit, step};

@@ -4,7 +4,7 @@ use super::machine::Machine;
 use super::state::Phase;
 use super::{Effect, Run};
 use crate::answer::confirmation::agreement;
-use crate::format::{Action, Expected, Question};
+use crate::format::{Expected, Question, StepKind};
 use crate::limits::{FRAGMENTS_MAX, REPEATS_MAX, TEXT_MAX};
 use crate::plain::{cut, words};
 use crate::{Program, agent_request};
@@ -20,8 +20,8 @@ pub struct Prompt {
 
 impl Run {
     fn question<'a>(&self, program: &'a Program) -> Option<&'a Question> {
-        match (&self.phase, &program.step(&self.place)?.action) {
-            (Phase::Asking { .. }, Action::Question(question)) => Some(question),
+        match (&self.phase, &program.step(&self.place)?.kind) {
+            (Phase::Asking { .. }, StepKind::Question(question)) => Some(question),
             _ => None,
         }
     }
@@ -38,7 +38,7 @@ impl Run {
         let former = self.path.iter().rev().find(|passage| {
             program
                 .step(&passage.place)
-                .is_some_and(|step| matches!(step.action, Action::Question(_) | Action::Bot(_)))
+                .is_some_and(|step| matches!(step.kind, StepKind::Question(_) | StepKind::Bot(_)))
         });
         Some(Prompt {
             message: self.question_message,
@@ -82,9 +82,9 @@ impl Run {
         let suggestion = self.doubt.as_ref().map(|doubt| doubt.value.clone());
         let mut machine = Machine { program, run: self, now, effects: Vec::new() };
         match suggestion {
-            Some(value) => machine.say_confirmation(question, &value),
+            Some(value) => question.say_confirmation(&mut machine, &value),
             // Its text has been said before, so it has no fault.
-            None => machine.say_question(question, &question.text).unwrap_or_default(),
+            None => question.say_question(&mut machine, &question.text).unwrap_or_default(),
         }
         machine.effects
     }

@@ -109,7 +109,7 @@ pub enum Awaited {
 
 /// The progress within a step.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
-pub(super) enum Phase {
+pub(crate) enum Phase {
     Opening,
     Asking { tries: u32, fragments: Vec<String> },
     Sleeping,
@@ -124,14 +124,14 @@ pub(super) enum Phase {
 
 /// A value that the customer is asked to confirm.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
-pub(super) struct Doubt {
-    pub(super) value: Value,
+pub(crate) struct Doubt {
+    pub(crate) value: Value,
     /// The values to suggest after a no.
-    pub(super) alternatives: Vec<Value>,
+    pub(crate) alternatives: Vec<Value>,
     /// The messages that it was read from.
-    pub(super) fragments: Vec<String>,
+    pub(crate) fragments: Vec<String>,
     /// The number of the message that asks, once it is known.
-    pub(super) message: Option<i64>,
+    pub(crate) message: Option<i64>,
 }
 
 /// One conversation in its flow.
@@ -151,28 +151,28 @@ pub struct Run {
     pub due_at: Option<i64>,
     /// Its inputs.
     pub recording: Recording,
-    pub(super) phase: Phase,
-    pub(super) began_at: i64,
+    pub(crate) phase: Phase,
+    pub(crate) began_at: i64,
     /// The steps that have called the present sub-flow.
-    pub(super) callers: Vec<Place>,
+    pub(crate) callers: Vec<Place>,
     /// The customer's last message.
-    pub(super) message: String,
+    pub(crate) message: String,
     /// The messages that no question and no virtual agent has taken.
-    pub(super) unheard: Vec<String>,
+    pub(crate) unheard: Vec<String>,
     /// The buttons that the customer last got.
-    pub(super) offered: Vec<Choice>,
+    pub(crate) offered: Vec<Choice>,
     /// The payload of the button that the last message pressed.
-    pub(super) payload: String,
+    pub(crate) payload: String,
     /// Our messages since the customer's last.
-    pub(super) unanswered: usize,
+    pub(crate) unanswered: usize,
     #[serde(default)]
-    pub(super) doubt: Option<Doubt>,
+    pub(crate) doubt: Option<Doubt>,
     /// The number of the message that first asked the open question, once it is known.
     #[serde(default)]
-    pub(super) question_message: Option<i64>,
+    pub(crate) question_message: Option<i64>,
     /// The questions repeated after messages that were not meant for them.
     #[serde(default)]
-    pub(super) repeats: u32,
+    pub(crate) repeats: u32,
 }
 
 impl Run {
@@ -257,6 +257,6 @@ impl Run {
     }
 }
 
-pub(super) fn after(now: i64, seconds: u32) -> i64 {
+pub(crate) fn after(now: i64, seconds: u32) -> i64 {
     now + i64::from(seconds) * 1_000
 }

@@ -3,7 +3,7 @@
 use super::locked_run::Row;
 use crate::{ContactId, Db, Result};
 use channels::Channel;
-use flows::format::Action;
+use flows::format::Step;
 use std::collections::BTreeMap;
 
 /// Each is opened, to find its step.
@@ -73,5 +73,5 @@ async fn is_with_bot(db: &Db, row: &Row, context: &Context) -> Result<bool> {
     let key = db.keys.unwrap_key(&context.contact, &context.wrapped_key)?;
     let Ok(run) = row.open(&key) else { return Ok(false) };
     let compiled = row.program(db).await?;
-    Ok(compiled.program.step(&run.place).is_some_and(|step| matches!(step.action, Action::Bot(_))))
+    Ok(compiled.program.step(&run.place).and_then(Step::bot).is_some())
 }

@@ -5,7 +5,7 @@ use crate::Result;
 use crate::reporting::facts::flow_runs::{self, BotOutcome, BotTalk};
 use flows::check::Kind;
 use flows::exits::{ERROR, HAND_OVER, SILENCE, SOLVED};
-use flows::format::Action;
+use flows::format::Step;
 use flows::run::Ending;
 
 impl Live<'_> {
@@ -14,7 +14,7 @@ impl Live<'_> {
         let ending = self.run.outcome().map(|outcome| outcome.ending);
         for (position, passage) in self.run.path.iter().enumerate().skip(from) {
             let step = self.compiled.program.step(&passage.place);
-            let Some(Action::Bot(step)) = step.map(|step| &step.action) else { continue };
+            let Some(bot_name) = step.and_then(Step::bot) else { continue };
             let outcome = match passage.exit.as_str() {
                 SOLVED => BotOutcome::Solved,
                 HAND_OVER => BotOutcome::HandedOver,
@@ -26,7 +26,7 @@ impl Live<'_> {
             };
             let began_at =
                 self.run.path[..position].last().map_or(self.conversation.started_at, |former| former.at);
-            let bot = self.find(Kind::Bot, &step.bot).await?.unwrap_or_default();
+            let bot = self.find(Kind::Bot, bot_name).await?.unwrap_or_default();
             let talk =
                 BotTalk { position: position as i64, flow: &self.row.flow, bot: &bot, began_at, outcome };
             flow_runs::add_bot_talk(self.tx, self.conversation, talk).await?;

@@ -6,9 +6,8 @@ use crate::cluster::directory;
 use crate::staff::{Caller, done};
 use automations::Service;
 use flows::Flow;
-use flows::check::{CHAT, Kind};
+use flows::check::{CHAT, Kind, names_in};
 use flows::compare::{self, Difference};
-use flows::format::Action;
 use flows::rule::{TERMS, Term};
 use messages::ConversationId;
 use messages::automations::connections;
@@ -120,11 +119,7 @@ async fn all_names(caller: &Caller) -> Result<Names> {
 
 /// The same without a call to the cluster, unless a flow has skills: going back must work in an outage too.
 async fn names_for(caller: &Caller, flow: &Flow) -> Result<Names> {
-    if flow
-        .steps
-        .iter()
-        .any(|step| matches!(&step.action, Action::Assign(assign) if !assign.skills.is_empty()))
-    {
+    if !names_in(flow, Kind::Skill).is_empty() {
         return all_names(caller).await;
     }
     Ok(Names::of(caller.store(), &caller.domain.id, Vec::new()).await?)

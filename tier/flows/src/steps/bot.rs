@@ -1,0 +1,180 @@
+//! The Bot step, which lets a bot reply to the customer, one request at a time.
+
+use super::{Behaviour, StepKind};
+use crate::agent_request;
+use crate::check::OnCall;
+use crate::check::settings::{Check, PAUSE_S};
+use crate::check::uses::{Kind, Uses};
+use crate::exits::{ERROR, Exit, HAND_OVER, SILENCE, SOLVED};
+use crate::facts::Value;
+use crate::format::{Step, part};
+use crate::limits::{BOT_MESSAGES_MAX, CHOICES_MAX, FRAGMENTS_MAX, NAME_MAX, TEXT_MAX, WAIT_MAX_S};
+use crate::plain::cut;
+use crate::reply::{Next, Reply};
+use crate::run::machine::{Course, Machine, Move, exit};
+use crate::run::state::Phase;
+use crate::run::{Input, Request, Speech};
+
+/// The variable that stores the queue which a bot suggests when it hands over.
+const BOT_QUEUE: &str = "bot_queue";
+
+part! {
+    /// A virtual agent's talk with the customer.
+    #[ts(rename = "BotStep")]
+    pub struct Bot {
+        /// The virtual agent.
+        bot: String,
+        /// Its opening. Without one it first answers what the customer has written so far.
+        text: String,
+        /// The label of the button that asks for a person.
+        person: String = "Talk to a person".to_owned(),
+        /// Its answers before the exit `hand_over`.
+        turns_max: u32 = 20,
+        /// Silence before the exit `silence`.
+        timeout_s: u32 = 600,
+        /// Silence that ends a question in several messages.
+        pause_s: u32,
+    }
+}
+
+impl Behaviour for Bot {
+    fn exits(&self, _: &Step) -> Vec<Exit<'_>> {
+        vec![
+            Exit::required(SOLVED),
+            Exit::required(HAND_OVER),
+            Exit::required(SILENCE),
+            Exit::optional(ERROR),
+        ]
+    }
+
+    fn waits_before(&self, _: &str) -> bool {
+        true
+    }
+
+    fn check(&self, check: &mut Check) {
+        check.text("bot", &self.bot, usize::MAX);
+        check.length("text", &self.text, TEXT_MAX);
+        check.text("person", &self.person, NAME_MAX);
+        check.range("turns_max", self.turns_max, 1..=100);
+        check.range("timeout_s", self.timeout_s, 1..=WAIT_MAX_S);
+        check.range("pause_s", self.pause_s, PAUSE_S);
+    }
+
+    fn uses(&self) -> Uses<'_> {
+        let labels = std::slice::from_ref(&self.person);
+        Uses { texts: vec![&self.text], sets: vec![BOT_QUEUE], labels, ..Uses::default() }
+            .naming(Kind::Bot, [&self.bot])
+    }
+
+    fn on_call(&self) -> Option<OnCall> {
+        Some(OnCall::Fails)
+    }
+
+    fn enter(&self, machine: &mut Machine<'_>) -> Course {
+        machine.require_written_channel()?;
+        machine.set(BOT_QUEUE, Value::Text(String::new()))?;
+        let text = machine.fill(&self.text)?;
+        if !text.is_empty() {
+            let speech = Speech {
+                text,
+                person: self.person.clone(),
+                bot: self.bot.clone(),
+                is_first: true,
+                ..Speech::default()
+            };
+            machine.say(speech, Vec::new());
+            machine.run.unheard.clear();
+        }
+        if machine.run.unheard.iter().any(|text| agent_request::is_asked_for(text, &self.person)) {
+            machine.run.unheard.clear();
+            return exit(HAND_OVER);
+        }
+        self.go_on(machine, 0)
+    }
+
+    fn resume(&self, machine: &mut Machine<'_>, input: Input) -> Course {
+        let (turns, is_thinking) = match machine.run.phase {
+            Phase::Requesting { turns, .. } => (turns, true),
+            Phase::Listening { turns } => (turns, false),
+            _ => (0, false),
+        };
+        match input {
+            Input::Says(_) if agent_request::is_asked_for(&machine.run.message, &self.person) => {
+                machine.run.unheard.clear();
+                exit(HAND_OVER)
+            }
+            Input::Says(_) => {
+                machine.keep_unheard();
+                let may_go_on = self.pause_s > 0
+                    && machine.run.payload.is_empty()
+                    && machine.run.unheard.len() < FRAGMENTS_MAX;
+                match (is_thinking, may_go_on) {
+                    (true, _) => Ok(Move::Stay),
+                    (false, true) => machine.wait(Phase::Listening { turns }, self.pause_s),
+                    (false, false) => self.go_on(machine, turns),
+                }
+            }
+            Input::Pause => self.go_on(machine, turns),
+            Input::Bot(reply) => self.pass_on(machine, reply, turns),
+            _ if is_thinking => Err("the bot has not answered in time".to_owned()),
+            _ => exit(SILENCE),
+        }
+    }
+}
+
+impl Bot {
+    /// Gives the bot what the customer has written, or waits for that.
+    fn go_on(&self, machine: &mut Machine<'_>, turns: u32) -> Course {
+        if machine.run.unheard.is_empty() {
+            return machine.wait(Phase::Listening { turns }, self.timeout_s);
+        }
+        let texts = std::mem::take(&mut machine.run.unheard);
+        // A bot cannot read a file.
+        if turns >= self.turns_max || texts.iter().all(|text| text.trim().is_empty()) {
+            return exit(HAND_OVER);
+        }
+        let payload = std::mem::take(&mut machine.run.payload);
+        machine.request(Request::Bot { bot: self.bot.clone(), texts, payload }, turns)
+    }
+
+    fn pass_on(
+        &self,
+        machine: &mut Machine<'_>,
+        Reply { mut messages, next, queue }: Reply,
+        turns: u32,
+    ) -> Course {
+        messages.truncate(BOT_MESSAGES_MAX);
+        let count = messages.len();
+        // Only a channel's last message shows buttons.
+        let mut choices: Vec<_> =
+            messages.iter().flat_map(|message| message.choices.clone()).take(CHOICES_MAX).collect();
+        for (index, message) in messages.into_iter().enumerate() {
+            let awaits_answer = index + 1 == count && next == Next::Continue;
+            let speech = Speech {
+                text: cut(message.text.trim(), TEXT_MAX),
+                person: if awaits_answer { self.person.clone() } else { String::new() },
+                bot: self.bot.clone(),
+                is_first: index == 0 && turns == 0 && self.text.is_empty(),
+                ..Speech::default()
+            };
+            machine.say(speech, if awaits_answer { std::mem::take(&mut choices) } else { Vec::new() });
+        }
+        match next {
+            // A customer who has written meanwhile has not finished.
+            Next::Close if machine.run.unheard.is_empty() => exit(SOLVED),
+            Next::Close | Next::Continue => self.go_on(machine, turns + 1),
+            Next::HandOver => machine.set(BOT_QUEUE, Value::Text(queue)).and_then(|()| exit(HAND_OVER)),
+        }
+    }
+}
+
+impl Step {
+    /// The name of the bot that replies at this step, if there is one.
+    #[must_use]
+    pub fn bot(&self) -> Option<&str> {
+        match &self.kind {
+            StepKind::Bot(step) => Some(&step.bot),
+            _ => None,
+        }
+    }
+}

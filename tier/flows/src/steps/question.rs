@@ -1,0 +1,313 @@
+//! The Question step, which asks, reads the answer, and confirms it or asks again if it is unclear.
+
+use super::Behaviour;
+use crate::answer::confirmation::{Confirmation, agreement, without_refusal};
+use crate::answer::{Language, Reader, Reading};
+use crate::check::OnCall;
+use crate::check::settings::{Check, PAUSE_S};
+use crate::check::uses::Uses;
+use crate::exits::{ANSWERED, ERROR, Exit, INVALID, TIMEOUT};
+use crate::facts::Value;
+use crate::format::{Step, choice, part};
+use crate::limits::{CHOICES_MAX, FRAGMENTS_MAX, SUGGESTIONS_MAX, TEXT_MAX, WAIT_MAX_S};
+use crate::plain::plain;
+use crate::reply::Choice;
+use crate::run::machine::{Course, Machine, exit};
+use crate::run::state::{Doubt, Phase};
+use crate::run::{Input, Speech};
+use crate::{Fault, agent_request};
+
+part! {
+    /// A question, and the wait for its answer.
+    #[ts(rename = "QuestionStep")]
+    pub struct Question {
+        /// Its text.
+        text: String,
+        /// The kind of answer.
+        expects: Expected,
+        /// The labels of a choice.
+        choices: Vec<String>,
+        /// The least number.
+        min: Option<f64>,
+        /// The greatest number.
+        max: Option<f64>,
+        /// The dates that fit.
+        #[serde(skip_serializing_if = "is_default")]
+        #[ts(as = "Option<Dates>", optional)]
+        dates: Dates,
+        /// The language in which a doubtful answer is confirmed.
+        #[serde(skip_serializing_if = "is_default")]
+        #[ts(as = "Option<Confirm>", optional)]
+        confirm: Confirm,
+        /// The variable that takes the answer; optional.
+        variable: String,
+        /// The text after an answer that does not fit; empty: the question again.
+        retry: String,
+        /// Answers before the exit `invalid`.
+        tries: u32 = 3,
+        /// Silence before the exit `timeout`.
+        timeout_s: u32 = 600,
+        /// Silence that ends an answer in several messages.
+        pause_s: u32 = 2,
+    }
+}
+
+choice! {
+    /// The kind of answer to a question.
+    #[ts(rename = "FlowExpected")]
+    pub enum Expected {
+        /// Any text.
+        Text,
+        /// One of its choices.
+        Choice,
+        /// A number.
+        Number,
+        /// A word with digits, such as an order's number. It stays a text.
+        Code,
+        /// An e-mail address.
+        Email,
+        /// A phone number.
+        Phone,
+        /// A date. Its value is a text such as `2027-03-31`.
+        Date,
+    }
+
+    /// The dates that answer a question.
+    #[ts(rename = "FlowDates")]
+    pub enum Dates {
+        /// All.
+        Any,
+        /// Today and later.
+        Future,
+        /// Today and earlier.
+        Past,
+    }
+
+    /// The language of "Did you mean …?".
+    #[ts(rename = "FlowConfirm")]
+    pub enum Confirm {
+        /// That of the question's text.
+        Auto,
+        /// English.
+        En,
+        /// Spanish.
+        Es,
+        /// German.
+        De,
+        /// French.
+        Fr,
+        /// Italian.
+        It,
+        /// Portuguese.
+        Pt,
+        /// None: the question is asked again instead.
+        Never,
+    }
+}
+
+impl Behaviour for Question {
+    fn exits(&self, step: &Step) -> Vec<Exit<'_>> {
+        let labels = self.labels();
+        let is_covered = !labels.is_empty() && labels.iter().all(|label| step.next(label).is_some());
+        let answered = Exit { name: ANSWERED, is_required: !is_covered };
+        let choices = labels.iter().map(|label| Exit::optional(label));
+        choices
+            .chain([answered, Exit::required(INVALID), Exit::required(TIMEOUT), Exit::optional(ERROR)])
+            .collect()
+    }
+
+    fn waits_before(&self, exit: &str) -> bool {
+        exit != ERROR
+    }
+
+    fn check(&self, check: &mut Check) {
+        check.text("text", &self.text, TEXT_MAX);
+        check.length("retry", &self.retry, TEXT_MAX);
+        check.range("tries", self.tries, 1..=10);
+        check.range("timeout_s", self.timeout_s, 1..=WAIT_MAX_S);
+        check.range("pause_s", self.pause_s, PAUSE_S);
+        check.unless(self.min.zip(self.max).is_none_or(|(min, max)| min <= max), Fault::EmptyRange);
+        if self.expects == Expected::Choice {
+            check.names("choices", self.choices.iter(), CHOICES_MAX);
+            check.distinct(self.choices.iter().map(|label| plain(label)));
+        }
+    }
+
+    fn uses(&self) -> Uses<'_> {
+        Uses {
+            texts: vec![&self.text, &self.retry],
+            sets: vec![&self.variable],
+            labels: self.labels(),
+            language_sample: Some(&self.text),
+            needs_time: self.expects == Expected::Date,
+            ..Uses::default()
+        }
+    }
+
+    fn on_call(&self) -> Option<OnCall> {
+        Some(OnCall::Fails)
+    }
+
+    fn enter(&self, machine: &mut Machine<'_>) -> Course {
+        machine.require_written_channel()?;
+        self.ask(machine, &self.text, 0)
+    }
+
+    fn resume(&self, machine: &mut Machine<'_>, input: Input) -> Course {
+        let Phase::Asking { tries, mut fragments } = machine.run.phase.clone() else { return exit(TIMEOUT) };
+        match input {
+            // A valid answer is accepted at once. Free text or an invalid answer may continue in more messages.
+            Input::Says(_) => {
+                if machine.run.doubt.is_some()
+                    && let Some(agrees) = agreement(&machine.run.message)
+                    && let Some(doubt) = machine.run.doubt.take()
+                {
+                    return self.settle(machine, doubt, agrees, tries);
+                }
+                fragments.push(machine.run.message.clone());
+                if self.expects != Expected::Text {
+                    if let Reading::Sure(value) = self.read(machine, &fragments) {
+                        return self.accept(machine, value);
+                    }
+                    if agent_request::is_wished(&machine.run.message) {
+                        return give_up(machine, fragments);
+                    }
+                }
+                if self.pause_s > 0 && fragments.len() < FRAGMENTS_MAX {
+                    return machine.wait(Phase::Asking { tries, fragments }, self.pause_s);
+                }
+            }
+            Input::Pause => {}
+            _ => return exit(TIMEOUT),
+        }
+        let mut suggestions = match self.read(machine, &fragments) {
+            Reading::Sure(value) => return self.accept(machine, value),
+            Reading::Unsure(suggestions) => suggestions,
+        };
+        // The last try gets its confirmation too, unless it has ignored one.
+        let has_tries = tries + 1 < self.tries || machine.run.doubt.is_none();
+        suggestions.truncate(if has_tries && self.reader(machine).can_confirm() {
+            SUGGESTIONS_MAX
+        } else {
+            0
+        });
+        self.ask_again(machine, suggestions, fragments, tries + 1)
+    }
+}
+
+impl Question {
+    fn labels(&self) -> &[String] {
+        if self.expects == Expected::Choice { &self.choices } else { &[] }
+    }
+
+    /// Asks, after some answers that did not fit.
+    fn ask(&self, machine: &mut Machine<'_>, text: &str, tries: u32) -> Course {
+        if tries == 0 {
+            machine.run.question_message = None;
+        }
+        machine.run.doubt = None;
+        self.say_question(machine, text)?;
+        machine.wait(Phase::Asking { tries, fragments: Vec::new() }, self.timeout_s)
+    }
+
+    pub(crate) fn say_question(&self, machine: &mut Machine<'_>, text: &str) -> Result<(), String> {
+        let labels = self.labels();
+        machine.say_own(text, labels)?;
+        // A choice reads its own numbers.
+        if !labels.is_empty() {
+            machine.run.offered.clear();
+        }
+        Ok(())
+    }
+
+    pub(crate) fn say_confirmation(&self, machine: &mut Machine<'_>, value: &Value) {
+        let Confirmation { text, labels } = self.reader(machine).confirmation(value);
+        if machine.run.facts.has_buttons() {
+            let choices = labels.map(|label| Choice { label: label.to_owned(), payload: String::new() });
+            machine.say(Speech { text, ..Speech::default() }, choices.into());
+            machine.run.offered.clear();
+        } else {
+            // With numbered lines, "1" could mean yes or be a new answer.
+            let text = format!("{text} ({})", labels.join("/"));
+            machine.say(Speech { text, ..Speech::default() }, Vec::new());
+        }
+    }
+
+    /// Takes the yes or no to a confirmation. A no costs no further try.
+    fn settle(&self, machine: &mut Machine<'_>, doubt: Doubt, agrees: bool, tries: u32) -> Course {
+        // Later steps read the answer as `message`, not its confirmation.
+        machine.run.message = doubt.fragments.last().cloned().unwrap_or_default();
+        if agrees {
+            self.accept(machine, doubt.value)
+        } else {
+            self.ask_again(machine, doubt.alternatives, doubt.fragments, tries)
+        }
+    }
+
+    /// Asks to confirm the first suggestion. Without one, repeats the question while tries are left.
+    fn ask_again(
+        &self,
+        machine: &mut Machine<'_>,
+        suggestions: Vec<Value>,
+        fragments: Vec<String>,
+        tries: u32,
+    ) -> Course {
+        let mut suggestions = suggestions.into_iter();
+        match suggestions.next() {
+            Some(value) => {
+                self.say_confirmation(machine, &value);
+                machine.run.doubt =
+                    Some(Doubt { value, alternatives: suggestions.collect(), fragments, message: None });
+                machine.wait(Phase::Asking { tries, fragments: Vec::new() }, self.timeout_s)
+            }
+            None if tries >= self.tries => give_up(machine, fragments),
+            None if self.retry.trim().is_empty() => self.ask(machine, &self.text, tries),
+            None => self.ask(machine, &self.retry, tries),
+        }
+    }
+
+    fn reader<'a>(&'a self, machine: &'a Machine<'_>) -> Reader<'a> {
+        let language = Language::of(self, machine.program.main(), &machine.run.facts.country);
+        Reader::new(self, &machine.run.facts, machine.program.addresses, language)
+    }
+
+    /// Reads the messages of one try. The last one alone may be only a piece of the value, unless it is a choice.
+    fn read(&self, machine: &Machine<'_>, fragments: &[String]) -> Reading {
+        let reader = self.reader(machine);
+        let read = |text: &str| match machine.run.doubt {
+            // A customer who is used to numbered lines may mean yes or no by these.
+            Some(_) if ["1", "2"].contains(&text.trim()) && self.expects != Expected::Number => {
+                Reading::Unsure(reader.read(text).into_values())
+            }
+            Some(_) => reader.read(without_refusal(text)),
+            None => reader.read(text),
+        };
+        let joint = if self.expects == Expected::Text { "\n" } else { " " };
+        let whole = read(&fragments.join(joint));
+        let [_, .., last] = fragments else { return whole };
+        match read(last) {
+            last @ Reading::Sure(_) if self.expects == Expected::Choice => last,
+            last if whole == Reading::NOTHING => Reading::Unsure(last.into_values()),
+            _ => whole,
+        }
+    }
+
+    fn accept(&self, machine: &mut Machine<'_>, value: Value) -> Course {
+        let label = value.to_string();
+        let has_own_exit = self.expects == Expected::Choice && machine.step()?.next(&label).is_some();
+        machine.run.offered.clear();
+        machine.set(&self.variable, value)?;
+        exit(if has_own_exit { &label } else { ANSWERED })
+    }
+}
+
+/// Keeps the last messages, because they may be a question that a later bot can answer.
+fn give_up(machine: &mut Machine<'_>, fragments: Vec<String>) -> Course {
+    machine.run.unheard = fragments;
+    exit(INVALID)
+}
+
+/// Leaves an unused setting out of a file, so that an older release can still read the flow.
+fn is_default<T: Default + PartialEq>(value: &T) -> bool {
+    *value == T::default()
+}

@@ -1,0 +1,71 @@
+//! The Link by SMS step, which ends a call and sends the caller a link to a digital channel.
+
+use super::Behaviour;
+use crate::Fault;
+use crate::check::settings::{Check, host};
+use crate::check::uses::{CHAT, Kind, LINK, SMS, Uses};
+use crate::exits::{ERROR, Exit};
+use crate::format::{Step, part};
+use crate::limits::{LINK_TEXT_MAX, PAGE_MAX, REQUEST_MAX_S};
+use crate::plain::cut;
+use crate::run::machine::{Course, Machine, Move};
+use crate::run::state::Phase;
+use crate::run::{Effect, Ending, Input};
+
+part! {
+    /// Ends a call, and sends its caller an SMS with a link to a written channel.
+    #[ts(rename = "SendLinkStep")]
+    pub struct SendLink {
+        /// The SMS touchpoint that sends it.
+        sender: String,
+        /// The words before the link.
+        text: String,
+        /// The WhatsApp, Messenger or chat touchpoint that the link leads to.
+        leads_to: String,
+        /// For a chat: the address of a page that shows it.
+        page: String,
+    }
+}
+
+impl Behaviour for SendLink {
+    fn exits(&self, _: &Step) -> Vec<Exit<'_>> {
+        vec![Exit::optional(ERROR)]
+    }
+
+    fn check(&self, check: &mut Check) {
+        check.text("sender", &self.sender, usize::MAX);
+        check.text("text", &self.text, LINK_TEXT_MAX);
+        check.text("leads_to", &self.leads_to, usize::MAX);
+        check.length("page", &self.page, PAGE_MAX);
+        check.unless(self.page.is_empty() || is_page(&self.page), Fault::BadPage);
+    }
+
+    fn uses(&self) -> Uses<'_> {
+        let service = if self.page.is_empty() { LINK } else { CHAT };
+        Uses { texts: vec![&self.text], needs_call: true, ..Uses::default() }
+            .naming_service(Kind::Touchpoint, &self.sender, Some(SMS))
+            .naming_service(Kind::Touchpoint, &self.leads_to, Some(service))
+    }
+
+    fn enter(&self, machine: &mut Machine<'_>) -> Course {
+        machine.caller()?;
+        let text = cut(&machine.fill(&self.text)?, LINK_TEXT_MAX);
+        machine.effects.push(Effect::SendLink(SendLink { text, ..self.clone() }));
+        machine.wait(Phase::Sending, REQUEST_MAX_S)
+    }
+
+    fn resume(&self, machine: &mut Machine<'_>, input: Input) -> Course {
+        match input {
+            Input::Done(_) => {
+                machine.end(Ending::LinkSent, self.leads_to.clone());
+                Ok(Move::Stay)
+            }
+            other => machine.resume_default(&other),
+        }
+    }
+}
+
+/// The link's token becomes the address's fragment.
+fn is_page(address: &str) -> bool {
+    !host(address).is_empty() && !address.contains(char::is_whitespace) && !address.contains('#')
+}
