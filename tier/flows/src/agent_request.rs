@@ -19,10 +19,13 @@ const FILLERS: &str = "i d a an the want need like would get give me please pls 
 /// Whether a text presses the button with this label, or is such a wish.
 pub(crate) fn is_asked_for(text: &str, label: &str) -> bool {
     let typed = words(text);
-    typed == [NUMBER] || text.trim() == label || !typed.is_empty() && typed == words(label) || is_wished(text)
+    typed == [NUMBER]
+        || text.trim() == label
+        || !typed.is_empty() && typed == words(label)
+        || asks_for_agent(text)
 }
 
-pub(crate) fn is_wished(text: &str) -> bool {
+pub(crate) fn asks_for_agent(text: &str) -> bool {
     let typed = words(text);
     let is_in = |list: &str, word: &String| list.split(' ').any(|known| known == word);
     let is_bare = typed.iter().all(|word| is_in(PERSONS, word) || is_in(FILLERS, word));

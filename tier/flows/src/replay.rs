@@ -26,7 +26,7 @@ pub fn replay(program: &Program, recording: &Recording) -> End {
         if let Some(outcome) = run.outcome() {
             return End::Ended(outcome.clone());
         }
-        if !give_recorded(program, &mut run, &mut unused) {
+        if !apply_recorded(program, &mut run, &mut unused) {
             let Some(input) = implied(&run, recording) else { return End::Unknown(run.place) };
             run::step(program, &mut run, input, 0).expect("the run waits for it");
         }
@@ -34,7 +34,7 @@ pub fn replay(program: &Program, recording: &Recording) -> End {
 }
 
 /// False if no recorded input fits.
-fn give_recorded(program: &Program, run: &mut Run, unused: &mut Vec<&Entry>) -> bool {
+fn apply_recorded(program: &Program, run: &mut Run, unused: &mut Vec<&Entry>) -> bool {
     let place = run.place.clone();
     let is_new = !unused.iter().any(|entry| entry.place == place);
     let is_orphan = |entry: &Entry| entry.place != Place::default() && program.step(&entry.place).is_none();

@@ -33,7 +33,7 @@ impl Budget {
         text.push_str(&part[..fitting]);
         self.bytes_left -= fitting;
         if fitting < part.len() {
-            return Err(TooLong { beginning: std::mem::take(text), bytes_max: self.bytes_max });
+            return Err(TooLong { prefix: std::mem::take(text), bytes_max: self.bytes_max });
         }
         Ok(())
     }
@@ -42,14 +42,14 @@ impl Budget {
 /// A text that did not fit its budget.
 #[derive(Debug, PartialEq)]
 pub(crate) struct TooLong {
-    beginning: String,
+    prefix: String,
     bytes_max: usize,
 }
 
 impl TooLong {
     /// The part that did fit.
-    pub(crate) fn into_beginning(self) -> String {
-        self.beginning
+    pub(crate) fn into_prefix(self) -> String {
+        self.prefix
     }
 }
 
@@ -80,8 +80,8 @@ impl<'a> Template<'a> {
                 text = after;
                 continue;
             }
-            let (blank, after) = rest.split_once('}').ok_or(Fault::OpenPlaceholder)?;
-            let (name, default) = blank.split_once('|').unwrap_or((blank, ""));
+            let (placeholder, after) = rest.split_once('}').ok_or(Fault::OpenPlaceholder)?;
+            let (name, default) = placeholder.split_once('|').unwrap_or((placeholder, ""));
             let name = Name::read(name.trim()).ok_or_else(|| Fault::UnknownName { name: name.to_owned() })?;
             pieces.push(Piece::Placeholder { name, default: default.trim() });
             text = after;

@@ -6,7 +6,8 @@ use crate::facts::{Facts, Fields, Figures, Value, Variables};
 use crate::format::{SendLink, part};
 use crate::limits::{CASE_INPUTS_MAX, CASES_MAX};
 use crate::run::{
-    self, ActionRequest, Awaited, Effect, Ending, Input, Outcome, Passage, Place, Request, Run, Speech,
+    self, ActionRequest, Awaited, Effect, Ending, Input, Outcome, OutgoingMessage, Passage, Place, Request,
+    Run,
 };
 use crate::template::{Budget, Template, TooLong};
 use crate::variable_name::Scope;
@@ -51,7 +52,8 @@ pub enum Line {
     /// An input of the case.
     Input(Input),
     /// A message to the customer.
-    Speech(Speech),
+    #[serde(rename = "speech")]
+    OutgoingMessage(OutgoingMessage),
     /// An action that a real run would have, with the blanks filled that a trial knows.
     Action(Box<Action>),
     /// An SMS that a real run would send.
@@ -81,7 +83,7 @@ pub enum Mismatch {
 /// A case that has run.
 #[derive(Debug, Clone, PartialEq, Serialize, ts_rs::TS)]
 #[ts(rename = "FlowTrial")]
-pub struct Trial {
+pub struct TestRun {
     /// The conversation.
     pub lines: Vec<Line>,
     /// The steps passed.
@@ -105,10 +107,10 @@ pub struct Trial {
 
 /// Runs a case.
 #[must_use]
-pub fn run(program: &Program, case: &Case) -> Trial {
+pub fn run(program: &Program, case: &Case) -> TestRun {
     let mut run = Run::new(case.facts.clone(), 0);
     let (mut lines, mut mismatches) = (Vec::new(), Vec::new());
-    let effects = settle(program, &mut run, case, case.inputs.first());
+    let effects = apply_implied_inputs(program, &mut run, case, case.inputs.first());
     lines.extend(lines_of(effects, &run));
     for (index, input) in case.inputs.iter().enumerate() {
         let effects =
@@ -118,11 +120,11 @@ pub fn run(program: &Program, case: &Case) -> Trial {
             break;
         };
         lines.push(Line::Input(input.clone()));
-        effects.extend(settle(program, &mut run, case, case.inputs.get(index + 1)));
+        effects.extend(apply_implied_inputs(program, &mut run, case, case.inputs.get(index + 1)));
         lines.extend(lines_of(effects, &run));
     }
     mismatches.extend(compare(&case.expect, &run, &lines));
-    Trial {
+    TestRun {
         lines,
         mismatches,
         awaited: run.awaited(),
@@ -136,7 +138,7 @@ pub fn run(program: &Program, case: &Case) -> Trial {
 }
 
 /// Gives the inputs that a case need not spell out before its next.
-fn settle(program: &Program, run: &mut Run, case: &Case, next: Option<&Input>) -> Vec<Effect> {
+fn apply_implied_inputs(program: &Program, run: &mut Run, case: &Case, next: Option<&Input>) -> Vec<Effect> {
     let mut effects = Vec::new();
     while let Some(input) = run.opening_input().or_else(|| implied(run, case, next)) {
         effects.extend(run::step(program, run, input, 0).expect("the run waits for it"));
@@ -146,8 +148,8 @@ fn settle(program: &Program, run: &mut Run, case: &Case, next: Option<&Input>) -
 
 fn lines_of(effects: Vec<Effect>, run: &Run) -> impl Iterator<Item = Line> {
     effects.into_iter().filter_map(|effect| match effect {
-        Effect::Say(speech) => Some(Line::Speech(speech)),
-        Effect::Act(errand) => Some(Line::Action(Box::new(filled(*errand, run)))),
+        Effect::Send(outgoing) => Some(Line::OutgoingMessage(outgoing)),
+        Effect::Action(request) => Some(Line::Action(Box::new(filled(*request, run)))),
         Effect::SendLink(send) => Some(Line::Link(send)),
         _ => None,
     })
@@ -158,7 +160,7 @@ fn filled(ActionRequest { mut action, variables, .. }: ActionRequest, run: &Run)
     // A trial keeps all its actions in memory, so it shows only the beginning of a very long one.
     let budget = &mut Budget::of_step();
     for (_, text) in action.texts_mut() {
-        *text = Template::lenient(text).text(scope, budget).unwrap_or_else(TooLong::into_beginning);
+        *text = Template::lenient(text).text(scope, budget).unwrap_or_else(TooLong::into_prefix);
     }
     action
 }
@@ -200,7 +202,9 @@ fn compare(expected: &Expectation, run: &Run, lines: &[Line]) -> Vec<Mismatch> {
     }
     let is_said = |part: &str| {
         lines.iter().any(|line| match line {
-            Line::Speech(Speech { text, .. }) | Line::Link(SendLink { text, .. }) => text.contains(part),
+            Line::OutgoingMessage(OutgoingMessage { text, .. }) | Line::Link(SendLink { text, .. }) => {
+                text.contains(part)
+            }
             Line::Input(_) | Line::Action(_) => false,
         })
     };
@@ -226,7 +230,7 @@ fn compare(expected: &Expectation, run: &Run, lines: &[Line]) -> Vec<Mismatch> {
 #[ts(rename = "FlowTests")]
 pub struct Report {
     /// In their order.
-    pub cases: Vec<Verdict>,
+    pub cases: Vec<CaseResult>,
     /// The connected exits that no case takes.
     pub untested: Vec<StepExit>,
 }
@@ -234,7 +238,7 @@ pub struct Report {
 /// The result of a case.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, ts_rs::TS)]
 #[ts(rename = "FlowVerdict")]
-pub struct Verdict {
+pub struct CaseResult {
     /// The case.
     pub name: String,
     /// None if it has passed.
@@ -258,10 +262,10 @@ impl Report {
         let mut report = Self::default();
         let mut taken = BTreeSet::new();
         for case in program.main().cases.iter().take(CASES_MAX) {
-            let Trial { path, mismatches, .. } = run(program, case);
+            let TestRun { path, mismatches, .. } = run(program, case);
             let own = path.into_iter().filter(|passage| passage.place.flow.is_empty());
             taken.extend(own.map(|passage| StepExit { step: passage.place.step, exit: passage.exit }));
-            report.cases.push(Verdict { name: case.name.clone(), mismatches });
+            report.cases.push(CaseResult { name: case.name.clone(), mismatches });
         }
         for step in &program.main().steps {
             let exits = step.possible_exits().into_iter();

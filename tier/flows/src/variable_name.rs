@@ -74,8 +74,8 @@ impl Name {
             Self::Variable(name) => return variables.get(name).cloned(),
             Self::OfRules(term) => {
                 // A flow's trial has no such values, and shows the blank.
-                let blank = || Some(Value::Text(format!("{{{}}}", term.name)));
-                return context.map_or_else(blank, |context| term.value(context));
+                let placeholder = || Some(Value::Text(format!("{{{}}}", term.name)));
+                return context.map_or_else(placeholder, |context| term.value(context));
             }
             Self::Form(name) => facts.form.get(name)?,
             Self::Data(name) => facts.data.get(name)?,

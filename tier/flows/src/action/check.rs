@@ -43,7 +43,7 @@ impl Findings {
     }
 
     fn one_of(&mut self, field: &'static str, text: &str, choices: &[&str]) {
-        let fits = text.is_empty() || has_blank(text) || choices.contains(&text);
+        let fits = text.is_empty() || has_placeholder(text) || choices.contains(&text);
         self.at(field).unless(fits, Fault::NotOneOf { field, choices: choices.join(", ") });
     }
 
@@ -67,7 +67,7 @@ impl Findings {
     fn mail(&mut self, mail: &Mail) {
         self.at("to").unless(!mail.to.is_empty(), Fault::Missing { field: "to" });
         self.at("to").count("to", mail.to.len(), RECIPIENTS_MAX);
-        for name in mail.to.iter().filter(|one| !has_blank(one) && !is_mailbox(one.trim())) {
+        for name in mail.to.iter().filter(|one| !has_placeholder(one) && !is_mailbox(one.trim())) {
             self.at("to").faults.push(Fault::BadRecipient { name: name.clone() });
         }
         self.required("subject", &mail.subject);
@@ -116,7 +116,7 @@ pub(crate) fn findings(action: &Action) -> Findings {
     found
 }
 
-pub(super) fn has_blank(text: &str) -> bool {
+pub(super) fn has_placeholder(text: &str) -> bool {
     text.contains('{')
 }
 

@@ -265,7 +265,7 @@ impl Action {
     /// The tags that it adds and that must be in the domain's list, as far as no blank names them.
     pub(crate) fn listed_tags(&self) -> impl Iterator<Item = &String> {
         let added = if let Self::Tag(tag) = self { &tag.add[..] } else { &[] };
-        added.iter().filter(|name| !name.is_empty() && !check::has_blank(name))
+        added.iter().filter(|name| !name.is_empty() && !check::has_placeholder(name))
     }
 
     /// The long texts that its blanks name.

@@ -48,14 +48,14 @@ impl Context {
     #[must_use]
     pub fn escaped(&self, template: &str, escape: impl Fn(&str) -> String) -> String {
         let filled = Template::lenient(template).escaped(self.scope(), &mut Budget::of_action(), escape);
-        filled.unwrap_or_else(TooLong::into_beginning)
+        filled.unwrap_or_else(TooLong::into_prefix)
     }
 
     /// The same for JSON: a lone blank keeps the type of its value.
     #[must_use]
     pub fn value(&self, template: &str) -> Value {
         let filled = Template::lenient(template).value(self.scope(), &mut Budget::of_action());
-        filled.unwrap_or_else(|too_long| Value::Text(too_long.into_beginning()))
+        filled.unwrap_or_else(|too_long| Value::Text(too_long.into_prefix()))
     }
 
     /// The same for a URL: a value stays within its segment or parameter. `None` if one would climb the path,

@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 #[derive(Debug, Clone, PartialEq)]
 pub enum Effect {
     /// The customer gets a message.
-    Say(Speech),
+    Send(OutgoingMessage),
     /// The contact gets a property.
     Property {
         /// Its name.
@@ -20,7 +20,7 @@ pub enum Effect {
     /// The run's [request](super::Run::request) is made.
     Request,
     /// An action is carried out.
-    Act(Box<ActionRequest>),
+    Action(Box<ActionRequest>),
     /// The conversation goes to agents. [`super::Input::Taken`], `Timeout` or `Failure` follows.
     Assign(Assign),
     /// The caller gets an SMS, whose blanks are filled, and the call ends. [`super::Input::Done`] or `Failure` follows.
@@ -48,7 +48,7 @@ pub struct ActionRequest {
 /// A message to the customer.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, ts_rs::TS)]
 #[ts(rename = "FlowSpeech")]
-pub struct Speech {
+pub struct OutgoingMessage {
     /// Its text.
     pub text: String,
     /// The labels of its buttons, or of its numbered choices.

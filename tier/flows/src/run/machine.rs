@@ -1,7 +1,7 @@
 //! The step: one input, then all steps up to the next wait.
 
 use super::state::{Phase, after};
-use super::{Awaited, Effect, Ending, Entry, Input, Outcome, Passage, Request, Run, Speech};
+use super::{Awaited, Effect, Ending, Entry, Input, Outcome, OutgoingMessage, Passage, Request, Run};
 use crate::Program;
 use crate::exits::{DONE, ERROR};
 use crate::expression::Expression;
@@ -17,12 +17,12 @@ use std::collections::BTreeSet;
 
 /// An input that the run does not wait for. It changes nothing.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Unfit;
+pub struct UnexpectedInput;
 
 /// The course after a step has done something. An error is the cause of its exit `error`.
-pub(crate) type Course = Result<Move, String>;
+pub(crate) type StepResult = Result<Transition, String>;
 
-pub(crate) enum Move {
+pub(crate) enum Transition {
     /// The run waits, or has ended.
     Stay,
     Exit(String),
@@ -32,8 +32,8 @@ pub(crate) enum Move {
     Return,
 }
 
-pub(crate) fn exit(name: &str) -> Course {
-    Ok(Move::Exit(name.to_owned()))
+pub(crate) fn exit(name: &str) -> StepResult {
+    Ok(Transition::Exit(name.to_owned()))
 }
 
 /// A run during one input.
@@ -48,16 +48,21 @@ pub(crate) struct Machine<'a> {
 ///
 /// # Errors
 /// When the run does not wait for such an input.
-pub fn step(program: &Program, run: &mut Run, input: Input, now: i64) -> Result<Vec<Effect>, Unfit> {
-    let awaited = run.awaited().filter(|awaited| fits(*awaited, &input)).ok_or(Unfit)?;
+pub fn step(
+    program: &Program,
+    run: &mut Run,
+    input: Input,
+    now: i64,
+) -> Result<Vec<Effect>, UnexpectedInput> {
+    let awaited = run.awaited().filter(|awaited| fits(*awaited, &input)).ok_or(UnexpectedInput)?;
     let input = match input {
         Input::Says(text) => Input::Says(cut(&text, TEXT_MAX)),
         other => other,
     };
     run.recording.add(Entry { place: run.place.clone(), input: input.clone() });
     let mut machine = Machine { program, run, now, effects: Vec::new() };
-    let course = machine.take(awaited, input);
-    machine.follow(course);
+    let result = machine.take(awaited, input);
+    machine.follow(result);
     Ok(machine.effects)
 }
 
@@ -82,7 +87,7 @@ impl<'a> Machine<'a> {
         self.program.step(&self.run.place).ok_or_else(|| "this step does not exist".to_owned())
     }
 
-    fn take(&mut self, awaited: Awaited, input: Input) -> Course {
+    fn take(&mut self, awaited: Awaited, input: Input) -> StepResult {
         match input {
             Input::Facts(facts) => self.run.facts = *facts,
             Input::Interrupted(cause) => self.fall_back(cause),
@@ -90,36 +95,36 @@ impl<'a> Machine<'a> {
             Input::Failure(cause) => return Err(cause),
             input if self.run.phase == Phase::Opening => {
                 if let Input::Says(text) = input {
-                    self.hear(text);
-                    self.keep_unheard();
+                    self.receive_message(text);
+                    self.keep_for_bot();
                 }
-                return self.begin("");
+                return self.start_flow("");
             }
             input => return self.resume(input),
         }
-        Ok(Move::Stay)
+        Ok(Transition::Stay)
     }
 
-    fn resume(&mut self, input: Input) -> Course {
+    fn resume(&mut self, input: Input) -> StepResult {
         if let Input::Says(text) = &input {
-            self.hear(text.clone());
+            self.receive_message(text.clone());
         }
         self.step()?.kind.behaviour().resume(self, input)
     }
 
     /// Handles an input that a step has no use for. A message is kept for a later bot, and a timeout is an error.
-    pub(crate) fn resume_default(&mut self, input: &Input) -> Course {
+    pub(crate) fn resume_default(&mut self, input: &Input) -> StepResult {
         match input {
             Input::Says(_) => {
-                self.keep_unheard();
-                Ok(Move::Stay)
+                self.keep_for_bot();
+                Ok(Transition::Stay)
             }
             _ => Err("no result came in time".to_owned()),
         }
     }
 
     /// Notes a message. One that presses a button, or gives its number, becomes the button's label.
-    fn hear(&mut self, text: String) {
+    fn receive_message(&mut self, text: String) {
         let labels: Vec<&str> = self.run.offered.iter().map(|choice| choice.label.as_str()).collect();
         let pressed = crate::answer::chosen(&labels, &text, &self.run.facts)
             .map(|index| self.run.offered[index].clone());
@@ -130,7 +135,7 @@ impl<'a> Machine<'a> {
         (self.run.message, self.run.payload, self.run.unanswered) = (label, payload, 0);
     }
 
-    pub(crate) fn keep_unheard(&mut self) {
+    pub(crate) fn keep_for_bot(&mut self) {
         if self.run.unheard.len() == FRAGMENTS_MAX {
             self.run.unheard.remove(0);
         }
@@ -138,7 +143,7 @@ impl<'a> Machine<'a> {
     }
 
     /// Goes to the first step of the main flow, or of a sub-flow.
-    pub(crate) fn begin(&mut self, name: &str) -> Course {
+    pub(crate) fn start_flow(&mut self, name: &str) -> StepResult {
         let flow = self.program.flow(name).ok_or("the sub-flow does not exist")?;
         for (variable, value) in &flow.variables {
             self.run.variables.entry(variable.clone()).or_insert_with(|| value.clone());
@@ -148,28 +153,28 @@ impl<'a> Machine<'a> {
             super::Place { flow: name.to_owned(), step: flow.start.clone() },
         );
         self.run.callers.extend((!name.is_empty()).then_some(caller));
-        Ok(Move::Enter)
+        Ok(Transition::Enter)
     }
 
-    fn follow(&mut self, mut course: Course) {
+    fn follow(&mut self, mut result: StepResult) {
         loop {
-            course = match course {
-                Ok(Move::Stay) => return,
-                Ok(Move::Enter) => match self.exceeded_limit() {
+            result = match result {
+                Ok(Transition::Stay) => return,
+                Ok(Transition::Enter) => match self.exceeded_limit() {
                     Some(cause) => return self.fall_back(cause),
                     None => self.step().and_then(|step| step.kind.behaviour().enter(self)),
                 },
-                Ok(Move::Exit(exit)) => match self.leave(&exit, String::new()) {
-                    true => Ok(Move::Enter),
+                Ok(Transition::Exit(exit)) => match self.leave(&exit, String::new()) {
+                    true => Ok(Transition::Enter),
                     false => return self.finish_in_fallback(),
                 },
-                Ok(Move::Return) => {
-                    self.pass("", String::new());
+                Ok(Transition::Return) => {
+                    self.record_visit("", String::new());
                     let Some(caller) = self.run.callers.pop() else { return self.finish_in_fallback() };
                     self.run.place = caller;
                     exit(DONE)
                 }
-                Err(cause) if self.leave(ERROR, cause.clone()) => Ok(Move::Enter),
+                Err(cause) if self.leave(ERROR, cause.clone()) => Ok(Transition::Enter),
                 Err(cause) => {
                     let Some(caller) = self.run.callers.pop() else { return self.finish_in_fallback() };
                     self.run.place = caller;
@@ -191,20 +196,20 @@ impl<'a> Machine<'a> {
 
     /// Takes an exit. False if it has no next step.
     fn leave(&mut self, exit: &str, cause: String) -> bool {
-        self.pass(exit, cause);
+        self.record_visit(exit, cause);
         let Some(next) = self.step().ok().and_then(|step| step.next(exit)) else { return false };
         next.clone_into(&mut self.run.place.step);
         true
     }
 
-    fn pass(&mut self, exit: &str, cause: String) {
+    fn record_visit(&mut self, exit: &str, cause: String) {
         self.run.doubt = None;
         let place = self.run.place.clone();
         self.run.path.push(Passage { place, exit: exit.to_owned(), cause, at: self.now });
     }
 
     fn fall_back(&mut self, cause: String) {
-        self.pass("", cause);
+        self.record_visit("", cause);
         self.finish_in_fallback();
     }
 
@@ -215,7 +220,7 @@ impl<'a> Machine<'a> {
 
     /// Ends the run at its step.
     pub(crate) fn end(&mut self, ending: Ending, destination: String) {
-        self.pass("", String::new());
+        self.record_visit("", String::new());
         self.finish(ending, destination);
     }
 
@@ -224,14 +229,14 @@ impl<'a> Machine<'a> {
         self.run.due_at = None;
     }
 
-    pub(crate) fn wait(&mut self, phase: Phase, seconds: u32) -> Course {
+    pub(crate) fn wait(&mut self, phase: Phase, seconds: u32) -> StepResult {
         self.run.phase = phase;
         self.run.due_at = Some(after(self.now, seconds));
-        Ok(Move::Stay)
+        Ok(Transition::Stay)
     }
 
     /// `turns` counts a virtual agent's answers so far.
-    pub(crate) fn request(&mut self, request: Request, turns: u32) -> Course {
+    pub(crate) fn request(&mut self, request: Request, turns: u32) -> StepResult {
         self.run.turn += 1;
         self.effects.push(Effect::Request);
         self.wait(Phase::Requesting { request, turns }, REQUEST_MAX_S)
@@ -274,26 +279,29 @@ impl<'a> Machine<'a> {
 
     /// Says a text, unless it is empty or for a caller. Channels show the buttons of their last message alone, so a text
     /// without choices takes over those of the text right before it.
-    pub(crate) fn say(&mut self, speech: Speech, mut choices: Vec<Choice>) {
-        if speech.text.is_empty() || self.run.facts.is_call() {
+    pub(crate) fn send(&mut self, outgoing: OutgoingMessage, mut choices: Vec<Choice>) {
+        if outgoing.text.is_empty() || self.run.facts.is_call() {
             return;
         }
         if choices.is_empty()
-            && let Some(Effect::Say(former)) = self.effects.last_mut()
-            && !std::mem::take(&mut former.choices).is_empty()
+            && let Some(Effect::Send(previous)) = self.effects.last_mut()
+            && !std::mem::take(&mut previous.choices).is_empty()
         {
             choices = std::mem::take(&mut self.run.offered);
         }
         let labels = choices.iter().map(|choice| choice.label.clone()).collect();
-        self.effects.push(Effect::Say(Speech { choices: labels, ..speech }));
+        self.effects.push(Effect::Send(OutgoingMessage { choices: labels, ..outgoing }));
         self.run.offered = choices;
         self.run.unanswered += 1;
     }
 
     /// Says a text of the flow itself.
-    pub(crate) fn say_own(&mut self, template: &str, labels: &[String]) -> Result<(), String> {
+    pub(crate) fn send_text(&mut self, template: &str, labels: &[String]) -> Result<(), String> {
         let choices = labels.iter().map(|label| Choice { label: label.clone(), payload: String::new() });
-        self.say(Speech { text: self.fill(template)?, ..Speech::default() }, choices.collect());
+        self.send(
+            OutgoingMessage { text: self.fill(template)?, ..OutgoingMessage::default() },
+            choices.collect(),
+        );
         Ok(())
     }
 

@@ -8,9 +8,9 @@ mod recording;
 pub(crate) mod state;
 
 pub use crate::steps::callback::keeps_place;
-pub use effect::{ActionRequest, Effect, LookUpRequest, Request, Speech};
+pub use effect::{ActionRequest, Effect, LookUpRequest, OutgoingMessage, Request};
 pub use input::{Input, Response};
-pub use machine::{Unfit, step};
+pub use machine::{UnexpectedInput, step};
 pub use prompt::Prompt;
 pub use recording::{Entry, Recording};
 pub use state::{Awaited, Ending, Outcome, Passage, Place, Run};

@@ -29,20 +29,20 @@ impl Run {
     /// None if the run asks nothing, or the text is a wish for a person, which counts at any time.
     #[must_use]
     pub fn prompt(&self, program: &Program, text: &str) -> Option<Prompt> {
-        if self.question(program)?.expects != Expected::Text && agent_request::is_wished(text) {
+        if self.question(program)?.expects != Expected::Text && agent_request::asks_for_agent(text) {
             return None;
         }
         if let Some(doubt) = self.doubt.as_ref().filter(|_| agreement(text).is_some()) {
             return Some(Prompt { message: doubt.message, introduced_at: None });
         }
-        let former = self.path.iter().rev().find(|passage| {
+        let previous = self.path.iter().rev().find(|passage| {
             program
                 .step(&passage.place)
                 .is_some_and(|step| matches!(step.kind, StepKind::Question(_) | StepKind::Bot(_)))
         });
         Some(Prompt {
             message: self.question_message,
-            introduced_at: Some(former.map_or(self.began_at, |passage| passage.at)),
+            introduced_at: Some(previous.map_or(self.began_at, |passage| passage.at)),
         })
     }
 
@@ -82,9 +82,9 @@ impl Run {
         let suggestion = self.doubt.as_ref().map(|doubt| doubt.value.clone());
         let mut machine = Machine { program, run: self, now, effects: Vec::new() };
         match suggestion {
-            Some(value) => question.say_confirmation(&mut machine, &value),
+            Some(value) => question.send_confirmation(&mut machine, &value),
             // Its text has been said before, so it has no fault.
-            None => question.say_question(&mut machine, &question.text).unwrap_or_default(),
+            None => question.send_question(&mut machine, &question.text).unwrap_or_default(),
         }
         machine.effects
     }

@@ -124,7 +124,7 @@ pub(crate) enum Phase {
 
 /// A value that the customer is asked to confirm.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
-pub(crate) struct Doubt {
+pub(crate) struct PendingConfirmation {
     pub(crate) value: Value,
     /// The values to suggest after a no.
     pub(crate) alternatives: Vec<Value>,
@@ -166,7 +166,7 @@ pub struct Run {
     /// Our messages since the customer's last.
     pub(crate) unanswered: usize,
     #[serde(default)]
-    pub(crate) doubt: Option<Doubt>,
+    pub(crate) doubt: Option<PendingConfirmation>,
     /// The number of the message that first asked the open question, once it is known.
     #[serde(default)]
     pub(crate) question_message: Option<i64>,

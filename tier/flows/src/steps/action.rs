@@ -9,14 +9,13 @@ use crate::exits::{ERROR, Exit, NEXT};
 use crate::facts::Value;
 use crate::format::{Step, part};
 use crate::limits::{ACTION_MAX_S, RUN_ACTIONS_MAX, STEP_BYTES_MAX};
-use crate::run::machine::{Course, Machine, exit};
+use crate::run::machine::{Machine, StepResult, exit};
 use crate::run::state::Phase;
 use crate::run::{ActionRequest, Effect, Input};
 
 part! {
     /// An action, as in a rule. Its texts may have the names of rules too.
-    #[ts(rename = "ActionStep")]
-    pub struct Act {
+    pub struct ActionStep {
         /// Its kind and settings.
         action: crate::action::Action,
         /// The variable that takes the id of the ticket or the case; optional.
@@ -26,7 +25,7 @@ part! {
     }
 }
 
-impl Behaviour for Act {
+impl Behaviour for ActionStep {
     fn exits(&self, _: &Step) -> Vec<Exit<'_>> {
         if self.wait_s > 0 {
             vec![Exit::required(NEXT), Exit::optional(ERROR)]
@@ -49,15 +48,15 @@ impl Behaviour for Act {
             .naming(Kind::Tag, action.listed_tags())
     }
 
-    fn enter(&self, machine: &mut Machine<'_>) -> Course {
-        if actions_passed(machine) >= RUN_ACTIONS_MAX {
+    fn enter(&self, machine: &mut Machine<'_>) -> StepResult {
+        if actions_run(machine) >= RUN_ACTIONS_MAX {
             return Err(format!("the run has had {RUN_ACTIONS_MAX} actions"));
         }
         self.action.check_size(machine.run.scope())?;
         check_variables(machine)?;
         let is_awaited = self.wait_s > 0;
         machine.run.turn += i64::from(is_awaited);
-        machine.effects.push(Effect::Act(Box::new(ActionRequest {
+        machine.effects.push(Effect::Action(Box::new(ActionRequest {
             action: self.action.clone(),
             variables: machine.run.variables.clone(),
             turn: is_awaited.then_some(machine.run.turn),
@@ -65,7 +64,7 @@ impl Behaviour for Act {
         if is_awaited { machine.wait(Phase::Acting, self.wait_s) } else { exit(NEXT) }
     }
 
-    fn resume(&self, machine: &mut Machine<'_>, input: Input) -> Course {
+    fn resume(&self, machine: &mut Machine<'_>, input: Input) -> StepResult {
         match input {
             Input::Done(id) => {
                 machine.set(&self.variable, Value::Text(id))?;
@@ -89,7 +88,7 @@ fn check_variables(machine: &Machine<'_>) -> Result<(), String> {
     Ok(())
 }
 
-fn actions_passed(machine: &Machine<'_>) -> usize {
+fn actions_run(machine: &Machine<'_>) -> usize {
     let steps = machine.run.path.iter().filter_map(|passage| machine.program.step(&passage.place));
     steps.filter(|step| matches!(step.kind, StepKind::Action(_))).count()
 }

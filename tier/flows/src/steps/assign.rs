@@ -8,7 +8,7 @@ use crate::exits::{ERROR, Exit, NOBODY, TIMEOUT};
 use crate::facts::{Figures, QueueFigures};
 use crate::format::{Step, choice, part};
 use crate::limits::{TARGETS_MAX, WAIT_MAX_S};
-use crate::run::machine::{Course, Machine, Move, exit};
+use crate::run::machine::{Machine, StepResult, Transition, exit};
 use crate::run::state::{Phase, after};
 use crate::run::{Effect, Ending, Input, Request};
 
@@ -88,7 +88,7 @@ impl Behaviour for Assign {
             .naming(Kind::Agent, [&self.agent])
     }
 
-    fn enter(&self, machine: &mut Machine<'_>) -> Course {
+    fn enter(&self, machine: &mut Machine<'_>) -> StepResult {
         if machine.step()?.next(NOBODY).is_none() {
             return Ok(self.assign(machine));
         }
@@ -96,7 +96,7 @@ impl Behaviour for Assign {
         machine.request(Request::Figures { queues, agent: self.agent.clone(), has_waits: false }, 0)
     }
 
-    fn resume(&self, machine: &mut Machine<'_>, input: Input) -> Course {
+    fn resume(&self, machine: &mut Machine<'_>, input: Input) -> StepResult {
         match input {
             Input::Figures(figures) if self.is_served(machine, &figures)? => Ok(self.assign(machine)),
             Input::Figures(_) => exit(NOBODY),
@@ -130,21 +130,21 @@ impl Assign {
         Ok(is_served)
     }
 
-    fn assign(&self, machine: &mut Machine<'_>) -> Move {
+    fn assign(&self, machine: &mut Machine<'_>) -> Transition {
         machine.effects.push(Effect::Assign(Assign { queues: self.queues(machine), ..self.clone() }));
         machine.run.turn += 1;
         machine.run.phase = Phase::Queued;
         machine.run.due_at = (self.wait_s > 0).then(|| after(machine.now, self.wait_s));
-        Move::Stay
+        Transition::Stay
     }
 
-    pub(super) fn end_routed(&self, machine: &mut Machine<'_>, ending: Ending) -> Move {
+    pub(super) fn end_routed(&self, machine: &mut Machine<'_>, ending: Ending) -> Transition {
         let mut destination = self.queues(machine).join(", ");
         let required = if self.agent.is_empty() { self.skills.join(", ") } else { self.agent.clone() };
         if !required.is_empty() {
             destination += &format!(" ({required})");
         }
         machine.end(ending, destination);
-        Move::Stay
+        Transition::Stay
     }
 }

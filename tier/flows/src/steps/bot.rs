@@ -11,9 +11,9 @@ use crate::format::{Step, part};
 use crate::limits::{BOT_MESSAGES_MAX, CHOICES_MAX, FRAGMENTS_MAX, NAME_MAX, TEXT_MAX, WAIT_MAX_S};
 use crate::plain::cut;
 use crate::reply::{Next, Reply};
-use crate::run::machine::{Course, Machine, Move, exit};
+use crate::run::machine::{Machine, StepResult, Transition, exit};
 use crate::run::state::Phase;
-use crate::run::{Input, Request, Speech};
+use crate::run::{Input, OutgoingMessage, Request};
 
 /// The variable that stores the queue which a bot suggests when it hands over.
 const BOT_QUEUE: &str = "bot_queue";
@@ -70,29 +70,29 @@ impl Behaviour for Bot {
         Some(OnCall::Fails)
     }
 
-    fn enter(&self, machine: &mut Machine<'_>) -> Course {
+    fn enter(&self, machine: &mut Machine<'_>) -> StepResult {
         machine.require_written_channel()?;
         machine.set(BOT_QUEUE, Value::Text(String::new()))?;
         let text = machine.fill(&self.text)?;
         if !text.is_empty() {
-            let speech = Speech {
+            let outgoing = OutgoingMessage {
                 text,
                 person: self.person.clone(),
                 bot: self.bot.clone(),
                 is_first: true,
-                ..Speech::default()
+                ..OutgoingMessage::default()
             };
-            machine.say(speech, Vec::new());
+            machine.send(outgoing, Vec::new());
             machine.run.unheard.clear();
         }
         if machine.run.unheard.iter().any(|text| agent_request::is_asked_for(text, &self.person)) {
             machine.run.unheard.clear();
             return exit(HAND_OVER);
         }
-        self.go_on(machine, 0)
+        self.next_turn(machine, 0)
     }
 
-    fn resume(&self, machine: &mut Machine<'_>, input: Input) -> Course {
+    fn resume(&self, machine: &mut Machine<'_>, input: Input) -> StepResult {
         let (turns, is_thinking) = match machine.run.phase {
             Phase::Requesting { turns, .. } => (turns, true),
             Phase::Listening { turns } => (turns, false),
@@ -104,18 +104,18 @@ impl Behaviour for Bot {
                 exit(HAND_OVER)
             }
             Input::Says(_) => {
-                machine.keep_unheard();
-                let may_go_on = self.pause_s > 0
+                machine.keep_for_bot();
+                let may_continue = self.pause_s > 0
                     && machine.run.payload.is_empty()
                     && machine.run.unheard.len() < FRAGMENTS_MAX;
-                match (is_thinking, may_go_on) {
-                    (true, _) => Ok(Move::Stay),
+                match (is_thinking, may_continue) {
+                    (true, _) => Ok(Transition::Stay),
                     (false, true) => machine.wait(Phase::Listening { turns }, self.pause_s),
-                    (false, false) => self.go_on(machine, turns),
+                    (false, false) => self.next_turn(machine, turns),
                 }
             }
-            Input::Pause => self.go_on(machine, turns),
-            Input::Bot(reply) => self.pass_on(machine, reply, turns),
+            Input::Pause => self.next_turn(machine, turns),
+            Input::Bot(reply) => self.forward_reply(machine, reply, turns),
             _ if is_thinking => Err("the bot has not answered in time".to_owned()),
             _ => exit(SILENCE),
         }
@@ -124,7 +124,7 @@ impl Behaviour for Bot {
 
 impl Bot {
     /// Gives the bot what the customer has written, or waits for that.
-    fn go_on(&self, machine: &mut Machine<'_>, turns: u32) -> Course {
+    fn next_turn(&self, machine: &mut Machine<'_>, turns: u32) -> StepResult {
         if machine.run.unheard.is_empty() {
             return machine.wait(Phase::Listening { turns }, self.timeout_s);
         }
@@ -137,12 +137,12 @@ impl Bot {
         machine.request(Request::Bot { bot: self.bot.clone(), texts, payload }, turns)
     }
 
-    fn pass_on(
+    fn forward_reply(
         &self,
         machine: &mut Machine<'_>,
         Reply { mut messages, next, queue }: Reply,
         turns: u32,
-    ) -> Course {
+    ) -> StepResult {
         messages.truncate(BOT_MESSAGES_MAX);
         let count = messages.len();
         // Only a channel's last message shows buttons.
@@ -150,19 +150,19 @@ impl Bot {
             messages.iter().flat_map(|message| message.choices.clone()).take(CHOICES_MAX).collect();
         for (index, message) in messages.into_iter().enumerate() {
             let awaits_answer = index + 1 == count && next == Next::Continue;
-            let speech = Speech {
+            let outgoing = OutgoingMessage {
                 text: cut(message.text.trim(), TEXT_MAX),
                 person: if awaits_answer { self.person.clone() } else { String::new() },
                 bot: self.bot.clone(),
                 is_first: index == 0 && turns == 0 && self.text.is_empty(),
-                ..Speech::default()
+                ..OutgoingMessage::default()
             };
-            machine.say(speech, if awaits_answer { std::mem::take(&mut choices) } else { Vec::new() });
+            machine.send(outgoing, if awaits_answer { std::mem::take(&mut choices) } else { Vec::new() });
         }
         match next {
             // A customer who has written meanwhile has not finished.
             Next::Close if machine.run.unheard.is_empty() => exit(SOLVED),
-            Next::Close | Next::Continue => self.go_on(machine, turns + 1),
+            Next::Close | Next::Continue => self.next_turn(machine, turns + 1),
             Next::HandOver => machine.set(BOT_QUEUE, Value::Text(queue)).and_then(|()| exit(HAND_OVER)),
         }
     }

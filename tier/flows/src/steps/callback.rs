@@ -7,7 +7,7 @@ use crate::check::uses::{Kind, Uses};
 use crate::exits::{ERROR, Exit, TIMEOUT};
 use crate::facts::Figures;
 use crate::format::{Step, part};
-use crate::run::machine::{Course, Machine, Move};
+use crate::run::machine::{Machine, StepResult, Transition};
 use crate::run::state::Phase;
 use crate::run::{Effect, Ending, Input, Place, Request, Run};
 
@@ -29,12 +29,12 @@ impl Behaviour for Callback {
         Uses { needs_call: true, ..Uses::default() }.naming(Kind::Queue, [&self.queue])
     }
 
-    fn enter(&self, machine: &mut Machine<'_>) -> Course {
+    fn enter(&self, machine: &mut Machine<'_>) -> StepResult {
         machine.caller()?;
         machine.request(Request::Callbacks, 0)
     }
 
-    fn resume(&self, machine: &mut Machine<'_>, input: Input) -> Course {
+    fn resume(&self, machine: &mut Machine<'_>, input: Input) -> StepResult {
         match input {
             Input::Figures(figures) => self.book(machine, &figures),
             Input::Done(_) => Ok(self.assignment(machine).end_routed(machine, Ending::Callback)),
@@ -48,7 +48,7 @@ impl Behaviour for Callback {
 }
 
 impl Callback {
-    fn book(&self, machine: &mut Machine<'_>, figures: &Figures) -> Course {
+    fn book(&self, machine: &mut Machine<'_>, figures: &Figures) -> StepResult {
         if !figures.has_callbacks {
             return Err("callbacks are disabled: enable them under Administration → Settings".to_owned());
         }
@@ -56,7 +56,7 @@ impl Callback {
         machine.run.turn += 1;
         machine.run.phase = Phase::Booking;
         machine.run.due_at = None;
-        Ok(Move::Stay)
+        Ok(Transition::Stay)
     }
 
     fn assignment(&self, machine: &Machine<'_>) -> Assign {

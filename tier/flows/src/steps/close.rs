@@ -7,7 +7,7 @@ use crate::check::uses::Uses;
 use crate::exits::Exit;
 use crate::format::{Step, part};
 use crate::limits::{NAME_MAX, TEXT_MAX};
-use crate::run::machine::{Course, Machine, Move};
+use crate::run::machine::{Machine, StepResult, Transition};
 use crate::run::{Effect, Ending};
 
 part! {
@@ -39,10 +39,10 @@ impl Behaviour for Close {
         (!self.text.trim().is_empty()).then_some(OnCall::HangsUp)
     }
 
-    fn enter(&self, machine: &mut Machine<'_>) -> Course {
-        machine.say_own(&self.text, &[])?;
+    fn enter(&self, machine: &mut Machine<'_>) -> StepResult {
+        machine.send_text(&self.text, &[])?;
         machine.effects.push(Effect::Close(self.disposition.clone()));
         machine.end(Ending::Closed, self.disposition.clone());
-        Ok(Move::Stay)
+        Ok(Transition::Stay)
     }
 }

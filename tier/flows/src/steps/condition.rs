@@ -8,7 +8,7 @@ use crate::facts::{Figures, Value};
 use crate::format::{Step, part};
 use crate::limits::ENTRIES_MAX;
 use crate::run::Input;
-use crate::run::machine::{Course, Machine, exit};
+use crate::run::machine::{Machine, StepResult, exit};
 
 part! {
     /// The first branch that holds gives the exit.
@@ -46,14 +46,14 @@ impl Behaviour for Condition {
         }
     }
 
-    fn enter(&self, machine: &mut Machine<'_>) -> Course {
+    fn enter(&self, machine: &mut Machine<'_>) -> StepResult {
         match machine.figures_request(&self.uses().expressions)? {
             Some(request) => machine.request(request, 0),
             None => self.branch(machine, &Figures::default()),
         }
     }
 
-    fn resume(&self, machine: &mut Machine<'_>, input: Input) -> Course {
+    fn resume(&self, machine: &mut Machine<'_>, input: Input) -> StepResult {
         match input {
             Input::Figures(figures) => self.branch(machine, &figures),
             other => machine.resume_default(&other),
@@ -62,7 +62,7 @@ impl Behaviour for Condition {
 }
 
 impl Condition {
-    fn branch(&self, machine: &Machine<'_>, figures: &Figures) -> Course {
+    fn branch(&self, machine: &Machine<'_>, figures: &Figures) -> StepResult {
         for branch in &self.branches {
             match machine.expression(&branch.when)?.value(machine.run.scope(), figures) {
                 Ok(Value::Bool(true)) => return exit(&branch.name),

@@ -5,7 +5,7 @@ use crate::check::settings::Check;
 use crate::check::uses::{Kind, Uses};
 use crate::exits::{CLOSED, ERROR, Exit, OPEN};
 use crate::format::{Step, part};
-use crate::run::machine::{Course, Machine, exit};
+use crate::run::machine::{Machine, StepResult, exit};
 use crate::run::{Input, Request};
 
 part! {
@@ -30,12 +30,12 @@ impl Behaviour for Hours {
         Uses::default().naming(Kind::Queue, [&self.queue])
     }
 
-    fn enter(&self, machine: &mut Machine<'_>) -> Course {
+    fn enter(&self, machine: &mut Machine<'_>) -> StepResult {
         let queues = vec![self.queue.clone()];
         machine.request(Request::Figures { queues, agent: String::new(), has_waits: false }, 0)
     }
 
-    fn resume(&self, machine: &mut Machine<'_>, input: Input) -> Course {
+    fn resume(&self, machine: &mut Machine<'_>, input: Input) -> StepResult {
         match input {
             Input::Figures(figures) => exit(if figures.queue(&self.queue)?.open { OPEN } else { CLOSED }),
             other => machine.resume_default(&other),

@@ -8,7 +8,7 @@ use crate::exits::{ERROR, Exit, FOUND, REFUSED};
 use crate::facts::{Fields, Value, Variables};
 use crate::format::{Step, choice, part};
 use crate::limits::{ENTRIES_MAX, LOOK_UP_MAX_S, TEXT_MAX};
-use crate::run::machine::{Course, Machine, exit, read_template};
+use crate::run::machine::{Machine, StepResult, exit, read_template};
 use crate::run::{Input, LookUpRequest, Request, Response};
 use crate::template::Budget;
 use serde_json::Value as Json;
@@ -72,7 +72,7 @@ impl Behaviour for LookUp {
         )
     }
 
-    fn enter(&self, machine: &mut Machine<'_>) -> Course {
+    fn enter(&self, machine: &mut Machine<'_>) -> StepResult {
         let scope = machine.run.scope();
         let budget = &mut Budget::of_step();
         let address = read_template(&self.address)?
@@ -97,7 +97,7 @@ impl Behaviour for LookUp {
         )
     }
 
-    fn resume(&self, machine: &mut Machine<'_>, input: Input) -> Course {
+    fn resume(&self, machine: &mut Machine<'_>, input: Input) -> StepResult {
         match input {
             Input::Response(response) => self.take_response(machine, &response),
             other => machine.resume_default(&other),
@@ -107,7 +107,7 @@ impl Behaviour for LookUp {
 
 impl LookUp {
     /// The server's "no", as for an unknown order or session, is no error.
-    fn take_response(&self, machine: &mut Machine<'_>, Response { status, body }: &Response) -> Course {
+    fn take_response(&self, machine: &mut Machine<'_>, Response { status, body }: &Response) -> StepResult {
         match status {
             200..300 => {}
             400..500 if ![408, 429].contains(status) => return exit(REFUSED),

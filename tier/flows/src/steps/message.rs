@@ -7,7 +7,7 @@ use crate::check::uses::Uses;
 use crate::exits::{Exit, NEXT};
 use crate::format::{Step, part};
 use crate::limits::{CHOICES_MAX, TEXT_MAX};
-use crate::run::machine::{Course, Machine, exit};
+use crate::run::machine::{Machine, StepResult, exit};
 
 part! {
     /// A message to the customer.
@@ -45,8 +45,8 @@ impl Behaviour for Message {
         Some(OnCall::Skipped)
     }
 
-    fn enter(&self, machine: &mut Machine<'_>) -> Course {
-        machine.say_own(&self.text, &self.buttons)?;
+    fn enter(&self, machine: &mut Machine<'_>) -> StepResult {
+        machine.send_text(&self.text, &self.buttons)?;
         exit(NEXT)
     }
 }

@@ -25,7 +25,7 @@ use crate::check::uses::Uses;
 use crate::exits::Exit;
 use crate::format::Step;
 use crate::run::Input;
-use crate::run::machine::{Course, Machine};
+use crate::run::machine::{Machine, StepResult};
 
 /// What the checks and the engine need from a step. The step's settings implement it.
 pub(crate) trait Behaviour {
@@ -51,10 +51,10 @@ pub(crate) trait Behaviour {
     }
 
     /// Runs the step until it takes an exit, waits or ends the run. The test chat runs unchecked settings too.
-    fn enter(&self, machine: &mut Machine<'_>) -> Course;
+    fn enter(&self, machine: &mut Machine<'_>) -> StepResult;
 
     /// Handles an input that arrives while the run waits at this step.
-    fn resume(&self, machine: &mut Machine<'_>, input: Input) -> Course {
+    fn resume(&self, machine: &mut Machine<'_>, input: Input) -> StepResult {
         machine.resume_default(&input)
     }
 }
@@ -87,7 +87,7 @@ step_kinds! {
     Hours(hours::Hours),
     Set(set::Set),
     LookUp(look_up::LookUp),
-    Action(action::Act),
+    Action(action::ActionStep),
     Wait(wait::Wait),
     Bot(bot::Bot),
     SubFlow(sub_flow::SubFlow),

@@ -12,9 +12,9 @@ use crate::format::{Step, choice, part};
 use crate::limits::{CHOICES_MAX, FRAGMENTS_MAX, SUGGESTIONS_MAX, TEXT_MAX, WAIT_MAX_S};
 use crate::plain::plain;
 use crate::reply::Choice;
-use crate::run::machine::{Course, Machine, exit};
-use crate::run::state::{Doubt, Phase};
-use crate::run::{Input, Speech};
+use crate::run::machine::{Machine, StepResult, exit};
+use crate::run::state::{PendingConfirmation, Phase};
+use crate::run::{Input, OutgoingMessage};
 use crate::{Fault, agent_request};
 
 part! {
@@ -148,12 +148,12 @@ impl Behaviour for Question {
         Some(OnCall::Fails)
     }
 
-    fn enter(&self, machine: &mut Machine<'_>) -> Course {
+    fn enter(&self, machine: &mut Machine<'_>) -> StepResult {
         machine.require_written_channel()?;
         self.ask(machine, &self.text, 0)
     }
 
-    fn resume(&self, machine: &mut Machine<'_>, input: Input) -> Course {
+    fn resume(&self, machine: &mut Machine<'_>, input: Input) -> StepResult {
         let Phase::Asking { tries, mut fragments } = machine.run.phase.clone() else { return exit(TIMEOUT) };
         match input {
             // A valid answer is accepted at once. Free text or an invalid answer may continue in more messages.
@@ -162,14 +162,14 @@ impl Behaviour for Question {
                     && let Some(agrees) = agreement(&machine.run.message)
                     && let Some(doubt) = machine.run.doubt.take()
                 {
-                    return self.settle(machine, doubt, agrees, tries);
+                    return self.resolve_confirmation(machine, doubt, agrees, tries);
                 }
                 fragments.push(machine.run.message.clone());
                 if self.expects != Expected::Text {
                     if let Reading::Sure(value) = self.read(machine, &fragments) {
                         return self.accept(machine, value);
                     }
-                    if agent_request::is_wished(&machine.run.message) {
+                    if agent_request::asks_for_agent(&machine.run.message) {
                         return give_up(machine, fragments);
                     }
                 }
@@ -201,18 +201,18 @@ impl Question {
     }
 
     /// Asks, after some answers that did not fit.
-    fn ask(&self, machine: &mut Machine<'_>, text: &str, tries: u32) -> Course {
+    fn ask(&self, machine: &mut Machine<'_>, text: &str, tries: u32) -> StepResult {
         if tries == 0 {
             machine.run.question_message = None;
         }
         machine.run.doubt = None;
-        self.say_question(machine, text)?;
+        self.send_question(machine, text)?;
         machine.wait(Phase::Asking { tries, fragments: Vec::new() }, self.timeout_s)
     }
 
-    pub(crate) fn say_question(&self, machine: &mut Machine<'_>, text: &str) -> Result<(), String> {
+    pub(crate) fn send_question(&self, machine: &mut Machine<'_>, text: &str) -> Result<(), String> {
         let labels = self.labels();
-        machine.say_own(text, labels)?;
+        machine.send_text(text, labels)?;
         // A choice reads its own numbers.
         if !labels.is_empty() {
             machine.run.offered.clear();
@@ -220,21 +220,27 @@ impl Question {
         Ok(())
     }
 
-    pub(crate) fn say_confirmation(&self, machine: &mut Machine<'_>, value: &Value) {
+    pub(crate) fn send_confirmation(&self, machine: &mut Machine<'_>, value: &Value) {
         let Confirmation { text, labels } = self.reader(machine).confirmation(value);
         if machine.run.facts.has_buttons() {
             let choices = labels.map(|label| Choice { label: label.to_owned(), payload: String::new() });
-            machine.say(Speech { text, ..Speech::default() }, choices.into());
+            machine.send(OutgoingMessage { text, ..OutgoingMessage::default() }, choices.into());
             machine.run.offered.clear();
         } else {
             // With numbered lines, "1" could mean yes or be a new answer.
             let text = format!("{text} ({})", labels.join("/"));
-            machine.say(Speech { text, ..Speech::default() }, Vec::new());
+            machine.send(OutgoingMessage { text, ..OutgoingMessage::default() }, Vec::new());
         }
     }
 
     /// Takes the yes or no to a confirmation. A no costs no further try.
-    fn settle(&self, machine: &mut Machine<'_>, doubt: Doubt, agrees: bool, tries: u32) -> Course {
+    fn resolve_confirmation(
+        &self,
+        machine: &mut Machine<'_>,
+        doubt: PendingConfirmation,
+        agrees: bool,
+        tries: u32,
+    ) -> StepResult {
         // Later steps read the answer as `message`, not its confirmation.
         machine.run.message = doubt.fragments.last().cloned().unwrap_or_default();
         if agrees {
@@ -251,13 +257,17 @@ impl Question {
         suggestions: Vec<Value>,
         fragments: Vec<String>,
         tries: u32,
-    ) -> Course {
+    ) -> StepResult {
         let mut suggestions = suggestions.into_iter();
         match suggestions.next() {
             Some(value) => {
-                self.say_confirmation(machine, &value);
-                machine.run.doubt =
-                    Some(Doubt { value, alternatives: suggestions.collect(), fragments, message: None });
+                self.send_confirmation(machine, &value);
+                machine.run.doubt = Some(PendingConfirmation {
+                    value,
+                    alternatives: suggestions.collect(),
+                    fragments,
+                    message: None,
+                });
                 machine.wait(Phase::Asking { tries, fragments: Vec::new() }, self.timeout_s)
             }
             None if tries >= self.tries => give_up(machine, fragments),
@@ -282,8 +292,8 @@ impl Question {
             Some(_) => reader.read(without_refusal(text)),
             None => reader.read(text),
         };
-        let joint = if self.expects == Expected::Text { "\n" } else { " " };
-        let whole = read(&fragments.join(joint));
+        let separator = if self.expects == Expected::Text { "\n" } else { " " };
+        let whole = read(&fragments.join(separator));
         let [_, .., last] = fragments else { return whole };
         match read(last) {
             last @ Reading::Sure(_) if self.expects == Expected::Choice => last,
@@ -292,7 +302,7 @@ impl Question {
         }
     }
 
-    fn accept(&self, machine: &mut Machine<'_>, value: Value) -> Course {
+    fn accept(&self, machine: &mut Machine<'_>, value: Value) -> StepResult {
         let label = value.to_string();
         let has_own_exit = self.expects == Expected::Choice && machine.step()?.next(&label).is_some();
         machine.run.offered.clear();
@@ -302,7 +312,7 @@ impl Question {
 }
 
 /// Keeps the last messages, because they may be a question that a later bot can answer.
-fn give_up(machine: &mut Machine<'_>, fragments: Vec<String>) -> Course {
+fn give_up(machine: &mut Machine<'_>, fragments: Vec<String>) -> StepResult {
     machine.run.unheard = fragments;
     exit(INVALID)
 }

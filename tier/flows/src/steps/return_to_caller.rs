@@ -3,7 +3,7 @@
 use super::Behaviour;
 use crate::exits::Exit;
 use crate::format::{Step, part};
-use crate::run::machine::{Course, Machine, Move};
+use crate::run::machine::{Machine, StepResult, Transition};
 
 part! {
     /// The end of a sub-flow. Without a caller, the fallback queue takes the conversation.
@@ -16,7 +16,7 @@ impl Behaviour for Return {
         Vec::new()
     }
 
-    fn enter(&self, _: &mut Machine<'_>) -> Course {
-        Ok(Move::Return)
+    fn enter(&self, _: &mut Machine<'_>) -> StepResult {
+        Ok(Transition::Return)
     }
 }

@@ -8,7 +8,7 @@ use crate::exits::{ERROR, Exit};
 use crate::format::{Step, part};
 use crate::limits::{LINK_TEXT_MAX, PAGE_MAX, REQUEST_MAX_S};
 use crate::plain::cut;
-use crate::run::machine::{Course, Machine, Move};
+use crate::run::machine::{Machine, StepResult, Transition};
 use crate::run::state::Phase;
 use crate::run::{Effect, Ending, Input};
 
@@ -47,18 +47,18 @@ impl Behaviour for SendLink {
             .naming_service(Kind::Touchpoint, &self.leads_to, Some(service))
     }
 
-    fn enter(&self, machine: &mut Machine<'_>) -> Course {
+    fn enter(&self, machine: &mut Machine<'_>) -> StepResult {
         machine.caller()?;
         let text = cut(&machine.fill(&self.text)?, LINK_TEXT_MAX);
         machine.effects.push(Effect::SendLink(SendLink { text, ..self.clone() }));
         machine.wait(Phase::Sending, REQUEST_MAX_S)
     }
 
-    fn resume(&self, machine: &mut Machine<'_>, input: Input) -> Course {
+    fn resume(&self, machine: &mut Machine<'_>, input: Input) -> StepResult {
         match input {
             Input::Done(_) => {
                 machine.end(Ending::LinkSent, self.leads_to.clone());
-                Ok(Move::Stay)
+                Ok(Transition::Stay)
             }
             other => machine.resume_default(&other),
         }

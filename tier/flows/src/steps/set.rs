@@ -9,7 +9,7 @@ use crate::facts::Figures;
 use crate::format::{Step, choice, part};
 use crate::limits::{NAME_MAX, TEXT_MAX};
 use crate::plain::cut;
-use crate::run::machine::{Course, Machine, exit, read_template};
+use crate::run::machine::{Machine, StepResult, exit, read_template};
 use crate::run::{Effect, Input};
 use crate::template::Budget;
 
@@ -66,14 +66,14 @@ impl Behaviour for Set {
         uses
     }
 
-    fn enter(&self, machine: &mut Machine<'_>) -> Course {
+    fn enter(&self, machine: &mut Machine<'_>) -> StepResult {
         match machine.figures_request(&self.uses().expressions)? {
             Some(request) => machine.request(request, 0),
             None => self.set_field(machine, &Figures::default()),
         }
     }
 
-    fn resume(&self, machine: &mut Machine<'_>, input: Input) -> Course {
+    fn resume(&self, machine: &mut Machine<'_>, input: Input) -> StepResult {
         match input {
             Input::Figures(figures) => self.set_field(machine, &figures),
             other => machine.resume_default(&other),
@@ -82,7 +82,7 @@ impl Behaviour for Set {
 }
 
 impl Set {
-    fn set_field(&self, machine: &mut Machine<'_>, figures: &Figures) -> Course {
+    fn set_field(&self, machine: &mut Machine<'_>, figures: &Figures) -> StepResult {
         let value = match self.is_expression {
             true => machine.expression(&self.value)?.value(machine.run.scope(), figures)?,
             false => read_template(&self.value)?.value(machine.run.scope(), &mut Budget::of_step())?,

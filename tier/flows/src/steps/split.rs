@@ -6,7 +6,7 @@ use crate::check::settings::Check;
 use crate::exits::Exit;
 use crate::format::{Step, part};
 use crate::limits::ENTRIES_MAX;
-use crate::run::machine::{Course, Machine, exit};
+use crate::run::machine::{Machine, StepResult, exit};
 use twox_hash::XxHash3_64;
 
 part! {
@@ -38,7 +38,7 @@ impl Behaviour for Split {
         check.unless(sum == 100, Fault::Shares { sum });
     }
 
-    fn enter(&self, machine: &mut Machine<'_>) -> Course {
+    fn enter(&self, machine: &mut Machine<'_>) -> StepResult {
         let place = &machine.run.place;
         if let Some(share) = machine.run.facts.splits.get(&place.step) {
             return exit(share);

@@ -5,7 +5,7 @@ use crate::check::settings::Check;
 use crate::check::uses::{Kind, Uses};
 use crate::exits::{DONE, ERROR, Exit};
 use crate::format::{Step, part};
-use crate::run::machine::{Course, Machine};
+use crate::run::machine::{Machine, StepResult};
 
 part! {
     /// Another flow, until it returns. Both have the same variables.
@@ -29,10 +29,10 @@ impl Behaviour for SubFlow {
         Uses::default().naming(Kind::Flow, [&self.flow])
     }
 
-    fn enter(&self, machine: &mut Machine<'_>) -> Course {
+    fn enter(&self, machine: &mut Machine<'_>) -> StepResult {
         if self.flow.is_empty() {
             return Err("the step names no flow".to_owned());
         }
-        machine.begin(&self.flow)
+        machine.start_flow(&self.flow)
     }
 }

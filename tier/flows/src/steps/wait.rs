@@ -6,7 +6,7 @@ use crate::exits::{Exit, NEXT};
 use crate::format::{Step, part};
 use crate::limits::WAIT_MAX_S;
 use crate::run::Input;
-use crate::run::machine::{Course, Machine, exit};
+use crate::run::machine::{Machine, StepResult, exit};
 use crate::run::state::Phase;
 
 part! {
@@ -31,11 +31,11 @@ impl Behaviour for Wait {
         check.range("wait_s", self.wait_s, 1..=WAIT_MAX_S);
     }
 
-    fn enter(&self, machine: &mut Machine<'_>) -> Course {
+    fn enter(&self, machine: &mut Machine<'_>) -> StepResult {
         machine.wait(Phase::Sleeping, self.wait_s)
     }
 
-    fn resume(&self, machine: &mut Machine<'_>, input: Input) -> Course {
+    fn resume(&self, machine: &mut Machine<'_>, input: Input) -> StepResult {
         match input {
             Input::Timeout => exit(NEXT),
             other => machine.resume_default(&other),

@@ -1,6 +1,6 @@
 //! The step with an action.
 
-use crate::{play, program, says, way};
+use crate::{path_of, play, program, says};
 use flows::Program;
 use flows::facts::{Facts, Value};
 use flows::limits::RUN_ACTIONS_MAX;
@@ -36,9 +36,9 @@ fn a_run_waits_for_its_action_until_it_ends_or_the_time_is_over() {
 fn an_action_without_a_wait_has_the_variables_of_its_moment() {
     let mut run = Run::new(Facts::default(), 0);
     let effects = run::step(&ticket(0), &mut run, says("Hi"), 0).unwrap();
-    let Effect::Act(errand) = &effects[0] else { panic!("{effects:?}") };
-    assert_eq!((&errand.variables["n"], errand.turn), (&Value::Text("1".to_owned()), None));
-    assert_eq!(way(&run), "first>next ticket>next later>next tell>");
+    let Effect::Action(request) = &effects[0] else { panic!("{effects:?}") };
+    assert_eq!((&request.variables["n"], request.turn), (&Value::Text("1".to_owned()), None));
+    assert_eq!(path_of(&run), "first>next ticket>next later>next tell>");
 }
 
 #[test]
@@ -57,9 +57,9 @@ fn a_loop_of_actions_ends_in_the_fallback_queue() {
         { "name": "note", "kind": "action", "action": { "kind": "note", "text": "T" }, "exits": { "next": "wait" } },
         { "name": "wait", "kind": "wait", "exits": { "next": "note" } },
     ]));
-    let (mut run, mut errands) = (Run::new(Facts::default(), 0), 0);
+    let (mut run, mut requests) = (Run::new(Facts::default(), 0), 0);
     while let Ok(effects) = run::step(&program, &mut run, Input::Timeout, 0) {
-        errands += effects.iter().filter(|effect| matches!(effect, Effect::Act(_))).count();
+        requests += effects.iter().filter(|effect| matches!(effect, Effect::Action(_))).count();
     }
-    assert_eq!((errands, run.outcome().unwrap().ending), (RUN_ACTIONS_MAX, Ending::Fallback));
+    assert_eq!((requests, run.outcome().unwrap().ending), (RUN_ACTIONS_MAX, Ending::Fallback));
 }

@@ -5,7 +5,7 @@ use flows::check::{self, CHAT, Kind, LINK, Reference, SMS};
 use flows::facts::{CALLER, Facts, Figures};
 use flows::replay::{End, replay};
 use flows::run::{self, Effect, Ending, Input, Outcome, Run, keeps_place};
-use flows::test_cases::{self, Case, Line, Trial};
+use flows::test_cases::{self, Case, Line, TestRun};
 use flows::{Fault, Program};
 use serde_json::{Value, json};
 
@@ -21,7 +21,7 @@ fn case(number: &str, inputs: &[Input]) -> Case {
 }
 
 /// A trial's way with its causes, and its end.
-fn story(trial: &Trial) -> String {
+fn story(trial: &TestRun) -> String {
     let passages = trial.path.iter().map(|one| format!("{}>{}{}", one.place.step, one.exit, one.cause));
     let end = trial.outcome.iter().map(|end| format!("{} {}", end.ending.word(), end.destination));
     passages.chain(end).collect::<Vec<_>>().join(" | ")
@@ -55,7 +55,7 @@ fn a_call_begins_at_once_hears_no_text_and_answers_no_question() {
         { "name": "bye", "kind": "close", "text": "Bye" },
     ]);
     let (run, effects) = run_of(&program(&steps), ROSA, &[]);
-    assert_eq!(crate::way(&run), "hello>next ask>error bot>error bye>");
+    assert_eq!(crate::path_of(&run), "hello>next ask>error bot>error bye>");
     assert_eq!(effects, [Effect::Close(String::new())]);
 
     let notes: Vec<String> = check::notes(&flow(&steps)).iter().map(ToString::to_string).collect();

@@ -122,7 +122,7 @@ fn finish(program: &Program, random: &mut ChaCha8Rng, seed: u64) -> (Run, bool) 
             continue;
         };
         unanswered = if matches!(input, Input::Says(_)) { 0 } else { unanswered };
-        unanswered += effects.iter().filter(|effect| matches!(effect, Effect::Say(_))).count();
+        unanswered += effects.iter().filter(|effect| matches!(effect, Effect::Send(_))).count();
         assert!(unanswered <= UNANSWERED_MAX + BOT_MESSAGES_MAX, "seed {seed}");
         last_effect = effects.last().cloned().or(last_effect);
         let Some(outcome) = run.outcome() else {
@@ -140,7 +140,7 @@ fn finish(program: &Program, random: &mut ChaCha8Rng, seed: u64) -> (Run, bool) 
             Ending::Fallback => last_effect == Some(Effect::Fallback),
             Ending::Left => input == Input::Left,
         };
-        assert!(is_served, "seed {seed}: the customer is dropped after {}", crate::way(&run));
+        assert!(is_served, "seed {seed}: the customer is dropped after {}", crate::path_of(&run));
         return (run, now < i64::from(flows::limits::RUN_MAX_S) * 1_000);
     }
     panic!("seed {seed}: the run does not end");

@@ -44,8 +44,8 @@ fn play(program: &Program, inputs: impl IntoIterator<Item = Input>) -> (Run, Vec
         for effect in run::step(program, &mut run, input.clone(), 0)
             .unwrap_or_else(|_| panic!("{input:?} does not fit"))
         {
-            if let Effect::Say(speech) = effect {
-                texts.push(speech.text);
+            if let Effect::Send(outgoing) = effect {
+                texts.push(outgoing.text);
             }
         }
     }
@@ -53,7 +53,7 @@ fn play(program: &Program, inputs: impl IntoIterator<Item = Input>) -> (Run, Vec
 }
 
 /// A run's way, as `step>exit` in a line.
-fn way(run: &Run) -> String {
+fn path_of(run: &Run) -> String {
     run.path
         .iter()
         .map(|passage| format!("{}>{}", passage.place.step, passage.exit))

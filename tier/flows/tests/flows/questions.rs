@@ -1,6 +1,6 @@
 //! Confirmations, answers in several messages, and labels that are keywords.
 
-use crate::{flow, play, program, says, way};
+use crate::{flow, path_of, play, program, says};
 use flows::facts::Facts;
 use flows::run::{self, Input, Run};
 use flows::{Program, check};
@@ -93,7 +93,7 @@ fn a_run_from_before_confirmations_resumes() {
         run::step(&asking(json!({ "expects": "number" })), &mut run, input, 0).unwrap();
         run = serde_json::from_value(json!(run)).unwrap();
     }
-    assert_eq!(way(&run), "q>answered end>");
+    assert_eq!(path_of(&run), "q>answered end>");
 }
 
 #[test]

@@ -1,9 +1,9 @@
 //! Questions, virtual agents, sub-flows and limits.
 
-use crate::{ADDRESSES, bot, flow, play, program, says, way};
+use crate::{ADDRESSES, bot, flow, path_of, play, program, says};
 use flows::Program;
 use flows::facts::Facts;
-use flows::run::{self, Effect, Ending, Input, Request, Run, Unfit};
+use flows::run::{self, Effect, Ending, Input, Request, Run, UnexpectedInput};
 use serde_json::{Value, json};
 
 fn with_bot(settings: Value) -> Program {
@@ -32,7 +32,7 @@ fn a_greeting_before_the_answer_costs_no_try() {
         (vec![Input::Timeout], "timeout", "How many?,none"),
     ] {
         let (run, said) = play(&program, [says("9 is no answer yet")].into_iter().chain(inputs));
-        assert_eq!((way(&run), said.join(",")), (format!("q>{exit} end>"), texts.to_owned()));
+        assert_eq!((path_of(&run), said.join(",")), (format!("q>{exit} end>"), texts.to_owned()));
     }
 }
 
@@ -59,7 +59,7 @@ fn a_bot_leaves_by_its_four_exits_and_never_against_its_customer() {
         let (mut run, said) = play(&program, [says("Hi")].into_iter().chain(inputs));
         assert_eq!(run.path[0].exit, exit);
         assert!(said.iter().all(|text| text == "{vars.x}"), "{said:?}");
-        assert_eq!(run::step(&program, &mut run, talks(), 0), Err(Unfit));
+        assert_eq!(run::step(&program, &mut run, talks(), 0), Err(UnexpectedInput));
     }
 }
 
@@ -101,7 +101,7 @@ fn an_error_in_a_sub_flow_takes_its_callers_exit() {
         { "name": "end", "kind": "close" },
     ]));
     let (run, _) = play(&Program::new(main, [("Part".to_owned(), part)].into(), ADDRESSES), [says("Hi")]);
-    assert_eq!(way(&run), "set>error call>error end>");
+    assert_eq!(path_of(&run), "set>error call>error end>");
 }
 
 #[test]
@@ -135,7 +135,7 @@ fn the_buttons_of_a_message_go_with_the_question_after_it() {
         { "name": "end", "kind": "close", "text": "{vars.name}" },
     ]));
     let effects = run::step(&program, &mut Run::new(Facts::default(), 0), says("Hi"), 0).unwrap();
-    let [Effect::Say(hello), Effect::Say(question)] = &effects[..] else { panic!("{effects:?}") };
+    let [Effect::Send(hello), Effect::Send(question)] = &effects[..] else { panic!("{effects:?}") };
     assert_eq!((hello.choices.len(), &question.choices[..]), (0, &["Skip".to_owned()][..]));
     assert_eq!(play(&program, [says("Hi"), says("1")]).1, ["Hello", "Name?", "Skip"]);
 }
@@ -149,6 +149,6 @@ fn a_bot_that_has_handed_over_says_no_more_while_the_run_goes_on() {
     let (mut run, _) = play(&program, [says("Hi"), says("a person, please")]);
     assert_eq!(
         run::step(&program, &mut run, bot(json!({ "messages": [{ "text": "Late" }] })), 0),
-        Err(Unfit)
+        Err(UnexpectedInput)
     );
 }

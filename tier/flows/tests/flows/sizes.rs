@@ -1,6 +1,6 @@
 //! Texts and conditions that are within their limits until they are filled or evaluated.
 
-use crate::{play, program, says, way};
+use crate::{path_of, play, program, says};
 use flows::limits::ACTION_BYTES_MAX;
 use flows::rule::Context;
 use serde_json::{Value, json};
@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 fn fails(mut step: Value) -> bool {
     step["name"] = json!("it");
     let (run, _) = play(&program(&json!([step])), [says(&"ñ".repeat(3_000))]);
-    way(&run).starts_with("it>error")
+    path_of(&run).starts_with("it>error")
 }
 
 #[test]

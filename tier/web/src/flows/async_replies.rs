@@ -42,8 +42,9 @@ pub(crate) async fn receive(Path(token): Path<String>, mut request: http::Reques
     let body = request.bytes(BODY_MAX).await?;
     let pending = runs::pending(&tier.store, &conversation, turn).await?.ok_or_else(over)?;
     let Some(Request::Bot { bot, .. }) = pending.run.request() else { return Err(over()) };
-    let asker = Asker { tier, domain: &pending.conversation.domain, bindings: &pending.compiled.bindings };
-    let bot = asker.find(Kind::Bot, bot).await?.unwrap_or_default();
+    let requester =
+        Asker { tier, domain: &pending.conversation.domain, bindings: &pending.compiled.bindings };
+    let bot = requester.find(Kind::Bot, bot).await?.unwrap_or_default();
     let reply = bots::read_later(tier, &bot, &body).await?;
 
     let mut tx = tier.store.begin().await?;

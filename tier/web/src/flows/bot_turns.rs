@@ -6,19 +6,19 @@ use crate::{Result, Tier};
 use channels::Channel;
 use flows::facts::Variables;
 use flows::run::{Input, Request};
-use flows::test_cases::{self, Case, Trial};
+use flows::test_cases::{self, Case, TestRun};
 use messages::base::limits::PAGE;
 use messages::content::message::{self, Author, Kind, View};
 use messages::self_service::runs::Pending;
 
 /// A real run's turn.
-pub(crate) struct Real {
+pub(crate) struct RunTurn {
     pub(crate) turn: Turn,
     /// The number of the customer's message that it is about.
     pub(crate) number: i64,
 }
 
-pub(crate) async fn of_run(tier: &Tier, pending: &Pending, is_repeat: bool) -> Result<Real> {
+pub(crate) async fn of_run(tier: &Tier, pending: &Pending, is_repeat: bool) -> Result<RunTurn> {
     let Pending { run, conversation, thread, .. } = pending;
     let turn = Turn {
         id: format!("{}.{}", conversation.id, run.turn),
@@ -29,7 +29,7 @@ pub(crate) async fn of_run(tier: &Tier, pending: &Pending, is_repeat: bool) -> R
         ..Turn::default()
     };
     let Some(Request::Bot { texts, payload, .. }) = run.request() else {
-        return Ok(Real { turn, number: 0 });
+        return Ok(RunTurn { turn, number: 0 });
     };
     let view = View::Staff(&conversation.id);
     let mut messages = message::after(&tier.store, thread, view, thread.last_number - PAGE as i64).await?;
@@ -43,18 +43,20 @@ pub(crate) async fn of_run(tier: &Tier, pending: &Pending, is_repeat: bool) -> R
         .into_iter()
         .map(|one| Line { is_customer: one.head.author == Author::Customer, text: one.body.text });
     let turn = Turn { answer_url: async_replies::address(tier, &conversation.id, run.turn), ..turn };
-    Ok(Real { turn: completed(turn, texts, payload, lines.collect(), &run.variables), number })
+    Ok(RunTurn { turn: completed(turn, texts, payload, lines.collect(), &run.variables), number })
 }
 
 /// A case's seed tells its chats apart, for a bot that keeps a state.
-pub(crate) fn of_trial(user: &str, case: &Case, trial: &Trial) -> Turn {
+pub(crate) fn of_test_run(user: &str, case: &Case, trial: &TestRun) -> Turn {
     let conversation = format!("test-{user}-{}", case.facts.seed);
     let channel = Channel::from_word(&case.facts.channel).unwrap_or_default();
     let turn = Turn { id: messages::new_id(), conversation, channel, ..Turn::default() };
     let Some(Request::Bot { texts, payload, .. }) = &trial.request else { return turn };
     let lines = trial.lines.iter().filter_map(|line| match line {
         test_cases::Line::Input(Input::Says(text)) => Some(Line { is_customer: true, text: text.clone() }),
-        test_cases::Line::Speech(speech) => Some(Line { is_customer: false, text: speech.text.clone() }),
+        test_cases::Line::OutgoingMessage(outgoing) => {
+            Some(Line { is_customer: false, text: outgoing.text.clone() })
+        }
         test_cases::Line::Input(_) | test_cases::Line::Action(_) | test_cases::Line::Link(_) => None,
     });
     completed(turn, texts, payload, lines.collect(), &trial.variables)

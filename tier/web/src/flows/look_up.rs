@@ -25,18 +25,18 @@ const DEPTH_MAX: usize = 32;
 type Outcome = std::result::Result<Response, Fault>;
 
 /// `id` is the same when an attempt is repeated after a crash.
-pub(super) async fn make(asker: &Asker<'_>, look_up: &LookUpRequest, id: &str) -> Result<Input> {
+pub(super) async fn make(requester: &Asker<'_>, look_up: &LookUpRequest, id: &str) -> Result<Input> {
     let input = |outcome: Outcome| outcome.map_or_else(|fault| Input::Failure(fault.detail), Input::Response);
-    let (tier, name) = (asker.tier, &look_up.connection);
+    let (tier, name) = (requester.tier, &look_up.connection);
     if name.is_empty() {
-        if !daily_limits::spend_now(&tier.store, Spending::look_up(asker.domain)).await? {
+        if !daily_limits::spend_now(&tier.store, Spending::look_up(requester.domain)).await? {
             return Ok(Input::Failure(
                 "the daily limit of look-ups without a connection is reached".to_owned(),
             ));
         }
-        return Ok(input(in_time(look_up, exchange(tier.to_providers(), look_up, id)).await));
+        return Ok(input(with_timeout(look_up, send(tier.to_providers(), look_up, id)).await));
     }
-    let Some(connection) = asker.find(Kind::Connection, name).await? else {
+    let Some(connection) = requester.find(Kind::Connection, name).await? else {
         return Ok(Input::Failure(format!("the connection '{name}' does not exist")));
     };
     let connection = connections::get(&tier.store, &connection).await?;
@@ -47,7 +47,7 @@ pub(super) async fn make(asker: &Asker<'_>, look_up: &LookUpRequest, id: &str) -
         return Ok(Input::Failure(format!("the connection '{name}' has reached its daily limit")));
     }
     let opened = Opened::of(tier, &connection)?;
-    let outcome = in_time(look_up, through(&opened, look_up, id)).await;
+    let outcome = with_timeout(look_up, send_with_connection(&opened, look_up, id)).await;
     // A refusal may be about the customer, such as an ended session.
     if !outcome.as_ref().is_ok_and(|response| response.status >= 300) {
         opened.note(outcome.as_ref().err()).await?;
@@ -55,7 +55,7 @@ pub(super) async fn make(asker: &Asker<'_>, look_up: &LookUpRequest, id: &str) -
     Ok(input(outcome))
 }
 
-async fn in_time(look_up: &LookUpRequest, work: impl Future<Output = Outcome>) -> Outcome {
+async fn with_timeout(look_up: &LookUpRequest, work: impl Future<Output = Outcome>) -> Outcome {
     let outcome = tokio::time::timeout(Duration::from_secs(look_up.timeout_s.into()), work).await;
     outcome.unwrap_or_else(|_| {
         Err(Cause::ProviderDown.with(format!("no response within {} s", look_up.timeout_s)))
@@ -63,15 +63,15 @@ async fn in_time(look_up: &LookUpRequest, work: impl Future<Output = Outcome>) -
 }
 
 /// A token may have ended before its time, so after a 401 the request is made once more with a new one.
-async fn through(opened: &Opened<'_>, look_up: &LookUpRequest, id: &str) -> Outcome {
+async fn send_with_connection(opened: &Opened<'_>, look_up: &LookUpRequest, id: &str) -> Outcome {
     let outside = opened.outside();
     let first = automations::authorize(&outside, &opened.connection, None).await?;
-    let response = exchange(outside.http, &authorized(look_up, &first), id).await?;
+    let response = send(outside.http, &authorized(look_up, &first), id).await?;
     if response.status != StatusCode::UNAUTHORIZED || !first.is_renewable {
         return Ok(response);
     }
     let second = automations::authorize(&outside, &opened.connection, Some(&first)).await?;
-    exchange(outside.http, &authorized(look_up, &second), id).await
+    send(outside.http, &authorized(look_up, &second), id).await
 }
 
 fn authorized(look_up: &LookUpRequest, authorization: &Authorization) -> LookUpRequest {
@@ -89,7 +89,7 @@ fn unusable(cause: impl Display) -> Fault {
     Cause::Unsendable.with(cause)
 }
 
-async fn exchange(client: &Client, look_up: &LookUpRequest, id: &str) -> Outcome {
+async fn send(client: &Client, look_up: &LookUpRequest, id: &str) -> Outcome {
     let uri =
         access::http::target(&look_up.address).map_err(|fault| unusable(format!("the address {fault}")))?;
     let (mut request, body) = match look_up.method {

@@ -15,16 +15,16 @@ use proto::v1::{ExpectedWaitRequest, GetDomainRequest};
 
 /// With a channel they have expected waits. A queue that does not exist is left out.
 pub(super) async fn read(
-    asker: &Asker<'_>,
+    requester: &Asker<'_>,
     queues: &[String],
     agent: &str,
     channel: Option<Channel>,
 ) -> Result<Figures> {
-    let store = &asker.tier.store;
-    let cluster = cluster(asker).await?;
+    let store = &requester.tier.store;
+    let cluster = cluster(requester).await?;
     let mut figures = Figures { is_agent_available: false, ..Figures::default() };
     for name in queues {
-        let Some(id) = asker.find(Kind::Queue, name).await? else { continue };
+        let Some(id) = requester.find(Kind::Queue, name).await? else { continue };
         let Some(queue) = directory::fetch_queue(&cluster, &id).await? else { continue };
         let is_in_hours =
             queue.hours.is_none_or(|hours| !matches!(hours.state(), State::Closing | State::Closed));
@@ -40,7 +40,7 @@ pub(super) async fn read(
         figures.queues.insert(name.clone(), of_queue);
     }
     if !agent.is_empty()
-        && let Some(id) = asker.find(Kind::Agent, agent).await?
+        && let Some(id) = requester.find(Kind::Agent, agent).await?
     {
         let agent = cluster_config::get(store, &id).await?;
         figures.is_agent_available = agent.online && agent.presence == "available";
@@ -49,19 +49,19 @@ pub(super) async fn read(
 }
 
 /// The figures that say whether the domain calls customers back.
-pub(super) async fn of_callbacks(asker: &Asker<'_>) -> Result<Figures> {
-    let request = &GetDomainRequest { domain: asker.domain.to_owned() };
+pub(super) async fn of_callbacks(requester: &Asker<'_>) -> Result<Figures> {
+    let request = &GetDomainRequest { domain: requester.domain.to_owned() };
     let ask = |node| async move { AdminClient::new(node).get_domain(request.clone()).await };
-    let settings = cluster(asker).await?.client.call(asker.domain, ask).await?.settings;
+    let settings = cluster(requester).await?.client.call(requester.domain, ask).await?.settings;
     Ok(Figures {
         has_callbacks: settings.is_some_and(|settings| settings.callback.is_some()),
         ..Figures::default()
     })
 }
 
-async fn cluster(asker: &Asker<'_>) -> Result<Cluster> {
-    let domain = domains::get(&asker.tier.store, asker.domain).await?;
-    Ok(asker.tier.cluster.acting(Actor { domain: Some(domain.id), ..Actor::service(&domain.account) }))
+async fn cluster(requester: &Asker<'_>) -> Result<Cluster> {
+    let domain = domains::get(&requester.tier.store, requester.domain).await?;
+    Ok(requester.tier.cluster.acting(Actor { domain: Some(domain.id), ..Actor::service(&domain.account) }))
 }
 
 async fn expected_wait_s(cluster: &Cluster, queue: &str, channel: Channel) -> Result<Option<i64>> {

@@ -9,7 +9,7 @@ mod versions;
 pub use drafts::{Draft, Listed, delete, get, list, save};
 pub use names::{Binding, Names, find, of_kind, service_of};
 pub use programs::{ADDRESSES, Compiled, compile};
-pub(crate) use programs::{Edition, load};
+pub(crate) use programs::{VersionSet, load};
 pub use uses::check_unused;
 pub(crate) use uses::{Bound, bound};
 pub use versions::{Publication, Review, Version, content, go_back, publish, review, versions};

@@ -31,11 +31,11 @@ fn read_phone(typed: &str, country: &str) -> Option<Phone> {
 }
 
 /// Versions never change, and their ids are unique over all stores.
-static CACHE: Mutex<BTreeMap<Edition, Arc<Compiled>>> = Mutex::new(BTreeMap::new());
+static CACHE: Mutex<BTreeMap<VersionSet, Arc<Compiled>>> = Mutex::new(BTreeMap::new());
 
 /// The versions that a run uses to its end.
 #[derive(Debug, Clone, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Edition {
+pub(crate) struct VersionSet {
     pub(crate) version: String,
     /// By the sub-flow's name.
     pub(crate) sub_versions: BTreeMap<String, String>,
@@ -75,7 +75,7 @@ async fn sub_versions(db: &Db, mut open: Vec<Binding>) -> Result<BTreeMap<String
     Ok(found)
 }
 
-impl Edition {
+impl VersionSet {
     /// The one that a flow's new runs take.
     pub(crate) async fn published(db: &Db, flow: &str) -> Result<Option<Self>> {
         let Some(Published { id, bindings }) = published(db, flow).await? else { return Ok(None) };
@@ -107,18 +107,18 @@ async fn link(db: &Db, main: Content, sub_versions: &BTreeMap<String, String>) -
 }
 
 /// The program of an edition.
-pub(crate) async fn load(db: &Db, edition: &Edition) -> Result<Arc<Compiled>> {
+pub(crate) async fn load(db: &Db, versions: &VersionSet) -> Result<Arc<Compiled>> {
     let cache = || CACHE.lock().unwrap_or_else(PoisonError::into_inner);
-    if let Some(compiled) = cache().get(edition) {
+    if let Some(compiled) = cache().get(versions) {
         return Ok(Arc::clone(compiled));
     }
-    let compiled = Arc::new(link(db, read(db, &edition.version).await?, &edition.sub_versions).await?);
+    let compiled = Arc::new(link(db, read(db, &versions.version).await?, &versions.sub_versions).await?);
     let mut cache = cache();
     // Ids begin with their time, so the oldest version goes.
     if cache.len() >= CACHED_MAX {
         cache.pop_first();
     }
-    cache.insert(edition.clone(), Arc::clone(&compiled));
+    cache.insert(versions.clone(), Arc::clone(&compiled));
     Ok(compiled)
 }
 

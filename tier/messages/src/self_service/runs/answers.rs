@@ -1,6 +1,6 @@
 //! Whether a customer's message is meant for the question that its run asks.
 
-use super::locked_run::{Live, Row};
+use super::locked_run::{LockedRun, Row};
 use crate::content::message::{Author, Draft};
 use crate::conversations::threads::Thread;
 use crate::delivery::delivery_status::State;
@@ -41,7 +41,7 @@ impl Heard {
 
 record! {
     /// The delivery of a question.
-    pub struct Asked { number: i64, state: State, left_at: Option<i64>, sends_running: i64 }
+    pub struct QuestionDelivery { number: i64, state: State, left_at: Option<i64>, sends_running: i64 }
 }
 
 /// The relation of a message to the open question.
@@ -53,32 +53,33 @@ enum Timing {
     Late,
 }
 
-impl Live<'_> {
+impl LockedRun<'_> {
     /// Passes over a message that does not answer the open question, and returns true. It stays in the conversation.
-    pub(super) async fn pass_over(&mut self, heard: &Heard) -> Result<bool> {
-        let prompt = heard.written_at.and_then(|_| self.run.prompt(&self.compiled.program, &heard.text));
+    pub(super) async fn skip_if_unrelated(&mut self, incoming: &Heard) -> Result<bool> {
+        let prompt =
+            incoming.written_at.and_then(|_| self.run.prompt(&self.compiled.program, &incoming.text));
         let Some(prompt) = prompt else { return Ok(false) };
-        let Some(asked) = self.delivery_of(prompt).await? else { return Ok(false) };
+        let Some(delivery) = self.delivery_of(prompt).await? else { return Ok(false) };
         if prompt.message.is_none() {
-            self.run.note_prompt(asked.number);
+            self.run.note_prompt(delivery.number);
         }
-        match self.timing(heard, prompt, &asked).await? {
+        match self.timing(incoming, prompt, &delivery).await? {
             Timing::Answer => return Ok(false),
-            Timing::Early => self.run.keep_early(&heard.text),
+            Timing::Early => self.run.keep_early(&incoming.text),
             Timing::Late => {}
         }
         let now = self.tx.now();
-        if asked.state != State::Queued && asked.left_at.is_some_and(|at| at + REPEAT_AFTER_MS <= now) {
+        if delivery.state != State::Queued && delivery.left_at.is_some_and(|at| at + REPEAT_AFTER_MS <= now) {
             let effects = self.run.repeat_prompt(&self.compiled.program, now);
-            if let Some(next) = self.carry_out(effects).await? {
-                self.give(next).await?;
+            if let Some(next) = self.apply_effects(effects).await? {
+                self.apply(next).await?;
             }
         }
         self.save().await.map(|()| true)
     }
 
     /// Until the customer writes, the prompt is the run's latest message.
-    async fn delivery_of(&self, prompt: Prompt) -> Result<Option<Asked>> {
+    async fn delivery_of(&self, prompt: Prompt) -> Result<Option<QuestionDelivery>> {
         let sql = "SELECT m.number, d.state, d.left_at,
                 (SELECT COUNT(*) FROM job WHERE job.thread = $1 AND job.kind = 'send' AND job.is_running = 1)
             FROM message m JOIN delivery d ON d.thread = m.thread AND d.number = m.number
@@ -86,27 +87,28 @@ impl Live<'_> {
         self.tx.one(sql, args![self.thread.id, Author::Bot, prompt.message.unwrap_or(i64::MAX)]).await
     }
 
-    async fn timing(&self, heard: &Heard, prompt: Prompt, asked: &Asked) -> Result<Timing> {
+    async fn timing(&self, incoming: &Heard, prompt: Prompt, delivery: &QuestionDelivery) -> Result<Timing> {
         let mut follows_own_message = false;
-        if let Some(number) = heard.refers_to {
-            if number == asked.number {
+        if let Some(number) = incoming.refers_to {
+            if number == delivery.number {
                 return Ok(Timing::Answer);
             }
             let sql = "SELECT author, sent_at FROM message WHERE thread = $1 AND number = $2";
             let referred: Option<(Author, i64)> = self.tx.one(sql, args![self.thread.id, number]).await?;
             let Some((author, sent_at)) = referred else { return Ok(Timing::Late) };
             follows_own_message = author == Author::Customer;
-            let is_former = !follows_own_message && prompt.introduced_at.is_none_or(|at| sent_at < at);
-            if number < asked.number && (heard.is_edit || is_former) {
+            let is_earlier = !follows_own_message && prompt.introduced_at.is_none_or(|at| sent_at < at);
+            if number < delivery.number && (incoming.is_edit || is_earlier) {
                 return Ok(Timing::Late);
             }
         }
         // An answer can arrive before the outcome of the attempt that has sent the question.
-        let is_unsent = asked.state == State::Queued && (asked.left_at.is_none() || asked.sends_running == 0);
+        let is_unsent =
+            delivery.state == State::Queued && (delivery.left_at.is_none() || delivery.sends_running == 0);
         // A mail that replies to ours has seen it, even if its sender's clock is slow.
-        let trusts_time = !heard.is_mail || follows_own_message;
+        let trusts_time = !incoming.is_mail || follows_own_message;
         let is_early =
-            is_unsent || trusts_time && asked.left_at.is_some_and(|at| heard.is_written_before(at));
+            is_unsent || trusts_time && delivery.left_at.is_some_and(|at| incoming.is_written_before(at));
         Ok(if is_early { Timing::Early } else { Timing::Answer })
     }
 }

@@ -1,6 +1,6 @@
 //! The steps that end a call instead of letting it wait: a link by SMS, and a callback.
 
-use super::locked_run::Live;
+use super::locked_run::LockedRun;
 use crate::Result;
 use crate::accounts::daily_limits;
 use crate::customers::address::phone;
@@ -22,7 +22,7 @@ const CALLBACKS_OF_NUMBER: auto_reply_limits::Limit =
 const FORBIDDEN: &str =
     "the caller's number is outside the allowed prefixes, incomplete, premium-rate or our own";
 
-impl Live<'_> {
+impl LockedRun<'_> {
     /// Sends the link and ends the call. Returns the run's next input.
     pub(super) async fn send_link(&mut self, send: &SendLink) -> Result<Input> {
         let Some((_, number)) = self.allowed_caller().await? else {
@@ -77,14 +77,14 @@ impl Live<'_> {
     pub(super) async fn note_booked(&mut self) -> Result {
         let done = Input::Done(String::new());
         if self.run.awaited() == Some(Awaited::Callback) {
-            return self.give(done).await.map(drop);
+            return self.apply(done).await.map(drop);
         }
         let has_run_out = self.row.due_at.is_none();
         if has_run_out && self.keeps_place() {
             return self.catch_up([Input::Timeout, Input::Figures(Figures::default()), done]).await;
         }
         // A queue's rule has booked it. The end of the run's wait must not take it back.
-        self.give(Input::Taken).await.map(drop)
+        self.apply(Input::Taken).await.map(drop)
     }
 
     /// Counts a callback, or gives the cause against it.

@@ -1,6 +1,6 @@
 //! The effects of a step, as rows.
 
-use super::locked_run::Live;
+use super::locked_run::LockedRun;
 use super::outgoing_messages;
 use crate::accounts::daily_limits;
 use crate::automations::rule_runs;
@@ -17,34 +17,34 @@ use flows::check::Kind;
 use flows::format::{Accept, Assign};
 use flows::run::{ActionRequest, Awaited, Effect, Input};
 
-impl Live<'_> {
+impl LockedRun<'_> {
     /// Returns the next input if one fails, or has its result at once.
-    pub(super) async fn carry_out(&mut self, effects: Vec<Effect>) -> Result<Option<Input>> {
-        let (mut speeches, mut others) = (Vec::new(), Vec::new());
+    pub(super) async fn apply_effects(&mut self, effects: Vec<Effect>) -> Result<Option<Input>> {
+        let (mut messages, mut others) = (Vec::new(), Vec::new());
         for effect in effects {
             match effect {
-                Effect::Say(speech) => speeches.push(speech),
+                Effect::Send(outgoing) => messages.push(outgoing),
                 other => others.push(other),
             }
         }
         let channel = self.conversation.channel;
         let is_admitted =
-            daily_limits::admit_flow_messages(self.tx, self.thread, channel, speeches.len()).await?;
+            daily_limits::admit_flow_messages(self.tx, self.thread, channel, messages.len()).await?;
         if !is_admitted {
-            speeches.clear();
+            messages.clear();
             // The customer has not got the flow's answer, so a person must give one.
             for effect in others.iter_mut().filter(|effect| matches!(effect, Effect::Close(_))) {
                 *effect = Effect::Fallback;
             }
         }
-        let is_said = outgoing_messages::say(self.tx, self.thread, self.conversation, speeches).await?;
+        let is_sent = outgoing_messages::send(self.tx, self.thread, self.conversation, messages).await?;
         for effect in others {
             match effect {
                 Effect::Property { name, value } => self.set_property(&name, &value).await?,
                 Effect::Request => {
                     outbox::push(self.tx, self.conversation, Task::Request(self.run.turn)).await?
                 }
-                Effect::Act(errand) => self.queue(*errand).await?,
+                Effect::Action(request) => self.queue(*request).await?,
                 // Each of these three is its input's last.
                 Effect::Assign(assign) => return self.assign(assign).await,
                 Effect::Callback(assign) => return self.book(assign).await,
@@ -61,14 +61,14 @@ impl Live<'_> {
                     self.conversation.disposition = limits::name("disposition", &disposition)?;
                     self.close().await?;
                 }
-                Effect::Say(_) => {}
+                Effect::Send(_) => {}
             }
         }
         if !is_admitted && self.run.awaited().is_some_and(|awaited| awaited != Awaited::Agent) {
             let cause = "the touchpoint has reached a daily limit, or does not send to this country";
             return Ok(Some(Input::Interrupted(cause.to_owned())));
         }
-        let waits_in_vain = !is_said && self.run.awaited() == Some(Awaited::Customer);
+        let waits_in_vain = !is_sent && self.run.awaited() == Some(Awaited::Customer);
         Ok(waits_in_vain.then(|| Input::Interrupted("this sender takes no automatic replies".to_owned())))
     }
 
@@ -135,9 +135,9 @@ impl Live<'_> {
     }
 
     async fn start(&mut self, mut start: Start) -> Result {
-        let former = conversation::find(self.tx, &self.conversation.continues).await?;
-        let former = former.filter(|former| former.domain == self.conversation.domain);
-        start.continues = former.map(|former| former.routing).unwrap_or_default();
+        let previous = conversation::find(self.tx, &self.conversation.continues).await?;
+        let previous = previous.filter(|previous| previous.domain == self.conversation.domain);
+        start.continues = previous.map(|previous| previous.routing).unwrap_or_default();
         self.row.start.0.clone_from(&start);
         self.conversation.stage = Stage::Starting;
         self.conversation.save(self.tx).await?;

@@ -1,7 +1,7 @@
 //! The ways in which a run begins and gets its inputs.
 
 use super::answers::Heard;
-use super::locked_run::{Live, Row};
+use super::locked_run::{LockedRun, Row};
 use super::variables;
 use crate::base::limits::PAGE;
 use crate::conversations::conversation::{self, Conversation, Stage};
@@ -9,7 +9,7 @@ use crate::conversations::threads::Thread;
 use crate::delivery::auto_reply_limits;
 use crate::delivery::outbox::{self, Start, Task};
 use crate::reporting::facts::flow_runs;
-use crate::self_service::flows::Edition;
+use crate::self_service::flows::VersionSet;
 use crate::sql::Json;
 use crate::touchpoints::touchpoint_configs::TouchpointConfig;
 use crate::{ConversationId, Db, Error, Result, Store, Tx};
@@ -33,8 +33,8 @@ pub(crate) async fn begin(
     conversation: &mut Conversation,
 ) -> Result<bool> {
     let flow = &touchpoint_config.settings.flow;
-    let edition = if flow.is_empty() { None } else { Edition::published(tx, flow).await? };
-    let Some(Edition { version, sub_versions }) = edition else { return Ok(false) };
+    let versions = if flow.is_empty() { None } else { VersionSet::published(tx, flow).await? };
+    let Some(VersionSet { version, sub_versions }) = versions else { return Ok(false) };
     (conversation.stage, conversation.has_run) = (Stage::Flow, true);
     let sql = "UPDATE conversation SET stage = $2, has_run = 1 WHERE id = $1";
     tx.run(sql, args![conversation.id, conversation.stage]).await?;
@@ -50,15 +50,16 @@ pub(crate) async fn begin(
     flow_runs::begin(tx, conversation, flow).await?;
 
     if let Some(input) = run.opening_input() {
-        if let Some(mut live) = Live::of(tx, thread, conversation).await? {
-            live.give(input).await?;
+        if let Some(mut locked) = LockedRun::of(tx, thread, conversation).await? {
+            locked.apply(input).await?;
         }
     } else if touchpoint_config.connector()?.has_provider()
         && !auto_reply_limits::admit(tx, touchpoint_config, &thread.details(tx)?.reply_to, &RUNS_OF_ADDRESS)
             .await?
-        && let Some(mut live) = Live::of(tx, thread, conversation).await?
+        && let Some(mut locked) = LockedRun::of(tx, thread, conversation).await?
     {
-        live.give(Input::Interrupted("this address has begun too many runs: it may be a program".to_owned()))
+        locked
+            .apply(Input::Interrupted("this address has begun too many runs: it may be a program".to_owned()))
             .await?;
     }
     Ok(true)
@@ -69,22 +70,23 @@ pub(crate) async fn hear(
     tx: &mut Tx,
     thread: &mut Thread,
     conversation: &mut Conversation,
-    heard: Heard,
+    incoming: Heard,
 ) -> Result {
-    let Some(mut live) = Live::of(tx, thread, conversation).await? else { return Ok(()) };
-    if live.pass_over(&heard).await? {
+    let Some(mut locked) = LockedRun::of(tx, thread, conversation).await? else { return Ok(()) };
+    if locked.skip_if_unrelated(&incoming).await? {
         return Ok(());
     }
     // The facts of a run without a step yet are fresh.
-    let reads_contact = live.compiled.program.reads_contact && !live.run.place.step.is_empty();
-    let mut facts = variables::renewed(live.tx, live.thread, live.run.facts.clone(), reads_contact).await?;
-    if live.compiled.program.asks_dates {
-        facts.set_now(live.tx.now());
+    let reads_contact = locked.compiled.program.reads_contact && !locked.run.place.step.is_empty();
+    let mut facts =
+        variables::refreshed(locked.tx, locked.thread, locked.run.facts.clone(), reads_contact).await?;
+    if locked.compiled.program.asks_dates {
+        facts.set_now(locked.tx.now());
     }
-    if facts != live.run.facts {
-        live.give(Input::Facts(Box::new(facts))).await?;
+    if facts != locked.run.facts {
+        locked.apply(Input::Facts(Box::new(facts))).await?;
     }
-    live.give(Input::Says(heard.text)).await.map(drop)
+    locked.apply(Input::Says(incoming.text)).await.map(drop)
 }
 
 /// A moment of a conversation that may end its run.
@@ -106,7 +108,7 @@ pub(crate) async fn has_asked_for_callback(
     thread: &mut Thread,
     conversation: &mut Conversation,
 ) -> Result<bool> {
-    Ok(Live::of(tx, thread, conversation).await?.is_some_and(|live| live.has_asked_for_callback()))
+    Ok(LockedRun::of(tx, thread, conversation).await?.is_some_and(|locked| locked.has_asked_for_callback()))
 }
 
 /// Tells a conversation's run, if it has a live one.
@@ -116,30 +118,30 @@ pub(crate) async fn note(
     conversation: &mut Conversation,
     moment: Moment,
 ) -> Result {
-    let Some(mut live) = Live::of(tx, thread, conversation).await? else { return Ok(()) };
+    let Some(mut locked) = LockedRun::of(tx, thread, conversation).await? else { return Ok(()) };
     match moment {
-        Moment::Left => live.give(Input::Left).await.map(drop),
+        Moment::Left => locked.apply(Input::Left).await.map(drop),
         // The store was restored to a time before the assignment.
-        _ if !matches!(live.run.awaited(), Some(Awaited::Agent | Awaited::Callback)) => {
-            outbox::withdraw(live.tx, live.conversation, &Task::Request(0)).await?;
-            flow_runs::end(live.tx, &live.row.conversation, Ending::Assigned).await?;
+        _ if !matches!(locked.run.awaited(), Some(Awaited::Agent | Awaited::Callback)) => {
+            outbox::withdraw(locked.tx, locked.conversation, &Task::Request(0)).await?;
+            flow_runs::end(locked.tx, &locked.row.conversation, Ending::Assigned).await?;
             let sql = "UPDATE run SET due_at = NULL, ended_at = $2 WHERE conversation = $1";
-            live.tx.run(sql, args![live.row.conversation, live.tx.now()]).await
+            locked.tx.run(sql, args![locked.row.conversation, locked.tx.now()]).await
         }
-        Moment::Booked => live.note_booked().await,
-        Moment::Arrived if live.run.due_at.is_some() || live.run.awaited() == Some(Awaited::Callback) => {
+        Moment::Booked => locked.note_booked().await,
+        Moment::Arrived if locked.run.due_at.is_some() || locked.run.awaited() == Some(Awaited::Callback) => {
             Ok(())
         }
-        Moment::Arrived | Moment::Taken => live.give(Input::Taken).await.map(drop),
+        Moment::Arrived | Moment::Taken => locked.apply(Input::Taken).await.map(drop),
     }
 }
 
 /// Goes on with a conversation that the cluster has closed for [`TAKE_BACK_REASON`].
 pub(crate) async fn take_back(tx: &mut Tx, thread: &mut Thread, conversation: &mut Conversation) -> Result {
     conversation.stage = Stage::Flow;
-    if let Some(mut live) = Live::of(tx, thread, conversation).await? {
-        live.resume_replay();
-        return live.give(Input::Timeout).await.map(drop);
+    if let Some(mut locked) = LockedRun::of(tx, thread, conversation).await? {
+        locked.resume_replay();
+        return locked.apply(Input::Timeout).await.map(drop);
     }
     // An agent has had it, and given it back, since the wait ran out.
     conversation.stage = Stage::Starting;
@@ -155,10 +157,10 @@ pub(crate) async fn former_start(db: &Db, conversation: &ConversationId) -> Resu
 /// Gives a run the result of a turn. False if that turn is over.
 pub async fn answer(tx: &mut Tx, id: &ConversationId, turn: i64, result: Input) -> Result<bool> {
     let (mut thread, mut conversation) = conversation::lock(tx, id).await?;
-    match Live::of(tx, &mut thread, &mut conversation).await? {
-        Some(mut live) if live.run.turn == turn => {
-            live.resume_replay();
-            live.give(result).await
+    match LockedRun::of(tx, &mut thread, &mut conversation).await? {
+        Some(mut locked) if locked.run.turn == turn => {
+            locked.resume_replay();
+            locked.apply(result).await
         }
         _ => Ok(false),
     }
@@ -179,10 +181,10 @@ pub async fn acted(
 /// Gives a turn's result, which will come by itself, a deadline.
 pub async fn postpone(tx: &mut Tx, id: &ConversationId, turn: i64, within_ms: i64) -> Result {
     let (mut thread, mut conversation) = conversation::lock(tx, id).await?;
-    match Live::of(tx, &mut thread, &mut conversation).await? {
-        Some(mut live) if live.run.turn == turn && live.run.request().is_some() => {
-            live.run.due_at = Some(live.tx.now() + within_ms);
-            live.save().await
+    match LockedRun::of(tx, &mut thread, &mut conversation).await? {
+        Some(mut locked) if locked.run.turn == turn && locked.run.request().is_some() => {
+            locked.run.due_at = Some(locked.tx.now() + within_ms);
+            locked.save().await
         }
         _ => Ok(()),
     }
@@ -191,21 +193,21 @@ pub async fn postpone(tx: &mut Tx, id: &ConversationId, turn: i64, within_ms: i6
 /// Tells a run that the cluster has refused its assignment. False if the run is over.
 pub async fn refuse(tx: &mut Tx, id: &ConversationId, reason: &str) -> Result<bool> {
     let (mut thread, mut conversation) = conversation::lock(tx, id).await?;
-    let live = Live::of(tx, &mut thread, &mut conversation).await?;
-    let Some(mut live) = live.filter(|live| live.conversation.stage == Stage::Starting) else {
+    let locked = LockedRun::of(tx, &mut thread, &mut conversation).await?;
+    let Some(mut locked) = locked.filter(|locked| locked.conversation.stage == Stage::Starting) else {
         return Ok(false);
     };
-    outbox::withdraw_start(live.tx, live.conversation).await?;
-    live.conversation.stage = Stage::Flow;
-    live.conversation.save(live.tx).await?;
-    live.give(Input::Failure(reason.to_owned())).await
+    outbox::withdraw_start(locked.tx, locked.conversation).await?;
+    locked.conversation.stage = Stage::Flow;
+    locked.conversation.save(locked.tx).await?;
+    locked.apply(Input::Failure(reason.to_owned())).await
 }
 
 /// Takes a conversation out of its flow, into the fallback queue.
 pub async fn interrupt(tx: &mut Tx, id: &ConversationId, user: &str) -> Result {
     let (mut thread, mut conversation) = conversation::lock(tx, id).await?;
-    if let Some(mut live) = Live::of(tx, &mut thread, &mut conversation).await?
-        && live.give(Input::Interrupted(format!("{user} has handed it to a person"))).await?
+    if let Some(mut locked) = LockedRun::of(tx, &mut thread, &mut conversation).await?
+        && locked.apply(Input::Interrupted(format!("{user} has handed it to a person"))).await?
     {
         return Ok(());
     }
@@ -226,25 +228,25 @@ async fn wake(store: &Store, id: ConversationId) -> Result {
     let mut tx = store.begin().await?;
     let (mut thread, mut conversation) = conversation::lock(&tx, &id).await?;
     let now = tx.now();
-    let mut live = Live::of(&mut tx, &mut thread, &mut conversation).await?;
-    if let Some(Live { tx, row, .. }) = &mut live {
+    let mut locked = LockedRun::of(&mut tx, &mut thread, &mut conversation).await?;
+    if let Some(LockedRun { tx, row, .. }) = &mut locked {
         tx.set_cause_time(row.due_at.unwrap_or(now) - row.replay_lag_ms);
     }
-    match live.filter(|live| live.row.due_at.is_some_and(|due_at| due_at <= now)) {
+    match locked.filter(|locked| locked.row.due_at.is_some_and(|due_at| due_at <= now)) {
         // An agent may be accepting it, and the cluster decides that race.
-        Some(mut live) if live.run.awaited() == Some(Awaited::Agent) => {
-            let task = live.task_after_wait().await?;
-            outbox::push(live.tx, live.conversation, task).await?;
+        Some(mut locked) if locked.run.awaited() == Some(Awaited::Agent) => {
+            let task = locked.task_after_wait().await?;
+            outbox::push(locked.tx, locked.conversation, task).await?;
             let sql = "UPDATE run SET due_at = NULL, replay_lag_ms = $2 WHERE conversation = $1";
-            live.tx.run(sql, args![id, live.replay_lag_ms()]).await?;
+            locked.tx.run(sql, args![id, locked.replay_lag_ms()]).await?;
         }
-        Some(mut live) => {
-            if let Some(Request::Bot { bot, .. }) = live.run.request()
-                && let Some(bot) = live.find(Kind::Bot, bot).await?
+        Some(mut locked) => {
+            if let Some(Request::Bot { bot, .. }) = locked.run.request()
+                && let Some(bot) = locked.find(Kind::Bot, bot).await?
             {
-                crate::self_service::bots::note_failure(live.tx, &bot, &bots::Cause::Late.into()).await?;
+                crate::self_service::bots::note_failure(locked.tx, &bot, &bots::Cause::Late.into()).await?;
             }
-            live.give(live.run.due_input()).await?;
+            locked.apply(locked.run.due_input()).await?;
         }
         None => {}
     }

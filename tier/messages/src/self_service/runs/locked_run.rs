@@ -5,7 +5,7 @@ use crate::conversations::threads::Thread;
 use crate::delivery::outbox::{self, Start, Task};
 use crate::encryption::Key;
 use crate::reporting::facts::flow_steps::{self, Passage};
-use crate::self_service::flows::{self as stored, Compiled, Edition};
+use crate::self_service::flows::{self as stored, Compiled, VersionSet};
 use crate::sql::Json;
 use crate::{ConversationId, Db, Result, Tx};
 use flows::check::Kind;
@@ -75,14 +75,14 @@ impl Row {
     pub(super) async fn program(&self, db: &Db) -> Result<Arc<Compiled>> {
         stored::load(
             db,
-            &Edition { version: self.version.clone(), sub_versions: self.sub_versions.0.clone() },
+            &VersionSet { version: self.version.clone(), sub_versions: self.sub_versions.0.clone() },
         )
         .await
     }
 }
 
 /// A run that has not ended.
-pub(super) struct Live<'a> {
+pub(super) struct LockedRun<'a> {
     pub(super) tx: &'a mut Tx,
     pub(super) thread: &'a mut Thread,
     pub(super) conversation: &'a mut Conversation,
@@ -91,7 +91,7 @@ pub(super) struct Live<'a> {
     pub(super) compiled: Arc<Compiled>,
 }
 
-impl<'a> Live<'a> {
+impl<'a> LockedRun<'a> {
     pub(super) async fn of(
         tx: &'a mut Tx,
         thread: &'a mut Thread,
@@ -106,17 +106,20 @@ impl<'a> Live<'a> {
         let opened = row.open(&thread.key(tx)?);
         let is_damaged = opened.is_err();
         let run = opened.unwrap_or_else(|_| Run::new(Facts::default(), tx.now()));
-        let mut live = Self { tx, thread, conversation, row, run, compiled };
+        let mut locked = Self { tx, thread, conversation, row, run, compiled };
         if is_damaged {
-            live.tx.run("DELETE FROM passage WHERE conversation = $1", args![live.row.conversation]).await?;
-            live.give(Input::Interrupted("the run's state cannot be read".to_owned())).await?;
+            locked
+                .tx
+                .run("DELETE FROM passage WHERE conversation = $1", args![locked.row.conversation])
+                .await?;
+            locked.apply(Input::Interrupted("the run's state cannot be read".to_owned())).await?;
             return Ok(None);
         }
-        Ok(Some(live))
+        Ok(Some(locked))
     }
 
     /// Takes an input, carries out its effects, and stores the run. False if the run does not wait for such an input.
-    pub(super) async fn give(&mut self, input: Input) -> Result<bool> {
+    pub(super) async fn apply(&mut self, input: Input) -> Result<bool> {
         let (passed, turn, had_request) = (self.run.path.len(), self.run.turn, self.run.request().is_some());
         let Ok(mut effects) = run::step(&self.compiled.program, &mut self.run, input, self.tx.now()) else {
             return Ok(false);
@@ -125,7 +128,7 @@ impl<'a> Live<'a> {
         if had_request && (self.run.request().is_none() || self.run.turn != turn) {
             outbox::withdraw(self.tx, self.conversation, &Task::Request(turn)).await?;
         }
-        while let Some(next) = self.carry_out(effects).await? {
+        while let Some(next) = self.apply_effects(effects).await? {
             effects =
                 run::step(&self.compiled.program, &mut self.run, next, self.tx.now()).unwrap_or_default();
         }
@@ -143,12 +146,12 @@ impl<'a> Live<'a> {
 
     /// Stores the run, and the facts of its passages from a position on.
     async fn store(&mut self, from: usize) -> Result {
-        self.note_passages(from).await?;
-        self.note_journey(from).await?;
+        self.record_steps(from).await?;
+        self.record_outcomes(from).await?;
         self.save().await
     }
 
-    async fn note_passages(&mut self, from: usize) -> Result {
+    async fn record_steps(&mut self, from: usize) -> Result {
         let flow_of = |name: &str| {
             let bound = self.compiled.bindings.iter().find(|one| one.kind == Kind::Flow && one.name == name);
             bound.map_or(self.row.flow.as_str(), |bound| &bound.id)

@@ -9,16 +9,16 @@ use crate::{Result, Tx};
 use channels::Buttons;
 use channels::incoming::Envelope;
 use flows::agent_request;
-use flows::run::Speech;
+use flows::run::OutgoingMessage;
 
 /// Stores and sends the messages of one step. False if the customer must not get them.
-pub(super) async fn say(
+pub(super) async fn send(
     tx: &mut Tx,
     thread: &Thread,
     conversation: &Conversation,
-    speeches: Vec<Speech>,
+    messages: Vec<OutgoingMessage>,
 ) -> Result<bool> {
-    if speeches.is_empty() {
+    if messages.is_empty() {
         return Ok(true);
     }
     let Some(connector) = touchpoint_configs::connector(tx, &thread.touchpoint).await? else {
@@ -26,10 +26,10 @@ pub(super) async fn say(
     };
     let (limits, shows_authors) = (&connector.capabilities.buttons, !connector.has_provider());
     let mut bodies: Vec<Body> =
-        speeches.into_iter().map(|speech| body(limits, shows_authors, speech)).collect();
+        messages.into_iter().map(|outgoing| body(limits, shows_authors, outgoing)).collect();
     if connector.capabilities.has_letters {
-        let Some(letter) = letter(tx, thread, conversation, bodies).await? else { return Ok(false) };
-        bodies = vec![letter];
+        let Some(email) = email(tx, thread, conversation, bodies).await? else { return Ok(false) };
+        bodies = vec![email];
     }
     for body in bodies {
         for part in
@@ -44,7 +44,7 @@ pub(super) async fn say(
 fn body(
     limits: &Buttons,
     shows_authors: bool,
-    Speech { mut text, choices, person, bot, is_first }: Speech,
+    OutgoingMessage { mut text, choices, person, bot, is_first }: OutgoingMessage,
 ) -> Body {
     if is_first && !shows_authors {
         text = format!("{bot} (bot): {text}");
@@ -71,7 +71,7 @@ fn fits(limits: &Buttons, text: &str, buttons: &[String]) -> bool {
 }
 
 /// All messages as one reply. A mailing list, or an address that takes no replies, gets none.
-async fn letter(
+async fn email(
     tx: &Tx,
     thread: &Thread,
     conversation: &Conversation,
@@ -113,14 +113,14 @@ mod tests {
             (Buttons { text_max: 16, ..roomy }, "A", numbered("A"), 0),
         ] {
             let choices = vec![first.to_owned(), "B".to_owned()];
-            let speech = Speech {
+            let outgoing = OutgoingMessage {
                 text: "Which?".into(),
                 choices,
                 person: "Person".into(),
                 bot: "Ada".into(),
                 is_first: true,
             };
-            let body = body(&buttons, false, speech);
+            let body = body(&buttons, false, outgoing);
             assert_eq!((body.text, body.buttons.len()), (text, count));
         }
     }

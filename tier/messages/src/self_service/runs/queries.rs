@@ -76,7 +76,7 @@ pub async fn is_at_turn(db: &Db, id: &ConversationId, turn: i64) -> Result<bool>
 }
 
 /// An ended run.
-pub struct Replayed {
+pub struct EndedRun {
     /// Its conversation.
     pub conversation: ConversationId,
     /// Its beginning.
@@ -90,7 +90,7 @@ record! {
 }
 
 /// A page of a flow's ended runs, the newest first; optionally those before one.
-pub async fn recent(db: &Db, flow: &str, before: Option<&Replayed>) -> Result<Vec<Replayed>> {
+pub async fn recent(db: &Db, flow: &str, before: Option<&EndedRun>) -> Result<Vec<EndedRun>> {
     let sql = format!(
         "SELECT {}, run.started_at, c.contact, contact.wrapped_key
         FROM run JOIN conversation c ON c.id = run.conversation JOIN contact ON contact.id = c.contact
@@ -101,7 +101,7 @@ pub async fn recent(db: &Db, flow: &str, before: Option<&Replayed>) -> Result<Ve
     let (at, id) = before.map_or((i64::MAX, ""), |last| (last.started_at, &last.conversation));
     let open = |(row, Keyed { started_at, contact, wrapped_key }): (Row, Keyed)| {
         let run = row.open(&db.keys.unwrap_key(&contact, &wrapped_key)?)?;
-        Ok(Replayed { conversation: row.conversation, started_at, run })
+        Ok(EndedRun { conversation: row.conversation, started_at, run })
     };
     db.all(&sql, args![flow, at, id]).await?.into_iter().map(open).collect()
 }

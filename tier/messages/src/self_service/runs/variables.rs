@@ -17,11 +17,11 @@ pub(super) async fn first(db: &Db, touchpoint_config: &TouchpointConfig, thread:
         seed: u32::from_le_bytes(encryption::random()),
         ..Facts::default()
     };
-    renewed(db, thread, fixed, true).await
+    refreshed(db, thread, fixed, true).await
 }
 
 /// The same with the thread's present context, and optionally its contact.
-pub(super) async fn renewed(
+pub(super) async fn refreshed(
     db: &Db,
     thread: &Thread,
     mut facts: Facts,

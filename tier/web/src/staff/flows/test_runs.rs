@@ -7,10 +7,10 @@ use crate::{Result, http};
 use flows::Flow;
 use flows::replay::{self, End};
 use flows::run::{Input, Outcome};
-use flows::test_cases::{self, Case, Mismatch, Trial};
+use flows::test_cases::{self, Case, Mismatch, TestRun};
 use messages::ConversationId;
 use messages::self_service::flows as stored;
-use messages::self_service::runs::{self, Replayed};
+use messages::self_service::runs::{self, EndedRun};
 use std::sync::Arc;
 
 /// Real requests of one call of the test chat.
@@ -32,7 +32,7 @@ answers! {
     pub(crate) struct TriedFlow {
         /// With the real results.
         case: Case,
-        trial: Trial,
+        trial: TestRun,
     }
 
     #[derive(Default)]
@@ -64,7 +64,7 @@ pub(crate) async fn try_case(
     TryFlow { flow, mut case, is_live }: TryFlow,
 ) -> Result<TriedFlow> {
     let compiled = stored::compile(caller.store(), &caller.domain.id, flow, Vec::new()).await?;
-    let asker = Asker { tier: &caller.tier, domain: &caller.domain.id, bindings: &compiled.bindings };
+    let requester = Asker { tier: &caller.tier, domain: &caller.domain.id, bindings: &compiled.bindings };
     if compiled.program.asks_dates && case.facts.now.is_empty() {
         case.facts.set_now(caller.store().now());
     }
@@ -73,7 +73,7 @@ pub(crate) async fn try_case(
         let has_stopped = trial.mismatches.iter().any(|mismatch| matches!(mismatch, Mismatch::Input { .. }));
         let Some(request) = trial.request.as_ref().filter(|_| is_live && !has_stopped) else { break };
         case.inputs.push(
-            match asker.ask(request, &bot_turns::of_trial(&caller.user.id, &case, &trial)).await? {
+            match requester.ask(request, &bot_turns::of_test_run(&caller.user.id, &case, &trial)).await? {
                 Answer::Now(input) | Answer::Unanswered(input, _) => input,
                 Answer::Later { .. } => {
                     Input::Failure("this bot answers later, and a test chat cannot wait for that".to_owned())
@@ -108,7 +108,7 @@ pub(crate) async fn replay(caller: &Caller, Id { id }: Id) -> Result<FlowReplay>
 }
 
 impl FlowReplay {
-    fn add(&mut self, Replayed { conversation, run, .. }: &Replayed, end: End) {
+    fn add(&mut self, EndedRun { conversation, run, .. }: &EndedRun, end: End) {
         self.runs += 1;
         let Some(before) = run.outcome().filter(|_| run.recording.is_whole()) else {
             return self.skipped += 1;

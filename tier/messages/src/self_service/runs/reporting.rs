@@ -1,6 +1,6 @@
 //! The facts of a run's steps, for reports.
 
-use super::locked_run::Live;
+use super::locked_run::LockedRun;
 use crate::Result;
 use crate::reporting::facts::flow_runs::{self, BotOutcome, BotTalk};
 use flows::check::Kind;
@@ -8,9 +8,9 @@ use flows::exits::{ERROR, HAND_OVER, SILENCE, SOLVED};
 use flows::format::Step;
 use flows::run::Ending;
 
-impl Live<'_> {
+impl LockedRun<'_> {
     /// Records the talks with bots among the passages from a position on, and the run's end.
-    pub(super) async fn note_journey(&self, from: usize) -> Result {
+    pub(super) async fn record_outcomes(&self, from: usize) -> Result {
         let ending = self.run.outcome().map(|outcome| outcome.ending);
         for (position, passage) in self.run.path.iter().enumerate().skip(from) {
             let step = self.compiled.program.step(&passage.place);
@@ -25,7 +25,7 @@ impl Live<'_> {
                 _ => BotOutcome::HandedOver,
             };
             let began_at =
-                self.run.path[..position].last().map_or(self.conversation.started_at, |former| former.at);
+                self.run.path[..position].last().map_or(self.conversation.started_at, |previous| previous.at);
             let bot = self.find(Kind::Bot, bot_name).await?.unwrap_or_default();
             let talk =
                 BotTalk { position: position as i64, flow: &self.row.flow, bot: &bot, began_at, outcome };
