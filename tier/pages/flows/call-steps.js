@@ -2,9 +2,9 @@
 
 import { h } from "../lib/dom.js";
 import { url } from "../shell/session.js";
-import { withBlanks } from "./blanks.js";
 import { oneOf } from "./controls.js";
-import { field, t, word } from "./words.js";
+import { field, t, word } from "./texts.js";
+import { withBlanks } from "./variables.js";
 
 /** @param {FlowNames} names */
 export const sendersOf = ({ touchpoints }) => touchpoints.filter(({ service }) => service === "sms");

@@ -4,20 +4,20 @@ import { searchable } from "../admin/components/searchable-choices.js";
 import { focus, h } from "../lib/dom.js";
 import { fields } from "../lib/form.js";
 import { button, toast } from "../lib/ui.js";
+import { hasKey, isOfQueue, OF_FLOWS, OPERATORS, readRows, valueKind, writeRows } from "./condition-rows.js";
 import { announce, list, single } from "./controls.js";
 import { variablesOf } from "./kinds.js";
-import { hasKey, isOfQueue, OF_FLOWS, OPERATORS, readRows, valueKind, writeRows } from "./rows.js";
-import { choices, field, t } from "./words.js";
+import { choices, field, t } from "./texts.js";
 
 /**
- * @typedef {import("./rows.js").Row} Row
+ * @typedef {import("./condition-rows.js").Row} Row
  * @typedef {object} Offer
  * @property {string[]} offered the fields of a new row
  * @property {(field: string) => string[]} keysOf none for a key that is typed
  * @property {Row} firstRow
  * @property {string} expressionHint
  * @property {string} [whenEmpty] the meaning of no rows, if a condition may have none
- * @typedef {import("./rows.js").Vocabulary & Offer} Terms
+ * @typedef {import("./condition-rows.js").Vocabulary & Offer} Terms
  */
 
 /** Several of some choices. The chooser's keys and tags change it without an input, so it tells the form. @type {Required<Field>["control"]} */
@@ -101,7 +101,7 @@ function rowControl(terms, first) {
   return { element, read };
 }
 
-/** @param {Terms} terms @param {import("./rows.js").Rows} condition */
+/** @param {Terms} terms @param {import("./condition-rows.js").Rows} condition */
 function asRows(terms, { join, rows }) {
   const { firstRow, whenEmpty } = terms;
   const control = list({ add: t("add_row"), fresh: () => firstRow, entry: (row) => rowControl(terms, row) });
@@ -123,7 +123,7 @@ export const conditionIn = (terms) => ({
     let source = first;
     let read = () => source;
 
-    /** @param {import("./rows.js").Rows} [rows] */
+    /** @param {import("./condition-rows.js").Rows} [rows] */
     function show(rows) {
       const control = rows
         ? asRows(terms, rows)

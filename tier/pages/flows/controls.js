@@ -5,9 +5,9 @@ import { fields } from "../lib/form.js";
 import { icon } from "../lib/icons.js";
 import { addStyles } from "../lib/styles.js";
 import { toast } from "../lib/ui.js";
-import { sign } from "./drawing.js";
 import { freeName } from "./edits.js";
-import { field, t } from "./words.js";
+import { sign } from "./icons.js";
+import { field, t } from "./texts.js";
 
 await addStyles("builder");
 

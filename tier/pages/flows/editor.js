@@ -4,23 +4,23 @@ import { focus, h, patch } from "../lib/dom.js";
 import { icon } from "../lib/icons.js";
 import { button, explain } from "../lib/ui.js";
 import { call, url } from "../shell/session.js";
-import { findStep } from "./actions.js";
-import { casesPanel } from "./cases.js";
-import { chatPanel } from "./chat.js";
-import { newCase } from "./circumstances.js";
 import { signButton } from "./controls.js";
+import { findStep } from "./diagram/commands.js";
+import { Graph } from "./diagram/graph.js";
+import { outline } from "./diagram/outline.js";
+import { keyBar, listenToKeys } from "./diagram/shortcuts.js";
 import { Draft } from "./draft.js";
-import { sign } from "./drawing.js";
 import { flowPanel } from "./flow-panel.js";
-import { Graph } from "./graph.js";
-import { keyBar, listenToKeys } from "./keys.js";
-import { outline } from "./outline.js";
+import { sign } from "./icons.js";
 import { problemsPanel } from "./problems.js";
-import { publish } from "./publish.js";
-import { showReplay } from "./replay.js";
 import { stepPanel } from "./step-panel.js";
-import { showVersions } from "./versions.js";
-import { t } from "./words.js";
+import { casesPanel } from "./testing/cases.js";
+import { chatPanel } from "./testing/chat.js";
+import { showReplay } from "./testing/replay.js";
+import { newCase } from "./testing/settings.js";
+import { t } from "./texts.js";
+import { showVersions } from "./versions/history.js";
+import { publish } from "./versions/publish.js";
 
 const TABS = {
   step: { keys: "Alt+S", panel: stepPanel },

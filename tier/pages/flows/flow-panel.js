@@ -4,9 +4,9 @@ import { h, patch } from "../lib/dom.js";
 import { button } from "../lib/ui.js";
 import { url } from "../shell/session.js";
 import { liveForm, oneOf, pairs, uniqueName } from "./controls.js";
-import { exportFlow } from "./files.js";
+import { exportFlow } from "./import-export.js";
 import { problemText } from "./problems.js";
-import { field, t } from "./words.js";
+import { field, t } from "./texts.js";
 
 /** @param {FlowEditor} editor @returns {FlowPanel} */
 export function flowPanel({ draft, names, otherFlows }) {

@@ -1,7 +1,7 @@
 // The kinds of steps: their first settings and their exits. The server has the same in tier/flows/src/format.rs and exits.rs.
 
 import { newAction } from "../rules/actions.js";
-import { t, word } from "./words.js";
+import { t, word } from "./texts.js";
 
 /** @typedef {{name: string, label: string, isRequired: boolean, isOwn: boolean}} Exit `isOwn`: the author has named it */
 

@@ -8,9 +8,9 @@ import { moment } from "../lib/text.js";
 import { button, iconButton, table, toast } from "../lib/ui.js";
 import { call, directory, url } from "../shell/session.js";
 import { single } from "./controls.js";
-import { createFlow, exportFlow, importFlow } from "./files.js";
+import { createFlow, exportFlow, importFlow } from "./import-export.js";
 import { noBotYet, STARTERS } from "./starters.js";
-import { choices, field, t, word } from "./words.js";
+import { choices, field, t, word } from "./texts.js";
 
 /** @typedef {Api.Calls["flows"]["answer"][number]} Listed */
 

@@ -7,7 +7,7 @@ import { problemText as ruleProblemText } from "../rules/problems.js";
 import { t as ruleText } from "../rules/texts.js";
 import { noteText } from "./call-steps.js";
 import { exitLabel, stepOf } from "./kinds.js";
-import { labelOf, t, word } from "./words.js";
+import { labelOf, t, word } from "./texts.js";
 
 /** The label of a setting; "save" is a button elsewhere. @param {string} name */
 export const settingLabel = (name) => (name === "save" ? t("save_values") : labelOf(name));

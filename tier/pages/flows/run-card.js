@@ -3,7 +3,7 @@
 import { h } from "../lib/dom.js";
 import { facts } from "../lib/ui.js";
 import { call } from "../shell/session.js";
-import { outcomeText, t, word } from "./words.js";
+import { outcomeText, t, word } from "./texts.js";
 
 /** It holds for every conversation of this window. */
 let isWayShown = false;

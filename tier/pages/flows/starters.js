@@ -3,8 +3,8 @@
 import { h } from "../lib/dom.js";
 import { url } from "../shell/session.js";
 import { sendersOf, targetsOf } from "./call-steps.js";
-import { MADE_UP_CALLER } from "./circumstances.js";
-import { t } from "./words.js";
+import { MADE_UP_CALLER } from "./testing/settings.js";
+import { t } from "./texts.js";
 
 const MENU_CHOICES = 3;
 /** Carriers end an unanswered call after one to three minutes. */

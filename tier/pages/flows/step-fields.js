@@ -3,12 +3,12 @@
 import { h } from "../lib/dom.js";
 import { fields } from "../lib/form.js";
 import { button } from "../lib/ui.js";
-import { actionStepFields, offerOf } from "./action-step.js";
-import { withBlanks } from "./blanks.js";
 import { callbackFields, sendLinkFields } from "./call-steps.js";
 import { condition } from "./condition.js";
 import { announce, fraction, labels, list, numbered, oneOf, pairs, seconds, single, uniqueName } from "./controls.js";
-import { choices, field, t } from "./words.js";
+import { actionStepFields, offerOf } from "./steps/action.js";
+import { choices, field, t } from "./texts.js";
+import { withBlanks } from "./variables.js";
 
 /** @param {string} group @param {string[]} values @returns {Partial<Field>} */
 const select = (group, values) => ({ type: "select", choices: choices(group, values) });

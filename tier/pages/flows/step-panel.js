@@ -3,16 +3,16 @@
 import { h, patch } from "../lib/dom.js";
 import { icon } from "../lib/icons.js";
 import { empty, iconButton, once } from "../lib/ui.js";
-import { chooseTarget, removeStep } from "./actions.js";
 import { callStepRemark, noteText } from "./call-steps.js";
 import { liveForm, uniqueName } from "./controls.js";
+import { chooseTarget, removeStep } from "./diagram/commands.js";
 import { changeStep } from "./edits.js";
 import { exitsOf, nextOf, stepOf } from "./kinds.js";
 import { problemText } from "./problems.js";
 import { noBotYet } from "./starters.js";
 import { STEP_FIELDS } from "./step-fields.js";
 import { aboutKind, kindOf, signOf } from "./summary.js";
-import { field, t, word } from "./words.js";
+import { field, t, word } from "./texts.js";
 
 /** @param {FlowEditor} editor @param {Step} step @param {import("./kinds.js").Exit} exit */
 function exitLine(editor, step, { name, label, isRequired, isOwn }) {

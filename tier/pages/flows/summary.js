@@ -3,9 +3,9 @@
 import { span } from "../lib/text.js";
 import { actionIcon, actionName, describeAction } from "../rules/actions.js";
 import { word as ruleWord } from "../rules/texts.js";
-import { sign } from "./drawing.js";
-import { describeCondition } from "./rows.js";
-import { t, word } from "./words.js";
+import { describeCondition } from "./condition-rows.js";
+import { sign } from "./icons.js";
+import { t, word } from "./texts.js";
 
 /** Each action counts as a kind of its own. @param {Step} step */
 export const kindOf = (step) => (step.kind === "action" ? actionName(step.action.kind) : word("kind", step.kind));

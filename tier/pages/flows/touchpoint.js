@@ -3,7 +3,7 @@
 import { connectorsOf, touchpointConfigOf } from "../admin/touchpoints/provider-settings.js";
 import { h } from "../lib/dom.js";
 import { call, url } from "../shell/session.js";
-import { field, t } from "./words.js";
+import { field, t } from "./texts.js";
 
 /** @param {Api.Connector[]} connectors */
 export async function flowChoice(connectors) {

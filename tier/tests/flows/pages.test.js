@@ -344,7 +344,7 @@ describe("flows in a browser", needsBrowser, () => {
     const { written, unread } = await page.evaluate(
       async ({ conditions, foreign }) => {
         const folder = document.querySelector("script[src]").src;
-        const { readRows, writeRows } = await import(new URL("../flows/rows.js", folder));
+        const { readRows, writeRows } = await import(new URL("../flows/condition-rows.js", folder));
         const written = conditions.map((one) => writeRows(one)).map((when) => ({ when, read: readRows(when) }));
         return { written, unread: foreign.filter((source) => !readRows(source)) };
       },

@@ -1,7 +1,7 @@
 // Conditions as rows of field, operator and value: written as CEL, and read back from it.
 
 import { CHANNELS } from "../shell/labels.js";
-import { choices, t, word } from "./words.js";
+import { choices, t, word } from "./texts.js";
 
 /**
  * @typedef {object} Row

@@ -1,9 +1,9 @@
 // The outline: all steps in the order of reading, for a flow that is larger than the screen.
 
-import { arrows, h, patch } from "../lib/dom.js";
-import { icon } from "../lib/icons.js";
-import { signOf } from "./summary.js";
-import { t } from "./words.js";
+import { arrows, h, patch } from "../../lib/dom.js";
+import { icon } from "../../lib/icons.js";
+import { signOf } from "../summary.js";
+import { t } from "../texts.js";
 
 const DEPTH_MAX = 4;
 

@@ -1,10 +1,10 @@
 // The circumstances of a test: the channel, the contact, the site's data and the queues' figures.
 
-import { ask } from "../lib/dialog.js";
-import { fields } from "../lib/form.js";
-import { CHANNELS } from "../shell/labels.js";
-import { list, oneOf, pairs } from "./controls.js";
-import { choices, field, t } from "./words.js";
+import { ask } from "../../lib/dialog.js";
+import { fields } from "../../lib/form.js";
+import { CHANNELS } from "../../shell/labels.js";
+import { list, oneOf, pairs } from "../controls.js";
+import { choices, field, t } from "../texts.js";
 
 /** Each run draws its splits anew. */
 export const newSeed = () => crypto.getRandomValues(new Uint32Array(1))[0];

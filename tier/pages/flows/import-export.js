@@ -3,7 +3,7 @@
 import { ask } from "../lib/dialog.js";
 import { h } from "../lib/dom.js";
 import { call, navigate, url } from "../shell/session.js";
-import { field, t } from "./words.js";
+import { field, t } from "./texts.js";
 
 const DOWNLOAD_MS = 60_000;
 

@@ -1,18 +1,18 @@
 // The test chat: a case that grows. The server runs all its inputs anew after each change.
 
-import { h, patch } from "../lib/dom.js";
-import { coalesce } from "../lib/net.js";
-import { attempt, button, facts } from "../lib/ui.js";
-import { call } from "../shell/session.js";
-import { actionLine, hasId } from "./action-step.js";
-import { linkLine } from "./call-steps.js";
+import { h, patch } from "../../lib/dom.js";
+import { coalesce } from "../../lib/net.js";
+import { attempt, button, facts } from "../../lib/ui.js";
+import { call } from "../../shell/session.js";
+import { linkLine } from "../call-steps.js";
+import { writeValue } from "../controls.js";
+import { presentStep } from "../diagram/graph.js";
+import { stepOf } from "../kinds.js";
+import { actionLine, hasId } from "../steps/action.js";
+import { outcomeText, t, word } from "../texts.js";
 import { saveAsCase } from "./cases.js";
-import { editCircumstances, isCall, newSeed } from "./circumstances.js";
-import { writeValue } from "./controls.js";
-import { presentStep } from "./graph.js";
-import { stepOf } from "./kinds.js";
-import { makeUpReply, makeUpResponse } from "./made-up.js";
-import { outcomeText, t, word } from "./words.js";
+import { editCircumstances, isCall, newSeed } from "./settings.js";
+import { makeUpReply, makeUpResponse } from "./simulated-results.js";
 
 /** The number of a ticket or a case in the test chat. */
 const MADE_UP_ID = "12345";

@@ -1,14 +1,14 @@
 // A flow's cases: their list with the results, and their expectations.
 
-import { ask } from "../lib/dialog.js";
-import { h, patch } from "../lib/dom.js";
-import { fill } from "../lib/text.js";
-import { button, iconButton, toast } from "../lib/ui.js";
-import { oneOf, pairs } from "./controls.js";
-import { freeName } from "./edits.js";
-import { exitLabel, stepOf } from "./kinds.js";
-import { lead } from "./problems.js";
-import { choices, field, t, word } from "./words.js";
+import { ask } from "../../lib/dialog.js";
+import { h, patch } from "../../lib/dom.js";
+import { fill } from "../../lib/text.js";
+import { button, iconButton, toast } from "../../lib/ui.js";
+import { oneOf, pairs } from "../controls.js";
+import { freeName } from "../edits.js";
+import { exitLabel, stepOf } from "../kinds.js";
+import { lead } from "../problems.js";
+import { choices, field, t, word } from "../texts.js";
 
 /** @param {Api.FlowMismatch} mismatch */
 export function mismatchText(mismatch) {

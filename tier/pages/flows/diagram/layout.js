@@ -3,7 +3,7 @@
 // Each step hangs on one exit that leads to it: below a main exit, or to the right of another. These make a tree, whose
 // lines never cross. Every other connection, and one that would be long, is a jump: a label in place of a line.
 
-import { exitsOf, mainExit, nextOf, stepOf } from "./kinds.js";
+import { exitsOf, mainExit, nextOf, stepOf } from "../kinds.js";
 
 /** flows.css has the same sizes. */
 const WIDTH = 264;
@@ -25,7 +25,7 @@ const TIP = 4;
 const MISHAPS = ["invalid", "timeout", "silence", "nobody", "error"];
 
 /**
- * @typedef {import("./kinds.js").Exit & {target: string, line: string}} Row an exit, and the path of its line if it has one
+ * @typedef {import("../kinds.js").Exit & {target: string, line: string}} Row an exit, and the path of its line if it has one
  * @typedef {object} Box
  * @property {Step} step
  * @property {Row[]} rows the main exit is the last

@@ -6,7 +6,7 @@ import { fold } from "../lib/folding.js";
 import { button } from "../lib/ui.js";
 import { announce, single } from "./controls.js";
 import { variablesOf } from "./kinds.js";
-import { t, word } from "./words.js";
+import { t, word } from "./texts.js";
 
 /** @typedef {{label: string, detail: string, value: string}} Blank the value is what the text gets */
 

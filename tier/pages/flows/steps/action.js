@@ -1,15 +1,15 @@
 // The step with an action: its form, and its line in the test chat. Rules have the same actions.
 
-import { addConnection } from "../admin/connections/dialog.js";
-import { h } from "../lib/dom.js";
-import { fields } from "../lib/form.js";
-import { facts } from "../lib/ui.js";
-import { actionFields } from "../rules/action-fields.js";
-import { actionIcon, actionName } from "../rules/actions.js";
-import { namesAt, variablesFor } from "../rules/variables.js";
-import { seconds } from "./controls.js";
-import { variablesOf } from "./kinds.js";
-import { field, t, word } from "./words.js";
+import { addConnection } from "../../admin/connections/dialog.js";
+import { h } from "../../lib/dom.js";
+import { fields } from "../../lib/form.js";
+import { facts } from "../../lib/ui.js";
+import { actionFields } from "../../rules/action-fields.js";
+import { actionIcon, actionName } from "../../rules/actions.js";
+import { namesAt, variablesFor } from "../../rules/variables.js";
+import { seconds } from "../controls.js";
+import { variablesOf } from "../kinds.js";
+import { field, t, word } from "../texts.js";
 
 /** The wait that a step gets with its variable. */
 const USUAL_WAIT_S = 30;
@@ -17,7 +17,7 @@ const USUAL_WAIT_S = 30;
 /** @param {Api.RuleAction} action */
 export const hasId = ({ kind }) => kind === "ticket" || kind === "case";
 
-/** @param {FlowEditor} editor @returns {import("../rules/action-fields.js").Offer} */
+/** @param {FlowEditor} editor @returns {import("../../rules/action-fields.js").Offer} */
 export const offerOf = ({ names, draft }) => ({
   blanks() {
     const blankOf = (/** @type {string} */ name) => `{vars.${name}}`;

@@ -1,12 +1,12 @@
 // The editor's keys, and their list.
 
-import { dialog } from "../lib/dialog.js";
-import { h } from "../lib/dom.js";
-import { attempt, facts } from "../lib/ui.js";
-import { chooseExit, chooseTarget, findStep, removeStep } from "./actions.js";
-import { stepOf } from "./kinds.js";
+import { dialog } from "../../lib/dialog.js";
+import { h } from "../../lib/dom.js";
+import { attempt, facts } from "../../lib/ui.js";
+import { stepOf } from "../kinds.js";
+import { t } from "../texts.js";
+import { chooseExit, chooseTarget, findStep, removeStep } from "./commands.js";
 import { neighbour } from "./layout.js";
-import { t } from "./words.js";
 
 /** @type {[keys: string, meaning: FlowTextKey][]} */
 const KEYS = [

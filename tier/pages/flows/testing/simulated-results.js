@@ -1,7 +1,7 @@
 // Made-up results for the test chat, in place of a real look-up or bot.
 
-import { ask } from "../lib/dialog.js";
-import { choices, field, t } from "./words.js";
+import { ask } from "../../lib/dialog.js";
+import { choices, field, t } from "../texts.js";
 
 /** A response with every value that a step saves, for the author to fill in. @param {Step | undefined} step */
 function skeleton(step) {

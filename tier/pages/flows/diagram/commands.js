@@ -1,13 +1,13 @@
 // The actions on the graph, for the mouse, the keys and the side panel alike.
 
-import { pick } from "../lib/dialog.js";
-import { fold } from "../lib/folding.js";
-import { toast } from "../lib/ui.js";
-import { ACTION_KINDS, newAction } from "../rules/actions.js";
-import { connect, deleteStep, freeName, insertStep, targetOf } from "./edits.js";
-import { exitLabel, exitsOf, KINDS, newStep, nextOf, stepOf } from "./kinds.js";
-import { aboutKind, kindOf, summaryOf } from "./summary.js";
-import { t } from "./words.js";
+import { pick } from "../../lib/dialog.js";
+import { fold } from "../../lib/folding.js";
+import { toast } from "../../lib/ui.js";
+import { ACTION_KINDS, newAction } from "../../rules/actions.js";
+import { connect, deleteStep, freeName, insertStep, targetOf } from "../edits.js";
+import { exitLabel, exitsOf, KINDS, newStep, nextOf, stepOf } from "../kinds.js";
+import { aboutKind, kindOf, summaryOf } from "../summary.js";
+import { t } from "../texts.js";
 
 const PICKS_IN_SIGHT = 12;
 
@@ -47,7 +47,7 @@ function palette(flow) {
   return [...steps, ...ACTION_KINDS.map((kind) => ({ ...newStep("action", "", flow), action: newAction(kind) }))];
 }
 
-/** @param {FlowEditor} editor @param {import("./edits.js").Source} source @param {Step} fresh */
+/** @param {FlowEditor} editor @param {import("../edits.js").Source} source @param {Step} fresh */
 function addStep(editor, source, fresh) {
   const taken = editor.draft.flow.steps.map((step) => step.name);
   const name = freeName(kindOf(fresh), taken);
@@ -55,7 +55,7 @@ function addStep(editor, source, fresh) {
   editor.open(name, { takesFocus: true });
 }
 
-/** Asks where an exit leads: to a new step, to one of the flow, or nowhere. @param {FlowEditor} editor @param {import("./edits.js").Source} source */
+/** Asks where an exit leads: to a new step, to one of the flow, or nowhere. @param {FlowEditor} editor @param {import("../edits.js").Source} source */
 export async function chooseTarget(editor, source) {
   const { draft } = editor;
   const former = targetOf(draft.flow, source);

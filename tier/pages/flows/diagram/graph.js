@@ -1,16 +1,16 @@
 // The graph on the screen: steps, exits with their counts, lines, and the run of the test chat.
 
-import { focus, h, patch } from "../lib/dom.js";
-import { icon } from "../lib/icons.js";
-import { number } from "../lib/text.js";
-import { once } from "../lib/ui.js";
-import { chooseTarget } from "./actions.js";
-import { sign, svg } from "./drawing.js";
-import { nextOf, stepOf } from "./kinds.js";
+import { focus, h, patch } from "../../lib/dom.js";
+import { icon } from "../../lib/icons.js";
+import { number } from "../../lib/text.js";
+import { once } from "../../lib/ui.js";
+import { sign, svg } from "../icons.js";
+import { nextOf, stepOf } from "../kinds.js";
+import { problemText } from "../problems.js";
+import { kindOf, signOf, summaryOf } from "../summary.js";
+import { t } from "../texts.js";
+import { chooseTarget } from "./commands.js";
 import { layOut } from "./layout.js";
-import { problemText } from "./problems.js";
-import { kindOf, signOf, summaryOf } from "./summary.js";
-import { t } from "./words.js";
 
 /** @typedef {import("./layout.js").Box} Box */
 /** @typedef {import("./layout.js").Row} Row */

@@ -1,15 +1,15 @@
 // A flow's versions: compare them, go back to one, or copy one into the draft.
 
-import { ask, dialog } from "../lib/dialog.js";
-import { h, patch } from "../lib/dom.js";
-import { fields } from "../lib/form.js";
-import { coalesce } from "../lib/net.js";
-import { dateTime, number } from "../lib/text.js";
-import { attempt, button, table, toast } from "../lib/ui.js";
-import { call } from "../shell/session.js";
+import { ask, dialog } from "../../lib/dialog.js";
+import { h, patch } from "../../lib/dom.js";
+import { fields } from "../../lib/form.js";
+import { coalesce } from "../../lib/net.js";
+import { dateTime, number } from "../../lib/text.js";
+import { attempt, button, table, toast } from "../../lib/ui.js";
+import { call } from "../../shell/session.js";
+import { field, t } from "../texts.js";
 import { differenceList } from "./differences.js";
 import { showRefusal } from "./publish.js";
-import { field, t } from "./words.js";
 
 /** The draft's number in a comparison. */
 const DRAFT = 0;

@@ -1,12 +1,12 @@
 // The differences between two versions, in words.
 
-import { h } from "../lib/dom.js";
-import { span } from "../lib/text.js";
-import { inputText } from "./chat.js";
-import { actionLabel, settingLabel } from "./problems.js";
-import { describeCondition } from "./rows.js";
-import { kindOf, summaryOf } from "./summary.js";
-import { t, word } from "./words.js";
+import { h } from "../../lib/dom.js";
+import { span } from "../../lib/text.js";
+import { describeCondition } from "../condition-rows.js";
+import { actionLabel, settingLabel } from "../problems.js";
+import { kindOf, summaryOf } from "../summary.js";
+import { inputText } from "../testing/chat.js";
+import { t, word } from "../texts.js";
 
 /** The settings whose values are words. */
 const WORDS = ["kind", "expects", "dates", "confirm", "target", "method", "accept"];

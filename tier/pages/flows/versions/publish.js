@@ -1,12 +1,12 @@
 // Publishing, and its refusal.
 
-import { ask, dialog } from "../lib/dialog.js";
-import { h } from "../lib/dom.js";
-import { toast } from "../lib/ui.js";
-import { call } from "../shell/session.js";
-import { mismatchText } from "./cases.js";
-import { lead, problemText } from "./problems.js";
-import { t } from "./words.js";
+import { ask, dialog } from "../../lib/dialog.js";
+import { h } from "../../lib/dom.js";
+import { toast } from "../../lib/ui.js";
+import { call } from "../../shell/session.js";
+import { lead, problemText } from "../problems.js";
+import { mismatchText } from "../testing/cases.js";
+import { t } from "../texts.js";
 
 /**
  * The problems and the failed cases, each leading to its place in the draft.

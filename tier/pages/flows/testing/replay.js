@@ -1,12 +1,12 @@
 // Replay: the last real runs against the draft.
 
-import { dialog } from "../lib/dialog.js";
-import { h, patch } from "../lib/dom.js";
-import { post } from "../lib/net.js";
-import { number } from "../lib/text.js";
-import { explain, table } from "../lib/ui.js";
-import { url } from "../shell/session.js";
-import { outcomeText, t } from "./words.js";
+import { dialog } from "../../lib/dialog.js";
+import { h, patch } from "../../lib/dom.js";
+import { post } from "../../lib/net.js";
+import { number } from "../../lib/text.js";
+import { explain, table } from "../../lib/ui.js";
+import { url } from "../../shell/session.js";
+import { outcomeText, t } from "../texts.js";
 
 const PATIENCE_MS = 60_000;
 
