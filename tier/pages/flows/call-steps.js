@@ -4,7 +4,7 @@ import { h } from "../lib/dom.js";
 import { url } from "../shell/session.js";
 import { oneOf } from "./controls.js";
 import { field, t, word } from "./texts.js";
-import { withBlanks } from "./variables.js";
+import { withVariables } from "./variables.js";
 
 /** @param {FlowNames} names */
 export const sendersOf = ({ touchpoints }) => touchpoints.filter(({ service }) => service === "sms");
@@ -22,7 +22,7 @@ export function sendLinkFields(editor) {
   const ownPageOf = (name) => targets.find((one) => one.name === name)?.page ?? "";
   return [
     field("sender", oneTouchpoint(sendersOf(editor.names))),
-    field("text", { ...withBlanks(editor), hint: t("link_text_hint") }),
+    field("text", { ...withVariables(editor), hint: t("link_text_hint") }),
     field("leads_to", { ...oneTouchpoint(targets), fills: ({ leads_to }) => ({ page: ownPageOf(leads_to) }) }),
     field("page", { hint: t("link_page_hint"), when: ({ leads_to, page }) => Boolean(page || ownPageOf(leads_to)) }),
   ];

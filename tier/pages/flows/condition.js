@@ -65,12 +65,12 @@ function rowParts(terms, row) {
   };
 }
 
-/** A row after its field or its operator has changed. @param {Terms} terms @param {Row} row @param {Row} former @returns {Row} */
-function fitted({ sorts }, row, former) {
-  const isSameField = row.field === former.field;
+/** A row after its field or its operator has changed. @param {Terms} terms @param {Row} row @param {Row} previous @returns {Row} */
+function fitted({ sorts }, row, previous) {
+  const isSameField = row.field === previous.field;
   const operators = OPERATORS[sorts[row.field]];
   const operator = operators.includes(row.operator) ? row.operator : operators[0];
-  const key = isSameField || (isOfQueue(sorts[row.field]) && isOfQueue(sorts[former.field])) ? row.key : "";
+  const key = isSameField || (isOfQueue(sorts[row.field]) && isOfQueue(sorts[previous.field])) ? row.key : "";
   const values = isSameField ? (row.values ?? [row.value].filter(Boolean)) : [];
   const [text = ""] = values;
   const number = Number.isFinite(Number(text)) ? Number(text) : 0;

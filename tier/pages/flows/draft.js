@@ -8,7 +8,7 @@ const QUIET_MS = 400;
 const RETRY_MS = 3000;
 const UNDO_MAX = 200;
 
-/** @typedef {{flow: Flow, selected: string}} Moment */
+/** @typedef {{flow: Flow, selected: string}} Snapshot */
 
 /** The last save of any draft. */
 let saving = Promise.resolve();
@@ -17,9 +17,9 @@ let saving = Promise.resolve();
 export const lastSave = () => saving;
 
 export class Draft {
-  /** @type {Moment[]} */
+  /** @type {Snapshot[]} */
   past = [];
-  /** @type {Moment[]} */
+  /** @type {Snapshot[]} */
   future = [];
   /** @type {Api.FlowReview | undefined} */
   review;
@@ -65,7 +65,7 @@ export class Draft {
   }
 
   /** @param {"undo" | "redo"} direction */
-  travel(direction) {
+  moveInHistory(direction) {
     const [from, to] = direction === "undo" ? [this.past, this.future] : [this.future, this.past];
     const moment = from.pop();
     if (!moment) return;
@@ -74,7 +74,7 @@ export class Draft {
     this.#become(moment);
   }
 
-  /** @param {Moment} moment */
+  /** @param {Snapshot} moment */
   #become({ flow, selected }) {
     this.flow = flow;
     this.selected = selected;

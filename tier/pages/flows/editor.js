@@ -80,7 +80,7 @@ export class Editor {
     listenToKeys(this, signal);
     addEventListener("beforeunload", (event) => draft.isSaved || event.preventDefault(), { signal });
     signal.addEventListener("abort", () => {
-      this.#settle();
+      this.#commitField();
       draft.save();
     });
     this.rebuild();
@@ -89,13 +89,13 @@ export class Editor {
   }
 
   /** A field that is still being edited gives its value when it is left. */
-  #settle() {
+  #commitField() {
     if (this.#content.contains(document.activeElement)) this.#content.focus();
   }
 
   /** Makes the panel anew, after a change that it has not made itself. */
   rebuild() {
-    this.#settle();
+    this.#commitField();
     this.trial = undefined;
     this.#panel = TABS[this.#tab].panel(this);
     this.#content.replaceChildren(this.#panel.element);
@@ -113,13 +113,13 @@ export class Editor {
   }
 
   leavePanel() {
-    this.#settle();
+    this.#commitField();
     this.graph.focus();
   }
 
   /** Selects a step, and moves the focus to it. @param {string} name */
   goTo(name) {
-    this.#settle();
+    this.#commitField();
     this.draft.selected = name;
     // Both have forms that the action before may have outdated.
     if (this.#tab === "step" || this.#tab === "flow") this.rebuild();
@@ -135,10 +135,10 @@ export class Editor {
   }
 
   /** @param {"undo" | "redo"} direction */
-  travel(direction) {
+  moveInHistory(direction) {
     const wasOnGraph = this.graph.element.contains(document.activeElement);
-    this.#settle();
-    this.draft.travel(direction);
+    this.#commitField();
+    this.draft.moveInHistory(direction);
     this.rebuild();
     if (wasOnGraph) this.graph.focus();
     else this.graph.reveal(this.draft.selected);
@@ -147,7 +147,7 @@ export class Editor {
   /** For the calls that read the draft on the server. */
   async save() {
     const focused = document.activeElement;
-    this.#settle();
+    this.#commitField();
     focus(focused);
     await this.draft.save();
     if (this.draft.refusal) throw this.draft.refusal;
@@ -166,7 +166,7 @@ export class Editor {
     this.#renderBar();
     this.#renderTools();
     this.#renderTabs();
-    patch(this.#notice, this.#trouble());
+    patch(this.#notice, this.#saveError());
   }
 
   #renderBar() {
@@ -193,8 +193,8 @@ export class Editor {
     const { draft, graph } = this;
     const { element } = this.#outline;
     /** @param {"undo" | "redo"} direction @param {unknown[]} moments */
-    const traveller = (direction, moments) => {
-      const control = signButton(t(direction), sign(direction), () => this.travel(direction));
+    const historyButton = (direction, moments) => {
+      const control = signButton(t(direction), sign(direction), () => this.moveInHistory(direction));
       control.ariaDisabled = String(!moments.length);
       return control;
     };
@@ -212,8 +212,8 @@ export class Editor {
       ),
       h("button", { onclick: () => findStep(this) }, sign("look_up"), t("find_step")),
       h("span", "grow"),
-      traveller("undo", draft.past),
-      traveller("redo", draft.future),
+      historyButton("undo", draft.past),
+      historyButton("redo", draft.future),
       signButton(t("zoom_out"), sign("zoom_out"), () => graph.zoom(-1)),
       signButton(t("zoom_in"), sign("zoom_in"), () => graph.zoom(1)),
     );
@@ -242,7 +242,7 @@ export class Editor {
     patch(this.#tabs, /** @type {Tab[]} */ (Object.keys(TABS)).map(tabButton));
   }
 
-  #trouble() {
+  #saveError() {
     const { draft } = this;
     if (!draft.refusal) return null;
     if (!draft.isInConflict) return h("p", "notice", t("not_saved_because", { cause: explain(draft.refusal) }));

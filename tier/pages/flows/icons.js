@@ -1,6 +1,6 @@
 // SVG elements, and the signs of the editor.
 
-const SIGNS = {
+const PATHS = {
   message: "M4 5h16v11H9l-5 4z",
   question: "M12 3a9 9 0 1 0 .01 0zM9.5 9.5a2.5 2.5 0 1 1 3.6 2.2c-.8.5-1.1 1-1.1 1.8M12 16.8v.1",
   condition: "M12 3l9 9-9 9-9-9z",
@@ -24,7 +24,7 @@ const SIGNS = {
   jump: "M4 5v4a5 5 0 0 0 5 5h11M15 9l5 5-5 5",
 };
 
-/** @typedef {keyof typeof SIGNS} Sign */
+/** @typedef {keyof typeof PATHS} IconName */
 
 /** @param {string} tag @param {Record<string, string | number>} attributes @param {Element[]} children */
 export function svg(tag, attributes, children = []) {
@@ -34,6 +34,6 @@ export function svg(tag, attributes, children = []) {
   return element;
 }
 
-/** @param {Sign} name */
+/** @param {IconName} name */
 export const sign = (name) =>
-  svg("svg", { viewBox: "0 0 24 24", "aria-hidden": "true" }, [svg("path", { d: SIGNS[name] })]);
+  svg("svg", { viewBox: "0 0 24 24", "aria-hidden": "true" }, [svg("path", { d: PATHS[name] })]);

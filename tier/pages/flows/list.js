@@ -55,7 +55,7 @@ async function newFlow() {
 }
 
 /** @param {Listed} flow */
-const standing = ({ published, has_changes }) =>
+const statusTags = ({ published, has_changes }) =>
   h(
     "span",
     "tags",
@@ -99,7 +99,7 @@ export async function showList(element) {
         found,
         [
           [t("name"), ({ id, name }) => h("a", { href: url(`/flows/${id}`) }, name)],
-          [t("version"), standing, "prose"],
+          [t("version"), statusTags, "prose"],
           [t("touchpoints"), touchpointsOf],
           [t("changed"), (flow) => [moment(flow.changed_at), flow.changed_by].filter(Boolean).join(" · ")],
           [t("actions"), controls, "controls"],

@@ -6,7 +6,7 @@ import { call } from "../shell/session.js";
 import { outcomeText, t, word } from "./texts.js";
 
 /** It holds for every conversation of this window. */
-let isWayShown = false;
+let isPathShown = false;
 
 /** @param {Api.FlowPlace} place */
 const placeText = ({ flow, step }) => (flow ? `${flow} › ${step}` : step);
@@ -29,7 +29,7 @@ export async function loadRun(id) {
   const { flow, version, variables, path, place, outcome } = await call("conversations/run", { id });
   /** @param {Event} event */
   function ontoggle({ currentTarget }) {
-    isWayShown = /** @type {HTMLDetailsElement} */ (currentTarget).open;
+    isPathShown = /** @type {HTMLDetailsElement} */ (currentTarget).open;
   }
   return () =>
     h(
@@ -42,8 +42,8 @@ export async function loadRun(id) {
       path.length > 0 &&
         h(
           "details",
-          { open: isWayShown, ontoggle },
-          h("summary", {}, t("way_taken")),
+          { open: isPathShown, ontoggle },
+          h("summary", {}, t("run_path")),
           h("ol", "steps", path.map(passageItem)),
         ),
     );

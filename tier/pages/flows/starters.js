@@ -3,7 +3,7 @@
 import { h } from "../lib/dom.js";
 import { url } from "../shell/session.js";
 import { sendersOf, targetsOf } from "./call-steps.js";
-import { MADE_UP_CALLER } from "./testing/settings.js";
+import { SAMPLE_CALLER } from "./testing/settings.js";
 import { t } from "./texts.js";
 
 const MENU_CHOICES = 3;
@@ -172,14 +172,14 @@ function insteadOfWaiting(names) {
     cases: [
       {
         name: t("starter.case_callback"),
-        facts: callFrom(MADE_UP_CALLER),
+        facts: callFrom(SAMPLE_CALLER),
         inputs: ["timeout"],
         expect: { step: callback, ending: "callback" },
       },
       { name: t("starter.case_withheld"), facts: callFrom(""), inputs: ["timeout"], expect: { step: waitOn } },
       {
         name: t("starter.case_closed"),
-        facts: callFrom(MADE_UP_CALLER),
+        facts: callFrom(SAMPLE_CALLER),
         figures: { queues: { [queue]: { open: false } } },
         expect: { step: link, ending: "link_sent" },
       },

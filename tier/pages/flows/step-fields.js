@@ -8,7 +8,7 @@ import { condition } from "./condition.js";
 import { announce, fraction, labels, list, numbered, oneOf, pairs, seconds, single, uniqueName } from "./controls.js";
 import { actionStepFields, offerOf } from "./steps/action.js";
 import { choices, field, t } from "./texts.js";
-import { withBlanks } from "./variables.js";
+import { withVariables } from "./variables.js";
 
 /** @param {string} group @param {string[]} values @returns {Partial<Field>} */
 const select = (group, values) => ({ type: "select", choices: choices(group, values) });
@@ -65,9 +65,9 @@ const connection = (editor) => (one, first) => {
   async function add() {
     const made = await offer.addConnection("http");
     if (!made) return;
-    const former = select;
+    const previous = select;
     select = selectWith(made);
-    former.element.replaceWith(select.element);
+    previous.element.replaceWith(select.element);
     announce(element);
   }
   const element = h("div", "connection-choice", select.element, button(t("new_connection"), add, { icon: "plus" }));
@@ -77,11 +77,11 @@ const connection = (editor) => (one, first) => {
 /** @type {Record<Step["kind"], (editor: FlowEditor, step: Step) => Field[]>} */
 export const STEP_FIELDS = {
   message: (editor) => [
-    field("text", withBlanks(editor)),
+    field("text", withVariables(editor)),
     field("buttons", { ...labels("button", "add_button"), hint: t("buttons_hint") }),
   ],
   question: (editor) => [
-    field("text", withBlanks(editor)),
+    field("text", withVariables(editor)),
     field("expects", select("expects", ["text", "choice", "number", "code", "email", "phone", "date"])),
     field("choices", {
       ...labels("choice", "add_choice", ["answered", "invalid", "timeout", "error"]),
@@ -96,7 +96,7 @@ export const STEP_FIELDS = {
       hint: t("dates_hint"),
     }),
     field("variable", { hint: t("variable_hint") }),
-    field("retry", { ...withBlanks(editor), hint: t("retry_hint") }),
+    field("retry", { ...withVariables(editor), hint: t("retry_hint") }),
     field("confirm", {
       ...select("confirm", ["auto", "en", "es", "de", "fr", "it", "pt", "never"]),
       when: ({ expects }) => expects !== "text",
@@ -112,12 +112,12 @@ export const STEP_FIELDS = {
   set: (editor) => [
     field("target", select("target", ["variable", "property"])),
     field("field"),
-    field("value", withBlanks(editor)),
+    field("value", withVariables(editor)),
     field("is_expression", { type: "checkbox" }),
   ],
   look_up: (editor) => [
     field("connection", { control: connection(editor) }),
-    field("address", { ...withBlanks(editor, "text"), hint: t("address_hint") }),
+    field("address", { ...withVariables(editor, "text"), hint: t("address_hint") }),
     field("method", select("method", ["get", "post"])),
     field("body", { ...pairs("field", "value"), ...onlyIf("method", "post"), hint: t("body_hint") }),
     field("save_values", { name: "save", ...pairs("variable", "path"), hint: t("save_hint") }),
@@ -128,7 +128,7 @@ export const STEP_FIELDS = {
   wait: () => [field("wait_s", seconds)],
   bot: (editor) => [
     field("bot", oneOf(editor.names.bots)),
-    field("text", { ...withBlanks(editor), hint: t("opening_hint") }),
+    field("text", { ...withVariables(editor), hint: t("opening_hint") }),
     field("person"),
     field("turns_max", whole(1, 100)),
     field("timeout_s", seconds),
@@ -161,5 +161,5 @@ export const STEP_FIELDS = {
   ],
   send_link: sendLinkFields,
   callback: callbackFields,
-  close: (editor) => [field("text", { ...withBlanks(editor), hint: t("last_text_hint") }), field("disposition")],
+  close: (editor) => [field("text", { ...withVariables(editor), hint: t("last_text_hint") }), field("disposition")],
 };

@@ -11,7 +11,7 @@ import { exitsOf, nextOf, stepOf } from "./kinds.js";
 import { problemText } from "./problems.js";
 import { noBotYet } from "./starters.js";
 import { STEP_FIELDS } from "./step-fields.js";
-import { aboutKind, kindOf, signOf } from "./summary.js";
+import { aboutKind, iconOf, kindOf } from "./summary.js";
 import { field, t, word } from "./texts.js";
 
 /** @param {FlowEditor} editor @param {Step} step @param {import("./kinds.js").Exit} exit */
@@ -62,7 +62,7 @@ export function stepPanel(editor) {
     h(
       "div",
       `bar kind-${first.kind}`,
-      signOf(first),
+      iconOf(first),
       h("div", "grow", h("h2", {}, kindOf(first)), h("small", {}, aboutKind(first))),
       iconButton("bin", t("delete_step"), () => removeStep(editor, name)),
     ),

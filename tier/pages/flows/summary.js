@@ -15,7 +15,7 @@ export const aboutKind = (step) =>
   step.kind === "action" ? ruleWord("about_action", step.action.kind) : word("about_kind", step.kind);
 
 /** @param {Step} step */
-export const signOf = (step) => (step.kind === "action" ? actionIcon(step.action.kind) : sign(step.kind));
+export const iconOf = (step) => (step.kind === "action" ? actionIcon(step.action.kind) : sign(step.kind));
 
 /** @param {Step} step @param {Flow} flow @returns {string} */
 export function summaryOf(step, flow) {

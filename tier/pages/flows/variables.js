@@ -1,4 +1,4 @@
-// A text with blanks, and the help for them.
+// A text with variables, and the help for them.
 
 import { pick } from "../lib/dialog.js";
 import { h } from "../lib/dom.js";
@@ -8,44 +8,44 @@ import { announce, single } from "./controls.js";
 import { variablesOf } from "./kinds.js";
 import { t, word } from "./texts.js";
 
-/** @typedef {{label: string, detail: string, value: string}} Blank the value is what the text gets */
+/** @typedef {{label: string, detail: string, value: string}} Variable the value is what the text gets */
 
 const FIXED = ["contact.email", "contact.phone", "contact.id", "message", "channel", "touchpoint", "subject", "page"];
 const OF_CALLS = ["data.caller", "data.dialled"];
 const MAPS = ["form", "data", "contact.properties"];
 
-/** @param {Flow} flow @returns {Blank[]} */
-export function blanksOf(flow) {
-  const blanks = [
-    { label: `{contact.name|${t("nameless")}}`, detail: t("blank_name") },
+/** @param {Flow} flow @returns {Variable[]} */
+export function variableChoices(flow) {
+  const variables = [
+    { label: `{contact.name|${t("nameless")}}`, detail: t("contact_name_variable") },
     ...variablesOf(flow).map((name) => ({ label: `{vars.${name}}`, detail: word("row_field", "vars") })),
     ...[...FIXED, ...OF_CALLS].map((name) => ({ label: `{${name}}`, detail: word("row_field", name) })),
-    ...MAPS.map((name) => ({ label: `{${name}.${t("blank_key")}}`, detail: word("row_field", name) })),
+    ...MAPS.map((name) => ({ label: `{${name}.${t("variable_key")}}`, detail: word("row_field", name) })),
   ];
-  return blanks.map((blank) => ({ ...blank, value: blank.label }));
+  return variables.map((variable) => ({ ...variable, value: variable.label }));
 }
 
-/** @param {Blank[]} blanks @param {HTMLInputElement} input */
-async function insertBlank(blanks, input) {
+/** @param {Variable[]} variables @param {HTMLInputElement} input */
+async function insertVariable(variables, input) {
   /** @param {string} query */
   const search = async (query) =>
-    blanks.filter(({ label, detail }) => fold(`${label} ${detail}`).includes(fold(query)));
-  const blank = await pick(t("insert_blank"), search, () => t("blanks_help"));
-  if (!blank) return;
+    variables.filter(({ label, detail }) => fold(`${label} ${detail}`).includes(fold(query)));
+  const variable = await pick(t("insert_variable"), search, () => t("variables_help"));
+  if (!variable) return;
   const start = input.selectionStart ?? 0;
-  input.setRangeText(blank, start, input.selectionEnd ?? start, "end");
+  input.setRangeText(variable, start, input.selectionEnd ?? start, "end");
   input.focus();
   // The author types the entry's name over its placeholder.
-  const key = blank.indexOf(`.${t("blank_key")}}`);
-  if (key >= 0) input.setSelectionRange(start + key + 1, start + blank.length - 1);
+  const key = variable.indexOf(`.${t("variable_key")}}`);
+  if (key >= 0) input.setSelectionRange(start + key + 1, start + variable.length - 1);
   announce(input);
 }
 
-/** @param {() => Blank[]} blanks @param {"text" | "textarea"} type @returns {Required<Pick<Field, "control">>} */
-export const offering = (blanks, type = "textarea") => ({
+/** @param {() => Variable[]} variables @param {"text" | "textarea"} type @returns {Required<Pick<Field, "control">>} */
+export const offering = (variables, type = "textarea") => ({
   control(one, value) {
     const { element, input, read } = single({ ...one, type }, value);
-    const insert = button(t("insert_blank"), () => insertBlank(blanks(), input), { look: "quiet" });
+    const insert = button(t("insert_variable"), () => insertVariable(variables(), input), { look: "quiet" });
     element.classList.add("has-variables");
     input.after(h("div", "aside", insert));
     return { element, read };
@@ -53,4 +53,4 @@ export const offering = (blanks, type = "textarea") => ({
 });
 
 /** A text of a flow. @param {FlowEditor} editor @param {"text" | "textarea"} [type] */
-export const withBlanks = (editor, type) => offering(() => blanksOf(editor.draft.flow), type);
+export const withVariables = (editor, type) => offering(() => variableChoices(editor.draft.flow), type);

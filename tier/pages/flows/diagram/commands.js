@@ -58,7 +58,7 @@ function addStep(editor, source, fresh) {
 /** Asks where an exit leads: to a new step, to one of the flow, or nowhere. @param {FlowEditor} editor @param {import("../edits.js").Source} source */
 export async function chooseTarget(editor, source) {
   const { draft } = editor;
-  const former = targetOf(draft.flow, source);
+  const previous = targetOf(draft.flow, source);
   /** @param {string | undefined} name */
   function leadTo(name) {
     if (name === undefined) return;
@@ -66,12 +66,12 @@ export async function chooseTarget(editor, source) {
     if (!source) editor.goTo(name);
   }
   const fresh = palette(draft.flow).map((step) => ({
-    label: t(former ? "insert_kind" : "new_kind", { kind: kindOf(step) }),
+    label: t(previous ? "insert_kind" : "new_kind", { kind: kindOf(step) }),
     detail: aboutKind(step),
     value: () => addStep(editor, source, step),
   }));
   const existing = stepItems(editor).map((item) => ({ ...item, value: () => leadTo(item.value) }));
-  const cut = former && source ? [{ label: t("disconnect"), detail: former, value: () => leadTo("") }] : [];
+  const cut = previous && source ? [{ label: t("disconnect"), detail: previous, value: () => leadTo("") }] : [];
   const title = source
     ? t("exit_leads_to", { step: source.step, exit: exitLabel(stepOf(draft.flow, source.step), source.exit) })
     : t("first_step_is");

@@ -7,7 +7,7 @@ import { once } from "../../lib/ui.js";
 import { sign, svg } from "../icons.js";
 import { nextOf, stepOf } from "../kinds.js";
 import { problemText } from "../problems.js";
-import { kindOf, signOf, summaryOf } from "../summary.js";
+import { iconOf, kindOf, summaryOf } from "../summary.js";
 import { t } from "../texts.js";
 import { chooseTarget } from "./commands.js";
 import { layOut } from "./layout.js";
@@ -20,7 +20,7 @@ const ZOOMS = [0.25, 0.4, 0.55, 0.7, 0.85, 1, 1.25];
 const MARGIN = 24;
 
 /** The step of this flow at which a trial stands; in a sub-flow, the step that has called it. @param {Flow} flow @param {Api.FlowTrial} trial */
-export function presentStep(flow, { place, path }) {
+export function currentStep(flow, { place, path }) {
   if (!place.flow) return place.step;
   const last = path.findLast((passage) => !passage.flow);
   const step = last && stepOf(flow, last.step);
@@ -140,7 +140,7 @@ export class Graph {
         h(
           "span",
           "bar",
-          signOf(step),
+          iconOf(step),
           h("strong", "clip grow", step.name),
           this.#counter(step.name, ""),
           problems.length > 0 && h("span", "faults", icon("warning"), problems.length),
@@ -164,7 +164,7 @@ export class Graph {
       draft.flow,
       (step, exit) => this.#count(step, exit) > 0 || this.#isTried(step, exit),
     );
-    const present = trial ? presentStep(draft.flow, trial) : "";
+    const present = trial ? currentStep(draft.flow, trial) : "";
     const lines = boxes.flatMap(({ step, rows }) =>
       rows
         .filter(({ line }) => line)

@@ -22,7 +22,7 @@ const CORNER = 6;
 const TIP = 4;
 
 /** A step hangs on one of these only if no ordinary exit leads to it. */
-const MISHAPS = ["invalid", "timeout", "silence", "nobody", "error"];
+const FAILURE_EXITS = ["invalid", "timeout", "silence", "nobody", "error"];
 
 /**
  * @typedef {import("../kinds.js").Exit & {target: string, line: string}} Row an exit, and the path of its line if it has one
@@ -49,22 +49,22 @@ function newBox(step, isTaken) {
 const isMain = (box, row) => row.name === mainExit(box.step);
 
 /** Gives parents to all that a root leads to, each by its shortest way. @param {Box} root @param {Map<string, Box>} loose */
-function hang(root, loose) {
+function assignParents(root, loose) {
   /** @type {{box: Box, row: Row}[]} */
   const ordinary = [];
   /** @type {typeof ordinary} */
-  const mishaps = [];
+  const failures = [];
   /** @param {Box} box */
   function visit(box) {
     loose.delete(box.step.name);
     for (const row of box.rows) {
-      const waiting = !row.isOwn && MISHAPS.includes(row.name) ? mishaps : ordinary;
+      const waiting = !row.isOwn && FAILURE_EXITS.includes(row.name) ? failures : ordinary;
       waiting.push({ box, row });
     }
   }
   visit(root);
   for (;;) {
-    const parent = ordinary.shift() ?? mishaps.shift();
+    const parent = ordinary.shift() ?? failures.shift();
     if (!parent) return;
     const child = loose.get(parent.row.target);
     if (!child) continue;
@@ -82,7 +82,7 @@ function roots(flow, boxes) {
   for (const name of [flow.start, ...names.filter((one) => !targets.has(one)), ...names]) {
     const root = loose.get(name);
     if (!root) continue;
-    hang(root, loose);
+    assignParents(root, loose);
     found.push(root);
   }
   return found;
@@ -137,7 +137,7 @@ export function layOut(flow, isTaken) {
   function place(box, column, least) {
     const beside = childrenOf(box).filter(({ row }) => !isMain(box, row));
     const below = childrenOf(box).find(({ row }) => isMain(box, row));
-    // The lines of former steps have left the gutter before this step's begin.
+    // The lines of previous steps have left the gutter before this step's begin.
     const clear = beside.length ? (free[column + 1] ?? 0) + ENTRY - rowOffset(box, beside[0].row) : 0;
     box.column = column;
     box.x = MARGIN + column * (WIDTH + GUTTER);
@@ -145,9 +145,9 @@ export function layOut(flow, isTaken) {
     free[column] = box.y + box.height + GAP;
     boxes.push(box);
     for (const [at, { row, child }] of beside.entries()) {
-      // A branch of several steps begins below all former ones, so that it can be read as a whole.
-      const former = childrenOf(child).length ? free.slice(column + 1) : [];
-      place(child, column + 1, Math.max(box.y + rowOffset(box, row) - ENTRY, ...former));
+      // A branch of several steps begins below all previous ones, so that it can be read as a whole.
+      const previous = childrenOf(child).length ? free.slice(column + 1) : [];
+      place(child, column + 1, Math.max(box.y + rowOffset(box, row) - ENTRY, ...previous));
       row.line = sideLine(box, row, child, (beside.length - at) / (beside.length + 1));
     }
     if (!below) return;

@@ -2,7 +2,7 @@
 
 import { arrows, h, patch } from "../../lib/dom.js";
 import { icon } from "../../lib/icons.js";
-import { signOf } from "../summary.js";
+import { iconOf } from "../summary.js";
 import { t } from "../texts.js";
 
 const DEPTH_MAX = 4;
@@ -25,7 +25,7 @@ export function outline(editor) {
           tabindex: name === selected ? 0 : -1,
           onclick: () => editor.goTo(name),
         },
-        signOf(step),
+        iconOf(step),
         h("span", "clip grow", name),
         faulty.has(name) && h("span", "faults", icon("warning")),
       ),

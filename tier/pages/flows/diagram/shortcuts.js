@@ -73,8 +73,8 @@ function actionOf(editor, { key: pressed, target, ctrlKey, metaKey, shiftKey, al
   // A field with text has its own undo.
   if (target.matches("textarea, input:not([type=checkbox])")) return;
   if (!ctrlKey && !metaKey) return editor.graph.element.contains(target) ? graphAction(editor, key) : undefined;
-  if (key === "y" || (key === "z" && shiftKey)) return () => editor.travel("redo");
-  return key === "z" ? () => editor.travel("undo") : undefined;
+  if (key === "y" || (key === "z" && shiftKey)) return () => editor.moveInHistory("redo");
+  return key === "z" ? () => editor.moveInHistory("undo") : undefined;
 }
 
 /** @param {FlowEditor} editor @param {AbortSignal} signal */

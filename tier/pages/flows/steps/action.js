@@ -20,11 +20,11 @@ export const hasId = ({ kind }) => kind === "ticket" || kind === "case";
 /** @param {FlowEditor} editor @returns {import("../../rules/action-fields.js").Offer} */
 export const offerOf = ({ names, draft }) => ({
   blanks() {
-    const blankOf = (/** @type {string} */ name) => `{vars.${name}}`;
+    const placeholderOf = (/** @type {string} */ name) => `{vars.${name}}`;
     const variables = variablesOf(draft.flow).map((name) => ({
       label: `${word("row_field", "vars")}: ${name}`,
-      detail: blankOf(name),
-      value: blankOf(name),
+      detail: placeholderOf(name),
+      value: placeholderOf(name),
     }));
     return [...variables, ...variablesFor(namesAt(names.terms, "flow").filter((name) => name !== "vars"))];
   },

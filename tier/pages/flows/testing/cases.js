@@ -51,15 +51,15 @@ export async function saveAsCase(editor, sample, { path, place, outcome, variabl
   const isSteady = (/** @type {Api.FlowPassage} */ one) =>
     drawn.every((other) => other.step !== one.step || other.exit === one.exit);
   const pinned = Object.fromEntries(drawn.filter(isSteady).map(({ step, exit }) => [step, exit]));
-  const former = flow.cases.find(({ name }) => name === sample.name);
+  const previous = flow.cases.find(({ name }) => name === sample.name);
   const taken = flow.cases.map(({ name }) => name);
   const one = {
     ...sample,
-    name: former?.name ?? freeName(place.step, taken),
+    name: previous?.name ?? freeName(place.step, taken),
     facts: { ...sample.facts, splits: { ...sample.facts.splits, ...pinned } },
-    expect: { step: place.step, ending: outcome?.ending ?? null, says: former?.expect.says ?? [], variables },
+    expect: { step: place.step, ending: outcome?.ending ?? null, says: previous?.expect.says ?? [], variables },
   };
-  const saved = await editCase(editor, one, former?.name);
+  const saved = await editCase(editor, one, previous?.name);
   if (saved) toast(t("case_saved", saved));
 }
 

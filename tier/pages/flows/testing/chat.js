@@ -6,16 +6,16 @@ import { attempt, button, facts } from "../../lib/ui.js";
 import { call } from "../../shell/session.js";
 import { linkLine } from "../call-steps.js";
 import { writeValue } from "../controls.js";
-import { presentStep } from "../diagram/graph.js";
+import { currentStep } from "../diagram/graph.js";
 import { stepOf } from "../kinds.js";
 import { actionLine, hasId } from "../steps/action.js";
 import { outcomeText, t, word } from "../texts.js";
 import { saveAsCase } from "./cases.js";
-import { editCircumstances, isCall, newSeed } from "./settings.js";
-import { makeUpReply, makeUpResponse } from "./simulated-results.js";
+import { editTestSettings, isCall, newSeed } from "./settings.js";
+import { simulateReply, simulateResponse } from "./simulated-results.js";
 
 /** The number of a ticket or a case in the test chat. */
-const MADE_UP_ID = "12345";
+const SAMPLE_ID = "12345";
 
 /** An input in words. @param {Api.FlowInput} input */
 export function inputText(input) {
@@ -81,7 +81,7 @@ export function chatPanel(editor) {
     editor.trial = answer?.trial;
     editor.render();
     log.scrollTop = log.scrollHeight;
-    if (answer) editor.graph.reveal(presentStep(draft.flow, answer.trial));
+    if (answer) editor.graph.reveal(currentStep(draft.flow, answer.trial));
   });
 
   const inputs = () => editor.sample.inputs.slice(0, fitting);
@@ -111,21 +111,21 @@ export function chatPanel(editor) {
   /** @param {Api.FlowTrial} trial */
   function movesOf({ awaited, lines, place, outcome }) {
     const runOut = button(t("run_out"), () => give("timeout"), { look: "quiet" });
-    const fail = button(t("let_fail"), () => give({ failure: t("made_up_failure") }));
+    const fail = button(t("let_fail"), () => give({ failure: t("simulated_failure") }));
     if (outcome?.ending === "link_sent" || outcome?.ending === "callback") return [fail];
     if (awaited === "agent") return [button(t("agent_takes"), () => give("taken")), runOut];
     if (awaited === "action") {
       const last = lines.findLast((line) => "action" in line);
-      const done = last && hasId(last.action) ? MADE_UP_ID : "";
+      const done = last && hasId(last.action) ? SAMPLE_ID : "";
       return [button(t("let_succeed"), () => give({ done })), fail, runOut];
     }
     if (awaited === "response" || awaited === "bot") {
       const step = place.flow ? undefined : stepOf(draft.flow, place.step);
-      const makeUp = async () => {
-        const result = await (awaited === "bot" ? makeUpReply() : makeUpResponse(step));
+      const simulate = async () => {
+        const result = await (awaited === "bot" ? simulateReply() : simulateResponse(step));
         if (result) await give(result);
       };
-      return [button(t("call_for_real"), callForReal), button(t("make_up"), makeUp), fail];
+      return [button(t("call_for_real"), callForReal), button(t("simulate_result"), simulate), fail];
     }
     if (awaited !== "customer") return [];
     const spoken = lines.slice(lines.findLastIndex((line) => "input" in line) + 1);
@@ -143,7 +143,7 @@ export function chatPanel(editor) {
     form.hidden = isCall(sample.facts);
     patch(
       head,
-      button(t("circumstances"), () => editCircumstances(editor).then(run)),
+      button(t("test_settings"), () => editTestSettings(editor).then(run)),
       h("small", "clip grow", about.filter(Boolean).join(" · ")),
       trial &&
         sample.inputs.length > 0 &&

@@ -8,7 +8,7 @@ import { explain, table } from "../../lib/ui.js";
 import { url } from "../../shell/session.js";
 import { outcomeText, t } from "../texts.js";
 
-const PATIENCE_MS = 60_000;
+const TIMEOUT_MS = 60_000;
 
 /** @typedef {Api.Calls["flows/replay"]["answer"]} Replay */
 
@@ -49,7 +49,7 @@ export async function showReplay(editor) {
   const result = h("div", { class: "stack", role: "status" }, h("p", "none", t("replaying")));
   dialog(t("replay"), h("div", "stack", h("p", "muted", t("replay_text")), result), "wide");
   try {
-    patch(result, report(await post(url("/api/flows/replay"), { id: editor.draft.id }, {}, PATIENCE_MS)));
+    patch(result, report(await post(url("/api/flows/replay"), { id: editor.draft.id }, {}, TIMEOUT_MS)));
   } catch (error) {
     patch(result, h("p", "bad", explain(error)));
   }

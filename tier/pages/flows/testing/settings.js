@@ -13,7 +13,7 @@ export const newSeed = () => crypto.getRandomValues(new Uint32Array(1))[0];
 export const isCall = ({ channel }) => channel === "voice";
 
 /** A number that Spain gives to nobody. */
-export const MADE_UP_CALLER = "+34500000000";
+export const SAMPLE_CALLER = "+34500000000";
 
 /** @param {Flow} flow */
 const isTestedWithCalls = ({ cases }) => cases.length > 0 && cases.every(({ facts }) => isCall(facts));
@@ -29,7 +29,7 @@ export const newCase = (flow) => ({
     country: "",
     contact: { name: "", id: "", email: "", phone: "", properties: {} },
     form: {},
-    data: isTestedWithCalls(flow) ? { caller: MADE_UP_CALLER, dialled: "" } : {},
+    data: isTestedWithCalls(flow) ? { caller: SAMPLE_CALLER, dialled: "" } : {},
     seed: newSeed(),
     splits: {},
   },
@@ -89,12 +89,12 @@ function withValues(sample, values) {
 }
 
 /** Resolves when the dialog closes. @param {FlowEditor} editor */
-export function editCircumstances(editor) {
+export function editTestSettings(editor) {
   const { facts, figures } = editor.sample;
   const queues = Object.entries(figures.queues).map(([queue, one]) => ({ queue, ...one }));
   const { caller = "", dialled = "", ...headers } = facts.data;
-  const ofCall = isCall(facts) ? { caller, dialled, data: headers } : { caller: MADE_UP_CALLER };
-  const asked = ask(t("circumstances"), {
+  const ofCall = isCall(facts) ? { caller, dialled, data: headers } : { caller: SAMPLE_CALLER };
+  const asked = ask(t("test_settings"), {
     fields: [
       field("channel", { type: "select", choices: choices("channel", CHANNELS) }),
       field("row_field.data.caller", { name: "caller", hint: t("caller_hint"), when: isCall }),

@@ -30,8 +30,8 @@ function readJson(text) {
 }
 
 /** @param {Step | undefined} step @returns {Promise<Api.FlowInput | undefined>} */
-export async function makeUpResponse(step) {
-  const values = await ask(t("make_up"), {
+export async function simulateResponse(step) {
+  const values = await ask(t("simulate_result"), {
     fields: [
       field("response_body", { type: "textarea" }),
       field("status", { type: "number", min: 100, max: 599, required: true, hint: t("status_hint") }),
@@ -44,8 +44,8 @@ export async function makeUpResponse(step) {
 }
 
 /** @returns {Promise<Api.FlowInput | undefined>} */
-export async function makeUpReply() {
-  const values = await ask(t("make_up"), {
+export async function simulateReply() {
+  const values = await ask(t("simulate_result"), {
     fields: [
       field("text", { type: "textarea" }),
       field("bot_next", { type: "select", choices: choices("bot_next", ["continue", "hand_over", "close"]) }),

@@ -158,11 +158,11 @@ export const flows = {
   variables_hint:
     '3 is a number, true and false are Booleans, and "3" is text. In a sub-flow, also list the variables that come from the calling flow.',
   attach_hint: "To put a published flow to use, select it in a touchpoint:",
-  insert_blank: "Insert variable",
-  blanks_help:
+  insert_variable: "Insert variable",
+  variables_help:
     "Variables are filled in for each customer. The text after | is used if the value is missing. Write {{ for a literal brace.",
-  blank_name: "The contact’s name, or “there” if it is unknown",
-  blank_key: "NAME",
+  contact_name_variable: "The contact’s name, or “there” if it is unknown",
+  variable_key: "NAME",
   nameless: "there",
   buttons: "Buttons",
   button: "Button",
@@ -393,7 +393,7 @@ export const flows = {
   chat_hint:
     "Write the customer’s first message. The diagram highlights the path. Nothing is sent to customers or agents.",
   write_as_customer: "Write as the customer",
-  circumstances: "Test settings",
+  test_settings: "Test settings",
   country: "Country",
   country_hint: "A country code such as ES, used to read national phone numbers.",
   is_agent_available: "The agent named in an Assign step is available",
@@ -410,11 +410,11 @@ export const flows = {
   run_out: "Simulate timeout",
   agent_takes: "Simulate agent accepting",
   call_for_real: "Send real request",
-  make_up: "Simulate result",
+  simulate_result: "Simulate result",
   let_fail: "Simulate failure",
   let_succeed: "Simulate success",
   only_shown: "Not run in a test",
-  made_up_failure: "simulated failure",
+  simulated_failure: "simulated failure",
   response_body: "Response body (JSON)",
   status: "Status",
   status_hint: "200 takes the “Found” exit, 404 “Rejected”, and 500 “Error”.",
@@ -531,7 +531,7 @@ export const flows = {
 
   // A conversation's card
   run_is_at: "Now at “{step}”",
-  way_taken: "Path",
+  run_path: "Path",
 
   // The flows to start from
   "starter.hello": "Hello",

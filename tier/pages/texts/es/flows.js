@@ -159,11 +159,11 @@ export const flows = {
   variables_hint:
     '3 es un número, true y false son booleanos y "3" es texto. En un subflujo, incluye también las variables que vienen del flujo que lo llama.',
   attach_hint: "Para usar un flujo publicado, selecciónalo en un punto de contacto:",
-  insert_blank: "Insertar variable",
-  blanks_help:
+  insert_variable: "Insertar variable",
+  variables_help:
     "Las variables se rellenan para cada cliente. El texto tras | se usa si falta el valor. Escribe {{ para mostrar una llave.",
-  blank_name: "El nombre del contacto, o «cliente» si se desconoce",
-  blank_key: "NOMBRE",
+  contact_name_variable: "El nombre del contacto, o «cliente» si se desconoce",
+  variable_key: "NOMBRE",
   nameless: "cliente",
   buttons: "Botones",
   button: "Botón",
@@ -400,7 +400,7 @@ export const flows = {
   chat_hint:
     "Escribe el primer mensaje del cliente. El diagrama resalta el recorrido. No se envía nada a clientes ni a agentes.",
   write_as_customer: "Escribe como el cliente",
-  circumstances: "Ajustes de la prueba",
+  test_settings: "Ajustes de la prueba",
   country: "País",
   country_hint: "Un código de país como ES, para interpretar los números de teléfono nacionales.",
   is_agent_available: "El agente indicado en un paso Asignar está disponible",
@@ -417,11 +417,11 @@ export const flows = {
   run_out: "Simular tiempo agotado",
   agent_takes: "Simular que un agente acepta",
   call_for_real: "Enviar petición real",
-  make_up: "Simular resultado",
+  simulate_result: "Simular resultado",
   let_fail: "Simular fallo",
   let_succeed: "Simular éxito",
   only_shown: "No se ejecuta en una prueba",
-  made_up_failure: "fallo simulado",
+  simulated_failure: "fallo simulado",
   response_body: "Cuerpo de la respuesta (JSON)",
   status: "Estado",
   status_hint: "200 toma la salida «Encontrado», 404 «Rechazado» y 500 «Error».",
@@ -541,7 +541,7 @@ export const flows = {
 
   // A conversation's card
   run_is_at: "Ahora en «{step}»",
-  way_taken: "Recorrido",
+  run_path: "Recorrido",
 
   // The flows to start from
   "starter.hello": "Hola",
