@@ -6,7 +6,6 @@ import { fields } from "../lib/form.js";
 import { button, toast } from "../lib/ui.js";
 import { hasKey, isOfQueue, OF_FLOWS, OPERATORS, readRows, valueKind, writeRows } from "./condition-rows.js";
 import { announce, list, single } from "./controls.js";
-import { variablesOf } from "./kinds.js";
 import { choices, field, t } from "./texts.js";
 
 /**
@@ -158,7 +157,7 @@ function keysOf({ names, draft }, name) {
   if (isOfQueue(OF_FLOWS.sorts[name])) return names.queues;
   // A sub-flow may set further variables.
   const knowsAll = !draft.flow.steps.some(({ kind }) => kind === "sub_flow");
-  return name === "vars" && knowsAll ? variablesOf(draft.flow) : [];
+  return name === "vars" && knowsAll ? draft.variables : [];
 }
 
 /** A flow's condition. @param {FlowEditor} editor */

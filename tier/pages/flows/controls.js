@@ -5,9 +5,9 @@ import { fields } from "../lib/form.js";
 import { icon } from "../lib/icons.js";
 import { addStyles } from "../lib/styles.js";
 import { toast } from "../lib/ui.js";
-import { freeName } from "./edits.js";
 import { sign } from "./icons.js";
-import { field, t } from "./texts.js";
+import { freeName } from "./model.js";
+import { choices, field, t } from "./texts.js";
 
 await addStyles("builder");
 
@@ -198,3 +198,15 @@ export const pairs = (name, value, { isTyped = false } = {}) => ({
     return { element, read: () => Object.fromEntries(named().map((pair) => [pair.name, valueOfPair(pair)])) };
   },
 });
+
+/** @param {string} group @param {string[]} values @returns {Partial<Field>} */
+export const select = (group, values) => ({ type: "select", choices: choices(group, values) });
+
+/** @param {number} min @param {number} max @returns {Partial<Field>} */
+export const whole = (min, max) => ({ type: "number", min, max, required: true });
+
+/** @param {string} name @param {unknown} value @returns {Partial<Field>} */
+export const onlyIf = (name, value) => ({ when: (values) => values[name] === value });
+
+/** @param {{name: string}[]} entries */
+export const namesOf = (entries) => entries.map(({ name }) => name);

@@ -2,7 +2,8 @@
 
 import { coalesce, Problem } from "../lib/net.js";
 import { call } from "../shell/session.js";
-import { stepOf } from "./kinds.js";
+import { variablesOf } from "./kinds.js";
+import { stepOf } from "./model.js";
 
 const QUIET_MS = 400;
 const RETRY_MS = 3000;
@@ -42,6 +43,10 @@ export class Draft {
     this.selected = draft.start;
     this.#saved = draft;
     this.#keepSelection();
+  }
+
+  get variables() {
+    return variablesOf(this.flow);
   }
 
   get isSaved() {

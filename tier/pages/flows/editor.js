@@ -210,7 +210,7 @@ export class Editor {
         icon("bullets"),
         t("outline"),
       ),
-      h("button", { onclick: () => findStep(this) }, sign("look_up"), t("find_step")),
+      h("button", { onclick: () => findStep(this) }, sign("search"), t("find_step")),
       h("span", "grow"),
       historyButton("undo", draft.past),
       historyButton("redo", draft.future),

@@ -1,15 +1,9 @@
 // Changes of a flow. Each keeps the exits and the cases in step with the names.
 
-import { exitsOf, mainExit, nextOf, ownExits, stepOf } from "./kinds.js";
+import { exitsOf, mainExit, ownExits } from "./kinds.js";
+import { nextOf, stepOf } from "./model.js";
 
 /** @typedef {{step: string, exit: string} | null} Source an exit, or the flow's start */
-
-/** The wish, or else the wish with the first free number. @param {string} wish @param {string[]} taken */
-export function freeName(wish, taken) {
-  let name = wish;
-  for (let number = 2; taken.includes(name); number++) name = `${wish} ${number}`;
-  return name;
-}
 
 /** @template Value @param {Record<string, Value>} entries @param {string} from @param {string} to */
 const withKeyRenamed = (entries, from, to) =>

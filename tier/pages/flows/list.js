@@ -9,7 +9,8 @@ import { button, iconButton, table, toast } from "../lib/ui.js";
 import { call, directory, url } from "../shell/session.js";
 import { single } from "./controls.js";
 import { createFlow, exportFlow, importFlow } from "./import-export.js";
-import { noBotYet, STARTERS } from "./starters.js";
+import { STARTERS } from "./starters.js";
+import { noBotYet } from "./steps/bot.js";
 import { choices, field, t, word } from "./texts.js";
 
 /** @typedef {Api.Calls["flows"]["answer"][number]} Listed */

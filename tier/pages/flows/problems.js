@@ -5,8 +5,8 @@ import { fill } from "../lib/text.js";
 import { empty } from "../lib/ui.js";
 import { problemText as ruleProblemText } from "../rules/problems.js";
 import { t as ruleText } from "../rules/texts.js";
-import { noteText } from "./call-steps.js";
-import { exitLabel, stepOf } from "./kinds.js";
+import { exitLabel } from "./kinds.js";
+import { stepOf } from "./model.js";
 import { labelOf, t, word } from "./texts.js";
 
 /** The label of a setting; "save" is a button elsewhere. @param {string} name */
@@ -26,6 +26,9 @@ export function problemText(problem, flow) {
     exit: "exit" in problem && exitLabel(step, problem.exit),
   });
 }
+
+/** @param {Api.FlowNote} note */
+export const noteText = ({ on_call }) => word("on_call", on_call);
 
 /** A button of two lines. @param {string} title @param {Child} detail @param {() => unknown} onclick */
 export const lead = (title, detail, onclick) =>

@@ -1,8 +1,6 @@
 // The flows to start from, in the user's language and with the domain's queues. The server fills in the defaults.
 
-import { h } from "../lib/dom.js";
-import { url } from "../shell/session.js";
-import { sendersOf, targetsOf } from "./call-steps.js";
+import { sendersOf, targetsOf } from "./steps/send-link.js";
 import { SAMPLE_CALLER } from "./testing/settings.js";
 import { t } from "./texts.js";
 
@@ -189,5 +187,3 @@ function insteadOfWaiting(names) {
 
 /** @type {Record<string, (names: FlowNames) => Json>} */
 export const STARTERS = { nothing: () => ({}), menu, bot: botFirst, order: orderLookUp, call: insteadOfWaiting };
-
-export const noBotYet = () => h("p", "remark", t("no_bot"), " ", h("a", { href: url("/admin/bots") }, t("create_bot")));

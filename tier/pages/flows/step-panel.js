@@ -3,15 +3,12 @@
 import { h, patch } from "../lib/dom.js";
 import { icon } from "../lib/icons.js";
 import { empty, iconButton, once } from "../lib/ui.js";
-import { callStepRemark, noteText } from "./call-steps.js";
 import { liveForm, uniqueName } from "./controls.js";
 import { chooseTarget, removeStep } from "./diagram/commands.js";
 import { changeStep } from "./edits.js";
-import { exitsOf, nextOf, stepOf } from "./kinds.js";
-import { problemText } from "./problems.js";
-import { noBotYet } from "./starters.js";
-import { STEP_FIELDS } from "./step-fields.js";
-import { aboutKind, iconOf, kindOf } from "./summary.js";
+import { aboutKind, colourClass, definitionOf, exitsOf, iconOf, kindOf } from "./kinds.js";
+import { nextOf, stepOf } from "./model.js";
+import { noteText, problemText } from "./problems.js";
 import { field, t, word } from "./texts.js";
 
 /** @param {FlowEditor} editor @param {Step} step @param {import("./kinds.js").Exit} exit */
@@ -61,14 +58,13 @@ export function stepPanel(editor) {
     "stack",
     h(
       "div",
-      `bar kind-${first.kind}`,
+      `bar ${colourClass(first)}`,
       iconOf(first),
       h("div", "grow", h("h2", {}, kindOf(first)), h("small", {}, aboutKind(first))),
       iconButton("bin", t("delete_step"), () => removeStep(editor, name)),
     ),
-    first.kind === "bot" && !editor.names.bots.length && noBotYet(),
-    callStepRemark(editor.names, first.kind),
-    liveForm([field("name", uniqueName(taken)), ...STEP_FIELDS[first.kind](editor, first)], first, apply),
+    definitionOf(first).notice?.(editor.names),
+    liveForm([field("name", uniqueName(taken)), ...definitionOf(first).fields(editor, first)], first, apply),
     ways,
     problems,
   );

@@ -5,7 +5,6 @@ import { h } from "../lib/dom.js";
 import { fold } from "../lib/folding.js";
 import { button } from "../lib/ui.js";
 import { announce, single } from "./controls.js";
-import { variablesOf } from "./kinds.js";
 import { t, word } from "./texts.js";
 
 /** @typedef {{label: string, detail: string, value: string}} Variable the value is what the text gets */
@@ -14,11 +13,11 @@ const FIXED = ["contact.email", "contact.phone", "contact.id", "message", "chann
 const OF_CALLS = ["data.caller", "data.dialled"];
 const MAPS = ["form", "data", "contact.properties"];
 
-/** @param {Flow} flow @returns {Variable[]} */
-export function variableChoices(flow) {
+/** @param {string[]} names the flow's own variables @returns {Variable[]} */
+function variableChoices(names) {
   const variables = [
     { label: `{contact.name|${t("nameless")}}`, detail: t("contact_name_variable") },
-    ...variablesOf(flow).map((name) => ({ label: `{vars.${name}}`, detail: word("row_field", "vars") })),
+    ...names.map((name) => ({ label: `{vars.${name}}`, detail: word("row_field", "vars") })),
     ...[...FIXED, ...OF_CALLS].map((name) => ({ label: `{${name}}`, detail: word("row_field", name) })),
     ...MAPS.map((name) => ({ label: `{${name}.${t("variable_key")}}`, detail: word("row_field", name) })),
   ];
@@ -53,4 +52,4 @@ export const offering = (variables, type = "textarea") => ({
 });
 
 /** A text of a flow. @param {FlowEditor} editor @param {"text" | "textarea"} [type] */
-export const withVariables = (editor, type) => offering(() => variableChoices(editor.draft.flow), type);
+export const withVariables = (editor, type) => offering(() => variableChoices(editor.draft.variables), type);

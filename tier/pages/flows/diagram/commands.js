@@ -3,10 +3,9 @@
 import { pick } from "../../lib/dialog.js";
 import { fold } from "../../lib/folding.js";
 import { toast } from "../../lib/ui.js";
-import { ACTION_KINDS, newAction } from "../../rules/actions.js";
-import { connect, deleteStep, freeName, insertStep, targetOf } from "../edits.js";
-import { exitLabel, exitsOf, KINDS, newStep, nextOf, stepOf } from "../kinds.js";
-import { aboutKind, kindOf, summaryOf } from "../summary.js";
+import { connect, deleteStep, insertStep, targetOf } from "../edits.js";
+import { aboutKind, exitLabel, exitsOf, kindOf, palette, summaryOf } from "../kinds.js";
+import { freeName, nextOf, stepOf } from "../model.js";
 import { t } from "../texts.js";
 
 const PICKS_IN_SIGHT = 12;
@@ -39,12 +38,6 @@ const stepItems = ({ graph, draft }) =>
 export async function findStep(editor) {
   const name = await pickAmong(t("find_step"), stepItems(editor));
   if (name !== undefined) editor.goTo(name);
-}
-
-/** A nameless step of each kind, and then of each action. @param {Flow} flow @returns {Step[]} */
-function palette(flow) {
-  const steps = KINDS.filter((kind) => kind !== "action").map((kind) => newStep(kind, "", flow));
-  return [...steps, ...ACTION_KINDS.map((kind) => ({ ...newStep("action", "", flow), action: newAction(kind) }))];
 }
 
 /** @param {FlowEditor} editor @param {import("../edits.js").Source} source @param {Step} fresh */

@@ -5,9 +5,9 @@ import { icon } from "../../lib/icons.js";
 import { number } from "../../lib/text.js";
 import { once } from "../../lib/ui.js";
 import { sign, svg } from "../icons.js";
-import { nextOf, stepOf } from "../kinds.js";
+import { colourClass, exitsOf, iconOf, kindOf, mainExit, summaryOf } from "../kinds.js";
+import { nextOf, stepOf } from "../model.js";
 import { problemText } from "../problems.js";
-import { iconOf, kindOf, summaryOf } from "../summary.js";
 import { t } from "../texts.js";
 import { chooseTarget } from "./commands.js";
 import { layOut } from "./layout.js";
@@ -114,7 +114,7 @@ export class Graph {
       ...problems.map((problem) => problemText(problem, flow)),
     ];
     const look = looks({
-      [`step kind-${step.kind}`]: true,
+      [`step ${colourClass(step)}`]: true,
       selected: isSelected,
       faulty: problems.length,
       tried: this.#isTried(step.name),
@@ -160,10 +160,11 @@ export class Graph {
 
   render() {
     const { draft, trial } = this.#editor;
-    const { boxes, width, height } = layOut(
-      draft.flow,
-      (step, exit) => this.#count(step, exit) > 0 || this.#isTried(step, exit),
-    );
+    const { boxes, width, height } = layOut(draft.flow, {
+      exitsOf,
+      mainExit,
+      isTaken: (step, exit) => this.#count(step, exit) > 0 || this.#isTried(step, exit),
+    });
     const present = trial ? currentStep(draft.flow, trial) : "";
     const lines = boxes.flatMap(({ step, rows }) =>
       rows

@@ -3,7 +3,7 @@
 // Each step hangs on one exit that leads to it: below a main exit, or to the right of another. These make a tree, whose
 // lines never cross. Every other connection, and one that would be long, is a jump: a label in place of a line.
 
-import { exitsOf, mainExit, nextOf, stepOf } from "../kinds.js";
+import { nextOf, stepOf } from "../model.js";
 
 /** flows.css has the same sizes. */
 const WIDTH = 264;
@@ -25,7 +25,7 @@ const TIP = 4;
 const FAILURE_EXITS = ["invalid", "timeout", "silence", "nobody", "error"];
 
 /**
- * @typedef {import("../kinds.js").Exit & {target: string, line: string}} Row an exit, and the path of its line if it has one
+ * @typedef {import("../kinds.js").Exit & {target: string, isMain: boolean, line: string}} Row an exit, and the path of its line if it has one
  * @typedef {object} Box
  * @property {Step} step
  * @property {Row[]} rows the main exit is the last
@@ -36,17 +36,22 @@ const FAILURE_EXITS = ["invalid", "timeout", "silence", "nobody", "error"];
  * @property {number} height
  */
 
-/** @param {Step} step @param {(step: string, exit: string) => boolean} isTaken @returns {Box} */
-function newBox(step, isTaken) {
-  const rows = exitsOf(step)
-    .map((exit) => ({ ...exit, target: nextOf(step, exit.name), line: "" }))
-    .filter((row) => row.isRequired || row.isOwn || row.target || isTaken(step.name, row.name))
-    .sort((one, other) => Number(one.name === mainExit(step)) - Number(other.name === mainExit(step)));
+/**
+ * @typedef {object} ExitInfo
+ * @property {(step: Step) => import("../kinds.js").Exit[]} exitsOf
+ * @property {(step: Step) => string | undefined} mainExit
+ * @property {(step: string, exit: string) => boolean} isTaken an unconnected optional exit is shown only if runs take it
+ */
+
+/** @param {Step} step @param {ExitInfo} exits @returns {Box} */
+function newBox(step, exits) {
+  const rows = exits
+    .exitsOf(step)
+    .map((exit) => ({ ...exit, target: nextOf(step, exit.name), isMain: exit.name === exits.mainExit(step), line: "" }))
+    .filter((row) => row.isRequired || row.isOwn || row.target || exits.isTaken(step.name, row.name))
+    .sort((one, other) => Number(one.isMain) - Number(other.isMain));
   return { step, rows, column: 0, x: 0, y: 0, height: HEAD + rows.length * ROW };
 }
-
-/** @param {Box} box @param {Row} row */
-const isMain = (box, row) => row.name === mainExit(box.step);
 
 /** Gives parents to all that a root leads to, each by its shortest way. @param {Box} root @param {Map<string, Box>} loose */
 function assignParents(root, loose) {
@@ -114,13 +119,10 @@ function downLine(box, child) {
   return to - from > LINE_MAX ? "" : `M${x} ${from}V${to}M${x - 4} ${to - 5}l4 5 4-5`;
 }
 
-/**
- * @param {Flow} flow
- * @param {(step: string, exit: string) => boolean} isTaken an optional exit without a next step shows only if runs take it
- */
-export function layOut(flow, isTaken) {
+/** @param {Flow} flow @param {ExitInfo} exits */
+export function layOut(flow, exits) {
   const steps = flow.steps.filter((step) => stepOf(flow, step.name) === step);
-  const byName = new Map(steps.map((step) => [step.name, newBox(step, isTaken)]));
+  const byName = new Map(steps.map((step) => [step.name, newBox(step, exits)]));
   /** In the order of reading. @type {Box[]} */
   const boxes = [];
   /** The first free height of each column. @type {number[]} */
@@ -135,8 +137,8 @@ export function layOut(flow, isTaken) {
 
   /** @param {Box} box @param {number} column @param {number} least */
   function place(box, column, least) {
-    const beside = childrenOf(box).filter(({ row }) => !isMain(box, row));
-    const below = childrenOf(box).find(({ row }) => isMain(box, row));
+    const beside = childrenOf(box).filter(({ row }) => !row.isMain);
+    const below = childrenOf(box).find(({ row }) => row.isMain);
     // The lines of previous steps have left the gutter before this step's begin.
     const clear = beside.length ? (free[column + 1] ?? 0) + ENTRY - rowOffset(box, beside[0].row) : 0;
     box.column = column;

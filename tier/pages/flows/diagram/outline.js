@@ -2,7 +2,7 @@
 
 import { arrows, h, patch } from "../../lib/dom.js";
 import { icon } from "../../lib/icons.js";
-import { iconOf } from "../summary.js";
+import { colourClass, iconOf } from "../kinds.js";
 import { t } from "../texts.js";
 
 const DEPTH_MAX = 4;
@@ -14,12 +14,12 @@ export function outline(editor) {
   function render() {
     const { selected, review } = editor.draft;
     const faulty = new Set(review?.problems.map(({ step }) => step));
-    const items = editor.graph.boxes.map(({ step, step: { name, kind }, column }) =>
+    const items = editor.graph.boxes.map(({ step, step: { name }, column }) =>
       h(
         "button",
         {
           key: name,
-          class: `kind-${kind} depth-${Math.min(column, DEPTH_MAX)}`,
+          class: `${colourClass(step)} depth-${Math.min(column, DEPTH_MAX)}`,
           "data-item": true,
           "aria-current": name === selected ? "step" : null,
           tabindex: name === selected ? 0 : -1,

@@ -3,7 +3,7 @@
 import { dialog } from "../../lib/dialog.js";
 import { h } from "../../lib/dom.js";
 import { attempt, facts } from "../../lib/ui.js";
-import { stepOf } from "../kinds.js";
+import { stepOf } from "../model.js";
 import { t } from "../texts.js";
 import { chooseExit, chooseTarget, findStep, removeStep } from "./commands.js";
 import { neighbour } from "./layout.js";

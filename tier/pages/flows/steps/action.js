@@ -5,10 +5,10 @@ import { h } from "../../lib/dom.js";
 import { fields } from "../../lib/form.js";
 import { facts } from "../../lib/ui.js";
 import { actionFields } from "../../rules/action-fields.js";
-import { actionIcon, actionName } from "../../rules/actions.js";
+import { ACTION_KINDS, actionIcon, actionName, describeAction, newAction } from "../../rules/actions.js";
+import { word as ruleWord } from "../../rules/texts.js";
 import { namesAt, variablesFor } from "../../rules/variables.js";
 import { seconds } from "../controls.js";
-import { variablesOf } from "../kinds.js";
 import { field, t, word } from "../texts.js";
 
 /** The wait that a step gets with its variable. */
@@ -21,7 +21,7 @@ export const hasId = ({ kind }) => kind === "ticket" || kind === "case";
 export const offerOf = ({ names, draft }) => ({
   blanks() {
     const placeholderOf = (/** @type {string} */ name) => `{vars.${name}}`;
-    const variables = variablesOf(draft.flow).map((name) => ({
+    const variables = draft.variables.map((name) => ({
       label: `${word("row_field", "vars")}: ${name}`,
       detail: placeholderOf(name),
       value: placeholderOf(name),
@@ -37,7 +37,7 @@ export const offerOf = ({ names, draft }) => ({
 });
 
 /** @param {FlowEditor} editor @param {Api.RuleAction} action @returns {Field[]} */
-export const actionStepFields = (editor, action) => [
+const actionStepFields = (editor, action) => [
   field("action", { control: (_, value) => fields(actionFields(action.kind, offerOf(editor)), value) }),
   field("action_wait", { name: "wait_s", ...seconds, hint: t("action_wait_hint") }),
   field("variable", {
@@ -64,10 +64,26 @@ export function actionLine(editor, action) {
   const settings = actionFields(action.kind, offerOf(editor));
   return h(
     "div",
-    "errand kind-action",
+    "simulated-action kind-processing",
     actionIcon(action.kind),
     h("strong", {}, actionName(action.kind)),
     h("small", {}, t("only_shown")),
     facts(settings.map((one) => [one.label, settingText(one, values[one.name] ?? "")])),
   );
 }
+
+/** @type {import("./definition.js").StepDefinition<"action">} */
+export const actionStep = {
+  category: "processing",
+  icon: ({ action }) => actionIcon(action.kind),
+  defaults: () => ({ action: newAction("note"), variable: "", wait_s: 0 }),
+  exits: (step) => ({ required: ["next"], optional: step.wait_s > 0 ? ["error"] : [] }),
+  mainExit: "next",
+  variants: () => ACTION_KINDS.map((kind) => ({ action: newAction(kind) })),
+  title: ({ action }) => actionName(action.kind),
+  description: ({ action }) => ruleWord("about_action", action.kind),
+  variables: (step) => [step.variable],
+  fields: (editor, step) => actionStepFields(editor, step.action),
+  summary: ({ action }) =>
+    action.kind === "note" ? action.text : describeAction(action, "connection" in action ? action.connection : ""),
+};

@@ -5,8 +5,8 @@ import { h, patch } from "../../lib/dom.js";
 import { fill } from "../../lib/text.js";
 import { button, iconButton, toast } from "../../lib/ui.js";
 import { oneOf, pairs } from "../controls.js";
-import { freeName } from "../edits.js";
-import { exitLabel, stepOf } from "../kinds.js";
+import { exitLabel } from "../kinds.js";
+import { freeName, stepOf } from "../model.js";
 import { lead } from "../problems.js";
 import { choices, field, t, word } from "../texts.js";
 

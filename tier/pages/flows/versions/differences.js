@@ -3,8 +3,8 @@
 import { h } from "../../lib/dom.js";
 import { span } from "../../lib/text.js";
 import { describeCondition } from "../condition-rows.js";
+import { kindOf, summaryOf } from "../kinds.js";
 import { actionLabel, settingLabel } from "../problems.js";
-import { kindOf, summaryOf } from "../summary.js";
 import { inputText } from "../testing/chat.js";
 import { t, word } from "../texts.js";
 

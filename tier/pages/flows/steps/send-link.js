@@ -1,10 +1,11 @@
-// Flows on calls: the forms of the steps that need one, and the remarks on those that differ there.
+// The “Link by SMS” step in the editor.
 
-import { h } from "../lib/dom.js";
-import { url } from "../shell/session.js";
-import { oneOf } from "./controls.js";
-import { field, t, word } from "./texts.js";
-import { withVariables } from "./variables.js";
+import { h } from "../../lib/dom.js";
+import { url } from "../../shell/session.js";
+import { oneOf } from "../controls.js";
+import { pathIcon } from "../icons.js";
+import { field, t } from "../texts.js";
+import { withVariables } from "../variables.js";
 
 /** @param {FlowNames} names */
 export const sendersOf = ({ touchpoints }) => touchpoints.filter(({ service }) => service === "sms");
@@ -16,7 +17,7 @@ export const targetsOf = ({ touchpoints }) => touchpoints.filter(({ service }) =
 const oneTouchpoint = (touchpoints) => oneOf(touchpoints.map(({ name }) => name));
 
 /** @param {FlowEditor} editor @returns {Field[]} */
-export function sendLinkFields(editor) {
+function sendLinkFields(editor) {
   const targets = targetsOf(editor.names);
   /** Empty unless it is a chat. @param {string} name */
   const ownPageOf = (name) => targets.find((one) => one.name === name)?.page ?? "";
@@ -28,24 +29,6 @@ export function sendLinkFields(editor) {
   ];
 }
 
-/** @param {FlowEditor} editor @returns {Field[]} */
-export const callbackFields = ({ names }) => [
-  field("queue", { ...oneOf(names.queues, t("where_it_waits")), hint: t("callback_queue_hint") }),
-];
-
-/** @param {string} path @param {FlowTextKey} label */
-const linkTo = (path, label) => h("a", { href: url(path) }, t(label));
-
-/** A remark on a step's needs beyond its own settings. @param {FlowNames} names @param {Step["kind"]} kind */
-export function callStepRemark(names, kind) {
-  if (kind === "callback") return h("small", {}, t("needs_callbacks"), " ", linkTo("/admin/settings", "to_settings"));
-  if (kind !== "send_link" || sendersOf(names).length) return;
-  return h("p", "remark", t("needs_sms"), " ", linkTo("/admin/touchpoints", "touchpoints"));
-}
-
-/** @param {Api.FlowNote} note */
-export const noteText = ({ on_call }) => word("on_call", on_call);
-
 /** An SMS that a real run would send. @param {Api.SendLinkStep} step */
 export const linkLine = ({ sender, text, leads_to }) =>
   h(
@@ -54,3 +37,16 @@ export const linkLine = ({ sender, text, leads_to }) =>
     h("div", "by", `${t("channel.sms")} · ${sender} · ${t("only_shown")}`),
     h("div", "bubble", text, " ", h("em", {}, t("link_to", { name: leads_to }))),
   );
+
+/** @type {import("./definition.js").StepDefinition<"send_link">} */
+export const sendLinkStep = {
+  category: "ending",
+  icon: () => pathIcon("M7 3h10v18H7zM11 18h2M10 8h4M10 11.5h4"),
+  defaults: () => ({ sender: "", text: t("starter.link_text"), leads_to: "", page: "" }),
+  exits: () => ({ optional: ["error"] }),
+  notice: (names) =>
+    !sendersOf(names).length &&
+    h("p", "remark", t("needs_sms"), " ", h("a", { href: url("/admin/touchpoints") }, t("touchpoints"))),
+  fields: sendLinkFields,
+  summary: (step) => step.leads_to,
+};
