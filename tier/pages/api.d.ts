@@ -2793,12 +2793,29 @@ name: string,
 /**
  * The next step's name, by [exit](crate::exits).
  */
-exits: { [key in string]: string }, } & ({ "kind": "message" } & MessageStep | { "kind": "question" } & QuestionStep | { "kind": "condition" } & ConditionStep | { "kind": "split" } & SplitStep | { "kind": "hours" } & HoursStep | { "kind": "set" } & SetStep | { "kind": "look_up" } & LookUpStep | { "kind": "action" } & ActionStep | { "kind": "wait" } & WaitStep | { "kind": "bot" } & BotStep | { "kind": "sub_flow" } & SubFlowStep | { "kind": "return" } & ReturnStep | { "kind": "assign" } & AssignStep | { "kind": "send_link" } & SendLinkStep | { "kind": "callback" } & CallbackStep | { "kind": "close" } & CloseStep);
+exits: { [key in string]: string }, } & ({ "kind": "message" } & MessageStep | { "kind": "question" } & QuestionStep | { "kind": "condition" } & ConditionStep | { "kind": "split" } & SplitStep | { "kind": "hours" } & HoursStep | { "kind": "set" } & SetStep | { "kind": "look_up" } & LookUpStep | { "kind": "action" } & ActionStep | { "kind": "wait" } & WaitStep | { "kind": "bot" } & BotStep | { "kind": "sub_flow" } & SubFlowStep | { "kind": "return" } & ReturnStep | { "kind": "assign" } & AssignStep | { "kind": "send_link" } & SendLinkStep | { "kind": "callback" } & CallbackStep | { "kind": "close" } & CloseStep | { "kind": "send_template" } & SendTemplateStep);
 
 /**
  * The thing that a step sets.
  */
 type FlowTarget = "variable" | "property";
+
+/**
+ * A template's text for a channel and a language.
+ */
+type FlowTemplateText = {
+/**
+ * Empty for all channels.
+ */
+channel: string,
+/**
+ * Empty for all languages.
+ */
+language: string,
+/**
+ * It may contain placeholders.
+ */
+text: string, };
 
 /**
  * The results of all cases of a flow.
@@ -5690,6 +5707,23 @@ id: string,
  * Otherwise it goes to the caller alone.
  */
 to_all: boolean, };
+
+/**
+ * Sends a reply template.
+ */
+type SendTemplateStep = {
+/**
+ * The template's name, after its collection if it has one: `Orders / Shipped`.
+ */
+template: string,
+/**
+ * The copy of its texts.
+ */
+texts: Array<FlowTemplateText>,
+/**
+ * The preferred language, such as `es` or `{data.language|en}`; optional.
+ */
+language: string, };
 
 /**
  * What staff have said about the sender of an e-mail that the mail server did not verify.

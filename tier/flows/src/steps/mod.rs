@@ -14,6 +14,7 @@ pub mod message;
 pub mod question;
 pub mod return_to_caller;
 pub mod send_link;
+pub mod send_template;
 pub mod set;
 pub mod split;
 pub mod sub_flow;
@@ -96,4 +97,5 @@ step_kinds! {
     SendLink(send_link::SendLink),
     Callback(callback::Callback),
     Close(close::Close),
+    SendTemplate(send_template::SendTemplate),
 }

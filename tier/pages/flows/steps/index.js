@@ -12,6 +12,7 @@ import { messageStep } from "./message.js";
 import { questionStep } from "./question.js";
 import { returnStep } from "./return.js";
 import { sendLinkStep } from "./send-link.js";
+import { sendTemplateStep } from "./send-template.js";
 import { setStep } from "./set.js";
 import { splitStep } from "./split.js";
 import { subFlowStep } from "./sub-flow.js";
@@ -20,6 +21,7 @@ import { waitStep } from "./wait.js";
 /** @type {{[Kind in Step["kind"]]: import("./definition.js").StepDefinition<Kind>}} */
 export const STEPS = {
   message: messageStep,
+  send_template: sendTemplateStep,
   question: questionStep,
   assign: assignStep,
   condition: conditionStep,

@@ -272,6 +272,20 @@ export const flows = {
   needs_callbacks: "This step takes the “Error” exit unless callbacks are enabled:",
   last_text_hint: "A closing message. Optional.",
 
+  // Send template
+  "kind.send_template": "Send template",
+  "about_kind.send_template": "Sends a reply template in the customer’s language.",
+  template: "Template",
+  texts: "Texts",
+  any_channel: "All channels",
+  template_copy_hint: "The flow keeps a copy. After editing the template, update it here and publish again.",
+  template_language_hint:
+    "A code such as es, or a variable such as {data.language|en}. If nothing matches, the text without a language is sent, or else the first one.",
+  template_changed: "The template has changed since it was copied.",
+  update_from_template: "Update from template",
+  template_missing: "This workspace has no template with this name. The step sends the copy below.",
+  needs_template: "There are no templates yet. Create one first:",
+
   // Conditions
   when: "Condition",
   add_row: "Add a row",

@@ -274,6 +274,21 @@ export const flows = {
   needs_callbacks: "Este paso toma la salida «Error» si las devoluciones de llamada no están activadas:",
   last_text_hint: "Un mensaje de despedida. Opcional.",
 
+  // Send template
+  "kind.send_template": "Enviar plantilla",
+  "about_kind.send_template": "Envía una plantilla de respuesta en el idioma del cliente.",
+  template: "Plantilla",
+  texts: "Textos",
+  any_channel: "Todos los canales",
+  template_copy_hint: "El flujo guarda una copia. Si editas la plantilla, actualízala aquí y vuelve a publicar.",
+  template_language_hint:
+    "Un código como es, o una variable como {data.language|es}. Si no hay coincidencia, se envía el texto sin idioma o, en su defecto, el primero.",
+  template_changed: "La plantilla ha cambiado desde que se copió.",
+  update_from_template: "Actualizar desde la plantilla",
+  template_missing:
+    "Este espacio de trabajo no tiene ninguna plantilla con este nombre. El paso envía la copia que aparece debajo.",
+  needs_template: "Aún no hay plantillas. Crea una primero:",
+
   // Conditions
   when: "Condición",
   add_row: "Añadir una fila",
