@@ -1,4 +1,4 @@
-//! A customer's wish for a person, which no virtual agent is asked about.
+//! Detects that a customer asks for a human agent, without consulting the bot.
 //! The words are English, Spanish, French, German, Italian and Portuguese.
 
 use crate::plain::words;
@@ -11,7 +11,7 @@ const PERSONS: &str = "human person agent operator representative someone somebo
     mensch menschen mitarbeiter mitarbeiterin berater umano operatore qualcuno pessoa atendente alguem";
 const SPEAKING: &str = "talk speak chat connect transfer hablar pasame paseme pasarme parler sprechen reden verbinden \
     parlare falar";
-/// With these alone, a person's word is a wish.
+/// A word from `PERSONS` is a request if only these words surround it.
 const FILLERS: &str = "i d a an the want need like would get give me please pls now real live being can just \
     quiero necesito un una el por favor real ya je veux une s il vous plait ich will mochte einen ein bitte \
     voglio per favore quero um uma";

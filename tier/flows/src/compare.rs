@@ -9,26 +9,25 @@ use std::collections::{BTreeMap, BTreeSet};
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, ts_rs::TS)]
 #[serde(rename_all = "snake_case")]
 #[ts(rename = "FlowPart")]
+#[allow(missing_docs)]
 pub enum Part {
     /// Its own settings.
     Flow,
-    /// A step.
     Step,
-    /// A case.
     Case,
 }
 
 /// A setting that differs; without a field, a whole step or case that only one version has.
 #[derive(Debug, Clone, PartialEq, Serialize, ts_rs::TS)]
 #[ts(rename = "FlowDifference")]
+#[allow(missing_docs)]
 pub struct Difference {
     /// The kind of the part.
     pub part: Part,
-    /// Its name.
     pub name: String,
     /// The field of the file, such as `text` or `exits.next`.
     pub field: String,
-    /// The former value; null if there was none.
+    /// The previous value; null if there was none.
     #[ts(type = "unknown")]
     pub before: Value,
     /// The new one.
@@ -36,7 +35,7 @@ pub struct Difference {
     pub after: Value,
 }
 
-/// The differences, by part and name. The order of steps is none.
+/// The differences, by part and name. The order of steps is ignored.
 #[must_use]
 pub fn differences(before: &Flow, after: &Flow) -> Vec<Difference> {
     let (before, after) = (parts(before), parts(after));

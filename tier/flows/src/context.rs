@@ -1,11 +1,11 @@
-//! The data that a rule's condition and blanks read.
+//! The data that a rule's condition and placeholders read.
 
 use crate::facts::{Facts, Variables};
 use crate::format::choice;
 use serde::Serialize;
 
 choice! {
-    /// The cause for which actions run.
+    /// The event that triggers actions.
     #[ts(rename = "RuleEvent")]
     pub enum Event {
         /// A conversation has started.
@@ -52,8 +52,9 @@ impl Event {
 
 /// All that a rule can name. An unknown text is empty, and an unknown number is `None`.
 #[derive(Debug, Clone, Default, PartialEq)]
+#[allow(missing_docs)]
 pub struct Context {
-    /// Those that flows read too.
+    /// The data that flows can read too.
     pub facts: Facts,
     /// The variables of the conversation's run.
     pub vars: Variables,
@@ -61,9 +62,7 @@ pub struct Context {
     pub message: String,
     /// The cause.
     pub event: Event,
-    /// The conversation.
     pub conversation: Conversation,
-    /// Its agent.
     pub agent: Agent,
     /// The name of its disposition.
     pub disposition: String,
@@ -73,9 +72,8 @@ pub struct Context {
     pub transcript: String,
     /// The address of its history; for a queue, that of Live.
     pub link: String,
-    /// Its rating.
     pub rating: Rating,
-    /// The cause for which a delivery has failed.
+    /// The reason why a delivery has failed.
     pub failure: String,
     /// The queue that has passed a threshold.
     pub queue: Queue,
@@ -87,16 +85,14 @@ pub struct Context {
 
 /// A conversation at the moment of an event.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+#[allow(missing_docs)]
 pub struct Conversation {
-    /// Its id.
     pub id: String,
     /// The name of its queue.
     pub queue: String,
-    /// Its priority.
     pub priority: i64,
     /// `inbound`, `outbound` or `external`.
     pub direction: String,
-    /// Its tags.
     pub tags: Vec<String>,
     /// Its start, as in RFC 3339.
     pub started_at: String,
@@ -104,14 +100,14 @@ pub struct Conversation {
     pub wait_s: Option<i64>,
     /// Its length so far.
     pub duration_s: Option<i64>,
-    /// The way in which it has ended, such as `completed`.
+    /// How it has ended, such as `completed`.
     pub ending: String,
 }
 
 /// An agent.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+#[allow(missing_docs)]
 pub struct Agent {
-    /// Its name.
     pub name: String,
     /// Its e-mail address.
     pub email: String,
@@ -126,10 +122,10 @@ pub struct Rating {
     pub comment: String,
 }
 
-/// The figures of a queue.
+/// The statistics of a queue.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+#[allow(missing_docs)]
 pub struct Queue {
-    /// Its name.
     pub name: String,
     /// Its waiting conversations.
     pub waiting: i64,

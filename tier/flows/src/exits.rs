@@ -19,13 +19,13 @@ pub const HAND_OVER: &str = "hand_over";
 pub const SILENCE: &str = "silence";
 pub(crate) const DONE: &str = "done";
 pub(crate) const NOBODY: &str = "nobody";
-/// Without a next step it leads to the caller's `error`, and at last to the fallback queue.
+/// If this exit is not connected, the error passes to the calling flow, and finally to the fallback queue.
 pub const ERROR: &str = "error";
 
 /// An exit that a step has.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[allow(missing_docs)]
 pub struct Exit<'a> {
-    /// Its name.
     pub name: &'a str,
     /// Whether it needs a next step.
     pub is_required: bool,

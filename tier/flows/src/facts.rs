@@ -1,4 +1,4 @@
-//! The data that conditions and blanks read.
+//! The data that conditions and placeholders read.
 
 use crate::format::part;
 use serde::{Deserialize, Serialize};
@@ -49,7 +49,7 @@ part! {
         channel: String = "chat".to_owned(),
         /// The touchpoint's name.
         touchpoint: String,
-        /// The subject of a mail, or of an app's thread.
+        /// The subject of an e-mail, or of an app's thread.
         subject: String,
         /// The address of the visitor's page.
         page: String,
@@ -74,7 +74,6 @@ part! {
     /// A customer, as far as a channel, a token or an agent has named it.
     #[ts(rename = "FlowContact")]
     pub struct Contact {
-        /// Its name.
         name: String,
         /// The company's id for it.
         id: String,
@@ -86,18 +85,18 @@ part! {
         properties: Fields,
     }
 
-    /// The present state of some queues and of an agent.
+    /// The current state of some queues and of an agent.
     #[ts(rename = "FlowFigures")]
     pub struct Figures {
         /// By name. In a case, one that is missing has the defaults.
         queues: BTreeMap<String, QueueFigures>,
         /// Whether the agent of an assignment is available.
         is_agent_available: bool = true,
-        /// Whether the domain calls customers back.
+        /// Whether the workspace calls customers back.
         has_callbacks: bool = true,
     }
 
-    /// The present state of a queue.
+    /// The current state of a queue.
     #[ts(rename = "FlowQueue")]
     pub struct QueueFigures {
         /// Whether it is within its hours, and not paused.
@@ -142,7 +141,7 @@ impl Facts {
         self.channel == VOICE
     }
 
-    /// The number of a call's customer, by the network's word.
+    /// The caller's number as the phone network reports it. It is not verified.
     #[must_use]
     pub fn caller(&self) -> Option<&str> {
         self.data.get(CALLER).map(String::as_str).filter(|number| self.is_call() && !number.is_empty())

@@ -1,4 +1,4 @@
-//! A flow as its file has it: names, and neither ids nor secrets.
+//! The format of flow files. They refer to things by name, and contain no IDs or secrets.
 
 use crate::facts::Variables;
 use crate::test_cases::Case;
@@ -14,7 +14,7 @@ pub use crate::steps::send_link::SendLink;
 /// The newest format of files.
 pub const FORMAT: u32 = 1;
 
-/// A part of a file. Each field has its default after `=`, or else that of its type. An unknown field is refused.
+/// Declares a struct of the file format. A field's default follows `=`, and unknown fields are rejected.
 macro_rules! part {
     ($(
         $(#[$meta:meta])*
@@ -22,6 +22,7 @@ macro_rules! part {
     )*) => {$(
         #[derive(Debug, Clone, PartialEq, serde::Serialize, serde::Deserialize, ts_rs::TS)]
         #[serde(default, deny_unknown_fields)]
+        #[allow(missing_docs)]
         $(#[$meta])*
         pub struct $name { $($(#[$doc])* pub $field: $type,)* }
 
@@ -51,17 +52,16 @@ pub struct Step {
 }
 
 part! {
-    /// A flow. Texts may have blanks, such as `{contact.name|there}`.
+    /// A flow. Texts may have placeholders, such as `{contact.name|there}`.
     pub struct Flow {
         /// The format of its file.
         format: u32 = FORMAT,
-        /// Its name.
         name: String,
         /// The queue that takes every error without an exit of its own.
         fallback_queue: String,
         /// The first step.
         start: String,
-        /// First values. A sub-flow also lists here those that it expects from its caller.
+        /// Initial values. A sub-flow also lists the variables that it expects from its caller.
         variables: Variables,
         /// Its steps, in any order.
         steps: Vec<Step>,
@@ -70,11 +70,12 @@ part! {
     }
 }
 
-/// A setting that is one of some words. The first is the default.
+/// Declares an enum of the file format. The first variant is the default.
 macro_rules! choice {
     ($($(#[$meta:meta])* pub enum $name:ident { $($(#[$doc:meta])* $variant:ident,)* })*) => {$(
         #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize, ts_rs::TS)]
         #[serde(rename_all = "snake_case")]
+        #[allow(missing_docs)]
         $(#[$meta])*
         pub enum $name { #[default] $($(#[$doc])* $variant,)* }
     )*};
@@ -85,7 +86,7 @@ impl Flow {
     /// Reads a file's text.
     ///
     /// # Errors
-    /// The cause with its place in the file.
+    /// What is wrong, and where in the file.
     pub fn read(text: &str) -> Result<Self, String> {
         let mut json = serde_json::Deserializer::from_str(text.trim_start_matches('\u{feff}'));
         let flow = serde_path_to_error::deserialize(&mut json).map_err(|error| error.to_string())?;

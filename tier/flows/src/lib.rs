@@ -1,10 +1,10 @@
 //! Flows: the steps that serve a customer before an agent does.
 //!
-//! A [`Flow`] is data. [`check`] finds its faults, a [`Program`] is its compiled form, and [`run::step`] takes one input
+//! A [`Flow`] is data. [`check`] finds its errors, a [`Program`] is its compiled form, and [`run::step`] takes one input
 //! of one run. Nothing here knows a clock, a store or a network: time comes with each input, and the outside is reached by
-//! effects. So a [case](cases) or a [replay] is the same code with other inputs.
+//! effects. So a [test case](test_cases) or a [replay] is the same code with other inputs.
 //!
-//! [Rules](rule) have the same conditions and blanks, and share their [actions](action) with flows.
+//! [Rules](rule) have the same conditions and placeholders, and share their [actions](action) with flows.
 
 pub mod action;
 pub mod agent_request;

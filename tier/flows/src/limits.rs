@@ -14,7 +14,7 @@ pub const SUB_FLOWS_MAX: usize = 20;
 pub const ENTRIES_MAX: usize = 20;
 /// Queues or skills of one assignment, as in the cluster.
 pub const TARGETS_MAX: usize = 8;
-/// Messages of a virtual agent in one turn.
+/// Messages of a bot in one turn.
 pub const BOT_MESSAGES_MAX: usize = 5;
 /// Buttons of a message, and choices of a question.
 pub const CHOICES_MAX: usize = 10;
@@ -42,11 +42,11 @@ pub const RESPONSE_BYTES_MAX: usize = 64 << 10;
 
 /// Actions of a rule.
 pub const ACTIONS_MAX: usize = 10;
-/// Recipients of a mail.
+/// Recipients of an e-mail.
 pub const RECIPIENTS_MAX: usize = 10;
 /// Queues that one rule names in its trigger.
 pub const WATCHED_QUEUES_MAX: usize = 200;
-/// The threshold of a queue's figure.
+/// The threshold of a queue's statistic.
 pub const THRESHOLD_MAX: u32 = 1_000_000;
 /// The shortest wait after which a reply is overdue.
 pub const OVERDUE_MIN_S: u32 = 1;
@@ -76,7 +76,7 @@ pub const RUN_MAX_S: u32 = 30 * 86_400;
 pub const LOOK_UP_MAX_S: u32 = 10;
 /// The wait for an action.
 pub const ACTION_MAX_S: u32 = 600;
-/// The wait for the first message of a conversation that begins without one.
+/// The wait for the first message of a conversation that starts without one.
 pub const OPENING_S: u32 = 2;
 /// The wait for a request's result. Each request has a shorter limit of its own; this one outlasts a failover.
 pub const REQUEST_MAX_S: u32 = 300;

@@ -1,14 +1,14 @@
-//! The faults for which a flow is not published, or a rule not saved.
+//! The errors that prevent a flow from being published or a rule from being saved.
 
 use serde::Serialize;
 
-/// A fault and its place.
+/// An error and the step that has it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, ts_rs::TS)]
 #[ts(rename = "FlowProblem")]
 pub struct Problem {
     /// The step; empty for the flow as a whole.
     pub step: String,
-    /// The fault.
+    /// The error.
     #[serde(flatten)]
     pub fault: Fault,
 }
@@ -22,7 +22,7 @@ impl std::fmt::Display for Problem {
     }
 }
 
-/// A fault. Pages translate it by its code; `field` is a field of the file.
+/// An error. Pages translate it by its code; `field` is a field of the file.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, thiserror::Error, ts_rs::TS)]
 #[serde(tag = "code", rename_all = "snake_case")]
 #[ts(rename = "FlowFault")]

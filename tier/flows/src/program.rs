@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 #[derive(Debug)]
 pub struct Program {
     main: Flow,
-    /// By the name that their callers know.
+    /// Keyed by the name that the calling step uses.
     sub_flows: BTreeMap<String, Flow>,
     expressions: BTreeMap<String, Result<Expression, Fault>>,
     pub(crate) addresses: Addresses,
@@ -23,7 +23,7 @@ pub struct Program {
 }
 
 impl Program {
-    /// Compiles flows, checked or not. A run that meets a fault takes it as an error.
+    /// Compiles flows without checking them. An invalid step fails when a run reaches it.
     #[must_use]
     pub fn new(main: Flow, sub_flows: BTreeMap<String, Flow>, addresses: Addresses) -> Self {
         let mut expressions = BTreeMap::new();
@@ -41,7 +41,7 @@ impl Program {
         Self { main, sub_flows, expressions, addresses, reads_contact, asks_dates }
     }
 
-    /// The flow that runs begin in.
+    /// The flow that runs start in.
     #[must_use]
     pub fn main(&self) -> &Flow {
         &self.main

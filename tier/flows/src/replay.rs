@@ -11,7 +11,7 @@ use crate::run::{self, Awaited, Entry, Input, Outcome, Place, Recording, Request
 /// The end of a replay.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum End {
-    /// The run would end so.
+    /// The run would end with this outcome.
     Ended(Outcome),
     /// This step needs an input that the real run never had.
     Unknown(Place),
@@ -52,11 +52,11 @@ fn apply_recorded(program: &Program, run: &mut Run, unused: &mut Vec<&Entry>) ->
     false
 }
 
-/// A run takes a message, a time-out and a customer's leaving at any step. Another step's count only where they are due.
+/// Any step accepts a message, a timeout or a departure. Those of a removed step are reused only where expected.
 fn is_awaited(run: &Run, input: &Input) -> bool {
     match input {
         Input::Says(_) | Input::Timeout | Input::Left => run.awaited() == Some(Awaited::Customer),
-        // An agent who took the call from a former step says nothing of a callback.
+        // An agent who took the call from a previous step says nothing of a callback.
         Input::Taken => run.awaited() == Some(Awaited::Agent),
         _ => true,
     }

@@ -1,21 +1,21 @@
-//! A virtual agent's answer to one turn.
+//! A bot's answer to one turn.
 
 use serde::{Deserialize, Serialize};
 
-/// A virtual agent's answer to one turn.
+/// A bot's answer to one turn.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ts_rs::TS)]
 #[serde(default, deny_unknown_fields)]
 #[ts(rename = "BotReply")]
 pub struct Reply {
     /// Its messages to the customer.
     pub messages: Vec<Said>,
-    /// The course after them.
+    /// What happens after the bot's messages.
     pub next: Next,
     /// The queue that it proposes with a hand-over; optional.
     pub queue: String,
 }
 
-/// One message of a virtual agent.
+/// One message of a bot.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ts_rs::TS)]
 #[serde(default, deny_unknown_fields)]
 #[ts(rename = "BotMessage")]
@@ -37,7 +37,7 @@ pub struct Choice {
     pub payload: String,
 }
 
-/// The course after an answer.
+/// What happens after the bot's messages.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ts_rs::TS)]
 #[serde(rename_all = "snake_case")]
 #[ts(rename = "BotNext")]

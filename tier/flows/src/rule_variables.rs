@@ -1,11 +1,11 @@
-//! The table of the names in rules.
+//! The variables that rules can use, with their types and the events at which they have values.
 
 use crate::context::{Context, Event};
 use crate::facts::Value;
 use Event::{Assigned, DeliveryFailed, Ended, Flow, Manual, Overdue, Queue, Rated, Started, Transferred};
 use serde::Serialize;
 
-/// A name that conditions and blanks can use.
+/// A name that conditions and placeholders can use.
 #[derive(Debug, Clone, Copy, Serialize, ts_rs::TS)]
 #[ts(rename = "RuleTerm")]
 pub struct Term {
@@ -24,12 +24,12 @@ pub struct Term {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, ts_rs::TS)]
 #[serde(rename_all = "snake_case")]
 #[ts(rename = "RuleTermKind")]
+#[allow(missing_docs)]
 pub enum TermKind {
-    /// A text.
     Text,
     /// A whole number.
     Number,
-    /// Texts: a list in a condition, and joined by commas in a blank.
+    /// Texts: a list in a condition, and joined by commas in a placeholder.
     List,
     /// Entries whose names follow after a dot.
     Map,

@@ -1,4 +1,4 @@
-//! Texts with blanks: `{contact.name}`, `{contact.name|there}` with a default, and `{{` for a brace.
+//! Texts with placeholders: `{contact.name}`, `{contact.name|there}` with a default, and `{{` for a brace.
 //! A text is filled in one pass, so a value is never read as a template. Filling stops when its budget is used up.
 
 use crate::Fault;
@@ -91,7 +91,7 @@ impl<'a> Template<'a> {
         Ok(Self(pieces))
     }
 
-    /// A text that cannot be read has no blanks.
+    /// A text that cannot be read has no placeholders.
     pub(crate) fn lenient(text: &'a str) -> Self {
         Self::read(text).unwrap_or_else(|_| Self(vec![Piece::Text(text)]))
     }
@@ -139,7 +139,7 @@ impl<'a> Template<'a> {
         self.fill(scope, budget, escape, str::to_owned)
     }
 
-    /// A lone blank keeps the type of its value.
+    /// A lone placeholder keeps the type of its value.
     pub(crate) fn value(&self, scope: Scope<'_>, budget: &mut Budget) -> Result<Value, TooLong> {
         if let [Piece::Placeholder { name, .. }] = &self.0[..]
             && let Some(value) = name.value(scope).filter(|value| !matches!(value, Value::Text(_)))

@@ -1,4 +1,4 @@
-//! Cases: a flow's own tests. The editor's test chat is a case that grows.
+//! Runs a flow's test cases. The editor's test chat is a test case that gains one input at a time.
 
 use crate::Program;
 use crate::action::Action;
@@ -15,16 +15,15 @@ use serde::Serialize;
 use std::collections::BTreeSet;
 
 part! {
-    /// A test of a flow. Pauses and the steps that wait pass by themselves, and a call begins without an input.
+    /// A test of a flow. Pauses and the steps that wait pass by themselves, and a call starts without an input.
     #[ts(rename = "FlowCase")]
     pub struct Case {
-        /// Its name.
         name: String,
         /// The conversation.
         facts: Facts,
         /// The queues.
         figures: Figures,
-        /// The customer's messages, time-outs, responses, ends of actions and bots' answers, in their order.
+        /// The customer's messages, timeouts, responses, ends of actions and bots' answers, in their order.
         inputs: Vec<Input>,
         /// The result.
         expect: Expectation,
@@ -35,7 +34,7 @@ part! {
     pub struct Expectation {
         /// The step at which the run ends, or waits after the last input.
         step: String,
-        /// The way in which it ends.
+        /// How it ends.
         ending: Option<Ending>,
         /// Parts of the messages to the customer.
         says: Vec<String>,
@@ -44,7 +43,7 @@ part! {
     }
 }
 
-/// A line of a trial's conversation.
+/// A line of a test run's conversation.
 #[derive(Debug, Clone, PartialEq, Serialize, ts_rs::TS)]
 #[serde(rename_all = "snake_case")]
 #[ts(rename = "FlowLine")]
@@ -54,13 +53,13 @@ pub enum Line {
     /// A message to the customer.
     #[serde(rename = "speech")]
     OutgoingMessage(OutgoingMessage),
-    /// An action that a real run would have, with the blanks filled that a trial knows.
+    /// An action that a real run would have, with the placeholders filled that a test run knows.
     Action(Box<Action>),
     /// An SMS that a real run would send.
     Link(SendLink),
 }
 
-/// A difference between a trial and its case. Pages translate it by its code.
+/// A difference between a test run and its case. Pages translate it by its code.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, thiserror::Error, ts_rs::TS)]
 #[serde(tag = "code", rename_all = "snake_case")]
 #[ts(rename = "FlowMismatch")]
@@ -83,6 +82,7 @@ pub enum Mismatch {
 /// A case that has run.
 #[derive(Debug, Clone, PartialEq, Serialize, ts_rs::TS)]
 #[ts(rename = "FlowTrial")]
+#[allow(missing_docs)]
 pub struct TestRun {
     /// The conversation.
     pub lines: Vec<Line>,
@@ -94,11 +94,10 @@ pub struct TestRun {
     pub awaited: Option<Awaited>,
     /// Its end.
     pub outcome: Option<Outcome>,
-    /// Its variables.
     pub variables: Variables,
     /// The contact's properties.
     pub properties: Fields,
-    /// None if it has passed.
+    /// Empty if the test case passed.
     pub mismatches: Vec<Mismatch>,
     /// The request that it waits for.
     #[serde(skip)]
@@ -137,7 +136,7 @@ pub fn run(program: &Program, case: &Case) -> TestRun {
     }
 }
 
-/// Gives the inputs that a case need not spell out before its next.
+/// Applies the inputs that a test case may leave out, such as pauses and queue statistics.
 fn apply_implied_inputs(program: &Program, run: &mut Run, case: &Case, next: Option<&Input>) -> Vec<Effect> {
     let mut effects = Vec::new();
     while let Some(input) = run.opening_input().or_else(|| implied(run, case, next)) {
@@ -157,7 +156,7 @@ fn lines_of(effects: Vec<Effect>, run: &Run) -> impl Iterator<Item = Line> {
 
 fn filled(ActionRequest { mut action, variables, .. }: ActionRequest, run: &Run) -> Action {
     let scope = Scope { variables: &variables, ..run.scope() };
-    // A trial keeps all its actions in memory, so it shows only the beginning of a very long one.
+    // A test run keeps all its actions in memory, so it shows only the start of a very long one.
     let budget = &mut Budget::of_step();
     for (_, text) in action.texts_mut() {
         *text = Template::lenient(text).text(scope, budget).unwrap_or_else(TooLong::into_prefix);
@@ -241,17 +240,16 @@ pub struct Report {
 pub struct CaseResult {
     /// The case.
     pub name: String,
-    /// None if it has passed.
+    /// Empty if the test case passed.
     pub mismatches: Vec<Mismatch>,
 }
 
 /// An exit of a step.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, ts_rs::TS)]
 #[ts(rename = "FlowExit")]
+#[allow(missing_docs)]
 pub struct StepExit {
-    /// The step.
     pub step: String,
-    /// The exit.
     pub exit: String,
 }
 

@@ -1,4 +1,4 @@
-//! The names of data in conditions and blanks, such as `contact.name`.
+//! The names of data in conditions and placeholders, such as `contact.name`.
 
 use crate::context::Context;
 use crate::facts::{Facts, Value, Variables};
@@ -73,7 +73,7 @@ impl Name {
         let text = match self {
             Self::Variable(name) => return variables.get(name).cloned(),
             Self::OfRules(term) => {
-                // A flow's trial has no such values, and shows the blank.
+                // A flow's test run has no such values, and shows the placeholder.
                 let placeholder = || Some(Value::Text(format!("{{{}}}", term.name)));
                 return context.map_or_else(placeholder, |context| term.value(context));
             }

@@ -17,7 +17,7 @@ const NAME_MAX = 80;
 /** A file's numbers have 32 bits. The checks name each setting's own limit. */
 const SECONDS_MAX = 2 ** 32 - 1;
 
-/** Tells the form of a change that no input has made. @param {Element} element */
+/** Notifies the form of a change that no input has made. @param {Element} element */
 export const announce = (element) => element.dispatchEvent(new Event("change", { bubbles: true }));
 
 /** One control of lib/form.js, and its input. @param {Field} one @param {Json} value */

@@ -93,7 +93,7 @@ export class Editor {
     if (this.#content.contains(document.activeElement)) this.#content.focus();
   }
 
-  /** Makes the panel anew, after a change that it has not made itself. */
+  /** Makes the panel again, after a change that it has not made itself. */
   rebuild() {
     this.#commitField();
     this.trial = undefined;

@@ -1,4 +1,4 @@
-// Changes of a flow. Each keeps the exits and the cases in step with the names.
+// Edits a flow. Renaming or deleting something also updates the exits and test cases that refer to it.
 
 import { exitsOf, mainExit, ownExits } from "./kinds.js";
 import { nextOf, stepOf } from "./model.js";

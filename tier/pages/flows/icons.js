@@ -1,4 +1,4 @@
-// SVG elements, and the signs of the editor.
+// The editor's icons, and a helper that creates SVG elements.
 
 const PATHS = {
   search: "M10.5 4a6.5 6.5 0 1 0 .01 0zM15.5 15.5L21 21",

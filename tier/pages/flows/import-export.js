@@ -1,4 +1,4 @@
-// Flows as files.
+// Imports and exports flows as JSON files.
 
 import { ask } from "../lib/dialog.js";
 import { h } from "../lib/dom.js";

@@ -61,7 +61,7 @@ export function exitsOf(step) {
 /** @param {Step | undefined} step @param {string} exit */
 export const exitLabel = (step, exit) => (step && ownExits(step).includes(exit) ? exit : word("exit", exit));
 
-/** The variables that a flow sets, or gives first values. @param {Flow} flow */
+/** The variables that a flow sets, or gives initial values. @param {Flow} flow */
 export function variablesOf(flow) {
   const set = flow.steps.flatMap((step) => definitionOf(step).variables?.(step) ?? []);
   return [...new Set([...Object.keys(flow.variables), ...set])].filter(Boolean).sort();

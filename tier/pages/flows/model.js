@@ -6,7 +6,7 @@ export const stepOf = (flow, name) => flow.steps.find((step) => step.name === na
 /** The name of the step that an exit leads to, or nothing. @param {Step} step @param {string | undefined} exit */
 export const nextOf = (step, exit = "") => (Object.hasOwn(step.exits, exit) && step.exits[exit]) || "";
 
-/** The wish, or else the wish with the first free number. @param {string} wish @param {string[]} taken */
+/** The preferred name, or else that name with the first free number. @param {string} wish @param {string[]} taken */
 export function freeName(wish, taken) {
   let name = wish;
   for (let number = 2; taken.includes(name); number++) name = `${wish} ${number}`;

@@ -1,4 +1,4 @@
-// A conversation's run on its contact card: the answers for the agent, and the way that it took.
+// A conversation's run on its contact card: the answers for the agent, and its path.
 
 import { h } from "../lib/dom.js";
 import { facts } from "../lib/ui.js";

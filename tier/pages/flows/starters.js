@@ -1,4 +1,4 @@
-// The flows to start from, in the user's language and with the domain's queues. The server fills in the defaults.
+// The flows to start from, in the user's language and with the workspace's queues. The server fills in the defaults.
 
 import { sendersOf, targetsOf } from "./steps/send-link.js";
 import { SAMPLE_CALLER } from "./testing/settings.js";

@@ -1,4 +1,4 @@
-// The choice of a flow in a touchpoint's dialog. The touchpoint's entrance keeps it.
+// The field for choosing a flow in a touchpoint's dialog.
 
 import { connectorsOf, touchpointConfigOf } from "../admin/touchpoints/provider-settings.js";
 import { h } from "../lib/dom.js";
@@ -11,7 +11,7 @@ export async function flowChoice(connectors) {
   /** @type {Choice[]} */
   const choices = published.map(({ id, name }) => [id, name]);
 
-  /** A provider's or a phone's entrance cannot be made without its settings. @param {string} channel as the cluster's API names it */
+  /** A provider's or a phone's configuration cannot be made without its settings. @param {string} channel as the cluster's API names it */
   function plainConnector(channel) {
     const [first] = connectorsOf(connectors, { settings: { channel } });
     return ["provider", "calls"].includes(first?.transport) ? undefined : first;

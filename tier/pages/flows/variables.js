@@ -1,4 +1,4 @@
-// A text with variables, and the help for them.
+// A text field with an “Insert variable” button.
 
 import { pick } from "../lib/dialog.js";
 import { h } from "../lib/dom.js";

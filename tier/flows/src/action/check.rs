@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 /// The client signs each call with these.
 const SIGNATURE_HEADERS: [&str; 3] = ["webhook-id", "webhook-timestamp", "webhook-signature"];
 
-/// The faults found so far, by field.
+/// The errors found so far, by field.
 #[derive(Default)]
 pub(crate) struct Findings(BTreeMap<&'static str, Check>);
 
@@ -20,7 +20,7 @@ impl Findings {
         self.0.entry(field).or_default()
     }
 
-    /// Each fault once, with its field.
+    /// Each error once, with its field.
     pub(crate) fn into_faults(self) -> impl Iterator<Item = (&'static str, Fault)> {
         self.0.into_iter().flat_map(|(field, mut check)| {
             check.faults.dedup();
@@ -93,7 +93,7 @@ impl Findings {
     }
 }
 
-/// The faults of an action's settings. Its blanks, and the things that it names, are for its rule or its flow to check.
+/// The errors of an action's settings. Its placeholders, and the things that it names, are for its rule or its flow to check.
 pub(crate) fn findings(action: &Action) -> Findings {
     let mut found = Findings::default();
     if let Some(connection) = action.connection() {

@@ -1,4 +1,4 @@
-//! The things that a rule, or a step of a flow, has done. Every text may have blanks.
+//! The actions that rules and flows can run. Every text may contain placeholders.
 //!
 //! A `connection` is a name in a flow's file, and an id in a stored rule.
 
@@ -31,7 +31,6 @@ part! {
     /// Creates the conversation's ticket in Zendesk, or updates it. An empty setting is left alone.
     #[ts(rename = "TicketAction")]
     pub struct Ticket {
-        /// Its connection.
         connection: String,
         /// The subject of a new one.
         subject: String,
@@ -74,17 +73,13 @@ part! {
     /// Creates the conversation's case in Salesforce, or updates it. An empty setting is left alone.
     #[ts(rename = "CaseAction")]
     pub struct Case {
-        /// Its connection.
         connection: String,
         /// The subject of a new one.
         subject: String,
         /// Whether an existing one gets that subject too.
         replaces_subject: bool,
-        /// Its description.
         description: String,
-        /// Its status.
         status: String,
-        /// Its origin.
         origin: String,
         /// Further fields, by their API names.
         fields: Fields,
@@ -93,33 +88,26 @@ part! {
     /// Posts to Slack.
     #[ts(rename = "SlackAction")]
     pub struct Slack {
-        /// Its connection.
         connection: String,
-        /// In place of the connection's; optional.
+        /// Overrides the connection's channel; optional.
         channel: String,
-        /// Its text.
         text: String,
     }
 
-    /// Sends a mail.
+    /// Sends an e-mail.
     #[ts(rename = "MailAction")]
     pub struct Mail {
-        /// Its connection.
         connection: String,
         /// One address each.
         to: Vec<String>,
-        /// Its subject.
         subject: String,
-        /// Its text.
         text: String,
     }
 
-    /// Calls an HTTP address.
+    /// Sends a webhook.
     #[ts(rename = "CallAction")]
     pub struct Call {
-        /// Its connection.
         connection: String,
-        /// Its method.
         method: Method,
         /// The rest after the connection's address; optional.
         path: String,
@@ -141,14 +129,12 @@ part! {
     /// Sets the conversation's priority.
     #[ts(rename = "PriorityAction")]
     pub struct Priority {
-        /// The new one.
         priority: u8,
     }
 
     /// Adds a note for the staff.
     #[ts(rename = "NoteAction")]
     pub struct Note {
-        /// Its text.
         text: String,
     }
 }
@@ -163,9 +149,7 @@ choice! {
         Put,
         /// PATCH with JSON.
         Patch,
-        /// GET.
         Get,
-        /// DELETE.
         Delete,
     }
 }
@@ -177,10 +161,10 @@ pub const TICKET_PRIORITIES: [&str; 4] = ["low", "normal", "high", "urgent"];
 
 /// The long texts that must be read for a [`Context`](crate::rule::Context).
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+#[allow(missing_docs)]
 pub struct Needs {
     /// The conversation's messages.
     pub transcript: bool,
-    /// Its notes.
     pub notes: bool,
 }
 
@@ -224,7 +208,7 @@ impl Action {
         }
     }
 
-    /// The word of the service that its connection must be of; none if it stays within the product.
+    /// The name of the service that its connection must be of; none if it stays within the product.
     #[must_use]
     pub fn service(&self) -> Option<&'static str> {
         match self {
@@ -262,13 +246,13 @@ impl Action {
         }
     }
 
-    /// The tags that it adds and that must be in the domain's list, as far as no blank names them.
+    /// The tags that it adds and that must be in the workspace's list, as far as no placeholder names them.
     pub(crate) fn listed_tags(&self) -> impl Iterator<Item = &String> {
         let added = if let Self::Tag(tag) = self { &tag.add[..] } else { &[] };
         added.iter().filter(|name| !name.is_empty() && !check::has_placeholder(name))
     }
 
-    /// The long texts that its blanks name.
+    /// The long texts that its placeholders name.
     #[must_use]
     pub fn needs(&self) -> Needs {
         let templates = self.texts().into_iter().filter_map(|(_, text)| Template::read(text).ok());

@@ -1,4 +1,4 @@
-//! The texts of an action that may have blanks, each with the name of its field.
+//! The texts of an action that may have placeholders, each with the name of its field.
 
 use super::{Action, Call, Case, Mail, Note, Slack, Tag, Ticket};
 use crate::template::{Budget, Template, TooLong};

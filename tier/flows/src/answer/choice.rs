@@ -1,4 +1,4 @@
-//! One of a question's choices, by its label, its number, or words of its label.
+//! Reads a choice from its label, its number, or words of its label.
 
 use super::text::{has_digit, is_same_stem, normalize, own_words, words_and_numbers};
 use super::vocabulary::{COURTESY, FILLERS, NEGATIONS, REFUSING_SIGNS, VALUE_NAMES, Words};
@@ -23,7 +23,7 @@ const ORDINALS: [Words; 5] = [
     Words("fourth 4th cuarto cuarta vierte vierten quatrieme quarto quarta"),
     Words("fifth 5th quinto quinta funfte funften cinquieme"),
 ];
-/// A label means the same without one of these at its beginning.
+/// A label means the same without one of these at its start.
 const OPENERS: Words = Words(
     "talk speak ask get see check something technical customer hablar ver consultar servicio \
     frage technischer parler voir service parlare vedere servizio falar servico",
@@ -31,7 +31,7 @@ const OPENERS: Words = Words(
 /// "No necesito factura" has the meaning of "Sin factura".
 const PLAIN_NEGATIONS: Words =
     Words("no not without sin nicht nix kein keine keinen ohne non sans senza nao sem");
-/// Letters of a word in which one slip leaves no doubt.
+/// Letters of a word in which one typo leaves no doubt.
 const MISSPELT_MIN: usize = 6;
 /// Common words that are one letter away from a common label.
 const NO_SLIPS: Words = Words("contact contract contato contrato contacto contatto contratto contrat");
@@ -176,7 +176,7 @@ fn numbered(reader: &Reader<'_>, typed: &[String]) -> Option<Reading<usize>> {
     let is_bare = typed.iter().all(|other| {
         other == word || [COURTESY, OPTION, VALUE_NAMES, DEFINITE_ARTICLES].iter().any(|list| list.has(other))
     });
-    // "The one" points at something, and "you first" at somebody.
+    // "The one" points at something, and "you first" at a person.
     let is_bare = is_bare && typed != ["the", "one"] && typed[0] != "you";
     if let Some(index) = ORDINALS.iter().position(|ordinal| ordinal.has(word)) {
         let is_in_label = labels.iter().any(|label| ORDINALS[index].has_any(&label_words(label)));
@@ -310,7 +310,7 @@ fn without_opening(mut own: Vec<String>) -> Vec<String> {
     own
 }
 
-/// The word of a label that a word misspells. A slip at either end could be a prefix or an ending of its own.
+/// The word in a label that a typed word misspells. A typo at either end could be a prefix or an ending of its own.
 fn respelled(word: String, labels: &[Vec<String>]) -> String {
     let ends = |word: &str| (word.chars().next(), word.chars().next_back());
     let is_near = |own: &&String| {

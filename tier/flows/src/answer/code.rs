@@ -1,4 +1,4 @@
-//! A code, such as an order's number. It keeps its letters, zeros and spaces.
+//! Reads a code, such as an order number, keeping its letters, zeros and spaces.
 
 use super::text::{clauses, has_digit, is_abbreviation, words_and_numbers};
 use super::vocabulary::{COURTESY, FILLERS, RETRACTIONS, VALUE_NAMES, Words};

@@ -1,4 +1,4 @@
-//! A date: in digits, with its month's name, as a weekday, or counted from today.
+//! Reads a date in digits, with a month's name, as a weekday, or relative to today.
 
 use super::language::Language;
 use super::tense::BIRTH;

@@ -1,4 +1,4 @@
-//! An e-mail address, which a space or a slip of the finger may have broken.
+//! Reads an e-mail address, and suggests a correction for stray spaces and typos.
 
 use super::vocabulary::{COURTESY, OTHER_ADDRESS, Words};
 use super::{Language, Reader, Reading, only, surroundings};
@@ -14,7 +14,7 @@ const SPELLED_SIGNS: [(Words, &str); 2] = [
     (Words("at (at) [at] arroba arobase chiocciola"), "@"),
     (Words("dot (dot) [dot] punto punkt point ponto"), "."),
 ];
-/// Parts of the verbs that ask for a mail.
+/// Parts of the verbs that ask for an e-mail.
 const SENDING: Words = Words("send envi mand escri escrev contact contat scriv invi envoy ecri");
 const COMMON_HOSTS: [&str; 5] = ["gmail.com", "hotmail.com", "outlook.com", "yahoo.com", "icloud.com"];
 /// Real hosts that look like a misspelt common one.
@@ -109,7 +109,7 @@ fn lost_beginning(reader: &Reader<'_>, before: &str) -> Option<String> {
     let piece = joined.split_whitespace().next_back()?;
     let word = words(piece).pop()?;
     let has_joint = piece.ends_with(['.', '_', '-', '+']) || before.ends_with([',', '/', '#', '!', '$']);
-    // At the beginning, an initial or "Will" is more likely a name than a word.
+    // At the start, an initial or "Will" is more likely a name than a word.
     let is_initial = piece.len() == 1 && (!NAME_JOINTS.has(&word) || reader.language == Language::English);
     // "A ana@example.com" repeats the first word of "¿A qué correo?"
     let is_echo = reader.question_words.first() == Some(&word) && reader.language != Language::English;
@@ -136,7 +136,7 @@ fn lost_end(reader: &Reader<'_>, after: &str) -> Option<String> {
     (is_part && ["", ".", ","].contains(&gap)).then(|| format!("{}{word}", gap.replace(',', ".")))
 }
 
-/// The address without a likely slip in its host.
+/// The address without a likely typo in its host.
 fn corrected(address: &str) -> Option<String> {
     let (user, host) = address.split_once('@')?;
     let (name, ending) = host.rsplit_once('.')?;

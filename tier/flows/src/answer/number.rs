@@ -1,4 +1,4 @@
-//! A number, with its sign, its separators, a word such as "million", and its unit.
+//! Reads a number with its sign, separators, unit, and words such as "million".
 
 use super::language::Language;
 use super::text::has_digit;
@@ -13,7 +13,7 @@ const THOUSAND: Words = Words("k thousand grand mil tausend tsd mille mila");
 const MILLION: Words = Words("million millions millon millones millionen mio milione milioni milhao milhoes");
 const FRACTIONS: Words = Words("half medio media halb halbe einhalb demi demie mezzo mezza meio meia");
 const MINUS: Words = Words("minus negative menos moins meno");
-/// These begin a time, a day or an id.
+/// These start a time, a day or an id.
 const BEFORE_OTHER_NUMBERS: Words =
     Words("at the on in order las el pedido um am der bestellung le commande alle il ordine as encomenda");
 /// These change what a number measures, unless the question has them too.

@@ -1,4 +1,4 @@
-//! A phone number among other words and numbers.
+//! Finds a phone number among other words and numbers.
 
 use super::vocabulary::{COURTESY, OTHER_ADDRESS, Words};
 use super::{Phone, Reader, Reading, only, surroundings};
@@ -7,7 +7,7 @@ use crate::plain::words;
 const DIGITS_MIN: usize = 6;
 /// Some countries allow shorter numbers, but most such answers are only a part of one.
 const SURE_DIGITS_MIN: usize = 8;
-/// After this many digits, a bracket or a dash between spaces begins a remark.
+/// After this many digits, a bracket or a dash between spaces starts a remark.
 const COMPLETE_DIGITS: usize = 9;
 const EXTENSIONS: Words = Words("x ext extension durchwahl dw poste interno int ramal");
 

@@ -7,7 +7,7 @@ use crate::plain::words;
 /// An answer that ends with one of these after its value has been cut off.
 const OPEN_ENDS: Words = Words("to of for with and de del con y bis zu mit und au avec et di e com ate");
 
-/// Whether the word before a value makes it the beginning or the end of a range, as in "to 6" and "da venerdì".
+/// Whether the word before a value makes it the start or the end of a range, as in "to 6" and "da venerdì".
 pub(super) fn is_bound(word: &str, language: Language) -> bool {
     let bounds = match language {
         Language::English => "to from until till",

@@ -11,7 +11,7 @@ use crate::facts::Value;
 use crate::format::Expected;
 use crate::plain::words;
 
-/// The places at which an answer is divided on trial.
+/// The most positions at which splitting an answer is tried.
 const DIVISIONS_MAX: usize = 12;
 const QUALIFIERS: Words = Words(
     "and plus also too more less each per least most max min minimum maximum actually rather other another half \
@@ -89,7 +89,7 @@ fn is_separate(reader: &Reader<'_>, statement: &str, remark: &str) -> bool {
     }
 }
 
-/// Whether an answer is like "110, not 85". A word that also means "no" may begin a correction instead.
+/// Whether an answer is like "110, not 85". A word that also means "no" may start a correction instead.
 fn rejects_other_value(reader: &Reader<'_>, statement: &str, remark: &str) -> bool {
     let Some((first, other)) = remark.trim_start().split_once(' ') else { return false };
     let is_contrast = Words("statt anstatt").has(first) || statement.ends_with(',') && INSTEAD.has(first);

@@ -1,4 +1,4 @@
-//! The customer's present day. A run knows the time and the country, but no time zone.
+//! The customer's current day. A run knows the time and the country, but no time zone.
 
 use super::vocabulary::Words;
 use crate::facts::Facts;

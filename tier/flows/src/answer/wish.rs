@@ -1,4 +1,4 @@
-//! A question for a wish, and an answer that only tells how things are, such as "I got the refund".
+//! Detects an answer that states a fact, such as "I got the refund", when the question asked what the customer wants.
 
 use super::Reader;
 use super::vocabulary::Words;

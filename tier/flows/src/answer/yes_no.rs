@@ -7,7 +7,7 @@ use crate::plain::words;
 
 const YES: Words = Words("yes yeah yep yup yea si sip ja jawohl jep jap jup jo oui ouais sim");
 const NO: Words = Words("no nope nah nop nein nee non nan nao");
-/// These agree when they stand alone. Before other words they may only begin a sentence.
+/// These agree when they stand alone. Before other words they may only start a sentence.
 const AGREEMENT: Words = Words(
     "y ok okay sure correct right exactly absolutely definitely course s vale claro correcto exacto dale supuesto acuerdo \
     j klar genau richtig stimmt gerne gern naturlich accord exact exactement volontiers absolument \

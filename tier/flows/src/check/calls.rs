@@ -1,4 +1,4 @@
-//! The steps that do something else on a call than in writing. They are no faults: one flow may serve both.
+//! Notes on steps that behave differently on a call. They are not errors, since a flow may serve all channels.
 
 use super::uses::Uses;
 use crate::Flow;
@@ -9,8 +9,8 @@ use serde::Serialize;
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, thiserror::Error, ts_rs::TS)]
 #[error("step '{step}': on a call, {on_call}")]
 #[ts(rename = "FlowNote")]
+#[allow(missing_docs)]
 pub struct Note {
-    /// The step.
     pub step: String,
     /// The difference.
     pub on_call: OnCall,

@@ -1,4 +1,4 @@
-//! The checks of the ways between steps.
+//! Checks the connections between steps: open exits, unreachable steps and loops that never wait.
 
 use crate::format::Step;
 use crate::{Fault, Flow, Problem};
@@ -47,7 +47,7 @@ fn successors(step: &Step, follows: impl Fn(&Step, &str) -> bool) -> Vec<&str> {
     exits.filter_map(|exit| step.next(exit.name)).collect()
 }
 
-/// The steps that some lead to, with themselves.
+/// All steps that can be reached from those in `open`, including themselves.
 fn reach<'a>(
     flow: &'a Flow,
     mut open: Vec<&'a str>,

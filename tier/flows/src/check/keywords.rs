@@ -1,4 +1,4 @@
-//! Labels that opt a customer out when they are typed in an SMS. They are no faults, since other channels can use them.
+//! Labels that opt a customer out when they are typed in an SMS. They are not errors, since other channels can use them.
 
 use super::uses::Uses;
 use crate::Flow;
@@ -15,10 +15,9 @@ const OPT_OUT_WORDS: [&str; 8] =
     "step '{step}': a customer who answers '{label}' by SMS is opted out of all messages: use a longer label"
 )]
 #[ts(rename = "FlowOptOutLabel")]
+#[allow(missing_docs)]
 pub struct OptOutLabel {
-    /// The step.
     pub step: String,
-    /// The label.
     pub label: String,
 }
 

@@ -20,10 +20,10 @@ use crate::{Fault, Flow, Problem, Program};
 use std::collections::{BTreeMap, BTreeSet};
 use uses::Uses;
 
-/// The number of things of the installation that a reference fits.
+/// Counts the things in the workspace that match a reference.
 pub type Lookup<'a> = &'a dyn Fn(&Reference) -> usize;
 
-/// All faults of a program's main flow.
+/// All errors of a program's main flow.
 #[must_use]
 pub fn problems(program: &Program, lookup: Lookup<'_>) -> Vec<Problem> {
     let flow = program.main();
@@ -96,7 +96,7 @@ fn of_whole(flow: &Flow, lookup: Lookup<'_>) -> Vec<Fault> {
     check.faults
 }
 
-/// The flows that the main one calls, directly or not. A circle among those alone was refused when it was published.
+/// The flows that the main one calls, directly or not. A cycle among those alone was refused when it was published.
 fn callees<'a>(program: &'a Program, faults: &mut Vec<Fault>) -> Vec<&'a Flow> {
     let mut found = BTreeMap::new();
     let mut open = vec![program.main()];

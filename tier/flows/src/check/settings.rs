@@ -14,7 +14,7 @@ const OWN_HEADERS: [&str; 6] =
 /// Parts of the names of headers that carry secrets.
 const SECRET_HEADERS: [&str; 5] = ["authorization", "cookie", "key", "token", "secret"];
 
-/// The faults found so far.
+/// The errors found so far.
 #[derive(Default)]
 pub(crate) struct Check {
     pub(crate) faults: Vec<Fault>,
@@ -75,14 +75,14 @@ impl Check {
                 is_token && !OWN_HEADERS.contains(&lower.as_str()),
                 Fault::BadHeader { name: name.clone() },
             );
-            // A blank there is the customer's own session.
+            // A placeholder holds the customer's own session token, not a secret of the company.
             let is_secret = SECRET_HEADERS.iter().any(|part| lower.contains(part)) && !value.contains('{');
             self.unless(!is_secret, Fault::Secret { name: name.clone() });
         }
     }
 }
 
-/// Empty unless the address is one of the web.
+/// The host of an HTTP or HTTPS URL, or else an empty string.
 pub(crate) fn host(address: &str) -> &str {
     let rest = address.strip_prefix("https://").or_else(|| address.strip_prefix("http://"));
     rest.and_then(|rest| rest.split(['/', '?']).next()).unwrap_or_default()
@@ -94,7 +94,7 @@ pub(crate) fn is_path(text: &str) -> bool {
     !has_spaces(text) && !before_query.contains("://")
 }
 
-/// A blank may have spaces in its default.
+/// A placeholder may have spaces in its default.
 pub(crate) fn has_spaces(address: &str) -> bool {
     address.contains(char::is_whitespace) && !address.contains('{')
 }

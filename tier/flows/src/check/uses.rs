@@ -26,17 +26,16 @@ pub const CHAT: &str = "chat";
 
 /// A thing of the installation that a flow names.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+#[allow(missing_docs)]
 pub struct Reference {
-    /// Its kind.
     pub kind: Kind,
-    /// Its name.
     pub name: String,
-    /// The word of the service that a connection or a touchpoint must be of.
+    /// The service that the connection or touchpoint must provide.
     pub service: Option<&'static str>,
 }
 
 impl Reference {
-    /// One to any thing of a kind with a name.
+    /// A reference that does not require a particular service.
     #[must_use]
     pub fn new(kind: Kind, name: &str) -> Self {
         Self { kind, name: name.to_owned(), service: None }
@@ -46,12 +45,12 @@ impl Reference {
 /// What a step's settings contain and need. The checks that apply to all steps read this.
 #[derive(Default)]
 pub(crate) struct Uses<'a> {
-    /// Those that may have blanks.
+    /// The texts that may contain placeholders.
     pub(crate) texts: Vec<&'a str>,
     pub(crate) expressions: Vec<&'a str>,
     /// The variables that it sets.
     pub(crate) sets: Vec<&'a str>,
-    /// Without the queues in its expressions.
+    /// What the settings name, apart from queues inside expressions.
     pub(crate) references: Vec<Reference>,
     /// The labels of the buttons or choices that the customer gets.
     pub(crate) labels: &'a [String],

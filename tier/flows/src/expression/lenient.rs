@@ -1,4 +1,4 @@
-//! An expression as a rule reads it. A flow has the exit `error` for a value that is missing or of another type; a rule
+//! Lenient evaluation for rules. A flow has the exit `error` for a value that is missing or of another type; a rule
 //! has none, and meets every kind of conversation.
 
 use super::{DEPTH_MAX, Expression, path, size_limits};

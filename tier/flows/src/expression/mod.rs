@@ -17,7 +17,7 @@ use cel::{Context, Env};
 use std::collections::BTreeSet;
 use std::sync::{Arc, LazyLock};
 
-/// Beside the operators.
+/// The functions that expressions may call, apart from operators.
 const FUNCTIONS: [&str; 11] = [
     "size",
     "contains",
@@ -35,7 +35,7 @@ const FUNCTIONS: [&str; 11] = [
 const NESTING_MAX: u16 = 16;
 /// The same for evaluation, which also recurses along a chain such as `a + b + c`.
 const DEPTH_MAX: usize = 40;
-/// Characters of the library's words on a fault.
+/// The most characters kept of the CEL library's error message.
 const DETAIL_MAX: usize = 200;
 
 static ENV: LazyLock<Arc<Env>> = LazyLock::new(|| Arc::new(Env::default().with_stdlib()));
@@ -142,7 +142,7 @@ impl Expression {
         self.roots.contains("contact")
     }
 
-    /// Its value. An error is never false.
+    /// Evaluates the expression. An error is returned, and never treated as false.
     pub(crate) fn value(&self, scope: Scope<'_>, figures: &Figures) -> Result<Value, String> {
         size_limits::check(&self.tree, scope)?;
         self.resolve(&self.tree, scope, figures)

@@ -16,24 +16,24 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The things of the installation that rules may name.
 #[derive(Debug, Clone, Default)]
 pub struct Known {
-    /// The word of each connection's service, by the connection's id.
+    /// The name of each connection's service, by the connection's id.
     pub connections: BTreeMap<String, String>,
     /// The connections to Slack that leave the channel to their actions.
     pub without_channel: BTreeSet<String>,
-    /// The tags in the domain's list.
+    /// The tags in the workspace's list.
     pub tags: BTreeSet<String>,
     /// The ids of the queues.
     pub queues: BTreeSet<String>,
 }
 
-/// A fault of a rule, and its place.
+/// An error of a rule, and its place.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, ts_rs::TS)]
+#[allow(missing_docs)]
 pub struct RuleProblem {
     /// The action, counted from 0; none for the rule's own fields and its trigger's.
     pub action: Option<usize>,
     /// The field, such as `condition`, `after_s` or `subject`.
     pub field: &'static str,
-    /// The fault.
     pub fault: Fault,
 }
 
@@ -46,7 +46,7 @@ impl std::fmt::Display for RuleProblem {
     }
 }
 
-/// All faults of a rule.
+/// All errors of a rule.
 #[must_use]
 pub fn check(rule: &Rule, known: &Known) -> Vec<RuleProblem> {
     let event = rule.trigger.event();
@@ -138,7 +138,7 @@ fn check_condition(found: &mut Findings, source: &str, event: Event) {
     if let Some(queue) = expression.queues.first() {
         check.faults.push(Fault::OnlyInFlows { name: format!("queues[\"{queue}\"]") });
     }
-    // A trial that fails says nothing, since real values may suit the expression.
+    // A test run that fails says nothing, since real values may suit the expression.
     let trial = expression.lenient_value(Context::default().scope());
     check.unless(matches!(trial, Ok(Value::Bool(_)) | Err(_)), Fault::NotACondition);
 }

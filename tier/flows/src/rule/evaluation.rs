@@ -1,4 +1,4 @@
-//! Conditions and texts, read in a context. A text that the check would refuse stands as it is written.
+//! Evaluates a rule's condition and fills in its texts. An invalid template is used literally.
 
 use crate::action::Action;
 use crate::context::Context;
@@ -18,7 +18,7 @@ impl Context {
     /// is read as one.
     ///
     /// # Errors
-    /// The cause for which it is neither true nor false.
+    /// The reason why it is neither true nor false.
     pub fn holds(&self, condition: &str) -> Result<bool, String> {
         if condition.trim().is_empty() {
             return Ok(true);
@@ -44,14 +44,14 @@ impl Context {
         self.escaped(template, str::to_owned)
     }
 
-    /// The same with each value escaped. The author's words, a blank's default too, are not.
+    /// The same with each value escaped. The author's words, a placeholder's default too, are not.
     #[must_use]
     pub fn escaped(&self, template: &str, escape: impl Fn(&str) -> String) -> String {
         let filled = Template::lenient(template).escaped(self.scope(), &mut Budget::of_action(), escape);
         filled.unwrap_or_else(TooLong::into_prefix)
     }
 
-    /// The same for JSON: a lone blank keeps the type of its value.
+    /// The same for JSON: a lone placeholder keeps the type of its value.
     #[must_use]
     pub fn value(&self, template: &str) -> Value {
         let filled = Template::lenient(template).value(self.scope(), &mut Budget::of_action());

@@ -18,9 +18,8 @@ use serde::{Deserialize, Serialize};
 part! {
     /// A rule.
     pub struct Rule {
-        /// Its name.
         name: String,
-        /// The time at which it is tested.
+        /// When the rule is evaluated.
         trigger: Trigger,
         /// A CEL expression; empty: always.
         condition: String,
@@ -29,7 +28,7 @@ part! {
     }
 }
 
-/// The time at which a rule is tested.
+/// When a rule is evaluated.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ts_rs::TS)]
 #[serde(tag = "kind", rename_all = "snake_case", deny_unknown_fields)]
 #[ts(rename = "RuleTrigger")]
@@ -58,7 +57,7 @@ pub enum Trigger {
         /// Their ids; none: all.
         #[serde(default)]
         queues: Vec<String>,
-        /// The figure that is watched.
+        /// The statistic that is watched.
         #[serde(default)]
         measure: Measure,
         /// The threshold.
@@ -70,7 +69,7 @@ pub enum Trigger {
 }
 
 choice! {
-    /// A figure of a queue.
+    /// A statistic of a queue.
     #[ts(rename = "RuleMeasure")]
     pub enum Measure {
         /// Its waiting conversations.

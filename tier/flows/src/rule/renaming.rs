@@ -1,4 +1,4 @@
-//! A condition after a queue or touchpoint has got another name.
+//! Updates a rule's condition when a queue or touchpoint is renamed.
 
 use super::Rule;
 use crate::limits::EXPRESSION_BYTES_MAX;

@@ -7,12 +7,12 @@ use serde::{Deserialize, Serialize};
 
 /// An effect of a step.
 #[derive(Debug, Clone, PartialEq)]
+#[allow(missing_docs)]
 pub enum Effect {
     /// The customer gets a message.
     Send(OutgoingMessage),
     /// The contact gets a property.
     Property {
-        /// Its name.
         name: String,
         /// Its value; an empty one removes it.
         value: String,
@@ -23,7 +23,7 @@ pub enum Effect {
     Action(Box<ActionRequest>),
     /// The conversation goes to agents. [`super::Input::Taken`], `Timeout` or `Failure` follows.
     Assign(Assign),
-    /// The caller gets an SMS, whose blanks are filled, and the call ends. [`super::Input::Done`] or `Failure` follows.
+    /// The caller gets an SMS, whose placeholders are filled, and the call ends. [`super::Input::Done`] or `Failure` follows.
     SendLink(SendLink),
     /// The call goes to agents, and becomes a callback. [`super::Input::Done`] follows; or `Taken`, if an agent is
     /// quicker; or `Failure`.
@@ -34,7 +34,7 @@ pub enum Effect {
     Close(String),
 }
 
-/// An action of a run. Its blanks are filled when it is carried out.
+/// An action of a run. Its placeholders are filled when it is carried out.
 #[derive(Debug, Clone, PartialEq)]
 pub struct ActionRequest {
     /// The action, with its connection's name.
@@ -48,23 +48,23 @@ pub struct ActionRequest {
 /// A message to the customer.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, ts_rs::TS)]
 #[ts(rename = "FlowSpeech")]
+#[allow(missing_docs)]
 pub struct OutgoingMessage {
-    /// Its text.
     pub text: String,
     /// The labels of its buttons, or of its numbered choices.
     pub choices: Vec<String>,
     /// The label of a further choice that asks for a person; optional.
     pub person: String,
-    /// The virtual agent that says it; empty for the flow itself.
+    /// The bot that says it; empty for the flow itself.
     pub bot: String,
-    /// Whether it is that agent's first.
+    /// Whether this is the bot's first message.
     pub is_first: bool,
 }
 
-/// Work that needs the outside.
+/// A request that the caller makes for the run, because it needs the cluster or the network.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub enum Request {
-    /// The figures of queues, and of an optional agent.
+    /// The statistics of queues, and of an optional agent.
     Figures {
         /// Their names.
         queues: Vec<String>,
@@ -73,34 +73,33 @@ pub enum Request {
         /// Whether expected waits are needed too.
         has_waits: bool,
     },
-    /// Whether the domain calls customers back. The result is figures.
+    /// Whether the workspace calls customers back. The result is statistics.
     Callbacks,
     /// An HTTP request.
     LookUp(LookUpRequest),
-    /// A virtual agent's turn.
+    /// A bot's turn.
     Bot {
         /// Its name.
         bot: String,
         /// The customer's new messages.
         texts: Vec<String>,
-        /// That of the button that the customer has pressed.
+        /// The payload of the button that the customer pressed.
         payload: String,
     },
 }
 
-/// A look-up with its blanks filled.
+/// A look-up with its placeholders filled.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[allow(missing_docs)]
 pub struct LookUpRequest {
     /// The connection's name; optional.
     pub connection: String,
     /// The address, or its rest after the connection's.
     pub address: String,
-    /// The method.
     pub method: Method,
     /// Further headers.
     pub headers: Fields,
     /// A POST's JSON.
     pub body: Variables,
-    /// Its time.
     pub timeout_s: u32,
 }

@@ -17,21 +17,21 @@ pub enum Input {
     Timeout,
     /// The facts have changed.
     Facts(Box<Facts>),
-    /// The figures that were asked for.
+    /// The statistics that were asked for.
     Figures(Figures),
     /// A look-up's response.
     Response(Response),
-    /// A virtual agent's answer.
+    /// A bot's answer.
     Bot(Reply),
     /// An action is done, a link sent, or a callback booked. The id of a ticket or case, if there is one.
     Done(String),
-    /// The cause for which a request, an action, an assignment or a link has failed.
+    /// The reason why a request, an action, an assignment or a link has failed.
     Failure(String),
-    /// The agents have the conversation for good.
+    /// Agents have taken over the conversation permanently.
     Taken,
     /// The customer has left, or the conversation has ended otherwise.
     Left,
-    /// The cause for which the fallback queue takes over, whatever the run waits for.
+    /// Sends the conversation to the fallback queue for this reason, at any step.
     Interrupted(String),
 }
 
@@ -39,8 +39,8 @@ pub enum Input {
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ts_rs::TS)]
 #[serde(deny_unknown_fields)]
 #[ts(rename = "FlowResponse")]
+#[allow(missing_docs)]
 pub struct Response {
-    /// Its status.
     pub status: u16,
     /// Its JSON; null if it has none.
     #[serde(default)]

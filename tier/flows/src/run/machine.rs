@@ -1,4 +1,4 @@
-//! The step: one input, then all steps up to the next wait.
+//! The state machine, which applies one input and then runs steps until the next wait.
 
 use super::state::{Phase, after};
 use super::{Awaited, Effect, Ending, Entry, Input, Outcome, OutgoingMessage, Passage, Request, Run};
@@ -19,7 +19,7 @@ use std::collections::BTreeSet;
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct UnexpectedInput;
 
-/// The course after a step has done something. An error is the cause of its exit `error`.
+/// What the run does next. An error makes it take the `error` exit, with the text as the cause.
 pub(crate) type StepResult = Result<Transition, String>;
 
 pub(crate) enum Transition {
@@ -235,7 +235,7 @@ impl<'a> Machine<'a> {
         Ok(Transition::Stay)
     }
 
-    /// `turns` counts a virtual agent's answers so far.
+    /// `turns` counts a bot's answers so far.
     pub(crate) fn request(&mut self, request: Request, turns: u32) -> StepResult {
         self.run.turn += 1;
         self.effects.push(Effect::Request);
@@ -268,7 +268,7 @@ impl<'a> Machine<'a> {
 
     pub(crate) fn require_written_channel(&self) -> Result<(), String> {
         if self.run.facts.is_call() {
-            return Err("a caller cannot answer here: ask in the exchange's menu".to_owned());
+            return Err("a caller cannot answer here: ask in the PBX's menu".to_owned());
         }
         Ok(())
     }
@@ -277,7 +277,7 @@ impl<'a> Machine<'a> {
         Ok(cut(read_template(template)?.text(self.run.scope(), &mut Budget::of_step())?.trim(), TEXT_MAX))
     }
 
-    /// Says a text, unless it is empty or for a caller. Channels show the buttons of their last message alone, so a text
+    /// Sends a message, unless it is empty or this is a call. Channels show only their last message's buttons, so a text
     /// without choices takes over those of the text right before it.
     pub(crate) fn send(&mut self, outgoing: OutgoingMessage, mut choices: Vec<Choice>) {
         if outgoing.text.is_empty() || self.run.facts.is_call() {
@@ -295,7 +295,7 @@ impl<'a> Machine<'a> {
         self.run.unanswered += 1;
     }
 
-    /// Says a text of the flow itself.
+    /// Fills in and sends one of the flow's own texts.
     pub(crate) fn send_text(&mut self, template: &str, labels: &[String]) -> Result<(), String> {
         let choices = labels.iter().map(|label| Choice { label: label.clone(), payload: String::new() });
         self.send(

@@ -1,4 +1,4 @@
-//! Runs: the state of one conversation in its flow, and the step that takes an input.
+//! Runs: the state of one conversation in its flow, and the state machine that advances it.
 
 mod effect;
 mod input;

@@ -1,4 +1,4 @@
-//! The message that an answer must follow. Only the caller knows when a message was sent and what a reply refers to.
+//! Tracks which message asked the open question, so that earlier messages are not taken as its answer.
 
 use super::machine::Machine;
 use super::state::Phase;
@@ -26,7 +26,7 @@ impl Run {
         }
     }
 
-    /// None if the run asks nothing, or the text is a wish for a person, which counts at any time.
+    /// The open question. `None` if there is none, or if the text asks for an agent, which is always allowed.
     #[must_use]
     pub fn prompt(&self, program: &Program, text: &str) -> Option<Prompt> {
         if self.question(program)?.expects != Expected::Text && agent_request::asks_for_agent(text) {
@@ -66,14 +66,14 @@ impl Run {
         own.chain(suggested.map(|choice| &choice.label)).any(|label| words(label) == words(text))
     }
 
-    /// Keeps a message that was written before the question, for a later virtual agent.
+    /// Keeps a message that was written before the question, for a later bot.
     pub fn keep_early(&mut self, text: &str) {
         if self.unheard.len() < FRAGMENTS_MAX {
             self.unheard.push(cut(text, TEXT_MAX));
         }
     }
 
-    /// Says the open question or confirmation again. That costs no try, and moves no deadline.
+    /// Repeats the open question or confirmation, without using an attempt or moving the deadline.
     pub fn repeat_prompt(&mut self, program: &Program, now: i64) -> Vec<Effect> {
         let Some(question) = self.question(program).filter(|_| self.repeats < REPEATS_MAX) else {
             return Vec::new();
@@ -83,7 +83,7 @@ impl Run {
         let mut machine = Machine { program, run: self, now, effects: Vec::new() };
         match suggestion {
             Some(value) => question.send_confirmation(&mut machine, &value),
-            // Its text has been said before, so it has no fault.
+            // This text was sent before, so filling it in cannot fail.
             None => question.send_question(&mut machine, &question.text).unwrap_or_default(),
         }
         machine.effects

@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 /// The inputs of a run.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct Recording {
-    /// The facts at its beginning.
+    /// The facts at its start.
     pub facts: Facts,
     /// The inputs, up to the limit.
     pub entries: Vec<Entry>,
@@ -17,10 +17,10 @@ pub struct Recording {
 
 /// An input, and the step that took it.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[allow(missing_docs)]
 pub struct Entry {
     /// That step; an empty one before the first.
     pub place: Place,
-    /// The input.
     pub input: Input,
 }
 

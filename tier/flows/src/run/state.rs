@@ -10,10 +10,10 @@ use serde::{Deserialize, Serialize};
 /// A step of a flow or of one of its sub-flows.
 #[derive(Debug, Clone, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ts_rs::TS)]
 #[ts(rename = "FlowPlace")]
+#[allow(missing_docs)]
 pub struct Place {
     /// The sub-flow; empty in the main one.
     pub flow: String,
-    /// The step.
     pub step: String,
 }
 
@@ -32,7 +32,7 @@ pub struct Passage {
     pub at: i64,
 }
 
-/// The way in which a run has ended.
+/// How a run has ended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ts_rs::TS)]
 #[serde(rename_all = "snake_case")]
 #[ts(rename = "FlowEnding")]
@@ -91,11 +91,11 @@ pub enum Awaited {
     Pause,
     /// The end of a step that waits.
     Time,
-    /// The figures of queues.
+    /// The statistics of queues.
     Figures,
     /// A look-up's response.
     Response,
-    /// A virtual agent's answer.
+    /// A bot's answer.
     Bot,
     /// The end of an action.
     Action,
@@ -136,10 +136,10 @@ pub(crate) struct PendingConfirmation {
 
 /// One conversation in its flow.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[allow(missing_docs)]
 pub struct Run {
     /// The facts as they are now.
     pub facts: Facts,
-    /// Its variables.
     pub variables: Variables,
     /// The steps that it has passed.
     pub path: Vec<Passage>,
@@ -153,11 +153,11 @@ pub struct Run {
     pub recording: Recording,
     pub(crate) phase: Phase,
     pub(crate) began_at: i64,
-    /// The steps that have called the present sub-flow.
+    /// The steps that have called the current sub-flow.
     pub(crate) callers: Vec<Place>,
     /// The customer's last message.
     pub(crate) message: String,
-    /// The messages that no question and no virtual agent has taken.
+    /// The messages that no question and no bot has taken.
     pub(crate) unheard: Vec<String>,
     /// The buttons that the customer last got.
     pub(crate) offered: Vec<Choice>,
@@ -240,7 +240,7 @@ impl Run {
         })
     }
 
-    /// The input with which it begins at once. A caller writes no first message.
+    /// The input with which it starts at once. A caller writes no first message.
     #[must_use]
     pub fn opening_input(&self) -> Option<Input> {
         (self.phase == Phase::Opening && self.facts.is_call()).then_some(Input::Timeout)

@@ -20,7 +20,7 @@ part! {
         action: crate::action::Action,
         /// The variable that takes the id of the ticket or the case; optional.
         variable: String,
-        /// The wait for its end before the exit `error`; 0: the run goes on at once.
+        /// How long to wait for the result before taking the exit `error`. With 0, the run continues immediately.
         wait_s: u32,
     }
 }

@@ -25,11 +25,11 @@ part! {
         skills: Vec<String>,
         /// One agent, in place of skills.
         agent: String,
-        /// The time for which the skills or the agent are required; 0: for ever.
+        /// The time for which the skills or the agent are required; 0: no limit.
         insist_s: u32 = 60,
-        /// In place of the touchpoint's.
+        /// Overrides the touchpoint's priority.
         priority: Option<u8>,
-        /// The way in which agents get it.
+        /// How agents get it.
         accept: Accept,
         /// The time for which an offer rings.
         ring_s: u32 = 30,
@@ -39,7 +39,7 @@ part! {
 }
 
 choice! {
-    /// The way in which agents get a conversation.
+    /// How agents get a conversation.
     #[ts(rename = "FlowAccept")]
     pub enum Accept {
         /// As the touchpoint says.
@@ -116,7 +116,7 @@ impl Assign {
         }
     }
 
-    /// An inbox needs no available agent. A call has none.
+    /// Whether an agent can take the conversation. An inbox needs no available agent, but calls cannot use one.
     fn is_served(&self, machine: &Machine<'_>, figures: &Figures) -> Result<bool, String> {
         if !self.agent.is_empty() {
             return Ok(figures.is_agent_available);

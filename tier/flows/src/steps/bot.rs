@@ -19,20 +19,19 @@ use crate::run::{Input, OutgoingMessage, Request};
 const BOT_QUEUE: &str = "bot_queue";
 
 part! {
-    /// A virtual agent's talk with the customer.
+    /// A bot's session with the customer.
     #[ts(rename = "BotStep")]
     pub struct Bot {
-        /// The virtual agent.
         bot: String,
-        /// Its opening. Without one it first answers what the customer has written so far.
+        /// The greeting. If it is empty, the bot first replies to what the customer has written.
         text: String,
         /// The label of the button that asks for a person.
         person: String = "Talk to a person".to_owned(),
-        /// Its answers before the exit `hand_over`.
+        /// The most turns before the step takes the exit `hand_over`.
         turns_max: u32 = 20,
-        /// Silence before the exit `silence`.
+        /// Inactivity before the exit `silence`.
         timeout_s: u32 = 600,
-        /// Silence that ends a question in several messages.
+        /// How long to wait for more messages before reading them as one.
         pause_s: u32,
     }
 }

@@ -14,7 +14,6 @@ part! {
     /// The first branch that holds gives the exit.
     #[ts(rename = "ConditionStep")]
     pub struct Condition {
-        /// Its branches.
         branches: Vec<Branch>,
     }
 

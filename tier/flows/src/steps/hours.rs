@@ -12,7 +12,6 @@ part! {
     /// The opening hours of a queue.
     #[ts(rename = "HoursStep")]
     pub struct Hours {
-        /// The queue.
         queue: String,
     }
 }

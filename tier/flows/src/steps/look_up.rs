@@ -18,11 +18,10 @@ part! {
     /// An HTTP request.
     #[ts(rename = "LookUpStep")]
     pub struct LookUp {
-        /// The connection that gives the beginning of the address, and a secret; optional.
+        /// The connection that gives the start of the address, and a secret; optional.
         connection: String,
         /// The address, or its rest after the connection's.
         address: String,
-        /// The method.
         method: Method,
         /// Further headers.
         headers: BTreeMap<String, String>,
@@ -30,7 +29,6 @@ part! {
         body: BTreeMap<String, String>,
         /// By variable, its path in the response's JSON, such as `orders.0.state`.
         save: BTreeMap<String, String>,
-        /// Its time.
         timeout_s: u32 = 3,
     }
 }
@@ -39,7 +37,6 @@ choice! {
     /// The method of a look-up.
     #[ts(rename = "FlowMethod")]
     pub enum Method {
-        /// GET.
         Get,
         /// POST with JSON.
         Post,
@@ -106,7 +103,7 @@ impl Behaviour for LookUp {
 }
 
 impl LookUp {
-    /// The server's "no", as for an unknown order or session, is no error.
+    /// A 4xx status, as for an unknown order, is an expected result and not an error.
     fn take_response(&self, machine: &mut Machine<'_>, Response { status, body }: &Response) -> StepResult {
         match status {
             200..300 => {}
@@ -121,7 +118,7 @@ impl LookUp {
     }
 }
 
-/// Whether no blank can choose the server.
+/// Whether no placeholder can choose the server.
 fn has_fixed_host(LookUp { connection, address, .. }: &LookUp) -> bool {
     if !connection.is_empty() {
         return is_path(address);

@@ -13,9 +13,8 @@ part! {
     /// A message to the customer.
     #[ts(rename = "MessageStep")]
     pub struct Message {
-        /// Its text.
         text: String,
-        /// Suggested replies, for the question or the virtual agent that follows.
+        /// Suggested replies, for the question or the bot that follows.
         buttons: Vec<String>,
     }
 }

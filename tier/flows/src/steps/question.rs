@@ -21,7 +21,6 @@ part! {
     /// A question, and the wait for its answer.
     #[ts(rename = "QuestionStep")]
     pub struct Question {
-        /// Its text.
         text: String,
         /// The kind of answer.
         expects: Expected,
@@ -43,11 +42,11 @@ part! {
         variable: String,
         /// The text after an answer that does not fit; empty: the question again.
         retry: String,
-        /// Answers before the exit `invalid`.
+        /// The most attempts before the step takes the exit `invalid`.
         tries: u32 = 3,
-        /// Silence before the exit `timeout`.
+        /// Inactivity before the exit `timeout`.
         timeout_s: u32 = 600,
-        /// Silence that ends an answer in several messages.
+        /// How long to wait for more messages before reading them as one.
         pause_s: u32 = 2,
     }
 }
@@ -60,7 +59,6 @@ choice! {
         Text,
         /// One of its choices.
         Choice,
-        /// A number.
         Number,
         /// A word with digits, such as an order's number. It stays a text.
         Code,
@@ -75,7 +73,6 @@ choice! {
     /// The dates that answer a question.
     #[ts(rename = "FlowDates")]
     pub enum Dates {
-        /// All.
         Any,
         /// Today and later.
         Future,
@@ -200,7 +197,7 @@ impl Question {
         if self.expects == Expected::Choice { &self.choices } else { &[] }
     }
 
-    /// Asks, after some answers that did not fit.
+    /// Sends the question and waits. `tries` counts the invalid answers so far.
     fn ask(&self, machine: &mut Machine<'_>, text: &str, tries: u32) -> StepResult {
         if tries == 0 {
             machine.run.question_message = None;
@@ -213,7 +210,7 @@ impl Question {
     pub(crate) fn send_question(&self, machine: &mut Machine<'_>, text: &str) -> Result<(), String> {
         let labels = self.labels();
         machine.send_text(text, labels)?;
-        // A choice reads its own numbers.
+        // The reader of choices interprets numbers itself.
         if !labels.is_empty() {
             machine.run.offered.clear();
         }

@@ -24,7 +24,7 @@ part! {
         target: Target,
         /// The target's name.
         field: String,
-        /// A text with blanks, or a CEL expression.
+        /// A text with placeholders, or a CEL expression.
         value: String,
         /// Whether the value is CEL.
         is_expression: bool,

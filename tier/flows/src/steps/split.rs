@@ -13,7 +13,7 @@ part! {
     /// Each exit takes its share of the runs.
     #[ts(rename = "SplitStep")]
     pub struct Split {
-        /// Together 100 per cent.
+        /// They must add up to 100 per cent.
         shares: Vec<Share>,
     }
 
@@ -22,7 +22,6 @@ part! {
     pub struct Share {
         /// The name of its exit.
         name: String,
-        /// Its size.
         percent: u32,
     }
 }

@@ -11,7 +11,6 @@ part! {
     /// Another flow, until it returns. Both have the same variables.
     #[ts(rename = "SubFlowStep")]
     pub struct SubFlow {
-        /// That flow.
         flow: String,
     }
 }

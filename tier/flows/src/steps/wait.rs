@@ -13,7 +13,6 @@ part! {
     /// A pause.
     #[ts(rename = "WaitStep")]
     pub struct Wait {
-        /// Its length.
         wait_s: u32 = 5,
     }
 }

@@ -22,7 +22,7 @@ fn ticket(wait_s: u32) -> Program {
 }
 
 #[test]
-fn a_run_waits_for_its_action_until_it_ends_or_the_time_is_over() {
+fn a_run_waits_for_its_action_until_it_ends_or_times_out() {
     for (end, expected) in [
         (Input::Done("7".to_owned()), "Number 7"),
         (Input::Failure("down".to_owned()), "Sorry"),
@@ -42,7 +42,7 @@ fn an_action_without_a_wait_has_the_variables_of_its_moment() {
 }
 
 #[test]
-fn a_trial_shows_the_action_and_a_replay_takes_a_new_one_to_succeed() {
+fn a_test_run_shows_the_action_and_a_replay_takes_a_new_one_to_succeed() {
     let trial = test_cases::run(&ticket(0), &Case { inputs: vec![says("Hi")], ..Case::default() });
     let Line::Action(action) = &trial.lines[1] else { panic!("{:?}", trial.lines) };
     assert_eq!(json!(action)["subject"], "1: Hi {link}");

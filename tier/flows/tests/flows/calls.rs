@@ -20,7 +20,7 @@ fn case(number: &str, inputs: &[Input]) -> Case {
     Case { facts: call(number), inputs: inputs.to_vec(), ..Case::default() }
 }
 
-/// A trial's way with its causes, and its end.
+/// A test run's path with its causes, and its end.
 fn story(trial: &TestRun) -> String {
     let passages = trial.path.iter().map(|one| format!("{}>{}{}", one.place.step, one.exit, one.cause));
     let end = trial.outcome.iter().map(|end| format!("{} {}", end.ending.word(), end.destination));
@@ -47,7 +47,7 @@ fn run_of(program: &Program, number: &str, inputs: &[Input]) -> (Run, Vec<Effect
 }
 
 #[test]
-fn a_call_begins_at_once_hears_no_text_and_answers_no_question() {
+fn a_call_starts_at_once_gets_no_text_and_answers_no_question() {
     let steps = json!([
         { "name": "hello", "kind": "message", "text": "Hello", "exits": { "next": "ask" } },
         { "name": "ask", "kind": "question", "text": "Why?", "exits": { "error": "bot" } },

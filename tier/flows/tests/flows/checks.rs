@@ -1,10 +1,10 @@
-//! The faults for which publishing is refused.
+//! The errors for which publishing is refused.
 
 use crate::program;
 use flows::{Flow, check};
 use serde_json::{Value, json};
 
-/// The codes of the faults of a step `a`, which may lead to a step `end`. Only the name `Gone` is unknown,
+/// The codes of the errors of a step `a`, which may lead to a step `end`. Only the name `Gone` is unknown,
 /// and all connections are to Slack.
 fn codes(mut step: Value) -> String {
     step["name"] = json!("a");
@@ -16,7 +16,7 @@ fn codes(mut step: Value) -> String {
 }
 
 #[test]
-fn ways_that_lead_nowhere_or_in_circles_are_refused() {
+fn paths_that_lead_nowhere_or_in_circles_are_refused() {
     let message = |exits| json!({ "kind": "message", "text": "Hi", "exits": exits });
     let choice = |exits| json!({ "kind": "question", "text": "?", "expects": "choice", "choices": ["A", "B"], "exits": exits });
     let assign = |wait_s, exits| json!({ "kind": "assign", "wait_s": wait_s, "exits": exits });

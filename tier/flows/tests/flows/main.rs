@@ -18,7 +18,7 @@ use serde_json::{Value, json};
 
 const ADDRESSES: Addresses = Addresses { email: |text| Some(text.to_owned()), phone: |_, _| None };
 
-/// A flow that begins with its first step.
+/// A flow that starts with its first step.
 fn flow(steps: &Value) -> Flow {
     let file =
         json!({ "name": "Main", "fallback_queue": "Fallback", "start": steps[0]["name"], "steps": steps });
@@ -52,7 +52,7 @@ fn play(program: &Program, inputs: impl IntoIterator<Item = Input>) -> (Run, Vec
     (run, texts)
 }
 
-/// A run's way, as `step>exit` in a line.
+/// A run's path, as `step>exit` in a line.
 fn path_of(run: &Run) -> String {
     run.path
         .iter()

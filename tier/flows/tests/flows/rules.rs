@@ -1,4 +1,4 @@
-//! Rules: their checks, conditions and blanks.
+//! Rules: their checks, conditions and placeholders.
 
 use flows::facts::Value;
 use flows::rule::{self, Context, Event, Known, Needs, Rule, TERMS, TermKind};
@@ -13,7 +13,7 @@ fn rule(trigger: Json, condition: &str, actions: Json) -> Rule {
     serde_json::from_value(rule).unwrap()
 }
 
-/// A rule's faults, as `field:code` in a line. Each service has a connection whose id is its word.
+/// A rule's errors, as `field:code` in a line. Each service has a connection whose id is its word.
 fn faults(rule: &Rule) -> String {
     let services = ["zendesk", "salesforce", "slack", "mail", "http"];
     let known = Known {
@@ -141,7 +141,7 @@ fn a_condition_reads_numbers_and_lists_and_takes_a_missing_value_for_empty() {
 }
 
 #[test]
-fn every_name_of_the_table_is_a_blank_and_an_expression() {
+fn every_name_of_the_table_is_a_placeholder_and_an_expression() {
     for term in TERMS {
         let name = if term.kind == TermKind::Map { format!("{}.a", term.name) } else { term.name.to_owned() };
         assert!(!context().text(&format!("{{{name}}}")).contains('{'), "{name}");

@@ -1,4 +1,4 @@
-//! Questions, virtual agents, sub-flows and limits.
+//! Questions, bots, sub-flows and limits.
 
 use crate::{ADDRESSES, bot, flow, path_of, play, program, says};
 use flows::Program;
@@ -141,7 +141,7 @@ fn the_buttons_of_a_message_go_with_the_question_after_it() {
 }
 
 #[test]
-fn a_bot_that_has_handed_over_says_no_more_while_the_run_goes_on() {
+fn a_bot_that_has_handed_over_says_no_more_while_the_run_continues() {
     let program = program(&json!([
         { "name": "b", "kind": "bot", "bot": "Ada", "exits": { "hand_over": "q" } },
         { "name": "q", "kind": "question", "text": "Your name?" },

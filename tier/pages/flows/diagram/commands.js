@@ -1,4 +1,4 @@
-// The actions on the graph, for the mouse, the keys and the side panel alike.
+// Commands that add, connect, find and delete steps. The mouse, the keyboard and the side panel share them.
 
 import { pick } from "../../lib/dialog.js";
 import { fold } from "../../lib/folding.js";

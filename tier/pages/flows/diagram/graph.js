@@ -19,7 +19,7 @@ const ZOOMS = [0.25, 0.4, 0.55, 0.7, 0.85, 1, 1.25];
 /** Pixels between a step that is scrolled to and the edge. */
 const MARGIN = 24;
 
-/** The step of this flow at which a trial stands; in a sub-flow, the step that has called it. @param {Flow} flow @param {Api.FlowTrial} trial */
+/** The step of this flow at which a test run stands; in a sub-flow, the step that has called it. @param {Flow} flow @param {Api.FlowTrial} trial */
 export function currentStep(flow, { place, path }) {
   if (!place.flow) return place.step;
   const last = path.findLast((passage) => !passage.flow);

@@ -1,4 +1,4 @@
-// The places of a flow's steps and lines, in pixels.
+// Computes the positions of a flow's steps and lines, in pixels.
 //
 // Each step hangs on one exit that leads to it: below a main exit, or to the right of another. These make a tree, whose
 // lines never cross. Every other connection, and one that would be long, is a jump: a label in place of a line.
@@ -53,7 +53,7 @@ function newBox(step, exits) {
   return { step, rows, column: 0, x: 0, y: 0, height: HEAD + rows.length * ROW };
 }
 
-/** Gives parents to all that a root leads to, each by its shortest way. @param {Box} root @param {Map<string, Box>} loose */
+/** Gives parents to all that a root leads to, each by its shortest path. @param {Box} root @param {Map<string, Box>} loose */
 function assignParents(root, loose) {
   /** @type {{box: Box, row: Row}[]} */
   const ordinary = [];
@@ -139,7 +139,7 @@ export function layOut(flow, exits) {
   function place(box, column, least) {
     const beside = childrenOf(box).filter(({ row }) => !row.isMain);
     const below = childrenOf(box).find(({ row }) => row.isMain);
-    // The lines of previous steps have left the gutter before this step's begin.
+    // The lines of previous steps have left the gutter before this step's start.
     const clear = beside.length ? (free[column + 1] ?? 0) + ENTRY - rowOffset(box, beside[0].row) : 0;
     box.column = column;
     box.x = MARGIN + column * (WIDTH + GUTTER);
@@ -147,7 +147,7 @@ export function layOut(flow, exits) {
     free[column] = box.y + box.height + GAP;
     boxes.push(box);
     for (const [at, { row, child }] of beside.entries()) {
-      // A branch of several steps begins below all previous ones, so that it can be read as a whole.
+      // A branch of several steps starts below all previous ones, so that it can be read as a whole.
       const previous = childrenOf(child).length ? free.slice(column + 1) : [];
       place(child, column + 1, Math.max(box.y + rowOffset(box, row) - ENTRY, ...previous));
       row.line = sideLine(box, row, child, (beside.length - at) / (beside.length + 1));

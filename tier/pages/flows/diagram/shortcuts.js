@@ -1,4 +1,4 @@
-// The editor's keys, and their list.
+// The editor's keyboard shortcuts, and the help that lists them.
 
 import { dialog } from "../../lib/dialog.js";
 import { h } from "../../lib/dom.js";

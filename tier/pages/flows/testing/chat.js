@@ -1,4 +1,4 @@
-// The test chat: a case that grows. The server runs all its inputs anew after each change.
+// The test chat. It builds a test case, whose inputs the server runs again after each change.
 
 import { h, patch } from "../../lib/dom.js";
 import { coalesce } from "../../lib/net.js";
@@ -72,7 +72,7 @@ export function chatPanel(editor) {
     const { sample } = editor;
     const request = { flow: draft.flow, case: sample, is_live: isLive };
     isLive = false;
-    // A call begins without a message.
+    // A call starts without a message.
     const answer = sample.inputs.length || isCall(sample.facts) ? await call("flows/try", request) : undefined;
     if (editor.sample !== sample || !element.isConnected) return;
     const unfit = answer?.trial.mismatches.find((mismatch) => mismatch.code === "input");
@@ -172,7 +172,7 @@ export function chatPanel(editor) {
     attempt(run);
   }
 
-  /** After the end, a message begins the next conversation. @param {SubmitEvent} event */
+  /** After the end, a message starts the next conversation. @param {SubmitEvent} event */
   function onsubmit(event) {
     event.preventDefault();
     const says = input.value.trim();

@@ -1,4 +1,4 @@
-// The circumstances of a test: the channel, the contact, the site's data and the queues' figures.
+// The test settings dialog: the channel, the contact, the site's data and the queue statistics.
 
 import { ask } from "../../lib/dialog.js";
 import { fields } from "../../lib/form.js";
@@ -6,7 +6,7 @@ import { CHANNELS } from "../../shell/labels.js";
 import { list, oneOf, pairs } from "../controls.js";
 import { choices, field, t } from "../texts.js";
 
-/** Each run draws its splits anew. */
+/** Each run draws its splits again. */
 export const newSeed = () => crypto.getRandomValues(new Uint32Array(1))[0];
 
 /** @param {{channel?: string}} facts */

@@ -1,4 +1,4 @@
-// Made-up results for the test chat, in place of a real look-up or bot.
+// Simulated results for the test chat, in place of a real look-up or bot.
 
 import { ask } from "../../lib/dialog.js";
 import { choices, field, t } from "../texts.js";

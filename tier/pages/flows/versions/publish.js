@@ -1,4 +1,4 @@
-// Publishing, and its refusal.
+// Publishes a draft, or lists the problems that prevent it.
 
 import { ask, dialog } from "../../lib/dialog.js";
 import { h } from "../../lib/dom.js";

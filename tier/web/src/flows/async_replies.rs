@@ -1,4 +1,4 @@
-//! The address at which a bot answers a turn later. Only that bot gets it, and it is good for that turn alone.
+//! The URL to which a bot posts a delayed reply. Only that bot gets it, and it is valid for one turn.
 
 use super::Asker;
 use crate::api::Nothing;
@@ -31,7 +31,7 @@ pub(super) fn address(tier: &Tier, conversation: &ConversationId, turn: i64) -> 
 }
 
 fn over() -> Problem {
-    Error::conflict("this turn is over: it was answered, its time ran out, or the customer has gone on")
+    Error::conflict("this turn is over: it was answered, its time ran out, or the customer has moved on")
         .into()
 }
 

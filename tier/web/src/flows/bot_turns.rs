@@ -62,7 +62,7 @@ pub(crate) fn of_test_run(user: &str, case: &Case, trial: &TestRun) -> Turn {
     completed(turn, texts, payload, lines.collect(), &trial.variables)
 }
 
-/// The new words are no part of the history.
+/// Completes a turn, leaving the customer's new messages out of its history.
 fn completed(
     turn: Turn,
     texts: &[String],

@@ -84,7 +84,7 @@ fn authorized(look_up: &LookUpRequest, authorization: &Authorization) -> LookUpR
     request
 }
 
-/// A fault that says nothing of the connection.
+/// A failure that does not affect the connection's health.
 fn unusable(cause: impl Display) -> Fault {
     Cause::Unsendable.with(cause)
 }

@@ -1,4 +1,4 @@
-//! The outside of flows: the results of a run's requests.
+//! Makes the requests that runs wait for: queue statistics, look-ups and bot turns.
 
 pub(crate) mod async_replies;
 pub(crate) mod bot_turns;
@@ -22,7 +22,7 @@ pub(crate) struct Asker<'a> {
 pub(crate) enum Answer {
     /// The run's next input.
     Now(Input),
-    /// The same from the bot with this id, which has no answer to the question.
+    /// The next input, and the ID of the bot that had no answer to the question.
     Unanswered(Input, String),
     /// A bot will post it within this time.
     Later { within_ms: i64 },

@@ -1,4 +1,4 @@
-//! The present figures of queues, from the cluster.
+//! The current statistics of queues, from the cluster.
 
 use super::Asker;
 use crate::Result;
@@ -13,7 +13,7 @@ use proto::v1::queue_hours::State;
 use proto::v1::routing_client::RoutingClient;
 use proto::v1::{ExpectedWaitRequest, GetDomainRequest};
 
-/// With a channel they have expected waits. A queue that does not exist is left out.
+/// Reads the statistics, with expected waits if a channel is given. Unknown queues are left out.
 pub(super) async fn read(
     requester: &Asker<'_>,
     queues: &[String],
@@ -48,7 +48,7 @@ pub(super) async fn read(
     Ok(figures)
 }
 
-/// The figures that say whether the domain calls customers back.
+/// The statistics that say whether the workspace calls customers back.
 pub(super) async fn of_callbacks(requester: &Asker<'_>) -> Result<Figures> {
     let request = &GetDomainRequest { domain: requester.domain.to_owned() };
     let ask = |node| async move { AdminClient::new(node).get_domain(request.clone()).await };

@@ -8,7 +8,7 @@ use crate::{Db, Error, Result, Tx, new_id};
 use flows::Flow;
 use flows::limits::{FLOW_BYTES_MAX, NAME_MAX};
 
-/// Flows of a domain.
+/// Flows of a workspace.
 const FLOWS_MAX: usize = 200;
 
 record! {
@@ -34,14 +34,14 @@ record! {
     pub struct Draft { pub id: String, pub revision: i64, pub draft: Json<Flow> }
 }
 
-/// A domain's flows, by name.
+/// A workspace's flows, by name.
 pub async fn list(db: &Db, domain: &str) -> Result<Vec<Listed>> {
     let sql = "SELECT f.id, f.name, v.number, CASE WHEN v.content = f.draft THEN 0 ELSE 1 END, f.changed_at, f.changed_by
         FROM flow f LEFT JOIN flow_version v ON v.id = f.published WHERE f.domain = $1 ORDER BY LOWER(f.name)";
     db.all(sql, args![domain]).await
 }
 
-/// The draft of a domain's flow.
+/// The draft of a workspace's flow.
 pub async fn get(db: &Db, domain: &str, id: &str) -> Result<Draft> {
     let sql = "SELECT id, revision, draft FROM flow WHERE domain = $1 AND id = $2";
     db.one(sql, args![domain, id]).await?.ok_or(Error::Unknown("flow"))
@@ -51,7 +51,7 @@ pub(super) fn changed_meanwhile() -> Error {
     Error::conflict(wording!("flow_changed", "another user has changed this flow meanwhile: load it again"))
 }
 
-/// Stores a draft, faults and all, in place of the one with its revision. Without an id it makes a new flow.
+/// Saves a draft without checking it, if its revision is still current. An empty ID creates a flow.
 pub async fn save(
     tx: &mut Tx,
     domain: &str,

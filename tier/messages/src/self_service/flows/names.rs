@@ -10,16 +10,15 @@ use std::collections::BTreeMap;
 
 /// A name with its id.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[allow(missing_docs)]
 pub struct Binding {
     /// The kind of the thing.
     pub kind: Kind,
-    /// Its name.
     pub name: String,
-    /// Its id.
     pub id: String,
 }
 
-/// A domain's things of one kind. Of flows, only published ones count. Skills are the cluster's alone.
+/// A workspace's things of one kind. Of flows, only published ones count. Skills are the cluster's alone.
 pub async fn of_kind(db: &Db, domain: &str, kind: Kind) -> Result<Vec<Binding>> {
     let select = |source: &str| format!("SELECT id, name FROM {source} AND domain = $1 ORDER BY LOWER(name)");
     let rows: Vec<(String, String)> = match kind {
@@ -56,7 +55,7 @@ pub async fn find(
     Ok(names.ids(&Reference::new(kind, name), bound).first().map(|id| (*id).to_owned()))
 }
 
-/// The use that the step `send_link` has for a touchpoint.
+/// What a touchpoint can do for the step `send_link`: send the SMS, or be the link's destination.
 #[must_use]
 pub fn service_of(touchpoint_config: &TouchpointConfig) -> Option<&'static str> {
     let connector = touchpoint_config.connector().ok()?;
@@ -67,10 +66,10 @@ pub fn service_of(touchpoint_config: &TouchpointConfig) -> Option<&'static str> 
     }
 }
 
-/// Things of a domain.
+/// Everything in a workspace that a flow can refer to by name.
 pub struct Names {
     things: Vec<Binding>,
-    /// The word of each connection's and touchpoint's service, by its id.
+    /// The name of each connection's and touchpoint's service, by its id.
     services: BTreeMap<String, String>,
 }
 

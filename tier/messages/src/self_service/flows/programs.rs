@@ -42,8 +42,8 @@ pub(crate) struct VersionSet {
 }
 
 /// A program with the ids of its names.
+#[allow(missing_docs)]
 pub struct Compiled {
-    /// The program.
     pub program: Program,
     /// Those of the main flow first.
     pub bindings: Vec<Binding>,
@@ -76,7 +76,7 @@ async fn sub_versions(db: &Db, mut open: Vec<Binding>) -> Result<BTreeMap<String
 }
 
 impl VersionSet {
-    /// The one that a flow's new runs take.
+    /// The versions that a flow's new runs use.
     pub(crate) async fn published(db: &Db, flow: &str) -> Result<Option<Self>> {
         let Some(Published { id, bindings }) = published(db, flow).await? else { return Ok(None) };
         Ok(Some(Self { version: id, sub_versions: sub_versions(db, bindings.0).await? }))
@@ -106,7 +106,7 @@ async fn link(db: &Db, main: Content, sub_versions: &BTreeMap<String, String>) -
     Ok(Compiled { program: Program::new(main.flow.0, sub_flows, ADDRESSES), bindings })
 }
 
-/// The program of an edition.
+/// Compiles a set of versions, or takes it from the cache.
 pub(crate) async fn load(db: &Db, versions: &VersionSet) -> Result<Arc<Compiled>> {
     let cache = || CACHE.lock().unwrap_or_else(PoisonError::into_inner);
     if let Some(compiled) = cache().get(versions) {
@@ -114,7 +114,7 @@ pub(crate) async fn load(db: &Db, versions: &VersionSet) -> Result<Arc<Compiled>
     }
     let compiled = Arc::new(link(db, read(db, &versions.version).await?, &versions.sub_versions).await?);
     let mut cache = cache();
-    // Ids begin with their time, so the oldest version goes.
+    // Ids start with their time, so the oldest version goes.
     if cache.len() >= CACHED_MAX {
         cache.pop_first();
     }

@@ -4,7 +4,7 @@ use super::names::Binding;
 use crate::sql::Json;
 use crate::{Db, Error, Result, Tx};
 
-/// Takes turns with other changes of a domain's flows, and of their uses.
+/// Serialises changes to a workspace's flows and to the things that they use.
 pub(super) async fn lock(tx: &Tx, domain: &str) -> Result {
     tx.exclusively(&format!("flows {domain}")).await
 }
@@ -23,7 +23,7 @@ impl Bound {
     }
 }
 
-/// A domain's published flows, by name.
+/// A workspace's published flows, by name.
 pub(crate) async fn bound(db: &Db, domain: &str) -> Result<Vec<Bound>> {
     let sql = "SELECT f.id, f.name, v.bindings FROM flow f JOIN flow_version v ON v.id = f.published
         WHERE f.domain = $1 ORDER BY f.name";

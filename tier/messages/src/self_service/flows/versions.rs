@@ -1,4 +1,4 @@
-//! The versions of a flow: publishing, and going back.
+//! Reviews, publishes and rolls back the versions of a flow.
 
 use super::drafts::{self, Draft};
 use super::names::{Binding, Names};
@@ -29,11 +29,11 @@ record! {
     }
 }
 
-/// The faults of a flow, and the results of its cases.
+/// The errors of a flow, and the results of its cases.
 #[derive(Debug, Clone, Serialize, ts_rs::TS)]
 #[ts(rename = "FlowReview")]
 pub struct Review {
-    /// Its faults.
+    /// Its errors.
     pub problems: Vec<Problem>,
     /// If it serves calls, the steps that differ there.
     pub notes: Vec<Note>,
@@ -41,7 +41,7 @@ pub struct Review {
     pub opt_out_labels: Vec<OptOutLabel>,
     /// Its cases.
     pub tests: Report,
-    /// The faults and the failed cases in English, for a program to print.
+    /// The errors and the failed cases in English, for a program to print.
     pub sentences: Vec<String>,
     #[serde(skip)]
     bindings: Vec<Binding>,
@@ -63,7 +63,7 @@ impl Review {
     }
 }
 
-/// Checks a flow against a domain's names, and runs its cases. A version has bindings; a draft has none.
+/// Checks a flow against a workspace's names, and runs its cases. A version has bindings; a draft has none.
 pub async fn review(db: &Db, domain: &str, names: &Names, flow: Flow, bound: Vec<Binding>) -> Result<Review> {
     let program = compile(db, domain, flow, bound.clone()).await?.program;
     let bind = |reference: Reference| {

@@ -1,4 +1,4 @@
-//! The customers who are in flows at this moment.
+//! Counts the customers who are currently in flows, for the Live screen.
 
 use super::locked_run::Row;
 use crate::{ContactId, Db, Result};
@@ -6,7 +6,7 @@ use channels::Channel;
 use flows::format::Step;
 use std::collections::BTreeMap;
 
-/// Each is opened, to find its step.
+/// Each run must be decrypted to find its step, so their number is limited.
 const COUNTED_MAX: usize = 5_000;
 
 record! {
@@ -23,24 +23,21 @@ record! {
 /// The customers of one touchpoint in one flow.
 #[derive(Debug, Clone, PartialEq, serde::Serialize, ts_rs::TS)]
 #[ts(rename = "LiveFlow")]
+#[allow(missing_docs)]
 pub struct Census {
     /// The flow's id.
     pub flow: String,
-    /// Its name.
     pub name: String,
-    /// The touchpoint.
     pub touchpoint: String,
-    /// That one's channel.
     pub channel: Channel,
-    /// Their number.
     pub customers: i64,
     /// Those of them at a step with a bot.
     pub with_bot: i64,
-    /// The beginning of the oldest run.
+    /// The start of the oldest run.
     pub since: i64,
 }
 
-/// Counts a domain's conversations that a flow serves.
+/// Counts a workspace's conversations that a flow serves.
 pub async fn census(db: &Db, domain: &str) -> Result<Vec<Census>> {
     let sql = format!(
         "SELECT {}, (SELECT name FROM flow WHERE flow.id = run.flow), c.touchpoint, c.channel, run.started_at,

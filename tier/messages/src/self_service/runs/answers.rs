@@ -14,7 +14,7 @@ const REPEAT_AFTER_MS: i64 = 10_000;
 /// A customer's message, as a run needs it.
 pub(crate) struct Heard {
     pub(super) text: String,
-    /// By the provider's clock, or for a mail by the sender's. Chats and apps have none.
+    /// By the provider's clock, or for an e-mail by the sender's. Chats and apps have none.
     written_at: Option<i64>,
     /// The message that it replies to or edits, or whose button it presses.
     refers_to: Option<i64>,
@@ -54,7 +54,7 @@ enum Timing {
 }
 
 impl LockedRun<'_> {
-    /// Passes over a message that does not answer the open question, and returns true. It stays in the conversation.
+    /// Skips a message that does not answer the open question, and returns true. It stays in the conversation.
     pub(super) async fn skip_if_unrelated(&mut self, incoming: &Heard) -> Result<bool> {
         let prompt =
             incoming.written_at.and_then(|_| self.run.prompt(&self.compiled.program, &incoming.text));
@@ -105,7 +105,7 @@ impl LockedRun<'_> {
         // An answer can arrive before the outcome of the attempt that has sent the question.
         let is_unsent =
             delivery.state == State::Queued && (delivery.left_at.is_none() || delivery.sends_running == 0);
-        // A mail that replies to ours has seen it, even if its sender's clock is slow.
+        // An e-mail that replies to ours has seen it, even if its sender's clock is slow.
         let trusts_time = !incoming.is_mail || follows_own_message;
         let is_early =
             is_unsent || trusts_time && delivery.left_at.is_some_and(|at| incoming.is_written_before(at));

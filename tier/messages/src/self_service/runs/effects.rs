@@ -1,4 +1,4 @@
-//! The effects of a step, as rows.
+//! Applies a run's effects within the transaction that stores the run.
 
 use super::locked_run::LockedRun;
 use super::outgoing_messages;
@@ -18,7 +18,7 @@ use flows::format::{Accept, Assign};
 use flows::run::{ActionRequest, Awaited, Effect, Input};
 
 impl LockedRun<'_> {
-    /// Returns the next input if one fails, or has its result at once.
+    /// Returns the run's next input if an effect fails or has an immediate result.
     pub(super) async fn apply_effects(&mut self, effects: Vec<Effect>) -> Result<Option<Input>> {
         let (mut messages, mut others) = (Vec::new(), Vec::new());
         for effect in effects {
@@ -45,7 +45,7 @@ impl LockedRun<'_> {
                     outbox::push(self.tx, self.conversation, Task::Request(self.run.turn)).await?
                 }
                 Effect::Action(request) => self.queue(*request).await?,
-                // Each of these three is its input's last.
+                // Each of these three is always the last effect of an input.
                 Effect::Assign(assign) => return self.assign(assign).await,
                 Effect::Callback(assign) => return self.book(assign).await,
                 Effect::SendLink(send) => return self.send_link(&send).await.map(Some),

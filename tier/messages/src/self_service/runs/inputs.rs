@@ -1,4 +1,4 @@
-//! The ways in which a run begins and gets its inputs.
+//! Starts runs, and passes them messages, results, timeouts and routing events.
 
 use super::answers::Heard;
 use super::locked_run::{LockedRun, Row};
@@ -19,7 +19,7 @@ use futures::{StreamExt, stream};
 
 /// The reason with which the cluster closes a conversation that goes back to its flow.
 pub const TAKE_BACK_REASON: &str = "flow: its wait has run out";
-/// Another program may answer each end of a flow with a message that begins the next.
+/// An auto-responder could reply to each run's last message, and so start runs without end.
 const RUNS_OF_ADDRESS: auto_reply_limits::Limit =
     auto_reply_limits::Limit { of: "runs ", hour_max: 10, day_max: 50 };
 /// Due runs that are woken at once. PostgreSQL's pool must keep room for other work.
@@ -59,7 +59,9 @@ pub(crate) async fn begin(
         && let Some(mut locked) = LockedRun::of(tx, thread, conversation).await?
     {
         locked
-            .apply(Input::Interrupted("this address has begun too many runs: it may be a program".to_owned()))
+            .apply(Input::Interrupted(
+                "this address has started too many runs: it may be a program".to_owned(),
+            ))
             .await?;
     }
     Ok(true)
@@ -89,12 +91,12 @@ pub(crate) async fn hear(
     locked.apply(Input::Says(incoming.text)).await.map(drop)
 }
 
-/// A moment of a conversation that may end its run.
+/// An event in a conversation that may end its run.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Moment {
     /// The cluster has it.
     Arrived,
-    /// An agent or another domain has it.
+    /// An agent or another workspace has it.
     Taken,
     /// It has become a callback.
     Booked,
@@ -111,7 +113,7 @@ pub(crate) async fn has_asked_for_callback(
     Ok(LockedRun::of(tx, thread, conversation).await?.is_some_and(|locked| locked.has_asked_for_callback()))
 }
 
-/// Tells a conversation's run, if it has a live one.
+/// Notifies the conversation's run of an event, if the run is still active.
 pub(crate) async fn note(
     tx: &mut Tx,
     thread: &mut Thread,
@@ -136,7 +138,7 @@ pub(crate) async fn note(
     }
 }
 
-/// Goes on with a conversation that the cluster has closed for [`TAKE_BACK_REASON`].
+/// Continues with a conversation that the cluster has closed for [`TAKE_BACK_REASON`].
 pub(crate) async fn take_back(tx: &mut Tx, thread: &mut Thread, conversation: &mut Conversation) -> Result {
     conversation.stage = Stage::Flow;
     if let Some(mut locked) = LockedRun::of(tx, thread, conversation).await? {
@@ -166,7 +168,7 @@ pub async fn answer(tx: &mut Tx, id: &ConversationId, turn: i64, result: Input) 
     }
 }
 
-/// Tells a run that waits for an action its end: the id of its ticket or case, or the cause of its failure.
+/// Passes an action's result to the waiting run: the ID of its ticket or case, or the cause of its failure.
 pub async fn acted(
     tx: &mut Tx,
     id: &ConversationId,
@@ -178,7 +180,7 @@ pub async fn acted(
     answer(tx, id, turn, input).await.map(drop)
 }
 
-/// Gives a turn's result, which will come by itself, a deadline.
+/// Sets the deadline for a result that will be posted later.
 pub async fn postpone(tx: &mut Tx, id: &ConversationId, turn: i64, within_ms: i64) -> Result {
     let (mut thread, mut conversation) = conversation::lock(tx, id).await?;
     match LockedRun::of(tx, &mut thread, &mut conversation).await? {
@@ -190,7 +192,7 @@ pub async fn postpone(tx: &mut Tx, id: &ConversationId, turn: i64, within_ms: i6
     }
 }
 
-/// Tells a run that the cluster has refused its assignment. False if the run is over.
+/// Notifies a run that the cluster rejected its assignment. False if the run has ended.
 pub async fn refuse(tx: &mut Tx, id: &ConversationId, reason: &str) -> Result<bool> {
     let (mut thread, mut conversation) = conversation::lock(tx, id).await?;
     let locked = LockedRun::of(tx, &mut thread, &mut conversation).await?;

@@ -1,4 +1,4 @@
-//! A run under its thread's lock.
+//! Loads, advances and saves a run while its thread is locked.
 
 use crate::conversations::conversation::Conversation;
 use crate::conversations::threads::Thread;
@@ -144,7 +144,7 @@ impl<'a> LockedRun<'a> {
         self.store(passed).await
     }
 
-    /// Stores the run, and the facts of its passages from a position on.
+    /// Stores the run, and the reporting data for its path from a position on.
     async fn store(&mut self, from: usize) -> Result {
         self.record_steps(from).await?;
         self.record_outcomes(from).await?;
@@ -174,12 +174,12 @@ impl<'a> LockedRun<'a> {
         Ok(())
     }
 
-    /// How much earlier the present step may first have been taken, before a restore.
+    /// How much earlier the current step may first have been taken, before a restore.
     pub(super) fn replay_lag_ms(&self) -> i64 {
         self.tx.replay().map_or(0, |replay| self.tx.now() - replay.original_at)
     }
 
-    /// Treats the result of a wait that began in a replay as a part of that replay.
+    /// Treats the result of a wait that started in a replay as a part of that replay.
     pub(super) fn resume_replay(&mut self) {
         if self.row.replay_lag_ms > 0 && self.tx.replay().is_none() {
             self.tx.set_cause_time(self.tx.now() - self.row.replay_lag_ms);

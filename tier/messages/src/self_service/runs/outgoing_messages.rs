@@ -1,4 +1,4 @@
-//! A flow's messages, as each channel carries them.
+//! Formats a flow's messages for the channel, as buttons, numbered lines or one e-mail, and sends them.
 
 use crate::content::message::{self, Body, Draft, Mark, View};
 use crate::conversations::conversation::{Author, Conversation};

@@ -46,14 +46,12 @@ pub async fn variables(db: &Db, thread: &Thread, id: &ConversationId) -> Result<
 }
 
 /// A run that waits for the result of a request.
+#[allow(missing_docs)]
 pub struct Pending {
-    /// The run.
     pub run: Run,
     /// Its flow.
     pub compiled: Arc<Compiled>,
-    /// Its conversation.
     pub conversation: Conversation,
-    /// That one's thread.
     pub thread: Thread,
 }
 
@@ -76,12 +74,11 @@ pub async fn is_at_turn(db: &Db, id: &ConversationId, turn: i64) -> Result<bool>
 }
 
 /// An ended run.
+#[allow(missing_docs)]
 pub struct EndedRun {
-    /// Its conversation.
     pub conversation: ConversationId,
-    /// Its beginning.
+    /// Its start.
     pub started_at: i64,
-    /// The run.
     pub run: Run,
 }
 

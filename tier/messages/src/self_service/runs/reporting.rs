@@ -1,4 +1,4 @@
-//! The facts of a run's steps, for reports.
+//! Records bot sessions and the outcomes of runs for reports.
 
 use super::locked_run::LockedRun;
 use crate::Result;
@@ -9,7 +9,7 @@ use flows::format::Step;
 use flows::run::Ending;
 
 impl LockedRun<'_> {
-    /// Records the talks with bots among the passages from a position on, and the run's end.
+    /// Records the bot sessions in the path from a position on, and the run's outcome.
     pub(super) async fn record_outcomes(&self, from: usize) -> Result {
         let ending = self.run.outcome().map(|outcome| outcome.ending);
         for (position, passage) in self.run.path.iter().enumerate().skip(from) {

@@ -1,4 +1,4 @@
-//! The facts that a flow reads.
+//! Collects the conversation and contact data that a flow can read.
 
 use crate::accounts::cluster_config;
 use crate::conversations::threads::{Details, Thread};
@@ -8,7 +8,7 @@ use crate::touchpoints::touchpoint_configs::TouchpointConfig;
 use crate::{Db, Result, encryption};
 use flows::facts::{CALLER, Contact, Facts};
 
-/// Those at a run's beginning. They have the contact in any case, since a replayed draft may read it.
+/// The data at the start of a run. It always includes the contact, since a replayed draft may read it.
 pub(super) async fn first(db: &Db, touchpoint_config: &TouchpointConfig, thread: &Thread) -> Result<Facts> {
     let fixed = Facts {
         channel: touchpoint_config.channel.word().to_owned(),
@@ -20,7 +20,7 @@ pub(super) async fn first(db: &Db, touchpoint_config: &TouchpointConfig, thread:
     refreshed(db, thread, fixed, true).await
 }
 
-/// The same with the thread's present context, and optionally its contact.
+/// Refreshes the data from the thread, and optionally from its contact.
 pub(super) async fn refreshed(
     db: &Db,
     thread: &Thread,

@@ -1,4 +1,4 @@
-//! Calls about virtual agents: their settings, examples, trials and unanswered questions.
+//! Endpoints for bots: their settings, examples, test runs and unanswered questions.
 
 use crate::api::{Id, Nothing, answers, requests};
 use crate::bots::{Line, Outcome, Turn};
@@ -15,13 +15,13 @@ use messages::self_service::bots::unanswered::{self, Question};
 use messages::self_service::bots::{self as stored, Bot, Saved, Summary, secrets};
 use messages::{ThreadId, new_id, wording};
 
-/// Answers whose scores a trial shows.
+/// Answers whose scores a test run shows.
 const SCORES_SHOWN: usize = 5;
 
 requests! {
     pub(crate) struct SaveBot {
         bot: Bot,
-        /// The key of its server. Absent keeps the present one, and an empty one removes it.
+        /// The key of its server. Absent keeps the current one, and an empty one removes it.
         key: Option<String>,
     }
 
@@ -41,7 +41,7 @@ requests! {
         /// Of a pressed choice.
         payload: String,
         history: Vec<Line>,
-        /// Any word that the turns of one trial share; optional.
+        /// Any word that the turns of one test run share; optional.
         trial: String,
     }
 
@@ -63,7 +63,7 @@ answers! {
         examples: usize,
     }
 
-    /// A trial's turn. With neither a reply nor a failure, the bot would answer later.
+    /// A test run's turn. With neither a reply nor a failure, the bot would answer later.
     #[derive(Default)]
     pub(crate) struct BotTrial {
         reply: Option<Reply>,

@@ -1,4 +1,4 @@
-//! Calls about flows: drafts, versions and their review; and about one conversation's run.
+//! Endpoints for flows: drafts, versions and their review; and about one conversation's run.
 
 use crate::Result;
 use crate::api::{Id, Nothing, answers, requests};
@@ -23,7 +23,7 @@ requests! {
     pub(crate) struct SaveFlow {
         /// Empty for a new one.
         id: String,
-        /// That of the draft which it replaces.
+        /// The revision of the draft that it replaces.
         revision: i64,
         flow: Flow,
     }
@@ -58,7 +58,7 @@ answers! {
     pub(crate) struct FlowRow {
         #[serde(flatten)]
         listed: Listed,
-        /// Those that have it.
+        /// The touchpoints that use the flow.
         touchpoints: Vec<String>,
     }
 
@@ -72,7 +72,7 @@ answers! {
         flows: Vec<String>,
         /// The touchpoints that send a link, or that one leads to.
         touchpoints: Vec<FlowTouchpoint>,
-        /// Those for the blanks of actions.
+        /// The variables that the texts of actions can use.
         terms: Vec<Term>,
     }
 
@@ -117,7 +117,7 @@ async fn all_names(caller: &Caller) -> Result<Names> {
     Ok(Names::of(caller.store(), &caller.domain.id, skills).await?)
 }
 
-/// The same without a call to the cluster, unless a flow has skills: going back must work in an outage too.
+/// Asks the cluster only if the flow uses skills, because a rollback must also work during an outage.
 async fn names_for(caller: &Caller, flow: &Flow) -> Result<Names> {
     if !names_in(flow, Kind::Skill).is_empty() {
         return all_names(caller).await;

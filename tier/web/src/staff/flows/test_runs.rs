@@ -1,4 +1,4 @@
-//! Calls that run a draft: the test chat, and replay.
+//! Endpoints that run a draft: the test chat, and replay.
 
 use crate::api::{Id, answers, requests};
 use crate::flows::{Answer, Asker, bot_turns};
