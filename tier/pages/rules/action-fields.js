@@ -1,8 +1,8 @@
 // The form of each kind of action, for rules and for the steps of flows.
 
-import { offering } from "../flows/blanks.js";
 import { several } from "../flows/condition.js";
 import { announce, list, single } from "../flows/controls.js";
+import { offering } from "../flows/variables.js";
 import { ask } from "../lib/dialog.js";
 import { h } from "../lib/dom.js";
 import { fold } from "../lib/folding.js";
@@ -16,7 +16,7 @@ import { zendeskName } from "./zendesk-names.js";
 /**
  * What the editor around an action has for it.
  * @typedef {object} Offer
- * @property {() => import("../flows/blanks.js").Blank[]} blanks
+ * @property {() => import("../flows/variables.js").Variable[]} blanks
  * @property {(service: Api.Service) => Choice[]} connections
  * @property {(service: Api.Service) => Promise<string | undefined>} addConnection gives the value of the new choice
  */

@@ -1,7 +1,7 @@
 // A rule's actions, in their order.
 
 import { announce, signButton } from "../flows/controls.js";
-import { sign } from "../flows/drawing.js";
+import { sign } from "../flows/icons.js";
 import { pick } from "../lib/dialog.js";
 import { focus, h } from "../lib/dom.js";
 import { fold } from "../lib/folding.js";

@@ -1,9 +1,9 @@
 // The list of rules, as sentences; and the recipes.
 
 import { matcher } from "../admin/components/searchable-choices.js";
+import { describeCondition } from "../flows/condition-rows.js";
 import { signButton } from "../flows/controls.js";
-import { sign } from "../flows/drawing.js";
-import { describeCondition } from "../flows/rows.js";
+import { sign } from "../flows/icons.js";
 import { ask, dialog } from "../lib/dialog.js";
 import { h, patch } from "../lib/dom.js";
 import { fold } from "../lib/folding.js";

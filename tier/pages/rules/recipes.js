@@ -1,6 +1,6 @@
 // Rules to start from. Each is valid as it comes, but for its connections.
 
-import { writeRows } from "../flows/rows.js";
+import { writeRows } from "../flows/condition-rows.js";
 import { directory } from "../shell/session.js";
 import { newAction } from "./actions.js";
 import { t, word } from "./texts.js";

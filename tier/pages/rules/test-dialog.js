@@ -1,7 +1,7 @@
 // A rule tried on a real conversation or queue. Nothing is sent.
 
+import { describeCondition } from "../flows/condition-rows.js";
 import { single } from "../flows/controls.js";
-import { describeCondition } from "../flows/rows.js";
 import { dialog } from "../lib/dialog.js";
 import { h, patch } from "../lib/dom.js";
 import { fields } from "../lib/form.js";

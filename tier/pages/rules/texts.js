@@ -1,6 +1,6 @@
 // The texts and styles of automations. Missing texts come from flows, since both have conditions and variables.
 
-import * as ofFlows from "../flows/words.js";
+import * as ofFlows from "../flows/texts.js";
 import { addStyles } from "../lib/styles.js";
 import { fill, language } from "../lib/text.js";
 

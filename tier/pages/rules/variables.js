@@ -1,12 +1,12 @@
 // The names that rules can read, as placeholders and as the fields of a condition's rows.
 
 import { compare } from "../admin/components/searchable-choices.js";
-import { readRows } from "../flows/rows.js";
+import { readRows } from "../flows/condition-rows.js";
 import { CHANNELS } from "../shell/labels.js";
 import { directory } from "../shell/session.js";
 import { choices, t, word } from "./texts.js";
 
-/** In the order in which people look for them. @type {import("../flows/rows.js").Sorts} */
+/** In the order in which people look for them. @type {import("../flows/condition-rows.js").Sorts} */
 const SORTS = {
   "conversation.queue": "choice",
   "queue.name": "choice",
@@ -71,7 +71,7 @@ const VALUES = {
   "conversation.ending": () => choices("ending", ENDINGS),
 };
 
-/** @type {import("../flows/rows.js").Vocabulary} */
+/** @type {import("../flows/condition-rows.js").Vocabulary} */
 export const OF_RULES = { sorts: SORTS, labelOf, valuesOf: (name) => VALUES[name]?.() ?? [] };
 
 /** Conditions hold names, which may have been deleted since. @param {string} condition */
@@ -95,13 +95,17 @@ export function termsFor(names) {
 }
 
 /** @param {string} name */
-function blankOf(name) {
+function placeholderOf(name) {
   if (name === "contact.name") return `{${name}|${t("nameless")}}`;
-  return SORTS[name] === "map" ? `{${name}.${t("blank_key")}}` : `{${name}}`;
+  return SORTS[name] === "map" ? `{${name}.${t("variable_key")}}` : `{${name}}`;
 }
 
-/** @param {string[]} names @returns {import("../flows/blanks.js").Blank[]} */
+/** @param {string[]} names @returns {import("../flows/variables.js").Variable[]} */
 export function variablesFor(names) {
   const ordered = new Set([...COMMON_VARIABLES.filter((name) => names.includes(name)), ...names]);
-  return [...ordered].map((name) => ({ label: labelOf(name), detail: blankOf(name), value: blankOf(name) }));
+  return [...ordered].map((name) => ({
+    label: labelOf(name),
+    detail: placeholderOf(name),
+    value: placeholderOf(name),
+  }));
 }

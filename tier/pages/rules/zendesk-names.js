@@ -10,7 +10,7 @@ import { call } from "../shell/session.js";
 import { t } from "./texts.js";
 
 /** @typedef {import("./action-fields.js").Offer} Offer */
-/** @typedef {import("../flows/blanks.js").Blank} Entry */
+/** @typedef {import("../flows/variables.js").Variable} Entry */
 
 /** The placeholder that is likeliest to name an entry of a list. @type {Partial<Record<Api.ZendeskList, string>>} */
 const PLACEHOLDERS = { agents: "{agent.email}", groups: "{conversation.queue}" };

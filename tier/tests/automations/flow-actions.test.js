@@ -80,7 +80,7 @@ describe("actions in flows", () => {
     await labelled("Write as the customer").fill("a parcel");
     await press(page, "Send");
     await see(panel, "About a parcel");
-    await press(page, "Let it succeed");
+    await press(page, "Simulate success");
     await see(panel.getByRole("region", { name: "Variables" }), "12345");
     await assertAccessible(page);
     assert.deepEqual(crm.tickets, []);

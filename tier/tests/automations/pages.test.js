@@ -191,7 +191,7 @@ describe("automations in a browser", needsBrowser, () => {
     await keyboard.insertText("{rating.score}");
     await see(page.getByRole("listitem"), "rating.score");
     await labelled(page, "Text").and(page.locator("[aria-invalid]")).fill("By ");
-    await choose("Insert a blank", "agent’s name");
+    await choose("Insert variable", "agent’s name");
     await choose("Add an action", "change tags");
     await enter(button(page, "New tag"));
     await submit(page, { Name: "Junk" });

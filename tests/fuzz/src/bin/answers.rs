@@ -11,7 +11,7 @@ mod email;
 
 use flows::answer::{Addresses, Phone};
 use flows::facts::{Facts, Value};
-use flows::format::{Action, Expected, Question};
+use flows::format::{Expected, Question, StepKind};
 use flows::limits::{CHOICES_MAX, NAME_MAX};
 use flows::run::{self, Input, Run};
 use flows::{Flow, Program};
@@ -43,7 +43,7 @@ libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     let Some((fields, messages)) = input.split_once('\0') else { return };
     let Some((question, facts)) = read_question(fields) else { return };
     let mut flow = FLOW.clone();
-    flow.steps[0].action = Action::Question(question.clone());
+    flow.steps[0].kind = StepKind::Question(question.clone());
     let program = Program::new(flow, [].into(), ADDRESSES);
     let mut run = Run::new(facts, 0);
     for message in ["Hi"].into_iter().chain(messages.split('\0').take(MESSAGES_MAX)) {
