@@ -1,4 +1,4 @@
-//! The tour of docs/start.md: its Python is taken from the page and run against a real node, with stubs made
+//! The client of docs/integrate/first-client.md is taken from the page and run against a real node, with stubs made
 //! from the .proto files, so that the page cannot go stale.
 
 use crate::harness;
@@ -44,7 +44,7 @@ fn the_documented_tour_works() {
         .arg(format!("--python_out={}", folder.path().display()))
         .arg(format!("--grpc_python_out={}", folder.path().display()))
         .args(&files));
-    let page = std::fs::read_to_string(root.join("docs/start.md")).expect("the page");
+    let page = std::fs::read_to_string(root.join("docs/integrate/first-client.md")).expect("the page");
     let tour = folder.path().join("tour.py");
     std::fs::write(&tour, block(&page, "python")).expect("written");
 

@@ -1,5 +1,5 @@
 //! Rules between channels: what an agent is not offered while it works on something else. A value of the
-//! domain. docs/integrate/capacity.md has an example; docs/contribute/rules.md is exact.
+//! domain. docs/integrate/channel-rules.md has an example; docs/contribute/rules.md is exact.
 
 use crate::{Channel, ChannelSet};
 use serde::{Deserialize, Serialize};

@@ -1,4 +1,4 @@
-//! What a conversation asks of agents, step by step (docs/integrate/who-is-next.md).
+//! What a conversation asks of agents, step by step (docs/integrate/skills.md).
 
 use crate::{AgentId, DomainId, LogTime, QueueId, Span};
 use serde::{Deserialize, Serialize};

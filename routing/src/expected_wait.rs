@@ -1,5 +1,5 @@
 //! How long somebody may expect to wait for an agent: what is said of it, and by which way it was estimated
-//! (docs/integrate/waiting.md). Read from state and stored nowhere.
+//! (docs/integrate/expected-wait.md). Read from state and stored nowhere.
 
 use crate::{ConversationId, LogTime, QueueId, Span};
 use serde::{Deserialize, Serialize};

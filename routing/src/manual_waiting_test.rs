@@ -22,7 +22,7 @@ fn moves(after: u64, to: QueueId) -> Vec<Rule> {
     vec![Rule { after: Span::seconds(after), when: Vec::new(), then: Action::MoveTo(to) }]
 }
 
-/// docs/integrate/who-is-next.md goes through it.
+/// docs/integrate/skills.md goes through it.
 #[test]
 fn who_knows_the_customer_has_the_call_for_a_time() {
     let mut s = scene();

@@ -124,7 +124,7 @@ fn two_busy_minutes_and<const N: usize>(measured: bool, others: [u64; N]) -> (Li
     (line, arrived.try_into().expect("all before 160 s"))
 }
 
-/// One worked example: docs/integrate/waiting.md goes through it with the same numbers.
+/// One worked example: docs/integrate/expected-wait.md goes through it with the same numbers.
 #[test]
 fn third_in_line_behind_two_busy_minutes() {
     let (mut line, [first, second, ana]) = two_busy_minutes_and(true, [110, 130, 150]);

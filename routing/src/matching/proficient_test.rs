@@ -37,7 +37,7 @@ fn another(s: &mut Scene, can: &[(&str, u8)]) -> Desk {
     desk
 }
 
-/// One worked example: docs/integrate/who-is-next.md goes through it with the same numbers.
+/// One worked example: docs/integrate/skills.md goes through it with the same numbers.
 #[test]
 fn the_one_who_knows_most_of_it() {
     let mut s = scene();

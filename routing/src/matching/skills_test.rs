@@ -42,7 +42,7 @@ fn tick_after(s: &mut Scene, seconds: u64) -> Vec<String> {
     s.world.events()
 }
 
-/// One worked example: docs/integrate/who-is-next.md goes through it with the same numbers.
+/// One worked example: docs/integrate/skills.md goes through it with the same numbers.
 #[test]
 fn a_spanish_billing_caller() {
     let mut s = raised();
