@@ -14,31 +14,23 @@ mod cluster;
 mod config;
 mod connections;
 mod example;
-mod file_links;
 mod flows;
 mod health;
 mod http;
 pub mod imports;
-mod limits;
 mod live;
 mod metrics;
-mod pbx;
 mod people;
 mod problem;
-mod provider;
-mod report_mails;
+mod providers;
 mod reporting_api;
 mod staff;
-mod template_cache;
-#[cfg(test)]
-mod typescript;
-mod webhooks;
 
 pub use access::Network;
 pub use background::Diagnostics;
 pub use channels::email::SystemMailer;
+pub use config::limits::Limits;
 pub use config::{ClientAuth, Config, Origin};
-pub use limits::Limits;
 pub use problem::Problem;
 pub use staff::auth::oidc::Oidc;
 
@@ -80,7 +72,7 @@ struct Tier {
     boards: live::Publishers,
     exports: reporting_api::Exports,
     records: connections::Records,
-    templates: template_cache::TemplateCache,
+    templates: providers::template_cache::TemplateCache,
     admission: admission::Admission,
     limiter: http::Limiter,
     bodies: http::Bodies,
@@ -169,7 +161,7 @@ impl Web {
             boards: live::Publishers::default(),
             exports: reporting_api::Exports::default(),
             records: connections::Records::default(),
-            templates: template_cache::TemplateCache::default(),
+            templates: providers::template_cache::TemplateCache::default(),
             admission: admission::Admission::default(),
             limiter: http::Limiter::default(),
             example: std::sync::OnceLock::new(),

@@ -7,8 +7,8 @@ use rsipstack::sip::headers::make_header;
 use rsipstack::sip::{Header, Headers, Host, HostWithPort, Method, Request, Response, Uri, Version};
 use rsipstack::transaction::random_text;
 
-use super::address::{self, Address};
-use super::parser::{value, values};
+use super::message::address::{self, Address};
+use super::message::parser::{value, values};
 use super::transport::Link;
 
 pub const SDP: &str = "application/sdp";
@@ -186,6 +186,6 @@ pub fn cancel_of(invite: &Request) -> Request {
     let mut cancel = Request { method: Method::Cancel, body: Vec::new(), ..invite.clone() };
     let kept = ["Via", "Route", "Max-Forwards", "From", "To", "Call-ID"];
     cancel.headers.retain(|header| kept.contains(&header.name()));
-    cancel.headers.push(make_header("CSeq", format!("{} CANCEL", super::parser::sequence(invite))));
+    cancel.headers.push(make_header("CSeq", format!("{} CANCEL", super::message::parser::sequence(invite))));
     cancel
 }

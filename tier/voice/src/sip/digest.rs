@@ -10,7 +10,7 @@ use rsipstack::sip::{Header, Method, Response};
 use rsipstack::transaction::random_text;
 
 use super::Account;
-use super::parser::values;
+use super::message::parser::values;
 
 /// A proxy's challenge, the server's behind it, and one more for a nonce that has grown stale.
 const CHALLENGES_MAX: usize = 3;

@@ -9,9 +9,9 @@ use rsipstack::transaction::transaction::{TransactionEvent, TransactionEventSend
 use tokio_util::sync::DropGuard;
 
 use super::dialog::{ALLOWED, SDP, USER_AGENT, tagged};
+use super::message::{address, parser};
 use super::stack::Stack;
 use super::transport::Link;
-use super::{address, parser};
 
 /// A request that waits for its final response.
 pub struct Incoming {

@@ -6,24 +6,19 @@
 
 mod account;
 mod ack;
-mod address;
-mod caller_id;
 mod dialer;
 mod dialog;
 mod digest;
 mod engine;
 mod incoming;
 mod input;
+mod message;
 mod offer_answer;
 mod outgoing_invite;
-mod parser;
 mod registration;
-mod response;
-mod sdp;
 mod server_transactions;
 mod sockets;
 mod stack;
-mod status;
 mod test_call;
 #[cfg(test)]
 mod tests;
@@ -35,9 +30,9 @@ use std::sync::Arc;
 
 pub use account::{Account, NoPeer, Notation, Peer, Transport};
 use dialer::{Purpose, SipDialer};
+pub(crate) use message::status::end_of;
 use registration::Registration;
 use sockets::Sockets;
-pub(crate) use status::end_of;
 pub use test_call::test_call;
 use tracing::Dispatch;
 use tracing::instrument::WithSubscriber;

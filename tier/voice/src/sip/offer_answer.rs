@@ -1,6 +1,6 @@
 //! Offers and answers with one party: what it has said of its sound, and what it was told of its partner's.
 
-use super::sdp::{Description, Direction, Origin, Sound};
+use super::message::sdp::{Description, Direction, Origin, Sound};
 
 /// The sound that a party is to hear.
 #[derive(Debug, Clone, PartialEq, Eq)]

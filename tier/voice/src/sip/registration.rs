@@ -9,12 +9,13 @@ use tokio::sync::{mpsc, oneshot};
 use tokio::time::{Instant, sleep, sleep_until};
 use tokio_util::sync::CancellationToken;
 
-use super::address::{self, Address};
 use super::dialog::Dialog;
+use super::digest;
 use super::input::Input;
+use super::message::address::{self, Address};
+use super::message::parser;
 use super::sockets::Sockets;
 use super::stack::Stack;
-use super::{digest, parser};
 use crate::Fault;
 
 /// An exchange that has restarted has forgotten us for this long at most. It also keeps a NAT's mapping open.

@@ -10,7 +10,7 @@ use tokio_util::sync::CancellationToken;
 
 use super::incoming::{Incoming, Invite};
 use super::input::Input;
-use super::parser;
+use super::message::parser;
 use super::stack::{Stack, TRANSACTION_TIME};
 use super::transport::Link;
 

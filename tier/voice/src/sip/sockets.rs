@@ -15,7 +15,7 @@ use tokio_rustls::TlsConnector;
 use tokio_util::sync::CancellationToken;
 
 use super::input::Input;
-use super::parser::{self, MESSAGE_BYTES_MAX};
+use super::message::parser::{self, MESSAGE_BYTES_MAX};
 use super::stack::Stack;
 use super::transport::Link;
 use super::unknown_senders::UnknownSenders;

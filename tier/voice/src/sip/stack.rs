@@ -21,8 +21,9 @@ use tracing::instrument::WithSubscriber;
 use super::ack::AckRepair;
 use super::dialog::{ALLOWED, Draft, USER_AGENT};
 use super::digest::Credentials;
+use super::message::{address, parser};
 use super::transport::{Link, Nowhere};
-use super::{Account, Transport, address, parser};
+use super::{Account, Transport};
 use crate::PARTIES_MAX;
 
 /// Time for which a request is repeated, and its answer awaited: 64 times T1.

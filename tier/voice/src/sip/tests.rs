@@ -4,10 +4,10 @@ use std::net::Ipv4Addr;
 
 use rsipstack::sip::SipMessage;
 
+use super::message::parser::{self, MESSAGE_BYTES_MAX, Unframed};
+use super::message::sdp::{Description, Origin};
+use super::message::{caller_id, status};
 use super::offer_answer::{Hearing, Session};
-use super::parser::{self, MESSAGE_BYTES_MAX, Unframed};
-use super::sdp::{Description, Origin};
-use super::{caller_id, status};
 use crate::{Arrival, End, Number, Party, Prefixes};
 
 fn number(text: &str) -> Number {

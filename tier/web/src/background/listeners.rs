@@ -1,7 +1,7 @@
 //! One instance at a time listens at a touchpoint whose provider has no webhook, such as a mailbox.
 
 use super::jobs::retry;
-use crate::provider::{Opened, store_fault};
+use crate::providers::{Opened, store_fault};
 use crate::{Problem, Result, Tier};
 use async_trait::async_trait;
 use channels::incoming::Event;

@@ -8,6 +8,7 @@ pub(crate) mod jobs;
 mod listeners;
 mod periodic_tasks;
 mod report_aggregates;
+pub(crate) mod report_mails;
 mod snapshot;
 
 pub(crate) use activity::Activity;
@@ -54,7 +55,7 @@ pub(crate) fn start(tier: &Arc<Tier>) {
     repeat(tier, "words", Duration::from_secs(2), index_words);
     tier.activity.mark_continuous("sums");
     repeat(tier, "sums", Duration::from_secs(2), report_aggregates::keep);
-    repeat(tier, "report mails", Duration::from_secs(5), crate::report_mails::mail_due);
+    repeat(tier, "report mails", Duration::from_secs(5), report_mails::mail_due);
     repeat(tier, "lines", Duration::from_secs(10), watch_lines);
     repeat(tier, "checks", Duration::from_secs(10), queue_checks);
     repeat(tier, "domains", Duration::from_secs(30), find_domains);

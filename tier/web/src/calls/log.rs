@@ -1,7 +1,8 @@
 //! Writes a line's calls to its touchpoint's log in the background, so that no phone waits for the store.
 
+use super::pbx;
 use super::shared::{Board, in_time};
-use crate::{Result, pbx};
+use crate::Result;
 use channels::form::Credentials;
 use channels::{Cause, Fault, Trace};
 use messages::ConversationId;

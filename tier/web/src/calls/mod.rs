@@ -14,6 +14,7 @@ mod metrics;
 mod orphans;
 mod party_events;
 mod party_states;
+pub(crate) mod pbx;
 mod records;
 mod refusals;
 mod routing;

@@ -82,7 +82,7 @@ requests! {
 }
 
 #[cfg(test)]
-pub(crate) fn declare(types: &mut crate::typescript::Types) {
+pub(crate) fn declare(types: &mut crate::api::typescript::Types) {
     types.call::<visitor_token::SessionRequest, visitor_token::ChatSession>("ChatCalls", "session");
     types.call::<VisitorMessage, Sent>("ChatCalls", "send");
     types.call::<Context, Nothing>("ChatCalls", "context");

@@ -1,6 +1,6 @@
 //! A connection, opened with its credentials.
 
-use crate::provider::store_fault;
+use crate::providers::store_fault;
 use crate::{Result, Tier};
 use async_trait::async_trait;
 use automations::{Outcome, Outside};

@@ -2,7 +2,8 @@
 
 use super::upload::UPLOAD_MAX;
 use super::{Port, REQUEST_MAX, Request, admit, assets, no_such_call};
-use crate::{Problem, Tier, apps, chat, example, file_links, health, staff, webhooks};
+use crate::providers::{file_links, webhooks};
+use crate::{Problem, Tier, apps, chat, example, health, staff};
 use access::tls::Peer;
 use axum::Router;
 use axum::extract::{Extension, State};

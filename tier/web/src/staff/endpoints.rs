@@ -1,22 +1,23 @@
 //! The table of the staff's calls.
 
 use super::auth::passwords;
+use super::contacts::personal_data;
 use super::desk::{
     conversation_actions, conversations, dialling, mentions, outbound, provider_templates,
     sender_verification, session,
 };
 use super::flows::{bots, editor, test_runs};
-use super::history::{contacts, personal_data, set_aside};
+use super::history::set_aside;
 use super::people::{bulk, imports, person, users};
 use super::reports::report_keys;
 use super::rules::zendesk_names;
 use super::settings::{audit, daily_limits, desk_settings, failures, search};
 use super::touchpoints::{diagnostics, profiles, settings, test_call, test_messages};
-use super::{Caller, connections, live, reports, rules};
+use super::{Caller, connections, contacts, live, reports, rules};
 use crate::Result;
-use crate::http::{self, Input};
 #[cfg(test)]
-use crate::typescript::Types;
+use crate::api::typescript::Types;
+use crate::http::{self, Input};
 use axum::response::Response;
 use futures::future::BoxFuture;
 use messages::staff::users::Role;

@@ -5,6 +5,7 @@ mod access_table;
 pub(crate) mod auth;
 mod cluster_proxy;
 mod connections;
+pub(crate) mod contacts;
 pub(crate) mod desk;
 mod endpoints;
 pub(crate) mod flows;
@@ -88,7 +89,7 @@ answers! {
 }
 
 #[cfg(test)]
-pub(crate) fn declare(types: &mut crate::typescript::Types) {
+pub(crate) fn declare(types: &mut crate::api::typescript::Types) {
     use ts_rs::TypeVisitor;
     CALLS.iter().for_each(|call| (call.declare)(types));
     live::declare(types);

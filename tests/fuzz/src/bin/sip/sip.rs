@@ -2,23 +2,23 @@
 
 #[path = "../../../../../tier/voice/src/sip/account.rs"]
 mod account;
-#[path = "../../../../../tier/voice/src/sip/address.rs"]
+#[path = "../../../../../tier/voice/src/sip/message/address.rs"]
 mod address;
 #[path = "../../../../../tier/voice/src/sip/dialog.rs"]
 mod dialog;
 #[path = "../../../../../tier/voice/src/sip/digest.rs"]
 mod digest;
-#[path = "../../../../../tier/voice/src/sip/caller_id.rs"]
+#[path = "../../../../../tier/voice/src/sip/message/caller_id.rs"]
 mod identity;
 #[path = "../../../../../tier/voice/src/sip/transport.rs"]
 mod link;
-#[path = "../../../../../tier/voice/src/sip/response.rs"]
+#[path = "../../../../../tier/voice/src/sip/message/response.rs"]
 mod response;
-#[path = "../../../../../tier/voice/src/sip/sdp.rs"]
+#[path = "../../../../../tier/voice/src/sip/message/sdp.rs"]
 mod sdp;
 #[path = "../../../../../tier/voice/src/sip/offer_answer.rs"]
 mod session;
-#[path = "../../../../../tier/voice/src/sip/parser.rs"]
+#[path = "../../../../../tier/voice/src/sip/message/parser.rs"]
 mod wire;
 
 use account::{Account, Transport};

@@ -8,12 +8,13 @@ use tokio_util::sync::CancellationToken;
 
 use super::Engine;
 use super::party::{PROBE_EVERY, Partner, PartyState, Phase, Turn};
+use crate::sip::Account;
 use crate::sip::dialog::{Dialog, Draft, SDP};
 use crate::sip::input::{Command, Progress, Reply};
+use crate::sip::message::sdp::Description;
+use crate::sip::message::{address, response, status};
 use crate::sip::offer_answer::Hearing;
 use crate::sip::outgoing_invite::Ringing;
-use crate::sip::sdp::Description;
-use crate::sip::{Account, address, response, status};
 use crate::{Attempt, End, Event, Name, Party, Reason, Refusal, Ring, SavedDialog};
 
 /// An exchange says at once that it has an INVITE.

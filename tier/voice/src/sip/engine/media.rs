@@ -12,8 +12,8 @@ use super::Engine;
 use super::party::{PROBE_EVERY, Partner, PartyState, Phase, Turn};
 use crate::sip::dialog::SDP;
 use crate::sip::input::Input;
+use crate::sip::message::sdp::Description;
 use crate::sip::offer_answer::Hearing;
-use crate::sip::sdp::Description;
 use crate::sip::stack::TRANSACTION_TIME;
 use crate::{End, Event, Party, Refusal};
 

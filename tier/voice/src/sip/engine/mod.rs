@@ -19,8 +19,8 @@ use party::{Partner, PartyState, Phase, Turn};
 
 use super::dialog::Dialog;
 use super::input::{Command, Input, Progress};
+use super::message::sdp::Origin;
 use super::offer_answer::Session;
-use super::sdp::Origin;
 use super::stack::Stack;
 use crate::{End, Event, PARTIES_MAX, Party, Reason};
 

@@ -9,8 +9,8 @@ use super::party::{PROBE_EVERY, PartyState, Phase, Turn};
 use super::{Engine, RINGING_EVERY};
 use crate::sip::dialog::{ALLOWED, Dialog};
 use crate::sip::incoming::{Incoming, Invite};
-use crate::sip::sdp::Description;
-use crate::sip::{address, caller_id, parser};
+use crate::sip::message::sdp::Description;
+use crate::sip::message::{address, caller_id, parser};
 use crate::{End, Event, Party};
 
 /// For a caller whose CANCEL was lost. Carriers end an unanswered call within minutes.

@@ -2,7 +2,7 @@
 //! job, so that it can neither delay, repeat nor fail a message.
 
 use crate::Tier;
-use crate::provider::Opened;
+use crate::providers::Opened;
 use channels::{Cause, Fault, FollowUp, memory_budget};
 use futures::FutureExt;
 use messages::Store;

@@ -1,6 +1,6 @@
 //! The jobs that work on stored webhooks.
 
-use crate::provider::Opened;
+use crate::providers::Opened;
 use crate::{Problem, Result, Tier};
 use channels::incoming::{Event, Report, Status};
 use channels::{Arrival, Cause};

@@ -1,7 +1,7 @@
 //! The jobs that fetch customers' files from providers.
 
 use super::retry;
-use crate::provider::Opened;
+use crate::providers::Opened;
 use crate::{Result, Tier};
 use channels::{Cause, Download, Fault, Retry};
 use futures::TryStreamExt;

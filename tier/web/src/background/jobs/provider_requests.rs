@@ -1,7 +1,7 @@
 //! The small requests to providers: read receipts, names, and trials of credentials. Each is made once, since the next
 //! message or the next hour makes up for one that fails.
 
-use crate::provider::Opened;
+use crate::providers::Opened;
 use crate::{Result, Tier};
 use channels::Checklist;
 use messages::base::jobs;

@@ -1,8 +1,8 @@
 //! The jobs that send answers to providers.
 
 use super::{follow_ups, retry};
-use crate::provider::Opened;
-use crate::{Result, Tier, file_links};
+use crate::providers::{Opened, file_links};
+use crate::{Result, Tier};
 use channels::{Capabilities, Cause, Fault, Retry, Scope, memory_budget};
 use messages::base::jobs::{self, failures, throttle};
 use messages::content::message::Mark;

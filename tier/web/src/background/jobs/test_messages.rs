@@ -1,7 +1,7 @@
 //! The job that sends an administrator's test message.
 
 use super::{follow_ups, retry};
-use crate::{Result, Tier, connections, provider};
+use crate::{Result, Tier, connections, providers};
 use channels::email::smtp::sender::{Notice, Sender};
 use channels::incoming::Envelope;
 use channels::{Fault, Outgoing};
@@ -44,7 +44,7 @@ async fn through_touchpoint(
     message: TestMessage,
 ) -> Result<Outcome> {
     let TestMessage { id, to, subject, text } = message;
-    let opened = provider::Opened::of(tier, touchpoint_config).await?;
+    let opened = providers::Opened::of(tier, touchpoint_config).await?;
     let envelope = Envelope { id, to: vec![to], subject, ..Envelope::default() };
     let outcome = opened.provider.send(Outgoing { envelope, text, ..Outgoing::default() }).await;
     follow_ups::start(tier, touchpoint_config, &opened);

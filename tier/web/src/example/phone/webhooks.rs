@@ -1,7 +1,7 @@
 //! The simulated providers' webhooks: in their real formats, signed, and sent to the real addresses.
 
 use crate::example::company;
-use crate::provider::hook_address;
+use crate::providers::hook_address;
 use crate::{Problem, Result, Tier};
 use base64::prelude::{BASE64_STANDARD, Engine};
 use channels::Channel;

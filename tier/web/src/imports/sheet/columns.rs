@@ -1,6 +1,6 @@
 //! The columns of each kind of file, by their titles in English and Spanish.
 
-use super::faults;
+use super::errors;
 use crate::Result;
 use crate::imports::{Kind, Options};
 use messages::staff::people::fold;
@@ -146,7 +146,7 @@ pub(super) fn named(
         if column.as_ref().is_some_and(|column| !column.may_repeat(kind))
             && let Some(first) = columns.iter().position(|other| *other == column)
         {
-            return Err(faults::same_columns(&titles[first], title));
+            return Err(errors::same_columns(&titles[first], title));
         }
         columns.push(column);
     }

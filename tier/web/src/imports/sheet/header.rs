@@ -2,7 +2,7 @@
 
 use super::split::{self, Delimiter};
 use super::text::Encoding;
-use super::{COLUMNS_MAX, Column, Cursor, FIELD_PREFIX, Sheet, Slice, columns, faults, texts};
+use super::{COLUMNS_MAX, Column, Cursor, FIELD_PREFIX, Sheet, Slice, columns, errors, texts};
 use crate::Result;
 use crate::imports::report::shown;
 use messages::base::limits;
@@ -26,12 +26,12 @@ pub(crate) struct Heading {
 impl Sheet {
     pub(super) fn header(&self, bytes: &[u8]) -> Result<Slice> {
         let lines = self.first_lines(bytes)?;
-        let next = self.known_header(&lines).ok_or_else(|| faults::no_header(self.kind))?.clone();
+        let next = self.known_header(&lines).ok_or_else(|| errors::no_header(self.kind))?.clone();
         let columns = self.columns(&next)?;
         let left_out = next.titles.iter().zip(&columns).filter(|(_, column)| column.is_none());
         let is_unknown = |title: &&str| !title.is_empty() && !self.assigned.contains_key(*title);
         let unknown: Vec<&str> = left_out.map(|(title, _)| title.as_str()).filter(is_unknown).collect();
-        let notes = (!unknown.is_empty()).then(|| faults::columns_left_out(&unknown)).into_iter().collect();
+        let notes = (!unknown.is_empty()).then(|| errors::columns_left_out(&unknown)).into_iter().collect();
         Ok(Slice { records: Vec::new(), notes, next })
     }
 
@@ -39,7 +39,7 @@ impl Sheet {
     pub(crate) fn headings(&self, bytes: &[u8]) -> Result<(Vec<Heading>, Cursor)> {
         let lines = self.first_lines(bytes)?;
         let widest = || first_best(lines.iter(), |line| line.titles.len()).filter(|line| !is_data(line));
-        let header = self.known_header(&lines).or_else(widest).ok_or_else(|| faults::no_header(self.kind))?;
+        let header = self.known_header(&lines).or_else(widest).ok_or_else(|| errors::no_header(self.kind))?;
         limits::count("columns", header.titles.len(), COLUMNS_MAX)?;
         let below =
             || lines.iter().filter(|line| line.delimiter == header.delimiter && line.offset > header.offset);

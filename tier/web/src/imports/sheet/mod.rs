@@ -1,7 +1,7 @@
 //! CSV as spreadsheets save it, read in slices.
 
 mod columns;
-mod faults;
+mod errors;
 mod header;
 mod record;
 mod split;
@@ -58,7 +58,7 @@ pub(crate) struct Sheet {
 impl Sheet {
     pub(crate) fn new(kind: Kind, options: Options, size: u64) -> Result<Self> {
         let size = u32::try_from(size).ok().filter(|size| *size <= FILE_BYTES_MAX);
-        let size = size.ok_or_else(|| faults::too_large(FILE_BYTES_MAX / 1_000_000))?;
+        let size = size.ok_or_else(|| errors::too_large(FILE_BYTES_MAX / 1_000_000))?;
         Ok(Self { kind, options, assigned: Assigned::new(), size })
     }
 
@@ -77,10 +77,10 @@ impl Sheet {
             None => self.header(bytes)?,
         };
         if slice.next.rows > self.kind.file_rows_max() {
-            return Err(faults::too_many_rows(self.kind.file_rows_max()));
+            return Err(errors::too_many_rows(self.kind.file_rows_max()));
         }
         if slice.next.rows == 0 && self.ends_at(&slice.next) {
-            return Err(faults::no_rows());
+            return Err(errors::no_rows());
         }
         Ok(slice)
     }
@@ -101,8 +101,8 @@ impl Sheet {
             let row = match split::row(&text[read..], cursor.delimiter) {
                 Ok(row) => row,
                 Err(Unsplit::OpenQuote) if !is_last => break,
-                Err(Unsplit::OpenQuote) => return Err(faults::open_quote(line)),
-                Err(Unsplit::StrayQuote) => return Err(faults::stray_quote(line)),
+                Err(Unsplit::OpenQuote) => return Err(errors::open_quote(line)),
+                Err(Unsplit::StrayQuote) => return Err(errors::stray_quote(line)),
             };
             read += row.length;
             cursor.lines = cursor.lines.saturating_add(row.lines);
@@ -112,15 +112,15 @@ impl Sheet {
                 continue;
             }
             if notes.is_empty() && row.cells.iter().any(|cell| str::from_utf8(cell).is_err()) {
-                notes.push(faults::read_as_windows(line));
+                notes.push(errors::read_as_windows(line));
             }
             if !row.is_ended {
-                notes.push(faults::no_line_end(line));
+                notes.push(errors::no_line_end(line));
             }
             records.push(Record::new(self.kind, line, &row, cells, &columns));
         }
         if read == 0 {
-            return Err(faults::endless_row(cursor.lines.saturating_add(1), SLICE_BYTES / 1_000));
+            return Err(errors::endless_row(cursor.lines.saturating_add(1), SLICE_BYTES / 1_000));
         }
         cursor.offset = cursor.offset.saturating_add(cursor.encoding.length_of(&text[..read]));
         cursor.rows = cursor.rows.saturating_add(records.len() as u32);

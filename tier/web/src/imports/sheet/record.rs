@@ -1,7 +1,7 @@
 //! A row's cells by their columns.
 
 use super::split::Cells;
-use super::{Column, faults, text};
+use super::{Column, errors, text};
 use crate::imports::Kind;
 use crate::{Problem, Result};
 
@@ -31,9 +31,9 @@ impl Record {
         // In Windows-1252 no word ends with the first half of a UTF-8 letter.
         let ends_within_letter = matches!(row.cells.last().and_then(|cell| cell.last()), Some(0xc2 | 0xc3));
         let mut fault = if texts.len() > columns.len() {
-            Some(faults::surplus_cells(texts.len(), columns.len()))
+            Some(errors::surplus_cells(texts.len(), columns.len()))
         } else if !row.is_ended && (row.cells.len() < columns.len() || ends_within_letter) {
-            Some(faults::cut_off())
+            Some(errors::cut_off())
         } else {
             None
         };
@@ -41,11 +41,11 @@ impl Record {
         for ((column, text), bytes) in columns.iter().zip(texts).zip(&row.cells) {
             let Some(column) = column else { continue };
             if text::is_garbled(bytes) {
-                fault.get_or_insert_with(|| faults::garbled(&text));
+                fault.get_or_insert_with(|| errors::garbled(&text));
             } else if text.starts_with("#####") && text.bytes().all(|byte| byte == b'#')
                 || ERRORS.contains(&text.as_str())
             {
-                fault.get_or_insert_with(|| faults::failed_formula(&text));
+                fault.get_or_insert_with(|| errors::failed_formula(&text));
             }
             let is_free_text = kind == Kind::Templates || matches!(column, Column::Field(_));
             let is_absent = text.is_empty() || !is_free_text && NULLS.contains(&text.as_str());

@@ -1,6 +1,6 @@
 //! From a file's bytes to the texts of its cells.
 
-use super::faults;
+use super::errors;
 use super::split::is_break;
 use crate::Result;
 use encoding_rs::{UTF_16BE, UTF_16LE, WINDOWS_1252};
@@ -34,7 +34,7 @@ impl Encoding {
     /// The encoding of a file that begins with these bytes.
     pub(super) fn of(bytes: &[u8]) -> Result<Self> {
         if WORKBOOKS.iter().any(|start| bytes.starts_with(start)) {
-            return Err(faults::workbook());
+            return Err(errors::workbook());
         }
         let start = &bytes[..bytes.len().min(START_BYTES)];
         let zeros = |first: usize| start.iter().skip(first).step_by(2).filter(|byte| **byte == 0).count();
@@ -49,9 +49,9 @@ impl Encoding {
         let has_lines = encoding == Self::Bytes || text.iter().any(|byte| is_break(*byte));
         let is_binary = encoding != Self::Bytes && text.iter().take(START_BYTES / 2).any(|byte| *byte == 0);
         if is_binary || !has_lines {
-            return Err(faults::no_text());
+            return Err(errors::no_text());
         }
-        if text.trim_ascii().is_empty() { Err(faults::no_rows()) } else { Ok(encoding) }
+        if text.trim_ascii().is_empty() { Err(errors::no_rows()) } else { Ok(encoding) }
     }
 
     /// The bytes with UTF-16 turned into UTF-8. Unless they end the file, their last line is left for the next slice.

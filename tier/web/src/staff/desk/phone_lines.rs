@@ -1,10 +1,11 @@
 //! The lines at which an agent can call, and the checks before a call.
 
 use crate::api::answers;
+use crate::calls::pbx;
 use crate::cluster::{Actor, directory};
 use crate::live::capacity::{Rules, Shortage};
 use crate::staff::Caller;
-use crate::{Problem, Result, pbx};
+use crate::{Problem, Result};
 use channels::Transport;
 use channels::voice::{Carrier, Settings};
 use messages::accounts::cluster_config;

@@ -1,9 +1,10 @@
 //! The templates that a touchpoint's provider has approved.
 
 use crate::api::Written;
+use crate::providers::template_cache;
 use crate::staff::Caller;
 use crate::staff::touchpoints::settings::{OfTouchpoint, own};
-use crate::{Problem, Result, template_cache};
+use crate::{Problem, Result};
 use channels::templates::{Filled, Template};
 use messages::content::message::Draft;
 use messages::touchpoints::touchpoint_configs::TouchpointConfig;

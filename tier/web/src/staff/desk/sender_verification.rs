@@ -1,8 +1,7 @@
 //! Calls about who the sender of an e-mail is.
 
 use crate::api::{Nothing, requests};
-use crate::staff::history::contacts;
-use crate::staff::{Caller, done};
+use crate::staff::{Caller, contacts, done};
 use crate::{Problem, Result};
 use messages::conversations::customer_change;
 use messages::conversations::threads::{self, Thread};

@@ -20,7 +20,7 @@ pub(crate) async fn download(Path(what): Path<String>, request: Request) -> Resu
     let what = what.as_str();
     let caller = Caller::of(&request).await?;
     if what == "person" {
-        return super::personal_data::download(&caller, &request).await;
+        return crate::staff::contacts::personal_data::download(&caller, &request).await;
     }
     let answer = answer(&request, &caller, what);
     if !matches!(what, "history" | "transcript") && imports::Kind::from_word(what).is_none() {

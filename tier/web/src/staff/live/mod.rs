@@ -73,7 +73,7 @@ pub(super) async fn save_layout(caller: &Caller, layout: Layout) -> Result<Layou
 }
 
 #[cfg(test)]
-pub(super) fn declare(types: &mut crate::typescript::Types) {
+pub(super) fn declare(types: &mut crate::api::typescript::Types) {
     use ts_rs::TypeVisitor;
     types.visit::<socket::Wanted>();
     types.visit::<crate::live::Changes>();

@@ -1,8 +1,8 @@
 //! Calls of the schedules on which reports are mailed.
 
 use crate::api::{Id, Nothing, answers, requests};
+use crate::background::report_mails::{self, may_receive};
 use crate::http::Rate;
-use crate::report_mails::{self, may_receive};
 use crate::staff::{Caller, done};
 use crate::{Problem, Result};
 use messages::staff::users::{self, Role};

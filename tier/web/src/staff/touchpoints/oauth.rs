@@ -1,7 +1,7 @@
 //! An administrator's sign-in at a provider, which gives a touchpoint or a connection a token.
 
 use crate::http::{Request, no_such_call};
-use crate::provider::Opened;
+use crate::providers::Opened;
 use crate::staff::Caller;
 use crate::staff::settings::audit;
 use crate::{Problem, Result};

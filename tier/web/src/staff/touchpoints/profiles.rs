@@ -2,7 +2,7 @@
 
 use super::settings::{OfTouchpoint, own};
 use crate::api::{Nothing, requests};
-use crate::provider::Opened;
+use crate::providers::Opened;
 use crate::staff::Caller;
 use crate::{Problem, Result};
 use base64::prelude::{BASE64_STANDARD, Engine};

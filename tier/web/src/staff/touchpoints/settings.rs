@@ -1,11 +1,12 @@
 //! Calls about a touchpoint's connector: its settings, secrets, health and test.
 
 use crate::api::{Nothing, answers, requests};
+use crate::calls::pbx;
 use crate::cluster::directory;
-use crate::provider::{Opened, hook_address};
+use crate::providers::{Opened, hook_address};
 use crate::staff::Caller;
-use crate::staff::settings::connect_time;
-use crate::{Problem, Result, apps, pbx};
+use crate::staff::touchpoints::connect_time;
+use crate::{Problem, Result, apps};
 use channels::voice::Carrier;
 use channels::{Cause, Channel, Check, Checklist, Connector, Fault, Trace, Transport, form, registry};
 use messages::accounts::cluster_config::Kind;

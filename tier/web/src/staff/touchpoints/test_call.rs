@@ -2,8 +2,9 @@
 
 use super::settings;
 use crate::api::{answers, requests};
+use crate::calls::pbx;
 use crate::staff::Caller;
-use crate::{Problem, Result, Tier, pbx};
+use crate::{Problem, Result, Tier};
 use channels::voice::{Carrier, Settings};
 use channels::{Check, Checklist, Fault, Trace, Transport};
 use messages::base::jobs::JobError;

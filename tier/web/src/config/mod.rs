@@ -1,5 +1,7 @@
 //! The configuration of an instance.
 
+pub(crate) mod limits;
+
 use crate::{Limits, Oidc, Problem, Result};
 use access::tls::{Identity, Trust};
 use access::token::Signer;

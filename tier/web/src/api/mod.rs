@@ -1,5 +1,8 @@
 //! The parts that the requests and answers of pages share. `pages/api.d.ts` is generated from these types.
 
+#[cfg(test)]
+pub(crate) mod typescript;
+
 use crate::{Problem, Result};
 use base64::prelude::{BASE64_STANDARD, Engine};
 use messages::Store;

@@ -3,7 +3,7 @@
 mod unverified;
 
 use crate::http::{Request, apart};
-use crate::provider::Opened;
+use crate::providers::Opened;
 use crate::{Problem, Result, Tier};
 use access::budget::SMALL_BYTES_MAX;
 use axum::extract::Path;

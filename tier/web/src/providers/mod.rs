@@ -1,5 +1,9 @@
 //! A touchpoint's provider, opened with its credentials.
 
+pub(crate) mod file_links;
+pub(crate) mod template_cache;
+pub(crate) mod webhooks;
+
 use crate::{Problem, Result, Tier};
 use async_trait::async_trait;
 use channels::form::Credentials;

@@ -1,6 +1,6 @@
 //! An instance's copies of the providers' approved templates. Meta limits how often an account's list may be read.
 
-use crate::provider::Opened;
+use crate::providers::Opened;
 use crate::{Result, Tier};
 use channels::Fault;
 use channels::templates::Template;

@@ -1,6 +1,8 @@
 //! Calls about contacts. All staff find names and addresses; the rest is for supervisors of all queues, and for
 //! agents within their [`Reach`].
 
+pub(crate) mod personal_data;
+
 use crate::api::{Id, Nothing, answers, requests};
 use crate::staff::{Caller, done};
 use crate::{Problem, Result};

@@ -1,7 +1,7 @@
 //! A voice touchpoint's account at its exchange, from its settings and the tier's.
 
 use crate::Tier;
-use crate::provider::store_fault;
+use crate::providers::store_fault;
 use channels::voice::{ERRORS, PASSWORD, Settings, SipTransport};
 use channels::{Cause, Checklist, Fault, Trace};
 use messages::touchpoints::credentials;

@@ -1,0 +1,8 @@
+//! The syntax of SIP messages and of their SDP bodies. Nothing here touches a socket.
+
+pub(crate) mod address;
+pub(crate) mod caller_id;
+pub(crate) mod parser;
+pub(crate) mod response;
+pub(crate) mod sdp;
+pub(crate) mod status;
