@@ -4,6 +4,7 @@
 //! A *party* is one end of a call. The *exchange* is the company's PBX or trunk.
 
 mod attempt;
+pub mod decision;
 mod dialer;
 mod event;
 mod number;

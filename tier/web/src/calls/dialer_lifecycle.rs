@@ -2,10 +2,9 @@
 
 use super::log::{self, Entry};
 use super::party_events::Parties;
-use super::pbx;
 use super::refusals::Refusals;
 use super::shared::{Board, PAUSE, Touchpoint, in_time};
-use super::{dispatch, orphans};
+use super::{dispatch, orphans, pbx};
 use crate::{Problem, Result, Tier};
 use channels::form::Credentials;
 use channels::voice::{Carrier, Settings};

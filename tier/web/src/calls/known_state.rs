@@ -1,12 +1,12 @@
 //! A call's knowledge of the store and the cluster. While either is away, its last word holds.
 
-use super::decision::View;
-use super::routing::{Routed, Routing};
+use super::routing::Routed;
 use super::shared::{Board, in_time};
 use crate::Problem;
 use messages::ConversationId;
 use messages::voice::calls::{self, CallState};
 use std::time::Duration;
+use voice::decision::{Routing, View};
 
 #[derive(Clone, Default)]
 pub(super) struct KnownState {

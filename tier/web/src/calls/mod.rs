@@ -1,10 +1,9 @@
 //! Calls: the phones follow what the cluster decides.
 //!
 //! One instance at a time holds a touchpoint's [`switchboard`], which keeps a dialer open. Each [`call`] is a task. After
-//! every event and signal it reads the store and the cluster, and asks the pure [`decision`] for its next step.
+//! every event and signal it reads the store and the cluster, and asks the pure [`voice::decision`] for its next step.
 
 mod call;
-mod decision;
 mod dial_rate;
 mod dialer_lifecycle;
 mod dispatch;
@@ -13,12 +12,12 @@ mod log;
 mod metrics;
 mod orphans;
 mod party_events;
-mod party_states;
 pub(crate) mod pbx;
 mod records;
 mod refusals;
 mod routing;
 mod shared;
+mod stored_values;
 mod switchboard;
 
 pub(crate) use metrics::Metrics;

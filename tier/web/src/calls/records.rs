@@ -1,14 +1,15 @@
 //! A call's writes to the store. Each may be repeated.
 
-use super::decision::Ending;
 use super::known_state::KnownState;
-use super::routing::{Routed, Word};
+use super::routing::Routed;
 use super::shared::{Board, persist};
+use super::stored_values;
 use crate::Result;
 use messages::ConversationId;
 use messages::conversations::conversation::Conversation;
-use messages::voice::calls::{self, End, Incoming, Outcome, Progress, Side};
+use messages::voice::calls::{self, End, Incoming, Outcome, Progress};
 use std::time::Duration;
+use voice::decision::{self, Ending, Side, Word};
 use voice::{Arrival, Number, Party};
 
 /// Time for which a caller hears ringing while the store is away.
@@ -110,11 +111,13 @@ impl Record<'_> {
             calls::report(&mut tx, self.id, Progress::Talking(agent.to_owned())).await?;
         }
         let end = match *ending {
-            Ending::Here(outcome, by) => End { outcome, by, at },
+            Ending::Here(outcome, by) => {
+                End { outcome: stored_values::outcome(outcome), by: stored_values::side(by), at }
+            }
             _ => End::by_system(Outcome::Interrupted, at),
         };
         if let Ending::Unreached(_, cause) = ending {
-            calls::note_attempt(&mut tx, self.id, cause.outcome()).await?;
+            calls::note_attempt(&mut tx, self.id, stored_values::outcome(cause.outcome())).await?;
         }
         // A callback outlives its parties, unless its customer was reached.
         if end.outcome == Outcome::Completed || !calls::release(&mut tx, self.id).await? {
@@ -128,7 +131,7 @@ impl Record<'_> {
 fn last_word<'a>(known: &'a KnownState, ending: &'a Ending, talker: Option<&str>) -> Option<(&'a str, Word)> {
     match ending {
         // A call that was shorter than its second step was answered all the same.
-        Ending::Here(Outcome::Completed, Side::Customer) if !known.routing.is_callback => {
+        Ending::Here(decision::Outcome::Completed, Side::Customer) if !known.routing.is_callback => {
             let offer = known.routing.offers.iter().find(|offer| Some(offer.agent.as_str()) == talker)?;
             Some((&offer.agent, Word::Connected { offer: offer.id.clone() }))
         }

@@ -2,10 +2,10 @@
 //!
 //! The status alone does not tell. A trunk answers 503 at its limit, and Asterisk does for a phone that is switched off.
 
-use super::party_states::Role;
 use super::pbx;
 use channels::{Cause, Fault, Scope};
 use voice::Attempt;
+use voice::decision::Role;
 
 /// So many refusals in a row are no coincidence.
 const REPEATED: u32 = 3;

@@ -1,6 +1,5 @@
 //! A call at the cluster. It is read there and not in the store, which lags, and may show half of a decision.
 
-use super::party_states::Cause;
 use crate::cluster::{Actor, Cluster, domain_of};
 use crate::{Result, Tier};
 use access::token::Role;
@@ -11,103 +10,37 @@ use proto::v1::routing_client::RoutingClient;
 use proto::v1::{self, Stage};
 use serde_json::json;
 use std::time::{Duration, Instant};
+use voice::decision::{Cause, Offer, Owner, Routing, Word};
 
 /// The supervisor's name under which a line returns a call to its queue.
 pub(crate) const REQUEUER: &str = "phone line";
 /// Each return uses one of a conversation's 11 transfers. The rest is left for agents.
 const REQUEUES_MAX: u32 = 8;
 
-/// A live offer.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) struct Offer {
-    pub(super) id: String,
-    pub(super) agent: String,
-    /// It awaits the second step.
-    pub(super) is_accepted: bool,
-    pub(super) deadline: Instant,
-}
-
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) struct Owner {
-    pub(super) agent: String,
-    pub(super) since: Instant,
-}
-
-/// A call's state at the cluster. The default is a call that it does not have.
-#[derive(Debug, Clone, Default)]
-pub(super) struct Routing {
-    pub(super) owner: Option<Owner>,
-    pub(super) offers: Vec<Offer>,
-    /// Its first queue.
-    pub(super) queue: Option<String>,
-    /// Whether a transfer to `queue` would withdraw its offers, and leave it where it waits.
-    pub(super) may_requeue: bool,
-    /// Its customer is to be called back, and has not been reached.
-    pub(super) is_callback: bool,
-    /// Its contact has ended, and it goes on nowhere else.
-    pub(super) is_over: bool,
-}
-
-impl Routing {
-    fn read(conversation: v1::Conversation, now: Instant) -> Self {
-        let (stage, now_us) = (conversation.stage(), conversation.now_us);
-        let goes_on =
-            conversation.ending == Ending::Moved.word() || conversation.end_reason == runs::TAKE_BACK_REASON;
-        let owned_for = now_us.saturating_sub(conversation.assigned_at_us.unwrap_or(now_us));
-        let since = now.checked_sub(Duration::from_micros(owned_for)).unwrap_or(now);
-        let is_offered = matches!(stage, Stage::Offered | Stage::Connecting);
-        let waits_in_one_queue = is_offered && conversation.queues.len() == 1 && !conversation.dedicated;
-        // A consultation has no phone of its own.
-        let offers =
-            conversation.offer.into_iter().chain(conversation.also_offered).filter(|one| !one.consult);
-        let offers = offers.map(|offer| Offer {
-            deadline: now + Duration::from_micros(offer.deadline_us.saturating_sub(now_us)),
-            id: offer.id,
-            agent: offer.agent,
-            is_accepted: offer.connecting,
-        });
-        Self {
-            owner: (stage == Stage::Assigned).then_some(Owner { agent: conversation.agent, since }),
-            offers: offers.collect(),
-            queue: conversation.queues.into_iter().next(),
-            may_requeue: waits_in_one_queue && conversation.hops < REQUEUES_MAX,
-            is_callback: conversation.callback.is_some(),
-            is_over: matches!(stage, Stage::Wrapping | Stage::Closed | Stage::Abandoned) && !goes_on,
-        }
+fn routing_of(conversation: v1::Conversation, now: Instant) -> Routing {
+    let (stage, now_us) = (conversation.stage(), conversation.now_us);
+    let goes_on =
+        conversation.ending == Ending::Moved.word() || conversation.end_reason == runs::TAKE_BACK_REASON;
+    let owned_for = now_us.saturating_sub(conversation.assigned_at_us.unwrap_or(now_us));
+    let since = now.checked_sub(Duration::from_micros(owned_for)).unwrap_or(now);
+    let is_offered = matches!(stage, Stage::Offered | Stage::Connecting);
+    let waits_in_one_queue = is_offered && conversation.queues.len() == 1 && !conversation.dedicated;
+    // A consultation has no phone of its own.
+    let offers = conversation.offer.into_iter().chain(conversation.also_offered).filter(|one| !one.consult);
+    let offers = offers.map(|offer| Offer {
+        deadline: now + Duration::from_micros(offer.deadline_us.saturating_sub(now_us)),
+        id: offer.id,
+        agent: offer.agent,
+        is_accepted: offer.connecting,
+    });
+    Routing {
+        owner: (stage == Stage::Assigned).then_some(Owner { agent: conversation.agent, since }),
+        offers: offers.collect(),
+        queue: conversation.queues.into_iter().next(),
+        may_requeue: waits_in_one_queue && conversation.hops < REQUEUES_MAX,
+        is_callback: conversation.callback.is_some(),
+        is_over: matches!(stage, Stage::Wrapping | Stage::Closed | Stage::Abandoned) && !goes_on,
     }
-
-    pub(super) fn is_owner(&self, agent: &str) -> bool {
-        self.owner.as_ref().is_some_and(|owner| owner.agent == agent)
-    }
-
-    /// The offer with an id, while it is live.
-    pub(super) fn offer(&self, id: Option<&String>) -> Option<&Offer> {
-        self.offers.iter().find(|offer| Some(&offer.id) == id)
-    }
-}
-
-/// A command that the switchboard gives in an agent's name. The cluster refuses a repeated one.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) enum Word {
-    Accept {
-        offer: String,
-    },
-    Connected {
-        offer: String,
-    },
-    Reject {
-        offer: String,
-        cause: Cause,
-    },
-    ConnectFailed {
-        offer: String,
-        cause: Cause,
-    },
-    /// The owner's phone cannot be reached, so the customer waits for another agent.
-    GiveBack {
-        queue: String,
-    },
-    EndContact,
 }
 
 /// As reports show it.
@@ -145,7 +78,7 @@ impl Routed<'_> {
             RoutingClient::new(node).get_conversation(request).await
         };
         let conversation = self.cluster(Role::Service, None).client.call(self.id, get).await?;
-        Ok(Routing::read(conversation, Instant::now()))
+        Ok(routing_of(conversation, Instant::now()))
     }
 
     /// Withdraws its offers at no agent's cost. The call keeps its age, and is offered again.

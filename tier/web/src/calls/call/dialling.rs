@@ -3,7 +3,6 @@
 use super::Call;
 use crate::calls::dial_rate::{DEFAULT_CALLS_PER_SECOND, Place};
 use crate::calls::log::Entry;
-use crate::calls::party_states::{Cause, Line, Role};
 use crate::calls::pbx;
 use crate::calls::refusals::{Culprit, Refusal};
 use crate::calls::shared::{PAUSE, in_time};
@@ -12,6 +11,7 @@ use channels::Retry;
 use messages::staff::phones;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
+use voice::decision::{Cause, Line, Role};
 use voice::{Attempt, Caller, Name, Number, Party, Ring};
 
 /// A phone whose refusals may be its own is dialled again after each of these pauses, and then counts as unreachable.

@@ -3,20 +3,20 @@
 mod dialling;
 mod steps;
 
-use super::decision::{Ending, Moment, Step, View};
 use super::known_state::KnownState;
-use super::party_states::{PartyStates, Role};
 use super::records::{self, Record};
 use super::shared::{Board, PAUSE, in_time};
+use super::stored_values;
 use crate::Result;
 use messages::ConversationId;
 use messages::base::signals::{Subscription, Topic};
-use messages::voice::calls::{self, Outcome, Progress, Side};
+use messages::voice::calls::{self, Outcome, Progress};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 use tokio::sync::mpsc::{self, UnboundedReceiver, UnboundedSender};
 use tokio_util::task::task_tracker::TaskTrackerToken;
+use voice::decision::{self, Ending, Moment, PartyStates, Role, Side, Step, View};
 use voice::{Arrival, Event, Party, Reason};
 
 /// Signals come through the store, and may be lost with it.
@@ -100,7 +100,7 @@ impl Call {
         let ending = board.closing.run_until_cancelled(self.steer(signals)).await;
         let at = board.tier.store.now();
         let keeps_sound = ending.is_none() && self.party_states.talker().is_some();
-        let ending = ending.unwrap_or(Ending::Here(Outcome::Interrupted, Side::System));
+        let ending = ending.unwrap_or(Ending::Here(decision::Outcome::Interrupted, Side::System));
         for (role, line) in self.party_states.lines() {
             let is_kept =
                 keeps_sound && (role == Role::Customer || self.party_states.joined.as_ref() == Some(&role));
@@ -124,7 +124,7 @@ impl Call {
     fn outcome(&self, ending: &Ending) -> Option<Outcome> {
         let calls::Call { outcome, direction, .. } = self.known.call_state.call;
         match *ending {
-            Ending::Here(outcome, _) => Some(outcome),
+            Ending::Here(outcome, _) => Some(stored_values::outcome(outcome)),
             Ending::Elsewhere if outcome != Outcome::Live => Some(outcome),
             Ending::Elsewhere if self.party_states.has_talked => Some(Outcome::Completed),
             Ending::Elsewhere if direction == calls::Direction::Outbound => Some(Outcome::Cancelled),
@@ -155,7 +155,8 @@ impl Call {
             let (view, is_calm) = (self.known.view(&self.board), now >= self.calm_until);
             let view = View { may_tell: view.may_tell && is_calm, ..view };
             let moment = Moment { view: &view, party_states: &self.party_states, now };
-            let (step, progress) = (moment.next(), moment.progress());
+            let step = moment.next();
+            let progress = stored_values::progress(moment.progress());
             let done = match step {
                 Some(Step::Finish(ending)) => return ending,
                 Some(Step::Ring { role: Role::Phone(_), .. }) | None if !is_calm => {

@@ -2,13 +2,12 @@
 
 use super::Call;
 use crate::Result;
-use crate::calls::decision::Step;
 use crate::calls::log::Entry;
-use crate::calls::party_states::{Cause, Role};
-use crate::calls::routing::{Routed, Word};
+use crate::calls::routing::Routed;
 use crate::calls::shared::PAUSE;
 use std::sync::Arc;
 use std::time::Instant;
+use voice::decision::{Cause, Role, Step, Word};
 use voice::{Reason, Refusal};
 
 impl Call {

@@ -1,9 +1,8 @@
 //! The endings of a call: their conditions, and their outcomes for the store.
 
 use super::Moment;
-use crate::calls::party_states::Cause;
-use crate::calls::routing::Offer;
-use messages::voice::calls::{Outcome, Side};
+use super::party_states::Cause;
+use super::routing::Offer;
 use std::time::Duration;
 
 /// A customer who has heard no agent for this long has probably gone, and the exchange's word of it was lost.
@@ -11,8 +10,9 @@ pub(super) const WAIT_MAX: Duration = Duration::from_secs(2 * 3_600);
 /// A call that lasts this long has probably lost its end too.
 pub(super) const CALL_MAX: Duration = Duration::from_secs(8 * 3_600);
 
+/// The reason why a call's task finishes.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(in crate::calls) enum Ending {
+pub enum Ending {
     /// The store or the cluster has ended it, and knows how.
     Elsewhere,
     /// It has ended on the wire.
@@ -23,9 +23,45 @@ pub(in crate::calls) enum Ending {
     Unreached(Offer, Cause),
 }
 
+/// The result of a call that ended at the phones.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Outcome {
+    /// The customer and an agent talked.
+    Completed,
+    /// The customer hung up before an agent answered.
+    Abandoned,
+    /// The agent hung up before the customer answered.
+    Cancelled,
+    /// The customer's phone was busy, or declined the call.
+    Busy,
+    /// The customer did not pick up.
+    NoAnswer,
+    /// The customer's number is missing or does not exist.
+    WrongNumber,
+    /// The PBX or the network failed.
+    Failed,
+    /// The agent's phone could not be reached, and the call could not return to a queue.
+    AgentUnreached,
+    /// The customer's number may not be dialled.
+    Refused,
+    /// The call reached a time limit before an agent answered.
+    Closed,
+    /// The dialer was closed during the call.
+    Interrupted,
+}
+
+/// The side that ended a call.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[allow(missing_docs, reason = "the names say it all")]
+pub enum Side {
+    System,
+    Customer,
+    Agent,
+}
+
 impl Cause {
     /// The outcome of ringing a customer in vain.
-    pub(in crate::calls) fn outcome(self) -> Outcome {
+    pub fn outcome(self) -> Outcome {
         match self {
             Self::Busy | Self::Declined => Outcome::Busy,
             Self::NoAnswer | Self::HungUp => Outcome::NoAnswer,

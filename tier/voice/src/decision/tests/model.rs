@@ -1,11 +1,9 @@
 //! A call without tasks: a small cluster and dialer around the real decision.
 
-use super::{Ending, Moment, Step, View};
-use crate::calls::party_states::{Cause, Line, PartyStates, Role};
-use crate::calls::routing::{Offer, Owner, Word};
+use crate::decision::{Cause, Ending, Line, Moment, Offer, Owner, PartyStates, Role, Step, View, Word};
+use crate::{End, Event, Party};
 use std::collections::BTreeSet;
 use std::time::{Duration, Instant};
-use voice::{End, Event, Party};
 
 pub(super) const RING_S: u64 = 30;
 /// Time of an offer, and of its second step.

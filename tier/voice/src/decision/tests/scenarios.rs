@@ -1,13 +1,10 @@
 //! Courses of calls: each happening with the steps that follow it.
 
-use super::ending::{CALL_MAX, WAIT_MAX};
 use super::model::Happening::{self, *};
 use super::model::{Model, OFFER_S, RING_S};
-use super::{Ending, Step};
-use crate::calls::party_states::Role;
-use crate::calls::routing::Word;
-use messages::voice::calls::Progress;
-use voice::End::{Busy, Cancelled, Declined, HungUp, NoAnswer, Unreachable, WrongNumber};
+use crate::End::{Busy, Cancelled, Declined, HungUp, NoAnswer, Unreachable, WrongNumber};
+use crate::decision::ending::{CALL_MAX, WAIT_MAX};
+use crate::decision::{Ending, Progress, Role, Step, Word};
 
 type Course<'a> = &'a [(Happening, &'a str)];
 
@@ -35,7 +32,7 @@ fn words(step: &Step) -> String {
             Word::GiveBack { .. } => format!("{agent} gives back"),
             Word::EndContact => format!("{agent} ends"),
         },
-        Step::Finish(Ending::Here(outcome, side)) => format!("{} by {}", outcome.word(), side.word()),
+        Step::Finish(Ending::Here(outcome, side)) => format!("{outcome:?} by {side:?}"),
         Step::Finish(Ending::Unreached(_, cause)) => format!("unreached: {cause:?}"),
         Step::Finish(Ending::Elsewhere) => "over".to_owned(),
         Step::Finish(Ending::Postponed) => "postponed".to_owned(),
@@ -112,11 +109,11 @@ fn a_phone_that_the_line_delays_is_dialled_again_or_its_offer_is_withdrawn() {
     run(redialled(), &[(Rings("ana"), ""), (Seconds(OFFER_S - 4), "")]);
     run(redialled(), &[(Seconds(OFFER_S - 4), "give up ana, requeue, drop ana")]);
     run(offered(), &[(Delayed("ana", 60), ""), (Seconds(OFFER_S - 2), "give up ana, requeue, drop ana")]);
-    run(outbound(), &[(Delayed("ana", 60), ""), (Seconds(RING_S), "give up ana, failed by system")]);
+    run(outbound(), &[(Delayed("ana", 60), ""), (Seconds(RING_S), "give up ana, Failed by System")]);
     run(dialling(), &[(Delayed("customer", 1), ""), (Seconds(1), "ring customer")]);
     run(
         dialling(),
-        &[(Delayed("customer", 60), ""), (Seconds(RING_S), "give up customer, failed by system")],
+        &[(Delayed("customer", 60), ""), (Seconds(RING_S), "give up customer, Failed by System")],
     );
 }
 
@@ -127,30 +124,30 @@ fn an_owner_whose_phone_fails_gives_the_customer_back() {
     run(talking(), &[(Ends("ana", Unreachable), "ana gives back, drop ana")]);
     let mut stuck = owned();
     stuck.view.is_stuck = true;
-    run(stuck, &[(Ends("ana", Declined), "agent_unreached by system")]);
+    run(stuck, &[(Ends("ana", Declined), "AgentUnreached by System")]);
 }
 
 #[test]
 fn each_side_may_hang_up_in_each_state() {
     let held = || run(talking(), &[(Hold(true), "park")]);
     for (model, happening, ending) in [
-        (Model::new(true), Ends("customer", Cancelled), "abandoned by customer"),
-        (offered(), Ends("customer", Cancelled), "abandoned by customer"),
+        (Model::new(true), Ends("customer", Cancelled), "Abandoned by Customer"),
+        (offered(), Ends("customer", Cancelled), "Abandoned by Customer"),
         (offered(), Closed, "over"),
-        (talking(), Ends("customer", HungUp), "completed by customer"),
-        (talking(), Ends("ana", HungUp), "completed by agent"),
-        (talking(), Ends("customer", Unreachable), "failed by system"),
+        (talking(), Ends("customer", HungUp), "Completed by Customer"),
+        (talking(), Ends("ana", HungUp), "Completed by Agent"),
+        (talking(), Ends("customer", Unreachable), "Failed by System"),
         (talking(), Closed, "over"),
-        (held(), Ends("customer", HungUp), "completed by customer"),
-        (held(), Ends("ana", HungUp), "completed by agent"),
-        (outbound(), Ends("ana", Declined), "agent_unreached by system"),
-        (outbound(), Seconds(RING_S), "give up ana, agent_unreached by system"),
-        (dialling(), Ends("ana", HungUp), "cancelled by agent"),
-        (dialling(), Ends("customer", Busy), "busy by system"),
-        (dialling(), Ends("customer", WrongNumber), "wrong_number by system"),
-        (dialling(), Seconds(RING_S), "give up customer, no_answer by system"),
-        (Model::new(true), Seconds(WAIT_MAX.as_secs()), "closed by system"),
-        (talking(), Seconds(CALL_MAX.as_secs()), "completed by system"),
+        (held(), Ends("customer", HungUp), "Completed by Customer"),
+        (held(), Ends("ana", HungUp), "Completed by Agent"),
+        (outbound(), Ends("ana", Declined), "AgentUnreached by System"),
+        (outbound(), Seconds(RING_S), "give up ana, AgentUnreached by System"),
+        (dialling(), Ends("ana", HungUp), "Cancelled by Agent"),
+        (dialling(), Ends("customer", Busy), "Busy by System"),
+        (dialling(), Ends("customer", WrongNumber), "WrongNumber by System"),
+        (dialling(), Seconds(RING_S), "give up customer, NoAnswer by System"),
+        (Model::new(true), Seconds(WAIT_MAX.as_secs()), "Closed by System"),
+        (talking(), Seconds(CALL_MAX.as_secs()), "Completed by System"),
     ] {
         assert!(run(model, &[(happening, ending)]).live.is_empty());
     }
@@ -204,7 +201,7 @@ fn phones_go_on_while_the_cluster_is_away() {
         away(offered()),
         &[(Answers("ana"), ""), (ClusterAway(false), "ana accepts, join ana, ana is connected")],
     );
-    let hold = [(Hold(true), "park"), (Hold(false), "join ana"), (Ends("ana", HungUp), "completed by agent")];
+    let hold = [(Hold(true), "park"), (Hold(false), "join ana"), (Ends("ana", HungUp), "Completed by Agent")];
     run(away(talking()), &hold);
 }
 

@@ -1,10 +1,10 @@
 //! Whatever happens in whatever order, the customer hears no stranger, and no party is left behind.
 
-use super::ending::CALL_MAX;
 use super::model::{Happening, Model};
+use crate::End;
+use crate::decision::ending::CALL_MAX;
 use proptest::prelude::*;
 use proptest::sample::select;
-use voice::End;
 
 fn happening() -> impl Strategy<Value = Happening> {
     use Happening::*;

@@ -4,18 +4,15 @@
 
 mod delays;
 mod ending;
+mod party_states;
+mod routing;
 #[cfg(test)]
-mod model;
-#[cfg(test)]
-mod random_test;
-#[cfg(test)]
-mod table_test;
+mod tests;
 
-pub(super) use ending::Ending;
+pub use ending::{Ending, Outcome, Side};
+pub use party_states::{Cause, Line, PartyStates, Role};
+pub use routing::{Offer, Owner, Routing, Word};
 
-use super::party_states::{Cause, Line, PartyStates, Role};
-use super::routing::{Offer, Routing, Word};
-use messages::voice::calls::Progress;
 use std::time::{Duration, Instant};
 
 /// A caller who is answered sooner hears only ringing.
@@ -29,25 +26,28 @@ const DEADLINE_MARGIN: Duration = Duration::from_secs(2);
 
 /// A call's state, but for its parties.
 #[derive(Debug, Clone, Default)]
-pub(super) struct View {
-    pub(super) routing: Routing,
+#[allow(missing_docs, reason = "the names say it all")]
+pub struct View {
+    pub routing: Routing,
     /// Whether `routing` is up to date, and the cluster may be spoken to.
-    pub(super) may_tell: bool,
+    pub may_tell: bool,
     /// Whether the cluster has refused to take the call back from its owner.
-    pub(super) is_stuck: bool,
+    pub is_stuck: bool,
     /// Whether the store has ended it.
-    pub(super) is_closed: bool,
+    pub is_closed: bool,
     /// Whether the store knows it as a callback.
-    pub(super) is_booked: bool,
+    pub is_booked: bool,
     /// The agent who wants the customer on hold.
-    pub(super) held_by: Option<String>,
-    pub(super) has_music: bool,
+    pub held_by: Option<String>,
+    pub has_music: bool,
     /// Time for a customer, or an owner, to answer.
-    pub(super) ring_max: Duration,
+    pub ring_max: Duration,
 }
 
+/// One thing to do next, at the dialer or in routing.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) enum Step {
+#[allow(missing_docs, reason = "the names say it all")]
+pub enum Step {
     Ring {
         role: Role,
         offer: Option<String>,
@@ -70,16 +70,32 @@ pub(super) enum Step {
     Finish(Ending),
 }
 
+/// The state of a live call, as staff see it.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Progress {
+    /// No phone rings, and the customer talks to nobody.
+    Waiting,
+    /// This agent's phone rings, and the customer talks to nobody.
+    RingingAgent(String),
+    /// The customer's phone rings.
+    RingingCustomer,
+    /// The customer and this agent hear each other.
+    Talking(String),
+    /// The customer is on hold.
+    Held,
+}
+
 /// A call at one moment.
-pub(super) struct Moment<'a> {
-    pub(super) view: &'a View,
-    pub(super) party_states: &'a PartyStates,
-    pub(super) now: Instant,
+#[allow(missing_docs, reason = "the names say it all")]
+pub struct Moment<'a> {
+    pub view: &'a View,
+    pub party_states: &'a PartyStates,
+    pub now: Instant,
 }
 
 impl Moment<'_> {
     /// Steps that need neither store nor cluster come first, so that no outage holds them up.
-    pub(super) fn next(&self) -> Option<Step> {
+    pub fn next(&self) -> Option<Step> {
         (self.ending().map(Step::Finish))
             .or_else(|| self.drop_phone())
             .or_else(|| self.give_up())
@@ -93,7 +109,7 @@ impl Moment<'_> {
     }
 
     /// The state that staff see.
-    pub(super) fn progress(&self) -> Progress {
+    pub fn progress(&self) -> Progress {
         let party_states = self.party_states;
         let is_dialling =
             !party_states.is_incoming && party_states.customer.as_ref().is_some_and(Line::is_ringing);

@@ -1,8 +1,8 @@
 //! The steps for phones that wait to be dialled, because the line is at its limit or refuses calls.
 
+use super::party_states::{Cause, Line, Role};
+use super::routing::Offer;
 use super::{DEADLINE_MARGIN, Moment, Step};
-use crate::calls::party_states::{Cause, Line, Role};
-use crate::calls::routing::Offer;
 
 impl Moment<'_> {
     pub(super) fn redial(&self) -> Option<Step> {

@@ -1,12 +1,13 @@
 //! The parties of one call, as far as the dialer has told.
 
+use crate::{End, Event, Party};
 use std::collections::BTreeMap;
 use std::time::Instant;
-use voice::{End, Event, Party};
 
 /// A party's role in its call.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) enum Role {
+#[allow(missing_docs, reason = "the names say it all")]
+pub enum Role {
     Customer,
     Music,
     /// The phone of this agent.
@@ -15,7 +16,8 @@ pub(super) enum Role {
 
 /// The cause of a line that is down.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Cause {
+#[allow(missing_docs, reason = "the names say it all")]
+pub enum Cause {
     HungUp,
     Busy,
     Declined,
@@ -49,28 +51,30 @@ impl From<End> for Cause {
 
 /// One attempt to reach a phone, or a caller.
 #[derive(Debug, Clone)]
-pub(super) struct Line {
+#[allow(missing_docs, reason = "the names say it all")]
+pub struct Line {
     /// Its party, or why it has none.
-    pub(super) party: Result<Party, Cause>,
-    pub(super) began: Instant,
+    pub party: Result<Party, Cause>,
+    pub began: Instant,
     /// The number that was dialled.
-    pub(super) number: String,
+    pub number: String,
     /// The time at which it was first to be dialled, before any delay.
-    pub(super) wanted_since: Instant,
+    pub wanted_since: Instant,
     /// The refusals since then that may be the phone's own.
-    pub(super) refusals: u32,
+    pub refusals: u32,
     /// The offer for which it was rung.
-    pub(super) offer: Option<String>,
-    pub(super) has_rung: bool,
-    pub(super) is_answered: bool,
-    pub(super) was_joined: bool,
+    pub offer: Option<String>,
+    pub has_rung: bool,
+    pub is_answered: bool,
+    pub was_joined: bool,
     /// By the phone's own key.
-    pub(super) is_held: bool,
-    pub(super) is_second_try: bool,
+    pub is_held: bool,
+    pub is_second_try: bool,
 }
 
 impl Line {
-    pub(super) fn new(party: Result<Party, Cause>, offer: Option<String>, now: Instant) -> Self {
+    /// A line that was dialled just now, or that could not be.
+    pub fn new(party: Result<Party, Cause>, offer: Option<String>, now: Instant) -> Self {
         Self {
             party,
             began: now,
@@ -87,7 +91,7 @@ impl Line {
     }
 
     /// The time of its next attempt, while it waits to be dialled.
-    pub(super) fn delayed_until(&self) -> Option<Instant> {
+    pub fn delayed_until(&self) -> Option<Instant> {
         match self.party {
             Err(Cause::Delayed(until)) => Some(until),
             _ => None,
@@ -95,44 +99,48 @@ impl Line {
     }
 
     /// Whether it was delayed, and has still not rung: it may have been dialled again at an exchange that is silent.
-    pub(super) fn is_held_up(&self) -> bool {
+    pub fn is_held_up(&self) -> bool {
         let was_delayed = self.wanted_since < self.began;
         self.delayed_until().is_some() || was_delayed && self.is_ringing() && !self.has_rung
     }
 
     /// The cause, if it is down and does not wait to be dialled.
-    pub(super) fn failure(&self) -> Option<Cause> {
+    pub fn failure(&self) -> Option<Cause> {
         self.party.err().filter(|_| self.delayed_until().is_none())
     }
 
-    pub(super) fn is_ringing(&self) -> bool {
+    /// Whether it has a party that has not answered yet.
+    pub fn is_ringing(&self) -> bool {
         self.party.is_ok() && !self.is_answered
     }
 
-    pub(super) fn is_up(&self) -> bool {
+    /// Whether it was answered and is still connected.
+    pub fn is_up(&self) -> bool {
         self.party.is_ok() && self.is_answered
     }
 }
 
 /// A call's lines.
 #[derive(Debug, Clone)]
-pub(super) struct PartyStates {
-    pub(super) began: Instant,
-    pub(super) customer: Option<Line>,
+#[allow(missing_docs, reason = "the names say it all")]
+pub struct PartyStates {
+    pub began: Instant,
+    pub customer: Option<Line>,
     /// Whether the customer has called us.
-    pub(super) is_incoming: bool,
-    pub(super) music: Option<Line>,
+    pub is_incoming: bool,
+    pub music: Option<Line>,
     /// By agent.
-    pub(super) phones: BTreeMap<String, Line>,
+    pub phones: BTreeMap<String, Line>,
     /// The role that the customer hears.
-    pub(super) joined: Option<Role>,
-    pub(super) has_talked: bool,
+    pub joined: Option<Role>,
+    pub has_talked: bool,
     /// The last moment at which the customer heard an agent, or else the beginning.
-    pub(super) alone_since: Instant,
+    pub alone_since: Instant,
 }
 
 impl PartyStates {
-    pub(super) fn new(caller: Option<Party>, now: Instant) -> Self {
+    /// A new call, which is incoming if it has a `caller`.
+    pub fn new(caller: Option<Party>, now: Instant) -> Self {
         Self {
             began: now,
             customer: caller.map(|party| Line::new(Ok(party), None, now)),
@@ -145,18 +153,21 @@ impl PartyStates {
         }
     }
 
-    pub(super) fn lines(&self) -> impl Iterator<Item = (Role, &Line)> {
+    /// All lines, including those that are down.
+    pub fn lines(&self) -> impl Iterator<Item = (Role, &Line)> {
         let customer = self.customer.iter().map(|line| (Role::Customer, line));
         let music = self.music.iter().map(|line| (Role::Music, line));
         let phones = self.phones.iter().map(|(agent, line)| (Role::Phone(agent.clone()), line));
         customer.chain(music).chain(phones)
     }
 
-    pub(super) fn line(&self, role: &Role) -> Option<&Line> {
+    /// The latest line of a role.
+    pub fn line(&self, role: &Role) -> Option<&Line> {
         self.lines().find(|(other, _)| other == role).map(|(_, line)| line)
     }
 
-    pub(super) fn line_mut(&mut self, role: &Role) -> Option<&mut Line> {
+    /// Like [`Self::line`], for changing it.
+    pub fn line_mut(&mut self, role: &Role) -> Option<&mut Line> {
         match role {
             Role::Customer => self.customer.as_mut(),
             Role::Music => self.music.as_mut(),
@@ -165,12 +176,12 @@ impl PartyStates {
     }
 
     /// A role's party, unless it has ended.
-    pub(super) fn party(&self, role: &Role) -> Option<Party> {
+    pub fn party(&self, role: &Role) -> Option<Party> {
         self.line(role)?.party.ok()
     }
 
     /// The agent whom the customer hears.
-    pub(super) fn talker(&self) -> Option<&str> {
+    pub fn talker(&self) -> Option<&str> {
         match &self.joined {
             Some(Role::Phone(agent)) => Some(agent),
             _ => None,
@@ -178,7 +189,7 @@ impl PartyStates {
     }
 
     /// The connected parties besides a customer and an agent who talk. Those two can go on without us.
-    pub(super) fn waiting_parties(&self) -> Vec<Party> {
+    pub fn waiting_parties(&self) -> Vec<Party> {
         let talks = |role: &Role| {
             self.talker().is_some() && (*role == Role::Customer || self.joined.as_ref() == Some(role))
         };
@@ -187,20 +198,22 @@ impl PartyStates {
     }
 
     /// Whether the customer can be joined.
-    pub(super) fn has_customer(&self) -> bool {
+    pub fn has_customer(&self) -> bool {
         self.customer.as_ref().is_some_and(|line| line.is_up() || self.is_incoming && line.is_ringing())
     }
 
-    pub(super) fn is_customer_answered(&self) -> bool {
+    /// Whether the customer's line was answered, even if it has ended since.
+    pub fn is_customer_answered(&self) -> bool {
         self.customer.as_ref().is_some_and(|line| line.is_answered)
     }
 
-    pub(super) fn has_lost_customer(&self) -> bool {
+    /// Whether the customer's line is down and will not be dialled again.
+    pub fn has_lost_customer(&self) -> bool {
         self.customer.as_ref().is_some_and(|line| line.failure().is_some())
     }
 
     /// Adds a line, in place of one that is down.
-    pub(super) fn add(&mut self, role: Role, mut line: Line) {
+    pub fn add(&mut self, role: Role, mut line: Line) {
         match self.line(&role) {
             Some(former) if former.delayed_until().is_some() => {
                 line.wanted_since = former.wanted_since;
@@ -216,7 +229,8 @@ impl PartyStates {
         }
     }
 
-    pub(super) fn forget(&mut self, role: &Role, now: Instant) {
+    /// Removes a line, so that its role can be rung afresh.
+    pub fn forget(&mut self, role: &Role, now: Instant) {
         self.fail(role, Cause::HungUp, now);
         match role {
             Role::Customer => self.customer = None,
@@ -226,12 +240,12 @@ impl PartyStates {
     }
 
     /// The cause with which a role fails when its time is up.
-    pub(super) fn timeout_cause(&self, role: &Role) -> Cause {
+    pub fn timeout_cause(&self, role: &Role) -> Cause {
         if self.line(role).is_some_and(Line::is_held_up) { Cause::LineUnavailable } else { Cause::NoAnswer }
     }
 
     /// Takes a line down. Its first cause stands.
-    pub(super) fn fail(&mut self, role: &Role, cause: Cause, now: Instant) {
+    pub fn fail(&mut self, role: &Role, cause: Cause, now: Instant) {
         if *role == Role::Customer || self.joined.as_ref() == Some(role) {
             self.park(now);
         }
@@ -240,14 +254,15 @@ impl PartyStates {
         }
     }
 
-    pub(super) fn park(&mut self, now: Instant) {
+    /// Notes that the customer hears nobody.
+    pub fn park(&mut self, now: Instant) {
         if let Some(Role::Phone(_)) = self.joined.take() {
             self.alone_since = now;
         }
     }
 
     /// Notes that the customer hears this role.
-    pub(super) fn join(&mut self, role: Role, now: Instant) {
+    pub fn join(&mut self, role: Role, now: Instant) {
         self.park(now);
         self.has_talked |= role != Role::Music;
         for joined in [&Role::Customer, &role] {
@@ -263,7 +278,7 @@ impl PartyStates {
     }
 
     /// Takes in an event. True if it has taken a line down.
-    pub(super) fn note(&mut self, event: &Event, now: Instant) -> bool {
+    pub fn note(&mut self, event: &Event, now: Instant) -> bool {
         let Some(party) = event.party() else { return false };
         let Some((role, _)) = self.lines().find(|(_, line)| line.party == Ok(party)) else { return false };
         match (event, self.line_mut(&role)) {
