@@ -6,67 +6,67 @@ use jiff::tz::TimeZone;
 
 /// A simulated centre. Its agents' pace follows from the work that they have, so any size is busy but copes.
 #[derive(Debug, Clone)]
-pub struct Centre {
+pub(crate) struct Centre {
     /// The same seed gives the same days.
-    pub seed: u64,
+    pub(crate) seed: u64,
     /// The zone of its opening hours.
-    pub zone: TimeZone,
+    pub(crate) zone: TimeZone,
     /// The mean over a week.
-    pub conversations_a_day: u32,
+    pub(crate) conversations_a_day: u32,
     /// Its queues.
-    pub queues: Vec<Queue>,
+    pub(crate) queues: Vec<Queue>,
     /// In teams of three: an early, a late and a middle shift.
-    pub agents: Vec<Agent>,
+    pub(crate) agents: Vec<Agent>,
     /// Its touchpoints.
-    pub touchpoints: Vec<Touchpoint>,
+    pub(crate) touchpoints: Vec<Touchpoint>,
     /// The tags that agents give, the most usual first.
-    pub tags: Vec<String>,
+    pub(crate) tags: Vec<String>,
     /// A day with more customers, fewer agents and a failing provider.
-    pub bad_day: Option<Date>,
+    pub(crate) bad_day: Option<Date>,
 }
 
 /// A queue.
 #[derive(Debug, Clone, Default)]
-pub struct Queue {
+pub(crate) struct Queue {
     /// Its id.
-    pub id: String,
+    pub(crate) id: String,
     /// The time of its service target.
-    pub target_ms: Option<i64>,
+    pub(crate) target_ms: Option<i64>,
     /// The percentage of its service target.
-    pub target_percent: Option<i64>,
+    pub(crate) target_percent: Option<i64>,
     /// The most usual first.
-    pub dispositions: Vec<String>,
+    pub(crate) dispositions: Vec<String>,
 }
 
 /// An agent.
 #[derive(Debug, Clone, Default)]
-pub struct Agent {
+pub(crate) struct Agent {
     /// Its id.
-    pub id: String,
+    pub(crate) id: String,
     /// The ids of its queues.
-    pub queues: Vec<String>,
+    pub(crate) queues: Vec<String>,
 }
 
 /// A touchpoint.
 #[derive(Debug, Clone, Default)]
-pub struct Touchpoint {
+pub(crate) struct Touchpoint {
     /// Its id.
-    pub id: String,
+    pub(crate) id: String,
     /// Its channel.
-    pub channel: Channel,
+    pub(crate) channel: Channel,
     /// The ids of the queues to which it leads, the most usual first.
-    pub queues: Vec<String>,
+    pub(crate) queues: Vec<String>,
     /// Its part of the conversations, against the others' weights.
-    pub weight: u32,
+    pub(crate) weight: u32,
     /// What serves its customers first.
-    pub flow: Option<Flow>,
+    pub(crate) flow: Option<Flow>,
 }
 
 /// A flow that lets a bot try before a queue.
 #[derive(Debug, Clone, Default)]
-pub struct Flow {
+pub(crate) struct Flow {
     /// Its id.
-    pub id: String,
+    pub(crate) id: String,
     /// The bot's id.
-    pub bot: String,
+    pub(crate) bot: String,
 }

@@ -5,11 +5,10 @@ use super::conversation::Visit;
 use super::desk::{self, Desk, PLACES};
 use super::random::Random;
 use super::{Centre, Queue};
-use crate::history::facts::CAPACITY;
-use crate::history::{Leg, Offer, Presence};
 use messages::conversations::conversation::Ending;
 use messages::reporting::facts::legs::Cause;
 use messages::reporting::facts::offers::Outcome;
+use reports::history::{CAPACITY, Leg, Offer, Presence};
 use std::collections::HashMap;
 
 /// The mean of a customer who stays for the answer.

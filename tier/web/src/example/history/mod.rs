@@ -1,5 +1,7 @@
 //! Four simulated weeks for the example's reports.
 
+mod model;
+
 use super::company::{self, APP, CHAT, DOMAIN, MAILBOX, MESSENGER, ORDERS, SMS, SUPPORT, WHATSAPP, WORKSHOP};
 use crate::{Problem, Result, Tier, Web};
 use channels::Channel;
@@ -12,7 +14,8 @@ use messages::accounts::cluster_config::{self, Kind, Resource};
 use messages::accounts::domains;
 use messages::self_service::bots;
 use messages::touchpoints::touchpoint_configs;
-use reports::history::{Agent, Centre, Flow, Load, Note, Progress, Queue, Source, Touchpoint};
+use model::{Agent, Centre, Flow, Queue, Touchpoint};
+use reports::history::{Load, Note, Progress, Source};
 use std::sync::Arc;
 
 const SEED: u64 = 1;
@@ -57,7 +60,8 @@ async fn write(tier: Arc<Tier>, progress: Progress) {
         // The last that the company is founded with.
         company::await_copy(&tier, MESSENGER).await?;
         let centre = centre(&tier.store, progress.note).await?;
-        Ok::<_, Problem>(Load::new(&tier.store, DOMAIN, progress).simulation(&centre).await?)
+        let simulate = |day, until| model::simulate(&centre, day, until);
+        Ok::<_, Problem>(Load::new(&tier.store, DOMAIN, progress).simulation(simulate).await?)
     };
     if let Err(problem) = written.await {
         tracing::warn!(%problem, "the simulated history is incomplete");

@@ -1,9 +1,9 @@
 use super::*;
-use crate::history::Leg;
 use channels::Channel;
 use jiff::ToSpan;
 use jiff::civil::date;
 use jiff::tz::TimeZone;
+use reports::history::Leg;
 
 /// A Tuesday. The four weeks around it have the end of Madrid's summer time.
 const BAD_DAY: Date = date(2026, 10, 20);

@@ -12,19 +12,19 @@ mod random;
 #[cfg(test)]
 mod tests;
 
-pub use centre::{Agent, Centre, Flow, Queue, Touchpoint};
+pub(super) use centre::{Agent, Centre, Flow, Queue, Touchpoint};
 
-use super::{Closure, Facts};
 use calendar::Day;
 use conversation::Visit;
 use jiff::civil::Date;
 use messages::Result;
 use queueing::Floor;
 use random::Random;
+use reports::history::{Closure, Facts};
 use std::collections::BTreeMap;
 
 /// The facts of a day, which depends on no other. Conversations that have not ended at `until` are left out.
-pub fn simulate(centre: &Centre, date: Date, until: i64) -> Result<Facts> {
+pub(crate) fn simulate(centre: &Centre, date: Date, until: i64) -> Result<Facts> {
     let day = Day::new(centre, date)?;
     let mut dice = Random::new(centre.seed, date);
     let mut floor = Floor::new(centre, day, &mut dice);

@@ -3,7 +3,7 @@
 use super::calendar::{Day, HOUR_MS, MINUTE_MS, day_number};
 use super::random::Random;
 use super::{Agent, Centre};
-use crate::history::Presence;
+use reports::history::Presence;
 
 /// Conversations at once.
 pub(super) const PLACES: usize = 2;

@@ -1,6 +1,6 @@
 //! Shared handling: each moment of an agent, divided among the legs that it holds.
 
-use crate::history::Leg;
+use reports::history::Leg;
 use std::collections::BTreeMap;
 
 pub(super) fn divide(legs: &mut [Leg]) {

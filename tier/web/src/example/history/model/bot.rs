@@ -3,9 +3,9 @@
 use super::calendar::SECOND_MS;
 use super::conversation::Visit;
 use super::random::Random;
-use crate::history::facts::{BotTalk, Journey, JourneyOutcome};
 use messages::conversations::conversation::Author;
 use messages::reporting::facts::flow_runs::BotOutcome;
+use reports::history::{BotTalk, Journey, JourneyOutcome};
 
 /// The ends of a talk, with their weights.
 const OUTCOMES: [(BotOutcome, u32); 4] =

@@ -3,9 +3,9 @@
 use super::calendar::{Day, MINUTE_MS, SECOND_MS};
 use super::random::Random;
 use super::{Queue, Touchpoint};
-use crate::history::{Facts, Leg, Rating, Survey, Tagging, Traffic};
 use channels::{Cause, Channel};
 use messages::conversations::conversation::Author;
+use reports::history::{Facts, Leg, Rating, Survey, Tagging, Traffic};
 use std::ops::Range;
 
 /// The most usual first.
