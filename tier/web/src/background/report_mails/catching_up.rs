@@ -2,9 +2,8 @@
 
 use crate::cluster::Actor;
 use crate::{Problem, Result, Tier};
-use messages::accounts::domains::{Domain, EVENTS, Position};
-use messages::sql::Json;
-use messages::{Db, args};
+use messages::accounts::domains::Domain;
+use messages::accounts::follower_position::next_event;
 use proto::v1::GetDomainRequest;
 use proto::v1::admin_client::AdminClient;
 use std::time::Duration;
@@ -29,12 +28,4 @@ pub(super) async fn wait(tier: &Tier, domain: &Domain) -> Result {
         sleep(POLL).await;
     }
     Ok(reports::aggregates::catch_up(&tier.store, &domain.id).await?)
-}
-
-/// The first event that the store lacks.
-async fn next_event(db: &Db, domain: &str) -> Result<u64> {
-    let sql = "SELECT NULLIF(position, '') FROM lease WHERE kind = $1 AND subject = $2";
-    let Json::<Position>(position) = db.one(sql, args![EVENTS, domain]).await?.unwrap_or_default();
-    let (_, next_event) = position.into();
-    Ok(next_event)
 }
