@@ -11,7 +11,7 @@ use messages::{Clock, Location};
 use std::net::SocketAddr;
 use std::path::PathBuf;
 use tokio::net::TcpListener;
-use web::{Config, Oidc, Web};
+use web::{Config, Extension, Oidc, Web};
 
 const EXAMPLES: &str = "\
 Example:
@@ -65,7 +65,7 @@ pub async fn run(Args { cluster, config, data, security, tier, health, log }: Ar
     let readiness = crate::health::start(&settings, &security).await?.readiness.clone();
     telemetry.export_as(&format!("{}-web-{}", settings.cluster, uuid::Uuid::now_v7()));
     crate::metrics::process::observe(settings.data.clone(), security.clone());
-    let web = start(&settings, cluster).await?;
+    let web = launch(&settings, configure(&settings, cluster)?).await?;
     say_setup_link(&web).await?;
     diagnostics::enter("serving");
     println!(
@@ -82,19 +82,16 @@ pub async fn run(Args { cluster, config, data, security, tier, health, log }: Ar
     Ok(())
 }
 
-async fn start(settings: &Settings, cluster: Vec<String>) -> Result<Web, Failure> {
-    launch(settings, configure(settings, cluster)?).await
-}
-
 /// Starts the tier of a node that listens at `address`, and that peers reach at `reached`.
 pub(super) async fn start_in_node(
     settings: &Settings,
     address: SocketAddr,
     reached: String,
+    extension: Extension,
 ) -> Result<Web, Failure> {
     if settings.security.tls() == Mode::Off {
-        return launch(settings, Config { trust: None, ..configure(settings, vec![address.to_string()])? })
-            .await;
+        let config = configure(settings, vec![address.to_string()])?;
+        return launch(settings, Config { trust: None, extension, ..config }).await;
     }
     // The node's certificate names this host.
     let named = settings.members.get(&settings.node).cloned().unwrap_or(reached);
@@ -103,7 +100,7 @@ pub(super) async fn start_in_node(
         return Err(Failure::new(Kind::Config, "the web tier needs a name by which to verify its node")
             .remedy("give --advertise HOST:PORT, with a host of the node's certificate"));
     }
-    start(settings, vec![named]).await
+    launch(settings, Config { extension, ..configure(settings, vec![named])? }).await
 }
 
 /// The part of the tier's configuration that calls to the cluster need.

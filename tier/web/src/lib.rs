@@ -1,7 +1,8 @@
 //! The web tier: pages and sockets for staff, the chat widget, and the API for a company's own app.
 //!
-//! An instance keeps no state of its own. Messages are in the store (`messages`); routing is the cluster's, through its
-//! public API.
+//! Everything durable is elsewhere: messages are in the store (`messages`), and routing is in the cluster, which the tier
+//! uses through its public API. So any instance can serve any request. Phone calls are the exception: a call lives in
+//! the instance that holds its touchpoint's lease, and no other instance can take it over.
 
 mod admission;
 mod api;
@@ -29,8 +30,8 @@ mod staff;
 pub use access::Network;
 pub use background::Diagnostics;
 pub use channels::email::SystemMailer;
-pub use config::limits::Limits;
-pub use config::{ClientAuth, Config, Origin};
+pub use config::{ClientAuth, Config, Extension, Limits, Origin};
+pub use example::Example;
 pub use problem::Problem;
 pub use staff::auth::oidc::Oidc;
 
@@ -84,15 +85,13 @@ struct Tier {
     url: String,
     /// The customers' address, if they have their own.
     public_url: Option<String>,
-    /// Set when the example company runs.
-    example: std::sync::OnceLock<example::Example>,
     stop: CancellationToken,
     tasks: TaskTracker,
 }
 
 impl Tier {
     fn to_providers(&self) -> &Arc<access::http::Client> {
-        self.example.get().map_or(&self.to_providers, |example| &example.to_providers)
+        &self.to_providers
     }
 
     /// The address at which customers and providers reach it.
@@ -138,15 +137,15 @@ impl Web {
             }
             None => None,
         };
-        let client = |time_max| {
-            let networks = config.webhook_networks.clone();
+        let client = |time_max, more_networks: &[Network]| {
+            let networks = [&config.webhook_networks[..], more_networks].concat();
             access::http::Client::for_accounts(networks, config.webhook_proxy.as_ref(), time_max)
         };
         let tier = Arc::new(Tier {
             cluster: Cluster::new(&config, store.clock())?,
-            outgoing: client(OUTGOING_MAX),
-            to_providers: Arc::new(client(PROVIDER_MAX)),
-            bots: bots::Bots::new(client(bots::TIME_MAX)),
+            outgoing: client(OUTGOING_MAX, &[]),
+            to_providers: Arc::new(client(PROVIDER_MAX, &config.extension.provider_networks)),
+            bots: bots::Bots::new(client(bots::TIME_MAX, &[])),
             metrics: metrics::Metrics::new(),
             calls: calls::Metrics::new(),
             store_answers: AtomicBool::new(true),
@@ -164,7 +163,6 @@ impl Web {
             templates: providers::template_cache::TemplateCache::default(),
             admission: admission::Admission::default(),
             limiter: http::Limiter::default(),
-            example: std::sync::OnceLock::new(),
             stop: CancellationToken::new(),
             tasks: TaskTracker::new(),
         });
@@ -195,12 +193,6 @@ impl Web {
             }
             Ok(Some(link(&self.tier.url, &sessions::link(&self.tier.store, "", 1).await?)))
         })
-    }
-
-    /// Sets up or resumes the example company, and returns the link that signs its administrator in.
-    #[must_use]
-    pub fn example(&self, customers: u32) -> BoxFuture<'_, Result<String>> {
-        Box::pin(async move { Ok(link(&self.tier.url, &example::start(&self.tier, customers).await?)) })
     }
 
     /// Closes sockets, gives leases up, and waits briefly for requests under way.

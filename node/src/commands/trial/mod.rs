@@ -36,11 +36,18 @@ pub struct Args {
 
 /// What the example company starts with.
 pub(super) struct Example {
+    company: web::Example,
     customers: u32,
     call_log: Option<CallLog>,
 }
 
-/// Carries the command out: returns after Ctrl-C.
+impl Example {
+    pub(super) fn extension(&self) -> web::Extension {
+        self.company.extension()
+    }
+}
+
+/// Runs until Ctrl-C.
 ///
 /// # Errors
 /// See [`Failure`].
@@ -65,7 +72,8 @@ pub async fn run(args: Args) -> Result<(), Failure> {
         tier: WebLayer { web: Some(web), ..WebLayer::default() },
         ..Default::default()
     };
-    serve::run_example(node, Example { customers: args.customers, call_log }).await
+    let example = Example { company: web::Example::default(), customers: args.customers, call_log };
+    serve::run_example(node, example).await
 }
 
 /// The example's data, if the folder was given to `--keep` and has no store of its own; otherwise the folder.
@@ -78,13 +86,13 @@ pub(super) fn data_in(folder: PathBuf) -> PathBuf {
 /// Starts the example company, and prints its link. A call log is complete by then.
 pub(super) async fn welcome(web: &Web, node: SocketAddr, example: Example) -> Result<(), Failure> {
     let failure = |problem| Failure::new(Kind::Other, problem);
-    let link = web.example(example.customers).await.map_err(failure)?;
+    let link = example.company.start(web, example.customers).await.map_err(failure)?;
     let history = match &example.call_log {
         Some(log) => {
             eprintln!("Loading {} calls.", log.calls().len());
-            Some(web.load_call_log(log).await.map_err(failure)?)
+            Some(web::Example::load_call_log(web, log).await.map_err(failure)?)
         }
-        None => web.simulate_history().await.map_err(failure)?,
+        None => example.company.simulate_history(web).await.map_err(failure)?,
     };
     println!(
         "Open this link. Write as a customer on the left, and answer as an agent on the right:\n\n  {link}\n"

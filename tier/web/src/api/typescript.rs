@@ -1,6 +1,5 @@
 //! `pages/api.d.ts`: the pages' types, made from those of the server.
 
-use crate::example::{calls, mailbox, phone, services};
 use std::collections::BTreeMap;
 use ts_rs::{Config, TS, TypeVisitor};
 
@@ -57,10 +56,7 @@ fn the_pages_types_are_those_of_the_server() {
     let mut types = Types { config, declared: BTreeMap::new(), calls: BTreeMap::new() };
     crate::staff::declare(&mut types);
     crate::chat::declare(&mut types);
-    types.call::<mailbox::SimulatedDraft, mailbox::SimulatedMailbox>("ExampleCalls", "mailbox");
-    types.call::<phone::SimulatedUse, Vec<phone::SimulatedText>>("ExampleCalls", "phone");
-    types.call::<calls::SimulatedCallUse, calls::SimulatedCall>("ExampleCalls", "call");
-    types.visit::<services::SimulatedSheet>();
+    crate::example::declare(&mut types);
     types.visit::<crate::problem::Refusal>();
     if std::env::var_os("CENTRALITA_WRITE_DOCS").is_some() {
         return std::fs::write(FILE, types.text()).unwrap();

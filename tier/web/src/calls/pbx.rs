@@ -21,8 +21,8 @@ pub(crate) async fn account(tier: &Tier, touchpoint_config: &TouchpointConfig) -
     let settings: Settings = touchpoint_config.settings.own().map_err(store_fault)?;
     let mut credentials =
         credentials::get(&tier.store, &touchpoint_config.touchpoint).await.map_err(store_fault)?;
-    // Not the client for providers, which in the example also reaches loopback.
-    let mut servers = settings.server().resolve(&tier.to_providers).await?;
+    // The client for providers is not used here, because an extension may have opened more networks to it.
+    let mut servers = settings.server().resolve(&tier.outgoing).await?;
     let own =
         tier.config.sip_listen.or_else(|| servers.iter().find_map(|server| own_address_towards(*server)));
     let own = own.ok_or_else(|| Cause::PbxDown.with("this machine has no route to the exchange"))?;

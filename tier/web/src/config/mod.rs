@@ -1,8 +1,13 @@
 //! The configuration of an instance.
 
-pub(crate) mod limits;
+mod extension;
+mod limits;
 
-use crate::{Limits, Oidc, Problem, Result};
+pub use extension::Extension;
+pub(crate) use extension::SimulatedTester;
+pub use limits::Limits;
+
+use crate::{Oidc, Problem, Result};
 use access::tls::{Identity, Trust};
 use access::token::Signer;
 use access::{Mode, Network};
@@ -45,6 +50,8 @@ pub struct Config {
     pub oidc: Option<Oidc>,
     /// Limits of accounts, clients and addresses.
     pub limits: Limits,
+    /// Additions that only `centralita try` makes.
+    pub extension: Extension,
 }
 
 impl Config {

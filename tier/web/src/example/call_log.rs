@@ -1,5 +1,6 @@
 //! A call log as the example's history. Its types become queues, and its agents become agents.
 
+use super::Example;
 use super::company::{self, DOMAIN, MESSENGER};
 use crate::{Problem, Result, Tier, Web};
 use futures::future::BoxFuture;
@@ -11,18 +12,18 @@ use std::collections::HashMap;
 /// The cluster's limit.
 const QUEUES_OF_AN_AGENT_MAX: usize = 64;
 
-impl Web {
+impl Example {
     /// Stores and sums a call log, or the part of it that the example lacks.
-    pub fn load_call_log<'a>(&'a self, log: &'a CallLog) -> BoxFuture<'a, Result<Note>> {
+    pub fn load_call_log<'a>(web: &'a Web, log: &'a CallLog) -> BoxFuture<'a, Result<Note>> {
         Box::pin(async move {
-            let store = &self.tier.store;
+            let store = &web.tier.store;
             let progress = match Progress::of(store, DOMAIN).await? {
                 Some(progress) if progress.checksum == log.checksum() => progress,
                 Some(other) => return Err(occupied(other.note)),
                 None => Progress::begin(store, DOMAIN, log.note(), log.checksum()).await?,
             };
             if !progress.note.is_complete {
-                let ids = set_up(&self.tier, log).await?;
+                let ids = set_up(&web.tier, log).await?;
                 Load::new(store, DOMAIN, progress).call_log(log, &ids).await?;
             }
             reports::aggregates::catch_up(store, DOMAIN).await?;

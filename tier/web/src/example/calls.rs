@@ -3,7 +3,7 @@
 use super::company::{DOMAIN, LINE, VISITOR};
 use super::phone::CUSTOMER_NUMBER;
 use crate::api::{answers, requests};
-use crate::http::{self, BODY_MAX, Rate, Request, no_such_call};
+use crate::http::{self, BODY_MAX, Rate, Request};
 use crate::{Problem, Result, Tier};
 use axum::response::Response;
 use messages::base::limits::{self, Fields};
@@ -59,12 +59,7 @@ enum SimulatedCallState {
     Talking,
 }
 
-pub(crate) async fn page(request: Request) -> Result<Response> {
-    super::page(&request, "example/call.js")
-}
-
-pub(crate) async fn call(mut request: Request) -> Result<Response> {
-    request.tier.example.get().ok_or_else(no_such_call)?;
+pub(super) async fn act(mut request: Request) -> Result<Response> {
     request.check_origin()?;
     let SimulatedCallUse { number, dialled, headers, act } = request.read(BODY_MAX).await?;
     let number = number.as_deref().unwrap_or(CUSTOMER_NUMBER);

@@ -45,7 +45,7 @@ struct Person {
     phone: String,
 }
 
-pub(super) async fn found(tier: &Tier) -> Result {
+pub(super) async fn create(tier: &Tier) -> Result {
     let company: Company = serde_json::from_str(include_str!("company.json")).map_err(Problem::invalid)?;
     if open_account(tier, "", &company.name, "example").await? != ACCOUNT {
         return Err(Problem::invalid(

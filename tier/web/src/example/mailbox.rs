@@ -1,8 +1,8 @@
 //! The mailbox of the example's simulated customer.
 
-use super::{company, page as example_page};
+use super::company;
 use crate::api::{answers, requests};
-use crate::http::{self, BODY_MAX, Rate, Request, no_such_call};
+use crate::http::{self, BODY_MAX, Rate, Request};
 use crate::{Problem, Result};
 use axum::response::Response;
 use channels::email::read::Mail;
@@ -40,12 +40,7 @@ answers! {
     }
 }
 
-pub(crate) async fn page(request: Request) -> Result<Response> {
-    example_page(&request, "example/mailbox.js")
-}
-
-pub(crate) async fn call(mut request: Request) -> Result<Response> {
-    request.tier.example.get().ok_or_else(no_such_call)?;
+pub(super) async fn act(mut request: Request) -> Result<Response> {
     request.check_origin()?;
     let SimulatedDraft { subject, text, answers } = request.read(BODY_MAX).await?;
     if !text.trim().is_empty() {

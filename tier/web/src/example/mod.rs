@@ -1,88 +1,117 @@
-//! The example company of `centralita try`: a bicycle shop with a simulated colleague and simulated customers.
+//! The example company of `centralita try`: a bicycle shop with simulated customers, a colleague and providers.
+//!
+//! The rest of the crate does not depend on this module, which plugs itself in through an [`Extension`]. It is not a
+//! crate of its own because it uses private parts of the tier: requests, pages, rate limits and desk sessions.
 
 mod call_log;
-pub(crate) mod calls;
+mod calls;
 mod colleague;
 mod company;
 mod customers;
 mod flow;
 mod history;
-pub(crate) mod mailbox;
+mod mailbox;
+mod pages;
 mod past_conversations;
-pub(crate) mod phone;
-pub(crate) mod services;
+mod phone;
+mod routes;
+mod services;
 mod set_aside;
-pub(crate) mod tester;
+mod tester;
 
-use crate::http::page::Page;
-use crate::http::{Request, no_such_call};
-use crate::{PROVIDER_MAX, Result, Tier};
-use axum::response::Response;
+use crate::http::Request;
+use crate::{Extension, Result, Tier, Web};
+use futures::future::BoxFuture;
+use messages::accounts::domains;
 use messages::staff::{sessions, users};
 use messages::touchpoints::touchpoint_configs;
-use serde_json::json;
-use std::sync::Arc;
+use services::Services;
+use std::sync::{Arc, OnceLock};
 
-/// The link may be opened in several browsers.
+/// The sign-in link may be opened in several browsers.
 const LINK_USES: i64 = 100;
+/// The instance itself serves the simulated providers, so it must be allowed to reach its own address.
+const LOOPBACK: [&str; 2] = ["127.0.0.0/8", "::1"];
 
-/// The running example.
-pub(crate) struct Example {
-    /// The key of its chat.
-    chat: String,
-    /// Whether this start has founded it.
-    is_new: bool,
-    /// It also reaches loopback, where the simulated providers are.
-    pub(crate) to_providers: Arc<access::http::Client>,
-    services: services::Services,
+/// The example company. Start an instance with its [`extension`](Self::extension), then call [`start`](Self::start).
+#[derive(Clone, Default)]
+pub struct Example {
+    services: Arc<Services>,
+    /// Set once the company is in the store.
+    company: Arc<OnceLock<StoredCompany>>,
 }
 
-/// Returns the secret of the link that signs in.
-pub(crate) async fn start(tier: &Arc<Tier>, customers: u32) -> Result<String> {
-    let is_new = messages::accounts::domains::accounts(&tier.store).await?.is_empty();
-    if is_new {
-        company::found(tier).await?;
-        flow::set_up(tier).await?;
+struct StoredCompany {
+    chat_key: String,
+    /// False if an earlier run created it.
+    is_new: bool,
+}
+
+impl Example {
+    /// What an instance needs in its [`Config`](crate::Config) to serve this example.
+    #[must_use]
+    pub fn extension(&self) -> Extension {
+        Extension {
+            routes: routes::router(self),
+            provider_networks: LOOPBACK.iter().filter_map(|network| network.parse().ok()).collect(),
+            home: "/try",
+            find_tester: tester::find,
+        }
     }
+
+    /// Creates or resumes the company, and returns the link that signs its administrator in.
+    #[must_use]
+    pub fn start<'a>(&'a self, web: &'a Web, customers: u32) -> BoxFuture<'a, Result<String>> {
+        Box::pin(async move {
+            let tier = &web.tier;
+            self.set_up(tier, customers).await?;
+            tier.spawn(colleague::work(Arc::clone(tier)));
+            tier.spawn(calls::attend(Arc::clone(tier)));
+            for number in 0..customers as usize {
+                tier.spawn(customers::visit(Arc::clone(tier), number));
+            }
+            sign_in_link(tier).await
+        })
+    }
+
+    async fn set_up(&self, tier: &Tier, customers: u32) -> Result {
+        let is_new = domains::accounts(&tier.store).await?.is_empty();
+        if is_new {
+            company::create(tier).await?;
+            flow::set_up(tier).await?;
+        }
+        let chat = touchpoint_configs::get(&tier.store, company::CHAT).await?.unwrap_or_default();
+        self.company.get_or_init(|| StoredCompany { chat_key: chat.public_key, is_new });
+        phone::connect(tier).await?;
+        if !is_new {
+            return services::reconnect(tier, &self.services).await;
+        }
+        services::set_up(tier, &self.services).await?;
+        set_aside::receive(tier).await?;
+        // These conversations come after the rules, so that they fill the rules' log.
+        if customers > 0 {
+            past_conversations::write(tier).await?;
+        }
+        Ok(())
+    }
+
+    fn of(request: &Request) -> Self {
+        request.head.extensions.get().cloned().expect("the example's router adds it to each request")
+    }
+}
+
+async fn sign_in_link(tier: &Tier) -> Result<String> {
     let staff = users::list(&tier.store, company::ACCOUNT).await?;
     let administrator = staff.iter().find(|user| user.role == users::Role::Administrator && !user.disabled);
-    let chat = touchpoint_configs::get(&tier.store, company::CHAT).await?.unwrap_or_default();
-    let loopback = ["127.0.0.0/8", "::1"].into_iter().filter_map(|network| network.parse().ok());
-    let networks = tier.config.webhook_networks.iter().copied().chain(loopback).collect();
-    let client =
-        access::http::Client::for_accounts(networks, tier.config.webhook_proxy.as_ref(), PROVIDER_MAX);
-    let (to_providers, services) = (Arc::new(client), services::Services::new());
-    let _ = tier.example.set(Example { chat: chat.public_key, is_new, to_providers, services });
-    phone::connect(tier).await?;
-    if is_new {
-        services::set_up(tier).await?;
-        set_aside::receive(tier).await?;
-    } else {
-        services::reconnect(tier).await?;
-    }
-    // After the rules, so that these conversations fill the log.
-    if is_new && customers > 0 {
-        past_conversations::write(tier).await?;
-    }
-    tier.spawn(colleague::work(Arc::clone(tier)));
-    tier.spawn(calls::attend(Arc::clone(tier)));
-    for number in 0..customers as usize {
-        tier.spawn(customers::visit(Arc::clone(tier), number));
-    }
-    Ok(sessions::link(&tier.store, administrator.map_or("", |user| &user.id), LINK_USES).await?)
+    let secret = sessions::link(&tier.store, administrator.map_or("", |user| &user.id), LINK_USES).await?;
+    Ok(crate::link(&tier.url, &secret))
 }
 
-/// The split screen.
-pub(crate) async fn split(request: Request) -> Result<Response> {
-    page(&request, "example/split.js")
-}
-
-/// The shop's site within it.
-pub(crate) async fn site(request: Request) -> Result<Response> {
-    page(&request, "example/site.js")
-}
-
-fn page(request: &Request, module: &str) -> Result<Response> {
-    let data = json!({ "chat": request.tier.example.get().ok_or_else(no_such_call)?.chat });
-    Ok(Page { module, styles: &["thread", "example"], data, ancestors: "" }.render(request))
+#[cfg(test)]
+pub(crate) fn declare(types: &mut crate::api::typescript::Types) {
+    use ts_rs::TypeVisitor;
+    types.call::<mailbox::SimulatedDraft, mailbox::SimulatedMailbox>("ExampleCalls", "mailbox");
+    types.call::<phone::SimulatedUse, Vec<phone::SimulatedText>>("ExampleCalls", "phone");
+    types.call::<calls::SimulatedCallUse, calls::SimulatedCall>("ExampleCalls", "call");
+    types.visit::<services::SimulatedSheet>();
 }

@@ -2,21 +2,12 @@
 
 use super::phone::CUSTOMER_NUMBER;
 use crate::Tier;
-use crate::api::answers;
+use crate::config::SimulatedTester;
 use channels::email::simulated;
 use messages::touchpoints::touchpoint_configs::TouchpointConfig;
 
-answers! {
-    pub(crate) struct SimulatedTester {
-        address: &'static str,
-        /// The path of the simulated mailbox or phone.
-        page: String,
-    }
-}
-
-/// `None` outside the example, and for a touchpoint with a real provider.
-pub(crate) fn at(tier: &Tier, touchpoint_config: &TouchpointConfig) -> Option<SimulatedTester> {
-    tier.example.get()?;
+/// `None` for a touchpoint with a real provider.
+pub(super) fn find(tier: &Tier, touchpoint_config: &TouchpointConfig) -> Option<SimulatedTester> {
     if touchpoint_config.connector == simulated::CONNECTOR.name {
         return Some(SimulatedTester { address: simulated::CUSTOMER, page: "/try/mailbox".to_owned() });
     }

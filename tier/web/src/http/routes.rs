@@ -3,7 +3,7 @@
 use super::upload::UPLOAD_MAX;
 use super::{Port, REQUEST_MAX, Request, admit, assets, no_such_call};
 use crate::providers::{file_links, webhooks};
-use crate::{Problem, Tier, apps, chat, example, health, staff};
+use crate::{Problem, Tier, apps, chat, health, staff};
 use access::tls::Peer;
 use axum::Router;
 use axum::extract::{Extension, State};
@@ -27,7 +27,7 @@ pub(super) fn router(tier: &Arc<Tier>, port: Port) -> Router {
     let mut routes = of_customers();
     let mut uploads = Router::new().route("/chat/{key}/uploads", post(chat::stream).fallback(unknown));
     if port == Port::All {
-        routes = routes.merge(of_staff());
+        routes = routes.merge(of_staff()).merge(tier.config.extension.routes.clone());
         uploads = uploads.route("/api/uploads", post(staff::upload).fallback(unknown));
     }
     routes
@@ -81,17 +81,6 @@ fn of_staff() -> Router<Arc<Tier>> {
         .route("/api/chat-preview", get(chat::preview))
         .route("/api/html", get(staff::desk::html::show))
         .route("/api/{*name}", post(staff::call))
-        .route("/try", get(example::split))
-        .route("/try/mailbox", get(example::mailbox::page).post(example::mailbox::call))
-        .route("/try/phone", get(example::phone::page).post(example::phone::call))
-        .route("/try/call", get(example::calls::page).post(example::calls::call))
-        .route("/try/provider/{*path}", any(example::phone::provider::answer))
-        .route("/try/help-desk/oauth/tokens", post(example::services::help_desk::token))
-        .route("/try/help-desk/api/v2/{*path}", any(example::services::help_desk::api))
-        .route("/try/help-desk/agent/{kind}/{id}", get(example::services::help_desk::page))
-        .route("/try/team/api/{method}", post(example::services::team_chat::api))
-        .route("/try/team/archives/{channel}/{post}", get(example::services::team_chat::page))
-        .route("/try/{*rest}", get(example::site))
 }
 
 /// It takes the request, whose body is then read to its end.

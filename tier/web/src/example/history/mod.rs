@@ -2,6 +2,7 @@
 
 mod model;
 
+use super::Example;
 use super::company::{self, APP, CHAT, DOMAIN, MAILBOX, MESSENGER, ORDERS, SMS, SUPPORT, WHATSAPP, WORKSHOP};
 use crate::{Problem, Result, Tier, Web};
 use channels::Channel;
@@ -23,13 +24,13 @@ const SEED: u64 = 1;
 const DAYS: i64 = 28;
 const CONVERSATIONS_A_DAY: u32 = 150;
 
-impl Web {
+impl Example {
     /// Gives a new example its simulated history, or goes on with one that was cut short. The days follow within seconds.
     /// Returns the note on the history that the example has.
-    pub fn simulate_history(&self) -> BoxFuture<'_, Result<Option<Note>>> {
+    pub fn simulate_history<'a>(&'a self, web: &'a Web) -> BoxFuture<'a, Result<Option<Note>>> {
         Box::pin(async move {
-            let store = &self.tier.store;
-            let is_new = self.tier.example.get().is_some_and(|example| example.is_new);
+            let store = &web.tier.store;
+            let is_new = self.company.get().is_some_and(|company| company.is_new);
             let progress = match Progress::of(store, DOMAIN).await? {
                 Some(progress) => progress,
                 None if is_new => Progress::begin(store, DOMAIN, four_weeks(store.now())?, "").await?,
@@ -37,7 +38,7 @@ impl Web {
             };
             let note = progress.note;
             if note.source == Source::Simulated && !note.is_complete {
-                self.tier.spawn(write(Arc::clone(&self.tier), progress));
+                web.tier.spawn(write(Arc::clone(&web.tier), progress));
             }
             Ok(Some(note))
         })

@@ -9,9 +9,9 @@ pub(crate) use history::SimulatedText;
 
 pub(super) use webhooks::CUSTOMER_NUMBER;
 
-use super::{company, page as example_page};
+use super::company;
 use crate::api::requests;
-use crate::http::{self, FILE_BODY_MAX, Rate, Request, no_such_call};
+use crate::http::{self, FILE_BODY_MAX, Rate, Request};
 use crate::{Problem, Result, Tier};
 use axum::response::Response;
 use base64::prelude::{BASE64_STANDARD, Engine};
@@ -70,12 +70,7 @@ pub(super) async fn connect(tier: &Tier) -> Result {
     Ok(())
 }
 
-pub(crate) async fn page(request: Request) -> Result<Response> {
-    example_page(&request, "example/phone.js")
-}
-
-pub(crate) async fn call(mut request: Request) -> Result<Response> {
-    request.tier.example.get().ok_or_else(no_such_call)?;
+pub(super) async fn act(mut request: Request) -> Result<Response> {
     request.check_origin()?;
     let SimulatedUse { channel, act } = request.read(FILE_BODY_MAX).await?;
     if let Some(act) = act {

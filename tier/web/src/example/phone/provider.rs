@@ -2,7 +2,7 @@
 
 use super::history;
 use super::webhooks::{self, CUSTOMER_NUMBER, NUMBER, Update};
-use crate::http::{self, Request, no_such_call};
+use crate::http::{self, Request};
 use crate::{Problem, Result, Tier};
 use axum::extract::Path;
 use axum::http::Method;
@@ -32,8 +32,7 @@ pub(super) fn file_address(tier: &Tier, id: &str, name: &str) -> String {
     format!("{}{PROVIDER_PATH}/files/{id}/{name}", tier.url)
 }
 
-pub(crate) async fn answer(Path(path): Path<String>, mut request: Request) -> Result<Response> {
-    request.tier.example.get().ok_or_else(no_such_call)?;
+pub(crate) async fn api(Path(path): Path<String>, mut request: Request) -> Result<Response> {
     if let Some((id, _)) = path.strip_prefix("files/").and_then(|rest| rest.split_once('/')) {
         return Ok(history::file(id).ok_or_else(|| Problem::unknown("file"))?.into_response());
     }

@@ -5,6 +5,7 @@ use super::customers::{Customer, Customers};
 use super::directory::{self, AGENTS, BRANDS, FORMS, GROUPS, OWN_USER};
 use super::page::{self, SimulatedEntry, SimulatedService, SimulatedSheet};
 use super::tickets::{Change, Ticket};
+use crate::example::Example;
 use crate::http::{self, BODY_MAX, Request, no_such_call};
 use crate::{Problem, Result};
 use axum::extract::Path;
@@ -24,7 +25,7 @@ struct NewUser {
 
 pub(crate) async fn token(mut request: Request) -> Result<Response> {
     let body = request.bytes(BODY_MAX).await?;
-    let services = Services::of(&request.tier)?;
+    let services = Example::of(&request).services;
     let secret =
         form_urlencoded::parse(&body).find(|(name, _)| name == "client_secret").unwrap_or_default().1;
     services.check_secret(&secret)?;
@@ -33,7 +34,7 @@ pub(crate) async fn token(mut request: Request) -> Result<Response> {
 
 pub(crate) async fn api(Path(path): Path<String>, mut request: Request) -> Result<Response> {
     let tier = Arc::clone(&request.tier);
-    let services = Services::of(&tier)?;
+    let services = Example::of(&request).services;
     services.check_token(&request)?;
     let (tickets, now) = (&services.tickets, tier.store.now());
     let method = request.head.method.clone();
@@ -50,7 +51,7 @@ pub(crate) async fn api(Path(path): Path<String>, mut request: Request) -> Resul
             let NewUser { user } = request.read(BODY_MAX).await?;
             json!({ "user": services.customers.create(user) })
         }
-        ("GET", path) => read(services, path, &request).ok_or_else(no_such_call)?,
+        ("GET", path) => read(&services, path, &request).ok_or_else(no_such_call)?,
         _ => return Err(Problem::invalid("the simulated help desk does not know this request")),
     };
     Ok(http::reply(&answer))
@@ -88,7 +89,8 @@ fn search(customers: &Customers, external_id: &str, query: &str) -> Vec<Customer
 }
 
 pub(crate) async fn page(Path((kind, id)): Path<(String, String)>, request: Request) -> Result<Response> {
-    let Services { customers, tickets, .. } = Services::of(&request.tier)?;
+    let services = Example::of(&request).services;
+    let Services { customers, tickets, .. } = &*services;
     let id = number(&id);
     let sheet = match kind.as_str() {
         "tickets" => tickets.get(id).map(|ticket| ticket_sheet(ticket, customers)),

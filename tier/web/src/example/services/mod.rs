@@ -11,7 +11,7 @@ mod tickets;
 pub(crate) use page::SimulatedSheet;
 
 use super::company::DOMAIN;
-use crate::http::{Request, no_such_call};
+use crate::http::Request;
 use crate::{Problem, Result, Tier};
 use messages::automations::connections;
 use messages::automations::rules::definitions;
@@ -35,8 +35,8 @@ pub(super) struct Services {
     posts: team_chat::Posts,
 }
 
-impl Services {
-    pub(super) fn new() -> Self {
+impl Default for Services {
+    fn default() -> Self {
         Self {
             secret: encryption::token(),
             customers: customers::Customers::default(),
@@ -44,11 +44,9 @@ impl Services {
             posts: team_chat::Posts::default(),
         }
     }
+}
 
-    fn of(tier: &Tier) -> Result<&Self> {
-        Ok(&tier.example.get().ok_or_else(no_such_call)?.services)
-    }
-
+impl Services {
     fn check_token(&self, request: &Request) -> Result {
         self.check_secret(request.header("authorization").strip_prefix("Bearer ").unwrap_or_default())
     }
@@ -66,13 +64,16 @@ fn company() -> Result<Company> {
 }
 
 /// Gives a new company its connections and rules.
-pub(super) async fn set_up(tier: &Tier) -> Result {
+pub(super) async fn set_up(tier: &Tier, services: &Services) -> Result {
     let Company { connections, rules } = company()?;
     let mut tx = tier.store.begin().await?;
     let mut ids = std::collections::BTreeMap::new();
     for connection in connections {
         let name = connection.name.clone();
-        ids.insert(name, connections::save(&mut tx, DOMAIN, served_here(tier, connection)?).await?.id);
+        ids.insert(
+            name,
+            connections::save(&mut tx, DOMAIN, served_here(tier, services, connection)?).await?.id,
+        );
     }
     for mut change in rules {
         for connection in change.rule.actions.iter_mut().filter_map(|action| action.connection_mut()) {
@@ -86,7 +87,7 @@ pub(super) async fn set_up(tier: &Tier) -> Result {
 }
 
 /// Gives the connections that still lead to a simulated service this start's port and credential.
-pub(super) async fn reconnect(tier: &Tier) -> Result {
+pub(super) async fn reconnect(tier: &Tier, services: &Services) -> Result {
     let stored = connections::list(&tier.store, DOMAIN).await?;
     let mut tx = tier.store.begin().await?;
     for simulated in company()?.connections {
@@ -104,7 +105,7 @@ pub(super) async fn reconnect(tier: &Tier) -> Result {
                 credentials: simulated.credentials.clone(),
                 shows_records: one.shows_records,
             };
-            connections::save(&mut tx, DOMAIN, served_here(tier, change)?).await?;
+            connections::save(&mut tx, DOMAIN, served_here(tier, services, change)?).await?;
         }
     }
     Ok(tx.commit().await?)
@@ -115,10 +116,13 @@ fn address(settings: &channels::form::Values) -> &str {
 }
 
 /// Completes a connection whose address is a path.
-fn served_here(tier: &Tier, mut change: connections::Change) -> Result<connections::Change> {
+fn served_here(
+    tier: &Tier,
+    services: &Services,
+    mut change: connections::Change,
+) -> Result<connections::Change> {
     let whole = format!("{}{}", tier.url, address(&change.settings));
     change.settings.insert("address".to_owned(), whole.into());
-    let secret = &Services::of(tier)?.secret;
-    change.credentials.values_mut().for_each(|credential| credential.clone_from(secret));
+    change.credentials.values_mut().for_each(|credential| credential.clone_from(&services.secret));
     Ok(change)
 }

@@ -1,8 +1,8 @@
 //! A simulated team's channels: the part of Slack's API that a bot uses, and a page for each channel.
 
-use super::Services;
 use super::page::{self, SimulatedEntry, SimulatedService, SimulatedSheet};
 use crate::Result;
+use crate::example::Example;
 use crate::http::{self, BODY_MAX, Request};
 use axum::extract::Path;
 use axum::response::Response;
@@ -33,7 +33,7 @@ impl Posts {
 
 pub(crate) async fn api(Path(method): Path<String>, mut request: Request) -> Result<Response> {
     let tier = Arc::clone(&request.tier);
-    let services = Services::of(&tier)?;
+    let services = Example::of(&request).services;
     services.check_token(&request)?;
     let Post { channel, text, .. } = request.read(BODY_MAX).await?;
     Ok(http::reply(&match method.as_str() {
@@ -56,8 +56,9 @@ pub(crate) async fn page(Path((channel, _)): Path<(String, String)>, request: Re
         at: Some(post.at),
         text: post.text.replace("&lt;", "<").replace("&gt;", ">").replace("&amp;", "&"),
     };
-    let posts = &Services::of(&request.tier)?.posts;
-    let entries: Vec<_> = posts.lock().iter().filter(|post| post.channel == channel).map(entry).collect();
+    let services = Example::of(&request).services;
+    let entries: Vec<_> =
+        services.posts.lock().iter().filter(|post| post.channel == channel).map(entry).collect();
     let sheet = SimulatedSheet { title: format!("#{channel}"), facts: Vec::new(), entries };
     page::render(&request, SimulatedService::Team, Some(sheet).filter(|sheet| !sheet.entries.is_empty()))
         .await

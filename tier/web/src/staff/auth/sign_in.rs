@@ -75,8 +75,8 @@ requests! {
 }
 
 pub(crate) async fn page(request: Request) -> Response {
-    let home = if request.tier.example.get().is_some() { "/try" } else { "/" };
     let config = &request.tier.config;
+    let home = config.extension.home;
     let data = json!({ "home": home, "sso": config.oidc.is_some(), "mails": config.smtp.is_some() });
     Page { module: "shell/sign-in.js", styles: &["shell", "tables"], data, ancestors: "" }.render(&request)
 }

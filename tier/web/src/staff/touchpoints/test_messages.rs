@@ -1,7 +1,7 @@
 //! Calls that start and follow a test message.
 
 use crate::api::{Id, answers, requests};
-use crate::example::tester::{self, SimulatedTester};
+use crate::config::SimulatedTester;
 use crate::staff::Caller;
 use crate::{Problem, Result};
 use messages::touchpoints::test_messages::{self, Language, Origin, Progress};
@@ -46,7 +46,8 @@ pub(crate) async fn latest(caller: &Caller, Id { id }: Id) -> Result<LatestRound
     tx.commit().await?;
     let (link, simulated) = match &origin {
         Origin::Touchpoint(touchpoint_config) => {
-            (touchpoint_config.line().link, tester::at(&caller.tier, touchpoint_config))
+            let find_tester = caller.tier.config.extension.find_tester;
+            (touchpoint_config.line().link, find_tester(&caller.tier, touchpoint_config))
         }
         Origin::Connection(_) => (String::new(), None),
     };
