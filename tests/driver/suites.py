@@ -42,6 +42,7 @@ TIER = [
     "centralita-store",
     "centralita-channels",
     "centralita-flows",
+    "centralita-csv-reader",
     "centralita-bots",
     "centralita-automations",
     "centralita-voice",

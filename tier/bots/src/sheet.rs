@@ -3,12 +3,12 @@
 use crate::definition::one_line;
 use crate::learn::plain;
 use crate::{Answer, Knowledge, OUT_OF_SCOPE};
-use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1252};
+use csv_reader::cell::decode;
+use csv_reader::{Delimiter, Quoting};
 use flows::limits::NAME_MAX;
 use std::collections::HashMap;
 use unicode_normalization::UnicodeNormalization;
 
-const DELIMITERS: [u8; 4] = *b"|\t;,";
 /// The rows that tell the delimiter, and among which the header is sought.
 const FIRST_ROWS: usize = 20;
 /// The cells of a row that are read.
@@ -71,7 +71,18 @@ struct Record {
     cells: Vec<String>,
 }
 
-/// The places of the columns.
+impl Record {
+    /// `None` for a blank row, and for the line in which Excel names its delimiter.
+    fn new(line: u64, row: &csv_reader::Row) -> Option<Self> {
+        let last = row.cells().rposition(|cell| !decode(cell).trim().is_empty())?;
+        let cells = row.cells().take(COLUMNS_MAX.min(last + 1));
+        let cells: Vec<String> = cells.map(|cell| decode(cell).trim().to_owned()).collect();
+        let is_excel_hint = line == 1 && cells[0].starts_with("sep=");
+        (!is_excel_hint).then_some(Self { line, cells })
+    }
+}
+
+/// The indexes of the columns.
 struct Columns {
     question: usize,
     name: usize,
@@ -119,11 +130,9 @@ pub fn read(bytes: &[u8]) -> Result<Vec<Row>, Unreadable> {
 
 /// The same for an upload: it stops at the first row beyond the limit.
 pub fn read_at_most(bytes: &[u8], rows_max: usize) -> Result<Vec<Row>, Unreadable> {
-    let mut text = decode(bytes)?;
-    for line_end in ["\r\n", "\r"] {
-        text = text.replace(line_end, "\n");
-    }
-    let delimiters = text.bytes().filter(|byte| DELIMITERS.contains(byte)).count();
+    let text = csv_reader::decode_file(bytes).map_err(|_| Unreadable::NoText)?;
+    let delimiter_bytes = Delimiter::ALL.map(|delimiter| delimiter as u8);
+    let delimiters = text.bytes().filter(|byte| delimiter_bytes.contains(byte)).count();
     if delimiters / DELIMITERS_PER_ROW > rows_max {
         return Err(Unreadable::TooLarge { max: rows_max });
     }
@@ -155,13 +164,14 @@ pub fn read_at_most(bytes: &[u8], rows_max: usize) -> Result<Vec<Row>, Unreadabl
     Ok(rows)
 }
 
-fn delimiter_of(text: &str) -> u8 {
-    let fit = |delimiter: &u8| {
+fn delimiter_of(text: &str) -> Delimiter {
+    let fit = |delimiter: &Delimiter| {
         let first: Vec<Record> = records(text, *delimiter).take(FIRST_ROWS).collect();
         let has_header = first.iter().any(|record| Columns::named_by(record).is_some());
         (has_header, first.iter().filter(|record| record.cells.len() == 2).count())
     };
-    DELIMITERS.into_iter().max_by_key(fit).unwrap_or(b',')
+    // In a tie the last one wins, which is the most common.
+    Delimiter::ALL.into_iter().rev().max_by_key(fit).unwrap_or(Delimiter::Comma)
 }
 
 fn as_title(cell: &str) -> String {
@@ -197,40 +207,22 @@ pub fn add(knowledge: &mut Knowledge, rows: Vec<Row>) {
     knowledge.tidy();
 }
 
-fn decode(bytes: &[u8]) -> Result<String, Unreadable> {
-    let zeros = |first: usize| bytes.iter().skip(first).step_by(2).filter(|byte| **byte == 0).count();
-    let without_mark: &Encoding = match (zeros(0), zeros(1)) {
-        (0, 0) if str::from_utf8(bytes).is_ok() => UTF_8,
-        (0, 0) => WINDOWS_1252,
-        (even, odd) if even > odd => UTF_16BE,
-        _ => UTF_16LE,
-    };
-    let (text, _, is_malformed) = without_mark.decode(bytes);
-    let is_workbook = bytes.starts_with(b"PK\x03\x04");
-    if is_malformed || is_workbook || text.contains('\0') {
-        return Err(Unreadable::NoText);
-    }
-    Ok(text.replace(['\u{feff}', '\u{200b}', '\u{1a}'], ""))
-}
-
-fn records(text: &str, delimiter: u8) -> impl Iterator<Item = Record> {
-    let reader = csv::ReaderBuilder::new()
-        .delimiter(delimiter)
-        .has_headers(false)
-        .flexible(true)
-        .from_reader(text.as_bytes());
-    // Reading a text from memory, with any number of columns, cannot fail.
-    reader.into_records().flatten().filter_map(|record| {
-        let last = (0..record.len()).rfind(|at| !record[*at].trim().is_empty())?;
-        let cells = record.iter().take(COLUMNS_MAX.min(last + 1));
-        let cells: Vec<String> = cells.map(|cell| cell.trim().to_owned()).collect();
-        // The reader's position is before the empty lines that it has passed.
-        let position = record.position()?;
-        let empty_lines =
-            text.bytes().skip(position.byte() as usize).take_while(|byte| *byte == b'\n').count();
-        let line = position.line() + empty_lines as u64;
-        let is_excel_hint = line == 1 && cells[0].starts_with("sep=");
-        (!is_excel_hint).then_some(Record { line, cells })
+fn records(text: &str, delimiter: Delimiter) -> impl Iterator<Item = Record> {
+    let mut rest = text.as_bytes();
+    let mut line = 1;
+    std::iter::from_fn(move || {
+        loop {
+            let empty_lines = rest.iter().position(|byte| *byte != b'\n')?;
+            rest = &rest[empty_lines..];
+            line += empty_lines as u64;
+            let row = csv_reader::Row::read(rest, delimiter, Quoting::Lenient).ok()?;
+            let record = Record::new(line, &row);
+            rest = &rest[row.length..];
+            line += u64::from(row.lines);
+            if record.is_some() {
+                return record;
+            }
+        }
     })
 }
 

@@ -1,4 +1,5 @@
 use bots::sheet::{self, Unreadable};
+use csv_reader::{Delimiter, Quoting, Row};
 
 fn read(bytes: &[u8]) -> Result<Vec<String>, Unreadable> {
     Ok(sheet::read(bytes)?.iter().map(|row| format!("{} → {}", row.question, row.name)).collect())
@@ -87,4 +88,22 @@ fn reading_stops_at_the_limit() {
     assert_eq!(count("text,intent\na,b\n,\nc,d"), Ok(2));
     assert_eq!(count("a,b\nc,d\ne,f\nincomplete"), Err(Unreadable::TooLarge { max: 2 }));
     assert_eq!(count(&"a,".repeat(200)), Err(Unreadable::TooLarge { max: 2 }));
+}
+
+/// Earlier releases read these files with the crate `csv`. This tries every text of six characters that matter.
+#[test]
+fn lenient_quoting_splits_a_row_as_the_csv_crate_does() {
+    const ALPHABET: &[u8] = b"a \",\n";
+    const LENGTH: u32 = 6;
+    let base = ALPHABET.len();
+    for number in 0..base.pow(LENGTH) {
+        let text: Vec<u8> = (0..LENGTH).map(|digit| ALPHABET[number / base.pow(digit) % base]).collect();
+        if text.starts_with(b"\n") {
+            continue;
+        }
+        let mut reference = csv::Reader::from_reader(&text[..]);
+        let row = Row::read(&text, Delimiter::Comma, Quoting::Lenient).unwrap();
+        assert!(row.cells().eq(reference.byte_headers().unwrap()), "{}", text.escape_ascii());
+        assert_eq!(row.length as u64, reference.position().byte(), "{}", text.escape_ascii());
+    }
 }

@@ -3,6 +3,7 @@
 use crate::Problem;
 use crate::imports::Kind;
 use crate::imports::report::shown;
+use csv_reader::EncodingError;
 use messages::wording;
 
 pub(super) fn too_large(max: u32) -> Problem {
@@ -13,14 +14,22 @@ pub(super) fn too_many_rows(max: u32) -> Problem {
     Problem::wrong(wording!("import_too_many_rows", "the file has more than {max} rows: split it", max))
 }
 
-pub(super) fn workbook() -> Problem {
+pub(super) fn undecodable(error: EncodingError) -> Problem {
+    match error {
+        EncodingError::Workbook => workbook(),
+        EncodingError::NotText => no_text(),
+        EncodingError::Empty => no_rows(),
+    }
+}
+
+fn workbook() -> Problem {
     Problem::wrong(wording!(
         "import_workbook",
         "the file is a workbook or an archive, such as .xlsx: save its sheet as CSV"
     ))
 }
 
-pub(super) fn no_text() -> Problem {
+fn no_text() -> Problem {
     Problem::wrong(wording!(
         "import_no_text",
         "the file is no text in UTF-8, UTF-16 or Windows-1252: save it as CSV in UTF-8"

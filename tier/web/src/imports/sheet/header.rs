@@ -1,10 +1,9 @@
 //! The search for a file's header, under any delimiter. A title may stand above it.
 
-use super::split::{self, Delimiter};
-use super::text::Encoding;
 use super::{COLUMNS_MAX, Column, Cursor, FIELD_PREFIX, Sheet, Slice, columns, errors, texts};
 use crate::Result;
 use crate::imports::report::shown;
+use csv_reader::{Delimiter, Encoding, Quoting, Row};
 use messages::base::limits;
 use messages::customers::address::{Address, Kind};
 
@@ -66,14 +65,14 @@ impl Sheet {
 
     /// Each of the first lines under each delimiter, read as if it were the header.
     fn first_lines(&self, bytes: &[u8]) -> Result<Vec<Cursor>> {
-        let encoding = Encoding::of(bytes)?;
+        let encoding = Encoding::of(bytes).map_err(errors::undecodable)?;
         let text = encoding.whole_lines(bytes, bytes.len() >= self.size as usize);
         let written =
-            split::lines(&text).zip(0..).filter(|(line, _)| !text[line.clone()].trim_ascii().is_empty());
+            csv_reader::lines(&text).zip(0..).filter(|(line, _)| !text[line.clone()].trim_ascii().is_empty());
         let mut found = Vec::new();
         for (line, lines_before) in written.take(LINES_MAX) {
             for delimiter in Delimiter::ALL {
-                let Ok(row) = split::row(&text[line.start..], delimiter) else { continue };
+                let Ok(row) = Row::read(&text[line.start..], delimiter, Quoting::Strict) else { continue };
                 let offset = encoding.length_of(&text[..line.start + row.length]);
                 let lines = lines_before + row.lines;
                 let mut titles = texts(&row);

@@ -1,23 +1,21 @@
-//! CSV as spreadsheets save it, read in slices.
+//! Reads an import's file slice by slice, and maps its cells to known columns.
 
 mod columns;
 mod errors;
 mod header;
 mod record;
-mod split;
-mod text;
 
 pub(crate) use columns::{Assigned, Column};
 pub(super) use columns::{FIELD_PREFIX, word_of};
+pub(super) use csv_reader::cell::tidy;
 pub(crate) use header::Heading;
 pub(super) use record::Record;
-pub(super) use text::tidy;
 
-use self::split::{Cells, Delimiter, Unsplit};
-use self::text::Encoding;
 use super::{Kind, Options};
 use crate::{Problem, Result};
+use csv_reader::{Delimiter, Encoding, QuoteError, Quoting, Row};
 use messages::base::limits;
+use reports::file_formats::formula;
 use serde::{Deserialize, Serialize};
 
 const FILE_BYTES_MAX: u32 = 100_000_000;
@@ -98,11 +96,11 @@ impl Sheet {
         let mut read = 0;
         while read < text.len() && records.len() < self.kind.part_rows_max() {
             let line = cursor.lines.saturating_add(1);
-            let row = match split::row(&text[read..], cursor.delimiter) {
+            let row = match Row::read(&text[read..], cursor.delimiter, Quoting::Strict) {
                 Ok(row) => row,
-                Err(Unsplit::OpenQuote) if !is_last => break,
-                Err(Unsplit::OpenQuote) => return Err(errors::open_quote(line)),
-                Err(Unsplit::StrayQuote) => return Err(errors::stray_quote(line)),
+                Err(QuoteError::Unclosed) if !is_last => break,
+                Err(QuoteError::Unclosed) => return Err(errors::open_quote(line)),
+                Err(QuoteError::Stray) => return Err(errors::stray_quote(line)),
             };
             read += row.length;
             cursor.lines = cursor.lines.saturating_add(row.lines);
@@ -111,7 +109,7 @@ impl Sheet {
             if cells.is_empty() || cells == cursor.titles {
                 continue;
             }
-            if notes.is_empty() && row.cells.iter().any(|cell| str::from_utf8(cell).is_err()) {
+            if notes.is_empty() && row.cells().any(|cell| str::from_utf8(cell).is_err()) {
                 notes.push(errors::read_as_windows(line));
             }
             if !row.is_ended {
@@ -129,8 +127,15 @@ impl Sheet {
 }
 
 /// The texts of a row, without the empty ones at its end.
-fn texts(row: &Cells) -> Vec<String> {
-    let mut texts: Vec<String> = row.cells.iter().map(|cell| text::of_cell(cell)).collect();
+fn texts(row: &Row) -> Vec<String> {
+    let mut texts: Vec<String> = row.cells().map(cell_text).collect();
     texts.truncate(texts.iter().rposition(|text| !text.is_empty()).map_or(0, |last| last + 1));
     texts
+}
+
+fn cell_text(cell: &[u8]) -> String {
+    let text = csv_reader::cell::decode(cell);
+    // Exports write `="007"` to keep a spreadsheet from dropping the zeros.
+    let kept = text.strip_prefix("=\"").and_then(|rest| rest.strip_suffix('"'));
+    tidy(&kept.map_or_else(|| formula::unguard(&text), str::to_owned))
 }

@@ -1,9 +1,9 @@
 //! A row's cells by their columns.
 
-use super::split::Cells;
-use super::{Column, errors, text};
+use super::{Column, errors};
 use crate::imports::Kind;
 use crate::{Problem, Result};
+use csv_reader::{Row, cell};
 
 /// What databases and scripts write for an absent value.
 const NULLS: [&str; 7] = ["NULL", "null", "\\N", "N/A", "n/a", "NaN", "-"];
@@ -24,23 +24,24 @@ impl Record {
     pub(super) fn new(
         kind: Kind,
         line: u32,
-        row: &Cells,
+        row: &Row,
         texts: Vec<String>,
         columns: &[Option<Column>],
     ) -> Self {
         // In Windows-1252 no word ends with the first half of a UTF-8 letter.
-        let ends_within_letter = matches!(row.cells.last().and_then(|cell| cell.last()), Some(0xc2 | 0xc3));
+        let ends_within_letter =
+            matches!(row.cells().next_back().and_then(|cell| cell.last()), Some(0xc2 | 0xc3));
         let mut fault = if texts.len() > columns.len() {
             Some(errors::surplus_cells(texts.len(), columns.len()))
-        } else if !row.is_ended && (row.cells.len() < columns.len() || ends_within_letter) {
+        } else if !row.is_ended && (row.cells().len() < columns.len() || ends_within_letter) {
             Some(errors::cut_off())
         } else {
             None
         };
         let mut cells = Vec::new();
-        for ((column, text), bytes) in columns.iter().zip(texts).zip(&row.cells) {
+        for ((column, text), bytes) in columns.iter().zip(texts).zip(row.cells()) {
             let Some(column) = column else { continue };
-            if text::is_garbled(bytes) {
+            if cell::is_garbled(bytes) {
                 fault.get_or_insert_with(|| errors::garbled(&text));
             } else if text.starts_with("#####") && text.bytes().all(|byte| byte == b'#')
                 || ERRORS.contains(&text.as_str())
