@@ -1,4 +1,4 @@
-//! `bot`: the built-in virtual agent, without a running node.
+//! `bot`: tests the built-in bot, without a running node.
 
 use super::inspect::load;
 use crate::failure::{Failure, Kind};
@@ -47,7 +47,7 @@ fn strictness(word: &str) -> Result<Strictness, Error> {
     Strictness::deserialize(StrDeserializer::new(word))
 }
 
-/// Carries the command out.
+/// Runs the command.
 ///
 /// # Errors
 /// When a file cannot be read, or a question names an answer that has no examples.

@@ -74,7 +74,7 @@ pub struct Args {
     token_signing_key: Option<PathBuf>,
 }
 
-/// Carries the command out.
+/// Runs the command.
 ///
 /// # Errors
 /// When the file cannot be read or has bad rows, and see [`Failure`].

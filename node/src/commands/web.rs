@@ -1,4 +1,4 @@
-//! `web`: the web tier without a node; and its start, which `serve` and `try` share.
+//! `web`: runs the web tier without a node. `serve` and `try` start their tier through this module too.
 
 use super::serve::{self, Signals};
 use crate::commands::diagnostics;
@@ -45,7 +45,7 @@ pub struct Args {
     log: Option<String>,
 }
 
-/// Carries the command out: returns when the tier has stopped.
+/// Runs until the tier has stopped.
 ///
 /// # Errors
 /// See [`Failure`].

@@ -1,4 +1,4 @@
-//! A mail on its way from a mailbox's bytes to the tier's events.
+//! An e-mail on its way from a mailbox's bytes to the tier's events.
 
 use crate::assert_bounded;
 use channels::email::simulated;
@@ -16,7 +16,7 @@ static SETTINGS: LazyLock<Values> = LazyLock::new(|| {
     settings.into_iter().map(|(name, value)| (name.to_owned(), value.into())).collect()
 });
 
-/// Receives a mail, and asserts that it is one message of a modest size.
+/// Receives an e-mail, and asserts that it is one message of a modest size.
 pub fn receive(raw: &[u8]) -> Message {
     let mut events = simulated::receive(&SETTINGS, raw.to_vec(), NOW_MS).expect("the settings are right");
     let Some(Event::Message(message)) = events.pop() else { panic!("a mail was lost") };

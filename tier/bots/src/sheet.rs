@@ -1,4 +1,4 @@
-//! Questions with their answers' names, from CSV as spreadsheets save it.
+//! Reads a bot's example questions, each with the name of its answer, from a CSV file.
 
 use crate::definition::one_line;
 use crate::learn::plain;
@@ -9,11 +9,11 @@ use flows::limits::NAME_MAX;
 use std::collections::HashMap;
 use unicode_normalization::UnicodeNormalization;
 
-/// The rows that tell the delimiter, and among which the header is sought.
+/// The delimiter and the header are detected within this many rows.
 const FIRST_ROWS: usize = 20;
 /// The cells of a row that are read.
 const COLUMNS_MAX: usize = 256;
-/// The delimiters that a file may have for each row that it may have. The CSV reader takes memory for each.
+/// Limits the delimiters of a file in proportion to its row limit, because each cell takes memory.
 const DELIMITERS_PER_ROW: usize = 50;
 
 /// The titles of each column without their accents, the likeliest first.
@@ -33,7 +33,7 @@ const TEXT_TITLES: &str = "reply response answer_text answer answers respuesta r
 pub struct Row {
     /// Its line in the file, from 1.
     pub line: u64,
-    /// The question.
+    /// An example of what a customer might write.
     pub question: String,
     /// The answer's name.
     pub name: String,
@@ -138,7 +138,7 @@ pub fn read_at_most(bytes: &[u8], rows_max: usize) -> Result<Vec<Row>, Unreadabl
     }
     let delimiter = delimiter_of(&text);
 
-    // A title may stand above the header.
+    // A title may be above the header.
     let header =
         records(&text, delimiter).take(FIRST_ROWS).find(|record| Columns::named_by(record).is_some());
     let columns = header.as_ref().and_then(Columns::named_by).unwrap_or(Columns::WITHOUT_HEADER);

@@ -4,12 +4,12 @@ use std::time::Duration;
 
 use crate::End;
 
-/// The exchange's final response to an outgoing call, or its silence.
+/// The PBX's final response to an outgoing call, or the lack of one.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Attempt {
-    /// The id under which the exchange logs the call.
+    /// The id under which the PBX logs the call.
     pub call_id: String,
-    /// `None` if the exchange did not respond.
+    /// `None` if the PBX did not respond.
     pub status: Option<u16>,
     /// The status line and the headers that explain it. They may quote the dialled number.
     pub description: String,
@@ -31,13 +31,13 @@ impl Attempt {
         matches!(self.status, Some(200..=299))
     }
 
-    /// Whether the exchange put the call through: the phone was picked up, busy or left ringing, or it declined.
+    /// Whether the PBX put the call through: the phone was picked up, busy or left ringing, or it declined.
     pub fn is_put_through(&self) -> bool {
         let end = self.status.map(crate::sip::end_of);
         self.is_answered() || matches!(end, Some(End::Busy | End::Declined | End::NoAnswer))
     }
 
-    /// Whether the exchange knows no such number.
+    /// Whether the PBX knows no such number.
     pub fn is_wrong_number(&self) -> bool {
         self.status.map(crate::sip::end_of) == Some(End::WrongNumber)
     }

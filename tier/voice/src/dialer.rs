@@ -7,7 +7,7 @@ use crate::{Caller, Number, Prefixes};
 /// The parties that a dialer keeps at once: two for each of 1,000 agents, and 2,000 callers who wait.
 pub const PARTIES_MAX: usize = 4_000;
 
-/// One end of a call. A dialer never gives a number twice.
+/// One end of a call. A dialer never reuses an id.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub struct Party(pub u64);
 
@@ -22,7 +22,7 @@ pub struct Ring {
     pub to: Number,
     /// The caller that the phone shows. An outside phone gets the account's number, and this as a name alone.
     pub shown: Caller,
-    /// The party that it will probably be joined to, so that both agree on the kind of sound. It joins nothing.
+    /// The party that it will probably be joined to, so that both agree on a codec. This does not join them.
     pub with: Option<Party>,
 }
 
@@ -40,7 +40,7 @@ pub enum Reason {
 /// The reason for which a dialer refuses a command.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum Refusal {
-    /// The number begins with none of the allowed prefixes.
+    /// The number starts with none of the allowed prefixes.
     #[error("the number begins with none of the allowed prefixes")]
     Forbidden,
     /// [`PARTIES_MAX`] is reached.
@@ -52,32 +52,32 @@ pub enum Refusal {
     /// A phone that we ring has not answered yet.
     #[error("the party has not answered")]
     Unanswered,
-    /// A phone does not take the other's sound. Both stay connected, and are parked.
+    /// The phones have no codec in common. Both stay connected, and are parked.
     #[error("the phones do not agree on the sound")]
     NoSound,
 }
 
-/// Rings, joins and hangs up. What comes of it is told by [`Events`](crate::Events).
+/// Rings, joins and hangs up phones. The results arrive as [`Events`](crate::Events).
 #[async_trait]
 pub trait Dialer: Send + Sync + 'static {
     /// Rings a phone until it answers, refuses or is hung up. It returns at once, without waiting for the network; another
     /// task may read the party's first event before that.
     async fn ring(&self, ring: Ring) -> Result<Party, Refusal>;
 
-    /// Lets two parties hear each other, and returns when they do. An incoming party is answered by it, and a former
+    /// Lets two parties hear each other, and returns when they do. An incoming party is answered by it, and a previous
     /// partner of either is parked.
     async fn join(&self, one: Party, other: Party) -> Result<(), Refusal>;
 
     /// Keeps a party connected and in silence, and so its partner. An incoming party that is not answered rings on.
     async fn park(&self, party: Party) -> Result<(), Refusal>;
 
-    /// Ends a party, in whatever state. Its partner is parked.
+    /// Ends a party in any state. Its partner is parked.
     async fn hang_up(&self, party: Party, reason: Reason);
 
     /// The dialog of a connected party, if that would outlast this process.
     async fn save(&self, party: Party) -> Option<SavedDialog>;
 
-    /// Hangs up a party that a former dialer has left behind.
+    /// Hangs up a party that a previous dialer has left behind.
     async fn hang_up_saved(&self, dialog: SavedDialog);
 
     /// Replaces what may be dialled. No call is disturbed.

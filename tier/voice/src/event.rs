@@ -1,4 +1,4 @@
-//! A dialer's events.
+//! The events that a dialer reports about its parties and its PBX.
 
 use std::net::IpAddr;
 
@@ -12,16 +12,17 @@ pub const EVENTS_MAX: usize = 1_024;
 /// A dialer's events, in their order.
 pub type Events = mpsc::Receiver<Event>;
 
-/// Something that happened to a party, or to the line to the exchange.
+/// Something that happened to a party, or to the line to the PBX.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[allow(missing_docs, reason = "the names say it all")]
 pub enum Event {
-    /// The exchange has taken the registration, or answers where none is needed. Told at first and after a fault.
+    /// The PBX has accepted the registration, or responds where none is needed. Sent at first and after each recovery.
     Registered,
-    /// The exchange cannot be used. Told when the fault changes; the dialer keeps trying.
+    /// The PBX cannot be used. Sent when the error changes; the dialer keeps trying.
     Unreachable(Fault),
-    /// A call or a connection came from this address, which is not the exchange's, and was dropped.
+    /// A call or a connection came from this address, which is not the PBX's, and was dropped.
     UnknownSender(IpAddr),
-    /// Somebody calls, and hears ringing until joined or hung up.
+    /// A call has come in. The caller hears ringing until joined or hung up.
     Arrived(Arrival),
     /// A phone that we ring is ringing.
     Ringing(Party),
@@ -31,18 +32,12 @@ pub enum Event {
     Answered(Party),
     /// A phone's own hold key was pressed.
     Held {
-        /// The phone.
         party: Party,
         /// `false` when it resumes.
         is_held: bool,
     },
     /// A party's last event. Each has exactly one, also after `hang_up`.
-    Ended {
-        /// The party.
-        party: Party,
-        /// The cause.
-        end: End,
-    },
+    Ended { party: Party, end: End },
 }
 
 impl Event {
@@ -62,17 +57,17 @@ impl Event {
 pub struct Arrival {
     /// The caller's end.
     pub party: Party,
-    /// The id under which the exchange logs the call.
+    /// The id under which the PBX logs the call.
     pub call_id: Option<String>,
-    /// The caller, by the network's word.
+    /// The caller ID, as the network reports it.
     pub caller: Caller,
-    /// The number that the caller dialled, or the exchange on the caller's behalf.
+    /// The number that the caller dialled, or the PBX on the caller's behalf.
     pub dialled: Option<Number>,
-    /// The first 16 headers whose names begin with `X-`.
+    /// The first 16 headers whose names start with `X-`.
     pub headers: Vec<Header>,
 }
 
-/// A header by which an exchange tells something of a call, such as a menu's choice.
+/// A header in which a PBX passes data about a call, such as the choice in a menu.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Header {
     /// In lower case, with its `x-`: at most 64 letters, digits, `-` and `_`.
@@ -94,27 +89,27 @@ pub enum End {
     Declined,
     /// The phone rang out, or is switched off.
     NoAnswer,
-    /// The exchange knows no such number.
+    /// The PBX knows no such number.
     WrongNumber,
-    /// The exchange or the phone no longer answers.
+    /// The PBX or the phone no longer answers.
     Unreachable,
     /// Any other refusal, with its SIP status.
     Failed(u16),
 }
 
-/// A fault that makes the exchange unusable.
+/// An error that makes the PBX unusable.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum Fault {
     /// Our own port cannot be opened.
     #[error("the port cannot be opened: {0}")]
     Port(String),
-    /// The exchange takes no connection, or does not answer.
+    /// The PBX takes no connection, or does not answer.
     #[error("the exchange does not answer")]
     NoAnswer,
-    /// The TLS handshake failed, mostly for the exchange's certificate.
+    /// The TLS handshake failed, mostly for the PBX's certificate.
     #[error("no secure connection to the exchange: {0}")]
     Tls(String),
-    /// The exchange does not take the user or the password.
+    /// The PBX does not take the user or the password.
     #[error("the exchange refuses the user or the password")]
     Credentials,
     /// Any other refusal, with its SIP status.

@@ -1,7 +1,7 @@
-//! Telephone calls: a dialer that rings, joins and hangs up, and its SIP. No SQL, no cluster, and no sound: that flows
-//! between the phones, or through the exchange.
+//! Phone calls: the [`decision`] on a call's next step, and a [`Dialer`] that rings, joins and hangs up phones over SIP.
 //!
-//! A *party* is one end of a call. The *exchange* is the company's PBX or trunk.
+//! This crate knows no SQL and no cluster. It carries no audio either: that flows between the phones, or through the PBX.
+//! A *party* is one end of a call. *PBX* stands for the company's phone system or its SIP trunk.
 
 mod attempt;
 pub mod decision;

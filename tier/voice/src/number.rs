@@ -1,4 +1,4 @@
-//! Checked numbers and names. No other typed text can reach an address or a header.
+//! Validated numbers and names. No other user input can reach a SIP address or header.
 
 use std::fmt;
 
@@ -6,16 +6,16 @@ const NUMBER_BYTES_MAX: usize = 64;
 const NAME_CHARS_MAX: usize = 64;
 /// The longest number that is taken for an extension where no prefixes are given.
 const EXTENSION_DIGITS_MAX: usize = 5;
-/// A prefix without `+` allows a number of so many signs, which is shorter than any international one,
+/// A prefix without `+` allows numbers up to this length, which is shorter than any international number.
 const SHORT_SIGNS_MAX: usize = 6;
-/// or of so many more than the prefix has.
+/// Such a prefix also allows numbers that are at most this much longer than itself.
 const SIGNS_AFTER_PREFIX_MAX: usize = 3;
 
 /// A number to dial: an optional `+`, then letters, digits and `*#._-`, at most 64 in all.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Number(String);
 
-/// A text is no [`Number`].
+/// The text is not a valid [`Number`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error("a number has an optional +, then up to 64 digits, letters or *#._-")]
 pub struct Undiallable;
@@ -45,7 +45,7 @@ impl Number {
         self.0.starts_with('+')
     }
 
-    /// A few digits that do not begin with the `0` of an outside line, or an account's name.
+    /// A few digits that do not start with the `0` of an outside line, or an account's name.
     fn is_extension(&self) -> bool {
         let is_short =
             self.0.len() <= EXTENSION_DIGITS_MAX && self.0.bytes().all(|byte| byte.is_ascii_digit());
@@ -67,7 +67,7 @@ impl fmt::Display for Number {
 pub struct Name(String);
 
 impl Name {
-    /// Drops whatever could leave the name's quotes. `None` if nothing is left.
+    /// Drops characters that could break out of the name's quotes. `None` if nothing is left.
     pub fn new(text: &str) -> Option<Self> {
         let words =
             text.split(|sign: char| sign.is_whitespace() || sign.is_control() || "\"\\<>".contains(sign));
@@ -82,7 +82,7 @@ impl Name {
     }
 }
 
-/// A caller, as a phone shows it. Of an incoming call it is the network's word, and proves nothing.
+/// A caller ID, as a phone shows it. That of an incoming call comes from the network, and is not verified.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Caller {
     /// Incoming: `None` if withheld. Outgoing: `None` shows the account's number.
@@ -106,7 +106,7 @@ impl Prefixes {
         Self { prefixes: prefixes.collect(), exception: None }
     }
 
-    /// Allows one number more, and none that only begins with it.
+    /// Allows one number more, and none that only starts with it.
     pub fn and(self, exception: Option<Number>) -> Self {
         Self { exception, ..self }
     }

@@ -1,11 +1,11 @@
-//! A dialer without an exchange, for the example company and for tests. No phone rings.
+//! A dialer without a PBX, for the example company and for tests. No phone rings.
 //!
 //! Every phone answers after a moment, except those whose number ends in one of these SIP statuses.
 //!
 //! | ending | the phone |
 //! | --- | --- |
 //! | 404 | does not exist |
-//! | 408 | rings until it is [picked up](Exchange::pick_up) |
+//! | 408 | rings until it is [picked up](Pbx::pick_up) |
 //! | 486 | is busy |
 
 use std::collections::BTreeMap;
@@ -22,7 +22,7 @@ use crate::{
 
 /// Time for a phone to answer, or to be found busy.
 const MOMENT: Duration = Duration::from_millis(1_500);
-/// The events of one party: its beginning, its answer and its end.
+/// The events of one party: its start, its answer and its end.
 const EVENTS_OF_PARTY: usize = 3;
 
 static EXCHANGES: Mutex<BTreeMap<String, Weak<Pbx>>> = Mutex::new(BTreeMap::new());
@@ -52,7 +52,7 @@ fn locked<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
-/// A simulated exchange with its phones.
+/// A simulated PBX with its phones.
 #[derive(Debug)]
 pub struct Pbx {
     own: Weak<Self>,

@@ -1,7 +1,7 @@
-//! The way in for new conversations. Beyond its limit the tier refuses those, and keeps serving the ones under way.
+//! Admission control for new conversations. Under overload the tier refuses those, and keeps serving the open ones.
 //!
-//! A beginning costs many times a message. Few run at once, so they take neither all connections of the store nor all
-//! turns of its writer; and none runs while its domain's events wait for their follower.
+//! Starting a conversation costs many times as much as a message. Only a few start at once, so that they take neither all
+//! of the store's connections nor all of its writer's time. None starts while the domain's follower is behind.
 
 use crate::{Problem, Result, Tier};
 use futures::FutureExt;
@@ -16,14 +16,14 @@ use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 use tokio::time::timeout;
 
 const AT_ONCE: usize = 8;
-/// An account's beginnings may all wait for one lock, as during an import.
+/// All new conversations of an account may be waiting for one lock, as during an import.
 const AT_ONCE_PER_ACCOUNT: usize = 4;
-/// For a place.
+/// The longest wait for a permit.
 const WAIT_MAX: Duration = Duration::from_secs(3);
 
 pub(crate) struct Admission {
     all: Arc<Semaphore>,
-    /// Of the accounts with a beginning that runs or waits.
+    /// Only the accounts that are starting a conversation, or waiting to.
     accounts: Mutex<HashMap<String, Arc<Semaphore>>>,
 }
 
@@ -33,7 +33,7 @@ impl Default for Admission {
     }
 }
 
-/// The right to store one beginning.
+/// The permit to store one new conversation.
 pub(crate) struct Place {
     _of_account: OwnedSemaphorePermit,
     _of_all: OwnedSemaphorePermit,
@@ -56,7 +56,7 @@ impl Admission {
     }
 }
 
-/// A transaction with its locked thread. Keep `place` until the commit.
+/// A transaction with its locked thread. Keep `permit` until the commit.
 pub(crate) struct Admitted<Locked> {
     pub(crate) tx: Tx,
     pub(crate) locked: Locked,
@@ -77,7 +77,7 @@ pub(crate) async fn enter(
     enter_by(tier, touchpoint_config, lock, Slot::is_open).await
 }
 
-/// Locks a thread in its caller's way. Unless it is open, the transaction needs a place.
+/// Locks a thread with the given function. Unless the thread is open, the transaction needs a permit.
 pub(crate) async fn enter_by<Locked, Locking: Future<Output = Result<(Tx, Locked)>>>(
     tier: &Tier,
     touchpoint_config: &TouchpointConfig,
@@ -95,7 +95,7 @@ pub(crate) async fn enter_by<Locked, Locking: Future<Output = Result<(Tx, Locked
     if let Some(place) = place.as_mut().now_or_never() {
         return Ok(Admitted { tx, locked, place: Some(place) });
     }
-    // The wait must hold nothing of the store.
+    // No lock or connection may be held during the wait.
     drop(tx);
     let place = timeout(WAIT_MAX, place).await.map_err(|_| Problem::overloaded())?;
     let (tx, locked) = lock().await?;

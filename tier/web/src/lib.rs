@@ -99,7 +99,7 @@ impl Tier {
         self.public_url.as_ref().unwrap_or(&self.url)
     }
 
-    /// Counts a call of a user or an app.
+    /// Counts a request of a user or an app.
     fn admit(&self, account: &str, client: &str, calls: u32) -> Result {
         self.limiter.take(http::Rate(calls, "calls of this client"), client)?;
         self.limiter.take(http::Rate(self.config.limits.account_calls, "calls of this account"), account)

@@ -37,7 +37,7 @@ pub(crate) struct Metrics {
     refusals: Counter<u64>,
 }
 
-/// A gauge that is 1 for some ids. It keeps its last value, so the former ones are set to 0.
+/// A gauge that is 1 for some ids. It keeps its last value, so the previous ones are set to 0.
 struct Flags {
     gauge: Gauge<i64>,
     label: &'static str,

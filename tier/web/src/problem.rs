@@ -1,4 +1,4 @@
-//! A refusal or failure, in the same words for JSON and gRPC.
+//! The tier's error type, which becomes a JSON response or a gRPC status.
 
 use crate::api::answers;
 use axum::http::{StatusCode, header};
@@ -29,7 +29,7 @@ answers! {
         message: String,
         /// The name or id that the reason is about.
         about: String,
-        /// The name of the message's sentence, if pages translate it; and the values in it.
+        /// The key of the message, if pages translate it, and the values in it.
         code: &'static str,
         values: BTreeMap<&'static str, String>,
     }
@@ -50,7 +50,7 @@ impl Problem {
         }
     }
 
-    /// The same with the value that a page puts into its own words.
+    /// Adds the value that a page puts into its own message.
     pub(crate) fn about(self, about: impl Display) -> Self {
         Self { about: about.to_string(), ..self }
     }
@@ -59,7 +59,7 @@ impl Problem {
         Self::new(Code::InvalidArgument, "INVALID", message)
     }
 
-    /// As [`Self::invalid`], for a user's own slip.
+    /// Like [`Self::invalid`], for a user's mistake, with a message that pages translate.
     pub(crate) fn wrong(wording: Wording) -> Self {
         Self::worded(Code::InvalidArgument, "INVALID", wording)
     }
@@ -98,7 +98,7 @@ impl Problem {
         self.code
     }
 
-    /// The name of its sentence, which is the same whatever its values.
+    /// The key of its message, which does not depend on the values in it.
     pub(crate) fn sentence(&self) -> &'static str {
         self.wording.code
     }
@@ -146,7 +146,7 @@ impl From<Error> for Problem {
             Error::Refused { reason, about, .. } => {
                 Self::new(Code::FailedPrecondition, reason, &error).about(about)
             }
-            // The database's own words are for the log, not for customers.
+            // The database's error message is for the log, not for customers.
             Error::Database(_) => {
                 // Once a second: in an outage every request comes here.
                 static LOGGED_S: AtomicI64 = AtomicI64::new(0);
@@ -168,7 +168,7 @@ impl From<Error> for Problem {
 impl From<Status> for Problem {
     fn from(status: Status) -> Self {
         match status.get_details_error_info() {
-            // The tier's token, not the user's session: work must wait for the remedy, and not end.
+            // This is about the tier's token, not the user's session, so jobs must wait for a fix instead of failing.
             _ if status.code() == Code::Unauthenticated => {
                 let message = format!("the cluster refuses the tier's token ({})", status.message());
                 Self::new(Code::Unavailable, "TOKEN_REFUSED", message + ": check token_signing_key")

@@ -1,4 +1,4 @@
-//! A trace as a call log for reports.
+//! Converts a trace file into a call log for reports.
 
 use crate::failure::{Failure, Kind};
 use jiff::civil::Date;

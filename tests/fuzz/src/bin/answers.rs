@@ -1,7 +1,7 @@
 //! A customer's answers to a flow's question.
 //!
-//! NULs part the input: the question, then each message. The question's fields have tabs between them: the kind of
-//! answer, the channel, the country, the language, the dates that fit, the text, and the labels of the choices.
+//! NULs separate the question and the messages. Tabs separate the question's fields: the kind of answer, the channel, the
+//! country, the language, the allowed dates, the text, and the labels of the choices.
 
 #![no_main]
 
@@ -63,7 +63,7 @@ fn read_question(fields: &str) -> Option<(Question, Facts)> {
         confirm: word(language),
         dates: word(dates),
         text: (*text).to_owned(),
-        // Without braces a label has no blanks, and so is its own value.
+        // Without braces a label has no placeholders, and so is its own value.
         choices: labels.take(CHOICES_MAX).map(|label| label.trim().replace('{', "(")).collect(),
         variable: "answer".to_owned(),
         pause_s: 0,

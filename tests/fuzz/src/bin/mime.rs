@@ -1,4 +1,4 @@
-//! A whole mail: headers, parts, character sets, invitations, bounces and attached mails.
+//! A whole e-mail: headers, parts, character sets, invitations, bounces and attached e-mails.
 
 #![no_main]
 

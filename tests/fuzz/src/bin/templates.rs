@@ -1,4 +1,4 @@
-//! A text with blanks, as flows and rules have it and as WhatsApp has it. A NUL parts it from the blanks' value.
+//! A text with placeholders, as in flows, rules and WhatsApp templates. A NUL separates it from the value to fill in.
 
 #![no_main]
 

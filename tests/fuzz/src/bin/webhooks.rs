@@ -1,4 +1,4 @@
-//! A body at the webhooks of WhatsApp, Messenger and Twilio, and as their reply to a send. Nothing is sent.
+//! A body at the webhooks of WhatsApp, Messenger and Twilio, and as their response to a send. Nothing is sent.
 
 #![no_main]
 

@@ -1,11 +1,11 @@
-//! The endings of a call: their conditions, and their outcomes for the store.
+//! Decides when a call ends, and with which outcome.
 
 use super::Moment;
 use super::party_states::Cause;
 use super::routing::Offer;
 use std::time::Duration;
 
-/// A customer who has heard no agent for this long has probably gone, and the exchange's word of it was lost.
+/// A customer who has heard no agent for this long has probably hung up, and the PBX's BYE was lost.
 pub(super) const WAIT_MAX: Duration = Duration::from_secs(2 * 3_600);
 /// A call that lasts this long has probably lost its end too.
 pub(super) const CALL_MAX: Duration = Duration::from_secs(8 * 3_600);
@@ -15,11 +15,11 @@ pub(super) const CALL_MAX: Duration = Duration::from_secs(8 * 3_600);
 pub enum Ending {
     /// The store or the cluster has ended it, and knows how.
     Elsewhere,
-    /// It has ended on the wire.
+    /// It has ended at the phones.
     Here(Outcome, Side),
-    /// A callback goes on without parties.
+    /// A callback continues without parties.
     Postponed,
-    /// A callback goes on after an attempt, under this offer, that has not reached the customer.
+    /// A callback continues after an attempt, under this offer, that has not reached the customer.
     Unreached(Offer, Cause),
 }
 
@@ -60,7 +60,7 @@ pub enum Side {
 }
 
 impl Cause {
-    /// The outcome of ringing a customer in vain.
+    /// The outcome of a call whose customer could not be reached for this cause.
     pub fn outcome(self) -> Outcome {
         match self {
             Self::Busy | Self::Declined => Outcome::Busy,
@@ -83,7 +83,7 @@ impl Moment<'_> {
             .or_else(|| self.by_time())
     }
 
-    /// A callback has a customer only under the offer for which that one was rung.
+    /// A callback keeps its customer's line only while the offer for which it was dialled is live.
     fn of_callback(&self) -> Option<Ending> {
         let routing = &self.view.routing;
         if !(routing.is_callback && self.view.is_booked) {

@@ -1,6 +1,6 @@
-//! A call's next step. It is pure, and looks at the present alone: a step that has failed simply comes again.
+//! Decides a call's next step. It is pure and looks only at the current state, so a step that failed is chosen again.
 //!
-//! The customer is joined to the phone of the owner, or of the agent who has accepted an offer, and to no other.
+//! The customer is only ever joined to the phone of the owner, or of the agent who has accepted an offer.
 
 mod delays;
 mod ending;
@@ -21,15 +21,16 @@ const MUSIC_AFTER: Duration = Duration::from_secs(2);
 const MUSIC_EVERY: Duration = Duration::from_secs(10);
 /// A phone that is busy without ringing may still have its last call, whose end is on its way.
 const BUSY_PAUSE: Duration = Duration::from_millis(500);
-/// A callback that rings until its offer's deadline would be the agent's miss, and no attempt.
+/// We give up this long before an offer's deadline. Otherwise an unanswered callback would count as a missed offer, not
+/// as an attempt.
 const DEADLINE_MARGIN: Duration = Duration::from_secs(2);
 
-/// A call's state, but for its parties.
+/// What the store, the cluster and the touchpoint's settings say about a call.
 #[derive(Debug, Clone, Default)]
 #[allow(missing_docs, reason = "the names say it all")]
 pub struct View {
     pub routing: Routing,
-    /// Whether `routing` is up to date, and the cluster may be spoken to.
+    /// Whether `routing` is up to date, and commands may be sent to the cluster.
     pub may_tell: bool,
     /// Whether the cluster has refused to take the call back from its owner.
     pub is_stuck: bool,
@@ -52,7 +53,7 @@ pub enum Step {
         role: Role,
         offer: Option<String>,
     },
-    /// Hangs a line up, which stays as not answered.
+    /// Hangs a line up, and remembers it as unanswered.
     GiveUp(Role),
     /// Hangs a line up, and forgets it.
     Drop(Role),
@@ -85,7 +86,7 @@ pub enum Progress {
     Held,
 }
 
-/// A call at one moment.
+/// Everything from which the next step is decided.
 #[allow(missing_docs, reason = "the names say it all")]
 pub struct Moment<'a> {
     pub view: &'a View,
@@ -94,7 +95,8 @@ pub struct Moment<'a> {
 }
 
 impl Moment<'_> {
-    /// Steps that need neither store nor cluster come first, so that no outage holds them up.
+    /// The next step, if any. Steps that need neither the store nor the cluster come first, so that no outage delays
+    /// them.
     pub fn next(&self) -> Option<Step> {
         (self.ending().map(Step::Finish))
             .or_else(|| self.drop_phone())
@@ -149,7 +151,7 @@ impl Moment<'_> {
         line.party == Err(Cause::Busy) && !line.has_rung && !line.is_second_try
     }
 
-    /// The cause, if an agent's phone is down for good.
+    /// The cause, if an agent's phone is down and will not be tried again.
     fn failure(&self, agent: &str) -> Option<Cause> {
         self.party_states.phones.get(agent).filter(|line| !Self::awaits_second_try(line))?.failure()
     }
@@ -244,7 +246,7 @@ impl Moment<'_> {
         Some(Step::Tell { agent: agent.to_owned(), word })
     }
 
-    /// The answer of an agent's phone to an offer.
+    /// The command that reports how an agent's phone has reacted to an offer.
     fn answer(&self, Offer { id, agent, is_accepted, .. }: &Offer) -> Option<Word> {
         let offer = id.clone();
         match (self.failure(agent), is_accepted) {

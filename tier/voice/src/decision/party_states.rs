@@ -1,4 +1,4 @@
-//! The parties of one call, as far as the dialer has told.
+//! The state of each party of a call, as the dialer's events have reported it.
 
 use crate::{End, Event, Party};
 use std::collections::BTreeMap;
@@ -25,13 +25,13 @@ pub enum Cause {
     WrongNumber,
     /// There is no number to dial.
     NoNumber,
-    /// The number begins with none of the allowed prefixes.
+    /// The number starts with none of the allowed prefixes.
     Forbidden,
-    /// The exchange has refused this call.
+    /// The PBX has refused this call.
     Refused,
     /// It waits for its turn to be dialled, and asks again at this time. This is no failure yet.
     Delayed(Instant),
-    /// The exchange takes no calls, or this one's turn did not come in time.
+    /// The PBX takes no calls, or this one's turn did not come in time.
     LineUnavailable,
     Failed,
 }
@@ -60,14 +60,14 @@ pub struct Line {
     pub number: String,
     /// The time at which it was first to be dialled, before any delay.
     pub wanted_since: Instant,
-    /// The refusals since then that may be the phone's own.
+    /// The number of refusals since then that may come from the phone rather than from the PBX.
     pub refusals: u32,
     /// The offer for which it was rung.
     pub offer: Option<String>,
     pub has_rung: bool,
     pub is_answered: bool,
     pub was_joined: bool,
-    /// By the phone's own key.
+    /// Whether the hold key on the phone itself was pressed.
     pub is_held: bool,
     pub is_second_try: bool,
 }
@@ -98,7 +98,7 @@ impl Line {
         }
     }
 
-    /// Whether it was delayed, and has still not rung: it may have been dialled again at an exchange that is silent.
+    /// Whether it was delayed, and has still not rung: it may have been dialled again at a PBX that is silent.
     pub fn is_held_up(&self) -> bool {
         let was_delayed = self.wanted_since < self.began;
         self.delayed_until().is_some() || was_delayed && self.is_ringing() && !self.has_rung
@@ -134,7 +134,7 @@ pub struct PartyStates {
     /// The role that the customer hears.
     pub joined: Option<Role>,
     pub has_talked: bool,
-    /// The last moment at which the customer heard an agent, or else the beginning.
+    /// The last moment at which the customer heard an agent, or else the start.
     pub alone_since: Instant,
 }
 
@@ -244,7 +244,7 @@ impl PartyStates {
         if self.line(role).is_some_and(Line::is_held_up) { Cause::LineUnavailable } else { Cause::NoAnswer }
     }
 
-    /// Takes a line down. Its first cause stands.
+    /// Takes a line down. If it is down already, it keeps its first cause.
     pub fn fail(&mut self, role: &Role, cause: Cause, now: Instant) {
         if *role == Role::Customer || self.joined.as_ref() == Some(role) {
             self.park(now);
@@ -277,7 +277,7 @@ impl PartyStates {
         }
     }
 
-    /// Takes in an event. True if it has taken a line down.
+    /// Applies an event. Returns true if that took a line down.
     pub fn note(&mut self, event: &Event, now: Instant) -> bool {
         let Some(party) = event.party() else { return false };
         let Some((role, _)) = self.lines().find(|(_, line)| line.party == Ok(party)) else { return false };

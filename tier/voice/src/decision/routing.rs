@@ -9,7 +9,7 @@ use std::time::Instant;
 pub struct Offer {
     pub id: String,
     pub agent: String,
-    /// It awaits the second step.
+    /// The agent has accepted it, but the phones are not connected yet.
     pub is_accepted: bool,
     pub deadline: Instant,
 }
@@ -34,7 +34,7 @@ pub struct Routing {
     pub may_requeue: bool,
     /// Its customer is to be called back, and has not been reached.
     pub is_callback: bool,
-    /// Its contact has ended, and it goes on nowhere else.
+    /// Its contact has ended, and it continues nowhere else.
     pub is_over: bool,
 }
 

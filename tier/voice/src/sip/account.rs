@@ -1,4 +1,4 @@
-//! One account at an exchange.
+//! The settings of a SIP account at a PBX.
 
 use std::net::{IpAddr, SocketAddr};
 use std::sync::Arc;
@@ -9,10 +9,10 @@ use tokio_rustls::rustls::pki_types::ServerName;
 
 use crate::{Number, Prefixes};
 
-/// The exchange's address, and our account there. Not `Debug`, for its password.
+/// The PBX's address, and our account there. Not `Debug`, for its password.
 #[derive(Clone)]
 pub struct Account {
-    /// The exchange's addresses, resolved and checked by the caller. They are tried in turn.
+    /// The PBX's addresses, resolved and checked by the caller. They are tried in turn.
     pub servers: Vec<SocketAddr>,
     /// The part of addresses after the `@`: a host, with or without a port.
     pub domain: String,
@@ -20,17 +20,17 @@ pub struct Account {
     pub user: Number,
     /// The name that answers challenges, if it is another.
     pub auth_user: Option<String>,
-    /// Empty where the exchange knows us by our address.
+    /// Empty where the PBX knows us by our address.
     pub password: String,
     /// The transport of its messages.
     pub transport: Transport,
     /// Whether to register. A trunk that knows our address needs none.
     pub registers: bool,
-    /// Further addresses of the exchange, from which calls are taken too.
+    /// Further addresses of the PBX, from which calls are taken too.
     pub other_peers: Vec<Peer>,
     /// Our own address. Port 0 takes any free one.
     pub listen: SocketAddr,
-    /// The address at which the exchange reaches us, if it is not the local one towards it.
+    /// The address at which the PBX reaches us, if it is not the local one towards it.
     pub advertised: Option<IpAddr>,
     /// The number that phones show where a ring names none. Without it they show the user.
     pub number: Option<Number>,
@@ -40,12 +40,12 @@ pub struct Account {
     pub written: Notation,
 }
 
-/// Writes a number as the exchange wants it, such as without its country.
+/// Writes a number as the PBX wants it, such as without its country.
 pub type Notation = Arc<dyn Fn(&Number) -> Number + Send + Sync>;
 
 impl Account {
-    /// Whether a message from this address is the exchange's. A server may send from any port (RFC 3261, section 18),
-    /// and a NAT may change it.
+    /// Whether a message from this address is the PBX's. A server may send from any port (RFC 3261, section 18), and a
+    /// NAT may change it.
     pub(super) fn admits(&self, source: SocketAddr) -> bool {
         let ip = source.ip().to_canonical();
         let is_port = |port: u16| port == source.port() || !matches!(self.transport, Transport::Udp);
@@ -53,12 +53,12 @@ impl Account {
             || self.other_peers.iter().any(|peer| peer.network.contains(&ip) && peer.port.is_none_or(is_port))
     }
 
-    /// The domain, without what no host has.
+    /// The domain, without characters that are invalid in a host name.
     pub(super) fn host(&self) -> String {
         self.domain.chars().filter(|sign| sign.is_ascii_alphanumeric() || ".-_:[]".contains(*sign)).collect()
     }
 
-    /// The name that answers challenges, without what could leave its quotes.
+    /// The user name for digest authentication, without characters that could break out of its quotes.
     pub(super) fn digest_user(&self) -> String {
         let user = self.auth_user.as_deref().filter(|user| !user.is_empty()).unwrap_or(self.user.as_str());
         user.chars().filter(|sign| !sign.is_control() && !"\"\\".contains(*sign)).collect()
@@ -70,13 +70,13 @@ impl Account {
 pub enum Transport {
     /// In datagrams.
     Udp,
-    /// On a connection that we keep open. The exchange may open others.
+    /// On a connection that we keep open. The PBX may open others.
     Tcp,
     /// On a connection that we keep open, and on no other: we have no certificate to listen with.
     Tls {
         /// The trusted authorities.
         config: Arc<ClientConfig>,
-        /// The name that the exchange's certificate must have.
+        /// The name that the PBX's certificate must have.
         name: ServerName<'static>,
     },
 }
@@ -86,11 +86,11 @@ pub enum Transport {
 pub struct Peer {
     /// One address, or a range.
     pub network: IpNet,
-    /// `None` for any. Only datagrams have a port that tells anything.
+    /// `None` for any port. The source port is only meaningful for UDP.
     pub port: Option<u16>,
 }
 
-/// A text is no [`Peer`].
+/// The text is not a valid [`Peer`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error("a peer is an IP address, with or without a port, or a range such as 192.0.2.0/24")]
 pub struct NoPeer;

@@ -1,4 +1,4 @@
-//! The [`Dialer`] in front of an engine.
+//! Implements [`Dialer`] by sending commands to the engine's task.
 
 use std::net::SocketAddr;
 use std::sync::Arc;

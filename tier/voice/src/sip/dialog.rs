@@ -28,12 +28,12 @@ pub struct Dialog {
     pub target: String,
     routes: Vec<String>,
     sequence: Arc<AtomicU32>,
-    /// The link on which it began.
+    /// The link on which it started.
     pub link: Option<Link>,
 }
 
 impl Dialog {
-    /// A dialog that we begin.
+    /// A dialog that we start.
     pub fn outgoing(from: &str, to: &str, target: String) -> Self {
         Self {
             call_id: random_text(32),
@@ -46,7 +46,7 @@ impl Dialog {
         }
     }
 
-    /// The one that an INVITE begins. `None` without a `Contact`.
+    /// The one that an INVITE starts. `None` without a `Contact`.
     pub fn incoming(invite: &Request, link: Link) -> Option<Self> {
         let headers = &invite.headers;
         Some(Self {
@@ -132,7 +132,7 @@ fn record_routes(headers: &Headers) -> Vec<String> {
     values(headers, "Record-Route").flat_map(address::list).map(str::to_owned).collect()
 }
 
-/// A request before it has a number and a way. Each challenge sends it anew.
+/// A request without its `CSeq` and `Via` yet. It is sent again after each challenge.
 pub struct Draft {
     pub method: Method,
     pub dialog: Dialog,

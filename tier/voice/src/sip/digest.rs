@@ -1,4 +1,4 @@
-//! Answers to an exchange's challenges (RFC 3261, section 22).
+//! Digest authentication: responds to a PBX's challenges (RFC 3261, section 22).
 //!
 //! rsipstack's own gives up at `qop="auth,auth-int"` and at `SHA-256`, and forgets a proxy's challenge at the next one.
 

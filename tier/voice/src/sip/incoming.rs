@@ -1,4 +1,4 @@
-//! A request of the exchange, and our responses to it.
+//! A request of the PBX, and our responses to it.
 
 use std::sync::Arc;
 
@@ -24,7 +24,7 @@ pub struct Incoming {
     _answered: DropGuard,
 }
 
-/// Names an INVITE of the exchange.
+/// Names an INVITE of the PBX.
 pub struct Invite {
     pub call_id: String,
     pub sequence: u32,

@@ -11,7 +11,7 @@ use crate::{Fault, Party, Reason, Refusal, Ring, SavedDialog};
 
 pub type Reply<T> = oneshot::Sender<Result<T, Refusal>>;
 
-/// A call of the [`Dialer`](crate::Dialer).
+/// A method of the [`Dialer`](crate::Dialer), as a message to the engine.
 pub enum Command {
     Ring(Ring, Reply<Party>),
     Join([Party; 2], Reply<()>),
@@ -23,7 +23,7 @@ pub enum Command {
 
 /// An input from the network.
 pub enum Input {
-    /// The line to the exchange has changed.
+    /// The line to the PBX has changed.
     Line(Result<(), Fault>),
     UnknownSender(IpAddr),
     Request(Box<Incoming>),

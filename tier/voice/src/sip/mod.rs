@@ -1,8 +1,8 @@
-//! A dialer that is one account at an exchange, and steers calls as a back-to-back agent (RFC 3725).
+//! A dialer that uses one SIP account at a PBX, and controls calls as a back-to-back user agent (RFC 3725).
 //!
-//! From the bottom: `sockets` admit the exchange alone; `stack` runs rsipstack's transactions on them; `serving`,
-//! `ringing` and `registration` follow one transaction each; the `engine` knows the parties.
-//! `docs/contribute/decisions/0057-voice.md` has the reasons.
+//! From the bottom up: `message` parses; `sockets` admits only the PBX; `stack` runs rsipstack's transactions on them;
+//! `server_transactions`, `outgoing_invite` and `registration` follow one transaction each; and `engine` knows the
+//! parties. `docs/contribute/decisions/0057-voice.md` has the reasons.
 
 mod account;
 mod ack;
@@ -39,13 +39,14 @@ use tracing::instrument::WithSubscriber;
 
 use crate::{Dialer, Events, Fault};
 
-/// Opens our port, and begins to register. It fails for the port, or without servers: the events tell of the exchange.
+/// Opens our port and starts to register. It fails only for the port, or without servers: errors at the PBX come as
+/// events.
 pub async fn open(account: Account) -> Result<(Arc<dyn Dialer>, Events), Fault> {
     let (dialer, events) = SipDialer::open(account, Purpose::Line).await?;
     Ok((Arc::new(dialer), events))
 }
 
-/// Asks the exchange whether it takes the account, from a port of its own. A registration stays as it is.
+/// Asks the PBX whether it takes the account, from a port of its own. A registration stays as it is.
 pub async fn check(account: &Account) -> Result<(), Fault> {
     let listen = SocketAddr::new(account.listen.ip(), 0);
     let (unread, _) = tokio::sync::mpsc::channel(1);

@@ -1,11 +1,11 @@
-//! Offers and answers with one party: what it has said of its sound, and what it was told of its partner's.
+//! The SDP offer/answer state of one party: its own audio, and what it has agreed to receive from its partner.
 
 use super::message::sdp::{Description, Direction, Origin, Sound};
 
-/// The sound that a party is to hear.
+/// The audio that a party is to hear.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Hearing {
-    /// The partner's sound. `None` is silence.
+    /// The partner's audio. `None` is silence.
     pub sound: Option<Sound>,
     /// Whether the partner's phone holds it, so that it is asked to send nothing.
     pub is_held: bool,
@@ -20,23 +20,23 @@ impl Hearing {
 #[derive(Clone, Default)]
 pub struct Said {
     description: Option<Description>,
-    /// Whether the phone itself wants no sound. It is not read from the answer to a hold of ours.
+    /// Whether the phone itself wants no audio. It is not read from the answer to a hold of ours.
     pub is_holding: bool,
 }
 
 impl Said {
-    /// The sound that its partner is to hear.
+    /// The audio that its partner is to hear.
     pub fn heard(&self) -> Hearing {
         let sound = self.description.as_ref().map(|description| description.sound.clone());
         Hearing { sound, is_held: self.is_holding }
     }
 }
 
-/// The sound of one dialog.
+/// The audio of one dialog.
 pub struct Session {
     origin: Origin,
     pub said: Said,
-    /// The sound that the party has last agreed to hear.
+    /// The audio that the party has last agreed to hear.
     pub told: Hearing,
 }
 
@@ -61,7 +61,7 @@ impl Session {
         self.told = hearing;
     }
 
-    /// Takes the party's offer, and gives what holds again if that is refused.
+    /// Applies the party's offer, and returns the state to restore if that offer is refused.
     pub fn take_offer(&mut self, offer: Description) -> Said {
         // A phone that we hold repeats the `inactive` that it answered with.
         let is_echo = self.told.is_held && !offer.direction.sends && !offer.direction.receives;
@@ -69,7 +69,7 @@ impl Session {
         std::mem::replace(&mut self.said, Said { description: Some(offer), is_holding })
     }
 
-    /// Our answer to the party's offer. `None` if the two have no kind of sound in common.
+    /// Our answer to the party's offer. `None` if the two have no codec in common.
     pub fn answer(&mut self, hearing: Hearing) -> Option<Vec<u8>> {
         let offer = self.said.description.as_ref()?;
         let answer = Description {

@@ -1,4 +1,4 @@
-//! The task of an INVITE that begins a dialog: its challenges, its CANCEL, and the answers that nobody wants any more.
+//! The task of an INVITE that starts a dialog: its challenges, its CANCEL, and the answers that nobody wants any more.
 
 use std::sync::Arc;
 
@@ -59,7 +59,7 @@ impl Ringing {
         self.inputs.send(Input::Rung { party: self.party, progress }).await.ok();
     }
 
-    /// Gives the final response that is no challenge.
+    /// Gives the final response that is not a challenge.
     async fn invite(
         &self,
         cancellable: &watch::Sender<Cancellable>,

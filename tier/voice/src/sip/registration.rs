@@ -1,4 +1,4 @@
-//! Keeps the line to the exchange: connects, registers or asks whether it is there, and tells how that goes.
+//! Keeps the connection to the PBX: connects, registers or sends OPTIONS, and reports the result.
 
 use std::net::SocketAddr;
 use std::sync::Arc;
@@ -18,19 +18,19 @@ use super::sockets::Sockets;
 use super::stack::Stack;
 use crate::Fault;
 
-/// An exchange that has restarted has forgotten us for this long at most. It also keeps a NAT's mapping open.
+/// A PBX that has restarted has forgotten us for this long at most. It also keeps a NAT's mapping open.
 const REFRESH: Duration = Duration::from_secs(15);
 const EXPIRES_S: u32 = 60;
 const EXPIRES_S_MAX: u32 = 86_400;
 const ANSWER_TIME: Duration = Duration::from_secs(8);
 const RECONNECT_PAUSE: Duration = Duration::from_secs(1);
-/// Exchanges ban an address that keeps trying a wrong password.
+/// PBXs ban an address that keeps trying a wrong password.
 const REFUSED_PAUSE: Duration = Duration::from_secs(120);
 /// A renewal that is this late shows that the process was frozen. It then waits as long again, so that an instance that
 /// has a successor by now is stopped first, and does not replace that one's registration.
 const THAW: Duration = Duration::from_secs(2);
 
-/// The requests that tell the exchange of us.
+/// The REGISTER or OPTIONS requests of an account.
 pub struct Registration {
     stack: Arc<Stack>,
     dialog: Dialog,
@@ -46,13 +46,13 @@ impl Registration {
         Self { dialog: Dialog::outgoing(&format!("<{own}>"), &to, server), stack, expires_s: EXPIRES_S }
     }
 
-    /// Whether the exchange takes the account. A REGISTER without a `Contact` changes nothing there.
+    /// Whether the PBX takes the account. A REGISTER without a `Contact` changes nothing there.
     pub async fn check(&self) -> Result<(), Fault> {
         let registers = self.stack.account.registers;
         let draft = self.dialog.draft(if registers { Method::Register } else { Method::Options });
         let response = self.stack.ask(&draft, ANSWER_TIME).await.ok_or(Fault::NoAnswer)?;
         match response.status_code.code() {
-            // Many a trunk does not serve OPTIONS, but has answered.
+            // Many trunks do not support OPTIONS, but any response shows that they are there.
             403..=405 | 480 | 484 | 501 if !registers => Ok(()),
             _ => verdict(&response),
         }
@@ -111,7 +111,7 @@ fn verdict(response: &Response) -> Result<(), Fault> {
     }
 }
 
-/// The task that keeps the line.
+/// The task that renews the registration and reconnects.
 pub struct Keeper {
     sockets: Sockets,
     registration: Registration,
@@ -146,7 +146,7 @@ impl Keeper {
         }
     }
 
-    /// A connection that the exchange closes is no fault: it is opened anew.
+    /// A connection that the PBX closes is no error: it is opened again.
     async fn use_server(&mut self, server: SocketAddr) -> Result<(), Fault> {
         let closed: CancellationToken = self.sockets.connect(server).await?;
         let mut has_answered = false;
@@ -158,7 +158,7 @@ impl Keeper {
         fault.or((!has_answered).then_some(Fault::NoAnswer)).map_or(Ok(()), Err)
     }
 
-    /// Ends with a fault for which another server is worth trying.
+    /// Ends with an error for which another server is worth trying.
     async fn renew_until_silence(&mut self, has_answered: &mut bool) -> Fault {
         let has_others = self.sockets.stack.account.servers.len() > 1;
         loop {

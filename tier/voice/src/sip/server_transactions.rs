@@ -1,4 +1,4 @@
-//! The tasks that keep the transactions of the exchange's requests until those are over.
+//! The tasks that keep the transactions of the PBX's requests until those are over.
 
 use std::sync::Arc;
 
@@ -14,7 +14,7 @@ use super::message::parser;
 use super::stack::{Stack, TRANSACTION_TIME};
 use super::transport::Link;
 
-/// Passes the exchange's requests to the engine, in their order.
+/// Passes the PBX's requests to the engine, in their order.
 pub async fn serve(stack: Arc<Stack>, mut requests: TransactionReceiver, inputs: mpsc::Sender<Input>) {
     while let Some(mut transaction) = requests.recv().await {
         let Some(link) = transaction.connection.clone().map(Link) else { continue };
@@ -26,7 +26,7 @@ pub async fn serve(stack: Arc<Stack>, mut requests: TransactionReceiver, inputs:
     }
 }
 
-/// Tells the engine of an INVITE's CANCEL, and of its ACK or that none came.
+/// Notifies the engine of an INVITE's CANCEL, and of its ACK or the lack of one.
 async fn follow(mut transaction: Transaction, answered: CancellationToken, inputs: mpsc::Sender<Input>) {
     let is_invite = transaction.original.method == Method::Invite;
     let call_id = parser::value(&transaction.original.headers, "Call-ID").to_owned();

@@ -1,4 +1,4 @@
-//! Our port, and the connections to and from the exchange. Strangers get no answer.
+//! Our port, and the connections to and from the PBX. Strangers get no response.
 
 use std::io;
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr};
@@ -33,7 +33,7 @@ const IDLE_TIME: Duration = Duration::from_secs(600);
 /// The pause after a socket's error, such as for want of file descriptors.
 const ERROR_PAUSE: Duration = Duration::from_millis(100);
 
-/// The source of connections to the exchange.
+/// The source of connections to the PBX.
 pub struct Sockets {
     pub stack: Arc<Stack>,
     /// `None` for TCP and TLS.
@@ -74,7 +74,7 @@ impl Sockets {
         Ok((Self { stack, datagrams, port }, requests))
     }
 
-    /// Makes a server the stack's line. The token tells when a connection is lost, and closes it when cancelled.
+    /// Connects the stack to a server. The token is cancelled when the connection is lost, and cancelling it closes that.
     pub async fn connect(&self, server: SocketAddr) -> Result<CancellationToken, Fault> {
         let account = &self.stack.account;
         let closed = CancellationToken::new();
@@ -86,7 +86,7 @@ impl Sockets {
         let stream = timeout(CONNECT_TIME, dial(account.listen.ip(), server)).await;
         let stream = stream.ok().and_then(Result::ok).ok_or(Fault::NoAnswer)?;
         let link = if let Transport::Tls { config, name } = &account.transport {
-            // With this port in our address, an exchange calls us on this connection.
+            // With this port in our address, a PBX calls us on this connection.
             local.set_port(stream.local_addr().map_err(|_| Fault::NoAnswer)?.port());
             let handshake =
                 timeout(CONNECT_TIME, TlsConnector::from(config.clone()).connect(name.clone(), stream));

@@ -26,7 +26,7 @@ use super::transport::{Link, Nowhere};
 use super::{Account, Transport};
 use crate::PARTIES_MAX;
 
-/// Time for which a request is repeated, and its answer awaited: 64 times T1.
+/// Time for which a request is repeated, and its response awaited: 64 times T1.
 pub const TRANSACTION_TIME: Duration = Duration::from_secs(32);
 /// The most transactions, running or remembered for [`TRANSACTION_TIME`]. Beyond them only a dialog's end is heard.
 const TRANSACTIONS_MAX: usize = 8 * PARTIES_MAX;
@@ -37,7 +37,7 @@ pub struct Stack {
     endpoint: EndpointInnerRef,
     /// The link to the server in use.
     line: watch::Sender<Option<Link>>,
-    /// The address at which the exchange reaches us.
+    /// The address at which the PBX reaches us.
     local: watch::Sender<SocketAddr>,
     closing: CancellationToken,
     tasks: TaskTracker,
@@ -100,7 +100,7 @@ impl Stack {
         *self.local.borrow()
     }
 
-    /// The URI at which the exchange reaches us.
+    /// The URI at which the PBX reaches us.
     pub fn contact(&self) -> String {
         let uri = address::uri(&self.account.user, &self.local().to_string());
         match self.account.transport {
@@ -110,7 +110,7 @@ impl Stack {
         }
     }
 
-    /// `rport` and `alias` ask the exchange to answer, and to call, by the way that we came.
+    /// `rport` and `alias` ask the PBX to answer, and to call, by the way that we came.
     fn via(&self) -> String {
         let (protocol, alias) = match self.account.transport {
             Transport::Udp => ("UDP", ""),

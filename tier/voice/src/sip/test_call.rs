@@ -1,4 +1,4 @@
-//! A call that only shows whether the exchange puts it through.
+//! A call that only shows whether the PBX puts it through.
 
 use std::net::SocketAddr;
 use std::time::Duration;

@@ -1,4 +1,4 @@
-//! Tables of what is read and written without a socket.
+//! Table tests of parsing and writing, without a socket.
 
 use std::net::Ipv4Addr;
 
@@ -122,7 +122,7 @@ fn a_stream_is_cut_into_messages() {
     assert_eq!(parser::take_frame(&mut vec![b'a'; MESSAGE_BYTES_MAX + 1]), Err(Unframed));
 }
 
-/// Lines are parted by `|` here.
+/// Lines are separated by `|` here.
 fn description(lines: &str) -> Option<Description> {
     Description::parse(lines.replace('|', "\r\n").as_bytes())
 }

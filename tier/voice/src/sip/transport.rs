@@ -1,4 +1,4 @@
-//! The way to one address of the exchange. Whatever a `Via`, `Contact` or `Route` says, a link sends nowhere else.
+//! Links to the PBX. Each sends to one address only, regardless of any `Via`, `Contact` or `Route`.
 
 use std::io;
 use std::net::SocketAddr;

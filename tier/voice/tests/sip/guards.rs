@@ -1,4 +1,4 @@
-//! Refusals.
+//! What the dialer must refuse: unknown senders, forbidden numbers and malformed messages.
 
 use std::io::ErrorKind;
 

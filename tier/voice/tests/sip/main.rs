@@ -1,4 +1,4 @@
-//! The SIP dialer against an exchange that is written by hand, over loopback. Real phones are in `./test voice`.
+//! The SIP dialer against a scripted PBX, over loopback. Real phones are in `./test voice`.
 
 mod calls;
 mod guards;

@@ -2,13 +2,13 @@
 
 use std::sync::atomic::{AtomicU32, Ordering};
 
-/// Nothing listens here, so a message that followed a `Contact`, a `Via` or a `Route` would never reach the exchange.
+/// Nothing listens here, so a message that followed a `Contact`, a `Via` or a `Route` would never reach the PBX.
 const ELSEWHERE: &str = "127.0.0.1:9";
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Message(pub String);
 
-/// A description of sound at a port, by which a test tells the phones apart.
+/// A description of audio at a port, by which a test tells the phones apart.
 pub fn sound(port: u16, direction: &str) -> String {
     format!(
         "v=0\r\no=- 1 1 IN IP4 127.0.0.1\r\nc=IN IP4 127.0.0.1\r\nm=audio {port} RTP/AVP 0\r\na={direction}\r\n"

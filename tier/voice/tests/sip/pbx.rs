@@ -1,4 +1,4 @@
-//! A dialer with its exchange, whose every move a test makes.
+//! A dialer with its PBX, whose every move a test makes.
 
 use std::net::SocketAddr;
 use std::sync::Arc;
@@ -147,7 +147,7 @@ impl Pbx {
         assert_eq!(self.event().await, Event::Ended { party, end });
     }
 
-    /// A phone that we have rung, and that has answered with its sound at `port`.
+    /// A phone that we have rung, and that has answered with its audio at `port`.
     pub async fn answered(&mut self, port: u16) -> (Party, Phone) {
         let party = self.dialer.ring(ring("201")).await.unwrap();
         let invite = self.answer("INVITE sip:201@", 200, &sound(port, "sendrecv")).await;

@@ -1,4 +1,4 @@
-//! The parts that the requests and answers of pages share. `pages/api.d.ts` is generated from these types.
+//! The parts that the requests and responses of pages share. `pages/api.d.ts` is generated from these types.
 
 #[cfg(test)]
 pub(crate) mod typescript;
@@ -20,7 +20,7 @@ macro_rules! requests {
     )*};
 }
 
-/// Answers.
+/// Declares the types of responses.
 macro_rules! answers {
     ($($answer:item)*) => {$(
         #[derive(serde::Serialize, ts_rs::TS)]
@@ -30,11 +30,11 @@ macro_rules! answers {
 
 pub(crate) use {answers, requests};
 
-/// A request or an answer without fields.
+/// A request or a response without fields.
 #[derive(Default, serde::Serialize, serde::Deserialize, ts_rs::TS)]
 pub(crate) struct Nothing {}
 
-/// The one record that a call is about, or has made.
+/// The one record that a request is about, or has created.
 #[derive(Default, serde::Serialize, serde::Deserialize, ts_rs::TS)]
 pub(crate) struct Id<T = String> {
     #[serde(default)]

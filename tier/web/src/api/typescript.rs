@@ -1,4 +1,4 @@
-//! `pages/api.d.ts`: the pages' types, made from those of the server.
+//! Generates `pages/api.d.ts` from the server's types, and checks that it is up to date.
 
 use std::collections::BTreeMap;
 use ts_rs::{Config, TS, TypeVisitor};
@@ -26,7 +26,7 @@ impl TypeVisitor for Types {
 }
 
 impl Types {
-    /// Adds a call to the interface that lists its kind.
+    /// Adds an endpoint to a TypeScript interface.
     pub(crate) fn call<Request: TS + 'static, Answer: TS + 'static>(
         &mut self,
         interface: &'static str,

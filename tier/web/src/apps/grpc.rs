@@ -1,4 +1,4 @@
-//! The door of the gRPC service: the key is checked, and the message measured, before anything is decoded.
+//! The entry to the gRPC service. It checks the key and the size of the message before anything is decoded.
 
 use super::methods::App;
 use super::v1::apps_server::AppsServer;

@@ -1,4 +1,4 @@
-//! JSON as other languages write it, made into the form that protobuf's mapping wants.
+//! Accepts JSON as other languages write it, and converts it into the form that protobuf's JSON mapping expects.
 
 use prost_reflect::{FieldDescriptor, Kind, MessageDescriptor};
 use serde_json::{Map, Number, Value};
@@ -6,7 +6,7 @@ use serde_json::{Map, Number, Value};
 /// Beyond this, a number with a fraction or an exponent may have lost digits.
 const EXACT_MAX: f64 = (1_u64 << 53) as f64;
 
-/// Mends the values that have one clear meaning, and leaves all others to be refused by name.
+/// Fixes the values that have one clear meaning, and leaves all others to be refused by name.
 pub(super) fn fix(kind: &MessageDescriptor, json: &mut Value) {
     for (name, value) in as_object(json).into_iter().flatten() {
         if let Some(field) = kind.get_field_by_name(name).or_else(|| kind.get_field_by_json_name(name)) {

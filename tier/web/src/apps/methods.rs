@@ -23,7 +23,7 @@ use tokio::time::{Instant, sleep_until};
 const POLL_MAX: Duration = Duration::from_secs(25);
 const STOPPING: &str = "this instance is stopping: continue from your cursor";
 
-/// An app that has shown its key.
+/// An app that has authenticated with its key.
 #[derive(Clone)]
 pub(super) struct App {
     tier: Arc<Tier>,
@@ -32,7 +32,7 @@ pub(super) struct App {
 }
 
 impl App {
-    /// Counts the call.
+    /// Counts the request.
     pub(super) async fn admit(tier: &Arc<Tier>, key: &str) -> Result<Self> {
         let app = Self::of(tier, key).await?;
         tier.admit(

@@ -34,7 +34,7 @@ pub(crate) static API: LazyLock<DescriptorPool> = LazyLock::new(|| {
 
 type Rpc<T> = std::result::Result<T, Status>;
 
-/// The gRPC service for one call of an app.
+/// The gRPC service for one request of an app.
 struct Service(App);
 
 fn method(name: &str) -> Result<MethodDescriptor> {
@@ -45,7 +45,7 @@ fn body_max(method: &MethodDescriptor) -> usize {
     if matches!(method.name(), "Start" | "Send") { FILE_BODY_MAX } else { BODY_MAX }
 }
 
-/// Room for the largest file, before one is read. Other answers take theirs when they are known.
+/// Reserves memory for the largest file before one is read. Other responses reserve theirs once their size is known.
 async fn room_for_answer(tier: &Tier, client: &Client, method: &MethodDescriptor) -> Result<Option<Room>> {
     if method.name() == "GetFile" {
         tier.bodies.wait(client, FILE_BODY_MAX).await.map(Some)
@@ -67,7 +67,7 @@ fn to_json(kind: MessageDescriptor, message: &impl prost::Message) -> Value {
     )
 }
 
-/// Serves each unary method of [`App`] in both ways.
+/// Serves each unary method of [`App`] both by gRPC and as JSON.
 macro_rules! serve {
     ($($name:literal => $method:ident($input:ident) -> $output:ident,)*) => {
         #[tonic::async_trait]

@@ -30,7 +30,7 @@ pub(super) struct RunningJob {
 #[derive(Default)]
 struct State {
     tasks: BTreeMap<&'static str, TaskState>,
-    /// In the order in which they began.
+    /// In the order in which they started.
     jobs: BTreeMap<u64, RunningJob>,
     jobs_begun: u64,
 }

@@ -1,4 +1,4 @@
-//! The meaning of the cluster's events for the store.
+//! Translates the cluster's events into changes in the store.
 
 use super::jobs::assignments::SHELVER;
 use crate::calls::REQUEUER;
@@ -85,7 +85,7 @@ pub(super) async fn apply(tx: &mut Tx, domain: &Domain, event: Event) -> Result 
             presence::record(tx, &domain.id, subject, change, at).await?;
             cluster_config::set_presence(tx, subject, &intent).await
         }
-        // Its capacity may be another.
+        // The agent's capacity may have changed.
         Kind::AgentChanged(_) => {
             presence::record(tx, &domain.id, subject, presence::Change::default(), at).await
         }
@@ -123,7 +123,7 @@ fn about_call(kind: &Kind) -> Option<Decision> {
     })
 }
 
-/// A queue that serves out those who wait is past its hours.
+/// A queue that only serves those who already wait is outside its opening hours.
 pub(super) fn is_in_hours(state: State) -> bool {
     !matches!(state, State::Closing | State::Closed)
 }
@@ -169,9 +169,10 @@ fn change(kind: Kind, wall_time: impl Fn(u64) -> i64) -> Option<Change> {
         Kind::Released(_) => Change::Released,
         Kind::Reprioritised(changed) => Change::Priority(changed.priority.into()),
         Kind::TransferStarted(transfer) => match transfer.target?.target? {
-            // A phone line withdraws an offer by a transfer to the same queue, which is none for rules and reports.
+            // A phone line withdraws an offer by a transfer to the same queue. Rules and reports do not count that as a
+            // transfer.
             Target::Queue(_) if transfer.by.strip_prefix("supervisor:") == Some(REQUEUER) => return None,
-            // A flow reaches its inbox by a transfer, which is none for rules.
+            // A flow reaches its inbox by a transfer, which rules do not count as one.
             Target::Inbox(queue) if transfer.by.strip_prefix("supervisor:") == Some(SHELVER) => {
                 Change::Event("to_inbox", queue)
             }

@@ -1,4 +1,4 @@
-//! One instance at a time follows a domain's events. Their effects and the position are one transaction.
+//! Follows a domain's events at the cluster, on one instance at a time. Their effects commit together with the position.
 
 use super::{events, snapshot};
 use crate::cluster::{Actor, Cluster, directory};
@@ -16,13 +16,13 @@ use tokio::time::{Instant, timeout};
 /// Events of one transaction; their threads are locked meanwhile.
 const BATCH_MAX: usize = 64;
 const BATCH_MIN: usize = 4;
-/// Batches shrink on a slow database. A long one would outlast the lease, and the patience of its threads' writers.
+/// Batches shrink on a slow database. A long one would outlast the lease, and make writers of its threads time out.
 const BATCH_TIME_MAX: Duration = Duration::from_millis(500);
 /// [`BATCH_MAX`] older events without a pause are a backlog. Their age alone could be a difference between clocks.
 const BACKLOG_MS: i64 = 3_000;
 const RENEW: Duration = Duration::from_millis(LEASE_MS as u64 / 3);
 
-/// Begins to follow each domain whose lease has expired.
+/// Starts to follow each domain whose lease has expired.
 pub(super) async fn take_over(tier: Arc<Tier>) -> Result {
     for domain in leases::free(&tier.store, EVENTS).await? {
         let Some((lease, place)) = leases::take(&tier.store, EVENTS, &domain).await? else { continue };

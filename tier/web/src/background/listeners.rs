@@ -1,4 +1,4 @@
-//! One instance at a time listens at a touchpoint whose provider has no webhook, such as a mailbox.
+//! Listens for messages at touchpoints without a webhook, such as mailboxes. One instance at a time does so for each.
 
 use super::jobs::retry;
 use crate::providers::{Opened, store_fault};
@@ -22,7 +22,7 @@ const PAUSE_MAX_MS: i64 = 30_000;
 /// Providers lock an account after many wrong sign-ins.
 const SETUP_PAUSE_MAX_MS: i64 = 300_000;
 
-/// Begins to listen at each touchpoint whose lease has expired.
+/// Starts to listen at each touchpoint whose lease has expired.
 pub(super) async fn take_over(tier: Arc<Tier>) -> Result {
     for touchpoint in leases::free(&tier.store, LISTENERS).await? {
         let Some((lease, cursor)) = leases::take(&tier.store, LISTENERS, &touchpoint).await? else {

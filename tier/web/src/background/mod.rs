@@ -1,4 +1,4 @@
-//! The work that instances share: following the cluster's events, jobs, upkeep.
+//! The work that instances share: following the cluster's events, jobs, maintenance.
 
 mod activity;
 mod diagnostics;

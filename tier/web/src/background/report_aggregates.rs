@@ -1,4 +1,4 @@
-//! The job that keeps the sums of reports. One instance at a time has its lease.
+//! The task that keeps the aggregates of reports up to date. One instance at a time holds its lease.
 
 use crate::{Result, Tier};
 use messages::Store;
@@ -13,9 +13,9 @@ use tokio::time::{Instant, sleep};
 const KIND: &str = "sums";
 /// The lease is about all domains.
 const SUBJECT: &str = "";
-/// Between rounds that find the sums current, and between looks at another instance's lease.
+/// The pause after a round that finds the aggregates current, and between checks of another instance's lease.
 const PAUSE: Duration = Duration::from_secs(2);
-/// A round reads all facts of the present hour. With many of them, the figures age instead of the job taking a core.
+/// A round reads all facts of the current hour. With many of them, the figures age instead of the job taking a core.
 const REST_PER_WORK: u32 = 4;
 const PAUSE_MAX: Duration = Duration::from_secs(30);
 
@@ -38,7 +38,7 @@ pub(super) async fn keep(tier: Arc<Tier>) -> Result {
             && let Some((lease, ())) = leases::take(store, KIND, SUBJECT).await?
         {
             match work(store, &lease).await {
-                // Another instance goes on.
+                // Another instance continues.
                 Err(messages::Error::Conflict(_)) => {}
                 failed => failed?,
             }

@@ -1,4 +1,4 @@
-//! The store brought to a snapshot of a domain: at first, after lost events, and after a restore of the cluster.
+//! Reconciles the store with a snapshot of a domain: at first, after lost events, and after a restore of the cluster.
 
 use super::events::{arrival, is_in_hours, wall_time};
 use crate::cluster::directory;
@@ -33,7 +33,7 @@ pub(super) async fn apply(tx: &mut Tx, domain: &Domain, picture: Picture) -> Res
     let mut kept = HashMap::new();
     for stored in routing_events::all_live(tx, &domain.id).await? {
         routing_events::apply(tx, &stored.id, Change::Event("gap", String::new()), at).await?;
-        // A restored cluster gives ids anew.
+        // A restored cluster reuses ids.
         if live
             .get(stored.routing.as_str())
             .is_some_and(|live| live.reference == *stored.id || stored.origin == Origin::External)
@@ -67,7 +67,7 @@ pub(super) async fn apply(tx: &mut Tx, domain: &Domain, picture: Picture) -> Res
             }
         }
     }
-    // Those that began here lack their true beginning.
+    // The true start of the segments that were opened here is unknown.
     legs::mark_all_gaps(tx, &domain.id).await
 }
 

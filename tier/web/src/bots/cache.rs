@@ -6,7 +6,7 @@ use std::collections::HashMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Instant;
 
-/// Memory of all. Beyond it, loading a bot evicts others.
+/// The memory for all cached bots. Beyond it, loading a bot evicts others.
 const BYTES_MAX: usize = 256 << 20;
 
 struct Entry {
@@ -29,7 +29,7 @@ impl Cache {
         Some(Arc::clone(&entry.loaded))
     }
 
-    /// Keeps a bot in place of its former revision. Of two turns that have read the same one, both get the first's.
+    /// Caches a bot in place of its previous revision. If two turns load the same revision, both get the first copy.
     pub(super) fn insert(&self, bot: Bot, account: &str, secret: String) -> Arc<Loaded> {
         let mut entries = self.entries();
         let loaded = match entries.remove(&bot.id).map(|entry| entry.loaded) {

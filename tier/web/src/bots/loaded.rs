@@ -1,4 +1,4 @@
-//! One revision of a bot in memory, and its way to a reply by its kind.
+//! One revision of a bot in memory, and how each kind of bot produces a reply.
 
 use super::Outcome;
 use super::rate_limit::SharedPauses;
@@ -129,7 +129,7 @@ impl Loaded {
         }
     }
 
-    /// The model's learning, which begins now unless it is under way or has succeeded.
+    /// The model's training, which starts now unless it is under way or has succeeded.
     fn learn(&self, tier: &Tier) -> Learning {
         let mut learning = self.learning();
         learning.take_if(|learning| matches!(learning.clone().now_or_never(), Some(Err(_))));

@@ -1,4 +1,4 @@
-//! The turns of virtual agents: from a bot's id and a customer's words to a checked reply.
+//! Runs a bot's turn: from the bot's id and a customer's message to a validated reply.
 
 mod cache;
 mod daily_limit;
@@ -41,7 +41,7 @@ impl Bots {
     }
 }
 
-/// The end of a turn.
+/// The result of a turn, as a flow needs it.
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) enum Asked {
     /// The bot's checked reply. `is_unanswered` if the built-in bot hands the question over, or offers choices for it.
@@ -52,7 +52,7 @@ pub(crate) enum Asked {
     Failed(String),
 }
 
-/// The same in full, for an administrator's trial.
+/// The full result of a turn, for an administrator's test.
 pub(crate) enum Outcome {
     Replied { reply: Reply, is_unanswered: bool, ranking: Option<Ranking> },
     Later { within_ms: i64 },
@@ -85,7 +85,7 @@ pub(crate) async fn read_later(tier: &Tier, bot_id: &str, body: &[u8]) -> Result
     reply.map_err(Problem::invalid)
 }
 
-/// A bot at its present revision; `None` if it was deleted.
+/// A bot at its current revision; `None` if it was deleted.
 pub(crate) async fn find(tier: &Tier, id: &str) -> Result<Option<Present>> {
     // A further round follows only a change between two reads.
     while let Some(state) = stored::state(&tier.store, id).await? {
@@ -124,7 +124,7 @@ pub(crate) async fn take_turn(tier: &Tier, bot: &Present, turn: &Turn) -> Result
     tier.bots.metrics.count(bot.loaded.bot.settings.kind, &outcome, began.elapsed());
     match &outcome {
         Outcome::Replied { .. } => note_health(tier, bot, None).await,
-        // The refusal that began the pause says more.
+        // The refusal that started the pause says more.
         Outcome::Failed(_) if matches!(admission, Admission::Paused { .. }) && bot.state.is_failing => {}
         Outcome::Failed(failure) => note_health(tier, bot, Some(failure)).await,
         Outcome::Later { .. } => {}

@@ -19,7 +19,7 @@ pub(super) enum Admission {
     RateUsedUp,
 }
 
-/// Waits for up to half of the turn's time, which leaves the other half for the answer.
+/// Waits for up to half of the turn's time, which leaves the other half for the reply.
 pub(super) async fn wait(store: &Store, present: &Present) -> Result<Admission> {
     let bot = &present.loaded.bot;
     let latest = store.now() + i64::from(bot.settings.time_limit_s) * 1_000 / 2;

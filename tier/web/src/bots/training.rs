@@ -1,4 +1,4 @@
-//! The learning of a bot's model: once for all turns, and apart from the threads that serve requests.
+//! Trains a bot's model, once for all turns and off the threads that serve requests.
 
 use super::daily_limit;
 use super::rate_limit::SharedPauses;
@@ -19,7 +19,7 @@ use tokio_util::task::AbortOnDropHandle;
 
 /// Models that are computed at once.
 static LEARNERS: Pool = Pool::new(SHARES);
-/// The same for bots that are learned in a moment, so that they never wait for a large one.
+/// A separate pool for small bots, so that they never wait for a large one.
 static QUICK_LEARNERS: Pool = Pool::new(SHARES);
 const SHARES: Shares = Shares { total: 2, per_account: 1, per_destination: 1 };
 /// The texts and examples of such a bot.
@@ -28,7 +28,7 @@ const QUICK_BYTES_MAX: usize = 16 << 10;
 /// The embeddings of a bot's examples, by text. Its next revision takes them over.
 pub(super) type Embeddings = Arc<Mutex<HashMap<String, Embedding>>>;
 
-/// A model under way, or its result. It goes on when a turn runs out of time, and ends when nobody holds it.
+/// A model under way, or its result. It continues when a turn runs out of time, and ends when nobody holds it.
 pub(super) type Learning = Shared<BoxFuture<'static, Result<Arc<Model>, Failure>>>;
 
 pub(super) enum Model {
@@ -45,7 +45,7 @@ impl Model {
     }
 }
 
-/// All that learning needs.
+/// The input of a training.
 pub(super) struct Lesson {
     pub(super) bot: Arc<Bot>,
     pub(super) account: String,
@@ -68,7 +68,7 @@ impl Lesson {
             self.complete(&mut known).await?;
             let embeddings_bytes = known.iter().map(|(text, one)| text.len() + one.dimensions()).sum();
             let meanings = self.compute(move || {
-                // Embeddings that do not fit each other are fetched anew.
+                // Embeddings that do not fit each other are fetched again.
                 EmbeddingModel::learn(&bot.knowledge, &known).inspect_err(|_| known.clear())
             });
             return Ok(Model::EmbeddingModel { meanings: meanings.await??, embeddings_bytes });
@@ -91,7 +91,7 @@ impl Lesson {
         computed.await.map_err(stopped)
     }
 
-    /// Fetches the embeddings that are missing, and drops those of former examples.
+    /// Fetches the embeddings that are missing, and drops those of previous examples.
     async fn complete(&self, known: &mut HashMap<String, Embedding>) -> Result<(), Failure> {
         let wanted: BTreeSet<&str> = EmbeddingModel::texts(&self.bot.knowledge).collect();
         known.retain(|text, _| wanted.contains(text.as_str()));

@@ -1,4 +1,4 @@
-//! The pace at which a line dials. One instance carries all calls of a line, so its memory is enough.
+//! Limits the rate at which a line dials. One instance carries all calls of a line, so the state is in memory.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::time::{Duration, Instant};
@@ -7,7 +7,7 @@ use std::time::{Duration, Instant};
 pub(super) const DEFAULT_CALLS_PER_SECOND: u32 = 7;
 /// A second, and a margin for the network's jitter.
 const WINDOW: Duration = Duration::from_millis(1_050);
-/// After a refusal, the line keeps this long to the rate that the exchange has accepted.
+/// After a refusal, the line keeps this long to the rate that the PBX has accepted.
 const SLOWDOWN_TIME: Duration = Duration::from_secs(10);
 /// A call that waits asks again within these times.
 const POLL_MIN: Duration = Duration::from_millis(20);

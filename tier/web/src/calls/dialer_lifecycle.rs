@@ -1,4 +1,4 @@
-//! A dialer from its opening to its stop.
+//! Opens a dialer, keeps its settings and health up to date, and closes it.
 
 use super::log::{self, Entry};
 use super::party_events::Parties;
@@ -23,9 +23,9 @@ use tokio_util::sync::CancellationToken;
 use tokio_util::task::TaskTracker;
 use voice::{Event, Events};
 
-/// Another account, or disabling, waits this long for a moment without calls.
+/// After the SIP account is changed or disabled, the dialer waits this long for a moment without calls.
 const DRAIN_MAX: Duration = Duration::from_secs(300);
-/// A fault is recorded this often, so that it becomes a lasting one. A silent exchange's name is then resolved anew.
+/// An error is recorded this often, so that it becomes a lasting one. A silent PBX's name is then resolved again.
 const FAULT_EVERY: Duration = Duration::from_secs(60);
 /// Time for the calls to hang up and store their ends. The dialer needs the rest of the tier's time to stop.
 const CLOSE_MAX: Duration = Duration::from_secs(1);
@@ -67,7 +67,7 @@ impl Setup {
         account(self) == account(other) && self.credentials == other.credentials
     }
 
-    /// Records whether the exchange can be used.
+    /// Records whether the PBX can be used.
     pub(super) async fn record(&self, tier: &Tier, fault: Option<Fault>) -> Result {
         tier.calls.unreachable(&self.touchpoint_config.touchpoint, fault.is_some());
         let fault = fault.map(|fault| fault.redacted(&self.credentials));
@@ -80,7 +80,7 @@ impl Setup {
     }
 }
 
-/// The dialer's registration at its exchange.
+/// The dialer's registration at its PBX.
 #[derive(Clone)]
 enum Registration {
     Pending,
@@ -184,7 +184,7 @@ impl<'a> Opening<'a> {
         matches!(*self.registration.borrow(), Registration::Failed(_))
     }
 
-    /// Waits until the exchange answers, since each BYE is sent only once.
+    /// Waits until the PBX answers, since each BYE is sent only once.
     async fn hang_up_orphans(&self) -> Infallible {
         let mut registration = self.registration.subscribe();
         drop(registration.wait_for(|state| matches!(state, Registration::Taken)).await);
@@ -233,7 +233,7 @@ impl<'a> Opening<'a> {
         self.board.touchpoint.send_replace(Arc::new(Touchpoint { touchpoint_config, settings }));
     }
 
-    /// Returns when the exchange has long been silent, and no call runs: it may have another address by now.
+    /// Returns when the PBX has long been silent, and no call runs: it may have another address by now.
     async fn record_health(&self) {
         let mut registration = self.registration.subscribe();
         loop {

@@ -1,4 +1,4 @@
-//! The two ways in which a call comes to a switchboard: from the exchange, and from the store.
+//! The two ways in which a call comes to a switchboard: from the PBX, and from the store.
 
 use super::call::Call;
 use super::log::Entry;
@@ -18,7 +18,7 @@ const CALLS_MAX: usize = PARTIES_MAX / 4;
 /// A callback that the store still shows as offered is taken and let go at this pace.
 const ADOPT_EVERY: Duration = Duration::from_millis(50);
 
-/// Begins a caller's task.
+/// Starts a caller's task.
 pub(super) fn receive(board: &Arc<Board>, arrival: Arrival, is_enabled: bool) {
     let mut call = Call::new(board, Some(arrival.party));
     if !is_enabled {
@@ -33,7 +33,7 @@ pub(super) fn receive(board: &Arc<Board>, arrival: Arrival, is_enabled: bool) {
     }
 }
 
-/// Begins a task for each outbound call, and for each callback that is offered.
+/// Starts a task for each outbound call, and for each callback that is offered.
 pub(super) async fn adopt(board: &Arc<Board>) -> Infallible {
     let touchpoint = &board.touchpoint().touchpoint_config.touchpoint;
     let mut signals = board.tier.store.subscribe(Topic::Calls(touchpoint)).at_most_every(ADOPT_EVERY);

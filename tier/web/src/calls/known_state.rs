@@ -1,4 +1,4 @@
-//! A call's knowledge of the store and the cluster. While either is away, its last word holds.
+//! What a call last read from the store and the cluster. During an outage of either, its last values stay in use.
 
 use super::routing::Routed;
 use super::shared::{Board, in_time};

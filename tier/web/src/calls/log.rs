@@ -12,7 +12,7 @@ use std::net::IpAddr;
 use tokio::sync::mpsc;
 use voice::{Arrival, Attempt};
 
-/// While the store is away, further entries are dropped.
+/// While the store is unavailable, further entries are dropped.
 pub(super) const WAITING_MAX: usize = 256;
 /// A Call-ID with so many of the last digits of the caller's number contains that number.
 const RECOGNISED_DIGITS: usize = 6;
@@ -21,7 +21,7 @@ pub(super) struct Entry {
     kind: Kind,
     fault: Option<Fault>,
     measurement: Measurement,
-    /// The conversation that shows the fault too.
+    /// The conversation that shows the error too.
     conversation: Option<ConversationId>,
 }
 
@@ -34,7 +34,7 @@ impl Entry {
         Self { kind: Kind::Call, fault, measurement: pbx::measurement(attempt), conversation }
     }
 
-    /// A call that has failed without a response of the exchange.
+    /// A call that has failed without a response of the PBX.
     pub(super) fn failure(fault: Fault) -> Self {
         Self { kind: Kind::Call, fault: Some(fault), measurement: Measurement::default(), conversation: None }
     }

@@ -1,4 +1,4 @@
-//! The metrics of calls. A touchpoint's gauges are 0 but at the instance that holds it.
+//! The metrics of calls. A touchpoint's gauges are 0 except at the instance that holds it.
 
 use messages::voice::calls::{Direction, Outcome};
 use opentelemetry::KeyValue;
@@ -49,7 +49,7 @@ impl Metrics {
         metrics
     }
 
-    /// Without an outcome it is a callback that goes on.
+    /// Without an outcome it is a callback that continues.
     pub(super) fn ended(&self, direction: Direction, outcome: Option<Outcome>) {
         self.ended.add(1, &labels(direction, outcome.map_or("postponed", Outcome::word)));
     }

@@ -1,4 +1,4 @@
-//! The way of a party's events to its call.
+//! Delivers each party's events to the task of its call.
 
 use std::collections::HashMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
@@ -8,7 +8,7 @@ use voice::{Event, Party};
 enum Route {
     /// Events that came before the call had learned of the party that it rang.
     Early(Vec<Event>),
-    /// Unbounded, since a call takes its events whatever it waits for.
+    /// Unbounded, because a call keeps reading its events while it waits for anything else.
     Call(UnboundedSender<Event>),
 }
 

@@ -1,4 +1,4 @@
-//! A voice touchpoint's account at its exchange, from its settings and the tier's.
+//! Builds and tests a voice touchpoint's SIP account, and translates the PBX's errors for the touchpoint's health.
 
 use crate::Tier;
 use crate::providers::store_fault;
@@ -16,7 +16,7 @@ use voice::{Attempt, Number, Prefixes};
 /// A longer `Retry-After` is cut to this, which is what an overloaded FreeSWITCH asks for.
 const RETRY_AFTER_MS_MAX: u128 = 300_000;
 
-/// The account, enabled or not. The exchange's name is looked up anew, and passes the tier's guard of addresses.
+/// The account, enabled or not. The PBX's name is looked up again, and passes the tier's guard of addresses.
 pub(crate) async fn account(tier: &Tier, touchpoint_config: &TouchpointConfig) -> Result<Account, Fault> {
     let settings: Settings = touchpoint_config.settings.own().map_err(store_fault)?;
     let mut credentials =
@@ -77,7 +77,7 @@ pub(crate) fn prefixes(settings: &Settings) -> Prefixes {
     Prefixes::new(&settings.prefixes).and(Number::new(&settings.music).ok())
 }
 
-/// A dialer's fault as the touchpoint's health has it.
+/// A dialer's error as the touchpoint's health has it.
 pub(crate) fn fault(fault: &voice::Fault) -> Fault {
     let cause = match fault {
         voice::Fault::Port(_) => Cause::PortTaken,
@@ -108,7 +108,7 @@ pub(crate) fn measurement(attempt: &Attempt) -> Measurement {
     }
 }
 
-/// The fault of an outgoing call, unless the exchange has put it through.
+/// The error of an outgoing call, unless the PBX has put it through.
 pub(crate) fn refusal(attempt: &Attempt) -> Option<Fault> {
     let Some(status) = attempt.status else {
         return (!attempt.has_rung).then(|| Cause::PbxDown.with("no response to the call"));
@@ -124,7 +124,7 @@ pub(crate) fn refusal(attempt: &Attempt) -> Option<Fault> {
     Some(Fault { wait_ms: pause_ms.max(retry_after_ms), ..cause.with(&attempt.description) })
 }
 
-/// Asks the exchange whether it takes the account. It makes no call, and a registration stays as it is.
+/// Asks the PBX whether it takes the account. It makes no call, and a registration stays as it is.
 pub(crate) async fn check(
     tier: &Tier,
     touchpoint_config: &TouchpointConfig,

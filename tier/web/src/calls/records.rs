@@ -12,7 +12,7 @@ use std::time::Duration;
 use voice::decision::{self, Ending, Side, Word};
 use voice::{Arrival, Number, Party};
 
-/// Time for which a caller hears ringing while the store is away.
+/// Time for which a caller hears ringing while the store is unavailable.
 const ARRIVAL_PATIENCE: Duration = Duration::from_secs(60);
 /// Time for which an end awaits the store. By then the lease is lost, and a successor ends the call.
 const END_PATIENCE: Duration = Duration::from_secs(600);
@@ -52,7 +52,7 @@ impl Record<'_> {
         persist(tier, END_PATIENCE, || async {
             let mut tx = tier.store.begin().await?;
             calls::claim(&mut tx, self.id, holder).await?;
-            // An attempt whose answer was lost may have claimed it.
+            // An attempt whose response was lost may have claimed it.
             let is_ours = calls::get(&tx, self.id).await?.holder == *holder;
             tx.commit().await?;
             Ok(is_ours)
@@ -70,7 +70,7 @@ impl Record<'_> {
         Ok(tx.commit().await?)
     }
 
-    /// Stores the parties that a successor is to hang up, in place of the former ones.
+    /// Stores the parties that a successor is to hang up, in place of the previous ones.
     pub(super) async fn save_dialogs(&self, parties: &[Party]) -> Result {
         let mut dialogs = Vec::new();
         for party in parties {
@@ -81,7 +81,7 @@ impl Record<'_> {
         Ok(tx.commit().await?)
     }
 
-    /// Tells the cluster and the store of an ending at the time `at`. `talker` is an agent whom the customer has heard.
+    /// Reports an ending at the time `at` to the cluster and the store. `talker` is an agent whom the customer has heard.
     pub(super) async fn settle(&self, known: &KnownState, ending: &Ending, talker: Option<&str>, at: i64) {
         let tier = &self.board.tier;
         if let Some((agent, word)) = last_word(known, ending, talker) {
@@ -130,7 +130,7 @@ impl Record<'_> {
 /// The command that an agent's desk would give for an ending.
 fn last_word<'a>(known: &'a KnownState, ending: &'a Ending, talker: Option<&str>) -> Option<(&'a str, Word)> {
     match ending {
-        // A call that was shorter than its second step was answered all the same.
+        // A call that ended before `Connected` was sent still counts as answered.
         Ending::Here(decision::Outcome::Completed, Side::Customer) if !known.routing.is_callback => {
             let offer = known.routing.offers.iter().find(|offer| Some(offer.agent.as_str()) == talker)?;
             Some((&offer.agent, Word::Connected { offer: offer.id.clone() }))

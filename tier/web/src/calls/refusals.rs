@@ -32,7 +32,7 @@ struct Streak {
     count: u32,
     first_number: String,
     has_several_numbers: bool,
-    /// Whether health shows it as a problem that is more than a moment's.
+    /// Whether health shows it as a lasting problem.
     is_failing: bool,
 }
 

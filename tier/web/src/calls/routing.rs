@@ -1,4 +1,5 @@
-//! A call at the cluster. It is read there and not in the store, which lags, and may show half of a decision.
+//! Reads and changes a call's routing at the cluster. The store's copy is not used: it lags, and may show half of a
+//! decision.
 
 use crate::cluster::{Actor, Cluster, domain_of};
 use crate::{Result, Tier};
@@ -94,7 +95,7 @@ impl Routed<'_> {
         self.tier.cluster.acting(actor).call(self.id, "Supervisor/Transfer", request).await.map(drop)
     }
 
-    /// Speaks in the agent's present session.
+    /// Sends a command in the agent's current session.
     pub(super) async fn tell(&self, agent: &str, word: &Word) -> Result {
         let (method, mut request) = match word {
             Word::Accept { offer } => ("AgentDesk/Accept", json!({ "offer": offer })),

@@ -21,7 +21,7 @@ use voice::Dialer;
 
 /// Time for one attempt at the store or the cluster.
 const ATTEMPT_MAX: Duration = Duration::from_secs(10);
-/// The pause between attempts while the store or the cluster is away.
+/// The pause between attempts while the store or the cluster is unavailable.
 pub(super) const PAUSE: Duration = Duration::from_millis(500);
 
 /// A touchpoint that is enabled.
@@ -72,7 +72,7 @@ impl Board {
         let _ = self.log.try_send(entry);
     }
 
-    /// Tells administrators, in the touchpoint's log, why calls pass an agent by.
+    /// Notes in the touchpoint's log why an agent gets no calls.
     pub(super) async fn note_no_phone(&self, agent: &str) -> Result {
         let mut tx = self.tier.store.begin().await?;
         let fault = Cause::NoPhone.with(cluster_config::name(&tx, agent).await?);
@@ -86,7 +86,7 @@ pub(super) async fn in_time<T>(attempt: impl Future<Output = Result<T>>) -> Resu
     timeout(ATTEMPT_MAX, attempt).await.map_err(Problem::unavailable)?
 }
 
-/// Repeats an attempt through an outage: until its patience is over, or the tier stops.
+/// Retries through an outage, until the time limit or until the tier stops.
 pub(super) async fn persist<T, F: Future<Output = Result<T>>>(
     tier: &Tier,
     patience: Duration,

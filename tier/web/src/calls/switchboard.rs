@@ -22,7 +22,8 @@ const RENEW: Duration = Duration::from_millis(LEASE_MS as u64 / 3);
 /// A holder that cannot reach the store for this long may be the only one that cannot, and have a successor.
 const UNRENEWED_MAX: Duration = Duration::from_secs(60);
 const SWEEP_EVERY: Duration = Duration::from_secs(5);
-/// The pauses before a dialer is opened again: after a fault that may pass, such as a predecessor's port; and after any other.
+/// The pauses before a dialer is opened again: after an error that may pass, such as a predecessor's port; and after any
+/// other.
 const REOPEN_SOON: Duration = Duration::from_secs(2);
 const REOPEN_LATE: Duration = Duration::from_secs(60);
 

@@ -1,4 +1,4 @@
-//! What a request says about its visitor. None of it is proven.
+//! Reads a visitor's browser and country from a request. Neither is verified.
 
 use crate::http::Request;
 

@@ -1,13 +1,13 @@
-//! Answers of the cluster, kept for a moment so that many visitors cause few calls.
+//! Caches the cluster's responses briefly, so that many visitors cause few requests.
 
 use crate::Result;
 use std::collections::HashMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
-/// An answer serves without a new call for this time,
+/// A response is used without a new request for this long.
 const FRESH: Duration = Duration::from_secs(3);
-/// and for this time while no call can be made.
+/// It is used for this long if no request can be made.
 const STALE: Duration = Duration::from_secs(300);
 const KEPT_MAX: usize = 20_000;
 
@@ -25,7 +25,7 @@ impl<T> Default for Recent<T> {
 }
 
 impl<T: Copy> Recent<T> {
-    /// The answer about a key. One caller at a time renews it, if `may_ask` allows; the others get the former one.
+    /// The response about a key. One caller at a time renews it, if `may_ask` allows; the others get the previous one.
     pub(super) async fn get(
         &self,
         key: &str,
@@ -44,7 +44,7 @@ impl<T: Copy> Recent<T> {
             }
             entries.insert(key.to_owned(), Entry { asked_at: Instant::now(), answer: former });
         }
-        // The chat works without the cluster, so a failure only leaves the visitor without this answer.
+        // The chat works without the cluster, so a failure only leaves the visitor without this response.
         let answer = ask.await.ok().flatten();
         if let Some(entry) = self.entries().get_mut(key) {
             entry.answer = answer;

@@ -1,4 +1,4 @@
-//! The chat widget's frame and its calls. A visitor leaves no row in the store before the first message.
+//! The chat widget's frame and endpoints. A visitor leaves no row in the store before the first message.
 
 mod browser;
 mod cluster_cache;
@@ -140,7 +140,7 @@ pub(crate) async fn session(Path(key): Path<String>, mut request: Request) -> Re
     Ok(http::reply(&visitor_token::issue(&request.tier.store, &touchpoint_config, asked).await?))
 }
 
-/// The sender of a call with a valid ticket.
+/// The sender of a request with a valid token.
 struct Visitor {
     touchpoint_config: TouchpointConfig,
     ticket: Ticket,
@@ -164,7 +164,7 @@ impl Visitor {
         request.tier.limiter.take(FILES_PER_CLIENT, &request.client())
     }
 
-    /// Begins a change of its existing thread.
+    /// Starts a change of its existing thread.
     async fn lock(&self, request: &Request) -> Result<(Tx, Thread)> {
         let tx = request.tier.store.begin().await?;
         let thread = threads::lock_handle(&tx, &self.ticket.handle).await?;
@@ -183,7 +183,7 @@ pub(crate) async fn send(Path(key): Path<String>, mut request: Request) -> Resul
     write(&request, &visitor, message).await
 }
 
-/// A file by itself, ahead of its message.
+/// Uploads a file ahead of its message.
 pub(crate) async fn stream(Path(key): Path<String>, mut request: Request) -> Result<Response> {
     let visitor = Visitor::of(&mut request, &key).await?;
     visitor.count_file(&request)?;

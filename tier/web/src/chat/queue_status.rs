@@ -1,4 +1,4 @@
-//! What a visitor can expect: whether anyone is there, and the place in line.
+//! The queue status that the widget shows: whether agents are available, and the visitor's position.
 
 use super::cluster_cache::Recent;
 use crate::api::answers;
@@ -17,13 +17,13 @@ use proto::v1::queue_hours::State;
 use proto::v1::routing_client::RoutingClient;
 use proto::v1::{self, ExpectedWaitRequest};
 
-/// The calls about places that one instance makes to a domain.
+/// The rate at which one instance asks a domain for queue positions.
 const PLACES: Rate = Rate(600, "places in line");
-/// The first in line asks this often,
+/// The first visitor in the queue polls at this interval.
 const AGAIN_MS_MIN: u64 = 4_000;
-/// each further one so much later,
+/// Each further position adds this much to the interval.
 const AGAIN_MS_PER_PLACE: u64 = 200;
-/// and anyone else this often.
+/// The longest interval, which all other visitors use.
 const AGAIN_MS_MAX: u64 = 60_000;
 
 answers! {
@@ -36,7 +36,7 @@ answers! {
         awaits_place: bool,
         /// Whether the last conversation can be rated.
         asks_rating: bool,
-        /// Whether unread answers are mailed, but the visitor has left no address.
+        /// Whether unread replies are e-mailed, but the visitor has left no address.
         asks_address: bool,
         /// The time until the widget should ask again.
         again_ms: u32,
@@ -157,7 +157,7 @@ async fn place(
     let ask = |node| async move { RoutingClient::new(node).expected_wait(request.clone()).await };
     let answer =
         acting(tier, touchpoint_config, &conversation.domain).client.call(&conversation.routing, ask).await?;
-    // Without an estimate, the answer names no first queue.
+    // Without an estimate, the response names no first queue.
     let positions = answer.queues.iter().map(|queue| queue.position).chain([answer.position]);
     let saturated = |number: u64| u32::try_from(number).unwrap_or(u32::MAX);
     Ok(positions.filter(|position| *position > 0).min().map(|position| ChatPlace {

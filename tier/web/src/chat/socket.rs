@@ -1,4 +1,4 @@
-//! A visitor's socket. The widget sends its ticket, its thread and its last number once; then messages flow to it.
+//! A visitor's socket. The widget sends its token, its thread and its last number once; then messages flow to it.
 
 use super::visitor_presence::Visit;
 use super::{CALLS_PER_CLIENT, Ticket};
@@ -100,7 +100,7 @@ async fn serve(
             signalled = settings.changed() => if signalled { valid_ticket().await?; },
             _ = changes.changed() => {
                 let news = shown.advance(tier, &ticket, &mut changes).await?;
-                // After the reading, so that no message from after a ticket's end goes out.
+                // After the reading, so that no message from after a token's end goes out.
                 valid_ticket().await?;
                 socket.send(news).await?;
                 follow(visit, tier, &shown).await;
@@ -126,7 +126,7 @@ async fn follow(visit: &mut Option<Visit>, tier: &Tier, shown: &Shown) {
     }
 }
 
-/// Reads the entrance anew: new secrets, other settings and the touchpoint's deletion each end a ticket.
+/// Reads the touchpoint again: new secrets, other settings and the touchpoint's deletion each end a token.
 async fn read_ticket(tier: &Tier, key: &str, text: &str) -> Result<Ticket> {
     Ticket::read(&tier.store, &super::find(&tier.store, key).await?, text)
 }

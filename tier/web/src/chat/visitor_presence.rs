@@ -62,7 +62,7 @@ impl Visit {
         self.announce(Sighting::Gone(&self.thread)).await;
     }
 
-    /// Tells all instances, and then the windows that show the conversation.
+    /// Notifies all instances, and then the windows that show the conversation.
     async fn announce(&self, sighting: Sighting<'_>) {
         self.store.signal(sighting);
         // Those windows also read again by themselves.

@@ -1,4 +1,5 @@
-//! A visitor's ticket: the proof of access to one thread, sealed so that any instance can check it.
+//! A visitor's token, which grants access to one thread. It is encrypted, so any instance can check it. The widget's JSON
+//! calls it `ticket`.
 
 use super::identity::{self, Claims};
 use crate::api::{answers, requests};
@@ -22,7 +23,7 @@ pub(super) struct Ticket {
     expires_at: i64,
 }
 
-/// New secrets of an entrance end its tickets.
+/// New secrets of a touchpoint end its tokens.
 fn key(store: &Store, touchpoint_config: &TouchpointConfig) -> Result<Key> {
     Ok(store.tickets.derive(&touchpoint_config.secret(store)?))
 }

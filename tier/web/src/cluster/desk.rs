@@ -1,5 +1,5 @@
-//! An agent's session at the cluster. It begins at the domain's leader, resumes at another node by itself, and lives on its
-//! holder's heartbeats alone.
+//! An agent's session at the cluster. It starts at the domain's leader, resumes at another node by itself, and stays
+//! alive only through its holder's heartbeats.
 
 use super::directory;
 use crate::{Problem, Result};
@@ -43,7 +43,7 @@ pub(crate) struct State {
     pub(crate) presence: String,
     /// Offers that ring or connect, with their deadlines by this machine's clock.
     pub(crate) offers: Vec<(v1::Offer, Instant)>,
-    /// The reason for which the session ended for good.
+    /// The reason for which the session ended permanently.
     pub(crate) ended: Option<String>,
 }
 
@@ -131,7 +131,7 @@ struct Link {
     beats: mpsc::Receiver<bool>,
     beaten_at: Instant,
     cursor: Option<u64>,
-    /// Whether the present stream has had an answer.
+    /// Whether the current stream has had a response.
     answered: bool,
     /// Whether an earlier hello may have opened a session whose epoch never came back.
     hello_unanswered: bool,

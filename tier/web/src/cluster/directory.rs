@@ -1,4 +1,4 @@
-//! Domains, queues, agents and touchpoints, from the cluster's messages to the store's rows.
+//! Reads domains, queues, agents and touchpoints from the cluster, and converts them into the store's rows.
 
 use super::{Actor, Cluster, domain_of};
 use crate::{Result, Tier};

@@ -49,7 +49,7 @@ pub(super) async fn unary(
     grpc.unary(Request::new(request), path, Dynamic(method.output())).await
 }
 
-/// The codec of a call with this answer.
+/// The codec of a request with this response.
 #[derive(Clone)]
 struct Dynamic(MessageDescriptor);
 

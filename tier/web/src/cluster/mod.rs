@@ -1,4 +1,4 @@
-//! The cluster, through its public API.
+//! The tier's client of the cluster's public API.
 
 pub(crate) mod desk;
 pub(crate) mod directory;
@@ -17,19 +17,19 @@ use std::sync::{Arc, LazyLock};
 use std::time::Duration;
 use tokens::Tokens;
 
-/// All attempts of one call.
+/// All attempts of one request.
 pub(crate) const CALL_MAX: Duration = Duration::from_secs(5);
 
 static API: LazyLock<DescriptorPool> =
     LazyLock::new(|| DescriptorPool::decode(proto::DESCRIPTORS).expect("compiled descriptors"));
 
-/// Calls have no token, unless it comes from [`Self::acting`].
+/// Requests have no token, unless it comes from [`Self::acting`].
 pub(crate) struct Cluster {
     pub(crate) client: Client<Link>,
     tokens: Option<Arc<Tokens>>,
 }
 
-/// A unary call of any method.
+/// A unary request of any method.
 pub(crate) struct Call {
     method: MethodDescriptor,
     pub(crate) request: DynamicMessage,
@@ -78,7 +78,7 @@ impl Cluster {
         Self { client: self.client.acting(token.unwrap_or_default()), tokens: self.tokens.clone() }
     }
 
-    /// Makes a call at the leader of the domain that `about` names.
+    /// Makes a request at the leader of the domain that `about` names.
     pub(crate) async fn send(&self, about: &str, call: &Call) -> Result<Value> {
         let attempt = |channel, mutation: Option<proto::v1::Mutation>| {
             json::unary(channel, call.method.clone(), call.with_id(mutation.unwrap_or_default().request_id))
@@ -91,7 +91,7 @@ impl Cluster {
         self.send(about, &Call::new(method, &request)?).await
     }
 
-    /// As [`Self::call`], without the answer. Commands that a stream carries take one while they are frequent.
+    /// Like [`Self::call`], without the response. Frequent commands share a stream, if their method allows that.
     pub(crate) async fn command(&self, about: &str, method: &str, request: Value) -> Result {
         let field = match method {
             "Routing/Start" => "start",

@@ -6,11 +6,11 @@ use crate::http::CAP_MIB_MIN;
 #[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct Limits {
-    /// Calls a minute of an account's users and apps.
+    /// Requests a minute of an account's users and apps.
     pub account_calls: u32,
-    /// Calls a minute of a user.
+    /// Requests a minute of a user.
     pub user_calls: u32,
-    /// Calls a minute of an app.
+    /// Requests a minute of an app.
     pub app_calls: u32,
     /// Requests a minute from an address.
     pub address_calls: u32,
@@ -20,7 +20,7 @@ pub struct Limits {
     pub client_streams: u32,
     /// Open sockets from an address.
     pub address_streams: u32,
-    /// Connections from an address that is no proxy.
+    /// Connections from an address that is not a proxy.
     pub address_connections: u32,
     /// MiB of all requests' bodies and downloads in flight.
     pub bodies_mib: u32,

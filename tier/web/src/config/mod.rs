@@ -22,23 +22,23 @@ pub struct Config {
     pub cluster: Vec<String>,
     /// The address at which browsers reach the pages; optional on loopback.
     pub url: Option<Origin>,
-    /// Proxies whose `X-Forwarded-For` is believed.
+    /// Proxies whose `X-Forwarded-For` is trusted.
     pub proxies: Vec<Network>,
     /// Private networks that webhooks may reach.
     pub webhook_networks: Vec<Network>,
     /// The proxy of webhooks to the internet; optional.
     pub webhook_proxy: Option<access::http::Proxy>,
-    /// The account that sends the product's own mails; optional.
+    /// The account that sends the product's own e-mails; optional.
     pub smtp: Option<SystemMailer>,
-    /// The address on which voice touchpoints open their ports; `None`: the local one towards their exchange.
+    /// The address on which voice touchpoints open their ports; `None`: the local one towards their PBX.
     pub sip_listen: Option<IpAddr>,
-    /// The address at which exchanges reach this instance; `None`: the local one towards each.
+    /// The address at which PBXs reach this instance; `None`: the local one towards each.
     pub sip_address: Option<IpAddr>,
     /// The cluster's name: the audience of tokens.
     pub cluster_name: String,
     /// Authorities of the nodes' certificates; `None`: no TLS to the cluster.
     pub trust: Option<Trust>,
-    /// The key that signs tokens for the cluster; `None`: calls have no token.
+    /// The key that signs tokens for the cluster; `None`: requests have no token.
     pub signer: Option<Signer>,
     /// The mode of TLS on the tier's ports.
     pub tls: Mode,

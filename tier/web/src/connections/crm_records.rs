@@ -17,16 +17,16 @@ use tokio::time::timeout;
 
 /// A desk's wait for a search, and a search's wait for its turn.
 const PATIENCE: Duration = Duration::from_secs(4);
-/// A search goes on without its desk, so that the next look finds its result.
+/// A search continues after its desk stops waiting, so that the next request finds its result.
 const SEARCH_MAX: Duration = Duration::from_secs(20);
-/// The time for which a CRM's answer is kept.
+/// The time for which a CRM's response is kept.
 const KEPT: Duration = Duration::from_secs(60);
 /// The searches that an instance keeps, and those that it makes at once at one connection.
 const KEPT_MAX: usize = 2_000;
 const AT_ONCE_MAX: usize = 8;
 
 answers! {
-    /// The result of a look for a contact's record.
+    /// The result of searching for a contact's record.
     #[derive(Clone)]
     #[serde(tag = "kind", rename_all = "snake_case")]
     #[ts(rename = "CrmFinding")]
@@ -34,20 +34,20 @@ answers! {
         One { record: Record },
         None,
         Several,
-        /// The contact has no proven address, so the CRM was not asked.
+        /// The contact has no verified address, so the CRM was not asked.
         #[serde(rename = "unproven")]
         Unverified,
-        /// The CRM has asked for a rest.
+        /// The CRM has asked for a pause.
         Paused,
         /// The connection has reached its daily limit.
         DailyLimit,
-        /// No answer has come yet. Another look may find it.
+        /// No response has come yet. A later request may find it.
         Slow,
         Failed { cause: Cause },
     }
 }
 
-/// It takes a contact from the store to make one, so nothing leads to the search of an erased contact.
+/// A key can only be built from a stored contact, so the search for an erased contact cannot be reached.
 #[derive(Clone, PartialEq, Eq, Hash)]
 struct Key {
     contact: ContactId,

@@ -1,4 +1,4 @@
-//! The tier's use of connections.
+//! Uses connections to other systems, such as CRMs and help desks.
 
 mod crm_records;
 mod opened;

@@ -22,12 +22,12 @@ impl<'a> Opened<'a> {
         Outside { http: self.tier.to_providers(), vault: self, now: self.tier.store.now() }
     }
 
-    /// A fault as it may be stored and shown.
+    /// An error as it may be stored and shown.
     pub(crate) fn redact(&self, fault: Fault) -> Fault {
         fault.redacted(&self.connection.credentials)
     }
 
-    /// Takes the outcome of a look-up into its health, and into its pause.
+    /// Records the outcome of a look-up in the connection's health, and pauses the connection if asked to.
     pub(crate) async fn note(&self, fault: Option<&Fault>) -> Result {
         self.pause_if_asked(fault).await?;
         Ok(health::note(&self.tier.store, &self.stored.id, fault).await?)

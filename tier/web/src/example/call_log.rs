@@ -13,7 +13,7 @@ use std::collections::HashMap;
 const QUEUES_OF_AN_AGENT_MAX: usize = 64;
 
 impl Example {
-    /// Stores and sums a call log, or the part of it that the example lacks.
+    /// Stores and aggregates a call log, or the part of it that the example lacks.
     pub fn load_call_log<'a>(web: &'a Web, log: &'a CallLog) -> BoxFuture<'a, Result<Note>> {
         Box::pin(async move {
             let store = &web.tier.store;

@@ -22,13 +22,13 @@ const REACH: Duration = Duration::from_millis(700);
 
 requests! {
     pub(crate) struct SimulatedCallUse {
-        /// The phone; absent: the customer's; empty: one that withholds its number.
+        /// The phone's number. If absent it is the customer's; if empty it is withheld.
         number: Option<String>,
-        /// The number dialled, as after a menu at the exchange; optional.
+        /// The number dialled, as after a menu at the PBX; optional.
         dialled: String,
         /// The headers that such a menu adds.
         headers: Fields,
-        /// Without one it only looks.
+        /// Without an action, the request only reads the state.
         act: Option<SimulatedCallAct>,
     }
 }
@@ -95,7 +95,7 @@ fn phone_of(pbx: &Pbx, number: &str) -> Option<Phone> {
     pbx.phones().into_iter().find(|phone| phone.number == number)
 }
 
-/// Is Ana's hand at her phone.
+/// Keeps watching Ana's phone, to pick it up for her.
 pub(super) async fn attend(tier: Arc<Tier>) {
     loop {
         tokio::time::sleep(REACH).await;

@@ -1,4 +1,4 @@
-//! The simulated colleague: accepts every offer, answers, and wraps up. His simulated phone answers calls.
+//! The simulated colleague, who accepts every offer, replies, and wraps up. His simulated phone answers calls.
 
 use super::company::{COLLEAGUE, DOMAIN};
 use crate::cluster::desk::{Session, State};

@@ -1,4 +1,4 @@
-//! Simulated customers. Each has one conversation at a time, writes its next line after an answer, and comes back later.
+//! Simulated customers. Each has one conversation at a time, writes its next line after a reply, and comes back later.
 
 use crate::{Problem, Result, Tier};
 use messages::content::message::{self, Author, Draft, View};

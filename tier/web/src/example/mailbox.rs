@@ -18,7 +18,7 @@ requests! {
     pub(crate) struct SimulatedDraft {
         subject: String,
         text: String,
-        /// The id of the mail that it answers; optional.
+        /// The id of the e-mail that it answers; optional.
         answers: String,
     }
 }

@@ -1,4 +1,4 @@
-//! The ended conversations with which the example's History begins. The cluster never sees them.
+//! The ended conversations with which the example's History starts. The cluster never sees them.
 
 use super::company::{APP, COLLEAGUE, DOMAIN, ORDERS, await_copy};
 use crate::{Problem, Result, Tier};
@@ -25,7 +25,7 @@ struct Script {
 
 pub(super) async fn write(tier: &Tier) -> Result {
     let scripts: Vec<Script> = serde_json::from_str(include_str!("past.json")).map_err(Problem::invalid)?;
-    // Answers bear the agent's name, which the store learns from the cluster's events.
+    // Replies bear the agent's name, which the store learns from the cluster's events.
     await_copy(tier, COLLEAGUE).await?;
     for script in scripts {
         play(tier, script).await?;

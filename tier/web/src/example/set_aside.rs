@@ -1,4 +1,4 @@
-//! Mails that the example company has set aside. One of them is worth releasing.
+//! E-mails that the example company has set aside. One of them is worth releasing.
 
 use super::company;
 use crate::{Result, Tier};

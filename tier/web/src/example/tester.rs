@@ -1,4 +1,4 @@
-//! The simulated customer as the other side of a round trip.
+//! Finds the simulated customer who replies in a round-trip test.
 
 use super::phone::CUSTOMER_NUMBER;
 use crate::Tier;

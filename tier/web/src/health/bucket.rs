@@ -1,4 +1,5 @@
-//! Tells the operator whether the bucket works. Readiness does not depend on it: new files become rows meanwhile.
+//! Checks the file bucket and reports its outages. Readiness does not depend on it: new files go to the database
+//! meanwhile.
 
 use crate::Tier;
 use std::time::Duration;

@@ -1,4 +1,5 @@
-//! Whether this instance can store a message. The cluster is left out: customers can write while it is away.
+//! The readiness check: whether this instance can store a message. The cluster is not checked, because customers can
+//! write while it is down.
 
 mod bucket;
 

@@ -1,4 +1,4 @@
-//! The cap on all bodies in flight, in both directions, and the clients who share it.
+//! The memory budget for all request and response bodies in flight, and each client's share of it.
 
 use crate::{Problem, Result};
 use access::budget::{Budget, Room, SMALL_BYTES_MAX};
@@ -24,7 +24,7 @@ const _: () = {
 };
 
 const RETRY: Duration = Duration::from_secs(1);
-/// Pictures in a page cannot retry, so a download waits for room.
+/// Images in a page cannot retry, so a download waits for room.
 const DOWNLOAD_WAIT_MAX: Duration = Duration::from_secs(10);
 
 /// The holder of a share of the cap.
@@ -44,7 +44,7 @@ enum Kind {
 }
 
 impl Client {
-    /// A visitor, a provider or a stranger. Tickets cost nothing, so the address counts.
+    /// A visitor, a provider or an unknown sender. Anyone can get a visitor's token, so the IP address counts.
     pub(super) fn address(address: String) -> Self {
         Self { account: String::new(), kind: Kind::Address, key: address }
     }

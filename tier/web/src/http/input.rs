@@ -1,4 +1,4 @@
-//! The JSON of a call or of a socket's message.
+//! The JSON of a request or of a socket's message.
 
 use super::{BODY_MAX, VALUES_MAX};
 use crate::{Problem, Result};

@@ -1,4 +1,4 @@
-//! The server, and the parts that all requests share.
+//! The HTTP server, and the parts that all endpoints share.
 
 pub(crate) mod assets;
 mod body_budget;
@@ -30,7 +30,7 @@ use axum::response::{IntoResponse, Response};
 use serde::Serialize;
 use std::time::Duration;
 
-/// From a request's head to its answer's head.
+/// From a request's head to its response's head.
 pub(crate) const REQUEST_MAX: Duration = Duration::from_secs(120);
 const PROXY_WARNING_EVERY: Duration = Duration::from_secs(3_600);
 

@@ -1,4 +1,4 @@
-//! The limits of one instance, as refusals that say when to try again.
+//! The rate limits of one instance. A refusal says when to try again.
 
 use crate::{Problem, Result};
 use access::limit::{self, Slot, Slots};
@@ -7,7 +7,7 @@ use std::time::Duration;
 const MINUTE: Duration = Duration::from_secs(60);
 const SLOT_RETRY: Duration = Duration::from_secs(3);
 
-/// So many a minute, all at once if need be.
+/// A number of requests per minute, which may all come in one burst.
 #[derive(Clone, Copy)]
 pub(crate) struct Rate(pub(crate) u32, pub(crate) &'static str);
 

@@ -93,7 +93,7 @@ impl Request {
         address(&self.tier, &self.peer, &self.head)
     }
 
-    /// Whether it comes from a proxy whose headers are believed.
+    /// Whether it comes from a proxy whose headers are trusted.
     pub(crate) fn is_through_proxy(&self) -> bool {
         Network::any_has(&self.tier.config.proxies, self.peer.address.ip())
     }

@@ -124,7 +124,7 @@ impl Drop for Incoming {
 /// A body's bytes as they come, for as long as they keep coming.
 struct Chunks {
     body: Body,
-    /// The wait for the sender in the present step. The time in which the store writes does not count.
+    /// The wait for the sender in the current step. The time in which the store writes does not count.
     waited: Duration,
     step_bytes: usize,
 }

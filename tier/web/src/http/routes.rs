@@ -1,4 +1,4 @@
-//! The routes, and the guard around them.
+//! The table of routes, and the middleware that limits requests and sets default headers.
 
 use super::upload::UPLOAD_MAX;
 use super::{Port, REQUEST_MAX, Request, admit, assets, no_such_call};
@@ -40,7 +40,7 @@ pub(super) fn router(tier: &Arc<Tier>, port: Port) -> Router {
         .with_state(Arc::clone(tier))
 }
 
-/// Over HTTP/2 a socket begins with `CONNECT`.
+/// Over HTTP/2 a socket starts with `CONNECT`.
 fn of_customers() -> Router<Arc<Tier>> {
     Router::new()
         .route("/assets/{version}/{*name}", get(assets::file))
@@ -88,7 +88,7 @@ async fn unknown(_: Request) -> Problem {
     no_such_call()
 }
 
-/// A path means the same with a slash at its end, or with several at its beginning.
+/// A path means the same with a slash at its end, or with several at its start.
 pub(super) fn trim_slashes(uri: &mut Uri) {
     let path = uri.path().trim_matches('/');
     if path.len() + 1 >= uri.path().len() {
@@ -102,7 +102,7 @@ pub(super) fn trim_slashes(uri: &mut Uri) {
     }
 }
 
-/// Counts a request, limits its time, and gives its answer the safe default headers.
+/// Counts a request, limits its time, and gives its response the safe default headers.
 async fn guard(
     State((tier, time_max)): State<(Arc<Tier>, Duration)>,
     Extension((peer, port)): Extension<(Peer, Port)>,

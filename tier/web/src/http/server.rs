@@ -1,4 +1,4 @@
-//! A port's connections, and their deadlines.
+//! Accepts a port's HTTP connections, and enforces their timeouts.
 
 use super::{Port, routes};
 use crate::Tier;
@@ -19,7 +19,7 @@ const FIRST_HEAD_MAX: Duration = Duration::from_secs(15);
 /// Includes the idle time before a request, so it is above the 60 s for which proxies keep connections.
 const HEAD_MAX: Duration = Duration::from_secs(75);
 const HEAD_BYTES_MAX: u32 = 64 << 10;
-/// The part of an answer that a stream keeps for a stalled reader.
+/// The part of a response that a stream keeps for a stalled reader.
 const SEND_BUFFER_BYTES_MAX: usize = 64 << 10;
 const STREAMS_MAX: u32 = 256;
 

@@ -37,7 +37,7 @@ pub(crate) enum Heard {
     Silence,
 }
 
-/// Lets a browser's signs of typing pass once a second, since each goes to all instances.
+/// Passes on a browser's typing indicators at most once a second, because each goes to all instances.
 #[derive(Default)]
 pub(crate) struct Throttle(Option<Instant>);
 
@@ -125,7 +125,7 @@ impl Socket {
         timeout(SEND_MAX, self.inner.send(frame)).await.map_err(gone)?.map_err(gone)
     }
 
-    /// Tells the page of an end that reconnecting cannot mend.
+    /// Closes the socket with an error that reconnecting cannot fix.
     pub(crate) async fn close(&mut self, outcome: Result) {
         if let Some(problem) = outcome.err().filter(|problem| !problem.is_passing()) {
             let _ = self.send(serde_json::json!({ "type": "refused", "problem": problem.refusal() })).await;

@@ -1,4 +1,4 @@
-//! Large answers. They go out in small pieces, so that their memory is freed when the reader stalls.
+//! Large responses. They go out in small pieces, so that their memory is freed when the reader stalls.
 
 use access::budget::{Room, SMALL_BYTES_MAX};
 use axum::body::{Body, Bytes};
@@ -20,7 +20,7 @@ const PIECE_BYTES: usize = 32 << 10;
 const PIECE_MAX: Duration = Duration::from_secs(30);
 const ANSWER_MAX: Duration = Duration::from_secs(900);
 
-/// Puts an answer that is in memory under the cap: in `room`, if it was taken ahead.
+/// Puts a response that is in memory under the cap: in `room`, if it was taken ahead.
 pub(crate) async fn paced(
     answer: Response,
     bodies: &Bodies,
@@ -52,7 +52,7 @@ pub(super) fn in_pieces(
     trailers: Option<HeaderMap>,
     room: Room,
 ) -> Body {
-    // `None` marks the end; without the mark the answer was given up.
+    // `None` marks the end; without the mark the response was given up.
     let (feed, fed) = mpsc::channel(1);
     tokio::spawn(timeout(ANSWER_MAX, async move {
         let _room = room;

@@ -18,24 +18,23 @@ use tokio::io::{AsyncReadExt, AsyncSeekExt};
 const ACTOR: &str = "command line";
 
 /// An import by an operator.
+#[allow(missing_docs, reason = "the names say it all")]
 pub struct Import<'a> {
-    /// The way to the cluster, which only people need.
+    /// The connection to the cluster, which only an import of people needs.
     pub config: &'a Config,
-    /// The store.
     pub store: &'a Store,
     /// The domain of the people or templates. Contacts belong to its account.
     pub domain: &'a Domain,
     /// The content of the file.
     pub kind: Kind,
-    /// The choices.
     pub options: Options,
     /// Whether nothing is stored.
     pub is_dry_run: bool,
 }
 
-/// The news of a part of the file.
+/// The result of one part of the file.
+#[allow(missing_docs, reason = "the names say it all")]
 pub struct Progress {
-    /// Its rows.
     pub rows: Vec<Row>,
     /// Notes on the reading. Each kind comes once in a file.
     pub notes: Vec<Problem>,

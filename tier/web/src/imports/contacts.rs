@@ -1,4 +1,4 @@
-//! Rows of contacts. A row adds addresses and sets values; it removes nothing.
+//! Imports rows of contacts. A row adds addresses and sets values; it removes nothing.
 
 use super::report::Changes;
 use super::shared_addresses::{self, Holder};
@@ -42,7 +42,7 @@ pub(super) async fn run(
             part.rows.push(row);
         }
         if !writes.is_empty() && store(job, &writes).await.is_err() {
-            // Somebody changed a contact meanwhile. Alone, each row gets its own cause.
+            // A contact was changed meanwhile. Storing the rows one by one gives each its own error.
             for write in writes.chunks(1) {
                 store(job, write).await.or_else(|problem| part.rows[write[0].0].refuse(problem))?;
             }
@@ -192,7 +192,7 @@ fn only_contact(mut holders: Vec<Holder>, given: &Values) -> Result<Option<Conta
     Ok(found.map(|holder| holder.root))
 }
 
-/// Two customers may share a phone, and an id may have lost its zeros. A second id would open one's past to the other.
+/// Two customers may share a phone, and an id may have lost its zeros. A second id would show one's history to the other.
 fn check_id(present: &Values, given: &Values) -> Result {
     let is_id = |address: &&Address| address.kind == Kind::Id;
     let Some(own) = present.addresses.iter().find(is_id) else { return Ok(()) };

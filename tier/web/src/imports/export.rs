@@ -78,7 +78,7 @@ async fn texts(store: &Store, domain: &str) -> Result<Parts> {
     Ok(whole(csv([["name", "collection", "channel", "language", "text"]])).chain(rows).boxed())
 }
 
-/// The contacts are read twice: their fields are sealed, and the header must name them all.
+/// The contacts are read twice: their fields are encrypted, and the header must name them all.
 async fn contacts(store: Store, account: String) -> Result<Parts> {
     let mut fields = BTreeSet::new();
     let mut after = Some(String::new());

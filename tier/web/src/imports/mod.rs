@@ -74,7 +74,7 @@ pub struct Options {
     pub keep_columns: bool,
 }
 
-/// Whether rows are only judged, or also stored.
+/// Whether rows are only checked, or also stored.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Step {
     Preview,
@@ -121,7 +121,7 @@ impl Job<'_> {
         Ok(part)
     }
 
-    /// The import's one entry in the audit log: that of its former part, or a new one.
+    /// The import's one entry in the audit log: that of its previous part, or a new one.
     pub(crate) async fn audit_entry(&self, former: &str, file: &str) -> Result<String> {
         let action = format!("import/{}", self.kind.word());
         let subject = format!("{}, {file:.*}", self.domain.id, limits::NAME_MAX);

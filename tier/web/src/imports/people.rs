@@ -1,4 +1,4 @@
-//! Rows of people. The e-mail address names a person, and an empty cell keeps the present value.
+//! Imports rows of people. The e-mail address identifies a person, and an empty cell keeps the current value.
 
 use super::report::{Changes, shown};
 use super::sheet::{Column, Record, tidy, word_of};

@@ -1,4 +1,4 @@
-//! What an import says of each row.
+//! The report of an import: the outcome of each row.
 
 use super::sheet::Record;
 use crate::{Problem, Result};
@@ -11,12 +11,12 @@ const SHOWN_MAX: usize = 300;
 
 /// A row of a file, and its effect.
 #[derive(Debug)]
+#[allow(missing_docs, reason = "the names say it all")]
 pub struct Row {
     /// Its first line in the file, from 1.
     pub line: u32,
     /// The name by which a reader knows it.
     pub name: String,
-    /// Its effect.
     pub outcome: Outcome,
     /// The values of the row that are left out, each with its reason.
     pub notes: Vec<Problem>,
@@ -41,12 +41,12 @@ pub enum Outcome {
 /// A value that a row sets.
 #[derive(Debug, Clone, serde::Serialize, ts_rs::TS)]
 #[ts(rename = "ImportChange")]
+#[allow(missing_docs, reason = "the names say it all")]
 pub struct Change {
     /// The title of its column in an export.
     pub column: String,
     /// Empty if there was none.
     pub before: String,
-    /// The new value.
     pub after: String,
 }
 

@@ -1,4 +1,4 @@
-//! Rows of templates: one for each text. A row adds or replaces a text; the template's other texts stay.
+//! Imports rows of reply templates, one for each text. A row adds or replaces a text; the template's other texts stay.
 
 use super::report::{Changes, shown};
 use super::sheet::{Column, Record, tidy, word_of};
@@ -82,7 +82,7 @@ fn judge(all: &mut Vec<Template>, record: &Record, row: &mut Row, seen: &mut See
         Some(present) if tidy(&present.text) == text.text => row.outcome = Outcome::Unchanged,
         Some(present) => {
             changes.compare("text", &present.text, &text.text);
-            // The formatted form would go on saying the former words.
+            // Otherwise the formatted version would keep the old text.
             changes.compare("formatting", &present.html, "");
             text.language = present.language;
             row.outcome = changes.outcome(false);

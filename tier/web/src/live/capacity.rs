@@ -1,6 +1,6 @@
-//! Free places: the conversations that an agent can still be offered, by the cluster's rules of capacity.
+//! Spare capacity: the conversations that an agent can still be offered, by the cluster's capacity rules.
 //!
-//! Skills, exclusions and reservations depend on the conversation, and are not looked at.
+//! Skills, exclusions and reservations depend on the conversation, and are ignored.
 
 use crate::Result;
 use crate::cluster::{Cluster, directory};
@@ -16,11 +16,12 @@ const POINTS_MAX: u32 = 100;
 #[derive(Debug, Clone, Default, PartialEq, serde::Serialize, ts_rs::TS)]
 #[ts(rename = "AgentLoad")]
 pub(crate) struct Load {
-    /// Those that ring too.
+    /// Includes those that are only offered.
     conversations: usize,
     points: u32,
     capacity: u32,
-    /// The places for each channel that it takes, if only that one came. None while it is not available.
+    /// The spare capacity for each of the agent's channels, if only that channel came. None while the agent is
+    /// unavailable.
     places: BTreeMap<Channel, u32>,
 }
 
@@ -30,7 +31,7 @@ struct Work {
     points: u32,
 }
 
-/// The reason why an agent cannot begin a conversation.
+/// The reason why an agent cannot start a conversation.
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) enum Shortage {
     /// It does not handle the channel.

@@ -1,4 +1,4 @@
-//! Today in a time zone, beside the same day a week before.
+//! The live view's chart of today, compared with the same day a week before.
 
 use super::table::{Keyed, Table};
 use crate::{Problem, Result};
@@ -14,7 +14,7 @@ use std::sync::Arc;
 
 const HALF_HOURS: usize = 48;
 
-/// The legs of a queue and channel, by the half hour that clocks read at their beginning.
+/// The segments of a queue and channel, by the local half hour in which they started.
 #[derive(Debug, Clone, PartialEq, serde::Serialize, ts_rs::TS)]
 #[ts(rename = "LiveCurve")]
 pub(super) struct Curve {
@@ -40,7 +40,7 @@ pub(super) struct Day {
 }
 
 impl Day {
-    /// The next state. The former day is read once. A zone that is not known counts as UTC.
+    /// The next state. The previous day is read once. A zone that is not known counts as UTC.
     pub(super) async fn next(&self, store: &Store, domain: &str, zone: &str) -> Result<Self> {
         let zone = &TimeZone::get(zone).unwrap_or(TimeZone::UTC);
         let date = zone.to_datetime(instant(store.now())?).date();
@@ -75,7 +75,7 @@ fn span_of(date: Date, zone: &TimeZone) -> Result<Range<i64>> {
     Ok(beginning(date).map_err(Problem::invalid)?..beginning(next).map_err(Problem::invalid)?)
 }
 
-/// An hour that the clocks repeat is added to itself.
+/// An hour that repeats at the end of summer time is added to its first occurrence.
 fn curves(arrivals: Vec<Arrivals>, zone: &TimeZone) -> Result<Vec<Curve>> {
     let mut curves = BTreeMap::new();
     for Arrivals { queue, channel, began_at, arrived, abandoned } in arrivals {

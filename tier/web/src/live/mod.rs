@@ -1,7 +1,7 @@
-//! The live view's picture of a domain, computed once for all who watch it at this instance.
+//! The live view's snapshot of a domain, computed once for all viewers at this instance.
 //!
-//! A domain has a board while it has watchers. The board's task computes a picture with the parts that they wish
-//! for, and each watcher sends its page the rows that have changed and that it may see.
+//! A domain has a publisher while it has viewers. The publisher's task computes a snapshot with the parts that they have
+//! selected. Each viewer then sends its page the rows that have changed and that it may see.
 
 pub(crate) mod capacity;
 mod day;

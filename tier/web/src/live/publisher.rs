@@ -1,4 +1,4 @@
-//! The boards of the domains that are watched, and the pace of their pictures.
+//! Publishes the snapshots of each watched domain, at an interval that adapts to their cost.
 
 use super::snapshot::{Snapshot, Wish};
 use super::snapshot_builder::SnapshotBuilder;
@@ -13,7 +13,7 @@ use std::time::Duration;
 use tokio::sync::{Notify, watch};
 use tokio::time::{Instant, sleep};
 
-/// The pause after a picture is a multiple of the time that it took, within these bounds.
+/// The pause after a snapshot is a multiple of the time that it took, within these bounds.
 const PAUSE_MIN: Duration = Duration::from_secs(1);
 const PAUSE_MAX: Duration = Duration::from_secs(5);
 const PAUSE_FACTOR: u32 = 10;
@@ -27,7 +27,7 @@ fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
-/// The watchers' side of a board's task.
+/// What the viewers currently ask of a publisher's task.
 #[derive(Default)]
 struct Demand {
     wishes: Mutex<Vec<Weak<Wish>>>,
@@ -49,7 +49,7 @@ impl Demand {
     }
 }
 
-/// Its watchers hold it, and its task ends with the last of them.
+/// Its viewers hold it, and its task ends with the last of them.
 struct Publisher {
     demand: Arc<Demand>,
     pictures: watch::Receiver<Arc<Snapshot>>,
@@ -73,7 +73,7 @@ impl Default for Publishers {
 }
 
 impl Publishers {
-    /// Brings a domain's next picture forward, if somebody watches.
+    /// Brings a domain's next snapshot forward, if it has viewers.
     pub(crate) fn nudge(&self, domain: &str) {
         if let Some(board) = lock(&self.by_domain).get(domain).and_then(Weak::upgrade) {
             board.demand.nudges.notify_one();
@@ -81,7 +81,7 @@ impl Publishers {
     }
 }
 
-/// One watcher's place at a board.
+/// One viewer's subscription to a publisher.
 pub(crate) struct Watch {
     board: Arc<Publisher>,
     pictures: watch::Receiver<Arc<Snapshot>>,
@@ -107,7 +107,7 @@ impl Watch {
         self.pictures.mark_changed();
     }
 
-    /// The newest sight that it has not had: a slow reader skips some. Safe to cancel.
+    /// Waits for the viewer's part of the newest snapshot. A slow reader skips some. Safe to cancel.
     pub(crate) async fn next(&mut self) -> Result<ViewerFilter> {
         loop {
             self.pictures.changed().await.map_err(|_| Problem::unavailable("the live view has stopped"))?;
@@ -118,7 +118,7 @@ impl Watch {
     }
 }
 
-/// Without the store no picture comes, and pages tell their age.
+/// While the store is down no snapshot is published, and pages show the age of their last one.
 async fn keep(tier: Arc<Tier>, domain: Domain, demand: Arc<Demand>, pictures: watch::Sender<Arc<Snapshot>>) {
     let mut directory = tier.store.overhear(Topic::Directory(&domain.id));
     let mut builder = SnapshotBuilder::new(Arc::clone(&tier), domain);

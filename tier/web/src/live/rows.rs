@@ -1,4 +1,4 @@
-//! The rows of a picture, from the store's and the cluster's.
+//! Builds the rows of a snapshot from the data of the store and the cluster.
 
 use super::capacity::{self, Rules};
 use super::table::Keyed;
@@ -51,7 +51,7 @@ pub(super) struct Agent {
     presence: String,
     /// The last change of those two.
     since: Option<i64>,
-    /// Absent while the cluster has not told it.
+    /// Absent until the cluster has reported it.
     load: Option<capacity::Load>,
 }
 
@@ -62,14 +62,14 @@ pub(super) struct Touchpoint {
     name: String,
     channel: Channel,
     pub(super) queues: Vec<String>,
-    /// Its worst present failure.
+    /// Its worst current failure.
     failure: Option<Failure>,
     /// Its jobs that are late, and those that were given up.
     late: i64,
     given_up: i64,
 }
 
-/// Without the provider's words, which are for administrators.
+/// It omits the provider's error message, which is for administrators.
 #[derive(Debug, Clone, PartialEq, Serialize, TS)]
 #[ts(rename = "LiveFailure")]
 struct Failure {

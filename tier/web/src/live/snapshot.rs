@@ -1,4 +1,4 @@
-//! A domain at one moment, with the parts that its watchers wish for.
+//! A domain at one moment, with the parts that its viewers have selected.
 
 use super::day::Day;
 use super::rows::{Agent, Queue, Touchpoint};
@@ -15,7 +15,7 @@ use std::collections::HashMap;
 use std::sync::Arc;
 use ts_rs::TS;
 
-/// The period of the queues' tallies.
+/// The period of the queues' totals.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash, Deserialize, TS)]
 #[ts(rename = "LivePeriod")]
 pub(crate) enum Period {
@@ -43,17 +43,17 @@ impl Period {
     }
 }
 
-/// The parts of a picture in which watchers differ. Equal parts are computed once.
+/// The parts of a snapshot in which viewers differ. Equal parts are computed once.
 #[derive(Debug, Clone)]
 pub(crate) struct Wish {
     /// The time zone of "today".
     pub(crate) zone: String,
     pub(crate) period: Period,
-    /// The list of conversations, within the watcher's rights; optional.
+    /// The list of conversations, within the viewer's rights; optional.
     pub(crate) list: Option<Filter>,
 }
 
-/// The age of a picture's sources.
+/// The age of a snapshot's sources.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Serialize, TS)]
 #[ts(rename = "LiveStatus")]
 pub(super) struct Status {
@@ -63,11 +63,11 @@ pub(super) struct Status {
     pub(super) lag_ms: i64,
     /// The number of late jobs.
     pub(super) delayed: i64,
-    /// Without the cluster's answer, loads and service levels are missing.
+    /// Without the cluster's response, loads and service levels are missing.
     pub(super) has_routing: bool,
 }
 
-/// The parts that all watchers get.
+/// The parts that all viewers get.
 #[derive(Clone, Default)]
 pub(super) struct Common {
     pub(super) status: Status,

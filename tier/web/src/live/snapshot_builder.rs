@@ -1,4 +1,4 @@
-//! The computation of a domain's pictures.
+//! The computation of a domain's snapshots.
 
 use super::rows::{self, Routing};
 use super::snapshot::{Common, Figures, List, Snapshot, Status, Wish};
@@ -15,7 +15,7 @@ use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::{Instant, timeout};
 
-/// A picture does not wait longer for the cluster.
+/// A snapshot does not wait longer for the cluster.
 const ROUTING_MAX: Duration = Duration::from_secs(3);
 /// Figures serve for this many times as long as they took, up to a limit.
 const FIGURES_LIFE_FACTOR: u32 = 100;
@@ -32,7 +32,7 @@ impl SnapshotBuilder {
         Self { tier, domain, figures_due: Instant::now() }
     }
 
-    /// The picture after a former one, with which it shares the tables that have not changed.
+    /// The snapshot after a previous one, with which it shares the tables that have not changed.
     pub(super) async fn build(&mut self, former: &Snapshot, wishes: &[Arc<Wish>]) -> Result<Snapshot> {
         let common = self.common(&former.common).await?;
         let lists = self.lists(&former.lists, wishes).await;
@@ -65,7 +65,7 @@ impl SnapshotBuilder {
         })
     }
 
-    /// Until they are due, only those of new wishes are read.
+    /// Until they are due, only those of new selections are read.
     async fn figures(&self, former: &Figures, wishes: &[Arc<Wish>], are_due: bool) -> Result<Figures> {
         let (store, domain) = (&self.tier.store, &self.domain.id);
         let mut figures = if are_due {

@@ -1,4 +1,4 @@
-//! Rows that know which of them have changed, so that a watcher's work grows with the changes and not with the rows.
+//! Rows that know which of them have changed, so that a viewer's work grows with the changes and not with the rows.
 
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
@@ -54,7 +54,7 @@ impl<Row: Keyed> Table<Row> {
         self.rows.get(key)
     }
 
-    /// The changes since any former state, for a reader who sees only some rows. `None` without any.
+    /// The changes since any previous state, for a reader who sees only some rows. `None` without any.
     pub(super) fn since(&self, former: &Self, sees: impl Fn(&Row) -> bool) -> Option<Rows<Row>> {
         if self.serial == former.serial {
             return None;

@@ -1,4 +1,4 @@
-//! One watcher's part of a picture, and the changes that its page gets.
+//! One viewer's part of a snapshot, and the changes that its page gets.
 
 use super::day::{Curve, Day};
 use super::rows::{Agent, Queue, Touchpoint};
@@ -12,7 +12,7 @@ use messages::reporting::live::recent_totals::{AgentTally, QueueTally};
 use messages::self_service::runs::Census;
 use std::sync::Arc;
 
-/// The queues that a watcher is bound to; empty: all.
+/// The queues that a viewer is bound to; empty: all.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Rights<'a>(pub(crate) &'a [String]);
 
@@ -26,7 +26,7 @@ impl Rights<'_> {
     }
 }
 
-/// The tables of one wish. The default is that of a page which has nothing yet.
+/// The tables of one selection. The default is that of a page which has nothing yet.
 #[derive(Default)]
 pub(crate) struct ViewerFilter {
     common: Common,
@@ -36,7 +36,7 @@ pub(crate) struct ViewerFilter {
     list: List,
 }
 
-/// A page's news. A part without changes is null.
+/// An update for a page. A part without changes is null.
 #[derive(serde::Serialize, ts_rs::TS)]
 #[ts(rename = "LiveChanges")]
 pub(crate) struct Changes {
@@ -57,7 +57,7 @@ pub(crate) struct Changes {
 }
 
 impl ViewerFilter {
-    /// `None` if the picture is older than the wish.
+    /// `None` if the snapshot is older than the selection.
     pub(super) fn of(snapshot: &Snapshot, wish: &Wish) -> Option<Self> {
         let day = snapshot.figures.days.get(&wish.zone)?;
         let queue_tallies = match wish.period {
@@ -77,7 +77,7 @@ impl ViewerFilter {
         })
     }
 
-    /// The changes for a page that has a former sight under the same rights.
+    /// The changes for a page that shows an earlier snapshot under the same rights.
     pub(crate) fn since(&self, former: &Self, rights: Rights<'_>) -> Changes {
         let (now, then) = (&self.common, &former.common);
         let (day, former_day) = (&self.day, &former.day);

@@ -1,4 +1,4 @@
-//! A person's desk: the cluster's agent.
+//! Creates, changes and deletes a person's desk, which is an agent at the cluster.
 
 use super::{Office, desk_elsewhere};
 use crate::Result;

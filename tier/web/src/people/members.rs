@@ -41,7 +41,7 @@ impl Office<'_> {
         Ok(members)
     }
 
-    /// Creates or updates a member. An agent gets a desk, and so does anybody with queues.
+    /// Creates or updates a member. An agent gets a desk, and so does anyone with queues.
     pub(crate) async fn put(&self, member: &Member) -> Result {
         let former = self.user_with(&member.email).await?;
         let mut user = User { name: limits::required("name", &member.name)?, ..former.clone() };

@@ -25,7 +25,7 @@ use tokio::time::{Instant, sleep};
 const COPY_WAIT_MAX: Duration = Duration::from_secs(8);
 const COPY_POLL: Duration = Duration::from_millis(15);
 
-/// The people of one domain, for the time of one call or import.
+/// Changes the people of one domain, for the duration of one request or import.
 pub(crate) struct Office<'a> {
     store: &'a Store,
     /// It acts as an administrator.

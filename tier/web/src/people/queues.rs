@@ -1,4 +1,4 @@
-//! Many queues at once.
+//! Lists a domain's queues, and creates many at once.
 
 use super::Office;
 use crate::Result;

@@ -1,4 +1,4 @@
-//! The secret addresses at which a provider fetches the files of an answer, as for MMS.
+//! The secret URLs at which a provider fetches the files of a reply, as for MMS.
 
 use crate::http::{Request, download};
 use crate::{Problem, Result, Tier};

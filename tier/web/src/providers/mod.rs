@@ -1,4 +1,4 @@
-//! A touchpoint's provider, opened with its credentials.
+//! The tier's side of providers such as Twilio and Meta: opening one with its credentials, and serving its requests.
 
 pub(crate) mod file_links;
 pub(crate) mod template_cache;
@@ -38,12 +38,12 @@ impl Opened {
         Ok(Self { provider, credentials })
     }
 
-    /// A fault as it may be stored and shown.
+    /// An error as it may be stored and shown.
     pub(crate) fn redact(&self, fault: Fault) -> Fault {
         fault.redacted(&self.credentials)
     }
 
-    /// The refusal of a user's call that needed the provider. Pages do not repeat it by themselves.
+    /// The refusal of a user's request that needed the provider. Pages do not repeat it by themselves.
     pub(crate) fn problem(&self, fault: Fault) -> Problem {
         let Fault { cause, detail, .. } = self.redact(fault);
         Problem::new(tonic::Code::FailedPrecondition, "PROVIDER", detail).about(cause.word())

@@ -13,7 +13,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 const BYTES_MAX: usize = 64 << 20;
 /// Counted for each list on top of its templates, which limits the number of lists too.
 const ENTRY_BYTES: usize = 16 << 10;
-/// The least pause after a failed read, with and without a former list to use meanwhile.
+/// The least pause after a failed read, with and without a previous list to use meanwhile.
 const PAUSE_WITH_LIST_MS: i64 = 60_000;
 const PAUSE_WITHOUT_LIST_MS: i64 = 5_000;
 /// Meta counts these reads by the hour.

@@ -1,11 +1,11 @@
-//! The tier's part of `docs/reference/access.md`, which `tests/table.test.js` walks.
+//! Generates and checks the tier's part of `docs/reference/access.md`.
 
 use super::settings::audit;
 use super::{CALLS, cluster_proxy};
 use messages::staff::users::Role;
 
 const PAGE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/reference/access.md");
-/// Routes without a list in the code, and whether they are audited. Screens share one page, whose data comes by calls.
+/// Routes that no table in the code lists, and whether they are audited. All screens share one page.
 const ROUTES: &[(&str, Role, bool)] = &[
     (
         "/ /desk /live /history /reports /contacts /admin /api/socket /api/download/file /api/download/original /api/html",

@@ -27,7 +27,7 @@ pub(super) const METHODS: &[(Role, &str, &str)] = &[
     (Role::Administrator, "Admin", "ListTouchpoints CreateTouchpoint UpdateTouchpoint DeleteTouchpoint"),
 ];
 
-/// The fields by which the cluster finds a call's domain. It refuses ids of other domains deeper in a request.
+/// The fields by which the cluster finds a request's domain. It refuses ids of other domains deeper in a request.
 const SUBJECTS: [&str; 6] = ["id", "queue", "agent", "touchpoint", "conversation", "offer"];
 
 /// The least role that may call a method.
@@ -91,7 +91,7 @@ async fn check_no_call(caller: &Caller, routing: &str) -> Result {
     Ok(())
 }
 
-/// The cluster can go on with the conversations of a deleted touchpoint, but their messages cannot.
+/// The cluster can continue with the conversations of a deleted touchpoint, but their messages cannot.
 async fn check_unused(caller: &Caller, touchpoint: &str) -> Result {
     match messages::conversations::routing_events::carried_at(caller.store(), &caller.domain.id, touchpoint)
         .await?

@@ -1,4 +1,4 @@
-//! Calls about connections, and about a contact's record at one of them.
+//! The endpoints for connections, and about a contact's record at one of them.
 
 use crate::api::{Id, Nothing, answers, requests};
 use crate::connections::{Finding, Opened, Records};
@@ -67,7 +67,7 @@ answers! {
         /// One of the two is present.
         failure: Option<JobError>,
         tested: Option<Tested>,
-        /// The identifiers of the exchange that has failed.
+        /// The identifiers of the request that failed.
         trace: Option<Trace>,
         /// The failures of real traffic that remain although the test has passed.
         unresolved: Vec<JobError>,
@@ -130,7 +130,7 @@ pub(crate) async fn own(caller: &Caller, id: &str) -> Result<Connection> {
     if connection.domain == caller.domain.id { Ok(connection) } else { Err(Problem::unknown("connection")) }
 }
 
-/// Ends the waits of a connection's jobs, whose cause may be mended.
+/// Ends the waits of a connection's jobs, whose cause may be fixed.
 pub(crate) async fn hasten(caller: &Caller, id: &str) -> Result {
     failures::hasten(caller.store(), Selection { destination: id, ..Selection::default() }).await?;
     Ok(())

@@ -1,4 +1,4 @@
-//! The table of the staff's calls.
+//! The table of the staff's endpoints.
 
 use super::auth::passwords;
 use super::contacts::personal_data;
@@ -30,7 +30,7 @@ pub(super) struct Call {
     pub(super) declare: fn(&mut Types),
 }
 
-/// A handler's signature gives the types of its call.
+/// A handler's signature gives the types of its endpoint.
 #[cfg(test)]
 fn declare<Request: ts_rs::TS + 'static, Answer: ts_rs::TS + 'static>(
     types: &mut Types,
@@ -52,7 +52,7 @@ macro_rules! calls {
     };
 }
 
-/// Every call at `POST /api/NAME`, by the least role that may make it. [`super::cluster_proxy`] has the cluster's.
+/// Every endpoint at `POST /api/NAME`, by the lowest role that may use it. [`super::cluster_proxy`] has the cluster's.
 pub(super) const CALLS: &[Call] = calls! {
     Agent:
         "agents" => live::agents,

@@ -1,4 +1,4 @@
-//! The pages of agents, supervisors and administrators, and their calls.
+//! The endpoints for agents, supervisors and administrators, with a module for each screen.
 
 #[cfg(test)]
 mod access_table;
@@ -38,7 +38,7 @@ answers! {
     /// The facts that all screens use.
     struct Directory {
         user: User,
-        /// The user's signature for letters, as HTML.
+        /// The user's signature for e-mails, as HTML.
         signature: String,
         /// The user's agent in this domain; empty if there is none.
         agent: String,
@@ -47,7 +47,7 @@ answers! {
         domains: Vec<Domain>,
         queues: Vec<Resource>,
         touchpoints: Vec<Resource>,
-        /// The touchpoints at which an agent can begin a written conversation.
+        /// The touchpoints at which an agent can start a written conversation.
         apps: Vec<String>,
         /// The lines at which the user's agent can call, its likeliest first.
         lines: Vec<desk::phone_lines::CallLine>,
@@ -75,13 +75,13 @@ answers! {
         version: String,
     }
 
-    /// What a touchpoint carries.
+    /// What can be sent through a touchpoint.
     struct TouchpointCapabilities {
         #[serde(flatten)]
         capabilities: Capabilities,
         channel: Channel,
         files: Rules,
-        /// The link by which a customer begins to write to it; optional.
+        /// The link by which a customer starts to write to it; optional.
         link: String,
         #[serde(flatten)]
         sender_identity: SenderIdentity,
@@ -127,7 +127,7 @@ pub(crate) async fn call(Path(name): Path<String>, mut request: Request) -> Resu
     }
 }
 
-/// A file by itself, ahead of its message in the query's conversation.
+/// Uploads a file ahead of its message, for the conversation that the query names.
 pub(crate) async fn upload(mut request: Request) -> Result<Response> {
     request.check_origin()?;
     let caller = Caller::of(&request).await?;
@@ -209,7 +209,7 @@ async fn directory(caller: &Caller) -> Result<Directory> {
     })
 }
 
-/// Commits a call that has nothing to return.
+/// Commits a request that has nothing to return.
 async fn done(tx: messages::Tx) -> Result<Nothing> {
     tx.commit().await?;
     Ok(Nothing {})

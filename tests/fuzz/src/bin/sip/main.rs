@@ -1,4 +1,4 @@
-//! What an exchange sends: SIP as a datagram and as a stream, and the SDP in it. No socket is opened.
+//! What a PBX sends: SIP as a datagram and as a stream, and the SDP in it. No socket is opened.
 
 #![no_main]
 

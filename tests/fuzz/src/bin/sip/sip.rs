@@ -80,7 +80,7 @@ pub fn read_message(bytes: &[u8]) {
     assert_one_line(&dialog.draft(Method::Bye).request(String::new()).uri.to_string());
 }
 
-/// Takes a description as an offer, and passes its sound on to a partner.
+/// Takes a description as an offer, and passes its audio on to a partner.
 pub fn negotiate(bytes: &[u8]) {
     let Some(offer) = Description::parse(bytes) else { return };
     let [mut party, mut partner] = [1, 2].map(|id| Session::new(Origin::new(id, Ipv4Addr::LOCALHOST.into())));

@@ -1,4 +1,4 @@
-//! Whatever happens in whatever order, the customer hears no stranger, and no party is left behind.
+//! For any inputs in any order, the customer hears only the right agent, and no party is left connected.
 
 use super::model::{Happening, Model};
 use crate::End;

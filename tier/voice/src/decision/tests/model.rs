@@ -6,9 +6,9 @@ use std::collections::BTreeSet;
 use std::time::{Duration, Instant};
 
 pub(super) const RING_S: u64 = 30;
-/// Time of an offer, and of its second step.
+/// The time to accept an offer, and then the time to connect.
 pub(super) const OFFER_S: u64 = 20;
-/// More steps without a happening are a loop.
+/// More steps than this after one input mean an endless loop.
 const STEPS_MAX: usize = 20;
 
 /// An event in a call's life. Lines are named `customer`, `music`, or by their agent.

@@ -1,4 +1,4 @@
-//! Courses of calls: each happening with the steps that follow it.
+//! Scenarios of calls: each input with the steps that must follow it.
 
 use super::model::Happening::{self, *};
 use super::model::{Model, OFFER_S, RING_S};

@@ -17,9 +17,9 @@ use crate::sip::offer_answer::Hearing;
 use crate::sip::outgoing_invite::Ringing;
 use crate::{Attempt, End, Event, Name, Party, Reason, Refusal, Ring, SavedDialog};
 
-/// An exchange says at once that it has an INVITE.
+/// A PBX confirms an INVITE at once, so this is ample time for its first response.
 const TRYING_TIME: Duration = Duration::from_secs(10);
-/// For a phone that neither its owner, its exchange nor the dialer's user ends.
+/// The last resort for a ringing phone that neither its owner, the PBX nor the dialer's user ends.
 const RING_TIME_MAX: Duration = Duration::from_secs(600);
 
 impl Engine {
@@ -169,7 +169,7 @@ impl Engine {
         parties.iter().for_each(|party| self.settle(*party));
     }
 
-    /// A `join` that still waits for the former partner gets [`Refusal::Gone`].
+    /// A `join` that still waits for the previous partner gets [`Refusal::Gone`].
     pub(super) fn set_partner(&mut self, party: Party, partner: Partner) {
         if let Some(state) = self.parties.get_mut(&party) {
             state.partner = partner;
@@ -193,8 +193,8 @@ impl Engine {
     }
 }
 
-/// An exchange knows a registered account by `From`, so the number to show goes into the name there. A trunk that knows
-/// our address reads it from `From` itself. Both get it in `P-Asserted-Identity`.
+/// A PBX knows a registered account by `From`, so the number to show goes into the name there. A trunk that knows our
+/// address reads it from `From` itself. Both get it in `P-Asserted-Identity`.
 fn invite_of(account: &Account, ring: &Ring) -> Draft {
     let host = account.host();
     let caller = ring.shown.number.as_ref().or(account.number.as_ref());

@@ -1,7 +1,8 @@
-//! Brings what each party was told into line with what it is to hear.
+//! Renegotiates each party's audio until it matches what that party should hear.
 //!
-//! Joining, parking, a phone's hold and a probe are all the same to it: after any change, [`Engine::settle`] compares the
-//! two and makes the next move. A party's offer is answered once its partner has taken it.
+//! Joining, parking, a phone's hold and a probe all work the same way: after any change, [`Engine::reconcile`] compares
+//! the negotiated audio with the wanted one and takes the next step. A party's offer is answered once its partner has
+//! accepted it.
 
 use std::time::Duration;
 
@@ -17,7 +18,7 @@ use crate::sip::offer_answer::Hearing;
 use crate::sip::stack::TRANSACTION_TIME;
 use crate::{End, Event, Party, Refusal};
 
-/// Two phones that each change their sound with every answer would never settle.
+/// Two phones that each change their audio with every answer would never settle.
 const OFFERS_MAX: u8 = 6;
 
 impl Engine {
@@ -134,7 +135,7 @@ impl Engine {
             }
             // Its BYE was lost.
             (481, _) => self.end(party, End::HungUp),
-            // The sound outlives an exchange that restarts.
+            // The audio outlives a PBX that restarts.
             (408 | 502..=504, _) if is_probe && !has_missed_probe => state.has_missed_probe = true,
             (408 | 502..=504, _) => self.send_bye(party, End::Unreachable),
             (491 | 500, _) => state.turn = Turn::Pause(Instant::now() + yield_time(party, state.offers)),
@@ -160,7 +161,7 @@ impl Engine {
         state.joined_to().filter(|_| is_unasked && !has_common_codec)
     }
 
-    /// A party does not take what it is to hear. An offer that caused it is refused, and a `join` fails.
+    /// Handles a party that rejects its partner's audio. An offer that caused this is refused, and a `join` fails.
     fn disagree(&mut self, party: Party) {
         let Some(state) = self.parties.get(&party) else { return };
         let wanted = self.wanted(state);
@@ -184,7 +185,7 @@ impl Engine {
         }
     }
 
-    /// Tells of a `join` that is done, and of a phone's hold.
+    /// Reports a completed `join`, and a phone's hold.
     fn report(&mut self, party: Party) {
         let Some(state) = self.parties.get(&party) else { return };
         let is_joined =
@@ -202,8 +203,8 @@ impl Engine {
     }
 }
 
-/// The pause after crossed offers (RFC 3261, section 14.1). It differs from try to try, so that two cannot keep in step,
-/// and is always of the shorter range, since somebody waits to be heard.
+/// The pause after crossed offers (RFC 3261, section 14.1). It varies, so that the two sides do not collide again, and
+/// always uses the shorter range, because a person is waiting to be heard.
 fn yield_time(party: Party, offers: u8) -> Duration {
     Duration::from_millis(200 + (party.0 + u64::from(offers)) * 700 % 1_800)
 }

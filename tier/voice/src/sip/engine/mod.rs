@@ -1,4 +1,4 @@
-//! The one task that knows the parties. It waits for nothing but its inputs: whatever takes time has a task of its own.
+//! The task that owns the state of all parties. It waits only for its inputs: anything slow runs in a task of its own.
 
 mod commands;
 mod media;
@@ -29,7 +29,7 @@ const TICK: Duration = Duration::from_millis(200);
 const RINGING_EVERY: Duration = Duration::from_secs(60);
 /// The partner of an ended party is mostly hung up or joined at once, and is spared a re-INVITE that would cross that.
 const PARK_PAUSE: Duration = Duration::from_secs(1);
-/// Time for the exchange to take our last requests at a stop.
+/// Time for the PBX to take our last requests at a stop.
 const FAREWELL_TIME: Duration = Duration::from_millis(1_500);
 
 pub struct Engine {

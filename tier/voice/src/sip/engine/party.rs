@@ -25,7 +25,7 @@ pub struct PartyState {
     pub due: Instant,
     /// The `join` that waits for this party and its partner.
     pub joining: Option<Reply<()>>,
-    /// Our offers since anybody last asked for a change.
+    /// The number of our offers since a change was last requested.
     pub offers: u8,
     /// Whether the last probe had no answer.
     pub has_missed_probe: bool,
@@ -52,7 +52,7 @@ pub enum Phase {
     Connected,
 }
 
-/// Whose move it is. A dialog has one offer at a time.
+/// The state of the offer/answer negotiation. A dialog has one offer at a time.
 pub enum Turn {
     Nobody,
     /// Our offer waits for its answer.

@@ -1,4 +1,4 @@
-//! The exchange's requests.
+//! Handles the requests that the PBX sends: new calls, re-INVITEs, key presses and hang-ups.
 
 use std::time::Duration;
 
@@ -24,7 +24,7 @@ impl Engine {
     pub(super) fn on_request(&mut self, incoming: Incoming) {
         let method = incoming.request.method;
         if !matches!(method, Method::Invite | Method::Bye | Method::Options | Method::Update | Method::Info) {
-            // REFER among them: a transfer is the desk's, and a phone's own could lead to any number.
+            // This includes REFER: transfers are made at the desk, and a phone's own transfer could lead to any number.
             return incoming.reply_with(StatusCode::MethodNotAllowed, "Allow", ALLOWED);
         }
         // A session timer needs nothing of us: without one in our answer, the asker refreshes or does without.
@@ -108,7 +108,7 @@ impl Engine {
             Turn::Owed { .. } => {
                 return incoming.reply_with(StatusCode::ServerInternalError, "Retry-After", "2");
             }
-            // A request in the dialog proves that our 200 has come.
+            // A request in the dialog shows that our 200 has arrived.
             Turn::Nobody | Turn::Pause(_) | Turn::Accepted { offered: None, .. } => {}
         }
         if incoming.request.method == Method::Invite {
@@ -170,7 +170,7 @@ impl Engine {
     }
 }
 
-/// A body describes no sound that we can carry, as a fax's does.
+/// A body describes no audio that we can carry, as a fax's does.
 struct NoAudio;
 
 fn offer_of(incoming: &Incoming) -> Result<Option<Description>, NoAudio> {

@@ -1,4 +1,4 @@
-//! The caller and the number dialled, by the headers of an INVITE.
+//! Reads the caller ID and the dialled number from the headers of an INVITE.
 
 use percent_encoding::percent_decode_str;
 use rsipstack::sip::{Headers, Request};
@@ -58,7 +58,7 @@ fn has_party_privacy(headers: &Headers, level: &str) -> bool {
     levels.any(|asked| asked.to_ascii_lowercase().contains(level))
 }
 
-/// An exchange sends a registered account's calls to the account's name, and leaves what was dialled in `To`.
+/// A PBX sends a registered account's calls to the account's name, and leaves what was dialled in `To`.
 fn dialled(invite: &Request, user: &Number) -> Option<Number> {
     let target = match invite.uri.user() {
         Some(target) => user_number(target),

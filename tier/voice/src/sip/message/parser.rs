@@ -1,4 +1,4 @@
-//! Bytes into messages, within bounds, and what is read from a message's headers.
+//! Parses bytes into SIP messages, within size limits, and reads their headers.
 
 use rsipstack::sip::prelude::HeadersExt;
 use rsipstack::sip::{Headers, SipMessage};
@@ -7,7 +7,7 @@ use rsipstack::sip::{Headers, SipMessage};
 pub const MESSAGE_BYTES_MAX: usize = 16 * 1024;
 const HEAD_END: &[u8] = b"\r\n\r\n";
 
-/// A stream holds something that is no message, so that the next one cannot be found.
+/// A stream contains something that is not a message, so the start of the next one cannot be found.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Unframed;
 
@@ -26,13 +26,13 @@ pub fn take_frame(buffer: &mut Vec<u8>) -> Result<Option<Vec<u8>>, Unframed> {
     Ok((buffer.len() >= len).then(|| buffer.drain(..len).collect()))
 }
 
-/// Reads a datagram or a frame. `None` if it is too large, malformed, or lacks what an answer needs.
+/// Reads a datagram or a frame. `None` if it is too large, malformed, or lacks what a response needs.
 pub fn parse(bytes: &[u8]) -> Option<SipMessage> {
     if bytes.len() > MESSAGE_BYTES_MAX {
         return None;
     }
     let (head, rest) = bytes.split_at(head_len(bytes)?);
-    // Old exchanges write names in Latin-1, at which the parser would drop all further headers.
+    // Old PBXs write names in Latin-1, at which the parser would drop all further headers.
     let head = String::from_utf8_lossy(head);
     if head.split("\r\n").any(|line| line.contains(|sign: char| sign.is_ascii_control() && sign != '\t')) {
         return None;

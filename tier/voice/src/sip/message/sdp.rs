@@ -1,16 +1,17 @@
-//! Descriptions of sound (RFC 4566, RFC 3264): read from one party, and written anew for another.
+//! SDP session descriptions (RFC 4566, RFC 3264), which are read from one party and rewritten for another.
 //!
-//! Only the first audio stream is carried. Every other is refused, and keeps its place.
+//! Only the first audio stream is carried. Any other is refused, but keeps its position.
 
 use std::net::IpAddr;
 
 const STREAMS_MAX: usize = 8;
-/// The discard service's.
+/// The port of the discard service.
 const DISCARD_PORT: u16 = 9;
-/// The attributes for coding and sending sound. ICE and DTLS are left out: their roles do not survive a change of partner.
+/// The attributes for coding and sending audio. ICE and DTLS are left out: their roles do not survive a change of
+/// partner.
 const CARRIED: [&str; 7] = ["rtpmap", "fmtp", "ptime", "maxptime", "rtcp", "rtcp-mux", "crypto"];
 
-/// A phone's address for sound, and its codecs.
+/// A phone's address for audio, and its codecs.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Sound {
     /// As in `c=`.
@@ -21,7 +22,7 @@ pub struct Sound {
     attributes: Vec<String>,
 }
 
-/// Which way sound goes, as its writer sees it.
+/// Which way audio goes, as its writer sees it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Direction {
     pub sends: bool,
@@ -109,7 +110,7 @@ fn address_of(ip: IpAddr) -> String {
 }
 
 impl Sound {
-    /// G.711, which every phone and trunk has, and the keys' tones: at a port that discards.
+    /// G.711, which every phone and trunk supports, and DTMF tones, at the discard port.
     pub fn common(ip: IpAddr) -> Self {
         let attributes =
             ["rtpmap:8 PCMA/8000", "rtpmap:0 PCMU/8000", "rtpmap:101 telephone-event/8000", "fmtp:101 0-15"];
@@ -129,7 +130,7 @@ impl Sound {
         sound
     }
 
-    /// This sound with only what `offer` has too. `None` if no voice would be left.
+    /// This audio with only the codecs that `offer` has too. `None` if no voice codec would be left.
     pub fn answering(&self, offer: &Self) -> Option<Self> {
         let mut answer = self.clone();
         answer.formats.retain(|format| offer.formats.contains(format));
@@ -174,7 +175,7 @@ impl Direction {
     }
 }
 
-/// Our `o=` line in one dialog: it stays the same whoever the partner is, and its version counts the changes.
+/// Our `o=` line in one dialog. It stays the same when the partner changes, and its version counts the changes.
 pub struct Origin {
     session: u64,
     version: u64,

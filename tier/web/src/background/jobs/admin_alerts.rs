@@ -1,5 +1,5 @@
-//! The jobs that tell administrators by mail of a touchpoint, connection or rule that keeps failing, and of a daily
-//! limit that is reached.
+//! The jobs that e-mail administrators about a touchpoint, connection or rule that keeps failing, or a daily limit that
+//! is reached.
 
 use super::retry;
 use crate::{Result, Tier};
@@ -21,7 +21,7 @@ struct Warning {
     text: String,
 }
 
-/// Sends the mails while the failure lasts. After a setback, those who have theirs get it again.
+/// Sends the e-mails if the failure still lasts. A retry sends them to all administrators again.
 pub(crate) async fn send(tier: &Tier, job: &Job) -> Result {
     let (store, place) = (&tier.store, &job.place);
     let warning = match daily_limits::Kind::from_word(&place.subject) {

@@ -1,4 +1,4 @@
-//! A flow's assignment in the cluster's terms.
+//! Translates a flow's assignment into requests to the cluster.
 
 use flows::format::{Accept, Assign};
 use messages::conversations::conversation::{Conversation, Stage};
@@ -23,7 +23,7 @@ pub(crate) fn add_to_start(request: &mut Value, assign: &Assign) {
     }
 }
 
-/// The call that puts a started conversation into its inbox, if its touchpoint has none.
+/// The request that puts a started conversation into its inbox, if its touchpoint has none.
 pub(crate) fn shelving(assign: &Assign, conversation: &Conversation) -> Option<(&'static str, Value)> {
     let waits = matches!(conversation.stage, Stage::Queued | Stage::Offered) && conversation.agent.is_empty();
     let target = json!({ "inbox": assign.queues.first() });
@@ -31,7 +31,8 @@ pub(crate) fn shelving(assign: &Assign, conversation: &Conversation) -> Option<(
     waits.then_some(("Supervisor/Transfer", request))
 }
 
-/// Makes an assignment that an inbox touchpoint refuses an offer: nobody can be asked for there. False if it is none.
+/// Turns an assignment that an inbox touchpoint refused into an offer, because an inbox cannot ask for specific agents.
+/// Returns false if that does not apply.
 pub(crate) fn offer_instead(assign: &mut Assign) -> bool {
     let needs_offer = assign.accept == Accept::Touchpoint && criteria(assign).is_some();
     if needs_offer {

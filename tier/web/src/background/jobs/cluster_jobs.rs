@@ -1,4 +1,4 @@
-//! The outbox's calls to the cluster. They carry ids alone: no text, name or address.
+//! The jobs that send the outbox's requests to the cluster. These carry only ids: no text, name or address.
 
 use super::{assignments, retry};
 use crate::cluster::{Actor, Cluster};
@@ -22,10 +22,10 @@ use tracing::{Instrument, Span};
 const SKILL_MS: u64 = 60_000;
 /// Between the starts of a conversation that the cluster refuses.
 const REFUSED_PAUSE_MAX_MS: i64 = 60_000;
-/// From a start's answer to its event. After that the job gives its place to others, and the start is repeated.
+/// From a start's response to its event. After that the job gives its place to others, and the start is repeated.
 const ARRIVAL_MAX: Duration = Duration::from_millis(250);
 
-/// Makes a job's call, and ends the job. An error asks for another attempt.
+/// Makes a job's request, and ends the job. An error asks for another attempt.
 pub(crate) async fn make(tier: &Tier, job: &mut Job) -> Result {
     let conversation = &conversation::get(&tier.store, &job.place.subject.clone().into()).await?;
     if let Task::TakeBack(turn) | Task::CallBack(turn) = job.task
@@ -57,7 +57,7 @@ pub(crate) async fn make(tier: &Tier, job: &mut Job) -> Result {
         if let Task::Start(start) = &mut job.task
             && start.assignment.take().is_some()
         {
-            // Without a run to choose anew, the touchpoint's own routing is left.
+            // Without a run to choose again, the touchpoint's own routing is left.
             if !runs::refuse(&mut tx, &conversation.id, &reason).await? {
                 job.request_id = client::request_id();
                 retry::later(&tx, job, &Cause::NotRouted.with(reason), 0).await?;
@@ -202,7 +202,7 @@ async fn judge(
         ("WRONG_STATE" | "UNKNOWN_CONVERSATION", Task::Leave) => {}
         // An agent is being connected, which ends the run unless it fails.
         ("WRONG_STATE", Task::CallBack(_)) => {}
-        // Its flow goes on, and takes the exit `error`.
+        // Its flow continues, and takes the exit `error`.
         (_, &mut Task::CallBack(turn)) => job.task = Task::TakeBack(turn),
         (_, Task::Start(start)) if start.route != Route::default() => {
             tracing::warn!(touchpoint = conversation.touchpoint, %problem, "a refused route is skipped");

@@ -1,4 +1,4 @@
-//! The jobs that make the requests of runs.
+//! The jobs that make a flow's requests to other systems.
 
 use super::retry;
 use crate::flows::{Answer, Asker, bot_turns};

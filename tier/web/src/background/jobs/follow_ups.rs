@@ -1,4 +1,4 @@
-//! The work that follows a successful send, such as a mail's copy for the Sent folder. It runs apart from the send's
+//! The work that follows a successful send, such as an e-mail's copy for the Sent folder. It runs apart from the send's
 //! job, so that it can neither delay, repeat nor fail a message.
 
 use crate::Tier;

@@ -1,5 +1,5 @@
-//! The small requests to providers: read receipts, names, and trials of credentials. Each is made once, since the next
-//! message or the next hour makes up for one that fails.
+//! The jobs for small requests to providers: read receipts, names, and checks of credentials. None is retried, because
+//! the next message or the next hour makes up for a failure.
 
 use crate::providers::Opened;
 use crate::{Result, Tier};

@@ -14,7 +14,7 @@ pub(crate) fn pause_ms(attempts: i64, max_ms: i64) -> i64 {
     whole - whole * i64::from(encryption::random::<1>()[0]) / 1_024
 }
 
-/// The pause after a fault: no shorter than the outside party has asked for.
+/// The pause after an error: no shorter than the outside party has asked for.
 pub(crate) fn pause_after(fault: &Fault, job: &Job, max_ms: i64) -> i64 {
     pause_ms(job.attempts, max_ms).max(asked_ms(fault))
 }

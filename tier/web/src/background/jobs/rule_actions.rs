@@ -12,7 +12,7 @@ use messages::delivery::outbox::Job;
 
 const PAUSE_MAX_MS: i64 = 900_000;
 
-/// Makes one try of the deed with an id. Then the job has ended, or was put back.
+/// Makes one attempt at an action run. Afterwards the job has ended, or is queued for a retry.
 pub(crate) async fn perform(tier: &Tier, job: &mut Job, action_run: &str) -> Result {
     let Some(departure) = attempts::begin(&tier.store, job, action_run, &tier.url).await? else {
         return Ok(());

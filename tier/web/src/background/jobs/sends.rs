@@ -1,4 +1,4 @@
-//! The jobs that send answers to providers.
+//! The jobs that send replies to providers.
 
 use super::{follow_ups, retry};
 use crate::providers::{Opened, file_links};
@@ -16,7 +16,7 @@ use messages::touchpoints::rate_limits;
 use messages::touchpoints::touchpoint_configs::{self, TouchpointConfig};
 use messages::{DAY_MS, Tx};
 
-/// Age at which an answer is given up.
+/// Age at which a reply is given up.
 const PATIENCE_MS: i64 = DAY_MS;
 /// The same while the account waits for an administrator or for a new quota. It outlasts a weekend.
 const ACCOUNT_PATIENCE_MS: i64 = 4 * DAY_MS;
@@ -26,7 +26,7 @@ static FILES_MIB: Pool = Pool::new(memory_budget::SHARES);
 
 type Outcome = std::result::Result<Vec<String>, Fault>;
 
-/// Sends an answer. Then it ends the job, puts it back, or gives it up.
+/// Sends a reply. Then it ends the job, puts it back, or gives it up.
 pub(crate) async fn send(tier: &Tier, job: &mut Job, number: i64) -> Result {
     let store = &tier.store;
     let thread = threads::get(store, &job.place.thread.clone().into()).await?;
@@ -147,7 +147,7 @@ async fn end_unsent(tier: &Tier, job: &Job, thread: &Thread, number: i64, fault:
     Ok(tx.commit().await?)
 }
 
-/// Whether an agent will see an answer's failure. If not, administrators get it.
+/// Whether an agent will see a reply's failure. If not, administrators get it.
 async fn is_attended(tx: &Tx, job: &Job) -> Result<bool> {
     let thread = threads::get(tx, &job.place.thread.clone().into()).await?;
     Ok(thread.is_open_for(&job.place.subject.clone().into()))

@@ -37,7 +37,7 @@ pub(crate) async fn send(tier: &Tier, job: &Job, id: &str) -> Result {
     Ok(tx.commit().await?)
 }
 
-/// It is sent like an agent's message. An automatic mail would ask for no bounce.
+/// It is sent like an agent's message. An automatic e-mail would ask for no bounce.
 async fn through_touchpoint(
     tier: &Tier,
     touchpoint_config: &TouchpointConfig,

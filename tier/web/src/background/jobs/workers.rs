@@ -17,7 +17,7 @@ use std::time::Duration;
 use tokio::task::{self, JoinSet};
 use tokio::time::Instant;
 
-/// Between looks for retries and turns that have fallen due.
+/// The interval between polls for jobs that have become due.
 const LOOK: Duration = Duration::from_millis(jobs::throttle::LOOK_AHEAD_MS.cast_unsigned());
 /// Between attempts while the cluster or the store fails.
 const PAUSE_MAX_MS: i64 = 5_000;
@@ -29,7 +29,7 @@ fn limits(lane: Lane) -> Limits {
     let (places, per_account, per_destination) = match lane {
         Lane::Cluster | Lane::Media => (128, 64, 32),
         Lane::Webhook => (512, 64, 32),
-        // These need the store alone, and must leave it room for the answers to further webhooks.
+        // These need the store alone, and must leave it room for the responses to further webhooks.
         Lane::Intake => (16, 12, 8),
         // Sends also wait here for their turn.
         Lane::Provider => (512, 256, 32),

@@ -1,4 +1,4 @@
-//! The wait until reports count all that has happened.
+//! Waits until the reports include everything that has happened so far.
 
 use crate::cluster::Actor;
 use crate::{Problem, Result, Tier};
@@ -13,8 +13,8 @@ use tokio::time::{Instant, sleep};
 const WAIT_MAX: Duration = Duration::from_secs(10);
 const POLL: Duration = Duration::from_millis(100);
 
-/// Returns when the sums have every event that the cluster has now. The follower's lag cannot tell: it is 0 too while
-/// the cluster is out of reach.
+/// Returns when the aggregates include every event that the cluster has now. The follower's lag does not show this,
+/// because it is also 0 while the cluster is unreachable.
 pub(super) async fn wait(tier: &Tier, domain: &Domain) -> Result {
     let cluster = tier.cluster.acting(Actor::service(&domain.account));
     let request = &GetDomainRequest { domain: domain.id.clone() };

@@ -1,4 +1,4 @@
-//! Reports by mail: the work on the mailings that are due.
+//! Sends the scheduled reports that are due by e-mail.
 
 mod catching_up;
 
@@ -23,13 +23,13 @@ const WORKERS_PER_ACCOUNT: usize = 2;
 static MAILINGS: Pool =
     Pool::new(Shares { total: 8, per_account: WORKERS_PER_ACCOUNT, per_destination: WORKERS_PER_ACCOUNT });
 
-/// Whether a schedule's owner may have a report mailed to a user.
+/// Whether a schedule's owner may have a report e-mailed to a user.
 pub(crate) fn may_receive(owner: Reader<'_>, user: &User) -> bool {
     let is_eligible = owner.user.role > Role::Agent || user.id == owner.user.id;
     is_eligible && !user.disabled && has_domain(user, owner.domain)
 }
 
-/// Begins the work at once, for a user who waits.
+/// Starts the work at once, for a user who waits.
 pub(crate) fn hurry(tier: &Arc<Tier>) {
     spawn(tier, mail_due(Arc::clone(tier)));
 }
@@ -55,7 +55,7 @@ pub(crate) async fn mail_due(tier: Arc<Tier>) -> Result {
 
 async fn mail_for_account(tier: Arc<Tier>, account: String, _slot: Slot) -> Result {
     loop {
-        // Taken anew for each mailing, so that accounts take turns.
+        // Taken again for each mailing, so that accounts take turns.
         let _permit = MAILINGS.take(&account, "", 1).await;
         let Some(attempt) = Attempt::take(&tier.store, &account).await? else { return Ok(()) };
         let domain = domains::get(&tier.store, &attempt.schedule.domain).await?;
@@ -64,7 +64,7 @@ async fn mail_for_account(tier: Arc<Tier>, account: String, _slot: Slot) -> Resu
     }
 }
 
-/// An attempt, with its owner's present rights.
+/// An attempt, with its owner's current rights.
 struct MailingJob<'a> {
     tier: &'a Tier,
     domain: Domain,
@@ -72,7 +72,7 @@ struct MailingJob<'a> {
     attempt: Attempt,
 }
 
-/// A failure of the store or the cluster may pass; a refusal does not.
+/// A failure of the store or the cluster is worth a retry; a refusal is not.
 fn outcome_of(problem: Problem, obstacle: MailingFailure) -> Outcome {
     if problem.is_passing() {
         Outcome::Postponed(MailingFailure::Behind.with(problem))
@@ -163,7 +163,7 @@ impl MailingJob<'_> {
         Ok(order.write(store).await?)
     }
 
-    /// The report's page, with the mail's period and filters.
+    /// The report's page, with the e-mail's period and filters.
     fn link(&self) -> String {
         let Attempt { schedule, mailing, .. } = &self.attempt;
         let mut query = form_urlencoded::Serializer::new(String::new());
@@ -177,7 +177,7 @@ impl MailingJob<'_> {
         format!("{}/reports/{}?{}", self.tier.url, schedule.report, query.finish())
     }
 
-    /// Whether an address may still get the mail. A trial may go to an administrator who is no recipient.
+    /// Whether an address may still get the e-mail. A test may go to an administrator who is not a recipient.
     async fn may_mail(&self, address: &str) -> Result<bool> {
         let (plan, is_trial) = (&self.attempt.schedule.plan, self.attempt.mailing.is_trial);
         if self.owner.role == Role::Administrator && plan.addresses.iter().any(|other| other == address) {
@@ -190,7 +190,7 @@ impl MailingJob<'_> {
         Ok(is_chosen && may_receive(self.reader(), &user) || is_trial && is_administrator)
     }
 
-    /// Without its entry no customer's name leaves.
+    /// Writes the audit log's entry. No customer's name is sent unless that succeeds.
     async fn audit(&self, address: &str) -> Result {
         let subject = format!("{}, {}, {address}", self.domain.id, self.attempt.schedule.report);
         let tx = self.tier.store.begin().await?;

@@ -1,4 +1,4 @@
-//! Dials a call's phones within the line's limits, and handles the exchange's refusals.
+//! Dials a call's phones within the line's limits, and handles the PBX's refusals.
 
 use super::Call;
 use crate::calls::dial_rate::{DEFAULT_CALLS_PER_SECOND, Place};
@@ -44,7 +44,7 @@ impl Call {
         }
         if let (Role::Phone(agent), Err(Cause::Forbidden | Cause::NoNumber)) = (&role, party) {
             board.pacer().leave(self.place(&role));
-            // The next call tells of it, if this one cannot.
+            // If this cannot be logged, the next call logs it.
             let _ = self.meanwhile(in_time(board.note_no_phone(agent))).await;
         }
         self.party_states.add(role, Line { number, ..Line::new(party, offer, Instant::now()) });

@@ -1,4 +1,4 @@
-//! The task of one call: it reads, asks the decision, and takes its step.
+//! The task of one call. In a loop it reads the state, decides the next step, and carries it out.
 
 mod dialling;
 mod steps;
@@ -19,7 +19,7 @@ use tokio_util::task::task_tracker::TaskTrackerToken;
 use voice::decision::{self, Ending, Moment, PartyStates, Role, Side, Step, View};
 use voice::{Arrival, Event, Party, Reason};
 
-/// Signals come through the store, and may be lost with it.
+/// The state is read this often even without a signal, because signals are lost when the store fails.
 const UNPROMPTED: Duration = Duration::from_secs(5);
 
 pub(super) struct Call {
@@ -27,7 +27,7 @@ pub(super) struct Call {
     id: ConversationId,
     party_states: PartyStates,
     events: UnboundedReceiver<Event>,
-    /// The way to `events`.
+    /// The sending end of `events`.
     address: UnboundedSender<Event>,
     known: KnownState,
     /// The time of the next reading without a signal.
@@ -35,7 +35,7 @@ pub(super) struct Call {
     /// After a failure, the store and the cluster are left alone until then.
     calm_until: Instant,
     reported: Progress,
-    /// An incoming call that has not waited, and has rung no phone yet.
+    /// Whether to measure the time until a phone rings: only for an incoming call that has not had to queue.
     is_timed: bool,
     /// Its share of the line's concurrent calls.
     slot: Option<TaskTrackerToken>,
@@ -72,7 +72,7 @@ impl Call {
         }
     }
 
-    /// Runs a call from the exchange.
+    /// Runs a call from the PBX.
     pub(super) async fn answer(self, arrival: Arrival) {
         let caller = arrival.party;
         match records::arrive(&self.board, arrival).await {
@@ -120,7 +120,7 @@ impl Call {
         board.tier.calls.ended(self.known.call_state.call.direction, self.outcome(&ending));
     }
 
-    /// `None` for a callback that goes on.
+    /// `None` for a callback that continues.
     fn outcome(&self, ending: &Ending) -> Option<Outcome> {
         let calls::Call { outcome, direction, .. } = self.known.call_state.call;
         match *ending {
@@ -174,7 +174,7 @@ impl Call {
         }
     }
 
-    /// An agent's hang-up means something else after a transfer, so the outlook is read first.
+    /// An agent's hang-up means something else after a transfer, so the state is read again first.
     fn note(&mut self, event: &Event) {
         let now = Instant::now();
         if let Event::Attempted(party, attempt) = event {

@@ -1,4 +1,4 @@
-//! A call's steps, at the dialer and at the cluster.
+//! Carries out a call's steps at the dialer and at the cluster.
 
 use super::Call;
 use crate::Result;

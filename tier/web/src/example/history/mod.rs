@@ -25,8 +25,8 @@ const DAYS: i64 = 28;
 const CONVERSATIONS_A_DAY: u32 = 150;
 
 impl Example {
-    /// Gives a new example its simulated history, or goes on with one that was cut short. The days follow within seconds.
-    /// Returns the note on the history that the example has.
+    /// Gives a new example its simulated history, or continues with one that was cut short. The days follow within
+    /// seconds. Returns the note on the history that the example has.
     pub fn simulate_history<'a>(&'a self, web: &'a Web) -> BoxFuture<'a, Result<Option<Note>>> {
         Box::pin(async move {
             let store = &web.tier.store;
@@ -58,7 +58,7 @@ fn zone() -> TimeZone {
 
 async fn write(tier: Arc<Tier>, progress: Progress) {
     let written = async {
-        // The last that the company is founded with.
+        // This is among the last resources that the setup creates.
         company::await_copy(&tier, MESSENGER).await?;
         let centre = centre(&tier.store, progress.note).await?;
         let simulate = |day, until| model::simulate(&centre, day, until);

@@ -29,7 +29,7 @@ const TEXT_MAX: usize = 1_600;
 requests! {
     pub(crate) struct SimulatedUse {
         channel: Channel,
-        /// Without one it only reads the messages.
+        /// Without an action, the request only reads the messages.
         act: Option<SimulatedAct>,
     }
 }

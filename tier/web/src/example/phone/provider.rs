@@ -12,7 +12,7 @@ use channels::{Channel, STREAMED_BYTES_MAX};
 use serde_json::{Value, json};
 use std::sync::{LazyLock, Mutex, PoisonError};
 
-/// The answers that do not depend on a request, by the last part of its path. A saved profile replaces its own.
+/// The responses that do not depend on a request, by the last part of its path. A saved profile replaces its own.
 static ANSWERS: LazyLock<Mutex<Value>> = LazyLock::new(|| {
     Mutex::new(serde_json::from_str(include_str!("answers.json")).expect("a test reads them"))
 });
@@ -143,7 +143,7 @@ fn template(sent: &Value) -> Option<String> {
     Some(text)
 }
 
-/// A file comes in parts, and so is no JSON.
+/// A file comes as a multipart body, not as JSON.
 async fn messenger(tier: &Tier, sent: &Value, body: &[u8]) -> Result<Value> {
     if sent["sender_action"] == "mark_seen" {
         history::mark_read(Channel::Messenger);

@@ -32,7 +32,8 @@ answers! {
     }
 }
 
-/// For the company's staff alone, since tickets quote conversations. Without a sheet it says that it has forgotten it.
+/// Only for the company's staff, because tickets quote conversations. Without a sheet, the page says that the record is
+/// gone.
 pub(super) async fn render(
     request: &Request,
     service: SimulatedService,

@@ -7,7 +7,7 @@ use std::collections::VecDeque;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
 const TICKETS_MAX: usize = 200;
-/// Of a ticket.
+/// The comments that each ticket keeps.
 const COMMENTS_MAX: usize = 10;
 /// Numbers follow the clock in tenths of a second, so that a new start does not give out those of the last.
 const NUMBER_MS: i64 = 100;
@@ -38,7 +38,7 @@ pub(super) struct Comment {
     pub(super) at: i64,
 }
 
-/// By which a repeated request knows its comment.
+/// Lets a retried request recognise the comment that it has already added.
 #[derive(Clone, Serialize)]
 struct Metadata {
     custom: Value,

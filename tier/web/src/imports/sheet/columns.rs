@@ -91,7 +91,7 @@ impl Column {
             return (kind == Kind::Contacts && !name.is_empty()).then(|| Self::Field(name.trim().to_owned()));
         }
         let word = word_of(title);
-        // The number may stand within the title, as in `Phone 1 - Value` and `E-mail 2 Address`.
+        // The number may be within the title, as in `Phone 1 - Value` and `E-mail 2 Address`.
         let unnumbered = word.replace(|c: char| c.is_ascii_digit(), "");
         let (column, _) = tables.iter().copied().flatten().find(|(column, titles)| {
             let wanted = if column.may_repeat(kind) { &unnumbered } else { &word };
@@ -106,7 +106,7 @@ impl Column {
     }
 }
 
-/// A title or a choice without its case, accents, blanks and punctuation.
+/// A title or a choice without its case, accents, spaces and punctuation.
 pub(in crate::imports) fn word_of(text: &str) -> String {
     fold(text).replace(|c: char| !c.is_alphanumeric(), "")
 }

@@ -1,4 +1,4 @@
-//! The words for a file or a row that cannot be read, and for notes on its reading.
+//! The messages for a file or a row that cannot be read, and the warnings about one that can.
 
 use crate::Problem;
 use crate::imports::Kind;

@@ -1,4 +1,4 @@
-//! The search for a file's header, under any delimiter. A title may stand above it.
+//! The search for a file's header, under any delimiter. A title may be above it.
 
 use super::{COLUMNS_MAX, Column, Cursor, FIELD_PREFIX, Sheet, Slice, columns, errors, texts};
 use crate::Result;

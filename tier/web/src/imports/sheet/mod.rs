@@ -19,7 +19,7 @@ use reports::file_formats::formula;
 use serde::{Deserialize, Serialize};
 
 const FILE_BYTES_MAX: u32 = 100_000_000;
-/// Bytes of a slice, and so of a row. In base64 they fit a call.
+/// Bytes of a slice, and so of a row. In base64 they fit a request.
 pub(super) const SLICE_BYTES: usize = 128_000;
 pub(super) const COLUMNS_MAX: usize = 500;
 
@@ -68,7 +68,7 @@ impl Sheet {
         cursor.offset >= self.size
     }
 
-    /// Reads the first whole rows of `bytes`, which begin at the cursor. Without one, it reads up to the header's end.
+    /// Reads the first whole rows of `bytes`, which start at the cursor. Without one, it reads up to the header's end.
     pub(crate) fn read(&self, bytes: &[u8], cursor: Option<Cursor>) -> Result<Slice> {
         let slice = match cursor {
             Some(cursor) => self.rows(bytes, cursor)?,

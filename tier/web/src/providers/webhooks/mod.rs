@@ -1,4 +1,4 @@
-//! Providers' webhooks. One is checked, stored and answered; a job then works on it.
+//! Receives providers' webhooks. Each is verified, stored and acknowledged; a job then processes it.
 
 mod unverified;
 
@@ -91,8 +91,8 @@ async fn shake_hands(request: &Request, connector: &Connector, shared: SharedHoo
     Ok(challenge.into_response())
 }
 
-/// Each touchpoint checks the signature with its own secret. What is for none is answered all the same: after too many
-/// refusals the provider would stop calling for the others.
+/// Each touchpoint checks the signature with its own secret. A webhook for no touchpoint is acknowledged too, because
+/// after too many refusals the provider would stop sending those of the others.
 async fn receive_shared(mut request: Request, connector: &Connector, shared: SharedHook) -> Result<Response> {
     unverified::screen(&request, connector)?;
     let arrival = arrival(&mut request).await?;

@@ -1,4 +1,4 @@
-//! The limit on an address's webhooks that have no valid signature. One whose signature is valid never meets it.
+//! Limits the webhooks without a valid signature from each address. Correctly signed ones are never limited here.
 
 use crate::Result;
 use crate::http::{Rate, Request};
@@ -25,8 +25,8 @@ pub(super) fn count(request: &Request) -> Result {
     request.tier.limiter.take(UNVERIFIED, &request.client())
 }
 
-/// The same for one that names no touchpoint, so that no secret can check it. It does not count if it is signed and
-/// comes from a provider, which goes on calling for a deleted touchpoint.
+/// The same for one that names no touchpoint, so that no secret can check it. It does not count if it is signed and comes
+/// from a provider, which keeps calling for a deleted touchpoint.
 pub(super) fn count_unclaimed(request: &Request, connector: &Connector) -> Result {
     let header = connector.hook.and_then(|hook| hook.signature_header);
     let is_signed = header.is_none_or(|name| !request.header(name).is_empty());

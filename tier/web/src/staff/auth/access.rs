@@ -60,7 +60,7 @@ impl Caller {
         Ok(Self { tier, session, user, domain })
     }
 
-    /// The same session with the present rights and settings.
+    /// The same session with the current rights and settings.
     pub(crate) async fn anew(&self) -> Result<Self> {
         Self::load(Arc::clone(&self.tier), self.session.clone(), &self.domain.id).await
     }
@@ -147,7 +147,7 @@ impl Caller {
         Ok(cluster_config::get(self.store(), self.agent()).await?.queues.0)
     }
 
-    /// The weight of the user's merges and addresses.
+    /// How far the user's merges and addresses are trusted.
     pub(crate) fn authority(&self) -> Authority {
         if self.supervises_all() { Authority::Company } else { Authority::Agent }
     }
@@ -198,7 +198,7 @@ impl Caller {
             && agent_actions::has_handled(self.store(), id, self.agent()).await?)
     }
 
-    /// Whether it is a call that goes on in a conversation of the agent, as after a link by SMS.
+    /// Whether it is a call that continues in a conversation of the agent, as after a link by SMS.
     async fn continues_call(&self, former: &Conversation) -> Result<bool> {
         Ok(former.is_call
             && calls::sequels(self.store(), former).await?.iter().any(|one| self.is(&one.owner)))

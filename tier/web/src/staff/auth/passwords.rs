@@ -1,4 +1,4 @@
-//! Invitations and forgotten passwords: the calls that give out a link, and those that use it.
+//! Invitations and forgotten passwords: the endpoints that give out a link, and those that use it.
 
 use super::sign_in::{self, SetCookie, Way};
 use crate::api::{Nothing, answers, requests};
@@ -18,7 +18,7 @@ use messages::wording;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-/// People of one call. Their mails leave at once, and servers limit a client's connections.
+/// People of one request. Their e-mails leave at once, and servers limit a client's connections.
 const RECIPIENTS_MAX: usize = 10;
 const MAILS_PER_ACCOUNT: Rate = Rate(1_200, "mails of this account");
 const FORGOTTEN_PER_CLIENT: Rate = Rate(10, "requests for a new password from this address");
@@ -47,12 +47,12 @@ requests! {
 }
 
 answers! {
-    /// The outcome for one person. With neither a link nor a refusal, the mail has left.
+    /// The outcome for one person. With neither a link nor a refusal, the e-mail has left.
     #[derive(Default)]
     pub(crate) struct GivenLink {
         name: String,
         email: String,
-        /// For the administrator to pass on, if no mail has left.
+        /// For the administrator to pass on, if no e-mail has left.
         link: String,
         refusal: Option<Refusal>,
     }
@@ -125,7 +125,7 @@ async fn give_link(
     }))
 }
 
-/// Answers before it looks at the address, so neither the answer nor its time shows who has a user.
+/// Responds before it looks at the address, so neither the response nor its timing shows who has a user.
 pub(crate) fn forgot(request: &Request, Forgotten { email }: Forgotten) -> Result<Nothing> {
     let (tier, client, language) = (Arc::clone(&request.tier), request.client(), sign_in::language(request));
     tier.limiter.take(FORGOTTEN_PER_CLIENT, &client)?;
@@ -155,14 +155,14 @@ async fn mail_reset(tier: &Tier, email: &str, client: &str, usual: Language) -> 
         .await
 }
 
-/// Reading a link does not use it up: mail scanners open links.
+/// Reading a link does not use it up: e-mail scanners open links.
 pub(crate) async fn holder(tier: &Tier, PasswordLink { link }: PasswordLink) -> Result<Holder> {
     let user = password_links::user(&tier.store, &link).await?;
     let is_invited = people::profile(&tier.store, &user.id).await?.signed_in_at.is_none();
     Ok(Holder { name: user.name, email: user.email, is_invited })
 }
 
-/// Sets the password, ends the user's sessions, and begins a new one.
+/// Sets the password, ends the user's sessions, and starts a new one.
 pub(crate) async fn choose(request: &Request, given: NewPassword) -> Result<SetCookie> {
     let store = &request.tier.store;
     let user = password_links::user(store, &given.link).await?;

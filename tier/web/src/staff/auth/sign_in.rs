@@ -1,4 +1,4 @@
-//! The ways to a session: a password, a link, or the setup of an account.
+//! The endpoints that start a session: by password, by link, or by setting up an account.
 
 use super::passwords;
 use crate::api::{Nothing, requests};
@@ -190,7 +190,7 @@ async fn account_to_set_up(tier: &Tier, secret: &str) -> Result<String> {
     }
 }
 
-/// Listing and creating accounts are an operator's calls, which a tier with tokens never makes.
+/// Listing and creating accounts are an operator's requests, which a tier with tokens never makes.
 fn check_bound(tier: &Tier, account: &str) -> Result {
     if account.is_empty() && tier.config.signer.is_some() {
         return Err(Problem::invalid("this link names no account: run `centralita store link --account ID`"));

@@ -1,5 +1,5 @@
-//! Calls about contacts. All staff find names and addresses; the rest is for supervisors of all queues, and for
-//! agents within their [`Reach`].
+//! The endpoints for contacts. All staff can find names and addresses; the rest is for supervisors of all queues, and for
+//! agents who have access to the contact.
 
 pub(crate) mod personal_data;
 
@@ -98,7 +98,7 @@ pub(crate) async fn search(caller: &Caller, request: Search) -> Result<Vec<Found
     let search::Found { matches, more } =
         search::find(caller.store(), &caller.user.account, &request.query).await?;
     let mut found: Vec<Found> = matches.into_iter().map(|found| Found { found, more: None }).collect();
-    // The released answer is an array, so its last entry carries the sign.
+    // The released response is an array, so its last entry carries the flag.
     if let Some(last) = found.last_mut() {
         last.more = more.then_some(true);
     }
@@ -169,7 +169,7 @@ pub(crate) async fn create(caller: &Caller, request: NewContact) -> Result<Id<Co
     Ok(Id { id })
 }
 
-/// Begins a change of the contact `id`.
+/// Starts a change of the contact `id`.
 pub(crate) async fn change(caller: &Caller, id: &ContactId) -> Result<Tx> {
     begin(caller, id, Reach::may_change).await
 }

@@ -1,4 +1,4 @@
-//! Calls that change one conversation in the store alone: tags, snooze, disposition, redaction, block.
+//! The endpoints that change one conversation in the store alone: tags, snooze, disposition, redaction, block.
 
 use super::conversations::find;
 use crate::api::{Id, Nothing, requests};
@@ -43,7 +43,7 @@ requests! {
     }
 }
 
-/// Begins an act of a conversation's owner or supervisor.
+/// Starts an action of a conversation's owner or supervisor.
 async fn begin(caller: &Caller, id: &ConversationId) -> Result<Tx> {
     let conversation = find(caller, id).await?;
     if !caller.supervises(&conversation.queue) && !caller.is(&conversation.owner) {

@@ -1,4 +1,4 @@
-//! Calls about conversations: list, write, begin.
+//! The endpoints that list conversations and write in them.
 
 use super::inboxes::Listing;
 use super::provider_templates;
@@ -34,7 +34,7 @@ requests! {
         note: bool,
         /// The users that a note names.
         mentions: Vec<String>,
-        /// For a touchpoint with letters; without it, a reply to the customer.
+        /// For an e-mail touchpoint. Without it, the message is a plain reply to the customer.
         letter: Option<EmailReply>,
         /// In place of a text, for a touchpoint with approved templates.
         template: Option<Filled>,
@@ -94,7 +94,7 @@ pub(crate) async fn own_history(caller: &Caller, request: ListRequest) -> Result
     Ok(conversation_lists::page(caller.store(), Scope::Ended(&caller.domain.id), &filter).await?)
 }
 
-/// The length of the caller's history. It is a call of its own, since it may take longer than a page.
+/// The length of the caller's history. It has its own endpoint, because counting may take longer than reading a page.
 pub(crate) async fn total(caller: &Caller, ListRequest { filter }: ListRequest) -> Result<HistoryTotal> {
     let filter = if caller.user.role == Role::Agent { own(caller, filter)? } else { caller.confine(filter) };
     let count =
@@ -126,7 +126,7 @@ async fn check_may_note(caller: &Caller, conversation: &Conversation) -> Result 
     .into())
 }
 
-/// The entrance whose rules hold for the caller's files in a conversation; without one, the defaults.
+/// The touchpoint whose rules hold for the caller's files in a conversation; without one, the defaults.
 pub(crate) async fn config_for_files(caller: &Caller, id: &ConversationId) -> Result<TouchpointConfig> {
     let conversation = find(caller, id).await?;
     check_may_note(caller, &conversation).await?;

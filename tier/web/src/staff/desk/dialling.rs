@@ -1,4 +1,4 @@
-//! Calls about telephone calls: begin one, hold it, and an agent's phone.
+//! The endpoints that start and hold a phone call, and that set an agent's phone.
 
 use super::conversations::find;
 use super::outbound;
@@ -50,7 +50,7 @@ answers! {
     }
 }
 
-/// Begins a call, and waits a little for the cluster's answer. Its switchboard then rings the agent's phone.
+/// Starts a call, and waits a little for the cluster's response. Its switchboard then rings the agent's phone.
 pub(crate) async fn start(caller: &Caller, request: StartCall) -> Result<Id<ConversationId>> {
     let StartCall { contact, continues, number: typed, touchpoint, epoch } = request;
     let (store, desk) = (caller.store(), (caller.require_agent()?.to_owned(), epoch));

@@ -1,4 +1,4 @@
-//! Pages of inboxes, shared by the desks that ask for the same one. One change makes all of them ask.
+//! Caches pages of inboxes. One change makes all desks ask for the same page, so they share one read.
 
 use crate::Result;
 use crate::api::answers;
@@ -28,7 +28,7 @@ answers! {
 }
 
 impl Listing {
-    /// Writing the rows as JSON costs more than all else in an answer, so that is shared too.
+    /// Writing the rows as JSON costs more than all else in a response, so that is shared too.
     async fn read(store: &Store, scope: Scope<'_>, filter: &Filter) -> Result<Self> {
         let Page { mut rows, next } = conversation_lists::page(store, scope, filter).await?;
         if filter.subjects_only {

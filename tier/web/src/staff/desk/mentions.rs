@@ -1,4 +1,4 @@
-//! Calls about mentions, and the colleagues that a note can name.
+//! The endpoints for mentions, and the colleagues that a note can name.
 
 use crate::api::{Nothing, answers, requests};
 use crate::staff::auth::access;

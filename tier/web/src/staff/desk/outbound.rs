@@ -1,4 +1,4 @@
-//! The call by which an agent begins a conversation.
+//! The endpoint with which an agent starts a conversation.
 
 use crate::api::{Id, requests};
 use crate::staff::Caller;
@@ -26,7 +26,7 @@ requests! {
     }
 }
 
-/// Begins an outbound conversation, and waits a little for the cluster's answer.
+/// Starts an outbound conversation, and waits a little for the cluster's response.
 pub(crate) async fn start(caller: &Caller, request: Outbound) -> Result<Id<ConversationId>> {
     let Outbound { contact, touchpoint, subject, address, continues, epoch } = request;
     let store = caller.store();

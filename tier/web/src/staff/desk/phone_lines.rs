@@ -112,7 +112,7 @@ impl Line {
         Ok(())
     }
 
-    /// The typed number; or else that at which the former conversation has its customer, or the contact's only one.
+    /// The typed number; or else that at which the previous conversation has its customer, or the contact's only one.
     pub(crate) async fn number(
         &self,
         caller: &Caller,
@@ -144,7 +144,8 @@ impl Line {
         Ok(number)
     }
 
-    /// The cluster decides. This gives its usual refusals their figures, and leaves no refused conversation behind.
+    /// The cluster has the last say. Checking first gives a more detailed error, and leaves no refused conversation
+    /// behind.
     pub(crate) async fn check_room(&self, caller: &Caller) -> Result {
         let cluster = caller.tier.cluster.acting(Actor::service(&caller.user.account));
         let (rules, agent) = tokio::try_join!(
@@ -157,7 +158,7 @@ impl Line {
                 "takes_no_calls",
                 "calls are not among your channels: ask an administrator"
             ))),
-            // Her own call is in the way, which the store answers better.
+            // The agent's own call is in the way, and the store has a better error for that.
             Some(_) if calls::live_of(caller.store(), caller.agent()).await?.is_some() => Ok(()),
             Some(Shortage::Points { needed, free }) => Err(refusal(wording!(
                 "no_room_for_call",

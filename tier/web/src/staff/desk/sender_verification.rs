@@ -1,4 +1,4 @@
-//! Calls about who the sender of an e-mail is.
+//! The endpoints that verify or correct the sender of an e-mail.
 
 use crate::api::{Nothing, requests};
 use crate::staff::{Caller, contacts, done};
@@ -49,7 +49,7 @@ pub(crate) async fn change_customer(caller: &Caller, request: ChangeCustomer) ->
     done(tx).await
 }
 
-/// Begins a change that is for the conversation's owner, or for a supervisor of all queues.
+/// Starts a change that is for the conversation's owner, or for a supervisor of all queues.
 async fn begin_as_owner(caller: &Caller, id: &ConversationId) -> Result<Tx> {
     let conversation = caller.readable(id).await?.conversation;
     if !caller.supervises_all() && !caller.is(&conversation.owner) {

@@ -1,4 +1,4 @@
-//! A window's hold on its agent's desk.
+//! The desk session of a browser window. Only one window at a time holds an agent's desk.
 
 use super::conversations;
 use crate::api::{Nothing, answers};
@@ -102,7 +102,7 @@ impl Desk {
         }
     }
 
-    /// Waits for news of the session, and returns the reason if it has ended. Safe to cancel.
+    /// Waits for a change in the session, and returns the reason if it has ended. Safe to cancel.
     pub(crate) async fn changed(&mut self) -> Option<String> {
         let Self::Here { session, .. } = self else { return std::future::pending().await };
         let closed = session.state.changed().await.is_err();

@@ -51,9 +51,9 @@ const OWN_DIRECTORIES: Pace = Pace { per_window: Duration::ZERO, pause_min: WORK
 #[derive(Deserialize)]
 #[serde(tag = "type", rename_all = "lowercase")]
 enum Order {
-    /// Its script runs.
+    /// The page's script is running, so its tab is not asleep.
     Awake,
-    /// Its user has moved.
+    /// The user has used the keyboard or the mouse.
     Active,
     /// It asks for the desk; with `force` also from another window.
     Desk {
@@ -68,7 +68,7 @@ enum Order {
         conversation: ConversationId,
         #[serde(default)]
         after: i64,
-        /// `change` of the last news that the page has.
+        /// `change` of the last update that the page has.
         #[serde(default)]
         change: i64,
     },
@@ -80,7 +80,7 @@ enum Order {
         #[serde(default)]
         number: i64,
     },
-    /// Its user types an answer in a watched conversation.
+    /// The user is typing a reply in a watched conversation.
     Typing {
         conversation: ConversationId,
     },
@@ -129,10 +129,10 @@ answers! {
         /// The time from which the reply window runs.
         customer_at: Option<i64>,
         is_opted_out: bool,
-        /// The reasons against any answer to this customer's address, and against files.
+        /// The reasons why no reply, or no file, can be sent to this customer's address.
         refusal: Option<Cause>,
         file_refusal: Option<Cause>,
-        /// Whether it takes answers.
+        /// Whether replies can be sent.
         open: bool,
         /// The numbers up to which the customer's side has received and read.
         delivered: i64,
@@ -190,15 +190,15 @@ struct Watch {
     change: i64,
     since: i64,
     changes: Subscription,
-    /// Whether the page has had news of it.
+    /// Whether the page has had an update about it.
     is_read: bool,
     customer_types: Signs,
-    /// Its thread, if the last news showed it open.
+    /// Its thread, if the last update showed it open.
     open_thread: Option<ThreadId>,
     is_owned: bool,
 }
 
-/// A watch's reason to wake its window.
+/// What has happened in a watched conversation.
 enum Stir {
     Changed,
     Typing,
@@ -406,14 +406,15 @@ impl Window {
 impl Watch {
     async fn stir(&mut self) -> Stir {
         tokio::select! {
-            // A sign of typing is older than the message that comes with it.
+            // A typing indicator is older than a message that arrives with it.
             biased;
             () = self.customer_types.next() => Stir::Typing,
             _ = self.changes.changed() => Stir::Changed,
         }
     }
 
-    /// Not so for a desk that reconnects, and finds its own conversation ended.
+    /// Whether this counts as opening an ended conversation. It does not when a desk reconnects and finds its own one
+    /// ended.
     fn opens_past(&self, caller: &Caller, conversation: &Conversation) -> bool {
         let is_resumed = self.after > 0 && caller.is(&conversation.agent);
         conversation.stage == Stage::Ended && !is_resumed
@@ -467,7 +468,7 @@ impl Watch {
     }
 }
 
-/// The index of a watch that has news, and their kind. Safe to cancel.
+/// Waits for an event in any watched conversation, and returns it with that one's index. Safe to cancel.
 async fn next_stir(watches: &mut [Watch]) -> (usize, Stir) {
     if watches.is_empty() {
         return std::future::pending().await;

@@ -1,4 +1,4 @@
-//! Calls about the incoming messages that were set aside.
+//! The endpoints for the incoming messages that were set aside.
 
 use crate::api::{Id, Nothing, answers};
 use crate::http::{self, Client, Request};

@@ -1,4 +1,5 @@
-//! Calls of the live view. Pages of earlier releases ask for [`overview`] and [`figures()`]; present ones have a socket.
+//! The endpoints of the live view. Pages of earlier releases ask for [`overview`] and [`figures()`]; current ones have a
+//! socket.
 
 pub(crate) mod socket;
 pub(super) mod staffing;
@@ -64,7 +65,7 @@ pub(super) async fn layout(caller: &Caller, _: Nothing) -> Result<Layout> {
     Ok(layouts::get(caller.store(), &caller.user.id, &caller.domain.id).await?)
 }
 
-/// Answers with the layout as it is stored, whose missing parts have their defaults.
+/// Returns the layout as it is stored, whose missing parts have their defaults.
 pub(super) async fn save_layout(caller: &Caller, layout: Layout) -> Result<Layout> {
     let tx = caller.store().begin().await?;
     layouts::save(&tx, &caller.user.id, &caller.domain.id, &layout).await?;

@@ -1,6 +1,6 @@
-//! The live view's socket. The page says what it wishes for, and gets the changes of that.
+//! The live view's socket. The page selects what it wants to see, and gets the changes to that.
 //!
-//! Any failure closes the socket, and the page begins again with nothing.
+//! Any failure closes the socket, and the page starts again with nothing.
 
 use crate::http::Request;
 use crate::http::socket::{self, Heard, Socket};
@@ -76,10 +76,10 @@ async fn serve(mut socket: Socket, caller: Result<Caller>) {
 struct Watcher {
     socket: Socket,
     caller: Caller,
-    /// From the first wish on.
+    /// From the first selection on.
     watch: Option<Watch>,
     tag: i64,
-    /// The sight that the page has.
+    /// What the page currently shows.
     shown: ViewerFilter,
 }
 

@@ -1,4 +1,4 @@
-//! Calls about agents: their load, and a supervisor's moves between queues.
+//! The endpoints for agents: their load, and a supervisor's moves between queues.
 
 use crate::api::{Nothing, answers, requests};
 use crate::cluster::{Actor, directory};

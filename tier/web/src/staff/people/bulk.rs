@@ -1,4 +1,5 @@
-//! Calls that change many people at once. One person's refusal does not stop the others, and a repeat changes nothing.
+//! The endpoints that change many people at once. One person's refusal does not stop the others, and a repeat changes
+//! nothing.
 
 use super::person::{Somebody, office};
 use super::users::{self as user_calls, Extras};
@@ -14,7 +15,7 @@ use messages::staff::users::{Role, User};
 use messages::wording;
 use std::collections::BTreeSet;
 
-/// People of one call.
+/// People of one request.
 const PEOPLE_MAX: usize = 50;
 /// The queues that an agent can be in.
 const QUEUES_MAX: usize = 64;

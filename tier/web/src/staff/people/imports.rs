@@ -1,4 +1,5 @@
-//! Calls about imports. The page sends its file slice by slice: to count its rows, to preview them, and to store them.
+//! The endpoints for imports. The page sends its file slice by slice: to count its rows, to preview them, and to store
+//! them.
 
 use crate::api::{answers, requests};
 use crate::cluster::Cluster;
@@ -18,7 +19,7 @@ requests! {
         name: String,
         /// The bytes of the whole file.
         size: u64,
-        /// `next` of the former slice.
+        /// `next` of the previous slice.
         cursor: Option<Cursor>,
         /// The file's bytes from the cursor on, in base64.
         data: String,
@@ -28,9 +29,9 @@ requests! {
         count_only: bool,
         /// For a preview: only `headings` is wanted.
         headings_only: bool,
-        /// The columns that the user has assigned by hand.
+        /// The columns that the user has assigned manually.
         assigned: Vec<ImportAssignment>,
-        /// `entry` of the former slice that was stored.
+        /// `entry` of the previous slice that was stored.
         entry: String,
     }
 

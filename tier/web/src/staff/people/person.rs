@@ -1,4 +1,4 @@
-//! Calls about single people, and their list.
+//! The endpoints for single people, and their list.
 
 use super::users::{self as user_calls, Extras};
 use crate::Result;
@@ -29,7 +29,7 @@ requests! {
         user: Option<User>,
         /// The agent that had no user so far; optional.
         agent: String,
-        /// Absent: the person has no desk in this domain, and a former one is deleted.
+        /// Absent: the person has no desk in this domain, and a previous one is deleted.
         desk: Option<Desk>,
         /// Empty: a new user has none, and that of another stays.
         password: String,
@@ -78,7 +78,7 @@ pub(crate) fn office<'a>(caller: &'a Caller, cluster: &'a Cluster) -> Office<'a>
     Office::new(caller.store(), cluster, &caller.domain).led_by(&caller.user.email)
 }
 
-/// The one whom an id of the list names.
+/// The user or agent that an id in the list refers to.
 pub(crate) enum Somebody {
     User(User),
     /// An agent that no user works as.
@@ -144,7 +144,7 @@ pub(crate) async fn get(caller: &Caller, Id { id }: Id) -> Result<PersonDetails>
     Ok(PersonDetails { user: Some(user), desk, language, phone, sso })
 }
 
-/// Answers with the person's id in the list.
+/// Returns the person's id in the list.
 pub(crate) async fn save(caller: &Caller, request: SavePerson) -> Result<Id> {
     let SavePerson { user, agent, desk, password, language, phone, reset_sso } = request;
     caller.check_id(&agent)?;

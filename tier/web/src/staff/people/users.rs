@@ -1,4 +1,4 @@
-//! Calls about users, passwords and sessions.
+//! The endpoints for users, passwords and sessions.
 
 use crate::api::{Id, Nothing, answers, requests};
 use crate::cluster::domain_of;
@@ -127,7 +127,7 @@ pub(crate) async fn store(caller: &Caller, user: &User, extras: Extras) -> Resul
     Ok(id)
 }
 
-/// The user is out in any case: if the cluster is away, the conversations return after the grace time.
+/// The user is out in any case: if the cluster is unavailable, the conversations return after the grace time.
 async fn hand_back(caller: &Caller, user: &User) {
     if !user.agent.is_empty()
         && let Err(problem) = crate::staff::desk::session::log_out(caller, &user.agent).await

@@ -1,4 +1,4 @@
-//! Calls of the reports: the library, figures and rows, and saved reports.
+//! The endpoints of the reports: the library, figures and rows, and saved reports.
 
 pub(crate) mod report_files;
 pub(crate) mod report_keys;
@@ -17,7 +17,7 @@ use reports::rows::{self, List, Page, RowQuery};
 use reports::{Dictionary, Dimension, Filter, Key, Language, Period, Span, Time, history};
 use std::collections::BTreeMap;
 
-/// Reports of one call that are worked out at once.
+/// Reports of one request that are worked out at once.
 const AT_ONCE: usize = 2;
 
 requests! {
@@ -34,7 +34,7 @@ requests! {
         zone: String,
         /// Each applies to the reports whose data set has its dimension.
         filters: Vec<Filter>,
-        /// A clock in place of each report's own.
+        /// Business or calendar hours, in place of each report's own choice.
         time: Option<Time>,
         language: Language,
     }
@@ -82,7 +82,7 @@ answers! {
         results: Vec<ReportResult>,
     }
 
-    /// One report's refusal leaves the others their answers.
+    /// A report that is refused does not affect the results of the others.
     #[serde(untagged)]
     enum ReportResult {
         Shown(Box<Shown>),

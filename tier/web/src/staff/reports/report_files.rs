@@ -1,4 +1,4 @@
-//! Reports as files for staff.
+//! Downloads a report as a file.
 
 use crate::Result;
 use crate::http::{Input, Request};

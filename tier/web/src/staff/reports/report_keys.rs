@@ -1,4 +1,4 @@
-//! Calls for the keys of the reporting API.
+//! The endpoints for the keys of the reporting API.
 
 use crate::Result;
 use crate::api::{Id, Nothing, requests};

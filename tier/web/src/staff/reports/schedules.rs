@@ -1,4 +1,4 @@
-//! Calls of the schedules on which reports are mailed.
+//! The endpoints of the schedules on which reports are e-mailed.
 
 use crate::api::{Id, Nothing, answers, requests};
 use crate::background::report_mails::{self, may_receive};

@@ -1,4 +1,4 @@
-//! The calls of a desk: what rules have done for a conversation, and a run by hand.
+//! The desk's endpoints for rules: what they have done for a conversation, and running one manually.
 
 use crate::Result;
 use crate::api::{Id, answers, requests};

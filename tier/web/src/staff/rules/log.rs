@@ -1,4 +1,4 @@
-//! Calls about the log of rules' runs.
+//! The endpoints for the log of rules' runs.
 
 use crate::Result;
 use crate::api::Id;

@@ -1,4 +1,4 @@
-//! Calls about rules: their list, their changes, and their trials.
+//! The endpoints for rules: their list, their changes, and their tests.
 
 pub(super) mod desk;
 pub(super) mod log;
@@ -22,7 +22,7 @@ use messages::automations::rules::time_triggers;
 use messages::automations::trigger_event::TriggerEvent;
 use messages::lists::conversation_lists::{self, Filter, Scope, Summary};
 
-/// Live conversations that are offered for a trial, and as many ended ones.
+/// Live conversations that are offered for a test, and as many ended ones.
 const SAMPLES_MAX: usize = 10;
 
 requests! {
@@ -56,7 +56,7 @@ requests! {
 answers! {
     pub(super) struct RuleList {
         rules: Vec<RuleRow>,
-        /// The names that conditions and blanks can use.
+        /// The names that conditions and placeholders can use.
         names: Vec<Term>,
         connections: Vec<RuleConnection>,
     }

@@ -1,4 +1,4 @@
-//! The call that lists Zendesk's agents, groups, brands or forms for the form of an action.
+//! The endpoint that lists Zendesk's agents, groups, brands or forms for the form of an action.
 
 use crate::api::{answers, requests};
 use crate::connections::Opened;

@@ -1,4 +1,4 @@
-//! The acts that enter the audit log, and the call that reads it.
+//! Decides which actions enter the audit log, records them, and lists the log.
 
 use crate::Result;
 use crate::api::answers;
@@ -12,7 +12,7 @@ use messages::staff::users::User;
 use serde_json::Value;
 use std::collections::BTreeMap;
 
-/// Reads, drafts, and the daily work of a desk. Any other call is recorded, so a new one cannot be forgotten.
+/// Reads, drafts, and the daily work of a desk. Any other endpoint is recorded, so a new one cannot be forgotten.
 const EXEMPT: &str = "agents templates users entrances audit failures live live/figures me/sessions \
     conversations/claim me/signature connectors entrances/health entrances/log entrances/profile templates/approved \
     first-steps people people/names people/get imports/preview imports/apply \
@@ -27,10 +27,10 @@ const EXEMPT: &str = "agents templates users entrances audit failures live live/
     contacts/search contacts/get contacts/related contacts/create me/hand-back \
     conversations/inbox conversations/send conversations/history Supervisor/ExplainWait";
 const EXEMPT_PREFIXES: [&str; 3] = ["AgentDesk/", "Admin/List", "Admin/Get"];
-/// The fields that name an act's subject. None holds a secret or a customer's data.
+/// The fields that name an action's subject. None holds a secret or a customer's data.
 const SUBJECTS: &str = "/id /into /contact /queue /agent /touchpoint /conversation /user/email /user/role /template/name \
     /bot/id /bot/name /settings/name /settings/address";
-/// Further such fields, of single calls. One may be a list.
+/// Further such fields, of single endpoints. One may be a list.
 const OWN_SUBJECTS: &[(&str, &str)] = &[
     ("people/", "/role"),
     ("people/", "/queues"),
@@ -76,7 +76,7 @@ fn texts_at<'a>(input: &'a Input, field: &str) -> Vec<&'a str> {
     }
 }
 
-/// The subject of a call's entry; `None` if the call is exempt.
+/// The subject of a request's entry; `None` if the request is exempt.
 pub(crate) async fn subject(caller: &Caller, name: &str, input: &Input) -> Result<Option<String>> {
     if !covers(name) {
         return Ok(None);
@@ -115,7 +115,7 @@ async fn stored_conversation(caller: &Caller, name: &str, input: &Input) -> Resu
         .map(|summary| summary.conversation.id.to_string()))
 }
 
-/// Makes an act, unless its entry cannot be stored.
+/// Performs an action, unless its entry cannot be stored.
 pub(crate) async fn record<T>(
     store: &Store,
     user: &User,

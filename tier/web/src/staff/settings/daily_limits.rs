@@ -1,4 +1,4 @@
-//! Calls about the daily limits of touchpoints, bots and connections.
+//! The endpoints for the daily limits of touchpoints, bots and connections.
 
 use crate::Result;
 use crate::api::Nothing;

@@ -1,4 +1,4 @@
-//! Calls about templates and the desks' settings.
+//! The endpoints for templates and the desks' settings.
 
 use crate::Result;
 use crate::api::{Id, Nothing, requests};

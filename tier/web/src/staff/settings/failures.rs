@@ -1,4 +1,4 @@
-//! Calls about jobs that keep failing or were given up.
+//! The endpoints for jobs that keep failing or were given up.
 
 use crate::Result;
 use crate::api::{answers, requests};
@@ -14,7 +14,7 @@ requests! {
     pub(crate) struct Jobs {
         touchpoint: String,
         id: String,
-        /// For the list: `next` of the former page.
+        /// For the list: `next` of the previous page.
         before: String,
     }
 }
@@ -22,7 +22,7 @@ requests! {
 answers! {
     pub(crate) struct Failures {
         troubles: Vec<Trouble>,
-        /// The deeds of rules and flows, which have a log of their own.
+        /// The action runs of rules and flows, which have a log of their own.
         connections: Vec<log_counts::Trouble>,
         rows: Vec<Failure>,
         /// The rows' conversations, unless they have moved to another domain.

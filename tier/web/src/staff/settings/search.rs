@@ -1,4 +1,4 @@
-//! Calls about the account's search in messages.
+//! The endpoints for the account's search in messages.
 
 use crate::Result;
 use crate::api::{Nothing, requests};

@@ -1,4 +1,4 @@
-//! The domain's time for connecting a call. With it, a call is an agent's only once her phone has answered.
+//! Sets the domain's connect timeout. With it, a call is assigned only once the agent's phone has answered.
 
 use crate::Result;
 use crate::cluster::{Cluster, directory};
@@ -9,8 +9,8 @@ use proto::v1::{self, Channel};
 
 const CONNECT_MS: u64 = 30_000;
 
-/// Gives the domain one, as a touchpoint begins to carry calls. It stays without one while another service carries
-/// calls in it: that service's desks may lack the second step, and would miss every offer.
+/// Gives the domain one, as a touchpoint starts to carry calls. It stays without one while another service carries calls
+/// in it: that service's desks may lack the second step, and would miss every offer.
 pub(crate) async fn provide(caller: &Caller, touchpoint_config: &TouchpointConfig) -> Result {
     let channel = directory::routed_as(touchpoint_config.channel);
     let (cluster, domain) = (caller.cluster(caller.user.role)?, &caller.domain.id);

@@ -1,4 +1,4 @@
-//! An administrator's sign-in at a provider, which gives a touchpoint or a connection a token.
+//! OAuth: an administrator signs in at a provider, which gives a touchpoint or a connection a token.
 
 use crate::http::{Request, no_such_call};
 use crate::providers::Opened;
@@ -31,12 +31,12 @@ enum Target {
     Connection(String),
 }
 
-/// It travels through the provider, sealed for the session that began the sign-in.
+/// It travels through the provider, encrypted for the session that started the sign-in.
 #[derive(Serialize, Deserialize)]
 struct State {
     #[serde(flatten)]
     target: Target,
-    /// The code must go to the server that the sign-in was begun for.
+    /// The code must go to the server that the sign-in was started for.
     token_url: String,
     verifier: String,
     expires_at: i64,
@@ -133,7 +133,7 @@ async fn finish(caller: &Caller, request: &Request, callback: &str) -> Result<Re
 }
 
 impl Account {
-    /// The provider's way back names no domain, so any of the administrator's will do.
+    /// The provider's redirect names no domain, so any of the administrator's will do.
     async fn of(caller: &Caller, target: &Target) -> Result<Self> {
         match target {
             Target::Touchpoint(id) => Self::of_touchpoint(caller, id).await,
@@ -166,7 +166,7 @@ fn without_page(what: &str) -> Problem {
     Problem::invalid(format!("this {what} has no page for signing in: check its settings"))
 }
 
-/// Stores the token; or the fault, in the touchpoint's log.
+/// Stores the token; or the error, in the touchpoint's log.
 async fn keep_at_touchpoint(
     caller: &Caller,
     touchpoint_config: &TouchpointConfig,
@@ -187,7 +187,7 @@ async fn keep_at_touchpoint(
     super::settings::hasten(caller, touchpoint_config).await
 }
 
-/// Stores the token; or the fault, in the connection's health.
+/// Stores the token; or the error, in the connection's health.
 async fn keep_at_connection(
     caller: &Caller,
     connection: &Connection,

@@ -1,4 +1,4 @@
-//! Calls about the company's profile at a touchpoint's provider.
+//! The endpoints for the company's profile at a touchpoint's provider.
 
 use super::settings::{OfTouchpoint, own};
 use crate::api::{Nothing, requests};

@@ -1,4 +1,4 @@
-//! Calls about a touchpoint's connector: its settings, secrets, health and test.
+//! The endpoints for a touchpoint's connector: its settings, secrets, health and test.
 
 use crate::api::{Nothing, answers, requests};
 use crate::calls::pbx;
@@ -30,13 +30,13 @@ requests! {
 
     pub(crate) struct RenewSecrets {
         touchpoint: String,
-        /// Whether the former secret signs webhooks too, for a day.
+        /// Whether the previous secret signs webhooks too, for a day.
         overlap: bool,
     }
 }
 
 answers! {
-    /// An entrance as its administrators see it.
+    /// A touchpoint as its administrators see it.
     #[ts(rename = "Entrance")]
     pub(crate) struct TouchpointView {
         touchpoint: String,
@@ -68,7 +68,7 @@ answers! {
     pub(crate) struct TestResult {
         /// Absent if it has passed.
         failure: Option<JobError>,
-        /// The identifiers of the exchange that has failed.
+        /// The identifiers of the request that failed.
         trace: Option<Trace>,
         /// The failures of real traffic that remain although the test has passed.
         unresolved: Vec<JobError>,
@@ -94,7 +94,7 @@ async fn view(caller: &Caller, touchpoint_config: TouchpointConfig) -> Result<To
         ..
     } = touchpoint_config;
     let mut settings = settings.0;
-    // Release 126654f gave every entrance the settings of both its channels.
+    // Release 126654f gave every touchpoint the settings of both its channels.
     let released =
         [form::write(&channels::chat::Settings::default()), form::write(&channels::app::Settings::default())];
     for (name, default) in released.into_iter().flatten() {
@@ -155,7 +155,7 @@ pub(crate) async fn save(caller: &Caller, change: Change) -> Result<TouchpointVi
     view(caller, own(caller, &touchpoint_config.touchpoint).await?).await
 }
 
-/// Ends the pauses of a touchpoint's jobs, whose cause may be mended.
+/// Ends the pauses of a touchpoint's jobs, whose cause may be fixed.
 pub(crate) async fn hasten(caller: &Caller, touchpoint_config: &TouchpointConfig) -> Result {
     failures::hasten(
         caller.store(),

@@ -31,7 +31,7 @@ requests! {
 
 answers! {
     pub(crate) struct TestCallResult {
-        /// Absent if the exchange has put the call through.
+        /// Absent if the PBX has put the call through.
         failure: Option<JobError>,
         checks: Vec<Check>,
         trace: Trace,

@@ -1,4 +1,4 @@
-//! Calls that start and follow a test message.
+//! The endpoints that start and follow a test message.
 
 use crate::api::{Id, answers, requests};
 use crate::config::SimulatedTester;

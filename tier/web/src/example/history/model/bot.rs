@@ -1,4 +1,4 @@
-//! The flow and the bot before the queue.
+//! Simulates the flow and the bot that a customer meets before the queue.
 
 use super::calendar::SECOND_MS;
 use super::conversation::Visit;
@@ -7,11 +7,11 @@ use messages::conversations::conversation::Author;
 use messages::reporting::facts::flow_runs::BotOutcome;
 use reports::history::{BotTalk, Journey, JourneyOutcome};
 
-/// The ends of a talk, with their weights.
+/// The outcomes of a bot session, with their weights.
 const OUTCOMES: [(BotOutcome, u32); 4] =
     [(BotOutcome::Solved, 31), (BotOutcome::HandedOver, 59), (BotOutcome::Left, 8), (BotOutcome::Failed, 2)];
 
-/// Returns the time at which the visit joins its queue, unless it ends here.
+/// Returns the time at which the conversation joins its queue, unless it ends here.
 pub(super) fn serve(visit: &mut Visit<'_>, dice: &mut Random) -> Option<i64> {
     let (touchpoint, began_at) = (visit.touchpoint, visit.started_at);
     let Some(flow) = &touchpoint.flow else { return Some(began_at) };

@@ -20,7 +20,6 @@ const HOURS: [u32; 14] = [1, 4, 7, 10, 12, 10, 7, 7, 9, 10, 11, 8, 5, 3];
 const WEEKDAYS: [f64; 7] = [1.36, 1.22, 1.14, 1.12, 1.06, 0.62, 0.48];
 const BAD_DAY: f64 = 2.1;
 
-/// A day of the centre.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Day {
     pub(super) date: Date,

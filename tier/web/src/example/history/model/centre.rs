@@ -13,11 +13,9 @@ pub(crate) struct Centre {
     pub(crate) zone: TimeZone,
     /// The mean over a week.
     pub(crate) conversations_a_day: u32,
-    /// Its queues.
     pub(crate) queues: Vec<Queue>,
     /// In teams of three: an early, a late and a middle shift.
     pub(crate) agents: Vec<Agent>,
-    /// Its touchpoints.
     pub(crate) touchpoints: Vec<Touchpoint>,
     /// The tags that agents give, the most usual first.
     pub(crate) tags: Vec<String>,
@@ -25,10 +23,8 @@ pub(crate) struct Centre {
     pub(crate) bad_day: Option<Date>,
 }
 
-/// A queue.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Queue {
-    /// Its id.
     pub(crate) id: String,
     /// The time of its service target.
     pub(crate) target_ms: Option<i64>,
@@ -38,21 +34,16 @@ pub(crate) struct Queue {
     pub(crate) dispositions: Vec<String>,
 }
 
-/// An agent.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Agent {
-    /// Its id.
     pub(crate) id: String,
     /// The ids of its queues.
     pub(crate) queues: Vec<String>,
 }
 
-/// A touchpoint.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Touchpoint {
-    /// Its id.
     pub(crate) id: String,
-    /// Its channel.
     pub(crate) channel: Channel,
     /// The ids of the queues to which it leads, the most usual first.
     pub(crate) queues: Vec<String>,
@@ -65,7 +56,6 @@ pub(crate) struct Touchpoint {
 /// A flow that lets a bot try before a queue.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Flow {
-    /// Its id.
     pub(crate) id: String,
     /// The bot's id.
     pub(crate) bot: String,

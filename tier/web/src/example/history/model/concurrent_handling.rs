@@ -1,4 +1,4 @@
-//! Shared handling: each moment of an agent, divided among the legs that it holds.
+//! Concurrency-adjusted handle time: divides an agent's time among the segments that are open at once.
 
 use reports::history::Leg;
 use std::collections::BTreeMap;
@@ -18,7 +18,7 @@ fn divide_for_one_agent(legs: &mut [&mut Leg]) {
         *changes.entry(answered_at(leg)).or_default() += 1;
         *changes.entry(leg.ended_at).or_default() -= 1;
     }
-    // A clock that runs as much slower as the agent has legs.
+    // This clock runs at 1/n of real time while the agent has n segments.
     let mut clock = BTreeMap::new();
     let (mut held, mut former, mut shared_ms) = (0, 0, 0);
     for (at, change) in changes {

@@ -1,4 +1,4 @@
-//! A customer's conversation: its messages, its legs and its rating.
+//! A customer's conversation: its messages, its segments and its rating.
 
 use super::calendar::{Day, MINUTE_MS, SECOND_MS};
 use super::random::Random;
@@ -19,7 +19,7 @@ pub(super) struct Visit<'a> {
     pub(super) id: String,
     pub(super) touchpoint: &'a Touchpoint,
     pub(super) started_at: i64,
-    /// The id of the queue of its next leg.
+    /// The id of the queue of its next segment.
     pub(super) queue: &'a str,
     pub(super) facts: Facts,
     day: Day,
@@ -49,7 +49,7 @@ impl<'a> Visit<'a> {
         visit
     }
 
-    /// The number of the leg that it is in, or about to begin.
+    /// The number of the segment that it is in, or about to start.
     pub(super) fn part(&self) -> i64 {
         self.facts.legs.len() as i64 + 1
     }
@@ -110,7 +110,7 @@ impl<'a> Visit<'a> {
         }
     }
 
-    /// Its next leg, as it begins to wait.
+    /// Its next segment, as it starts to wait.
     pub(super) fn wait(&self, queue: &Queue, at: i64) -> Leg {
         Leg {
             conversation: self.id.clone(),
@@ -126,7 +126,7 @@ impl<'a> Visit<'a> {
         }
     }
 
-    /// Adds a leg that has ended, with the sums of its messages and its business time.
+    /// Adds a segment that has ended, with the sums of its messages and its business time.
     pub(super) fn end(&mut self, leg: Leg) {
         let written_by = |author| {
             self.facts
@@ -149,7 +149,7 @@ impl<'a> Visit<'a> {
         self.facts.legs.push(leg);
     }
 
-    /// Adds the last leg of a conversation that an agent has completed, with its tag and its rating.
+    /// Adds the last segment of a conversation that an agent has completed, with its tag and its rating.
     pub(super) fn resolve(&mut self, leg: Leg, tags: &[String], dice: &mut Random) {
         if let Some(tag) = dice.by_rank(tags).filter(|_| dice.chance(0.55)) {
             let tagging =

@@ -8,7 +8,7 @@ use reports::history::Presence;
 /// Conversations at once.
 pub(super) const PLACES: usize = 2;
 const SHIFT_MS: i64 = 7 * HOUR_MS;
-/// The beginnings of a team's shifts, after the opening.
+/// The starts of a team's shifts, after the opening.
 const SHIFTS: [i64; 3] = [0, 6 * HOUR_MS, 2 * HOUR_MS + 30 * MINUTE_MS];
 /// The part of all shifts' places that conversations take, if each of them reaches an agent.
 const LOAD: f64 = 0.27;

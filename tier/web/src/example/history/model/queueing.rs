@@ -11,9 +11,9 @@ use messages::reporting::facts::offers::Outcome;
 use reports::history::{CAPACITY, Leg, Offer, Presence};
 use std::collections::HashMap;
 
-/// The mean of a customer who stays for the answer.
+/// The average time after which a waiting customer abandons.
 const PATIENCE_MS: f64 = 5.0 * MINUTE_MS as f64;
-/// A first leg that has waited so long within the opening hours moves to another queue.
+/// A first segment that has waited so long within the opening hours moves to another queue.
 const OVERFLOW_MS: i64 = 20 * MINUTE_MS;
 const RING_MS: i64 = 30 * SECOND_MS;
 /// The mean time in which a free agent notices work in the inbox.
@@ -57,7 +57,7 @@ impl<'a> Floor<'a> {
         self.desks.iter().flat_map(|desk| desk.presence(until)).collect()
     }
 
-    /// Plays the leg that begins at a time. Returns the beginning of the next, if there is one.
+    /// Plays the segment that starts at a time. Returns the start of the next, if there is one.
     pub(super) fn serve(&mut self, visit: &mut Visit<'a>, at: i64, dice: &mut Random) -> Option<i64> {
         let queue = self.queues.get(visit.queue)?.queue;
         let mut leg = visit.wait(queue, at);
@@ -101,7 +101,8 @@ impl<'a> Floor<'a> {
         Some(&other.id)
     }
 
-    /// The turn of the agent who will accept the leg, if it comes in time. Before it, a colleague may let an offer go.
+    /// The turn of the agent who will accept the segment, if it comes in time. Before it, a colleague may let an offer
+    /// go.
     fn find_agent(
         &self,
         visit: &mut Visit<'_>,
@@ -149,7 +150,7 @@ impl<'a> Floor<'a> {
         }
     }
 
-    /// The agent's work, from its turn to the end of the leg.
+    /// The agent's work, from its turn to the end of the segment.
     fn handle(
         &mut self,
         visit: &mut Visit<'_>,

@@ -1,4 +1,4 @@
-//! The draws of a simulation.
+//! The seeded random numbers of a simulation.
 
 use jiff::civil::Date;
 use rand::{RngExt, SeedableRng};

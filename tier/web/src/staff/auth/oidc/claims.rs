@@ -1,4 +1,4 @@
-//! A provider's statements about a person, in the shapes that providers use.
+//! An identity provider's claims about a person, in the shapes that different providers use.
 
 use serde::Deserialize;
 
@@ -24,14 +24,14 @@ pub(super) struct Person {
     xms_edov: Option<Flag>,
 }
 
-/// An e-mail address with the judgement of the same document.
+/// An e-mail address, and whether the same document calls it verified.
 pub(super) struct Email {
     pub(super) address: String,
     pub(super) is_verified: bool,
 }
 
 impl Person {
-    /// The address, if it comes with a judgement. `unstated` stands in for a missing one.
+    /// The address, if it is known whether it is verified. `unstated` applies when the provider does not say.
     pub(super) fn email(&self, unstated: Option<bool>) -> Option<Email> {
         let address = self.email.clone().filter(|address| !address.is_empty())?;
         let stated = [&self.email_verified, &self.xms_edov].into_iter().flatten().map(Flag::is_set);

@@ -1,4 +1,4 @@
-//! The requests to an identity provider, and the checks of its answers.
+//! The requests to an identity provider, and the checks of its responses.
 
 use super::claims::{Email, IdToken, Person};
 use super::require;
@@ -105,7 +105,7 @@ impl Oidc {
         Self { client_auth, ..self }
     }
 
-    /// Sets whether an address counts as verified when the provider does not judge it.
+    /// Sets whether an address counts as verified when the provider does not say.
     #[must_use]
     pub fn trusting_email(self, trusts_email: bool) -> Self {
         Self { trusts_email, ..self }
@@ -149,7 +149,7 @@ impl Oidc {
         Ok(format!("{endpoint}{}{query}", if endpoint.contains('?') { '&' } else { '?' }))
     }
 
-    /// Exchanges a code for a verified id token.
+    /// Exchanges a code for a verified ID token.
     pub(super) async fn redeem(&self, flow: &Flow, code: &str) -> Result<Grant> {
         let Provider { discovery, keys } = self.provider().await?;
         let Tokens { id_token, access_token } = self.tokens(discovery, flow, code).await?;

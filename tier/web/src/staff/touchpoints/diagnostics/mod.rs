@@ -1,6 +1,6 @@
 //! The diagnostics of a touchpoint or connection, for a bug report.
 //!
-//! They have no free text: neither names nor a provider's words, which may quote a secret or a customer.
+//! They have no free text: neither names nor a provider's messages, which may quote a secret or a customer.
 
 mod settings;
 
