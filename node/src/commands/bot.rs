@@ -56,7 +56,7 @@ pub fn run(Args { command: Command::Test(test) }: &Args) -> Result<(), Failure> 
     sheet::add(&mut knowledge, rows(&test.examples)?);
     let questions = rows(&test.questions)?;
     let figures =
-        evaluate(&knowledge, &questions, test.strictness).map_err(|fault| refuse(&test.questions, fault))?;
+        evaluate(&knowledge, &questions, test.strictness).map_err(|error| refuse(&test.questions, error))?;
     if test.json {
         println!("{:#}", serde_json::json!(figures));
     } else {
@@ -66,11 +66,11 @@ pub fn run(Args { command: Command::Test(test) }: &Args) -> Result<(), Failure> 
 }
 
 fn rows(path: &Path) -> Result<Vec<Row>, Failure> {
-    sheet::read(&load(path)?).map_err(|fault| refuse(path, fault))
+    sheet::read(&load(path)?).map_err(|error| refuse(path, error))
 }
 
-fn refuse(path: &Path, fault: impl Display) -> Failure {
-    Failure::new(Kind::Config, format!("{}: {fault}", path.display()))
+fn refuse(path: &Path, error: impl Display) -> Failure {
+    Failure::new(Kind::Config, format!("{}: {error}", path.display()))
 }
 
 fn print(figures: &Figures) {

@@ -85,7 +85,7 @@ pub async fn run(args: Args) -> Result<(), Failure> {
     let settings = serve::Args { config, data, security, tier, ..Default::default() }.settings()?;
     let store = open(&settings).await?;
     let import = Import {
-        config: &super::web::way_to_cluster(&settings, args.cluster)?,
+        config: &super::web::cluster_config(&settings, args.cluster)?,
         store: &store,
         domain: &domain(&store, args.domain.trim()).await?,
         kind: match args.content {

@@ -104,7 +104,7 @@ pub(super) async fn start_in_node(
 }
 
 /// The part of the tier's configuration that calls to the cluster need.
-pub(super) fn way_to_cluster(settings: &Settings, cluster: Vec<String>) -> Result<Config, Failure> {
+pub(super) fn cluster_config(settings: &Settings, cluster: Vec<String>) -> Result<Config, Failure> {
     Ok(Config {
         cluster,
         cluster_name: settings.cluster.clone(),
@@ -150,7 +150,7 @@ fn configure(settings: &Settings, cluster: Vec<String>) -> Result<Config, Failur
         sip_address: tier.sip_address,
         oidc,
         limits: tier.web_limits.unwrap_or_default(),
-        ..way_to_cluster(settings, cluster)?
+        ..cluster_config(settings, cluster)?
     })
 }
 

@@ -54,7 +54,7 @@ pub enum Refusal {
     Unanswered,
     /// The phones have no codec in common. Both stay connected, and are parked.
     #[error("the phones do not agree on the sound")]
-    NoSound,
+    NoCommonCodec,
 }
 
 /// Rings, joins and hangs up phones. The results arrive as [`Events`](crate::Events).

@@ -14,4 +14,4 @@ pub mod sip;
 pub use attempt::Attempt;
 pub use dialer::{Dialer, PARTIES_MAX, Party, Reason, Refusal, Ring, SavedDialog};
 pub use event::{Arrival, EVENTS_MAX, End, Event, Events, Fault, Header};
-pub use number::{Caller, Name, Number, Prefixes, Undiallable};
+pub use number::{Caller, InvalidNumber, Name, Number, Prefixes};

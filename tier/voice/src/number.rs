@@ -7,9 +7,9 @@ const NAME_CHARS_MAX: usize = 64;
 /// The longest number that is taken for an extension where no prefixes are given.
 const EXTENSION_DIGITS_MAX: usize = 5;
 /// A prefix without `+` allows numbers up to this length, which is shorter than any international number.
-const SHORT_SIGNS_MAX: usize = 6;
+const SHORT_LENGTH_MAX: usize = 6;
 /// Such a prefix also allows numbers that are at most this much longer than itself.
-const SIGNS_AFTER_PREFIX_MAX: usize = 3;
+const LENGTH_AFTER_PREFIX_MAX: usize = 3;
 
 /// A number to dial: an optional `+`, then letters, digits and `*#._-`, at most 64 in all.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
@@ -18,15 +18,15 @@ pub struct Number(String);
 /// The text is not a valid [`Number`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error("a number has an optional +, then up to 64 digits, letters or *#._-")]
-pub struct Undiallable;
+pub struct InvalidNumber;
 
 impl Number {
     /// Checks a text, and changes nothing of it.
-    pub fn new(text: &str) -> Result<Self, Undiallable> {
+    pub fn new(text: &str) -> Result<Self, InvalidNumber> {
         let signs = text.strip_prefix('+').unwrap_or(text);
         let is_sign = |byte: u8| byte.is_ascii_alphanumeric() || b"*#._-".contains(&byte);
         let is_number = !signs.is_empty() && text.len() <= NUMBER_BYTES_MAX && signs.bytes().all(is_sign);
-        is_number.then(|| Self(text.to_owned())).ok_or(Undiallable)
+        is_number.then(|| Self(text.to_owned())).ok_or(InvalidNumber)
     }
 
     /// As it is dialled.
@@ -36,7 +36,7 @@ impl Number {
 
     /// A prefix without `+` is for extensions: to a trunk that reads digits as international, `2` would open Somalia.
     fn is_under(&self, prefix: &str) -> bool {
-        let is_short = self.0.len() <= SHORT_SIGNS_MAX.max(prefix.len() + SIGNS_AFTER_PREFIX_MAX);
+        let is_short = self.0.len() <= SHORT_LENGTH_MAX.max(prefix.len() + LENGTH_AFTER_PREFIX_MAX);
         self.0.starts_with(prefix) && (self.is_outside() || is_short || self.is_extension())
     }
 

@@ -25,27 +25,27 @@ const MOMENT: Duration = Duration::from_millis(1_500);
 /// The events of one party: its start, its answer and its end.
 const EVENTS_OF_PARTY: usize = 3;
 
-static EXCHANGES: Mutex<BTreeMap<String, Weak<Pbx>>> = Mutex::new(BTreeMap::new());
+static PBXS: Mutex<BTreeMap<String, Weak<Pbx>>> = Mutex::new(BTreeMap::new());
 
 /// Opens a dialer, which [`pbx`] finds by its name.
 pub fn open(name: &str, prefixes: Prefixes) -> (Arc<dyn Dialer>, Events) {
     let (sender, events) = mpsc::channel(crate::PARTIES_MAX * EVENTS_OF_PARTY);
     let state = State { phones: BTreeMap::new(), last_party: 0, events: Some(sender) };
-    state.tell(Event::Registered);
+    state.notify(Event::Registered);
     let pbx = Arc::new_cyclic(|own| Pbx {
         own: own.clone(),
         prefixes: Mutex::new(prefixes),
         state: Mutex::new(state),
     });
-    let mut exchanges = locked(&EXCHANGES);
-    exchanges.retain(|_, pbx| pbx.strong_count() > 0);
-    exchanges.insert(name.to_owned(), Arc::downgrade(&pbx));
+    let mut pbxs = locked(&PBXS);
+    pbxs.retain(|_, pbx| pbx.strong_count() > 0);
+    pbxs.insert(name.to_owned(), Arc::downgrade(&pbx));
     (pbx, events)
 }
 
 /// The phones' side of the dialer with this name, while this process has it open.
 pub fn pbx(name: &str) -> Option<Arc<Pbx>> {
-    locked(&EXCHANGES).get(name)?.upgrade()
+    locked(&PBXS).get(name)?.upgrade()
 }
 
 fn locked<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
@@ -94,7 +94,7 @@ impl Pbx {
     ) -> Result<Party, Refusal> {
         let mut state = locked(&self.state);
         let party = state.add(caller.number.clone(), Stage::Calling)?;
-        state.tell(Event::Arrived(Arrival { party, call_id: None, caller, dialled, headers }));
+        state.notify(Event::Arrived(Arrival { party, call_id: None, caller, dialled, headers }));
         Ok(party)
     }
 
@@ -103,7 +103,7 @@ impl Pbx {
         let mut state = locked(&self.state);
         if state.stage(party) == Ok(Stage::Ringing) {
             state.set(party, Stage::Parked);
-            state.tell(Event::Answered(party));
+            state.notify(Event::Answered(party));
         }
     }
 
@@ -142,7 +142,7 @@ impl Dialer for Pbx {
         let own = self.own.upgrade().ok_or(Refusal::Gone)?;
         let mut state = locked(&self.state);
         let party = state.add(Some(to.clone()), Stage::Ringing)?;
-        state.tell(Event::Ringing(party));
+        state.notify(Event::Ringing(party));
         tokio::spawn(own.react(party, to));
         Ok(party)
     }
@@ -214,7 +214,7 @@ impl State {
         Ok(party)
     }
 
-    fn tell(&self, event: Event) {
+    fn notify(&self, event: Event) {
         if let Some(events) = &self.events {
             // It fails only when nobody reads any more.
             let _ = events.try_send(event);
@@ -242,7 +242,7 @@ impl State {
         self.part(party);
         if let Some(phone) = self.phones.remove(&party) {
             let end = if phone.stage == Stage::Parked { End::HungUp } else { unanswered };
-            self.tell(Event::Ended { party, end });
+            self.notify(Event::Ended { party, end });
         }
     }
 }

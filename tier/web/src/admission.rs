@@ -34,7 +34,7 @@ impl Default for Admission {
 }
 
 /// The permit to store one new conversation.
-pub(crate) struct Place {
+pub(crate) struct Permit {
     _of_account: OwnedSemaphorePermit,
     _of_all: OwnedSemaphorePermit,
 }
@@ -47,9 +47,9 @@ impl Admission {
         Arc::clone(accounts.entry(account.to_owned()).or_insert_with(new))
     }
 
-    async fn place(&self, account: &str) -> Place {
+    async fn permit(&self, account: &str) -> Permit {
         let open = "the semaphores are never closed";
-        Place {
+        Permit {
             _of_account: self.of_account(account).acquire_owned().await.expect(open),
             _of_all: Arc::clone(&self.all).acquire_owned().await.expect(open),
         }
@@ -60,7 +60,7 @@ impl Admission {
 pub(crate) struct Admitted<Locked> {
     pub(crate) tx: Tx,
     pub(crate) locked: Locked,
-    pub(crate) place: Option<Place>,
+    pub(crate) permit: Option<Permit>,
 }
 
 /// Locks the thread of a handle, or the right to create it.
@@ -86,18 +86,18 @@ pub(crate) async fn enter_by<Locked, Locking: Future<Output = Result<(Tx, Locked
 ) -> Result<Admitted<Locked>> {
     let (tx, locked) = lock().await?;
     if is_open(&locked) {
-        return Ok(Admitted { tx, locked, place: None });
+        return Ok(Admitted { tx, locked, permit: None });
     }
     if follower_lag::exists(&tx, &touchpoint_config.domain).await? {
         return Err(Problem::overloaded());
     }
-    let mut place = std::pin::pin!(tier.admission.place(&touchpoint_config.account));
-    if let Some(place) = place.as_mut().now_or_never() {
-        return Ok(Admitted { tx, locked, place: Some(place) });
+    let mut permit = std::pin::pin!(tier.admission.permit(&touchpoint_config.account));
+    if let Some(permit) = permit.as_mut().now_or_never() {
+        return Ok(Admitted { tx, locked, permit: Some(permit) });
     }
     // No lock or connection may be held during the wait.
     drop(tx);
-    let place = timeout(WAIT_MAX, place).await.map_err(|_| Problem::overloaded())?;
+    let permit = timeout(WAIT_MAX, permit).await.map_err(|_| Problem::overloaded())?;
     let (tx, locked) = lock().await?;
-    Ok(Admitted { tx, locked, place: Some(place) })
+    Ok(Admitted { tx, locked, permit: Some(permit) })
 }

@@ -2,9 +2,9 @@
 
 use super::party_states::{Cause, Line, Role};
 use super::routing::Offer;
-use super::{DEADLINE_MARGIN, Moment, Step};
+use super::{CallSnapshot, DEADLINE_MARGIN, Step};
 
-impl Moment<'_> {
+impl CallSnapshot<'_> {
     pub(super) fn redial(&self) -> Option<Step> {
         let is_due = |line: &Line| line.delayed_until().is_some_and(|until| until <= self.now);
         let is_wanted = |role: &Role| *role != Role::Customer || self.attendant().is_some();
@@ -14,9 +14,9 @@ impl Moment<'_> {
 
     /// A phone waits until just before its offer would be missed. Without an offer it waits as long as it would ring.
     pub(super) fn end_delay(&self) -> Option<Step> {
-        let is_over = |line: &Line| match self.view.routing.offer(line.offer.as_ref()) {
+        let is_over = |line: &Line| match self.context.routing.offer(line.offer.as_ref()) {
             Some(offer) => self.is_running_out(offer),
-            None => self.has_passed(self.view.ring_max, line.wanted_since),
+            None => self.has_passed(self.context.ring_max, line.wanted_since),
         };
         let (role, _) = self.party_states.lines().find(|(_, line)| line.is_held_up() && is_over(line))?;
         Some(Step::GiveUp(role))
@@ -24,7 +24,7 @@ impl Moment<'_> {
 
     /// This withdraws all offers, so a colleague's phone that does ring gets its time first.
     pub(super) fn requeue(&self) -> Option<Step> {
-        let routing = &self.view.routing;
+        let routing = &self.context.routing;
         let is_undialled = |offer: &&Offer| self.failure(&offer.agent) == Some(Cause::LineUnavailable);
         let offer = routing.offers.iter().find(is_undialled)?;
         let is_due =
@@ -32,7 +32,7 @@ impl Moment<'_> {
         routing
             .queue
             .clone()
-            .filter(|_| is_due && routing.may_requeue && self.view.may_tell)
+            .filter(|_| is_due && routing.may_requeue && self.context.may_send_commands)
             .map(Step::Requeue)
     }
 

@@ -1,6 +1,6 @@
 //! Decides when a call ends, and with which outcome.
 
-use super::Moment;
+use super::CallSnapshot;
 use super::party_states::Cause;
 use super::routing::Offer;
 use std::time::Duration;
@@ -72,9 +72,9 @@ impl Cause {
     }
 }
 
-impl Moment<'_> {
+impl CallSnapshot<'_> {
     pub(super) fn ending(&self) -> Option<Ending> {
-        if self.view.is_closed || self.view.routing.is_over {
+        if self.context.is_closed || self.context.routing.is_over {
             return Some(Ending::Elsewhere);
         }
         self.of_callback()
@@ -85,8 +85,8 @@ impl Moment<'_> {
 
     /// A callback keeps its customer's line only while the offer for which it was dialled is live.
     fn of_callback(&self) -> Option<Ending> {
-        let routing = &self.view.routing;
-        if !(routing.is_callback && self.view.is_booked) {
+        let routing = &self.context.routing;
+        if !(routing.is_callback && self.context.is_booked) {
             return None;
         }
         let Some(customer) = &self.party_states.customer else {
@@ -115,10 +115,10 @@ impl Moment<'_> {
 
     /// A customer who is on the line goes back to the queue, unless the owner has talked and hung up.
     fn by_owner(&self) -> Option<Ending> {
-        let routing = &self.view.routing;
+        let routing = &self.context.routing;
         let owner = self.owner().filter(|_| routing.offers.is_empty())?;
         let cause = self.failure(owner)?;
-        let can_wait = self.party_states.has_customer() && routing.queue.is_some() && !self.view.is_stuck;
+        let can_wait = self.party_states.has_customer() && routing.queue.is_some() && !self.context.is_stuck;
         match cause {
             Cause::HungUp if self.party_states.phones[owner].was_joined => {
                 Some(Ending::Here(Outcome::Completed, Side::Agent))
@@ -135,7 +135,7 @@ impl Moment<'_> {
         let is_forgotten =
             party_states.talker().is_none() && self.has_passed(WAIT_MAX, party_states.alone_since);
         let outcome = if party_states.has_talked { Outcome::Completed } else { Outcome::Closed };
-        (is_forgotten || self.has_passed(CALL_MAX, party_states.began))
+        (is_forgotten || self.has_passed(CALL_MAX, party_states.started_at))
             .then_some(Ending::Here(outcome, Side::System))
     }
 }

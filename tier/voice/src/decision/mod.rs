@@ -11,7 +11,7 @@ mod tests;
 
 pub use ending::{Ending, Outcome, Side};
 pub use party_states::{Cause, Line, PartyStates, Role};
-pub use routing::{Offer, Owner, Routing, Word};
+pub use routing::{AgentCommand, Offer, Owner, Routing};
 
 use std::time::{Duration, Instant};
 
@@ -28,10 +28,10 @@ const DEADLINE_MARGIN: Duration = Duration::from_secs(2);
 /// What the store, the cluster and the touchpoint's settings say about a call.
 #[derive(Debug, Clone, Default)]
 #[allow(missing_docs, reason = "the names say it all")]
-pub struct View {
+pub struct Context {
     pub routing: Routing,
     /// Whether `routing` is up to date, and commands may be sent to the cluster.
-    pub may_tell: bool,
+    pub may_send_commands: bool,
     /// Whether the cluster has refused to take the call back from its owner.
     pub is_stuck: bool,
     /// Whether the store has ended it.
@@ -61,9 +61,9 @@ pub enum Step {
     Join(Role),
     /// Lets the customer hear nobody.
     Park,
-    Tell {
+    Command {
         agent: String,
-        word: Word,
+        command: AgentCommand,
     },
     /// Withdraws the offers whose phones could not be dialled, by returning the call to this queue.
     Requeue(String),
@@ -88,13 +88,13 @@ pub enum Progress {
 
 /// Everything from which the next step is decided.
 #[allow(missing_docs, reason = "the names say it all")]
-pub struct Moment<'a> {
-    pub view: &'a View,
+pub struct CallSnapshot<'a> {
+    pub context: &'a Context,
     pub party_states: &'a PartyStates,
     pub now: Instant,
 }
 
-impl Moment<'_> {
+impl CallSnapshot<'_> {
     /// The next step, if any. Steps that need neither the store nor the cluster come first, so that no outage delays
     /// them.
     pub fn next(&self) -> Option<Step> {
@@ -102,9 +102,9 @@ impl Moment<'_> {
             .or_else(|| self.drop_phone())
             .or_else(|| self.give_up())
             .or_else(|| self.end_delay())
-            .or_else(|| self.sound())
+            .or_else(|| self.connect_audio())
             .or_else(|| self.ring_customer())
-            .or_else(|| self.tell())
+            .or_else(|| self.next_command())
             .or_else(|| self.requeue())
             .or_else(|| self.ring_phone())
             .or_else(|| self.redial())
@@ -130,15 +130,15 @@ impl Moment<'_> {
     }
 
     fn owner(&self) -> Option<&str> {
-        self.view.routing.owner.as_ref().map(|owner| owner.agent.as_str())
+        self.context.routing.owner.as_ref().map(|owner| owner.agent.as_str())
     }
 
     fn accepted(&self) -> Option<&Offer> {
-        self.view.routing.offers.iter().find(|offer| offer.is_accepted)
+        self.context.routing.offers.iter().find(|offer| offer.is_accepted)
     }
 
     fn is_held_by(&self, agent: &str) -> bool {
-        self.view.held_by.as_deref() == Some(agent) && self.view.routing.is_owner(agent)
+        self.context.held_by.as_deref() == Some(agent) && self.context.routing.is_owner(agent)
     }
 
     /// The agent who is on the phone for the customer. In a transfer the owner is, until the colleague has answered.
@@ -158,7 +158,7 @@ impl Moment<'_> {
 
     /// An owner who hangs up during a transfer has not ended the call, and is rung again if the transfer fails.
     fn drop_phone(&self) -> Option<Step> {
-        let routing = &self.view.routing;
+        let routing = &self.context.routing;
         let is_wanted = |agent: &str, line: &Line| match routing.is_owner(agent) {
             true => line.party.is_ok() || routing.offers.is_empty(),
             false => routing.offer(line.offer.as_ref()).is_some(),
@@ -169,17 +169,17 @@ impl Moment<'_> {
 
     /// A phone with an offer rings as long as that lasts.
     fn give_up(&self) -> Option<Step> {
-        let View { routing, ring_max, .. } = self.view;
+        let Context { routing, ring_max, .. } = self.context;
         let has_rung_out = |role: &Role, line: &Line| match role {
             Role::Customer if self.party_states.is_incoming => false,
             Role::Customer => {
                 let offer = routing.offer(line.offer.as_ref());
-                self.has_passed(*ring_max, line.began)
+                self.has_passed(*ring_max, line.started_at)
                     || offer.is_some_and(|offer| self.now + DEADLINE_MARGIN >= offer.deadline)
             }
-            Role::Music => self.has_passed(MUSIC_EVERY, line.began),
+            Role::Music => self.has_passed(MUSIC_EVERY, line.started_at),
             Role::Phone(agent) => (routing.owner.as_ref()).is_some_and(|owner| {
-                owner.agent == *agent && self.has_passed(*ring_max, line.began.max(owner.since))
+                owner.agent == *agent && self.has_passed(*ring_max, line.started_at.max(owner.since))
             }),
         };
         let (role, _) =
@@ -187,7 +187,7 @@ impl Moment<'_> {
         Some(Step::GiveUp(role))
     }
 
-    fn sound(&self) -> Option<Step> {
+    fn connect_audio(&self) -> Option<Step> {
         let party_states = self.party_states;
         if !party_states.has_customer() {
             return None;
@@ -204,11 +204,11 @@ impl Moment<'_> {
 
     fn music(&self) -> Option<Step> {
         let party_states = self.party_states;
-        let is_due = party_states.has_talked || self.has_passed(MUSIC_AFTER, party_states.began);
+        let is_due = party_states.has_talked || self.has_passed(MUSIC_AFTER, party_states.started_at);
         match &party_states.music {
-            None if self.view.has_music && is_due => Some(Step::Ring { role: Role::Music, offer: None }),
+            None if self.context.has_music && is_due => Some(Step::Ring { role: Role::Music, offer: None }),
             Some(music) if music.is_up() && party_states.joined.is_none() => Some(Step::Join(Role::Music)),
-            Some(music) if music.failure().is_some() && self.has_passed(MUSIC_EVERY, music.began) => {
+            Some(music) if music.failure().is_some() && self.has_passed(MUSIC_EVERY, music.started_at) => {
                 Some(Step::Drop(Role::Music))
             }
             _ => None,
@@ -225,38 +225,45 @@ impl Moment<'_> {
     }
 
     fn ring_phone(&self) -> Option<Step> {
-        let offers = &self.view.routing.offers;
+        let offers = &self.context.routing.offers;
         let owner = self.owner().filter(|_| offers.is_empty()).map(|agent| (agent, None));
         let mut wanted = offers.iter().map(|offer| (offer.agent.as_str(), Some(&offer.id))).chain(owner);
-        let is_due = |line: &Line| Self::awaits_second_try(line) && self.has_passed(BUSY_PAUSE, line.began);
+        let is_due =
+            |line: &Line| Self::awaits_second_try(line) && self.has_passed(BUSY_PAUSE, line.started_at);
         let (agent, offer) =
             wanted.find(|(agent, _)| self.party_states.phones.get(*agent).is_none_or(is_due))?;
         Some(Step::Ring { role: Role::Phone(agent.to_owned()), offer: offer.cloned() })
     }
 
-    fn tell(&self) -> Option<Step> {
-        let routing = &self.view.routing;
+    fn next_command(&self) -> Option<Step> {
+        let routing = &self.context.routing;
         let give_back = || {
             let owner = self.owner().filter(|owner| self.failure(owner).is_some())?;
-            Some((owner, Word::GiveBack { queue: routing.queue.clone()? }))
+            Some((owner, AgentCommand::GiveBack { queue: routing.queue.clone()? }))
         };
         let answer =
             routing.offers.iter().find_map(|offer| Some((offer.agent.as_str(), self.answer(offer)?)));
-        let (agent, word) = answer.or_else(give_back).filter(|_| self.view.may_tell)?;
-        Some(Step::Tell { agent: agent.to_owned(), word })
+        let (agent, command) = answer.or_else(give_back).filter(|_| self.context.may_send_commands)?;
+        Some(Step::Command { agent: agent.to_owned(), command })
     }
 
     /// The command that reports how an agent's phone has reacted to an offer.
-    fn answer(&self, Offer { id, agent, is_accepted, .. }: &Offer) -> Option<Word> {
+    fn answer(&self, Offer { id, agent, is_accepted, .. }: &Offer) -> Option<AgentCommand> {
         let offer = id.clone();
         match (self.failure(agent), is_accepted) {
-            (Some(Cause::LineUnavailable), _) if self.view.routing.may_requeue => None,
-            (Some(cause), false) => Some(Word::Reject { offer, cause }),
+            (Some(Cause::LineUnavailable), _) if self.context.routing.may_requeue => None,
+            (Some(cause), false) => Some(AgentCommand::Reject { offer, cause }),
             // `ConnectFailed` would cost the customer an attempt. The offer runs out instead, as the agent's miss.
-            (Some(_), true) if self.view.routing.is_callback && self.party_states.customer.is_none() => None,
-            (Some(cause), true) => Some(Word::ConnectFailed { offer, cause }),
-            (None, false) => self.party_states.phones.get(agent)?.is_up().then_some(Word::Accept { offer }),
-            (None, true) => (self.party_states.talker() == Some(agent)).then_some(Word::Connected { offer }),
+            (Some(_), true) if self.context.routing.is_callback && self.party_states.customer.is_none() => {
+                None
+            }
+            (Some(cause), true) => Some(AgentCommand::ConnectFailed { offer, cause }),
+            (None, false) => {
+                self.party_states.phones.get(agent)?.is_up().then_some(AgentCommand::Accept { offer })
+            }
+            (None, true) => {
+                (self.party_states.talker() == Some(agent)).then_some(AgentCommand::Connected { offer })
+            }
         }
     }
 }

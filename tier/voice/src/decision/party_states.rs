@@ -55,7 +55,7 @@ impl From<End> for Cause {
 pub struct Line {
     /// Its party, or why it has none.
     pub party: Result<Party, Cause>,
-    pub began: Instant,
+    pub started_at: Instant,
     /// The number that was dialled.
     pub number: String,
     /// The time at which it was first to be dialled, before any delay.
@@ -77,7 +77,7 @@ impl Line {
     pub fn new(party: Result<Party, Cause>, offer: Option<String>, now: Instant) -> Self {
         Self {
             party,
-            began: now,
+            started_at: now,
             number: String::new(),
             wanted_since: now,
             refusals: 0,
@@ -100,7 +100,7 @@ impl Line {
 
     /// Whether it was delayed, and has still not rung: it may have been dialled again at a PBX that is silent.
     pub fn is_held_up(&self) -> bool {
-        let was_delayed = self.wanted_since < self.began;
+        let was_delayed = self.wanted_since < self.started_at;
         self.delayed_until().is_some() || was_delayed && self.is_ringing() && !self.has_rung
     }
 
@@ -124,7 +124,7 @@ impl Line {
 #[derive(Debug, Clone)]
 #[allow(missing_docs, reason = "the names say it all")]
 pub struct PartyStates {
-    pub began: Instant,
+    pub started_at: Instant,
     pub customer: Option<Line>,
     /// Whether the customer has called us.
     pub is_incoming: bool,
@@ -142,7 +142,7 @@ impl PartyStates {
     /// A new call, which is incoming if it has a `caller`.
     pub fn new(caller: Option<Party>, now: Instant) -> Self {
         Self {
-            began: now,
+            started_at: now,
             customer: caller.map(|party| Line::new(Ok(party), None, now)),
             is_incoming: caller.is_some(),
             music: None,

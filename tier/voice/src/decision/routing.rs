@@ -53,7 +53,7 @@ impl Routing {
 /// A command that the switchboard gives in an agent's name. The cluster refuses a repeated one.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the names say it all")]
-pub enum Word {
+pub enum AgentCommand {
     Accept {
         offer: String,
     },

@@ -93,17 +93,17 @@ pub struct Peer {
 /// The text is not a valid [`Peer`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error("a peer is an IP address, with or without a port, or a range such as 192.0.2.0/24")]
-pub struct NoPeer;
+pub struct InvalidPeer;
 
 impl std::str::FromStr for Peer {
-    type Err = NoPeer;
+    type Err = InvalidPeer;
 
     /// Reads `192.0.2.7`, `192.0.2.7:5060`, `[2001:db8::7]:5060` or `192.0.2.0/24`.
-    fn from_str(text: &str) -> Result<Self, NoPeer> {
+    fn from_str(text: &str) -> Result<Self, InvalidPeer> {
         if let Ok(address) = text.parse::<SocketAddr>() {
             return Ok(Self { network: address.ip().into(), port: Some(address.port()) });
         }
         let network = text.parse::<IpAddr>().map(IpNet::from).or_else(|_| text.parse::<IpNet>());
-        Ok(Self { network: network.map_err(|_| NoPeer)?, port: None })
+        Ok(Self { network: network.map_err(|_| InvalidPeer)?, port: None })
     }
 }

@@ -11,7 +11,7 @@ use tokio_util::task::TaskTracker;
 
 use super::engine::{Engine, Inbox};
 use super::input::{Command, Reply};
-use super::registration::Keeper;
+use super::registration::RegistrationTask;
 use super::server_transactions;
 use super::sockets::Sockets;
 use crate::{Dialer, EVENTS_MAX, Events, Fault, Party, Prefixes, Reason, Refusal, Ring, SavedDialog};
@@ -46,7 +46,7 @@ impl SipDialer {
         stack.spawn(server_transactions::serve(stack.clone(), requests, inputs.clone()));
         match purpose {
             Purpose::Line => {
-                stack.spawn(stack.unfinished.track_future(Keeper::new(sockets, inputs.clone()).run(leaving)));
+                stack.spawn(stack.unfinished.track_future(RegistrationTask::new(sockets, inputs.clone()).run(leaving)));
             }
             Purpose::TestCall(server) => {
                 let guard = stack.guard();

@@ -28,7 +28,7 @@ mod unknown_senders;
 use std::net::SocketAddr;
 use std::sync::Arc;
 
-pub use account::{Account, NoPeer, Notation, Peer, Transport};
+pub use account::{Account, InvalidPeer, Notation, Peer, Transport};
 use dialer::{Purpose, SipDialer};
 pub(crate) use message::status::end_of;
 use registration::Registration;

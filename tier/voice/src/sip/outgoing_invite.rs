@@ -19,7 +19,7 @@ use crate::Party;
 const FORKS_MAX: usize = 8;
 
 /// One phone being rung.
-pub struct Ringing {
+pub struct OutgoingInvite {
     pub stack: Arc<Stack>,
     pub party: Party,
     pub invite: Draft,
@@ -31,7 +31,7 @@ pub struct Ringing {
 /// An INVITE that has had a provisional response and no final one. Only then may it be cancelled.
 type Cancellable = Option<(Request, Link)>;
 
-impl Ringing {
+impl OutgoingInvite {
     pub fn start(self) {
         let unfinished = self.stack.unfinished.token();
         self.stack.clone().spawn(async move {
@@ -44,18 +44,21 @@ impl Ringing {
                 Some((transaction, link, response)) if response.status_code.code() < 300 => {
                     let dialog = self.invite.dialog.answered(&response, link.clone());
                     let first = dialog.remote_tag().map(str::to_owned);
-                    self.tell(Progress::Answered { dialog: Box::new(dialog), response: Box::new(response) })
-                        .await;
+                    self.notify(Progress::Answered {
+                        dialog: Box::new(dialog),
+                        response: Box::new(response),
+                    })
+                    .await;
                     drop(unfinished);
                     self.hang_up_forks(transaction, link, first).await;
                 }
-                Some((.., response)) => self.tell(Progress::Refused(Box::new(response))).await,
-                None => self.tell(Progress::NoResponse).await,
+                Some((.., response)) => self.notify(Progress::Refused(Box::new(response))).await,
+                None => self.notify(Progress::NoResponse).await,
             }
         });
     }
 
-    async fn tell(&self, progress: Progress) {
+    async fn notify(&self, progress: Progress) {
         self.inputs.send(Input::Rung { party: self.party, progress }).await.ok();
     }
 
@@ -75,7 +78,7 @@ impl Ringing {
                     break response;
                 }
                 cancellable.send_replace(Some((transaction.original.clone(), link.clone())));
-                self.tell(if status == 100 { Progress::Trying } else { Progress::Ringing }).await;
+                self.notify(if status == 100 { Progress::Trying } else { Progress::Ringing }).await;
             };
             cancellable.send_replace(None);
             if !credentials.answer(&self.stack.account, Method::Invite, &self.invite.dialog.target, &response)
@@ -104,7 +107,7 @@ impl Ringing {
             let tag = fork.remote_tag().map(str::to_owned);
             if !tags.contains(&tag) && tags.len() < FORKS_MAX {
                 tags.push(tag);
-                self.stack.tell(fork.draft(Method::Bye));
+                self.stack.send_and_forget(fork.draft(Method::Bye));
             }
         }
     }

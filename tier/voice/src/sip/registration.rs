@@ -28,7 +28,7 @@ const RECONNECT_PAUSE: Duration = Duration::from_secs(1);
 const REFUSED_PAUSE: Duration = Duration::from_secs(120);
 /// A renewal that is this late shows that the process was frozen. It then waits as long again, so that an instance that
 /// has a successor by now is stopped first, and does not replace that one's registration.
-const THAW: Duration = Duration::from_secs(2);
+const FREEZE_THRESHOLD: Duration = Duration::from_secs(2);
 
 /// The REGISTER or OPTIONS requests of an account.
 pub struct Registration {
@@ -98,7 +98,7 @@ impl Registration {
     fn unregister(&self) {
         let draft =
             self.dialog.draft(Method::Register).with("Contact", format!("<{}>", self.stack.contact()));
-        self.stack.tell(draft.with("Expires", "0"));
+        self.stack.send_and_forget(draft.with("Expires", "0"));
     }
 }
 
@@ -112,17 +112,17 @@ fn verdict(response: &Response) -> Result<(), Fault> {
 }
 
 /// The task that renews the registration and reconnects.
-pub struct Keeper {
+pub struct RegistrationTask {
     sockets: Sockets,
     registration: Registration,
     inputs: mpsc::Sender<Input>,
     /// The last result that the engine was given.
-    told: Option<Result<(), Fault>>,
+    reported: Option<Result<(), Fault>>,
 }
 
-impl Keeper {
+impl RegistrationTask {
     pub fn new(sockets: Sockets, inputs: mpsc::Sender<Input>) -> Self {
-        Self { registration: Registration::new(sockets.stack.clone()), sockets, inputs, told: None }
+        Self { registration: Registration::new(sockets.stack.clone()), sockets, inputs, reported: None }
     }
 
     /// Uses the servers in turn until `leaving` comes, then unregisters.
@@ -131,7 +131,7 @@ impl Keeper {
             () = self.use_servers() => {}
             _ = leaving => {}
         }
-        let is_refused = matches!(self.told, Some(Err(_)));
+        let is_refused = matches!(self.reported, Some(Err(_)));
         if self.sockets.stack.account.registers && !is_refused {
             self.registration.unregister();
         }
@@ -140,7 +140,7 @@ impl Keeper {
     async fn use_servers(&mut self) {
         for server in self.sockets.stack.account.servers.clone().into_iter().cycle() {
             if let Err(fault) = self.use_server(server).await {
-                self.tell(Err(fault)).await;
+                self.notify(Err(fault)).await;
             }
             sleep(RECONNECT_PAUSE).await;
         }
@@ -152,7 +152,7 @@ impl Keeper {
         let mut has_answered = false;
         let fault = closed.run_until_cancelled(self.renew_until_silence(&mut has_answered)).await;
         closed.cancel();
-        if self.told == Some(Err(Fault::Credentials)) && fault.is_none() {
+        if self.reported == Some(Err(Fault::Credentials)) && fault.is_none() {
             sleep(REFUSED_PAUSE).await;
         }
         fault.or((!has_answered).then_some(Fault::NoAnswer)).map_or(Ok(()), Err)
@@ -171,19 +171,19 @@ impl Keeper {
                 Err(_) => REFRESH,
             };
             *has_answered = true;
-            self.tell(outcome.map(|_| ())).await;
+            self.notify(outcome.map(|_| ())).await;
             let due = Instant::now() + pause;
             sleep_until(due).await;
-            if due.elapsed() >= THAW {
-                sleep(THAW).await;
+            if due.elapsed() >= FREEZE_THRESHOLD {
+                sleep(FREEZE_THRESHOLD).await;
             }
         }
     }
 
-    async fn tell(&mut self, state: Result<(), Fault>) {
-        if self.told.as_ref() != Some(&state) {
+    async fn notify(&mut self, state: Result<(), Fault>) {
+        if self.reported.as_ref() != Some(&state) {
             self.inputs.send(Input::Line(state.clone())).await.ok();
-            self.told = Some(state);
+            self.reported = Some(state);
         }
     }
 }

@@ -188,7 +188,7 @@ impl Stack {
     }
 
     /// Sends a draft whose outcome changes nothing for us.
-    pub fn tell(self: &Arc<Self>, draft: Draft) {
+    pub fn send_and_forget(self: &Arc<Self>, draft: Draft) {
         let stack = self.clone();
         self.spawn(self.unfinished.track_future(async move {
             let response = stack.ask(&draft, TRANSACTION_TIME).await;

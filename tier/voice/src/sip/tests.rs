@@ -4,10 +4,10 @@ use std::net::Ipv4Addr;
 
 use rsipstack::sip::SipMessage;
 
-use super::message::parser::{self, MESSAGE_BYTES_MAX, Unframed};
+use super::message::parser::{self, FramingError, MESSAGE_BYTES_MAX};
 use super::message::sdp::{Description, Origin};
 use super::message::{caller_id, status};
-use super::offer_answer::{Hearing, Session};
+use super::offer_answer::{Playback, Session};
 use crate::{Arrival, End, Number, Party, Prefixes};
 
 fn number(text: &str) -> Number {
@@ -117,9 +117,9 @@ fn a_stream_is_cut_into_messages() {
     assert_eq!(parser::take_frame(&mut buffer), Ok(None));
     for length in ["-1", "x", "16384", "18446744073709551615"] {
         let mut buffer = format!("BYE sip:a SIP/2.0\r\nContent-Length: {length}\r\n\r\n").into_bytes();
-        assert_eq!(parser::take_frame(&mut buffer), Err(Unframed), "{length}");
+        assert_eq!(parser::take_frame(&mut buffer), Err(FramingError), "{length}");
     }
-    assert_eq!(parser::take_frame(&mut vec![b'a'; MESSAGE_BYTES_MAX + 1]), Err(Unframed));
+    assert_eq!(parser::take_frame(&mut vec![b'a'; MESSAGE_BYTES_MAX + 1]), Err(FramingError));
 }
 
 /// Lines are separated by `|` here.
@@ -148,12 +148,12 @@ fn a_hold_is_read_in_each_of_its_forms() {
         ("--b|Content-Type: application/sdp||v=0|c=IN IP6 ::1|m=audio 4 RTP/AVP 0|--b|a=inactive", false),
     ];
     for (offer, is_holding) in table {
-        assert_eq!(session(offer).said.is_holding, is_holding, "{offer}");
+        assert_eq!(session(offer).remote_media.is_holding, is_holding, "{offer}");
     }
 }
 
 #[test]
-fn a_description_without_sound_is_refused() {
+fn a_description_without_audio_is_refused() {
     let streams =
         ["m=image 4 udptl t38", "m=audio 0 RTP/AVP 0", "m=audio 4 RTP/AVP", "m=audio 99999 RTP/AVP 0"];
     for stream in streams {
@@ -174,10 +174,10 @@ fn an_answer_has_our_origin_the_offers_streams_and_the_common_codecs() {
         "v=0|o=- 7 1 IN IP4 127.0.0.1|s=-|c=IN IP4 192.0.2.2|t=0 0|m=video 0 RTP/AVP 96|m=audio 8 RTP/AVP 0 101|\
          {tones}|a=recvonly|"
     );
-    assert_eq!(lines(&caller.answer(agent.said.heard()).unwrap()), expected);
-    assert_eq!(lines(&caller.answer(agent.said.heard()).unwrap()), expected);
-    assert!(lines(&caller.offer(&Hearing::SILENCE)).contains("o=- 7 2 IN IP4 127.0.0.1|"));
+    assert_eq!(lines(&caller.answer(agent.remote_media.for_partner()).unwrap()), expected);
+    assert_eq!(lines(&caller.answer(agent.remote_media.for_partner()).unwrap()), expected);
+    assert!(lines(&caller.offer(&Playback::SILENCE)).contains("o=- 7 2 IN IP4 127.0.0.1|"));
 
     let tones_alone = session(&format!("v=0|c=IN IP4 192.0.2.2|m=audio 8 RTP/AVP 9 101|{tones}"));
-    assert_eq!(caller.answer(tones_alone.said.heard()), None);
+    assert_eq!(caller.answer(tones_alone.remote_media.for_partner()), None);
 }

@@ -161,7 +161,7 @@ async fn a_join_parks_the_former_partner_and_fails_if_a_phone_refuses() {
         invite.has(&[if is_former { "m=audio 9 " } else { "m=audio 4000 " }]);
         pbx.send(&invite.reply(if is_former { 200 } else { 488 }, &sound(5000, "sendrecv"))).await;
     }
-    assert_eq!(joined.await.unwrap(), Err(Refusal::NoSound));
+    assert_eq!(joined.await.unwrap(), Err(Refusal::NoCommonCodec));
     pbx.expect("INVITE").await.has(&["m=audio 9 "]);
     assert_eq!(pbx.dialer.parties(), 3);
 }
@@ -176,7 +176,7 @@ async fn a_party_whose_bye_was_lost_is_found_out() {
 }
 
 #[tokio::test]
-async fn a_silent_exchange_ends_a_ring() {
+async fn a_silent_pbx_ends_a_ring() {
     let mut pbx = Pbx::new().await;
     let party = pbx.dialer.ring(ring("201")).await.unwrap();
     skip(11).await;

@@ -14,7 +14,7 @@ use crate::pbx::{LOOPBACK, Pbx, ring, soon};
 const SEED: u64 = 51;
 
 #[tokio::test]
-async fn calls_are_taken_from_the_exchange_and_its_other_addresses_alone() {
+async fn calls_are_accepted_only_from_the_addresses_of_the_pbx() {
     let stranger = std::net::UdpSocket::bind("127.0.0.2:0").unwrap();
     let other = UdpSocket::bind("127.0.0.2:0").await.unwrap();
     let peer = other.local_addr().unwrap().to_string().parse().unwrap();

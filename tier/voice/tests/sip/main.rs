@@ -2,6 +2,6 @@
 
 mod calls;
 mod guards;
-mod line;
 mod message;
 mod pbx;
+mod registration;

@@ -2,8 +2,8 @@
 
 use super::methods::App;
 use super::v1::apps_server::AppsServer;
-use super::{Service, body_max, method, room_for_answer};
-use crate::http::{self, FILE_BODY_MAX, Framing, Incoming, Port, VALUES_MAX, Whole};
+use super::{Service, body_max, method, room_for_response};
+use crate::http::{self, BufferedBody, FILE_BODY_MAX, Framing, Port, RequestBody, VALUES_MAX};
 use crate::{Problem, Result, Tier};
 use access::protobuf::{self, PREFIX_BYTES, Prefix};
 use access::tls::Peer;
@@ -19,7 +19,7 @@ use tonic::codegen::Service as _;
 /// A decoded field with its place in a list or map.
 const FIELD_BYTES: usize = 160;
 
-pub(crate) async fn answer(
+pub(crate) async fn handle(
     State(tier): State<Arc<Tier>>,
     Extension((peer, _)): Extension<(Peer, Port)>,
     request: Request,
@@ -40,17 +40,17 @@ async fn call(
     request: Request,
 ) -> Result<Response> {
     let (head, body) = request.into_parts();
-    let mut incoming = Incoming::new(&head, body);
+    let mut incoming = RequestBody::new(&head, body);
     http::admit(tier, peer, &head.headers)?;
     let authorization = head.headers.get(AUTHORIZATION).and_then(|value| value.to_str().ok());
     let app = App::admit(tier, http::bearer(authorization.unwrap_or_default())).await?;
     let client = app.client();
 
     let whole = incoming.read(&tier.bodies, &client, Framing::Grpc, body_max(method));
-    let Whole { bytes, room: _message_room } =
+    let BufferedBody { bytes, room: _message_room } =
         tokio::time::timeout(http::REQUEST_MAX, whole).await.map_err(|_| http::too_slow())??;
     let _fields_room = tier.bodies.take(&client, fields(&method.input(), &bytes)? * FIELD_BYTES)?;
-    let answer_room = room_for_answer(tier, &client, method).await?;
+    let answer_room = room_for_response(tier, &client, method).await?;
 
     let mut server = AppsServer::new(Service(app)).max_decoding_message_size(FILE_BODY_MAX);
     let Ok(answer) = server.call(Request::from_parts(head, Body::from(bytes))).await;

@@ -94,7 +94,7 @@ impl App {
             data: data.into_iter().collect(),
             ..Details::default()
         };
-        let Admitted { mut tx, locked: slot, place: _place } =
+        let Admitted { mut tx, locked: slot, permit: _permit } =
             admission::enter(&self.tier, &self.touchpoint_config, &handle).await?;
         if let Some(known) = &slot.known {
             if known.details(&tx)?.customer_id != details.customer_id {
@@ -123,7 +123,7 @@ impl App {
         }
         let draft = Draft::new(&request.id, &request.text, uploads)?;
         let lock = || self.lock(request.thread.clone());
-        let Admitted { mut tx, locked: mut thread, place: _place } =
+        let Admitted { mut tx, locked: mut thread, permit: _permit } =
             admission::enter_by(&self.tier, &self.touchpoint_config, lock, |thread| thread.open).await?;
         let number = ingest::write(&mut tx, &self.touchpoint_config, &mut thread, draft).await?;
         commit(tx, thread, number).await

@@ -46,7 +46,7 @@ fn body_max(method: &MethodDescriptor) -> usize {
 }
 
 /// Reserves memory for the largest file before one is read. Other responses reserve theirs once their size is known.
-async fn room_for_answer(tier: &Tier, client: &Client, method: &MethodDescriptor) -> Result<Option<Room>> {
+async fn room_for_response(tier: &Tier, client: &Client, method: &MethodDescriptor) -> Result<Option<Room>> {
     if method.name() == "GetFile" {
         tier.bodies.wait(client, FILE_BODY_MAX).await.map(Some)
     } else {
@@ -83,7 +83,7 @@ macro_rules! serve {
             }
         }
 
-        pub(crate) async fn call(Path(name): Path<String>, mut request: Request) -> Result<Response> {
+        pub(crate) async fn handle(Path(name): Path<String>, mut request: Request) -> Result<Response> {
             let method = method(&name)?;
             let app = App::admit(&request.tier, http::bearer(request.header("authorization"))).await?;
             request.sender = app.client();
@@ -91,7 +91,7 @@ macro_rules! serve {
             let (answer, room) = match name.as_str() {
                 $($name => {
                     let input = request.input_as(body_max(&method), |input| from_json(kind, input)).await?;
-                    let room = room_for_answer(&request.tier, &request.sender, &method).await?;
+                    let room = room_for_response(&request.tier, &request.sender, &method).await?;
                     let output = app.$method(input).await?;
                     (http::reply(&to_json(method.output(), &output)), room)
                 })*

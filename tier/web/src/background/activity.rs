@@ -79,7 +79,7 @@ impl Activity {
         self.state().tasks.entry(name).or_default().is_continuous = true;
     }
 
-    pub(super) fn begin_task(&self, name: &'static str) {
+    pub(super) fn start_task(&self, name: &'static str) {
         self.state().tasks.entry(name).or_default().running_since = Some(Instant::now());
     }
 
@@ -95,7 +95,7 @@ impl Activity {
         }
     }
 
-    pub(super) fn begin_job(&self, job: &Job) -> JobGuard<'_> {
+    pub(super) fn start_job(&self, job: &Job) -> JobGuard<'_> {
         let running = RunningJob {
             id: job.id.clone(),
             kind: job.task.kind(),

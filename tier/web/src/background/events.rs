@@ -1,6 +1,6 @@
 //! Translates the cluster's events into changes in the store.
 
-use super::jobs::assignments::SHELVER;
+use super::jobs::assignments::INBOX_SUPERVISOR;
 use crate::calls::REQUEUER;
 use crate::cluster::directory;
 use messages::accounts::cluster_config;
@@ -173,7 +173,7 @@ fn change(kind: Kind, wall_time: impl Fn(u64) -> i64) -> Option<Change> {
             // transfer.
             Target::Queue(_) if transfer.by.strip_prefix("supervisor:") == Some(REQUEUER) => return None,
             // A flow reaches its inbox by a transfer, which rules do not count as one.
-            Target::Inbox(queue) if transfer.by.strip_prefix("supervisor:") == Some(SHELVER) => {
+            Target::Inbox(queue) if transfer.by.strip_prefix("supervisor:") == Some(INBOX_SUPERVISOR) => {
                 Change::Event("to_inbox", queue)
             }
             Target::Inbox(queue) => Change::Transfer("to_inbox", queue),

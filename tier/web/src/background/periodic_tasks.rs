@@ -21,7 +21,7 @@ pub(super) fn repeat<F: Future<Output = Result> + Send + 'static>(
     let own = Arc::clone(tier);
     tier.spawn(async move {
         loop {
-            own.activity.begin_task(task);
+            own.activity.start_task(task);
             let round = AssertUnwindSafe(work(Arc::clone(&own)));
             let outcome = round.catch_unwind().await;
             own.activity.end_task(task, matches!(outcome, Ok(Ok(()))));

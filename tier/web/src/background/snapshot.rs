@@ -13,23 +13,23 @@ use messages::{Result, Tx};
 use proto::v1;
 use std::collections::{HashMap, HashSet};
 
-pub(super) async fn apply(tx: &mut Tx, domain: &Domain, picture: Picture) -> Result {
+pub(super) async fn apply(tx: &mut Tx, domain: &Domain, snapshot: Picture) -> Result {
     let at = tx.now();
     tx.set_replay(None);
     messages::maintenance::restore::note_lost_events(tx, &domain.id).await?;
     facts::mark_gap(tx, &domain.id, at).await?;
-    for queue in &picture.queues {
+    for queue in &snapshot.queues {
         let is_open = queue.hours.as_ref().is_none_or(|hours| is_in_hours(hours.state()));
         closed_hours::set_open(tx, &domain.id, &queue.id, is_open, at).await?;
     }
-    let mut present: Vec<_> = picture.queues.into_iter().map(directory::queue).collect();
-    present.extend(picture.agents.into_iter().map(directory::agent));
-    present.extend(picture.touchpoints.into_iter().map(directory::touchpoint));
+    let mut present: Vec<_> = snapshot.queues.into_iter().map(directory::queue).collect();
+    present.extend(snapshot.agents.into_iter().map(directory::agent));
+    present.extend(snapshot.touchpoints.into_iter().map(directory::touchpoint));
     replace_resources(tx, &domain.id, &present, at).await?;
 
-    let wall = |log_us| wall_time(log_us, picture.header.now_us, at);
+    let wall = |log_us| wall_time(log_us, snapshot.header.now_us, at);
     let live: HashMap<&str, &v1::Conversation> =
-        picture.conversations.iter().map(|live| (live.id.as_str(), live)).collect();
+        snapshot.conversations.iter().map(|live| (live.id.as_str(), live)).collect();
     let mut kept = HashMap::new();
     for stored in routing_events::all_live(tx, &domain.id).await? {
         routing_events::apply(tx, &stored.id, Change::Event("gap", String::new()), at).await?;
@@ -43,7 +43,7 @@ pub(super) async fn apply(tx: &mut Tx, domain: &Domain, picture: Picture) -> Res
             routing_events::lose(tx, &stored.id, at).await?;
         }
     }
-    for live in &picture.conversations {
+    for live in &snapshot.conversations {
         let stored = match kept.remove(&live.id) {
             Some(stored) => stored,
             None => {

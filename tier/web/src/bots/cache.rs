@@ -1,6 +1,6 @@
 //! The bots that an instance keeps in memory, each at one revision.
 
-use super::loaded::Loaded;
+use super::loaded::LoadedBot;
 use messages::self_service::bots::Bot;
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -10,7 +10,7 @@ use std::time::Instant;
 const BYTES_MAX: usize = 256 << 20;
 
 struct Entry {
-    loaded: Arc<Loaded>,
+    loaded: Arc<LoadedBot>,
     used_at: Instant,
 }
 
@@ -22,7 +22,7 @@ impl Cache {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    pub(super) fn get(&self, id: &str, revision: &str) -> Option<Arc<Loaded>> {
+    pub(super) fn get(&self, id: &str, revision: &str) -> Option<Arc<LoadedBot>> {
         let mut entries = self.entries();
         let entry = entries.get_mut(id).filter(|entry| entry.loaded.bot.revision == revision)?;
         entry.used_at = Instant::now();
@@ -30,11 +30,11 @@ impl Cache {
     }
 
     /// Caches a bot in place of its previous revision. If two turns load the same revision, both get the first copy.
-    pub(super) fn insert(&self, bot: Bot, account: &str, secret: String) -> Arc<Loaded> {
+    pub(super) fn insert(&self, bot: Bot, account: &str, secret: String) -> Arc<LoadedBot> {
         let mut entries = self.entries();
         let loaded = match entries.remove(&bot.id).map(|entry| entry.loaded) {
             Some(same) if same.bot.revision == bot.revision => same,
-            former => Arc::new(Loaded::new(bot, account, secret, former.as_deref())),
+            former => Arc::new(LoadedBot::new(bot, account, secret, former.as_deref())),
         };
         let mut bytes = loaded.bytes() + entries.values().map(|entry| entry.loaded.bytes()).sum::<usize>();
         while bytes > BYTES_MAX {

@@ -1,13 +1,13 @@
 //! The daily limits on a bot's turns and embeddings.
 
-use super::{Present, Turn};
+use super::{CurrentBot, Turn};
 use crate::{Result, Tier};
 use ::bots::{Cause, Failure};
 use messages::Store;
 use messages::accounts::daily_limits::{self, Kind, Spending};
 
 /// Counts a turn, or returns false at a limit. A bot without a server costs nothing.
-pub(super) async fn admit(tier: &Tier, present: &Present, turn: &Turn) -> Result<bool> {
+pub(super) async fn admit(tier: &Tier, present: &CurrentBot, turn: &Turn) -> Result<bool> {
     let bot = &present.loaded.bot;
     if bot.settings.address.is_empty() {
         return Ok(true);

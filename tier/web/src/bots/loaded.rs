@@ -2,7 +2,7 @@
 
 use super::Outcome;
 use super::rate_limit::SharedPauses;
-use super::training::{Embeddings, Learning, Lesson, Model};
+use super::training::{Embeddings, Model, Training, TrainingInput};
 use crate::Tier;
 use ::bots::built_in::Dialogue;
 use ::bots::learn::Ranking;
@@ -17,17 +17,17 @@ use tokio::time::{Instant, timeout_at};
 /// The least memory that a bot is counted with, which bounds their number.
 const BYTES_MIN: usize = 64 << 10;
 
-pub(crate) struct Loaded {
+pub(crate) struct LoadedBot {
     pub(crate) bot: Arc<Bot>,
     pub(super) account: String,
     secret: String,
     text_bytes: usize,
     embeddings: Embeddings,
-    learning: Mutex<Option<Learning>>,
+    training: Mutex<Option<Training>>,
     quirks: openai::Quirks,
 }
 
-impl Loaded {
+impl LoadedBot {
     pub(super) fn new(bot: Bot, account: &str, secret: String, former: Option<&Self>) -> Self {
         let has_same_model = |former: &&Self| {
             former.bot.settings.address == bot.settings.address
@@ -40,18 +40,18 @@ impl Loaded {
             account: account.to_owned(),
             secret,
             embeddings: embeddings.unwrap_or_default(),
-            learning: Mutex::default(),
+            training: Mutex::default(),
             quirks: openai::Quirks::default(),
         }
     }
 
-    fn learning(&self) -> MutexGuard<'_, Option<Learning>> {
-        self.learning.lock().unwrap_or_else(PoisonError::into_inner)
+    fn training(&self) -> MutexGuard<'_, Option<Training>> {
+        self.training.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// About the memory that it takes by now.
     pub(super) fn bytes(&self) -> usize {
-        let model = self.learning().clone().and_then(FutureExt::now_or_never).and_then(Result::ok);
+        let model = self.training().clone().and_then(FutureExt::now_or_never).and_then(Result::ok);
         BYTES_MIN + 2 * self.text_bytes + model.map_or(0, |model| model.bytes())
     }
 
@@ -130,11 +130,11 @@ impl Loaded {
     }
 
     /// The model's training, which starts now unless it is under way or has succeeded.
-    fn learn(&self, tier: &Tier) -> Learning {
-        let mut learning = self.learning();
-        learning.take_if(|learning| matches!(learning.clone().now_or_never(), Some(Err(_))));
+    fn learn(&self, tier: &Tier) -> Training {
+        let mut training = self.training();
+        training.take_if(|training| matches!(training.clone().now_or_never(), Some(Err(_))));
         let begin = || {
-            let lesson = Lesson {
+            let input = TrainingInput {
                 bot: Arc::clone(&self.bot),
                 account: self.account.clone(),
                 secret: self.secret.clone(),
@@ -142,8 +142,8 @@ impl Loaded {
                 client: Arc::clone(&tier.bots.client),
                 embeddings: Arc::clone(&self.embeddings),
             };
-            lesson.begin()
+            input.begin()
         };
-        learning.get_or_insert_with(begin).clone()
+        training.get_or_insert_with(begin).clone()
     }
 }

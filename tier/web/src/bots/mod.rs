@@ -10,7 +10,7 @@ mod training;
 pub(crate) use ::bots::{Line, Turn};
 
 use self::cache::Cache;
-use self::loaded::Loaded;
+use self::loaded::LoadedBot;
 use self::metrics::Metrics;
 use self::rate_limit::Admission;
 use crate::{Problem, Result, Tier};
@@ -60,9 +60,9 @@ pub(crate) enum Outcome {
 }
 
 /// A bot as it is stored now.
-pub(crate) struct Present {
+pub(crate) struct CurrentBot {
     pub(crate) state: State,
-    pub(crate) loaded: Arc<Loaded>,
+    pub(crate) loaded: Arc<LoadedBot>,
 }
 
 /// Asks a bot. `Err` only when the store fails.
@@ -86,11 +86,11 @@ pub(crate) async fn read_later(tier: &Tier, bot_id: &str, body: &[u8]) -> Result
 }
 
 /// A bot at its current revision; `None` if it was deleted.
-pub(crate) async fn find(tier: &Tier, id: &str) -> Result<Option<Present>> {
+pub(crate) async fn find(tier: &Tier, id: &str) -> Result<Option<CurrentBot>> {
     // A further round follows only a change between two reads.
     while let Some(state) = stored::state(&tier.store, id).await? {
         if let Some(loaded) = tier.bots.cache.get(id, &state.revision) {
-            return Ok(Some(Present { state, loaded }));
+            return Ok(Some(CurrentBot { state, loaded }));
         }
         let bot = match stored::get(&tier.store, &state.domain, id).await {
             Err(messages::Error::Unknown(_)) => break,
@@ -98,7 +98,7 @@ pub(crate) async fn find(tier: &Tier, id: &str) -> Result<Option<Present>> {
         };
         if let Some(secret) = stored::secrets::get(&tier.store, id, &bot.revision).await? {
             let loaded = tier.bots.cache.insert(bot, &state.account, secret);
-            return Ok(Some(Present { state, loaded }));
+            return Ok(Some(CurrentBot { state, loaded }));
         }
     }
     tier.bots.cache.remove(id);
@@ -106,7 +106,7 @@ pub(crate) async fn find(tier: &Tier, id: &str) -> Result<Option<Present>> {
 }
 
 /// Asks a bot within its daily limits and its rate, and notes how it went. `Err` only when the store fails.
-pub(crate) async fn take_turn(tier: &Tier, bot: &Present, turn: &Turn) -> Result<Outcome> {
+pub(crate) async fn take_turn(tier: &Tier, bot: &CurrentBot, turn: &Turn) -> Result<Outcome> {
     if !daily_limit::admit(tier, bot, turn).await? {
         return Ok(Outcome::Failed(Cause::DailyLimit.into()));
     }
@@ -133,7 +133,7 @@ pub(crate) async fn take_turn(tier: &Tier, bot: &Present, turn: &Turn) -> Result
 }
 
 /// A turn's outcome stands even if this note cannot be stored: a repeat would ask the bot twice.
-async fn note_health(tier: &Tier, bot: &Present, failure: Option<&Failure>) {
+async fn note_health(tier: &Tier, bot: &CurrentBot, failure: Option<&Failure>) {
     if failure.is_none() && !bot.state.is_failing {
         return;
     }

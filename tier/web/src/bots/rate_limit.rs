@@ -1,6 +1,6 @@
 //! Holds a turn back for the bot's rate, and for a pause that its server has asked for.
 
-use super::Present;
+use super::CurrentBot;
 use crate::Result;
 use ::bots::remote::Pauses;
 use futures::future::BoxFuture;
@@ -20,7 +20,7 @@ pub(super) enum Admission {
 }
 
 /// Waits for up to half of the turn's time, which leaves the other half for the reply.
-pub(super) async fn wait(store: &Store, present: &Present) -> Result<Admission> {
+pub(super) async fn wait(store: &Store, present: &CurrentBot) -> Result<Admission> {
     let bot = &present.loaded.bot;
     let latest = store.now() + i64::from(bot.settings.time_limit_s) * 1_000 / 2;
     let mut paused_until = present.state.paused_until;

@@ -18,9 +18,9 @@ use tokio::time::Instant;
 use tokio_util::task::AbortOnDropHandle;
 
 /// Models that are computed at once.
-static LEARNERS: Pool = Pool::new(SHARES);
+static TRAINERS: Pool = Pool::new(SHARES);
 /// A separate pool for small bots, so that they never wait for a large one.
-static QUICK_LEARNERS: Pool = Pool::new(SHARES);
+static QUICK_TRAINERS: Pool = Pool::new(SHARES);
 const SHARES: Shares = Shares { total: 2, per_account: 1, per_destination: 1 };
 /// The texts and examples of such a bot.
 const QUICK_BYTES_MAX: usize = 16 << 10;
@@ -29,7 +29,7 @@ const QUICK_BYTES_MAX: usize = 16 << 10;
 pub(super) type Embeddings = Arc<Mutex<HashMap<String, Embedding>>>;
 
 /// A model under way, or its result. It continues when a turn runs out of time, and ends when nobody holds it.
-pub(super) type Learning = Shared<BoxFuture<'static, Result<Arc<Model>, Failure>>>;
+pub(super) type Training = Shared<BoxFuture<'static, Result<Arc<Model>, Failure>>>;
 
 pub(super) enum Model {
     NgramModel(NgramModel),
@@ -46,7 +46,7 @@ impl Model {
 }
 
 /// The input of a training.
-pub(super) struct Lesson {
+pub(super) struct TrainingInput {
     pub(super) bot: Arc<Bot>,
     pub(super) account: String,
     pub(super) secret: String,
@@ -55,8 +55,8 @@ pub(super) struct Lesson {
     pub(super) embeddings: Embeddings,
 }
 
-impl Lesson {
-    pub(super) fn begin(self) -> Learning {
+impl TrainingInput {
+    pub(super) fn begin(self) -> Training {
         let task = AbortOnDropHandle::new(tokio::spawn(self.learn()));
         task.map(|joined| joined.map_err(stopped)?.map(Arc::new)).boxed().shared()
     }
@@ -82,7 +82,7 @@ impl Lesson {
         &self,
         work: impl FnOnce() -> T + Send + 'static,
     ) -> Result<T, Failure> {
-        let pool = if self.bot.knowledge.bytes() <= QUICK_BYTES_MAX { &QUICK_LEARNERS } else { &LEARNERS };
+        let pool = if self.bot.knowledge.bytes() <= QUICK_BYTES_MAX { &QUICK_TRAINERS } else { &TRAINERS };
         let permit = pool.take(&self.account, &self.bot.id, 1).await;
         let computed = tokio::task::spawn_blocking(move || {
             let _permit = permit;

@@ -19,11 +19,11 @@ const PLACE_KEPT: Duration = Duration::from_secs(1);
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Place {
     pub(super) is_music: bool,
-    pub(super) call_began: Instant,
+    pub(super) call_started_at: Instant,
 }
 
 #[derive(Default)]
-pub(super) struct Pacer {
+pub(super) struct DialRate {
     /// The calls that were dialled within a [`WINDOW`] of the latest, and not refused.
     dialled_at: VecDeque<Instant>,
     /// The calls that wait, with the time at which each last asked.
@@ -37,7 +37,7 @@ struct Slowdown {
     calls_per_second: usize,
 }
 
-impl Pacer {
+impl DialRate {
     /// Whether a call may dial now. If not, it keeps its place, and gets the time at which to ask again.
     pub(super) fn ask(&mut self, place: Place, calls_per_second: u32, now: Instant) -> Result<(), Instant> {
         self.waiting.retain(|_, asked_at| now < *asked_at + PLACE_KEPT);
@@ -85,16 +85,16 @@ impl Pacer {
 mod tests {
     use super::*;
 
-    fn place(call_began: Instant) -> Place {
-        Place { is_music: false, call_began }
+    fn place(call_started_at: Instant) -> Place {
+        Place { is_music: false, call_started_at }
     }
 
     /// The milliseconds after `start` at which each call dials, if all ask every 50 ms.
-    fn dial_times(pacer: &mut Pacer, places: &[Place], rate: u32, start: Instant) -> Vec<u64> {
+    fn dial_times(dial_rate: &mut DialRate, places: &[Place], rate: u32, start: Instant) -> Vec<u64> {
         let mut times = vec![None; places.len()];
         for ms in (0..60_000).step_by(50) {
             for (place, time) in places.iter().zip(&mut times).filter(|(_, time)| time.is_none()) {
-                *time = pacer.take(*place, rate, start + Duration::from_millis(ms)).ok().map(|()| ms);
+                *time = dial_rate.take(*place, rate, start + Duration::from_millis(ms)).ok().map(|()| ms);
             }
         }
         times.into_iter().flatten().collect()
@@ -104,24 +104,24 @@ mod tests {
     fn calls_keep_to_the_rate() {
         let start = Instant::now();
         let places = [0, 1, 2, 3, 4].map(|ms| place(start + Duration::from_millis(ms)));
-        assert_eq!(dial_times(&mut Pacer::default(), &places, 2, start), [0, 0, 1_050, 1_050, 2_100]);
+        assert_eq!(dial_times(&mut DialRate::default(), &places, 2, start), [0, 0, 1_050, 1_050, 2_100]);
     }
 
     #[test]
     fn after_the_longest_pause_the_oldest_call_is_first_and_music_last() {
         let start = Instant::now();
-        let mut pacer = Pacer::default();
-        pacer.pause(Duration::from_secs(30), start);
-        pacer.pause(Duration::ZERO, start);
-        let places = [Place { is_music: true, call_began: start }, place(start + WINDOW), place(start)];
-        assert_eq!(dial_times(&mut pacer, &places, 10, start), [32_100, 31_050, 30_000]);
+        let mut dial_rate = DialRate::default();
+        dial_rate.pause(Duration::from_secs(30), start);
+        dial_rate.pause(Duration::ZERO, start);
+        let places = [Place { is_music: true, call_started_at: start }, place(start + WINDOW), place(start)];
+        assert_eq!(dial_times(&mut dial_rate, &places, 10, start), [32_100, 31_050, 30_000]);
     }
 
     #[test]
     fn a_call_that_stops_asking_loses_its_place() {
         let start = Instant::now();
-        let mut pacer = Pacer::default();
-        assert_eq!(pacer.ask(place(start), 1, start), Ok(()));
-        assert_eq!(dial_times(&mut pacer, &[place(start + WINDOW)], 1, start), [1_000]);
+        let mut dial_rate = DialRate::default();
+        assert_eq!(dial_rate.ask(place(start), 1, start), Ok(()));
+        assert_eq!(dial_times(&mut dial_rate, &[place(start + WINDOW)], 1, start), [1_000]);
     }
 }

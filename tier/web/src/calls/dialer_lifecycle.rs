@@ -1,9 +1,9 @@
 //! Opens a dialer, keeps its settings and health up to date, and closes it.
 
 use super::log::{self, Entry};
-use super::party_events::Parties;
+use super::party_events::PartyEvents;
 use super::refusals::Refusals;
-use super::shared::{Board, PAUSE, Touchpoint, in_time};
+use super::shared::{PAUSE, Shared, Touchpoint, with_timeout};
 use super::{dispatch, orphans, pbx};
 use crate::{Problem, Result, Tier};
 use channels::form::Credentials;
@@ -40,7 +40,7 @@ pub(super) struct Setup {
 
 impl Setup {
     pub(super) async fn read(tier: &Tier, touchpoint: &str) -> Result<Self> {
-        in_time(async {
+        with_timeout(async {
             let touchpoint_config = touchpoint_configs::get(&tier.store, touchpoint).await?;
             let touchpoint_config = touchpoint_config.ok_or_else(|| Problem::unknown("touchpoint"))?;
             let credentials = credentials::get(&tier.store, touchpoint).await?;
@@ -49,7 +49,7 @@ impl Setup {
         .await
     }
 
-    pub(super) fn is_as(&self, other: &Self) -> bool {
+    pub(super) fn is_same_as(&self, other: &Self) -> bool {
         self.settings == other.settings && self.credentials == other.credentials
     }
 
@@ -71,7 +71,7 @@ impl Setup {
     pub(super) async fn record(&self, tier: &Tier, fault: Option<Fault>) -> Result {
         tier.calls.unreachable(&self.touchpoint_config.touchpoint, fault.is_some());
         let fault = fault.map(|fault| fault.redacted(&self.credentials));
-        in_time(async {
+        with_timeout(async {
             let mut tx = tier.store.begin().await?;
             health::record(&mut tx, &self.touchpoint_config, Kind::Register, fault.as_ref());
             Ok(tx.commit().await?)
@@ -94,14 +94,14 @@ pub(super) struct Inputs {
     log_entries: mpsc::Receiver<Entry>,
 }
 
-pub(super) struct Opening<'a> {
-    board: Arc<Board>,
+pub(super) struct DialerLifecycle<'a> {
+    shared: Arc<Shared>,
     setup: &'a Setup,
     registration: watch::Sender<Registration>,
     is_enabled: AtomicBool,
 }
 
-impl<'a> Opening<'a> {
+impl<'a> DialerLifecycle<'a> {
     pub(super) async fn open(
         tier: &Arc<Tier>,
         holder: &str,
@@ -119,38 +119,41 @@ impl<'a> Opening<'a> {
             }
         };
         let (log, log_entries) = mpsc::channel(log::WAITING_MAX);
-        let board = Board {
+        let shared = Shared {
             tier: Arc::clone(tier),
             holder: holder.to_owned(),
             dialer,
-            parties: Parties::default(),
+            parties: PartyEvents::default(),
             touchpoint: watch::Sender::new(Arc::new(Touchpoint {
                 touchpoint_config,
                 settings: settings.clone(),
             })),
             calls: TaskTracker::new(),
             slots: TaskTracker::new(),
-            pacer: Mutex::default(),
+            dial_rate: Mutex::default(),
             refusals: Mutex::default(),
             log,
             closing: CancellationToken::new(),
         };
         let registration = watch::Sender::new(Registration::Pending);
         let inputs = Inputs { events, log_entries };
-        Ok((Self { board: Arc::new(board), setup, registration, is_enabled: AtomicBool::new(true) }, inputs))
+        Ok((
+            Self { shared: Arc::new(shared), setup, registration, is_enabled: AtomicBool::new(true) },
+            inputs,
+        ))
     }
 
     /// Carries calls until the switchboard stops, or needs another dialer.
     pub(super) async fn serve(self, inputs: Inputs, stop: &CancellationToken) {
-        let Board { tier, dialer, calls, closing, .. } = &*self.board;
+        let Shared { tier, dialer, calls, closing, .. } = &*self.shared;
         tokio::select! {
             () = stop.cancelled() => {}
             () = self.dispatch(inputs.events) => {}
-            () = log::write_all(&self.board, inputs.log_entries, &self.setup.credentials) => {}
+            () = log::write_all(&self.shared, inputs.log_entries, &self.setup.credentials) => {}
             never = self.hang_up_orphans() => match never {},
             () = self.follow_settings() => {}
             () = self.record_health() => {}
-            never = dispatch::adopt(&self.board) => match never {},
+            never = dispatch::adopt(&self.shared) => match never {},
             never = self.measure() => match never {},
         }
         closing.cancel();
@@ -166,15 +169,15 @@ impl<'a> Opening<'a> {
                 (_, Event::Arrived(arrival)) => {
                     // Its success would clear a failing registration from health.
                     if let Some(entry) = Entry::incoming(&arrival).filter(|_| !self.is_failing()) {
-                        self.board.log(entry);
+                        self.shared.log(entry);
                     }
-                    dispatch::receive(&self.board, arrival, self.is_enabled.load(Ordering::Relaxed));
+                    dispatch::receive(&self.shared, arrival, self.is_enabled.load(Ordering::Relaxed));
                 }
-                (Some(party), event) => self.board.parties.deliver(party, event),
+                (Some(party), event) => self.shared.parties.deliver(party, event),
                 (None, Event::Unreachable(fault)) => {
                     self.registration.send_replace(Registration::Failed(pbx::fault(&fault)));
                 }
-                (None, Event::UnknownSender(address)) => self.board.log(Entry::unknown_sender(address)),
+                (None, Event::UnknownSender(address)) => self.shared.log(Entry::unknown_sender(address)),
                 (None, _) => drop(self.registration.send_replace(Registration::Taken)),
             }
         }
@@ -188,13 +191,13 @@ impl<'a> Opening<'a> {
     async fn hang_up_orphans(&self) -> Infallible {
         let mut registration = self.registration.subscribe();
         drop(registration.wait_for(|state| matches!(state, Registration::Taken)).await);
-        orphans::hang_up_all(&self.board).await;
+        orphans::hang_up_all(&self.shared).await;
         std::future::pending().await
     }
 
     /// Passes on what needs no other dialer. Returns when another is needed, and the calls allow it.
     async fn follow_settings(&self) {
-        let Board { tier, calls, .. } = &*self.board;
+        let Shared { tier, calls, .. } = &*self.shared;
         let TouchpointConfig { touchpoint, domain, .. } = &self.setup.touchpoint_config;
         let mut changes = tier.store.subscribe(Topic::Directory(domain));
         let mut outdated_since = None;
@@ -212,7 +215,7 @@ impl<'a> Opening<'a> {
                     }
                 }
             }
-            let is_useless = self.is_failing() || self.board.refusals().are_agents_failing();
+            let is_useless = self.is_failing() || self.shared.refusals().are_agents_failing();
             if outdated_since
                 .is_some_and(|since| calls.is_empty() || is_useless || since.elapsed() >= DRAIN_MAX)
             {
@@ -224,13 +227,13 @@ impl<'a> Opening<'a> {
     fn take_settings(&self, Setup { touchpoint_config, settings, .. }: Setup) {
         self.is_enabled.store(settings.is_some(), Ordering::Relaxed);
         let Some(settings) = settings else { return };
-        if touchpoint_config.settings != self.board.touchpoint().touchpoint_config.settings {
-            self.board.dialer.allow(pbx::prefixes(&settings));
+        if touchpoint_config.settings != self.shared.touchpoint().touchpoint_config.settings {
+            self.shared.dialer.allow(pbx::prefixes(&settings));
             // Saving has reset the touchpoint's health.
             self.registration.send_modify(|_| {});
-            *self.board.refusals() = Refusals::default();
+            *self.shared.refusals() = Refusals::default();
         }
-        self.board.touchpoint.send_replace(Arc::new(Touchpoint { touchpoint_config, settings }));
+        self.shared.touchpoint.send_replace(Arc::new(Touchpoint { touchpoint_config, settings }));
     }
 
     /// Returns when the PBX has long been silent, and no call runs: it may have another address by now.
@@ -247,13 +250,13 @@ impl<'a> Opening<'a> {
                 Registration::Failed(fault) => Some(fault),
             };
             let cause = fault.as_ref().map(|fault| fault.cause);
-            if self.setup.record(&self.board.tier, fault).await.is_err() {
+            if self.setup.record(&self.shared.tier, fault).await.is_err() {
                 sleep(PAUSE).await;
             } else if cause.is_none() {
                 let _ = registration.changed().await;
             } else if timeout(FAULT_EVERY, registration.changed()).await.is_err()
                 && cause == Some(Cause::PbxDown)
-                && self.board.calls.is_empty()
+                && self.shared.calls.is_empty()
             {
                 return;
             }
@@ -261,7 +264,7 @@ impl<'a> Opening<'a> {
     }
 
     async fn measure(&self) -> Infallible {
-        let Board { tier, dialer, calls, .. } = &*self.board;
+        let Shared { tier, dialer, calls, .. } = &*self.shared;
         loop {
             tier.calls.load(&self.setup.touchpoint_config.touchpoint, calls.len(), dialer.parties());
             sleep(PAUSE).await;

@@ -3,7 +3,7 @@
 use super::call::Call;
 use super::log::Entry;
 use super::records::Record;
-use super::shared::{Board, PAUSE};
+use super::shared::{PAUSE, Shared};
 use crate::Result;
 use channels::Cause;
 use messages::base::signals::Topic;
@@ -19,27 +19,27 @@ const CALLS_MAX: usize = PARTIES_MAX / 4;
 const ADOPT_EVERY: Duration = Duration::from_millis(50);
 
 /// Starts a caller's task.
-pub(super) fn receive(board: &Arc<Board>, arrival: Arrival, is_enabled: bool) {
-    let mut call = Call::new(board, Some(arrival.party));
+pub(super) fn receive(shared: &Arc<Shared>, arrival: Arrival, is_enabled: bool) {
+    let mut call = Call::new(shared, Some(arrival.party));
     if !is_enabled {
-        board.calls.spawn(call.refuse(arrival.party, Reason::Unavailable));
-    } else if board.calls.len() >= CALLS_MAX || !call.take_slot() {
-        board.log(Entry::failure(
+        shared.calls.spawn(call.refuse(arrival.party, Reason::Unavailable));
+    } else if shared.calls.len() >= CALLS_MAX || !call.take_slot() {
+        shared.log(Entry::failure(
             Cause::CallLimit.with("a caller was turned away at the limit of concurrent calls"),
         ));
-        board.calls.spawn(call.refuse(arrival.party, Reason::Busy));
+        shared.calls.spawn(call.refuse(arrival.party, Reason::Busy));
     } else {
-        board.calls.spawn(call.answer(arrival));
+        shared.calls.spawn(call.answer(arrival));
     }
 }
 
 /// Starts a task for each outbound call, and for each callback that is offered.
-pub(super) async fn adopt(board: &Arc<Board>) -> Infallible {
-    let touchpoint = &board.touchpoint().touchpoint_config.touchpoint;
-    let mut signals = board.tier.store.subscribe(Topic::Calls(touchpoint)).at_most_every(ADOPT_EVERY);
+pub(super) async fn adopt(shared: &Arc<Shared>) -> Infallible {
+    let touchpoint = &shared.touchpoint().touchpoint_config.touchpoint;
+    let mut signals = shared.tier.store.subscribe(Topic::Calls(touchpoint)).at_most_every(ADOPT_EVERY);
     loop {
         signals.changed().await;
-        match adopt_page(board, touchpoint).await {
+        match adopt_page(shared, touchpoint).await {
             Ok(0) => continue,
             Ok(_) => tokio::time::sleep(ADOPT_EVERY).await,
             Err(_) => tokio::time::sleep(PAUSE).await,
@@ -48,16 +48,16 @@ pub(super) async fn adopt(board: &Arc<Board>) -> Infallible {
     }
 }
 
-async fn adopt_page(board: &Arc<Board>, touchpoint: &str) -> Result<usize> {
-    let store = &board.tier.store;
+async fn adopt_page(shared: &Arc<Shared>, touchpoint: &str) -> Result<usize> {
+    let store = &shared.tier.store;
     let unheld = calls::unheld(store, touchpoint).await?;
     for id in &unheld {
         let thread = messages::conversations::conversation::get(store, id).await?.thread;
-        let (claimed, call, id) = (Arc::clone(board), Call::new(board, None), id.clone());
+        let (claimed, call, id) = (Arc::clone(shared), Call::new(shared, None), id.clone());
         let (done, is_done) = tokio::sync::oneshot::channel();
         // In the call's own task: a dialer that closes meanwhile must not leave it claimed and without one.
-        board.calls.spawn(async move {
-            let is_ours = Record { board: &claimed, id: &id }.claim().await;
+        shared.calls.spawn(async move {
+            let is_ours = Record { shared: &claimed, id: &id }.claim().await;
             let _ = done.send(());
             if is_ours == Ok(true) {
                 call.run(id, &thread).await;

@@ -1,12 +1,12 @@
 //! What a call last read from the store and the cluster. During an outage of either, its last values stay in use.
 
-use super::routing::Routed;
-use super::shared::{Board, in_time};
+use super::routing::RoutedCall;
+use super::shared::{Shared, with_timeout};
 use crate::Problem;
 use messages::ConversationId;
 use messages::voice::calls::{self, CallState};
 use std::time::Duration;
-use voice::decision::{Routing, View};
+use voice::decision::{Context, Routing};
 
 #[derive(Clone, Default)]
 pub(super) struct KnownState {
@@ -25,9 +25,9 @@ pub(super) struct KnownState {
 }
 
 impl KnownState {
-    pub(super) async fn read_again(mut self, board: &Board, id: &ConversationId) -> Self {
+    pub(super) async fn read_again(mut self, shared: &Shared, id: &ConversationId) -> Self {
         let call_state =
-            in_time(async { calls::call_state(&board.tier.store, id).await.map_err(Problem::from) });
+            with_timeout(async { calls::call_state(&shared.tier.store, id).await.map_err(Problem::from) });
         let call_state = call_state.await;
         self.has_store = call_state.is_ok();
         match call_state {
@@ -37,8 +37,8 @@ impl KnownState {
         if self.is_closed() {
             return self;
         }
-        let account = &board.touchpoint().touchpoint_config.account;
-        let routing = Routed { tier: &board.tier, account, id: &self.call_state.routing }.read().await;
+        let account = &shared.touchpoint().touchpoint_config.account;
+        let routing = RoutedCall { tier: &shared.tier, account, id: &self.call_state.routing }.read().await;
         self.has_cluster = routing.is_ok();
         self.routing = routing.unwrap_or(self.routing);
         self.routing.may_requeue &= !self.is_requeue_refused;
@@ -49,12 +49,12 @@ impl KnownState {
         self.is_gone || self.call_state.call.is_over()
     }
 
-    pub(super) fn view(&self, board: &Board) -> View {
+    pub(super) fn context(&self, shared: &Shared) -> Context {
         let CallState { call, owner, .. } = &self.call_state;
-        let settings = &board.touchpoint().settings;
-        View {
+        let settings = &shared.touchpoint().settings;
+        Context {
             routing: self.routing.clone(),
-            may_tell: self.has_cluster,
+            may_send_commands: self.has_cluster,
             is_stuck: self.stuck_with.as_ref().is_some_and(|agent| self.routing.is_owner(agent)),
             is_closed: self.is_closed(),
             is_booked: call.is_booked,

@@ -1,7 +1,7 @@
 //! Writes a line's calls to its touchpoint's log in the background, so that no phone waits for the store.
 
 use super::pbx;
-use super::shared::{Board, in_time};
+use super::shared::{Shared, with_timeout};
 use crate::Result;
 use channels::form::Credentials;
 use channels::{Cause, Fault, Trace};
@@ -62,17 +62,21 @@ impl Entry {
     }
 }
 
-pub(super) async fn write_all(board: &Board, mut entries: mpsc::Receiver<Entry>, credentials: &Credentials) {
+pub(super) async fn write_all(
+    shared: &Shared,
+    mut entries: mpsc::Receiver<Entry>,
+    credentials: &Credentials,
+) {
     while let Some(mut entry) = entries.recv().await {
         entry.fault = entry.fault.map(|fault| fault.redacted(credentials).anonymous());
-        if let Err(problem) = in_time(write(board, entry)).await {
+        if let Err(problem) = with_timeout(write(shared, entry)).await {
             tracing::debug!(%problem, "a call was not written to its touchpoint's log");
         }
     }
 }
 
-async fn write(board: &Board, Entry { kind, fault, measurement, conversation }: Entry) -> Result {
-    let touchpoint_config = &board.touchpoint().touchpoint_config;
+async fn write(shared: &Shared, Entry { kind, fault, measurement, conversation }: Entry) -> Result {
+    let touchpoint_config = &shared.touchpoint().touchpoint_config;
     if let Some(fault) = &fault {
         let Trace { status, code, request_id } = &measurement.trace;
         let cause = fault.cause.word();
@@ -85,7 +89,7 @@ async fn write(board: &Board, Entry { kind, fault, measurement, conversation }: 
             "a call has failed"
         );
     }
-    let mut tx = board.tier.store.begin().await?;
+    let mut tx = shared.tier.store.begin().await?;
     if let (Some(id), Some(fault)) = (&conversation, &fault) {
         calls::note_refusal(&mut tx, id, &fault.detail).await?;
     }

@@ -14,9 +14,9 @@ enum Route {
 
 /// The parties of a dialer. Each leaves with its last event.
 #[derive(Default)]
-pub(super) struct Parties(Mutex<HashMap<Party, Route>>);
+pub(super) struct PartyEvents(Mutex<HashMap<Party, Route>>);
 
-impl Parties {
+impl PartyEvents {
     fn routes(&self) -> MutexGuard<'_, HashMap<Party, Route>> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
@@ -57,7 +57,7 @@ mod tests {
         let party = Party(1);
         let events = [Event::Ringing(party), Event::Ended { party, end: voice::End::Busy }];
         for early in 0..=events.len() {
-            let parties = Parties::default();
+            let parties = PartyEvents::default();
             let (call, mut received) = tokio::sync::mpsc::unbounded_channel();
             events[..early].iter().for_each(|event| parties.deliver(party, event.clone()));
             parties.follow(party, &call);

@@ -1,24 +1,24 @@
 //! A call's writes to the store. Each may be repeated.
 
 use super::known_state::KnownState;
-use super::routing::Routed;
-use super::shared::{Board, persist};
+use super::routing::RoutedCall;
+use super::shared::{Shared, retry_for};
 use super::stored_values;
 use crate::Result;
 use messages::ConversationId;
 use messages::conversations::conversation::Conversation;
 use messages::voice::calls::{self, End, Incoming, Outcome, Progress};
 use std::time::Duration;
-use voice::decision::{self, Ending, Side, Word};
+use voice::decision::{self, AgentCommand, Ending, Side};
 use voice::{Arrival, Number, Party};
 
 /// Time for which a caller hears ringing while the store is unavailable.
-const ARRIVAL_PATIENCE: Duration = Duration::from_secs(60);
+const ARRIVAL_RETRY_MAX: Duration = Duration::from_secs(60);
 /// Time for which an end awaits the store. By then the lease is lost, and a successor ends the call.
-const END_PATIENCE: Duration = Duration::from_secs(600);
+const END_RETRY_MAX: Duration = Duration::from_secs(600);
 
-pub(super) async fn arrive(board: &Board, arrival: Arrival) -> Result<Conversation> {
-    let touchpoint = board.touchpoint();
+pub(super) async fn arrive(shared: &Shared, arrival: Arrival) -> Result<Conversation> {
+    let touchpoint = shared.touchpoint();
     let received = |number: Option<Number>| {
         number.map(|number| touchpoint.settings.received(number.as_str())).unwrap_or_default()
     };
@@ -29,10 +29,10 @@ pub(super) async fn arrive(board: &Board, arrival: Arrival) -> Result<Conversati
         dialled: received(arrival.dialled),
         headers: arrival.headers.into_iter().map(|header| (header.name, header.value)).collect(),
     };
-    persist(&board.tier, ARRIVAL_PATIENCE, || async {
-        let mut tx = board.tier.store.begin().await?;
+    retry_for(&shared.tier, ARRIVAL_RETRY_MAX, || async {
+        let mut tx = shared.tier.store.begin().await?;
         let conversation =
-            calls::arrive(&mut tx, &touchpoint.touchpoint_config, incoming.clone(), &board.holder).await?;
+            calls::arrive(&mut tx, &touchpoint.touchpoint_config, incoming.clone(), &shared.holder).await?;
         tx.commit().await?;
         Ok(conversation)
     })
@@ -41,15 +41,15 @@ pub(super) async fn arrive(board: &Board, arrival: Arrival) -> Result<Conversati
 
 /// The record of one call.
 pub(super) struct Record<'a> {
-    pub(super) board: &'a Board,
+    pub(super) shared: &'a Shared,
     pub(super) id: &'a ConversationId,
 }
 
 impl Record<'_> {
     /// False if the call has ended, or another switchboard has it.
     pub(super) async fn claim(&self) -> Result<bool> {
-        let Board { tier, holder, .. } = self.board;
-        persist(tier, END_PATIENCE, || async {
+        let Shared { tier, holder, .. } = self.shared;
+        retry_for(tier, END_RETRY_MAX, || async {
             let mut tx = tier.store.begin().await?;
             calls::claim(&mut tx, self.id, holder).await?;
             // An attempt whose response was lost may have claimed it.
@@ -61,7 +61,7 @@ impl Record<'_> {
     }
 
     pub(super) async fn report(&self, former: &Progress, progress: Progress) -> Result {
-        let mut tx = self.board.tier.store.begin().await?;
+        let mut tx = self.shared.tier.store.begin().await?;
         // The same state with another agent is an event too.
         if former.state() == progress.state() {
             calls::report(&mut tx, self.id, Progress::Waiting).await?;
@@ -74,26 +74,27 @@ impl Record<'_> {
     pub(super) async fn save_dialogs(&self, parties: &[Party]) -> Result {
         let mut dialogs = Vec::new();
         for party in parties {
-            dialogs.extend(self.board.dialer.save(*party).await.map(|dialog| dialog.0));
+            dialogs.extend(self.shared.dialer.save(*party).await.map(|dialog| dialog.0));
         }
-        let tx = self.board.tier.store.begin().await?;
+        let tx = self.shared.tier.store.begin().await?;
         calls::dialogs::save(&tx, self.id, &dialogs).await?;
         Ok(tx.commit().await?)
     }
 
     /// Reports an ending at the time `at` to the cluster and the store. `talker` is an agent whom the customer has heard.
-    pub(super) async fn settle(&self, known: &KnownState, ending: &Ending, talker: Option<&str>, at: i64) {
-        let tier = &self.board.tier;
-        if let Some((agent, word)) = last_word(known, ending, talker) {
-            let account = &self.board.touchpoint().touchpoint_config.account;
+    pub(super) async fn finish(&self, known: &KnownState, ending: &Ending, talker: Option<&str>, at: i64) {
+        let tier = &self.shared.tier;
+        if let Some((agent, command)) = final_command(known, ending, talker) {
+            let account = &self.shared.touchpoint().touchpoint_config.account;
             // Without it the store's own job ends the contact, and an offer runs out.
-            if let Err(problem) =
-                (Routed { tier, account, id: &known.call_state.routing }).tell(agent, &word).await
+            if let Err(problem) = (RoutedCall { tier, account, id: &known.call_state.routing })
+                .send_command(agent, &command)
+                .await
             {
                 tracing::debug!(conversation = %self.id, %problem, "the cluster has not taken a call's last word");
             }
         }
-        if let Err(problem) = persist(tier, END_PATIENCE, || self.end(ending, talker, at)).await {
+        if let Err(problem) = retry_for(tier, END_RETRY_MAX, || self.end(ending, talker, at)).await {
             tracing::warn!(conversation = %self.id, %problem, "the end of a call was not stored");
         }
     }
@@ -102,9 +103,9 @@ impl Record<'_> {
         if *ending == Ending::Elsewhere {
             return Ok(());
         }
-        let mut tx = self.board.tier.store.begin().await?;
+        let mut tx = self.shared.tier.store.begin().await?;
         let call = calls::get(&tx, self.id).await?;
-        if call.holder != self.board.holder {
+        if call.holder != self.shared.holder {
             return Ok(());
         }
         if let Some(agent) = talker.filter(|_| call.answered_at.is_none()) {
@@ -128,16 +129,22 @@ impl Record<'_> {
 }
 
 /// The command that an agent's desk would give for an ending.
-fn last_word<'a>(known: &'a KnownState, ending: &'a Ending, talker: Option<&str>) -> Option<(&'a str, Word)> {
+fn final_command<'a>(
+    known: &'a KnownState,
+    ending: &'a Ending,
+    talker: Option<&str>,
+) -> Option<(&'a str, AgentCommand)> {
     match ending {
         // A call that ended before `Connected` was sent still counts as answered.
         Ending::Here(decision::Outcome::Completed, Side::Customer) if !known.routing.is_callback => {
             let offer = known.routing.offers.iter().find(|offer| Some(offer.agent.as_str()) == talker)?;
-            Some((&offer.agent, Word::Connected { offer: offer.id.clone() }))
+            Some((&offer.agent, AgentCommand::Connected { offer: offer.id.clone() }))
         }
-        Ending::Here(_, Side::Agent) => Some((&known.routing.owner.as_ref()?.agent, Word::EndContact)),
+        Ending::Here(_, Side::Agent) => {
+            Some((&known.routing.owner.as_ref()?.agent, AgentCommand::EndContact))
+        }
         Ending::Unreached(offer, cause) => {
-            Some((&offer.agent, Word::ConnectFailed { offer: offer.id.clone(), cause: *cause }))
+            Some((&offer.agent, AgentCommand::ConnectFailed { offer: offer.id.clone(), cause: *cause }))
         }
         _ => None,
     }

@@ -53,7 +53,7 @@ impl Refusals {
     }
 
     /// Counts an attempt to ring `number`. `None` if it was put through.
-    pub(super) fn judge(&mut self, role: &Role, number: &str, attempt: &Attempt) -> Option<Refusal> {
+    pub(super) fn classify(&mut self, role: &Role, number: &str, attempt: &Attempt) -> Option<Refusal> {
         let streak = match role {
             Role::Customer => &mut self.of_customers,
             Role::Phone(_) => &mut self.of_agents,

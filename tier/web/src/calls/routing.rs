@@ -11,7 +11,7 @@ use proto::v1::routing_client::RoutingClient;
 use proto::v1::{self, Stage};
 use serde_json::json;
 use std::time::{Duration, Instant};
-use voice::decision::{Cause, Offer, Owner, Routing, Word};
+use voice::decision::{AgentCommand, Cause, Offer, Owner, Routing};
 
 /// The supervisor's name under which a line returns a call to its queue.
 pub(crate) const REQUEUER: &str = "phone line";
@@ -57,14 +57,14 @@ fn reason(cause: Cause) -> &'static str {
 }
 
 /// A conversation at the cluster.
-pub(super) struct Routed<'a> {
+pub(super) struct RoutedCall<'a> {
     pub(super) tier: &'a Tier,
     pub(super) account: &'a str,
     /// The cluster's id; empty before its arrival there.
     pub(super) id: &'a str,
 }
 
-impl Routed<'_> {
+impl RoutedCall<'_> {
     fn cluster(&self, role: Role, agent: Option<&str>) -> Cluster {
         let (domain, agent) = (Some(domain_of(self.id)), agent.map(str::to_owned));
         self.tier.cluster.acting(Actor { role, domain, agent, ..Actor::service(self.account) })
@@ -96,20 +96,20 @@ impl Routed<'_> {
     }
 
     /// Sends a command in the agent's current session.
-    pub(super) async fn tell(&self, agent: &str, word: &Word) -> Result {
-        let (method, mut request) = match word {
-            Word::Accept { offer } => ("AgentDesk/Accept", json!({ "offer": offer })),
-            Word::Connected { offer } => ("AgentDesk/Connected", json!({ "offer": offer })),
-            Word::Reject { offer, cause } => {
+    pub(super) async fn send_command(&self, agent: &str, command: &AgentCommand) -> Result {
+        let (method, mut request) = match command {
+            AgentCommand::Accept { offer } => ("AgentDesk/Accept", json!({ "offer": offer })),
+            AgentCommand::Connected { offer } => ("AgentDesk/Connected", json!({ "offer": offer })),
+            AgentCommand::Reject { offer, cause } => {
                 ("AgentDesk/Reject", json!({ "offer": offer, "reason": reason(*cause) }))
             }
-            Word::ConnectFailed { offer, cause } => {
+            AgentCommand::ConnectFailed { offer, cause } => {
                 ("AgentDesk/ConnectFailed", json!({ "offer": offer, "reason": reason(*cause) }))
             }
-            Word::GiveBack { queue } => {
+            AgentCommand::GiveBack { queue } => {
                 ("AgentDesk/Transfer", json!({ "conversation": self.id, "target": { "queue": queue } }))
             }
-            Word::EndContact => ("AgentDesk/EndContact", json!({ "conversation": self.id })),
+            AgentCommand::EndContact => ("AgentDesk/EndContact", json!({ "conversation": self.id })),
         };
         let cluster = self.cluster(Role::Agent, Some(agent));
         let get = |node| async {

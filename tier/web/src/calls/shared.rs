@@ -1,8 +1,8 @@
 //! The state that the calls of one open dialer share.
 
-use super::dial_rate::Pacer;
+use super::dial_rate::DialRate;
 use super::log::Entry;
-use super::party_events::Parties;
+use super::party_events::PartyEvents;
 use super::refusals::Refusals;
 use crate::{Problem, Result, Tier};
 use channels::Cause;
@@ -30,31 +30,31 @@ pub(super) struct Touchpoint {
     pub(super) settings: Settings,
 }
 
-pub(super) struct Board {
+pub(super) struct Shared {
     pub(super) tier: Arc<Tier>,
     /// The switchboard's name in the store.
     pub(super) holder: String,
     pub(super) dialer: Arc<dyn Dialer>,
-    pub(super) parties: Parties,
+    pub(super) parties: PartyEvents,
     /// As it was last enabled.
     pub(super) touchpoint: watch::Sender<Arc<Touchpoint>>,
     pub(super) calls: TaskTracker,
     /// Has a token for each call that counts towards the limit of concurrent calls.
     pub(super) slots: TaskTracker,
-    pub(super) pacer: Mutex<Pacer>,
+    pub(super) dial_rate: Mutex<DialRate>,
     pub(super) refusals: Mutex<Refusals>,
     pub(super) log: mpsc::Sender<Entry>,
     /// The dialer is about to stop.
     pub(super) closing: CancellationToken,
 }
 
-impl Board {
+impl Shared {
     pub(super) fn touchpoint(&self) -> Arc<Touchpoint> {
         Arc::clone(&self.touchpoint.borrow())
     }
 
-    pub(super) fn pacer(&self) -> MutexGuard<'_, Pacer> {
-        self.pacer.lock().unwrap_or_else(PoisonError::into_inner)
+    pub(super) fn dial_rate(&self) -> MutexGuard<'_, DialRate> {
+        self.dial_rate.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     pub(super) fn refusals(&self) -> MutexGuard<'_, Refusals> {
@@ -82,21 +82,21 @@ impl Board {
 }
 
 /// Bounds the wait for a store that has stalled.
-pub(super) async fn in_time<T>(attempt: impl Future<Output = Result<T>>) -> Result<T> {
+pub(super) async fn with_timeout<T>(attempt: impl Future<Output = Result<T>>) -> Result<T> {
     timeout(ATTEMPT_MAX, attempt).await.map_err(Problem::unavailable)?
 }
 
 /// Retries through an outage, until the time limit or until the tier stops.
-pub(super) async fn persist<T, F: Future<Output = Result<T>>>(
+pub(super) async fn retry_for<T, F: Future<Output = Result<T>>>(
     tier: &Tier,
-    patience: Duration,
+    time_max: Duration,
     attempt: impl Fn() -> F,
 ) -> Result<T> {
-    let began = Instant::now();
+    let started_at = Instant::now();
     loop {
-        match in_time(attempt()).await {
+        match with_timeout(attempt()).await {
             Err(problem)
-                if problem.is_passing() && began.elapsed() < patience && !tier.stop.is_cancelled() =>
+                if problem.is_passing() && started_at.elapsed() < time_max && !tier.stop.is_cancelled() =>
             {
                 sleep(PAUSE).await;
             }

@@ -1,7 +1,7 @@
 //! One instance at a time carries a touchpoint's calls. They live in its memory, so its lease outlasts an outage of the store.
 
-use super::dialer_lifecycle::{Opening, Setup};
-use super::shared::{PAUSE, in_time};
+use super::dialer_lifecycle::{DialerLifecycle, Setup};
+use super::shared::{PAUSE, with_timeout};
 use crate::{Problem, Result, Tier};
 use channels::Retry;
 use messages::base::signals::Topic;
@@ -33,10 +33,10 @@ pub(crate) async fn take_over(tier: Arc<Tier>) {
     let (mut trusted_from, mut swept_at) = (Instant::now(), Instant::now());
     loop {
         held.retain(|_, task| !task.is_finished());
-        let began = Instant::now();
+        let started_at = Instant::now();
         let free = leases::free(&tier.store, SWITCHBOARDS).await;
         // All leases expire in an outage of the store. After one, their holders get the time to renew them.
-        if free.is_err() || began.elapsed() > RENEW || !tier.store_answers.load(Ordering::Relaxed) {
+        if free.is_err() || started_at.elapsed() > RENEW || !tier.is_store_writable.load(Ordering::Relaxed) {
             trusted_from = Instant::now() + LEASE;
         }
         if Instant::now() >= trusted_from {
@@ -100,7 +100,7 @@ impl Switchboard {
         let (mut renewed_at, mut pause) = (Instant::now(), RENEW);
         loop {
             sleep(pause).await;
-            match in_time(self.renew()).await {
+            match with_timeout(self.renew()).await {
                 Ok(()) => {
                     (renewed_at, pause) = (Instant::now(), RENEW);
                     self.renewed.notify_waiters();
@@ -145,7 +145,11 @@ impl Switchboard {
             self.tier.calls.unreachable(&self.lease.subject, false);
             return self.await_change(setup, REOPEN_LATE).await;
         };
-        match self.stop.run_until_cancelled(Opening::open(&self.tier, &self.holder, setup, settings)).await {
+        match self
+            .stop
+            .run_until_cancelled(DialerLifecycle::open(&self.tier, &self.holder, setup, settings))
+            .await
+        {
             Some(Ok((opening, inputs))) => opening.serve(inputs, &self.stop).await,
             Some(Err(fault)) => {
                 let pause = if fault.cause.retry() == Retry::AfterFix { REOPEN_LATE } else { REOPEN_SOON };
@@ -163,7 +167,9 @@ impl Switchboard {
         let change = async {
             loop {
                 changes.changed().await;
-                if !Setup::read(&self.tier, &self.lease.subject).await.is_ok_and(|setup| setup.is_as(former))
+                if !Setup::read(&self.tier, &self.lease.subject)
+                    .await
+                    .is_ok_and(|setup| setup.is_same_as(former))
                 {
                     return;
                 }

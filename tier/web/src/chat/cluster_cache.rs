@@ -16,15 +16,15 @@ struct Entry<T> {
     answer: Option<T>,
 }
 
-pub(super) struct Recent<T>(Mutex<HashMap<String, Entry<T>>>);
+pub(super) struct ClusterCache<T>(Mutex<HashMap<String, Entry<T>>>);
 
-impl<T> Default for Recent<T> {
+impl<T> Default for ClusterCache<T> {
     fn default() -> Self {
         Self(Mutex::default())
     }
 }
 
-impl<T: Copy> Recent<T> {
+impl<T: Copy> ClusterCache<T> {
     /// The response about a key. One caller at a time renews it, if `may_ask` allows; the others get the previous one.
     pub(super) async fn get(
         &self,
@@ -59,13 +59,13 @@ impl<T: Copy> Recent<T> {
 
 #[cfg(test)]
 mod tests {
-    use super::Recent;
+    use super::ClusterCache;
     use futures::FutureExt;
     use std::cell::Cell;
 
     #[test]
     fn many_visitors_cause_one_call_and_none_beyond_the_budget() {
-        let (recent, calls) = (Recent::default(), Cell::new(0));
+        let (recent, calls) = (ClusterCache::default(), Cell::new(0));
         let get = |key: &str, may_ask: bool| {
             let ask = async {
                 calls.set(calls.get() + 1);

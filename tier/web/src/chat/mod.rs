@@ -30,12 +30,12 @@ use messages::touchpoints::touchpoint_configs::{self, TouchpointConfig};
 use messages::voice::sms_links::{self, Clue};
 use messages::{Db, Tx};
 use serde_json::json;
-use visitor_token::Ticket;
+use visitor_token::VisitorToken;
 
 const MESSAGES: Rate = Rate(60, "messages");
 const FILES: Rate = Rate(10, "files");
 /// Many visitors may share an address.
-const CALLS_PER_CLIENT: Rate = Rate(1_200, "requests from this address");
+const REQUESTS_PER_CLIENT: Rate = Rate(1_200, "requests from this address");
 const FILES_PER_CLIENT: Rate = Rate(30, "files from this address");
 const CHATS_PER_CLIENT: Rate = Rate(20, "new chats from this address");
 const CHATS_PER_TOUCHPOINT: u32 = 600;
@@ -83,13 +83,13 @@ requests! {
 
 #[cfg(test)]
 pub(crate) fn declare(types: &mut crate::api::typescript::Types) {
-    types.call::<visitor_token::SessionRequest, visitor_token::ChatSession>("ChatCalls", "session");
-    types.call::<VisitorMessage, Sent>("ChatCalls", "send");
-    types.call::<Context, Nothing>("ChatCalls", "context");
-    types.call::<Receipt, Nothing>("ChatCalls", "received");
-    types.call::<Nothing, queue_status::ChatQueueStatus>("ChatCalls", "standing");
-    types.call::<VisitorRating, Nothing>("ChatCalls", "rate");
-    types.call::<Nothing, Nothing>("ChatCalls", "end");
+    types.endpoint::<visitor_token::SessionRequest, visitor_token::ChatSession>("ChatCalls", "session");
+    types.endpoint::<VisitorMessage, Sent>("ChatCalls", "send");
+    types.endpoint::<Context, Nothing>("ChatCalls", "context");
+    types.endpoint::<Receipt, Nothing>("ChatCalls", "received");
+    types.endpoint::<Nothing, queue_status::ChatQueueStatus>("ChatCalls", "standing");
+    types.endpoint::<VisitorRating, Nothing>("ChatCalls", "rate");
+    types.endpoint::<Nothing, Nothing>("ChatCalls", "end");
     ts_rs::TypeVisitor::visit::<socket::ChatNews>(types);
 }
 
@@ -130,7 +130,7 @@ async fn find(db: &Db, key: &str) -> Result<TouchpointConfig> {
 
 async fn admit(request: &Request, key: &str) -> Result<TouchpointConfig> {
     request.check_origin()?;
-    request.tier.limiter.take(CALLS_PER_CLIENT, &request.client())?;
+    request.tier.limiter.take(REQUESTS_PER_CLIENT, &request.client())?;
     find(&request.tier.store, key).await
 }
 
@@ -143,14 +143,14 @@ pub(crate) async fn session(Path(key): Path<String>, mut request: Request) -> Re
 /// The sender of a request with a valid token.
 struct Visitor {
     touchpoint_config: TouchpointConfig,
-    ticket: Ticket,
+    ticket: VisitorToken,
 }
 
 impl Visitor {
     /// From here on the request's body counts for the chat's account too.
     async fn of(request: &mut Request, key: &str) -> Result<Self> {
         let touchpoint_config = admit(request, key).await?;
-        let ticket = Ticket::read(
+        let ticket = VisitorToken::read(
             &request.tier.store,
             &touchpoint_config,
             http::bearer(request.header("authorization")),
@@ -226,7 +226,7 @@ pub(crate) async fn received(Path(key): Path<String>, mut request: Request) -> R
     done(tx).await
 }
 
-pub(crate) async fn standing(Path(key): Path<String>, mut request: Request) -> Result<Response> {
+pub(crate) async fn queue_status(Path(key): Path<String>, mut request: Request) -> Result<Response> {
     let visitor = Visitor::of(&mut request, &key).await?;
     let Nothing {} = request.read(BODY_MAX).await?;
     let thread = threads::find(&request.tier.store, &visitor.ticket.handle).await?;
@@ -263,7 +263,7 @@ async fn write(
             .await?;
     }
     let draft = Written { id, text, file, uploads }.draft(&tier.store, touchpoint_config).await?;
-    let Admitted { mut tx, locked: slot, place: _place } =
+    let Admitted { mut tx, locked: slot, permit: _permit } =
         admission::enter(tier, touchpoint_config, &ticket.handle).await?;
     let mut identity = Identity::default();
     if !slot.is_open() {

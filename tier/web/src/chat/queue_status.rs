@@ -1,6 +1,6 @@
 //! The queue status that the widget shows: whether agents are available, and the visitor's position.
 
-use super::cluster_cache::Recent;
+use super::cluster_cache::ClusterCache;
 use crate::api::answers;
 use crate::cluster::{Actor, Cluster, directory};
 use crate::http::Rate;
@@ -67,8 +67,8 @@ answers! {
 /// By touchpoint, and by the cluster's id of a conversation.
 #[derive(Default)]
 pub(crate) struct QueueStatuses {
-    hours: Recent<ChatHours>,
-    places: Recent<ChatPlace>,
+    hours: ClusterCache<ChatHours>,
+    places: ClusterCache<ChatPlace>,
 }
 
 pub(super) async fn read(

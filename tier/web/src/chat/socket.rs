@@ -1,10 +1,10 @@
 //! A visitor's socket. The widget sends its token, its thread and its last number once; then messages flow to it.
 
-use super::visitor_presence::Visit;
-use super::{CALLS_PER_CLIENT, Ticket};
+use super::visitor_presence::VisitorPresence;
+use super::{REQUESTS_PER_CLIENT, VisitorToken};
 use crate::api::{answers, requests};
 use crate::http::Request;
-use crate::http::socket::{self, Heard, Socket};
+use crate::http::socket::{self, Socket, SocketEvent};
 use crate::{Problem, Result, Tier};
 use axum::extract::Path;
 use axum::response::Response;
@@ -44,14 +44,14 @@ answers! {
 /// A later message of the widget.
 #[derive(serde::Deserialize)]
 #[serde(tag = "type", rename_all = "lowercase")]
-enum Order {
+enum ClientMessage {
     Typing,
     #[serde(other)]
     Unknown,
 }
 
 pub(crate) async fn open(Path(key): Path<String>, request: Request) -> Result<Response> {
-    request.tier.limiter.take(CALLS_PER_CLIENT, &request.client())?;
+    request.tier.limiter.take(REQUESTS_PER_CLIENT, &request.client())?;
     let tier = std::sync::Arc::clone(&request.tier);
     let touchpoint_config = super::find(&tier.store, &key).await?;
     let slot =
@@ -77,31 +77,31 @@ async fn serve(
     tier: &Tier,
     domain: &str,
     key: &str,
-    visit: &mut Option<Visit>,
+    visit: &mut Option<VisitorPresence>,
 ) -> Result {
     let store = &tier.store;
-    let Heard::Message(hello) = socket.hear().await? else {
+    let SocketEvent::Message(hello) = socket.receive().await? else {
         return Err(Problem::unavailable("no ticket came"));
     };
     let Hello { ticket, thread, after } = hello.read()?;
-    let valid_ticket = || read_ticket(tier, key, &ticket);
+    let valid_token = || read_token(tier, key, &ticket);
     let mut settings = store.subscribe(Topic::Directory(domain));
-    let ticket = valid_ticket().await?;
+    let ticket = valid_token().await?;
     let mut shown = Shown { thread, after, change: 0, is_open: false, since: tier.store.now() };
     let mut changes = store.subscribe(Topic::Thread(&ticket.handle));
     loop {
         tokio::select! {
-            heard = socket.hear() => match (heard?, &mut *visit) {
-                (Heard::Silence, _) => socket.ping().await?,
-                (Heard::Message(order), Some(visit)) => if matches!(order.read(), Ok(Order::Typing)) { visit.note_typing() },
+            socket_event = socket.receive() => match (socket_event?, &mut *visit) {
+                (SocketEvent::Silence, _) => socket.ping().await?,
+                (SocketEvent::Message(client_message), Some(visit)) => if matches!(client_message.read(), Ok(ClientMessage::Typing)) { visit.note_typing() },
                 _ => {}
             },
             () = agent_types(visit) => socket.send(ChatNews::Typing).await?,
-            signalled = settings.changed() => if signalled { valid_ticket().await?; },
+            signalled = settings.changed() => if signalled { valid_token().await?; },
             _ = changes.changed() => {
                 let news = shown.advance(tier, &ticket, &mut changes).await?;
                 // After the reading, so that no message from after a token's end goes out.
-                valid_ticket().await?;
+                valid_token().await?;
                 socket.send(news).await?;
                 follow(visit, tier, &shown).await;
             }
@@ -109,7 +109,7 @@ async fn serve(
     }
 }
 
-async fn agent_types(visit: &mut Option<Visit>) {
+async fn agent_types(visit: &mut Option<VisitorPresence>) {
     match visit {
         Some(visit) => visit.agent_types().await,
         None => std::future::pending().await,
@@ -117,18 +117,18 @@ async fn agent_types(visit: &mut Option<Visit>) {
 }
 
 /// A visit lasts while the shown thread is open.
-async fn follow(visit: &mut Option<Visit>, tier: &Tier, shown: &Shown) {
+async fn follow(visit: &mut Option<VisitorPresence>, tier: &Tier, shown: &Shown) {
     if let Some(ended) = visit.take_if(|visit| !shown.is_open || !visit.is_of(&shown.thread)) {
         ended.end().await;
     }
     if visit.is_none() && shown.is_open {
-        *visit = Some(Visit::begin(&tier.store, &shown.thread).await);
+        *visit = Some(VisitorPresence::begin(&tier.store, &shown.thread).await);
     }
 }
 
 /// Reads the touchpoint again: new secrets, other settings and the touchpoint's deletion each end a token.
-async fn read_ticket(tier: &Tier, key: &str, text: &str) -> Result<Ticket> {
-    Ticket::read(&tier.store, &super::find(&tier.store, key).await?, text)
+async fn read_token(tier: &Tier, key: &str, text: &str) -> Result<VisitorToken> {
+    VisitorToken::read(&tier.store, &super::find(&tier.store, key).await?, text)
 }
 
 /// The number of messages from the start that go into one frame.
@@ -154,7 +154,7 @@ impl Shown {
     async fn advance(
         &mut self,
         tier: &Tier,
-        ticket: &Ticket,
+        ticket: &VisitorToken,
         changes: &mut Subscription,
     ) -> Result<ChatNews> {
         let store = &tier.store;

@@ -8,7 +8,7 @@ use messages::online_status::{OnlineStatus, REPEATED_EVERY, Sighting};
 use messages::{Store, ThreadId};
 use tokio::time::{Instant, sleep_until};
 
-pub(super) struct Visit {
+pub(super) struct VisitorPresence {
     store: Store,
     thread: ThreadId,
     /// Another socket of the thread has closed, or an instance has missed signals.
@@ -18,7 +18,7 @@ pub(super) struct Visit {
     typing: Throttle,
 }
 
-impl Visit {
+impl VisitorPresence {
     pub(super) async fn begin(store: &Store, thread: &ThreadId) -> Self {
         let visit = Self {
             store: store.clone(),

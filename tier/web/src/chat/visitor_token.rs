@@ -12,12 +12,12 @@ use messages::touchpoints::touchpoint_configs::TouchpointConfig;
 use messages::{DAY_MS, Db, Store};
 use serde::{Deserialize, Serialize};
 
-const TICKET_MS: i64 = DAY_MS / 2;
+const TOKEN_LIFE_MS: i64 = DAY_MS / 2;
 /// The browser's own secret: 128 bits in hexadecimal.
 const VISITOR_CHARS_MIN: usize = 32;
 
 #[derive(Serialize, Deserialize)]
-pub(super) struct Ticket {
+pub(super) struct VisitorToken {
     pub(super) handle: String,
     claims: Option<Claims>,
     expires_at: i64,
@@ -60,7 +60,8 @@ pub(super) async fn issue(
         )));
     }
     let anonymous = threads::handle(&touchpoint_config.touchpoint, "visitor", &request.visitor);
-    let mut ticket = Ticket { handle: anonymous.clone(), claims: None, expires_at: store.now() + TICKET_MS };
+    let mut ticket =
+        VisitorToken { handle: anonymous.clone(), claims: None, expires_at: store.now() + TOKEN_LIFE_MS };
     if !request.identity.is_empty() {
         let claims = identity::verify(
             &request.identity,
@@ -99,7 +100,7 @@ fn expired() -> Problem {
     Problem::unauthenticated("the chat's session has ended: reload the page")
 }
 
-impl Ticket {
+impl VisitorToken {
     pub(super) fn read(store: &Store, touchpoint_config: &TouchpointConfig, text: &str) -> Result<Self> {
         let encrypted = BASE64_URL_SAFE_NO_PAD.decode(text).unwrap_or_default();
         let ticket: Self =

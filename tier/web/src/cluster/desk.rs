@@ -209,14 +209,14 @@ impl Link {
             timeout(ANSWER_MAX, desk.session(outgoing)).await.map_err(Problem::unavailable)??.into_inner();
         let mut asked = Some(Instant::now());
         loop {
-            let patience = asked.unwrap_or_else(|| Instant::now() + ANSWER_MAX * 2) + ANSWER_MAX;
+            let respond_by = asked.unwrap_or_else(|| Instant::now() + ANSWER_MAX * 2) + ANSWER_MAX;
             tokio::select! {
                 Some(active) = self.beats.recv() => {
                     send(desk_request::Message::Heartbeat(v1::Heartbeat { active }));
                     self.beaten_at = Instant::now();
                     asked.get_or_insert_with(Instant::now);
                 }
-                response = timeout_at(patience, responses.message()) => {
+                response = timeout_at(respond_by, responses.message()) => {
                     let Some(response) = response.map_err(Problem::unavailable)?? else { return Ok(()) };
                     asked = None;
                     self.take(response);

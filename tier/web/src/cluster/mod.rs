@@ -30,12 +30,12 @@ pub(crate) struct Cluster {
 }
 
 /// A unary request of any method.
-pub(crate) struct Call {
+pub(crate) struct Rpc {
     method: MethodDescriptor,
     pub(crate) request: DynamicMessage,
 }
 
-impl Call {
+impl Rpc {
     /// `name` is as `Admin/CreateQueue`.
     pub(crate) fn new(name: &str, request: &Value) -> Result<Self> {
         let (service, method) = name.split_once('/').unwrap_or_default();
@@ -79,7 +79,7 @@ impl Cluster {
     }
 
     /// Makes a request at the leader of the domain that `about` names.
-    pub(crate) async fn send(&self, about: &str, call: &Call) -> Result<Value> {
+    pub(crate) async fn send(&self, about: &str, call: &Rpc) -> Result<Value> {
         let attempt = |channel, mutation: Option<proto::v1::Mutation>| {
             json::unary(channel, call.method.clone(), call.with_id(mutation.unwrap_or_default().request_id))
         };
@@ -88,7 +88,7 @@ impl Cluster {
 
     /// As [`Self::send`], from a method's name and JSON.
     pub(crate) async fn call(&self, about: &str, method: &str, request: Value) -> Result<Value> {
-        self.send(about, &Call::new(method, &request)?).await
+        self.send(about, &Rpc::new(method, &request)?).await
     }
 
     /// Like [`Self::call`], without the response. Frequent commands share a stream, if their method allows that.

@@ -16,7 +16,7 @@ use tokio::sync::{Semaphore, watch};
 use tokio::time::timeout;
 
 /// A desk's wait for a search, and a search's wait for its turn.
-const PATIENCE: Duration = Duration::from_secs(4);
+const WAIT_MAX: Duration = Duration::from_secs(4);
 /// A search continues after its desk stops waiting, so that the next request finds its result.
 const SEARCH_MAX: Duration = Duration::from_secs(20);
 /// The time for which a CRM's response is kept.
@@ -79,12 +79,12 @@ impl Records {
         let question =
             encryption::hash(serde_json::json!([connection.id, connection.settings, verified]).to_string());
         let key = Key { contact: conversation.contact.clone(), question };
-        let mut search = Self::join_or_begin(tier, key, connection.id.clone(), verified);
-        let answer = timeout(PATIENCE, search.wait_for(Option::is_some)).await;
+        let mut search = Self::join_or_start(tier, key, connection.id.clone(), verified);
+        let answer = timeout(WAIT_MAX, search.wait_for(Option::is_some)).await;
         Ok(answer.ok().and_then(|answer| answer.ok()?.clone()).unwrap_or(Finding::Slow))
     }
 
-    fn join_or_begin(tier: &Arc<Tier>, key: Key, connection: String, verified: Verified) -> Search {
+    fn join_or_start(tier: &Arc<Tier>, key: Key, connection: String, verified: Verified) -> Search {
         let mut searches = tier.records.searches();
         if let Some(search) = searches.get(&key) {
             return search.clone();
@@ -127,7 +127,7 @@ impl Records {
 
 async fn ask(tier: &Tier, connection: &str, verified: &Verified) -> Result<Finding> {
     let turns = tier.records.turns_at(connection);
-    let Ok(Ok(_turn)) = timeout(PATIENCE, turns.acquire()).await else { return Ok(Finding::Slow) };
+    let Ok(Ok(_turn)) = timeout(WAIT_MAX, turns.acquire()).await else { return Ok(Finding::Slow) };
     // It is read only now, since the search before this one may have paused it.
     let stored = connections::get(&tier.store, connection).await?;
     if stored.pause_ms(tier.store.now()).is_some() {

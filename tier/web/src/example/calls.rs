@@ -14,11 +14,11 @@ use std::time::Duration;
 use voice::simulated::{self, Pbx, Phone, Stage};
 use voice::{Caller, Header, Number};
 
-const ACTS: Rate = Rate(120, "calls");
+const ACTIONS: Rate = Rate(120, "calls");
 /// Ana's phone never answers by itself, so that an offer rings until the visitor decides on it.
 const EXTENSION: &str = "408";
 /// Time for Ana to reach for her phone.
-const REACH: Duration = Duration::from_millis(700);
+const PICK_UP_DELAY: Duration = Duration::from_millis(700);
 
 requests! {
     pub(crate) struct SimulatedCallUse {
@@ -68,7 +68,7 @@ pub(super) async fn act(mut request: Request) -> Result<Response> {
     };
     match (act, phone_of(&pbx, number)) {
         (Some(SimulatedCallAct::Call), None) => {
-            request.tier.limiter.take(ACTS, LINE)?;
+            request.tier.limiter.take(ACTIONS, LINE)?;
             let caller = Caller { number: Number::new(number).ok(), name: None };
             limits::fields(&headers)?;
             let headers =
@@ -98,7 +98,7 @@ fn phone_of(pbx: &Pbx, number: &str) -> Option<Phone> {
 /// Keeps watching Ana's phone, to pick it up for her.
 pub(super) async fn attend(tier: Arc<Tier>) {
     loop {
-        tokio::time::sleep(REACH).await;
+        tokio::time::sleep(PICK_UP_DELAY).await;
         if let Err(problem) = pick_up(&tier).await {
             tracing::debug!(%problem, "the simulated phone was not picked up");
         }

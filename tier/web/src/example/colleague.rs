@@ -14,14 +14,14 @@ use serde_json::json;
 use std::sync::Arc;
 use std::time::Duration;
 
-const ANSWERS: [&str; 3] = [
+const REPLIES: [&str; 3] = [
     "Hello, this is Ben from the workshop. Let me have a look.",
     "We can do that. Would Thursday at ten suit you?",
     "Booked. See you on Thursday!",
 ];
 const TYPING_MS: i64 = 4_000;
 /// Silence, or the length of a call, after which the colleague ends a conversation.
-const PATIENCE_MS: i64 = 90_000;
+const END_AFTER_MS: i64 = 90_000;
 
 pub(super) async fn work(tier: Arc<Tier>) {
     let session = Session::open(tier.cluster.client.clone(), COLLEAGUE.to_owned(), None);
@@ -29,13 +29,13 @@ pub(super) async fn work(tier: Arc<Tier>) {
         tokio::time::sleep(Duration::from_secs(2)).await;
         session.beat(true);
         let state = session.state.borrow().clone();
-        if let Err(problem) = look(&tier, &state).await {
+        if let Err(problem) = handle_work(&tier, &state).await {
             tracing::debug!(%problem, "the simulated colleague was refused");
         }
     }
 }
 
-async fn look(tier: &Tier, state: &State) -> Result {
+async fn handle_work(tier: &Tier, state: &State) -> Result {
     let written = state.offers.iter().filter(|(offer, _)| offer.channel() != proto::v1::Channel::Voice);
     let mut calls: Vec<_> =
         written.map(|(offer, _)| ("AgentDesk/Accept", json!({ "offer": offer.id }))).collect();
@@ -47,7 +47,7 @@ async fn look(tier: &Tier, state: &State) -> Result {
                 "AgentDesk/Complete",
                 json!({ "conversation": conversation.routing, "disposition": queue.dispositions.first() }),
             ));
-        } else if !goes_on(tier, &conversation, row.call.as_ref()).await? {
+        } else if !continues(tier, &conversation, row.call.as_ref()).await? {
             calls.push(("AgentDesk/EndContact", json!({ "conversation": conversation.routing })));
         }
     }
@@ -59,9 +59,9 @@ async fn look(tier: &Tier, state: &State) -> Result {
 }
 
 /// False when it is time to end the conversation.
-async fn goes_on(tier: &Tier, conversation: &Conversation, call: Option<&Call>) -> Result<bool> {
+async fn continues(tier: &Tier, conversation: &Conversation, call: Option<&Call>) -> Result<bool> {
     match call {
-        Some(call) => Ok(call.answered_at.is_none_or(|at| tier.store.now() - at < PATIENCE_MS)),
+        Some(call) => Ok(call.answered_at.is_none_or(|at| tier.store.now() - at < END_AFTER_MS)),
         None => answer(tier, conversation).await,
     }
 }
@@ -73,14 +73,15 @@ async fn answer(tier: &Tier, conversation: &Conversation) -> Result<bool> {
     let Some(last) = messages.iter().rfind(|message| message.head.kind != Kind::Note) else {
         return Ok(true);
     };
-    let said = messages.iter().filter(|message| ANSWERS.contains(&message.body.text.as_str())).count();
+    let sent_count = messages.iter().filter(|message| REPLIES.contains(&message.body.text.as_str())).count();
     let silence = tier.store.now() - last.head.sent_at;
-    if let Some(text) = ANSWERS.get(said).filter(|_| last.head.author != Author::Agent && silence > TYPING_MS)
+    if let Some(text) =
+        REPLIES.get(sent_count).filter(|_| last.head.author != Author::Agent && silence > TYPING_MS)
     {
         let mut tx = tier.store.begin().await?;
         agent_actions::answer(&mut tx, &conversation.id, COLLEAGUE, Draft::new(&new_id(), text, Vec::new())?)
             .await?;
         tx.commit().await?;
     }
-    Ok(said < ANSWERS.len() && silence < PATIENCE_MS)
+    Ok(sent_count < REPLIES.len() && silence < END_AFTER_MS)
 }

@@ -58,11 +58,11 @@ async fn next_line<'a>(tier: &Tier, script: &'a Script, thread: &Thread) -> Resu
     if !thread.open {
         return Ok(script.lines.first().filter(|_| silence > AWAY_MS));
     }
-    let said = recent
+    let sent_count = recent
         .iter()
         .filter(|one| one.head.conversation == thread.conversation && script.lines.contains(&one.body.text))
         .count();
-    Ok(script.lines.get(said).filter(|_| last.head.author == Author::Agent && silence > TYPING_MS))
+    Ok(script.lines.get(sent_count).filter(|_| last.head.author == Author::Agent && silence > TYPING_MS))
 }
 
 async fn act(tier: &Tier, script: &Script, handle: &str) -> Result {

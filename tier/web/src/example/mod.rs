@@ -110,8 +110,8 @@ async fn sign_in_link(tier: &Tier) -> Result<String> {
 #[cfg(test)]
 pub(crate) fn declare(types: &mut crate::api::typescript::Types) {
     use ts_rs::TypeVisitor;
-    types.call::<mailbox::SimulatedDraft, mailbox::SimulatedMailbox>("ExampleCalls", "mailbox");
-    types.call::<phone::SimulatedUse, Vec<phone::SimulatedText>>("ExampleCalls", "phone");
-    types.call::<calls::SimulatedCallUse, calls::SimulatedCall>("ExampleCalls", "call");
+    types.endpoint::<mailbox::SimulatedDraft, mailbox::SimulatedMailbox>("ExampleCalls", "mailbox");
+    types.endpoint::<phone::SimulatedUse, Vec<phone::SimulatedText>>("ExampleCalls", "phone");
+    types.endpoint::<calls::SimulatedCallUse, calls::SimulatedCall>("ExampleCalls", "call");
     types.visit::<services::SimulatedSheet>();
 }

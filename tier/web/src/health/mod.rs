@@ -34,7 +34,7 @@ async fn watch_database(tier: &Tier) {
     loop {
         let began = Instant::now();
         let written = probe(tier).await;
-        tier.store_answers.store(written.is_ok(), Ordering::Relaxed);
+        tier.is_store_writable.store(written.is_ok(), Ordering::Relaxed);
         tier.metrics.store_writable(written.is_ok());
         if let Err(cause) = written {
             let outage = outage.get_or_insert_with(|| {
@@ -65,8 +65,8 @@ async fn probe(tier: &Tier) -> std::result::Result<(), String> {
 }
 
 /// `GET /health`. It gives the last verdict, so it never waits for the store.
-pub(crate) async fn answer(State(tier): State<Arc<Tier>>) -> Result<Response> {
-    if tier.store_answers.load(Ordering::Relaxed) {
+pub(crate) async fn handle(State(tier): State<Arc<Tier>>) -> Result<Response> {
+    if tier.is_store_writable.load(Ordering::Relaxed) {
         Ok("ok\n".into_response())
     } else {
         Err(Problem::unavailable("the message store takes no writes: see the server's log"))
@@ -78,8 +78,9 @@ impl Web {
     pub fn readiness(&self) -> impl Fn() -> bool + Send + Sync + use<> {
         let tier = Arc::downgrade(&self.tier);
         move || {
-            tier.upgrade()
-                .is_some_and(|tier| !tier.stop.is_cancelled() && tier.store_answers.load(Ordering::Relaxed))
+            tier.upgrade().is_some_and(|tier| {
+                !tier.stop.is_cancelled() && tier.is_store_writable.load(Ordering::Relaxed)
+            })
         }
     }
 }

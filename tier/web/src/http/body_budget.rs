@@ -72,13 +72,13 @@ impl Client {
     }
 }
 
-pub(crate) struct Bodies(Budget);
+pub(crate) struct BodyBudget(Budget);
 
 fn full() -> Problem {
     Problem::too_many("uploads and downloads at once", RETRY)
 }
 
-impl Bodies {
+impl BodyBudget {
     pub(crate) fn new(cap_mib: u32) -> Self {
         let budget = Budget::new((cap_mib as usize) << 20);
         let observed = budget.clone();

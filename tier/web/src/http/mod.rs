@@ -15,11 +15,11 @@ mod streamed_response;
 pub(crate) mod upload;
 
 pub(crate) use access::header::bearer;
-pub(crate) use body_budget::{BODY_MAX, Bodies, CAP_MIB_MIN, Client, FILE_BODY_MAX, VALUES_MAX};
+pub(crate) use body_budget::{BODY_MAX, BodyBudget, CAP_MIB_MIN, Client, FILE_BODY_MAX, VALUES_MAX};
 pub(crate) use input::{Input, mistyped};
-pub(crate) use rate_limiter::{Limiter, Rate};
+pub(crate) use rate_limiter::{Rate, RateLimiter};
 pub(crate) use request::{Port, Request, apart, apart_for};
-pub(crate) use request_body::{Framing, Incoming, Whole, too_slow};
+pub(crate) use request_body::{BufferedBody, Framing, RequestBody, too_slow};
 pub(crate) use server::serve;
 pub(crate) use streamed_response::paced;
 

@@ -12,12 +12,12 @@ const SLOT_RETRY: Duration = Duration::from_secs(3);
 pub(crate) struct Rate(pub(crate) u32, pub(crate) &'static str);
 
 #[derive(Default)]
-pub(crate) struct Limiter {
+pub(crate) struct RateLimiter {
     rates: limit::Limiter,
     slots: Slots,
 }
 
-impl Limiter {
+impl RateLimiter {
     pub(crate) fn take(&self, Rate(count, what): Rate, key: &str) -> Result {
         self.rates.take((what, key), count, MINUTE).map_err(|wait| Problem::too_many(what, wait))
     }

@@ -1,6 +1,6 @@
 //! A request: its sender, its origin and its input.
 
-use super::{Client, Framing, Incoming, Input, Whole};
+use super::{BufferedBody, Client, Framing, Input, RequestBody};
 use crate::{Network, Origin, Problem, Result, Tier};
 use access::budget::{Room, SMALL_BYTES_MAX};
 use access::tls::Peer;
@@ -48,7 +48,7 @@ pub(crate) struct Request {
     /// The input's part of the cap, held until the request is answered.
     rooms: Vec<Room>,
     /// In a mutex only so that a request can be shared across an await.
-    body: tokio::sync::Mutex<Incoming>,
+    body: tokio::sync::Mutex<RequestBody>,
 }
 
 impl FromRequest<Arc<Tier>> for Request {
@@ -66,7 +66,7 @@ impl FromRequest<Arc<Tier>> for Request {
 impl Request {
     pub(super) fn new(tier: Arc<Tier>, peer: Peer, port: Port, request: axum::extract::Request) -> Self {
         let (head, body) = request.into_parts();
-        let body = Incoming::new(&head, body).into();
+        let body = RequestBody::new(&head, body).into();
         let sender = Client::address(address(&tier, &peer, &head));
         Self { tier, head, peer, port, sender, rooms: Vec::new(), body }
     }
@@ -139,7 +139,7 @@ impl Request {
         ))
     }
 
-    pub(super) fn body(&mut self) -> &mut Incoming {
+    pub(super) fn body(&mut self) -> &mut RequestBody {
         self.body.get_mut()
     }
 
@@ -173,7 +173,7 @@ impl Request {
         convert: impl FnOnce(Input) -> Result<T> + Send + 'static,
     ) -> Result<T> {
         let (tier, sender) = (Arc::clone(&self.tier), self.sender.clone());
-        let Whole { bytes, room } =
+        let BufferedBody { bytes, room } =
             self.body.get_mut().read(&tier.bodies, &sender, Framing::Http, bytes_max).await?;
         let is_small = bytes.len() <= SMALL_BYTES_MAX;
         let parse = move || {

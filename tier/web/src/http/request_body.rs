@@ -1,6 +1,6 @@
 //! The body of a request, read within the cap and its deadlines.
 
-use super::{Bodies, Client};
+use super::{BodyBudget, Client};
 use crate::{Problem, Result};
 use access::budget::Room;
 use access::protobuf::{PREFIX_BYTES, Prefix};
@@ -27,26 +27,26 @@ pub(crate) enum Framing {
 }
 
 /// A whole body, with its room under the cap.
-pub(crate) struct Whole {
+pub(crate) struct BufferedBody {
     pub(crate) bytes: Vec<u8>,
     pub(crate) room: Option<Room>,
 }
 
-pub(crate) struct Incoming {
+pub(crate) struct RequestBody {
     chunks: Option<Chunks>,
     room: Option<Room>,
     /// Whether the client sends all before it reads, and so would meet a broken pipe instead of a refusal.
     sends_blindly: bool,
 }
 
-impl Incoming {
+impl RequestBody {
     pub(crate) fn new(head: &Parts, body: Body) -> Self {
         let sends_blindly = head.version <= Version::HTTP_11 && !head.headers.contains_key(header::EXPECT);
         Self { chunks: Some(Chunks::new(body)), room: None, sends_blindly }
     }
 
     /// Takes room for the length in the head, so that a refusal comes before the first byte.
-    pub(crate) fn reserve(&mut self, bodies: &Bodies, client: &Client, bytes_max: usize) -> Result {
+    pub(crate) fn reserve(&mut self, bodies: &BodyBudget, client: &Client, bytes_max: usize) -> Result {
         self.fit(bodies, client, self.announced_bytes(), bytes_max)
     }
 
@@ -61,7 +61,7 @@ impl Incoming {
     }
 
     /// Makes the room hold so many bytes. It doubles for a body that has announced no length.
-    fn fit(&mut self, bodies: &Bodies, client: &Client, bytes: usize, bytes_max: usize) -> Result {
+    fn fit(&mut self, bodies: &BodyBudget, client: &Client, bytes: usize, bytes_max: usize) -> Result {
         if bytes > bytes_max {
             let file_mib = FILE_BYTES_MAX >> 20;
             let message = format!("the request is above {bytes_max} bytes; a file may have {file_mib} MiB");
@@ -77,11 +77,11 @@ impl Incoming {
 
     pub(crate) async fn read(
         &mut self,
-        bodies: &Bodies,
+        bodies: &BodyBudget,
         client: &Client,
         framing: Framing,
         bytes_max: usize,
-    ) -> Result<Whole> {
+    ) -> Result<BufferedBody> {
         self.reserve(bodies, client, bytes_max)?;
         let mut bytes = Vec::new();
         while let Some(chunk) = self.next().await? {
@@ -96,7 +96,7 @@ impl Incoming {
             bytes.reserve_exact(self.room_bytes() - bytes.len());
             bytes.extend_from_slice(&chunk);
         }
-        Ok(Whole { bytes, room: self.room.take() })
+        Ok(BufferedBody { bytes, room: self.room.take() })
     }
 
     pub(super) async fn next(&mut self) -> Result<Option<Bytes>> {
@@ -109,7 +109,7 @@ impl Incoming {
     }
 }
 
-impl Drop for Incoming {
+impl Drop for RequestBody {
     fn drop(&mut self) {
         if let Some(chunks) = self.chunks.take()
             && self.sends_blindly

@@ -24,10 +24,10 @@ const DEFAULT_HEADERS: [(HeaderName, &str); 4] = [
 ];
 
 pub(super) fn router(tier: &Arc<Tier>, port: Port) -> Router {
-    let mut routes = of_customers();
+    let mut routes = customer_routes();
     let mut uploads = Router::new().route("/chat/{key}/uploads", post(chat::stream).fallback(unknown));
     if port == Port::All {
-        routes = routes.merge(of_staff()).merge(tier.config.extension.routes.clone());
+        routes = routes.merge(staff_routes()).merge(tier.config.extension.routes.clone());
         uploads = uploads.route("/api/uploads", post(staff::upload).fallback(unknown));
     }
     routes
@@ -36,16 +36,16 @@ pub(super) fn router(tier: &Arc<Tier>, port: Port) -> Router {
         .layer(from_fn_with_state((Arc::clone(tier), REQUEST_MAX), guard))
         .merge(uploads.route_layer(from_fn_with_state((Arc::clone(tier), UPLOAD_MAX), guard)))
         // gRPC has its own deadlines and refusals.
-        .route("/centralita.apps.v1.Apps/{method}", any(apps::grpc::answer))
+        .route("/centralita.apps.v1.Apps/{method}", any(apps::grpc::handle))
         .with_state(Arc::clone(tier))
 }
 
 /// Over HTTP/2 a socket starts with `CONNECT`.
-fn of_customers() -> Router<Arc<Tier>> {
+fn customer_routes() -> Router<Arc<Tier>> {
     Router::new()
         .route("/assets/{version}/{*name}", get(assets::file))
         .route("/widget.js", get(assets::widget))
-        .route("/health", get(health::answer))
+        .route("/health", get(health::handle))
         .route("/chat/{key}", get(chat::page))
         .route("/chat/{key}/socket", get(chat::socket::open).connect(chat::socket::open))
         .route("/chat/{key}/session", post(chat::session))
@@ -54,16 +54,16 @@ fn of_customers() -> Router<Arc<Tier>> {
         .route("/chat/{key}/file", post(chat::file))
         .route("/chat/{key}/context", post(chat::context))
         .route("/chat/{key}/received", post(chat::received))
-        .route("/chat/{key}/standing", post(chat::standing))
+        .route("/chat/{key}/standing", post(chat::queue_status))
         .route("/chat/{key}/rate", post(chat::rate))
         .route("/chat/{key}/end", post(chat::end))
-        .route("/apps/v1/{method}", post(apps::call))
+        .route("/apps/v1/{method}", post(apps::handle))
         .route("/hooks/{key}", get(webhooks::receive).post(webhooks::receive))
         .route("/hooks/bots/{turn}", post(crate::flows::async_replies::receive))
         .route("/hooks/files/{token}", get(file_links::serve))
 }
 
-fn of_staff() -> Router<Arc<Tier>> {
+fn staff_routes() -> Router<Arc<Tier>> {
     let mut routes = Router::new().route("/", get(staff::page));
     for screen in SCREENS {
         routes = routes.route(&format!("/{screen}"), get(staff::page));
@@ -71,7 +71,7 @@ fn of_staff() -> Router<Arc<Tier>> {
     }
     routes
         .route("/sign-in", get(staff::auth::sign_in::page))
-        .route("/sign-in/{way}", get(staff::auth::oidc::step).post(staff::auth::sign_in::call))
+        .route("/sign-in/{way}", get(staff::auth::oidc::step).post(staff::auth::sign_in::handle))
         .route("/api/socket", get(staff::desk::socket::open).connect(staff::desk::socket::open))
         .route("/api/live/socket", get(staff::live::socket::open).connect(staff::live::socket::open))
         .route("/api/reports/file", get(staff::reports::report_files::download))
@@ -80,7 +80,7 @@ fn of_staff() -> Router<Arc<Tier>> {
         .route("/api/oauth/{step}", get(staff::touchpoints::oauth::step))
         .route("/api/chat-preview", get(chat::preview))
         .route("/api/html", get(staff::desk::html::show))
-        .route("/api/{*name}", post(staff::call))
+        .route("/api/{*name}", post(staff::handle))
 }
 
 /// It takes the request, whose body is then read to its end.

@@ -35,11 +35,11 @@ pub(crate) async fn serve(tier: Arc<Tier>, listener: TcpListener, port: Port) {
     };
     let mut incoming = acceptor.incoming(listener);
     while let Some(Some(connection)) = tier.stop.run_until_cancelled(incoming.next()).await {
-        tier.tasks.spawn(converse(connection, router.clone(), port, tier.stop.clone()));
+        tier.tasks.spawn(serve_connection(connection, router.clone(), port, tier.stop.clone()));
     }
 }
 
-async fn converse(connection: Connection, router: Router, port: Port, stop: CancellationToken) {
+async fn serve_connection(connection: Connection, router: Router, port: Port, stop: CancellationToken) {
     let (peer, router, asked) = (connection.peer.clone(), TowerToHyperService::new(router), Notify::new());
     let service = service_fn(|mut request: hyper::Request<hyper::body::Incoming>| {
         asked.notify_one();

@@ -30,7 +30,7 @@ pub(crate) struct Socket {
     received: u32,
 }
 
-pub(crate) enum Heard {
+pub(crate) enum SocketEvent {
     Message(Input),
     Pong,
     /// It is time to call [`Socket::ping`].
@@ -94,17 +94,17 @@ pub(crate) async fn upgrade(
 
 impl Socket {
     /// Safe to cancel.
-    pub(crate) async fn hear(&mut self) -> Result<Heard> {
+    pub(crate) async fn receive(&mut self) -> Result<SocketEvent> {
         let message = tokio::select! {
             message = self.inner.recv() => message,
-            () = sleep_until(self.ping_at) => return Ok(Heard::Silence),
+            () = sleep_until(self.ping_at) => return Ok(SocketEvent::Silence),
         };
         (self.unanswered, self.received) = (0, self.received + 1);
         match message.filter(|_| self.received <= MESSAGES_MAX) {
             Some(Ok(Message::Text(text))) => {
-                Ok(Heard::Message(Input::weighed(text.as_bytes(), MESSAGE_VALUES_MAX)?.0))
+                Ok(SocketEvent::Message(Input::weighed(text.as_bytes(), MESSAGE_VALUES_MAX)?.0))
             }
-            Some(Ok(Message::Pong(_) | Message::Ping(_))) => Ok(Heard::Pong),
+            Some(Ok(Message::Pong(_) | Message::Ping(_))) => Ok(SocketEvent::Pong),
             other => Err(gone(other)),
         }
     }

@@ -12,7 +12,7 @@ use std::time::Duration;
 use tokio::sync::mpsc;
 use tokio::time::timeout;
 
-use super::{Bodies, Client};
+use super::{BodyBudget, Client};
 use crate::{Problem, Result};
 
 const PIECE_BYTES: usize = 32 << 10;
@@ -23,7 +23,7 @@ const ANSWER_MAX: Duration = Duration::from_secs(900);
 /// Puts a response that is in memory under the cap: in `room`, if it was taken ahead.
 pub(crate) async fn paced(
     answer: Response,
-    bodies: &Bodies,
+    bodies: &BodyBudget,
     client: &Client,
     room: Option<Room>,
 ) -> Result<Response> {

@@ -34,7 +34,7 @@ pub(super) async fn run(
         let mut writes = Vec::new();
         for record in batch {
             let mut row = Row::of(record);
-            match judge(job, record, &mut row, seen, &mut part.notes).await {
+            match check_row(job, record, &mut row, seen, &mut part.notes).await {
                 Ok(write) if row.has_effect() && step == Step::Apply => writes.push((part.rows.len(), write)),
                 Ok(_) => {}
                 Err(problem) => row.refuse(problem)?,
@@ -69,7 +69,7 @@ async fn store(job: &Job<'_>, writes: &[(usize, Write)]) -> Result {
     Ok(())
 }
 
-async fn judge(
+async fn check_row(
     job: &Job<'_>,
     record: &Record,
     row: &mut Row,
@@ -89,7 +89,7 @@ async fn judge(
         None => Values::default(),
     };
     check_id(&present, &given)?;
-    let values = news(&present, given);
+    let values = new_values(&present, given);
     let mut fields = present.properties.clone();
     fields.extend(values.properties.clone());
     limits::fields(&fields)?;
@@ -209,7 +209,7 @@ fn check_id(present: &Values, given: &Values) -> Result {
 }
 
 /// The given values that the contact lacks.
-fn news(present: &Values, mut given: Values) -> Values {
+fn new_values(present: &Values, mut given: Values) -> Values {
     for (given, present) in [(&mut given.name, &present.name), (&mut given.link, &present.link)] {
         if *given == tidy(present) {
             given.clear();
@@ -228,9 +228,10 @@ fn news(present: &Values, mut given: Values) -> Values {
     given
 }
 
-fn changes(present: &Values, news: &Values) -> Changes {
+fn changes(present: &Values, new_values: &Values) -> Changes {
     let mut changes = Changes::default();
-    for (column, before, after) in [("name", &present.name, &news.name), ("link", &present.link, &news.link)]
+    for (column, before, after) in
+        [("name", &present.name, &new_values.name), ("link", &present.link, &new_values.link)]
     {
         if !after.is_empty() {
             changes.compare(column, before, after);
@@ -238,10 +239,10 @@ fn changes(present: &Values, news: &Values) -> Changes {
     }
     for (kind, _) in ADDRESS_COLUMNS {
         let before = present.normals(kind);
-        let after = [before.clone(), news.normals(kind)].concat();
+        let after = [before.clone(), new_values.normals(kind)].concat();
         changes.compare(kind.word(), &before.join(", "), &after.join(", "));
     }
-    for (name, after) in &news.properties {
+    for (name, after) in &new_values.properties {
         let before = present.properties.get(name).map_or("", String::as_str);
         changes.compare(&format!("{FIELD_PREFIX}{name}"), before, after);
     }

@@ -6,7 +6,7 @@ use super::people::Queues;
 use super::sheet::{COLUMNS_MAX, FIELD_PREFIX};
 use crate::Result;
 use crate::cluster::Cluster;
-use crate::people::Office;
+use crate::people::PeopleEditor;
 use futures::stream::{self, BoxStream, StreamExt};
 use messages::Store;
 use messages::accounts::domains::Domain;
@@ -48,16 +48,16 @@ fn whole(bytes: Vec<u8>) -> Parts {
 /// The people or templates of a domain, or the contacts of its account.
 pub(crate) async fn all(kind: Kind, store: &Store, cluster: &Cluster, domain: &Domain) -> Result<Parts> {
     match kind {
-        Kind::People => people(&Office::new(store, cluster, domain)).await,
+        Kind::People => people(&PeopleEditor::new(store, cluster, domain)).await,
         Kind::Contacts => contacts(store.clone(), domain.account.clone()).await,
         Kind::Templates => texts(store, &domain.id).await,
     }
 }
 
-async fn people(office: &Office<'_>) -> Result<Parts> {
-    let queues = Queues::new(office.queues().await?);
+async fn people(editor: &PeopleEditor<'_>) -> Result<Parts> {
+    let queues = Queues::new(editor.queues().await?);
     let mut rows = vec![["name", "email", "role", "queues", "phone"].map(str::to_owned)];
-    for member in office.members().await? {
+    for member in editor.members().await? {
         rows.push([
             member.name,
             member.email,

@@ -3,7 +3,7 @@
 use super::report::{Changes, shown};
 use super::sheet::{Column, Record, tidy, word_of};
 use super::{Job, Key, Part, Row, Seen, Step};
-use crate::people::{Member, Office};
+use crate::people::{Member, PeopleEditor};
 use crate::{Problem, Result};
 use futures::future::join_all;
 use messages::accounts::cluster_config::Resource;
@@ -94,7 +94,7 @@ struct Wanted {
     missing: Vec<String>,
 }
 
-struct Judge<'a> {
+struct RowChecker<'a> {
     job: &'a Job<'a>,
     queues: Queues,
     /// By e-mail address.
@@ -108,15 +108,15 @@ pub(super) async fn run(
     step: Step,
     part: &mut Part,
 ) -> Result {
-    let office = Office::new(job.store, job.cluster, job.domain).led_by(&job.user.email);
-    let members = office.members().await?.into_iter().map(|member| (member.email.clone(), member)).collect();
-    let judge = Judge { job, queues: Queues::new(office.queues().await?), members };
+    let editor = PeopleEditor::new(job.store, job.cluster, job.domain).on_behalf_of(&job.user.email);
+    let members = editor.members().await?.into_iter().map(|member| (member.email.clone(), member)).collect();
+    let checker = RowChecker { job, queues: Queues::new(editor.queues().await?), members };
     let mut writes = Vec::new();
     // By their folded names.
     let mut all_missing = BTreeMap::new();
     for record in records {
         let mut row = Row::of(record);
-        match judge.row(record, &mut row, seen, &mut all_missing).await {
+        match checker.row(record, &mut row, seen, &mut all_missing).await {
             Ok(wanted) if row.has_effect() => writes.push((part.rows.len(), wanted)),
             Ok(_) => {}
             Err(problem) => row.refuse(problem)?,
@@ -129,9 +129,9 @@ pub(super) async fn run(
     }
     if job.options.create_queues && !part.missing_queues.is_empty() {
         for names in part.missing_queues.chunks(QUEUES_MAX) {
-            office.add_queues(names).await?;
+            editor.add_queues(names).await?;
         }
-        let queues = Queues::new(office.queues().await?);
+        let queues = Queues::new(editor.queues().await?);
         for (_, Wanted { member, missing }) in &mut writes {
             for name in missing {
                 member.queues.extend(queues.find(name, &[])?);
@@ -139,7 +139,7 @@ pub(super) async fn run(
         }
     }
     for group in writes.chunks(AT_ONCE) {
-        let puts: Vec<_> = group.iter().map(|(_, wanted)| office.put(&wanted.member)).collect();
+        let puts: Vec<_> = group.iter().map(|(_, wanted)| editor.put(&wanted.member)).collect();
         for (outcome, (place, _)) in join_all(puts).await.into_iter().zip(group) {
             outcome.or_else(|problem| part.rows[*place].refuse(problem))?;
         }
@@ -147,7 +147,7 @@ pub(super) async fn run(
     Ok(())
 }
 
-impl Judge<'_> {
+impl RowChecker<'_> {
     async fn row(
         &self,
         record: &Record,

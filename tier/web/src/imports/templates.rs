@@ -21,7 +21,7 @@ pub(super) async fn run(
     let mut all = reply_templates::list(job.store, &job.domain.id).await?;
     for record in records {
         let mut row = Row::of(record);
-        let mut judged = judge(&mut all, record, &mut row, seen);
+        let mut judged = check_row(&mut all, record, &mut row, seen);
         if let (Ok(write), Step::Apply, true) = (&judged, step, row.has_effect())
             && let Err(problem) = store(job, write).await
         {
@@ -64,7 +64,7 @@ fn find(all: &[Template], collection: &str, name: &str) -> Option<usize> {
     })
 }
 
-fn judge(all: &mut Vec<Template>, record: &Record, row: &mut Row, seen: &mut Seen) -> Result<Write> {
+fn check_row(all: &mut Vec<Template>, record: &Record, row: &mut Row, seen: &mut Seen) -> Result<Write> {
     record.check()?;
     let name = limits::required("name", record.get(Column::Name))?;
     let collection = limits::name("collection", record.get(Column::Collection))?;

@@ -13,5 +13,5 @@ mod table;
 mod viewer_filter;
 
 pub(crate) use publisher::{Publishers, Watch};
-pub(crate) use snapshot::{Period, Wish};
+pub(crate) use snapshot::{Period, Selection};
 pub(crate) use viewer_filter::{Changes, Rights, ViewerFilter};

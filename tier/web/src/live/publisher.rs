@@ -1,6 +1,6 @@
 //! Publishes the snapshots of each watched domain, at an interval that adapts to their cost.
 
-use super::snapshot::{Snapshot, Wish};
+use super::snapshot::{Selection, Snapshot};
 use super::snapshot_builder::SnapshotBuilder;
 use super::viewer_filter::ViewerFilter;
 use crate::{Problem, Result, Tier};
@@ -30,29 +30,29 @@ fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
 /// What the viewers currently ask of a publisher's task.
 #[derive(Default)]
 struct Demand {
-    wishes: Mutex<Vec<Weak<Wish>>>,
+    selections: Mutex<Vec<Weak<Selection>>>,
     nudges: Notify,
 }
 
 impl Demand {
-    fn add(&self, wish: Wish) -> Arc<Wish> {
-        let wish = Arc::new(wish);
-        let mut wishes = lock(&self.wishes);
-        wishes.retain(|wish| wish.strong_count() > 0);
-        wishes.push(Arc::downgrade(&wish));
+    fn add(&self, selection: Selection) -> Arc<Selection> {
+        let selection = Arc::new(selection);
+        let mut selections = lock(&self.selections);
+        selections.retain(|selection| selection.strong_count() > 0);
+        selections.push(Arc::downgrade(&selection));
         self.nudges.notify_one();
-        wish
+        selection
     }
 
-    fn present(&self) -> Vec<Arc<Wish>> {
-        lock(&self.wishes).iter().filter_map(Weak::upgrade).collect()
+    fn present(&self) -> Vec<Arc<Selection>> {
+        lock(&self.selections).iter().filter_map(Weak::upgrade).collect()
     }
 }
 
 /// Its viewers hold it, and its task ends with the last of them.
 struct Publisher {
     demand: Arc<Demand>,
-    pictures: watch::Receiver<Arc<Snapshot>>,
+    snapshots: watch::Receiver<Arc<Snapshot>>,
 }
 
 pub(crate) struct Publishers {
@@ -75,43 +75,45 @@ impl Default for Publishers {
 impl Publishers {
     /// Brings a domain's next snapshot forward, if it has viewers.
     pub(crate) fn nudge(&self, domain: &str) {
-        if let Some(board) = lock(&self.by_domain).get(domain).and_then(Weak::upgrade) {
-            board.demand.nudges.notify_one();
+        if let Some(publisher) = lock(&self.by_domain).get(domain).and_then(Weak::upgrade) {
+            publisher.demand.nudges.notify_one();
         }
     }
 }
 
 /// One viewer's subscription to a publisher.
 pub(crate) struct Watch {
-    board: Arc<Publisher>,
-    pictures: watch::Receiver<Arc<Snapshot>>,
-    wish: Arc<Wish>,
+    publisher: Arc<Publisher>,
+    snapshots: watch::Receiver<Arc<Snapshot>>,
+    selection: Arc<Selection>,
 }
 
 impl Watch {
-    pub(crate) fn begin(tier: &Arc<Tier>, domain: &Domain, wish: Wish) -> Self {
-        let mut boards = lock(&tier.boards.by_domain);
-        boards.retain(|_, board| board.strong_count() > 0);
-        let board = boards.get(&domain.id).and_then(Weak::upgrade).unwrap_or_else(|| {
-            let (sender, pictures) = watch::channel(Arc::default());
+    pub(crate) fn begin(tier: &Arc<Tier>, domain: &Domain, selection: Selection) -> Self {
+        let mut publishers = lock(&tier.publishers.by_domain);
+        publishers.retain(|_, publisher| publisher.strong_count() > 0);
+        let publisher = publishers.get(&domain.id).and_then(Weak::upgrade).unwrap_or_else(|| {
+            let (sender, snapshots) = watch::channel(Arc::default());
             let demand = Arc::new(Demand::default());
             tier.spawn(keep(Arc::clone(tier), domain.clone(), Arc::clone(&demand), sender));
-            Arc::new(Publisher { demand, pictures })
+            Arc::new(Publisher { demand, snapshots })
         });
-        boards.insert(domain.id.clone(), Arc::downgrade(&board));
-        Self { pictures: board.pictures.clone(), wish: board.demand.add(wish), board }
+        publishers.insert(domain.id.clone(), Arc::downgrade(&publisher));
+        Self { snapshots: publisher.snapshots.clone(), selection: publisher.demand.add(selection), publisher }
     }
 
-    pub(crate) fn change(&mut self, wish: Wish) {
-        self.wish = self.board.demand.add(wish);
-        self.pictures.mark_changed();
+    pub(crate) fn change(&mut self, selection: Selection) {
+        self.selection = self.publisher.demand.add(selection);
+        self.snapshots.mark_changed();
     }
 
     /// Waits for the viewer's part of the newest snapshot. A slow reader skips some. Safe to cancel.
     pub(crate) async fn next(&mut self) -> Result<ViewerFilter> {
         loop {
-            self.pictures.changed().await.map_err(|_| Problem::unavailable("the live view has stopped"))?;
-            if let Some(viewer_filter) = ViewerFilter::of(&self.pictures.borrow_and_update(), &self.wish) {
+            self.snapshots.changed().await.map_err(|_| Problem::unavailable("the live view has stopped"))?;
+            if let Some(viewer_filter) =
+                ViewerFilter::of(&self.snapshots.borrow_and_update(), &self.selection)
+            {
                 return Ok(viewer_filter);
             }
         }
@@ -119,17 +121,17 @@ impl Watch {
 }
 
 /// While the store is down no snapshot is published, and pages show the age of their last one.
-async fn keep(tier: Arc<Tier>, domain: Domain, demand: Arc<Demand>, pictures: watch::Sender<Arc<Snapshot>>) {
+async fn keep(tier: Arc<Tier>, domain: Domain, demand: Arc<Demand>, snapshots: watch::Sender<Arc<Snapshot>>) {
     let mut directory = tier.store.overhear(Topic::Directory(&domain.id));
     let mut builder = SnapshotBuilder::new(Arc::clone(&tier), domain);
-    while !pictures.is_closed() {
+    while !snapshots.is_closed() {
         let began = Instant::now();
-        let former = Arc::clone(&pictures.borrow());
+        let former = Arc::clone(&snapshots.borrow());
         match builder.build(&former, &demand.present()).await {
-            Ok(snapshot) => drop(pictures.send_replace(Arc::new(snapshot))),
+            Ok(snapshot) => drop(snapshots.send_replace(Arc::new(snapshot))),
             Err(problem) => tracing::debug!(%problem, "the live view has no new picture"),
         }
-        tier.boards.computation.record(began.elapsed().as_secs_f64(), &[]);
+        tier.publishers.computation.record(began.elapsed().as_secs_f64(), &[]);
         let pause = (began.elapsed() * PAUSE_FACTOR).clamp(PAUSE_MIN, PAUSE_MAX);
         let least = pause / NUDGED_PART;
         sleep(least).await;

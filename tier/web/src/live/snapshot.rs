@@ -45,7 +45,7 @@ impl Period {
 
 /// The parts of a snapshot in which viewers differ. Equal parts are computed once.
 #[derive(Debug, Clone)]
-pub(crate) struct Wish {
+pub(crate) struct Selection {
     /// The time zone of "today".
     pub(crate) zone: String,
     pub(crate) period: Period,

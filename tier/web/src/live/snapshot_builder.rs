@@ -1,7 +1,7 @@
 //! The computation of a domain's snapshots.
 
 use super::rows::{self, Routing};
-use super::snapshot::{Common, Figures, List, Snapshot, Status, Wish};
+use super::snapshot::{Common, Figures, List, Selection, Snapshot, Status};
 use crate::cluster::Actor;
 use crate::{Problem, Result, Tier};
 use messages::accounts::domains::{self, Domain};
@@ -33,12 +33,16 @@ impl SnapshotBuilder {
     }
 
     /// The snapshot after a previous one, with which it shares the tables that have not changed.
-    pub(super) async fn build(&mut self, former: &Snapshot, wishes: &[Arc<Wish>]) -> Result<Snapshot> {
+    pub(super) async fn build(
+        &mut self,
+        former: &Snapshot,
+        selections: &[Arc<Selection>],
+    ) -> Result<Snapshot> {
         let common = self.common(&former.common).await?;
-        let lists = self.lists(&former.lists, wishes).await;
+        let lists = self.lists(&former.lists, selections).await;
         let began = Instant::now();
         let are_due = began >= self.figures_due;
-        let figures = self.figures(&former.figures, wishes, are_due).await?;
+        let figures = self.figures(&former.figures, selections, are_due).await?;
         if are_due {
             self.figures_due = began + FIGURES_LIFE_MAX.min(began.elapsed() * FIGURES_LIFE_FACTOR);
         }
@@ -66,32 +70,42 @@ impl SnapshotBuilder {
     }
 
     /// Until they are due, only those of new selections are read.
-    async fn figures(&self, former: &Figures, wishes: &[Arc<Wish>], are_due: bool) -> Result<Figures> {
+    async fn figures(
+        &self,
+        former: &Figures,
+        selections: &[Arc<Selection>],
+        are_due: bool,
+    ) -> Result<Figures> {
         let (store, domain) = (&self.tier.store, &self.domain.id);
         let mut figures = if are_due {
             Figures { flows: former.flows.next(runs::census(store, domain).await?), ..Figures::default() }
         } else {
             former.clone()
         };
-        for wish in wishes {
-            if !figures.days.contains_key(&wish.zone) {
-                let day = former.days.get(&wish.zone).cloned().unwrap_or_default();
-                figures.days.insert(wish.zone.clone(), day.next(store, domain, &wish.zone).await?);
+        for selection in selections {
+            if !figures.days.contains_key(&selection.zone) {
+                let day = former.days.get(&selection.zone).cloned().unwrap_or_default();
+                figures.days.insert(selection.zone.clone(), day.next(store, domain, &selection.zone).await?);
             }
-            if let Some(length_ms) = wish.period.length_ms()
-                && !figures.recent.contains_key(&wish.period)
+            if let Some(length_ms) = selection.period.length_ms()
+                && !figures.recent.contains_key(&selection.period)
             {
                 let rows = recent_totals::of_queues(store, domain, store.now() - length_ms).await?;
-                let table = former.recent.get(&wish.period).cloned().unwrap_or_default();
-                figures.recent.insert(wish.period, table.next(rows));
+                let table = former.recent.get(&selection.period).cloned().unwrap_or_default();
+                figures.recent.insert(selection.period, table.next(rows));
             }
         }
         Ok(figures)
     }
 
     /// A list that cannot be read has its problem, and holds no other part up.
-    async fn lists(&self, former: &HashMap<Filter, List>, wishes: &[Arc<Wish>]) -> HashMap<Filter, List> {
-        let filters: HashSet<&Filter> = wishes.iter().filter_map(|wish| wish.list.as_ref()).collect();
+    async fn lists(
+        &self,
+        former: &HashMap<Filter, List>,
+        selections: &[Arc<Selection>],
+    ) -> HashMap<Filter, List> {
+        let filters: HashSet<&Filter> =
+            selections.iter().filter_map(|selection| selection.list.as_ref()).collect();
         let filters = Vec::from_iter(filters);
         let listings = match index::listings(&self.tier.store, &self.domain.id, &filters).await {
             Ok(listings) => listings.into_iter().map(|listing| listing.map_err(Problem::from)).collect(),

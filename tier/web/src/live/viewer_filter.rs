@@ -2,7 +2,7 @@
 
 use super::day::{Curve, Day};
 use super::rows::{Agent, Queue, Touchpoint};
-use super::snapshot::{Common, List, Outline, Period, Snapshot, Status, Wish};
+use super::snapshot::{Common, List, Outline, Period, Selection, Snapshot, Status};
 use super::table::{Rows, Table};
 use crate::Problem;
 use crate::problem::Refusal;
@@ -58,13 +58,13 @@ pub(crate) struct Changes {
 
 impl ViewerFilter {
     /// `None` if the snapshot is older than the selection.
-    pub(super) fn of(snapshot: &Snapshot, wish: &Wish) -> Option<Self> {
-        let day = snapshot.figures.days.get(&wish.zone)?;
-        let queue_tallies = match wish.period {
+    pub(super) fn of(snapshot: &Snapshot, selection: &Selection) -> Option<Self> {
+        let day = snapshot.figures.days.get(&selection.zone)?;
+        let queue_tallies = match selection.period {
             Period::Today => &day.queue_tallies,
             period => snapshot.figures.recent.get(&period)?,
         };
-        let list = match &wish.list {
+        let list = match &selection.list {
             Some(filter) => snapshot.lists.get(filter)?.clone(),
             None => List::default(),
         };

@@ -1,6 +1,6 @@
 //! Creates, changes and deletes a person's desk, which is an agent at the cluster.
 
-use super::{Office, desk_elsewhere};
+use super::{PeopleEditor, desk_elsewhere};
 use crate::Result;
 use crate::cluster::{directory, domain_of};
 use channels::Channel;
@@ -67,7 +67,7 @@ impl Desk {
     }
 }
 
-impl Office<'_> {
+impl PeopleEditor<'_> {
     /// `None` without an agent, or if it was deleted. The agent of another domain is refused.
     async fn agent(&self, id: &str) -> Result<Option<v1::Agent>> {
         if id.is_empty() {

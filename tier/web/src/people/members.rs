@@ -1,6 +1,6 @@
 //! People as a file lists them: known by their e-mail address.
 
-use super::Office;
+use super::PeopleEditor;
 use crate::cluster::{directory, domain_of};
 use crate::{Problem, Result};
 use messages::base::limits;
@@ -21,7 +21,7 @@ pub(crate) struct Member {
     pub(crate) phone: Phone,
 }
 
-impl Office<'_> {
+impl PeopleEditor<'_> {
     /// The users who have the domain, by name. Their queues are the cluster's: no instance may be following it.
     pub(crate) async fn members(&self) -> Result<Vec<Member>> {
         let agents = directory::agents(self.cluster, &self.domain.id).await?.into_iter();

@@ -26,7 +26,7 @@ const COPY_WAIT_MAX: Duration = Duration::from_secs(8);
 const COPY_POLL: Duration = Duration::from_millis(15);
 
 /// Changes the people of one domain, for the duration of one request or import.
-pub(crate) struct Office<'a> {
+pub(crate) struct PeopleEditor<'a> {
     store: &'a Store,
     /// It acts as an administrator.
     cluster: &'a Cluster,
@@ -36,22 +36,29 @@ pub(crate) struct Office<'a> {
     /// The agents that no user works as, read at the first need.
     vacant: Mutex<Option<Vec<v1::Agent>>>,
     /// The end of all waiting for the store's copy, set by the first wait.
-    patience: std::sync::OnceLock<Instant>,
+    copy_deadline: std::sync::OnceLock<Instant>,
 }
 
-impl<'a> Office<'a> {
+impl<'a> PeopleEditor<'a> {
     pub(crate) fn new(store: &'a Store, cluster: &'a Cluster, domain: &'a Domain) -> Self {
-        Self { store, cluster, domain, actor: "", vacant: Mutex::default(), patience: Default::default() }
+        Self {
+            store,
+            cluster,
+            domain,
+            actor: "",
+            vacant: Mutex::default(),
+            copy_deadline: Default::default(),
+        }
     }
 
     /// The same in the name of a user.
-    pub(crate) fn led_by(self, actor: &'a str) -> Self {
+    pub(crate) fn on_behalf_of(self, actor: &'a str) -> Self {
         Self { actor, ..self }
     }
 
     /// Waits briefly until the store's copy shows a change, so that the list which a page reads next has it.
     async fn await_copy(&self, id: &str, shows_change: impl Fn(&Resource) -> bool) -> Result {
-        let end = *self.patience.get_or_init(|| Instant::now() + COPY_WAIT_MAX);
+        let end = *self.copy_deadline.get_or_init(|| Instant::now() + COPY_WAIT_MAX);
         while Instant::now() < end && !shows_change(&cluster_config::get(self.store, id).await?) {
             sleep(COPY_POLL).await;
         }

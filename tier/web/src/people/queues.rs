@@ -1,6 +1,6 @@
 //! Lists a domain's queues, and creates many at once.
 
-use super::Office;
+use super::PeopleEditor;
 use crate::Result;
 use crate::cluster::directory;
 use messages::accounts::cluster_config::Resource;
@@ -13,7 +13,7 @@ const NEW_QUEUES_MAX: usize = 200;
 /// As in the form of a single queue.
 const WRAP_UP_MS: u64 = 120_000;
 
-impl Office<'_> {
+impl PeopleEditor<'_> {
     /// The domain's queues, as the cluster has them.
     pub(crate) async fn queues(&self) -> Result<Vec<Resource>> {
         directory::queues(self.cluster, &self.domain.id).await

@@ -28,7 +28,7 @@ impl Opened {
         let provider = open(Setup {
             settings: touchpoint_config.settings.own.clone(),
             credentials: credentials.clone(),
-            vault: Arc::new(Stored {
+            vault: Arc::new(StoredCredentials {
                 store: tier.store.clone(),
                 touchpoint: touchpoint_config.touchpoint.clone(),
             }),
@@ -63,13 +63,13 @@ pub(crate) fn hook_address(tier: &Tier, touchpoint_config: &TouchpointConfig) ->
 }
 
 /// A touchpoint's credentials in the store.
-struct Stored {
+struct StoredCredentials {
     store: Store,
     touchpoint: String,
 }
 
 #[async_trait]
-impl Vault for Stored {
+impl Vault for StoredCredentials {
     fn owner(&self) -> Option<&str> {
         Some(&self.touchpoint)
     }

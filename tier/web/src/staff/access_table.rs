@@ -1,7 +1,7 @@
 //! Generates and checks the tier's part of `docs/reference/access.md`.
 
 use super::settings::audit;
-use super::{CALLS, cluster_proxy};
+use super::{ENDPOINTS, cluster_proxy};
 use messages::staff::users::Role;
 
 const PAGE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/reference/access.md");
@@ -33,10 +33,11 @@ fn table() -> String {
         table.extend(paths.split(' ').map(|path| row(&format!("GET {path}"), Some(*role), *audited)));
     }
     table += &row("POST /api/uploads", Some(Role::Agent), false);
-    let call = |name: &str, role: &Role| row(&format!("POST /api/{name}"), Some(*role), audit::covers(name));
-    table.extend(CALLS.iter().map(|own| call(own.name, &own.role)));
+    let endpoint =
+        |name: &str, role: &Role| row(&format!("POST /api/{name}"), Some(*role), audit::covers(name));
+    table.extend(ENDPOINTS.iter().map(|own| endpoint(own.name, &own.role)));
     for (role, service, methods) in cluster_proxy::METHODS {
-        table.extend(methods.split(' ').map(|method| call(&format!("{service}/{method}"), role)));
+        table.extend(methods.split(' ').map(|method| endpoint(&format!("{service}/{method}"), role)));
     }
     for service in crate::apps::API.services() {
         table.extend(

@@ -1,7 +1,7 @@
 //! The cluster's methods as JSON, at `POST /api/SERVICE/METHOD`. A method that is not listed is refused.
 
 use super::Caller;
-use crate::cluster::{Call, directory};
+use crate::cluster::{Rpc, directory};
 use crate::http::{Input, no_such_call};
 use crate::{Problem, Result};
 use axum::response::Response;
@@ -39,10 +39,10 @@ pub(super) fn role(name: &str) -> Result<Role> {
     Ok(listed.ok_or_else(no_such_call)?.0)
 }
 
-pub(super) async fn call(caller: &Caller, name: &str, input: Input) -> Result<Response> {
+pub(super) async fn forward(caller: &Caller, name: &str, input: Input) -> Result<Response> {
     let (service, method) = name.split_once('/').unwrap_or_default();
     let cluster = caller.cluster(role(name)?)?;
-    let mut call = Call::new(name, &input.0)?;
+    let mut call = Rpc::new(name, &input.0)?;
     call.set("account", &caller.user.account);
     call.set("domain", &caller.domain.id);
     call.set("supervisor", &caller.user.email);
@@ -66,7 +66,7 @@ pub(super) async fn call(caller: &Caller, name: &str, input: Input) -> Result<Re
     }
     let answer = cluster.send(&caller.domain.id, &call).await?;
     if service == "Supervisor" {
-        caller.tier.boards.nudge(&caller.domain.id);
+        caller.tier.publishers.nudge(&caller.domain.id);
     }
     if method == "CreateDomain" {
         let text = |pointer| answer.pointer(pointer).and_then(serde_json::Value::as_str).unwrap_or_default();
@@ -113,7 +113,7 @@ mod tests {
     fn every_listed_method_has_a_field_that_confines_it() {
         for (_, service, methods) in METHODS {
             for method in methods.split(' ') {
-                let call = Call::new(&format!("{service}/{method}"), &serde_json::json!({})).expect(method);
+                let call = Rpc::new(&format!("{service}/{method}"), &serde_json::json!({})).expect(method);
                 let has = |field: &&str| call.request.get_field_by_name(field).is_some();
                 assert!(SUBJECTS.iter().chain(&["account", "domain"]).any(has), "{method}");
             }

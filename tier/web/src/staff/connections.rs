@@ -131,7 +131,7 @@ pub(crate) async fn own(caller: &Caller, id: &str) -> Result<Connection> {
 }
 
 /// Ends the waits of a connection's jobs, whose cause may be fixed.
-pub(crate) async fn hasten(caller: &Caller, id: &str) -> Result {
+pub(crate) async fn retry_jobs_now(caller: &Caller, id: &str) -> Result {
     failures::hasten(caller.store(), Selection { destination: id, ..Selection::default() }).await?;
     Ok(())
 }
@@ -140,7 +140,7 @@ pub(crate) async fn save(caller: &Caller, change: Change) -> Result<Saved> {
     let mut tx = caller.store().begin().await?;
     let saved = connections::save(&mut tx, &caller.domain.id, change).await?;
     tx.commit().await?;
-    hasten(caller, &saved.id).await?;
+    retry_jobs_now(caller, &saved.id).await?;
     Ok(saved)
 }
 
@@ -164,7 +164,7 @@ pub(crate) async fn resume(caller: &Caller, Id { id }: Id) -> Result<Nothing> {
     let tx = caller.store().begin().await?;
     connections::resume(&tx, &id).await?;
     tx.commit().await?;
-    hasten(caller, &id).await?;
+    retry_jobs_now(caller, &id).await?;
     Ok(Nothing {})
 }
 

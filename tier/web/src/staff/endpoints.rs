@@ -22,7 +22,7 @@ use axum::response::Response;
 use futures::future::BoxFuture;
 use messages::staff::users::Role;
 
-pub(super) struct Call {
+pub(super) struct Endpoint {
     pub(super) name: &'static str,
     pub(super) role: Role,
     pub(super) run: for<'a> fn(&'a Caller, Input) -> BoxFuture<'a, Result<Response>>,
@@ -37,12 +37,12 @@ fn declare<Request: ts_rs::TS + 'static, Answer: ts_rs::TS + 'static>(
     name: &str,
     _: impl AsyncFn(&Caller, Request) -> Result<Answer>,
 ) {
-    types.call::<Request, Answer>("Calls", name);
+    types.endpoint::<Request, Answer>("Calls", name);
 }
 
-macro_rules! calls {
+macro_rules! endpoints {
     ($($role:ident: $($name:literal => $handler:path),+;)+) => {
-        &[$($(Call {
+        &[$($(Endpoint {
             name: $name,
             role: Role::$role,
             run: |caller, input| Box::pin(async move { Ok(http::reply(&$handler(caller, input.read()?).await?)) }),
@@ -53,7 +53,7 @@ macro_rules! calls {
 }
 
 /// Every endpoint at `POST /api/NAME`, by the lowest role that may use it. [`super::cluster_proxy`] has the cluster's.
-pub(super) const CALLS: &[Call] = calls! {
+pub(super) const ENDPOINTS: &[Endpoint] = endpoints! {
     Agent:
         "agents" => live::agents,
         "agents/load" => live::staffing::available,

@@ -18,7 +18,7 @@ pub(crate) mod settings;
 pub(crate) mod touchpoints;
 
 use self::auth::access::Caller;
-use self::endpoints::CALLS;
+use self::endpoints::ENDPOINTS;
 use crate::Result;
 use crate::api::{Nothing, answers};
 use crate::http::page::Page;
@@ -91,7 +91,7 @@ answers! {
 #[cfg(test)]
 pub(crate) fn declare(types: &mut crate::api::typescript::Types) {
     use ts_rs::TypeVisitor;
-    CALLS.iter().for_each(|call| (call.declare)(types));
+    ENDPOINTS.iter().for_each(|endpoint| (endpoint.declare)(types));
     live::declare(types);
     types.visit::<Directory>();
     types.visit::<crate::api::Uploaded>();
@@ -99,11 +99,11 @@ pub(crate) fn declare(types: &mut crate::api::typescript::Types) {
     types.visit::<desk::socket::ThreadView>();
 }
 
-pub(crate) async fn call(Path(name): Path<String>, mut request: Request) -> Result<Response> {
+pub(crate) async fn handle(Path(name): Path<String>, mut request: Request) -> Result<Response> {
     request.check_origin()?;
     let caller = Caller::of(&request).await?;
-    let own = CALLS.iter().find(|call| call.name == name);
-    caller.require(own.map_or_else(|| cluster_proxy::role(&name), |call| Ok(call.role))?)?;
+    let own = ENDPOINTS.iter().find(|endpoint| endpoint.name == name);
+    caller.require(own.map_or_else(|| cluster_proxy::role(&name), |endpoint| Ok(endpoint.role))?)?;
     request.sender = http::Client::user(&caller.user);
     let is_large = matches!(
         name.as_str(),
@@ -118,8 +118,8 @@ pub(crate) async fn call(Path(name): Path<String>, mut request: Request) -> Resu
     let input = request.input(if is_large { FILE_BODY_MAX } else { BODY_MAX }).await?;
     let subject = settings::audit::subject(&caller, &name, &input).await?;
     let act = match own {
-        Some(call) => (call.run)(&caller, input),
-        None => Box::pin(cluster_proxy::call(&caller, &name, input)),
+        Some(endpoint) => (endpoint.run)(&caller, input),
+        None => Box::pin(cluster_proxy::forward(&caller, &name, input)),
     };
     match subject {
         Some(subject) => settings::audit::record(caller.store(), &caller.user, &name, &subject, act).await,

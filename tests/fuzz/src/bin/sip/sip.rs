@@ -24,7 +24,7 @@ mod wire;
 use account::{Account, Transport};
 use rsipstack::sip::{Method, SipMessage};
 use sdp::{Description, Origin};
-use session::{Hearing, Session};
+use session::{Playback, Session};
 use std::net::Ipv4Addr;
 use std::sync::{Arc, LazyLock};
 use voice::{Number, Party, Prefixes};
@@ -85,8 +85,9 @@ pub fn negotiate(bytes: &[u8]) {
     let Some(offer) = Description::parse(bytes) else { return };
     let [mut party, mut partner] = [1, 2].map(|id| Session::new(Origin::new(id, Ipv4Addr::LOCALHOST.into())));
     party.take_offer(offer);
-    let heard = party.said.heard();
-    for written in [party.answer(Hearing::SILENCE), Some(partner.offer(&heard))].into_iter().flatten() {
+    let for_partner = party.remote_media.for_partner();
+    for written in [party.answer(Playback::SILENCE), Some(partner.offer(&for_partner))].into_iter().flatten()
+    {
         centralita_fuzz::assert_bounded(written.len(), bytes, 4);
         let text = String::from_utf8(written).expect("we write UTF-8");
         text.split("\r\n").for_each(assert_one_line);

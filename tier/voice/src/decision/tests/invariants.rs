@@ -1,13 +1,13 @@
 //! For any inputs in any order, the customer hears only the right agent, and no party is left connected.
 
-use super::model::{Happening, Model};
+use super::model::{Input, Model};
 use crate::End;
 use crate::decision::ending::CALL_MAX;
 use proptest::prelude::*;
 use proptest::sample::select;
 
-fn happening() -> impl Strategy<Value = Happening> {
-    use Happening::*;
+fn input() -> impl Strategy<Value = Input> {
+    use Input::*;
     let agent = || select(&["ana", "ben"][..]);
     let line = || select(&["ana", "ben", "music", "customer"][..]);
     let end = select(&[End::HungUp, End::Busy, End::Declined, End::NoAnswer, End::Unreachable][..]);
@@ -26,13 +26,13 @@ fn happening() -> impl Strategy<Value = Happening> {
 }
 
 fn check(model: &Model) {
-    let (routing, party_states) = (&model.view.routing, &model.party_states);
+    let (routing, party_states) = (&model.context.routing, &model.party_states);
     let offer_of = |agent: &str| routing.offers.iter().find(|offer| offer.agent == agent);
     if let Some(agent) = party_states.talker() {
         let is_connecting = offer_of(agent).is_some_and(|offer| offer.is_accepted);
         assert!(routing.is_owner(agent) || is_connecting, "the customer hears {agent}");
         assert!(
-            is_connecting || model.view.held_by.as_deref() != Some(agent),
+            is_connecting || model.context.held_by.as_deref() != Some(agent),
             "a held customer hears {agent}"
         );
         assert!(party_states.music.is_none(), "the music plays on");
@@ -50,20 +50,20 @@ proptest! {
     #[test]
     fn a_call_keeps_its_invariants_and_ends_clean(
         (is_incoming, has_music, has_second_step, is_booked) in any::<(bool, bool, bool, bool)>(),
-        happenings in prop::collection::vec(happening(), 1..60),
+        inputs in prop::collection::vec(input(), 1..60),
     ) {
         let mut model = Model::new(is_incoming);
-        (model.view.has_music, model.has_second_step) = (has_music, has_second_step);
-        model.view.is_booked = is_booked && !is_incoming;
-        model.view.routing.is_callback = model.view.is_booked;
-        for happening in happenings {
-            model.run(happening);
+        (model.context.has_music, model.has_second_step) = (has_music, has_second_step);
+        model.context.is_booked = is_booked && !is_incoming;
+        model.context.routing.is_callback = model.context.is_booked;
+        for input in inputs {
+            model.run(input);
             if model.ending.is_some() {
                 break;
             }
             check(&model);
         }
-        model.run(Happening::Seconds(CALL_MAX.as_secs()));
+        model.run(Input::Seconds(CALL_MAX.as_secs()));
         prop_assert!(model.ending.is_some() && model.live.is_empty());
     }
 }

@@ -1,6 +1,8 @@
 //! A call without tasks: a small cluster and dialer around the real decision.
 
-use crate::decision::{Cause, Ending, Line, Moment, Offer, Owner, PartyStates, Role, Step, View, Word};
+use crate::decision::{
+    AgentCommand, CallSnapshot, Cause, Context, Ending, Line, Offer, Owner, PartyStates, Role, Step,
+};
 use crate::{End, Event, Party};
 use std::collections::BTreeSet;
 use std::time::{Duration, Instant};
@@ -13,7 +15,7 @@ const STEPS_MAX: usize = 20;
 
 /// An event in a call's life. Lines are named `customer`, `music`, or by their agent.
 #[derive(Debug, Clone, Copy)]
-pub(super) enum Happening {
+pub(super) enum Input {
     /// With an owner, it is a transfer.
     Offered(&'static str),
     Assigned(&'static str),
@@ -34,7 +36,7 @@ pub(super) enum Happening {
 }
 
 pub(super) struct Model {
-    pub(super) view: View,
+    pub(super) context: Context,
     pub(super) party_states: PartyStates,
     pub(super) has_second_step: bool,
     /// The parties that the dialer has.
@@ -55,22 +57,23 @@ fn role(name: &str) -> Role {
 impl Model {
     pub(super) fn new(is_incoming: bool) -> Self {
         let (now, caller) = (Instant::now(), is_incoming.then_some(Party(0)));
-        let mut view = View { may_tell: true, ring_max: Duration::from_secs(RING_S), ..View::default() };
-        view.routing.queue = Some("sales".to_owned());
+        let mut context =
+            Context { may_send_commands: true, ring_max: Duration::from_secs(RING_S), ..Context::default() };
+        context.routing.queue = Some("sales".to_owned());
         let (party_states, live) = (PartyStates::new(caller, now), caller.into_iter().collect());
-        Self { view, party_states, has_second_step: true, live, ending: None, now, last_id: 0 }
+        Self { context, party_states, has_second_step: true, live, ending: None, now, last_id: 0 }
     }
 
-    pub(super) fn moment(&self) -> Moment<'_> {
-        Moment { view: &self.view, party_states: &self.party_states, now: self.now }
+    pub(super) fn snapshot(&self) -> CallSnapshot<'_> {
+        CallSnapshot { context: &self.context, party_states: &self.party_states, now: self.now }
     }
 
     /// Returns the steps that follow.
-    pub(super) fn run(&mut self, happening: Happening) -> Vec<Step> {
-        self.happen(happening);
-        self.view.routing.may_requeue = self.view.routing.owner.is_none();
+    pub(super) fn run(&mut self, input: Input) -> Vec<Step> {
+        self.apply(input);
+        self.context.routing.may_requeue = self.context.routing.owner.is_none();
         let mut steps = Vec::new();
-        while let (None, Some(step)) = (&self.ending, self.moment().next()) {
+        while let (None, Some(step)) = (&self.ending, self.snapshot().next()) {
             self.take(step.clone());
             steps.push(step);
             assert!(steps.len() < STEPS_MAX, "the steps do not end: {steps:?}");
@@ -78,44 +81,44 @@ impl Model {
         steps
     }
 
-    fn happen(&mut self, happening: Happening) {
-        let routing = &mut self.view.routing;
-        match happening {
-            Happening::Offered(agent) if routing.is_owner(agent) => {}
-            Happening::Offered(agent) => {
+    fn apply(&mut self, input: Input) {
+        let routing = &mut self.context.routing;
+        match input {
+            Input::Offered(agent) if routing.is_owner(agent) => {}
+            Input::Offered(agent) => {
                 self.last_id += 1;
                 let deadline = self.now + Duration::from_secs(OFFER_S);
                 let (id, agent) = (self.last_id.to_string(), agent.to_owned());
                 routing.offers = vec![Offer { id, agent, is_accepted: false, deadline }];
             }
-            Happening::Assigned(agent) => self.assign(agent.to_owned()),
-            Happening::DeskAccepts => self.accept(),
-            Happening::OfferEnds => routing.offers.clear(),
-            Happening::Requeued => (routing.owner, routing.offers) = (None, Vec::new()),
-            Happening::Booked if routing.owner.is_some() || routing.is_callback => {}
-            Happening::Booked => {
+            Input::Assigned(agent) => self.assign(agent.to_owned()),
+            Input::DeskAccepts => self.accept(),
+            Input::OfferEnds => routing.offers.clear(),
+            Input::Requeued => (routing.owner, routing.offers) = (None, Vec::new()),
+            Input::Booked if routing.owner.is_some() || routing.is_callback => {}
+            Input::Booked => {
                 routing.offers.clear();
-                (routing.is_callback, self.view.is_booked) = (true, true);
+                (routing.is_callback, self.context.is_booked) = (true, true);
             }
-            Happening::Closed => routing.is_over = true,
-            Happening::Hold(is_held) => {
-                self.view.held_by = routing.owner.clone().filter(|_| is_held).map(|owner| owner.agent);
+            Input::Closed => routing.is_over = true,
+            Input::Hold(is_held) => {
+                self.context.held_by = routing.owner.clone().filter(|_| is_held).map(|owner| owner.agent);
             }
-            Happening::ClusterAway(is_away) => self.view.may_tell = !is_away,
-            Happening::Delayed("customer", _) if self.party_states.is_incoming => {}
-            Happening::Delayed(name, seconds) => self.delay(&role(name), seconds),
-            Happening::Rings(name) => self.tell(name, Event::Ringing),
-            Happening::Answers("customer") if self.party_states.is_incoming => {}
-            Happening::Answers(name) => self.tell(name, Event::Answered),
-            Happening::Ends(name, end) => self.tell(name, |party| Event::Ended { party, end }),
-            Happening::Seconds(seconds) => {
+            Input::ClusterAway(is_away) => self.context.may_send_commands = !is_away,
+            Input::Delayed("customer", _) if self.party_states.is_incoming => {}
+            Input::Delayed(name, seconds) => self.delay(&role(name), seconds),
+            Input::Rings(name) => self.send_event(name, Event::Ringing),
+            Input::Answers("customer") if self.party_states.is_incoming => {}
+            Input::Answers(name) => self.send_event(name, Event::Answered),
+            Input::Ends(name, end) => self.send_event(name, |party| Event::Ended { party, end }),
+            Input::Seconds(seconds) => {
                 self.now += Duration::from_secs(seconds);
                 routing.offers.retain(|offer| offer.deadline > self.now);
             }
         }
     }
 
-    fn tell(&mut self, name: &str, event: impl Fn(Party) -> Event) {
+    fn send_event(&mut self, name: &str, event: impl Fn(Party) -> Event) {
         if let Some(party) = self.party_states.party(&role(name))
             && self.party_states.note(&event(party), self.now)
         {
@@ -131,14 +134,14 @@ impl Model {
     }
 
     fn assign(&mut self, agent: String) {
-        let routing = &mut self.view.routing;
+        let routing = &mut self.context.routing;
         routing.owner = Some(Owner { agent, since: self.now });
         routing.offers.clear();
         routing.is_callback = false;
     }
 
     fn accept(&mut self) {
-        let routing = &mut self.view.routing;
+        let routing = &mut self.context.routing;
         let Some(offer) = routing.offers.first_mut().filter(|offer| !offer.is_accepted) else { return };
         (offer.is_accepted, offer.deadline) = (true, self.now + Duration::from_secs(OFFER_S));
         if !self.has_second_step && !routing.is_callback {
@@ -171,10 +174,10 @@ impl Model {
             }
             Step::Join(role) => self.party_states.join(role, self.now),
             Step::Park => self.party_states.park(self.now),
-            Step::Tell { word: Word::Accept { .. }, .. } => self.accept(),
-            Step::Tell { word: Word::Connected { .. }, agent } => self.assign(agent),
-            Step::Tell { word: Word::GiveBack { .. }, .. } => self.happen(Happening::Requeued),
-            Step::Tell { .. } | Step::Requeue(_) => self.happen(Happening::OfferEnds),
+            Step::Command { command: AgentCommand::Accept { .. }, .. } => self.accept(),
+            Step::Command { command: AgentCommand::Connected { .. }, agent } => self.assign(agent),
+            Step::Command { command: AgentCommand::GiveBack { .. }, .. } => self.apply(Input::Requeued),
+            Step::Command { .. } | Step::Requeue(_) => self.apply(Input::OfferEnds),
             Step::Finish(ending) => {
                 let roles: Vec<Role> = self.party_states.lines().map(|(role, _)| role).collect();
                 roles.iter().for_each(|role| self.hang_up(role));

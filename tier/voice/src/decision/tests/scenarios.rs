@@ -1,12 +1,12 @@
 //! Scenarios of calls: each input with the steps that must follow it.
 
-use super::model::Happening::{self, *};
+use super::model::Input::{self, *};
 use super::model::{Model, OFFER_S, RING_S};
 use crate::End::{Busy, Cancelled, Declined, HungUp, NoAnswer, Unreachable, WrongNumber};
 use crate::decision::ending::{CALL_MAX, WAIT_MAX};
-use crate::decision::{Ending, Progress, Role, Step, Word};
+use crate::decision::{AgentCommand, Ending, Progress, Role, Step};
 
-type Course<'a> = &'a [(Happening, &'a str)];
+type Scenario<'a> = &'a [(Input, &'a str)];
 
 fn name(role: &Role) -> &str {
     match role {
@@ -24,13 +24,13 @@ fn words(step: &Step) -> String {
         Step::Join(role) => format!("join {}", name(role)),
         Step::Requeue(_) => "requeue".to_owned(),
         Step::Park => "park".to_owned(),
-        Step::Tell { agent, word } => match word {
-            Word::Accept { .. } => format!("{agent} accepts"),
-            Word::Connected { .. } => format!("{agent} is connected"),
-            Word::Reject { cause, .. } => format!("{agent} rejects: {cause:?}"),
-            Word::ConnectFailed { cause, .. } => format!("{agent} fails: {cause:?}"),
-            Word::GiveBack { .. } => format!("{agent} gives back"),
-            Word::EndContact => format!("{agent} ends"),
+        Step::Command { agent, command } => match command {
+            AgentCommand::Accept { .. } => format!("{agent} accepts"),
+            AgentCommand::Connected { .. } => format!("{agent} is connected"),
+            AgentCommand::Reject { cause, .. } => format!("{agent} rejects: {cause:?}"),
+            AgentCommand::ConnectFailed { cause, .. } => format!("{agent} fails: {cause:?}"),
+            AgentCommand::GiveBack { .. } => format!("{agent} gives back"),
+            AgentCommand::EndContact => format!("{agent} ends"),
         },
         Step::Finish(Ending::Here(outcome, side)) => format!("{outcome:?} by {side:?}"),
         Step::Finish(Ending::Unreached(_, cause)) => format!("unreached: {cause:?}"),
@@ -40,10 +40,10 @@ fn words(step: &Step) -> String {
 }
 
 #[track_caller]
-fn run(mut model: Model, course: Course) -> Model {
-    for (happening, expected) in course {
-        let steps: Vec<String> = model.run(*happening).iter().map(words).collect();
-        assert_eq!(steps.join(", "), *expected, "after {happening:?} in {course:?}");
+fn run(mut model: Model, scenario: Scenario) -> Model {
+    for (input, expected) in scenario {
+        let steps: Vec<String> = model.run(*input).iter().map(words).collect();
+        assert_eq!(steps.join(", "), *expected, "after {input:?} in {scenario:?}");
     }
     model
 }
@@ -62,7 +62,7 @@ fn in_one_step(mut model: Model) -> Model {
 }
 
 fn with_music(mut model: Model) -> Model {
-    model.view.has_music = true;
+    model.context.has_music = true;
     model
 }
 
@@ -76,7 +76,7 @@ fn dialling() -> Model {
 
 fn callback() -> Model {
     let mut model = Model::new(false);
-    (model.view.is_booked, model.view.routing.is_callback) = (true, true);
+    (model.context.is_booked, model.context.routing.is_callback) = (true, true);
     run(model, &[(Offered("ana"), "ring ana")])
 }
 
@@ -123,14 +123,14 @@ fn an_owner_whose_phone_fails_gives_the_customer_back() {
     run(owned(), &[(Seconds(RING_S - 1), ""), (Seconds(1), "give up ana, ana gives back, drop ana")]);
     run(talking(), &[(Ends("ana", Unreachable), "ana gives back, drop ana")]);
     let mut stuck = owned();
-    stuck.view.is_stuck = true;
+    stuck.context.is_stuck = true;
     run(stuck, &[(Ends("ana", Declined), "AgentUnreached by System")]);
 }
 
 #[test]
 fn each_side_may_hang_up_in_each_state() {
     let held = || run(talking(), &[(Hold(true), "park")]);
-    for (model, happening, ending) in [
+    for (model, input, ending) in [
         (Model::new(true), Ends("customer", Cancelled), "Abandoned by Customer"),
         (offered(), Ends("customer", Cancelled), "Abandoned by Customer"),
         (offered(), Closed, "over"),
@@ -149,7 +149,7 @@ fn each_side_may_hang_up_in_each_state() {
         (Model::new(true), Seconds(WAIT_MAX.as_secs()), "Closed by System"),
         (talking(), Seconds(CALL_MAX.as_secs()), "Completed by System"),
     ] {
-        assert!(run(model, &[(happening, ending)]).live.is_empty());
+        assert!(run(model, &[(input, ending)]).live.is_empty());
     }
 }
 
@@ -229,6 +229,6 @@ fn staff_see_what_the_customer_hears() {
         (run(talking(), &[(Hold(true), "park")]), Progress::Held),
         (run(talking(), &[(Requeued, "drop ana")]), Progress::Waiting),
     ] {
-        assert_eq!(model.moment().progress(), progress);
+        assert_eq!(model.snapshot().progress(), progress);
     }
 }

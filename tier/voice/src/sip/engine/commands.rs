@@ -7,14 +7,14 @@ use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
 
 use super::Engine;
-use super::party::{PROBE_EVERY, Partner, PartyState, Phase, Turn};
+use super::party::{Negotiation, PROBE_EVERY, Partner, PartyState, Phase};
 use crate::sip::Account;
 use crate::sip::dialog::{Dialog, Draft, SDP};
 use crate::sip::input::{Command, Progress, Reply};
 use crate::sip::message::sdp::Description;
 use crate::sip::message::{address, response, status};
-use crate::sip::offer_answer::Hearing;
-use crate::sip::outgoing_invite::Ringing;
+use crate::sip::offer_answer::Playback;
+use crate::sip::outgoing_invite::OutgoingInvite;
 use crate::{Attempt, End, Event, Name, Party, Reason, Refusal, Ring, SavedDialog};
 
 /// A PBX confirms an INVITE at once, so this is ample time for its first response.
@@ -23,7 +23,7 @@ const TRYING_TIME: Duration = Duration::from_secs(10);
 const RING_TIME_MAX: Duration = Duration::from_secs(600);
 
 impl Engine {
-    pub(super) fn obey(&mut self, command: Command) {
+    pub(super) fn execute(&mut self, command: Command) {
         match command {
             Command::Ring(ring, reply) => {
                 // Nobody would ever hang up a party whose number was not received.
@@ -45,7 +45,7 @@ impl Engine {
             }
             Command::HangUpSaved(saved) => {
                 if let Some(dialog) = Dialog::restore(&saved.0) {
-                    self.stack.tell(dialog.draft(Method::Bye));
+                    self.stack.send_and_forget(dialog.draft(Method::Bye));
                 }
             }
         }
@@ -56,10 +56,12 @@ impl Engine {
             return Err(Refusal::Full);
         }
         let with = ring.with.map(|with| self.parties.get(&with).ok_or(Refusal::Gone)).transpose()?;
-        let hearing =
-            Hearing { sound: with.and_then(|with| with.session.said.heard().sound), is_held: false };
+        let playback = Playback {
+            audio: with.and_then(|with| with.session.remote_media.for_partner().audio),
+            is_held: false,
+        };
         let mut session = self.new_session();
-        let invite = invite_of(&self.stack.account, ring).with_body(SDP, session.offer(&hearing));
+        let invite = invite_of(&self.stack.account, ring).with_body(SDP, session.offer(&playback));
         let unwanted = CancellationToken::new();
         let phase = Phase::Rung {
             _wanted: unwanted.clone().drop_guard(),
@@ -68,9 +70,15 @@ impl Engine {
             early: Vec::new(),
         };
         let due = Instant::now() + TRYING_TIME;
-        let party =
-            self.add(PartyState::new(invite.dialog.clone(), phase, session, Turn::Offered(hearing), due));
-        Ringing { stack: self.stack.clone(), party, invite, unwanted, inputs: self.inputs.clone() }.start();
+        let party = self.add(PartyState::new(
+            invite.dialog.clone(),
+            phase,
+            session,
+            Negotiation::Offered(playback),
+            due,
+        ));
+        OutgoingInvite { stack: self.stack.clone(), party, invite, unwanted, inputs: self.inputs.clone() }
+            .start();
         Ok(party)
     }
 
@@ -80,7 +88,7 @@ impl Engine {
         else {
             // The answer has crossed our CANCEL.
             if let Progress::Answered { dialog, .. } = progress {
-                self.stack.tell(dialog.draft(Method::Bye));
+                self.stack.send_and_forget(dialog.draft(Method::Bye));
             }
             return;
         };
@@ -90,7 +98,7 @@ impl Engine {
             Progress::Ringing => {
                 *is_ringing = true;
                 *due = Instant::now() + RING_TIME_MAX;
-                self.tell(Event::Ringing(party));
+                self.notify(Event::Ringing(party));
             }
             Progress::Answered { dialog, response } => {
                 self.report_attempt(party, response::read(&response));
@@ -112,7 +120,7 @@ impl Engine {
         let Phase::Rung { began, is_ringing, .. } = state.phase else { return };
         let call_id = state.dialog.call_id.clone();
         let attempt = Attempt { call_id, has_rung: is_ringing, duration: began.elapsed(), ..attempt };
-        self.tell(Event::Attempted(party, Box::new(attempt)));
+        self.notify(Event::Attempted(party, Box::new(attempt)));
     }
 
     fn on_answered(&mut self, party: Party, dialog: Dialog, body: &[u8]) {
@@ -120,12 +128,14 @@ impl Engine {
         state.dialog = dialog;
         state.due = Instant::now() + PROBE_EVERY;
         let phase = std::mem::replace(&mut state.phase, Phase::Connected);
-        let (Turn::Offered(hearing), Some(answer)) = (state.take_turn(), Description::parse(body)) else {
+        let (Negotiation::Offered(playback), Some(answer)) =
+            (state.take_negotiation(), Description::parse(body))
+        else {
             return self.send_bye(party, End::Failed(StatusCode::NotAcceptableHere.code()));
         };
-        state.session.take_answer(hearing, answer);
-        state.is_told_holding = state.session.said.is_holding;
-        self.tell(Event::Answered(party));
+        state.session.take_answer(playback, answer);
+        state.reported_hold = state.session.remote_media.is_holding;
+        self.notify(Event::Answered(party));
         if let Phase::Rung { early, .. } = phase {
             early.into_iter().for_each(|request| self.on_request(request));
         }
@@ -151,7 +161,7 @@ impl Engine {
             state.joining = Some(reply);
         }
         self.park_all(&former);
-        self.settle(one);
+        self.reconcile(one);
     }
 
     fn park(&mut self, party: Party) -> Result<(), Refusal> {
@@ -166,7 +176,7 @@ impl Engine {
 
     pub(super) fn park_all(&mut self, parties: &[Party]) {
         parties.iter().for_each(|party| self.set_partner(*party, Partner::Parked));
-        parties.iter().for_each(|party| self.settle(*party));
+        parties.iter().for_each(|party| self.reconcile(*party));
     }
 
     /// A `join` that still waits for the previous partner gets [`Refusal::Gone`].
@@ -175,8 +185,8 @@ impl Engine {
             state.partner = partner;
             state.joining = None;
             state.offers = 0;
-            if matches!(state.turn, Turn::Pause(_)) {
-                state.turn = Turn::Nobody;
+            if matches!(state.negotiation, Negotiation::Pause(_)) {
+                state.negotiation = Negotiation::Idle;
             }
         }
     }
@@ -186,7 +196,7 @@ impl Engine {
         if state.is_connected() {
             return self.send_bye(party, End::HungUp);
         }
-        if let Turn::Owed { request, .. } = state.take_turn() {
+        if let Negotiation::Owed { request, .. } = state.take_negotiation() {
             request.reply(status::status_of(reason));
         }
         self.end(party, End::Cancelled);

@@ -10,11 +10,11 @@ use rsipstack::sip::{Method, Response, StatusCode};
 use tokio::time::Instant;
 
 use super::Engine;
-use super::party::{PROBE_EVERY, Partner, PartyState, Phase, Turn};
+use super::party::{Negotiation, PROBE_EVERY, Partner, PartyState, Phase};
 use crate::sip::dialog::SDP;
 use crate::sip::input::Input;
 use crate::sip::message::sdp::Description;
-use crate::sip::offer_answer::Hearing;
+use crate::sip::offer_answer::Playback;
 use crate::sip::stack::TRANSACTION_TIME;
 use crate::{End, Event, Party, Refusal};
 
@@ -22,7 +22,7 @@ use crate::{End, Event, Party, Refusal};
 const OFFERS_MAX: u8 = 6;
 
 impl Engine {
-    pub(super) fn settle(&mut self, party: Party) {
+    pub(super) fn reconcile(&mut self, party: Party) {
         let partner = self.parties.get(&party).and_then(PartyState::joined_to);
         // The partner's move may be what the party's waits for.
         for party in [Some(party), partner, Some(party)].into_iter().flatten() {
@@ -37,42 +37,47 @@ impl Engine {
         self.parties.get(&state.joined_to()?)
     }
 
-    fn wanted(&self, state: &PartyState) -> Hearing {
+    fn wanted(&self, state: &PartyState) -> Playback {
         match (state.partner, self.partner_of(state)) {
-            (_, Some(partner)) => partner.session.said.heard(),
-            (Partner::Parked, _) => Hearing::SILENCE,
-            _ if matches!(state.turn, Turn::Owed { .. }) => Hearing::SILENCE,
-            _ => state.session.told.clone(),
+            (_, Some(partner)) => partner.session.remote_media.for_partner(),
+            (Partner::Parked, _) => Playback::SILENCE,
+            _ if matches!(state.negotiation, Negotiation::Owed { .. }) => Playback::SILENCE,
+            _ => state.session.negotiated.clone(),
         }
     }
 
     fn is_settled(&self, state: &PartyState) -> bool {
-        matches!(state.turn, Turn::Nobody | Turn::Accepted { offered: None, .. })
-            && state.session.told == self.wanted(state)
+        matches!(state.negotiation, Negotiation::Idle | Negotiation::Accepted { offered: None, .. })
+            && state.session.negotiated == self.wanted(state)
     }
 
     fn advance(&mut self, party: Party) {
         let now = Instant::now();
         if let Some(state) = self.parties.get_mut(&party)
-            && matches!(state.turn, Turn::Pause(until) if until <= now)
+            && matches!(state.negotiation, Negotiation::Pause(until) if until <= now)
         {
-            state.turn = Turn::Nobody;
+            state.negotiation = Negotiation::Idle;
         }
         let Some(state) = self.parties.get(&party) else { return };
         let partner = self.partner_of(state);
         let wanted = self.wanted(state);
-        match &state.turn {
-            Turn::Owed { before, .. } => {
+        match &state.negotiation {
+            Negotiation::Owed { before, .. } => {
                 let has_taken_it = |partner: &PartyState| {
-                    before.is_none() || self.is_settled(partner) || matches!(partner.turn, Turn::Owed { .. })
+                    before.is_none()
+                        || self.is_settled(partner)
+                        || matches!(partner.negotiation, Negotiation::Owed { .. })
                 };
                 if partner.map_or(state.is_connected(), has_taken_it) {
                     self.accept(party, wanted);
                 }
             }
-            Turn::Nobody if state.session.told != wanted || state.due <= now => {
+            Negotiation::Idle if state.session.negotiated != wanted || state.due <= now => {
                 let is_changing = |partner: &PartyState| {
-                    matches!(partner.turn, Turn::Offered(_) | Turn::Accepted { offered: Some(_), .. })
+                    matches!(
+                        partner.negotiation,
+                        Negotiation::Offered(_) | Negotiation::Accepted { offered: Some(_), .. }
+                    )
                 };
                 if !partner.is_some_and(is_changing) {
                     self.offer(party, wanted);
@@ -83,34 +88,34 @@ impl Engine {
     }
 
     /// Sends the 200 that a party waits for: with our answer, or with our offer if it has made none.
-    fn accept(&mut self, party: Party, hearing: Hearing) {
+    fn accept(&mut self, party: Party, playback: Playback) {
         let Some(state) = self.parties.get_mut(&party) else { return };
-        let has_offered = matches!(state.turn, Turn::Owed { before: Some(_), .. });
-        let offered = (!has_offered).then(|| hearing.clone());
+        let has_offered = matches!(state.negotiation, Negotiation::Owed { before: Some(_), .. });
+        let offered = (!has_offered).then(|| playback.clone());
         let body =
-            if has_offered { state.session.answer(hearing) } else { Some(state.session.offer(&hearing)) };
-        let Some(body) = body else { return self.disagree(party) };
-        let Turn::Owed { request, .. } = state.take_turn() else { return };
+            if has_offered { state.session.answer(playback) } else { Some(state.session.offer(&playback)) };
+        let Some(body) = body else { return self.on_media_rejected(party) };
+        let Negotiation::Owed { request, .. } = state.take_negotiation() else { return };
         if request.request.method == Method::Invite {
-            state.turn = Turn::Accepted { sequence: request.sequence(), offered };
+            state.negotiation = Negotiation::Accepted { sequence: request.sequence(), offered };
         }
         state.phase = Phase::Connected;
         state.due = Instant::now() + PROBE_EVERY;
         request.accept(body);
     }
 
-    fn offer(&mut self, party: Party, hearing: Hearing) {
+    fn offer(&mut self, party: Party, playback: Playback) {
         let Some(state) = self.parties.get_mut(&party) else { return };
-        if state.session.told == hearing {
+        if state.session.negotiated == playback {
             state.offers = 0;
         }
         if state.offers == OFFERS_MAX {
             state.due = Instant::now() + PROBE_EVERY;
-            return self.disagree(party);
+            return self.on_media_rejected(party);
         }
         state.offers += 1;
-        let invite = state.dialog.draft(Method::Invite).with_body(SDP, state.session.offer(&hearing));
-        state.turn = Turn::Offered(hearing);
+        let invite = state.dialog.draft(Method::Invite).with_body(SDP, state.session.offer(&playback));
+        state.negotiation = Negotiation::Offered(playback);
         let (stack, inputs) = (self.stack.clone(), self.inputs.clone());
         self.stack.spawn(async move {
             let response = stack.ask(&invite, TRANSACTION_TIME).await;
@@ -120,8 +125,8 @@ impl Engine {
 
     pub(super) fn on_reinvited(&mut self, party: Party, response: Option<Response>) {
         let Some(state) = self.parties.get_mut(&party) else { return };
-        let Turn::Offered(hearing) = state.take_turn() else { return };
-        let is_probe = hearing == state.session.told;
+        let Negotiation::Offered(playback) = state.take_negotiation() else { return };
+        let is_probe = playback == state.session.negotiated;
         let has_missed_probe = std::mem::take(&mut state.has_missed_probe);
         state.due = Instant::now() + PROBE_EVERY;
         let status = response.as_ref().map_or(408, |response| response.status_code.code());
@@ -129,8 +134,8 @@ impl Engine {
             (200..=299, Some(response)) => {
                 state.dialog.retarget(&response.headers);
                 match Description::parse(&response.body) {
-                    Some(answer) => state.session.take_answer(hearing, answer),
-                    None => self.disagree(party),
+                    Some(answer) => state.session.take_answer(playback, answer),
+                    None => self.on_media_rejected(party),
                 }
             }
             // Its BYE was lost.
@@ -138,15 +143,17 @@ impl Engine {
             // The audio outlives a PBX that restarts.
             (408 | 502..=504, _) if is_probe && !has_missed_probe => state.has_missed_probe = true,
             (408 | 502..=504, _) => self.send_bye(party, End::Unreachable),
-            (491 | 500, _) => state.turn = Turn::Pause(Instant::now() + yield_time(party, state.offers)),
+            (491 | 500, _) => {
+                state.negotiation = Negotiation::Pause(Instant::now() + yield_time(party, state.offers))
+            }
             _ if is_probe => {}
             (415 | 488 | 606, _) => match self.partner_to_adapt(party) {
                 Some(partner) => self.advance(partner),
-                None => self.disagree(party),
+                None => self.on_media_rejected(party),
             },
-            _ => self.disagree(party),
+            _ => self.on_media_rejected(party),
         }
-        self.settle(party);
+        self.reconcile(party);
     }
 
     /// The partner of a party that has refused its codec, unless it was asked already. A phone may answer with one codec
@@ -154,15 +161,17 @@ impl Engine {
     fn partner_to_adapt(&self, party: Party) -> Option<Party> {
         let state = self.parties.get(&party)?;
         let partner = self.partner_of(state)?;
-        let own_sound = state.session.said.heard().sound?;
-        let has_common_codec = partner.session.said.heard().sound?.answering(&own_sound).is_some();
-        let is_unasked =
-            partner.offers == 0 && matches!(partner.turn, Turn::Nobody) && !self.is_settled(partner);
+        let own_sound = state.session.remote_media.for_partner().audio?;
+        let has_common_codec =
+            partner.session.remote_media.for_partner().audio?.answering(&own_sound).is_some();
+        let is_unasked = partner.offers == 0
+            && matches!(partner.negotiation, Negotiation::Idle)
+            && !self.is_settled(partner);
         state.joined_to().filter(|_| is_unasked && !has_common_codec)
     }
 
     /// Handles a party that rejects its partner's audio. An offer that caused this is refused, and a `join` fails.
-    fn disagree(&mut self, party: Party) {
+    fn on_media_rejected(&mut self, party: Party) {
         let Some(state) = self.parties.get(&party) else { return };
         let wanted = self.wanted(state);
         let both: Vec<_> = [Some(party), state.joined_to()].into_iter().flatten().collect();
@@ -177,11 +186,11 @@ impl Engine {
             }
         }
         if let Some(joining) = joining {
-            joining.send(Err(Refusal::NoSound)).ok();
+            joining.send(Err(Refusal::NoCommonCodec)).ok();
             self.park_all(&both);
         } else if !is_withdrawn {
             // Asking again would change nothing.
-            self.parties.entry(party).and_modify(|state| state.session.told = wanted);
+            self.parties.entry(party).and_modify(|state| state.session.negotiated = wanted);
         }
     }
 
@@ -194,11 +203,12 @@ impl Engine {
         if let Some(joining) = state.joining.take_if(|_| is_joined) {
             joining.send(Ok(())).ok();
         }
-        let is_held = state.session.said.is_holding;
-        if is_held != state.is_told_holding && !matches!(state.turn, Turn::Owed { .. }) {
-            state.is_told_holding = is_held;
-            self.untold.retain(|event| !matches!(event, Event::Held { party: held, .. } if *held == party));
-            self.tell(Event::Held { party, is_held });
+        let is_held = state.session.remote_media.is_holding;
+        if is_held != state.reported_hold && !matches!(state.negotiation, Negotiation::Owed { .. }) {
+            state.reported_hold = is_held;
+            self.pending_events
+                .retain(|event| !matches!(event, Event::Held { party: held, .. } if *held == party));
+            self.notify(Event::Held { party, is_held });
         }
     }
 }

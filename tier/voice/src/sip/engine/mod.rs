@@ -15,7 +15,7 @@ use tokio::sync::{mpsc, oneshot};
 use tokio::time::{Instant, MissedTickBehavior, interval, timeout};
 use tokio_util::sync::CancellationToken;
 
-use party::{Partner, PartyState, Phase, Turn};
+use party::{Negotiation, Partner, PartyState, Phase};
 
 use super::dialog::Dialog;
 use super::input::{Command, Input, Progress};
@@ -30,7 +30,7 @@ const RINGING_EVERY: Duration = Duration::from_secs(60);
 /// The partner of an ended party is mostly hung up or joined at once, and is spared a re-INVITE that would cross that.
 const PARK_PAUSE: Duration = Duration::from_secs(1);
 /// Time for the PBX to take our last requests at a stop.
-const FAREWELL_TIME: Duration = Duration::from_millis(1_500);
+const SHUTDOWN_TIME: Duration = Duration::from_millis(1_500);
 
 pub struct Engine {
     stack: Arc<Stack>,
@@ -43,7 +43,7 @@ pub struct Engine {
     last_party: u64,
     count: Arc<AtomicUsize>,
     /// Events that the channel has not taken yet.
-    untold: VecDeque<Event>,
+    pending_events: VecDeque<Event>,
     events: mpsc::Sender<Event>,
     is_stopping: bool,
 }
@@ -70,7 +70,7 @@ impl Engine {
             leaving: HashMap::new(),
             last_party: 0,
             count,
-            untold: VecDeque::new(),
+            pending_events: VecDeque::new(),
             events,
             is_stopping: false,
         }
@@ -81,13 +81,13 @@ impl Engine {
         let _guard = self.stack.guard();
         self.serve(&mut inbox).await;
         drop((inbox.commands, registered));
-        timeout(FAREWELL_TIME, self.take_leave(&mut inbox.inputs)).await.ok();
+        timeout(SHUTDOWN_TIME, self.shut_down(&mut inbox.inputs)).await.ok();
         self.stack.close().await;
         self.count.store(0, Ordering::Relaxed);
-        let Self { untold, events, .. } = self;
-        if !untold.is_empty() {
+        let Self { pending_events, events, .. } = self;
+        if !pending_events.is_empty() {
             tokio::spawn(async move {
-                for event in untold {
+                for event in pending_events {
                     events.send(event).await.ok();
                 }
             });
@@ -102,12 +102,12 @@ impl Engine {
             tokio::select! {
                 () = inbox.stopping.cancelled() => return,
                 command = inbox.commands.recv() => match command {
-                    Some(command) => self.obey(command),
+                    Some(command) => self.execute(command),
                     None => return,
                 },
                 Some(input) = inbox.inputs.recv() => self.take(input),
-                Ok(permit) = events.reserve(), if !self.untold.is_empty() => {
-                    if let Some(event) = self.untold.pop_front() {
+                Ok(permit) = events.reserve(), if !self.pending_events.is_empty() => {
+                    if let Some(event) = self.pending_events.pop_front() {
                         permit.send(event);
                     }
                 }
@@ -117,7 +117,7 @@ impl Engine {
     }
 
     /// Ends the parties that are not in a call with each other.
-    async fn take_leave(&mut self, inputs: &mut mpsc::Receiver<Input>) {
+    async fn shut_down(&mut self, inputs: &mut mpsc::Receiver<Input>) {
         self.is_stopping = true;
         let is_talking = |state: &PartyState| {
             let partner = state.joined_to().and_then(|partner| self.parties.get(&partner));
@@ -142,11 +142,11 @@ impl Engine {
         match input {
             Input::Line(state) => {
                 // Only the latest state matters to a reader who lags.
-                self.untold.retain(|event| event.party().is_some());
-                self.tell(state.map_or_else(Event::Unreachable, |()| Event::Registered));
+                self.pending_events.retain(|event| event.party().is_some());
+                self.notify(state.map_or_else(Event::Unreachable, |()| Event::Registered));
             }
-            Input::UnknownSender(address) if self.untold.is_empty() => {
-                self.tell(Event::UnknownSender(address))
+            Input::UnknownSender(address) if self.pending_events.is_empty() => {
+                self.notify(Event::UnknownSender(address))
             }
             Input::UnknownSender(_) => {}
             Input::Request(incoming) => self.on_request(*incoming),
@@ -159,34 +159,35 @@ impl Engine {
 
     fn tick(&mut self) {
         let now = Instant::now();
-        let is_due =
-            |state: &PartyState| state.due <= now || matches!(state.turn, Turn::Pause(at) if at <= now);
+        let is_due = |state: &PartyState| {
+            state.due <= now || matches!(state.negotiation, Negotiation::Pause(at) if at <= now)
+        };
         let due: Vec<_> = self.parties.iter().filter(|(_, state)| is_due(state)).map(|(id, _)| *id).collect();
         for party in due {
             let Some(state) = self.parties.get_mut(&party) else { continue };
-            match (&state.phase, &state.turn) {
+            match (&state.phase, &state.negotiation) {
                 (Phase::Rung { is_ringing: true, .. }, _) => self.end(party, End::NoAnswer),
                 (Phase::Rung { .. }, _) => self.on_progress(party, Progress::NoResponse),
-                (Phase::Waiting { until }, Turn::Owed { request, .. }) if now < *until => {
+                (Phase::Waiting { until }, Negotiation::Owed { request, .. }) if now < *until => {
                     request.ringing();
                     state.due = now + RINGING_EVERY;
                 }
                 (Phase::Waiting { .. }, _) => self.hang_up(party, Reason::Unavailable),
-                (Phase::Connected, _) => self.settle(party),
+                (Phase::Connected, _) => self.reconcile(party),
             }
         }
     }
 
-    fn tell(&mut self, event: Event) {
-        if !self.untold.is_empty() {
-            self.untold.push_back(event);
+    fn notify(&mut self, event: Event) {
+        if !self.pending_events.is_empty() {
+            self.pending_events.push_back(event);
         } else if let Err(mpsc::error::TrySendError::Full(event)) = self.events.try_send(event) {
-            self.untold.push_back(event);
+            self.pending_events.push_back(event);
         }
     }
 
     fn has_room(&self) -> bool {
-        self.parties.len() < PARTIES_MAX && self.untold.is_empty()
+        self.parties.len() < PARTIES_MAX && self.pending_events.is_empty()
     }
 
     fn new_session(&self) -> Session {
@@ -208,26 +209,28 @@ impl Engine {
         let Some(mut state) = self.parties.remove(&party) else { return };
         self.by_call_id.remove(&state.dialog.call_id);
         self.count.store(self.parties.len(), Ordering::Relaxed);
-        if let Turn::Owed { request, .. } = state.take_turn() {
+        if let Negotiation::Owed { request, .. } = state.take_negotiation() {
             request.reply(StatusCode::RequestTerminated);
         }
-        self.tell(Event::Ended { party, end });
+        self.notify(Event::Ended { party, end });
         if let Some(partner) = state.joined_to() {
             self.set_partner(partner, Partner::Parked);
-            if let Some(PartyState { turn: turn @ Turn::Nobody, .. }) = self.parties.get_mut(&partner) {
-                *turn = Turn::Pause(Instant::now() + PARK_PAUSE);
+            if let Some(PartyState { negotiation: negotiation @ Negotiation::Idle, .. }) =
+                self.parties.get_mut(&partner)
+            {
+                *negotiation = Negotiation::Pause(Instant::now() + PARK_PAUSE);
             }
-            self.settle(partner);
+            self.reconcile(partner);
         }
     }
 
     /// Ends a connected party from our side.
     fn send_bye(&mut self, party: Party, end: End) {
         let Some(state) = self.parties.get(&party) else { return };
-        if matches!(state.turn, Turn::Accepted { .. }) {
+        if matches!(state.negotiation, Negotiation::Accepted { .. }) {
             self.leaving.insert(state.dialog.call_id.clone(), state.dialog.clone());
         } else {
-            self.stack.tell(state.dialog.draft(Method::Bye));
+            self.stack.send_and_forget(state.dialog.draft(Method::Bye));
         }
         self.end(party, end);
     }

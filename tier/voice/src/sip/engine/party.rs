@@ -9,7 +9,7 @@ use crate::Party;
 use crate::sip::dialog::Dialog;
 use crate::sip::incoming::Incoming;
 use crate::sip::input::Reply;
-use crate::sip::offer_answer::{Hearing, Said, Session};
+use crate::sip::offer_answer::{Playback, RemoteMedia, Session};
 
 /// Time of quiet after which a re-INVITE asks whether a dialog is still there. OPTIONS would not tell: many phones
 /// answer it for any dialog.
@@ -19,7 +19,7 @@ pub struct PartyState {
     pub dialog: Dialog,
     pub phase: Phase,
     pub session: Session,
-    pub turn: Turn,
+    pub negotiation: Negotiation,
     pub partner: Partner,
     /// The phase's next deadline: to give up, to repeat the 180, or to probe.
     pub due: Instant,
@@ -32,7 +32,7 @@ pub struct PartyState {
     /// The number of the party's last INVITE or UPDATE.
     pub remote_sequence: u32,
     /// The value of the last `Held` event.
-    pub is_told_holding: bool,
+    pub reported_hold: bool,
 }
 
 pub enum Phase {
@@ -53,23 +53,23 @@ pub enum Phase {
 }
 
 /// The state of the offer/answer negotiation. A dialog has one offer at a time.
-pub enum Turn {
-    Nobody,
+pub enum Negotiation {
+    Idle,
     /// Our offer waits for its answer.
-    Offered(Hearing),
+    Offered(Playback),
     /// We make no offer until then: ours has crossed the party's, or its partner has just ended.
     Pause(Instant),
     /// Its INVITE or UPDATE waits for our 200.
     Owed {
         request: Box<Incoming>,
         /// The party's SDP before its offer. `None` if the request has no offer.
-        before: Option<Said>,
+        before: Option<RemoteMedia>,
     },
     /// Our 200 waits for its ACK.
     Accepted {
         sequence: u32,
         /// Our offer in it, which the ACK answers.
-        offered: Option<Hearing>,
+        offered: Option<Playback>,
     },
 }
 
@@ -82,19 +82,25 @@ pub enum Partner {
 }
 
 impl PartyState {
-    pub fn new(dialog: Dialog, phase: Phase, session: Session, turn: Turn, due: Instant) -> Self {
+    pub fn new(
+        dialog: Dialog,
+        phase: Phase,
+        session: Session,
+        negotiation: Negotiation,
+        due: Instant,
+    ) -> Self {
         Self {
             dialog,
             phase,
             session,
-            turn,
+            negotiation,
             partner: Partner::Nobody,
             due,
             joining: None,
             offers: 0,
             has_missed_probe: false,
             remote_sequence: 0,
-            is_told_holding: false,
+            reported_hold: false,
         }
     }
 
@@ -109,19 +115,19 @@ impl PartyState {
         matches!(self.phase, Phase::Connected)
     }
 
-    pub fn take_turn(&mut self) -> Turn {
-        std::mem::replace(&mut self.turn, Turn::Nobody)
+    pub fn take_negotiation(&mut self) -> Negotiation {
+        std::mem::replace(&mut self.negotiation, Negotiation::Idle)
     }
 
     /// Takes back the offer of a connected party that waits for our answer, and gives the request to refuse.
     pub fn withdraw_offer(&mut self) -> Option<Box<Incoming>> {
-        match self.take_turn() {
-            Turn::Owed { request, before: Some(before) } if self.is_connected() => {
-                self.session.said = before;
+        match self.take_negotiation() {
+            Negotiation::Owed { request, before: Some(before) } if self.is_connected() => {
+                self.session.remote_media = before;
                 Some(request)
             }
-            turn => {
-                self.turn = turn;
+            negotiation => {
+                self.negotiation = negotiation;
                 None
             }
         }

@@ -5,7 +5,7 @@ use std::time::Duration;
 use rsipstack::sip::{Method, StatusCode};
 use tokio::time::Instant;
 
-use super::party::{PROBE_EVERY, PartyState, Phase, Turn};
+use super::party::{Negotiation, PROBE_EVERY, PartyState, Phase};
 use super::{Engine, RINGING_EVERY};
 use crate::sip::dialog::{ALLOWED, Dialog};
 use crate::sip::incoming::{Incoming, Invite};
@@ -66,10 +66,10 @@ impl Engine {
         let invite = incoming.request.clone();
         let now = Instant::now();
         let phase = Phase::Waiting { until: now + WAITING_TIME_MAX };
-        let turn = Turn::Owed { request: Box::new(incoming), before };
-        let state = PartyState::new(dialog, phase, session, turn, now + RINGING_EVERY);
+        let negotiation = Negotiation::Owed { request: Box::new(incoming), before };
+        let state = PartyState::new(dialog, phase, session, negotiation, now + RINGING_EVERY);
         let party = self.add(PartyState { remote_sequence: parser::sequence(&invite), ..state });
-        self.tell(Event::Arrived(caller_id::arrival(party, &invite, &self.stack.account.user)));
+        self.notify(Event::Arrived(caller_id::arrival(party, &invite, &self.stack.account.user)));
     }
 
     fn in_dialog(&mut self, party: Party, incoming: Incoming) {
@@ -101,25 +101,25 @@ impl Engine {
         if offer.is_none() && incoming.request.method == Method::Update {
             return incoming.accept(Vec::new());
         }
-        match state.turn {
-            Turn::Offered(_) | Turn::Accepted { offered: Some(_), .. } => {
+        match state.negotiation {
+            Negotiation::Offered(_) | Negotiation::Accepted { offered: Some(_), .. } => {
                 return incoming.reply(StatusCode::RequestPending);
             }
-            Turn::Owed { .. } => {
+            Negotiation::Owed { .. } => {
                 return incoming.reply_with(StatusCode::ServerInternalError, "Retry-After", "2");
             }
             // A request in the dialog shows that our 200 has arrived.
-            Turn::Nobody | Turn::Pause(_) | Turn::Accepted { offered: None, .. } => {}
+            Negotiation::Idle | Negotiation::Pause(_) | Negotiation::Accepted { offered: None, .. } => {}
         }
         if incoming.request.method == Method::Invite {
             incoming.trying();
         }
         let before = offer.map(|offer| state.session.take_offer(offer));
-        state.turn = Turn::Owed { request: Box::new(incoming), before };
+        state.negotiation = Negotiation::Owed { request: Box::new(incoming), before };
         for party in [Some(party), state.joined_to()].into_iter().flatten() {
             self.parties.entry(party).and_modify(|state| state.offers = 0);
         }
-        self.settle(party);
+        self.reconcile(party);
     }
 
     fn on_info(&self, party: Party, incoming: Incoming) {
@@ -127,8 +127,9 @@ impl Engine {
         let kind = KEY_PRESSES.into_iter().find(|known| kind.eq_ignore_ascii_case(known));
         let partner = self.parties[&party].joined_to().and_then(|partner| self.parties.get(&partner));
         if let (Some(kind), Some(partner)) = (kind, partner.filter(|partner| partner.is_connected())) {
-            self.stack
-                .tell(partner.dialog.draft(Method::Info).with_body(kind, incoming.request.body.clone()));
+            self.stack.send_and_forget(
+                partner.dialog.draft(Method::Info).with_body(kind, incoming.request.body.clone()),
+            );
         }
         incoming.reply(StatusCode::OK);
     }
@@ -137,36 +138,38 @@ impl Engine {
     pub(super) fn on_cancel(&mut self, invite: &Invite) {
         let Some(&party) = self.by_call_id.get(&invite.call_id) else { return };
         let Some(state) = self.parties.get_mut(&party) else { return };
-        if !matches!(&state.turn, Turn::Owed { request, .. } if request.sequence() == invite.sequence) {
+        if !matches!(&state.negotiation, Negotiation::Owed { request, .. } if request.sequence() == invite.sequence)
+        {
             return;
         }
         if !state.is_connected() {
             self.end(party, End::Cancelled);
         } else if let Some(request) = state.withdraw_offer() {
             request.reply(StatusCode::RequestTerminated);
-            self.settle(party);
+            self.reconcile(party);
         }
     }
 
     pub(super) fn on_ack(&mut self, invite: &Invite, ack: Option<Vec<u8>>) {
         if let Some(dialog) = self.leaving.remove(&invite.call_id) {
-            return self.stack.tell(dialog.draft(Method::Bye));
+            return self.stack.send_and_forget(dialog.draft(Method::Bye));
         }
         let Some(&party) = self.by_call_id.get(&invite.call_id) else { return };
         let Some(state) = self.parties.get_mut(&party) else { return };
-        if !matches!(state.turn, Turn::Accepted { sequence, .. } if sequence == invite.sequence) {
+        if !matches!(state.negotiation, Negotiation::Accepted { sequence, .. } if sequence == invite.sequence)
+        {
             return;
         }
-        let turn = state.take_turn();
+        let negotiation = state.take_negotiation();
         let Some(body) = ack else { return self.send_bye(party, End::Unreachable) };
         state.due = Instant::now() + PROBE_EVERY;
-        if let Turn::Accepted { offered: Some(hearing), .. } = turn {
+        if let Negotiation::Accepted { offered: Some(playback), .. } = negotiation {
             let Some(answer) = Description::parse(&body) else {
                 return self.send_bye(party, End::Failed(StatusCode::NotAcceptableHere.code()));
             };
-            state.session.take_answer(hearing, answer);
+            state.session.take_answer(playback, answer);
         }
-        self.settle(party);
+        self.reconcile(party);
     }
 }
 

@@ -9,19 +9,19 @@ const HEAD_END: &[u8] = b"\r\n\r\n";
 
 /// A stream contains something that is not a message, so the start of the next one cannot be found.
 #[derive(Debug, PartialEq, Eq)]
-pub struct Unframed;
+pub struct FramingError;
 
 /// Takes the first whole message from what a stream has delivered.
-pub fn take_frame(buffer: &mut Vec<u8>) -> Result<Option<Vec<u8>>, Unframed> {
+pub fn take_frame(buffer: &mut Vec<u8>) -> Result<Option<Vec<u8>>, FramingError> {
     let keep_alive = buffer.iter().take_while(|byte| b"\r\n".contains(byte)).count();
     buffer.drain(..keep_alive);
     let Some(head_len) = head_len(buffer) else {
-        return if buffer.len() > MESSAGE_BYTES_MAX { Err(Unframed) } else { Ok(None) };
+        return if buffer.len() > MESSAGE_BYTES_MAX { Err(FramingError) } else { Ok(None) };
     };
     let body_len = content_length(&String::from_utf8_lossy(&buffer[..head_len]))?.unwrap_or(0);
     let len = head_len.saturating_add(body_len);
     if len > MESSAGE_BYTES_MAX {
-        return Err(Unframed);
+        return Err(FramingError);
     }
     Ok((buffer.len() >= len).then(|| buffer.drain(..len).collect()))
 }
@@ -53,12 +53,12 @@ fn head_len(bytes: &[u8]) -> Option<usize> {
     bytes.windows(HEAD_END.len()).position(|window| window == HEAD_END).map(|start| start + HEAD_END.len())
 }
 
-fn content_length(head: &str) -> Result<Option<usize>, Unframed> {
+fn content_length(head: &str) -> Result<Option<usize>, FramingError> {
     let is_length =
         |name: &str| name.eq_ignore_ascii_case("content-length") || name.eq_ignore_ascii_case("l");
     let header =
         head.lines().filter_map(|line| line.split_once(':')).find(|(name, _)| is_length(name.trim_end()));
-    header.map(|(_, value)| value.trim().parse().map_err(|_| Unframed)).transpose()
+    header.map(|(_, value)| value.trim().parse().map_err(|_| FramingError)).transpose()
 }
 
 /// The values of all headers of a name.

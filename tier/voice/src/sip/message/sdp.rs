@@ -13,7 +13,7 @@ const CARRIED: [&str; 7] = ["rtpmap", "fmtp", "ptime", "maxptime", "rtcp", "rtcp
 
 /// A phone's address for audio, and its codecs.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Sound {
+pub struct Audio {
     /// As in `c=`.
     address: String,
     port: u16,
@@ -40,7 +40,7 @@ pub struct Layout {
 /// An offer or an answer.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Description {
-    pub sound: Sound,
+    pub audio: Audio,
     pub direction: Direction,
     pub layout: Layout,
 }
@@ -55,17 +55,20 @@ impl Description {
         let session = sections.next()?;
         let streams: Vec<_> = sections.collect();
         let is_audio = |line: &str| line.starts_with("m=audio ") && !line.starts_with("m=audio 0 ");
-        let audio =
+        let audio_stream =
             streams.iter().position(|stream| is_audio(stream[0])).filter(|_| streams.len() <= STREAMS_MAX)?;
         let refused =
             |streams: &[&[&str]]| streams.iter().map(|stream| refusal(stream[0])).collect::<Option<_>>();
-        let layout = Layout { before: refused(&streams[..audio])?, after: refused(&streams[audio + 1..])? };
+        let layout = Layout {
+            before: refused(&streams[..audio_stream])?,
+            after: refused(&streams[audio_stream + 1..])?,
+        };
 
-        let stream = streams[audio];
+        let stream = streams[audio_stream];
         let all = || stream.iter().chain(session);
         let mut words = stream[0].split_whitespace().skip(1);
         let attributes = stream.iter().filter_map(|line| line.strip_prefix("a="));
-        let sound = Sound {
+        let audio = Audio {
             address: all().find_map(|line| line.strip_prefix("c="))?.to_owned(),
             port: words.next()?.parse().ok()?,
             protocol: words.next()?.to_owned(),
@@ -77,13 +80,13 @@ impl Description {
         };
         let mut direction = all().find_map(|line| Direction::parse(line)).unwrap_or(Direction::BOTH);
         // The hold of RFC 2543.
-        direction.receives &= !sound.address.ends_with(" 0.0.0.0");
-        (!sound.formats.is_empty()).then_some(Self { sound, direction, layout })
+        direction.receives &= !audio.address.ends_with(" 0.0.0.0");
+        (!audio.formats.is_empty()).then_some(Self { audio, direction, layout })
     }
 
     /// The lines that follow `o=`.
     fn lines(&self) -> Vec<String> {
-        let Sound { address, port, protocol, formats, attributes } = &self.sound;
+        let Audio { address, port, protocol, formats, attributes } = &self.audio;
         let mut lines = vec!["s=-".to_owned(), format!("c={address}"), "t=0 0".to_owned()];
         lines.extend(self.layout.before.iter().cloned());
         lines.push(format!("m=audio {port} {protocol} {}", formats.join(" ")));
@@ -109,7 +112,7 @@ fn address_of(ip: IpAddr) -> String {
     format!("IN {} {ip}", if ip.is_ipv4() { "IP4" } else { "IP6" })
 }
 
-impl Sound {
+impl Audio {
     /// G.711, which every phone and trunk supports, and DTMF tones, at the discard port.
     pub fn common(ip: IpAddr) -> Self {
         let attributes =
@@ -125,9 +128,9 @@ impl Sound {
 
     /// These codecs, at a port that discards.
     pub fn discarded(&self, ip: IpAddr) -> Self {
-        let mut sound = Self { address: address_of(ip), port: DISCARD_PORT, ..self.clone() };
-        sound.attributes.retain(|attribute| name_of(attribute) != "rtcp");
-        sound
+        let mut audio = Self { address: address_of(ip), port: DISCARD_PORT, ..self.clone() };
+        audio.attributes.retain(|attribute| name_of(attribute) != "rtcp");
+        audio
     }
 
     /// This audio with only the codecs that `offer` has too. `None` if no voice codec would be left.

@@ -13,10 +13,10 @@ use messages::delivery::outbox::Job;
 use messages::staff::users::{self, Role};
 use messages::touchpoints::health::{self, Health};
 
-const PATIENCE_MS: i64 = DAY_MS;
+const GIVE_UP_AFTER_MS: i64 = DAY_MS;
 const PAUSE_MAX_MS: i64 = 300_000;
 
-struct Warning {
+struct Alert {
     subject: String,
     text: String,
 }
@@ -31,7 +31,7 @@ pub(crate) async fn send(tier: &Tier, job: &Job) -> Result {
             found => found,
         },
     };
-    let Some((mailer, Warning { subject, text })) = tier.config.smtp.as_ref().zip(warning) else {
+    let Some((mailer, Alert { subject, text })) = tier.config.smtp.as_ref().zip(warning) else {
         return retry::never(store, job).await;
     };
     for user in users::list(store, &place.account).await? {
@@ -43,7 +43,7 @@ pub(crate) async fn send(tier: &Tier, job: &Job) -> Result {
             _ => continue,
         };
         let tx = store.begin().await?;
-        if tx.now() - job.created_at < PATIENCE_MS {
+        if tx.now() - job.created_at < GIVE_UP_AFTER_MS {
             retry::later(&tx, job, &fault, retry::pause_after(&fault, job, PAUSE_MAX_MS)).await?;
         } else {
             failures::give_up(&tx, job, &fault.job_error()).await?;
@@ -53,7 +53,7 @@ pub(crate) async fn send(tier: &Tier, job: &Job) -> Result {
     retry::never(store, job).await
 }
 
-async fn about_daily_limit(tier: &Tier, place: &Place, kind: daily_limits::Kind) -> Result<Option<Warning>> {
+async fn about_daily_limit(tier: &Tier, place: &Place, kind: daily_limits::Kind) -> Result<Option<Alert>> {
     let limits = daily_limits::list(&tier.store, &place.domain).await?;
     let reached =
         limits.into_iter().find(|one| one.id == place.destination && one.kind == kind && one.is_reached);
@@ -64,10 +64,10 @@ async fn about_daily_limit(tier: &Tier, place: &Place, kind: daily_limits::Kind)
         "{name} has reached its daily limit of {counted}. They are stopped until midnight UTC.\n\n\
          Check that today's traffic is genuine. If it is, raise the limit:\n\n{link}\n"
     );
-    Ok(Some(Warning { subject: format!("{name} has reached a daily limit"), text }))
+    Ok(Some(Alert { subject: format!("{name} has reached a daily limit"), text }))
 }
 
-async fn about_touchpoint(tier: &Tier, place: &Place) -> Result<Option<Warning>> {
+async fn about_touchpoint(tier: &Tier, place: &Place) -> Result<Option<Alert>> {
     let lasting = health::lasting(&tier.store, Some(&place.domain)).await?;
     let failures = lasting.into_iter().filter(|one| one.touchpoint == place.destination);
     let Some(Health { cause, detail, .. }) = failures.max_by_key(|one| one.failing_since) else {
@@ -80,10 +80,10 @@ async fn about_touchpoint(tier: &Tier, place: &Place) -> Result<Option<Warning>>
     let text = format!(
         "The touchpoint {name} keeps failing, so messages may not leave or arrive.\n\nCause: {cause} {detail}\nRemedy: {remedy}\n\n{link}\n"
     );
-    Ok(Some(Warning { subject: format!("{name} is failing"), text }))
+    Ok(Some(Alert { subject: format!("{name} is failing"), text }))
 }
 
-async fn about_automation(tier: &Tier, Place { domain, destination, .. }: &Place) -> Result<Option<Warning>> {
+async fn about_automation(tier: &Tier, Place { domain, destination, .. }: &Place) -> Result<Option<Alert>> {
     let lasting = connections::health::lasting(&tier.store, Some(domain)).await?;
     let Some(Notice { kind, id, name, cause, detail }) =
         lasting.into_iter().find(|one| one.id == *destination)
@@ -107,5 +107,5 @@ async fn about_automation(tier: &Tier, Place { domain, destination, .. }: &Place
     let text = format!(
         "The {kind} {name} keeps failing, {effect}.\n\nCause: {cause}\nRemedy: {remedy}\n\n{url}/admin/{page}\n"
     );
-    Ok(Some(Warning { subject: format!("{name} is failing"), text }))
+    Ok(Some(Alert { subject: format!("{name} is failing"), text }))
 }

@@ -13,7 +13,7 @@ use messages::touchpoints::health::{self, Kind};
 use messages::touchpoints::touchpoint_configs;
 
 /// Age at which a delivery is given up.
-const PATIENCE_MS: i64 = 3 * DAY_MS;
+const GIVE_UP_AFTER_MS: i64 = 3 * DAY_MS;
 const PAUSE_MAX_MS: i64 = DAY_MS / 24;
 
 /// Posts an entry of a feed. Then it ends the job, puts it back, or gives it up.
@@ -41,7 +41,7 @@ pub(crate) async fn deliver(tier: &Tier, job: &mut Job, position: i64) -> Result
                 app_updates::report(&mut tx, &entry.message, Report::Arrived).await?;
             }
         }
-        Err(fault) if fault.cause.retry() == Retry::Automatic && age_ms < PATIENCE_MS => {
+        Err(fault) if fault.cause.retry() == Retry::Automatic && age_ms < GIVE_UP_AFTER_MS => {
             let pause_ms = retry::pause_after(&fault, job, PAUSE_MAX_MS);
             let turns_late = !was_reported && age_ms + pause_ms >= LATE_MS;
             if turns_late {

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 /// The time in which a desk confirms an automatic offer.
 const CONFIRM_MS: u64 = 5_000;
 /// The supervisor in whose name a conversation moves into its inbox.
-pub(crate) const SHELVER: &str = "flow";
+pub(crate) const INBOX_SUPERVISOR: &str = "flow";
 
 /// Adds its fields to a `Routing/Start`.
 pub(crate) fn add_to_start(request: &mut Value, assign: &Assign) {
@@ -24,10 +24,11 @@ pub(crate) fn add_to_start(request: &mut Value, assign: &Assign) {
 }
 
 /// The request that puts a started conversation into its inbox, if its touchpoint has none.
-pub(crate) fn shelving(assign: &Assign, conversation: &Conversation) -> Option<(&'static str, Value)> {
+pub(crate) fn move_to_inbox(assign: &Assign, conversation: &Conversation) -> Option<(&'static str, Value)> {
     let waits = matches!(conversation.stage, Stage::Queued | Stage::Offered) && conversation.agent.is_empty();
     let target = json!({ "inbox": assign.queues.first() });
-    let request = json!({ "conversation": conversation.routing, "supervisor": SHELVER, "target": target });
+    let request =
+        json!({ "conversation": conversation.routing, "supervisor": INBOX_SUPERVISOR, "target": target });
     waits.then_some(("Supervisor/Transfer", request))
 }
 

@@ -47,7 +47,7 @@ pub(crate) async fn make(tier: &Tier, job: &mut Job) -> Result {
                     return await_arrival(tier, job, conversation).await;
                 }
                 Ok(()) => None,
-                Err(problem) => judge(tier, job, conversation, problem).await?,
+                Err(problem) => classify_refusal(tier, job, conversation, problem).await?,
             }
         }
         None => None,
@@ -148,7 +148,7 @@ fn request(
             json!({ "conversation": conversation.routing, "reason": runs::TAKE_BACK_REASON }),
         )),
         (Task::CallBack(_), _) => Some(("Routing/RequestCallback", about)),
-        (Task::MoveToInbox(assign), _) => assignments::shelving(assign, conversation),
+        (Task::MoveToInbox(assign), _) => assignments::move_to_inbox(assign, conversation),
         (Task::Prioritise(priority), _) => Some((
             "Supervisor/Reprioritise",
             json!({ "conversation": conversation.routing, "supervisor": "rule", "priority": priority }),
@@ -184,7 +184,7 @@ fn start_request(
 }
 
 /// An error asks for another attempt; a text is the reason why the start is refused.
-async fn judge(
+async fn classify_refusal(
     tier: &Tier,
     job: &mut Job,
     conversation: &Conversation,

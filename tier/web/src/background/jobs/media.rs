@@ -15,7 +15,7 @@ use messages::touchpoints::health::{self, Kind};
 use messages::touchpoints::touchpoint_configs::{self, TouchpointConfig};
 
 /// Age at which a file is given up. WhatsApp keeps files this long.
-const PATIENCE_MS: i64 = 7 * DAY_MS;
+const GIVE_UP_AFTER_MS: i64 = 7 * DAY_MS;
 /// Age at which a file that the provider has announced, but does not have, counts as gone.
 const NOT_READY_MS: i64 = 600_000;
 const PAUSE_MAX_MS: i64 = 300_000;
@@ -57,7 +57,7 @@ pub(crate) async fn fetch(tier: &Tier, job: &Job, fetch: &Fetch) -> Result {
     };
     health::record(&mut tx, &touchpoint_config, Kind::Fetch, fault.as_ref());
     match fault {
-        Some(fault) if may_succeed_later(fault.cause) && age_ms < PATIENCE_MS => {
+        Some(fault) if may_succeed_later(fault.cause) && age_ms < GIVE_UP_AFTER_MS => {
             retry::later(&tx, job, &fault, retry::pause_after(&fault, job, PAUSE_MAX_MS)).await?;
         }
         Some(fault) => {

@@ -17,9 +17,9 @@ use messages::touchpoints::touchpoint_configs::{self, TouchpointConfig};
 use messages::{DAY_MS, Tx};
 
 /// Age at which a reply is given up.
-const PATIENCE_MS: i64 = DAY_MS;
+const GIVE_UP_AFTER_MS: i64 = DAY_MS;
 /// The same while the account waits for an administrator or for a new quota. It outlasts a weekend.
-const ACCOUNT_PATIENCE_MS: i64 = 4 * DAY_MS;
+const ACCOUNT_GIVE_UP_AFTER_MS: i64 = 4 * DAY_MS;
 const PAUSE_MAX_MS: i64 = 300_000;
 /// The files that an instance has in memory for sends.
 static FILES_MIB: Pool = Pool::new(memory_budget::SHARES);
@@ -65,8 +65,9 @@ pub(crate) async fn send(tier: &Tier, job: &mut Job, number: i64) -> Result {
             jobs::finish(&tx, job).await?;
         }
         Err(fault) => {
-            let patience_ms = if fault.cause.alerts_at_once() { ACCOUNT_PATIENCE_MS } else { PATIENCE_MS };
-            let is_too_old = tx.now() - job.created_at >= patience_ms;
+            let give_up_after_ms =
+                if fault.cause.alerts_at_once() { ACCOUNT_GIVE_UP_AFTER_MS } else { GIVE_UP_AFTER_MS };
+            let is_too_old = tx.now() - job.created_at >= give_up_after_ms;
             let state = state_after(&fault, &touchpoint_config.connector()?.capabilities, is_too_old);
             sending::refuse(&mut tx, &thread, number, state, &fault).await?;
             let is_ours = match state {

@@ -18,7 +18,7 @@ use tokio::task::{self, JoinSet};
 use tokio::time::Instant;
 
 /// The interval between polls for jobs that have become due.
-const LOOK: Duration = Duration::from_millis(jobs::throttle::LOOK_AHEAD_MS.cast_unsigned());
+const POLL_EVERY: Duration = Duration::from_millis(jobs::throttle::LOOK_AHEAD_MS.cast_unsigned());
 /// Between attempts while the cluster or the store fails.
 const PAUSE_MAX_MS: i64 = 5_000;
 /// The jobs of an instance that has died wait this long.
@@ -71,7 +71,7 @@ pub(crate) async fn work(tier: Arc<Tier>, lane: Lane) {
             tokio::select! {
                 _ = queued.changed() => {}
                 Some(first) = attempts.join_next_with_id() => ended = Some(first),
-                () = tokio::time::sleep(LOOK) => {}
+                () = tokio::time::sleep(POLL_EVERY) => {}
             }
         }
         for job in taken {
@@ -85,7 +85,7 @@ pub(crate) async fn work(tier: Arc<Tier>, lane: Lane) {
 }
 
 async fn attempt(tier: Arc<Tier>, mut job: Job) {
-    let _listed = tier.activity.begin_job(&job);
+    let _listed = tier.activity.start_job(&job);
     if let Some(wait_ms) = job.turn_at.and_then(|at| u64::try_from(at - tier.store.now()).ok()) {
         tokio::time::sleep(Duration::from_millis(wait_ms)).await;
     }

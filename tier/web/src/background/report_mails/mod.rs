@@ -73,11 +73,11 @@ struct MailingJob<'a> {
 }
 
 /// A failure of the store or the cluster is worth a retry; a refusal is not.
-fn outcome_of(problem: Problem, obstacle: MailingFailure) -> Outcome {
+fn outcome_of(problem: Problem, failure: MailingFailure) -> Outcome {
     if problem.is_passing() {
         Outcome::Postponed(MailingFailure::Behind.with(problem))
     } else {
-        Outcome::Failed(obstacle.with(problem))
+        Outcome::Failed(failure.with(problem))
     }
 }
 

@@ -5,7 +5,7 @@ use crate::calls::dial_rate::{DEFAULT_CALLS_PER_SECOND, Place};
 use crate::calls::log::Entry;
 use crate::calls::pbx;
 use crate::calls::refusals::{Culprit, Refusal};
-use crate::calls::shared::{PAUSE, in_time};
+use crate::calls::shared::{PAUSE, with_timeout};
 use crate::{Problem, Result};
 use channels::Retry;
 use messages::staff::phones;
@@ -24,7 +24,7 @@ const MISCONFIGURED_PAUSE: Duration = Duration::from_secs(5);
 impl Call {
     /// Whether the call is within the line's limit of concurrent calls. It then counts until its end.
     pub(in crate::calls) fn take_slot(&mut self) -> bool {
-        self.slot = self.slot.take().or_else(|| self.board.take_slot());
+        self.slot = self.slot.take().or_else(|| self.shared.take_slot());
         self.slot.is_some()
     }
 
@@ -34,29 +34,29 @@ impl Call {
             return Ok(());
         }
         let Some(number) = self.number_of(&role).await? else { return Ok(()) };
-        let board = Arc::clone(&self.board);
+        let shared = Arc::clone(&self.shared);
         let party = self.dial(&role, &number).await;
         if let Ok(party) = party {
-            board.parties.follow(party, &self.address);
+            shared.parties.follow(party, &self.address);
             if role != Role::Music && std::mem::take(&mut self.is_timed) {
-                board.tier.calls.rang(self.party_states.began.elapsed());
+                shared.tier.calls.rang(self.party_states.started_at.elapsed());
             }
         }
         if let (Role::Phone(agent), Err(Cause::Forbidden | Cause::NoNumber)) = (&role, party) {
-            board.pacer().leave(self.place(&role));
+            shared.dial_rate().leave(self.place(&role));
             // If this cannot be logged, the next call logs it.
-            let _ = self.meanwhile(in_time(board.note_no_phone(agent))).await;
+            let _ = self.meanwhile(with_timeout(shared.note_no_phone(agent))).await;
         }
         self.party_states.add(role, Line { number, ..Line::new(party, offer, Instant::now()) });
         Ok(())
     }
 
     fn place(&self, role: &Role) -> Place {
-        Place { is_music: *role == Role::Music, call_began: self.party_states.began }
+        Place { is_music: *role == Role::Music, call_started_at: self.party_states.started_at }
     }
 
     fn calls_per_second(&self) -> u32 {
-        self.board.touchpoint().settings.calls_per_second.unwrap_or(DEFAULT_CALLS_PER_SECOND)
+        self.shared.touchpoint().settings.calls_per_second.unwrap_or(DEFAULT_CALLS_PER_SECOND)
     }
 
     fn check_turn(&mut self, role: &Role) -> std::result::Result<(), Cause> {
@@ -64,7 +64,10 @@ impl Call {
         if !self.take_slot() {
             return Err(Cause::Delayed(now + PAUSE));
         }
-        self.board.pacer().ask(self.place(role), self.calls_per_second(), now).map_err(Cause::Delayed)?;
+        self.shared
+            .dial_rate()
+            .ask(self.place(role), self.calls_per_second(), now)
+            .map_err(Cause::Delayed)?;
         if self.needs_new_offer(role, now) { Err(Cause::LineUnavailable) } else { Ok(()) }
     }
 
@@ -80,13 +83,14 @@ impl Call {
 
     /// `None` if the customer has gone meanwhile.
     async fn number_of(&mut self, role: &Role) -> Result<Option<String>> {
-        let board = Arc::clone(&self.board);
+        let shared = Arc::clone(&self.shared);
         match role {
             Role::Customer => Ok(Some(self.known.call_state.customer.number.clone())),
-            Role::Music => Ok(Some(board.touchpoint().settings.music.clone())),
+            Role::Music => Ok(Some(shared.touchpoint().settings.music.clone())),
             Role::Phone(agent) => {
-                let phone =
-                    in_time(async { phones::get(&board.tier.store, agent).await.map_err(Problem::from) });
+                let phone = with_timeout(async {
+                    phones::get(&shared.tier.store, agent).await.map_err(Problem::from)
+                });
                 let phone = self.meanwhile(phone).await.transpose()?;
                 Ok(phone.map(|phone| phone.unwrap_or_default().normal))
             }
@@ -95,7 +99,7 @@ impl Call {
 
     async fn dial(&self, role: &Role, number: &str) -> std::result::Result<Party, Cause> {
         let to = Number::new(number).map_err(|_| Cause::NoNumber)?;
-        if *role != Role::Music && !pbx::may_dial(&self.board.touchpoint().settings, number) {
+        if *role != Role::Music && !pbx::may_dial(&self.shared.touchpoint().settings, number) {
             return Err(Cause::Forbidden);
         }
         let customer = &self.known.call_state.customer;
@@ -105,12 +109,12 @@ impl Call {
             }
             Role::Customer | Role::Music => Caller::default(),
         };
-        self.board
-            .pacer()
+        self.shared
+            .dial_rate()
             .take(self.place(role), self.calls_per_second(), Instant::now())
             .map_err(Cause::Delayed)?;
         let ring = Ring { to, shown, with: self.partner_of(role) };
-        self.board.dialer.ring(ring).await.map_err(|refusal| match refusal {
+        self.shared.dialer.ring(ring).await.map_err(|refusal| match refusal {
             voice::Refusal::Forbidden => Cause::Forbidden,
             _ => Cause::Failed,
         })
@@ -138,11 +142,11 @@ impl Call {
             self.is_agents_codec_refused = true;
             return self.party_states.fail(&role, Cause::Delayed(now), now);
         }
-        let refusal = self.board.refusals().judge(&role, &line.number, attempt);
+        let refusal = self.shared.refusals().classify(&role, &line.number, attempt);
         let Some(refusal) = refusal else {
             // A success turns health green, which an agent's phone or the music must not do for the other phones.
-            if role != Role::Music && !self.board.refusals().are_customers_failing() {
-                self.board.log(Entry::outgoing(attempt, None, None));
+            if role != Role::Music && !self.shared.refusals().are_customers_failing() {
+                self.shared.log(Entry::outgoing(attempt, None, None));
             }
             return;
         };
@@ -150,8 +154,8 @@ impl Call {
             let cause = self.handle_refusal(&role, &refusal, now);
             self.party_states.fail(&role, cause, now);
         }
-        let is_news = role != Role::Music && self.shown_statuses.insert(attempt.status);
-        self.board.log(Entry::outgoing(attempt, Some(refusal.fault), is_news.then(|| self.id.clone())));
+        let is_new = role != Role::Music && self.shown_statuses.insert(attempt.status);
+        self.shared.log(Entry::outgoing(attempt, Some(refusal.fault), is_new.then(|| self.id.clone())));
     }
 
     /// Pauses the line if need be, and gives the new state of the refused phone.
@@ -163,17 +167,17 @@ impl Call {
             Culprit::Phone => Cause::Refused,
             Culprit::Unknown if *role == Role::Music => Cause::Refused,
             Culprit::Unknown => {
-                self.board.pacer().pause(pause, now);
+                self.shared.dial_rate().pause(pause, now);
                 let redial_pause = REDIAL_PAUSES.get(line.refusals as usize);
                 line.refusals += 1;
                 redial_pause.map_or(Cause::Refused, |pause| Cause::Delayed(now + *pause))
             }
             Culprit::Line if fault.cause.retry() == Retry::Automatic => {
-                self.board.pacer().pause(pause, now);
+                self.shared.dial_rate().pause(pause, now);
                 Cause::Delayed(now + YIELD_TIME)
             }
             Culprit::Line if is_offered => {
-                self.board.pacer().pause(pause.max(MISCONFIGURED_PAUSE), now);
+                self.shared.dial_rate().pause(pause.max(MISCONFIGURED_PAUSE), now);
                 Cause::Delayed(now)
             }
             // An agent who makes a call learns at once that it cannot be made.

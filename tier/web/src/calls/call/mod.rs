@@ -5,7 +5,7 @@ mod steps;
 
 use super::known_state::KnownState;
 use super::records::{self, Record};
-use super::shared::{Board, PAUSE, in_time};
+use super::shared::{PAUSE, Shared, with_timeout};
 use super::stored_values;
 use crate::Result;
 use messages::ConversationId;
@@ -16,14 +16,14 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 use tokio::sync::mpsc::{self, UnboundedReceiver, UnboundedSender};
 use tokio_util::task::task_tracker::TaskTrackerToken;
-use voice::decision::{self, Ending, Moment, PartyStates, Role, Side, Step, View};
+use voice::decision::{self, CallSnapshot, Context, Ending, PartyStates, Role, Side, Step};
 use voice::{Arrival, Event, Party, Reason};
 
 /// The state is read this often even without a signal, because signals are lost when the store fails.
-const UNPROMPTED: Duration = Duration::from_secs(5);
+const POLL_EVERY: Duration = Duration::from_secs(5);
 
 pub(super) struct Call {
-    board: Arc<Board>,
+    shared: Arc<Shared>,
     id: ConversationId,
     party_states: PartyStates,
     events: UnboundedReceiver<Event>,
@@ -33,7 +33,7 @@ pub(super) struct Call {
     /// The time of the next reading without a signal.
     read_at: Instant,
     /// After a failure, the store and the cluster are left alone until then.
-    calm_until: Instant,
+    retry_at: Instant,
     reported: Progress,
     /// Whether to measure the time until a phone rings: only for an incoming call that has not had to queue.
     is_timed: bool,
@@ -48,21 +48,21 @@ pub(super) struct Call {
 }
 
 impl Call {
-    pub(super) fn new(board: &Arc<Board>, caller: Option<Party>) -> Self {
+    pub(super) fn new(shared: &Arc<Shared>, caller: Option<Party>) -> Self {
         let (address, events) = mpsc::unbounded_channel();
         if let Some(caller) = caller {
-            board.parties.follow(caller, &address);
+            shared.parties.follow(caller, &address);
         }
         let now = Instant::now();
         Self {
-            board: Arc::clone(board),
+            shared: Arc::clone(shared),
             id: ConversationId::default(),
             party_states: PartyStates::new(caller, now),
             events,
             address,
             known: KnownState::default(),
             read_at: now,
-            calm_until: now,
+            retry_at: now,
             reported: Progress::Waiting,
             is_timed: caller.is_some(),
             slot: None,
@@ -75,7 +75,7 @@ impl Call {
     /// Runs a call from the PBX.
     pub(super) async fn answer(self, arrival: Arrival) {
         let caller = arrival.party;
-        match records::arrive(&self.board, arrival).await {
+        match records::arrive(&self.shared, arrival).await {
             Ok(conversation) => self.run(conversation.id, &conversation.thread).await,
             Err(problem) if problem.reason == "CONTACT_BLOCKED" => {
                 self.refuse(caller, Reason::Declined).await
@@ -88,36 +88,36 @@ impl Call {
     }
 
     pub(super) async fn refuse(self, caller: Party, reason: Reason) {
-        self.board.dialer.hang_up(caller, reason).await;
-        self.board.tier.calls.refused(reason);
+        self.shared.dialer.hang_up(caller, reason).await;
+        self.shared.tier.calls.refused(reason);
     }
 
     /// Runs a call that the switchboard holds, until its end is stored.
     pub(super) async fn run(mut self, id: ConversationId, thread: &str) {
         self.id = id;
-        let board = Arc::clone(&self.board);
-        let signals = board.tier.store.subscribe(Topic::Thread(thread));
-        let ending = board.closing.run_until_cancelled(self.steer(signals)).await;
-        let at = board.tier.store.now();
+        let shared = Arc::clone(&self.shared);
+        let signals = shared.tier.store.subscribe(Topic::Thread(thread));
+        let ending = shared.closing.run_until_cancelled(self.control(signals)).await;
+        let at = shared.tier.store.now();
         let keeps_sound = ending.is_none() && self.party_states.talker().is_some();
         let ending = ending.unwrap_or(Ending::Here(decision::Outcome::Interrupted, Side::System));
         for (role, line) in self.party_states.lines() {
             let is_kept =
                 keeps_sound && (role == Role::Customer || self.party_states.joined.as_ref() == Some(&role));
             if let (Ok(party), false) = (line.party, is_kept) {
-                board.dialer.hang_up(party, self.reason(&ending)).await;
+                shared.dialer.hang_up(party, self.reason(&ending)).await;
             }
         }
         self.events.close();
         self.slot = None;
         let talker = self.party_states.phones.iter().find(|(_, line)| line.was_joined);
-        let record = Record { board: &board, id: &self.id };
-        record.settle(&self.known, &ending, talker.map(|(agent, _)| agent.as_str()), at).await;
+        let record = Record { shared: &shared, id: &self.id };
+        record.finish(&self.known, &ending, talker.map(|(agent, _)| agent.as_str()), at).await;
         if self.saved_parties != Some(Vec::new()) {
             // If this fails, the next switchboard sends a needless BYE.
-            let _ = in_time(record.save_dialogs(&[])).await;
+            let _ = with_timeout(record.save_dialogs(&[])).await;
         }
-        board.tier.calls.ended(self.known.call_state.call.direction, self.outcome(&ending));
+        shared.tier.calls.ended(self.known.call_state.call.direction, self.outcome(&ending));
     }
 
     /// `None` for a callback that continues.
@@ -142,7 +142,7 @@ impl Call {
         }
     }
 
-    async fn steer(&mut self, mut signals: Subscription) -> Ending {
+    async fn control(&mut self, mut signals: Subscription) -> Ending {
         signals.changed().await;
         loop {
             while let Ok(event) = self.events.try_recv() {
@@ -152,14 +152,14 @@ impl Call {
                 self.read().await;
             }
             let now = Instant::now();
-            let (view, is_calm) = (self.known.view(&self.board), now >= self.calm_until);
-            let view = View { may_tell: view.may_tell && is_calm, ..view };
-            let moment = Moment { view: &view, party_states: &self.party_states, now };
-            let step = moment.next();
-            let progress = stored_values::progress(moment.progress());
+            let (context, may_retry) = (self.known.context(&self.shared), now >= self.retry_at);
+            let context = Context { may_send_commands: context.may_send_commands && may_retry, ..context };
+            let snapshot = CallSnapshot { context: &context, party_states: &self.party_states, now };
+            let step = snapshot.next();
+            let progress = stored_values::progress(snapshot.progress());
             let done = match step {
                 Some(Step::Finish(ending)) => return ending,
-                Some(Step::Ring { role: Role::Phone(_), .. }) | None if !is_calm => {
+                Some(Step::Ring { role: Role::Phone(_), .. }) | None if !may_retry => {
                     self.wait(&mut signals).await
                 }
                 Some(step) => self.take(step).await,
@@ -169,7 +169,7 @@ impl Call {
             };
             if let Err(problem) = done {
                 tracing::debug!(conversation = %self.id, %problem, "a call's step has failed");
-                self.calm_until = Instant::now() + PAUSE;
+                self.retry_at = Instant::now() + PAUSE;
             }
         }
     }
@@ -211,10 +211,10 @@ impl Call {
     }
 
     async fn read(&mut self) {
-        let (board, id) = (Arc::clone(&self.board), self.id.clone());
-        let began = Instant::now();
-        self.read_at = began + UNPROMPTED;
-        let Some(known) = self.meanwhile(self.known.clone().read_again(&board, &id)).await else {
+        let (shared, id) = (Arc::clone(&self.shared), self.id.clone());
+        let started_at = Instant::now();
+        self.read_at = started_at + POLL_EVERY;
+        let Some(known) = self.meanwhile(self.known.clone().read_again(&shared, &id)).await else {
             return;
         };
         if !(known.has_store && known.has_cluster) {
@@ -229,20 +229,20 @@ impl Call {
     }
 
     async fn save_parties(&mut self) -> Result {
-        let board = Arc::clone(&self.board);
+        let shared = Arc::clone(&self.shared);
         let id = self.id.clone();
-        let record = Record { board: &board, id: &id };
+        let record = Record { shared: &shared, id: &id };
         let parties = self.party_states.waiting_parties();
         self.saved_parties = None;
-        let saved = self.meanwhile(in_time(record.save_dialogs(&parties))).await.transpose()?;
+        let saved = self.meanwhile(with_timeout(record.save_dialogs(&parties))).await.transpose()?;
         self.saved_parties = saved.map(|()| parties);
         Ok(())
     }
 
     async fn report(&mut self, progress: Progress) -> Result {
-        let (board, id, former) = (Arc::clone(&self.board), self.id.clone(), self.reported.clone());
-        let record = Record { board: &board, id: &id };
-        self.meanwhile(in_time(record.report(&former, progress.clone()))).await.transpose()?;
+        let (shared, id, former) = (Arc::clone(&self.shared), self.id.clone(), self.reported.clone());
+        let record = Record { shared: &shared, id: &id };
+        self.meanwhile(with_timeout(record.report(&former, progress.clone()))).await.transpose()?;
         self.reported = progress;
         Ok(())
     }

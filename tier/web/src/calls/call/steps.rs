@@ -3,11 +3,11 @@
 use super::Call;
 use crate::Result;
 use crate::calls::log::Entry;
-use crate::calls::routing::Routed;
+use crate::calls::routing::RoutedCall;
 use crate::calls::shared::PAUSE;
 use std::sync::Arc;
 use std::time::Instant;
-use voice::decision::{Cause, Role, Step, Word};
+use voice::decision::{AgentCommand, Cause, Role, Step};
 use voice::{Reason, Refusal};
 
 impl Call {
@@ -22,7 +22,7 @@ impl Call {
             }
             Step::Join(role) => self.join(role).await,
             Step::Park => self.park().await,
-            Step::Tell { agent, word } => self.tell(agent, &word).await?,
+            Step::Command { agent, command } => self.send_command(agent, &command).await?,
             Step::Requeue(queue) => self.requeue(&queue).await?,
             Step::Finish(_) => {}
         }
@@ -31,7 +31,7 @@ impl Call {
 
     async fn hang_up(&mut self, role: &Role, cause: Cause) {
         if let Some(party) = self.party_states.party(role) {
-            self.board.dialer.hang_up(party, Reason::Unavailable).await;
+            self.shared.dialer.hang_up(party, Reason::Unavailable).await;
         }
         self.party_states.fail(role, cause, Instant::now());
     }
@@ -42,12 +42,12 @@ impl Call {
         else {
             return;
         };
-        let dialer = Arc::clone(&self.board.dialer);
+        let dialer = Arc::clone(&self.shared.dialer);
         let was_answered = self.party_states.is_customer_answered();
         let joined = self.meanwhile(dialer.join(customer, other)).await.unwrap_or(Err(Refusal::Gone));
         let Err(refusal) = joined else { return self.party_states.join(role, Instant::now()) };
-        if refusal == Refusal::NoSound {
-            self.board.log(Entry::failure(channels::Cause::NoCommonCodec.with(refusal)));
+        if refusal == Refusal::NoCommonCodec {
+            self.shared.log(Entry::failure(channels::Cause::NoCommonCodec.with(refusal)));
         }
         if refusal == Refusal::Gone {
             // An event tells which of the two it is.
@@ -67,7 +67,7 @@ impl Call {
 
     async fn park(&mut self) {
         let Some(customer) = self.party_states.party(&Role::Customer) else { return };
-        let dialer = Arc::clone(&self.board.dialer);
+        let dialer = Arc::clone(&self.shared.dialer);
         if let Some(Err(refusal)) = self.meanwhile(dialer.park(customer)).await {
             tracing::debug!(conversation = %self.id, %refusal, "a phone was not parked");
         }
@@ -75,30 +75,36 @@ impl Call {
     }
 
     async fn requeue(&mut self, queue: &str) -> Result {
-        let board = Arc::clone(&self.board);
+        let shared = Arc::clone(&self.shared);
         let id = self.known.call_state.routing.clone();
-        let routed =
-            Routed { tier: &board.tier, account: &board.touchpoint().touchpoint_config.account, id: &id };
+        let routed = RoutedCall {
+            tier: &shared.tier,
+            account: &shared.touchpoint().touchpoint_config.account,
+            id: &id,
+        };
         let outcome = self.meanwhile(routed.requeue(queue)).await.unwrap_or(Ok(()));
         self.read_at = Instant::now();
         self.known.is_requeue_refused = outcome.as_ref().is_err_and(|problem| !problem.is_passing());
         outcome
     }
 
-    async fn tell(&mut self, agent: String, word: &Word) -> Result {
-        let (board, id) = (Arc::clone(&self.board), self.known.call_state.routing.clone());
-        let routed =
-            Routed { tier: &board.tier, account: &board.touchpoint().touchpoint_config.account, id: &id };
-        let told = self.meanwhile(routed.tell(&agent, word)).await;
+    async fn send_command(&mut self, agent: String, command: &AgentCommand) -> Result {
+        let (shared, id) = (Arc::clone(&self.shared), self.known.call_state.routing.clone());
+        let routed = RoutedCall {
+            tier: &shared.tier,
+            account: &shared.touchpoint().touchpoint_config.account,
+            id: &id,
+        };
+        let result = self.meanwhile(routed.send_command(&agent, command)).await;
         self.read_at = Instant::now();
-        match (told, word) {
+        match (result, command) {
             // The desk has accepted at the same moment.
-            (Some(Err(problem)), Word::Accept { .. })
+            (Some(Err(problem)), AgentCommand::Accept { .. })
                 if matches!(&*problem.reason, "WRONG_STATE" | "OFFER_OVER") => {}
-            (Some(Err(problem)), Word::GiveBack { .. }) if !problem.is_passing() => {
+            (Some(Err(problem)), AgentCommand::GiveBack { .. }) if !problem.is_passing() => {
                 self.known.stuck_with = Some(agent);
             }
-            (told, _) => told.unwrap_or(Ok(()))?,
+            (result, _) => result.unwrap_or(Ok(()))?,
         }
         Ok(())
     }

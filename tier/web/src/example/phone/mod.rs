@@ -23,7 +23,7 @@ use messages::touchpoints::touchpoint_configs::{self, Change};
 use provider::PROVIDER_PATH;
 use webhooks::{File, Update};
 
-const ACTS: Rate = Rate(120, "messages");
+const ACTIONS: Rate = Rate(120, "messages");
 const TEXT_MAX: usize = 1_600;
 
 requests! {
@@ -74,7 +74,7 @@ pub(super) async fn act(mut request: Request) -> Result<Response> {
     request.check_origin()?;
     let SimulatedUse { channel, act } = request.read(FILE_BODY_MAX).await?;
     if let Some(act) = act {
-        request.tier.limiter.take(ACTS, PROVIDER_PATH)?;
+        request.tier.limiter.take(ACTIONS, PROVIDER_PATH)?;
         let update = match &act {
             SimulatedAct::Text(text) => {
                 limits::length("message", text, TEXT_MAX)?;

@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 use std::sync::{LazyLock, Mutex, PoisonError};
 
 /// The responses that do not depend on a request, by the last part of its path. A saved profile replaces its own.
-static ANSWERS: LazyLock<Mutex<Value>> = LazyLock::new(|| {
+static RESPONSES: LazyLock<Mutex<Value>> = LazyLock::new(|| {
     Mutex::new(serde_json::from_str(include_str!("answers.json")).expect("a test reads them"))
 });
 pub(super) const PROVIDER_PATH: &str = "/try/provider";
@@ -21,7 +21,7 @@ const PARTS_HEAD_BYTES: usize = 4 << 10;
 const PROFILE: &str = "whatsapp_business_profile";
 
 fn fixed(name: &str) -> Value {
-    let answers = ANSWERS.lock().unwrap_or_else(PoisonError::into_inner);
+    let answers = RESPONSES.lock().unwrap_or_else(PoisonError::into_inner);
     answers.get(name).unwrap_or(&answers["other"]).clone()
 }
 
@@ -49,7 +49,7 @@ pub(crate) async fn api(Path(path): Path<String>, mut request: Request) -> Resul
         "messages" => messenger(tier, &sent, &body).await?,
         "media" => json!({ "id": file_name(&body) }),
         PROFILE => {
-            let mut answers = ANSWERS.lock().unwrap_or_else(PoisonError::into_inner);
+            let mut answers = RESPONSES.lock().unwrap_or_else(PoisonError::into_inner);
             for (field, value) in sent.as_object().into_iter().flatten() {
                 answers[PROFILE]["data"][0][field] = value.clone();
             }

@@ -16,7 +16,7 @@ pub(in crate::imports) struct Record {
     pub(in crate::imports) line: u32,
     /// Those that are not empty, in known columns.
     cells: Vec<(Column, String)>,
-    fault: Option<Problem>,
+    error: Option<Problem>,
 }
 
 impl Record {
@@ -29,11 +29,11 @@ impl Record {
         columns: &[Option<Column>],
     ) -> Self {
         // In Windows-1252 no word ends with the first half of a UTF-8 letter.
-        let ends_within_letter =
+        let ends_within_character =
             matches!(row.cells().next_back().and_then(|cell| cell.last()), Some(0xc2 | 0xc3));
-        let mut fault = if texts.len() > columns.len() {
+        let mut error = if texts.len() > columns.len() {
             Some(errors::surplus_cells(texts.len(), columns.len()))
-        } else if !row.is_ended && (row.cells().len() < columns.len() || ends_within_letter) {
+        } else if !row.is_ended && (row.cells().len() < columns.len() || ends_within_character) {
             Some(errors::cut_off())
         } else {
             None
@@ -42,11 +42,11 @@ impl Record {
         for ((column, text), bytes) in columns.iter().zip(texts).zip(row.cells()) {
             let Some(column) = column else { continue };
             if cell::is_garbled(bytes) {
-                fault.get_or_insert_with(|| errors::garbled(&text));
+                error.get_or_insert_with(|| errors::garbled(&text));
             } else if text.starts_with("#####") && text.bytes().all(|byte| byte == b'#')
                 || ERRORS.contains(&text.as_str())
             {
-                fault.get_or_insert_with(|| errors::failed_formula(&text));
+                error.get_or_insert_with(|| errors::failed_formula(&text));
             }
             let is_free_text = kind == Kind::Templates || matches!(column, Column::Field(_));
             let is_absent = text.is_empty() || !is_free_text && NULLS.contains(&text.as_str());
@@ -54,12 +54,12 @@ impl Record {
                 cells.push((column.clone(), text));
             }
         }
-        Self { line, cells, fault }
+        Self { line, cells, error }
     }
 
     /// Refuses a row whose cells cannot be trusted.
     pub(in crate::imports) fn check(&self) -> Result {
-        self.fault.clone().map_or(Ok(()), Err)
+        self.error.clone().map_or(Ok(()), Err)
     }
 
     /// The cells of all columns of this kind.

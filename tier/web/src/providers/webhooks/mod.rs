@@ -30,7 +30,7 @@ const LOGGED_EVERY: Duration = Duration::from_secs(1);
 pub(crate) async fn receive(Path(key): Path<String>, request: Request) -> Result<Response> {
     match registry::named(&key).and_then(|connector| Some((connector, connector.hook?.shared?))) {
         Some((connector, shared)) if request.head.method == Method::GET => {
-            shake_hands(&request, connector, shared).await
+            reply_to_handshake(&request, connector, shared).await
         }
         Some((connector, shared)) => receive_shared(request, connector, shared).await,
         None => receive_own(request, &key).await,
@@ -79,7 +79,11 @@ async fn by_address(tier: &Tier, channel: Channel, address: &str) -> Result<Opti
     }
 }
 
-async fn shake_hands(request: &Request, connector: &Connector, shared: SharedHook) -> Result<Response> {
+async fn reply_to_handshake(
+    request: &Request,
+    connector: &Connector,
+    shared: SharedHook,
+) -> Result<Response> {
     let Handshake { key, challenge } = (shared.handshake)(request.head.uri.query().unwrap_or_default());
     let touchpoint_config =
         touchpoint_configs::by_public_key(&request.tier.store, &limits::name("token", &key)?).await?;

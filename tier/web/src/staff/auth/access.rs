@@ -61,7 +61,7 @@ impl Caller {
     }
 
     /// The same session with the current rights and settings.
-    pub(crate) async fn anew(&self) -> Result<Self> {
+    pub(crate) async fn reload(&self) -> Result<Self> {
         Self::load(Arc::clone(&self.tier), self.session.clone(), &self.domain.id).await
     }
 

@@ -7,7 +7,7 @@ use crate::people::mails::{self, Mail};
 use crate::problem::Refusal;
 use crate::staff::Caller;
 use crate::staff::people::bulk::{has_no_sign_in, look_up};
-use crate::staff::people::person::Somebody;
+use crate::staff::people::person::UserOrAgent;
 use crate::{Problem, Result, Tier};
 use futures::future::join_all;
 use messages::accounts::audit;
@@ -80,21 +80,21 @@ async fn give_links(
     trigger_event: TriggerEvent,
 ) -> Result<Vec<GivenLink>> {
     let mut givings = Vec::new();
-    for somebody in look_up(caller, &request.people, RECIPIENTS_MAX).await? {
-        givings.push(give_link(caller, somebody, trigger_event, request.language));
+    for user_or_agent in look_up(caller, &request.people, RECIPIENTS_MAX).await? {
+        givings.push(give_link(caller, user_or_agent, trigger_event, request.language));
     }
     join_all(givings).await.into_iter().filter_map(Result::transpose).collect()
 }
 
 async fn give_link(
     caller: &Caller,
-    somebody: Somebody,
+    user_or_agent: UserOrAgent,
     trigger_event: TriggerEvent,
     usual: Language,
 ) -> Result<Option<GivenLink>> {
     let tier = &caller.tier;
-    let mut given = GivenLink { name: somebody.name().to_owned(), ..GivenLink::default() };
-    let Somebody::User(user) = somebody else {
+    let mut given = GivenLink { name: user_or_agent.name().to_owned(), ..GivenLink::default() };
+    let UserOrAgent::User(user) = user_or_agent else {
         return Ok(Some(GivenLink { refusal: Some(has_no_sign_in().refusal()), ..given }));
     };
     given.email.clone_from(&user.email);
@@ -173,5 +173,5 @@ pub(crate) async fn choose(request: &Request, given: NewPassword) -> Result<SetC
     password_links::spend(&tx, &given.link).await?;
     users::set_password(&tx, &user.id, &hash).await?;
     sessions::end_others(&mut tx, &user.id, "").await?;
-    sign_in::begin_session(request, tx, &user, if is_invited { Way::Invitation } else { Way::Reset }).await
+    sign_in::start_session(request, tx, &user, if is_invited { Way::Invitation } else { Way::Reset }).await
 }

@@ -81,7 +81,7 @@ pub(crate) async fn page(request: Request) -> Response {
     Page { module: "shell/sign-in.js", styles: &["shell", "tables"], data, ancestors: "" }.render(&request)
 }
 
-pub(crate) async fn call(Path(way): Path<String>, mut request: Request) -> Result<Response> {
+pub(crate) async fn handle(Path(way): Path<String>, mut request: Request) -> Result<Response> {
     request.check_origin()?;
     request.tier.limiter.take(PER_CLIENT, &request.client())?;
     let input = request.input(BODY_MAX).await?;
@@ -93,7 +93,7 @@ pub(crate) async fn call(Path(way): Path<String>, mut request: Request) -> Resul
         "new-password" => passwords::choose(&request, input.read()?).await?,
         "setup" => {
             let user = set_up(&request, input.read()?).await?;
-            begin_session(&request, tier.store.begin().await?, &user, Way::Link).await?
+            start_session(&request, tier.store.begin().await?, &user, Way::Link).await?
         }
         "link" => {
             let Link { link } = input.read()?;
@@ -117,7 +117,7 @@ pub(crate) fn language(request: &Request) -> Language {
 }
 
 /// Commits a new session together with its entry in the audit log.
-pub(crate) async fn begin_session(request: &Request, tx: Tx, user: &User, way: Way) -> Result<SetCookie> {
+pub(crate) async fn start_session(request: &Request, tx: Tx, user: &User, way: Way) -> Result<SetCookie> {
     if user.disabled {
         let problem =
             Problem::new(Code::Unauthenticated, DISABLED, "this user is disabled: ask an administrator");
@@ -161,7 +161,7 @@ async fn by_password(request: &Request, given: Credentials) -> Result<SetCookie>
         Problem::new(Code::Unauthenticated, "WRONG_PASSWORD", "the e-mail address or the password is wrong");
     match user {
         Some(user) if verified.as_ref() == Some(&user.id) => {
-            begin_session(request, tx, &user, Way::Password).await
+            start_session(request, tx, &user, Way::Password).await
         }
         Some(user) => Err(refuse(request, tx, &user, Way::Password, wrong).await),
         None => {
@@ -174,7 +174,7 @@ async fn by_password(request: &Request, given: Credentials) -> Result<SetCookie>
 async fn by_link(request: &Request, user: &User, secret: &str) -> Result<SetCookie> {
     let tx = request.tier.store.begin().await?;
     match sessions::use_link(&tx, secret).await {
-        Ok(()) => begin_session(request, tx, user, Way::Link).await,
+        Ok(()) => start_session(request, tx, user, Way::Link).await,
         Err(spent @ messages::Error::Invalid(_)) => {
             Err(refuse(request, tx, user, Way::Link, spent.into()).await)
         }

@@ -63,7 +63,7 @@ pub(crate) async fn start(caller: &Caller, request: StartCall) -> Result<Id<Conv
     let line = Line::chosen(caller, &touchpoint).await?;
     let number = line.number(caller, &typed, &root, former.as_ref()).await?;
     line.check_phone(caller).await?;
-    line.check_exchange(caller).await?;
+    line.check_pbx(caller).await?;
     line.check_room(caller).await?;
 
     let mut tx = store.begin().await?;

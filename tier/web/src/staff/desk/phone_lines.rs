@@ -100,7 +100,7 @@ impl Line {
         Ok(())
     }
 
-    pub(crate) async fn check_exchange(&self, caller: &Caller) -> Result {
+    pub(crate) async fn check_pbx(&self, caller: &Caller) -> Result {
         let all = health::list(caller.store(), &self.touchpoint_config.domain).await?;
         let mut own = all.iter().filter(|health| health.touchpoint == self.touchpoint_config.touchpoint);
         if own.any(|health| health.direction == health::Direction::In && !health.cause.is_empty()) {

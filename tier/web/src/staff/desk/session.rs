@@ -43,7 +43,7 @@ answers! {
 }
 
 #[derive(serde::Serialize)]
-pub(crate) struct DeskNews {
+pub(crate) struct DeskUpdate {
     /// `here`, `connecting`, or the reason why the window has no desk.
     status: String,
     #[serde(flatten)]
@@ -110,9 +110,9 @@ impl Desk {
     }
 
     /// The whole state of the desk, for the page.
-    pub(crate) async fn show(&self, caller: &Caller) -> Result<DeskNews> {
+    pub(crate) async fn show(&self, caller: &Caller) -> Result<DeskUpdate> {
         let state = match self {
-            Self::Off(reason) => return Ok(DeskNews { status: reason.clone(), view: None }),
+            Self::Off(reason) => return Ok(DeskUpdate { status: reason.clone(), view: None }),
             Self::Here { session, .. } => session.state.borrow().clone(),
         };
         let mut offers = Vec::new();
@@ -147,7 +147,7 @@ impl Desk {
         let work = conversation_lists::work(caller.store(), caller.agent()).await?;
         let status = if state.connected { "here" } else { "connecting" };
         let view = DeskView { epoch: state.epoch, presence: state.presence, offers, work };
-        Ok(DeskNews { status: status.to_owned(), view: Some(view) })
+        Ok(DeskUpdate { status: status.to_owned(), view: Some(view) })
     }
 }
 

@@ -2,11 +2,11 @@
 //!
 //! Any failure closes the socket, and the page resumes from the numbers that it has.
 
-use super::session::{Desk, DeskNews};
-use super::staggered_signal::{Pace, Paced};
+use super::session::{Desk, DeskUpdate};
+use super::staggered_signal::{Pace, StaggeredSignal};
 use crate::api::answers;
 use crate::http::Request;
-use crate::http::socket::{self, Heard, Socket, Throttle};
+use crate::http::socket::{self, Socket, SocketEvent, Throttle};
 use crate::problem::Refusal;
 use crate::staff::settings::audit;
 use crate::staff::{Caller, Directory};
@@ -50,7 +50,7 @@ const OWN_DIRECTORIES: Pace = Pace { per_window: Duration::ZERO, pause_min: WORK
 /// A message of the page.
 #[derive(Deserialize)]
 #[serde(tag = "type", rename_all = "lowercase")]
-enum Order {
+enum ClientMessage {
     /// The page's script is running, so its tab is not asleep.
     Awake,
     /// The user has used the keyboard or the mouse.
@@ -92,13 +92,13 @@ enum Order {
 /// A message to the page.
 #[derive(Serialize)]
 #[serde(tag = "type", rename_all = "lowercase")]
-enum News {
+enum ServerMessage {
     /// A hint to read the inbox again.
     Inbox,
     Directory {
         directory: Box<Directory>,
     },
-    Desk(DeskNews),
+    Desk(DeskUpdate),
     Mentions {
         unseen: usize,
     },
@@ -177,9 +177,9 @@ async fn serve(mut socket: Socket, caller: Result<Caller>) {
     window.socket.close(outcome).await;
 }
 
-fn follow_directory(caller: &Caller) -> Paced {
+fn follow_directory(caller: &Caller) -> StaggeredSignal {
     let pace = if caller.user.role == Role::Administrator { OWN_DIRECTORIES } else { DIRECTORIES };
-    Paced::new(caller.store().subscribe(Topic::Directory(&caller.domain.id)), pace)
+    StaggeredSignal::new(caller.store().subscribe(Topic::Directory(&caller.domain.id)), pace)
 }
 
 struct Watch {
@@ -199,7 +199,7 @@ struct Watch {
 }
 
 /// What has happened in a watched conversation.
-enum Stir {
+enum WatchEvent {
     Changed,
     Typing,
 }
@@ -207,7 +207,7 @@ enum Stir {
 struct Window {
     socket: Socket,
     caller: Caller,
-    directory: Paced,
+    directory: StaggeredSignal,
     desk: Desk,
     watches: Vec<Watch>,
     active: bool,
@@ -226,7 +226,7 @@ impl Window {
         let (store, domain) = (self.caller.store(), &self.caller.domain.id);
         let mut user = store.subscribe(Topic::User(&self.caller.user.id));
         let mut work = store.subscribe(Topic::Work(self.caller.agent())).at_most_every(WORK_PAUSE);
-        let mut inbox = Paced::new(store.subscribe(Topic::Inbox(domain)), HINTS);
+        let mut inbox = StaggeredSignal::new(store.subscribe(Topic::Inbox(domain)), HINTS);
         let mut mentions = store.subscribe(Topic::Mentions(&self.caller.user.id));
         self.show_directory().boxed().await?;
         loop {
@@ -241,17 +241,17 @@ impl Window {
             let step = tokio::select! {
                 // A message goes ahead of the lists that it changes.
                 biased;
-                heard = self.socket.hear() => self.hear(heard?).boxed(),
+                socket_event = self.socket.receive() => self.receive(socket_event?).boxed(),
                 ended = self.desk.changed() => self.show_desk(ended).boxed(),
                 _ = user.changed() => self.review().boxed(),
-                (index, stir) = next_stir(&mut self.watches) => match stir {
-                    Stir::Changed => self.show_thread(index).boxed(),
-                    Stir::Typing if self.watches[index].open_thread.is_none() => continue,
-                    Stir::Typing => self.socket.send(News::Typing { tag: self.watches[index].tag }).boxed(),
+                (index, watch_event) = next_watch_event(&mut self.watches) => match watch_event {
+                    WatchEvent::Changed => self.show_thread(index).boxed(),
+                    WatchEvent::Typing if self.watches[index].open_thread.is_none() => continue,
+                    WatchEvent::Typing => self.socket.send(ServerMessage::Typing { tag: self.watches[index].tag }).boxed(),
                 },
                 _ = mentions.changed() => self.show_mentions().boxed(),
                 _ = work_changed => self.show_desk(None).boxed(),
-                _ = inbox.changed(windows()) => self.socket.send(News::Inbox).boxed(),
+                _ = inbox.changed(windows()) => self.socket.send(ServerMessage::Inbox).boxed(),
                 signalled = self.directory.changed(windows()) => {
                     if signalled { self.show_directory().boxed() } else { continue }
                 }
@@ -260,11 +260,11 @@ impl Window {
         }
     }
 
-    async fn hear(&mut self, heard: Heard) -> Result {
-        let input = match heard {
-            Heard::Message(input) => input,
-            Heard::Silence => return self.ping().await,
-            Heard::Pong => {
+    async fn receive(&mut self, socket_event: SocketEvent) -> Result {
+        let input = match socket_event {
+            SocketEvent::Message(input) => input,
+            SocketEvent::Silence => return self.ping().await,
+            SocketEvent::Pong => {
                 if self.unanswered.is_none() {
                     self.desk.beat(std::mem::take(&mut self.active));
                 }
@@ -272,25 +272,25 @@ impl Window {
             }
         };
         match input.read()? {
-            Order::Awake => {
+            ClientMessage::Awake => {
                 self.unanswered = Some(0);
                 self.desk.beat(std::mem::take(&mut self.active));
             }
-            Order::Active => self.active = true,
-            Order::Desk { window, force } => {
+            ClientMessage::Active => self.active = true,
+            ClientMessage::Desk { window, force } => {
                 self.desk = Desk::claim(&self.caller, &window, force).await?;
                 self.show_desk(None).await?;
             }
-            Order::Watch { tag, conversation, after, change } => {
+            ClientMessage::Watch { tag, conversation, after, change } => {
                 self.watch(tag, conversation, after, change).await?
             }
-            Order::Unwatch { tag } => self.watches.retain(|watch| watch.tag != tag),
-            Order::Seen { conversation, number } => {
+            ClientMessage::Unwatch { tag } => self.watches.retain(|watch| watch.tag != tag),
+            ClientMessage::Seen { conversation, number } => {
                 let mut tx = self.caller.store().begin().await?;
                 agent_actions::see(&mut tx, &conversation, self.caller.require_agent()?, number).await?;
                 tx.commit().await?;
             }
-            Order::Typing { conversation } => {
+            ClientMessage::Typing { conversation } => {
                 let watch =
                     self.watches.iter().find(|watch| watch.conversation == conversation && watch.is_owned);
                 if let Some(thread) = watch.and_then(|watch| watch.open_thread.as_ref())
@@ -299,7 +299,7 @@ impl Window {
                     self.caller.store().signal(Topic::AgentTypes(thread));
                 }
             }
-            Order::Unknown => {}
+            ClientMessage::Unknown => {}
         }
         Ok(())
     }
@@ -313,7 +313,7 @@ impl Window {
     }
 
     async fn renew_rights(&mut self) -> Result {
-        let renewed = self.caller.anew().await?;
+        let renewed = self.caller.reload().await?;
         if renewed.agent() != self.caller.agent() || renewed.user.role != self.caller.user.role {
             return Err(Problem::unavailable("the user's rights have changed"));
         }
@@ -322,7 +322,7 @@ impl Window {
     }
 
     /// The domain's settings decide which texts a window gets, so those do not wait for the directory's round.
-    async fn heed_settings(&mut self) -> Result {
+    async fn apply_settings(&mut self) -> Result {
         if self.directory.is_pending() { self.renew_rights().await } else { Ok(()) }
     }
 
@@ -338,14 +338,14 @@ impl Window {
         self.renew_rights().await?;
         let directory = Box::new(crate::staff::directory(&self.caller).await?);
         self.phone.clone_from(&directory.phone);
-        self.socket.send(News::Directory { directory }).await
+        self.socket.send(ServerMessage::Directory { directory }).await
     }
 
     async fn show_mentions(&mut self) -> Result {
         let Caller { domain, user, .. } = &self.caller;
         let unseen =
             messages::conversations::mentions::unseen(self.caller.store(), &domain.id, &user.id).await?;
-        self.socket.send(News::Mentions { unseen }).await
+        self.socket.send(ServerMessage::Mentions { unseen }).await
     }
 
     async fn show_desk(&mut self, ended: Option<String>) -> Result {
@@ -353,8 +353,8 @@ impl Window {
             self.desk.review().await?;
             self.desk.release(&self.caller, reason).await?;
         }
-        self.heed_settings().await?;
-        self.socket.send(News::Desk(self.desk.show(&self.caller).await?)).await
+        self.apply_settings().await?;
+        self.socket.send(ServerMessage::Desk(self.desk.show(&self.caller).await?)).await
     }
 
     async fn watch(&mut self, tag: i64, conversation: ConversationId, after: i64, change: i64) -> Result {
@@ -382,7 +382,7 @@ impl Window {
 
     /// A watch outlives a refusal: the conversation may come back.
     async fn show_thread(&mut self, index: usize) -> Result {
-        self.heed_settings().await?;
+        self.apply_settings().await?;
         let watch = &mut self.watches[index];
         let tag = watch.tag;
         let (news, span) = match watch.read(&self.caller).await {
@@ -392,11 +392,11 @@ impl Window {
                 if is_unread && watch.is_owned && self.work_from + WORK_PAUSE < Instant::now() {
                     self.work_from = Instant::now() + WORK_PAUSE;
                 }
-                (News::Thread { tag, view: Some(view), problem: None }, span)
+                (ServerMessage::Thread { tag, view: Some(view), problem: None }, span)
             }
             Err(problem) if problem.code == tonic::Code::Unavailable => return Err(problem),
             Err(problem) => {
-                (News::Thread { tag, view: None, problem: Some(problem.refusal()) }, Span::none())
+                (ServerMessage::Thread { tag, view: None, problem: Some(problem.refusal()) }, Span::none())
             }
         };
         self.socket.send(news).instrument(span).await
@@ -404,12 +404,12 @@ impl Window {
 }
 
 impl Watch {
-    async fn stir(&mut self) -> Stir {
+    async fn watch_event(&mut self) -> WatchEvent {
         tokio::select! {
             // A typing indicator is older than a message that arrives with it.
             biased;
-            () = self.customer_types.next() => Stir::Typing,
-            _ = self.changes.changed() => Stir::Changed,
+            () = self.customer_types.next() => WatchEvent::Typing,
+            _ = self.changes.changed() => WatchEvent::Changed,
         }
     }
 
@@ -469,11 +469,11 @@ impl Watch {
 }
 
 /// Waits for an event in any watched conversation, and returns it with that one's index. Safe to cancel.
-async fn next_stir(watches: &mut [Watch]) -> (usize, Stir) {
+async fn next_watch_event(watches: &mut [Watch]) -> (usize, WatchEvent) {
     if watches.is_empty() {
         return std::future::pending().await;
     }
-    let (stir, index, _) =
-        futures::future::select_all(watches.iter_mut().map(|watch| watch.stir().boxed())).await;
-    (index, stir)
+    let (watch_event, index, _) =
+        futures::future::select_all(watches.iter_mut().map(|watch| watch.watch_event().boxed())).await;
+    (index, watch_event)
 }

@@ -20,7 +20,7 @@ struct Due {
     is_signalled: bool,
 }
 
-pub(crate) struct Paced {
+pub(crate) struct StaggeredSignal {
     changes: Subscription,
     pace: Pace,
     due: Option<Due>,
@@ -28,7 +28,7 @@ pub(crate) struct Paced {
     rests_until: Instant,
 }
 
-impl Paced {
+impl StaggeredSignal {
     pub(crate) fn new(changes: Subscription, pace: Pace) -> Self {
         Self { changes, pace, due: None, rests_until: Instant::now() }
     }

@@ -22,7 +22,7 @@ pub(crate) async fn download(Path(what): Path<String>, request: Request) -> Resu
     if what == "person" {
         return crate::staff::contacts::personal_data::download(&caller, &request).await;
     }
-    let answer = answer(&request, &caller, what);
+    let answer = respond(&request, &caller, what);
     if !matches!(what, "history" | "transcript") && imports::Kind::from_word(what).is_none() {
         return answer.await;
     }
@@ -37,7 +37,7 @@ pub(crate) async fn download(Path(what): Path<String>, request: Request) -> Resu
     .await
 }
 
-async fn answer(request: &Request, caller: &Caller, what: &str) -> Result<Response> {
+async fn respond(request: &Request, caller: &Caller, what: &str) -> Result<Response> {
     let store = caller.store().clone();
     let table =
         |parts| download::attachment(&format!("{what}.csv"), "text/csv; charset=utf-8", with_head("", parts));

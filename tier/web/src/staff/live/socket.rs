@@ -3,8 +3,8 @@
 //! Any failure closes the socket, and the page starts again with nothing.
 
 use crate::http::Request;
-use crate::http::socket::{self, Heard, Socket};
-use crate::live::{Changes, Period, Rights, ViewerFilter, Watch, Wish};
+use crate::http::socket::{self, Socket, SocketEvent};
+use crate::live::{Changes, Period, Rights, Selection, ViewerFilter, Watch};
 use crate::staff::Caller;
 use crate::{Problem, Result};
 use axum::response::Response;
@@ -23,8 +23,9 @@ static WATCHERS: Semaphore = Semaphore::const_new(WATCHERS_MAX);
 /// A message of the page.
 #[derive(Deserialize)]
 #[serde(tag = "type", rename_all = "lowercase")]
-enum Order {
-    Wish(Box<Wanted>),
+enum ClientMessage {
+    #[serde(rename = "wish")]
+    Selection(Box<Wanted>),
     /// From a newer page, during a rollout.
     #[serde(other)]
     Unknown,
@@ -46,7 +47,7 @@ pub(super) struct Wanted {
 /// A message to the page.
 #[derive(Serialize)]
 #[serde(tag = "type", rename_all = "lowercase")]
-enum News {
+enum ServerMessage {
     Changes { tag: i64, changes: Changes },
 }
 
@@ -65,15 +66,15 @@ pub(crate) async fn open(request: Request) -> Result<Response> {
 }
 
 async fn serve(mut socket: Socket, caller: Result<Caller>) {
-    let mut watcher = match caller {
-        Ok(caller) => Watcher { socket, caller, watch: None, tag: 0, shown: ViewerFilter::default() },
+    let mut viewer = match caller {
+        Ok(caller) => Viewer { socket, caller, watch: None, tag: 0, shown: ViewerFilter::default() },
         Err(problem) => return socket.close(Err(problem)).await,
     };
-    let outcome = watcher.run().await;
-    watcher.socket.close(outcome).await;
+    let outcome = viewer.run().await;
+    viewer.socket.close(outcome).await;
 }
 
-struct Watcher {
+struct Viewer {
     socket: Socket,
     caller: Caller,
     /// From the first selection on.
@@ -83,21 +84,21 @@ struct Watcher {
     shown: ViewerFilter,
 }
 
-impl Watcher {
+impl Viewer {
     async fn run(&mut self) -> Result {
         let mut user = self.caller.store().subscribe(Topic::User(&self.caller.user.id));
         loop {
             tokio::select! {
                 biased;
                 _ = user.changed() => self.review().await?,
-                heard = self.socket.hear() => self.hear(heard?).await?,
+                socket_event = self.socket.receive() => self.receive(socket_event?).await?,
                 viewer_filter = next_filter(&mut self.watch) => self.show(viewer_filter?).await?,
             }
         }
     }
 
     async fn review(&mut self) -> Result {
-        let renewed = self.caller.anew().await?;
+        let renewed = self.caller.reload().await?;
         renewed.require(Role::Supervisor)?;
         if renewed.user.queues != self.caller.user.queues {
             return Err(Problem::unavailable("the user's rights have changed"));
@@ -105,24 +106,24 @@ impl Watcher {
         Ok(())
     }
 
-    async fn hear(&mut self, heard: Heard) -> Result {
-        match heard {
-            Heard::Silence => self.socket.ping().await,
-            Heard::Pong => Ok(()),
-            Heard::Message(input) => match input.read()? {
-                Order::Wish(wanted) => self.wish(*wanted),
-                Order::Unknown => Ok(()),
+    async fn receive(&mut self, socket_event: SocketEvent) -> Result {
+        match socket_event {
+            SocketEvent::Silence => self.socket.ping().await,
+            SocketEvent::Pong => Ok(()),
+            SocketEvent::Message(input) => match input.read()? {
+                ClientMessage::Selection(wanted) => self.selection(*wanted),
+                ClientMessage::Unknown => Ok(()),
             },
         }
     }
 
-    fn wish(&mut self, Wanted { tag, zone, period, list }: Wanted) -> Result {
+    fn selection(&mut self, Wanted { tag, zone, period, list }: Wanted) -> Result {
         limits::length("name", &zone, limits::NAME_MAX)?;
-        let wish = Wish { zone, period, list: list.map(|filter| self.caller.confine(filter)) };
+        let selection = Selection { zone, period, list: list.map(|filter| self.caller.confine(filter)) };
         self.tag = tag;
         match &mut self.watch {
-            Some(watch) => watch.change(wish),
-            None => self.watch = Some(Watch::begin(&self.caller.tier, &self.caller.domain, wish)),
+            Some(watch) => watch.change(selection),
+            None => self.watch = Some(Watch::begin(&self.caller.tier, &self.caller.domain, selection)),
         }
         Ok(())
     }
@@ -130,7 +131,7 @@ impl Watcher {
     async fn show(&mut self, viewer_filter: ViewerFilter) -> Result {
         let changes = viewer_filter.since(&self.shown, Rights(&self.caller.user.queues));
         self.shown = viewer_filter;
-        self.socket.send(News::Changes { tag: self.tag, changes }).await
+        self.socket.send(ServerMessage::Changes { tag: self.tag, changes }).await
     }
 }
 

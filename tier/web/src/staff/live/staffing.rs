@@ -4,7 +4,7 @@ use crate::api::{Nothing, answers, requests};
 use crate::cluster::{Actor, directory};
 use crate::live::capacity::{self, Load, Rules};
 use crate::staff::Caller;
-use crate::staff::people::person::office;
+use crate::staff::people::person::editor;
 use crate::{Problem, Result};
 use access::token;
 use messages::base::limits;
@@ -75,10 +75,10 @@ async fn change_queues(
         domain: Some(caller.domain.id.clone()),
         ..Actor::service(&caller.user.account)
     });
-    let office = office(caller, &cluster);
-    let desk = office.desk(agent).await?.ok_or_else(|| Problem::unknown("agent"))?;
-    let saved = office.save_desk(agent, &desk.name, |desk| change(&mut desk.queues)).await?;
-    office.await_desk(&saved).await?;
-    caller.tier.boards.nudge(&caller.domain.id);
+    let editor = editor(caller, &cluster);
+    let desk = editor.desk(agent).await?.ok_or_else(|| Problem::unknown("agent"))?;
+    let saved = editor.save_desk(agent, &desk.name, |desk| change(&mut desk.queues)).await?;
+    editor.await_desk(&saved).await?;
+    caller.tier.publishers.nudge(&caller.domain.id);
     Ok(Nothing {})
 }

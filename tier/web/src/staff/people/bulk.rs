@@ -1,11 +1,11 @@
 //! The endpoints that change many people at once. One person's refusal does not stop the others, and a repeat changes
 //! nothing.
 
-use super::person::{Somebody, office};
+use super::person::{UserOrAgent, editor};
 use super::users::{self as user_calls, Extras};
 use crate::api::{answers, requests};
 use crate::cluster::domain_of;
-use crate::people::{Office, SavedDesk};
+use crate::people::{PeopleEditor, SavedDesk};
 use crate::problem::Refusal;
 use crate::staff::Caller;
 use crate::{Problem, Result};
@@ -46,16 +46,16 @@ answers! {
 }
 
 impl LeftOut {
-    fn new(somebody: &Somebody, problem: &Problem) -> Self {
-        Self { name: somebody.name().to_owned(), refusal: problem.refusal() }
+    fn new(user_or_agent: &UserOrAgent, problem: &Problem) -> Self {
+        Self { name: user_or_agent.name().to_owned(), refusal: problem.refusal() }
     }
 }
 
-pub(crate) async fn look_up(caller: &Caller, ids: &BTreeSet<String>, max: usize) -> Result<Vec<Somebody>> {
+pub(crate) async fn look_up(caller: &Caller, ids: &BTreeSet<String>, max: usize) -> Result<Vec<UserOrAgent>> {
     limits::count("people", ids.len(), max)?;
     let mut people = Vec::new();
     for id in ids {
-        people.push(Somebody::of(caller, id).await?);
+        people.push(UserOrAgent::of(caller, id).await?);
     }
     Ok(people)
 }
@@ -84,20 +84,20 @@ async fn change_queues(caller: &Caller, request: PeopleAndQueues, way: Membershi
     request.queues.iter().try_for_each(|queue| caller.check_id(queue))?;
     let mut people = look_up(caller, &request.people, PEOPLE_MAX).await?;
     if way == Membership::Leave {
-        people.retain(|somebody| domain_of(somebody.agent()) == caller.domain.id);
+        people.retain(|user_or_agent| domain_of(user_or_agent.agent()) == caller.domain.id);
     }
     let cluster = caller.cluster(Role::Administrator)?;
-    let office = office(caller, &cluster);
+    let editor = editor(caller, &cluster);
     let mut changes = Vec::new();
-    for somebody in &people {
-        changes.push(change_desk(caller, &office, somebody, &request.queues, way));
+    for user_or_agent in &people {
+        changes.push(change_desk(caller, &editor, user_or_agent, &request.queues, way));
     }
     let outcomes = join_all(changes).await;
     let mut left_out = Vec::new();
-    for (somebody, outcome) in people.iter().zip(outcomes) {
+    for (user_or_agent, outcome) in people.iter().zip(outcomes) {
         match outcome {
-            Ok(saved) => office.await_desk(&saved).await?,
-            Err(problem) => left_out.push(LeftOut::new(somebody, &problem)),
+            Ok(saved) => editor.await_desk(&saved).await?,
+            Err(problem) => left_out.push(LeftOut::new(user_or_agent, &problem)),
         }
     }
     Ok(left_out)
@@ -105,12 +105,12 @@ async fn change_queues(caller: &Caller, request: PeopleAndQueues, way: Membershi
 
 async fn change_desk(
     caller: &Caller,
-    office: &Office<'_>,
-    somebody: &Somebody,
+    editor: &PeopleEditor<'_>,
+    user_or_agent: &UserOrAgent,
     queues: &BTreeSet<String>,
     way: Membership,
 ) -> Result<SavedDesk> {
-    let saved = office.save_desk(somebody.agent(), somebody.name(), |desk| match way {
+    let saved = editor.save_desk(user_or_agent.agent(), user_or_agent.name(), |desk| match way {
         Membership::Leave => desk.queues.retain(|queue| !queues.contains(queue)),
         Membership::Join => {
             let new: Vec<String> =
@@ -119,7 +119,7 @@ async fn change_desk(
         }
     });
     let saved = saved.await?;
-    if let Somebody::User(user) = somebody
+    if let UserOrAgent::User(user) = user_or_agent
         && user.agent != saved.agent
     {
         let user =
@@ -147,16 +147,20 @@ async fn change_users(
     change: impl Fn(&mut User) + Sync,
 ) -> Result<Vec<LeftOut>> {
     let mut left_out = Vec::new();
-    for somebody in look_up(caller, ids, PEOPLE_MAX).await? {
-        if let Err(problem) = change_user(caller, &somebody, &change).await {
-            left_out.push(LeftOut::new(&somebody, &problem));
+    for user_or_agent in look_up(caller, ids, PEOPLE_MAX).await? {
+        if let Err(problem) = change_user(caller, &user_or_agent, &change).await {
+            left_out.push(LeftOut::new(&user_or_agent, &problem));
         }
     }
     Ok(left_out)
 }
 
-async fn change_user(caller: &Caller, somebody: &Somebody, change: &(dyn Fn(&mut User) + Sync)) -> Result {
-    let Somebody::User(former) = somebody else { return Err(has_no_sign_in()) };
+async fn change_user(
+    caller: &Caller,
+    user_or_agent: &UserOrAgent,
+    change: &(dyn Fn(&mut User) + Sync),
+) -> Result {
+    let UserOrAgent::User(former) = user_or_agent else { return Err(has_no_sign_in()) };
     let mut user = former.clone();
     change(&mut user);
     if user == *former {

@@ -4,7 +4,7 @@ use super::users::{self as user_calls, Extras};
 use crate::Result;
 use crate::api::{Id, Nothing, answers, requests};
 use crate::cluster::{Cluster, domain_of};
-use crate::people::{Desk, Office};
+use crate::people::{Desk, PeopleEditor};
 use crate::staff::Caller;
 use messages::accounts::cluster_config;
 use messages::staff::oidc_subjects;
@@ -74,18 +74,18 @@ answers! {
     }
 }
 
-pub(crate) fn office<'a>(caller: &'a Caller, cluster: &'a Cluster) -> Office<'a> {
-    Office::new(caller.store(), cluster, &caller.domain).led_by(&caller.user.email)
+pub(crate) fn editor<'a>(caller: &'a Caller, cluster: &'a Cluster) -> PeopleEditor<'a> {
+    PeopleEditor::new(caller.store(), cluster, &caller.domain).on_behalf_of(&caller.user.email)
 }
 
 /// The user or agent that an id in the list refers to.
-pub(crate) enum Somebody {
+pub(crate) enum UserOrAgent {
     User(User),
     /// An agent that no user works as.
     Agent(cluster_config::Resource),
 }
 
-impl Somebody {
+impl UserOrAgent {
     pub(crate) async fn of(caller: &Caller, id: &str) -> Result<Self> {
         if !id.starts_with("agent_") {
             return Ok(Self::User(users::get(caller.store(), &caller.user.account, id).await?));
@@ -132,10 +132,11 @@ pub(crate) async fn names(caller: &Caller, filter: Filter) -> Result<Vec<PersonN
 }
 
 pub(crate) async fn get(caller: &Caller, Id { id }: Id) -> Result<PersonDetails> {
-    let (somebody, cluster) = (Somebody::of(caller, &id).await?, caller.cluster(Role::Administrator)?);
-    let is_here = domain_of(somebody.agent()) == caller.domain.id;
-    let desk = if is_here { office(caller, &cluster).desk(somebody.agent()).await? } else { None };
-    let Somebody::User(user) = somebody else {
+    let (user_or_agent, cluster) =
+        (UserOrAgent::of(caller, &id).await?, caller.cluster(Role::Administrator)?);
+    let is_here = domain_of(user_or_agent.agent()) == caller.domain.id;
+    let desk = if is_here { editor(caller, &cluster).desk(user_or_agent.agent()).await? } else { None };
+    let UserOrAgent::User(user) = user_or_agent else {
         return Ok(PersonDetails { user: None, desk, language: None, phone: String::new(), sso: false });
     };
     let language = people::profile(caller.store(), &user.id).await?.language();
@@ -149,9 +150,9 @@ pub(crate) async fn save(caller: &Caller, request: SavePerson) -> Result<Id> {
     let SavePerson { user, agent, desk, password, language, phone, reset_sso } = request;
     caller.check_id(&agent)?;
     let cluster = caller.cluster(Role::Administrator)?;
-    let office = office(caller, &cluster);
+    let editor = editor(caller, &cluster);
     let Some(user) = user else {
-        return Ok(Id { id: set_desk(&office, &agent, Some(desk.unwrap_or_default())).await? });
+        return Ok(Id { id: set_desk(&editor, &agent, Some(desk.unwrap_or_default())).await? });
     };
 
     // All that can be refused comes before the cluster's part, which cannot be rolled back.
@@ -169,7 +170,7 @@ pub(crate) async fn save(caller: &Caller, request: SavePerson) -> Result<Id> {
     };
 
     if desk.is_some() || domain_of(&user.agent) == caller.domain.id {
-        user.agent = set_desk(&office, &user.agent, desk).await?;
+        user.agent = set_desk(&editor, &user.agent, desk).await?;
     }
     let user = user_calls::within_account(caller, user).await?;
     let id = user_calls::store(caller, &user, Extras { password_hash, reset_sso, language, phone }).await?;
@@ -180,22 +181,22 @@ pub(crate) async fn save(caller: &Caller, request: SavePerson) -> Result<Id> {
 pub(crate) async fn delete(caller: &Caller, Id { id }: Id) -> Result<Nothing> {
     caller.check_id(&id)?;
     let cluster = caller.cluster(Role::Administrator)?;
-    office(caller, &cluster).remove_desk(&id).await?;
+    editor(caller, &cluster).remove_desk(&id).await?;
     Ok(Nothing {})
 }
 
 /// Makes, replaces or deletes a desk, and returns its agent.
-async fn set_desk(office: &Office<'_>, agent: &str, wanted: Option<Desk>) -> Result<String> {
+async fn set_desk(editor: &PeopleEditor<'_>, agent: &str, wanted: Option<Desk>) -> Result<String> {
     let Some(wanted) = wanted else {
-        office.remove_desk(agent).await?;
+        editor.remove_desk(agent).await?;
         return Ok(String::new());
     };
-    let saved = office.save_desk(agent, &wanted.name, |desk| desk.clone_from(&wanted)).await?;
-    office.await_desk(&saved).await?;
+    let saved = editor.save_desk(agent, &wanted.name, |desk| desk.clone_from(&wanted)).await?;
+    editor.await_desk(&saved).await?;
     Ok(saved.agent)
 }
 
 pub(crate) async fn add_queues(caller: &Caller, request: AddQueues) -> Result<AddedQueues> {
     let cluster = caller.cluster(Role::Administrator)?;
-    Ok(AddedQueues { added: office(caller, &cluster).add_queues(&request.names).await? })
+    Ok(AddedQueues { added: editor(caller, &cluster).add_queues(&request.names).await? })
 }

@@ -184,7 +184,7 @@ async fn keep_at_touchpoint(
         Err(fault) => health::record(&mut tx, touchpoint_config, Kind::Test, Some(fault)),
     }
     tx.commit().await?;
-    super::settings::hasten(caller, touchpoint_config).await
+    super::settings::retry_jobs_now(caller, touchpoint_config).await
 }
 
 /// Stores the token; or the error, in the connection's health.
@@ -209,5 +209,5 @@ async fn keep_at_connection(
         ),
     }
     tx.commit().await?;
-    crate::staff::connections::hasten(caller, &connection.id).await
+    crate::staff::connections::retry_jobs_now(caller, &connection.id).await
 }

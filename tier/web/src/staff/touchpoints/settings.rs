@@ -151,12 +151,12 @@ pub(crate) async fn save(caller: &Caller, change: Change) -> Result<TouchpointVi
     if touchpoint_config.calls().is_some() && former.calls().is_none() {
         connect_time::provide(caller, &touchpoint_config).await?;
     }
-    hasten(caller, &touchpoint_config).await?;
+    retry_jobs_now(caller, &touchpoint_config).await?;
     view(caller, own(caller, &touchpoint_config.touchpoint).await?).await
 }
 
 /// Ends the pauses of a touchpoint's jobs, whose cause may be fixed.
-pub(crate) async fn hasten(caller: &Caller, touchpoint_config: &TouchpointConfig) -> Result {
+pub(crate) async fn retry_jobs_now(caller: &Caller, touchpoint_config: &TouchpointConfig) -> Result {
     failures::hasten(
         caller.store(),
         Selection { destination: &touchpoint_config.touchpoint, ..Selection::default() },
@@ -194,7 +194,7 @@ pub(crate) async fn settle(caller: &Caller, request: OfTouchpoint) -> Result<Not
     let mut tx = caller.store().begin().await?;
     health::settle(&mut tx, &touchpoint_config).await?;
     tx.commit().await?;
-    hasten(caller, &touchpoint_config).await?;
+    retry_jobs_now(caller, &touchpoint_config).await?;
     Ok(Nothing {})
 }
 
@@ -234,7 +234,7 @@ pub(crate) async fn test(caller: &Caller, request: TestTouchpoint) -> Result<Tes
     let mut unresolved = Vec::new();
     if fault.is_none() {
         unresolved = health::unresolved(caller.store(), &touchpoint_config.touchpoint).await?;
-        hasten(caller, &touchpoint_config).await?;
+        retry_jobs_now(caller, &touchpoint_config).await?;
     }
     Ok(TestResult {
         failure: fault.as_ref().map(Fault::job_error),

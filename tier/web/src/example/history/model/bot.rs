@@ -1,7 +1,7 @@
 //! Simulates the flow and the bot that a customer meets before the queue.
 
 use super::calendar::SECOND_MS;
-use super::conversation::Visit;
+use super::conversation::Conversation;
 use super::random::Random;
 use messages::conversations::conversation::Author;
 use messages::reporting::facts::flow_runs::BotOutcome;
@@ -12,27 +12,27 @@ const OUTCOMES: [(BotOutcome, u32); 4] =
     [(BotOutcome::Solved, 31), (BotOutcome::HandedOver, 59), (BotOutcome::Left, 8), (BotOutcome::Failed, 2)];
 
 /// Returns the time at which the conversation joins its queue, unless it ends here.
-pub(super) fn serve(visit: &mut Visit<'_>, dice: &mut Random) -> Option<i64> {
-    let (touchpoint, began_at) = (visit.touchpoint, visit.started_at);
+pub(super) fn serve(conversation: &mut Conversation<'_>, random: &mut Random) -> Option<i64> {
+    let (touchpoint, began_at) = (conversation.touchpoint, conversation.started_at);
     let Some(flow) = &touchpoint.flow else { return Some(began_at) };
-    let mut at = began_at + dice.about(SECOND_MS);
-    visit.write(Author::Bot, at, dice);
-    while dice.chance(0.35) {
-        at += dice.about(30 * SECOND_MS);
-        visit.write(Author::Customer, at, dice);
-        at += dice.about(SECOND_MS);
-        visit.write(Author::Bot, at, dice);
+    let mut at = began_at + random.about(SECOND_MS);
+    conversation.write(Author::Bot, at, random);
+    while random.chance(0.35) {
+        at += random.about(30 * SECOND_MS);
+        conversation.write(Author::Customer, at, random);
+        at += random.about(SECOND_MS);
+        conversation.write(Author::Bot, at, random);
     }
-    let ended_at = at + dice.about(25 * SECOND_MS);
-    let (talk_outcome, _) = *dice.by_weight(&OUTCOMES, |(_, weight)| *weight)?;
+    let ended_at = at + random.about(25 * SECOND_MS);
+    let (talk_outcome, _) = *random.by_weight(&OUTCOMES, |(_, weight)| *weight)?;
     let outcome = match talk_outcome {
         BotOutcome::Solved => JourneyOutcome::Closed,
         BotOutcome::Left => JourneyOutcome::Left,
         BotOutcome::HandedOver => JourneyOutcome::Assigned,
         BotOutcome::Failed => JourneyOutcome::Fallback,
     };
-    visit.facts.bot_talks.push(BotTalk {
-        conversation: visit.id.clone(),
+    conversation.facts.bot_talks.push(BotTalk {
+        conversation: conversation.id.clone(),
         position: 1,
         flow: flow.id.clone(),
         bot: flow.bot.clone(),
@@ -42,8 +42,8 @@ pub(super) fn serve(visit: &mut Visit<'_>, dice: &mut Random) -> Option<i64> {
         ended_at,
         outcome: talk_outcome,
     });
-    visit.facts.journeys.push(Journey {
-        conversation: visit.id.clone(),
+    conversation.facts.journeys.push(Journey {
+        conversation: conversation.id.clone(),
         flow: flow.id.clone(),
         touchpoint: touchpoint.id.clone(),
         channel: touchpoint.channel,

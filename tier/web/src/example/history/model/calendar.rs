@@ -56,7 +56,7 @@ impl Day {
     }
 
     /// A Poisson process whose rate changes each hour.
-    pub(super) fn arrivals(&self, mean: u32, dice: &mut Random) -> Vec<i64> {
+    pub(super) fn arrivals(&self, mean: u32, random: &mut Random) -> Vec<i64> {
         let expected = f64::from(mean) * WEEKDAYS[self.weekday()] * if self.is_bad { BAD_DAY } else { 1.0 };
         let per_weight = expected / f64::from(HOURS.iter().sum::<u32>());
         let mut arrivals = Vec::new();
@@ -65,7 +65,7 @@ impl Day {
             let mut at = self.opens_at + hour * HOUR_MS;
             let end = (at + HOUR_MS).min(self.closes_at - LAST_CALL_MS);
             while mean > 0 && at < end {
-                at += dice.until_next(gap_ms);
+                at += random.until_next(gap_ms);
                 arrivals.extend(Some(at).filter(|at| *at < end));
             }
         }

@@ -15,7 +15,7 @@ const PLEASED: [(i64, u32); 5] = [(1, 3), (2, 3), (3, 7), (4, 27), (5, 60)];
 const ANNOYED: [(i64, u32); 5] = [(1, 22), (2, 18), (3, 22), (4, 22), (5, 16)];
 const LONG_WAIT_MS: i64 = 4 * MINUTE_MS;
 
-pub(super) struct Visit<'a> {
+pub(super) struct Conversation<'a> {
     pub(super) id: String,
     pub(super) touchpoint: &'a Touchpoint,
     pub(super) started_at: i64,
@@ -27,26 +27,26 @@ pub(super) struct Visit<'a> {
     unanswered_since: Option<i64>,
 }
 
-impl<'a> Visit<'a> {
-    pub(super) fn begin(
+impl<'a> Conversation<'a> {
+    pub(super) fn start(
         day: Day,
         number: usize,
         touchpoint: &'a Touchpoint,
         at: i64,
-        dice: &mut Random,
+        random: &mut Random,
     ) -> Self {
-        let mut visit = Self {
+        let mut conversation = Self {
             id: format!("simulated-{}-{:06}", day.date.strftime("%Y%m%d"), number + 1),
             touchpoint,
             started_at: at,
-            queue: dice.by_rank(&touchpoint.queues).map_or("", String::as_str),
+            queue: random.by_rank(&touchpoint.queues).map_or("", String::as_str),
             facts: Facts::default(),
             day,
-            priority: if dice.chance(0.1) { 5 } else { 0 },
+            priority: if random.chance(0.1) { 5 } else { 0 },
             unanswered_since: None,
         };
-        visit.write(Author::Customer, at, dice);
-        visit
+        conversation.write(Author::Customer, at, random);
+        conversation
     }
 
     /// The number of the segment that it is in, or about to start.
@@ -60,7 +60,7 @@ impl<'a> Visit<'a> {
     }
 
     /// Adds a message. A call has none.
-    pub(super) fn write(&mut self, author: Author, at: i64, dice: &mut Random) {
+    pub(super) fn write(&mut self, author: Author, at: i64, random: &mut Random) {
         let channel = self.touchpoint.channel;
         if channel == Channel::Voice {
             return;
@@ -70,7 +70,7 @@ impl<'a> Visit<'a> {
             self.unanswered_since.get_or_insert(at);
         }
         let has_provider = author != Author::Customer && !matches!(channel, Channel::Chat | Channel::App);
-        let failure = has_provider.then(|| self.failure(dice)).flatten();
+        let failure = has_provider.then(|| self.failure(random)).flatten();
         self.facts.traffic.push(Traffic {
             conversation: self.id.clone(),
             number: self.facts.traffic.len() as i64 + 1,
@@ -80,33 +80,33 @@ impl<'a> Visit<'a> {
             sent_at: at,
             author,
             is_earlier: false,
-            has_file: author != Author::Bot && dice.chance(0.06),
+            has_file: author != Author::Bot && random.chance(0.06),
             reply_ms,
             has_provider,
             failure: failure.map_or("", Cause::word),
         });
     }
 
-    fn failure(&self, dice: &mut Random) -> Option<Cause> {
-        if self.day.is_bad && self.touchpoint.channel == Channel::WhatsApp && dice.chance(0.35) {
+    fn failure(&self, random: &mut Random) -> Option<Cause> {
+        if self.day.is_bad && self.touchpoint.channel == Channel::WhatsApp && random.chance(0.35) {
             return Some(Cause::ProviderDown);
         }
-        dice.by_rank(&FAILURES).copied().filter(|_| dice.chance(0.015))
+        random.by_rank(&FAILURES).copied().filter(|_| random.chance(0.015))
     }
 
     /// The messages of a contact: the agent's first and last.
-    pub(super) fn talk(&mut self, contact: Range<i64>, dice: &mut Random) {
-        let answers = if self.touchpoint.channel == Channel::Email { 1 } else { dice.between(1..4) };
+    pub(super) fn talk(&mut self, contact: Range<i64>, random: &mut Random) {
+        let answers = if self.touchpoint.channel == Channel::Email { 1 } else { random.between(1..4) };
         let turn_ms = (contact.end - contact.start) / answers;
         for turn in 0..answers {
             let mut at = contact.start + turn * turn_ms;
             if turn > 0 {
-                at += dice.between(0..turn_ms / 3);
-                self.write(Author::Customer, at, dice);
+                at += random.between(0..turn_ms / 3);
+                self.write(Author::Customer, at, random);
             }
             let typing_ms =
                 if self.touchpoint.channel == Channel::Email { turn_ms / 2 } else { 40 * SECOND_MS };
-            self.write(Author::Agent, at + dice.about(typing_ms).min(turn_ms * 2 / 3), dice);
+            self.write(Author::Agent, at + random.about(typing_ms).min(turn_ms * 2 / 3), random);
         }
     }
 
@@ -150,14 +150,14 @@ impl<'a> Visit<'a> {
     }
 
     /// Adds the last segment of a conversation that an agent has completed, with its tag and its rating.
-    pub(super) fn resolve(&mut self, leg: Leg, tags: &[String], dice: &mut Random) {
-        if let Some(tag) = dice.by_rank(tags).filter(|_| dice.chance(0.55)) {
+    pub(super) fn resolve(&mut self, leg: Leg, tags: &[String], random: &mut Random) {
+        if let Some(tag) = random.by_rank(tags).filter(|_| random.chance(0.55)) {
             let tagging =
                 Tagging { conversation: self.id.clone(), name: tag.clone(), tagged_at: leg.ended_at };
             self.facts.taggings.push(tagging);
         }
         if !matches!(leg.channel, Channel::Voice | Channel::Email) {
-            self.ask_for_rating(&leg, dice);
+            self.ask_for_rating(&leg, random);
         }
         self.end(Leg {
             resolution_ms: Some(leg.ended_at - self.started_at),
@@ -166,7 +166,7 @@ impl<'a> Visit<'a> {
         });
     }
 
-    fn ask_for_rating(&mut self, leg: &Leg, dice: &mut Random) {
+    fn ask_for_rating(&mut self, leg: &Leg, random: &mut Random) {
         let asked_at = leg.contact_ended_at.unwrap_or(leg.ended_at);
         self.facts.surveys.push(Survey {
             conversation: self.id.clone(),
@@ -178,7 +178,8 @@ impl<'a> Visit<'a> {
         });
         let has_waited_long = leg.answered_at.is_some_and(|at| at - leg.waiting_at > LONG_WAIT_MS);
         let scores = if has_waited_long { &ANNOYED } else { &PLEASED };
-        if let Some(&(score, _)) = dice.by_weight(scores, |(_, weight)| *weight).filter(|_| dice.chance(0.4))
+        if let Some(&(score, _)) =
+            random.by_weight(scores, |(_, weight)| *weight).filter(|_| random.chance(0.4))
         {
             self.facts.ratings.push(Rating {
                 conversation: self.id.clone(),
@@ -187,7 +188,7 @@ impl<'a> Visit<'a> {
                 touchpoint: leg.touchpoint.clone(),
                 channel: leg.channel,
                 score,
-                rated_at: asked_at + dice.about(40 * SECOND_MS),
+                rated_at: asked_at + random.about(40 * SECOND_MS),
             });
         }
     }

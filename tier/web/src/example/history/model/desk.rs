@@ -21,24 +21,24 @@ const PACES: [f64; 7] = [1.0, 1.15, 0.85, 0.95, 1.3, 0.75, 1.0];
 struct Pause {
     reason: &'static str,
     due_at: i64,
-    begins_at: i64,
+    starts_at: i64,
     length_ms: i64,
 }
 
 impl Pause {
     fn new(reason: &'static str, due_at: i64, length_ms: i64) -> Self {
-        Self { reason, due_at, begins_at: due_at, length_ms }
+        Self { reason, due_at, starts_at: due_at, length_ms }
     }
 
     fn ends_at(&self) -> i64 {
-        self.begins_at + self.length_ms
+        self.starts_at + self.length_ms
     }
 }
 
 pub(super) struct Desk<'a> {
     pub(super) agent: &'a Agent,
     pub(super) handling_ms: i64,
-    begins_at: i64,
+    starts_at: i64,
     /// In order. The last is the end of the shift.
     pauses: Vec<Pause>,
     ends_at: i64,
@@ -48,12 +48,12 @@ pub(super) struct Desk<'a> {
 }
 
 /// The desks of the agents who work on a day.
-pub(super) fn roster<'a>(centre: &'a Centre, day: &Day, dice: &mut Random) -> Vec<Desk<'a>> {
+pub(super) fn roster<'a>(centre: &'a Centre, day: &Day, random: &mut Random) -> Vec<Desk<'a>> {
     let places_a_day = (centre.agents.len() * PLACES) as f64 * WORKING_DAYS / 7.0;
     let handling_ms = LOAD * places_a_day * SHIFT_MS as f64 / f64::from(centre.conversations_a_day.max(1));
     let handling_ms = handling_ms.min(12.0 * MINUTE_MS as f64);
     let working = centre.agents.iter().enumerate().filter(|(number, _)| works(*number, day));
-    working.map(|(number, agent)| Desk::new(agent, number, day, handling_ms, dice)).collect()
+    working.map(|(number, agent)| Desk::new(agent, number, day, handling_ms, random)).collect()
 }
 
 fn works(number: usize, day: &Day) -> bool {
@@ -67,15 +67,15 @@ fn works(number: usize, day: &Day) -> bool {
 }
 
 impl<'a> Desk<'a> {
-    fn new(agent: &'a Agent, number: usize, day: &Day, handling_ms: f64, dice: &mut Random) -> Self {
-        let begins_at = day.opens_at + SHIFTS[number % SHIFTS.len()];
-        let ends_at = begins_at + SHIFT_MS;
+    fn new(agent: &'a Agent, number: usize, day: &Day, handling_ms: f64, random: &mut Random) -> Self {
+        let starts_at = day.opens_at + SHIFTS[number % SHIFTS.len()];
+        let ends_at = starts_at + SHIFT_MS;
         // Teams take their pauses in turn.
         let turn_ms = (number / SHIFTS.len() % 3) as i64 * 25 * MINUTE_MS;
-        let last_reason = if dice.chance(0.3) { "meeting" } else { "break" };
+        let last_reason = if random.chance(0.3) { "meeting" } else { "break" };
         let mut pause = |reason, after_minutes: i64, minutes: i64| {
-            let due_at = begins_at + turn_ms + after_minutes * MINUTE_MS + dice.between(0..5 * MINUTE_MS);
-            Pause::new(reason, due_at, minutes * MINUTE_MS + dice.between(0..5 * MINUTE_MS))
+            let due_at = starts_at + turn_ms + after_minutes * MINUTE_MS + random.between(0..5 * MINUTE_MS);
+            Pause::new(reason, due_at, minutes * MINUTE_MS + random.between(0..5 * MINUTE_MS))
         };
         let pauses = vec![
             pause("break", 100, 8),
@@ -86,11 +86,11 @@ impl<'a> Desk<'a> {
         Self {
             agent,
             handling_ms: (handling_ms * PACES[number % PACES.len()]) as i64,
-            begins_at,
+            starts_at,
             pauses,
             ends_at,
-            free_at: [begins_at; PLACES],
-            last_offer_at: begins_at,
+            free_at: [starts_at; PLACES],
+            last_offer_at: starts_at,
         }
     }
 
@@ -106,7 +106,7 @@ impl<'a> Desk<'a> {
     }
 
     pub(super) fn idle_from(&self) -> i64 {
-        self.free_at.into_iter().max().unwrap_or(self.begins_at)
+        self.free_at.into_iter().max().unwrap_or(self.starts_at)
     }
 
     /// Takes a place from a moment that [`Self::next_free`] has given.
@@ -114,7 +114,7 @@ impl<'a> Desk<'a> {
         self.free_at[self.first_free_place()] = until;
         self.last_offer_at = offered_at;
         for pause in self.pauses.iter_mut().filter(|pause| pause.due_at > offered_at) {
-            pause.begins_at = pause.begins_at.max(until);
+            pause.starts_at = pause.starts_at.max(until);
         }
     }
 
@@ -125,11 +125,11 @@ impl<'a> Desk<'a> {
     /// The spans of its shift, up to a moment.
     pub(super) fn presence(&self, until: i64) -> Vec<Presence> {
         let mut spans = Vec::new();
-        let mut began_at = self.begins_at;
+        let mut began_at = self.starts_at;
         for pause in &self.pauses {
             let changes = [
                 ("available", "", pause.due_at),
-                ("draining", "", pause.begins_at),
+                ("draining", "", pause.starts_at),
                 ("unavailable", pause.reason, pause.ends_at()),
             ];
             for (intent, reason, ended_at) in changes {

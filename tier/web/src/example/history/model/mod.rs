@@ -15,10 +15,10 @@ mod tests;
 pub(super) use centre::{Agent, Centre, Flow, Queue, Touchpoint};
 
 use calendar::Day;
-use conversation::Visit;
+use conversation::Conversation;
 use jiff::civil::Date;
 use messages::Result;
-use queueing::Floor;
+use queueing::Queueing;
 use random::Random;
 use reports::history::{Closure, Facts};
 use std::collections::BTreeMap;
@@ -26,37 +26,37 @@ use std::collections::BTreeMap;
 /// The facts of a day, which depends on no other. Conversations that have not ended at `until` are left out.
 pub(crate) fn simulate(centre: &Centre, date: Date, until: i64) -> Result<Facts> {
     let day = Day::new(centre, date)?;
-    let mut dice = Random::new(centre.seed, date);
-    let mut floor = Floor::new(centre, day, &mut dice);
+    let mut random = Random::new(centre.seed, date);
+    let mut queueing = Queueing::new(centre, day, &mut random);
 
     let mut ended = BTreeMap::new();
     // By the time of their queueing, and their number.
     let mut waiting = BTreeMap::new();
-    for (number, at) in day.arrivals(centre.conversations_a_day, &mut dice).into_iter().enumerate() {
-        let Some(touchpoint) = dice.by_weight(&centre.touchpoints, |touchpoint| touchpoint.weight) else {
+    for (number, at) in day.arrivals(centre.conversations_a_day, &mut random).into_iter().enumerate() {
+        let Some(touchpoint) = random.by_weight(&centre.touchpoints, |touchpoint| touchpoint.weight) else {
             break;
         };
-        let mut visit = Visit::begin(day, number, touchpoint, at, &mut dice);
-        match bot::serve(&mut visit, &mut dice) {
-            Some(queued_at) => waiting.insert((queued_at, number), visit),
-            None => ended.insert(number, visit),
+        let mut conversation = Conversation::start(day, number, touchpoint, at, &mut random);
+        match bot::serve(&mut conversation, &mut random) {
+            Some(queued_at) => waiting.insert((queued_at, number), conversation),
+            None => ended.insert(number, conversation),
         };
     }
-    while let Some(((at, number), mut visit)) = waiting.pop_first() {
-        match floor.serve(&mut visit, at, &mut dice) {
-            Some(queued_at) => waiting.insert((queued_at, number), visit),
-            None => ended.insert(number, visit),
+    while let Some(((at, number), mut conversation)) = waiting.pop_first() {
+        match queueing.serve(&mut conversation, at, &mut random) {
+            Some(queued_at) => waiting.insert((queued_at, number), conversation),
+            None => ended.insert(number, conversation),
         };
     }
 
     let mut facts = Facts::default();
-    for visit in ended.into_values() {
-        if visit.facts.time().is_some_and(|time| *time.end() <= until) {
-            facts.append(visit.facts);
+    for conversation in ended.into_values() {
+        if conversation.facts.time().is_some_and(|time| *time.end() <= until) {
+            facts.append(conversation.facts);
         }
     }
     concurrent_handling::divide(&mut facts.legs);
-    facts.presence = floor.presence(until);
+    facts.presence = queueing.presence(until);
     facts.closures = closures(centre, day, until);
     Ok(facts)
 }

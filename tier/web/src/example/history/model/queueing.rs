@@ -1,7 +1,7 @@
 //! The queues and desks of a day: who takes a waiting customer, and when.
 
 use super::calendar::{Day, MINUTE_MS, SECOND_MS};
-use super::conversation::Visit;
+use super::conversation::Conversation;
 use super::desk::{self, Desk, PLACES};
 use super::random::Random;
 use super::{Centre, Queue};
@@ -22,7 +22,7 @@ const PARTS_MAX: i64 = 3;
 /// The desk's own, the most usual first.
 const DECLINE_REASONS: [&str; 3] = ["busy", "wrong-skill", "leaving"];
 
-pub(super) struct Floor<'a> {
+pub(super) struct Queueing<'a> {
     centre: &'a Centre,
     day: Day,
     desks: Vec<Desk<'a>>,
@@ -42,9 +42,9 @@ struct Turn {
     at: i64,
 }
 
-impl<'a> Floor<'a> {
-    pub(super) fn new(centre: &'a Centre, day: Day, dice: &mut Random) -> Self {
-        let desks = desk::roster(centre, &day, dice);
+impl<'a> Queueing<'a> {
+    pub(super) fn new(centre: &'a Centre, day: Day, random: &mut Random) -> Self {
+        let desks = desk::roster(centre, &day, random);
         let staffed = |queue: &'a Queue| {
             let members = (0..desks.len()).filter(|desk| desks[*desk].agent.queues.contains(&queue.id));
             (queue.id.as_str(), Staffed { queue, desks: members.collect() })
@@ -58,16 +58,21 @@ impl<'a> Floor<'a> {
     }
 
     /// Plays the segment that starts at a time. Returns the start of the next, if there is one.
-    pub(super) fn serve(&mut self, visit: &mut Visit<'a>, at: i64, dice: &mut Random) -> Option<i64> {
-        let queue = self.queues.get(visit.queue)?.queue;
-        let mut leg = visit.wait(queue, at);
-        let other_queue = self.other_queue(queue, dice).filter(|_| leg.part < PARTS_MAX);
+    pub(super) fn serve(
+        &mut self,
+        conversation: &mut Conversation<'a>,
+        at: i64,
+        random: &mut Random,
+    ) -> Option<i64> {
+        let queue = self.queues.get(conversation.queue)?.queue;
+        let mut leg = conversation.wait(queue, at);
+        let other_queue = self.other_queue(queue, random).filter(|_| leg.part < PARTS_MAX);
 
-        let leaves_at = visit.is_live().then(|| at + dice.until_next(PATIENCE_MS));
+        let leaves_at = conversation.is_live().then(|| at + random.until_next(PATIENCE_MS));
         let overflows_at =
             other_queue.filter(|_| leg.part == 1).map(|_| at.max(self.day.opens_at) + OVERFLOW_MS);
         let gives_up_at = leaves_at.into_iter().chain(overflows_at).min().unwrap_or(i64::MAX);
-        let Some(turn) = self.find_agent(visit, &mut leg, gives_up_at, dice) else {
+        let Some(turn) = self.find_agent(conversation, &mut leg, gives_up_at, random) else {
             let ended_at = gives_up_at.min(self.day.closes_at.max(at));
             let overflow = other_queue.filter(|_| overflows_at == Some(ended_at));
             let outcome = match overflow {
@@ -75,28 +80,32 @@ impl<'a> Floor<'a> {
                 None if leaves_at == Some(ended_at) => Ending::Abandoned.word(),
                 None => Ending::Closed.word(),
             };
-            visit.end(Leg { ended_at, outcome, ..leg });
-            visit.queue = overflow?;
+            conversation.end(Leg { ended_at, outcome, ..leg });
+            conversation.queue = overflow?;
             return Some(ended_at);
         };
 
         let transfer =
-            other_queue.filter(|_| dice.chance(0.07) && turn.at < self.day.closes_at - OVERFLOW_MS);
-        let leg = self.handle(visit, leg, turn, transfer.is_some(), dice);
+            other_queue.filter(|_| random.chance(0.07) && turn.at < self.day.closes_at - OVERFLOW_MS);
+        let leg = self.handle(conversation, leg, turn, transfer.is_some(), random);
         let ended_at = leg.ended_at;
         if let Some(next_queue) = transfer {
-            visit.end(Leg { outcome: Cause::Transferred.word(), ..leg });
-            visit.queue = next_queue;
+            conversation.end(Leg { outcome: Cause::Transferred.word(), ..leg });
+            conversation.queue = next_queue;
             return Some(ended_at);
         }
-        let disposition = dice.by_rank(&queue.dispositions).cloned().unwrap_or_default();
-        visit.resolve(Leg { outcome: Ending::Completed.word(), disposition, ..leg }, &self.centre.tags, dice);
+        let disposition = random.by_rank(&queue.dispositions).cloned().unwrap_or_default();
+        conversation.resolve(
+            Leg { outcome: Ending::Completed.word(), disposition, ..leg },
+            &self.centre.tags,
+            random,
+        );
         None
     }
 
-    fn other_queue(&self, queue: &Queue, dice: &mut Random) -> Option<&'a str> {
+    fn other_queue(&self, queue: &Queue, random: &mut Random) -> Option<&'a str> {
         let queues = &self.centre.queues;
-        let first = dice.between(0..queues.len() as i64) as usize;
+        let first = random.between(0..queues.len() as i64) as usize;
         let other = queues[first..].iter().chain(queues).find(|other| other.id != queue.id)?;
         Some(&other.id)
     }
@@ -105,19 +114,20 @@ impl<'a> Floor<'a> {
     /// go.
     fn find_agent(
         &self,
-        visit: &mut Visit<'_>,
+        conversation: &mut Conversation<'_>,
         leg: &mut Leg,
         until: i64,
-        dice: &mut Random,
+        random: &mut Random,
     ) -> Option<Turn> {
-        let noticed_ms = if visit.is_live() { 0 } else { dice.about(PICK_UP_MS) };
+        let noticed_ms = if conversation.is_live() { 0 } else { random.about(PICK_UP_MS) };
         let first =
             self.first_turn(&leg.queue, leg.waiting_at + noticed_ms, None).filter(|turn| turn.at < until)?;
-        if !visit.is_live() || !dice.chance(0.12) {
+        if !conversation.is_live() || !random.chance(0.12) {
             return Some(first);
         }
-        let (outcome, reason, ring_ms) = match dice.by_rank(&DECLINE_REASONS).filter(|_| dice.chance(0.6)) {
-            Some(reason) => (Outcome::Declined, *reason, dice.about(5 * SECOND_MS)),
+        let (outcome, reason, ring_ms) = match random.by_rank(&DECLINE_REASONS).filter(|_| random.chance(0.6))
+        {
+            Some(reason) => (Outcome::Declined, *reason, random.about(5 * SECOND_MS)),
             None => (Outcome::Missed, "", RING_MS),
         };
         let ended_at = first.at + ring_ms;
@@ -126,8 +136,8 @@ impl<'a> Floor<'a> {
             return Some(first);
         };
         leg.offered_at = Some(first.at);
-        let offer = Offer { ended_at, outcome, reason, ..self.offer(visit, leg, first) };
-        visit.facts.offers.push(offer);
+        let offer = Offer { ended_at, outcome, reason, ..self.offer(conversation, leg, first) };
+        conversation.facts.offers.push(offer);
         Some(second)
     }
 
@@ -138,10 +148,10 @@ impl<'a> Floor<'a> {
         turns.min_by_key(|turn| (turn.at, self.desks[turn.desk].idle_from()))
     }
 
-    fn offer(&self, visit: &Visit<'_>, leg: &Leg, turn: Turn) -> Offer {
+    fn offer(&self, conversation: &Conversation<'_>, leg: &Leg, turn: Turn) -> Offer {
         Offer {
-            conversation: visit.id.clone(),
-            id: format!("{}-{}", visit.id, visit.facts.offers.len() + 1),
+            conversation: conversation.id.clone(),
+            id: format!("{}-{}", conversation.id, conversation.facts.offers.len() + 1),
             part: leg.part,
             queue: leg.queue.clone(),
             agent: self.desks[turn.desk].agent.id.clone(),
@@ -153,30 +163,33 @@ impl<'a> Floor<'a> {
     /// The agent's work, from its turn to the end of the segment.
     fn handle(
         &mut self,
-        visit: &mut Visit<'_>,
+        conversation: &mut Conversation<'_>,
         mut leg: Leg,
         turn: Turn,
         transfers: bool,
-        dice: &mut Random,
+        random: &mut Random,
     ) -> Leg {
         let mut answered_at = turn.at;
-        if visit.is_live() {
-            answered_at += dice.about(7 * SECOND_MS);
+        if conversation.is_live() {
+            answered_at += random.about(7 * SECOND_MS);
             leg.offered_at.get_or_insert(turn.at);
-            let offer =
-                Offer { ended_at: answered_at, outcome: Outcome::Accepted, ..self.offer(visit, &leg, turn) };
-            visit.facts.offers.push(offer);
+            let offer = Offer {
+                ended_at: answered_at,
+                outcome: Outcome::Accepted,
+                ..self.offer(conversation, &leg, turn)
+            };
+            conversation.facts.offers.push(offer);
         }
         let desk = &mut self.desks[turn.desk];
-        let handling_ms = dice.about(desk.handling_ms);
+        let handling_ms = random.about(desk.handling_ms);
         let (contact_ms, wrap_up_ms) = if transfers {
             (handling_ms / 3, 0)
         } else {
-            (handling_ms * 9 / 10, dice.about(desk.handling_ms / 10))
+            (handling_ms * 9 / 10, random.about(desk.handling_ms / 10))
         };
         let contact_ended_at = answered_at + contact_ms;
         let ended_at = contact_ended_at + wrap_up_ms;
-        visit.talk(answered_at..contact_ended_at, dice);
+        conversation.talk(answered_at..contact_ended_at, random);
         desk.take(turn.at, ended_at);
         Leg {
             agent: desk.agent.id.clone(),

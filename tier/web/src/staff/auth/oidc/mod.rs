@@ -60,7 +60,7 @@ async fn finish(oidc: &Oidc, request: &Request) -> Result<Response> {
         Some(user) => user,
         None => recognise(oidc, request, &grant).await?,
     };
-    let session = sign_in::begin_session(request, store.begin().await?, &user, Way::Sso).await?;
+    let session = sign_in::start_session(request, store.begin().await?, &user, Way::Sso).await?;
     Ok((AppendHeaders([session, request.set_secret(COOKIE, "", 0)]), back("done")).into_response())
 }
 

@@ -127,7 +127,7 @@ async fn collect(caller: &Caller, subject: Subject) -> Result<ProviderDiagnostic
         default,
         used,
     };
-    let exchange = |LoggedRequest { made_at, kind, cause, trace, duration_ms, .. }| DiagnosedRequest {
+    let logged_request = |LoggedRequest { made_at, kind, cause, trace, duration_ms, .. }| DiagnosedRequest {
         made_at,
         kind,
         cause,
@@ -144,7 +144,7 @@ async fn collect(caller: &Caller, subject: Subject) -> Result<ProviderDiagnostic
         health,
         queued: queued_work::queued(store, &id).await?,
         given_up: queued_work::given_up(store, &id).await?,
-        exchanges: log.into_iter().map(exchange).collect(),
+        exchanges: log.into_iter().map(logged_request).collect(),
         id,
     })
 }

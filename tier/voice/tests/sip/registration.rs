@@ -85,7 +85,7 @@ async fn tcp_is_connected_again_and_a_huge_message_closes_its_connection() {
 }
 
 #[tokio::test]
-async fn tls_needs_a_certificate_for_the_exchanges_name() {
+async fn tls_needs_a_certificate_for_the_name_of_the_pbx() {
     let issued = rcgen::generate_simple_self_signed(["pbx.test".to_owned()]).unwrap();
     let provider = Arc::new(crypto::ring::default_provider());
     let key = PrivateKeyDer::Pkcs8(issued.signing_key.serialize_der().into());
