@@ -87,7 +87,7 @@ fn print(figures: &Figures) {
         println!("By default, a bot of this size asks the customer to confirm before it gives an answer.");
     }
     println!("{} questions in scope", figures.in_scope);
-    share("best_guess", figures.best_guess, "the best answer is theirs, whatever its score");
+    share("best_guess", figures.best_guess, "the best answer is theirs, regardless of its score");
     share("right", figures.right, "given their answer");
     share("wrong", figures.wrong, "given another answer");
     share("offered", figures.offered, "offered choices");

@@ -16,7 +16,7 @@ Example:
   centralita import people staff.csv --data centralita-data --cluster 127.0.0.1:7400 --domain dom_1 --dry-run
 
 Good rows are imported, and each bad row is named with its line and cause; the exit code is then 1.
-A second import changes nothing, so mend the file and run the command again.";
+A second import changes nothing, so fix the file and run the command again.";
 
 /// Rows between two lines of progress.
 const PROGRESS_ROWS: u32 = 5_000;
@@ -188,9 +188,9 @@ impl Tally {
         }
         let fate = if self.is_dry_run { "would be left out" } else { "were left out" };
         let remedy = if creates_queues || self.missing_queues.is_empty() {
-            "mend them, and import the whole file again"
+            "fix them, and import the whole file again"
         } else {
-            "mend them or give --create-queues, and import the whole file again"
+            "fix them or give --create-queues, and import the whole file again"
         };
         Err(Failure::new(Kind::Other, format!("bad rows {fate}: {} of {}", self.bad, self.rows()))
             .remedy(remedy))

@@ -57,7 +57,7 @@ pub enum Unreadable {
     Surplus { line: u64 },
     #[error("line {line} opens quotes that are never closed: close them, or double a quote within a text")]
     OpenQuote { line: u64 },
-    #[error("line {line} may be a header: begin the file with a header whose titles are question and name")]
+    #[error("line {line} may be a header: start the file with a header whose titles are question and name")]
     UnclearHeader { line: u64 },
     #[error(
         "the file has more than {max} rows, or too many cells: remove the rows and columns that the bot does not need"

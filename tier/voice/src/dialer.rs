@@ -41,7 +41,7 @@ pub enum Reason {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum Refusal {
     /// The number starts with none of the allowed prefixes.
-    #[error("the number begins with none of the allowed prefixes")]
+    #[error("the number starts with none of the allowed prefixes")]
     Forbidden,
     /// [`PARTIES_MAX`] is reached.
     #[error("too many calls at once")]
@@ -53,7 +53,7 @@ pub enum Refusal {
     #[error("the party has not answered")]
     Unanswered,
     /// The phones have no codec in common. Both stay connected, and are parked.
-    #[error("the phones do not agree on the sound")]
+    #[error("the phones have no codec in common")]
     NoCommonCodec,
 }
 

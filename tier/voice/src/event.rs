@@ -104,15 +104,15 @@ pub enum Fault {
     #[error("the port cannot be opened: {0}")]
     Port(String),
     /// The PBX takes no connection, or does not answer.
-    #[error("the exchange does not answer")]
+    #[error("the PBX does not answer")]
     NoAnswer,
     /// The TLS handshake failed, mostly for the PBX's certificate.
-    #[error("no secure connection to the exchange: {0}")]
+    #[error("no secure connection to the PBX: {0}")]
     Tls(String),
     /// The PBX does not take the user or the password.
-    #[error("the exchange refuses the user or the password")]
+    #[error("the PBX refuses the user or the password")]
     Credentials,
     /// Any other refusal, with its SIP status.
-    #[error("the exchange refuses with status {0}")]
+    #[error("the PBX refuses with status {0}")]
     Refused(u16),
 }

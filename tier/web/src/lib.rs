@@ -101,8 +101,8 @@ impl Tier {
 
     /// Counts a request of a user or an app.
     fn admit(&self, account: &str, client: &str, calls: u32) -> Result {
-        self.limiter.take(http::Rate(calls, "calls of this client"), client)?;
-        self.limiter.take(http::Rate(self.config.limits.account_calls, "calls of this account"), account)
+        self.limiter.take(http::Rate(calls, "requests of this client"), client)?;
+        self.limiter.take(http::Rate(self.config.limits.account_calls, "requests of this account"), account)
     }
 
     /// Runs a task until it ends or the tier stops.

@@ -31,7 +31,7 @@ impl Metrics {
             parties: gauge("centralita.voice.parties", "Phones that ring or are connected, by touchpoint."),
             unreachable: gauge(
                 "centralita.voice.unreachable",
-                "1 while a touchpoint is not registered at its exchange.",
+                "1 while a touchpoint is not registered at its PBX.",
             ),
             ring_delay: meter
                 .f64_histogram("centralita.voice.ring_delay")

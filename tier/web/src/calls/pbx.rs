@@ -25,12 +25,10 @@ pub(crate) async fn account(tier: &Tier, touchpoint_config: &TouchpointConfig) -
     let mut servers = settings.server().resolve(&tier.outgoing).await?;
     let own =
         tier.config.sip_listen.or_else(|| servers.iter().find_map(|server| own_address_towards(*server)));
-    let own = own.ok_or_else(|| Cause::PbxDown.with("this machine has no route to the exchange"))?;
+    let own = own.ok_or_else(|| Cause::PbxDown.with("this machine has no route to the PBX"))?;
     servers.retain(|server| server.is_ipv4() == own.is_ipv4());
     if servers.is_empty() {
-        return Err(
-            Cause::PbxDown.with(format_args!("the exchange has no address of the same kind as {own}"))
-        );
+        return Err(Cause::PbxDown.with(format_args!("the PBX has no address of the same kind as {own}")));
     }
     Ok(Account {
         servers,

@@ -91,7 +91,7 @@ impl Record<'_> {
                 .send_command(agent, &command)
                 .await
             {
-                tracing::debug!(conversation = %self.id, %problem, "the cluster has not taken a call's last word");
+                tracing::debug!(conversation = %self.id, %problem, "the cluster did not accept a call's final command");
             }
         }
         if let Err(problem) = retry_for(tier, END_RETRY_MAX, || self.end(ending, talker, at)).await {

@@ -59,7 +59,7 @@ impl Config {
     pub(crate) fn check(&self, listen: SocketAddr, url: Option<&Origin>, flag: &str) -> Result {
         let secure = url.map(Origin::is_secure);
         if self.tls == Mode::Required && secure == Some(false) {
-            return Err(Problem::invalid(format!("TLS is required: {flag} must begin with https://")));
+            return Err(Problem::invalid(format!("TLS is required: {flag} must start with https://")));
         }
         if listen.ip().is_loopback()
             || secure == Some(true) && (self.tls != Mode::Off || !self.proxies.is_empty())

@@ -139,7 +139,7 @@ async fn ask(tier: &Tier, connection: &str, verified: &Verified) -> Result<Findi
     let opened = Opened::of(tier, &stored)?;
     let found =
         timeout(SEARCH_MAX, automations::find_record(&opened.outside(), &opened.connection, verified)).await;
-    let found = found.unwrap_or_else(|_| Err(Cause::ProviderDown.with("no answer in time")));
+    let found = found.unwrap_or_else(|_| Err(Cause::ProviderDown.with("no response in time")));
     opened.note(found.as_ref().err()).await?;
     Ok(match found {
         Ok(Found::One(record)) => Finding::One { record },

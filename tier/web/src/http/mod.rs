@@ -38,7 +38,8 @@ const PROXY_WARNING_EVERY: Duration = Duration::from_secs(3_600);
 pub(crate) fn admit(tier: &Tier, peer: &Peer, headers: &axum::http::HeaderMap) -> Result {
     warn_of_unlisted_proxy(tier, peer, headers);
     let address = access::Network::caller(&tier.config.proxies, peer.address.ip(), headers);
-    tier.limiter.take(Rate(tier.config.limits.address_calls, "calls from this address"), &address.to_string())
+    tier.limiter
+        .take(Rate(tier.config.limits.address_calls, "requests from this address"), &address.to_string())
 }
 
 fn warn_of_unlisted_proxy(tier: &Tier, peer: &Peer, headers: &axum::http::HeaderMap) {
@@ -58,12 +59,12 @@ pub(crate) fn no_such_call() -> Problem {
     Problem::new(
         tonic::Code::NotFound,
         "UNKNOWN",
-        "no such page or call: check the address and the HTTP method",
+        "no such page or endpoint: check the address and the HTTP method",
     )
 }
 
 fn json(value: &impl Serialize) -> String {
-    serde_json::to_string(value).expect("answers have text keys")
+    serde_json::to_string(value).expect("responses have text keys")
 }
 
 pub(crate) fn reply(answer: &impl Serialize) -> Response {

@@ -69,7 +69,7 @@ pub(super) fn in_pieces(
         send(None).await.ok()
     }));
     Body::new(StreamBody::new(stream::try_unfold(fed, |mut fed| async move {
-        let frame = fed.recv().await.ok_or_else(|| Problem::unavailable("the answer was given up"))?;
+        let frame = fed.recv().await.ok_or_else(|| Problem::unavailable("the response was aborted"))?;
         Ok::<_, Problem>(frame.map(|frame| (frame, fed)))
     })))
 }

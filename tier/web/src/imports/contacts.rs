@@ -128,7 +128,7 @@ fn read(record: &Record, country: &str, notes: &mut Vec<Problem>) -> Result<Valu
 fn note_lost_plus(notes: &mut Vec<Problem>, line: u32, number: &str) {
     let note = Problem::wrong(wording!(
         "import_lost_plus",
-        "numbers that begin with a country's code get their + back, as {number} in line {line}",
+        "numbers that start with a country's code get their + back, as {number} in line {line}",
         number,
         line
     ));
@@ -177,7 +177,7 @@ fn only_contact(mut holders: Vec<Holder>, given: &Values) -> Result<Option<Conta
         let (first, second) = (first.found_by(), second.found_by());
         return Err(Problem::wrong(wording!(
             "import_two_contacts",
-            "'{first}' and '{second}' belong to two contacts: merge those, or mend the row",
+            "'{first}' and '{second}' belong to two contacts: merge those, or fix the row",
             first,
             second
         )));
@@ -202,7 +202,7 @@ fn check_id(present: &Values, given: &Values) -> Result {
     let (own, other) = (&own.normal, &other.normal);
     Err(Problem::wrong(wording!(
         "import_other_id",
-        "its address belongs to the contact with the id '{own}', not '{other}': mend the id or the address",
+        "its address belongs to the contact with the id '{own}', not '{other}': fix the id or the address",
         own,
         other
     )))

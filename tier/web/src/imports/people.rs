@@ -178,7 +178,7 @@ impl RowChecker<'_> {
             let names = shown(&wanted.missing.join("', '"));
             return Err(Problem::wrong(wording!(
                 "import_unknown_queue",
-                "no queue is named '{names}': mend the name, or let the import create missing queues",
+                "no queue is named '{names}': fix the name, or let the import create missing queues",
                 names
             )));
         }

@@ -65,7 +65,7 @@ impl Default for Publishers {
         let computation = opentelemetry::global::meter("centralita")
             .f64_histogram("centralita.live.computation")
             .with_unit("s")
-            .with_description("Time of one picture of a domain, for all who watch its live view.")
+            .with_description("Time of one snapshot of a domain, for all who watch its live view.")
             .with_boundaries(COMPUTATION_BOUNDS_S.into())
             .build();
         Self { by_domain: Mutex::default(), computation }
@@ -129,7 +129,7 @@ async fn keep(tier: Arc<Tier>, domain: Domain, demand: Arc<Demand>, snapshots: w
         let former = Arc::clone(&snapshots.borrow());
         match builder.build(&former, &demand.present()).await {
             Ok(snapshot) => drop(snapshots.send_replace(Arc::new(snapshot))),
-            Err(problem) => tracing::debug!(%problem, "the live view has no new picture"),
+            Err(problem) => tracing::debug!(%problem, "the live view has no new snapshot"),
         }
         tier.publishers.computation.record(began.elapsed().as_secs_f64(), &[]);
         let pause = (began.elapsed() * PAUSE_FACTOR).clamp(PAUSE_MIN, PAUSE_MAX);

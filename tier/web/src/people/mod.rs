@@ -69,6 +69,6 @@ impl<'a> PeopleEditor<'a> {
 fn desk_elsewhere() -> crate::Problem {
     crate::Problem::wrong(wording!(
         "desk_elsewhere",
-        "this person has a desk in another domain: remove it there first"
+        "this person has a desk in another workspace: remove it there first"
     ))
 }

@@ -182,7 +182,7 @@ pub(crate) async fn test(caller: &Caller, Id { id }: Id) -> Result<ConnectionTes
     )
     .await;
     let silent =
-        || Cause::ProviderDown.with("no answer in time: check the server's name, and its port and TLS");
+        || Cause::ProviderDown.with("no response in time: check the server's name, and its port and TLS");
     let outcome = outcome.unwrap_or_else(|_| Err(silent())).map_err(|fault| opened.redact(fault));
     let measurement = Measurement::since(caller.store(), began_at);
     // An HTTP address may ask for credentials only at the paths that actions call.

@@ -93,7 +93,7 @@ async fn about_automation(tier: &Tier, Place { domain, destination, .. }: &Place
     let (effect, remedy, page) = match kind {
         Kind::Connection => (
             "so the rules and flows that use it cannot do their work",
-            "press Test, and mend what it names; waiting runs then go on",
+            "press Test, and fix what it names; waiting runs then continue",
             format!("connections?domain={domain}&connection={id}"),
         ),
         Kind::Rule => (

@@ -91,7 +91,10 @@ pub(super) async fn post(tier: &Tier, channel: Channel, update: Update<'_>) -> R
     if answer.status.is_success() {
         Ok(())
     } else {
-        Err(Problem::invalid(format!("the webhook answers {}: see the touchpoint's health", answer.status)))
+        Err(Problem::invalid(format!(
+            "the webhook responds with {}: see the touchpoint's health",
+            answer.status
+        )))
     }
 }
 

@@ -80,7 +80,7 @@ pub(super) async fn set_up(tier: &Tier, services: &Services) -> Result {
             *connection = ids.get(connection).cloned().unwrap_or_default();
         }
         if let Some(problem) = definitions::save(&mut tx, DOMAIN, AUTHOR, change).await?.problems.first() {
-            return Err(Problem::invalid(format!("a rule of the example is faulty: {problem}")));
+            return Err(Problem::invalid(format!("a rule of the example is invalid: {problem}")));
         }
     }
     Ok(tx.commit().await?)

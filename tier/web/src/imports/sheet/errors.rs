@@ -44,15 +44,15 @@ pub(super) fn no_header(kind: Kind) -> Problem {
     Problem::wrong(match kind {
         Kind::People => wording!(
             "import_people_header",
-            "the file has no header with the column email: begin it with the line name,email,role,queues"
+            "the file has no header with the column email: start it with the line name,email,role,queues"
         ),
         Kind::Contacts => wording!(
             "import_contacts_header",
-            "the file has no header with the column email, phone or id: begin it with a line such as name,email,phone"
+            "the file has no header with the column email, phone or id: start it with a line such as name,email,phone"
         ),
         Kind::Templates => wording!(
             "import_templates_header",
-            "the file has no header with the columns name and text: begin it with a line such as name,text"
+            "the file has no header with the columns name and text: start it with a line such as name,text"
         ),
     })
 }
@@ -112,7 +112,7 @@ pub(super) fn garbled(text: &str) -> Problem {
     let text = shown(text);
     Problem::wrong(wording!(
         "import_garbled",
-        "'{text}' has letters in a wrong encoding: mend them, and save the file as CSV in UTF-8",
+        "'{text}' has characters in a wrong encoding: fix them, and save the file as CSV in UTF-8",
         text
     ))
 }

@@ -54,7 +54,7 @@ impl Caller {
         let domain = domain.ok_or_else(|| {
             Problem::forbidden(wording!(
                 "no_domain",
-                "you have no access to this domain: ask an administrator"
+                "you have no access to this workspace: ask an administrator"
             ))
         })?;
         Ok(Self { tier, session, user, domain })
@@ -90,7 +90,10 @@ impl Caller {
 
     pub(crate) fn require_agent(&self) -> Result<&str> {
         Some(self.agent()).filter(|agent| !agent.is_empty()).ok_or_else(|| {
-            Problem::forbidden(wording!("no_desk", "you have no desk in this domain: ask an administrator"))
+            Problem::forbidden(wording!(
+                "no_desk",
+                "you have no desk in this workspace: ask an administrator"
+            ))
         })
     }
 
@@ -135,7 +138,7 @@ impl Caller {
         if id.is_empty() || domain_of(id) == self.domain.id {
             Ok(())
         } else {
-            Err(Problem::forbidden("this id is of another domain"))
+            Err(Problem::forbidden("this id is of another workspace"))
         }
     }
 

@@ -20,7 +20,7 @@ use std::sync::Arc;
 
 /// People of one request. Their e-mails leave at once, and servers limit a client's connections.
 const RECIPIENTS_MAX: usize = 10;
-const MAILS_PER_ACCOUNT: Rate = Rate(1_200, "mails of this account");
+const MAILS_PER_ACCOUNT: Rate = Rate(1_200, "e-mails of this account");
 const FORGOTTEN_PER_CLIENT: Rate = Rate(10, "requests for a new password from this address");
 
 requests! {

@@ -83,7 +83,7 @@ fn own(caller: &Caller, filter: Filter) -> Result<Filter> {
     if !caller.domain.settings.own_history {
         return Err(Problem::forbidden(wording!(
             "no_own_history",
-            "agents have no history in this domain: ask a supervisor"
+            "agents have no history in this workspace: ask a supervisor"
         )));
     }
     Ok(Filter { agent: caller.require_agent()?.to_owned(), ..filter })

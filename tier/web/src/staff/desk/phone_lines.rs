@@ -106,7 +106,7 @@ impl Line {
         if own.any(|health| health.direction == health::Direction::In && !health.cause.is_empty()) {
             return Err(refusal(wording!(
                 "exchange_away",
-                "the telephone exchange cannot be reached: try again, or tell an administrator"
+                "the PBX cannot be reached: try again, or tell an administrator"
             )));
         }
         Ok(())

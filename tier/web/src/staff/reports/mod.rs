@@ -99,7 +99,7 @@ impl Caller {
         self.reader().may_list_rows().then_some(()).ok_or_else(|| {
             Problem::forbidden(wording!(
                 "no_own_history",
-                "agents have no history in this domain: ask a supervisor"
+                "agents have no history in this workspace: ask a supervisor"
             ))
         })
     }

@@ -10,7 +10,7 @@ use messages::{Db, wording};
 use reports::Language;
 use reports::schedules::{self, Draft, Mailing, Plan, Schedule};
 
-const TRIALS: Rate = Rate(5, "mails on request");
+const TRIALS: Rate = Rate(5, "e-mails on request");
 
 requests! {
     pub(in crate::staff) struct SendReportNow {
@@ -84,13 +84,13 @@ async fn check_recipients(caller: &Caller, plan: &mut Plan) -> Result {
     if !plan.addresses.is_empty() && caller.user.role < Role::Administrator {
         return Err(Problem::forbidden(wording!(
             "addresses_need_administrator",
-            "only an administrator mails reports to other addresses: choose users"
+            "only an administrator e-mails reports to other addresses: choose users"
         )));
     }
     if caller.user.role == Role::Agent && plan.users.iter().any(|id| *id != caller.user.id) {
         return Err(Problem::forbidden(wording!(
             "report_only_to_self",
-            "agents mail reports only to themselves: remove the other recipients"
+            "agents e-mail reports only to themselves: remove the other recipients"
         )));
     }
     let users = users::list(caller.store(), &caller.user.account).await?;
@@ -102,7 +102,7 @@ async fn check_recipients(caller: &Caller, plan: &mut Plan) -> Result {
             let name = &user.name;
             return Err(Problem::wrong(wording!(
                 "recipient_without_access",
-                "{name} has no access to this domain: remove this recipient",
+                "{name} has no access to this workspace: remove this recipient",
                 name
             )));
         }

@@ -48,7 +48,7 @@ pub(crate) async fn list(caller: &Caller, request: ListZendeskNames) -> Result<Z
     let outside = opened.outside();
     let read = automations::zendesk_names(&outside, &opened.connection, request.list);
     let outcome = tokio::time::timeout(READ_MAX, read).await;
-    let outcome = outcome.unwrap_or_else(|_| Err(Cause::ProviderDown.with("no answer in time")));
+    let outcome = outcome.unwrap_or_else(|_| Err(Cause::ProviderDown.with("no response in time")));
     opened.pause_if_asked(outcome.as_ref().err()).await?;
     Ok(match outcome {
         Ok(names) => ZendeskNames { names, failure: None },

@@ -92,7 +92,7 @@ async fn start(caller: &Caller, request: &Request, callback: &str) -> Result<Res
 
 async fn finish(caller: &Caller, request: &Request, callback: &str) -> Result<Response> {
     let expired =
-        || Problem::invalid("this sign-in has expired, or was begun in another session: begin it again");
+        || Problem::invalid("this sign-in has expired, or was started in another session: start it again");
     let encrypted = BASE64_URL_SAFE_NO_PAD.decode(request.query("state")).unwrap_or_default();
     let state: State = key(caller).decrypt_json(&caller.session, encrypted).map_err(|_| expired())?;
     let Account { holder, client, credentials } = Account::of(caller, &state.target).await?;

@@ -53,7 +53,10 @@ async fn finish(oidc: &Oidc, request: &Request) -> Result<Response> {
         "the flow is too old, or began in another browser",
     )?;
     let error = request.query("error");
-    require(error.is_empty(), &format!("the provider answers {:.100}", error.escape_debug().to_string()))?;
+    require(
+        error.is_empty(),
+        &format!("the provider responds with {:.100}", error.escape_debug().to_string()),
+    )?;
 
     let grant = oidc.redeem(&flow, &request.query("code")).await?;
     let user = match users::by_subject(store, oidc.issuer(), &grant.person.sub).await? {
