@@ -82,13 +82,13 @@ TARGETS = {
     ),
     "html": Target(["tier/channels/tests/mail/*.rs"], ["tier/channels/src/html/*.rs"], texts_with(b"<")),
     "tnef": Target([], [], texts),
-    "quotes": Target(["tier/channels/tests/mail/folding.rs"], [f"{MAIL}/fold/*.rs"], texts),
+    "quotes": Target(["tier/channels/tests/mail/folding.rs"], [f"{MAIL}/quotes/*.rs"], texts),
     "sip": Target(
-        ["tier/voice/src/sip/tests.rs", "tier/voice/tests/sip/*.rs"], ["tier/voice/src/sip/*.rs"], sip_messages
+        ["tier/voice/src/sip/tests.rs", "tier/voice/tests/sip/*.rs"], ["tier/voice/src/sip/**/*.rs"], sip_messages
     ),
     "csv": Target(
         ["tier/web/src/imports/samples/*.csv", "tier/tests/admin/imports*.test.js", "tier/bots/tests/bots/sheet.rs"],
-        ["tier/web/src/imports/sheet/*.rs", "tier/bots/src/sheet.rs"],
+        ["tier/csv-reader/src/*.rs", "tier/web/src/imports/sheet/*.rs", "tier/bots/src/sheet.rs"],
         texts_with(b"\n"),
     ),
     "webhooks": Target(

@@ -9,6 +9,11 @@
 #[path = "../../../../tier/messages/src/customers/address/email.rs"]
 mod email;
 
+/// Stands in for the module of `messages` that `email` imports.
+mod base {
+    pub use store::validation as limits;
+}
+
 use flows::answer::{Addresses, Phone};
 use flows::facts::{Facts, Value};
 use flows::format::{Expected, Question, StepKind};
@@ -18,7 +23,6 @@ use flows::{Flow, Program};
 use serde::de::DeserializeOwned;
 use serde_json::json;
 use std::sync::LazyLock;
-use store::validation as limits;
 
 const MESSAGES_MAX: usize = 3;
 /// The tier asks libphonenumber, which is not ours to fuzz.

@@ -12,8 +12,8 @@ extern crate self as reports;
 mod imports;
 mod stand_ins;
 
-use stand_ins::{Problem, Result, address, people, sheets};
-use store::{validation as limits, wording};
+use stand_ins::{Problem, Result, base, customers, file_formats, staff};
+use store::wording;
 
 const EXAMPLES_MAX: usize = 1_000;
 

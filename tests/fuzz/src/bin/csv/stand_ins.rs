@@ -24,6 +24,18 @@ impl From<store::Error> for Problem {
     }
 }
 
+pub mod base {
+    pub use store::validation as limits;
+}
+
+pub mod customers {
+    pub use super::address;
+}
+
+pub mod staff {
+    pub use super::people;
+}
+
 pub mod address {
     pub enum Kind {
         Email,
@@ -44,6 +56,6 @@ pub mod people {
     }
 }
 
-pub mod sheets {
+pub mod file_formats {
     pub use super::formula;
 }

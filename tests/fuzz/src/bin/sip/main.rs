@@ -5,7 +5,7 @@
 #[allow(dead_code)]
 mod sip;
 
-use voice::{Arrival, Attempt, Caller, Header, Name, Number, Party, Prefixes};
+use voice::{Arrival, Attempt, Caller, End, Header, Name, Number, Party, Prefixes, Reason};
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     sip::read_stream(bytes);

@@ -2,29 +2,22 @@
 
 #[path = "../../../../../tier/voice/src/sip/account.rs"]
 mod account;
-#[path = "../../../../../tier/voice/src/sip/message/address.rs"]
-mod address;
 #[path = "../../../../../tier/voice/src/sip/dialog.rs"]
 mod dialog;
 #[path = "../../../../../tier/voice/src/sip/digest.rs"]
 mod digest;
-#[path = "../../../../../tier/voice/src/sip/message/caller_id.rs"]
-mod identity;
-#[path = "../../../../../tier/voice/src/sip/transport.rs"]
-mod link;
-#[path = "../../../../../tier/voice/src/sip/message/response.rs"]
-mod response;
-#[path = "../../../../../tier/voice/src/sip/message/sdp.rs"]
-mod sdp;
+#[path = "../../../../../tier/voice/src/sip/message/mod.rs"]
+mod message;
 #[path = "../../../../../tier/voice/src/sip/offer_answer.rs"]
-mod session;
-#[path = "../../../../../tier/voice/src/sip/message/parser.rs"]
-mod wire;
+mod offer_answer;
+#[path = "../../../../../tier/voice/src/sip/transport.rs"]
+mod transport;
 
 use account::{Account, Transport};
+use message::sdp::{Description, Origin};
+use message::{address, caller_id, parser, response};
+use offer_answer::{Playback, Session};
 use rsipstack::sip::{Method, SipMessage};
-use sdp::{Description, Origin};
-use session::{Playback, Session};
 use std::net::Ipv4Addr;
 use std::sync::{Arc, LazyLock};
 use voice::{Number, Party, Prefixes};
@@ -47,19 +40,19 @@ static ACCOUNT: LazyLock<Account> = LazyLock::new(|| Account {
 
 pub fn read_stream(bytes: &[u8]) {
     let mut buffer = bytes.to_vec();
-    while let Ok(Some(frame)) = wire::take_frame(&mut buffer) {
-        assert!((1..=wire::MESSAGE_BYTES_MAX).contains(&frame.len()));
+    while let Ok(Some(frame)) = parser::take_frame(&mut buffer) {
+        assert!((1..=parser::MESSAGE_BYTES_MAX).contains(&frame.len()));
     }
 }
 
 pub fn read_message(bytes: &[u8]) {
-    let headers = match wire::parse(bytes) {
+    let headers = match parser::parse(bytes) {
         None => return,
         Some(SipMessage::Request(request)) => {
-            let arrival = identity::arrival(Party(1), &request, &ACCOUNT.user);
+            let arrival = caller_id::arrival(Party(1), &request, &ACCOUNT.user);
             arrival.caller.name.iter().for_each(|name| assert_one_line(name.as_str()));
             arrival.headers.iter().for_each(|header| assert_one_line(&header.value));
-            wire::sequence(&request);
+            parser::sequence(&request);
             request.headers
         }
         Some(SipMessage::Response(response)) => {
