@@ -46,7 +46,11 @@ impl SipDialer {
         stack.spawn(server_transactions::serve(stack.clone(), requests, inputs.clone()));
         match purpose {
             Purpose::Line => {
-                stack.spawn(stack.unfinished.track_future(RegistrationTask::new(sockets, inputs.clone()).run(leaving)));
+                stack.spawn(
+                    stack
+                        .unfinished
+                        .track_future(RegistrationTask::new(sockets, inputs.clone()).run(leaving)),
+                );
             }
             Purpose::TestCall(server) => {
                 let guard = stack.guard();
