@@ -189,7 +189,8 @@ async fn announce(
         say_ready(settings, node, address, None);
         return Ok(None);
     }
-    let web = super::web::start_in_node(settings, address, reached_at(settings, address)?).await?;
+    let extension = example.as_ref().map(Example::extension).unwrap_or_default();
+    let web = super::web::start_in_node(settings, address, reached_at(settings, address)?, extension).await?;
     if let Some(example) = example {
         super::trial::welcome(&web, address, example).await?;
     } else {

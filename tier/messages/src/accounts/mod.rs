@@ -5,4 +5,5 @@ pub mod cluster_config;
 pub mod daily_limits;
 pub mod domains;
 pub mod follower_lag;
+pub mod follower_position;
 pub mod sounds_and_icons;

@@ -91,11 +91,11 @@ row! {
 }
 
 /// The points of an agent.
-pub(super) const CAPACITY: i64 = 100;
+pub const CAPACITY: i64 = 100;
 
 impl Presence {
     /// Its number is negative, so it comes before the spans that the tier records from 1 on.
-    pub(super) fn past(agent: &str, intent: &'static str, reason: &'static str, time: Range<i64>) -> Self {
+    pub fn past(agent: &str, intent: &'static str, reason: &'static str, time: Range<i64>) -> Self {
         Self {
             agent: agent.to_owned(),
             number: time.start - changes::ONWARDS,
@@ -212,7 +212,8 @@ impl Facts {
         }
     }
 
-    pub(super) fn append(&mut self, other: Self) {
+    /// Adds all facts of `other`.
+    pub fn append(&mut self, other: Self) {
         self.legs.extend(other.legs);
         self.offers.extend(other.offers);
         self.traffic.extend(other.traffic);
@@ -226,7 +227,7 @@ impl Facts {
     }
 
     /// From the first moment of what is summed to the last.
-    pub(super) fn time(&self) -> Option<RangeInclusive<i64>> {
+    pub fn time(&self) -> Option<RangeInclusive<i64>> {
         let spans = (self.legs.iter().map(|leg| leg.waiting_at..=leg.ended_at))
             .chain(self.offers.iter().map(|offer| offer.offered_at..=offer.ended_at))
             .chain(self.traffic.iter().map(|message| message.sent_at..=message.sent_at))

@@ -1,7 +1,8 @@
 //! Stores a history part by part. One that was cut short goes on where it stopped.
 
-use super::{CallLog, Centre, Facts, Ids, Note, Progress, Source, simulate};
+use super::{CallLog, Facts, Ids, Note, Progress, Source};
 use jiff::ToSpan;
+use jiff::civil::Date;
 use messages::{Result, Store};
 
 /// The calls of a log that one transaction stores.
@@ -21,13 +22,13 @@ impl<'a> Load<'a> {
         Self { store, domain, progress }
     }
 
-    /// Stores the days of a centre, the newest first.
-    pub async fn simulation(mut self, centre: &Centre) -> Result {
+    /// Stores simulated days, the newest first. `simulate` gives the facts of a day up to a time.
+    pub async fn simulation(mut self, simulate: impl Fn(Date, i64) -> Result<Facts>) -> Result {
         let Note { source, from, to, .. } = self.progress.note;
         debug_assert_eq!(source, Source::Simulated);
         let days = to.series(-1.day()).take_while(|day| *day >= from);
         for day in days.skip(self.progress.parts_stored) {
-            let facts = simulate(centre, day, self.progress.begun_at)?;
+            let facts = simulate(day, self.progress.begun_at)?;
             self.add(&facts).await?;
         }
         self.finish().await
