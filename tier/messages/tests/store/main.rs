@@ -3,30 +3,18 @@
 #[macro_use]
 mod harness;
 
-mod addresses;
 mod answers;
 mod automations;
 mod bots;
 mod calls;
 mod connections;
-mod contacts;
 mod conversations;
+mod customers;
 mod daily_limits;
-mod data;
-mod error_texts;
+mod database;
 mod facts;
-mod files;
-mod identity;
+mod flow_runs;
 mod imports;
 mod inbox;
-mod jobs;
-mod migration;
-mod provider_tests;
 mod providers;
-mod repair;
-mod runs;
-mod search;
 mod set_aside;
-mod spellings;
-mod throttle;
-mod transactions;

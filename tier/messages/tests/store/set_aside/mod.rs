@@ -1,6 +1,6 @@
 //! No incoming message is discarded: it reaches a conversation, or the list of messages that were set aside.
 
-mod last_words;
+mod after_close;
 mod list;
 mod property;
 

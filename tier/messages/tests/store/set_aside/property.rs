@@ -1,7 +1,7 @@
 //! Random traffic on all written channels. Every accepted message can be reached, and every request can reach an agent.
 
 use super::{all_threads, connect, listed, mail, receive, serve, text_message};
-use crate::addresses::seeded;
+use crate::customers::addresses::seeded;
 use crate::harness::{DOMAIN, Shop, shops};
 use channels::Channel;
 use channels::incoming::{Amendment, Message};

@@ -1,4 +1,4 @@
-use crate::addresses::{COUNTRIES, MAILBOXES, NUMBERS, seeded};
+use crate::customers::addresses::{COUNTRIES, MAILBOXES, NUMBERS, seeded};
 use crate::harness::{ACCOUNT, Shop, identity, shops};
 use messages::ContactId;
 use messages::customers::address::{Address, Kind};

@@ -96,7 +96,7 @@ fn a_trunk_zero_does_not_make_up_for_a_missing_digit() {
 /// The pages' tests read the same table.
 #[test]
 fn names_of_people_are_folded_like_those_of_contacts() {
-    let table: BTreeMap<String, String> = serde_json::from_str(include_str!("folded.json")).unwrap();
+    let table: BTreeMap<String, String> = serde_json::from_str(include_str!("../folded.json")).unwrap();
     for (text, folded) in table {
         assert_eq!(messages::staff::people::fold(&text), folded);
     }

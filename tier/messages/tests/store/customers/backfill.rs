@@ -1,7 +1,7 @@
 //! The stored forms in these tests are those that the release of schema 1 gave to the typed texts.
 
+use crate::customers::search::found;
 use crate::harness::{ACCOUNT, NOW, Shop, identity, shops};
-use crate::search::found;
 use messages::conversations::routing_events::{self, Arrival};
 use messages::customers::address::Kind;
 use messages::customers::backfill::{self, BATCH};
@@ -44,7 +44,7 @@ impl Shop {
     pub fn as_first_schema(&self) -> std::path::PathBuf {
         let path = self.folder.path().join("backup");
         let backup = rusqlite::Connection::open(&path).unwrap();
-        backup.execute_batch(include_str!("../../migrations/126654f/0001-first.sql")).unwrap();
+        backup.execute_batch(include_str!("../../../migrations/126654f/0001-first.sql")).unwrap();
         let sql = "SELECT t.name, group_concat(c.name) FROM sqlite_schema t, pragma_table_info(t.name) c
             WHERE t.type = 'table' GROUP BY t.name";
         let mut select = backup.prepare(sql).unwrap();

@@ -1,0 +1,8 @@
+//! Contacts: their addresses, their identity, and how they are found.
+
+pub mod addresses;
+mod backfill;
+mod contacts;
+mod identity;
+mod search;
+mod spellings;

@@ -1,0 +1,7 @@
+//! The crate `store`, tested with the real schema.
+
+mod files;
+mod jobs;
+mod migration;
+mod throttle;
+mod transactions;
