@@ -2,9 +2,9 @@
 
 use crate::schema::{self, Schema, Table};
 use crate::sql::{
-    Column, Connection, Database, FromRow, Purpose, Statement, Transaction, Value, marks, postgres, sqlite,
+    Column, Connection, Database, FromRow, Purpose, Statement, Transaction, marks, postgres, sqlite,
 };
-use crate::{Bucket, Clock, Error, Location, Result};
+use crate::{Bucket, Clock, Error, Location, Result, Write};
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -60,8 +60,8 @@ async fn fetch_objects(source: &dyn Connection, bucket: Option<&Bucket>, copy: &
                 copy.query("DELETE FROM blob WHERE id = $1", args![id]).await?;
                 break;
             };
-            let row = vec![Value::Text(id.clone()), Value::Int(number), Value::Blob(encrypted)];
-            copy.query("INSERT INTO chunk (blob, number, bytes) VALUES ($1, $2, $3)", row).await?;
+            let chunk = values![blob = id, number].with_blob("bytes", encrypted);
+            Write::insert("chunk", chunk).run_on(copy).await?;
         }
         after = id;
     }
@@ -87,8 +87,8 @@ pub async fn relocate(schema: &Schema, from: &Location, to: &Location) -> Result
     schema::lock(leaving.as_ref(), source.dialect()).await?;
     let tx = begin_empty(schema, target.as_ref(), to, schema.latest()).await?;
     let rows = copy_tables(schema, leaving.as_ref(), tx.as_ref(), schema.latest()).await?;
-    let sql = "INSERT INTO mark (name, made_at, detail) VALUES ($1, $2, $3)";
-    leaving.query(sql, args![MOVED, Clock::system().now(), to.to_string()]).await?;
+    let row = values![name = MOVED, made_at = Clock::system().now(), detail = to.to_string()];
+    Write::insert("mark", row).run_on(leaving.as_ref()).await?;
     tx.commit().await?;
     leaving.commit().await?;
     Ok(rows)

@@ -1,7 +1,7 @@
 //! Leases: one instance at a time works through a source, and commits its cursor with the rows that it writes.
 
 use crate::sql::Json;
-use crate::{Db, Error, Result, Store, Tx, new_id};
+use crate::{Db, Error, Result, Store, Tx, Write, new_id};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
@@ -19,8 +19,7 @@ pub struct Lease {
 
 /// Adds a source, unless it is there. Its cursor is at first the default of its type.
 pub async fn add(tx: &Tx, kind: &str, subject: &str) -> Result {
-    tx.run("INSERT INTO lease (kind, subject) VALUES ($1, $2) ON CONFLICT DO NOTHING", args![kind, subject])
-        .await
+    Write::insert("lease", values![kind, subject]).on_conflict_ignore().run(tx).await
 }
 
 /// The sources of a kind that no instance holds.
@@ -36,10 +35,13 @@ pub async fn take<Cursor: DeserializeOwned + Default>(
 ) -> Result<Option<(Lease, Cursor)>> {
     let lease = Lease { kind, subject: subject.to_owned(), holder: new_id() };
     let tx = store.begin().await?;
-    let sql = "UPDATE lease SET holder = $3, leased_until = $4 + $5
-        WHERE kind = $1 AND subject = $2 AND leased_until < $4 RETURNING NULLIF(position, '')";
-    let cursor: Option<Json<Cursor>> =
-        tx.one(sql, args![kind, subject, lease.holder, tx.now(), LEASE_MS]).await?;
+    let now = tx.now();
+    let changes = values![holder = lease.holder, leased_until = now + LEASE_MS];
+    let update = Write::update("lease", values![kind, subject], changes)
+        .only_if("leased_until < $now")
+        .bind(values![now])
+        .returning("NULLIF(position, '')");
+    let cursor: Option<Json<Cursor>> = update.one(&tx).await?;
     tx.commit().await?;
     Ok(cursor.map(|cursor| (lease, cursor.0)))
 }
@@ -48,19 +50,16 @@ impl Lease {
     /// Moves the cursor and renews the lease. A former holder is refused, so work is done once even with wrong clocks.
     /// `lag_ms` is the age of the work.
     pub async fn advance(&self, tx: &Tx, cursor: &(impl Serialize + Sync), lag_ms: i64) -> Result {
-        let sql = "UPDATE lease SET leased_until = $4, position = $5, lag_ms = $6
-            WHERE kind = $1 AND subject = $2 AND holder = $3 RETURNING subject";
-        let row = args![self.kind, self.subject, self.holder, tx.now() + LEASE_MS, Json(cursor), lag_ms];
-        tx.any(sql, row)
-            .await?
-            .then_some(())
-            .ok_or_else(|| Error::conflict("another instance has the lease now"))
+        let changes = values![leased_until = tx.now() + LEASE_MS, position = Json(cursor), lag_ms];
+        let key = values![kind = self.kind, subject = self.subject, holder = self.holder];
+        let is_held = Write::update("lease", key, changes).returning("subject").any(tx).await?;
+        is_held.then_some(()).ok_or_else(|| Error::conflict("another instance has the lease now"))
     }
 
     /// Gives it up, so that another instance takes over at once.
     pub async fn release(&self, store: &Store) -> Result {
-        let sql = "UPDATE lease SET leased_until = $4 WHERE kind = $1 AND subject = $2 AND holder = $3";
-        store.write(sql, args![self.kind, self.subject, self.holder, store.now() - 1]).await
+        let key = values![kind = self.kind, subject = self.subject, holder = self.holder];
+        store.apply(Write::update("lease", key, values![leased_until = store.now() - 1])).await
     }
 }
 

@@ -27,6 +27,7 @@ pub mod signals;
 mod store;
 mod transaction;
 pub mod validation;
+mod write;
 
 pub use bucket::{Bucket, BucketName};
 pub use clock::{Clock, DAY_MS};
@@ -38,3 +39,4 @@ pub use location::Location;
 pub use replay::Replay;
 pub use store::Store;
 pub use transaction::Tx;
+pub use write::Write;

@@ -7,7 +7,7 @@ use crate::online_status::Register;
 use crate::schema::Schema;
 use crate::signals::{Signals, Signs, Subscription, Topic};
 use crate::sql::{Database, Dialect, Purpose, Value};
-use crate::{Bucket, Clock, Db, Error, Location, Replay, Result, Tx, copy};
+use crate::{Bucket, Clock, Db, Error, Location, Replay, Result, Tx, Write, copy};
 use std::ops::Deref;
 use std::path::Path;
 use std::sync::Arc;
@@ -47,8 +47,8 @@ impl Store {
         let db = Db::new(database.clone(), database.dialect(), Keys::load(key_file, is_new)?, clock);
         if is_new {
             let tx = database.begin().await?;
-            let sql = "INSERT INTO key_check (id, sealed) VALUES (1, $1) ON CONFLICT DO NOTHING";
-            tx.query(sql, args![db.keys.newest().wrap_new(CHECK)]).await?;
+            let row = values![id = 1, sealed = db.keys.newest().wrap_new(CHECK)];
+            Write::insert("key_check", row).on_conflict_ignore().run_on(tx.as_ref()).await?;
             tx.commit().await?;
         }
         let Some(tickets) = master_key::checked_key(&db).await? else {
@@ -88,14 +88,20 @@ impl Store {
         tx.commit().await
     }
 
+    /// Runs an insert or update in a transaction of its own.
+    pub async fn apply(&self, write: Write) -> Result {
+        let statement = write.into_statement()?;
+        self.write(&statement.sql, statement.parameters).await
+    }
+
     /// Commits a write that leaves nothing behind. Its row is its own, so no other instance can hold it up.
     /// It also compares the [`Clock`] with PostgreSQL's.
     pub async fn prove_writing(&self) -> Result {
         let filler = if self.take_failure() { incompressible() } else { String::new() };
         let name = format!("probe {}", crate::new_id());
         let tx = self.begin().await?;
-        let sql = "INSERT INTO mark (name, made_at, detail) VALUES ($1, $2, $3)";
-        tx.run(sql, args![name, self.now(), filler]).await?;
+        let row = values![name, made_at = self.now(), detail = filler];
+        Write::insert("mark", row).run(&tx).await?;
         tx.run("DELETE FROM mark WHERE name = $1", args![name]).await?;
         tx.commit().await?;
         if self.dialect == Dialect::Postgres {

@@ -5,7 +5,7 @@ use crate::base::limits::PAGE;
 use crate::sql::{Parameter, Statement, marks};
 use crate::staff::login_attempts;
 use crate::staff::users::User;
-use crate::{DAY_MS, Db, Result, Store, Tx, new_id};
+use crate::{DAY_MS, Db, Result, Store, Tx, Write, new_id};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Parts of subjects that one statement looks up.
@@ -32,9 +32,8 @@ record! {
 /// Stores an act that is about to be made, and returns the entry's id.
 pub async fn begin(store: &Store, user: &User, action: &str, subject: &str) -> Result<String> {
     let id = new_id();
-    let sql =
-        "INSERT INTO audit (id, account, made_at, actor, action, subject) VALUES ($1, $2, $3, $4, $5, $6)";
-    store.write(sql, args![id, user.account, store.now(), user.email, action, subject]).await?;
+    let row = values![id, account = user.account, made_at = store.now(), actor = user.email, action, subject];
+    store.apply(Write::insert("audit", row)).await?;
     Ok(id)
 }
 
@@ -45,9 +44,16 @@ pub async fn finish(store: &Store, id: &str, outcome: &str) -> Result {
 
 /// Stores an act in the transaction that makes it.
 pub async fn add(tx: &Tx, user: &User, action: &str, subject: &str, outcome: &str) -> Result {
-    let sql = "INSERT INTO audit (id, account, made_at, actor, action, subject, outcome)
-        VALUES ($1, $2, $3, $4, $5, $6, $7)";
-    tx.run(sql, args![new_id(), user.account, tx.now(), user.email, action, subject, outcome]).await
+    let row = values![
+        id = new_id(),
+        account = user.account,
+        made_at = tx.now(),
+        actor = user.email,
+        action,
+        subject,
+        outcome
+    ];
+    Write::insert("audit", row).run(tx).await
 }
 
 /// Stores a failed sign-in from a client's address, unless the user has had too many.

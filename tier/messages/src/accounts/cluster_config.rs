@@ -3,7 +3,7 @@
 use crate::base::name_comparison::fold;
 use crate::base::signals::Topic;
 use crate::sql::Json;
-use crate::{Db, Result, Tx};
+use crate::{Db, Result, Tx, Write};
 use std::collections::HashMap;
 
 words! {
@@ -14,7 +14,7 @@ words! {
 record! {
     /// A queue, agent or touchpoint.
     #[derive(ts_rs::TS)]
-    pub struct Resource {
+    pub struct Resource in "resource" {
         pub id: String,
         #[serde(skip)]
         pub domain: String,
@@ -84,20 +84,25 @@ pub fn told_apart(mut resources: Vec<Resource>) -> Vec<Resource> {
 
 /// Creates or replaces a resource.
 pub async fn save(tx: &mut Tx, resource: &Resource) -> Result {
-    let Resource {
-        id, domain, kind, name, queues, dispositions, disposition_required, presence, online, ..
-    } = resource;
+    let Resource { domain, kind, .. } = resource;
     tx.wake(if *kind == Kind::Agent { Topic::Inbox(domain) } else { Topic::Directory(domain) });
-    let sql = "INSERT INTO resource (id, domain, kind, name, queues, dispositions, disposition_required,
-            presence, online, paused, dedicated_agent, deleted, target_percent, target_ms, short_abandon_ms, capacity)
-        VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, 0, $12, $13, $14, $15) ON CONFLICT (id) DO UPDATE
-        SET name = $4, queues = $5, dispositions = $6, disposition_required = $7,
-            presence = $8, online = $9, paused = $10, dedicated_agent = $11, deleted = 0,
-            target_percent = $12, target_ms = $13, short_abandon_ms = $14, capacity = $15";
-    let settings = args![id, domain, kind, name, queues, dispositions, disposition_required];
-    let state = args![presence, online, resource.paused, resource.dedicated_agent];
-    let service = args![resource.target_percent, resource.target_ms, resource.short_abandon_ms];
-    tx.run(sql, [settings, state, service, args![resource.capacity]].concat()).await
+    let changed = [
+        "name",
+        "queues",
+        "dispositions",
+        "disposition_required",
+        "presence",
+        "online",
+        "paused",
+        "dedicated_agent",
+        "deleted",
+        "target_percent",
+        "target_ms",
+        "short_abandon_ms",
+        "capacity",
+    ];
+    let existing = Resource { deleted: false, ..resource.clone() };
+    Write::insert_record(&existing).on_conflict_update("id", &changed).run(tx).await
 }
 
 /// The queues without service targets and the agents without capacity, as an earlier release stored them.

@@ -5,7 +5,7 @@ use crate::base::limits::{self, FIELDS_MAX};
 use crate::base::signals::Topic;
 use crate::customers::address;
 use crate::sql::Json;
-use crate::{Db, Error, Result, Tx, leases};
+use crate::{Db, Error, Result, Tx, Write, leases};
 use channels::Channel;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -118,16 +118,12 @@ pub async fn accounts(db: &Db) -> Result<Vec<(String, String)>> {
 
 /// Begins to serve an account.
 pub async fn add_account(tx: &Tx, id: &str, name: &str) -> Result {
-    tx.run("INSERT INTO account (id, name) VALUES ($1, $2) ON CONFLICT DO NOTHING", args![id, name]).await
+    Write::insert("account", values![id, name]).on_conflict_ignore().run(tx).await
 }
 
 /// Begins to serve a domain, or renames it.
 pub async fn add(tx: &Tx, id: &str, account: &str, name: &str) -> Result {
-    tx.run(
-        "INSERT INTO domain (id, account, name) VALUES ($1, $2, $3) ON CONFLICT (id) DO UPDATE SET name = $3",
-        args![id, account, name],
-    )
-    .await?;
+    Write::insert("domain", values![id, account, name]).on_conflict_update("id", &["name"]).run(tx).await?;
     leases::add(tx, EVENTS, id).await
 }
 

@@ -1,6 +1,6 @@
 //! A follower's word to all instances that it does not keep up with its domain's events.
 
-use crate::{Db, Result, Tx};
+use crate::{Db, Result, Tx, Write};
 
 /// The word lapses unless it is repeated, as when its follower dies.
 const HOLDS_MS: i64 = 2_000;
@@ -11,9 +11,8 @@ fn name(domain: &str) -> String {
 
 /// Notes that a domain's follower is behind.
 pub async fn note(tx: &Tx, domain: &str) -> Result {
-    let sql =
-        "INSERT INTO mark (name, made_at) VALUES ($1, $2) ON CONFLICT (name) DO UPDATE SET made_at = $2";
-    tx.run(sql, args![name(domain), tx.now()]).await
+    let row = values![name = name(domain), made_at = tx.now()];
+    Write::insert("mark", row).on_conflict_update("name", &["made_at"]).run(tx).await
 }
 
 /// Whether a domain's follower is behind.

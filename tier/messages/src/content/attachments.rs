@@ -5,7 +5,7 @@ use crate::content::uploads::File;
 use crate::conversations::threads::Thread;
 use crate::encryption::Key;
 use crate::sql::Value;
-use crate::{Db, Error, Result, ThreadId, Tx};
+use crate::{Db, Error, Result, ThreadId, Tx, Write};
 
 /// A stored file or HTML that waits for its message.
 #[derive(Debug, Clone, serde::Serialize, serde::Deserialize)]
@@ -29,8 +29,8 @@ pub(crate) async fn add(tx: &Tx, thread: &ThreadId, key: &Key, number: i64, part
     for Part { position, blob } in parts {
         blobs::keep(tx, blob).await?;
         let wrapped = key.encrypt_json(&place(thread, number, *position), blob);
-        let sql = "INSERT INTO attachment (thread, number, position, blob, wrapped_key) VALUES ($1, $2, $3, $4, $5)";
-        tx.run(sql, args![thread, number, position, blob.id, wrapped]).await?;
+        let row = values![thread, number, position, blob = blob.id, wrapped_key = wrapped];
+        Write::insert("attachment", row).run(tx).await?;
     }
     Ok(())
 }

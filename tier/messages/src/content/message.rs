@@ -14,7 +14,7 @@ use crate::delivery::delivery_status::{self, Delivery, State};
 use crate::delivery::dispatch::{self, Passed};
 use crate::reporting::facts::traffic;
 use crate::sql::Statement;
-use crate::{ConversationId, Db, Error, Result, Tx};
+use crate::{ConversationId, Db, Error, Result, Tx, Write};
 use channels::Capabilities;
 use channels::templates::Filled;
 use opentelemetry::KeyValue;
@@ -196,11 +196,17 @@ pub(crate) async fn append(
     let key = thread.key(tx)?;
     let body = key.encrypt_json(&place(&thread.id, number), &draft.body);
     let sent_at = tx.now();
-    let row =
-        args![thread.id, number, conversation.id, sent_at, draft.author, draft.kind, draft.sender_id, body];
-    let sql = "INSERT INTO message (thread, number, conversation, sent_at, author, kind, sender_id, body)
-        VALUES ($1, $2, $3, $4, $5, $6, $7, $8)";
-    tx.run(sql, row).await?;
+    let row = values![
+        thread = thread.id,
+        number,
+        conversation = conversation.id,
+        sent_at,
+        author = draft.author,
+        kind = draft.kind,
+        sender_id = draft.sender_id,
+        body
+    ];
+    Write::insert("message", row).run(tx).await?;
     let has_file = !draft.body.files.is_empty();
     if matches!(draft.kind, Kind::Text | Kind::Earlier) {
         // No agent owes an answer to a message that a flow takes.

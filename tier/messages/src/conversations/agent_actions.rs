@@ -13,7 +13,7 @@ use crate::customers::blocks;
 use crate::delivery::outbox::{self, Task};
 use crate::delivery::sending;
 use crate::touchpoints::touchpoint_configs;
-use crate::{ConversationId, Db, Error, Result, Store, Tx};
+use crate::{ConversationId, Db, Error, Result, Store, Tx, Write};
 use channels::registry;
 
 /// Silence after an answer until the conversation awaits its customer: two log entries a pause, not two a message.
@@ -41,11 +41,14 @@ pub async fn answer(tx: &mut Tx, id: &ConversationId, agent: &str, draft: Draft)
         message::append(tx, &thread, &conversation, part).await?;
     }
     let idle_due = (!conversation.idle).then(|| tx.now() + IDLE_AFTER_MS);
-    let sql = format!(
-        "UPDATE conversation SET last_text = $2, idle_due = $3, answered_at = $4,
-        waits_since = NULL, warned_at = NULL, snoozed_until = NULL, {HAS_NEW_WORDS} WHERE id = $1"
-    );
-    tx.run(&sql, args![id, number, idle_due, tx.now()]).await?;
+    let changes = values![last_text = number, idle_due, answered_at = tx.now()];
+    Write::update("conversation", values![id], changes)
+        .set("waits_since = NULL")
+        .set("warned_at = NULL")
+        .set("snoozed_until = NULL")
+        .set(HAS_NEW_WORDS)
+        .run(tx)
+        .await?;
     conversation.wake(tx);
     Ok(number)
 }

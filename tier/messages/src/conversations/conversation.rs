@@ -3,7 +3,7 @@
 use crate::base::signals::Topic;
 use crate::conversations::threads::{self, Details, Thread};
 use crate::sql::Json;
-use crate::{ContactId, ConversationId, Db, Error, Result, ThreadId, Tx, new_id};
+use crate::{ContactId, ConversationId, Db, Error, Result, ThreadId, Tx, Write, new_id};
 use channels::Channel;
 
 /// The assignment that makes a conversation due for the index of words, if its account searches in messages. Its thread
@@ -70,7 +70,7 @@ words! {
 record! {
     /// A conversation.
     #[derive(ts_rs::TS)]
-    pub struct Conversation {
+    pub struct Conversation in "conversation" {
         pub id: ConversationId,
         pub thread: ThreadId,
         pub contact: ContactId,
@@ -135,17 +135,24 @@ impl Conversation {
     /// Stores the columns that follow the cluster.
     pub(crate) async fn save(&self, tx: &mut Tx) -> Result {
         self.wake(tx);
-        let sql = format!(
-            "UPDATE conversation SET domain = $2, routing = $3, hop = $4, stage = $5, owner = $6,
-            agent = $7, queue = $8, queues = $9, priority = $10,
-            wrap_up_until = $11, ended_at = $12, ending = $13, disposition = $14,
-            transfer_to = $15, given_priority = $16, {HAS_NEW_WORDS} WHERE id = $1"
-        );
-        let place = args![self.id, self.domain, self.routing, self.hop, self.stage, self.owner];
-        let rank = args![self.agent, self.queue, self.queues, self.priority];
-        let end = args![self.wrap_up_until, self.ended_at, self.ending, self.disposition];
-        let aims = args![self.transfer_to, self.given_priority];
-        tx.run(&sql, [place, rank, end, aims].concat()).await
+        let changed = [
+            "domain",
+            "routing",
+            "hop",
+            "stage",
+            "owner",
+            "agent",
+            "queue",
+            "queues",
+            "priority",
+            "wrap_up_until",
+            "ended_at",
+            "ending",
+            "disposition",
+            "transfer_to",
+            "given_priority",
+        ];
+        Write::update_record(self, &["id"], &changed).set(HAS_NEW_WORDS).run(tx).await
     }
 }
 
@@ -182,10 +189,12 @@ pub(crate) async fn insert(
     at: i64,
 ) -> Result<Conversation> {
     let id = ConversationId::from(new_id());
-    let sql = "INSERT INTO conversation
-        (id, thread, contact, domain, touchpoint, channel, origin, continues, started_at, details)
-        SELECT $1, id, contact, $3, touchpoint, $4, $5, conversation, $6, details FROM thread WHERE id = $2";
-    tx.run(sql, args![id, thread.id, domain, channel, origin, at]).await?;
+    let row = values![id, thread = thread.id, domain, channel, origin, started_at = at]
+        .computed("contact", "thread.contact")
+        .computed("touchpoint", "thread.touchpoint")
+        .computed("continues", "thread.conversation")
+        .computed("details", "thread.details");
+    Write::insert_select("conversation", row, "FROM thread WHERE id = $thread").run(tx).await?;
     tx.run("UPDATE thread SET conversation = $2, open = 1 WHERE id = $1", args![thread.id, id]).await?;
     thread.conversation = id;
     thread.open = true;

@@ -6,7 +6,7 @@ use crate::conversations::conversation::Conversation;
 use crate::conversations::threads;
 use crate::customers::contacts::search::spellings::fold;
 use crate::staff::users::User;
-use crate::{ConversationId, Db, Result, ThreadId, Tx};
+use crate::{ConversationId, Db, Result, ThreadId, Tx, Write};
 
 /// Users that one note names.
 pub const USERS_MAX: usize = 10;
@@ -44,9 +44,14 @@ pub fn is_named(user: &User, query: &str) -> bool {
 /// Names a user in the stored note with this number, once.
 pub async fn add(tx: &mut Tx, conversation: &Conversation, number: i64, user: &str) -> Result {
     tx.wake(Topic::Mentions(user));
-    let sql = "INSERT INTO mention (staff, thread, number, conversation, made_at) VALUES ($1, $2, $3, $4, $5)
-        ON CONFLICT DO NOTHING";
-    tx.run(sql, args![user, conversation.thread, number, conversation.id, tx.now()]).await
+    let row = values![
+        staff = user,
+        thread = conversation.thread,
+        number,
+        conversation = conversation.id,
+        made_at = tx.now()
+    ];
+    Write::insert("mention", row).on_conflict_ignore().run(tx).await
 }
 
 /// Whether a note of a conversation names a user.

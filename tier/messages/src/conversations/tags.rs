@@ -4,7 +4,7 @@ use crate::accounts::domains;
 use crate::base::limits;
 use crate::conversations::conversation;
 use crate::reporting::facts::taggings;
-use crate::{ConversationId, Error, Result, Tx};
+use crate::{ConversationId, Error, Result, Tx, Write};
 
 /// Gives and takes tags. One that has left the domain's list can still be taken.
 pub async fn change(tx: &mut Tx, id: &ConversationId, add: &[String], remove: &[String]) -> Result {
@@ -21,8 +21,7 @@ pub async fn change(tx: &mut Tx, id: &ConversationId, add: &[String], remove: &[
                 "there is no such tag: an administrator can add it in the settings"
             )));
         }
-        let sql = "INSERT INTO tag (conversation, name) VALUES ($1, $2) ON CONFLICT DO NOTHING";
-        tx.run(sql, args![id, name]).await?;
+        Write::insert("tag", values![conversation = id, name]).on_conflict_ignore().run(tx).await?;
     }
     let count: Option<i64> = tx.one("SELECT COUNT(*) FROM tag WHERE conversation = $1", args![id]).await?;
     limits::count("tags", count.unwrap_or(0) as usize, limits::TAGS_MAX)?;

@@ -5,7 +5,7 @@ pub use crate::conversations::thread_details::Details;
 use crate::base::signals::Topic;
 use crate::customers::contacts;
 use crate::encryption::{self, Key};
-use crate::{ContactId, ConversationId, Db, Error, Result, ThreadId, Tx, new_id};
+use crate::{ContactId, ConversationId, Db, Error, Result, ThreadId, Tx, Write, new_id};
 
 record! {
     /// A thread, with its contact's key.
@@ -116,8 +116,8 @@ pub async fn create(
 ) -> Result<Thread> {
     let id = ThreadId::from(new_id());
     let encrypted = details.encrypted(&contacts::get(tx, contact).await?.key(tx)?, &id)?;
-    let sql = "INSERT INTO thread (id, handle, touchpoint, contact, details) VALUES ($1, $2, $3, $4, $5)";
-    tx.run(sql, args![id, handle, touchpoint, contact, encrypted]).await?;
+    let row = values![id, handle, touchpoint, contact, details = encrypted];
+    Write::insert("thread", row).run(tx).await?;
     get(tx, &id).await
 }
 

@@ -1,7 +1,7 @@
 //! Contacts that can begin no conversation. A block holds for all contacts that are merged with its own.
 
 use crate::customers::contacts;
-use crate::{ContactId, DAY_MS, Db, Error, Result, Tx};
+use crate::{ContactId, DAY_MS, Db, Error, Result, Tx, Write};
 
 /// Blocks that a list shows.
 const LISTED_MAX: usize = 1_000;
@@ -37,9 +37,11 @@ const FAMILY: &str = "SELECT id FROM contact WHERE root = (SELECT root FROM cont
 pub(crate) async fn add(tx: &Tx, contact: &ContactId, days: u16, by: &str) -> Result {
     let account = contacts::get(tx, contact).await?.account;
     let ends_at = (days > 0).then(|| tx.now() + i64::from(days) * DAY_MS);
-    let sql = "INSERT INTO block (contact, account, made_at, made_by, ends_at) VALUES ($1, $2, $3, $4, $5)
-        ON CONFLICT (contact) DO UPDATE SET made_at = $3, made_by = $4, ends_at = $5";
-    tx.run(sql, args![contact, account, tx.now(), by, ends_at]).await
+    let row = values![contact, account, made_at = tx.now(), made_by = by, ends_at];
+    Write::insert("block", row)
+        .on_conflict_update("contact", &["made_at", "made_by", "ends_at"])
+        .run(tx)
+        .await
 }
 
 /// Lifts a contact's blocks.

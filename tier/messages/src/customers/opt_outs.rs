@@ -3,7 +3,7 @@
 use crate::base::signals::Topic;
 use crate::conversations::threads::Thread;
 use crate::touchpoints::touchpoint_configs::TouchpointConfig;
-use crate::{Db, Result, ThreadId, Tx};
+use crate::{Db, Result, ThreadId, Tx, Write};
 
 /// The key of an address's consent.
 pub(crate) fn key(tx: &Tx, touchpoint_config: &TouchpointConfig, address: &str) -> String {
@@ -12,9 +12,11 @@ pub(crate) fn key(tx: &Tx, touchpoint_config: &TouchpointConfig, address: &str) 
 
 /// Stores a wish, unless a newer one is known.
 pub(crate) async fn set(tx: &mut Tx, key: &str, is_allowed: bool, given_at: i64) -> Result {
-    let sql = "INSERT INTO consent (address, is_allowed, given_at) VALUES ($1, $2, $3)
-        ON CONFLICT (address) DO UPDATE SET is_allowed = $2, given_at = $3 WHERE consent.given_at <= $3";
-    tx.run(sql, args![key, is_allowed, given_at]).await?;
+    Write::insert("consent", values![address = key, is_allowed, given_at])
+        .on_conflict_update("address", &["is_allowed", "given_at"])
+        .only_if("consent.given_at <= $given_at")
+        .run(tx)
+        .await?;
     let sql = "SELECT id FROM thread WHERE address = $1 AND address <> '' AND open = 1";
     for thread in tx.all::<ThreadId>(sql, args![key]).await? {
         tx.wake(Topic::Thread(&thread));

@@ -5,7 +5,7 @@ use crate::conversations::conversation::Conversation;
 use crate::delivery::outbox::{self, Task};
 use crate::sql::Json;
 use crate::touchpoints::touchpoint_configs::Settings;
-use crate::{Result, Tx};
+use crate::{Result, Tx, Write};
 
 /// Adds a message at the commit. The entrance's row stays locked until then, so positions appear in order.
 pub(crate) fn add(tx: &mut Tx, conversation: &Conversation, number: i64) {
@@ -25,8 +25,8 @@ async fn insert(tx: &mut Tx, conversation: Conversation, number: i64) -> Result 
     let Some((position, settings)) = tx.one::<(i64, Json<Settings>)>(sql, args![touchpoint]).await? else {
         return Ok(());
     };
-    let sql = "INSERT INTO feed (touchpoint, position, thread, number) VALUES ($1, $2, $3, $4)";
-    tx.run(sql, args![touchpoint, position, conversation.thread, number]).await?;
+    let row = values![touchpoint, position, thread = conversation.thread, number];
+    Write::insert("feed", row).run(tx).await?;
     tx.wake(Topic::Feed(touchpoint));
     if !settings.own::<channels::app::Settings>()?.webhook.is_empty() {
         outbox::push(tx, &conversation, Task::Deliver(position)).await?;

@@ -3,7 +3,7 @@
 
 use crate::customers::opt_outs;
 use crate::touchpoints::touchpoint_configs::TouchpointConfig;
-use crate::{DAY_MS, Result, Tx, new_id};
+use crate::{DAY_MS, Result, Tx, Write, new_id};
 
 /// The replies of one kind that an address may get.
 pub(crate) struct Limit {
@@ -27,6 +27,6 @@ pub(crate) async fn admit(
     if counts.is_some_and(|(in_hour, in_day)| in_hour >= limit.hour_max || in_day >= limit.day_max) {
         return Ok(false);
     }
-    let sql = "INSERT INTO auto_reply (address, sent_at, id) VALUES ($1, $2, $3)";
-    tx.run(sql, args![key, tx.now(), new_id()]).await.map(|()| true)
+    let row = values![address = key, sent_at = tx.now(), id = new_id()];
+    Write::insert("auto_reply", row).run(tx).await.map(|()| true)
 }

@@ -5,7 +5,7 @@ use crate::base::error_texts;
 use crate::base::limits::PAGE;
 use crate::conversations::threads::Thread;
 use crate::reporting::facts::traffic;
-use crate::{Db, Error, Result, Tx};
+use crate::{Db, Error, Result, Tx, Write};
 use channels::Fault;
 use channels::incoming::Status;
 use std::collections::BTreeMap;
@@ -98,11 +98,13 @@ pub(crate) async fn record(
         triggers::fire_undelivered(tx, &thread.id, number, &new.cause).await?;
     }
     let change = next_change(tx, thread).await?;
-    let sql =
-        "INSERT INTO delivery (thread, number, change, state, cause, detail) VALUES ($1, $2, $3, $4, $5, $6)
-        ON CONFLICT (thread, number) DO UPDATE SET change = $3, state = $4, cause = $5, detail = $6";
     let detail = error_texts::encrypt(&thread.key(tx)?, &thread.id, &new.detail);
-    tx.run(sql, args![thread.id, number, change, new.state, new.cause, detail]).await.map(|()| true)
+    let row = values![thread = thread.id, number, change, state = new.state, cause = new.cause, detail];
+    Write::insert("delivery", row)
+        .on_conflict_update("thread, number", &["change", "state", "cause", "detail"])
+        .run(tx)
+        .await
+        .map(|()| true)
 }
 
 /// Counts a change of a locked thread, and wakes its readers.
@@ -115,10 +117,8 @@ pub(crate) async fn next_change(tx: &mut Tx, thread: &Thread) -> Result<i64> {
 /// Lets readers get a message again whose content has changed. Its state stays.
 pub(crate) async fn note_change(tx: &mut Tx, thread: &Thread, number: i64) -> Result {
     let change = next_change(tx, thread).await?;
-    let sql =
-        "INSERT INTO delivery (thread, number, change, state, cause, detail) VALUES ($1, $2, $3, $4, '', '')
-        ON CONFLICT (thread, number) DO UPDATE SET change = $3";
-    tx.run(sql, args![thread.id, number, change, State::Received]).await
+    let row = values![thread = thread.id, number, change, state = State::Received, cause = "", detail = ""];
+    Write::insert("delivery", row).on_conflict_update("thread, number", &["change"]).run(tx).await
 }
 
 /// The states of the messages from one number to another.

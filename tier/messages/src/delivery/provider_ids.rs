@@ -3,7 +3,7 @@
 use crate::base::error_texts;
 use crate::delivery::delivery_status::Delivery;
 use crate::sql::Value;
-use crate::{DAY_MS, Result, Store, ThreadId, Tx};
+use crate::{DAY_MS, Result, Store, ThreadId, Tx, Write};
 
 /// Meta repeats a webhook for seven days.
 const PAST_KEPT_MS: i64 = 14 * DAY_MS;
@@ -32,8 +32,7 @@ impl ProviderId {
     }
 
     pub(crate) async fn bind(&self, tx: &Tx, thread: &ThreadId, number: i64) -> Result {
-        let sql = "INSERT INTO provider_id (id, thread, number) VALUES ($1, $2, $3) ON CONFLICT DO NOTHING";
-        tx.run(sql, args![self.0, thread, number]).await
+        Write::insert("provider_id", values![id = self.0, thread, number]).on_conflict_ignore().run(tx).await
     }
 
     pub(crate) async fn forget(&self, tx: &Tx) -> Result {
@@ -43,8 +42,10 @@ impl ProviderId {
     /// Whether an event that has no message comes for the first time. One without an id always does.
     pub(crate) async fn is_first(tx: &Tx, touchpoint: &str, event: &str) -> Result<bool> {
         let id = Self::new(tx, touchpoint, &format!("event {event}"));
-        let sql = "INSERT INTO past_id (id, kept_since) VALUES ($1, $2) ON CONFLICT DO NOTHING RETURNING id";
-        Ok(event.is_empty() || tx.any(sql, args![id.0, tx.now()]).await?)
+        let insert = Write::insert("past_id", values![id = id.0, kept_since = tx.now()])
+            .on_conflict_ignore()
+            .returning("id");
+        Ok(event.is_empty() || insert.any(tx).await?)
     }
 
     /// Whether it names a message, also one that was erased lately.
@@ -58,10 +59,10 @@ impl ProviderId {
 
     /// Keeps a status until this id is bound.
     pub(crate) async fn keep_early(&self, tx: &Tx, status: &Delivery) -> Result {
-        let sql = "INSERT INTO early_status (id, state, cause, detail, came_at) VALUES ($1, $2, $3, $4, $5)
-            ON CONFLICT DO NOTHING";
         let detail = error_texts::encrypt(&tx.key_for(&self.0), "", &status.detail);
-        tx.run(sql, args![self.0, status.state, status.cause, detail, tx.now()]).await
+        let row =
+            values![id = self.0, state = status.state, cause = status.cause, detail, came_at = tx.now()];
+        Write::insert("early_status", row).on_conflict_ignore().run(tx).await
     }
 
     pub(crate) async fn take_early(&self, tx: &Tx) -> Result<Vec<Delivery>> {

@@ -5,7 +5,7 @@ use crate::customers::opt_outs;
 use crate::delivery::outbox::Task;
 use crate::encryption::Key;
 use crate::touchpoints::touchpoint_configs::TouchpointConfig;
-use crate::{DAY_MS, Result, Store, Tx, new_id};
+use crate::{DAY_MS, Result, Store, Tx, Write, new_id};
 use channels::Arrival;
 
 /// As long as the failure of its job is kept.
@@ -25,8 +25,14 @@ pub async fn keep(
     let id = new_id();
     let body = key(store).encrypt(&id, &arrival.body);
     let mut tx = store.begin().await?;
-    let sql = "INSERT INTO arrival (id, touchpoint, query, came_at, body) VALUES ($1, $2, $3, $4, $5)";
-    tx.run(sql, args![id, touchpoint_config.touchpoint, arrival.query, arrival.came_at, body]).await?;
+    let row = values![
+        id,
+        touchpoint = touchpoint_config.touchpoint,
+        query = arrival.query,
+        came_at = arrival.came_at,
+        body
+    ];
+    Write::insert("arrival", row).run(&tx).await?;
     let task = Task::ProcessWebhook(id);
     let mut place = task.place_at(touchpoint_config);
     if !customer.is_empty() {

@@ -2,7 +2,7 @@
 
 use crate::conversations::conversation::{Conversation, Stage};
 use crate::sql::{Json, Statement};
-use crate::{Db, Result, Tx};
+use crate::{Db, Result, Tx, Write};
 use channels::Channel;
 
 record! {
@@ -27,16 +27,18 @@ impl Group {
     }
 
     async fn write(self, tx: &Tx, change: i64) -> Result {
-        let key = args![self.domain, self.queues, self.channel, self.touchpoint];
-        let sql = "INSERT INTO inbox_count (domain, queues, channel, touchpoint, waiting) VALUES ($1, $2, $3, $4, $5)
-            ON CONFLICT (domain, queues, channel, touchpoint) DO UPDATE SET waiting = inbox_count.waiting + $5
-            RETURNING waiting";
-        if tx.one(sql, [key.clone(), args![change]].concat()).await? != Some(0_i64) {
+        let Self { domain, queues, channel, touchpoint } = self;
+        let row = values![domain, queues, channel, touchpoint, waiting = change];
+        let upsert = Write::insert("inbox_count", row)
+            .on_conflict_update("domain, queues, channel, touchpoint", &[])
+            .set("waiting = inbox_count.waiting + $waiting")
+            .returning("waiting");
+        if upsert.one(tx).await? != Some(0_i64) {
             return Ok(());
         }
         tx.run(
             "DELETE FROM inbox_count WHERE domain = $1 AND queues = $2 AND channel = $3 AND touchpoint = $4",
-            key,
+            args![domain, queues, channel, touchpoint],
         )
         .await
     }
@@ -57,10 +59,9 @@ pub(crate) async fn follow(tx: &mut Tx, conversation: &Conversation, former: Opt
         former.add(tx, -1);
     }
     if let Some(present) = present {
-        let sql = "INSERT INTO conversation_queue (queue, started_at, conversation, channel, touchpoint)
-            VALUES ($1, $2, $3, $4, $5) ON CONFLICT DO NOTHING";
         for queue in present.queues.iter() {
-            tx.run(sql, args![queue, started_at, id, channel, touchpoint]).await?;
+            let row = values![queue, started_at, conversation = id, channel, touchpoint];
+            Write::insert("conversation_queue", row).on_conflict_ignore().run(tx).await?;
         }
         present.add(tx, 1);
     }

@@ -2,7 +2,7 @@
 
 use crate::base::signals::Topic;
 use crate::staff::users::User;
-use crate::{Db, Result, Store};
+use crate::{Db, Result, Store, Write};
 
 /// Time for a new holder's session to show in the store.
 const OPENING_MS: i64 = 10_000;
@@ -10,11 +10,18 @@ const OPENING_MS: i64 = 10_000;
 /// Claims a user's desk for a window's socket. Without `force` it fails while another window is there.
 pub async fn claim(store: &Store, user: &User, window: &str, socket: &str, force: bool) -> Result<bool> {
     let mut tx = store.begin().await?;
-    let sql = "INSERT INTO desk (agent, window_id, socket, claimed_at) VALUES ($1, $2, $3, $4)
-        ON CONFLICT (agent) DO UPDATE SET window_id = $2, socket = $3, claimed_at = $4
-        WHERE $5 = 1 OR desk.window_id = $2 OR desk.socket = ''
-          OR desk.claimed_at < $4 - $6 AND (SELECT online FROM resource WHERE id = $1) = 0 RETURNING agent";
-    let claimed = tx.any(sql, args![user.agent, window, socket, store.now(), force, OPENING_MS]).await?;
+    let row = values![agent = user.agent, window_id = window, socket, claimed_at = store.now()];
+    let upsert = Write::insert("desk", row)
+        .on_conflict_update("agent", &["window_id", "socket", "claimed_at"])
+        .only_if(
+            "$force = 1 OR desk.window_id = $window_id OR desk.socket = ''
+            OR desk.claimed_at < $claimed_at - $opening_ms
+                AND (SELECT online FROM resource
+            WHERE id = $agent) = 0",
+        )
+        .bind(values![force, opening_ms = OPENING_MS])
+        .returning("agent");
+    let claimed = upsert.any(&tx).await?;
     if claimed {
         tx.wake(Topic::User(&user.id));
     }

@@ -1,6 +1,6 @@
 //! Counts of failed sign-ins, shared by all instances, and the pause after wrong passwords.
 
-use crate::{DAY_MS, Db, Result, Store, Tx};
+use crate::{DAY_MS, Db, Result, Store, Tx, Write};
 use std::time::Duration;
 
 const FAILURES_FREE: i64 = 5;
@@ -21,17 +21,23 @@ pub async fn count(tx: &Tx, id: &str, is_right: bool) -> Result {
     if is_right {
         return tx.run("DELETE FROM guess WHERE id = $1", args![id]).await;
     }
-    let sql = "INSERT INTO guess (id, failures, failed_at) VALUES ($1, 1, $2)
-        ON CONFLICT (id) DO UPDATE SET failures = guess.failures + 1, failed_at = $2";
-    tx.run(sql, args![id, tx.now()]).await
+    let row = values![id, failures = 1, failed_at = tx.now()];
+    Write::insert("guess", row)
+        .on_conflict_update("id", &["failed_at"])
+        .set("failures = guess.failures + 1")
+        .run(tx)
+        .await
 }
 
 /// Counts a failure, and returns its number within a period that begins with the first.
 pub(crate) async fn count_within(tx: &Tx, id: &str, period_ms: i64) -> Result<i64> {
     tx.run("DELETE FROM guess WHERE id = $1 AND failed_at < $2", args![id, tx.now() - period_ms]).await?;
-    let sql = "INSERT INTO guess (id, failures, failed_at) VALUES ($1, 1, $2)
-        ON CONFLICT (id) DO UPDATE SET failures = guess.failures + 1 RETURNING failures";
-    Ok(tx.one(sql, args![id, tx.now()]).await?.unwrap_or(1))
+    let row = values![id, failures = 1, failed_at = tx.now()];
+    let upsert = Write::insert("guess", row)
+        .on_conflict_update("id", &[])
+        .set("failures = guess.failures + 1")
+        .returning("failures");
+    Ok(upsert.one(tx).await?.unwrap_or(1))
 }
 
 /// Forgets failures after a day.

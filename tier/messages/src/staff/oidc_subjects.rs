@@ -1,12 +1,12 @@
 //! Users' ids at identity providers. An address can pass to another person there; this id cannot.
 
-use crate::{Db, Result, Store, Tx};
+use crate::{Db, Result, Store, Tx, Write};
 
 /// Binds a user to a provider's id. Returns false if either is bound to another.
 pub async fn bind(store: &Store, user: &str, issuer: &str, subject: &str) -> Result<bool> {
-    let sql =
-        "INSERT INTO provider_subject (staff, issuer, subject) VALUES ($1, $2, $3) ON CONFLICT DO NOTHING";
-    store.write(sql, args![user, issuer, subject]).await?;
+    let insert =
+        Write::insert("provider_subject", values![staff = user, issuer, subject]).on_conflict_ignore();
+    store.apply(insert).await?;
     let sql = "SELECT staff FROM provider_subject WHERE staff = $1 AND issuer = $2 AND subject = $3";
     store.any(sql, args![user, issuer, subject]).await
 }

@@ -3,7 +3,7 @@
 use crate::base::limits::{self, FIELDS_MAX, TEXT_MAX};
 use crate::base::signals::Topic;
 use crate::sql::Json;
-use crate::{Db, Error, Result, Tx, new_id};
+use crate::{Db, Error, Result, Tx, Write, new_id};
 use serde::{Deserialize, Serialize};
 
 /// Templates of a domain.
@@ -59,9 +59,9 @@ pub async fn save(tx: &mut Tx, domain: &str, template: &Template) -> Result {
     let others: i64 =
         tx.one("SELECT COUNT(*) FROM template WHERE domain = $1", args![domain]).await?.unwrap_or(0);
     limits::count("templates", others as usize + 1, TEMPLATES_MAX)?;
-    let sql = "INSERT INTO template (id, domain, collection, name, texts) VALUES ($1, $2, $3, $4, $5)
-        ON CONFLICT DO NOTHING RETURNING id";
-    let stored = tx.any(sql, args![new_id(), domain, collection, name, texts]).await?;
+    let row = values![id = new_id(), domain, collection, name, texts];
+    let insert = Write::insert("template", row).on_conflict_ignore().returning("id");
+    let stored = insert.any(tx).await?;
     stored.then_some(()).ok_or_else(|| {
         Error::conflict(wording!(
             "template_taken",

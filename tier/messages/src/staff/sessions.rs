@@ -3,7 +3,7 @@
 use crate::base::limits::NAME_MAX;
 use crate::base::signals::Topic;
 use crate::staff::users::User;
-use crate::{DAY_MS, Db, Error, Result, Store, Tx, encryption};
+use crate::{DAY_MS, Db, Error, Result, Store, Tx, Write, encryption};
 
 /// The life of a session.
 pub const SESSION_MS: i64 = 7 * DAY_MS;
@@ -22,11 +22,15 @@ pub async fn begin(tx: &Tx, user: &str, browser: &str) -> Result<String> {
     let sql = "DELETE FROM session WHERE staff = $1 AND id NOT IN (SELECT id FROM session WHERE staff = $1
         ORDER BY created_at DESC LIMIT $2)";
     tx.run(sql, args![user, SESSIONS_MAX - 1]).await?;
-    tx.run(
-        "INSERT INTO session (id, staff, browser, created_at, expires_at) VALUES ($1, $2, $3, $4, $4 + $5)",
-        args![encryption::hash(&secret), user, browser, tx.now(), SESSION_MS],
-    )
-    .await?;
+    let now = tx.now();
+    let row = values![
+        id = encryption::hash(&secret),
+        staff = user,
+        browser,
+        created_at = now,
+        expires_at = now + SESSION_MS
+    ];
+    Write::insert("session", row).run(tx).await?;
     Ok(secret)
 }
 
@@ -66,11 +70,9 @@ pub async fn end_others(tx: &mut Tx, user: &str, kept: &str) -> Result {
 pub async fn link(store: &Store, subject: &str, uses: i64) -> Result<String> {
     let (secret, tx) = (encryption::token(), store.begin().await?);
     tx.run("DELETE FROM link WHERE expires_at < $1", args![store.now()]).await?;
-    tx.run(
-        "INSERT INTO link (id, staff, uses, expires_at) VALUES ($1, $2, $3, $4)",
-        args![encryption::hash(&secret), subject, uses, store.now() + DAY_MS],
-    )
-    .await?;
+    let row =
+        values![id = encryption::hash(&secret), staff = subject, uses, expires_at = store.now() + DAY_MS];
+    Write::insert("link", row).run(&tx).await?;
     tx.commit().await?;
     Ok(secret)
 }

@@ -1,6 +1,6 @@
 //! Users' signatures for letters.
 
-use crate::{Db, Result, Tx};
+use crate::{Db, Result, Tx, Write};
 
 /// A user's signature, as HTML; empty without one.
 pub async fn get(db: &Db, user: &str) -> Result<String> {
@@ -9,7 +9,6 @@ pub async fn get(db: &Db, user: &str) -> Result<String> {
 
 /// Replaces it.
 pub async fn save(tx: &Tx, user: &str, html: &str) -> Result {
-    let sql =
-        "INSERT INTO signature (staff, html) VALUES ($1, $2) ON CONFLICT (staff) DO UPDATE SET html = $2";
-    tx.run(sql, args![user, channels::form::formatted("signature", html)?]).await
+    let row = values![staff = user, html = channels::form::formatted("signature", html)?];
+    Write::insert("signature", row).on_conflict_update("staff", &["html"]).run(tx).await
 }

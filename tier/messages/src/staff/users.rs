@@ -6,7 +6,7 @@ use crate::customers::backfill;
 use crate::fair_pool::{Pool, Shares};
 use crate::sql::Json;
 use crate::staff::oidc_subjects;
-use crate::{Db, Error, Result, Store, Tx, encryption, new_id};
+use crate::{Db, Error, Result, Store, Tx, Write, encryption, new_id};
 use argon2::Argon2;
 use argon2::password_hash::{PasswordHasher, PasswordVerifier, phc::PasswordHash};
 use tokio::sync::Semaphore;
@@ -30,7 +30,7 @@ record! {
     /// A user. A new one has no id.
     #[derive(serde::Deserialize, ts_rs::TS)]
     #[serde(default)]
-    pub struct User {
+    pub struct User in "staff" {
         pub id: String,
         #[serde(skip)]
         pub account: String,
@@ -115,15 +115,9 @@ pub async fn save(tx: &mut Tx, user: &User) -> Result<String> {
     if has_moved || user.disabled {
         end_password_links(tx, &id).await?;
     }
-    let sql = "INSERT INTO staff (id, account, email, name, role, agent, domains, disabled, queues)
-        VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9)
-        ON CONFLICT (id) DO UPDATE
-        SET email = $3, name = $4, role = $5, agent = $6, domains = $7, disabled = $8, queues = $9";
-    tx.run(
-        sql,
-        args![id, user.account, email, name, user.role, user.agent, user.domains, user.disabled, user.queues],
-    )
-    .await?;
+    let changed = ["email", "name", "role", "agent", "domains", "disabled", "queues"];
+    let checked = User { id: id.clone(), email, name, ..user.clone() };
+    Write::insert_record(&checked).on_conflict_update("id", &changed).run(tx).await?;
     if !tx
         .any(
             "SELECT id FROM staff WHERE account = $1 AND role = 'administrator' AND disabled = 0 LIMIT 1",

@@ -1,6 +1,6 @@
 //! The passwords and tokens of connectors, under the master key.
 
-use crate::{Db, Result, Tx, master_key};
+use crate::{Db, Result, Tx, Write, master_key};
 use channels::form::Credentials;
 
 /// A touchpoint's credentials.
@@ -16,9 +16,10 @@ pub(crate) async fn save(tx: &Tx, touchpoint: &str, credentials: &Credentials) -
         return tx.run("DELETE FROM credential WHERE touchpoint = $1", args![touchpoint]).await;
     }
     let encrypted = master_key::sealing(tx).await?.encrypt_json(touchpoint, credentials);
-    let sql = "INSERT INTO credential (touchpoint, sealed) VALUES ($1, $2)
-        ON CONFLICT (touchpoint) DO UPDATE SET sealed = $2";
-    tx.run(sql, args![touchpoint, encrypted]).await
+    Write::insert("credential", values![touchpoint, sealed = encrypted])
+        .on_conflict_update("touchpoint", &["sealed"])
+        .run(tx)
+        .await
 }
 
 /// Sets one of a touchpoint's credentials. With `former`, only while it still has that value.

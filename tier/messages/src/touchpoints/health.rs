@@ -6,7 +6,7 @@ use crate::delivery::outbox::Task;
 use crate::sql::Json;
 use crate::touchpoints::health_evidence::{self, Evidence};
 use crate::touchpoints::touchpoint_configs::TouchpointConfig;
-use crate::{Db, Result, Tx};
+use crate::{Db, Result, Tx, Write};
 use channels::{Cause, Fault, Scope, Trace, Transport};
 use opentelemetry::KeyValue;
 use opentelemetry::metrics::Counter;
@@ -92,7 +92,7 @@ impl Kind {
 record! {
     /// A touchpoint's health in one direction.
     #[derive(ts_rs::TS)]
-    pub struct Health {
+    pub struct Health in "health" {
         pub touchpoint: String,
         pub direction: Direction,
         #[serde(skip)]
@@ -284,12 +284,10 @@ async fn write(
             tx.wake(Topic::Directory(&place.domain));
         }
     }
-    let sql = format!(
-        "INSERT INTO health (touchpoint, direction) VALUES ($1, $2)
-        ON CONFLICT (touchpoint, direction) DO UPDATE SET direction = $2 RETURNING {}",
-        Health::columns("health")
-    );
-    let mut health: Health = tx.one(&sql, args![touchpoint, direction]).await?.unwrap_or_default();
+    let upsert = Write::insert("health", values![touchpoint, direction])
+        .on_conflict_update("touchpoint, direction", &["direction"])
+        .returning(&Health::columns("health"));
+    let mut health: Health = upsert.one(tx).await?.unwrap_or_default();
     let was_lasting = health.is_lasting;
     match fault {
         Some(fault) => health.fail(kind, fault, tx.now()),
@@ -303,45 +301,41 @@ async fn write(
         health.warned_at = Some(tx.now());
         jobs::push(tx, place, &Task::Warn, None).await?;
     }
-    let sql = "UPDATE health SET successes = $3, failures = $4, succeeded_at = $5,
-            failing_since = $6, failures_in_a_row = $7, is_lasting = $8, cause = $9, detail = $10, traffic_cause = $11,
-            warned_at = $12, is_only_tested = $13
-        WHERE touchpoint = $1 AND direction = $2";
-    let counts = args![touchpoint, direction, health.successes, health.failures, health.succeeded_at];
-    let failure = args![
-        health.failing_since,
-        health.failures_in_a_row,
-        health.is_lasting,
-        health.cause,
-        health.detail,
-        health.traffic_cause,
-        health.warned_at,
-        health.is_only_tested
+    let changed = [
+        "successes",
+        "failures",
+        "succeeded_at",
+        "failing_since",
+        "failures_in_a_row",
+        "is_lasting",
+        "cause",
+        "detail",
+        "traffic_cause",
+        "warned_at",
+        "is_only_tested",
     ];
-    tx.run(sql, [counts, failure].concat()).await?;
+    Write::update_record(&health, &["touchpoint", "direction"], &changed).run(tx).await?;
 
     let slot =
         if fault.is_some() { health.failures % FAILURE_SLOTS } else { health.successes % SUCCESS_SLOTS };
     let job_error = fault.map(Fault::job_error).unwrap_or_default();
-    let sql = "INSERT INTO exchange (touchpoint, direction, has_failed, slot, made_at, kind, cause, detail, trace, duration_ms)
-        VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10) ON CONFLICT (touchpoint, direction, has_failed, slot)
-        DO UPDATE SET made_at = $5, kind = $6, cause = $7, detail = $8, trace = $9, duration_ms = $10";
-    tx.run(
-        sql,
-        args![
-            touchpoint,
-            direction,
-            fault.is_some(),
-            slot,
-            tx.now(),
-            kind,
-            job_error.cause,
-            job_error.detail,
-            Json(measurement.trace),
-            measurement.duration_ms
-        ],
-    )
-    .await
+    let row = values![
+        touchpoint,
+        direction,
+        has_failed = fault.is_some(),
+        slot,
+        made_at = tx.now(),
+        kind,
+        cause = job_error.cause,
+        detail = job_error.detail,
+        trace = Json(measurement.trace),
+        duration_ms = measurement.duration_ms
+    ];
+    let changed = ["made_at", "kind", "cause", "detail", "trace", "duration_ms"];
+    Write::insert("exchange", row)
+        .on_conflict_update("touchpoint, direction, has_failed, slot", &changed)
+        .run(tx)
+        .await
 }
 
 /// Forgets a touchpoint's present failures: new settings may have mended them.

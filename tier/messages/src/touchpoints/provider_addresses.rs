@@ -1,6 +1,6 @@
 //! Numbers and Pages. Each belongs to one account, and within a channel to one touchpoint.
 
-use crate::{Db, Error, Result, Tx};
+use crate::{Db, Error, Result, Tx, Write};
 use channels::Channel;
 
 record! {
@@ -17,8 +17,9 @@ pub(crate) async fn claim(tx: &Tx, owner: &Owner, addresses: &[String]) -> Resul
         for other in tx.all::<Owner>(sql, args![address, owner.touchpoint]).await? {
             check_shared(tx, address, owner, &other).await?;
         }
-        let sql = "INSERT INTO line (address, channel, account, touchpoint) VALUES ($1, $2, $3, $4) ON CONFLICT DO NOTHING";
-        tx.run(sql, args![address, owner.channel, owner.account, owner.touchpoint]).await?;
+        let row =
+            values![address, channel = owner.channel, account = owner.account, touchpoint = owner.touchpoint];
+        Write::insert("line", row).on_conflict_ignore().run(tx).await?;
     }
     Ok(())
 }

@@ -4,7 +4,7 @@ use crate::base::jobs;
 use crate::delivery::outbox::Task;
 use crate::touchpoints::health::{self, Kind};
 use crate::touchpoints::touchpoint_configs::{self, TouchpointConfig};
-use crate::{Result, Store, Tx};
+use crate::{Result, Store, Tx, Write};
 use channels::{Cause, Fault};
 
 const HOUR_MS: i64 = 3_600_000;
@@ -13,11 +13,11 @@ const REPORT_MAX_MS: i64 = 900_000;
 
 /// Notes at the commit that a provider has taken a message, and so owes a webhook.
 pub(crate) fn expect_webhook(tx: &mut Tx, touchpoint: &str, left_at: i64) {
-    let row = args![touchpoint, left_at];
-    let sql = "INSERT INTO health (touchpoint, direction, awaited_since) VALUES ($1, 'in', $2)
-        ON CONFLICT (touchpoint, direction) DO UPDATE SET awaited_since = $2
-        WHERE COALESCE(health.awaited_since, 0) <= COALESCE(health.succeeded_at, 0)";
-    tx.write_last(format!("health {touchpoint}"), move |tx| Box::pin(tx.run(sql, row)));
+    let row = values![touchpoint, direction = "in", awaited_since = left_at];
+    let upsert = Write::insert("health", row)
+        .on_conflict_update("touchpoint, direction", &["awaited_since"])
+        .only_if("COALESCE(health.awaited_since, 0) <= COALESCE(health.succeeded_at, 0)");
+    tx.write_last(format!("health {touchpoint}"), move |tx| Box::pin(upsert.run(tx)));
 }
 
 record! {

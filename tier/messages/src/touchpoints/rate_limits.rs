@@ -6,7 +6,7 @@ use crate::base::jobs::throttle::{self, Rate};
 use crate::conversations::threads::Thread;
 use crate::sql::Json;
 use crate::touchpoints::touchpoint_configs::{self, TouchpointConfig};
-use crate::{Result, Store, Tx};
+use crate::{Result, Store, Tx, Write};
 use automations::Service;
 use channels::form::Values;
 use store::schema::Backfill;
@@ -61,10 +61,16 @@ pub async fn customer_wait_ms(store: &Store, rate: Rate, thread: &Thread) -> Res
 /// Takes the next turn of a thread or bot, and returns the milliseconds until it. A rollback gives it back.
 pub(crate) async fn take_turn(tx: &Tx, id: &str, Rate { every_us, burst }: Rate) -> Result<i64> {
     let now_us = tx.now() * 1_000;
-    let sql = "INSERT INTO pace (id, used_until_us) VALUES ($1, $2) ON CONFLICT (id) DO UPDATE
-        SET used_until_us = CASE WHEN pace.used_until_us + $3 > $2 THEN pace.used_until_us + $3 ELSE $2 END
-        RETURNING used_until_us";
-    let used_until_us: i64 = tx.one(sql, args![id, now_us + every_us, every_us]).await?.unwrap_or(now_us);
+    let row = values![id, used_until_us = now_us + every_us];
+    let upsert = Write::insert("pace", row)
+        .on_conflict_update("id", &[])
+        .set(
+            "used_until_us = CASE WHEN pace.used_until_us + $every_us > $used_until_us
+            THEN pace.used_until_us + $every_us ELSE $used_until_us END",
+        )
+        .bind(values![every_us])
+        .returning("used_until_us");
+    let used_until_us: i64 = upsert.one(tx).await?.unwrap_or(now_us);
     let wait_us = used_until_us - burst * every_us - now_us;
     Ok(if wait_us > 0 { wait_us / 1_000 + 1 } else { 0 })
 }

@@ -10,7 +10,7 @@ use crate::customers::address;
 use crate::sql::Json;
 use crate::touchpoints::rating_settings::Survey;
 use crate::touchpoints::{credentials, provider_addresses};
-use crate::{DAY_MS, Db, Error, Result, Tx, encryption, leases};
+use crate::{DAY_MS, Db, Error, Result, Tx, Write, encryption, leases};
 use base64::prelude::{BASE64_STANDARD, Engine};
 use channels::form::{self, Credentials, Values};
 use channels::{Capabilities, Channel, Connector, Line, Refusals, registry, voice};
@@ -274,12 +274,19 @@ pub async fn save(tx: &mut Tx, domain: &Domain, mut change: Change) -> Result<To
     .await?;
 
     let secret = crate::master_key::sealing(tx).await?.encrypt_json(touchpoint, &new_secret());
-    let sql = "INSERT INTO entrance
-            (touchpoint, account, domain, channel, connector, public_key, api_key_hash, secret, settings, checked_at)
-        VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10) ON CONFLICT (touchpoint) DO UPDATE SET settings = $9";
-    let place = args![touchpoint, domain.account, domain.id, connector.channel, connector.name];
-    let keys = args![encryption::token()[..16], encryption::token(), secret];
-    tx.run(sql, [place, keys, args![Json(settings), tx.now()]].concat()).await?;
+    let row = values![
+        touchpoint,
+        account = domain.account,
+        domain = domain.id,
+        channel = connector.channel,
+        connector = connector.name,
+        public_key = encryption::token()[..16],
+        api_key_hash = encryption::token(),
+        secret,
+        settings = Json(settings),
+        checked_at = tx.now()
+    ];
+    Write::insert("entrance", row).on_conflict_update("touchpoint", &["settings"]).run(tx).await?;
     if connector.capabilities.has_calls {
         leases::add(tx, SWITCHBOARDS, touchpoint).await?;
     } else if connector.hook.is_none() {
@@ -314,9 +321,8 @@ pub async fn renew_secrets(tx: &mut Tx, touchpoint: &str, overlap: bool) -> Resu
     tx.run("DELETE FROM former_secret WHERE touchpoint = $1", args![touchpoint]).await?;
     if overlap {
         let encrypted = crate::master_key::sealing(tx).await?.encrypt_json(touchpoint, &former);
-        let sql = "INSERT INTO former_secret (touchpoint, secret, expires_at) VALUES ($1, $2, $3)
-            ON CONFLICT DO NOTHING";
-        tx.run(sql, args![touchpoint, encrypted, tx.now() + DAY_MS]).await?;
+        let row = values![touchpoint, secret = encrypted, expires_at = tx.now() + DAY_MS];
+        Write::insert("former_secret", row).on_conflict_ignore().run(tx).await?;
     }
     let (api_key, secret) = (format!("app_{}", encryption::token()), new_secret());
     let sql = "UPDATE entrance SET api_key_hash = $2, secret = $3 WHERE touchpoint = $1 RETURNING domain";

@@ -5,7 +5,7 @@ use crate::content::message::{Draft, Kind};
 use crate::conversations::conversation::{self, Conversation};
 use crate::reporting::facts::legs;
 use crate::sql::{Json, Statement, marks};
-use crate::{ConversationId, Db, Error, Result, Tx};
+use crate::{ConversationId, Db, Error, Result, Tx, Write};
 use std::collections::HashMap;
 
 words! {
@@ -103,7 +103,7 @@ impl End {
 record! {
     /// A call.
     #[derive(ts_rs::TS)]
-    pub struct Call {
+    pub struct Call in "call" {
         #[serde(skip)]
         pub conversation: ConversationId,
         #[serde(skip)]
@@ -165,14 +165,21 @@ impl Call {
         if self.holder.is_empty() {
             tx.wake(Topic::Calls(&self.touchpoint));
         }
-        let sql = "UPDATE call SET holder = $2, direction = $3, state = $4, offers = $5, is_booked = $6, attempts = $7,
-            is_held = $8, counted_until = $9, answered_at = $10, ended_at = $11, outcome = $12, ended_by = $13
-            WHERE conversation = $1";
-        let place = args![self.conversation, self.holder, self.direction, self.state];
-        let routing = args![self.offers, self.is_booked, self.attempts];
-        let talk = args![self.is_held, self.counted_until, self.answered_at];
-        let end = args![self.ended_at, self.outcome, self.ended_by];
-        tx.run(sql, [place, routing, talk, end].concat()).await
+        let changed = [
+            "holder",
+            "direction",
+            "state",
+            "offers",
+            "is_booked",
+            "attempts",
+            "is_held",
+            "counted_until",
+            "answered_at",
+            "ended_at",
+            "outcome",
+            "ended_by",
+        ];
+        Write::update_record(self, &["conversation"], &changed).run(tx).await
     }
 
     /// The event of its end.
@@ -224,15 +231,20 @@ pub(crate) async fn insert(
 ) -> Result {
     conversation.is_call = true;
     tx.run("UPDATE conversation SET is_call = 1 WHERE id = $1", args![conversation.id]).await?;
-    let sql = "INSERT INTO call (conversation, touchpoint, holder, direction, begun_by) VALUES ($1, $2, '', $3, $4)";
-    tx.run(sql, args![conversation.id, conversation.touchpoint, direction, begun_by]).await
+    let row = values![
+        conversation = conversation.id,
+        touchpoint = conversation.touchpoint,
+        holder = "",
+        direction,
+        begun_by
+    ];
+    Write::insert("call", row).run(tx).await
 }
 
 /// Names the outcome of a call whose contact is about to end. The first word stands.
 pub(crate) async fn conclude(tx: &Tx, id: &ConversationId, End { outcome, by, at }: End) -> Result {
-    let sql =
-        "UPDATE call SET outcome = $2, ended_by = $3, ended_at = $4 WHERE conversation = $1 AND outcome = ''";
-    tx.run(sql, args![id, outcome, by, at]).await
+    let changes = values![outcome, ended_by = by, ended_at = at];
+    Write::update("call", values![conversation = id], changes).only_if("outcome = ''").run(tx).await
 }
 
 /// Ends a call with its contact.

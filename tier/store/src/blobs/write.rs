@@ -1,8 +1,7 @@
 //! The writing of a blob, a chunk at a time.
 
 use super::blob::Blob;
-use crate::sql::Value;
-use crate::{Bucket, Error, Result, Store, encryption, new_id};
+use crate::{Bucket, Error, Result, Store, Write, encryption, new_id};
 use std::time::Duration;
 use tokio::time::{Instant, sleep, timeout};
 
@@ -125,10 +124,16 @@ impl Writer {
     async fn count(&self, row: Option<Vec<u8>>) -> Result {
         let (tx, id) = (self.store.begin().await?, &self.blob.id);
         if self.chunks == 0 {
-            let sql = "INSERT INTO blob (id, chunks, chunk_bytes, has_rows, has_objects, expires_at)
-                VALUES ($1, 1, $2, $3, $4, $5)";
             let chunk_bytes = self.chunk_bytes() as i64;
-            tx.run(sql, args![id, chunk_bytes, row.is_some(), row.is_none(), tx.now() + LIFE_MS]).await?;
+            let values = values![
+                id,
+                chunks = 1,
+                chunk_bytes,
+                has_rows = row.is_some(),
+                has_objects = row.is_none(),
+                expires_at = tx.now() + LIFE_MS
+            ];
+            Write::insert("blob", values).run(&tx).await?;
         } else {
             let sql = "UPDATE blob SET chunks = chunks + 1 WHERE id = $1 AND expires_at > $2 RETURNING id";
             if !tx.any(sql, args![id, tx.now()]).await? {
@@ -136,8 +141,8 @@ impl Writer {
             }
         }
         if let Some(encrypted) = row {
-            let row = vec![Value::Text(id.clone()), Value::Int(self.chunks), Value::Blob(encrypted)];
-            tx.run("INSERT INTO chunk (blob, number, bytes) VALUES ($1, $2, $3)", row).await?;
+            let chunk = values![blob = id, number = self.chunks].with_blob("bytes", encrypted);
+            Write::insert("chunk", chunk).run(&tx).await?;
         }
         tx.commit().await
     }

@@ -3,7 +3,7 @@
 use super::job::{Job, JobError, Place, Task};
 use super::queue::{self, Queued, Stored, Timing};
 use crate::sql::{Json, Statement};
-use crate::{DAY_MS, Db, Result, Store, Tx};
+use crate::{DAY_MS, Db, Result, Store, Tx, Write};
 
 /// Age from which a job counts as late.
 pub const LATE_MS: i64 = 10_000;
@@ -41,13 +41,23 @@ pub async fn add<T: Task>(tx: &Tx, place: Place, task: T, job_error: &JobError) 
 
 async fn insert<T: Task>(tx: &Tx, job: &Job<T>, job_error: &JobError) -> Result {
     let Place { lane, account, domain, destination, thread, subject } = &job.place;
-    let sql = "INSERT INTO failed_job (id, lane, account, domain, destination, thread, subject,
-            kind, task, request_id, attempts, failed_at, cause, detail)
-        VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14)";
-    let place = args![job.id, lane, account, domain, destination, thread, subject];
-    let task = args![job.task.kind(), Json(&job.task), job.request_id];
-    let failure = args![job.attempts, tx.now(), job_error.cause, job_error.detail];
-    tx.run(sql, [place, task, failure].concat()).await
+    let row = values![
+        id = job.id,
+        lane,
+        account,
+        domain,
+        destination,
+        thread,
+        subject,
+        kind = job.task.kind(),
+        task = Json(&job.task),
+        request_id = job.request_id,
+        attempts = job.attempts,
+        failed_at = tx.now(),
+        cause = job_error.cause,
+        detail = job_error.detail
+    ];
+    Write::insert("failed_job", row).run(tx).await
 }
 
 /// A choice of jobs. An empty part matches all.

@@ -2,7 +2,7 @@
 
 use super::job::{JobError, Place, Task};
 use super::queue::{self, Queued, Stored, Timing};
-use crate::{Result, Tx, new_id};
+use crate::{Result, Tx, Write, new_id};
 
 /// The time at which a held job is due. It stays exact in JavaScript.
 pub const HELD_UNTIL: i64 = (1 << 53) - 1;
@@ -33,9 +33,14 @@ pub async fn release(tx: &mut Tx, id: &str) -> Result {
 /// Lets all waiting jobs with the lane and destination of a place rest until a time, for a setback that they would share.
 pub async fn put_off(tx: &Tx, place: &Place, job_error: &JobError, until: i64) -> Result {
     let locking = tx.dialect.locking("FOR UPDATE SKIP LOCKED");
-    let sql = format!(
-        "UPDATE job SET due_at = $3, cause = $4, detail = $5 WHERE id IN
-            (SELECT id FROM job WHERE lane = $1 AND destination = $2 AND due_at < $3 AND is_running = 0 {locking})"
+    let is_waiting = format!(
+        "id IN (SELECT id FROM job
+        WHERE lane = $lane AND destination = $destination AND due_at < $due_at AND is_running = 0 {locking})"
     );
-    tx.run(&sql, args![place.lane, place.destination, until, job_error.cause, job_error.detail]).await
+    let changes = values![due_at = until, cause = job_error.cause, detail = job_error.detail];
+    Write::update("job", values![], changes)
+        .only_if(&is_waiting)
+        .bind(values![lane = place.lane, destination = place.destination])
+        .run(tx)
+        .await
 }

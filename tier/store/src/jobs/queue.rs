@@ -3,7 +3,7 @@
 use super::job::{Job, JobError, Place, Task};
 use crate::signals::Topic;
 use crate::sql::Json;
-use crate::{Db, Error, Result, Store, Tx, new_id};
+use crate::{Db, Error, Result, Store, Tx, Write, new_id};
 
 /// The topic of new jobs in a lane.
 pub struct Queued<'a>(pub &'a str);
@@ -50,14 +50,26 @@ impl Timing {
 pub(super) async fn insert(tx: &mut Tx, id: &str, place: &Place, task: &Stored, timing: Timing) -> Result {
     let Place { lane, account, domain, destination, thread, subject } = place;
     tx.wake(Queued(lane));
-    let sql = "INSERT INTO job (id, lane, account, domain, destination, thread, subject,
-            kind, task, request_id, created_at, due_at, yields_at, is_quiet, original_at, position)
-        SELECT $1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, COALESCE(MAX(position), 0) + 1
-        FROM job WHERE thread = $6 AND lane = $2";
-    let place = args![id, lane, account, domain, destination, thread, subject];
     let original_at = tx.replay().map(|replay| replay.original_at);
-    let times = args![timing.created_at, timing.due_at, timing.yields_at, timing.is_quiet, original_at];
-    tx.run(sql, [place, args![task.kind, task.task, task.request_id], times].concat()).await
+    let row = values![
+        id,
+        lane,
+        account,
+        domain,
+        destination,
+        thread,
+        subject,
+        kind = task.kind,
+        task = task.task,
+        request_id = task.request_id,
+        created_at = timing.created_at,
+        due_at = timing.due_at,
+        yields_at = timing.yields_at,
+        is_quiet = timing.is_quiet,
+        original_at
+    ]
+    .computed("position", "COALESCE(MAX(position), 0) + 1");
+    Write::insert_select("job", row, "FROM job WHERE thread = $thread AND lane = $lane").run(tx).await
 }
 
 /// Takes back the jobs of a kind that are about a subject of a thread.
@@ -105,12 +117,17 @@ pub async fn finish<T: Task>(tx: &Tx, job: &Job<T>) -> Result {
 
 /// Stores a job's task, request id and mark for a later attempt. False if another instance has taken it meanwhile.
 pub async fn retry<T: Task>(tx: &Tx, job: &Job<T>, job_error: &JobError, after_ms: i64) -> Result<bool> {
-    let sql = "UPDATE job SET due_at = $3, kind = $4, task = $5, request_id = $6, cause = $7, detail = $8,
-            is_running = 0, may_be_sent = $9
-        WHERE id = $1 AND attempts = $2 RETURNING id";
-    let attempt = args![job.id, job.attempts, tx.now() + after_ms];
-    let next = args![job.task.kind(), Json(&job.task), job.request_id, job_error.cause, job_error.detail];
-    tx.any(sql, [attempt, next, args![job.may_be_sent]].concat()).await
+    let changes = values![
+        due_at = tx.now() + after_ms,
+        kind = job.task.kind(),
+        task = Json(&job.task),
+        request_id = job.request_id,
+        cause = job_error.cause,
+        detail = job_error.detail,
+        is_running = false,
+        may_be_sent = job.may_be_sent
+    ];
+    Write::update("job", values![id = job.id, attempts = job.attempts], changes).returning("id").any(tx).await
 }
 
 record! {

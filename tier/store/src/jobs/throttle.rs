@@ -4,7 +4,7 @@
 
 use super::job::Place;
 use crate::sql::{Parameter, Statement, marks};
-use crate::{Db, Result, Tx};
+use crate::{Db, Result, Tx, Write};
 
 /// A job is taken up to this long before its turn. Workers must look for jobs at least as often, or turns go unused.
 pub const LOOK_AHEAD_MS: i64 = 500;
@@ -53,10 +53,16 @@ pub struct Throttle {
 pub async fn set(tx: &Tx, lane: &str, destination: &str, throttle: Throttle) -> Result {
     let Throttle { rate: Rate { every_us, burst }, connections } = throttle;
     // The turns that were booked at a slow rate must not hold up a new, faster one.
-    let sql = "INSERT INTO throttle (destination, lane, every_us, burst, connections) VALUES ($1, $2, $3, $4, $5)
-        ON CONFLICT (destination) DO UPDATE SET every_us = $3, burst = $4, connections = $5, version = throttle.version + 1,
-            used_until_us = CASE WHEN throttle.every_us > $3 THEN 0 ELSE throttle.used_until_us END";
-    tx.run(sql, args![destination, lane, every_us, burst, connections]).await
+    let row = values![destination, lane, every_us, burst, connections];
+    Write::insert("throttle", row)
+        .on_conflict_update("destination", &["every_us", "burst", "connections"])
+        .set("version = throttle.version + 1")
+        .set(
+            "used_until_us = CASE WHEN throttle.every_us > $every_us
+            THEN 0 ELSE throttle.used_until_us END",
+        )
+        .run(tx)
+        .await
 }
 
 /// Removes the limits of a destination that was deleted.

@@ -6,7 +6,7 @@
 use crate::encryption::Key;
 use crate::signals::Signals;
 use crate::sql::{Database, Json};
-use crate::{Db, Result, Tx};
+use crate::{Db, Result, Tx, Write};
 use futures::future::BoxFuture;
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
@@ -55,9 +55,8 @@ impl Backfill {
         }
         let next = (self.batch)(&tx, former.after).await?;
         let progress = Progress { is_done: next.is_none(), after: next.unwrap_or_default() };
-        let sql = "INSERT INTO mark (name, made_at, detail) VALUES ($1, $2, $3)
-            ON CONFLICT (name) DO UPDATE SET made_at = $2, detail = $3";
-        tx.run(sql, args![self.name, tx.now(), Json(&progress)]).await?;
+        let row = values![name = self.name, made_at = tx.now(), detail = Json(&progress)];
+        Write::insert("mark", row).on_conflict_update("name", &["made_at", "detail"]).run(&tx).await?;
         tx.commit().await?;
         Ok(progress)
     }

@@ -5,7 +5,7 @@ mod backfill;
 pub use backfill::Backfill;
 
 use crate::sql::{Column, Connection, Database, Dialect, Transaction};
-use crate::{Error, Result};
+use crate::{Error, Result, Write};
 
 /// The tables of a store. They include `key_check`, `mark`, `blob`, `chunk`, `job`, `failed_job` and `lease`, which this crate uses.
 pub struct Schema {
@@ -158,9 +158,9 @@ impl Schema {
             for sql in migration.scripts.iter().filter_map(|script| script.sql(dialect)).collect::<Vec<_>>() {
                 tx.script(&sql).await?;
             }
-            tx.query("INSERT INTO migration (number) VALUES ($1)", args![number]).await?;
-            let sql = "INSERT INTO migration_reader (number, oldest) VALUES ($1, $2)";
-            tx.query(sql, args![number, migration.oldest_reader as i64]).await?;
+            Write::insert("migration", values![number]).run_on(tx).await?;
+            let row = values![number, oldest = migration.oldest_reader as i64];
+            Write::insert("migration_reader", row).run_on(tx).await?;
         }
         Ok(())
     }

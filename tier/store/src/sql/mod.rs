@@ -2,9 +2,12 @@
 
 #[macro_use]
 mod value;
+#[macro_use]
+mod named_values;
 pub(crate) mod postgres;
 pub(crate) mod sqlite;
 
+pub use named_values::{NamedValues, Record};
 pub use value::{Column, FromRow, Json, Parameter, Row, Value};
 
 use crate::Result;
@@ -88,6 +91,28 @@ pub struct Statement {
 }
 
 impl Statement {
+    /// Inserts one or more rows, which must all bind the same columns. The `shared` values go into every row.
+    #[must_use]
+    pub fn insert_rows(table: &'static str, shared: NamedValues, rows: Vec<NamedValues>) -> Self {
+        let (mut columns, mut parameters): (Vec<_>, Vec<_>) = shared.bound.into_iter().unzip();
+        let shared_count = columns.len();
+        let mut tuples = Vec::new();
+        for row in rows {
+            let (names, values): (Vec<_>, Vec<_>) = row.bound.into_iter().unzip();
+            if tuples.is_empty() {
+                columns.extend_from_slice(&names);
+            }
+            debug_assert_eq!(columns[shared_count..], names, "rows of {table}");
+            let first = parameters.len() + 1;
+            parameters.extend(values);
+            let numbers = (1..=shared_count).chain(first..=parameters.len());
+            let placeholders: Vec<String> = numbers.map(|number| format!("${number}")).collect();
+            tuples.push(format!("({})", placeholders.join(", ")));
+        }
+        let sql = format!("INSERT INTO {table} ({}) VALUES {}", columns.join(", "), tuples.join(", "));
+        Self { sql, parameters }
+    }
+
     /// Appends SQL in which each `?` takes the next value.
     pub fn push(&mut self, sql: &str, values: Vec<Value>) {
         debug_assert_eq!(sql.matches('?').count(), values.len(), "{sql}");

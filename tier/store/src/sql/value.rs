@@ -13,8 +13,26 @@ macro_rules! args {
 
 /// A structure whose fields are columns of the same names.
 /// `field as "column": Type` declares a field whose column and JSON key have another name.
+/// `pub struct Name in "table"` also lets [`Write`](crate::Write) insert and update it.
 #[macro_export]
 macro_rules! record {
+    ($(#[$meta:meta])* pub struct $name:ident in $table:literal $fields:tt) => {
+        $crate::record! { $(#[$meta])* pub struct $name $fields }
+        $crate::record! { @stored $name $table $fields }
+    };
+    (@stored $name:ident $table:literal { $($(#[$about:meta])* $vis:vis $field:ident $(as $column:literal)?: $type:ty),* $(,)? }) => {
+        impl $crate::sql::Record for $name {
+            fn table(&self) -> &'static str {
+                $table
+            }
+
+            fn values(&self) -> $crate::sql::NamedValues {
+                $crate::sql::NamedValues::new(vec![
+                    $(([$($column,)? stringify!($field)][0], $crate::sql::Parameter::value(&self.$field))),*
+                ])
+            }
+        }
+    };
     ($(#[$meta:meta])* pub struct $name:ident { $($(#[$about:meta])* $vis:vis $field:ident $(as $column:literal)?: $type:ty),* $(,)? }) => {
         #[derive(Debug, Clone, Default, PartialEq, serde::Serialize)]
         #[allow(missing_docs, reason = "the migrations describe the columns")]

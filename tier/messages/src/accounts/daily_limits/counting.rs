@@ -7,7 +7,7 @@ use crate::base::jobs::{self, Place};
 use crate::base::signals::Topic;
 use crate::delivery::outbox::{Lane, Task};
 use crate::touchpoints::touchpoint_configs::TouchpointConfig;
-use crate::{DAY_MS, Db, Result, Store, Tx};
+use crate::{DAY_MS, Db, Result, Store, Tx, Write};
 use opentelemetry::KeyValue;
 use opentelemetry::metrics::Counter;
 use std::sync::LazyLock;
@@ -136,12 +136,15 @@ pub async fn spend(tx: &mut Tx, spending: Spending<'_>) -> Result<bool> {
         return Ok(false);
     }
     if let Some(most) = row.limit().per_customer {
-        let sql = "INSERT INTO daily_customer_use (day, customer, used) VALUES ($1, $2, $3)
-            ON CONFLICT (day, customer) DO UPDATE SET used = daily_customer_use.used + $3
-            WHERE daily_customer_use.used < $4 RETURNING customer";
         for customer in customers.iter().filter(|customer| !customer.is_empty()) {
             let key = tx.fingerprint(&format!("{name} {customer}"));
-            if !tx.any(sql, args![day, key, amount, most * kind.unit()]).await? {
+            let upsert = Write::insert("daily_customer_use", values![day, customer = key, used = amount])
+                .on_conflict_update("day, customer", &[])
+                .set("used = daily_customer_use.used + $used")
+                .only_if("daily_customer_use.used < $used_max")
+                .bind(values![used_max = most * kind.unit()])
+                .returning("customer");
+            if !upsert.any(tx).await? {
                 count_refusals(kind, CUSTOMER, 1);
                 return Ok(false);
             }
@@ -187,16 +190,19 @@ struct Increase {
 
 impl Increase {
     async fn write(self, tx: &mut Tx) -> Result {
-        let sql = format!(
-            "INSERT INTO daily_limit (subject, kind, domain, day, used) VALUES ($1, $2, $3, $4, $5)
-            ON CONFLICT (subject, kind) DO UPDATE
-            SET used = CASE WHEN daily_limit.day >= $4 THEN daily_limit.used + $5 ELSE $5 END,
-                day = CASE WHEN daily_limit.day >= $4 THEN daily_limit.day ELSE $4 END
-            RETURNING {}",
-            Row::columns("daily_limit")
-        );
-        let values = args![self.subject, self.kind, self.domain, self.day, self.amount];
-        let row: Row = tx.one(&sql, values).await?.unwrap_or_default();
+        let values = values![
+            subject = self.subject,
+            kind = self.kind,
+            domain = self.domain,
+            day = self.day,
+            used = self.amount
+        ];
+        let upsert = Write::insert("daily_limit", values)
+            .on_conflict_update("subject, kind", &[])
+            .set("used = CASE WHEN daily_limit.day >= $day THEN daily_limit.used + $used ELSE $used END")
+            .set("day = CASE WHEN daily_limit.day >= $day THEN daily_limit.day ELSE $day END")
+            .returning(&Row::columns("daily_limit"));
+        let row: Row = upsert.one(tx).await?.unwrap_or_default();
         let left = row.left_on(self.day);
         if left <= 0 && left + self.amount > 0 {
             self.tell_administrators(tx).await?;

@@ -6,7 +6,7 @@ use crate::accounts::{cluster_config, domains};
 use crate::automations::connections;
 use crate::base::signals::Topic;
 use crate::touchpoints::touchpoint_configs;
-use crate::{DAY_MS, Db, Error, Result, Tx};
+use crate::{DAY_MS, Db, Error, Result, Tx, Write};
 use automations::Service;
 use serde::{Deserialize, Serialize};
 
@@ -133,8 +133,9 @@ pub async fn save(tx: &mut Tx, domain: &str, Change { id, kind, limit }: Change)
         tx.run(sql, args![id, limit != Limit::default()]).await?;
     }
     tx.wake(Topic::Directory(domain));
-    let sql =
-        "INSERT INTO daily_limit (subject, kind, domain, total, per_customer) VALUES ($1, $2, $3, $4, $5)
-        ON CONFLICT (subject, kind) DO UPDATE SET total = $4, per_customer = $5";
-    tx.run(sql, args![id, kind, domain, limit.total, limit.per_customer]).await
+    let row = values![subject = id, kind, domain, total = limit.total, per_customer = limit.per_customer];
+    Write::insert("daily_limit", row)
+        .on_conflict_update("subject, kind", &["total", "per_customer"])
+        .run(tx)
+        .await
 }

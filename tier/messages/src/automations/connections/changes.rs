@@ -6,7 +6,7 @@ use crate::base::signals::Topic;
 use crate::base::{jobs, limits};
 use crate::sql::Json;
 use crate::touchpoints::rate_limits;
-use crate::{Error, Result, Tx, master_key, new_id};
+use crate::{Error, Result, Tx, Write, master_key, new_id};
 use automations::{SIGNING_SECRET, Service, new_signing_secret};
 use channels::form::{self, Credentials, Values};
 
@@ -66,10 +66,19 @@ pub async fn save(tx: &mut Tx, domain: &str, change: Change) -> Result<Saved> {
     let id = former.map_or_else(new_id, |former| former.id.clone());
     let encrypted = master_key::sealing(tx).await?.encrypt_json(&id, &credentials);
     let shows_records = change.shows_records && service.has_records();
-    let sql = "INSERT INTO connection (id, domain, name, service, settings, credentials, shows_records)
-        VALUES ($1, $2, $3, $4, $5, $6, $7)
-        ON CONFLICT (id) DO UPDATE SET name = $3, settings = $5, credentials = $6, shows_records = $7";
-    tx.run(sql, args![id, domain, name, service, Json(&settings), encrypted, shows_records]).await?;
+    let row = values![
+        id,
+        domain,
+        name,
+        service,
+        settings = Json(&settings),
+        credentials = encrypted,
+        shows_records
+    ];
+    Write::insert("connection", row)
+        .on_conflict_update("id", &["name", "settings", "credentials", "shows_records"])
+        .run(tx)
+        .await?;
     rate_limits::limit_connection(tx, &id, service, &settings).await?;
     if former.is_some_and(|former| *former.settings != settings || stored != credentials) {
         resume(tx, &id).await?;

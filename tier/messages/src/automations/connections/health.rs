@@ -12,7 +12,7 @@ use crate::base::signals::Topic;
 use crate::delivery::outbox::{Lane, Task};
 use crate::touchpoints::health::{Kind as RequestKind, Measurement};
 use crate::touchpoints::health_evidence::Evidence;
-use crate::{Db, Result, Store, Tx};
+use crate::{Db, Result, Store, Tx, Write};
 use channels::Fault;
 use std::collections::BTreeMap;
 
@@ -107,21 +107,32 @@ impl Subject {
         if health.warned_at != former.warned_at {
             jobs::push(tx, &place, &Task::Warn, None).await?;
         }
-        let sql = "INSERT INTO automation_health (subject, position, succeeded_at, warned_at,
-                failing_since, failures_in_a_row, is_lasting, cause, detail, traffic_cause)
-            VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10)
-            ON CONFLICT (subject, position) DO UPDATE SET succeeded_at = $3, warned_at = $4,
-                failing_since = $5, failures_in_a_row = $6, is_lasting = $7, cause = $8, detail = $9, traffic_cause = $10";
-        let past = args![self.id, self.position, health.succeeded_at, health.warned_at];
-        let failure = args![
-            health.failing_since,
-            health.failures_in_a_row,
-            health.is_lasting,
-            health.cause,
-            health.detail,
-            health.traffic_cause
+        let row = values![
+            subject = self.id,
+            position = self.position,
+            succeeded_at = health.succeeded_at,
+            warned_at = health.warned_at,
+            failing_since = health.failing_since,
+            failures_in_a_row = health.failures_in_a_row,
+            is_lasting = health.is_lasting,
+            cause = health.cause,
+            detail = health.detail,
+            traffic_cause = health.traffic_cause
         ];
-        tx.run(sql, [past, failure].concat()).await
+        let changed = [
+            "succeeded_at",
+            "warned_at",
+            "failing_since",
+            "failures_in_a_row",
+            "is_lasting",
+            "cause",
+            "detail",
+            "traffic_cause",
+        ];
+        Write::insert("automation_health", row)
+            .on_conflict_update("subject, position", &changed)
+            .run(tx)
+            .await
     }
 }
 

@@ -2,7 +2,7 @@
 
 use crate::sql::Json;
 use crate::touchpoints::health::{FAILURE_SLOTS, Kind, LoggedRequest, Measurement, SUCCESS_SLOTS};
-use crate::{Db, Result, Tx, new_id};
+use crate::{Db, Result, Tx, Write, new_id};
 use channels::{Cause, Fault};
 
 /// An exchange without the service's words, which may quote a customer.
@@ -27,11 +27,17 @@ impl Entry {
         let has_failed = self.cause.is_some();
         let cause = self.cause.map_or("", Cause::word);
         let Measurement { trace, duration_ms } = self.measurement.clone();
-        let sql = "INSERT INTO connection_exchange (connection, has_failed, id, made_at, kind, cause, trace, duration_ms)
-            VALUES ($1, $2, $3, $4, $5, $6, $7, $8)";
-        let row =
-            args![connection, has_failed, new_id(), tx.now(), self.kind, cause, Json(trace), duration_ms];
-        tx.run(sql, row).await?;
+        let row = values![
+            connection,
+            has_failed,
+            id = new_id(),
+            made_at = tx.now(),
+            kind = self.kind,
+            cause,
+            trace = Json(trace),
+            duration_ms
+        ];
+        Write::insert("connection_exchange", row).run(tx).await?;
 
         let kept = if has_failed { FAILURE_SLOTS } else { SUCCESS_SLOTS };
         let alike = "FROM connection_exchange WHERE connection = $1 AND has_failed = $2";

@@ -6,7 +6,7 @@ use super::state::State;
 use crate::base::jobs::{self, JobError};
 use crate::delivery::outbox::Task;
 use crate::sql::Json;
-use crate::{ConversationId, Db, Result, Tx, new_id};
+use crate::{ConversationId, Db, Result, Tx, Write, new_id};
 use automations::{LoggedRequest, Request};
 use flows::action::Action;
 
@@ -17,7 +17,7 @@ const HOLDS_UP_MS_MAX: i64 = 60_000;
 
 record! {
     /// One action of a firing.
-    pub struct ActionRun {
+    pub struct ActionRun in "deed" {
         pub id: String,
         pub rule_run as "firing": String,
         pub position: i64,
@@ -152,17 +152,22 @@ impl ActionRun {
     }
 
     pub(crate) async fn save(&self, tx: &Tx) -> Result {
-        let sql =
-            "INSERT INTO deed (id, firing, position, domain, rule, conversation, connection, kind, action,
-                state, cause, job, waits_for, tries, queued_at, ended_at, detail, request, exchanges, edition, request_key)
-            VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19, $20, $21)
-            ON CONFLICT (id) DO UPDATE SET connection = $7, kind = $8, action = $9, state = $10, cause = $11,
-                job = $12, waits_for = $13, tries = $14, queued_at = $15, ended_at = $16,
-                detail = $17, request = $18, exchanges = $19, edition = $20";
-        let place = args![self.id, self.rule_run, self.position, self.domain, self.rule, self.conversation];
-        let work = args![self.connection, self.kind, self.action, self.state, self.cause];
-        let progress = args![self.job, self.waits_for, self.tries, self.queued_at, self.ended_at];
-        let encrypted = args![self.detail, self.request, self.exchanges];
-        tx.run(sql, [place, work, progress, encrypted, args![self.edition, self.request_key]].concat()).await
+        let changed = [
+            "connection",
+            "kind",
+            "action",
+            "state",
+            "cause",
+            "job",
+            "waits_for",
+            "tries",
+            "queued_at",
+            "ended_at",
+            "detail",
+            "request",
+            "exchanges",
+            "edition",
+        ];
+        Write::insert_record(self).on_conflict_update("id", &changed).run(tx).await
     }
 }

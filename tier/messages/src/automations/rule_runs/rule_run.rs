@@ -5,7 +5,7 @@ use super::state::State;
 use crate::automations::rule_failure::RuleFailure;
 use crate::automations::trigger_event::{Event, TriggerEvent};
 use crate::sql::Json;
-use crate::{ConversationId, DAY_MS, Db, Result, Tx, new_id};
+use crate::{ConversationId, DAY_MS, Db, Result, Tx, Write, new_id};
 use flows::facts::Variables;
 use opentelemetry::KeyValue;
 use opentelemetry::metrics::Counter;
@@ -35,7 +35,7 @@ pub(crate) fn start_counting() {
 
 record! {
     /// One run of a rule, or of a flow's step.
-    pub struct RuleRun {
+    pub struct RuleRun in "firing" {
         pub id: String,
         pub domain: String,
         pub rule: String,
@@ -101,19 +101,13 @@ impl RuleRun {
     }
 
     pub(crate) async fn insert(&self, tx: &mut Tx) -> Result {
-        let sql = "INSERT INTO firing (id, domain, rule, flow, name, event, conversation, customer, occasion,
-                fired_at, fired_by, turn, state, cause, detail, variables)
-            VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16)";
-        let source = args![self.id, self.domain, self.rule, self.flow, self.name, self.event];
-        let moment =
-            args![self.conversation, self.customer, self.trigger_event, self.fired_at, self.fired_by];
-        let outcome = args![self.turn, self.state, self.cause, self.detail, self.variables];
-        tx.run(sql, [source, moment, outcome].concat()).await?;
+        Write::insert_record(self).run(tx).await?;
         if !self.rule.is_empty() {
-            let sql = "INSERT INTO rule_hour (rule, hour, firings) VALUES ($1, $2, 1)
-                ON CONFLICT (rule, hour) DO UPDATE SET firings = rule_hour.firings + 1";
-            let row = args![self.rule, self.fired_at / HOUR_MS];
-            tx.write_last(format!("rule_hour {}", self.rule), move |tx| Box::pin(tx.run(sql, row)));
+            let row = values![rule = self.rule, hour = self.fired_at / HOUR_MS, firings = 1];
+            let upsert = Write::insert("rule_hour", row)
+                .on_conflict_update("rule, hour", &[])
+                .set("firings = rule_hour.firings + 1");
+            tx.write_last(format!("rule_hour {}", self.rule), move |tx| Box::pin(upsert.run(tx)));
         }
         let (event, state) = (self.trigger_event.event, self.state);
         tx.after_commit(move || count(event, state, 1));

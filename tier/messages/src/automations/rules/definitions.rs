@@ -7,7 +7,7 @@ use crate::automations::connections::{self, health};
 use crate::base::limits;
 use crate::base::signals::Topic;
 use crate::sql::Json;
-use crate::{Db, Error, Result, Tx, new_id};
+use crate::{Db, Error, Result, Tx, Write, new_id};
 use flows::rule::{self, Known, Rule, RuleProblem, Trigger};
 
 /// Rules of a domain.
@@ -179,15 +179,23 @@ pub async fn enable(tx: &mut Tx, domain: &str, user: &str, id: &str, is_enabled:
 
 async fn write(tx: &mut Tx, domain: &str, rule: StoredRule, former: Option<&StoredRule>) -> Result<Saved> {
     let StoredRule { id, revision, content, is_enabled, is_manual, changed_at, changed_by } = rule;
-    let sql = "INSERT INTO rule (id, domain, name, event, content, is_enabled, is_manual, revision,
-            changed_at, changed_by, armed_at, position)
-        VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $9,
-            (SELECT COALESCE(MAX(position), 0) + 1 FROM rule WHERE domain = $2))
-        ON CONFLICT (id) DO UPDATE SET name = $3, event = $4, content = $5, is_enabled = $6, is_manual = $7,
-            revision = $8, changed_at = $9, changed_by = $10";
-    let what = args![id, domain, content.name, content.trigger.word(), content];
-    let state = args![is_enabled, is_manual, revision, changed_at, changed_by];
-    tx.run(sql, [what, state].concat()).await?;
+    let row = values![
+        id,
+        domain,
+        name = content.name,
+        event = content.trigger.word(),
+        content,
+        is_enabled,
+        is_manual,
+        revision,
+        changed_at,
+        changed_by,
+        armed_at = changed_at
+    ]
+    .computed("position", "(SELECT COALESCE(MAX(position), 0) + 1 FROM rule WHERE domain = $domain)");
+    let changed =
+        ["name", "event", "content", "is_enabled", "is_manual", "revision", "changed_at", "changed_by"];
+    Write::insert("rule", row).on_conflict_update("id", &changed).run(tx).await?;
 
     if let Some(former) = former {
         if !former.is_enabled || former.content.trigger != content.trigger {

@@ -5,7 +5,7 @@ use crate::accounts::cluster_config::{self, Kind};
 use crate::automations::trigger_event::{Alarm, Event, TriggerEvent};
 use crate::automations::triggers;
 use crate::reporting::live::current::{self, Load};
-use crate::{Db, Result, Store};
+use crate::{Db, Result, Store, Write};
 use flows::rule::{Measure, Trigger};
 
 /// Between two alarms of one rule for one queue, which may hover at its threshold.
@@ -92,11 +92,17 @@ pub(super) async fn watch(store: &Store, domain: &str, rules: &[EnabledRule]) ->
 async fn raise(store: &Store, reading: &Reading<'_>, rule: &EnabledRule, queue: &str) -> Result {
     let trigger_event = reading.trigger_event(store, queue, &rule.id).await?;
     let mut tx = store.begin().await?;
-    let sql = "INSERT INTO queue_alarm (rule, queue, raised_at, has_fallen) VALUES ($1, $2, $3, 0)
-        ON CONFLICT (rule, queue) DO UPDATE SET raised_at = $3, has_fallen = 0
-        WHERE queue_alarm.has_fallen = 1 AND queue_alarm.raised_at <= $4 OR queue_alarm.raised_at < $5 RETURNING rule";
     let raised_at = tx.now().max(rule.armed_at);
-    if tx.any(sql, args![rule.id, queue, raised_at, reading.at - REST_MS, rule.armed_at]).await? {
+    let row = values![rule = rule.id, queue, raised_at, has_fallen = false];
+    let upsert = Write::insert("queue_alarm", row)
+        .on_conflict_update("rule, queue", &["raised_at", "has_fallen"])
+        .only_if(
+            "queue_alarm.has_fallen = 1 AND queue_alarm.raised_at <= $rested_since
+            OR queue_alarm.raised_at < $enabled_at",
+        )
+        .bind(values![rested_since = reading.at - REST_MS, enabled_at = rule.armed_at])
+        .returning("rule");
+    if upsert.any(&tx).await? {
         triggers::raise(&mut tx, trigger_event).await?;
     }
     tx.commit().await

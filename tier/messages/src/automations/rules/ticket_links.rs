@@ -1,7 +1,7 @@
 //! A conversation's tickets, cases and threads in Slack. They last as long as it does.
 
 use crate::automations::rule_runs::ActionRun;
-use crate::{ConversationId, Db, Result, Tx};
+use crate::{ConversationId, Db, Result, Tx, Write};
 use automations::Link;
 
 record! {
@@ -42,11 +42,17 @@ pub(super) async fn save(tx: &Tx, action_run: &ActionRun, Link { place, id, url 
     if action_run.conversation.is_empty() {
         return Ok(());
     }
-    let sql = "INSERT INTO outside_link (conversation, connection, place, kind, id, url, made_at)
-        VALUES ($1, $2, $3, $4, $5, $6, $7) ON CONFLICT (conversation, connection, place) DO UPDATE SET id = $5, url = $6";
-    tx.run(
-        sql,
-        args![action_run.conversation, action_run.connection, place, action_run.kind, id, url, tx.now()],
-    )
-    .await
+    let row = values![
+        conversation = action_run.conversation,
+        connection = action_run.connection,
+        place,
+        kind = action_run.kind,
+        id,
+        url,
+        made_at = tx.now()
+    ];
+    Write::insert("outside_link", row)
+        .on_conflict_update("conversation, connection, place", &["id", "url"])
+        .run(tx)
+        .await
 }

@@ -14,7 +14,7 @@ use crate::customers::contacts;
 use crate::reporting::facts;
 use crate::touchpoints::rating_settings::Survey;
 use crate::touchpoints::touchpoint_configs::{self, TouchpointConfig};
-use crate::{ConversationId, DAY_MS, Db, Error, Result, Tx};
+use crate::{ConversationId, DAY_MS, Db, Error, Result, Tx, Write};
 use opentelemetry::KeyValue;
 use opentelemetry::metrics::Counter;
 use reply::Reply;
@@ -82,9 +82,14 @@ pub(crate) async fn ask(tx: &mut Tx, thread: &Thread, conversation: &Conversatio
         message::append(tx, thread, conversation, notice).await?;
     }
     facts::ratings::ask(tx, conversation).await?;
-    let sql = "INSERT INTO rating_request (conversation, thread, contact, address, asked_at)
-        VALUES ($1, $2, $3, $4, $5) ON CONFLICT DO NOTHING";
-    tx.run(sql, args![conversation.id, thread.id, thread.contact, thread.address, tx.now()]).await
+    let row = values![
+        conversation = conversation.id,
+        thread = thread.id,
+        contact = thread.contact,
+        address = thread.address,
+        asked_at = tx.now()
+    ];
+    Write::insert("rating_request", row).on_conflict_ignore().run(tx).await
 }
 
 /// Whether an agent has written, to a customer who has.

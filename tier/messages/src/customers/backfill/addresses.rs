@@ -5,7 +5,7 @@ use crate::conversations::conversation::Origin;
 use crate::customers::address::{self, Address, Kind, email};
 use crate::customers::contacts;
 use crate::sql::Json;
-use crate::{ContactId, Db, Result, Tx};
+use crate::{ContactId, Db, Result, Tx, Write};
 use rlibphonenumber::Region;
 use serde::Deserialize;
 use std::collections::BTreeMap;
@@ -66,9 +66,11 @@ async fn detach(tx: &Tx, holder: &Holder, stored: &Address, right: Option<String
     };
     let sql = "DELETE FROM address WHERE account = $1 AND kind = $2 AND normal = $3";
     tx.run(sql, args![holder.account, stored.kind, stored.normal]).await?;
-    let sql = "INSERT INTO unattached_address (contact, kind, typed, normal) VALUES ($1, $2, $3, $4)
-        ON CONFLICT (contact, kind, typed) DO UPDATE SET normal = $4";
-    tx.run(sql, args![holder.id, kind, stored.typed, normal]).await
+    let row = values![contact = holder.id, kind, typed = stored.typed, normal];
+    Write::insert("unattached_address", row)
+        .on_conflict_update("contact, kind, typed", &["normal"])
+        .run(tx)
+        .await
 }
 
 /// Whether another service named its customer by this text, whose kind was then guessed.
@@ -91,9 +93,8 @@ pub(super) async fn attach_free(tx: &Tx, batch: &Batch) -> Result {
     );
     for (holder, address) in tx.all::<(Holder, Address)>(&sql, args![batch.after, batch.last]).await? {
         let Address { kind, normal, typed } = address;
-        let sql = "INSERT INTO address (account, kind, normal, typed, contact)
-            VALUES ($1, $2, $3, $4, $5) ON CONFLICT DO NOTHING";
-        tx.run(sql, args![holder.account, kind, normal, typed, holder.id]).await?;
+        let row = values![account = holder.account, kind, normal, typed, contact = holder.id];
+        Write::insert("address", row).on_conflict_ignore().run(tx).await?;
         let sql = "DELETE FROM unattached_address WHERE contact = $5 AND kind = $2 AND typed = $4
             AND EXISTS (SELECT 1 FROM address WHERE account = $1 AND kind = $2 AND normal = $3 AND contact = $5)";
         tx.run(sql, args![holder.account, kind, normal, typed, holder.id]).await?;

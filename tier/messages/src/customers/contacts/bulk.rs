@@ -5,7 +5,7 @@ use super::record::{self, Authority, Contact};
 use super::search;
 use crate::base::limits::Fields;
 use crate::customers::address::{Address, Kind};
-use crate::{ContactId, Db, Error, Result, Tx, master_key, new_id, wording};
+use crate::{ContactId, Db, Error, Result, Tx, Write, master_key, new_id, wording};
 use std::collections::{BTreeSet, HashMap};
 
 /// Contacts that an export reads at once.
@@ -78,9 +78,17 @@ pub async fn add(tx: &Tx, account: &str, contacts: &[&Values]) -> Result {
         let wrapped = master.wrap_new(&id);
         let properties =
             master.unwrap_key(&id, wrapped.clone())?.encrypt_json("properties", &values.properties);
-        let sql = "INSERT INTO contact (id, root, account, visitor, name, link, properties, wrapped_key)
-            VALUES ($1, $1, $2, $3, $4, $5, $6, $7)";
-        tx.run(sql, args![id, account, visitor, values.name, values.link, properties, wrapped]).await?;
+        let row = values![
+            id,
+            root = id,
+            account,
+            visitor,
+            name = values.name,
+            link = values.link,
+            properties,
+            wrapped_key = wrapped
+        ];
+        Write::insert("contact", row).run(tx).await?;
         for address in &values.addresses {
             add_address(tx, account, &id, address).await?;
         }
@@ -93,9 +101,9 @@ pub async fn add(tx: &Tx, account: &str, contacts: &[&Values]) -> Result {
 
 async fn add_address(tx: &Tx, account: &str, contact: &ContactId, address: &Address) -> Result {
     let Address { kind, normal, typed } = address;
-    let sql = "INSERT INTO address (account, kind, normal, typed, contact, attached_by)
-        VALUES ($1, $2, $3, $4, $5, $6) ON CONFLICT DO NOTHING RETURNING contact";
-    if tx.any(sql, args![account, kind, normal, typed, contact, Authority::Company]).await? {
+    let row = values![account, kind, normal, typed, contact, attached_by = Authority::Company];
+    let insert = Write::insert("address", row).on_conflict_ignore().returning("contact");
+    if insert.any(tx).await? {
         return Ok(());
     }
     Err(Error::conflict(wording!(

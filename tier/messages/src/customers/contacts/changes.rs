@@ -10,7 +10,7 @@ use crate::base::refusals;
 use crate::base::signals::Topic;
 use crate::customers::address::Address;
 use crate::sql::Json;
-use crate::{ContactId, Db, Error, Result, ThreadId, Tx, encryption, new_id};
+use crate::{ContactId, Db, Error, Result, ThreadId, Tx, Write, encryption, new_id};
 
 /// The id of an identity's contact, which is made if it is new.
 pub async fn resolve(tx: &mut Tx, account: &str, identity: &Identity) -> Result<ContactId> {
@@ -62,10 +62,15 @@ pub(crate) async fn refresh(tx: &mut Tx, id: &ContactId, identity: &Identity) ->
 /// Notes in a thread whether an agent's address led its customer to the contact.
 pub(crate) async fn note_address(tx: &Tx, thread: &ThreadId, account: &str, identity: &Identity) -> Result {
     let Some(address) = identity.addresses.first() else { return Ok(()) };
-    let sql = "UPDATE thread SET agent_address = $2 WHERE id = $1 AND EXISTS
-        (SELECT 1 FROM address WHERE account = $3 AND kind = $4 AND normal IN ($5, $6) AND attached_by = 'agent')";
     let hash = encryption::hash(&address.normal);
-    tx.run(sql, args![thread, hash, account, address.kind, address.normal, address.other_form()]).await
+    let is_attached_by_agent = "EXISTS (SELECT 1 FROM address
+        WHERE account = $account AND kind = $kind AND normal IN ($normal, $other_form) AND attached_by = 'agent')";
+    let Address { kind, normal, .. } = address;
+    Write::update("thread", values![id = thread], values![agent_address = hash])
+        .only_if(is_attached_by_agent)
+        .bind(values![account, kind, normal, other_form = address.other_form()])
+        .run(tx)
+        .await
 }
 
 /// Makes a visitor findable by the answers of its form. They name no contact.
@@ -94,9 +99,8 @@ pub(crate) async fn create(tx: &Tx, account: &str, key_of: Option<&Contact>) -> 
         None => master.wrap_new(&id),
     };
     let properties = tx.keys.unwrap_key(&id, &wrapped)?.encrypt_json("properties", &Fields::new());
-    let sql = "INSERT INTO contact (id, root, account, visitor, name, properties, wrapped_key)
-        VALUES ($1, $1, $2, $3, '', $4, $5)";
-    tx.run(sql, args![id, account, visitor, properties, wrapped]).await?;
+    let row = values![id, root = id, account, visitor, name = "", properties, wrapped_key = wrapped];
+    Write::insert("contact", row).run(tx).await?;
     Ok(id)
 }
 
@@ -145,8 +149,8 @@ pub(crate) async fn set_property(tx: &mut Tx, id: &ContactId, name: &str, value:
 
 async fn save(tx: &Tx, contact: &Contact, name: &str, link: &str, properties: &Fields) -> Result {
     let encrypted = contact.key(tx)?.encrypt_json("properties", properties);
-    let sql = "UPDATE contact SET name = $2, link = $3, properties = $4, is_provisional = 0, retained_since = 0 WHERE id = $1";
-    tx.run(sql, args![contact.id, name, link, encrypted]).await
+    let changes = values![name, link, properties = encrypted, is_provisional = false, retained_since = 0];
+    Write::update("contact", values![id = contact.id], changes).run(tx).await
 }
 
 /// Gives a contact an address.

@@ -4,7 +4,7 @@ use crate::base::limits::Fields;
 use crate::customers::address::Address;
 use crate::encryption::Key;
 use crate::sql::Json;
-use crate::{ContactId, Db, Error, Result, Tx};
+use crate::{ContactId, Db, Error, Result, Tx, Write};
 use serde::{Deserialize, Serialize};
 
 /// Hashes of the values that the company last gave for a contact.
@@ -143,9 +143,15 @@ pub(crate) async fn lock_root(tx: &Tx, id: &ContactId) -> Result<Contact> {
 }
 
 pub(super) async fn insert_address(tx: &Tx, contact: &Contact, address: &Address, by: Authority) -> Result {
-    let sql = "INSERT INTO address (account, kind, normal, typed, contact, attached_by)
-        VALUES ($1, $2, $3, $4, $5, $6)";
-    tx.run(sql, args![contact.account, address.kind, address.normal, address.typed, contact.id, by]).await
+    let row = values![
+        account = contact.account,
+        kind = address.kind,
+        normal = address.normal,
+        typed = address.typed,
+        contact = contact.id,
+        attached_by = by
+    ];
+    Write::insert("address", row).run(tx).await
 }
 
 /// The owners of a root contact's live conversations; an empty one for each that waits.

@@ -8,7 +8,7 @@ use crate::base::limits::{self, ADDRESSES_MAX, NAME_MAX};
 use crate::customers::address::{Address, Kind};
 use crate::sql::Json;
 use crate::touchpoints::touchpoint_configs::TouchpointConfig;
-use crate::{Db, Result, Tx, encryption};
+use crate::{Db, Result, Tx, Write, encryption};
 use serde::Serialize;
 
 /// A customer in the company's words.
@@ -109,9 +109,17 @@ async fn add_address(tx: &Tx, contact: &Contact, address: &Address) -> Result {
     if is_free && record::addresses(tx, &contact.root).await?.len() < ADDRESSES_MAX {
         return record::insert_address(tx, contact, address, Authority::Company).await;
     }
-    let sql = "INSERT INTO unattached_address (contact, kind, typed, normal) SELECT $1, $2, $3, $4
-        WHERE (SELECT COUNT(*) FROM unattached_address WHERE contact = $1) < $5 ON CONFLICT DO NOTHING";
-    tx.run(sql, args![contact.id, address.kind, address.typed, address.normal, ADDRESSES_MAX as i64]).await
+    let row =
+        values![contact = contact.id, kind = address.kind, typed = address.typed, normal = address.normal];
+    Write::insert_select(
+        "unattached_address",
+        row,
+        "WHERE (SELECT COUNT(*) FROM unattached_address WHERE contact = $contact) < $count_max",
+    )
+    .on_conflict_ignore()
+    .bind(values![count_max = ADDRESSES_MAX as i64])
+    .run(tx)
+    .await
 }
 
 /// An address that was given for a contact and is not attached to it.

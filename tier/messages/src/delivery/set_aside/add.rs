@@ -11,7 +11,7 @@ use crate::delivery::provider_ids::{Place, ProviderId};
 use crate::sql::Json;
 use crate::touchpoints::health;
 use crate::touchpoints::touchpoint_configs::TouchpointConfig;
-use crate::{Result, Tx, blobs, master_key, new_id};
+use crate::{Result, Tx, Write, blobs, master_key, new_id};
 use channels::{Cause, Fault};
 
 /// The addresses of one message by which an erasure finds it.
@@ -84,22 +84,23 @@ async fn insert(
     let files = body.files.iter().chain(&body.html).chain(&body.original);
     let bytes = (content.len() + files.map(|file| file.size).sum::<usize>()) as i64;
     let source = tx.fingerprint(&source_key(&touchpoint_config.touchpoint, &message.id));
-    let sql = "INSERT INTO set_aside (id, account, domain, touchpoint, reason, received_at,
-            source, sender, addresses, thread, number, blobs, bytes, content)
-        VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14)";
-    let row = [
-        args![
-            id,
-            touchpoint_config.account,
-            touchpoint_config.domain,
-            touchpoint_config.touchpoint,
-            reason,
-            tx.now()
-        ],
-        args![source, hash(&sender), addresses.join(" "), place.thread, place.number],
-        args![Json(blobs), bytes, content],
+    let row = values![
+        id,
+        account = touchpoint_config.account,
+        domain = touchpoint_config.domain,
+        touchpoint = touchpoint_config.touchpoint,
+        reason,
+        received_at = tx.now(),
+        source,
+        sender = hash(&sender),
+        addresses = addresses.join(" "),
+        thread = place.thread,
+        number = place.number,
+        blobs = Json(blobs),
+        bytes,
+        content
     ];
-    tx.run(sql, row.concat()).await?;
+    Write::insert("set_aside", row).run(tx).await?;
     metrics::count(tx, reason, Action::Added);
     Ok(())
 }

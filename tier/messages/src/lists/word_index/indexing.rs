@@ -116,13 +116,9 @@ async fn insert(tx: &Tx, account: &str, id: &ConversationId, part: Part, found: 
     // In the order of hashes: the order of writing must not show the alphabet's.
     let hashes = Vec::from_iter(found.iter().map(hash).collect::<BTreeSet<i64>>());
     for hashes in hashes.chunks(ROWS_PER_INSERT) {
-        let rows = vec!["(?, ?)"; hashes.len()].join(", ");
-        let values = hashes.iter().flat_map(|hash| args![hash, id]).collect();
-        let mut insert = Statement::default();
-        insert.push(
-            &format!("INSERT INTO word (hash, conversation) VALUES {rows} ON CONFLICT DO NOTHING"),
-            values,
-        );
+        let rows = hashes.iter().map(|hash| values![hash]).collect();
+        let mut insert = Statement::insert_rows("word", values![conversation = id], rows);
+        insert.push("ON CONFLICT DO NOTHING", args![]);
         tx.run(&insert.sql, insert.parameters).await?;
     }
     Ok(())

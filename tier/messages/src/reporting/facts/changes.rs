@@ -1,6 +1,6 @@
 //! Notes of the times whose facts have changed. Each is committed with its change, so sums miss none that commits late.
 
-use crate::{ConversationId, Result, Tx, new_id};
+use crate::{ConversationId, Result, Tx, Write, new_id};
 use std::ops::RangeInclusive;
 
 /// The last time of a change that lasts until now, whenever that is: the year 2200.
@@ -54,8 +54,8 @@ const INSERT: &str = "INSERT INTO fact_change (domain, id, fact, first_at, last_
 
 /// Notes a change of the facts of some time.
 pub(super) async fn note(tx: &Tx, domain: &str, fact: Fact, time: RangeInclusive<i64>) -> Result {
-    let sql = format!("{INSERT} VALUES ($1, $2, $3, $4, $5)");
-    tx.run(&sql, args![domain, new_id(), fact, time.start(), time.end()]).await
+    let row = values![domain, id = new_id(), fact, first_at = time.start(), last_at = time.end()];
+    Write::insert("fact_change", row).run(tx).await
 }
 
 /// Notes a change of the facts that meet a condition, in which `$1` is the subject.
@@ -79,9 +79,16 @@ pub(super) async fn note_all_of(tx: &Tx, facts: &[Fact], conversation: &Conversa
 /// Notes that many facts of some time were written without a note each. Answers about that time are incomplete until its sums
 /// are made.
 pub async fn note_bulk(tx: &Tx, domain: &str, time: RangeInclusive<i64>) -> Result {
-    let sql = "INSERT INTO fact_change (domain, id, fact, first_at, last_at, is_bulk) VALUES ($1, $2, $3, $4, $5, 1)";
     for fact in Fact::ALL {
-        tx.run(sql, args![domain, new_id(), fact, time.start(), time.end()]).await?;
+        let row = values![
+            domain,
+            id = new_id(),
+            fact,
+            first_at = time.start(),
+            last_at = time.end(),
+            is_bulk = true
+        ];
+        Write::insert("fact_change", row).run(tx).await?;
     }
     Ok(())
 }

@@ -2,7 +2,7 @@
 
 use super::changes::{self, Fact};
 use crate::conversations::conversation::Conversation;
-use crate::{ConversationId, Result, Tx};
+use crate::{ConversationId, Result, Tx, Write};
 use flows::run::Ending;
 
 words! {
@@ -28,9 +28,8 @@ pub(crate) struct BotTalk<'a> {
 
 pub(crate) async fn begin(tx: &Tx, conversation: &Conversation, flow: &str) -> Result {
     let Conversation { id, domain, touchpoint, channel, .. } = conversation;
-    let sql = "INSERT INTO journey (conversation, domain, flow, touchpoint, channel, began_at)
-        VALUES ($1, $2, $3, $4, $5, $6)";
-    tx.run(sql, args![id, domain, flow, touchpoint, channel, tx.now()]).await?;
+    let row = values![conversation = id, domain, flow, touchpoint, channel, began_at = tx.now()];
+    Write::insert("journey", row).run(tx).await?;
     changes::note_all_of(tx, &[Fact::Journey], id).await
 }
 
@@ -44,10 +43,18 @@ pub(crate) async fn end(tx: &Tx, conversation: &ConversationId, ending: Ending) 
 pub(crate) async fn add_bot_talk(tx: &Tx, conversation: &Conversation, talk: BotTalk<'_>) -> Result {
     let Conversation { id, domain, touchpoint, channel, .. } = conversation;
     let BotTalk { position, flow, bot, began_at, outcome } = talk;
-    let sql = "INSERT INTO bot_talk
-            (conversation, position, domain, flow, bot, touchpoint, channel, began_at, ended_at, outcome)
-        VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10) ON CONFLICT DO NOTHING";
-    tx.run(sql, args![id, position, domain, flow, bot, touchpoint, channel, began_at, tx.now(), outcome])
-        .await?;
+    let row = values![
+        conversation = id,
+        position,
+        domain,
+        flow,
+        bot,
+        touchpoint,
+        channel,
+        began_at,
+        ended_at = tx.now(),
+        outcome
+    ];
+    Write::insert("bot_talk", row).on_conflict_ignore().run(tx).await?;
     changes::note(tx, domain, Fact::BotTalk, began_at..=began_at).await
 }

@@ -1,7 +1,7 @@
 //! A row for each step that a run has left.
 
 use crate::conversations::conversation::Conversation;
-use crate::sql::{Statement, marks};
+use crate::sql::Statement;
 use crate::{DAY_MS, Db, Result, Tx};
 
 /// The counts in the editor are of this time,
@@ -20,17 +20,14 @@ pub(crate) struct Passage<'a> {
 
 pub(crate) async fn add(tx: &Tx, conversation: &Conversation, passages: &[Passage<'_>]) -> Result {
     for rows in passages.chunks(ROWS_AT_ONCE) {
-        let mut insert = Statement::default();
-        insert.push(
-            "INSERT INTO passage (conversation, position, domain, flow, step, exit, passed_at) VALUES",
-            args![],
-        );
-        for (index, Passage { position, flow, step, exit }) in rows.iter().enumerate() {
+        let rows = rows.iter().map(|Passage { position, flow, step, exit }| {
             // PostgreSQL has no text with a NUL.
             let [step, exit] = [step, exit].map(|name| name.replace('\0', ""));
-            let row = args![conversation.id, position, conversation.domain, flow, step, exit, tx.now()];
-            insert.push(&format!("{}({})", if index == 0 { "" } else { "," }, marks(row.len())), row);
-        }
+            values![position, flow, step, exit]
+        });
+        let shared =
+            values![conversation = conversation.id, domain = conversation.domain, passed_at = tx.now()];
+        let insert = Statement::insert_rows("passage", shared, rows.collect());
         tx.run(&insert.sql, insert.parameters).await?;
     }
     Ok(())

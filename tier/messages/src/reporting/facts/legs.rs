@@ -3,7 +3,7 @@
 use super::changes::{self, Fact, ONWARDS};
 use super::closed_hours;
 use crate::conversations::conversation::Conversation;
-use crate::{ConversationId, Result, Tx};
+use crate::{ConversationId, Result, Tx, Write};
 
 words! {
     /// The cause of a leg's end while its conversation goes on. The last leg has the conversation's ending instead.
@@ -19,8 +19,10 @@ words! {
 }
 
 /// The leg that a conversation `$1` is in, or about to begin.
-pub(super) const PRESENT_PART: &str =
-    "(SELECT COUNT(*) + 1 FROM leg WHERE conversation = $1 AND ended_at IS NOT NULL)";
+pub(super) fn current_part(conversation: &'static str) -> String {
+    format!("(SELECT COUNT(*) + 1 FROM leg WHERE conversation = {conversation} AND ended_at IS NOT NULL)")
+}
+
 const IS_OPEN: &str = "conversation = $1 AND ended_at IS NULL";
 /// Legs, and the facts that take a leg's queue or agent.
 const WITH_KEYS_OF_LEG: [Fact; 5] = [Fact::Leg, Fact::Offer, Fact::Traffic, Fact::Journey, Fact::BotTalk];
@@ -28,14 +30,21 @@ const WITH_KEYS_OF_LEG: [Fact; 5] = [Fact::Leg, Fact::Offer, Fact::Traffic, Fact
 /// Begins a leg unless one is open. True if it began one.
 pub(crate) async fn begin(tx: &Tx, conversation: &Conversation, queue: &str, at: i64) -> Result<bool> {
     let Conversation { id, domain, channel, touchpoint, origin, priority, .. } = conversation;
-    let sql = format!(
-        "INSERT INTO leg (conversation, part, domain, queue, waiting_at, channel, touchpoint, origin, priority,
-            target_ms, target_percent, short_abandon_ms)
-        SELECT $1, {PRESENT_PART}, $2, $3, $4, $5, $6, $7, $8, target_ms, target_percent, short_abandon_ms
-        FROM (SELECT 1) once LEFT JOIN resource ON resource.id = $3
-        WHERE NOT EXISTS (SELECT 1 FROM leg WHERE {IS_OPEN}) RETURNING part"
-    );
-    let begins = tx.any(&sql, args![id, domain, queue, at, channel, touchpoint, origin, priority]).await?;
+    let row =
+        values![conversation = id, domain, queue, waiting_at = at, channel, touchpoint, origin, priority]
+            .computed("part", &current_part("$conversation"))
+            .computed("target_ms", "resource.target_ms")
+            .computed("target_percent", "resource.target_percent")
+            .computed("short_abandon_ms", "resource.short_abandon_ms");
+    let insert = Write::insert_select(
+        "leg",
+        row,
+        "FROM (SELECT 1) once LEFT JOIN resource ON resource.id = $queue
+            WHERE NOT EXISTS (SELECT 1 FROM leg
+            WHERE conversation = $conversation AND ended_at IS NULL)",
+    )
+    .returning("part");
+    let begins = insert.any(tx).await?;
     if begins {
         note_keys(tx, id).await?;
     }
@@ -69,11 +78,14 @@ pub(crate) async fn answer(tx: &Tx, conversation: &Conversation, agent: &str, at
     let Some((queue, waiting_at)) = tx.one::<(String, i64)>(&sql, args![id]).await? else { return Ok(()) };
     let hours = closed_hours::since(tx, &queue, waiting_at).await?;
     share_time(tx, domain, agent, at).await?;
-    let sql = format!(
-        "UPDATE leg SET agent = $2, answered_at = $3, business_wait_ms = $4, shared_ms = 0, shared_until = $3
-        WHERE {IS_OPEN}"
-    );
-    tx.run(&sql, args![id, agent, at, hours.open_ms(at)]).await?;
+    let changes = values![
+        agent,
+        answered_at = at,
+        business_wait_ms = hours.open_ms(at),
+        shared_ms = 0,
+        shared_until = at
+    ];
+    Write::update("leg", values![conversation = id], changes).only_if("ended_at IS NULL").run(tx).await?;
     note_keys(tx, id).await
 }
 
@@ -134,31 +146,33 @@ pub(crate) async fn end(
     if !agent.is_empty() {
         share_time(tx, &domain, &agent, at).await?;
     }
-    let sql = format!(
-        "UPDATE leg SET outcome = $2, disposition = $3, ended_at = $4,
-            contact_ended_at = COALESCE(contact_ended_at, $4),
-            (first_reply_at, agent_messages, customer_messages) = (
-                SELECT MIN(sent_at) FILTER (WHERE author = 'agent'),
-                    COUNT(*) FILTER (WHERE author = 'agent'), COUNT(*) FILTER (WHERE author = 'customer')
-                FROM traffic WHERE traffic.conversation = $1 AND traffic.part = leg.part AND is_earlier = 0)
-        WHERE {IS_OPEN} RETURNING part, queue, waiting_at, answered_at, first_reply_at"
-    );
-    let Some(leg) = tx.one::<Ended>(&sql, args![conversation, outcome, disposition, at]).await? else {
+    let update = Write::update("leg", values![conversation], values![outcome, disposition, ended_at = at])
+        .set("contact_ended_at = COALESCE(contact_ended_at, $ended_at)")
+        .set(
+            "(first_reply_at, agent_messages, customer_messages) = (
+            SELECT MIN(sent_at) FILTER (WHERE author = 'agent'),
+            COUNT(*) FILTER (WHERE author = 'agent'), COUNT(*) FILTER (WHERE author = 'customer')
+            FROM traffic
+            WHERE traffic.conversation = $conversation AND traffic.part = leg.part AND is_earlier = 0)",
+        )
+        .only_if("ended_at IS NULL")
+        .returning("part, queue, waiting_at, answered_at, first_reply_at");
+    let Some(leg) = update.one::<Ended>(tx).await? else {
         return Ok(());
     };
     let hours = closed_hours::since(tx, &leg.queue, leg.waiting_at).await?;
     let wait_ms = leg.answered_at.map(|answered_at| hours.open_ms(answered_at));
     let reply_ms = leg.first_reply_at.map(|replied_at| hours.open_ms(replied_at));
-    let sql = "UPDATE leg SET business_wait_ms = $3, business_reply_ms = $4, business_ms = $5
-        WHERE conversation = $1 AND part = $2";
-    tx.run(sql, args![conversation, leg.part, wait_ms, reply_ms, hours.open_ms(at)]).await?;
+    let changes =
+        values![business_wait_ms = wait_ms, business_reply_ms = reply_ms, business_ms = hours.open_ms(at)];
+    Write::update("leg", values![conversation, part = leg.part], changes).run(tx).await?;
     changes::note(tx, &domain, Fact::Leg, leg.waiting_at..=leg.waiting_at).await
 }
 
 /// Gives the last leg, which has just ended, the time that its whole conversation took.
 pub(crate) async fn resolve(tx: &Tx, conversation: &Conversation, at: i64) -> Result {
     let Conversation { id, started_at, .. } = conversation;
-    let last = format!("conversation = $1 AND part = {PRESENT_PART} - 1");
+    let last = format!("conversation = $1 AND part = {} - 1", current_part("$1"));
     let queue: Option<String> = tx.one(&format!("SELECT queue FROM leg WHERE {last}"), args![id]).await?;
     let hours = closed_hours::since(tx, &queue.unwrap_or_default(), *started_at).await?;
     let sql = format!("UPDATE leg SET resolution_ms = $2, business_resolution_ms = $3 WHERE {last}");
@@ -167,7 +181,8 @@ pub(crate) async fn resolve(tx: &Tx, conversation: &Conversation, at: i64) -> Re
 
 /// Gives the leg that has just ended its true cause, which the cluster names with the next wait.
 pub(crate) async fn explain(tx: &Tx, conversation: &ConversationId, cause: Cause) -> Result {
-    let sql = format!("UPDATE leg SET outcome = $2 WHERE conversation = $1 AND part = {PRESENT_PART} - 1");
+    let sql =
+        format!("UPDATE leg SET outcome = $2 WHERE conversation = $1 AND part = {} - 1", current_part("$1"));
     tx.run(&sql, args![conversation, cause]).await?;
     changes::note_all_of(tx, &[Fact::Leg], conversation).await
 }

@@ -1,10 +1,10 @@
 //! Offers to agents, and their outcomes.
 
 use super::changes::{self, Fact};
-use super::legs::PRESENT_PART;
+use super::legs::current_part;
 use crate::base::limits::NAME_MAX;
 use crate::conversations::conversation::Conversation;
-use crate::{Result, Tx};
+use crate::{Result, Tx, Write};
 
 /// An offer that rings.
 #[derive(Debug, Clone, Default)]
@@ -34,22 +34,29 @@ words! {
 }
 
 pub(crate) async fn begin(tx: &Tx, conversation: &Conversation, offer: &Offer, at: i64) -> Result {
-    let sql = format!(
-        "INSERT INTO offer (conversation, id, part, domain, queue, agent, is_from_colleague, offered_at)
-        VALUES ($1, $2, {PRESENT_PART}, $3, $4, $5, $6, $7) ON CONFLICT DO NOTHING"
-    );
     let queue = offer.queue.as_deref().unwrap_or_default();
     let is_owned = !conversation.owner.is_empty();
-    tx.run(&sql, args![conversation.id, offer.id, conversation.domain, queue, offer.agent, is_owned, at])
-        .await?;
+    let row = values![
+        conversation = conversation.id,
+        id = offer.id,
+        domain = conversation.domain,
+        queue,
+        agent = offer.agent,
+        is_from_colleague = is_owned,
+        offered_at = at
+    ]
+    .computed("part", &current_part("$conversation"));
+    Write::insert("offer", row).on_conflict_ignore().run(tx).await?;
     changes::note(tx, &conversation.domain, Fact::Offer, at..=at).await
 }
 
 /// Ends an offer, with the desk's or the cluster's reason.
 pub async fn end(tx: &Tx, domain: &str, id: &str, outcome: Outcome, reason: &str, at: i64) -> Result {
-    let sql = "UPDATE offer SET outcome = $3, reason = $4, ended_at = $5
-        WHERE domain = $1 AND id = $2 AND ended_at IS NULL RETURNING offered_at";
-    for offered_at in tx.all(sql, args![domain, id, outcome, format!("{reason:.NAME_MAX$}"), at]).await? {
+    let changes = values![outcome, reason = format!("{reason:.NAME_MAX$}"), ended_at = at];
+    let update = Write::update("offer", values![domain, id], changes)
+        .only_if("ended_at IS NULL")
+        .returning("offered_at");
+    for offered_at in update.all(tx).await? {
         changes::note(tx, domain, Fact::Offer, offered_at..=offered_at).await?;
     }
     Ok(())

@@ -2,7 +2,7 @@
 
 use super::changes::{self, Fact, ONWARDS};
 use crate::accounts::cluster_config;
-use crate::{Result, Tx};
+use crate::{Result, Tx, Write};
 
 /// A change of an agent. An absent part stays as it is.
 #[derive(Debug, Clone, Copy, Default)]
@@ -47,9 +47,17 @@ pub async fn record(tx: &Tx, domain: &str, agent: &str, change: Change<'_>, at: 
         return Ok(());
     }
     end(tx, domain, agent, at).await?;
-    let sql = "INSERT INTO presence (agent, number, domain, online, intent, reason, capacity, began_at)
-        SELECT $1, COALESCE(MAX(number), 0) + 1, $2, $3, $4, $5, $6, $7 FROM presence WHERE agent = $1";
-    tx.run(sql, args![agent, domain, next.online, next.intent, next.reason, next.capacity, at]).await
+    let row = values![
+        agent,
+        domain,
+        online = next.online,
+        intent = next.intent,
+        reason = next.reason,
+        capacity = next.capacity,
+        began_at = at
+    ]
+    .computed("number", "COALESCE(MAX(number), 0) + 1");
+    Write::insert_select("presence", row, "FROM presence WHERE agent = $agent").run(tx).await
 }
 
 /// Ends an agent's span.

@@ -2,21 +2,28 @@
 
 use super::changes::{self, Fact};
 use crate::conversations::conversation::Conversation;
-use crate::{Result, Tx};
+use crate::{Result, Tx, Write};
 
 /// Notes that a conversation's customer is asked for a rating.
 pub async fn ask(tx: &Tx, conversation: &Conversation) -> Result {
     let Conversation { id, domain, agent, queue, touchpoint, channel, .. } = conversation;
-    let sql = "INSERT INTO survey (conversation, domain, agent, queue, touchpoint, channel, asked_at)
-        VALUES ($1, $2, $3, $4, $5, $6, $7) ON CONFLICT DO NOTHING";
-    tx.run(sql, args![id, domain, agent, queue, touchpoint, channel, tx.now()]).await?;
+    let row = values![conversation = id, domain, agent, queue, touchpoint, channel, asked_at = tx.now()];
+    Write::insert("survey", row).on_conflict_ignore().run(tx).await?;
     changes::note_all_of(tx, &[Fact::Survey], id).await
 }
 
 pub(crate) async fn add(tx: &Tx, conversation: &Conversation, score: u8) -> Result {
     let Conversation { id, domain, agent, queue, touchpoint, channel, .. } = conversation;
-    let sql = "INSERT INTO rating (conversation, domain, agent, queue, touchpoint, channel, score, rated_at)
-        VALUES ($1, $2, $3, $4, $5, $6, $7, $8)";
-    tx.run(sql, args![id, domain, agent, queue, touchpoint, channel, i64::from(score), tx.now()]).await?;
+    let row = values![
+        conversation = id,
+        domain,
+        agent,
+        queue,
+        touchpoint,
+        channel,
+        score = i64::from(score),
+        rated_at = tx.now()
+    ];
+    Write::insert("rating", row).run(tx).await?;
     changes::note_all_of(tx, &[Fact::Rating, Fact::Survey], id).await
 }

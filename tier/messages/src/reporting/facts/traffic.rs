@@ -2,9 +2,9 @@
 
 use super::changes::{self, Fact};
 use super::closed_hours;
-use super::legs::PRESENT_PART;
+use super::legs::current_part;
 use crate::conversations::conversation::{Author, Conversation};
-use crate::{Result, ThreadId, Tx};
+use crate::{Result, ThreadId, Tx, Write};
 
 /// A message as reports count it.
 pub(crate) struct Message {
@@ -17,22 +17,30 @@ pub(crate) struct Message {
 
 /// The time of the oldest message of conversation `$1` that awaits an answer.
 const UNANSWERED_SINCE: &str = "(SELECT sent_at FROM traffic
-    WHERE conversation = $1 AND author = 'customer' AND is_earlier = 0 AND number >
-        COALESCE((SELECT number FROM traffic WHERE conversation = $1 AND author = 'agent' ORDER BY number DESC LIMIT 1), 0)
+    WHERE conversation = $conversation AND author = 'customer' AND is_earlier = 0 AND number > COALESCE(
+        (SELECT number FROM traffic WHERE conversation = $conversation AND author = 'agent'
+        ORDER BY number DESC LIMIT 1), 0)
     ORDER BY number LIMIT 1)";
 
 pub(crate) async fn add(tx: &Tx, conversation: &Conversation, message: Message) -> Result {
     let Conversation { id, domain, touchpoint, channel, .. } = conversation;
     let Message { number, sent_at, author, is_earlier, has_file } = message;
     // Not by a CASE: PostgreSQL would plan that anew for each message.
-    let reply_ms = if author == Author::Agent { &format!("$6 - {UNANSWERED_SINCE}") } else { "NULL" };
-    let sql = format!(
-        "INSERT INTO traffic
-            (conversation, number, part, domain, touchpoint, channel, sent_at, author, is_earlier, has_file, reply_ms)
-        VALUES ($1, $2, {PRESENT_PART}, $3, $4, $5, $6, $7, $8, $9, {reply_ms})"
-    );
-    tx.run(&sql, args![id, number, domain, touchpoint, channel, sent_at, author, is_earlier, has_file])
-        .await?;
+    let reply_ms = if author == Author::Agent { &format!("$sent_at - {UNANSWERED_SINCE}") } else { "NULL" };
+    let row = values![
+        conversation = id,
+        number,
+        domain,
+        touchpoint,
+        channel,
+        sent_at,
+        author,
+        is_earlier,
+        has_file
+    ]
+    .computed("part", &current_part("$conversation"))
+    .computed("reply_ms", reply_ms);
+    Write::insert("traffic", row).run(tx).await?;
     if author == Author::Agent {
         note_if_first_reply(tx, conversation, number, sent_at).await?;
     }
@@ -66,8 +74,13 @@ pub(crate) async fn deliver(tx: &Tx, thread: &ThreadId, number: i64, failure: &s
 /// Follows the messages that have moved from a conversation into the next one of its thread.
 pub(crate) async fn follow_move(tx: &Tx, from: &Conversation, to: &Conversation) -> Result {
     changes::note_all_of(tx, &[Fact::Traffic], &from.id).await?;
-    let sql = "UPDATE traffic SET conversation = $2, part = 1, domain = $3 WHERE conversation = $1
-        AND number IN (SELECT number FROM message WHERE thread = $4 AND conversation = $2)";
-    tx.run(sql, args![from.id, to.id, to.domain, to.thread]).await?;
+    Write::update("traffic", values![], values![conversation = to.id, part = 1, domain = to.domain])
+        .only_if("conversation = $previous")
+        .only_if(
+            "number IN (SELECT number FROM message WHERE thread = $thread AND conversation = $conversation)",
+        )
+        .bind(values![previous = from.id, thread = to.thread])
+        .run(tx)
+        .await?;
     changes::note_all_of(tx, &[Fact::Traffic], &to.id).await
 }

@@ -2,7 +2,7 @@
 
 use crate::base::limits;
 use crate::sql::Json;
-use crate::{Db, Error, Result, Tx, wording};
+use crate::{Db, Error, Result, Tx, Write, wording};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use ts_rs::TS;
@@ -179,7 +179,6 @@ pub async fn get(db: &Db, user: &str, domain: &str) -> Result<Layout> {
 /// Replaces a user's layout.
 pub async fn save(tx: &Tx, user: &str, domain: &str, layout: &Layout) -> Result {
     layout.check()?;
-    let sql = "INSERT INTO live_layout (staff, domain, content) VALUES ($1, $2, $3)
-        ON CONFLICT (staff, domain) DO UPDATE SET content = $3";
-    tx.run(sql, args![user, domain, Json(layout)]).await
+    let row = values![staff = user, domain, content = Json(layout)];
+    Write::insert("live_layout", row).on_conflict_update("staff, domain", &["content"]).run(tx).await
 }

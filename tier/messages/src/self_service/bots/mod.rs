@@ -9,7 +9,7 @@ pub use unanswered::note as note_unanswered;
 
 use crate::base::limits;
 use crate::sql::Json;
-use crate::{Db, Error, Result, Tx, new_id};
+use crate::{Db, Error, Result, Tx, Write, new_id};
 use ::bots::{Failure, Kind, Knowledge, Settings};
 use serde::{Deserialize, Serialize};
 
@@ -166,12 +166,18 @@ async fn write(tx: &Tx, domain: &str, bot: &Bot) -> Result<String> {
     let Bot { id, name, settings, knowledge, .. } = bot;
     let revision = new_id();
     let (answers, examples) = (knowledge.answers.len() as i64, knowledge.examples().count() as i64);
-    let sql = "INSERT INTO bot (id, domain, name, revision, settings, answer_count, example_count, knowledge)
-        VALUES ($1, $2, $3, $4, $5, $6, $7, $8)
-        ON CONFLICT (id) DO UPDATE
-        SET name = $3, revision = $4, settings = $5, answer_count = $6, example_count = $7, knowledge = $8";
-    tx.run(sql, args![id, domain, name, revision, Json(settings), answers, examples, Json(knowledge)])
-        .await?;
+    let row = values![
+        id,
+        domain,
+        name,
+        revision,
+        settings = Json(settings),
+        answer_count = answers,
+        example_count = examples,
+        knowledge = Json(knowledge)
+    ];
+    let changed = ["name", "revision", "settings", "answer_count", "example_count", "knowledge"];
+    Write::insert("bot", row).on_conflict_update("id", &changed).run(tx).await?;
     Ok(revision)
 }
 
@@ -187,8 +193,9 @@ pub async fn delete(tx: &mut Tx, domain: &str, id: &str) -> Result {
 
 /// Notes a turn's failure for the bot's administrators.
 pub async fn note_failure(tx: &Tx, id: &str, failure: &Failure) -> Result {
-    let sql = "UPDATE bot SET failure = $2, failed_at = $3, is_failing = $4 WHERE id = $1";
-    tx.run(sql, args![id, Json(failure), tx.now(), failure.cause.affects_health()]).await
+    let changes =
+        values![failure = Json(failure), failed_at = tx.now(), is_failing = failure.cause.affects_health()];
+    Write::update("bot", values![id], changes).run(tx).await
 }
 
 /// Notes that a bot answers again. Its last failure stays visible.

@@ -2,7 +2,7 @@
 
 use crate::base::jobs::throttle::Rate;
 use crate::touchpoints::rate_limits;
-use crate::{Result, Store, Tx};
+use crate::{Result, Store, Tx, Write};
 
 /// The id of the row that holds the end of a bot's pause. The row of its rate has the bot's own id.
 pub(super) fn pause_id(bot: &str) -> String {
@@ -22,9 +22,11 @@ pub async fn book(store: &Store, bot: &str, per_minute: u32, wait_ms_max: i64) -
 
 /// Holds a bot's turns until a time, unless they are held for longer already.
 pub async fn pause(store: &Store, bot: &str, until: i64) -> Result {
-    let sql = "INSERT INTO pace (id, used_until_us) VALUES ($1, $2)
-        ON CONFLICT (id) DO UPDATE SET used_until_us = $2 WHERE pace.used_until_us < $2";
-    store.write(sql, args![pause_id(bot), until * 1_000]).await
+    let row = values![id = pause_id(bot), used_until_us = until * 1_000];
+    let upsert = Write::insert("pace", row)
+        .on_conflict_update("id", &["used_until_us"])
+        .only_if("pace.used_until_us < $used_until_us");
+    store.apply(upsert).await
 }
 
 /// Forgets both, because another key, model or rate has other limits.

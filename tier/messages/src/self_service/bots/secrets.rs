@@ -2,7 +2,7 @@
 
 use crate::base::limits::{self, VALUE_MAX};
 use crate::touchpoints::touchpoint_configs;
-use crate::{Db, Error, Result, Tx, master_key};
+use crate::{Db, Error, Result, Tx, Write, master_key};
 
 /// A bot's secret at a revision; empty if it has none. `None` if the bot has changed, and with it perhaps its address.
 pub async fn get(db: &Db, bot: &str, revision: &str) -> Result<Option<String>> {
@@ -28,9 +28,10 @@ pub async fn set(tx: &Tx, bot: &str, key: &str) -> Result {
         )));
     }
     let encrypted = master_key::sealing(tx).await?.encrypt_json(bot, &key);
-    let sql =
-        "INSERT INTO bot_secret (bot, sealed) VALUES ($1, $2) ON CONFLICT (bot) DO UPDATE SET sealed = $2";
-    tx.run(sql, args![bot, encrypted]).await
+    Write::insert("bot_secret", values![bot, sealed = encrypted])
+        .on_conflict_update("bot", &["sealed"])
+        .run(tx)
+        .await
 }
 
 /// Gives a bot a new signing secret, and returns it. Call it as [`set`].

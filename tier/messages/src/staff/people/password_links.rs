@@ -2,7 +2,7 @@
 
 use crate::staff::login_attempts;
 use crate::staff::users::{self, PASSWORD_LINK, User};
-use crate::{DAY_MS, Db, Error, Result, Tx, encryption};
+use crate::{DAY_MS, Db, Error, Result, Tx, Write, encryption};
 
 /// The life of an invitation.
 pub const INVITATION_MS: i64 = 7 * DAY_MS;
@@ -26,8 +26,8 @@ fn id_of(secret: &str) -> String {
 async fn add(tx: &Tx, user: &str, life_ms: i64) -> Result<String> {
     let secret = encryption::token();
     tx.run("DELETE FROM link WHERE staff = $1 AND expires_at < $2", args![user, tx.now()]).await?;
-    let sql = "INSERT INTO link (id, staff, uses, expires_at) VALUES ($1, $2, 1, $3)";
-    tx.run(sql, args![id_of(&secret), user, tx.now() + life_ms]).await?;
+    let row = values![id = id_of(&secret), staff = user, uses = 1, expires_at = tx.now() + life_ms];
+    Write::insert("link", row).run(tx).await?;
     Ok(secret)
 }
 

@@ -5,3 +5,4 @@ mod jobs;
 mod migration;
 mod throttle;
 mod transactions;
+mod writes;

@@ -10,7 +10,7 @@ pub use terms::{NAME_TERMS_MAX, TERM_MAX, WORDS_BYTES_MAX, terms};
 use super::record::{self, Contact};
 use crate::base::limits::ADDRESSES_MAX;
 use crate::customers::address::Address;
-use crate::sql::{Parameter, Statement};
+use crate::sql::Statement;
 use crate::{ContactId, Db, Result, Tx};
 
 /// Contacts that a search returns.
@@ -71,11 +71,9 @@ pub(super) async fn add_terms(
 ) -> Result {
     let (terms, words) = terms(name, addresses);
     for terms in Vec::from_iter(terms).chunks(TERMS_PER_WRITE) {
-        let rows: Vec<String> = (4..4 + terms.len()).map(|term| format!("($1, $2, $3, ${term})")).collect();
-        let sql = format!("INSERT INTO term (account, contact, words, term) VALUES {}", rows.join(", "));
-        let mut parameters = args![account, root, words];
-        parameters.extend(terms.iter().map(Parameter::value));
-        tx.run(&sql, parameters).await?;
+        let rows = terms.iter().map(|term| values![term]).collect();
+        let insert = Statement::insert_rows("term", values![account, contact = root, words], rows);
+        tx.run(&insert.sql, insert.parameters).await?;
     }
     Ok(())
 }

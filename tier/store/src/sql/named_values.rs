@@ -1,0 +1,53 @@
+//! Values paired with the names of their columns, so that their order does not matter.
+
+use super::value::Value;
+
+/// Builds [`NamedValues`]: `values![id, made_at = tx.now()]`. A name alone takes the variable of that name.
+#[macro_export]
+macro_rules! values {
+    (@value $name:ident) => { $crate::sql::Parameter::value(&$name) };
+    (@value $name:ident $value:expr) => { $crate::sql::Parameter::value(&$value) };
+    ($($name:ident $(= $value:expr)?),* $(,)?) => {
+        $crate::sql::NamedValues::new(vec![$((stringify!($name), $crate::values!(@value $name $($value)?))),*])
+    };
+}
+
+/// The columns that a statement writes or compares, each with its value.
+#[must_use]
+pub struct NamedValues {
+    pub(crate) bound: Vec<(&'static str, Value)>,
+    computed: Vec<(&'static str, String)>,
+}
+
+impl NamedValues {
+    /// Usually called through [`values!`].
+    pub fn new(bound: Vec<(&'static str, Value)>) -> Self {
+        Self { bound, computed: Vec::new() }
+    }
+
+    /// Adds a column of bytes without copying them.
+    pub fn with_blob(mut self, column: &'static str, bytes: Vec<u8>) -> Self {
+        self.bound.push((column, Value::Blob(bytes)));
+        self
+    }
+
+    /// Adds a column that the database computes. The SQL expression refers to values as `$name`.
+    pub fn computed(mut self, column: &'static str, expression: &str) -> Self {
+        self.computed.push((column, expression.to_owned()));
+        self
+    }
+
+    /// Each column with the SQL that gives its value.
+    pub(crate) fn expressions(&self) -> Vec<(&'static str, String)> {
+        let bound = self.bound.iter().map(|(column, _)| (*column, format!("${column}")));
+        bound.chain(self.computed.iter().cloned()).collect()
+    }
+}
+
+/// A row of a table. [`record!`] implements it for `pub struct Name in "table"`.
+pub trait Record {
+    /// The table that stores it.
+    fn table(&self) -> &'static str;
+    /// All of its fields, by column name.
+    fn values(&self) -> NamedValues;
+}
