@@ -1,8 +1,9 @@
-//! Imports point down: the modules of `store/` and of `messages/` form no circle.
+//! Imports point down: the modules of `store/` and of `messages/` form no cycle.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
+type Modules = BTreeMap<String, PathBuf>;
 type Graph = BTreeMap<String, BTreeSet<String>>;
 
 /// The code of a file, or of all files below a folder, without the unit tests at their ends.
@@ -17,36 +18,72 @@ fn code(path: &Path) -> String {
     }
 }
 
-/// The first name of each path that follows a prefix, also within its braces.
-fn names_after(prefix: &str, code: &str) -> BTreeSet<String> {
-    let name = |text: &str| text.trim().chars().take_while(|c| c.is_alphanumeric() || *c == '_').collect();
-    let paths = code.split(prefix).skip(1).flat_map(|rest| match rest.strip_prefix('{') {
-        Some(list) => list.split('}').next().unwrap().split(',').collect(),
-        None => vec![rest],
-    });
-    paths.map(name).collect()
+/// The paths that a text starts with: one, or several if it has braces, as in `a::{b, c::{d, e}}`.
+fn leading_paths(text: &str) -> Vec<String> {
+    let text = text.trim_start();
+    let end = text.find(|c: char| !c.is_alphanumeric() && !"_:".contains(c)).unwrap_or(text.len());
+    let (stem, rest) = text.split_at(end);
+    if !rest.starts_with('{') {
+        return vec![stem.to_owned()];
+    }
+    let mut paths = Vec::new();
+    let mut depth = 0;
+    for (at, sign) in rest.match_indices(['{', ',', '}']) {
+        depth += i32::from(sign == "{") - i32::from(sign == "}");
+        if depth == 0 {
+            break;
+        }
+        if depth == 1 && sign != "}" {
+            paths.extend(leading_paths(&rest[at + 1..]).iter().map(|tail| format!("{stem}{tail}")));
+        }
+    }
+    paths
 }
 
-/// The modules of a folder, each with those that it imports: directly, or by a name that `lib.rs` exports.
-fn graph(folder: &Path, prefixes: &[&str]) -> Graph {
-    let root = std::fs::read_to_string(folder.join("lib.rs")).unwrap_or_default();
-    let mut homes = BTreeMap::new();
-    for (module, _) in root.lines().filter_map(|line| line.strip_prefix("pub use ")?.split_once("::")) {
-        let names = names_after(&format!("pub use {module}::"), &root);
-        homes.extend(names.into_iter().map(|name| (name, module.to_owned())));
-    }
+/// The rest of each path that follows a prefix.
+fn paths_after(prefix: &str, code: &str) -> BTreeSet<String> {
+    code.split(prefix).skip(1).flat_map(leading_paths).collect()
+}
+
+/// The modules in a folder, each by its path within the crate. Such a path ends with `::`.
+fn children(parent: &str, folder: &Path) -> Modules {
+    let entries = folder.read_dir().into_iter().flatten().map(|entry| entry.unwrap().path());
+    entries.map(|path| (format!("{parent}{}::", path.file_stem().unwrap().display()), path)).collect()
+}
+
+/// Each module with those of the others that it imports: directly, or by a name that `lib.rs` exports.
+fn graph(modules: &Modules, exports: &BTreeSet<String>) -> Graph {
+    let resolve = |path: String| {
+        let ending = format!("::{}", path.split("::").next().unwrap());
+        exports.iter().find(|export| export.ends_with(&ending)).cloned().unwrap_or(path)
+    };
     let mut graph = Graph::new();
-    for path in folder.read_dir().unwrap().map(|entry| entry.unwrap().path()) {
-        let module = path.file_stem().unwrap().to_str().unwrap().to_owned();
-        let names = prefixes.iter().flat_map(|prefix| names_after(prefix, &code(&path)));
-        let imported = names.map(|name| homes.get(&name).cloned().unwrap_or(name));
-        graph.insert(module.clone(), imported.filter(|other| *other != module).collect());
+    for (module, file) in modules {
+        let code = code(file);
+        let parent = module.trim_end_matches(':').trim_end_matches(|c| c != ':');
+        let mut paths: Vec<String> = paths_after("crate::", &code).into_iter().map(resolve).collect();
+        paths.extend(sibling_paths(file, "super::").iter().map(|path| format!("{parent}{path}")));
+        let is_imported = |other: &String| paths.iter().any(|path| format!("{path}::").starts_with(other));
+        let imported = modules.keys().filter(|other| *other != module && is_imported(other));
+        graph.insert(module.clone(), imported.cloned().collect());
     }
     graph
 }
 
+/// The paths that a module reaches through its parent. Each level below it needs one more `super::`.
+fn sibling_paths(module: &Path, prefix: &str) -> BTreeSet<String> {
+    if module.is_file() {
+        return paths_after(prefix, &code(module));
+    }
+    let deeper = format!("super::{prefix}");
+    let files = children("", module).into_values();
+    files
+        .flat_map(|file| sibling_paths(&file, if file.ends_with("mod.rs") { prefix } else { &deeper }))
+        .collect()
+}
+
 /// The modules that remain when those without imports are taken away, again and again.
-fn circles(mut graph: Graph) -> Vec<String> {
+fn cycles(mut graph: Graph) -> Vec<String> {
     while let Some(leaf) = graph.keys().find(|one| graph[*one].iter().all(|other| !graph.contains_key(other)))
     {
         graph.remove(&leaf.clone());
@@ -54,30 +91,52 @@ fn circles(mut graph: Graph) -> Vec<String> {
     graph.into_keys().collect()
 }
 
-#[test]
-fn no_modules_import_each_other_in_a_circle() {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
-    for source in [root.join("src"), root.join("../store/src")] {
-        let modules = graph(&source, &["crate::"]);
-        assert!(modules.values().flatten().filter(|other| modules.contains_key(*other)).count() > 20);
-        assert_eq!(circles(modules), [""; 0], "{}", source.display());
-        for folder in
-            source.read_dir().unwrap().map(|entry| entry.unwrap().path()).filter(|path| path.is_dir())
-        {
-            let own = format!("crate::{}::", folder.file_name().unwrap().display());
-            assert_eq!(circles(graph(&folder, &["super::", &own])), [""; 0], "{}", folder.display());
-        }
+/// Checks the modules against each other, and the files within each module that is a folder.
+fn assert_no_cycles(source: &Path, modules: &Modules) {
+    let exports = paths_after("pub use ", &code(&source.join("lib.rs")));
+    let imports = graph(modules, &exports);
+    assert!(imports.values().flatten().count() > modules.len(), "too few imports were recognised");
+    assert_eq!(cycles(imports), [""; 0], "{}", source.display());
+    for (module, folder) in modules {
+        assert_eq!(cycles(graph(&children(module, folder), &exports)), [""; 0], "{}", folder.display());
     }
 }
 
 #[test]
-fn a_circle_is_found_through_braces() {
-    let module = |name: &str, code| (name.to_owned(), names_after("crate::", code));
-    let modules = [module("a", "use crate::{Db,\n b};"), module("b", "crate::a::f()"), module("c", "")];
-    assert_eq!(circles(modules.into()), ["a", "b"]);
+fn the_modules_of_store_have_no_import_cycle() {
+    let source = Path::new(env!("CARGO_MANIFEST_DIR")).join("../store/src");
+    assert_no_cycles(&source, &children("", &source));
 }
 
-/// Only a connector's own folders, and the example company, may.
+/// The top folders only group modules by subject, and may import each other. The modules in them may not.
+#[test]
+fn the_modules_of_messages_have_no_import_cycle() {
+    let source = Path::new(env!("CARGO_MANIFEST_DIR")).join("src");
+    let mut modules = children("", &source);
+    modules.retain(|_, path| path.is_file());
+    for (subject, folder) in children("", &source) {
+        modules.extend(children(&subject, &folder));
+    }
+    assert_no_cycles(&source, &modules);
+}
+
+#[test]
+fn a_cycle_is_found_through_braces_parents_and_exports() {
+    let folder = tempfile::tempdir().unwrap();
+    let files = [
+        ("a.rs", "use crate::{other::{x, y},\n top::{d, b}};"),
+        ("b.rs", "super::c::f()"),
+        ("c.rs", "use crate::Exported;"),
+        ("d.rs", "use crate::top::another;"),
+    ];
+    for (name, code) in files {
+        std::fs::write(folder.path().join(name), code).unwrap();
+    }
+    let imports = graph(&children("top::", folder.path()), &["top::a::Exported".to_owned()].into());
+    assert_eq!(cycles(imports), ["top::a::", "top::b::", "top::c::"]);
+}
+
+/// Only a connector's own folder may name its channel.
 #[test]
 fn no_other_code_names_a_channel() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
@@ -91,7 +150,7 @@ fn no_other_code_names_a_channel() {
         ["\"chat\"", "\"digital_connect\"", "\"whatsapp\"", "\"sms\"", "::CONNECTOR.", "test_channel"];
     assert_eq!(names.into_iter().filter(|name| sources.contains(name)).collect::<Vec<_>>(), [""; 0]);
     assert_eq!(
-        names_after("Channel::", &sources),
+        paths_after("Channel::", &sources),
         ["WITH_INBOX", "from_str_name", "from_word"].map(str::to_owned).into()
     );
 }
