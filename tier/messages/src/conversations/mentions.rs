@@ -1,10 +1,10 @@
 //! Notes that name a colleague. A mention lets that user read the conversation, and add notes.
 
+use crate::base::folding::fold;
 use crate::base::signals::Topic;
 use crate::content::message::{self, View};
 use crate::conversations::conversation::Conversation;
 use crate::conversations::threads;
-use crate::customers::contacts::search::spellings::fold;
 use crate::staff::users::User;
 use crate::{ConversationId, Db, Result, ThreadId, Tx, Write};
 

@@ -7,10 +7,10 @@ mod signature;
 mod vocabulary;
 
 use crate::accounts::cluster_config;
+use crate::base::folding::fold;
 use crate::content::message::Body;
 use crate::conversations::conversation::Conversation;
 use crate::customers::contacts;
-use crate::customers::contacts::search::spellings::fold;
 use crate::{Db, Result};
 use vocabulary::{AROUND_OPINIONS, AROUND_THANKS, OPINIONS, THANKS_AND_GOODBYES, has};
 

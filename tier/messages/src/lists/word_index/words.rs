@@ -1,6 +1,7 @@
 //! The words of a text, and their hashes.
 
-use crate::customers::contacts::search::spellings::{fold, is_unspaced};
+use crate::base::folding::fold;
+use crate::customers::contacts::search::spellings::is_unspaced;
 use std::collections::BTreeSet;
 
 /// Characters of a word that count.

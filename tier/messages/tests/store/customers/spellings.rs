@@ -8,6 +8,8 @@ use messages::customers::contacts;
 use messages::delivery::ingest;
 use messages::lists::conversation_lists::{self, Filter, Scope};
 use messages::lists::word_index;
+use messages::staff::people;
+use messages::staff::users::{self, Role, User};
 use std::collections::BTreeMap;
 
 async fn index(shop: &Shop) {
@@ -98,6 +100,27 @@ fn a_trunk_zero_does_not_make_up_for_a_missing_digit() {
 fn names_of_people_are_folded_like_those_of_contacts() {
     let table: BTreeMap<String, String> = serde_json::from_str(include_str!("../folded.json")).unwrap();
     for (text, folded) in table {
-        assert_eq!(messages::staff::people::fold(&text), folded);
+        assert_eq!(people::fold(&text), folded);
+    }
+}
+
+#[tokio::test]
+async fn a_person_is_found_without_the_special_letters_of_their_name() {
+    let shop = Shop::on_sqlite().await;
+    for (name, email) in [("Łukasz Wałęsa", "first@example.com"), ("Lucas Vale", "second@example.com")] {
+        let user = User {
+            account: ACCOUNT.into(),
+            email: email.into(),
+            name: name.into(),
+            role: Role::Administrator,
+            ..User::default()
+        };
+        change!(shop, users::save(&user)).unwrap();
+    }
+    for search in ["Lukasz", "walesa ŁUK"] {
+        let filter = people::list::Filter { search: search.into(), ..Default::default() };
+        let found = people::list::find(&shop.store, &shop.domain, &filter).await.unwrap();
+        let names: Vec<&str> = found.iter().map(|person| person.name.as_str()).collect();
+        assert_eq!(names, ["Łukasz Wałęsa"], "{search}");
     }
 }

@@ -1,6 +1,6 @@
 //! The spellings in which names and queries are compared.
 
-pub(crate) use crate::base::folding::fold;
+use crate::base::folding::fold;
 use unicode_normalization::UnicodeNormalization;
 
 /// A text folded, and also as passports write it if that differs: `muller` and `mueller`.

@@ -1,6 +1,7 @@
 //! The terms under which a contact is indexed.
 
-use super::spellings::{fold, is_unspaced, spellings};
+use super::spellings::{is_unspaced, spellings};
+use crate::base::folding::fold;
 use crate::customers::address::{Address, Kind, phone};
 use std::collections::BTreeSet;
 
